@@ -1,6 +1,6 @@
 #!/bin/sh
-# Runs clients of other makers against a node. Not part of tests/run.sh. Needs terraform, micromamba, pip and npm.
-# MDASH_SERVER and MD_HTTP_TEST_DATABASE are as for the HTTP tests; arguments are pytest's.
+# Runs third-party clients against a node. Not part of tests/run.sh. Needs terraform, micromamba, pip and npm.
+# MDASH_SERVER and MD_HTTP_TEST_DATABASE work as for the HTTP tests. Arguments are passed to pytest.
 set -eu
 cd "$(dirname "$0")/.."
 export MDASH_CLIENTS="${MDASH_CLIENTS:-$PWD/build/clients}"

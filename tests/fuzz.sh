@@ -1,5 +1,5 @@
 #!/bin/sh
-# Runs each parser of ours under libFuzzer. Not part of tests/run.sh; what it finds becomes a unit test.
+# Runs each of the project's parsers under libFuzzer. Not part of tests/run.sh. Turn each finding into a unit test.
 set -eu
 cd "$(dirname "$0")/.."
 . resources/install.sh

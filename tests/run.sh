@@ -10,14 +10,14 @@ usage() {
 Usage: sh tests/run.sh [part …]
 
 Parts, all of them by default:
-  http      the optimised build: its bounds of memory and time, and a real node over HTTP on each database
+  http      the optimised build: its memory and time limits, and a real node over HTTP on each database
   unit      unit and store tests with address and undefined sanitizers, on SQLite, PostgreSQL and MariaDB
-  threads   the concurrent parts with the thread sanitizer
+  threads   the concurrent code with the thread sanitizer
   web       type check, lint and unit tests of the browser UI
   reference panels of a real node against Grafana's libraries from npm
   browser   real dashboards in Chromium, with a real Prometheus
-  console   the desktop console without a screen: its parts, and its pages against a real node
-  install   the preset server-only, installed and packed
+  console   the desktop console, headless: its components, and its pages against a real node
+  install   the preset server-only, installed and packaged
   lint      formatters and linters on new and changed code
 
 Options: --help. Logs go to build/logs.
@@ -37,7 +37,7 @@ PARTS=${PARTS:-unit threads web http reference browser console install lint}
 PYTHON=/usr/bin/python3 # Debian's, which the packages belong to, also where another one comes first
 LOGS=$PWD/build/logs
 COUNTS=$LOGS/counts
-mkdir -p "$LOGS" || die "$PWD cannot be written."
+mkdir -p "$LOGS" || die "$PWD is not writable."
 : >"$COUNTS"
 FAILED=$LOGS/failed # names of parts, a line each
 : >"$FAILED"
@@ -111,10 +111,10 @@ install_packages $(packages_of resources/packages.build resources/packages.conso
 
 WITH_NODES= # process ids
 if wants http; then
-    step "bounds of memory and time in the optimised build"
+    step "memory and time limits in the optimised build"
     build_preset release-tests metrics-dashboard-server metrics-dashboard-server-next metrics-dashboard-licence unit-tests
     run bounds count_qt ctest --preset release-tests -V -L bounds
-    step "a real node over HTTP (goes on beside the builds)"
+    step "a real node over HTTP (in parallel with the builds)"
     beside http count_line with_databases $PYTHON tests/http/run.py
     WITH_NODES=$!
 fi
@@ -132,7 +132,7 @@ if wants reference; then
     run reference count_line sh tests/reference/run.sh
 fi
 if wants browser; then
-    step "a real browser (goes on beside the builds)"
+    step "a real browser (in parallel with the builds)"
     beside browser count_line sh tests/web/browser.sh
     WITH_NODES="$WITH_NODES $!"
 fi
@@ -145,13 +145,13 @@ if wants threads; then
     build_preset tsan unit-tests
 fi
 if wants install; then
-    step "the node alone, installed and packed"
+    step "server-only build, installed and packaged"
     build_preset server-only
     run install count_pytest $PYTHON -m pytest -q -rf -p no:cacheprovider tests/install
 fi
 CONSOLE_BUILD= # process id
 if wants console || wants lint; then
-    step "build of the desktop console (goes on beside the unit tests)"
+    step "build of the desktop console (in parallel with the unit tests)"
     build_preset console-tests metrics-dashboard-console metrics-dashboard-licence unit-app console-steps mdash_web &
     CONSOLE_BUILD=$!
 fi
@@ -161,14 +161,14 @@ if wants unit; then
     run unit count_qt with_databases ctest --preset asan -V -LE web -j "$(nproc)"
 fi
 if wants threads; then
-    step "concurrent parts with the thread sanitizer"
+    step "concurrent code with the thread sanitizer"
     TSAN_OPTIONS="ignore_noninstrumented_modules=1 die_after_fork=0" # Qt is not built for it; its children exec at once
     export TSAN_OPTIONS
     run threads count_qt with_databases ctest --preset tsan -V -L concurrent
 fi
 [ -z "$CONSOLE_BUILD" ] || wait "$CONSOLE_BUILD" || exit 1 # it has said why
 if wants lint; then
-    step "formatters and linters (go on beside the console's tests)"
+    step "formatters and linters (in parallel with the console tests)"
     { $PYTHON -m venv build/lint && build/lint/bin/pip install -q -r tests/lint/requirements.txt; } || die "ruff could not be installed."
     beside lint count_line nice -n 19 sh -c ". tests/web/node.sh && $PYTHON tests/lint/run.py"
 fi

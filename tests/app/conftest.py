@@ -1,4 +1,4 @@
-"""The console as a program, without a screen, against a real node. The program is MDASH_CONSOLE, by default that of the release preset."""
+"""Runs the console headless against a real node. MDASH_CONSOLE names the program (default: the release preset's)."""
 import contextlib
 import json
 import os
@@ -19,23 +19,23 @@ BUILD = pathlib.Path(CONSOLE).parents[1]
 
 
 def environment_in(home):
-    """Without a screen, and without the settings, the keychain and the tray of whoever runs the tests."""
+    """A headless environment, isolated from the settings, keychain and system tray of the user who runs the tests."""
     return {**os.environ, "QT_QPA_PLATFORM": "offscreen", "HOME": str(home), "XDG_CONFIG_HOME": str(home / "config"),
             "LC_ALL": "C.UTF-8", "LANGUAGE": "en", "DBUS_SESSION_BUS_ADDRESS": f"unix:path={home}/no-bus"}
 
 
 def begin_step(program, step, node, home, **environment):
-    """Starts one function of tst_<program>.cpp."""
-    return subprocess.Popen([BUILD / f"tests/app/console-{program}", step], env={**environment_in(home), "MDASH_NODE": node.url, **environment},
+    """Starts one function of tst_<program>.cpp. If the program has several test classes, `step` is "tst_<topic> <function>"."""
+    return subprocess.Popen([BUILD / f"tests/app/console-{program}", *step.split()], env={**environment_in(home), "MDASH_NODE": node.url, **environment},
                             stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
 
 
 def finish(steps):
     try:
-        said = steps.communicate(timeout=120)[0]
+        output = steps.communicate(timeout=120)[0]
     finally:
         steps.kill()
-    assert steps.returncode == 0, said
+    assert steps.returncode == 0, output
 
 
 def write_profiles(home, *profiles):
@@ -54,8 +54,9 @@ def running(command, log, environment=None):
 
 
 @contextlib.contextmanager
-def asking_balancer(node, folder):
-    """The address of a balancer before `node` that wants a client certificate. `folder` has the files of make_certificates(), and gets both.pem."""
+def mutual_tls_balancer(node, folder):
+    """Yields the URL of a load balancer for `node` that requires a client certificate. `folder` must contain the files of
+    make_certificates(). Writes both.pem there."""
     both, authority, port = folder / "both.pem", str(folder / "ca.pem"), free_port()
     both.write_text((folder / "server.pem").read_text() + (folder / "server.key").read_text())
     (folder / "haproxy.cfg").write_text(
@@ -75,7 +76,7 @@ def node():
 
 @pytest.fixture
 def console(tmp_path):
-    """Runs the program with the given arguments; its settings are in a folder of the test."""
+    """Runs the console with the given arguments. Its settings are stored in the test's directory."""
     (tmp_path / "password").write_text(PASSWORD + "\n")
 
     def run(*arguments, language="en", **options):

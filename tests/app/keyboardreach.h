@@ -1,4 +1,4 @@
-// What keeps somebody with a keyboard alone, or with a screen reader, from using a window.
+// Finds accessibility problems of a window for keyboard and screen reader users.
 #pragma once
 
 #include <QAbstractButton>
@@ -25,7 +25,7 @@ bool isOneOf(const QObject *object)
     return (qobject_cast<const Kinds *>(object) || ...);
 }
 
-/// Not the parts of one, such as the button that clears a field.
+/// False for the parts of a control, such as the clear button of a line edit.
 inline bool isControl(const QWidget &widget)
 {
     for (const QWidget *above = widget.parentWidget(); above; above = above->parentWidget()) {
@@ -37,7 +37,7 @@ inline bool isControl(const QWidget &widget)
             isOneOf<QAbstractButton, QLineEdit, QComboBox, QAbstractSpinBox, QAbstractItemView, QTextEdit, QPlainTextEdit>(&widget));
 }
 
-inline QString calledInWindow(const QWidget &widget)
+inline QString namedInWindow(const QWidget &widget)
 {
     QStringList kinds;
     for (const QWidget *each = &widget; each && kinds.size() < 3; each = each->parentWidget()) {
@@ -48,22 +48,22 @@ inline QString calledInWindow(const QWidget &widget)
                                   widget.property("placeholderText").toString());
 }
 
-/// Also those that are hidden now. A tab bar is named by its tabs.
+/// Lists controls without an accessible name, including hidden ones. A tab bar is named by its tabs.
 inline QStringList namelessIn(const QWidget &window)
 {
     QStringList faults;
     const QList<QLabel *> labels = window.findChildren<QLabel *>();
     for (const QWidget *each : window.findChildren<QWidget *>()) {
-        const bool isButton = isOneOf<QAbstractButton>(each); // one without a text may get it when it is shown
+        const bool isButton = isOneOf<QAbstractButton>(each); // a hidden button may get its text when it is shown
         const bool isNamed = !each->accessibleName().isEmpty() || std::ranges::count(labels, each, &QLabel::buddy) > 0 ||
                              (isButton && (!each->isVisible() || !each->property("text").toString().isEmpty()));
         if (isControl(*each) && !isNamed && !isOneOf<QTabBar>(each))
-            faults.append(calledInWindow(*each) + u" has no accessible name"_s);
+            faults.append(namedInWindow(*each) + u" has no accessible name"_s);
     }
     return faults;
 }
 
-/// Presses Tab from @p first on until it is there again. The window has to be the active one.
+/// Presses Tab until the focus returns to @p first, and lists the controls that never got it. The window must be active.
 inline QStringList unreachedFrom(QWidget &first)
 {
     first.setFocus();
@@ -73,12 +73,12 @@ inline QStringList unreachedFrom(QWidget &first)
         QTest::keyClick(at, Qt::Key_Tab);
     }
     if (QApplication::focusWidget() != &first)
-        return {calledInWindow(*reached.last()) + u" does not let Tab go on"_s};
+        return {namedInWindow(*reached.last()) + u" does not let Tab go on"_s};
     QStringList faults;
     for (const QWidget *each : first.window()->findChildren<QWidget *>()) {
         const bool isByArrows = each->property("autoExclusive").toBool() && !each->property("checked").toBool();
         if (isControl(*each) && each->isVisible() && each->isEnabled() && !isByArrows && !reached.contains(each))
-            faults.append(calledInWindow(*each) + u" is not reached by Tab"_s);
+            faults.append(namedInWindow(*each) + u" is not reached by Tab"_s);
     }
     return faults;
 }
@@ -104,7 +104,7 @@ inline QStringList captionsOf(const QWidget &menu)
     return captions;
 }
 
-/// Among all that is seen, and within each menu.
+/// Lists duplicate mnemonics among the visible widgets and within each menu.
 inline QStringList mnemonicClashesIn(const QWidget &window)
 {
     QStringList seen, faults;

@@ -9,7 +9,7 @@ import types
 import pytest
 import requests
 
-from alertscene import threshold_rule
+from alertscenario import threshold_rule
 from cluster import Cluster, own_database_server
 from conftest import begin_step, finish
 from node import PASSWORD, Node
@@ -18,14 +18,14 @@ FIREFOX = "Mozilla/5.0 (X11; Linux x86_64; rv:140.0) Gecko/20100101 Firefox/140.
 
 
 @pytest.fixture(scope="module")
-def peopled():
+def populated_node():
     node = Node().start()
     api = node.api()
     team = api("POST", "/api/teams", json={"name": "sre", "email": "sre@example.org"}).json()["teamId"]
     for login, name in [("ana", "Ana López"), ("kim", "<h1>Kim</h1>"), ("ole", "Ole Berg")]:
         user = {"login": login, "name": name, "email": f"{login}@example.org", "password": PASSWORD}
-        made = api("POST", "/api/admin/users", json=user).json()
-    api("POST", f"/api/teams/{team}/members", json={"userId": made["id"]})
+        created = api("POST", "/api/admin/users", json=user).json()
+    api("POST", f"/api/teams/{team}/members", json={"userId": created["id"]})
     api("POST", "/api/orgs", json={"name": "Other"})
     api("POST", "/api/folders", json={"uid": "prod", "title": "Production"})
     api("POST", "/api/dashboards/db", json={"folderUid": "prod", "dashboard": {"title": "Latency"}})
@@ -35,41 +35,41 @@ def peopled():
     node.remove()
 
 
-@pytest.mark.parametrize("step", ["filesAreReadAsPeopleSaveThem", "changesAreConfirmedAppliedAndUndone", "usersAreImportedAndExported",
-                                  "aTeamIsMadeFilledAndDeleted", "aTokenIsShownOnce", "anOrganisationIsManagedAndSwitchedTo"])
-def test_step(peopled, tmp_path, step):
-    finish(begin_step("access", step, peopled, tmp_path))
+@pytest.mark.parametrize("step", ["userFilesAreReadInCommonFormats", "changesAreConfirmedAppliedAndUndone", "usersAreImportedAndExported",
+                                  "aTeamIsCreatedFilledAndDeleted", "aTokenIsShownOnce", "anOrganisationIsManagedAndSwitchedTo"])
+def test_step(populated_node, tmp_path, step):
+    finish(begin_step("access", step, populated_node, tmp_path))
 
 
-def test_what_is_not_permitted_is_disabled(peopled, tmp_path):
-    user = peopled.api()("POST", "/api/admin/users", json={"login": "org-admin", "password": PASSWORD}).json()["id"]
-    peopled.api()("PATCH", f"/api/org/users/{user}", json={"role": "Admin"})
-    finish(begin_step("access", "anAdminOfTheOrganisationSeesWhatIsNotPermitted", peopled, tmp_path))
+def test_actions_without_permission_are_disabled(populated_node, tmp_path):
+    user = populated_node.api()("POST", "/api/admin/users", json={"login": "org-admin", "password": PASSWORD}).json()["id"]
+    populated_node.api()("PATCH", f"/api/org/users/{user}", json={"role": "Admin"})
+    finish(begin_step("access", "anOrganisationAdminSeesWhichActionsAreNotPermitted", populated_node, tmp_path))
 
 
-def test_an_edit_meets_another_and_is_undone(peopled, tmp_path):
-    peopled.api()("POST", "/api/teams", json={"name": "web"})
-    finish(begin_step("access", "anEditMeetsAnotherAndIsUndone", peopled, tmp_path))
+def test_an_edit_conflicts_with_another_and_is_undone(populated_node, tmp_path):
+    populated_node.api()("POST", "/api/teams", json={"name": "web"})
+    finish(begin_step("access", "anEditConflictsWithAnotherAndIsUndone", populated_node, tmp_path))
 
 
-def test_production_asks_before_a_plan_deletes(peopled, tmp_path):
-    api = peopled.api()
+def test_production_requires_confirmation_before_a_plan_deletes(populated_node, tmp_path):
+    api = populated_node.api()
     for name in ("old 1", "old 2"):
         api("POST", "/api/teams", json={"name": name})
-    finish(begin_step("access", "productionWantsTheNumberOfWhatIsDeleted", peopled, tmp_path))
+    finish(begin_step("access", "deletingInProductionRequiresTypingTheCount", populated_node, tmp_path))
     assert api("GET", "/api/teams/search?query=old").json()["totalCount"] == 0
 
 
-def test_changes_of_the_audit_log_are_reverted(peopled, tmp_path):
-    api = peopled.api()
+def test_changes_in_the_audit_log_are_reverted(populated_node, tmp_path):
+    api = populated_node.api()
     reverts = []
 
     def change(method, path, body, outcome="Reverted.", **options):
-        """`outcome` is what the console says of its revert; empty: it offers none."""
-        answer = api(method, path, json=body, **options)
-        assert answer.ok, answer.text
+        """`outcome` is the console's message after reverting the change. It is empty if no revert is offered."""
+        response = api(method, path, json=body, **options)
+        assert response.ok, response.text
         reverts.append(f"{api('GET', '/api/audit?limit=1').json()['events'][0]['id']} {outcome}")
-        return answer.json()
+        return response.json()
 
     one, two, three = (change("POST", "/api/admin/users", {"login": name, "password": PASSWORD}, "")["id"] for name in ("one", "two", "three"))
     team = change("POST", "/api/teams", {"name": "first"}, "")["teamId"]
@@ -99,11 +99,11 @@ def test_changes_of_the_audit_log_are_reverted(peopled, tmp_path):
         change("POST", "/api/alerting/rules", {"rule": threshold_rule(uid, folderUID="named", isPaused=True)}, "")
         change("DELETE", f"/api/alerting/rules/{uid}", None, outcome)
     change("DELETE", "/api/alerting/bin/purged", None, "")
-    finish(begin_step("access", "changesOfTheAuditLogAreReverted", peopled, tmp_path, MDASH_REVERTS="\n".join(reverts)))
+    finish(begin_step("access", "changesInTheAuditLogAreReverted", populated_node, tmp_path, MDASH_REVERTS="\n".join(reverts)))
 
     def stored(path, *names):
-        answer = api("GET", path).json()
-        return [answer.get(name) for name in names]
+        response = api("GET", path).json()
+        return [response.get(name) for name in names]
 
     assert stored("/api/dashboards/uid/saved", "dashboard")[0]["title"] == "v2"
     assert stored(f"/api/teams/{team}", "name", "email") == ["second", ""]
@@ -115,30 +115,30 @@ def test_changes_of_the_audit_log_are_reverted(peopled, tmp_path):
     assert api("GET", "/api/alerting/rules/back").ok
 
 
-def test_a_deletion_of_the_audit_log_leads_to_the_bin(peopled, tmp_path):
-    api = peopled.api()
+def test_a_deletion_in_the_audit_log_links_to_the_trash(populated_node, tmp_path):
+    api = populated_node.api()
     api("POST", "/api/folders", json={"uid": "outer", "title": "Outer"}).raise_for_status()
     api("POST", "/api/dashboards/db", json={"dashboard": {"uid": "inner", "title": "Inner"}, "folderUid": "outer"}).raise_for_status()
     api("DELETE", "/api/dashboards/uid/inner").raise_for_status()
     event = api("GET", "/api/audit?limit=1").json()["events"][0]["id"]
     api("DELETE", "/api/folders/outer").raise_for_status()
-    finish(begin_step("access", "aDeletedDashboardComesBackWithItsFolder", peopled, tmp_path, MDASH_EVENT=str(event)))
+    finish(begin_step("access", "aDeletedDashboardIsRestoredWithItsFolder", populated_node, tmp_path, MDASH_EVENT=str(event)))
     assert api("GET", "/api/dashboards/uid/inner").json()["meta"]["folderUid"] == "outer"
 
 
-def test_a_new_user_signs_in_with_the_password_that_was_set(peopled, tmp_path):
-    finish(begin_step("access", "aUserIsAddedEditedAndExplained", peopled, tmp_path))
-    assert peopled.api("noor", "another-one")("GET", "/api/user").status_code == 200
+def test_a_new_user_signs_in_with_the_password_that_was_set(populated_node, tmp_path):
+    finish(begin_step("access", "aUserIsAddedEditedAndExplained", populated_node, tmp_path))
+    assert populated_node.api("noor", "another-one")("GET", "/api/user").status_code == 200
 
 
-def test_revoked_sessions_serve_no_more(peopled, tmp_path):
-    cookies = [requests.post(peopled.url + "/login", json={"user": login, "password": PASSWORD}, headers={"User-Agent": FIREFOX},
+def test_revoked_sessions_are_rejected(populated_node, tmp_path):
+    cookies = [requests.post(populated_node.url + "/login", json={"user": login, "password": PASSWORD}, headers={"User-Agent": FIREFOX},
                              timeout=30).cookies for login in ("ana", "kim", "kim")]
-    finish(begin_step("access", "sessionsAreRevoked", peopled, tmp_path))
-    assert [requests.get(peopled.url + "/api/user", cookies=each, timeout=30).status_code for each in cookies] == [401] * 3
+    finish(begin_step("access", "sessionsAreRevoked", populated_node, tmp_path))
+    assert [requests.get(populated_node.url + "/api/user", cookies=each, timeout=30).status_code for each in cookies] == [401] * 3
 
 
-def test_more_users_than_the_longest_page(tmp_path):
+def test_more_users_than_the_maximum_page_size(tmp_path):
     node = Node().start()
     try:
         with contextlib.closing(sqlite3.connect(next((node.folder / "data").glob("*.db")))) as database, database:
@@ -152,22 +152,23 @@ def test_more_users_than_the_longest_page(tmp_path):
 
 
 @contextlib.contextmanager
-def dying_at(node, order, is_done):
-    """A way to `node`, which is killed at the request that begins as `order`: before it hears of it, or before its answer is passed on."""
+def killing_proxy(node, request_start, is_done):
+    """A proxy for `node` that kills the node at the request that starts with `request_start`: before the node receives the request, or
+    (`is_done`) before its response is forwarded."""
     class Relay(http.server.BaseHTTPRequestHandler):
         def relay(self):
             body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
-            is_last = self.requestline.startswith(order)
+            is_last = self.requestline.startswith(request_start)
             if is_last and not is_done:
                 node.kill()
-            with contextlib.suppress(OSError, http.client.HTTPException), contextlib.closing(http.client.HTTPConnection("127.0.0.1", node.port)) as line:
-                line.request(self.command, self.path, body, {name: value for name, value in self.headers.items() if name != "Accept-Encoding"})
-                answer = line.getresponse()
-                said = answer.read()
+            with contextlib.suppress(OSError, http.client.HTTPException), contextlib.closing(http.client.HTTPConnection("127.0.0.1", node.port)) as connection:
+                connection.request(self.command, self.path, body, {name: value for name, value in self.headers.items() if name != "Accept-Encoding"})
+                response = connection.getresponse()
+                content = response.read()
                 if is_last:
                     node.kill()
                 else:
-                    self.wfile.write(f"HTTP/1.1 {answer.status} -\r\nContent-Length: {len(said)}\r\nConnection: close\r\n\r\n".encode() + said)
+                    self.wfile.write(f"HTTP/1.1 {response.status} -\r\nContent-Length: {len(content)}\r\nConnection: close\r\n\r\n".encode() + content)
 
         do_GET = do_POST = do_DELETE = relay
 
@@ -190,27 +191,27 @@ def pair():
 
 @pytest.mark.parametrize("login, is_done", [("unheard", False), ("unanswered", True)])
 def test_a_user_is_added_once_although_the_node_dies(pair, tmp_path, login, is_done):
-    with dying_at(pair.nodes[0], "POST /api/admin/users ", is_done) as way:
+    with killing_proxy(pair.nodes[0], "POST /api/admin/users ", is_done) as way:
         finish(begin_step("access", "aUserIsAddedWhileTheNodeDies", way, tmp_path, MDASH_LOGIN=login))
     api = pair.nodes[1].api()
     assert [each["role"] for each in api("GET", f"/api/org/users?query={login}").json()] == ["Editor"]
     assert {each["result"] for each in api("GET", "/api/audit?kind=user").json()["events"]} == {"ok"}  # nothing was sent twice
 
 
-def test_a_plan_goes_on_at_the_other_node(pair, tmp_path):
+def test_a_plan_fails_over_to_the_other_node(pair, tmp_path):
     api = pair.nodes[1].api()
     for name in ("one", "two", "three"):
         api("POST", "/api/teams", json={"name": name})
-    with dying_at(pair.nodes[0], "DELETE /api/teams/", True) as way:
-        finish(begin_step("access", "aPlanGoesOnWhileTheNodeDies", way, tmp_path))
+    with killing_proxy(pair.nodes[0], "DELETE /api/teams/", True) as way:
+        finish(begin_step("access", "aPlanContinuesWhileTheNodeDies", way, tmp_path))
     assert api("GET", "/api/teams/search").json()["totalCount"] == 0
 
 
 def test_a_token_whose_key_was_lost_is_replaced(pair, tmp_path):
     api = pair.nodes[1].api()
     tokens = f"/api/serviceaccounts/{api('POST', '/api/serviceaccounts', json={'name': 'robot'}).json()['id']}/tokens"
-    with dying_at(pair.nodes[0], f"POST {tokens}", True) as way:
-        finish(begin_step("access", "aTokenIsMadeWhileTheNodeDies", way, tmp_path, MDASH_KEY=str(tmp_path / "key")))
+    with killing_proxy(pair.nodes[0], f"POST {tokens}", True) as way:
+        finish(begin_step("access", "aTokenIsCreatedWhileTheNodeDies", way, tmp_path, MDASH_KEY=str(tmp_path / "key")))
     assert [each["name"] for each in api("GET", tokens).json()] == ["ci"]
     signed = {"Authorization": "Bearer " + (tmp_path / "key").read_text()}
     assert requests.get(pair.nodes[1].url + "/api/search", headers=signed, timeout=30).status_code == 200

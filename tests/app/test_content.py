@@ -1,4 +1,4 @@
-"""The steps of tst_content.cpp, and what they leave in the cluster and on the disk."""
+"""The steps of tst_content.cpp, and checks of what they stored in the cluster and on disk."""
 import json
 
 import pytest
@@ -19,9 +19,9 @@ def dashboard(uid, title, *panels, **more):
 
 
 def post(api, path, **body):
-    answer = api("POST", path, json=body)
-    assert answer.ok, answer.text
-    return answer.json()
+    response = api("POST", path, json=body)
+    assert response.ok, response.text
+    return response.json()
 
 
 @pytest.fixture(scope="module")
@@ -55,22 +55,22 @@ def test_the_preview(filled, tmp_path):
     run("thePreviewFollowsVariablesAndItsChartIsRead", filled, tmp_path)
 
 
-def test_a_switch_of_the_look(filled, tmp_path):
-    run("wordsOfAPanelFollowTheLook", filled, tmp_path)
+def test_switching_the_theme(filled, tmp_path):
+    run("panelTextFollowsTheTheme", filled, tmp_path)
 
 
-@pytest.mark.parametrize("step", ["aStatHasItsColourOnlyIfThePanelSaysSo", "aPanelWithoutABodyNamesItsReason",
+@pytest.mark.parametrize("step", ["aStatIsColouredOnlyIfThePanelEnablesIt", "aPanelWithoutContentShowsTheReason",
                                   "theFilterOpensFoldersAndTheDetailFollows", "aDeadDataSourceHasABadgeBeforeItsPageIsVisited"])
-def test_what_is_shown(step, filled, tmp_path):
+def test_displayed_content(step, filled, tmp_path):
     run(step, filled, tmp_path)
 
 
 def test_a_draft(filled, tmp_path):
-    run("aDraftOutlivesMistakesAndAConflict", filled, tmp_path)
+    run("aDraftSurvivesErrorsAndAConflict", filled, tmp_path)
     assert stored(filled, "edited")["dashboard"]["panels"][0]["targets"][0]["scenarioId"] == "logs"
 
 
-def test_a_draft_outlives_the_program_and_is_merged(filled, tmp_path):
+def test_a_draft_survives_a_crash_and_is_merged(filled, tmp_path):
     api = filled.api()
     post(api, "/api/dashboards/db", dashboard=dashboard("kept", "Kept", panel(1, "One"), panel(2, "Two", x=12)))
     (tmp_path / "drafts").mkdir()
@@ -96,7 +96,7 @@ def test_problems_usage_and_sharing(filled, tmp_path):
     post(api, "/api/dashboards/db", dashboard=dashboard("troubled", "Troubled", panel(1, "Fine"), common, row))
     post(api, "/api/playlists", name="Troubles", interval="5m", items=[{"type": "dashboard_by_uid", "value": "troubled"}])
 
-    run("aProblemLeadsToItsJson", filled, tmp_path)
+    run("aProblemLinksToItsJson", filled, tmp_path)
 
     shared = json.loads((tmp_path / "shared.json").read_text())
     assert shared["__elements"]["common"]["model"]["datasource"]["uid"] == "${DS_SPARE}"
@@ -105,14 +105,14 @@ def test_problems_usage_and_sharing(filled, tmp_path):
     assert stored(filled, "elsewhere")["dashboard"]["panels"][0]["datasource"]["uid"] == "spare"
 
 
-def test_folders_and_the_bin(filled, tmp_path):
+def test_folders_and_the_trash(filled, tmp_path):
     api = filled.api()
     post(api, "/api/admin/users", login="vera", password="vera-password-1")
     dragged = post(api, "/api/dashboards/convert", to="v2", dashboard=dashboard("dragged", "Dragged", panel(1, "CPU")))["dashboard"]
     post(api, "/api/dashboards/db", dashboard=dragged)
     (tmp_path / "dropped.json").write_text(json.dumps(dashboard("dropped", "Dropped")))
 
-    run("aFolderIsMadeFilledDeletedAndBroughtBack", filled, tmp_path)
+    run("aFolderIsCreatedFilledDeletedAndRestored", filled, tmp_path)
 
     back = stored(filled, "dragged")
     assert (back["meta"]["folderTitle"], len(back["dashboard"]["elements"])) == ("<i>Shop</i>", 1)
@@ -122,7 +122,7 @@ def test_folders_and_the_bin(filled, tmp_path):
 
 
 def test_production(filled, tmp_path):
-    run("productionWantsTheNameTyped", filled, tmp_path)
+    run("productionRequiresTypingTheName", filled, tmp_path)
 
 
 def test_import_and_export(filled, tmp_path):
@@ -148,18 +148,18 @@ def test_import_and_export(filled, tmp_path):
 
 
 def test_data_sources(filled, tmp_path):
-    run("aDataSourceIsAddedAskedAndDeleted", filled, tmp_path)
+    run("aDataSourceIsAddedQueriedAndDeleted", filled, tmp_path)
     source = filled.api()("GET", "/api/datasources/name/Theirs").json()
     assert (source["jsonData"], source["secureJsonFields"]) == ({"own": 1, "timeout": 7}, {"basicAuthPassword": True})
 
 
-def test_a_save_goes_on_at_another_node_once(tmp_path):
+def test_a_save_fails_over_to_another_node_and_is_applied_once(tmp_path):
     with own_database_server("postgres") as server, Cluster(server, balancer=None, start=False) as cluster:
         first, *others = cluster.nodes
         first.environment["MD_FAILPOINT"] = "dashboard.saved:exit"
         cluster.start()
         post(others[0].api(), "/api/dashboards/db", dashboard=dashboard("one", "One", description="first"))
-        steps = begin_step("content", "aSaveOutlivesItsNode", first, tmp_path, MDASH_FILES=str(tmp_path))
+        steps = begin_step("content", "aSaveSurvivesANodeFailure", first, tmp_path, MDASH_FILES=str(tmp_path))
         try:
             wait_until(lambda: (tmp_path / "freeze").exists() or steps.poll() is not None, 90, "the first save")
             if steps.poll() is None:
@@ -169,7 +169,7 @@ def test_a_save_goes_on_at_another_node_once(tmp_path):
             (tmp_path / "frozen").touch()
             finish(steps)
         assert not first.is_running
-        others[0].thaw()  # now it reads the save that waited for it
+        others[0].thaw()  # the node now reads the pending save request
         others[0].wait_ready()
         api = others[0].api()
         versions = [each["version"] for each in api("GET", "/api/dashboards/uid/one/versions").json()]

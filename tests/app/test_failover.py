@@ -1,4 +1,4 @@
-"""An open window while nodes die."""
+"""Failover of an open window when nodes die."""
 import os
 import pathlib
 import re
@@ -11,7 +11,7 @@ from ports import wait_until
 
 
 def peers_of(pid):
-    """Ports that a process is connected to."""
+    """The remote ports that a process is connected to."""
     sockets = set()
     for link in pathlib.Path(f"/proc/{pid}/fd").iterdir():
         try:
@@ -22,7 +22,7 @@ def peers_of(pid):
     return {int(row[2].split(":")[1], 16) for row in rows if row[9] in sockets and row[3] == "01"}
 
 
-def test_the_window_goes_on_at_another_node_within_3_s(tmp_path):
+def test_the_window_fails_over_to_another_node_within_3_s(tmp_path):
     (tmp_path / "password").write_text("a-password-for-tests\n")
     environment = {**os.environ, "QT_QPA_PLATFORM": "offscreen", "HOME": str(tmp_path), "XDG_CONFIG_HOME": str(tmp_path)}
     with own_database_server("postgres") as server, Cluster(server, balancer=None) as cluster:
@@ -31,7 +31,7 @@ def test_the_window_goes_on_at_another_node_within_3_s(tmp_path):
                                   env=environment, stderr=subprocess.DEVNULL)
         try:
             wait_until(lambda: first.port in peers_of(window.pid), 20, "connected")
-            time.sleep(6)  # it learns the others with its first questions, and asks again each 5 s
+            time.sleep(6)  # the console discovers the other nodes with its first requests, and polls every 5 s
             first.kill()
             killed = time.monotonic()
             wait_until(lambda: peers_of(window.pid) & {node.port for node in others}, 10, "connected to another node")

@@ -1,5 +1,5 @@
 """The faults of tst_faults.cpp, one after the other on one cluster."""
-from alertscene import ALERTMANAGER, AlertScene, threshold_rule
+from alertscenario import ALERTMANAGER, AlertScenario, threshold_rule
 from cluster import Cluster, own_database_server
 from conftest import begin_step, finish
 from faultproxy import FaultProxy
@@ -18,18 +18,18 @@ NEWER_NOTIFICATIONS = """
 class Faults:
     def __init__(self, cluster, source, receiver):
         self.cluster, self.server, self.source = cluster, cluster.server, source
-        self.scene = AlertScene(cluster.nodes[1], receiver, prom=f"http://127.0.0.1:{source.port}")
-        self.scene.configure({"others": [{}], "pager": [{"url": f"http://127.0.0.1:{free_port()}"}]},
-                             [{"matchers": ["alertname=stuck"], "receiver": "pager", "group_interval": "1h"}])
-        self.scene.put_rules([threshold_rule("load", execErrState="Error")])
+        self.scenario = AlertScenario(cluster.nodes[1], receiver, prom=f"http://127.0.0.1:{source.port}")
+        self.scenario.configure({"others": [{}], "pager": [{"url": f"http://127.0.0.1:{free_port()}"}]},
+                                [{"matchers": ["alertname=stuck"], "receiver": "pager", "group_interval": "1h"}])
+        self.scenario.put_rules([threshold_rule("load", execErrState="Error")])
         self.operator = self.add_user("operator", "Admin")
-        self.scene.call("PUT", f"/api/admin/users/{self.operator}/permissions", {"isGrafanaAdmin": True})
+        self.scenario.call("PUT", f"/api/admin/users/{self.operator}/permissions", {"isGrafanaAdmin": True})
         self.add_user("editor", "Editor")
         self.repair = lambda: None
 
     def add_user(self, login, role):
-        number = self.scene.call("POST", "/api/admin/users", {"login": login, "password": PASSWORD})["id"]
-        self.scene.call("PATCH", f"/api/org/users/{number}", {"role": role})
+        number = self.scenario.call("POST", "/api/admin/users", {"login": login, "password": PASSWORD})["id"]
+        self.scenario.call("PATCH", f"/api/org/users/{number}", {"role": role})
         return number
 
     def heal(self):
@@ -53,10 +53,10 @@ class Faults:
         self.repair = lambda: self.set_read_only("off")
 
     def session_expired(self):
-        self.scene.call("POST", f"/api/admin/users/{self.operator}/logout")
+        self.scenario.call("POST", f"/api/admin/users/{self.operator}/logout")
 
     def permission_missing(self):
-        """The window is the editor's."""
+        """The window is signed in as the editor."""
 
     def node_frozen(self):
         self.cluster.nodes[2].freeze()
@@ -67,10 +67,10 @@ class Faults:
         self.repair = self.source.restore
 
     def receiver_dead(self):
-        self.scene.call("POST", f"{ALERTMANAGER}/api/v2/alerts", [{"labels": {"alertname": "stuck"}}])
-        wait_until(lambda: self.scene.call("GET", "/api/alerting/delivery-status")["overdue"], 30, "an attempt fails", 0.2)
+        self.scenario.call("POST", f"{ALERTMANAGER}/api/v2/alerts", [{"labels": {"alertname": "stuck"}}])
+        wait_until(lambda: self.scenario.call("GET", "/api/alerting/delivery-status")["overdue"], 30, "an attempt fails", 0.2)
         self.cluster.sql(NEWER_NOTIFICATIONS)
-        assert {each["state"] for each in self.scene.call("GET", "/api/alerting/notifications")["notifications"]} == {"sent"}
+        assert {each["state"] for each in self.scenario.call("GET", "/api/alerting/notifications")["notifications"]} == {"sent"}
 
     def node_killed(self):
         self.cluster.nodes[0].kill()

@@ -11,25 +11,25 @@ from conftest import begin_step, finish
     ("zh_CN", ["--language", "de"], "Aufruf:"),
     ("de", ["--language", "en"], "Usage:"),
 ])
-def test_the_language_is_the_desktops_unless_another_is_asked_for(console, desktop, arguments, word):
+def test_the_language_defaults_to_the_desktop_language(console, desktop, arguments, word):
     assert word in console(*arguments, "--help", language=desktop).stdout
 
 
-def test_qt_speaks_the_language_too(console):
+def test_qt_texts_are_translated_too(console):
     assert "Unbekannte Option" in console("--language", "de", "--nothing").stderr
 
 
-def test_a_language_that_there_is_not_is_said(console):
+def test_an_unknown_language_is_reported(console):
     done = console("--language", "tlh")
     assert done.returncode == 1 and '--language is "tlh", expected one of en, de' in done.stderr
 
 
-def test_the_window_speaks_the_language(console, node, tmp_path):
+def test_the_window_is_translated(console, node, tmp_path):
     (tmp_path / "wrong").write_text("not this one")
     done = console("--language", "de", "--connect", node.url, "--user", "admin", "--password-file", tmp_path / "wrong", "--picture", tmp_path / "page.png")
     assert done.stderr == "metrics-dashboard-console: Benutzername oder Passwort ist falsch.\n"
 
 
-@pytest.mark.parametrize("language, refusal", [("de", "url: unbekannter Parameter „text“; erwartet wird sslmode"), ("zh-CN", "url：未知的参数“text”，应为 sslmode")])
-def test_a_refusal_of_the_node_is_in_the_language(node, tmp_path, language, refusal):
-    finish(begin_step("database", "aRefusalIsInTheReadersLanguage", node, tmp_path, MDASH_LANGUAGE=language, MDASH_REFUSAL=refusal))
+@pytest.mark.parametrize("language, rejection", [("de", "url: unbekannter Parameter „text“; erwartet wird sslmode"), ("zh-CN", "url：未知的参数“text”，应为 sslmode")])
+def test_a_server_error_is_translated(node, tmp_path, language, rejection):
+    finish(begin_step("database", "aServerErrorIsShownInTheUsersLanguage", node, tmp_path, MDASH_LANGUAGE=language, MDASH_REFUSAL=rejection))

@@ -35,8 +35,8 @@ def test_a_licence_is_installed_once_although_the_node_dies(site, tmp_path):
     assert [each["act"] for each in site.api()("GET", "/api/licensing/history").json()["events"]] == ["removed", "installed"]
 
 
-def test_a_renamed_site_asks_by_file(site, tmp_path):
+def test_a_renamed_site_requests_a_licence_by_file(site, tmp_path):
     assert site.api()("POST", "/api/licensing/token", json={"token": issue(OLD, days=365)}).ok
     site.stop()
     site.settings["server.root_url"] = "http://new.example/"
-    finish(begin("aRenamedSiteAsksByFile", site.start(), tmp_path))
+    finish(begin("aRenamedSiteRequestsALicenceByFile", site.start(), tmp_path))

@@ -31,7 +31,7 @@ def test_it_shows_a_cluster(root, node, tmp_path):
     assert (tmp_path / "page.png").read_bytes().startswith(b"\x89PNG")
 
 
-def test_it_holds_nothing_of_the_node_and_the_same_as_the_installed_component(root, tmp_path):
+def test_it_has_no_server_files_and_matches_the_installed_component(root, tmp_path):
     run("cmake", "--install", BUILD, "--component", "console", "--prefix", tmp_path / "usr")
     packed, installed = ({str(path.relative_to(top)) for path in top.rglob("*") if path.is_file()} for top in (root, tmp_path))
     assert packed - installed == {"DEBIAN/control", "DEBIAN/md5sums"} and installed <= packed
@@ -50,14 +50,14 @@ def test_it_depends_on_each_library_that_it_links(root):
 
 
 @pytest.mark.parametrize("file", [f"man/man1/{NAME}.1", f"bash-completion/completions/{NAME}", f"zsh/vendor-completions/_{NAME}"])
-def test_manual_and_completions_know_every_option_and_page(root, file):
+def test_man_page_and_completions_list_every_option_and_page(root, file):
     usage = run(root / "usr/bin" / NAME, "--help")
     words = re.findall(r"--[a-z-]+", usage) + re.search(r"--page PAGE +(.*)", usage)[1].split(", ")
     text = (root / "usr/share" / file).read_text().replace("\\-", "-")
     assert len(words) > 15 and [word for word in words if word not in text] == []
 
 
-def test_desktops_accept_its_files(root):
+def test_its_desktop_files_are_valid(root):
     share = root / "usr/share"
     assert run("desktop-file-validate", share / f"applications/{NAME}.desktop") == ""
     run("appstreamcli", "validate", "--no-net", *share.glob("metainfo/*.xml"))

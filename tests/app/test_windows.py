@@ -18,13 +18,13 @@ def begin(step, node, home):
     return begin_step("windows", step, node, home, MDASH_NOBODY=f"http://127.0.0.1:{free_port()}", MDASH_RENEW=str(home / "renew"))
 
 
-@pytest.mark.parametrize("step", ["aProfileIsTestedAndOpened_withoutAKeychain", "anEndedSessionAsksInPlace", "theNodesGuardProduction"])
+@pytest.mark.parametrize("step", ["aProfileIsTestedAndOpened_withoutAKeychain", "anExpiredSessionPromptsInTheWindow", "theNodesEnforceTheProductionGuard"])
 def test_step(node, api, tmp_path, step):
     finish(begin(step, node, tmp_path))
 
 
-def test_production_asks_why_and_the_audit_log_has_the_reason(node, api, tmp_path):
-    finish(begin("productionAsksWhy", node, tmp_path))
+def test_production_requires_a_reason_and_the_audit_log_records_it(node, api, tmp_path):
+    finish(begin("productionRequiresAReason", node, tmp_path))
     events = api("GET", "/api/audit").json()["events"]
     assert [(each["result"], each["reason"]) for each in events if each["action"].endswith("/disable")] == [("ok", "Ticket <b>4711</b>")]
 
@@ -33,7 +33,7 @@ def test_the_audit_log(node, api, tmp_path):
     account = api("POST", "/api/serviceaccounts", json={"name": "many", "role": "Admin"}).json()
     token = api("POST", f"/api/serviceaccounts/{account['id']}/tokens", json={"name": "many"}).json()["key"]
 
-    def sign(request):  # spares hashing a password each time
+    def sign(request):  # avoids hashing a password for each request
         request.headers["Authorization"] = f"Bearer {token}"
         return request
 

@@ -1,5 +1,6 @@
-// The pages Users, Teams, Sessions and Service accounts against real nodes, which test_access.py fills, kills and looks at afterwards.
-#include "client/wholefile.h"
+// The Users, Teams, Sessions and Service accounts pages against real nodes. test_access.py seeds and kills the nodes, and checks the
+// results.
+#include "client/fileio.h"
 #include "pages/access/usersfile.h"
 #include "pages/access/userspage.h"
 #include "windowkit.h"
@@ -16,7 +17,7 @@ using namespace mdash::console;
 
 namespace {
 
-/// A console that shows one page, with a tester on each of its models.
+/// A console that shows one page, with a model tester on each of its models.
 struct OnPage
 {
     explicit OnPage(const QString &id, bool testsModels = true, Environment environment = Environment::None)
@@ -50,7 +51,7 @@ struct OnPage
     {
         return part<Field>(page, [&name](const Field &each) { return each.isVisible() && each.accessibleName() == name; });
     }
-    /// Types into the fields of the open form, and ends with Enter.
+    /// Types into the fields of the open form, then presses Enter.
     void fill(const QList<std::pair<QString, QString>> &values) const
     {
         for (const auto &[name, value] : values) {
@@ -63,22 +64,23 @@ struct OnPage
     {
         return part<QAction>(page, [&text](const QAction &each) { return each.text() == text; });
     }
-    /// Waits for a question, and says yes with the button @p act.
-    void confirm(const QString &act) const
+    /// Waits for a confirmation prompt and accepts it with the named button.
+    void confirm(const QString &actionText) const
     {
-        QTRY_VERIFY_WITH_TIMEOUT(std::ranges::any_of(page.findChildren<QPushButton *>(),
-                                                     [&act](const QPushButton *each) { return each->isVisible() && each->text() == act; }),
-                                 15'000);
-        press(page, act);
+        QTRY_VERIFY_WITH_TIMEOUT(
+            std::ranges::any_of(page.findChildren<QPushButton *>(),
+                                [&actionText](const QPushButton *each) { return each->isVisible() && each->text() == actionText; }),
+            15'000);
+        press(page, actionText);
     }
-    /// What somebody else does meanwhile.
-    void order(const QByteArray &method, const QString &path, const std::string &body = "{}") const
+    /// Simulates a concurrent change by another user.
+    void submit(const QByteArray &method, const QString &path, const std::string &body = "{}") const
     {
-        const auto answer = std::make_shared<std::optional<Result<ApiAnswer>>>();
-        console.cluster->client().send(ApiCall::order(method, path, body), &page,
-                                       [answer](const Result<ApiAnswer> &heard) { *answer = heard; });
-        QTRY_VERIFY_WITH_TIMEOUT(*answer, 15'000);
-        QVERIFY(**answer);
+        const auto response = std::make_shared<std::optional<Result<ApiResponse>>>();
+        console.cluster->client().send(ApiCall::submit(method, path, body), &page,
+                                       [response](const Result<ApiResponse> &received) { *response = received; });
+        QTRY_VERIFY_WITH_TIMEOUT(*response, 15'000);
+        QVERIFY(**response);
     }
     [[nodiscard]] UsersPage &users() const { return dynamic_cast<UsersPage &>(page); }
 
@@ -88,12 +90,12 @@ struct OnPage
     std::vector<std::unique_ptr<QAbstractItemModelTester>> testers;
 };
 
-/// What is read of a file with @p bytes: `login/name/role/teams/disabled` of each user, or the error without the file's name.
+/// Parses a file that contains @p bytes. Returns `login/name/role/teams/disabled` for each user, or the error without the file name.
 QString readBack(const QByteArray &bytes)
 {
     const QTemporaryDir folder;
     const QString path = folder.filePath(u"users.csv"_s);
-    const auto file = writeWhole(path, bytes.toStdString()).and_then([&path] { return readUsersFile(path); });
+    const auto file = writeAtomically(path, bytes.toStdString()).and_then([&path] { return readUsersFile(path); });
     if (!file)
         return QString(file.error().detail).remove(path);
     QStringList users;
@@ -105,7 +107,8 @@ QString readBack(const QByteArray &bytes)
 
 } // namespace
 
-#define WAIT_NOT_TO_SEE(window, text) QTRY_VERIFY2_WITH_TIMEOUT(!seenIn(window).contains(text), qPrintable(seenIn(window)), 15'000)
+#define WAIT_NOT_TO_SEE(window, text)                                                                                                      \
+    QTRY_VERIFY2_WITH_TIMEOUT(!visibleText(window).contains(text), qPrintable(visibleText(window)), 15'000)
 
 class tst_Access : public QObject
 {
@@ -114,7 +117,7 @@ class tst_Access : public QObject
 private Q_SLOTS:
     void initTestCase() { prepareApplication(); }
 
-    void filesAreReadAsPeopleSaveThem()
+    void userFilesAreReadInCommonFormats()
     {
         const QString both = u"ana/López, Ana/Admin/sre+db/ kim/Jürgen \"K\"/Viewer//off"_s;
         const QString plain =
@@ -129,10 +132,10 @@ private Q_SLOTS:
         QCOMPARE(readBack(usersCsvOf({{.login = u"ana"_s, .name = u"'=1+1\n\"x\""_s}})), u"ana/'=1+1\n\"x\"///"_s);
 
         QCOMPARE(readBack("login,role\nana,Boss"), u": Line 2: role is “Boss”, expected Viewer, Editor, Admin, None."_s);
-        QCOMPARE(readBack("login\nana\nAna"), u": Line 3: ana is in line 2 already."_s);
-        QCOMPARE(readBack("login,name\nana,López, Ana"), u": Line 2: the number of cells is 3, expected 2."_s);
+        QCOMPARE(readBack("login\nana\nAna"), u": Line 3: ana is already on line 2."_s);
+        QCOMPARE(readBack("login,name\nana,López, Ana"), u": Line 2: expected 2 columns, found 3."_s);
         QCOMPARE(readBack("Staff\nlogin,name\nana,\"Ana\nkim,Kim"), u": Line 3: a quotation mark is never closed."_s);
-        QVERIFY(readBack("ana,Ana").contains(u"names the columns"_s));
+        QVERIFY(readBack("ana,Ana").contains(u"a header row"_s));
         QVERIFY(readBack(QByteArray(9 << 20, 'x')).contains(u"8 MiB"_s));
     }
 
@@ -149,14 +152,14 @@ private Q_SLOTS:
         on.select(u"Users"_s, {u"admin"_s, u"ana"_s, u"kim"_s});
         on.action(u"Set role: Editor"_s).trigger();
         WAIT_TO_SEE(on.page, u"kim|Role in Main Org.: Viewer → Editor|Not applied yet.|"_s);
-        savePictures(on.window, u"access-question"_s);
+        saveScreenshots(on.window, u"access-question"_s);
         press(on.page, u"Cancel"_s);
-        QVERIFY(!seenIn(on.page).contains(u"Editor"_s));
+        QVERIFY(!visibleText(on.page).contains(u"Editor"_s));
         on.action(u"Set role: Editor"_s).trigger();
         on.confirm(u"Apply 3 changes"_s);
         WAIT_TO_SEE(on.page, u"Changes failed: 1.</b> Changes applied: 2."_s); // the last admin keeps the role
         WAIT_TO_SEE(on.page, u"kim@example.org|Editor|Active|"_s);
-        savePictures(on.window, u"access-plan"_s);
+        saveScreenshots(on.window, u"access-plan"_s);
         press(on.page, u"Undo"_s);
         WAIT_NOT_TO_SEE(on.page, u"|Editor|Active|"_s);
 
@@ -184,15 +187,15 @@ private Q_SLOTS:
         press(on.page, u"Add member…"_s);
         on.fill({{u"E-mail or login"_s, u"kim@example.org"_s}});
         WAIT_TO_SEE(on.page, u"kim|<h1>Kim</h1>|Viewer|"_s);
-        savePictures(window, u"access-organisations"_s);
+        saveScreenshots(window, u"access-organisations"_s);
         const QString id = part<RowsView>(on.page, u"Organisations"_s).selectedKeys().value(0);
         press(on.page, u"Add organisation…"_s);
         on.field(u"Name"_s).insert(u"Half typed"_s);
 
-        on.order("POST", u"/api/user/using/"_s + id); // as a browser would
+        on.submit("POST", u"/api/user/using/"_s + id); // as a browser would
         window.go(u"teams"_s);
         WAIT_TO_SEE(window, u"sre|"_s);
-        on.order("POST", u"/api/user/using/1"_s);
+        on.submit("POST", u"/api/user/using/1"_s);
 
         const auto choose = [&button](const QString &entry) {
             const auto isListed = [&] {
@@ -207,10 +210,10 @@ private Q_SLOTS:
         press(window, u"Discard and switch"_s); // which deletes on.page
         QCOMPARE(button.text(), u"Staging"_s);
         QTRY_COMPARE_WITH_TIMEOUT(window.page(u"teams"_s)->progress(), Page::Progress::Ready, 15'000);
-        QVERIFY(!seenIn(window).contains(u"sre|"_s));
+        QVERIFY(!visibleText(window).contains(u"sre|"_s));
         QCOMPARE(on.console.cluster->client().socketRequest(u"/"_s).rawHeader("X-Grafana-Org-Id"), id.toUtf8());
 
-        on.console.cluster->client().send(ApiCall::order("POST", u"/api/teams"_s, R"({"name":"staged"})"), this, [](const auto &) {});
+        on.console.cluster->client().send(ApiCall::submit("POST", u"/api/teams"_s, R"({"name":"staged"})"), this, [](const auto &) {});
         choose(u"Main Org. (Admin)"_s);
         WAIT_TO_SEE(window, u"sre|"_s);
         window.visit({.page = u"organisations"_s, .object = u"Staging"_s});
@@ -221,7 +224,7 @@ private Q_SLOTS:
         WAIT_NOT_TO_SEE(window, u"Staging|"_s);
     }
 
-    void anAdminOfTheOrganisationSeesWhatIsNotPermitted()
+    void anOrganisationAdminSeesWhichActionsAreNotPermitted()
     {
         const OnPage on(u"users"_s);
         WAIT_TO_SEE(on.page, u"kim|"_s);
@@ -245,10 +248,10 @@ private Q_SLOTS:
         WAIT_TO_SEE(on.page, u"“not-an-email” is not a valid e-mail address."_s);
         QCOMPARE(on.console.cluster->jobs().all().size(), 0U);
         QCOMPARE(on.page.unsavedChanges(), QStringList{u"New user"_s});
-        savePictures(on.window, u"access-invalid"_s);
+        saveScreenshots(on.window, u"access-invalid"_s);
         on.fill({{u"E-mail"_s, u""_s}});
         WAIT_TO_SEE(on.page, u"already exists"_s);
-        savePictures(on.window, u"access-new-user"_s);
+        saveScreenshots(on.window, u"access-new-user"_s);
         on.fill({{u"Login"_s, u"noor+1&%1"_s}});
         WAIT_TO_SEE(on.page, u"noor+1&%1|Noor|"_s);
 
@@ -268,7 +271,7 @@ private Q_SLOTS:
         on.fill({{u"Find a folder or dashboard"_s, u"latency"_s}});
         WAIT_TO_SEE(on.page, u"Permission on Production / Latency: Admin."_s);
         WAIT_TO_SEE(on.page, u"Admin|The team sre|The folder Production|"_s);
-        savePictures(on.window, u"access-permission"_s);
+        saveScreenshots(on.window, u"access-permission"_s);
 
         on.openTab(u"Organisations"_s);
         press(on.page, u"Add…"_s);
@@ -290,30 +293,30 @@ private Q_SLOTS:
         const OnPage on(u"users"_s);
         WAIT_TO_SEE(on.page, u"kim|"_s);
         const QString file = on.console.folder.filePath(u"users.csv"_s);
-        QVERIFY(writeWhole(file, "Login;Teams\numa;nope\n"));
+        QVERIFY(writeAtomically(file, "Login;Teams\numa;nope\n"));
         on.users().importFrom(file);
         WAIT_TO_SEE(on.page, u"Line 2: there is no team"_s);
 
-        QVERIFY(writeWhole(file, "Login;Name;Role;Teams;State;Phone\numa;=1+1;editor;SRE;disabled;1\nANA;Ana L.;;;;2\n"));
+        QVERIFY(writeAtomically(file, "Login;Name;Role;Teams;State;Phone\numa;=1+1;editor;SRE;disabled;1\nANA;Ana L.;;;;2\n"));
         on.users().importFrom(file);
         WAIT_TO_SEE(on.page, u"Ignored columns: Phone."_s);
         on.select(u"Users"_s, {u"kim"_s});
-        press(on.page, u"Sign out everywhere"_s); // does not wait behind the pending changes, or apply them
+        press(on.page, u"Sign out everywhere"_s); // neither waits for the pending changes nor applies them
         WAIT_TO_SEE(on.page, u"Done.</b> kim: Sign out everywhere"_s);
         WAIT_TO_SEE(on.page, u"Pending changes: 2."_s);
         QCOMPARE(on.page.unsavedChanges(), QStringList{u"Pending changes: 2"_s});
-        savePictures(on.window, u"access-pending"_s);
+        saveScreenshots(on.window, u"access-pending"_s);
         press(on.page, u"Apply changes"_s);
         WAIT_TO_SEE(on.page, u"uma|=1+1||Editor|Disabled|"_s);
         WAIT_TO_SEE(on.page, u"ana|Ana L.|ana@example.org|"_s);
 
         on.users().exportTo(file);
         WAIT_TO_SEE(on.page, u"Users exported to"_s);
-        QVERIFY(readSmall(file).value_or(QByteArray()).contains("\"uma\",\"'=1+1\",\"\",\"Editor\",\"disabled\",\"false\",\"\"\r\n"));
+        QVERIFY(readSmallFile(file).value_or(QByteArray()).contains("\"uma\",\"'=1+1\",\"\",\"Editor\",\"disabled\",\"false\",\"\"\r\n"));
         on.users().importFrom(file);
         WAIT_TO_SEE(on.page, u"Changes that it requires: 0."_s);
 
-        QVERIFY(writeWhole(file, "Login;Role\nwrong;\numa;Admin\n"));
+        QVERIFY(writeAtomically(file, "Login;Role\nwrong;\numa;Admin\n"));
         on.users().importFrom(file);
         WAIT_TO_SEE(on.page, u"Pending changes: 2."_s);
         press(on.page, u"Apply changes"_s);
@@ -324,7 +327,7 @@ private Q_SLOTS:
         WAIT_TO_SEE(on.page, u"uma|=1+1||Editor|"_s);
     }
 
-    void aTeamIsMadeFilledAndDeleted()
+    void aTeamIsCreatedFilledAndDeleted()
     {
         const OnPage on(u"teams"_s);
         WAIT_TO_SEE(on.page, u"sre|"_s);
@@ -336,14 +339,14 @@ private Q_SLOTS:
         on.confirm(u"Apply 2 changes"_s);
         WAIT_TO_SEE(on.page, u"No user in this organisation has the login late."_s);
         const std::string late = R"({"login":"late","password":"a-password"})";
-        on.console.cluster->client().send(ApiCall::order("POST", u"/api/admin/users"_s, late), this,
-                                          [&on](const Result<ApiAnswer> &) { press(on.page, u"Retry"_s); });
+        on.console.cluster->client().send(ApiCall::submit("POST", u"/api/admin/users"_s, late), this,
+                                          [&on](const Result<ApiResponse> &) { press(on.page, u"Retry"_s); });
         WAIT_TO_SEE(on.page, u"late|||Member|"_s);
 
         on.select(u"Details: Members"_s, {u"late"_s});
         on.action(u"Make admin"_s).trigger();
         WAIT_TO_SEE(on.page, u"late|||Admin|"_s);
-        savePictures(on.window, u"access-teams"_s);
+        saveScreenshots(on.window, u"access-teams"_s);
         on.action(u"Remove from team"_s).trigger();
         WAIT_NOT_TO_SEE(on.page, u"late|||"_s);
         press(on.page, u"Undo"_s);
@@ -362,17 +365,17 @@ private Q_SLOTS:
         WAIT_TO_SEE(on.page, u"Admin|The team sre|"_s);
         on.openTab(u"Content"_s);
         WAIT_TO_SEE(on.page, u"Production|Admin|The folder and its contents|"_s);
-        savePictures(on.window, u"access-grants"_s);
+        saveScreenshots(on.window, u"access-grants"_s);
     }
 
-    void anEditMeetsAnotherAndIsUndone()
+    void anEditConflictsWithAnotherAndIsUndone()
     {
         const OnPage on(u"teams"_s);
         on.page.showObject(u"web"_s);
         WAIT_TO_SEE(on.page, u"admin|"_s);
         const QString team = u"/api/teams/"_s + part<RowsView>(on.page, u"Teams"_s).selectedKeys().value(0);
         press(on.page, u"Edit team…"_s);
-        on.order("PUT", team, R"({"name":"<i>theirs</i>","email":"new@example.org"})");
+        on.submit("PUT", team, R"({"name":"<i>theirs</i>","email":"new@example.org"})");
         on.fill({{u"Name"_s, u"mine"_s}});
         WAIT_TO_SEE(on.page, u"Name was changed by someone else from “web” to “&lt;i&gt;theirs&lt;/i&gt;”."_s);
         press(on.page, u"Save"_s);
@@ -381,48 +384,48 @@ private Q_SLOTS:
         WAIT_TO_SEE(on.page, u"web|new@example.org|"_s);
         on.openTab(u"History"_s);
         WAIT_TO_SEE(on.page, u"|admin renamed the team mine to web|"_s);
-        savePictures(on.window, u"access-history"_s);
+        saveScreenshots(on.window, u"access-history"_s);
         press(on.page, u"Show in the audit log"_s);
-        QCOMPARE(on.window.address().page, u"audit"_s);
+        QCOMPARE(on.window.url().page, u"audit"_s);
     }
 
-    void productionWantsTheNumberOfWhatIsDeleted()
+    void deletingInProductionRequiresTypingTheCount()
     {
         const OnPage on(u"teams"_s, true, Environment::Production);
         WAIT_TO_SEE(on.page, u"old 2|"_s);
         on.select(u"Teams"_s, {u"old 1"_s});
         press(on.page, u"Delete…"_s);
-        WAIT_TO_SEE(on.page, u"Members: admin. This is production: type old 1 to continue"_s);
+        WAIT_TO_SEE(on.page, u"Members: admin. This is a production cluster. Type old 1 to confirm"_s);
         on.select(u"Teams"_s, {u"old 1"_s, u"old 2"_s});
         press(on.page, u"Delete…"_s);
-        WAIT_TO_SEE(on.page, u"type 2 to continue"_s);
+        WAIT_TO_SEE(on.page, u"Type 2 to confirm"_s);
         on.fill({{u"Name to confirm"_s, u"old 1"_s}});
-        WAIT_TO_SEE(on.page, u"type 2 to continue"_s);
-        savePictures(on.window, u"access-destroy"_s);
+        WAIT_TO_SEE(on.page, u"Type 2 to confirm"_s);
+        saveScreenshots(on.window, u"access-destroy"_s);
         on.fill({{u"Name to confirm"_s, u"2"_s}});
-        WAIT_TO_SEE(on.window, u"Your change waits"_s);
+        WAIT_TO_SEE(on.window, u"Your change has not been applied yet"_s);
         enter(on.window, u"reason"_s, u"Tidying up"_s);
         WAIT_TO_SEE(on.page, u"Done.</b> Changes applied: 2."_s);
     }
 
-    void changesOfTheAuditLogAreReverted()
+    void changesInTheAuditLogAreReverted()
     {
         const OnPage on(u"audit"_s, false);
         auto &events = part<RowsView>(on.page, u"Audit log"_s);
         for (const QString &line : qEnvironmentVariable("MDASH_REVERTS").split(u'\n')) {
             const QString outcome = line.section(u' ', 1);
             QTRY_VERIFY_WITH_TIMEOUT(events.selectKey(line.section(u' ', 0, 0)), 15'000);
-            QVERIFY2(on.action(u"Revert…"_s).isEnabled() != outcome.isEmpty(), qPrintable(seenIn(on.page)));
+            QVERIFY2(on.action(u"Revert…"_s).isEnabled() != outcome.isEmpty(), qPrintable(visibleText(on.page)));
             if (outcome.isEmpty())
                 continue;
             press(on.page, u"Revert…"_s);
-            savePictures(on.window, u"audit-revert"_s);
+            saveScreenshots(on.window, u"audit-revert"_s);
             press(on.page, u"Revert"_s);
             WAIT_TO_SEE(on.page, outcome);
         }
     }
 
-    void aDeletedDashboardComesBackWithItsFolder()
+    void aDeletedDashboardIsRestoredWithItsFolder()
     {
         const OnPage on(u"audit"_s, false);
         QTRY_VERIFY_WITH_TIMEOUT(part<RowsView>(on.page, u"Audit log"_s).selectKey(qEnvironmentVariable("MDASH_EVENT")), 15'000);
@@ -443,7 +446,7 @@ private Q_SLOTS:
         press(on.page, u"Sign out everywhere"_s);
         WAIT_NOT_TO_SEE(on.page, u"kim|Firefox"_s);
         on.select(u"Sessions"_s, {u"ana"_s});
-        savePictures(on.window, u"access-sessions"_s);
+        saveScreenshots(on.window, u"access-sessions"_s);
         press(on.page, u"Revoke session"_s);
         WAIT_NOT_TO_SEE(on.page, u"|Firefox"_s);
     }
@@ -459,7 +462,7 @@ private Q_SLOTS:
         on.field<QComboBox>(u"Expiry"_s).setCurrentIndex(2);
         on.fill({{u"Name"_s, u"ci"_s}});
         WAIT_TO_SEE(on.page, u"|1|Expires in 6 d 23 h|"_s);
-        savePictures(on.window, u"access-token"_s);
+        saveScreenshots(on.window, u"access-token"_s);
         const QLineEdit &key = on.field(u"Token"_s);
         press(on.page, u"Copy token"_s);
         QVERIFY(key.text().size() > 30 && QGuiApplication::clipboard()->text() == key.text());
@@ -488,7 +491,7 @@ private Q_SLOTS:
         QCOMPARE(users.currentIndex().siblingAtColumn(3).data().toString(), u"Editor"_s);
 
         QVERIFY(part<QLabel>(on.page, [](const QLabel &each) { return each.text().contains(u"reloaded every 30 s"_s); }).isVisible());
-        on.order("POST", u"/api/admin/users"_s, R"({"login":"late","password":"a-password"})");
+        on.submit("POST", u"/api/admin/users"_s, R"({"login":"late","password":"a-password"})");
         press(on.page, u"Reload now"_s);
         QTRY_COMPARE_WITH_TIMEOUT(users.model()->rowCount(), 5102, 60000);
         QCOMPARE(users.currentIndex().data().toString(), u"u5100"_s);
@@ -504,10 +507,10 @@ private Q_SLOTS:
         const QString login = qEnvironmentVariable("MDASH_LOGIN");
         on.fill({{u"Login"_s, login}, {u"Name"_s, u"Typed"_s}, {u"Password"_s, password}});
         WAIT_TO_SEE(on.page, login + u"|Typed||Editor|"_s);
-        QVERIFY(!seenIn(on.page).contains(u"New user"_s));
+        QVERIFY(!visibleText(on.page).contains(u"New user"_s));
     }
 
-    void aPlanGoesOnWhileTheNodeDies()
+    void aPlanContinuesWhileTheNodeDies()
     {
         const OnPage on(u"teams"_s);
         WAIT_TO_SEE(on.window, u"2 of 2 up"_s);
@@ -518,7 +521,7 @@ private Q_SLOTS:
         WAIT_TO_SEE(on.page, u"Done.</b> Changes applied: 3."_s);
     }
 
-    void aTokenIsMadeWhileTheNodeDies()
+    void aTokenIsCreatedWhileTheNodeDies()
     {
         const OnPage on(u"service-accounts"_s);
         WAIT_TO_SEE(on.window, u"2 of 2 up"_s);
@@ -527,7 +530,7 @@ private Q_SLOTS:
         press(on.page, u"Add token…"_s);
         on.fill({{u"Name"_s, u"ci"_s}});
         WAIT_TO_SEE(on.page, u"Copy the token ci now"_s);
-        QVERIFY(writeWhole(qEnvironmentVariable("MDASH_KEY"), on.field(u"Token"_s).text().toStdString()));
+        QVERIFY(writeAtomically(qEnvironmentVariable("MDASH_KEY"), on.field(u"Token"_s).text().toStdString()));
     }
 };
 

@@ -1,4 +1,4 @@
-// The pages of alerting, used as a person does. test_alerting.py sets the scene, and looks at what the nodes stored.
+// The alerting pages, driven as by a user. test_alerting.py sets up the data and checks what the nodes stored.
 #include "keyboardreach.h"
 #include "models/alertingrows.h"
 #include "pages/alerting/rules/alertrulerows.h"
@@ -21,7 +21,7 @@ using namespace mdash::console;
 
 namespace {
 
-/// A console on one page, with a tester on each model of the pages of alerting.
+/// A console that shows one page, with a model tester on each model of the alerting pages.
 struct Opened : Started
 {
     explicit Opened(const QString &id) : Started({.name = u"lab"_s, .nodes = {nodeUrl()}}, id), window(cluster->window())
@@ -41,7 +41,7 @@ struct Opened : Started
     std::vector<std::unique_ptr<QAbstractItemModelTester>> testers;
 };
 
-/// Selects the first row with a cell that is @p text.
+/// Selects the first row that has a cell equal to @p text.
 bool choose(const QWidget &page, const QString &table, const QString &text)
 {
     auto &view = part<RowsView>(page, table);
@@ -87,21 +87,22 @@ void fill(const QWidget &page, const QString &name, const QString &text)
     part<QLineEdit>(page, name).setText(text);
 }
 
-/// Another writer replaces a text in the routing document. False if that was not stored.
-bool changeMeanwhile(const Opened &console, const QByteArray &before, const QByteArray &after)
+/// Replaces a text in the routing document, as another writer would. Returns false if the change was not stored.
+bool changeConcurrently(const Opened &console, const QByteArray &before, const QByteArray &after)
 {
     const QString path = u"/api/alertmanager/grafana/config/api/v1/alerts"_s;
     ClusterClient &client = console.cluster->client();
     std::optional<bool> isStored;
     QObject context;
-    client.send({.path = path}, &context, [&](const Result<ApiAnswer> &read) {
-        const std::string body = read.value_or(ApiAnswer()).body.replace(before, after).toStdString();
-        client.send(ApiCall::order("POST", path, body), &context, [&](const Result<ApiAnswer> &answer) { isStored = answer.has_value(); });
+    client.send({.path = path}, &context, [&](const Result<ApiResponse> &read) {
+        const std::string body = read.value_or(ApiResponse()).body.replace(before, after).toStdString();
+        client.send(ApiCall::submit("POST", path, body), &context,
+                    [&](const Result<ApiResponse> &response) { isStored = response.has_value(); });
     });
     return QTest::qWaitFor([&] { return isStored.has_value(); }, 15'000) && *isStored;
 }
 
-#define WAIT_UNTIL(condition) QTRY_VERIFY2_WITH_TIMEOUT(condition, qPrintable(seenIn(page)), 15'000)
+#define WAIT_UNTIL(condition) QTRY_VERIFY2_WITH_TIMEOUT(condition, qPrintable(visibleText(page)), 15'000)
 
 } // namespace
 
@@ -125,12 +126,12 @@ private Q_SLOTS:
         WAIT_TO_SEE(page, u"|1/1|"_s);
         WAIT_TO_SEE(page, u"|node-"_s);
         QTRY_COMPARE(badge, u"2"_s);
-        savePictures(console.window, u"alert-rules"_s);
+        saveScreenshots(console.window, u"alert-rules"_s);
         showTab(page, u"History"_s);
         WAIT_TO_SEE(page, u"|Firing|host=a, team=db|A=9, B=9, C=1|Normal|"_s);
         const auto &timeline = part<QWidget>(page, [](const QWidget &each) { return each.inherits("mdash::console::StateTimeline"); });
-        QVERIFY(timeline.isVisible() && timeline.accessibleDescription().startsWith("Instances: 1. Changes of state: 1."_L1));
-        WAIT_UNTIL(seenIn(page).contains(QRegularExpression(uR"(\|1/1\|Ops › cpu\|0\|.*\|\d+ ms\|in [\d.]+ s\|)"_s)));
+        QVERIFY(timeline.isVisible() && timeline.accessibleDescription().startsWith("Instances: 1. State changes: 1."_L1));
+        WAIT_UNTIL(visibleText(page).contains(QRegularExpression(uR"(\|1/1\|Ops › cpu\|0\|.*\|\d+ ms\|in [\d.]+ s\|)"_s)));
         auto &grouping = part<QComboBox>(page, u"Grouping"_s);
         for (const auto &[choice, group] :
              {std::pair(u"By data source"_s, u"Firing|PROM (100)|"_s), std::pair(u"By state"_s, u"|Firing (2)|"_s),
@@ -139,7 +140,7 @@ private Q_SLOTS:
             WAIT_TO_SEE(page, group);
             QCOMPARE(part<RowsView>(page, u"Alert rules"_s).selectedKeys(), QStringList{u"cpu"_s});
         }
-        savePictures(console.window, u"alert-history"_s);
+        saveScreenshots(console.window, u"alert-history"_s);
         grouping.setCurrentIndex(0);
         showTab(page, u"Notifications"_s);
         WAIT_TO_SEE(page, u"ops|"_s);
@@ -158,7 +159,7 @@ private Q_SLOTS:
         press(page, u"Delete…"_s);
         press(page, u"Delete"_s);
         WAIT_TO_SEE(page, u"Deleted: Memory."_s);
-        QTRY_VERIFY_WITH_TIMEOUT(!seenIn(page).contains("|Memory|"_L1), 15'000);
+        QTRY_VERIFY_WITH_TIMEOUT(!visibleText(page).contains("|Memory|"_L1), 15'000);
         press(page, u"Undo"_s);
         QTRY_VERIFY_WITH_TIMEOUT(choose(page, u"Alert rules"_s, u"Memory"_s), 15'000);
 
@@ -171,11 +172,11 @@ private Q_SLOTS:
         QVERIFY(editor.textCursor().block().text().contains("Mine"_L1));
         retype(editor, u"Mine"_s, u"\"Mine\""_s);
         QCOMPARE(page.unsavedChanges(), QStringList{u"Alert rule Memory"_s});
-        press(page, u"Pause"_s); // a change that the edit does not know of
+        press(page, u"Pause"_s); // a change made after the editor loaded the rule
         WAIT_TO_SEE(page, u"Paused|Memory|"_s);
         press(page, u"Save"_s);
         WAIT_TO_SEE(page, u"isPaused: false → true"_s);
-        savePictures(console.window, u"alert-conflict"_s);
+        saveScreenshots(console.window, u"alert-conflict"_s);
         press(page, u"Overwrite"_s);
         WAIT_TO_SEE(page, u"|Mine|"_s);
     }
@@ -198,12 +199,12 @@ private Q_SLOTS:
         QVERIFY(QGuiApplication::clipboard()->text().startsWith("alertname=<b>CPU</b> & more, "_L1));
         press(page, u"Silence…"_s);
         WAIT_TO_SEE(page, u"Matches one alert now."_s);
-        savePictures(console.window, u"alert-instances"_s);
+        saveScreenshots(console.window, u"alert-instances"_s);
         press(page, u"Go to rule"_s);
         QTRY_COMPARE_WITH_TIMEOUT(part<RowsView>(console.page(u"rules"_s), u"Alert rules"_s).selectedKeys(), QStringList{u"cpu"_s}, 15'000);
     }
 
-    void instancesAreToldApart()
+    void instancesAreDistinguishable()
     {
         const auto instance = [](const char *mode, const QString &state, const AlertLabels &measured) {
             return ListedInstance{.labels = {{"alertname", "CPU"}, {"env", "prod"}, {"grafana_folder", "Ops"}, {"mode", mode}},
@@ -221,7 +222,19 @@ private Q_SLOTS:
                                      u"Firing (No data)|mode=user env=prod|A=1, B=2|Unknown"_s, u"Error|mode=nice env=prod|–|Unknown"_s}));
     }
 
-    void aRuleIsMade()
+    void aRuleIsNotShownAsNormalBeforeItsFirstEvaluation()
+    {
+        RuleListEntry rule;
+        rule.state = u"normal"_s;
+        QCOMPARE(alertRuleRows({rule}, {}).at(0).cells[0].state, State::Ok);
+        rule.notEvaluated = true;
+        QCOMPARE(alertRuleRows({rule}, {}).at(0).cells[0].text, u"Not evaluated yet"_s);
+        QCOMPARE(alertRuleRows({rule}, {}).at(0).cells[0].state, State::Unknown);
+        rule.state = u"paused"_s;
+        QCOMPARE(alertRuleRows({rule}, {}).at(0).cells[0].text, u"Paused"_s);
+    }
+
+    void aRuleIsCreated()
     {
         const Opened console(u"alerting/rules"_s);
         Page &page = console.page(u"rules"_s);
@@ -243,7 +256,7 @@ private Q_SLOTS:
         fill(page, u"Title"_s, QString(191, u'x'));
         press(page, u"Create rule"_s);
         WAIT_TO_SEE(page, u"title has 191 characters"_s);
-        savePictures(console.window, u"alert-new-rule"_s);
+        saveScreenshots(console.window, u"alert-new-rule"_s);
         fill(page, u"Title"_s, u"<i>Little</i> memory"_s);
         press(page, u"Create rule"_s);
         WAIT_TO_SEE(page, u"|<i>Little</i> memory|"_s);
@@ -265,7 +278,7 @@ private Q_SLOTS:
         WAIT_TO_SEE(rules, u"This silences all firing alerts."_s);
         press(rules, u"Create silence"_s);
         WAIT_TO_SEE(rules, u"The value “Disk is full” has no label name."_s);
-        savePictures(console.window, u"alert-silence"_s);
+        saveScreenshots(console.window, u"alert-silence"_s);
         field(rules, u"Label"_s).setText(u"alertname"_s);
         onlyRule.click();
         press(rules, u"Create silence"_s);
@@ -277,14 +290,14 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(choose(page, u"Silences"_s, u"Active"_s), 15'000);
         WAIT_TO_SEE(page, u"Active|Rule: Disk is full, alertname=Disk is full"_s);
         const auto end = [&page] {
-            return part<RowsView>(page, u"Silences"_s).model()->index(0, 4).data(KeyedModel::OrderRole).toLongLong();
+            return part<RowsView>(page, u"Silences"_s).model()->index(0, 4).data(KeyedModel::SortRole).toLongLong();
         };
         const qint64 before = end();
         action(page, u"Extend by a day"_s).trigger();
         QTRY_COMPARE_WITH_TIMEOUT(end(), before + 86'400'000, 15'000);
         press(page, u"Expire…"_s);
         WAIT_TO_SEE(page, u"suppresses them: 1."_s);
-        savePictures(console.window, u"alert-silences"_s);
+        saveScreenshots(console.window, u"alert-silences"_s);
         press(page, u"Expire now"_s);
         WAIT_TO_SEE(page, u"Expired|"_s);
 
@@ -295,7 +308,7 @@ private Q_SLOTS:
         press(page, u"Create silence"_s);
         WAIT_TO_SEE(page, u"is in the past"_s);
         start.setDate({2090, 6, 1});
-        savePictures(console.window, u"alert-silence-later"_s);
+        saveScreenshots(console.window, u"alert-silence-later"_s);
         press(page, u"Create silence"_s);
         WAIT_TO_SEE(page, u"Scheduled|Rule: Disk is full, "_s);
     }
@@ -308,7 +321,7 @@ private Q_SLOTS:
         part<RowsView>(points, u"Contact points"_s).selectAll();
         press(points, u"Test"_s);
         WAIT_TO_SEE(points, u"Test notifications delivered: 1 of 2."_s);
-        savePictures(console.window, u"alert-contact-points"_s);
+        saveScreenshots(console.window, u"alert-contact-points"_s);
 
         console.window.go(u"alerting/policies"_s);
         showTab(policies, u"Mute timings"_s);
@@ -325,10 +338,10 @@ private Q_SLOTS:
         QCOMPARE(tree.index(0, 0, tree.index(0, 0, tree.index(0, 0))).data().toString(), u"severity = high (matches)"_s);
         QCOMPARE(tree.index(0, 1, tree.index(0, 0)).data().toString(), u"(ops)"_s);
         QCOMPARE(tree.index(0, 5, tree.index(0, 0)).data().toString(), u"(4h)"_s);
-        savePictures(console.window, u"alert-policies"_s);
+        saveScreenshots(console.window, u"alert-policies"_s);
     }
 
-    void aContactPointIsMadeAndChanged()
+    void aContactPointIsCreatedAndChanged()
     {
         const Opened console(u"alerting/contact-points"_s);
         Page &page = console.page(u"contact-points"_s);
@@ -348,25 +361,25 @@ private Q_SLOTS:
         press(page, u"Send a test"_s);
         WAIT_TO_SEE(page, u"Test notifications delivered: 1 of 1."_s);
         press(page, u"Save"_s);
-        WAIT_TO_SEE(page, u"The name ops is taken."_s);
+        WAIT_TO_SEE(page, u"The name ops is already in use."_s);
         fill(page, u"Name"_s, u"<b>chat</b>"_s);
         press(page, u"Save"_s);
-        WAIT_UNTIL(seenIn(page).contains("<b>chat</b>|Webhook|"_L1) && action(page, u"Edit the contact point"_s).isEnabled());
+        WAIT_UNTIL(visibleText(page).contains("<b>chat</b>|Webhook|"_L1) && action(page, u"Edit the contact point"_s).isEnabled());
 
         action(page, u"Edit the contact point"_s).trigger();
         QCOMPARE(field(page, u"Authorization credentials"_s).placeholderText(), u"Stored, and not shown"_s);
         press(page, u"Remove the stored value: Signing secret"_s);
         fill(page, u"Title"_s, u"{{ template \"my.title\" . }}"_s);
-        QVERIFY(changeMeanwhile(console, R"("disableResolveMessage":false)", R"("disableResolveMessage":true)"));
+        QVERIFY(changeConcurrently(console, R"("disableResolveMessage":false)", R"("disableResolveMessage":true)"));
         press(page, u"Save"_s);
         WAIT_TO_SEE(page, u"admin saved a change at"_s);
         WAIT_TO_SEE(page, u"integrations[0].disableResolveMessage: false → true"_s);
-        savePictures(console.window, u"alert-contact-point"_s);
+        saveScreenshots(console.window, u"alert-contact-point"_s);
         press(page, u"Overwrite"_s);
-        WAIT_UNTIL(!seenIn(page).contains("Integration 1"_L1));
+        WAIT_UNTIL(!visibleText(page).contains("Integration 1"_L1));
 
         const qint64 savedAt = QDateTime::currentMSecsSinceEpoch(); // the other writer changed pager, too
-        WAIT_UNTIL(page.answeredAt() > savedAt && choose(page, u"Contact points"_s, u"pager"_s));
+        WAIT_UNTIL(page.respondedAt() > savedAt && choose(page, u"Contact points"_s, u"pager"_s));
         action(page, u"Delete the contact point…"_s).trigger();
         WAIT_TO_SEE(page, u"because it is used by: the policy severity = high."_s);
         action(page, u"Edit the contact point"_s).trigger();
@@ -375,7 +388,7 @@ private Q_SLOTS:
         WAIT_TO_SEE(page, u"on call|Webhook|"_s);
     }
 
-    void aTemplateIsMadeAndDeleted()
+    void aTemplateIsCreatedAndDeleted()
     {
         const Opened console(u"alerting/contact-points"_s);
         Page &page = console.page(u"contact-points"_s);
@@ -390,20 +403,20 @@ private Q_SLOTS:
         WAIT_TO_SEE(page, u"template_files.mine"_s);
         press(page, u"Undo"_s);
         WAIT_TO_SEE(page, u"firing: TestAlert"_s);
-        savePictures(console.window, u"alert-template"_s);
+        saveScreenshots(console.window, u"alert-template"_s);
         press(page, u"Save"_s);
         WAIT_UNTIL(part<RowsView>(page, u"Templates"_s).selectedKeys() == QStringList{u"mine"_s});
 
         markProduction(console.window);
         action(page, u"Delete the template…"_s).trigger();
-        WAIT_TO_SEE(page, u"It is used by: the contact point &lt;b&gt;chat&lt;/b&gt;. This is production: type mine"_s);
+        WAIT_TO_SEE(page, u"It is used by: the contact point &lt;b&gt;chat&lt;/b&gt;. This is a production cluster. Type mine"_s);
         enter(page, u"Name to confirm"_s, u"mine"_s);
-        WAIT_UNTIL(seenIn(page).contains("Deleted: mine."_L1) && !seenIn(page).contains("mine|"_L1));
+        WAIT_UNTIL(visibleText(page).contains("Deleted: mine."_L1) && !visibleText(page).contains("mine|"_L1));
         press(page, u"Undo"_s);
         WAIT_TO_SEE(page, u"mine|{{ define"_s);
     }
 
-    void policiesAndTimingsAreChanged()
+    void policiesAndMuteTimingsAreChanged()
     {
         const Opened console(u"alerting/policies"_s);
         Page &page = console.page(u"policies"_s);
@@ -416,15 +429,15 @@ private Q_SLOTS:
         fill(page, u"Times of day"_s, u"0:00-6:00, 22:00-25:00"_s);
         press(page, u"Save"_s);
         WAIT_TO_SEE(page, u"expected start_time before end_time"_s);
-        savePictures(console.window, u"alert-timing"_s);
+        saveScreenshots(console.window, u"alert-timing"_s);
         fill(page, u"Times of day"_s, u"0:00-6:00"_s);
         press(page, u"Save"_s);
-        WAIT_UNTIL(seenIn(page).contains(u"late|00:00–06:00 · monday:friday|"_s) && action(page, u"Edit mute timing"_s).isEnabled());
+        WAIT_UNTIL(visibleText(page).contains(u"late|00:00–06:00 · monday:friday|"_s) && action(page, u"Edit mute timing"_s).isEnabled());
 
         showTab(page, u"Notification policies"_s);
         auto &tree = part<RowsView>(page, u"Policies"_s);
-        const auto titleAt = [&tree](int place) {
-            return tree.model()->index(place, 0, tree.model()->index(0, 0)).data(Qt::DisplayRole).toString().remove(u" (matches)"_s);
+        const auto titleAt = [&tree](int position) {
+            return tree.model()->index(position, 0, tree.model()->index(0, 0)).data(Qt::DisplayRole).toString().remove(u" (matches)"_s);
         };
         field(page, u"Label"_s).setText(u"team"_s);
         field(page, u"Value"_s).setText(u"web"_s);
@@ -438,8 +451,8 @@ private Q_SLOTS:
         part<QListWidget>(page, u"Mute timings"_s).item(0)->setCheckState(Qt::Checked);
         action(page, u"Move policy up"_s).trigger();
         QCOMPARE(page.unsavedChanges(), QStringList{u"Edit policies"_s});
-        WAIT_TO_SEE(page, u"<b>chat</b>|team=web|1m|2s|4h|muted: late|"_s); // by the draft
-        savePictures(console.window, u"alert-policy"_s);
+        WAIT_TO_SEE(page, u"<b>chat</b>|team=web|1m|2s|4h|muted: late|"_s); // routed by the draft
+        saveScreenshots(console.window, u"alert-policy"_s);
         QVERIFY(tree.selectKey(u"/1/"_s));
         action(page, u"Delete policy…"_s).trigger();
         WAIT_TO_SEE(page, u"or else to ops. Child policies that are also deleted: 1."_s);
@@ -450,17 +463,17 @@ private Q_SLOTS:
         QCOMPARE(titleAt(1), u"team = web"_s);
         press(page, u"Redo"_s);
         QCOMPARE(titleAt(1), u"team =~ db|web"_s);
-        QVERIFY(changeMeanwhile(console, "monday:friday", "monday:thursday")); // another part, so no conflict
+        QVERIFY(changeConcurrently(console, "monday:friday", "monday:thursday")); // a different section, so there is no conflict
         press(page, u"Save"_s);
-        WAIT_UNTIL(!seenIn(page).contains("This is a draft"_L1) && page.unsavedChanges().isEmpty());
+        WAIT_UNTIL(!visibleText(page).contains("This is a draft"_L1) && page.unsavedChanges().isEmpty());
         showTab(page, u"Mute timings"_s);
         WAIT_TO_SEE(page, u"monday:thursday"_s);
 
         action(page, u"Edit mute timing"_s).trigger();
         fill(page, u"Days of the week"_s, u"sunday"_s);
-        QVERIFY(changeMeanwhile(console, "monday:thursday", "sunday")); // as after a save whose answer was lost
+        QVERIFY(changeConcurrently(console, "monday:thursday", "sunday")); // as after a save whose response was lost
         press(page, u"Save"_s);
-        WAIT_UNTIL(!seenIn(page).contains("Period 1"_L1));
+        WAIT_UNTIL(!visibleText(page).contains("Time interval 1"_L1));
     }
 
     void ha()
@@ -472,7 +485,7 @@ private Q_SLOTS:
         WAIT_TO_SEE(page, u"|<b>CPU</b> & more|Firing|ops|Webhook|Delivery unknown|1|"_s);
         WAIT_TO_SEE(page, u"Queued for ops (Webhook)\n"_s);
         WAIT_TO_SEE(page, u"Attempt 1 by node-"_s);
-        savePictures(console.window, u"alert-ha"_s);
+        saveScreenshots(console.window, u"alert-ha"_s);
         action(page, u"Mark as delivered"_s).trigger();
         WAIT_TO_SEE(page, u"All notifications delivered."_s);
         const QString incident = qEnvironmentVariable("MDASH_INCIDENT");
@@ -489,7 +502,7 @@ private Q_SLOTS:
         showTab(page, u"Simulate"_s);
         press(page, u"node-1"_s);
         WAIT_TO_SEE(page, u"would be sent by: node-2, node-3."_s);
-        savePictures(console.window, u"alert-simulation"_s);
+        saveScreenshots(console.window, u"alert-simulation"_s);
         press(page, u"node-2"_s);
         press(page, u"node-3"_s);
         WAIT_TO_SEE(page, u"No node would evaluate rules or send notifications."_s);
@@ -502,14 +515,14 @@ private Q_SLOTS:
         point.setCurrentText(u"pager"_s);
         press(page, u"Send a test from each node"_s);
         WAIT_TO_SEE(page, u"Test notifications delivered: 0 of 3."_s);
-        savePictures(console.window, u"alert-test"_s);
+        saveScreenshots(console.window, u"alert-test"_s);
     }
 
-    void failuresBehindTheFirstPageAreRetriedAndDismissed()
+    void failuresBeyondTheFirstPageAreRetriedAndDismissed()
     {
         const Opened console(u"alerting/contact-points"_s);
         Page &points = console.page(u"contact-points"_s), &page = console.page(u"ha"_s);
-        WAIT_TO_SEE(points, u"ops|Webhook|0 overdue, 2 failed|"_s);
+        WAIT_TO_SEE(points, u"ops|Webhook|2 failed|"_s);
         QVERIFY(choose(points, u"Contact points"_s, u"ops"_s));
         action(points, u"Show problems"_s).trigger();
         WAIT_TO_SEE(page, u"0 notifications pending, 2 failed."_s);
@@ -522,6 +535,7 @@ private Q_SLOTS:
         action(page, u"Dismiss all failed…"_s).trigger();
         press(page, u"Dismiss all"_s);
         WAIT_TO_SEE(page, u"No pending or failed notifications."_s);
+        press(page, u"ops"_s); // removes the filter by contact point
     }
 
     void aNodeIsLost()
@@ -540,7 +554,7 @@ private Q_SLOTS:
         action(policies, u"New mute timing"_s).trigger();
         fill(policies, u"Name"_s, u"survivor"_s);
         const int node = qEnvironmentVariableIntValue("MDASH_NODE_PID");
-        QVERIFY(node > 1 && ::kill(node, SIGSTOP) == 0); // it takes the request, and never answers
+        QVERIFY(node > 1 && ::kill(node, SIGSTOP) == 0); // the node accepts the request but never responds
         press(page, u"Save"_s);
         WAIT_TO_SEE(page, u"|Lag, saved once|"_s);
         console.window.go(u"alerting/policies"_s);
@@ -548,8 +562,8 @@ private Q_SLOTS:
         WAIT_TO_SEE(policies, u"survivor|always|"_s);
 
         console.window.go(u"alerting/ha"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(seenIn(console.page(u"ha"_s)).contains("Down: node-"_L1), 60'000);
-        savePictures(console.window, u"alert-ha-lost"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(visibleText(console.page(u"ha"_s)).contains("Down: node-"_L1), 60'000);
+        saveScreenshots(console.window, u"alert-ha-lost"_s);
     }
 };
 

@@ -1,5 +1,5 @@
-// The pages Dashboards and Data sources against real nodes. test_content.py fills them, and looks at what they stored.
-#include "client/wholefile.h"
+// The Dashboards and Data sources pages against real nodes. test_content.py seeds the nodes and checks what they stored.
+#include "client/fileio.h"
 #include "pages/dashboards/dashboardsharing.h"
 #include "pages/dashboards/dashboardspage.h"
 #include "pages/dashboards/jsoneditor.h"
@@ -24,7 +24,7 @@ using namespace mdash::console;
 
 namespace {
 
-/// A console that shows one page, with a tester on each of its models.
+/// A console that shows one page, with a model tester on each of its models.
 struct ContentConsole : Started
 {
     explicit ContentConsole(const QString &id, Environment environment = Environment::None)
@@ -40,12 +40,12 @@ struct ContentConsole : Started
     {
         part<QTabWidget>(page, [](const QTabWidget &) { return true; }).setCurrentIndex(number);
     }
-    [[nodiscard]] JsonEditor &editor() { return part<JsonEditor>(page, u"JSON of the dashboard"_s); }
+    [[nodiscard]] JsonEditor &editor() { return part<JsonEditor>(page, u"Dashboard JSON"_s); }
     [[nodiscard]] DashboardsPage &dashboards() { return static_cast<DashboardsPage &>(page); }
 
     void retype(const QString &old, const QString &now)
     {
-        QTRY_VERIFY_WITH_TIMEOUT(editor().seek(old, false), 30'000);
+        QTRY_VERIFY_WITH_TIMEOUT(editor().findText(old, false), 30'000);
         QTest::keyClicks(&editor(), now);
     }
     void choose(const QString &field, const QString &text)
@@ -77,20 +77,21 @@ struct ContentConsole : Started
         QApplication::sendEvent(tree().viewport(), &coming);
         QApplication::sendEvent(tree().viewport(), &drop);
     }
-    /// In the test's folder, so that the next program finds them.
+    /// Keeps drafts in the test's directory, so that the next console process finds them.
     void shareDrafts() { QVERIFY(QFile::link(qEnvironmentVariable("MDASH_FILES") + u"/drafts"_s, folder.filePath(u"drafts"_s))); }
     [[nodiscard]] QByteArray draftOnDisk() const
     {
         QDirIterator files(folder.filePath(u"drafts/"_s), {u"*.json"_s}, QDir::Files, QDirIterator::Subdirectories);
-        return files.hasNext() ? readSmall(files.next()).value_or(QByteArray()) : QByteArray();
+        return files.hasNext() ? readSmallFile(files.next()).value_or(QByteArray()) : QByteArray();
     }
-    /// As somebody else would, past the page.
-    void order(const QByteArray &method, const QString &path, const std::string &body = "{}")
+    /// Sends a write request directly, as another user would.
+    void submit(const QByteArray &method, const QString &path, const std::string &body = "{}")
     {
-        const auto answer = std::make_shared<std::optional<Result<ApiAnswer>>>();
-        cluster->client().send(ApiCall::order(method, path, body), &page, [answer](const Result<ApiAnswer> &heard) { *answer = heard; });
-        QTRY_VERIFY_WITH_TIMEOUT(*answer, 30'000);
-        QVERIFY2(**answer, **answer ? "" : qPrintable((*answer)->error().detail));
+        const auto response = std::make_shared<std::optional<Result<ApiResponse>>>();
+        cluster->client().send(ApiCall::submit(method, path, body), &page,
+                               [response](const Result<ApiResponse> &received) { *response = received; });
+        QTRY_VERIFY_WITH_TIMEOUT(*response, 30'000);
+        QVERIFY2(**response, **response ? "" : qPrintable((*response)->error().detail));
     }
 
     MainWindow &window;
@@ -106,26 +107,26 @@ class tst_Content : public QObject
 private Q_SLOTS:
     void initTestCase() { prepareApplication(); }
 
-    void wordsOfAPanelFollowTheLook()
+    void panelTextFollowsTheTheme()
     {
         PanelCard card(u"Load"_s, nullptr);
-        card.say(u"It failed."_s, true);
+        card.showMessage(u"It failed."_s, true);
         const auto &words = part<QLabel>(card, [](const QLabel &each) { return each.text() == "It failed."_L1; });
-        for (const Look look : {Look::Dark, Look::Light}) {
-            QApplication::setPalette(paletteOf(look));
-            QTRY_COMPARE(words.palette().color(QPalette::WindowText), stateColours(paletteOf(look), State::Down).text);
+        for (const ColourTheme theme : {ColourTheme::Dark, ColourTheme::Light}) {
+            QApplication::setPalette(paletteOf(theme));
+            QTRY_COMPARE(words.palette().color(QPalette::WindowText), stateColours(paletteOf(theme), State::Down).text);
         }
     }
 
-    void aStatHasItsColourOnlyIfThePanelSaysSo()
+    void aStatIsColouredOnlyIfThePanelEnablesIt()
     {
         const auto isRed = [](const char *colourMode) {
             PanelCard card(u"Uptime"_s, nullptr);
             card.resize(200, 120);
             card.show({.type = "stat", .body = view::StatsBody{.items = {{.text = "41", .colour = "#ff0000"}}, .colourMode = colourMode}});
-            const QImage picture = card.grab().toImage();
-            for (int x = 0; x < picture.width(); ++x) {
-                if (picture.pixelColor(x, 70) == Qt::red)
+            const QImage image = card.grab().toImage();
+            for (int x = 0; x < image.width(); ++x) {
+                if (image.pixelColor(x, 70) == Qt::red)
                     return true;
             }
             return false;
@@ -134,11 +135,11 @@ private Q_SLOTS:
         QVERIFY(!isRed("none"));
     }
 
-    void aPanelWithoutABodyNamesItsReason()
+    void aPanelWithoutContentShowsTheReason()
     {
         PanelCard card(u"Load"_s, nullptr);
         card.show();
-        card.show({.type = "timeseries", .state = view::PanelState::Unsupported, .error = view::PanelError{.message = "Wrong type"}});
+        card.show({.type = "timeseries", .state = view::PanelState::Unsupported, .error = view::PanelError{.message = u"Wrong type"_s}});
         WAIT_TO_SEE(card, u"Wrong type"_s);
     }
 
@@ -154,7 +155,7 @@ private Q_SLOTS:
         QVERIFY(!isOpen());
         console.page.showFiltered(u"tag:linux"_s);
         QVERIFY(isOpen());
-        QVERIFY2(!seenIn(console.page).contains(u"Edited"_s), qPrintable(seenIn(console.page)));
+        QVERIFY2(!visibleText(console.page).contains(u"Edited"_s), qPrintable(visibleText(console.page)));
         console.trigger(u"Recently deleted"_s);
         console.page.showObject(u"edited"_s);
         QVERIFY(console.tree().isVisible() && !isOpen());
@@ -169,7 +170,7 @@ private Q_SLOTS:
                                {u"type"_s, u"prometheus"_s},
                                {u"access"_s, u"proxy"_s},
                                {u"url"_s, qEnvironmentVariable("MDASH_NOBODY")}};
-        console.order("POST", u"/api/datasources"_s, QJsonDocument(dead).toJson().toStdString());
+        console.submit("POST", u"/api/datasources"_s, QJsonDocument(dead).toJson().toStdString());
         Page &sources = *console.window.page(u"data-sources"_s);
         Badge badge;
         QObject context;
@@ -178,7 +179,7 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(badge.state, State::Warning, 30'000);
         QCOMPARE(badge.text, u"1"_s);
         QVERIFY(!sources.isVisible());
-        console.order("DELETE", u"/api/datasources/uid/dead"_s);
+        console.submit("DELETE", u"/api/datasources/uid/dead"_s);
     }
 
     void thePreviewFollowsVariablesAndItsChartIsRead()
@@ -190,7 +191,7 @@ private Q_SLOTS:
         WAIT_TO_SEE(console.page, u"Load of web-2"_s);
         QTRY_VERIFY(console.page.findChild<Chart *>());
         auto &chart = part<Chart>(console.page, u"Load of web-2"_s);
-        auto &cursor = part<ChartCursor>(chart, u"Values of the chart"_s);
+        auto &cursor = part<ChartCursor>(chart, u"Chart values"_s);
         QTRY_VERIFY(cursor.isVisible() && cursor.width() > 200);
         const ChartContent whole = chart.visible();
         QVERIFY2(chart.accessibleDescription().contains(u"lowest"_s), qPrintable(chart.accessibleDescription()));
@@ -203,20 +204,20 @@ private Q_SLOTS:
         QCOMPARE(chart.visible().lines.size(), whole.lines.size() - 1);
         QTest::keyClick(&cursor, Qt::Key_Left);
         QVERIFY(cursor.accessibleDescription().contains(whole.lines.back().name + u": "_s));
-        savePictures(console.window, u"dashboards"_s);
+        saveScreenshots(console.window, u"dashboards"_s);
         QTest::keyClick(&cursor, Qt::Key_Escape);
         QCOMPARE(chart.visible().from, whole.from);
 
         for (const auto &[name, begin] :
              {std::pair(u"a.csv"_s, "time,\"'=1+1"), std::pair(u"a.png"_s, "\x89PNG"), std::pair(u"a.svg"_s, "<?xml")}) {
             QVERIFY(chart.saveAs(console.folder.filePath(name)));
-            QVERIFY2(readSmall(console.folder.filePath(name)).value_or(QByteArray()).startsWith(begin), qPrintable(name));
+            QVERIFY2(readSmallFile(console.folder.filePath(name)).value_or(QByteArray()).startsWith(begin), qPrintable(name));
         }
         console.showTab(3);
         WAIT_TO_SEE(console.page, u"|View|Parent folder|"_s);
     }
 
-    void aDraftOutlivesMistakesAndAConflict()
+    void aDraftSurvivesErrorsAndAConflict()
     {
         ContentConsole console(u"dashboards"_s);
         console.page.showObject(u"edited"_s);
@@ -224,19 +225,19 @@ private Q_SLOTS:
         console.retype(u"\"random_walk\""_s, u"\"csv_content"_s);
         WAIT_TO_SEE(console.page, u"Expected a closing quotation mark."_s);
         QCOMPARE(console.editor().markedLine(), console.editor().textCursor().blockNumber() + 1);
-        savePictures(console.window, u"dashboard-mistake"_s);
+        saveScreenshots(console.window, u"dashboard-mistake"_s);
         QTest::keyClicks(&console.editor(), u"\""_s);
 
         console.page.showObject(u"hosts"_s);
         WAIT_TO_SEE(console.page, u"Edited (draft)|"_s);
         QCOMPARE(console.page.unsavedChanges(), QStringList{u"Draft of the dashboard Edited"_s});
-        console.order("POST", u"/api/dashboards/db"_s, R"({"overwrite":true,"dashboard":{"uid":"edited","title":"Edited","panels":[]}})");
+        console.submit("POST", u"/api/dashboards/db"_s, R"({"overwrite":true,"dashboard":{"uid":"edited","title":"Edited","panels":[]}})");
         console.page.showObject(u"edited"_s);
         WAIT_TO_SEE(console.page, u"admin saved version 2"_s);
         QVERIFY(console.editor().toPlainText().contains(u"\"csv_content\""_s));
         press(console.page, u"Show changes"_s);
         WAIT_TO_SEE(console.page, u"Panel <i>CPU</i>|Added|"_s);
-        savePictures(console.window, u"dashboard-conflict"_s);
+        saveScreenshots(console.window, u"dashboard-conflict"_s);
         part<QLineEdit>(console.page, u"Version message"_s).setText(u"mine"_s);
         press(console.page, u"Overwrite"_s);
         WAIT_TO_SEE(console.page, u"Saved as version 3."_s);
@@ -246,23 +247,23 @@ private Q_SLOTS:
         auto &versions = part<RowsView>(console.page, u"Versions"_s);
         versions.selectionModel()->select(versions.rows().index(2, 0), QItemSelectionModel::Select | QItemSelectionModel::Rows);
         WAIT_TO_SEE(console.page, u"Panel <i>CPU</i>|Changed|query A|"_s);
-        savePictures(console.window, u"dashboard-versions"_s);
+        saveScreenshots(console.window, u"dashboard-versions"_s);
         const auto &left = part<QPlainTextEdit>(
-            console.page, [](const QPlainTextEdit &each) { return each.isVisible() && each.accessibleName() == "Difference by line"_L1; });
+            console.page, [](const QPlainTextEdit &each) { return each.isVisible() && each.accessibleName() == "Changes by line"_L1; });
         QVERIFY(left.toPlainText().contains("\n-"_L1) && !left.toPlainText().contains("\n+"_L1));
         press(console.page, u"Side by side"_s);
         QVERIFY(left.toPlainText().contains("\n+"_L1));
         versions.setCurrentIndex(versions.rows().index(2, 0));
         press(console.page, u"Restore…"_s);
         press(console.page, u"Cancel"_s);
-        QVERIFY(!seenIn(console.page).contains(u"Restore version 1"_s));
+        QVERIFY(!visibleText(console.page).contains(u"Restore version 1"_s));
         press(console.page, u"Restore…"_s);
         press(console.page, u"Restore"_s);
         WAIT_TO_SEE(console.page, u"Restored from version 1"_s);
 
         console.showTab(1);
         console.retype(u"random_walk"_s, u"logs"_s);
-        console.order("DELETE", u"/api/dashboards/uid/edited"_s);
+        console.submit("DELETE", u"/api/dashboards/uid/edited"_s);
         press(console.page, u"Save"_s);
         WAIT_TO_SEE(console.page, u"deleted in the meantime"_s);
         press(console.page, u"Create it again"_s);
@@ -291,8 +292,8 @@ private Q_SLOTS:
         WAIT_TO_SEE(console.page, u"admin saved version 2, "_s);
         press(console.page, u"Merge"_s);
         WAIT_TO_SEE(console.page, u"Panel Two of mine|Not chosen|title|"_s);
-        savePictures(console.window, u"dashboard-merge"_s);
-        press(console.page, u"Take theirs"_s);
+        saveScreenshots(console.window, u"dashboard-merge"_s);
+        press(console.page, u"Keep theirs"_s);
         press(console.page, u"Finish merge"_s);
         WAIT_TO_SEE(console.page, u"Merged with version 2"_s);
         console.editor().undo();
@@ -310,13 +311,13 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(console.draftOnDisk().isEmpty(), 30'000);
     }
 
-    void aProblemLeadsToItsJson()
+    void aProblemLinksToItsJson()
     {
         ContentConsole console(u"dashboards"_s);
         console.select(u"dashboard/troubled"_s);
         console.showTab(5);
         WAIT_TO_SEE(console.page, u"Error|Panel Hidden <b>|"_s);
-        savePictures(console.window, u"dashboard-problems"_s);
+        saveScreenshots(console.window, u"dashboard-problems"_s);
         auto &problems = part<RowsView>(console.page, u"Problems"_s);
         Q_EMIT problems.activated(problems.rows().match(problems.rows().index(0, 1), Qt::DisplayRole, u"Panel Hidden"_s).value(0));
         auto &panels = part<QComboBox>(console.page, u"Go to a panel"_s);
@@ -332,10 +333,10 @@ private Q_SLOTS:
         QTRY_VERIFY(isFolded(head));
         QCOMPARE(foldLabelOf(head), u"Fine"_s);
         QVERIFY(!editor.document()->isModified());
-        savePictures(console.window, u"dashboard-folds"_s);
+        saveScreenshots(console.window, u"dashboard-folds"_s);
         console.retype(u"timeseries"_s, u"gau"_s);
         QVERIFY(!isFolded(head));
-        WAIT_TO_SEE(console.page, u"panels › 0 › type   How the panel draws its data."_s);
+        WAIT_TO_SEE(console.page, u"panels › 0 › type   The visualization type."_s);
         console.trigger(u"Suggest names or values"_s);
         QTRY_VERIFY(QApplication::activePopupWidget());
         QTest::keyClick(QApplication::activePopupWidget(), Qt::Key_Return);
@@ -344,13 +345,13 @@ private Q_SLOTS:
         console.showTab(4);
         WAIT_TO_SEE(console.page, u"Data source|Made up|"_s);
         WAIT_TO_SEE(console.page, u"Playlist|Troubles|"_s);
-        savePictures(console.window, u"dashboard-usage"_s);
+        saveScreenshots(console.window, u"dashboard-usage"_s);
         Jobs jobs;
         exportForSharing(console.cluster->client(), jobs, {.uid = u"troubled"_s}, qEnvironmentVariable("MDASH_FILES") + u"/shared.json"_s);
         QTRY_COMPARE_WITH_TIMEOUT(jobs.running(), 0, 30'000);
     }
 
-    void aFolderIsMadeFilledDeletedAndBroughtBack()
+    void aFolderIsCreatedFilledDeletedAndRestored()
     {
         ContentConsole console(u"dashboards"_s);
         console.select(u"dashboard/dragged"_s);
@@ -359,10 +360,10 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(console.tree().currentIndex().data().toString(), u"Draft"_s, 15'000);
         const QString folder = console.tree().selectedKeys().value(0);
         console.trigger(u"Rename folder…"_s);
-        console.order("PUT", u"/api/folders/"_s + folder.section(u'/', 1), R"({"title":"Theirs","overwrite":true})");
+        console.submit("PUT", u"/api/folders/"_s + folder.section(u'/', 1), R"({"title":"Theirs","overwrite":true})");
         enter(console.page, u"Folder name"_s, u"<i>Shop</i>"_s);
         WAIT_TO_SEE(console.page, u"Someone else has renamed it to Theirs."_s);
-        savePictures(console.window, u"folder-rename"_s);
+        saveScreenshots(console.window, u"folder-rename"_s);
         press(console.page, u"Rename"_s);
         WAIT_TO_SEE(console.page, u"<i>Shop</i>||"_s);
 
@@ -372,14 +373,14 @@ private Q_SLOTS:
         WAIT_TO_SEE(console.page, u"User vera|View|<i>Shop</i>|"_s);
         QVERIFY(grants.selectKey(u"builtInRoles/Viewer"_s));
         press(console.page, u"Revoke…"_s);
-        savePictures(console.window, u"folder-permissions"_s);
+        saveScreenshots(console.window, u"folder-permissions"_s);
         press(console.page, u"Revoke"_s);
         QTRY_VERIFY_WITH_TIMEOUT(!grants.rows().source().find(u"builtInRoles/Viewer"_s).isValid(), 15'000);
 
         QMimeData selection, files;
         selection.setData(TreeDragging::format, {});
         console.dropOn(folder, selection);
-        QVERIFY(!seenIn(console.page).contains(u"Move <i>Shop"_s));
+        QVERIFY(!visibleText(console.page).contains(u"Move <i>Shop"_s));
         console.select(u"dashboard/dragged"_s);
         console.dropOn(folder, selection);
         press(console.page, u"Move"_s);
@@ -400,18 +401,18 @@ private Q_SLOTS:
         WAIT_TO_SEE(console.page, u"\nDragged|"_s);
         QVERIFY(part<RowsView>(console.page, u"Recently deleted"_s).selectKey(u"dash-db/dragged"_s));
         press(console.page, u"Restore…"_s);
-        savePictures(console.window, u"bin"_s);
+        saveScreenshots(console.window, u"bin"_s);
         press(console.page, u"Restore"_s);
-        QTRY_VERIFY2_WITH_TIMEOUT(!seenIn(console.page).contains(u"\nDragged|"_s), qPrintable(seenIn(console.page)), 15'000);
+        QTRY_VERIFY2_WITH_TIMEOUT(!visibleText(console.page).contains(u"\nDragged|"_s), qPrintable(visibleText(console.page)), 15'000);
     }
 
-    void productionWantsTheNameTyped()
+    void productionRequiresTypingTheName()
     {
         ContentConsole console(u"dashboards"_s, Environment::Production);
         console.select(u"folder/prod"_s);
         press(console.page, u"Delete…"_s);
-        WAIT_TO_SEE(console.page, u"type &lt;b&gt;Prod&lt;/b&gt; to continue."_s);
-        savePictures(console.window, u"folder-delete"_s);
+        WAIT_TO_SEE(console.page, u"Type &lt;b&gt;Prod&lt;/b&gt; to confirm."_s);
+        saveScreenshots(console.window, u"folder-delete"_s);
         QVERIFY(!part<QAbstractButton>(console.page, [](const QAbstractButton &each) { return each.text() == u"Delete"_s; }).isEnabled());
     }
 
@@ -426,10 +427,10 @@ private Q_SLOTS:
         QApplication::sendEvent(&console.page, &coming);
         QApplication::sendEvent(&console.page, &drop);
         WAIT_TO_SEE(console.page, u"New: 2. Replaced: 0. Skipped: 1. Rejected: 2. New folders: 1."_s);
-        WAIT_TO_SEE(console.page, u"It has 50.0 MiB, expected at most 16 MiB."_s);
+        WAIT_TO_SEE(console.page, u"The file size is 50.0 MiB, expected at most 16 MiB."_s);
         console.choose(u"If the dashboard exists"_s, u"Import as a copy"_s);
         console.choose(u"DS (testdata)"_s, u"Spare"_s);
-        savePictures(console.window, u"import"_s);
+        saveScreenshots(console.window, u"import"_s);
         console.pressButton(u"Import"_s);
         WAIT_TO_SEE(console.page, u"Imported: 3 of 3."_s);
         press(console.page, u"Close"_s);
@@ -450,7 +451,7 @@ private Q_SLOTS:
         console.page.showObject(u"hosts"_s);
         press(console.page, u"Delete…"_s);
         WAIT_TO_SEE(console.page, u"Playlists that show it: 1."_s);
-        savePictures(console.window, u"dashboard-delete"_s);
+        saveScreenshots(console.window, u"dashboard-delete"_s);
         press(console.page, u"Delete"_s);
         WAIT_TO_SEE(console.page, u"Deleted: 1."_s);
         QTRY_VERIFY(!tree.selectedKeys().contains(u"dashboard/hosts"_s));
@@ -468,14 +469,14 @@ private Q_SLOTS:
         WAIT_TO_SEE(console.page, u"Rejected: 0. New folders: 0."_s);
     }
 
-    void aDataSourceIsAddedAskedAndDeleted()
+    void aDataSourceIsAddedQueriedAndDeleted()
     {
         ContentConsole console(u"data-sources"_s);
         WAIT_TO_SEE(console.page, u"Made up (default)||Connected|TestData|"_s);
         press(console.page, u"Add data source…"_s);
         part<QLineEdit>(console.page, u"Name"_s).setText(u"Made up"_s);
         press(console.page, u"Save and test"_s);
-        WAIT_TO_SEE(console.page, u"Enter the address, such as http://localhost:9090."_s);
+        WAIT_TO_SEE(console.page, u"Enter the URL, such as http://localhost:9090."_s);
         QCOMPARE(console.page.unsavedChanges(), QStringList{u"Data source Made up"_s});
         part<QLineEdit>(console.page, u"Address"_s).setText(qEnvironmentVariable("MDASH_NOBODY"));
         part<QLineEdit>(console.page, u"Basic auth password"_s).setText(u"very secret"_s);
@@ -484,54 +485,56 @@ private Q_SLOTS:
         part<QLineEdit>(console.page, u"Name"_s).setText(u"<u>Metrics</u>"_s);
         press(console.page, u"Save and test"_s);
         WAIT_TO_SEE(console.page, u"node-a\nFailed: "_s);
-        WAIT_TO_SEE(console.page, u"refused"_s); // the reason that only server administrators get
-        savePictures(console.window, u"data-sources"_s);
+        WAIT_TO_SEE(console.page, u"refused"_s); // only server administrators see this reason
+        saveScreenshots(console.window, u"data-sources"_s);
 
         const QString uid = part<RowsView>(console.page, u"Data sources"_s).selectedKeys().value(0);
         press(console.page, u"Edit…"_s);
         WAIT_TO_SEE(console.page, u"Basic auth password"_s);
         QCOMPARE(part<QLineEdit>(console.page, u"Basic auth password"_s).text(), QString());
         part<QLineEdit>(console.page, u"Timeout in seconds"_s).setText(u"7"_s);
-        console.order("PUT", u"/api/datasources/uid/"_s + uid,
-                      R"({"name":"Theirs","type":"prometheus","access":"proxy","jsonData":{"own":1}})");
+        console.submit("PUT", u"/api/datasources/uid/"_s + uid,
+                       R"({"name":"Theirs","type":"prometheus","access":"proxy","jsonData":{"own":1}})");
         press(console.page, u"Save and test"_s);
         WAIT_TO_SEE(console.page, u"changed it in the meantime"_s);
-        savePictures(console.window, u"data-source-form"_s);
+        saveScreenshots(console.window, u"data-source-form"_s);
         press(console.page, u"Save again"_s);
         WAIT_TO_SEE(console.page, u"node-a\nFailed: "_s);
 
         console.page.showObject(u"doomed"_s);
         console.showTab(2);
         enter(console.page, u"Query"_s, u"random_walk"_s);
-        QTRY_VERIFY2_WITH_TIMEOUT(console.page.findChild<Chart *>(), qPrintable(seenIn(console.page)), 15'000);
-        savePictures(console.window, u"data-source-query"_s);
+        QTRY_VERIFY2_WITH_TIMEOUT(console.page.findChild<Chart *>(), qPrintable(visibleText(console.page)), 15'000);
+        saveScreenshots(console.window, u"data-source-query"_s);
         press(console.page, u"Test from all nodes"_s);
-        QTRY_VERIFY2_WITH_TIMEOUT(seenIn(console.page).contains(QRegularExpression(uR"(Doomed\|.*\|\d+ ms\|0 of \d)"_s)),
-                                  qPrintable(seenIn(console.page)), 15'000);
-        savePictures(console.window, u"data-source-load"_s);
+        QTRY_VERIFY2_WITH_TIMEOUT(visibleText(console.page).contains(QRegularExpression(uR"(Doomed\|.*\|\d+ ms\|0 of \d)"_s)),
+                                  qPrintable(visibleText(console.page)), 15'000);
+        saveScreenshots(console.window, u"data-source-load"_s);
         press(console.page, u"Delete…"_s);
         WAIT_TO_SEE(console.page, u"(Dashboards: 1)"_s);
         press(console.page, u"Delete"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(!seenIn(console.page).contains(u"Doomed|"_s), 15'000);
+        QTRY_VERIFY_WITH_TIMEOUT(!visibleText(console.page).contains(u"Doomed|"_s), 15'000);
     }
 
-    /// The first node dies when it has committed; the second one stands still before it reads the next save.
-    void aSaveOutlivesItsNode()
+    /// The first node dies after it has committed. The second node freezes before it reads the next save.
+    void aSaveSurvivesANodeFailure()
     {
         ContentConsole console(u"dashboards"_s);
         console.showTab(1);
         console.retype(u"first"_s, u"second"_s);
         QTRY_COMPARE_WITH_TIMEOUT(console.cluster->client().nodes().size(), 3, 30'000);
         press(console.page, u"Save"_s);
-        QTRY_VERIFY2_WITH_TIMEOUT(seenIn(console.page).contains(u"Saved as version 2."_s), qPrintable(seenIn(console.page)), 60'000);
+        QTRY_VERIFY2_WITH_TIMEOUT(visibleText(console.page).contains(u"Saved as version 2."_s), qPrintable(visibleText(console.page)),
+                                  60'000);
         const QString second = console.cluster->client().state().nodeName;
 
         console.retype(u"second"_s, u"third"_s);
-        QVERIFY(writeWhole(qEnvironmentVariable("MDASH_FILES") + u"/freeze"_s, second.toStdString()));
+        QVERIFY(writeAtomically(qEnvironmentVariable("MDASH_FILES") + u"/freeze"_s, second.toStdString()));
         while (!QFile::exists(qEnvironmentVariable("MDASH_FILES") + u"/frozen"_s))
-            QThread::msleep(10); // without events, so that the save leaves before the console notices
+            QThread::msleep(10); // no event processing, so that the save is sent before the console detects the failure
         press(console.page, u"Save"_s);
-        QTRY_VERIFY2_WITH_TIMEOUT(seenIn(console.page).contains(u"Saved as version 3."_s), qPrintable(seenIn(console.page)), 60'000);
+        QTRY_VERIFY2_WITH_TIMEOUT(visibleText(console.page).contains(u"Saved as version 3."_s), qPrintable(visibleText(console.page)),
+                                  60'000);
         QVERIFY(console.cluster->client().state().nodeName != second);
     }
 };

@@ -1,5 +1,5 @@
 // What the window and each page show during each fault. test_faults.py runs the cluster, and causes and ends the faults on request.
-#include "client/wholefile.h"
+#include "client/fileio.h"
 #include "widgets/colours.h"
 #include "windowkit.h"
 
@@ -11,31 +11,31 @@ using namespace mdash::console;
 
 namespace {
 
-constexpr int patienceMs = 30'000;
+constexpr int timeoutMs = 30'000;
 
 enum class Shown {
     Current, // loaded just now
-    Outage, // drawn as old or unavailable, with nothing green, and without an error banner of its own
-    Denied, // disabled in the navigation, and says so when it is opened by its address
+    Outage, // shown as stale or unavailable, with nothing green, and without an error banner of its own
+    Denied, // disabled in the navigation; shows the reason when it is opened by URL
 };
 
 struct Fault
 {
-    QStringList window; // texts around the page
+    QStringList window; // texts outside the page
     Shown pages = Shown::Current;
     QStringList denied = {}; // the exceptions
     QHash<QString, QString> texts = {}; // by page id
-    QHash<QString, State> badges = {}; // by page title; right before the page is visited
-    int withinMs = patienceMs; // of the window's texts
+    QHash<QString, State> badges = {}; // by page title; checked right before the page is visited
+    int withinMs = timeoutMs; // timeout for the window's texts
     QString user = u"operator"_s;
-    bool precedesWindow = false; // for what the console checks only every few minutes
+    bool precedesWindow = false; // for conditions that the console checks only every few minutes
 };
 
-/// Returns when test_faults.py has done it.
-bool request(const QString &deed)
+/// Requests an action from test_faults.py, and returns when it is done.
+bool request(const QString &action)
 {
-    const QString file = qEnvironmentVariable("MDASH_DEEDS") + u'/' + deed;
-    return writeWhole(file + u".wanted"_s, "now") && QTest::qWaitFor([&file] { return QFile::exists(file + u".done"_s); }, 90'000);
+    const QString file = qEnvironmentVariable("MDASH_DEEDS") + u'/' + action;
+    return writeAtomically(file + u".wanted"_s, "now") && QTest::qWaitFor([&file] { return QFile::exists(file + u".done"_s); }, 90'000);
 }
 
 QTreeWidgetItem &entryOf(const MainWindow &window, const QString &title)
@@ -56,42 +56,43 @@ bool hasGreen(QWidget &widget)
     return std::find(first, last, stateColours(widget.palette(), State::Ok).text.rgb()) != last;
 }
 
-/// A window that does not keep its password, so that it cannot renew its session.
+/// A window that does not store its password, so that it cannot renew its session.
 struct Opened
 {
     explicit Opened(const QString &user, const QString &settings)
-        : desk({.node = QUrl(nodeUrl()), .credentials = {.user = user, .secret = Secret(password.toUtf8()), .signsInAgain = false}},
-               settings),
-          cluster(*desk.start().value())
+        : windowManager(
+              {.node = QUrl(nodeUrl()), .credentials = {.user = user, .secret = Secret(password.toUtf8()), .signsInAgain = false}},
+              settings),
+          cluster(*windowManager.start().value())
     {
         cluster.window().resize(1280, 720);
-        cluster.window().shelf().makeAll();
+        cluster.window().pageRegistry().createAll();
     }
-    ~Opened() { desk.signOut(); }
+    ~Opened() { windowManager.signOut(); }
 
-    Desk desk;
+    WindowManager windowManager;
     OpenCluster &cluster;
 };
 
 void expectPage(MainWindow &window, Page &page, Shown shown)
 {
-    const auto seen = [&] { return QString(page.place().id + u": "_s + seenIn(page)).toUtf8(); };
-    QSignalSpy answered(&page, &Page::progressChanged);
+    const auto seen = [&] { return QString(page.place().id + u": "_s + visibleText(page)).toUtf8(); };
+    QSignalSpy responded(&page, &Page::progressChanged);
     window.go(page.place().id);
     QCOMPARE(entryOf(window, page.place().title).isDisabled(), shown == Shown::Denied);
     switch (shown) {
     case Shown::Current:
-        QTRY_VERIFY2_WITH_TIMEOUT(page.progress() == Page::Progress::Ready && freshnessOf(page) == Freshness::Fresh, seen(), patienceMs);
+        QTRY_VERIFY2_WITH_TIMEOUT(page.progress() == Page::Progress::Ready && freshnessOf(page) == Freshness::Fresh, seen(), timeoutMs);
         break;
     case Shown::Outage:
-        if (answered.isEmpty())
-            answered.wait(250); // for the failure of its request, if it sends one
-        QVERIFY2(freshnessOf(page) != Freshness::Fresh && seenIn(page).contains(u"Last updated "_s), seen());
-        QVERIFY2(!seenIn(page).contains(u"Refresh failed."_s) && !hasGreen(window), seen());
+        if (responded.isEmpty())
+            responded.wait(250); // waits for the page's request to fail, if it sends one
+        QVERIFY2(freshnessOf(page) != Freshness::Fresh && visibleText(page).contains(u"Last updated "_s), seen());
+        QVERIFY2(!visibleText(page).contains(u"Refresh failed."_s) && !hasGreen(window), seen());
         break;
     case Shown::Denied:
-        QTRY_VERIFY2_WITH_TIMEOUT(freshnessOf(page) == Freshness::Forbidden, seen(), patienceMs);
-        QVERIFY2(seenIn(page).contains(u"Permission denied."_s) && !hasGreen(page), seen());
+        QTRY_VERIFY2_WITH_TIMEOUT(freshnessOf(page) == Freshness::Forbidden, seen(), timeoutMs);
+        QVERIFY2(visibleText(page).contains(u"Permission denied."_s) && !hasGreen(page), seen());
         QVERIFY(entryOf(window, page.place().title).toolTip(0).contains(u"You need the permission"_s));
     }
 }
@@ -157,41 +158,42 @@ private Q_SLOTS:
         if (fault.denied.isEmpty())
             WAIT_TO_SEE(window, u"3 of 3 up"_s);
         else
-            QTRY_COMPARE_WITH_TIMEOUT(window.address().page, u"dashboards"_s, patienceMs);
-        for (Page *page : fault.pages == Shown::Outage ? window.shelf().pages() : QList<Page *>())
+            QTRY_COMPARE_WITH_TIMEOUT(window.url().page, u"dashboards"_s, timeoutMs);
+        for (Page *page : fault.pages == Shown::Outage ? window.pageRegistry().pages() : QList<Page *>())
             expectPage(window, *page, Shown::Current);
-        const QSignalSpy switched(&console.cluster.client(), &ClusterClient::wentOn);
+        const QSignalSpy switched(&console.cluster.client(), &ClusterClient::failedOver);
 
         QVERIFY(fault.precedesWindow || request(name));
 
         const auto isShown = [&] {
-            return std::ranges::all_of(fault.window, [seen = seenIn(window)](auto &text) { return seen.contains(text); });
+            return std::ranges::all_of(fault.window, [seen = visibleText(window)](auto &text) { return seen.contains(text); });
         };
-        QVERIFY2(QTest::qWaitFor(isShown, fault.withinMs), qPrintable(seenIn(window)));
+        QVERIFY2(QTest::qWaitFor(isShown, fault.withinMs), qPrintable(visibleText(window)));
         for (const auto &[title, state] : fault.badges.asKeyValueRange())
-            QTRY_VERIFY2_WITH_TIMEOUT(badgeOf(window, title) == state, qPrintable(title), patienceMs);
-        for (Page *page : window.shelf().pages()) {
+            QTRY_VERIFY2_WITH_TIMEOUT(badgeOf(window, title) == state, qPrintable(title), timeoutMs);
+        for (Page *page : window.pageRegistry().pages()) {
             const QString id = page->place().id;
             expectPage(window, *page, fault.denied.contains(id) ? Shown::Denied : fault.pages);
-            QTRY_VERIFY2_WITH_TIMEOUT(seenIn(*page).contains(fault.texts.value(id)), qPrintable(seenIn(*page)), patienceMs);
+            QTRY_VERIFY2_WITH_TIMEOUT(visibleText(*page).contains(fault.texts.value(id)), qPrintable(visibleText(*page)), timeoutMs);
             if (qEnvironmentVariable("MDASH_PICTURE_PAGES").split(u',').contains(id))
-                savePictures(window, name + u'-' + id.section(u'/', -1));
+                saveScreenshots(window, name + u'-' + id.section(u'/', -1));
         }
         QCOMPARE(switched.size(), name == "node-killed"_L1 ? 1 : 0);
     }
 
-    /// After the faults above: the only address that the console is given is that of the killed node.
-    void learnedNodesAreRemembered_andEachOutageIsListedOnce()
+    /// Runs after the faults above. The console is given only the address of the killed node.
+    void discoveredNodesAreRemembered_andEachOutageIsListedOnce()
     {
         const Opened console(u"operator"_s, m_settings.path());
         MainWindow &window = console.cluster.window();
         expectPage(window, *window.page(u"overview"_s), Shown::Current);
         WAIT_TO_SEE(window, u"The database was unavailable for "_s);
-        QCOMPARE(seenIn(window).count(u"The database was unavailable for "_s), 2);
+        QCOMPARE(visibleText(window).count(u"The database was unavailable for "_s), 2);
 
         window.clock().setPaused(true);
         QCOMPARE(freshnessOf(*window.page(u"overview"_s)), Freshness::Stale);
-        QVERIFY2(seenIn(window).contains(u"Status unknown for "_s) && !hasGreen(*window.page(u"overview"_s)), qPrintable(seenIn(window)));
+        QVERIFY2(visibleText(window).contains(u"Status unknown for "_s) && !hasGreen(*window.page(u"overview"_s)),
+                 qPrintable(visibleText(window)));
     }
 
 private:

@@ -1,4 +1,4 @@
-// The page Licence against nodes that test_licence_page.py starts. MDASH_FILES is a folder that both use.
+// The Licence page against nodes that test_licence_page.py starts. MDASH_FILES is a directory that both use.
 #include "pages/licence/licencepage.h"
 #include "windowkit.h"
 
@@ -79,27 +79,27 @@ private Q_SLOTS:
     {
         OpenPage open;
         Badge badge;
-        connect(&open.page, &Page::badgeChanged, this, [&badge](const Badge &told) { badge = told; });
+        connect(&open.page, &Page::badgeChanged, this, [&badge](const Badge &notified) { badge = notified; });
         WAIT_TO_SEE(open.page, u"node-a|No licence|"_s);
         WAIT_TO_SEE(open.page, u"With a valid licence"_s);
         open.token.setPlainText(u"hello"_s);
-        WAIT_TO_SEE(open.page, u"That is no licence"_s);
+        WAIT_TO_SEE(open.page, u"Not a valid licence"_s);
         drop(open.page, u"huge"_s);
-        WAIT_TO_SEE(open.page, u"is too long"_s);
+        WAIT_TO_SEE(open.page, u"is too large"_s);
         drop(open.page, u"foreign"_s);
         WAIT_TO_SEE(open.page, u"This licence cannot be installed"_s);
         QVERIFY(!open.install.isEnabled());
 
         open.token.setPlainText(textOfFile(u"short"_s).insert(70, u"\r\n "_s));
         WAIT_TO_SEE(open.page, u"Customer|–|<b>Büro</b>|"_s);
-        savePictures(*open.page.window(), u"licence-preview"_s);
+        saveScreenshots(*open.page.window(), u"licence-preview"_s);
         QVERIFY(touch(u"kill"_s));
         QTRY_VERIFY_WITH_TIMEOUT(QFile::exists(fileNamed(u"killed"_s)), 30'000);
         press(open.page, u"Install"_s);
         QVERIFY(!open.token.toPlainText().isEmpty());
         QVERIFY(touch(u"start"_s));
-        QTRY_VERIFY_WITH_TIMEOUT(open.token.toPlainText().isEmpty() || seenIn(open.page).contains("may have been applied"_L1), 60'000);
-        if (!open.token.toPlainText().isEmpty()) { // it left before the death was noticed
+        QTRY_VERIFY_WITH_TIMEOUT(open.token.toPlainText().isEmpty() || visibleText(open.page).contains("may have been applied"_L1), 60'000);
+        if (!open.token.toPlainText().isEmpty()) { // the request was sent before the node failure was detected
             press(open.page, u"Check again"_s);
             QTRY_VERIFY_WITH_TIMEOUT(open.install.isEnabled(), 60'000);
             open.install.click();
@@ -107,7 +107,7 @@ private Q_SLOTS:
         WAIT_TO_SEE(open.page, u"|Installed|<b>Büro</b>|"_s);
         WAIT_TO_SEE(open.page, u"node-a|Valid|"_s);
         WAIT_TO_SEE(open.page, u"1 today"_s);
-        QVERIFY(seenIn(open.page).contains("Ends soon."_L1));
+        QVERIFY(visibleText(open.page).contains("Expires soon."_L1));
         QCOMPARE(badge.text, u"12 d"_s);
         QCOMPARE(badge.state, State::Warning);
 
@@ -119,10 +119,10 @@ private Q_SLOTS:
         open.page.disconnect(this);
     }
 
-    void aRenamedSiteAsksByFile()
+    void aRenamedSiteRequestsALicenceByFile()
     {
         OpenPage open;
-        WAIT_TO_SEE(open.page, u"was renamed from old.example to new.example"_s);
+        WAIT_TO_SEE(open.page, u"changed from old.example to new.example"_s);
         WAIT_TO_SEE(open.page, u"|Host renamed|"_s);
         open.page.saveRequest(fileNamed(u"request.json"_s));
         WAIT_TO_SEE(open.page, u"to the licence issuer"_s);
@@ -133,7 +133,7 @@ private Q_SLOTS:
         QVERIFY(vendor.waitForFinished() && vendor.exitCode() == 0);
         drop(open.page, u"answer"_s);
         WAIT_TO_SEE(open.page, u"URL|http://old.example/|http://new.example/|"_s);
-        savePictures(*open.page.window(), u"licence-renamed"_s);
+        saveScreenshots(*open.page.window(), u"licence-renamed"_s);
         press(open.page, u"Install"_s);
         WAIT_TO_SEE(open.page, u"<b>Valid.</b>"_s);
     }

@@ -1,5 +1,6 @@
-// The pages Overview, Nodes and Live against real nodes; test_nodes.py says where they are, and does what a step asks for.
-#include "client/wholefile.h"
+// The Overview, Nodes and Live pages against real nodes. test_nodes.py passes their addresses and performs the actions that a step
+// requests.
+#include "client/fileio.h"
 #include "pages/nodes/nodespage.h"
 #include "pages/overview/overviewpage.h"
 #include "widgets/chartcursor.h"
@@ -17,11 +18,12 @@ using namespace mdash::console;
 
 namespace {
 
-#define WAIT_LONG_TO_SEE(window, text) QTRY_VERIFY2_WITH_TIMEOUT(seenIn(window).contains(text), qPrintable(seenIn(window)), 45'000)
+#define WAIT_LONG_TO_SEE(window, text)                                                                                                     \
+    QTRY_VERIFY2_WITH_TIMEOUT(visibleText(window).contains(text), qPrintable(visibleText(window)), 45'000)
 
-void askTheTestTo(const QString &deed)
+void requestFromTest(const QString &action)
 {
-    QVERIFY(writeWhole(qEnvironmentVariable("MDASH_DEEDS") + u'/' + deed, "now"));
+    QVERIFY(writeAtomically(qEnvironmentVariable("MDASH_DEEDS") + u'/' + action, "now"));
 }
 
 void watchModelsOf(QWidget &page)
@@ -40,8 +42,8 @@ void expectOneCrosshairAndZoom(QWidget &page)
 {
     const auto charts = page.findChildren<Chart *>();
     QCOMPARE(charts.size(), 6);
-    auto &first = part<ChartCursor>(*charts.first(), u"Values of the chart"_s);
-    auto &last = part<ChartCursor>(*charts.last(), u"Values of the chart"_s);
+    auto &first = part<ChartCursor>(*charts.first(), u"Chart values"_s);
+    auto &last = part<ChartCursor>(*charts.last(), u"Chart values"_s);
     QTest::keyClick(&first, Qt::Key_End);
     QVERIFY(first.accessibleDescription().contains(u"; "_s));
     QCOMPARE(last.accessibleDescription().section(u';', 0, 0), first.accessibleDescription().section(u';', 0, 0));
@@ -61,7 +63,7 @@ class tst_Nodes : public QObject
 private Q_SLOTS:
     void initTestCase() { prepareApplication(); }
 
-    void anotherNodeIsLookedAtDrainedAndResumed()
+    void anotherNodeIsInspectedDrainedAndResumed()
     {
         const Started console({.name = u"lab"_s, .nodes = {nodeUrl()}}, u"nodes"_s);
         MainWindow &window = console.cluster->window();
@@ -69,28 +71,29 @@ private Q_SLOTS:
         page.showObject(u"<b>two"_s);
         QTRY_COMPARE_WITH_TIMEOUT(page.progress(), Page::Progress::Ready, 30'000);
         expectOneCrosshairAndZoom(page);
-        savePictures(window, u"nodes-metrics"_s);
+        saveScreenshots(window, u"nodes-metrics"_s);
 
         showTab(page, 1);
         press(page, u"Only differences"_s);
         WAIT_LONG_TO_SEE(page, u"instance_name|<b>two|Command line|node-1: node-1|"_s);
-        QVERIFY(!seenIn(page).contains(u"http_addr"_s));
-        savePictures(window, u"nodes-configuration"_s);
+        QVERIFY(!visibleText(page).contains(u"http_addr"_s));
+        saveScreenshots(window, u"nodes-configuration"_s);
 
         showTab(page, 3);
         WAIT_LONG_TO_SEE(page, u"<b>two|–|Connected|"_s);
         WAIT_LONG_TO_SEE(page, u"<i>Source|Connected|Connected|"_s);
         WAIT_LONG_TO_SEE(page, QRegularExpression(uR"(<u>ops \(webhook\)\|(The receiver could not be reached[^|]*\|){2})"_s));
-        QTRY_VERIFY_WITH_TIMEOUT(seenIn(page).contains(QRegularExpression(uR"(<u>ops \(webhook\)\|[\d.,]+ ms\|[\d.,]+ ms\|)"_s)), 45'000);
-        savePictures(window, u"nodes-reach"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(visibleText(page).contains(QRegularExpression(uR"(<u>ops \(webhook\)\|[\d.,]+ ms\|[\d.,]+ ms\|)"_s)),
+                                 45'000);
+        saveScreenshots(window, u"nodes-reach"_s);
 
         showTab(page, 4);
         WAIT_LONG_TO_SEE(page, u"Ready nodes|<b>two, node-1|<b>two, node-1|"_s);
         press(page, u"Drain…"_s);
         WAIT_TO_SEE(page, u"Drain &lt;b&gt;two?"_s);
-        savePictures(window, u"nodes-all"_s);
+        saveScreenshots(window, u"nodes-all"_s);
         QTest::keyClick(&page, Qt::Key_Escape);
-        QVERIFY(!seenIn(page).contains(u"Drain &lt;b&gt;two?"_s));
+        QVERIFY(!visibleText(page).contains(u"Drain &lt;b&gt;two?"_s));
         press(page, u"Drain…"_s);
         press(page, u"Drain node"_s);
         WAIT_LONG_TO_SEE(page, u"State|Draining|Ready|"_s);
@@ -98,15 +101,15 @@ private Q_SLOTS:
 
         showTab(page, 2);
         WAIT_LONG_TO_SEE(page, u"|Information|"_s);
-        savePictures(window, u"nodes-log"_s);
+        saveScreenshots(window, u"nodes-log"_s);
         part<QComboBox>(page, u"Minimum level"_s).setCurrentText(u"Errors"_s);
-        QVERIFY(!seenIn(page).contains(u"|Information|"_s));
+        QVERIFY(!visibleText(page).contains(u"|Information|"_s));
         press(page, u"Resume"_s);
         WAIT_LONG_TO_SEE(page, u"<b>two|Ready|"_s);
 
         const QString file = console.folder.filePath(u"diagnostics.json"_s);
         page.saveDiagnostics(file);
-        QTRY_VERIFY_WITH_TIMEOUT(readSmall(file).value_or(QByteArray()).contains("\"readiness\""), 30'000);
+        QTRY_VERIFY_WITH_TIMEOUT(readSmallFile(file).value_or(QByteArray()).contains("\"readiness\""), 30'000);
         press(page, u"Reload provisioning"_s);
         const KeyedModel &jobs = console.cluster->jobs().rows();
         QTRY_COMPARE_WITH_TIMEOUT(console.cluster->jobs().running(), 0, 30'000);
@@ -115,19 +118,19 @@ private Q_SLOTS:
         QCOMPARE(reload.at(2).state, State::Ok);
     }
 
-    void theOverviewIsSavedAndLeadsToANode()
+    void theOverviewIsSavedAndLinksToANode()
     {
         const Started console({.name = u"lab"_s, .nodes = {nodeUrl()}}, u"overview"_s);
         auto &page = part<OverviewPage>(console.cluster->window(), [](const OverviewPage &) { return true; });
         QTRY_COMPARE_WITH_TIMEOUT(page.progress(), Page::Progress::Ready, 30'000);
-        savePictures(console.cluster->window(), u"overview"_s);
-        for (const QString &said : {u"No licence."_s, u"No rules"_s, u"Query errors, %"_s, u"Notifications/min"_s})
-            WAIT_TO_SEE(page, said);
+        saveScreenshots(console.cluster->window(), u"overview"_s);
+        for (const QString &text : {u"No licence."_s, u"No rules"_s, u"Query errors, %"_s, u"Notifications/min"_s})
+            WAIT_TO_SEE(page, text);
         const QString file = qEnvironmentVariable("MDASH_PICTURES", console.folder.path()) + u"/overview.pdf"_s;
         page.savePdf(file);
-        QTRY_VERIFY_WITH_TIMEOUT(readSmall(file).value_or(QByteArray()).contains("/Subtype /Image"), 30'000);
+        QTRY_VERIFY_WITH_TIMEOUT(readSmallFile(file).value_or(QByteArray()).contains("/Subtype /Image"), 30'000);
 
-        const QSignalSpy wanted(&page, &Page::pageWanted);
+        const QSignalSpy wanted(&page, &Page::pageRequested);
         auto &map = part<ClusterMap>(page, [](const ClusterMap &) { return true; });
         QTest::mouseClick(&map, Qt::LeftButton, {}, {map.width() / 4, 30});
         QCOMPARE(wanted.value(0), (QVariantList{u"nodes"_s, u"<b>two"_s}));
@@ -148,16 +151,16 @@ private Q_SLOTS:
         QCOMPARE(running.model()->index(0, 3).data().toString(), u"<i>older"_s);
         running.setCurrentIndex(running.model()->index(0, 0));
         press(page, u"Stop queries…"_s);
-        WAIT_TO_SEE(page, u"type 1 to continue"_s);
-        savePictures(window, u"live-question"_s);
+        WAIT_TO_SEE(page, u"Type 1 to confirm"_s);
+        saveScreenshots(window, u"live-question"_s);
         enter(page, u"Name to confirm"_s, u"1"_s);
         WAIT_LONG_TO_SEE(page, u"|Query|Cancelled after "_s);
         QCOMPARE(running.model()->rowCount(), 1);
         QVERIFY(running.selectedKeys().isEmpty());
-        savePictures(window, u"live-queries"_s);
+        saveScreenshots(window, u"live-queries"_s);
     }
 
-    void theTailGoesOnAtAnotherNode()
+    void theTailFailsOverToAnotherNode()
     {
         const Started console({.name = u"lab"_s, .nodes = {nodeUrl()}}, u"live"_s);
         MainWindow &window = console.cluster->window();
@@ -165,18 +168,18 @@ private Q_SLOTS:
         WAIT_LONG_TO_SEE(window, u"|Connected||node-1|"_s);
         WAIT_LONG_TO_SEE(window, u"node-1|1 of 100|0|3|3|"_s);
         QTRY_COMPARE_WITH_TIMEOUT(console.cluster->client().nodes().size(), 2, 30'000);
-        askTheTestTo(u"edit"_s);
+        requestFromTest(u"edit"_s);
         WAIT_LONG_TO_SEE(window, u"|Version 1 saved|<h1>Board|"_s);
         WAIT_LONG_TO_SEE(window, u"|Editor opened|<h1>Board|<b>two|admin|"_s);
         WAIT_LONG_TO_SEE(window, u"|Alert|Firing|load|"_s);
 
-        askTheTestTo(u"kill"_s);
+        requestFromTest(u"kill"_s);
         WAIT_LONG_TO_SEE(window, u"|Connected||<b>two|"_s);
-        askTheTestTo(u"delete"_s);
+        requestFromTest(u"delete"_s);
         WAIT_LONG_TO_SEE(window, u"|Deleted|board|"_s);
-        QVERIFY(seenIn(window).contains(u"|Disconnected||node-1|"_s));
+        QVERIFY(visibleText(window).contains(u"|Disconnected||node-1|"_s));
         part<RowsView>(window, u"Connections and channels"_s).expandAll();
-        savePictures(window, u"live"_s);
+        saveScreenshots(window, u"live"_s);
     }
 
     void theTailTrustsTheCertificateThatWasAccepted()
@@ -187,14 +190,13 @@ private Q_SLOTS:
         WAIT_LONG_TO_SEE(console.cluster->window(), u"|Connected|"_s);
     }
 
-    void theTailTrustsTheAuthorityOfTheProfile()
+    void theTailTrustsTheCaOfTheProfile()
     {
-        const Started console({.name = u"lab"_s, .nodes = {nodeUrl()}, .authorityFile = qEnvironmentVariable("MDASH_AUTHORITY")},
-                              u"live"_s);
+        const Started console({.name = u"lab"_s, .nodes = {nodeUrl()}, .caFile = qEnvironmentVariable("MDASH_AUTHORITY")}, u"live"_s);
         WAIT_LONG_TO_SEE(console.cluster->window(), u"|Connected|"_s);
     }
 
-    void aTailKeepsItsNewestRowsAndTheReadersPlace()
+    void aTailKeepsItsNewestRowsAndTheScrollPosition()
     {
         TailView tail({{u"time"_s, u"Time"_s}, {u"text"_s, u"Text"_s}}, {});
         tail.show();
@@ -214,9 +216,9 @@ private Q_SLOTS:
         const int read = numberIn(view.indexAt({0, 0}).row());
         press(tail, u"Pause"_s);
         add(50);
-        QTRY_COMPARE(tail.acts().first()->text(), u"Pause (50 more)"_s);
+        QTRY_COMPARE(tail.rowActions().first()->text(), u"Pause (50 more)"_s);
         QCOMPARE(numberIn(9'999), 10'005);
-        tail.acts().first()->trigger();
+        tail.rowActions().first()->trigger();
         QCOMPARE(numberIn(9'999), 10'055);
         QCOMPARE(numberIn(view.indexAt({0, 0}).row()), read);
     }

@@ -1,4 +1,4 @@
-// The page Reports against a node that test_reports_page.py starts.
+// The Reports page against a node that test_reports_page.py starts.
 #include "pages/reports/reportform.h"
 #include "pages/reports/reportspage.h"
 #include "windowkit.h"
@@ -48,7 +48,7 @@ private Q_SLOTS:
         fieldOf<QPlainTextEdit>(form, u"Variables"_s).setPlainText(u"hots=two"_s);
         QTRY_VERIFY_WITH_TIMEOUT(save.isEnabled(), 15'000);
         QCOMPARE(page.unsavedChanges().size(), 1);
-        savePictures(*page.window(), u"reports-form"_s);
+        saveScreenshots(*page.window(), u"reports-form"_s);
         save.click();
         WAIT_TO_SEE(form, u"The dashboard has no variable"_s);
         fieldOf<QPlainTextEdit>(form, u"Variables"_s).setPlainText(u"host=two"_s);
@@ -59,7 +59,7 @@ private Q_SLOTS:
         WAIT_TO_SEE(page, u"goes to ops@example.org"_s);
         press(page, u"Send now"_s);
         WAIT_TO_SEE(page, u"|Sent|admin|"_s);
-        savePictures(*page.window(), u"reports"_s);
+        saveScreenshots(*page.window(), u"reports"_s);
         trigger(page, u"Pause"_s);
         WAIT_TO_SEE(page, u"<b>Load</b>|Paused|"_s);
         trigger(page, u"Edit…"_s);
@@ -68,7 +68,7 @@ private Q_SLOTS:
         WAIT_TO_SEE(page, u"Renamed|Paused|"_s);
         trigger(page, u"Delete…"_s);
         press(page, u"Delete"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(!seenIn(page).contains("Renamed|"_L1), 15'000);
+        QTRY_VERIFY_WITH_TIMEOUT(!visibleText(page).contains("Renamed|"_L1), 15'000);
     }
 };
 

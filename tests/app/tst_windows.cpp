@@ -1,5 +1,5 @@
-// The console's windows, used as a person does, against real nodes. test_windows.py says where they are, and looks at what they stored.
-#include "client/wholefile.h"
+// The console's windows, driven as by a user, against real nodes. test_windows.py passes their addresses and checks what they stored.
+#include "client/fileio.h"
 #include "pages/audit/auditlogpage.h"
 #include "shell/clusterswindow.h"
 #include "shell/connectpanel.h"
@@ -19,11 +19,11 @@ private Q_SLOTS:
     void aProfileIsTestedAndOpened_withoutAKeychain()
     {
         const QTemporaryDir folder;
-        Desk desk({}, folder.path());
-        QVERIFY(desk.start() == nullptr);
+        WindowManager windowManager({}, folder.path());
+        QVERIFY(windowManager.start() == nullptr);
         auto &list = shown<ClustersWindow>();
         const QAbstractItemModelTester profiles(part<RowsView>(list, u"Clusters"_s).model());
-        const QAbstractItemModelTester steps(part<RowsView>(list, u"Steps of the test"_s).model());
+        const QAbstractItemModelTester steps(part<RowsView>(list, u"Test steps"_s).model());
         part<QLineEdit>(list, u"name"_s).setText(u"<b>prod</b> & eu"_s);
         part<QComboBox>(list, u"environment"_s).setCurrentText(u"Production"_s);
         part<QLineEdit>(list, u"nodes"_s).setText(qEnvironmentVariable("MDASH_NOBODY") + u' ' + nodeUrl());
@@ -34,39 +34,39 @@ private Q_SLOTS:
         press(list, u"Test"_s);
         WAIT_TO_SEE(list, u"Connection failed."_s);
         WAIT_TO_SEE(list, u"|Server administrator.|"_s);
-        savePictures(list, u"clusters"_s);
+        saveScreenshots(list, u"clusters"_s);
 
         press(list, u"Connect"_s);
-        WAIT_TO_SEE(shown<MainWindow>(), u"No keychain found"_s);
-        savePictures(shown<MainWindow>(), u"no-keychain"_s);
+        WAIT_TO_SEE(shown<MainWindow>(), u"The keychain is missing or locked"_s);
+        saveScreenshots(shown<MainWindow>(), u"no-keychain"_s);
         shown<MainWindow>().close();
         list.show();
         press(list, u"Connect"_s);
         WAIT_TO_SEE(shown<MainWindow>(), u"1 of 1 up"_s);
-        desk.signOut();
+        windowManager.signOut();
 
-        QVERIFY(!readSmall(folder.filePath(u"profiles.json"_s)).value_or(password.toUtf8()).contains(password.toUtf8()));
-        QVERIFY(Desk({}, folder.path()).start() == nullptr);
+        QVERIFY(!readSmallFile(folder.filePath(u"profiles.json"_s)).value_or(password.toUtf8()).contains(password.toUtf8()));
+        QVERIFY(WindowManager({}, folder.path()).start() == nullptr);
     }
 
-    void anEndedSessionAsksInPlace()
+    void anExpiredSessionPromptsInTheWindow()
     {
         const Started console({.name = u"lab"_s, .nodes = {nodeUrl()}}, u"users"_s, {});
         MainWindow &window = console.cluster->window();
         enter(window.connectPanel(), u"secret"_s, password);
         WAIT_TO_SEE(window, u"kim|"_s);
 
-        console.cluster->client().send(ApiCall::order("POST", u"/api/login/console/end"_s), this,
-                                       [&window](const Result<ApiAnswer> &) { window.page(u"users"_s)->refresh(); });
+        console.cluster->client().send(ApiCall::submit("POST", u"/api/login/console/end"_s), this,
+                                       [&window](const Result<ApiResponse> &) { window.page(u"users"_s)->refresh(); });
 
         WAIT_TO_SEE(window, u"The session has ended."_s);
-        QVERIFY(seenIn(window).contains(u"kim|"_s));
-        savePictures(window, u"session-ended"_s);
+        QVERIFY(visibleText(window).contains(u"kim|"_s));
+        saveScreenshots(window, u"session-ended"_s);
         enter(window.connectPanel(), u"secret"_s, password);
         QTRY_COMPARE(console.cluster->client().state().phase, Phase::Online);
     }
 
-    void productionAsksWhy()
+    void productionRequiresAReason()
     {
         const Started console({.name = u"prod-eu"_s, .environment = Environment::Production, .nodes = {nodeUrl()}}, u"users"_s);
         MainWindow &window = console.cluster->window();
@@ -75,36 +75,36 @@ private Q_SLOTS:
         users.setCurrentIndex(users.rows().index(1, 0));
 
         press(window, u"Disable"_s);
-        WAIT_TO_SEE(window, u"has not been made: kim: Disable."_s);
-        savePictures(window, u"production-asks"_s);
+        WAIT_TO_SEE(window, u"has not been applied yet: kim: Disable."_s);
+        saveScreenshots(window, u"production-asks"_s);
         press(window, u"Cancel"_s);
         WAIT_TO_SEE(window, u"Nothing was changed"_s);
         press(window, u"Disable"_s);
-        WAIT_TO_SEE(window, u"Your change waits"_s);
+        WAIT_TO_SEE(window, u"Your change has not been applied yet"_s);
         console.cluster->jobs().cancel(console.cluster->jobs().all().back().number);
         WAIT_TO_SEE(window, u"Nothing was changed"_s);
-        QVERIFY(!seenIn(window).contains(u"Your change waits"_s));
+        QVERIFY(!visibleText(window).contains(u"Your change has not been applied yet"_s));
         press(window, u"Disable"_s);
         enter(window, u"reason"_s, u"Ticket <b>4711</b>"_s);
 
         WAIT_TO_SEE(window, u"|Disabled|"_s);
-        savePictures(window, u"production-open"_s);
+        saveScreenshots(window, u"production-open"_s);
         press(window, u"Disable write access"_s);
         QVERIFY(!console.cluster->guard().isOpen());
     }
 
-    void theNodesGuardProduction()
+    void theNodesEnforceTheProductionGuard()
     {
         const Started console({.name = u"prod-eu"_s, .environment = Environment::Production, .nodes = {nodeUrl()}});
         WAIT_TO_SEE(console.cluster->window(), u"1 of 1 up"_s);
-        std::optional<Result<ApiAnswer>> answer;
+        std::optional<Result<ApiResponse>> response;
 
         const ApiCall pastTheGuard{.path = u"/api/folders"_s, .method = "POST", .body = R"({"title":"No"})"};
-        console.cluster->client().send(pastTheGuard, this, [&answer](const Result<ApiAnswer> &heard) { answer = heard; });
+        console.cluster->client().send(pastTheGuard, this, [&response](const Result<ApiResponse> &received) { response = received; });
 
-        QTRY_VERIFY(answer);
-        QVERIFY(!*answer && !console.cluster->guard().isAlone());
-        QCOMPARE(answer->error().messageId, u"session.readOnly"_s);
+        QTRY_VERIFY(response);
+        QVERIFY(!*response && !console.cluster->guard().isAlone());
+        QCOMPARE(response->error().messageId, u"session.readOnly"_s);
     }
 
     void aRenewedCertificateIsComparedAndAccepted()
@@ -115,11 +115,11 @@ private Q_SLOTS:
         press(window, u"Trust certificate"_s);
         WAIT_TO_SEE(window, u"1 of 1 up"_s);
 
-        QVERIFY(writeWhole(qEnvironmentVariable("MDASH_RENEW"), "now"));
+        QVERIFY(writeAtomically(qEnvironmentVariable("MDASH_RENEW"), "now"));
 
         WAIT_TO_SEE(window, u"Certificate changed."_s);
-        QVERIFY2(seenIn(window).contains(u"Issued to: test server (as before)"_s), qPrintable(seenIn(window)));
-        savePictures(window, u"certificate"_s);
+        QVERIFY2(visibleText(window).contains(u"Issued to: test server (as before)"_s), qPrintable(visibleText(window)));
+        saveScreenshots(window, u"certificate"_s);
         press(window, u"Trust certificate"_s);
         QTRY_COMPARE(console.cluster->client().state().phase, Phase::Online);
     }
@@ -133,7 +133,7 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(events.model()->rowCount(), 100, 15'000);
         press(page, u"Load older events"_s);
         QTRY_VERIFY(events.model()->rowCount() > 100);
-        savePictures(window, u"audit"_s);
+        saveScreenshots(window, u"audit"_s);
 
         enter(page, u"from"_s, u"yesterday"_s);
         WAIT_TO_SEE(page, u"expected 2026-12-24"_s);
@@ -145,12 +145,12 @@ private Q_SLOTS:
         WAIT_TO_SEE(page, u"title|Old|<i>New</i>|"_s);
         press(page, u"Object history"_s);
         QTRY_COMPARE(events.model()->rowCount(), 2);
-        savePictures(window, u"audit-object"_s);
+        saveScreenshots(window, u"audit-object"_s);
 
         const QString file = console.folder.filePath(u"audit.csv"_s);
         page.exportTo(file, u"csv"_s);
         QTRY_VERIFY(QFile::exists(file));
-        QCOMPARE(readSmall(file).value_or(QByteArray()).count("/api/folders"), 2);
+        QCOMPARE(readSmallFile(file).value_or(QByteArray()).count("/api/folders"), 2);
     }
 };
 

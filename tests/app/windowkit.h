@@ -1,10 +1,10 @@
-// Uses the console's windows as a person does: by what is written on them.
+// Drives the console's windows as a user does: by their visible text.
 #pragma once
 
-#include "desk.h"
 #include "widgets/actionbar.h"
 #include "widgets/consolestyle.h"
 #include "widgets/rowsview.h"
+#include "windowmanager.h"
 
 #include <QAbstractButton>
 #include <QAbstractItemModelTester>
@@ -46,7 +46,7 @@ Part &part(const QObject &parent, const QString &name)
     return part<Part>(parent, [&name](const Part &each) { return each.objectName() == name || each.accessibleName() == name; });
 }
 
-/// A button, or its entry in the menu "More" where the button does not fit.
+/// Clicks a button, or its entry in the "More" menu if the button does not fit.
 inline void press(const QWidget &window, const QString &text)
 {
     for (const QToolButton *more : window.findChildren<QToolButton *>()) {
@@ -68,8 +68,8 @@ inline void enter(const QWidget &window, const QString &field, const QString &te
     QTest::keyClick(&edit, Qt::Key_Return);
 }
 
-/// Banners, labels and cells that are seen, a line each.
-inline QString seenIn(const QWidget &window)
+/// The text of the visible banners, labels and cells, one per line.
+inline QString visibleText(const QWidget &window)
 {
     QStringList lines;
     for (const QWidget *each : window.findChildren<QWidget *>()) {
@@ -87,7 +87,7 @@ inline QString seenIn(const QWidget &window)
     return lines.join(u'\n');
 }
 
-#define WAIT_TO_SEE(window, text) QTRY_VERIFY2_WITH_TIMEOUT(seenIn(window).contains(text), qPrintable(seenIn(window)), 15'000)
+#define WAIT_TO_SEE(window, text) QTRY_VERIFY2_WITH_TIMEOUT(visibleText(window).contains(text), qPrintable(visibleText(window)), 15'000)
 
 template<class Window>
 Window &shown()
@@ -99,40 +99,40 @@ Window &shown()
     qFatal("no %s is shown", Window::staticMetaObject.className());
 }
 
-inline void savePictures(QWidget &window, const QString &name)
+inline void saveScreenshots(QWidget &window, const QString &name)
 {
     const QString folder = qEnvironmentVariable("MDASH_PICTURES");
     if (folder.isEmpty())
         return;
-    for (const auto &[look, word] : {std::pair(Look::Dark, u"dark"_s), std::pair(Look::Light, u"light"_s)}) {
-        QApplication::setPalette(paletteOf(look));
+    for (const auto &[theme, word] : {std::pair(ColourTheme::Dark, u"dark"_s), std::pair(ColourTheme::Light, u"light"_s)}) {
+        QApplication::setPalette(paletteOf(theme));
         QTest::qWait(50);
         window.grab().save(u"%1/console-%2-%3.png"_s.arg(folder, name, word));
     }
 }
 
-/// A console that was started with one profile, and the password in a file.
+/// A console that was started with one profile and a password file.
 struct Started
 {
     explicit Started(Profile profile, const QString &page = {}, const QByteArray &secret = password.toUtf8())
     {
         profile.user = u"admin"_s;
         const auto stored = ProfileStore(folder.path()).put(profile);
-        desk.emplace(Command{.profile = profile.name, .credentials = {.user = profile.user, .secret = Secret(secret)}, .page = page},
-                     folder.path());
-        cluster = stored ? desk->start().value_or(nullptr) : nullptr;
+        windowManager.emplace(
+            Command{.profile = profile.name, .credentials = {.user = profile.user, .secret = Secret(secret)}, .page = page}, folder.path());
+        cluster = stored ? windowManager->start().value_or(nullptr) : nullptr;
         if (!cluster)
             qFatal("the profile was not opened");
-        cluster->window().shelf().makeAll(); // so that part() finds what is on any page
+        cluster->window().pageRegistry().createAll(); // so that widgets can be found on any page
     }
-    ~Started() { desk->signOut(); }
+    ~Started() { windowManager->signOut(); }
 
     QTemporaryDir folder;
-    std::optional<Desk> desk;
+    std::optional<WindowManager> windowManager;
     OpenCluster *cluster = nullptr;
 };
 
-/// What main() does before it opens a window.
+/// The setup that main() performs before it opens a window.
 inline void prepareApplication()
 {
     QApplication::setApplicationVersion(u"" MDASH_VERSION ""_s);

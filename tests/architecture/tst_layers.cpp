@@ -109,64 +109,27 @@ QList<Include> includes()
     return all;
 }
 
-/// The feature that a file belongs to, such as "quotas" or "alerting/rules": the deepest folder with a CMakeLists.txt. Empty if none.
+/// The feature that a file belongs to, such as "identity/quotas", or "alerting/." in a domain's own directory. Empty if none.
 QString featureOf(const QString &path)
 {
-    const QString root = u"server/features/"_s;
-    if (!path.startsWith(root))
+    const QStringList names = path.split(u'/');
+    if (!path.startsWith("server/features/"_L1) || names.size() < 4)
         return {};
-    for (QString folder = path.section(u'/', 0, -2); folder.size() > root.size(); folder = folder.section(u'/', 0, -2)) {
-        if (QFile::exists(QStringLiteral(MDASH_SOURCE_DIR "/") + folder + u"/CMakeLists.txt"_s))
-            return folder.mid(root.size());
-    }
-    return path.section(u'/', 2, 2);
+    return names[2] + u'/' + (names.size() > 4 ? names[3] : u"."_s);
 }
 
-/// Which features each one includes, and by which line.
-QMap<QString, QMap<QString, QString>> usesOfFeatures()
-{
-    QMap<QString, QMap<QString, QString>> uses;
-    for (const auto &[path, target] : includes()) {
-        const QString own = featureOf(path), other = featureOf(target);
-        if (!own.isEmpty() && !other.isEmpty() && own != other)
-            uses[own].insert(other, path + u" includes "_s + target);
-    }
-    return uses;
-}
-
-/// Floor of each feature that the table in docs/architecture.md names.
-QMap<QString, int> readFloors()
+/// All features in the order of the table in docs/architecture.md.
+QStringList readFeatureOrder()
 {
     const QString section = textOf(u"docs/architecture.md"_s).section(u"## Which feature may use which"_s, 1).section(u"\n## "_s, 0, 0);
     static const QRegularExpression code(u"`([^`]+)`"_s);
-    QMap<QString, int> floors;
+    QStringList features;
     for (const QString &line : section.split(u'\n')) {
         const QStringList cells = line.split(u'|');
         for (auto it = code.globalMatch(cells.size() == 4 ? cells[2] : QString()); it.hasNext();)
-            floors.insert(it.next().captured(1), cells[1].toInt());
+            features.append(cells[1].trimmed() + u'/' + it.next().captured(1));
     }
-    return floors;
-}
-
-/// A way from @p feature back to itself; empty if there is none.
-QStringList circleFrom(const QString &feature, const QMap<QString, QMap<QString, QString>> &uses)
-{
-    QMap<QString, QString> cameFrom;
-    for (QStringList next{feature}; !next.isEmpty();) {
-        const QString each = next.takeFirst();
-        for (const QString &other : uses.value(each).keys()) {
-            if (cameFrom.contains(other))
-                continue;
-            cameFrom.insert(other, each);
-            next.append(other);
-        }
-    }
-    QStringList way;
-    if (cameFrom.contains(feature)) {
-        for (QString each = feature; way.isEmpty() || each != feature; each = cameFrom.value(each))
-            way.prepend(uses.value(cameFrom.value(each)).value(each));
-    }
-    return way;
+    return features;
 }
 
 } // namespace
@@ -205,33 +168,36 @@ private Q_SLOTS:
         QVERIFY2(violations.isEmpty(), qPrintable(violations.join(u'\n')));
     }
 
-    void features_useThoseOfLowerFloors()
+    void featureTable_listsExactlyTheFeatures()
     {
-        const QMap<QString, int> floors = readFloors();
-        QVERIFY(floors.size() > 20);
-        for (const QString &feature : floors.keys())
-            QVERIFY2(QFile::exists(QStringLiteral(MDASH_SOURCE_DIR "/server/features/") + feature), qPrintable(feature));
-        constexpr int roof = 1'000;
+        QStringList found;
+        for (const QString &path : sources())
+            found.append(featureOf(path));
+        found.removeAll(QString());
+        found.removeDuplicates();
+        found.sort();
+        QStringList listed = readFeatureOrder();
+        listed.sort();
+        QVERIFY(found.size() > 50);
+        QCOMPARE(listed.join(u' '), found.join(u' '));
+    }
+
+    void features_includeOnlyThoseBeforeThem()
+    {
+        const QStringList order = readFeatureOrder();
         QStringList violations;
-        const auto uses = usesOfFeatures();
-        for (const auto &[feature, others] : uses.asKeyValueRange()) {
-            for (const auto &[other, line] : others.asKeyValueRange()) {
-                const int own = floors.value(feature, roof), below = floors.value(other, roof);
-                if (below >= own && own != roof)
-                    violations.append(line);
-            }
+        for (const auto &[path, target] : includes()) {
+            if (const QString own = featureOf(path); !own.isEmpty() && order.indexOf(featureOf(target)) > order.indexOf(own))
+                violations.append(path + u" includes "_s + target);
         }
         QVERIFY2(violations.isEmpty(), qPrintable(violations.join(u'\n')));
     }
 
-    void features_useEachOtherInNoCircle()
+    void everyDomainHasAReadme()
     {
-        const auto uses = usesOfFeatures();
-        QVERIFY(uses.size() > 20);
-        for (const QString &feature : uses.keys()) {
-            const QStringList circle = circleFrom(feature, uses);
-            QVERIFY2(circle.isEmpty(), qPrintable(circle.join(u'\n')));
-        }
+        const QDir features(QStringLiteral(MDASH_SOURCE_DIR "/server/features"));
+        for (const QString &domain : features.entryList(QDir::Dirs | QDir::NoDotAndDotDot))
+            QVERIFY2(features.exists(domain + u"/README.md"_s), qPrintable(domain));
     }
 
     void pages_includeNoOtherPage()

@@ -1,14 +1,14 @@
-# Parsers of the large libraries are compiled by themselves, so that the whole server need not be.
+# Parsers from the large libraries are compiled separately, to avoid building the whole server.
 set(parsers
     features/alerting/evaluation/alerttemplate.cpp features/alerting/evaluation/alertvalues.cpp
     features/alerting/routing/labelmatcher.cpp features/alerting/routing/matchertext.cpp
     features/alerting/routing/matcherpattern.cpp features/alerting/routing/routingproblems.cpp
-    features/live/linemetrics.cpp features/yaml/references.cpp features/yaml/yamlvalue.cpp
-    features/queries/csvrow.cpp features/queries/expressions/mathparser.cpp features/queries/testdata/csvframe.cpp
-    features/queries/testdata/csvtable.cpp
-    features/queries/answerlimits.cpp features/queries/querymodel.cpp features/queries/sql/sqlmacros.cpp
-    features/queries/sql/sqlrows.cpp features/queries/sql/sqlstatements.cpp
-    features/selfmetrics/selfquery.cpp features/selfmetrics/selfqueryfunctions.cpp
+    features/operations/live/linemetrics.cpp platform/yaml/references.cpp platform/yaml/yamlvalue.cpp
+    features/datasources/queries/expressions/mathparser.cpp features/datasources/queries/testdata/csvframe.cpp
+    features/datasources/queries/testdata/csvtable.cpp
+    features/datasources/queries/responselimits.cpp features/datasources/queries/querymodel.cpp features/datasources/queries/sql/sqlmacros.cpp
+    features/datasources/queries/sql/sqlrows.cpp features/datasources/queries/sql/sqlstatements.cpp
+    features/operations/selfmetrics/selfquery.cpp features/operations/selfmetrics/selfqueryfunctions.cpp
     platform/http/clientaddress.cpp platform/http/uri.cpp platform/net/mailmessage.cpp
     platform/storage/databaseurl.cpp platform/storage/hostaddress.cpp)
 list(TRANSFORM parsers PREPEND ${PROJECT_SOURCE_DIR}/server/)

@@ -1,4 +1,4 @@
-"""Makes seeds of the string literals of unit tests. Reads lines of "target test …"; writes into the folder that it is told."""
+"""Creates fuzzer seeds from the string literals of unit tests. Reads lines of "target test …", and writes into the given directory."""
 import hashlib
 import pathlib
 import re

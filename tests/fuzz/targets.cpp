@@ -1,19 +1,18 @@
-// The libFuzzer target that MD_FUZZ_TARGET names; without it, the list of targets and the unit tests that seed them.
+// Runs the libFuzzer target that MD_FUZZ_TARGET names. Without it, lists the targets and the unit tests that seed them.
 #include "base/duration.h"
 #include "base/textfile.h"
 #include "base/timerange.h"
 #include "base/utf8.h"
 #include "features/alerting/routing/matchertext.h"
 #include "features/alerting/templates/alerttemplate.h"
-#include "features/live/linemetrics.h"
-#include "features/queries/answerlimits.h"
-#include "features/queries/expressions/mathparser.h"
-#include "features/queries/sql/sqlmacros.h"
-#include "features/queries/sql/sqlrows.h"
-#include "features/queries/sql/sqlstatements.h"
-#include "features/queries/testdata/csvframe.h"
-#include "features/selfmetrics/selfquery.h"
-#include "features/yaml/yamlvalue.h"
+#include "features/datasources/queries/expressions/mathparser.h"
+#include "features/datasources/queries/responselimits.h"
+#include "features/datasources/queries/sql/sqlmacros.h"
+#include "features/datasources/queries/sql/sqlrows.h"
+#include "features/datasources/queries/sql/sqlstatements.h"
+#include "features/datasources/queries/testdata/csvframe.h"
+#include "features/operations/live/linemetrics.h"
+#include "features/operations/selfmetrics/selfquery.h"
 #include "panels/queries/labelfilters.h"
 #include "panels/queries/missingsources.h"
 #include "panels/schemav2/conversions.h"
@@ -29,6 +28,7 @@
 #include "platform/net/mailmessage.h"
 #include "platform/storage/databaseurl.h"
 #include "platform/storage/hostaddress.h"
+#include "platform/yaml/yamlvalue.h"
 
 #include <QTemporaryFile>
 
@@ -45,7 +45,7 @@ void require(bool property)
         std::abort();
 }
 
-/// Such input would read files of this machine.
+/// Such input would read local files.
 bool namesFile(std::string_view text)
 {
     return text.find("__f") != std::string_view::npos;
@@ -68,14 +68,14 @@ void queries(std::string_view text)
 
 void sources(std::string_view text)
 {
-    for (const SqlFlavour flavour : {SqlFlavour::Postgres, SqlFlavour::MySql}) {
-        require(sqlCodeOf(text, flavour).size() == text.size());
-        ignore = expandSqlMacros(text, {flavour, {now, now}, false});
-        ignore = sqlStatementsOf(text, flavour, false);
+    for (const SqlDialect dialect : {SqlDialect::Postgres, SqlDialect::MySql}) {
+        require(sqlCodeOf(text, dialect).size() == text.size());
+        ignore = expandSqlMacros(text, {dialect, {now, now}, false});
+        ignore = sqlStatementsOf(text, dialect, false);
     }
     ignore = parseSqlTime(text);
     std::string cut(text);
-    closeCutAnswer(cut);
+    closeTruncatedResponse(cut);
 }
 
 void expressions(std::string_view text)

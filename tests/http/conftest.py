@@ -49,7 +49,7 @@ def undocumented_answers(openapi_document):
         answer = send(adapter, request, stream=stream, **options)
         if "X-Mdash-Node" in answer.headers and not stream:
             media = answer.headers.get("Content-Type", "")
-            problems.add(document.problem_of_answer(request.method, request.url, answer.status_code, media, answer.content))
+            problems.add(document.problem_of_response(request.method, request.url, answer.status_code, media, answer.content))
         return answer
 
     with pytest.MonkeyPatch.context() as patch:
@@ -62,7 +62,7 @@ def answers_are_as_documented(undocumented_answers):
     yield
     problems = sorted(undocumented_answers - {None})
     undocumented_answers.clear()
-    assert not problems, "not as server/features/openapi/api.txt says:\n" + "\n".join(problems[:10])
+    assert not problems, "not as server/features/api/openapi/api.txt says:\n" + "\n".join(problems[:10])
 
 
 def run_sql(url, statement):

@@ -1,4 +1,4 @@
-"""Asks data sources in each of the ways that a node has."""
+"""Queries data sources through each API of a node."""
 import json
 import uuid
 
@@ -6,8 +6,8 @@ BEGIN = 1_700_000_100_000  # 2023-11-14 22:15:00 UTC
 MINUTE = 60_000
 
 
-class Asked:
-    """A new data source, and questions about the five minutes from BEGIN."""
+class SourceClient:
+    """Creates a data source and queries the five minutes from BEGIN."""
     range = {"from": str(BEGIN), "to": str(BEGIN + 5 * MINUTE)}
 
     def __init__(self, node, kind, url, **settings):
@@ -27,16 +27,16 @@ class Asked:
         return {name: values for frame in result["frames"] for name, values in columns_of(frame).items()}
 
     def dashboard(self, targets=(), variables=(), annotations=(), kind="table"):
-        def own(parts):
+        def with_source(parts):
             return [{"datasource": self.ref, **part} for part in parts]
-        return {"uid": self.uid, "title": self.uid, "schemaVersion": 39, "panels": own([{"id": 1, "type": kind, "targets": list(targets)}]),
-                "templating": {"list": own(variables)}, "annotations": {"list": own(annotations)}}
+        return {"uid": self.uid, "title": self.uid, "schemaVersion": 39, "panels": with_source([{"id": 1, "type": kind, "targets": list(targets)}]),
+                "templating": {"list": with_source(variables)}, "annotations": {"list": with_source(annotations)}}
 
     def preview(self, dashboard, **request):
         return lines_of(self.api("POST", "/api/panels/preview", timeout=180, json={**self.range, "dashboard": dashboard, **request}))
 
     def shown(self, target, *variables):
-        """The columns that a panel gets, by the names of their series."""
+        """The columns that a panel receives, by series name."""
         lines = self.preview(self.dashboard([target], variables), stages=True)
         assert not lines["panel"]["view"].get("error"), lines["panel"]["view"]
         return {name: values for frame in lines["stages"]["stages"][0] for name, values in columns_of(frame).items()}
@@ -57,18 +57,18 @@ class Asked:
         return self.api("POST", "/api/v1/rule/test/grafana", json={"grafana_condition": {"condition": "C", "data": data}}).json()
 
     def states(self, **model):
-        """Of that rule's alerts, by their first label."""
+        """The states of that rule's alerts, by their first label."""
         columns = columns_of(self.alerts(**model)["instances"][0])
         return dict(zip(next(iter(columns.values())), columns["State"]))
 
 
-def chosen(name, *values):
+def custom_variable(name, *values):
     """A custom variable with all of these values selected."""
     return {"name": name, "type": "custom", "query": ",".join(values), "multi": len(values) > 1, "current": {"value": list(values)}}
 
 
-def filtered(*filters):
-    """An ad-hoc variable with these (key, operator, value)."""
+def ad_hoc_variable(*filters):
+    """An ad hoc variable with these (key, operator, value) filters."""
     return {"name": "filters", "type": "adhoc", "filters": [dict(zip(("key", "operator", "value"), each)) for each in filters]}
 
 
@@ -77,7 +77,7 @@ def columns_of(frame):
     return dict(zip(names, frame["data"]["values"]))
 
 
-def lines_of(answer):
+def lines_of(response):
     """The last line of each kind."""
-    assert answer.ok, answer.text
-    return {line["kind"]: line for line in map(json.loads, answer.content.splitlines())}
+    assert response.ok, response.text
+    return {line["kind"]: line for line in map(json.loads, response.content.splitlines())}

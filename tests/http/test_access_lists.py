@@ -1,4 +1,4 @@
-"""What the console's pages of access ask beyond the browser's: all sessions and members, a team's rights, the first expiry of an account's tokens."""
+"""Lists that only the console's access pages use: all sessions and members, a team's permissions, and an account's first token expiry."""
 import pytest
 
 from person import Person
@@ -34,7 +34,7 @@ def test_the_sessions_of_all_users_are_paged(node, admin):
     assert admin("GET", "/api/admin/sessions/counts").json() == []
 
 
-def test_the_right_of_a_team_is_explained(node, admin):
+def test_the_permission_of_a_team_is_explained(node, admin):
     team, other = (admin("POST", "/api/teams", json={"name": name}).json()["teamId"] for name in ("sre", "other"))
     admin("POST", "/api/folders", json={"uid": "prod", "title": "Production"})
     admin("POST", "/api/dashboards/db", json={"folderUid": "prod", "dashboard": {"uid": "deep", "title": "Deep"}})
@@ -55,7 +55,7 @@ def test_the_right_of_a_team_is_explained(node, admin):
     assert node.api("viewer", PASSWORD)("GET", f"/api/teams/{team}/grants").status_code == 403
 
 
-def test_the_members_of_all_teams_of_one_organisation_come_at_once(node, admin):
+def test_one_request_returns_the_members_of_all_teams_of_an_organisation(node, admin):
     there = {"headers": {"X-Grafana-Org-Id": str(admin("POST", "/api/orgs", json={"name": "Rosters"}).json()["orgId"])}}
     admin("POST", "/api/teams", json={"name": "elsewhere"})
     web, db, empty = (admin("POST", "/api/teams", json={"name": name}, **there).json()["teamId"] for name in ("web", "db", "empty"))
@@ -68,7 +68,7 @@ def test_the_members_of_all_teams_of_one_organisation_come_at_once(node, admin):
     assert node.api("ole", PASSWORD)("GET", "/api/org/team-members", **there).status_code == 403
 
 
-def test_an_account_says_when_its_first_token_expires(admin):
+def test_an_account_reports_when_its_first_token_expires(admin):
     path = f"/api/serviceaccounts/{admin('POST', '/api/serviceaccounts', json={'name': 'robot'}).json()['id']}"
     admin("POST", path + "/tokens", json={"name": "for ever"})
     assert "firstTokenExpiration" not in admin("GET", path).json()

@@ -1,4 +1,4 @@
-"""What the pages of administration ask: pages of lists, why somebody may do something, what a deletion concerns."""
+"""The API of the administration pages: paged lists, permission explanations, and what a deletion affects."""
 import collections
 
 import pytest
@@ -12,9 +12,9 @@ def admin(node):
     api = node.api()
 
     def call(method, path, body=None):
-        answer = api(method, "/api/" + path, json=body)
-        assert answer.ok, answer.text
-        return answer.json()
+        response = api(method, "/api/" + path, json=body)
+        assert response.ok, response.text
+        return response.json()
 
     call("POST", "datasources", {"name": "made up", "uid": "made-up", "type": "testdata", "access": "proxy"})
     return call
@@ -25,8 +25,9 @@ def add_user(admin, login, **more):
 
 
 @pytest.fixture(scope="module")
-def shelved(admin):
-    """Id of a user who was given a small folder and one dashboard of a closed one, among many that were moved and deleted."""
+def restricted_user(admin):
+    """Returns the id of a user who has access to a small folder and to one dashboard of a restricted folder, among many dashboards that
+    were moved and deleted."""
     def save(number, folder, tag):
         dashboard = {"uid": f"s{number}", "title": f"Shelved {number}", "tags": [tag, "shelved"]}
         admin("POST", "dashboards/db", {"folderUid": folder, "overwrite": True, "dashboard": dashboard})
@@ -46,7 +47,7 @@ def shelved(admin):
     return user
 
 
-def test_lists_of_people_follow_each_change_at_once(admin):
+def test_user_lists_reflect_each_change_immediately(admin):
     team = admin("POST", "teams", {"name": "listed"})["uid"]
 
     def found(query):
@@ -55,25 +56,25 @@ def test_lists_of_people_follow_each_change_at_once(admin):
         return [len(each) for each in lists]
 
     assert found("ÜBER") == [0, 0, 0]
-    made = add_user(admin, "listed", name="Überwachung")
+    created = add_user(admin, "listed", name="Überwachung")
     assert found("ÜBER") == [1, 1, 0]
-    admin("POST", f"teams/{team}/members", {"userId": made["id"]})
+    admin("POST", f"teams/{team}/members", {"userId": created["id"]})
     assert found("ÜBER") == found("w") == [1, 1, 1]
-    assert admin("GET", f"teams/{team}/members?query=listed")[0]["userUID"] == made["uid"]
-    admin("PUT", f"users/{made['uid']}", {"login": "listed", "email": "a_b@example.org"})
+    assert admin("GET", f"teams/{team}/members?query=listed")[0]["userUID"] == created["uid"]
+    admin("PUT", f"users/{created['uid']}", {"login": "listed", "email": "a_b@example.org"})
     assert found("ÜBER") == found("a_m") == [0, 0, 0]
     assert found("a_b@") == [1, 1, 1]
-    admin("DELETE", f"orgs/1/users/{made['id']}")
+    admin("DELETE", f"orgs/1/users/{created['id']}")
     assert admin("GET", "org/users/search?query=listed")["totalCount"] == 0
-    admin("DELETE", f"admin/users/{made['uid']}")
+    admin("DELETE", f"admin/users/{created['uid']}")
     assert admin("GET", "users/search?query=listed")["totalCount"] == 0
 
 
 @pytest.mark.parametrize("path, member, renames", [("teams", "teams", "PUT"), ("serviceaccounts", "serviceAccounts", "PATCH"), ("orgs", "orgs", "PUT")])
-def test_pages_are_in_order_of_name_and_count_all(admin, path, member, renames):
+def test_pages_are_sorted_by_name_and_have_a_total(admin, path, member, renames):
     def page(number):
-        answer = admin("GET", f"{path}/search?query=AGED&perpage=3&page={number}")
-        return answer["totalCount"], "".join(row["name"][-1] for row in answer[member])
+        response = admin("GET", f"{path}/search?query=AGED&perpage=3&page={number}")
+        return response["totalCount"], "".join(row["name"][-1] for row in response[member])
 
     for letter in "dbeac":
         admin("POST", path, {"name": f"paged {letter}"})
@@ -85,15 +86,15 @@ def test_pages_are_in_order_of_name_and_count_all(admin, path, member, renames):
     assert page(2) == (4, "e")
 
 
-def test_invitations_are_whole_unless_a_page_is_asked_for(node, admin):
+def test_invitations_are_paged_only_on_request(node, admin):
     for number in range(3):
         admin("POST", "org/invites", {"loginOrEmail": f"guest{number}@example.org", "role": "Viewer"})
-    answer = node.api()("GET", "/api/org/invites?query=guest&limit=2&page=2")
-    assert (answer.headers["X-Total-Count"], [row["email"] for row in answer.json()]) == ("3", ["guest2@example.org"])
+    response = node.api()("GET", "/api/org/invites?query=guest&limit=2&page=2")
+    assert (response.headers["X-Total-Count"], [row["email"] for row in response.json()]) == ("3", ["guest2@example.org"])
     assert len(admin("GET", "org/invites")) == 3
 
 
-def test_the_explanation_is_what_the_user_meets(node, admin):
+def test_the_explanation_matches_the_effective_permission(node, admin):
     user, herself = add_user(admin, "explained")["id"], node.api("explained", PASSWORD)
     team = admin("POST", "teams", {"name": "on call"})["teamId"]
     admin("POST", "folders", {"uid": "outer", "title": "Outer"})
@@ -102,9 +103,9 @@ def test_the_explanation_is_what_the_user_meets(node, admin):
     question = f"access-control/dashboards/deep/users/{user}"
 
     def reasons():
-        told, met = admin("GET", question), herself("GET", "/api/dashboards/uid/deep")
-        assert told["permission"] == ("" if not met.ok else "Edit" if met.json()["meta"]["canSave"] else "View")
-        return told["reasons"]
+        explained, met = admin("GET", question), herself("GET", "/api/dashboards/uid/deep")
+        assert explained["permission"] == ("" if not met.ok else "Edit" if met.json()["meta"]["canSave"] else "View")
+        return explained["reasons"]
 
     assert reasons() == [{"permission": "View", "role": "Viewer", "folderUid": "outer", "folderTitle": "Outer", "isDefault": True}]
     admin("POST", "access-control/folders/outer/builtInRoles/Viewer", {"permission": ""})
@@ -120,7 +121,7 @@ def test_the_explanation_is_what_the_user_meets(node, admin):
     assert node.api()("GET", "/api/" + question).status_code == 404
 
 
-def test_usage_names_what_a_deletion_concerns(admin):
+def test_usage_lists_what_a_deletion_affects(admin):
     def uses(path):
         return {use["kind"]: use["titles"] for use in admin("GET", path + "/usage")["uses"]}
 
@@ -136,7 +137,7 @@ def test_usage_names_what_a_deletion_concerns(admin):
     assert uses("orgs/1")["datasources"] == ["made up"]
 
 
-def test_usage_of_a_folder_is_that_of_its_dashboards_at_any_depth(node, admin):
+def test_usage_of_a_folder_covers_its_dashboards_at_any_depth(node, admin):
     admin("POST", "folders", {"uid": "top", "title": "Top"})
     admin("POST", "folders", {"uid": "below", "title": "Below", "parentUid": "top"})
     admin("POST", "dashboards/db", {"folderUid": "below", "dashboard": {"uid": "played", "title": "Played"}})
@@ -152,7 +153,7 @@ def test_usage_of_a_folder_is_that_of_its_dashboards_at_any_depth(node, admin):
     assert herself("GET", "/api/folders/top/usage").json()["uses"] == [{**link, "titles": []}, playlist]
 
 
-def test_ids_of_another_organisation_answer_like_missing_ones(node, admin):
+def test_ids_of_another_organisation_are_treated_as_missing(node, admin):
     elsewhere = {"X-Grafana-Org-Id": str(admin("POST", "orgs", {"name": "foreign"})["orgId"])}
     team = admin("POST", "teams", {"name": "ours"})["teamId"]
     admin("POST", "folders", {"uid": "ours", "title": "Ours"})
@@ -163,8 +164,8 @@ def test_ids_of_another_organisation_answer_like_missing_ones(node, admin):
 
 @pytest.mark.only_on("sqlite")
 @pytest.mark.parametrize("role", ["None", "Viewer", "Admin"])
-def test_each_way_to_search_finds_what_can_be_opened(node, admin, shelved, role):
-    admin("PATCH", f"org/users/{shelved}", {"role": role})
+def test_each_kind_of_search_finds_the_accessible_dashboards(node, admin, restricted_user, role):
+    admin("PATCH", f"org/users/{restricted_user}", {"role": role})
     herself = node.api("searches", PASSWORD)
     opened = [hit for hit in admin("GET", "search?type=dash-db") if herself("GET", f"/api/dashboards/uid/{hit['uid']}").ok]
     assert opened
@@ -184,7 +185,7 @@ def test_each_way_to_search_finds_what_can_be_opened(node, admin, shelved, role)
     assert counted == collections.Counter(tag for hit in opened for tag in hit["tags"])
 
 
-def test_viewers_see_dashboards_without_the_right_to_query(node, admin):
+def test_viewers_see_dashboards_without_the_query_permission(node, admin):
     user, viewer = add_user(admin, "looks")["id"], node.api("looks", PASSWORD)
     panel = {"id": 1, "type": "table", "datasource": {"uid": "made-up"},
              "targets": [{"refId": "A", "scenarioId": "csv_content", "csvContent": "word\nshown"}]}
@@ -206,7 +207,7 @@ def test_viewers_see_dashboards_without_the_right_to_query(node, admin):
 
 
 @pytest.mark.only_on("postgres", "mysql")
-def test_another_node_knows_at_once(node, admin, module_node):
+def test_a_change_applies_on_another_node_immediately(node, admin, module_node):
     other = module_node(**{"database.url": node.settings["database.url"]}).api()
     assert other("GET", "/api/teams/search?query=elsewhere").json()["totalCount"] == 0
     admin("POST", "teams", {"name": "elsewhere"})

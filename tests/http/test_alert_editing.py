@@ -1,4 +1,4 @@
-"""Rules as people's editors list and change them: pages, versions, the bin, bulk edits, and the contact points that rules name."""
+"""The API of the rule editors: paging, versions, the trash, bulk edits, and the contact points that rules refer to."""
 import http.server
 import json
 import threading
@@ -6,19 +6,19 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 import test_alert_rules as defined
-from test_alert_rules import CONFIG, POINTS, PROVISIONING, RULER, RULES, STATES, ok, rule, ruled
+from test_alert_rules import CONFIG, POINTS, PROVISIONING, RULER, RULES, STATES, ok, rule, ruler_rule
 
-FORMS, BIN, BULK = "/api/alerting/rules", "/api/alerting/bin", "/api/alerting/bulk-edit"
+FORMS, TRASH, BULK = "/api/alerting/rules", "/api/alerting/bin", "/api/alerting/bulk-edit"
 HISTORY = "/api/alertmanager/grafana/config/history"
-everybody, api = defined.everybody, defined.api
+users_by_role, api = defined.users_by_role, defined.api
 
 
-def make(call, uid, **changes):
+def create(call, uid, **changes):
     return ok(call("POST", FORMS, json={"rule": rule(uid, uid=uid, **changes)}))
 
 
-def listed(call, **asked):
-    return [one["uid"] for one in ok(call("GET", FORMS, params=asked))["rules"]]
+def listed(call, **requested):
+    return [one["uid"] for one in ok(call("GET", FORMS, params=requested))["rules"]]
 
 
 def contact_point(call, name):
@@ -26,22 +26,23 @@ def contact_point(call, name):
     return ok(call("POST", POINTS, json=body, headers={"X-Disable-Provenance": "true"}), 202)
 
 
-def test_lists_are_paged_filtered_and_never_behind(api):
+def test_lists_are_paged_filtered_and_never_stale(api):
     contact_point(api, "listed")
-    make(api, "disk", notification_settings={"receiver": "listed"}, isPaused=True)
-    make(api, "load", labels={"team": "web"}, isPaused=True)
-    make(api, "sum", folderUID="dev", ruleGroup="sums", condition="", record={"metric": "job:up:sum", "from": "B"}, isPaused=True)
+    create(api, "disk", notification_settings={"receiver": "listed"}, isPaused=True)
+    create(api, "load", labels={"team": "web"}, isPaused=True)
+    create(api, "sum", folderUID="dev", ruleGroup="sums", condition="", record={"metric": "job:up:sum", "from": "B"}, isPaused=True)
     page = ok(api("GET", FORMS, params={"limit": 1, "offset": 1}))
     assert (page["total"], page["totals"], page["rules"][0]["receivers"]) == (3, {"paused": 3}, ["listed"])
-    for asked, uids in [({}, "sum disk load"), ({"query": "OPER lo"}, "load"), ({"matcher": "team!=db"}, "load"), ({"folderUid": "dev"}, "sum"),
-                        ({"group": "disks"}, "disk load"), ({"receiver": "listed"}, "disk"), ({"datasourceUid": "other"}, ""),
-                        ({"state": "firing"}, "")]:
-        assert listed(api, **asked) == uids.split(), asked
-    for asked, uids in [({"rule_type": "recording"}, "sum"), ({"rule_uid": ["disk", "load"]}, "disk load"), ({"receiver_name": "listed"}, "disk"),
-                        ({"matcher": json.dumps({"name": "team", "value": "w.*", "isRegex": True, "isEqual": True})}, "load"),
-                        ({"matcher": json.dumps({"Type": 1, "Name": "team", "Value": "db"})}, "load"), ({"state": "normal"}, "sum disk load")]:
-        groups = ok(api("GET", f"{STATES}/rules", params=asked))["data"]["groups"]
-        assert [one["uid"] for group in groups for one in group["rules"]] == uids.split(), asked
+    assert page["rules"][0]["notEvaluated"] is True
+    for requested, uids in [({}, "sum disk load"), ({"query": "OPER lo"}, "load"), ({"matcher": "team!=db"}, "load"), ({"folderUid": "dev"}, "sum"),
+                            ({"group": "disks"}, "disk load"), ({"receiver": "listed"}, "disk"), ({"datasourceUid": "other"}, ""),
+                            ({"state": "firing"}, "")]:
+        assert listed(api, **requested) == uids.split(), requested
+    for requested, uids in [({"rule_type": "recording"}, "sum"), ({"rule_uid": ["disk", "load"]}, "disk load"), ({"receiver_name": "listed"}, "disk"),
+                            ({"matcher": json.dumps({"name": "team", "value": "w.*", "isRegex": True, "isEqual": True})}, "load"),
+                            ({"matcher": json.dumps({"Type": 1, "Name": "team", "Value": "db"})}, "load"), ({"state": "normal"}, "sum disk load")]:
+        groups = ok(api("GET", f"{STATES}/rules", params=requested))["data"]["groups"]
+        assert [one["uid"] for group in groups for one in group["rules"]] == uids.split(), requested
     assert "burning" in ok(api("GET", f"{FORMS}?state=burning"), 400)["message"]
     assert ok(api("GET", f"{STATES}/rules?state=burning"), 400)["errorType"] == "bad_data"
     ok(api("DELETE", f"{FORMS}/disk"))
@@ -49,25 +50,25 @@ def test_lists_are_paged_filtered_and_never_behind(api):
     assert listed(api) == ["load", "sum"]
 
 
-def test_of_those_who_edit_one_version_one_wins(api):
-    form = make(api, "contested")
+def test_one_of_several_concurrent_edits_of_a_version_wins(api):
+    form = create(api, "contested")
     edits = [{**form, "rule": {**form["rule"], "for": f"{minutes}m"}} for minutes in range(1, 5)]
     with ThreadPoolExecutor(4) as pool:
         statuses = pool.map(lambda edit: api("PUT", f"{FORMS}/contested", json=edit).status_code, edits)
     assert sorted(statuses) == [200, 409, 409, 409]
 
 
-def test_the_interval_is_the_groups(api):
-    form = make(api, "first")
-    make(api, "second")
+def test_the_interval_belongs_to_the_group(api):
+    form = create(api, "first")
+    create(api, "second")
     assert "got 15" in ok(api("PUT", f"{FORMS}/first", json={**form, "intervalSeconds": 15}), 400)["message"]
     ok(api("PUT", f"{FORMS}/first", json={**form, "intervalSeconds": 120}))
     assert ok(api("GET", f"{FORMS}/second"))["intervalSeconds"] == 120
 
 
-def test_versions_say_who_changed_what_and_come_back(api, everybody):
-    form = make(api, "told")
-    ok(everybody["editor"]("PUT", f"{FORMS}/told", json={**form, "rule": {**form["rule"], "labels": {"team": "web"}}}))
+def test_versions_record_who_changed_what_and_can_be_restored(api, users_by_role):
+    form = create(api, "told")
+    ok(users_by_role["editor"]("PUT", f"{FORMS}/told", json={**form, "rule": {**form["rule"], "labels": {"team": "web"}}}))
     newer, older = ok(api("GET", f"{FORMS}/told/versions"))["versions"]
     assert (newer["updatedBy"], older["updatedBy"], older["rule"]) == ("editor", "admin", form["rule"])
     assert newer["changes"] == [{"path": "labels.team", "before": "db", "after": "web"}]
@@ -78,23 +79,23 @@ def test_versions_say_who_changed_what_and_come_back(api, everybody):
 
 @pytest.mark.parametrize("method, path, body", [
     ("DELETE", f"{FORMS}/binned", None), ("DELETE", f"{RULES}/binned", None), ("DELETE", f"{RULER}/ops/disks", None),
-    ("POST", f"{RULER}/ops", {"name": "disks", "rules": [ruled("another")]}), ("DELETE", "/api/folders/ops?forceDeleteRules=true", None)])
-def test_however_a_rule_is_deleted_it_comes_back_with_its_versions(api, method, path, body):
-    make(api, "binned")
+    ("POST", f"{RULER}/ops", {"name": "disks", "rules": [ruler_rule("another")]}), ("DELETE", "/api/folders/ops?forceDeleteRules=true", None)])
+def test_a_rule_is_restored_with_its_versions_after_any_kind_of_deletion(api, method, path, body):
+    create(api, "binned")
     assert api(method, path, json=body).ok
-    [entry] = [one for one in ok(api("GET", BIN))["rules"] if one["uid"] == "binned"]
+    [entry] = [one for one in ok(api("GET", TRASH))["rules"] if one["uid"] == "binned"]
     assert (entry["folderTitle"], entry["deletedBy"]) == ("Operations", "admin")
-    assert ok(api("POST", f"{BIN}/binned/restore", json={"folderUid": "dev"}))["rule"]["folderUID"] == "dev"
+    assert ok(api("POST", f"{TRASH}/binned/restore", json={"folderUid": "dev"}))["rule"]["folderUID"] == "dev"
     assert [one["version"] for one in ok(api("GET", f"{FORMS}/binned/versions"))["versions"]] == [2, 1]
     ok(api("DELETE", f"{FORMS}/binned"))
-    ok(api("DELETE", f"{BIN}/binned"))
-    ok(api("POST", f"{BIN}/binned/restore", json={}), 404)
+    ok(api("DELETE", f"{TRASH}/binned"))
+    ok(api("POST", f"{TRASH}/binned/restore", json={}), 404)
 
 
 def test_a_bulk_edit_changes_all_or_nothing(api):
     contact_point(api, "bulk")
-    make(api, "a")
-    make(api, "b", labels={"tier": "1"})
+    create(api, "a")
+    create(api, "b", labels={"tier": "1"})
     ok(api("POST", RULES, json=rule("of a tool", uid="tool")), 201)
     edit = {"uids": ["a", "b"], "setLabels": {"tier": "1"}, "removeLabels": ["team"]}
     assert ok(api("POST", BULK, json={**edit, "dryRun": True})) == {"changed": ["a"], "unchanged": ["b"]}
@@ -106,27 +107,27 @@ def test_a_bulk_edit_changes_all_or_nothing(api):
     assert listed(api, matcher=["tier=1", "team="], receiver="bulk", datasourceUid="self", state="paused") == ["a", "b"]
 
 
-def test_a_closed_folder_keeps_its_rules_to_itself(api, everybody):
-    editor = everybody["editor"]
+def test_a_restricted_folder_hides_its_rules(api, users_by_role):
+    editor = users_by_role["editor"]
     for uid, folder in [("open", "dev"), ("closed", "ops"), ("closed-gone", "ops")]:
-        make(api, uid, folderUID=folder)
+        create(api, uid, folderUID=folder)
     ok(api("DELETE", f"{FORMS}/closed-gone"))
     ok(api("POST", "/api/folders/ops/permissions", json={"items": []}))
-    assert listed(editor) == ["open"] and "closed-gone" not in editor("GET", BIN).text
+    assert listed(editor) == ["open"] and "closed-gone" not in editor("GET", TRASH).text
     ok(editor("GET", f"{FORMS}/closed/versions"), 403)
     ok(editor("POST", BULK, json={"uids": ["open", "closed"], "paused": True}), 403)
-    ok(editor("POST", f"{BIN}/closed-gone/restore", json={"folderUid": "dev"}), 403)
-    assert [ok(everybody[who]("GET", f"{FORMS}/open"))["canEdit"] for who in ("editor", "viewer")] == [True, False]
+    ok(editor("POST", f"{TRASH}/closed-gone/restore", json={"folderUid": "dev"}), 403)
+    assert [ok(users_by_role[who]("GET", f"{FORMS}/open"))["canEdit"] for who in ("editor", "viewer")] == [True, False]
 
 
-def test_what_a_rule_names_exists_stays_and_is_renamed_in_it(api):
+def test_references_of_a_rule_must_exist_block_deletion_and_follow_renames(api):
     point = contact_point(api, "pager")
     ok(api("POST", f"{PROVISIONING}/mute-timings", json={"name": "nights", "time_intervals": []}), 201)
     settings = {"receiver": "pager", "mute_time_intervals": ["nights"]}
-    for wrong, word in [({"receiver": "nobody"}, "nobody"), ({"active_time_intervals": ["never"]}, "never"), ({"group_interval": "10ms"}, "storm")]:
-        group = {"name": "disks", "rules": [ruled("wrong", notification_settings={**settings, **wrong})]}
+    for wrong, word in [({"receiver": "nobody"}, "nobody"), ({"active_time_intervals": ["never"]}, "never"), ({"group_interval": "10ms"}, "flood")]:
+        group = {"name": "disks", "rules": [ruler_rule("wrong", notification_settings={**settings, **wrong})]}
         assert word in ok(api("POST", f"{RULER}/ops", json=group), 400)["message"]
-    make(api, "paging", notification_settings=settings)
+    create(api, "paging", notification_settings=settings)
     for path in (f"{POINTS}/pager", f"{PROVISIONING}/mute-timings/nights"):
         assert '"paging"' in ok(api("DELETE", path), 409)["message"]
     ok(api("PUT", f"{POINTS}/pager", json={**point, "name": "on call"}), 202)
@@ -144,12 +145,12 @@ def test_the_configuration_has_versions(api):
     ok(api("POST", f"{HISTORY}/9999/_activate"), 404)
 
 
-def test_a_configuration_with_an_unreadable_template_is_refused(api):
+def test_a_configuration_with_an_invalid_template_is_rejected(api):
     broken = {**ok(api("GET", CONFIG)), "template_files": {"half": "{{ if }}"}}
     assert "template_files.half" in ok(api("POST", CONFIG, json=broken), 400)["message"]
 
 
-class SaysThePath(http.server.BaseHTTPRequestHandler):
+class EchoPathHandler(http.server.BaseHTTPRequestHandler):
     def do_GET(self):
         self.send_response(200)
         self.end_headers()
@@ -157,9 +158,9 @@ class SaysThePath(http.server.BaseHTTPRequestHandler):
 
 
 @pytest.mark.parametrize("kind, path", [("prometheus", "/api/v1/rules?type=alert"), ("loki", "/prometheus/api/v1/rules?type=alert")])
-def test_a_data_source_is_asked_for_its_own_rules(everybody, kind, path):
-    with http.server.HTTPServer(("127.0.0.1", 0), SaysThePath) as source:
+def test_a_data_source_is_queried_for_its_own_rules(users_by_role, kind, path):
+    with http.server.HTTPServer(("127.0.0.1", 0), EchoPathHandler) as source:
         threading.Thread(target=source.handle_request, daemon=True).start()
         body = {"uid": kind, "name": kind, "type": kind, "access": "proxy", "url": f"http://127.0.0.1:{source.server_port}"}
-        ok(everybody["admin"]("POST", "/api/datasources", json=body))
-        assert ok(everybody["viewer"]("GET", f"/api/prometheus/{kind}/api/v1/rules?type=alert")) == path
+        ok(users_by_role["admin"]("POST", "/api/datasources", json=body))
+        assert ok(users_by_role["viewer"]("GET", f"/api/prometheus/{kind}/api/v1/rules?type=alert")) == path

@@ -1,5 +1,6 @@
-"""Alert rules and notifications from provisioning files, in the field's format."""
+"""Alert rules and notification settings from provisioning files in Grafana's format."""
 import pytest
+import yaml
 
 from ports import wait_until
 
@@ -49,15 +50,15 @@ muteTimes:
 
 @pytest.fixture
 def node(make_node):
-    """A node that is not started, with the file above."""
-    made = make_node()
-    made.environment = {"SOURCE": "prometheus-1", "PASSWORD": "not-to-be-shown"}
-    (made.folder / "provisioning/alerting").mkdir(parents=True)
-    (made.folder / "provisioning/alerting/all.yaml").write_text(ALERTS)
-    return made
+    """A node that is not started yet, with the file above."""
+    created = make_node()
+    created.environment = {"SOURCE": "prometheus-1", "PASSWORD": "not-to-be-shown"}
+    (created.folder / "provisioning/alerting").mkdir(parents=True)
+    (created.folder / "provisioning/alerting/all.yaml").write_text(ALERTS)
+    return created
 
 
-def test_files_bring_rules_and_notifications_and_leave_what_people_add(node):
+def test_files_provision_rules_and_notifications_and_keep_what_users_add(node):
     api = node.start().api()
     [rule] = api("GET", RULES).json()
     assert (rule["uid"], rule["provenance"], rule["noDataState"], rule["labels"]) == ("disk-full", "file", "OK", {"severity": "1"})
@@ -76,14 +77,14 @@ def test_files_bring_rules_and_notifications_and_leave_what_people_add(node):
     assert {path: api("GET", path).json() for path in (RULES, POINTS, POLICIES)} == before  # the same files change nothing
 
 
-def test_a_reload_applies_a_changed_file_at_once(node):
+def test_a_reload_applies_a_changed_file_immediately(node):
     api = node.start().api()
     (node.folder / "provisioning/alerting/all.yaml").write_text(ALERTS.replace("$A > 90", "$A > 95"))
     assert api("POST", "/api/admin/provisioning/alerting/reload").json() == {"message": "Alerting config reloaded"}
     assert "$A > 95" in [query["model"].get("expression") for query in api("GET", f"{RULES}/disk-full").json()["data"]]
 
 
-def test_what_no_file_names_any_more_is_people_s(node):
+def test_items_removed_from_the_files_become_editable(node):
     node.start()
     node.stop()
     (node.folder / "provisioning/alerting/all.yaml").write_text("apiVersion: 1\ndeleteRules: [{orgId: 1, uid: unknown}]\n")
@@ -111,7 +112,7 @@ policies: [{receiver: hook, routes: [{receiver: nameless}]}]
 """
 
 
-def test_faulty_items_are_named_and_keep_what_they_provisioned_while_the_rest_is_applied(node):
+def test_invalid_items_are_reported_and_keep_their_old_state_while_the_rest_is_applied(node):
     def warnings():
         return [each["text"] for each in api("GET", "/api/cluster").json()["findings"] if each["kind"] == "provisioning-faults"]
 
@@ -133,14 +134,14 @@ def test_faulty_items_are_named_and_keep_what_they_provisioned_while_the_rest_is
     wait_until(lambda: not warnings(), 15, "the warning ends", 0.2)
 
 
-def test_what_cannot_be_saved_is_told_and_the_rest_applied(node):
+def test_items_that_cannot_be_saved_are_reported_and_the_rest_is_applied(node):
     (node.folder / "provisioning/alerting/all.yaml").write_text(ALERTS.replace("receiver: hook\n", "receiver: nobody\n"))
     assert len(node.start().api()("GET", RULES).json()) == 1
     assert 'no contact point "nobody"' in node.text()
 
 
 @pytest.mark.parametrize("form", ["yaml", "json"])
-def test_what_is_exported_makes_the_same_on_another_node(node, make_node, form):
+def test_an_export_provisions_the_same_on_another_node(node, make_node, form):
     api = node.start().api()
     other = make_node()
     place = other.folder / "provisioning/alerting"
@@ -155,6 +156,24 @@ def test_what_is_exported_makes_the_same_on_another_node(node, make_node, form):
         return rules, call("GET", POLICIES).json(), [(one["uid"], one["settings"]) for one in call("GET", POINTS).json()]
 
     assert seen(other.start().api()) == seen(api)
+
+
+def test_a_yaml_export_keeps_the_type_and_value_of_each_scalar(node, make_node):
+    texts = ["no", "1e3", "0123", "~", "null", "", " a: b # c", "one\n  two\n", '"\\', "\t\x01\x85\xa0é🔥", "$HOME $$ ${x}", "k" * 1100]
+    model = {"values": texts, "keys": {text: 1 for text in texts if "$" not in text},
+             "others": [None, True, -1, 0.5, 123456789012345678, [], {}, [[1], {"a": []}]]}
+    api = node.start().api()
+    rule = api("GET", f"{RULES}/disk-full").json()
+    rule["data"][0]["model"]["odd"] = model
+    api("POST", RULES, json={**rule, "id": 0, "uid": "odd", "title": "Odd", "ruleGroup": "odd"}).raise_for_status()
+
+    exported = api("GET", f"{RULES}/odd/export?format=yaml").content
+
+    assert yaml.safe_load(exported) == api("GET", f"{RULES}/odd/export?format=json").json()
+    other = make_node()
+    (other.folder / "provisioning/alerting").mkdir(parents=True)
+    (other.folder / "provisioning/alerting/odd.yaml").write_bytes(exported)
+    assert other.start().api()("GET", f"{RULES}/odd").json()["data"][0]["model"]["odd"] == model
 
 
 def test_json_files_several_documents_and_deletions(node):

@@ -1,4 +1,4 @@
-"""How rules name their folders, and what dollar signs in their labels mean, with the current and the legacy behaviour."""
+"""How rules refer to their folders, and what dollar signs in their labels mean, with the current and the legacy behaviour."""
 import json
 
 import pytest
@@ -62,9 +62,9 @@ def site(module_node):
     node = module_node()
     node.stop()
     node.environment = {"STAGE": "prod"}
-    made = Site(node.start())
-    made.provision(rule_file(below="Teams/Network", top="Network", new="Teams/Payments/EU", slash="CI\\/CD"))
-    return made
+    created = Site(node.start())
+    created.provision(rule_file(below="Teams/Network", top="Network", new="Teams/Payments/EU", slash="CI\\/CD"))
+    return created
 
 
 def test_a_file_names_a_folder_by_its_path(site):

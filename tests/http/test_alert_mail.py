@@ -1,4 +1,4 @@
-"""E-mail notifications: lists of addresses, addresses that the mail server refuses, sign-in, and HTML of one's own."""
+"""E-mail notifications: address lists, rejected addresses, authentication and custom HTML."""
 import contextlib
 import re
 import sqlite3
@@ -13,7 +13,7 @@ ADA, BOB, GONE, FULL = (f"{name}@example.org" for name in ("ada", "bob", "gone",
 
 
 class Exchange(Mailbox):
-    """Offers GSSAPI and NTLM beside LOGIN, and refuses two addresses."""
+    """Offers GSSAPI and NTLM in addition to LOGIN, and rejects two addresses."""
     replies = {GONE: "550-5.1.1 no such\r\n550 5.1.1 user", FULL: "452 4.2.2 mailbox is full"}
 
     async def auth_GSSAPI(self, _server, _arguments):  # noqa: N802, the library's name
@@ -44,7 +44,7 @@ def mailbox(server):
     return server
 
 
-def try_out(node, annotations=None, **settings):
+def send_test(node, annotations=None, **settings):
     receiver = {"name": "tried", "grafana_managed_receiver_configs": [{"type": "email", "settings": settings}]}
     body = {"alert": {"labels": {"owner": "ada"}, "annotations": annotations or {}}, "receivers": [receiver]}
     return node.api()("POST", "/api/alertmanager/grafana/config/api/v1/receivers/test", json=body)
@@ -56,31 +56,31 @@ def receivers(mailbox):
 
 @pytest.mark.parametrize("settings, expected", [({}, [[ADA], [BOB]]), ({"singleEmail": True}, [[ADA, BOB]])])
 @pytest.mark.parametrize("refused", [GONE, FULL, "nonsense"])
-def test_a_refused_address_does_not_block_the_others(node, mailbox, refused, settings, expected):
-    response = try_out(node, addresses=f"{ADA};{refused};{BOB}", **settings)
+def test_a_rejected_address_does_not_block_the_others(node, mailbox, refused, settings, expected):
+    response = send_test(node, addresses=f"{ADA};{refused};{BOB}", **settings)
     assert receivers(mailbox) == expected
     assert response.status_code == 207 and refused in response.text
 
 
 def test_the_reply_of_the_mail_server_is_logged(node, mailbox):
-    assert "refused the message" in try_out(node, addresses=GONE).text
+    assert "rejected the message" in send_test(node, addresses=GONE).text
     assert "550-5.1.1 no such 5.1.1 user" in node.text() and receivers(mailbox) == []
 
 
 def test_addresses_may_have_names_and_templates(node, mailbox):
-    assert try_out(node, addresses=f'{{{{ .CommonLabels.owner }}}}@example.org, "Doe, Bob" <{BOB}>').status_code == 200
+    assert send_test(node, addresses=f'{{{{ .CommonLabels.owner }}}}@example.org, "Doe, Bob" <{BOB}>').status_code == 200
     assert receivers(mailbox) == [[ADA], [BOB]]
 
 
 @pytest.mark.only_on("sqlite")
-def test_an_upgraded_database_keeps_one_mail_for_all(node, mailbox):
+def test_an_upgraded_database_keeps_one_mail_for_all_recipients(node, mailbox):
     def set_legacy(value):
         with contextlib.closing(sqlite3.connect(node.folder / "data/metrics-dashboard.db")) as database, database:
             database.execute("UPDATE compatibility SET is_legacy = ?", (value,))
 
     set_legacy(1)
-    try_out(node, addresses=f"{ADA};{BOB}")
-    try_out(node, addresses=f"{ADA};{BOB}", singleEmail=False)
+    send_test(node, addresses=f"{ADA};{BOB}")
+    send_test(node, addresses=f"{ADA};{BOB}", singleEmail=False)
     [form] = [one for one in node.api()("GET", "/api/alert-notifiers").json() if one["type"] == "email"]
     set_legacy(0)
     assert receivers(mailbox) == [[ADA, BOB], [ADA], [BOB]]
@@ -100,15 +100,15 @@ receivers: [{{name: owner, email_configs: [{{to: '{{{{ .GroupLabels.owner }}}}@e
     assert receivers(mailbox) == [[ADA, BOB], [FULL]]
 
 
-# The results are those of Go 1.26's html/template, but for the last three. Go lets a value complete a scheme, writes hexadecimal digits
-# in lower case, and escapes a stray `<` of the template.
+# The results match Go 1.26's html/template, except for the last three. Go lets a value complete a scheme, writes hexadecimal digits in
+# lower case, and escapes a stray `<` in the template.
 PLACES = [
     ('<a href="{}">', "javascript:alert(1)", "#ZgotmplZ"),
     ("<a HREF = '{}'>", " JaVaScRiPt:alert(1)", "#ZgotmplZ"),
     ("<img src={}>", "data:text/html,x", "#ZgotmplZ"),
     ('<a href="{}">', 'https://example.org/a b?c=1&d="2"', "https://example.org/a%20b?c=1&amp;d=%222%22"),
     ('<a href="{}">', "/run%20book/a:1", "/run%20book/a:1"),
-    ('<a href="https://example.org/?q={}">', "a%26b", "a%26b"),  # as `urlquery` gives it
+    ('<a href="https://example.org/?q={}">', "a%26b", "a%26b"),  # as `urlquery` returns it
     ("<td title={}>", "a onclick=b", "a&#32;onclick&#61;b"),
     ('<td title="a>b" {}>', "onclick=b", "ZgotmplZ"),
     ('<td style="color: {}">', "red;background:url(x)", "ZgotmplZ"),
@@ -122,17 +122,17 @@ PLACES = [
 ]
 
 
-def test_values_in_html_are_escaped_for_their_place(node, mailbox):
+def test_values_in_html_are_escaped_for_their_context(node, mailbox):
     html = "\n".join(markup.replace("{}", f"{{{{ .CommonAnnotations.v{at} }}}}") for at, (markup, _, _) in enumerate(PLACES))
     values = {f"v{at}": value for at, (_, value, _) in enumerate(PLACES)}
-    assert try_out(node, values, addresses=ADA, html=html).status_code == 200
+    assert send_test(node, values, addresses=ADA, html=html).status_code == 200
     assert html_of(mailbox.messages[0]).splitlines() == [markup.replace("{}", escaped) for markup, _, escaped in PLACES]
 
 
 def test_the_built_in_mail_begins_with_the_summary_and_has_buttons(node, mailbox):
     annotations = {"summary": "Disk <b>full</b>", "description": "On db-1", "hint": "a & b", "runbook_url": "javascript:alert(1)",
                    "__dashboardUid__": "disks", "__panelId__": "2", "__dashboardVariables__": 'var-host=db+1&from=0&var-a="<'}
-    [tested] = try_out(node, annotations, addresses=ADA).json()["receivers"][0]["grafana_managed_receiver_configs"]
+    [tested] = send_test(node, annotations, addresses=ADA).json()["receivers"][0]["grafana_managed_receiver_configs"]
     [mail] = mailbox.messages
     html, text = html_of(mail), text_of(mail).replace("\r", "")
     for body in (html, text):
@@ -162,11 +162,11 @@ def templates(node):
 
 
 @pytest.mark.parametrize("name, problem", [("short", None), ("ops", 'call a template that it defines ("short")'), ("absent", '"absent"')])
-def test_a_call_that_gives_no_text_is_reported_on_save_and_in_a_test(node, mailbox, templates, name, problem):
+def test_a_template_call_without_output_is_reported_on_save_and_in_a_test(node, mailbox, templates, name, problem):
     message = f'{{{{ template "{name}" . }}}}'
     saved = templates({"ops": '{{ define "short" }}It is {{ .Status }}{{ end }}\n'}, message=message)
     [stored] = node.api()("GET", CONFIG).json()["alertmanager_config"]["receivers"][0]["grafana_managed_receiver_configs"]
-    [tested] = try_out(node, addresses=ADA, message=message).json()["receivers"][0]["grafana_managed_receiver_configs"]
+    [tested] = send_test(node, addresses=ADA, message=message).json()["receivers"][0]["grafana_managed_receiver_configs"]
     for found in (saved.get("warnings", []), stored.get("warnings", []), tested.get("templateProblems", [])):
         assert [problem in each for each in found] == ([True] if problem else [])
     assert (tested["message"] == "It is firing") == (problem is None)
@@ -174,5 +174,5 @@ def test_a_call_that_gives_no_text_is_reported_on_save_and_in_a_test(node, mailb
 
 def test_a_redefined_default_message_is_the_text_part(node, mailbox, templates):
     templates({"own": '{{ define "default.message" }}Ours: {{ .Status }}{{ end }}'})
-    try_out(node, addresses=ADA)
+    send_test(node, addresses=ADA)
     assert text_of(mailbox.messages[0]).strip() == "Ours: firing"

@@ -1,4 +1,4 @@
-"""Coming from another system: its files are imported, its alerts received, and a trial runs beside it."""
+"""Migration from another system: importing its files, receiving its alerts, and running alongside it in shadow mode."""
 import base64
 import concurrent.futures
 import datetime
@@ -17,7 +17,7 @@ from receiver import Receiver
 PROVISIONING = "/api/v1/provisioning"
 CONFIG = "/api/alertmanager/grafana/config/api/v1/alerts"
 ALERTS = "/api/alertmanager/grafana/api/v2/alerts"
-TRIAL = "/api/alerting/trial"
+SHADOW_MODE = "/api/alerting/trial"
 
 RULES = """
 groups:
@@ -60,26 +60,26 @@ COUNTS = {"rules": 2, "recordingRules": 1, "contactPoints": 1, "policies": 2, "t
 
 
 class Organisation:
-    """A new one, with a Prometheus as its data source."""
+    """A new organisation with a Prometheus data source."""
 
     def __init__(self, node, source="http://127.0.0.1:9"):
         self.api = node.api()
         self.id = self.api("POST", "/api/orgs", json={"name": uuid.uuid4().hex}).json()["orgId"]
         self("POST", "/api/datasources", {"uid": "old", "name": "Old", "type": "prometheus", "access": "proxy", "url": source})
 
-    def answer(self, method, path, body=None):
+    def request(self, method, path, body=None):
         return self.api(method, path, json=body, headers={"X-Grafana-Org-Id": str(self.id), "X-Disable-Provenance": "true"})
 
     def __call__(self, method, path, body=None):
-        answer = self.answer(method, path, body)
-        assert answer.ok, answer.text
-        return answer.json()
+        response = self.request(method, path, body)
+        assert response.ok, response.text
+        return response.json()
 
-    def take(self, files, path="/api/alerting/import", **options):
+    def import_files(self, files, path="/api/alerting/import", **options):
         return self("POST", path, {"files": [{"name": name, "content": text} for name, text in files.items()], **options})
 
     def rules(self):
-        """By title; the second one of a title has " (2)" after it."""
+        """The rules by title. A second rule with the same title gets the suffix " (2)"."""
         found = {}
         for rule in self("GET", f"{PROVISIONING}/alert-rules"):
             found[rule["title"] + " (2)" * (rule["title"] in found)] = rule
@@ -108,12 +108,12 @@ def notes(report):
     return {note["place"]: note["text"] for file in report["files"] for note in file["notes"]}
 
 
-def telling(*urls, group_by="alertname"):
+def config_with_webhooks(*urls, group_by="alertname"):
     return json.dumps({"route": {"receiver": "ops", "group_by": [group_by], "group_wait": "0s", "group_interval": "1s"},
                        "receivers": [{"name": "ops", "webhook_configs": [{"url": url} for url in urls]}]})
 
 
-def told(receiver, path):
+def notified(receiver, path):
     return sorted((alert["labels"]["alertname"], alert["status"])
                   for request in receiver.requests() if request["path"].endswith(path) for alert in request["body"]["alerts"])
 
@@ -123,8 +123,8 @@ def alert(name, seconds=600):
     return {"labels": {"alertname": name}, "endsAt": end.isoformat()}
 
 
-def test_an_import_takes_over_what_it_can_and_names_the_rest(org):
-    report = org.take(FILES)
+def test_an_import_converts_supported_items_and_reports_the_rest(org):
+    report = org.import_files(FILES)
     assert counts(report) == COUNTS
     assert set(notes(report)) == {"document 1: groups[0]", "document 1: groups[0].limit", "document 1: groups[0].rules[2]",
                                   "global.smtp_from", "receivers[0].slack_configs[0].pretext", "receivers[0].sns_configs[0]"}
@@ -144,41 +144,41 @@ def test_an_import_takes_over_what_it_can_and_names_the_rest(org):
     assert "not-to-be-shown" not in json.dumps([report, config])
 
 
-def test_neither_a_dry_run_nor_the_same_import_again_changes_anything(org):
+def test_a_dry_run_and_a_repeated_import_change_nothing(org):
     before = org.everything()
-    foreseen = org.take(FILES, dryRun=True)
+    predicted = org.import_files(FILES, dryRun=True)
     assert org.everything() == before and org("GET", "/api/folders") == []
-    assert org.take(FILES) == foreseen
+    assert org.import_files(FILES) == predicted
     once = org.everything()
-    assert org.take(FILES) == foreseen and org.everything() == once
+    assert org.import_files(FILES) == predicted and org.everything() == once
 
 
-def test_what_people_made_or_changed_stays(org):
+def test_items_that_users_created_or_changed_are_kept(org):
     own = org("POST", f"{PROVISIONING}/contact-points", {"name": "ops", "type": "webhook", "settings": {"url": "http://127.0.0.1:9/"}})
     org("PUT", f"{PROVISIONING}/policies", {"receiver": "ops", "routes": [{"object_matchers": [["a", "=", "b"]]}]})
-    org.take(FILES)
+    org.import_files(FILES)
     changed = {**org.rules()["DiskFull"], "for": "1h"}
     org("PUT", f"{PROVISIONING}/alert-rules/{changed['uid']}", changed)
-    report = org.take({**FILES, "rules.yml": RULES.replace("5m", "7m")})
-    assert "changed here" in notes(report)["document 1: groups[0].rules[0]"]
+    report = org.import_files({**FILES, "rules.yml": RULES.replace("5m", "7m")})
+    assert "was created or edited here" in notes(report)["document 1: groups[0].rules[0]"]
     assert [org.rules()[title]["for"] for title in ("DiskFull", "DiskFull (2)")] == ["1h", "7m"]
     tree = org("GET", f"{PROVISIONING}/policies")
     assert [tree["receiver"], *(each.get("receiver") for each in tree["routes"])] == ["ops", "ops (import)", None]
     assert [each["uid"] for each in org("GET", f"{PROVISIONING}/contact-points?name=ops")] == [own["uid"]]
 
 
-def test_what_would_change_notifications_unnoticed_is_named(org):
+def test_silent_changes_to_notifications_are_reported(org):
     text = "global:\n  slack_api_url:\u00a0http://example.org/secret\nreceivers: [{name: ops}]\n" \
            "route: {receiver: ops, routes: [{mute_time_intervals: [nights]}]}\n"
-    found = notes(org.take({"alertmanager.yml": text}))
+    found = notes(org.import_files({"alertmanager.yml": text}))
     assert "no-break space" in found["global"] and "secret" not in found["global"]
-    assert '"nights" is missing or was refused, so this route notifies without it' in found["route.routes[0]"]
+    assert '"nights" is missing or invalid, so this route sends notifications without it' in found["route.routes[0]"]
 
 
-def test_a_wrong_file_is_named_and_the_others_are_read(org):
-    wrong = {"line 3": "a: 1\n---\ngroups: }", "got none": "", "Deployment": "kind: Deployment", "64 levels": "&a [*a, *a]"}
+def test_an_invalid_file_is_reported_and_the_others_are_read(org):
+    wrong = {"line 3": "a: 1\n---\ngroups: }", "no alerting configuration": "", "Deployment": "kind: Deployment", "64 levels": "&a [*a, *a]"}
     packed = json.dumps({"kind": "Secret", "data": {"rules.yml": base64.b64encode(RULES.encode("utf-16")).decode()}})
-    report = org.take({**wrong, "secret.json": packed})
+    report = org.import_files({**wrong, "secret.json": packed})
     assert [file for file in report["files"][:-1] if file["name"] not in file["error"]] == []
     assert org.rules()["DiskFull"]["annotations"]["summary"].endswith("überfüllt")
 
@@ -186,81 +186,81 @@ def test_a_wrong_file_is_named_and_the_others_are_read(org):
 @pytest.mark.parametrize("path, options, word", [
     ("/api/alerting/import", {"datasourceUid": "nowhere"}, "datasourceUid"),
     ("/api/alerting/import", {"folderUid": "nowhere"}, "folderUid"),
-    (TRIAL, {}, "alertmanager.yml"),
+    (SHADOW_MODE, {}, "alertmanager.yml"),
 ])
-def test_a_wrong_request_writes_nothing(org, path, options, word):
-    answer = org.answer("POST", path, {"files": [{"name": "rules.yml", "content": RULES}], **options})
-    assert answer.status_code == 400 and word in answer.text and org.rules() == {}
+def test_an_invalid_request_writes_nothing(org, path, options, word):
+    response = org.request("POST", path, {"files": [{"name": "rules.yml", "content": RULES}], **options})
+    assert response.status_code == 400 and word in response.text and org.rules() == {}
 
 
-def test_what_is_exported_can_be_imported(node, org):
+def test_an_export_can_be_imported(node, org):
     def exports(of):
-        return {what: of.answer("GET", f"{PROVISIONING}/{what}/export?decrypt=true").text.replace(f"orgId: {of.id}", "orgId: 1")
+        return {what: of.request("GET", f"{PROVISIONING}/{what}/export?decrypt=true").text.replace(f"orgId: {of.id}", "orgId: 1")
                 for what in ("alert-rules", "contact-points", "policies", "mute-timings")}
 
-    org.take({**FILES, "alertmanager.yml": ALERTMANAGER.replace("#ops", "$ops")})
+    org.import_files({**FILES, "alertmanager.yml": ALERTMANAGER.replace("#ops", "$ops")})
     other = Organisation(node)
-    assert list(notes(other.take(exports(org))).values()) == ["integrations of type sns are stored, but send nothing"]
+    assert list(notes(other.import_files(exports(org))).values()) == ["integrations of type sns are stored, but send no notifications"]
     assert "not-to-be-shown" in exports(other)["contact-points"]
     assert [sorted(text.split()) for text in exports(other).values()] == [sorted(text.split()) for text in exports(org).values()]
 
 
 def test_exports_for_terraform(org):
-    org.take({**FILES, "rules.yml": RULES.replace("ist", "${ist}")})
+    org.import_files({**FILES, "rules.yml": RULES.replace("ist", "${ist}")})
     for what, parts in {"alert-rules": ['resource "grafana_rule_group"', "interval_seconds = 10", "model = jsonencode({", "$${ist}"],
                         "contact-points": ["opsgenie {", 'api_key = "[REDACTED]"'],
                         "policies": ['contact_point = "ops"', "matcher {", 'mute_timings = ["past"]'],
                         "mute-timings/past": ["intervals {", 'years = ["2020"]']}.items():
-        text = org.answer("GET", f"{PROVISIONING}/{what}/export?format=hcl").text
+        text = org.request("GET", f"{PROVISIONING}/{what}/export?format=hcl").text
         assert [part for part in parts if part not in text] == [], text
 
 
-def test_the_command_imports_a_folder_beside_a_running_node(node, org, tmp_path):
+def test_the_command_imports_a_directory_while_a_node_runs(node, org, tmp_path):
     for name, text in FILES.items():
         (tmp_path / name).write_text(text)
     words = ["import-alerts", "--org", str(org.id), "--datasource", "Old", str(tmp_path)]
-    assert "would be taken over: rules 2" in node.run(*words, "--dry-run").stdout and org.rules() == {}
+    assert "would be imported: rules 2" in node.run(*words, "--dry-run").stdout and org.rules() == {}
     done = node.run(*words)
     assert done.returncode == 0 and "sns_configs[0]: integrations of type sns are stored" in done.stdout and len(org.rules()) == 3, done.stderr
-    assert "not-to-be-shown" in org.answer("GET", f"{PROVISIONING}/contact-points/export?decrypt=true").text
+    assert "not-to-be-shown" in org.request("GET", f"{PROVISIONING}/contact-points/export?decrypt=true").text
 
 
-def test_posted_alerts_are_told_once_follow_new_policies_and_end(node, org, receiver):
-    org.take({"alertmanager.yml": telling(receiver.url + "/posted")})
+def test_posted_alerts_are_notified_once_follow_new_policies_and_resolve(node, org, receiver):
+    org.import_files({"alertmanager.yml": config_with_webhooks(receiver.url + "/posted")})
     with concurrent.futures.ThreadPoolExecutor(6) as pool:
         list(pool.map(lambda _: org("POST", ALERTS, [alert("Often")]), range(6)))
-    wait_until(lambda: '"sent"' in org.answer("GET", "/api/alerting/notifications").text, 10, "it is told", interval=0.1)
-    org.take({"alertmanager.yml": telling(receiver.url + "/posted", group_by="...")})
-    partly = org.answer("POST", ALERTS, [alert("Often", 1), {"labels": {"a": "b"}, "endsAt": "soon"}])
+    wait_until(lambda: '"sent"' in org.request("GET", "/api/alerting/notifications").text, 10, "it is told", interval=0.1)
+    org.import_files({"alertmanager.yml": config_with_webhooks(receiver.url + "/posted", group_by="...")})
+    partly = org.request("POST", ALERTS, [alert("Often", 1), {"labels": {"a": "b"}, "endsAt": "soon"}])
     assert partly.status_code == 400 and "[1].endsAt" in partly.text
     org("POST", f"/api/user/using/{org.id}")
     url = node.url.replace("//", f"//admin:{PASSWORD}@") + "/api/alertmanager/grafana"
     subprocess.run(["amtool", f"--alertmanager.url={url}", "alert", "add", "ByHand"], check=True, timeout=10)
-    wait_until(lambda: len(told(receiver, "/posted")) >= 3, 10, "its end is told")
-    assert told(receiver, "/posted") == [("ByHand", "firing"), ("Often", "firing"), ("Often", "resolved")]
+    wait_until(lambda: len(notified(receiver, "/posted")) >= 3, 10, "its end is told")
+    assert notified(receiver, "/posted") == [("ByHand", "firing"), ("Often", "firing"), ("Often", "resolved")]
 
 
-def test_a_trial_inhibits_nothing_else_and_leaves_nothing_when_it_is_given_up(org):
+def test_shadow_mode_inhibits_nothing_else_and_leaves_nothing_when_discarded(org):
     inhibition = {"source_matchers": ['alertname="Tried"'], "target_matchers": ['alertname="Own"'], "equal": []}
     before = {**org("GET", CONFIG)["alertmanager_config"], "inhibit_rules": [inhibition]}
     org("POST", CONFIG, {"alertmanager_config": before})
     org("POST", ALERTS, [alert("Own")])
-    trial = org.take(FILES, TRIAL)
-    assert counts(trial["report"]) == COUNTS and org.rules()["disk:sum"]["isPaused"]
-    org("DELETE", "/api/v1/provisioning/policies")  # by a tool that knows nothing of the trial
+    shadow_mode = org.import_files(FILES, SHADOW_MODE)
+    assert counts(shadow_mode["report"]) == COUNTS and org.rules()["disk:sum"]["isPaused"]
+    org("DELETE", "/api/v1/provisioning/policies")  # as a tool that is unaware of shadow mode would
     assert len(org("GET", CONFIG)["alertmanager_config"]["route"]["routes"]) == 1
-    assert requests.post(trial["alertsUrl"], json=[alert("Tried")], timeout=10).ok
+    assert requests.post(shadow_mode["alertsUrl"], json=[alert("Tried")], timeout=10).ok
     assert [each["status"]["state"] for each in org("GET", ALERTS)] == ["active", "active"]
-    org("DELETE", TRIAL)
+    org("DELETE", SHADOW_MODE)
     assert org.rules() == {} and org("GET", CONFIG)["alertmanager_config"] == before
-    assert org("GET", TRIAL)["state"] == "none" and [each["labels"] for each in org("GET", ALERTS)] == [{"alertname": "Own"}]
-    assert requests.post(trial["alertsUrl"], json=[alert("Tried")], timeout=10).status_code == 401
+    assert org("GET", SHADOW_MODE)["state"] == "none" and [each["labels"] for each in org("GET", ALERTS)] == [{"alertname": "Own"}]
+    assert requests.post(shadow_mode["alertsUrl"], json=[alert("Tried")], timeout=10).status_code == 401
 
 
-def test_prometheus_yml_gives_the_interval_and_the_external_labels(org):
+def test_prometheus_yml_provides_the_interval_and_the_external_labels(org):
     rules = "groups: [{name: g, rules: [{alert: A, expr: up, annotations: {where: '{{ $externalLabels.site }}'}}]}]"
-    report = org.take({"rules.yml": rules, "broken.tmpl": '{{ define "open" }}',
-                       "prometheus.yml": "global: {evaluation_interval: 30s, external_labels: {site: eu}}\nrule_files: []"})
+    report = org.import_files({"rules.yml": rules, "broken.tmpl": '{{ define "open" }}',
+                               "prometheus.yml": "global: {evaluation_interval: 30s, external_labels: {site: eu}}\nrule_files: []"})
     assert [len(file["notes"]) for file in report["files"]] == [0, 1, 0]
     form = org("GET", f"/api/alerting/rules/{org.rules()['A']['uid']}")
     form["rule"]["data"][0].update(datasourceUid="__expr__", model={"type": "math", "expression": "1"})
@@ -270,16 +270,16 @@ def test_prometheus_yml_gives_the_interval_and_the_external_labels(org):
 
 @pytest.fixture
 def old_system(tmp_path):
-    """Starts Prometheus at a port and its Alertmanager, both with what a trial asks to add to their files."""
+    """Starts Prometheus on a given port, and its Alertmanager. Both files include the additions that shadow mode requires."""
     running = []
 
-    def start(port, rules, url, trial):
+    def start(port, rules, url, shadow_mode):
         manager = f"127.0.0.1:{free_port()}"
         (tmp_path / "rules.yml").write_text(rules)
-        (tmp_path / "alertmanager.yml").write_text(telling(url, trial["webhookUrl"]))
+        (tmp_path / "alertmanager.yml").write_text(config_with_webhooks(url, shadow_mode["webhookUrl"]))
         (tmp_path / "prometheus.yml").write_text(
             "global: {evaluation_interval: 1s, external_labels: {site: eu}}\nrule_files: [rules.yml]\n"
-            f"{trial['prometheusSnippet']}    - static_configs: [{{targets: ['{manager}']}}]\n")
+            f"{shadow_mode['prometheusSnippet']}    - static_configs: [{{targets: ['{manager}']}}]\n")
         for command in (["prometheus-alertmanager", "--config.file=alertmanager.yml", f"--web.listen-address={manager}",
                          "--storage.path=told", "--cluster.listen-address="],
                         ["prometheus", "--config.file=prometheus.yml", f"--web.listen-address=127.0.0.1:{port}",
@@ -291,31 +291,31 @@ def old_system(tmp_path):
         process.kill()
 
 
-def test_a_trial_beside_prometheus_and_alertmanager(node, receiver, old_system):
+def test_shadow_mode_alongside_prometheus_and_alertmanager(node, receiver, old_system):
     def send(name):
-        assert requests.post(trial["alertsUrl"], json=[alert(name)], timeout=10).ok
+        assert requests.post(shadow_mode["alertsUrl"], json=[alert(name)], timeout=10).ok
 
     def compared():
-        state = org("GET", TRIAL)
+        state = org("GET", SHADOW_MODE)
         return state["paired"], state["waiting"], *([one["labels"]["alertname"] for one in state[side]] for side in ("onlyOurs", "onlyTheirs"))
 
     port = free_port()
     org = Organisation(node, f"http://127.0.0.1:{port}")
     rules = "groups:\n- name: old\n  interval: 1s\n  rules:\n  - {alert: Imported, expr: vector(0)}\n"
-    trial = org.take({"rules.yml": rules, "alertmanager.yml": telling(receiver.url + "/new")}, TRIAL)
-    old_system(port, rules + "  - {alert: Posted, expr: vector(1)}\n", receiver.url + "/old", trial)
+    shadow_mode = org.import_files({"rules.yml": rules, "alertmanager.yml": config_with_webhooks(receiver.url + "/new")}, SHADOW_MODE)
+    old_system(port, rules + "  - {alert: Posted, expr: vector(1)}\n", receiver.url + "/old", shadow_mode)
     send("Ours")
-    assert requests.post(trial["webhookUrl"], json={"receiver": "ops", "status": "firing", "alerts": [alert("Theirs")]}, timeout=10).ok
+    assert requests.post(shadow_mode["webhookUrl"], json={"receiver": "ops", "status": "firing", "alerts": [alert("Theirs")]}, timeout=10).ok
     wait_until(lambda: compared() == (2, 0, ["Ours"], ["Theirs"]), 40, "what both told is paired", interval=0.5)
-    assert told(receiver, "/old") == [("Imported", "firing"), ("Posted", "firing")] and told(receiver, "/new") == []
+    assert notified(receiver, "/old") == [("Imported", "firing"), ("Posted", "firing")] and notified(receiver, "/new") == []
 
-    org("POST", f"{TRIAL}/promote")
+    org("POST", f"{SHADOW_MODE}/promote")
     send("Real")
-    wait_until(lambda: told(receiver, "/new"), 10, "it sends")
-    org("POST", f"{TRIAL}/revert")
+    wait_until(lambda: notified(receiver, "/new"), 10, "it sends")
+    org("POST", f"{SHADOW_MODE}/revert")
     send("TakenBack")
     wait_until(lambda: compared()[1] == 1, 10, "it withholds again", interval=0.2)
-    assert told(receiver, "/new") == [("Real", "firing")]
+    assert notified(receiver, "/new") == [("Real", "firing")]
 
 
 def receivers_of(org, **labels):
@@ -336,10 +336,10 @@ receivers: [{name: inbox}, {name: pager}]
 def test_imported_routes_join_an_edited_tree_as_chosen(org, routes, critical, own, other):
     mine = {"receiver": "grafana-default-email", "object_matchers": [["team", "=", "web"]]}
     org("PUT", f"{PROVISIONING}/policies", {"receiver": "grafana-default-email", "routes": [mine]})
-    org.take(PAGER)  # a later choice corrects this one
-    org.take(PAGER, **routes)
+    org.import_files(PAGER)  # a later choice corrects this one
+    org.import_files(PAGER, **routes)
     once = org("GET", f"{PROVISIONING}/policies")
-    org.take(PAGER, **routes)
+    org.import_files(PAGER, **routes)
     assert org("GET", f"{PROVISIONING}/policies") == once
     assert receivers_of(org, severity="critical") == [critical]
     assert receivers_of(org, severity="critical", team="web") == [own]
@@ -348,16 +348,16 @@ def test_imported_routes_join_an_edited_tree_as_chosen(org, routes, critical, ow
     assert (imported["receiver"], imported["repeatInterval"]) == ("pager", 7 * 3_600_000)
 
 
-def test_a_provisioned_tree_is_not_replaced_and_an_unknown_choice_is_refused(org):
+def test_a_provisioned_tree_is_not_replaced_and_an_unknown_choice_is_rejected(org):
     org.api("PUT", f"{PROVISIONING}/policies", json={"receiver": "grafana-default-email", "group_by": ["team"]},
             headers={"X-Grafana-Org-Id": str(org.id)}).raise_for_status()
-    assert "is provisioned" in notes(org.take(PAGER, routes="replace"))["route"]
+    assert "is provisioned" in notes(org.import_files(PAGER, routes="replace"))["route"]
     assert receivers_of(org, severity="critical") == ["grafana-default-email"]
-    refused = org.answer("POST", "/api/alerting/import", {"files": [{"name": "a", "content": ""}], "routes": "both"})
+    refused = org.request("POST", "/api/alerting/import", {"files": [{"name": "a", "content": ""}], "routes": "both"})
     assert refused.status_code == 400 and "expected separate, merge or replace" in refused.text
 
 
-def test_the_routing_preview_knows_the_path_of_the_folder_and_the_uid_of_the_rule(org):
+def test_the_routing_preview_uses_the_folder_path_and_the_rule_uid(org):
     org("POST", "/api/folders", {"uid": "teams", "title": "Teams"})
     org("POST", "/api/folders", {"uid": "net", "title": "Network", "parentUid": "teams"})
     routes = [{"object_matchers": [["__alert_rule_uid__", "=", "lag"]]}, {"object_matchers": [["grafana_folder", "=", "Teams/Network"]]}]

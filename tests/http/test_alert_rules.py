@@ -1,4 +1,4 @@
-"""Alert rules, contact points, policies and silences through the API of a real node, as tools and people's editors use it."""
+"""Alert rules, contact points, policies and silences through the API of a real node, as tools and the editors use it."""
 import copy
 
 import pytest
@@ -22,27 +22,27 @@ def rule(title, **changes):
             "data": data, "labels": {"team": "db"}, "annotations": {"summary": "{{ $values.B.Value }} % full"}, **changes}
 
 
-def ruled(title, **definition):
-    """The same as the ruler API has it."""
+def ruler_rule(title, **definition):
+    """The same rule in the format of the ruler API."""
     one = rule(title)
     alert = {"title": title, "condition": "C", "data": one["data"], "no_data_state": "NoData", "exec_err_state": "Error", **definition}
     return {"for": "5m", "labels": one["labels"], "annotations": one["annotations"], "grafana_alert": alert}
 
 
 @pytest.fixture(scope="module")
-def everybody(node):
+def users_by_role(node):
     """The administrator, and an editor and a viewer of the same organisation."""
     api = node.api()
     for login, role in (("editor", "Editor"), ("viewer", "Viewer")):
-        made = api("POST", "/api/admin/users", json={"login": login, "email": f"{login}@example.org", "password": "a-long-password-7"}).json()
-        assert api("PATCH", f"/api/org/users/{made['id']}", json={"role": role}).status_code == 200
+        created = api("POST", "/api/admin/users", json={"login": login, "email": f"{login}@example.org", "password": "a-long-password-7"}).json()
+        assert api("PATCH", f"/api/org/users/{created['id']}", json={"role": role}).status_code == 200
     return {"admin": api, "editor": node.api("editor", "a-long-password-7"), "viewer": node.api("viewer", "a-long-password-7")}
 
 
 @pytest.fixture
-def api(everybody):
-    """The administrator's API with two folders; no rule is left afterwards."""
-    call = everybody["admin"]
+def api(users_by_role):
+    """The administrator's API with two folders. Deletes all rules afterwards."""
+    call = users_by_role["admin"]
     call("POST", "/api/folders", json={"uid": "ops", "title": "Operations"})
     call("POST", "/api/folders", json={"uid": "dev", "title": "Development"})
     yield call
@@ -51,20 +51,20 @@ def api(everybody):
     assert call("GET", RULES).json() == []
 
 
-def ok(answer, status=200):
-    assert answer.status_code == status, answer.text
-    return answer.json() if answer.text else None
+def ok(response, status=200):
+    assert response.status_code == status, response.text
+    return response.json() if response.text else None
 
 
-def test_a_rule_lives_through_the_api(api):
-    made = ok(api("POST", RULES, json=rule("Disk is full")), 201)
-    assert made["uid"] and made["provenance"] == "api" and made["for"] == "5m"
-    assert ok(api("GET", f"{RULES}/{made['uid']}")) == made
-    changed = ok(api("PUT", f"{RULES}/{made['uid']}", json={**made, "title": "Disk fills", "for": "1h30m0s"}))
-    assert (changed["title"], changed["for"], changed["id"]) == ("Disk fills", "1h30m", made["id"])
+def test_rule_lifecycle_through_the_api(api):
+    created = ok(api("POST", RULES, json=rule("Disk is full")), 201)
+    assert created["uid"] and created["provenance"] == "api" and created["for"] == "5m"
+    assert ok(api("GET", f"{RULES}/{created['uid']}")) == created
+    changed = ok(api("PUT", f"{RULES}/{created['uid']}", json={**created, "title": "Disk fills", "for": "1h30m0s"}))
+    assert (changed["title"], changed["for"], changed["id"]) == ("Disk fills", "1h30m", created["id"])
     for _ in range(2):
-        assert api("DELETE", f"{RULES}/{made['uid']}").status_code == 204
-    assert api("GET", f"{RULES}/{made['uid']}").status_code == 404
+        assert api("DELETE", f"{RULES}/{created['uid']}").status_code == 204
+    assert api("GET", f"{RULES}/{created['uid']}").status_code == 404
 
 
 @pytest.mark.parametrize("changes, words", [
@@ -78,18 +78,18 @@ def test_a_rule_lives_through_the_api(api):
     ({"record": {"metric": "9 m", "from": "A"}}, ["record.metric", "9 m"]),
     ({"uid": "no spaces"}, ["uid"]),
 ])
-def test_a_bad_rule_is_refused_by_name(api, changes, words):
-    answer = api("POST", RULES, json={**rule("Bad"), **changes})
-    assert answer.status_code == 400, answer.text
-    assert all(word in answer.json()["message"] for word in words), answer.text
+def test_an_invalid_rule_is_rejected_with_the_field_name(api, changes, words):
+    response = api("POST", RULES, json={**rule("Bad"), **changes})
+    assert response.status_code == 400, response.text
+    assert all(word in response.json()["message"] for word in words), response.text
 
 
 def test_a_group_is_replaced_and_titles_may_be_swapped(api):
     path = f"{PROVISIONING}/folder/ops/rule-groups/eu%20%2F%20west"
     group = {"title": "ignored", "folderUid": "ignored", "interval": 30, "rules": [rule("one"), rule("two"), rule("three")]}
-    made = ok(api("PUT", path, json=group))
-    assert (made["title"], made["folderUid"], made["interval"]) == ("eu / west", "ops", 30)
-    one, two, three = made["rules"]
+    created = ok(api("PUT", path, json=group))
+    assert (created["title"], created["folderUid"], created["interval"]) == ("eu / west", "ops", 30)
+    one, two, three = created["rules"]
     swapped = {"interval": 30, "rules": [{**one, "title": "two"}, {**two, "title": "one"}]}
     assert [each["title"] for each in ok(api("PUT", path, json=swapped))["rules"]] == ["two", "one"]
     assert api("GET", f"{RULES}/{three['uid']}").status_code == 404
@@ -98,17 +98,17 @@ def test_a_group_is_replaced_and_titles_may_be_swapped(api):
     assert ok(api("GET", path))["interval"] == 30
 
 
-def test_what_tools_provision_is_theirs(api):
+def test_provisioned_rules_are_locked(api):
     marked = ok(api("POST", RULES, json=rule("Marked")), 201)
-    refused = api("POST", f"{RULER}/ops", json={"name": "disks", "interval": "1m", "rules": [ruled("Changed", uid=marked["uid"])]})
+    refused = api("POST", f"{RULER}/ops", json={"name": "disks", "interval": "1m", "rules": [ruler_rule("Changed", uid=marked["uid"])]})
     assert refused.status_code == 409 and "provisioned" in refused.json()["message"]
     freed = ok(api("PUT", f"{RULES}/{marked['uid']}", json=marked, headers={"X-Disable-Provenance": "true"}))
     assert "provenance" not in freed
-    ok(api("POST", f"{RULER}/ops", json={"name": "disks", "interval": "1m", "rules": [ruled("Changed", uid=marked["uid"])]}), 202)
+    ok(api("POST", f"{RULER}/ops", json={"name": "disks", "interval": "1m", "rules": [ruler_rule("Changed", uid=marked["uid"])]}), 202)
 
 
 def test_the_same_group_again_changes_nothing(api):
-    body = {"name": "disks", "interval": "1m", "rules": [ruled("one"), ruled("two")]}
+    body = {"name": "disks", "interval": "1m", "rules": [ruler_rule("one"), ruler_rule("two")]}
     created = ok(api("POST", f"{RULER}/Operations", json=body), 202)["created"]
     for each, uid in zip(body["rules"], created):
         each["grafana_alert"]["uid"] = uid
@@ -117,18 +117,18 @@ def test_the_same_group_again_changes_nothing(api):
     assert [each["grafana_alert"]["version"] for each in rules] == [1, 1]
 
 
-def test_editors_change_what_their_folders_allow(everybody, api):
-    body = {"name": "g", "interval": "1m", "rules": [ruled("mine")]}
-    assert everybody["viewer"]("POST", f"{RULER}/ops", json=body).status_code == 403
-    ok(everybody["editor"]("POST", f"{RULER}/ops", json=body), 202)
-    ok(api("POST", "/api/folders/ops/permissions", json={"items": []}))  # now the administrators' only
-    assert everybody["editor"]("POST", f"{RULER}/ops", json={**body, "rules": []}).status_code == 403
-    assert ok(everybody["viewer"]("GET", RULER)) == {} and len(ok(api("GET", RULER))) == 1
-    assert ok(everybody["viewer"]("GET", f"{STATES}/rules"))["data"]["groups"] == []
-    assert everybody["editor"]("GET", RULES).status_code == 403  # that API is the administrators'
+def test_editors_change_rules_as_folder_permissions_allow(users_by_role, api):
+    body = {"name": "g", "interval": "1m", "rules": [ruler_rule("mine")]}
+    assert users_by_role["viewer"]("POST", f"{RULER}/ops", json=body).status_code == 403
+    ok(users_by_role["editor"]("POST", f"{RULER}/ops", json=body), 202)
+    ok(api("POST", "/api/folders/ops/permissions", json={"items": []}))  # now restricted to administrators
+    assert users_by_role["editor"]("POST", f"{RULER}/ops", json={**body, "rules": []}).status_code == 403
+    assert ok(users_by_role["viewer"]("GET", RULER)) == {} and len(ok(api("GET", RULER))) == 1
+    assert ok(users_by_role["viewer"]("GET", f"{STATES}/rules"))["data"]["groups"] == []
+    assert users_by_role["editor"]("GET", RULES).status_code == 403  # this API is restricted to administrators
 
 
-def test_a_folder_goes_with_its_rules_only_by_force(api):
+def test_deleting_a_folder_with_rules_requires_force(api):
     ok(api("POST", RULES, json=rule("Disk is full")), 201)
     refused = api("DELETE", "/api/folders/ops")
     assert refused.status_code == 400 and "alert rules" in refused.json()["message"]
@@ -149,7 +149,7 @@ def test_states_of_rules_without_an_evaluation(api):
 
 @pytest.fixture
 def notifications(api):
-    """The API with default notifications, before and after."""
+    """The API, with the notification settings reset before and after the test."""
     yield api
     ok(api("DELETE", POLICIES), 202)
     for point in ok(api("GET", POINTS)):
@@ -162,23 +162,23 @@ def hook(**changes):
 
 
 def test_secrets_of_contact_points_are_stored_and_never_shown(notifications):
-    made = ok(notifications("POST", POINTS, json=hook()), 202)
-    assert made["settings"] == {"url": "http://127.0.0.1:9/", "username": "bob", "password": "[REDACTED]"}
-    sent_back = copy.deepcopy(made)
+    created = ok(notifications("POST", POINTS, json=hook()), 202)
+    assert created["settings"] == {"url": "http://127.0.0.1:9/", "username": "bob", "password": "[REDACTED]"}
+    sent_back = copy.deepcopy(created)
     sent_back["settings"]["username"] = "eve"
-    ok(notifications("PUT", f"{POINTS}/{made['uid']}", json=sent_back), 202)
+    ok(notifications("PUT", f"{POINTS}/{created['uid']}", json=sent_back), 202)
     for path in (POINTS, CONFIG, "/api/alertmanager/grafana/api/v2/status"):
         assert "not-to-be-shown" not in notifications("GET", path).text
     [point] = ok(notifications("GET", f"{POINTS}?name=hook"))
     assert point["settings"] == {"url": "http://127.0.0.1:9/", "username": "eve", "password": "[REDACTED]"}
 
 
-def test_an_editor_sends_no_stored_secret_elsewhere(everybody, notifications):
+def test_an_editor_cannot_send_a_stored_secret_elsewhere(users_by_role, notifications):
     ok(notifications("POST", POINTS, json=hook(), headers={"X-Disable-Provenance": "true"}), 202)
-    config = ok(everybody["editor"]("GET", CONFIG))
+    config = ok(users_by_role["editor"]("GET", CONFIG))
     [receiver] = [each for each in config["alertmanager_config"]["receivers"] if each["name"] == "hook"]
     receiver["grafana_managed_receiver_configs"][0]["settings"]["url"] = "http://127.0.0.1:10/"
-    refused = everybody["editor"]("POST", CONFIG, json=config)
+    refused = users_by_role["editor"]("POST", CONFIG, json=config)
     assert refused.status_code == 400 and "password" in refused.json()["message"]
 
 
@@ -189,22 +189,22 @@ def test_an_editor_sends_no_stored_secret_elsewhere(everybody, notifications):
     (hook(type="email", settings={}), ["addresses"]),
     (hook(name=""), ["name"]),
 ])
-def test_a_bad_contact_point_is_refused_by_name(notifications, body, words):
-    answer = notifications("POST", POINTS, json=body)
-    assert answer.status_code == 400 and all(word in answer.json()["message"] for word in words), answer.text
+def test_an_invalid_contact_point_is_rejected_with_the_field_name(notifications, body, words):
+    response = notifications("POST", POINTS, json=body)
+    assert response.status_code == 400 and all(word in response.json()["message"] for word in words), response.text
 
 
-def test_the_policy_tree_is_given_back_and_holds_what_it_uses(notifications):
-    made = ok(notifications("POST", POINTS, json=hook()), 202)
+def test_the_policy_tree_is_returned_and_blocks_deleting_what_it_uses(notifications):
+    created = ok(notifications("POST", POINTS, json=hook()), 202)
     tree = {"receiver": "hook", "group_by": ["alertname"], "group_wait": "1s", "repeat_interval": "2h",
             "routes": [{"object_matchers": [["severity", "=", "high"], ["team", "=~", "a|b"]], "continue": True, "routes": [{"receiver": "hook"}]}]}
     ok(notifications("PUT", POLICIES, json=tree), 202)
     assert ok(notifications("GET", POLICIES)) == {**tree, "provenance": "api"}
-    assert notifications("DELETE", f"{POINTS}/{made['uid']}").status_code == 409
+    assert notifications("DELETE", f"{POINTS}/{created['uid']}").status_code == 409
     for bad, word in (({"receiver": "nobody"}, "nobody"), ({**tree, "group_interval": "0s"}, "group_interval"),
                       ({**tree, "routes": [{"object_matchers": [["a", "=~", "("]]}]}, "routes[0].object_matchers")):
-        answer = notifications("PUT", POLICIES, json=bad)
-        assert answer.status_code == 400 and word in answer.json()["message"], answer.text
+        response = notifications("PUT", POLICIES, json=bad)
+        assert response.status_code == 400 and word in response.json()["message"], response.text
     assert ok(notifications("GET", POLICIES))["receiver"] == "hook"
 
 
@@ -213,23 +213,23 @@ def silence(**changes):
     return {"matchers": matchers, "startsAt": "2090-01-01T00:00:00Z", "endsAt": "2090-01-02T00:00:00Z", "comment": "works", "createdBy": "ops", **changes}
 
 
-def test_a_silence_is_changed_and_ended(everybody):
-    api = everybody["editor"]
-    made = ok(api("POST", SILENCES, json=silence()), 202)["silenceID"]
-    one = SILENCES.removesuffix("s") + f"/{made}"
+def test_a_silence_is_changed_and_expired(users_by_role):
+    api = users_by_role["editor"]
+    created = ok(api("POST", SILENCES, json=silence()), 202)["silenceID"]
+    one = SILENCES.removesuffix("s") + f"/{created}"
     assert ok(api("GET", one))["status"]["state"] == "pending"
-    assert ok(api("POST", SILENCES, json=silence(id=made, comment="longer", endsAt="2090-01-03T00:00:00Z")), 202)["silenceID"] == made
-    assert made in [each["id"] for each in ok(api("GET", SILENCES, params={"filter": 'team="db"'}))]
-    assert made not in [each["id"] for each in ok(api("GET", SILENCES, params={"filter": 'team="web"'}))]
+    assert ok(api("POST", SILENCES, json=silence(id=created, comment="longer", endsAt="2090-01-03T00:00:00Z")), 202)["silenceID"] == created
+    assert created in [each["id"] for each in ok(api("GET", SILENCES, params={"filter": 'team="db"'}))]
+    assert created not in [each["id"] for each in ok(api("GET", SILENCES, params={"filter": 'team="web"'}))]
     ok(api("DELETE", one))
     assert ok(api("GET", one))["status"]["state"] == "expired"
-    assert everybody["viewer"]("POST", SILENCES, json=silence()).status_code == 403
+    assert users_by_role["viewer"]("POST", SILENCES, json=silence()).status_code == 403
 
 
 @pytest.mark.parametrize("changes, word", [
     ({"matchers": []}, "matchers"), ({"endsAt": "2089-01-01T00:00:00Z"}, "endsAt"), ({"startsAt": "tomorrow"}, "startsAt"),
-    ({"matchers": [{"name": "a", "value": ".*", "isRegex": True, "isEqual": True}]}, "everything"),
+    ({"matchers": [{"name": "a", "value": ".*", "isRegex": True, "isEqual": True}]}, "all alerts"),
 ])
-def test_a_bad_silence_is_refused_by_name(everybody, changes, word):
-    answer = everybody["editor"]("POST", SILENCES, json=silence(**changes))
-    assert answer.status_code == 400 and word in answer.json()["message"], answer.text
+def test_an_invalid_silence_is_rejected_with_the_field_name(users_by_role, changes, word):
+    response = users_by_role["editor"]("POST", SILENCES, json=silence(**changes))
+    assert response.status_code == 400 and word in response.json()["message"], response.text

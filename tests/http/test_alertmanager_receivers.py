@@ -1,4 +1,4 @@
-"""Imported receivers get what Debian's Alertmanager sends for the same file and the same alerts."""
+"""Imported receivers get the same requests as Debian's Alertmanager sends for the same file and the same alerts."""
 import datetime
 import json
 
@@ -8,7 +8,7 @@ from httpmock import HttpMock
 from ports import accepts, free_port, wait_until
 from processes import Process
 
-LEDGER = "/api/alerting/notifications"
+NOTIFICATION_LOG = "/api/alerting/notifications"
 LABELS = [{"alertname": "Disk", "team": "db", "site": 'Köln "2"', "env": "prod", **more} for more in (
     {"instance": "b", "job": "node"}, {"instance": "a", "job": "node"}, {"instance": "c", "job": "api"}, {"instance": "a"},
     {"mount": "/", "disk": "1"}, {"mount": "/var"}, {"disk": "2"})] + [{"alertname": "Other"}]
@@ -41,16 +41,17 @@ def bodies(mock, path):
 
 @pytest.fixture(scope="module")
 def sent(node, tmp_path_factory):
-    """Mocks that got the notifications of: Alertmanager, an import, and an import in shadow mode that was promoted before the alerts ended."""
+    """Mocks that received the notifications of Alertmanager, of an import, and of an import in shadow mode that was promoted before the
+    alerts resolved."""
     folder, port, starts = tmp_path_factory.mktemp("alertmanager"), free_port(), moment(5)
     root = node.api()("GET", "/api/frontend/settings").json()["appUrl"]
 
     def post(org, path, body=None):
-        answer = node.api()("POST", path, json=body, headers={"X-Grafana-Org-Id": str(org)})
-        assert answer.ok, answer.text
+        response = node.api()("POST", path, json=body, headers={"X-Grafana-Org-Id": str(org)})
+        assert response.ok, response.text
 
-    def withheld():
-        return node.api()("GET", f"{LEDGER}?state=withheld", headers={"X-Grafana-Org-Id": str(shadow)}).json()["notifications"]
+    def shadowed():
+        return node.api()("GET", f"{NOTIFICATION_LOG}?state=withheld", headers={"X-Grafana-Org-Id": str(shadow)}).json()["notifications"]
 
     with HttpMock() as theirs, HttpMock() as ours, HttpMock() as promoted:
         (folder / "alertmanager.yml").write_text(configuration(theirs.url))
@@ -63,7 +64,7 @@ def sent(node, tmp_path_factory):
                 post(org, "/api/alertmanager/grafana/api/v2/alerts", alerts(starts))
             wait_until(lambda: accepts(port), 20, "Alertmanager listens")
             assert requests.post(f"http://127.0.0.1:{port}/api/v2/alerts", json=alerts(starts), timeout=10).ok
-            wait_until(lambda: min(len(theirs.requests), len(ours.requests), len(withheld())) == 5 * GROUPS, 30, "all have fired", 0.2)
+            wait_until(lambda: min(len(theirs.requests), len(ours.requests), len(shadowed())) == 5 * GROUPS, 30, "all have fired", 0.2)
         finally:
             manager.kill()
         post(shadow, "/api/alerting/trial/promote")
@@ -76,7 +77,7 @@ def sent(node, tmp_path_factory):
 def test_a_webhook_gets_the_body_of_alertmanager(sent, path):
     theirs, ours = ({body["groupKey"]: body for body in bodies(mock, path)} for mock in sent[:2])
     assert len(theirs) == GROUPS and ours.keys() == theirs.keys()
-    for key, expected in theirs.items():  # ours has Grafana's fields besides
+    for key, expected in theirs.items():  # the node's body also has Grafana's fields
         body = ours[key] | {"alerts": [{field: alert[field] for field in expected["alerts"][0]} for alert in ours[key]["alerts"]]}
         assert {field: body[field] for field in expected} == expected
 

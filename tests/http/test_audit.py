@@ -1,4 +1,4 @@
-"""The audit log says who changed what, and a guarded session writes only while its window is open."""
+"""The audit log records who changed what, and a guarded session can write only while its write window is open."""
 import contextlib
 import csv
 import io
@@ -8,7 +8,7 @@ import time
 
 import pytest
 import requests
-from alertscene import threshold_rule
+from alertscenario import threshold_rule
 from node import PASSWORD
 
 
@@ -23,9 +23,9 @@ def admin(node):
 
 
 def events(admin, **wanted):
-    answer = admin("GET", "/api/audit", params=wanted)
-    assert answer.status_code == 200, answer.text
-    return answer.json()["events"]
+    response = admin("GET", "/api/audit", params=wanted)
+    assert response.status_code == 200, response.text
+    return response.json()["events"]
 
 
 def newest(admin):
@@ -38,13 +38,13 @@ def session_of(node, user="admin", password=PASSWORD):
     return lambda method, path, **options: requests.request(method, node.url + path, headers=headers, timeout=30, **options)
 
 
-def test_an_objects_life_is_told_with_what_differed(admin):
+def test_the_lifecycle_of_an_object_is_recorded_with_differences(admin):
     admin("POST", "/api/folders", json={"uid": "life", "title": "Born"})
     admin("PUT", "/api/folders/life", json={"title": "Renamed", "version": 1})
     admin("DELETE", "/api/folders/life")
 
-    deleted, renamed, made = events(admin, kind="folder", object="life")
-    assert "before" not in made and made["after"]["title"] == "Born"
+    deleted, renamed, created = events(admin, kind="folder", object="life")
+    assert "before" not in created and created["after"]["title"] == "Born"
     assert (renamed["before"]["title"], renamed["after"]["title"]) == ("Born", "Renamed") and "uid" not in renamed["after"]
     assert deleted["before"]["uid"] == "life" and "after" not in deleted
     assert {key: renamed[key] for key in ("actor", "actorKind", "orgId", "node", "address", "action", "result", "status")} == {
@@ -52,31 +52,31 @@ def test_an_objects_life_is_told_with_what_differed(admin):
         "action": "PUT /api/folders/life", "result": "ok", "status": 200}
 
 
-def test_a_save_names_its_versions_by_whichever_route(admin):
+def test_a_save_records_its_versions_on_every_route(admin):
     save = {"dashboard": {"uid": "saved", "title": "Saved"}, "overwrite": True}
     admin("POST", "/api/dashboards/db", json=save)
     admin("POST", "/api/dashboards/import", json=save)
     admin("POST", "/api/dashboards/uid/saved/restore", json={"version": 1})
-    told = events(admin, kind="dashboard", object="saved")
-    assert [(one.get("before"), one["after"]["version"]) for one in told] == [({"version": 2}, 3), ({"version": 1}, 2), (None, 1)]
+    recorded = events(admin, kind="dashboard", object="saved")
+    assert [(one.get("before"), one["after"]["version"]) for one in recorded] == [({"version": 2}, 3), ({"version": 1}, 2), (None, 1)]
 
     assert admin("POST", "/api/dashboards/db", json={**save, "overwrite": False}).status_code == 412
     assert (newest(admin)["result"], newest(admin)["status"]) == ("failed", 412)
 
 
-def test_a_source_has_one_key_and_its_secrets_stay_out(admin):
+def test_a_source_has_one_key_and_its_secrets_are_not_recorded(admin):
     source = {"uid": "keyed", "name": "Keyed", "type": "prometheus", "access": "proxy", "url": "http://127.0.0.1:9",
               "jsonData": {"apiToken": "first-secret"}, "secureJsonData": {"basicAuthPassword": "second-secret"}}
     number = admin("POST", "/api/datasources", json=source).json()["id"]
     admin("PUT", f"/api/datasources/{number}", json={**source, "jsonData": {"link": "http://me:third-secret@127.0.0.1:9"}})
     admin("DELETE", "/api/datasources/name/Keyed")
-    told = events(admin, kind="data-source", object="keyed")
-    assert [one["result"] for one in told] == ["ok"] * 3
-    assert told[1]["after"]["jsonData"] == {"link": "http://[hidden]@127.0.0.1:9"}
-    assert "-secret" not in json.dumps(told)
+    recorded = events(admin, kind="data-source", object="keyed")
+    assert [one["result"] for one in recorded] == ["ok"] * 3
+    assert recorded[1]["after"]["jsonData"] == {"link": "http://[hidden]@127.0.0.1:9"}
+    assert "-secret" not in json.dumps(recorded)
 
 
-def test_links_passwords_and_tokens_stay_out(admin):
+def test_links_passwords_and_tokens_are_not_recorded(admin):
     admin("POST", "/api/dashboards/db", json={"dashboard": {"uid": "public", "title": "Public"}})
     link = admin("POST", "/api/dashboards/uid/public/public-dashboards", json={"isEnabled": True}).json()["accessToken"]
     snapshot = admin("POST", "/api/snapshots", json={"dashboard": {"title": "Shot"}}).json()
@@ -85,13 +85,13 @@ def test_links_passwords_and_tokens_stay_out(admin):
     token = admin("POST", f"/api/serviceaccounts/{account}/tokens", json={"name": "first"}).json()["key"]
     admin("POST", "/api/admin/users", json={"login": "secretive", "password": "of the secretive one"})
 
-    told = events(admin, limit=6)
-    assert [one["kind"] for one in told] == ["user", "service-account", "service-account", "snapshot", "snapshot", "public-dashboard"]
-    assert told[0]["after"]["login"] == "secretive"
-    assert not [secret for secret in (link, snapshot["key"], snapshot["deleteKey"], token, "of the secretive") if secret in json.dumps(told)]
+    recorded = events(admin, limit=6)
+    assert [one["kind"] for one in recorded] == ["user", "service-account", "service-account", "snapshot", "snapshot", "public-dashboard"]
+    assert recorded[0]["after"]["login"] == "secretive"
+    assert not [secret for secret in (link, snapshot["key"], snapshot["deleteKey"], token, "of the secretive") if secret in json.dumps(recorded)]
 
 
-def test_who_is_refused_is_told_and_reads_no_log(node, admin):
+def test_a_denied_user_is_recorded_and_cannot_read_the_log(node, admin):
     admin("POST", "/api/admin/users", json={"login": "viewer", "password": "of the viewer"})
     viewer = node.api("viewer", "of the viewer")
     assert viewer("POST", "/api/teams", json={"name": "Mine"}).status_code == 403
@@ -100,7 +100,7 @@ def test_who_is_refused_is_told_and_reads_no_log(node, admin):
     assert [viewer("GET", path).status_code for path in ("/api/audit", "/api/audit/export")] == [403, 403]
 
 
-def test_questions_and_strangers_leave_nothing(node, admin):
+def test_reads_and_unauthenticated_requests_are_not_recorded(node, admin):
     before = newest(admin)
     admin("POST", "/api/dashboards/validate", json={"dashboard": "{}"})
     admin("POST", "/api/ds/query", json={"queries": []})
@@ -110,14 +110,14 @@ def test_questions_and_strangers_leave_nothing(node, admin):
     assert newest(admin) == before
 
 
-def test_a_sign_in_is_told_but_not_a_name_of_nobody(node, admin):
+def test_a_sign_in_is_recorded_but_an_unknown_user_name_is_not(node, admin):
     for user, password in (("admin", PASSWORD), ("admin@localhost", "wrong"), ("a password by mistake", "wrong")):
         requests.post(node.url + "/login", json={"user": user, "password": password}, timeout=30)
     assert [(one["actor"], one["result"]) for one in events(admin, kind="session", limit=3)] == [("", "failed"), ("admin", "failed"), ("admin", "ok")]
 
 
 @pytest.mark.only_on("sqlite")
-def test_a_worker_records_thirty_wrong_passwords_a_minute_and_every_right_one(make_node):
+def test_a_worker_records_thirty_wrong_passwords_a_minute_and_every_correct_one(make_node):
     node = make_node(**{"server.worker_threads": "1"}).start()
     began = time.monotonic()
     for _ in range(35):
@@ -129,24 +129,24 @@ def test_a_worker_records_thirty_wrong_passwords_a_minute_and_every_right_one(ma
     assert results.count("failed") in ([30] if is_one_minute else range(30, 36))
 
 
-def test_no_name_keeps_a_write_from_being_recorded(admin):
+def test_no_name_prevents_a_write_from_being_recorded(admin):
     for name in ("é🚀" * 400, "a%00b"):
         status = admin("DELETE", f"/api/folders/{name}").status_code
         assert status < 500 and (status == 400 or newest(admin)["status"] == status)
 
 
 def test_every_route_that_writes_has_a_kind(node, admin):
-    """With the values `0` and no body; a session that may not write harms nothing."""
+    """Uses `0` for the parameters and sends no body. The session cannot write, so nothing changes."""
     guarded, first = session_of(node), newest(admin)["id"]
     guarded("DELETE", "/api/user/write-window")
     for route in admin("GET", "/api/routes").json():
         if route["method"] != "GET" and "login" not in route["path"] and "write-window" not in route["path"]:
             guarded(route["method"], "/".join("0" if part[:1] in (":", "*") else part for part in route["path"].split("/")))
-    told = [one for one in events(admin, limit=1000) if one["id"] > first]
-    assert len(told) > 150 and [one["action"] for one in told if one["kind"] == "other"] == []
+    recorded = [one for one in events(admin, limit=1000) if one["id"] > first]
+    assert len(recorded) > 150 and [one["action"] for one in recorded if one["kind"] == "other"] == []
 
 
-def test_the_log_is_paged_filtered_and_exported_whole(admin):
+def test_the_log_is_paged_filtered_and_exported_in_full(admin):
     begin = newest(admin)
     for number in range(520):
         admin("POST", "/api/dashboards/db", json={"dashboard": {"uid": "often", "title": f"Often {number}"}, "overwrite": True})
@@ -165,17 +165,17 @@ def test_a_name_stays_text_in_a_spreadsheet(admin):
     assert next(csv.DictReader(io.StringIO(text)))["object"] == '\'=SUM(1,"2")'
 
 
-@pytest.mark.parametrize("query, sentence", [
-    ("?from=yesterday", 'from: expected a whole number from 0, got "yesterday"'),
+@pytest.mark.parametrize("query, message", [
+    ("?from=yesterday", 'from: expected a whole number of 0 or more, got "yesterday"'),
     ("?query=" + "a+" * 21, "query: expected at most 20 words, got 21"),
     ("?result=good", 'result: expected ok, failed or unknown, got "good"'),
     ("/export?format=xls", 'format: expected csv or json, got "xls"')])
-def test_a_wrong_filter_is_named(admin, query, sentence):
-    answer = admin("GET", "/api/audit" + query)
-    assert (answer.status_code, answer.json()["error"]) == (400, sentence)
+def test_an_invalid_filter_is_reported(admin, query, message):
+    response = admin("GET", "/api/audit" + query)
+    assert (response.status_code, response.json()["error"]) == (400, message)
 
 
-def test_files_and_commands_are_told_too(make_node):
+def test_files_and_commands_are_recorded_too(make_node):
     node = make_node()
     folder = node.folder / "provisioning" / "dashboards"
     folder.mkdir(parents=True)
@@ -183,8 +183,8 @@ def test_files_and_commands_are_told_too(make_node):
     (folder / "one.json").write_text('{"uid": "filed", "title": "Filed"}')
     node.start()
     assert node.run("admin", "reset-password", stdin="another password\n").returncode == 0
-    told = events(node.api("admin", "another password"))
-    assert [(one["actorKind"], one["kind"], one["object"]) for one in told] == [
+    recorded = events(node.api("admin", "another password"))
+    assert [(one["actorKind"], one["kind"], one["object"]) for one in recorded] == [
         ("command-line", "user", "admin"), ("provisioning", "provisioning", ""), ("provisioning", "dashboard", "filed")]
 
 
@@ -240,7 +240,7 @@ def test_a_restored_folder_and_a_rule_group_have_their_own_keys(admin):
     assert names(admin, 9, kind="folder", object="binned") == [("Binned", None)] * 3
 
 
-def test_tokens_permissions_contact_points_and_refused_writes_are_named(admin):
+def test_tokens_permissions_contact_points_and_rejected_writes_have_names(admin):
     account = admin("POST", "/api/serviceaccounts", json={"name": "Deploy"}).json()["id"]
     token = admin("POST", f"/api/serviceaccounts/{account}/tokens", json={"name": "ci"}).json()["id"]
     admin("DELETE", f"/api/serviceaccounts/{account}/tokens/{token}")

@@ -1,9 +1,9 @@
-"""Permissions follow membership and rows: not the fact of being signed in, nor a uid that anybody may use again."""
+"""Permissions depend on membership and on database rows. Being signed in or reusing a uid grants nothing."""
 import json
 from datetime import UTC, datetime, timedelta
 
 import pytest
-from alertscene import ALERTMANAGER, PROVISIONING, AlertScene, threshold_rule
+from alertscenario import ALERTMANAGER, PROVISIONING, AlertScenario, threshold_rule
 from livesocket import LiveSocket, Refused
 from ports import wait_until
 from receiver import Receiver
@@ -28,18 +28,18 @@ def editor(node):
 
 
 @pytest.fixture(scope="module")
-def scene(node, admin, tmp_path_factory):
+def scenario(node, admin, tmp_path_factory):
     """The rules `acknowledged` and `reused` fire in a folder that editors do not see."""
     with ScriptedPrometheus() as source, Receiver(tmp_path_factory.mktemp("hook")) as receiver:
         source.set(acknowledged=9, reused=9)
-        made = AlertScene(node, receiver, prom=source.url)
-        made.configure({"team": [{}]})
+        created = AlertScenario(node, receiver, prom=source.url)
+        created.configure({"team": [{}]})
         admin("POST", "/api/folders/ops/permissions", {"items": []})
         folder(admin, "open")
-        made.put_rules([threshold_rule(name, title=f"Private {name}") for name in ("acknowledged", "reused")])
+        created.put_rules([threshold_rule(name, title=f"Private {name}") for name in ("acknowledged", "reused")])
         for name in ("acknowledged", "reused"):
-            made.told(f"Private {name}", 1)
-        yield made
+            created.notified(f"Private {name}", 1)
+        yield created
 
 
 def silence(name, value, hours=1, **more):
@@ -48,7 +48,7 @@ def silence(name, value, hours=1, **more):
             "endsAt": (now + timedelta(hours=hours)).isoformat()}
 
 
-def test_a_user_gets_nothing_of_an_organisation_that_they_are_not_in(node, admin):
+def test_a_user_has_no_access_to_an_organisation_that_they_are_not_in(node, admin):
     other = admin("POST", "/api/orgs", {"name": "Other"})["orgId"]
     number, outsider = person(node, admin, "outsider")
     admin("PUT", "/api/org/preferences", {"timezone": "Asia/Tokyo"})
@@ -69,7 +69,7 @@ def test_a_user_gets_nothing_of_an_organisation_that_they_are_not_in(node, admin
     outsider("GET", "/api/live/list", targetOrgId=other)
 
 
-def test_a_silence_of_a_rule_needs_the_permission_on_its_folder(admin, editor, scene):
+def test_a_silence_of_a_rule_needs_the_permission_on_its_folder(admin, editor, scenario):
     fingerprint = admin("GET", "/api/alerting/history", rule="acknowledged")["transitions"][0]["fingerprint"]
     alert = {"ruleUid": "acknowledged", "fingerprint": fingerprint, "comment": "Private"}
     hidden = admin("POST", "/api/alerting/acknowledge", alert)["silenceID"]
@@ -94,7 +94,7 @@ def test_a_silence_of_a_rule_needs_the_permission_on_its_folder(admin, editor, s
     admin("POST", "/api/folders/ops/permissions", {"items": []})
 
 
-def test_a_viewer_who_may_edit_a_folder_silences_its_rules_and_nothing_else(node, admin, scene):
+def test_a_viewer_who_may_edit_a_folder_silences_its_rules_and_nothing_else(node, admin, scenario):
     number, viewer = person(node, admin, "night-shift")
     for earlier in admin("GET", SILENCES):
         admin("DELETE", SILENCE + earlier["id"])
@@ -105,24 +105,24 @@ def test_a_viewer_who_may_edit_a_folder_silences_its_rules_and_nothing_else(node
         admin("POST", "/api/folders/ops/permissions", {"items": [{"userId": number, "permission": permission}]})
         [alert] = viewer("GET", f"{ALERTMANAGER}/api/v2/alerts", filter="__alert_rule_uid__=acknowledged", details="true")
         assert (alert["canSilence"], alert["acknowledged"], alert["measured"]) == (may, False, {"A": "9", "B": "9"})
-        made = viewer("POST", SILENCES, own, 202 if may else 403)
+        created = viewer("POST", SILENCES, own, 202 if may else 403)
         taken = viewer("POST", "/api/alerting/acknowledge", {"ruleUid": "acknowledged", "fingerprint": alert["fingerprint"]}, 200 if may else 403)
 
     for refused in (silence("team", "db"), silence("__alert_rule_uid__", "ack.*", isRegex=True), silence("__alert_rule_uid__", "absent"),
-                    {**own, "id": general}, {**silence("team", "db"), "id": made["silenceID"]}):
+                    {**own, "id": general}, {**silence("team", "db"), "id": created["silenceID"]}):
         viewer("POST", SILENCES, refused, 403)
     viewer("DELETE", SILENCE + general, status=403)
     listed = {one["id"]: one for one in viewer("GET", SILENCES, ruleMetadata="true", accesscontrol="true")}
     assert not listed[general]["accessControl"]["write"] and "metadata" not in listed[general]
-    for each in (made["silenceID"], taken["silenceID"]):
+    for each in (created["silenceID"], taken["silenceID"]):
         assert listed[each]["accessControl"]["write"] and listed[each]["metadata"]["rule_title"] == "Private acknowledged"
         viewer("DELETE", SILENCE + each)
-    assert scene.told("Private acknowledged")[0]["alerts"][0]["silenceURL"].endswith("&matcher=__alert_rule_uid__%3Dacknowledged")
+    assert scenario.notified("Private acknowledged")[0]["alerts"][0]["silenceURL"].endswith("&matcher=__alert_rule_uid__%3Dacknowledged")
     admin("DELETE", SILENCE + general)
     admin("POST", "/api/folders/ops/permissions", {"items": []})
 
 
-def test_the_uid_of_a_deleted_rule_hands_over_nothing(admin, editor, scene):
+def test_reusing_the_uid_of_a_deleted_rule_exposes_nothing(admin, editor, scenario):
     rule = threshold_rule("reused", title="Mine", folderUID="open", isPaused=True)
     views = ["/api/alerting/history?rule=reused", "/api/v1/rules/history", "/api/alerting/explain?rule=reused", "/api/alerting/as-of",
              "/api/alerting/notifications", "/api/alerting/groups", "/api/annotations?alertUID=reused", "/api/alerting/bin",
@@ -131,7 +131,7 @@ def test_the_uid_of_a_deleted_rule_hands_over_nothing(admin, editor, scene):
     def leaks():
         return [path for path in views if "Private" in json.dumps(editor("GET", path))]
 
-    scene.call("DELETE", f"{PROVISIONING}/alert-rules/reused")
+    scenario.call("DELETE", f"{PROVISIONING}/alert-rules/reused")
     editor("POST", "/api/alerting/rules", {"rule": rule})
     assert leaks() == []
     wait_until(lambda: len(admin("GET", "/api/alerting/notifications", rule="reused")["notifications"]) == 2, 30, "it resolves")
@@ -146,7 +146,7 @@ def test_the_uid_of_a_deleted_rule_hands_over_nothing(admin, editor, scene):
     assert leaks() == []
 
 
-def test_a_folder_with_the_uid_of_a_deleted_one_does_not_show_its_rules(admin, editor, scene):
+def test_a_folder_with_the_uid_of_a_deleted_one_does_not_show_its_rules(admin, editor, scenario):
     folder(admin, "gone", [])
     admin("POST", f"{PROVISIONING}/alert-rules", threshold_rule("inside", folderUID="gone", isPaused=True), 201)
     admin("DELETE", "/api/folders/gone", forceDeleteRules="true")
@@ -164,7 +164,7 @@ def test_many_hidden_annotations_do_not_hide_the_visible_ones(node, admin):
     assert [one["text"] for one in member(node, "Viewer")("GET", "/api/annotations", tags="deploy")] == ["shown"] * 2
 
 
-def test_the_status_of_alertmanager_has_the_nodes_but_not_their_addresses_for_everybody(node, admin, editor):
+def test_the_alertmanager_status_lists_the_nodes_but_restricts_their_addresses(node, admin, editor):
     status = admin("GET", f"{ALERTMANAGER}/api/v2/status")
     [peer] = status["cluster"]["peers"]
     assert str(node.port) in peer["address"]

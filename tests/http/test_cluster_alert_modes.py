@@ -1,6 +1,6 @@
-"""In the modes in which one node evaluates a rule, each change is told once while nodes die, restart, or lose sight of a data source."""
+"""In the modes where one node evaluates a rule, each change is notified once while nodes die, restart or cannot reach a data source."""
 import pytest
-from alertscene import AlertScene, threshold_rule
+from alertscenario import AlertScenario, threshold_rule
 from metrics import metric
 from ports import wait_until
 from receiver import Receiver
@@ -23,55 +23,55 @@ def source():
 
 @pytest.fixture
 def watch(source, tmp_path):
-    """Gives a cluster a rule in a group of its own for each of the names, and waits until all are told."""
+    """Creates one rule for each name, each in its own group, and waits until all have been notified."""
     def begin(cluster):
-        scene = AlertScene(cluster.nodes[-1], receiver, prom=source.url)
-        scene.configure({"all": [{}]})
+        scenario = AlertScenario(cluster.nodes[-1], receiver, prom=source.url)
+        scenario.configure({"all": [{}]})
         for name in NAMES:
-            scene.put_rules([threshold_rule(name)], group=name)
-        assert told(scene, 1) == {("firing",)}
-        return scene
+            scenario.put_rules([threshold_rule(name)], group=name)
+        assert notified(scenario, 1) == {("firing",)}
+        return scenario
 
     with Receiver(tmp_path / "receiver") as receiver:
         yield begin
 
 
-def told(scene, count):
-    """What was said of each rule, once the ledger has all of it."""
-    said = {tuple(each["status"] for each in scene.told(name, count, 60)) for name in NAMES}
-    wait_until(lambda: not scene.call("GET", "/api/alerting/notifications", state="sending")["notifications"], 20, "all is noted")
-    return said
+def notified(scenario, count):
+    """The notifications of each rule, once the notification log has all of them."""
+    statuses = {tuple(each["status"] for each in scenario.notified(name, count, 60)) for name in NAMES}
+    wait_until(lambda: not scenario.call("GET", "/api/alerting/notifications", state="sending")["notifications"], 20, "all is noted")
+    return statuses
 
 
 @pytest.mark.parametrize("mode", [pytest.param("shard", marks=pytest.mark.only_on("postgres")),
                                   pytest.param("single", marks=pytest.mark.only_on("mysql"))])
-def test_each_change_is_told_once_through_a_kill_and_a_rolling_restart(make_cluster, source, watch, mode):
+def test_each_change_is_notified_once_through_a_kill_and_a_rolling_restart(make_cluster, source, watch, mode):
     cluster = make_cluster(balancer=None, settings={"unified_alerting.evaluation_mode": mode})
-    scene = watch(cluster)
+    scenario = watch(cluster)
     victim = busiest(cluster.nodes)
     victim.kill()
-    scene.api = next(node for node in cluster.nodes if node is not victim).api()
+    scenario.api = next(node for node in cluster.nodes if node is not victim).api()
     source.set(**dict.fromkeys(NAMES, 0))
-    assert told(scene, 2) == {("firing", "resolved")}
+    assert notified(scenario, 2) == {("firing", "resolved")}
     victim.start()
     source.set(**dict.fromkeys(NAMES, 10))
     for node in cluster.nodes:
         node.stop()
         node.start()
-    assert told(scene, 3) == {("firing", "resolved", "firing")}
-    assert len(scene.receiver.requests()) == 3 * len(NAMES)
+    assert notified(scenario, 3) == {("firing", "resolved", "firing")}
+    assert len(scenario.receiver.requests()) == 3 * len(NAMES)
 
 
 @pytest.mark.parametrize("mode", [pytest.param("all", marks=pytest.mark.only_on("postgres")),
                                   pytest.param("shard", marks=pytest.mark.only_on("mysql"))])
-def test_a_node_that_cannot_reach_a_source_leaves_its_rules_to_one_that_can(make_cluster, watch, mode):
+def test_a_node_that_cannot_reach_a_source_hands_its_rules_to_one_that_can(make_cluster, watch, mode):
     cluster = make_cluster(count=2, balancer=None, start=False, settings={"unified_alerting.evaluation_mode": mode})
-    blind, seeing = cluster.nodes
-    blind.settings["security.data_source_proxy_whitelist"] = "127.0.0.1:1"
-    busiest([blind.start()])
+    unreachable, seeing = cluster.nodes
+    unreachable.settings["security.data_source_proxy_whitelist"] = "127.0.0.1:1"
+    busiest([unreachable.start()])
     seeing.start()
-    scene = watch(cluster)
-    [message] = scene.told("DatasourceError", 1)
-    assert message["commonAnnotations"]["summary"].startswith("PROM has not answered 1 of 2 nodes since")
-    changes = scene.call("GET", "/api/alerting/history")["transitions"]
+    scenario = watch(cluster)
+    [message] = scenario.notified("DatasourceError", 1)
+    assert message["commonAnnotations"]["summary"].startswith("Data source PROM is unreachable from 1 of 2 nodes since")
+    changes = scenario.call("GET", "/api/alerting/history")["transitions"]
     assert {each["to"] for each in changes if each["ruleUid"] in NAMES} == {"Alerting"}

@@ -1,4 +1,4 @@
-"""Alert rules of a cluster: every node evaluates each, one writes what is the case, and another goes on when that one dies."""
+"""Alert rules in a cluster: every node evaluates each rule, one node stores the state, and another takes over if that node dies."""
 import json
 import threading
 
@@ -21,7 +21,7 @@ def steps(source, threshold):
 
 
 class Rule:
-    """One that is evaluated each ten seconds and fires at once."""
+    """A rule that is evaluated every ten seconds and has no pending period."""
 
     def __init__(self, cluster, uid):
         self.cluster, self.uid = cluster, uid
@@ -34,27 +34,27 @@ class Rule:
         rule = {"uid": self.uid, "orgID": 1, "folderUID": self.uid, "ruleGroup": "group", "title": self.uid, "condition": "C", "for": "0s",
                 "noDataState": "NoData", "execErrState": "Error", "annotations": {"summary": "at {{ $values.B }}"},
                 "data": steps(self.source, threshold)}
-        answer = (node or self.cluster.nodes[0]).api()("PUT", f"/api/v1/provisioning/folder/{self.uid}/rule-groups/group",
+        response = (node or self.cluster.nodes[0]).api()("PUT", f"/api/v1/provisioning/folder/{self.uid}/rule-groups/group",
                                                 json={"title": "group", "folderUid": self.uid, "interval": 10, "rules": [rule]})
-        assert answer.status_code == 200, answer.text
+        assert response.status_code == 200, response.text
 
     def instances(self):
-        """State and reason of each that was not always Normal."""
+        """State and reason of each instance that has not always been Normal."""
         return [tuple(row) for row in self.cluster.sql(f"SELECT state, reason FROM alert_instance WHERE rule_uid = '{self.uid}'")]
 
     def history(self):
         return [row[0] for row in self.cluster.sql(f"SELECT to_state FROM alert_transition WHERE rule_uid = '{self.uid}' ORDER BY tick")]
 
 
-def holder(node, uid):
-    """Name of the node that writes the rule's state, as `node` says it; empty while there is none."""
-    answer = node.api()("GET", "/api/alerting/shards").json()
-    return next((group["node"] for group in answer["groups"] if group["folderUid"] == uid), "")
+def owner(node, uid):
+    """The name of the node that writes the rule's state, according to `node`. Empty while there is none."""
+    response = node.api()("GET", "/api/alerting/shards").json()
+    return next((group["node"] for group in response["groups"] if group["folderUid"] == uid), "")
 
 
-def writer_and_witness(cluster, uid):
-    """Who writes the rule's state, and another node."""
-    name = holder(cluster.nodes[0], uid)
+def owner_and_other_node(cluster, uid):
+    """The node that writes the rule's state, and another node."""
+    name = owner(cluster.nodes[0], uid)
     return next(node for node in cluster.nodes if node.name == name), next(node for node in cluster.nodes if node.name != name)
 
 
@@ -63,33 +63,33 @@ def rule(cluster, request):
     return Rule(cluster, request.node.name.replace("test_", "").replace("_", "-")[:30])
 
 
-def test_all_evaluate_and_one_writes(cluster, rule):
+def test_all_nodes_evaluate_and_one_writes(cluster, rule):
     wait_until(lambda: rule.instances() == [("Alerting", "")], 15, "the rule fires")
     annotations = cluster.sql(f"SELECT annotations FROM alert_instance WHERE rule_uid = '{rule.uid}'")[0][0]
     assert json.loads(annotations) == {"summary": "at 3"}
     wait_until(lambda: all(metric(node, "md_alert_evaluations_total") > 0 for node in cluster.nodes), 15, "every node evaluates")
-    assert holder(cluster.nodes[0], rule.uid) in {"node-1", "node-2", "node-3"}
+    assert owner(cluster.nodes[0], rule.uid) in {"node-1", "node-2", "node-3"}
     assert sum(metric(node, "md_alert_shards_held") for node in cluster.nodes) == 64
     assert rule.history() == ["Alerting"]
 
 
-def test_another_node_goes_on_when_the_writer_dies(cluster, rule):
+def test_another_node_takes_over_when_the_writer_dies(cluster, rule):
     wait_until(lambda: rule.instances() == [("Alerting", "")], 15, "the rule fires")
-    writer, witness = writer_and_witness(cluster, rule.uid)
+    writer, witness = owner_and_other_node(cluster, rule.uid)
     writer.kill()
-    wait_until(lambda: holder(witness, rule.uid) not in ("", writer.name), 18, "another node takes the shard")
+    wait_until(lambda: owner(witness, rule.uid) not in ("", writer.name), 18, "another node takes the shard")
     rule.put(5, witness)
     wait_until(lambda: rule.instances() == [("Normal", "Updated")], 15, "it sees that the rule fires no more")
     assert rule.history() == ["Alerting", "Normal"]
     cluster.restart(writer)
 
 
-def test_a_node_that_stops_hands_over_at_once(cluster, rule):
+def test_a_node_that_stops_hands_over_immediately(cluster, rule):
     wait_until(lambda: rule.instances() == [("Alerting", "")], 15, "the rule fires")
-    writer, witness = writer_and_witness(cluster, rule.uid)
+    writer, witness = owner_and_other_node(cluster, rule.uid)
     ending = threading.Thread(target=writer.stop)
     ending.start()
-    wait_until(lambda: holder(witness, rule.uid) not in ("", writer.name), 2, "another node has the shard")
+    wait_until(lambda: owner(witness, rule.uid) not in ("", writer.name), 2, "another node has the shard")
     ending.join()
     cluster.restart(writer)
     assert rule.history() == ["Alerting"]

@@ -1,4 +1,4 @@
-"""All nodes keep one audit log, and hold a session to one window."""
+"""All nodes share one audit log and enforce the same write window for a session."""
 import pytest
 from cluster import Cluster
 from ports import wait_until
@@ -10,7 +10,7 @@ def cluster(database_server):
         yield one
 
 
-def test_a_window_opened_on_one_node_ends_on_the_other_by_the_databases_clock(cluster):
+def test_a_window_opened_on_one_node_expires_on_the_other_by_the_database_clock(cluster):
     first, second = cluster.nodes
     person = cluster.person()
     person.url = first.url
@@ -20,11 +20,11 @@ def test_a_window_opened_on_one_node_ends_on_the_other_by_the_databases_clock(cl
     cluster.sql("UPDATE user_session SET writes_until = writes_until - 900000")
     assert person.request("POST", "/api/folders", json={"title": "Too late"}).status == 403
 
-    told = first.api()("GET", "/api/audit?kind=folder").json()["events"]
-    assert [(one["node"], one["result"], one.get("reason")) for one in told] == [(second.name, "failed", None), (second.name, "ok", "INC-8")]
+    recorded = first.api()("GET", "/api/audit?kind=folder").json()["events"]
+    assert [(one["node"], one["result"], one.get("reason")) for one in recorded] == [(second.name, "failed", None), (second.name, "ok", "INC-8")]
 
 
-def test_a_write_that_cannot_be_recorded_is_not_made(cluster):
+def test_a_write_that_cannot_be_recorded_is_not_applied(cluster):
     admin = cluster.nodes[0].api()
     cluster.sql("ALTER TABLE audit_event ADD CONSTRAINT none_of_these CHECK (object_key <> 'unrecorded' AND object_kind <> 'team')")
     assert admin("POST", "/api/teams", json={"name": "Unrecorded"}).status_code == 500
@@ -34,7 +34,7 @@ def test_a_write_that_cannot_be_recorded_is_not_made(cluster):
     assert admin("GET", "/api/dashboards/uid/unrecorded").status_code == 404
 
 
-def test_events_go_when_they_are_older_than_the_retention(cluster):
+def test_events_are_deleted_after_the_retention_period(cluster):
     admin = cluster.nodes[0].api()
     for uid, days in (("old", 91), ("young", 89)):
         admin("POST", "/api/playlists", json={"uid": uid, "name": uid, "interval": "5m"})

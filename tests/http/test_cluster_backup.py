@@ -1,4 +1,4 @@
-"""A backup taken while the cluster works, restored into an empty database, as docs/high-availability.md says."""
+"""A backup taken while the cluster works, restored into an empty database, as docs/operate/backup-and-restore.md says."""
 import base64
 import os
 import subprocess

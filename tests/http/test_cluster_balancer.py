@@ -1,4 +1,4 @@
-"""Three nodes on one database behind the balancers of docs/high-availability.md: what users notice while nodes go and come.
+"""Three nodes on one database behind the balancers of docs/operate/high-availability.md: what users notice while nodes go and come.
 MD_TEST_ROUNDS repeats the harm, for runs that are longer than those of every change."""
 import os
 import time

@@ -1,4 +1,4 @@
-"""One licence for all nodes, whichever got it."""
+"""One licence applies to all nodes, whichever node it was installed on."""
 import time
 
 from licences import issue
@@ -13,7 +13,7 @@ def install(node, licence):
     return node.api()("POST", "/api/licensing/token", json={"token": licence})
 
 
-def test_what_one_node_gets_holds_on_all_within_two_seconds(cluster):
+def test_a_licence_installed_on_one_node_applies_on_all_within_two_seconds(cluster):
     root_url = cluster.nodes[0].api()("GET", "/api/licensing/token").json()["instance"]
     for number, node in enumerate(cluster.nodes):
         assert install(node, issue(root_url, customer=f"number {number}")).status_code == 200
@@ -21,10 +21,10 @@ def test_what_one_node_gets_holds_on_all_within_two_seconds(cluster):
         for other in cluster.nodes:
             wait_until(lambda other=other, number=number: customer(other) == f"number {number}", 2, "the licence on every node")
         assert time.monotonic() - began < 2
-        time.sleep(1)  # a licence knows its second: the next one is to be newer
+        time.sleep(1)  # issue times have a resolution of one second, and the next licence must be newer
 
 
-def test_it_outlives_the_node_that_got_it(make_cluster):
+def test_a_licence_outlives_the_node_that_installed_it(make_cluster):
     cluster = make_cluster(2)
     one, other = cluster.nodes
     root_url = one.api()("GET", "/api/licensing/token").json()["instance"]
@@ -36,7 +36,7 @@ def test_it_outlives_the_node_that_got_it(make_cluster):
     one.kill()
     wait_until(lambda: customer(other) == "new", 2, "the licence on the other node")
     cluster.restart(one)
-    time.sleep(2)  # it looks at its file each second
+    time.sleep(2)  # the node checks its licence file every second
     assert customer(one) == customer(other) == "new"
     refused = install(other, old)
     assert refused.status_code == 409 and "issued later" in refused.json()["message"]

@@ -9,7 +9,7 @@ import time
 import pytest
 import requests
 
-from alertscene import AlertScene, threshold_rule
+from alertscenario import AlertScenario, threshold_rule
 from livesocket import Closed, LiveSocket, Refused
 from ports import wait_until
 from scriptedprometheus import ScriptedPrometheus
@@ -130,7 +130,7 @@ def test_a_node_that_is_stopped_sends_its_clients_to_the_others(cluster):
 def test_alert_states_reach_on_each_node_those_who_may_read_the_rule(cluster):
     channel, api = "1/grafana/alerting/states", cluster.nodes[0].api()
     with ScriptedPrometheus() as source, contextlib.ExitStack() as links:
-        scene = AlertScene(cluster.nodes[0], None, prom=source.url)
+        scene = AlertScenario(cluster.nodes[0], None, prom=source.url)
         scene.call("POST", "/api/folders", {"uid": "closed", "title": "Closed"})
         scene.call("POST", "/api/folders/closed/permissions", {"items": [{"role": "Editor", "permission": 2}]})
         scene.call("POST", "/api/admin/users", {"login": "vera", "password": "vera-password-1"})
@@ -161,7 +161,7 @@ def test_any_node_tells_the_log_and_the_reach_of_the_others(cluster):
     cluster.nodes[1].api()("POST", f"/api/cluster/nodes/{ids['node-3']}/resume")
 
     def has_ordered(name):
-        return "resume ordered" in api("GET", f"/api/cluster/nodes/{ids[name]}/log").text
+        return "resume requested" in api("GET", f"/api/cluster/nodes/{ids[name]}/log").text
 
     assert [has_ordered(name) for name in ("node-1", "node-2")] == [False, True]
 

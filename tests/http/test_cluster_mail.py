@@ -41,7 +41,7 @@ def test_one_mail_says_what_happened_and_what_to_do(make_cluster, mailbox):
     assert {answer.status for answer in answers} == {401} and mailbox.messages == []  # nobody waited for the mail server
     mailbox.open()
     message = mailbox.wait_for(1)[0]
-    assert message["subject"] == "Your session was ended" and message.receivers == ["admin@localhost"]
+    assert message["subject"] == "Your session was revoked" and message.receivers == ["admin@localhost"]
     for part in ("127.0.0.1", "Firefox 133.0 on Linux", " UTC", cluster.url + "/profile/password", cluster.url + "/profile/sessions"):
         assert part in text_of(message) and part in html_of(message)
     assert cluster.sql("SELECT COUNT(*) FROM session_notice") == [["0"]]

@@ -120,7 +120,7 @@ def test_drain_and_resume_from_another_node(nodes):
     wait_until(lambda: states(one)["node-2"] == "ready", 5, "seen as ready")
     assert two.api()("GET", "/api/org").headers.get("Connection") != "close"
     assert [event["subject"] for event in events(one, "drain-ordered", "resume-ordered")] == ["admin", "admin"]
-    assert "node drain ordered node node-2 by admin" in one.text()
+    assert "node drain requested node node-2 by admin" in one.text()
 
 
 def test_a_drained_node_runs_no_jobs(make_cluster):
@@ -209,4 +209,4 @@ def test_nodes_outlive_their_database(make_cluster, database_server):
         wait_until(lambda: readiness(node)[1]["database"] == "ok", 5, f"{node.name} finds it again")
     wait_until(lambda: states(one) == {"node-1": "ready", "node-2": "ready"}, 10, "both beat again")
     assert [each["incarnation"] for each in of(one)["nodes"]] == incarnations
-    assert two.text().count("the cluster's database is away") == 1, "one sentence for each outage"
+    assert two.text().count("the cluster database is unavailable:") == 1, "one sentence for each outage"

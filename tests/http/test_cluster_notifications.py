@@ -1,4 +1,4 @@
-"""Each change of an alert is told once, whatever happens to nodes while they tell it; what cannot be known says so."""
+"""Each alert change is notified once, even if nodes fail during delivery. An unknown delivery status is reported as unknown."""
 import pytest
 from ports import wait_until
 from receiver import Receiver
@@ -24,7 +24,7 @@ def rule(value):
 
 
 def set_up(node, url, **settings):
-    """A webhook that gets every alert at once."""
+    """Configures a webhook that receives every alert immediately."""
     api = node.api()
     for method, path, body in [
             ("POST", "/api/datasources", {"name": "values", "uid": "values", "type": "testdata", "access": "proxy"}),
@@ -32,30 +32,30 @@ def set_up(node, url, **settings):
             ("POST", "/api/v1/provisioning/contact-points", {"name": "hook", "uid": "hook", "type": "webhook", "settings": {"url": url, **settings}}),
             ("PUT", "/api/v1/provisioning/policies",
              {"receiver": "hook", "group_by": ["..."], "group_wait": "1s", "group_interval": "5s", "repeat_interval": "4h"})]:
-        answer = api(method, path, json=body)
-        assert answer.ok, f"{path}: {answer.text}"
+        response = api(method, path, json=body)
+        assert response.ok, f"{path}: {response.text}"
 
 
 def set_value(node, value):
     group = {"title": "load", "folderUid": FOLDER, "interval": 10, "rules": [{"uid": "load", **rule(value)}]}
-    answer = node.api()("PUT", f"/api/v1/provisioning/folder/{FOLDER}/rule-groups/load", json=group)
-    assert answer.ok, answer.text
+    response = node.api()("PUT", f"/api/v1/provisioning/folder/{FOLDER}/rule-groups/load", json=group)
+    assert response.ok, response.text
 
 
 def messages(node, **filters):
-    answer = node.api()("GET", "/api/alerting/notifications", params=filters)
-    assert answer.ok, answer.text
-    return answer.json()["notifications"]
+    response = node.api()("GET", "/api/alerting/notifications", params=filters)
+    assert response.ok, response.text
+    return response.json()["notifications"]
 
 
 def wait_for_states(node, *states):
-    """Until the messages, oldest first, have these states."""
+    """Waits until the notifications, oldest first, have these states."""
     def has_them():
         return [each["state"] for each in reversed(messages(node))] == list(states)
     wait_until(has_them, 60, f"messages that are {states}, not {messages(node)}", 0.2)
 
 
-def test_three_nodes_tell_each_change_once(cluster, receiver):
+def test_three_nodes_notify_each_change_once(cluster, receiver):
     set_up(cluster.nodes[0], receiver.url)
     set_value(cluster.nodes[0], 1)
     wait_for_states(cluster.nodes[1], "sent")
@@ -75,7 +75,7 @@ def test_three_nodes_tell_each_change_once(cluster, receiver):
 @pytest.mark.parametrize("point, copies", [
     ("notify.before_decide_commit", 1), ("notify.claimed", 1), ("notify.connected", 1), ("notify.armed", 1), ("notify.half_body", 1),
     ("notify.body_sent", 2), ("notify.answered", 1), ("notify.stored", 1)])
-def test_a_node_that_dies_while_it_tells_goes_on_when_it_returns(make_cluster, receiver, point, copies):
+def test_a_node_that_dies_during_delivery_resumes_after_a_restart(make_cluster, receiver, point, copies):
     cluster = make_cluster(count=1, balancer=None)
     node = cluster.nodes[0]
     set_up(node, receiver.url)
@@ -87,7 +87,7 @@ def test_a_node_that_dies_while_it_tells_goes_on_when_it_returns(make_cluster, r
     node.environment = {}
     node.start()
     wait_for_states(node, "sent")
-    got = [each for each in receiver.requests() if isinstance(each["body"], dict)]  # a part of a body is no message
+    got = [each for each in receiver.requests() if isinstance(each["body"], dict)]  # a partial body does not count as a notification
     assert len(got) == copies
     assert len({each["headers"]["Idempotency-Key"] for each in got}) == 1
     assert [each["headers"]["X-MD-Repeat-Possible"] for each in got[1:]] == ["true"] * (copies - 1)
@@ -110,7 +110,7 @@ def test_another_node_takes_over_what_a_dead_one_had_claimed(make_cluster, recei
     assert details["notification"]["repeatPossible"] is False
 
 
-def test_a_receiver_that_fails_is_shown_and_holds_up_nobody(make_cluster, receiver, tmp_path):
+def test_a_failing_receiver_is_reported_and_delays_no_other(make_cluster, receiver, tmp_path):
     node = make_cluster(count=1, balancer=None).nodes[0]
     set_up(node, receiver.url)
     receiver.behave(status=500)

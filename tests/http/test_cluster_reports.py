@@ -46,7 +46,7 @@ def test_a_report_arrives_once_although_the_node_that_renders_it_is_killed(clust
     assert {run["node"], rendering} == {"node-1", "node-2"} and len(history(api, number)) == 1
 
 
-def test_a_node_with_other_keys_is_a_warning_and_serves(cluster):
+def test_a_node_with_other_keys_causes_a_warning_and_still_serves(cluster):
     def warnings():
         findings = cluster.nodes[0].api()("GET", "/api/cluster").json()["findings"]
         return [(each["level"], each["text"]) for each in findings if each["kind"] == "setting-differs"]
@@ -64,7 +64,8 @@ def test_schedules_pause_and_are_kept_while_the_licence_is_expired_or_removed(cl
         wait_until(lambda: ("nextRunAt" in second("GET", f"/api/reports/{number}").json()) == is_running, 5, "the licence's effect")
         assert second("GET", "/api/reports/status").json()["isLicensed"] == is_running
 
-    cluster.sql("UPDATE licence SET latest_time = latest_time + 8640000000")  # a licence is judged by the latest time that was seen
+    # a licence is validated against the latest time that was recorded
+    cluster.sql("UPDATE licence SET latest_time = latest_time + 8640000000")
     wait_for(False)
     assert second("GET", "/api/licensing/token").json()["state"] == "expired"
     for refused in (send_now(second, number), second("POST", "/api/reports", json=definition("slow"))):

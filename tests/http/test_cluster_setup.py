@@ -70,7 +70,7 @@ def test_a_user_who_may_not_make_tables_is_told_so(make_cluster, database_server
         node.launch()
         assert ended(node) == 1
         said = last_line(node)
-    assert "lacks a right" in said and "docs/high-availability.md" in said
+    assert "is missing a privilege" in said and "high availability guide" in said
     assert ("permission denied for schema public" if database_server.kind == "postgres" else "CREATE command denied") in said
     without_rights(database_server, cluster.database)
     cluster.start()
@@ -82,7 +82,7 @@ def test_a_user_who_may_not_write_is_told_so(make_cluster, database_server):
     with stranger(url, cluster.nodes[0]) as node:
         node.launch()
         assert ended(node) == 1
-        assert "lacks a right" in last_line(node) and "cluster_node" in last_line(node)
+        assert "is missing a privilege" in last_line(node) and "cluster_node" in last_line(node)
     assert cluster.nodes[0].status_of("/readyz") == 200
     without_rights(database_server, cluster.database)
 
@@ -183,7 +183,7 @@ def test_a_pooler_in_transaction_mode_is_named_and_worked_with(make_cluster, dat
 @pytest.mark.parametrize("options, said", [
     (["--sysdate-is-now"], "remove that option"),
     (["--wsrep-on=ON", "--wsrep-provider=/usr/lib/galera/libgalera_smm.so", "--wsrep-cluster-address=gcomm://", "--binlog-format=ROW"],
-     "use one primary"),
+     "use a single primary"),
 ])
 @pytest.mark.only_on("mysql")
 def test_a_mariadb_that_cannot_work_is_refused(database_server, options, said):

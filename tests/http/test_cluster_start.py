@@ -55,7 +55,7 @@ def test_nodes_wait_for_a_frozen_one_that_migrates_and_say_so(make_cluster):
     second.launch()
     wait_until(lambda: second.status_of("/livez") == 200 and "another node" in readiness(second)["waitingFor"], 30, "the second node waits")
     said = readiness(second)
-    assert second.status_of("/readyz") == 503 and said["state"] == "starting" and "migrates the database" in said["waitingFor"]
+    assert second.status_of("/readyz") == 503 and said["state"] == "starting" and "migrating the schema" in said["waitingFor"]
     assert said["database"] == "ok"
     assert second.is_running
     first.thaw()
@@ -72,7 +72,7 @@ def test_a_database_that_comes_later_is_waited_for(make_cluster, database_server
             node.launch()
         for node in cluster.nodes:
             wait_until(lambda: node.status_of("/livez") == 200 and "database" in readiness(node)["waitingFor"], 10, "the node says what it waits for")
-        assert "the start waits for the database" in cluster.nodes[0].text()
+        assert "waiting for the database" in cluster.nodes[0].text()
     finally:
         getattr(database_server, heal)()
     for node in cluster.nodes:

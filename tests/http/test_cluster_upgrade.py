@@ -63,7 +63,7 @@ def test_an_upgrade_node_by_node_is_not_noticed(make_cluster):
                 assert cluster.sql("SELECT new_text FROM made_up_note") == [["ADMIN"]]
                 order(two, CONTRACT)
                 wait_until(lambda: job(one, CONTRACT)["result"] == "failed", 10, "nothing is taken away from release 3")
-                assert job(one, CONTRACT)["message"].startswith("node-2 (release 3), node-3 (release 3) still runs")
+                assert job(one, CONTRACT)["message"].startswith("node-2 (release 3), node-3 (release 3) is still running")
                 assert {each["release"] for each in overview(two)["nodes"]} == {3, 4}
         crowd.wait_for(50)
         order(three, CONTRACT)
@@ -80,7 +80,7 @@ def test_an_upgrade_node_by_node_is_not_noticed(make_cluster):
     three.binary = BINARY
     three.launch()
     assert ended(three) == 1
-    assert "migrated to release 4, which this program of release 3 cannot use" in three.text()
+    assert "migrated to release 4, which release 3 cannot use" in three.text()
     assert one.status_of("/readyz") == two.status_of("/readyz") == 200
 
 
@@ -93,11 +93,11 @@ def test_a_node_that_missed_the_upgrade_leaves_the_rotation(make_cluster):
     wait_until(lambda: job(two, CONTRACT) is None, 10, "the schema goes on without it")
     one.thaw()
     wait_until(lambda: readiness(one)["state"] == "draining", 5, "node-1 notices")
-    assert one.status_of("/readyz") == 503 and "needs release 4 or later" in readiness(one)["waitingFor"]
+    assert one.status_of("/readyz") == 503 and "requires release 4 or later" in readiness(one)["waitingFor"]
     assert one.api()("GET", "/api/org").status_code == 503
     wait_until(lambda: any(each["kind"] == "schema-outgrown" for each in overview(two)["findings"]), 12, "the cluster page says so")
     (finding,) = [each for each in overview(two)["findings"] if each["kind"] == "schema-outgrown"]
-    assert finding["nodes"] == ["node-1"] and finding["level"] == "red" and "Install release 4 or later" in finding["advice"]
+    assert finding["nodes"] == ["node-1"] and finding["level"] == "red" and "Upgrade the node to release 4 or later" in finding["advice"]
     assert two.api()("GET", "/api/org").status_code == 200
     upgrade(one)
     assert one.api()("GET", "/api/org").status_code == 200
@@ -112,7 +112,7 @@ def test_no_release_is_skipped_while_its_nodes_live(make_cluster):
     two.launch()
     wait_until(lambda: two.status_of("/livez") == 200 and "older release" in readiness(two)["waitingFor"], 10, "it says whom it waits for")
     assert readiness(two)["waitingFor"].startswith("nodes of an older release are still running"), "without host names"
-    assert ended(two) == 1 and "node-1 (release 2) still runs; upgrade it to release 3" in two.text()
+    assert ended(two) == 1 and "node-1 (release 2) is still running; upgrade it to release 3" in two.text()
     assert one.status_of("/readyz") == 200
 
 
@@ -144,7 +144,7 @@ def test_migrate_tells_all_phases(make_cluster):
     (node,) = cluster.nodes
     assert "up to date" in node.run("migrate", "--dry-run").stdout
     node.binary = NEXT
-    later = ["4_002_note.backfill.sql (by the nodes, while they serve)", "4_003_note.contract.sql (by the nodes, a day after the upgrade)"]
+    later = ["4_002_note.backfill.sql (run by the nodes while they serve requests)", "4_003_note.contract.sql (run by the nodes a day after the upgrade)"]
     assert node.run("migrate", "--dry-run").stdout.splitlines() == ["4_001_note.expand.sql", *later]
-    assert node.run("migrate").stdout.splitlines()[-3:] == ["nodes of this release can start; what remains:", *later]
+    assert node.run("migrate").stdout.splitlines()[-3:] == ["nodes of this release can start; remaining steps:", *later]
     assert node.status_of("/readyz") == 200, "the node of release 3 goes on"

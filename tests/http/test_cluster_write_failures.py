@@ -1,4 +1,4 @@
-"""A database that answers, but does not store, or not what it stored before."""
+"""A database that responds, but does not accept writes or has lost its data."""
 import concurrent.futures
 import contextlib
 
@@ -10,7 +10,7 @@ from ports import wait_until
 
 @contextlib.contextmanager
 def dead_standby(server):
-    """Commits wait for a synchronous standby that is not there."""
+    """Makes commits wait for a synchronous standby that does not exist."""
     def name_standby(name):
         if server.kind == "postgres":
             server.sql(f"ALTER SYSTEM SET synchronous_standby_names = '{name}'")
@@ -30,11 +30,11 @@ def save(person, title):
 
 
 def waits_for(node):
-    answer = requests.get(node.url + "/readyz", timeout=5)
-    return answer.json()["waitingFor"] if answer.status_code == 503 else ""
+    response = requests.get(node.url + "/readyz", timeout=5)
+    return response.json()["waitingFor"] if response.status_code == 503 else ""
 
 
-def test_while_commits_hang_writes_end_with_503_and_reads_go_on(database_server):
+def test_while_commits_hang_writes_return_503_and_reads_continue(database_server):
     options = ["--log-bin=log"] if database_server.kind == "mysql" else []
     with own_database_server(database_server.kind, options) as server, Cluster(server, 2, None) as cluster:
         writer, reader = cluster.person(), cluster.person()
@@ -44,7 +44,7 @@ def test_while_commits_hang_writes_end_with_503_and_reads_go_on(database_server)
         with dead_standby(server):
             wait_until(lambda: writer.request("POST", "/api/short-urls", json={"path": "d/x"}).status == 503, 10, "commits wait")
             with concurrent.futures.ThreadPoolExecutor(8) as tabs:
-                assert {answer.body["messageId"] for answer in tabs.map(save, [writer] * 8, "abcdefgh")} == {"database.stalled"}
+                assert {response.body["messageId"] for response in tabs.map(save, [writer] * 8, "abcdefgh")} == {"database.stalled"}
             assert [one["title"] for one in reader.request("GET", "/api/search").body] == ["before"], "also with a session that is due"
             wait_until(lambda: all("standby" in waits_for(node) for node in cluster.nodes), 25, "also an idle node knows", 0.2)
         for node in cluster.nodes:
@@ -52,7 +52,7 @@ def test_while_commits_hang_writes_end_with_503_and_reads_go_on(database_server)
         assert save(writer, "after").status == reader.request("GET", "/api/user").status == 200
 
 
-def test_nodes_say_that_the_database_was_made_anew_and_serve_when_it_is_migrated(make_cluster, database_server):
+def test_nodes_report_a_recreated_database_and_serve_once_it_is_migrated(make_cluster, database_server):
     cluster = make_cluster(2, None)
     person = cluster.person()
     assert save(person, "before").status == 200

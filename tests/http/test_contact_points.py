@@ -1,4 +1,4 @@
-"""How the requests of contact points travel, and who may see or change what of them. Names below `.invalid` exist only at the mock proxy."""
+"""How contact points send their requests, and who may see or change their settings. Only the mock proxy serves `.invalid` host names."""
 import base64
 import json
 import urllib.parse
@@ -28,14 +28,14 @@ def node(module_node, proxy):
 
 @pytest.fixture(scope="module")
 def users(node):
-    """By role in the organisation. None of them is a server administrator."""
+    """Users by organisation role. None of them is a server administrator."""
     for role in "Viewer", "Editor", "Admin":
-        made = node.api()("POST", "/api/admin/users", json={"login": f"an-{role}", "password": "a-password"}).json()
-        assert node.api()("PATCH", f"/api/org/users/{made['id']}", json={"role": role}).ok
+        created = node.api()("POST", "/api/admin/users", json={"login": f"an-{role}", "password": "a-password"}).json()
+        assert node.api()("PATCH", f"/api/org/users/{created['id']}", json={"role": role}).ok
     return {role: node.api(f"an-{role}", "a-password") for role in ("Viewer", "Editor", "Admin")}
 
 
-def tried(api, integration, **labels):
+def send_test(api, integration, **labels):
     body = {"alert": {"labels": labels}, "receivers": [{"name": "tried", INTEGRATIONS: [integration]}]}
     return api("POST", f"{RECEIVERS}/test", json=body).json()["receivers"][0][INTEGRATIONS][0]
 
@@ -46,10 +46,10 @@ def webhook(url, **settings):
 
 def saved(node, integration, is_provisioned=False):
     name = uuid.uuid4().hex
-    answer = node.api()("POST", POINTS, json={"name": name, "uid": name, **integration},
-                        headers={} if is_provisioned else {"X-Disable-Provenance": "true"})
-    assert answer.status_code == 202, answer.text
-    return answer.json()
+    response = node.api()("POST", POINTS, json={"name": name, "uid": name, **integration},
+                          headers={} if is_provisioned else {"X-Disable-Provenance": "true"})
+    assert response.status_code == 202, response.text
+    return response.json()
 
 
 def integration_in(config, name):
@@ -82,12 +82,12 @@ def basic(credentials):
 
 
 def test_the_proxy_of_the_environment_is_used_but_not_for_loopback(node, proxy):
-    assert tried(node.api(), webhook("http://hook.invalid/in"))["status"] == "ok"
+    assert send_test(node.api(), webhook("http://hook.invalid/in"))["status"] == "ok"
     assert (proxy.requests[-1].target, proxy.requests[-1].headers["Proxy-Authorization"]) == ("http://hook.invalid/in", basic("node:proxy-word"))
-    assert "403" in tried(node.api(), webhook("https://hook.invalid/in"))["error"]
+    assert "403" in send_test(node.api(), webhook("https://hook.invalid/in"))["error"]
     assert (proxy.requests[-1].method, proxy.requests[-1].target) == ("CONNECT", "hook.invalid:443")
     with HttpMock() as near:
-        assert tried(node.api(), webhook(near.url))["status"] == "ok" and len(near.requests) == 1
+        assert send_test(node.api(), webhook(near.url))["status"] == "ok" and len(near.requests) == 1
     log = (node.folder / "node.log").read_text()
     assert "use a proxy" in log and "proxy-word" not in log
 
@@ -96,10 +96,10 @@ def test_only_administrators_set_the_proxy_of_a_contact_point(node, users):
     with HttpMock() as own:
         config = {"proxy_url": own.url.replace("://", "://own:own-word@"), "proxy_connect_header": {"X-Site": "eu"}}
         hook = webhook("http://hook.invalid/in", http_config=config)
-        assert "only administrators" in tried(users["Editor"], hook)["error"] and not own.requests
+        assert "only administrators" in send_test(users["Editor"], hook)["error"] and not own.requests
         name = saved(node, hook)["name"]
         shown = users["Editor"]("GET", CONFIG)
-        assert "own-word" not in shown.text and tried(users["Editor"], integration_in(shown.json(), name))["status"] == "ok"
+        assert "own-word" not in shown.text and send_test(users["Editor"], integration_in(shown.json(), name))["status"] == "ok"
         assert (own.requests[0].headers["Proxy-Authorization"], own.requests[0].headers["X-Site"]) == (basic("own:own-word"), "eu")
     assert edit(users["Editor"], name, title="new").status_code == 202
     assert exported(node, name, "true")["http_config"] == config
@@ -107,7 +107,7 @@ def test_only_administrators_set_the_proxy_of_a_contact_point(node, users):
 
 
 def test_a_webhook_gets_a_token_and_renews_one_that_is_revoked(node):
-    def grant(request):  # takes the credentials only in the form
+    def grant(request):  # accepts the credentials only in the form body
         is_known = dict(urllib.parse.parse_qsl(request.body)).get("client_secret") == "a&b"
         return (200, {"access_token": f"token-{len(tokens.requests)}", "expires_in": "600"}) if is_known else (401, {"error": "invalid_client"})
 
@@ -122,11 +122,11 @@ def test_a_webhook_gets_a_token_and_renews_one_that_is_revoked(node):
             ("/db", "Bearer token-2"), ("/web", "Bearer token-2"), ("/ops", "Bearer token-2"), ("/ops", "Bearer token-4")]
         assert tokens.requests[0].headers["Authorization"] == basic("me:a%26b")
         assert tokens.requests[0].body == "grant_type=client_credentials&scope=a%20b&audience=x"
-        refused = tried(node.api(), webhook(hook.url, http_config={"oauth2": oauth2 | {"client_secret": "wrong"}}))
+        refused = send_test(node.api(), webhook(hook.url, http_config={"oauth2": oauth2 | {"client_secret": "wrong"}}))
         assert refused["error"].endswith("status 401 without an access token: invalid_client") and len(hook.requests) == 4
 
 
-def test_stored_secrets_follow_no_other_token_url_proxy_or_host(node, users):
+def test_stored_secrets_are_not_sent_to_another_token_url_proxy_or_host(node, users):
     oauth2 = {"client_id": "me", "client_secret": "client-word", "token_url": "http://127.0.0.1:9/token"}
     stored = saved(node, webhook("http://127.0.0.1:9/in", http_config={"oauth2": oauth2}))
     kept = stored["settings"]["http_config"]["oauth2"]
@@ -134,34 +134,34 @@ def test_stored_secrets_follow_no_other_token_url_proxy_or_host(node, users):
     with HttpMock() as other:
         for config in ({"oauth2": kept | {"token_url": other.url}}, {"oauth2": kept, "proxy_url": other.url},
                        {"oauth2": kept | {"proxy_config": {"proxy_url": other.url}}}):
-            assert "address has changed" in tried(node.api(), stored | webhook("http://127.0.0.1:9/in", http_config=config))["error"]
+            assert "URL changed" in send_test(node.api(), stored | webhook("http://127.0.0.1:9/in", http_config=config))["error"]
             assert edit(node.api(), stored["name"], http_config=config).status_code == 400
         assert edit(users["Editor"], stored["name"], http_config={"oauth2": kept | {"token_url": other.url}}).status_code == 400
         for url in "{{ .CommonLabels.to }}", "http://{{ .CommonLabels.to }}/in", "http://127.0.0.1{{ .CommonLabels.to }}":
             for integration in webhook(url, password="a-word"), webhook(url + "?token=a-word"), {"type": "discord", "settings": {"url": url}}:
-                assert "expected a fixed host" in tried(node.api(), integration, to=other.url)["error"]
+                assert "expected a fixed host" in send_test(node.api(), integration, to=other.url)["error"]
         assert not other.requests
-        assert tried(node.api(), webhook("{{ .CommonLabels.to }}"), to=other.url)["status"] == "ok" and len(other.requests) == 1
+        assert send_test(node.api(), webhook("{{ .CommonLabels.to }}"), to=other.url)["status"] == "ok" and len(other.requests) == 1
 
 
 @pytest.mark.parametrize("status, method", [(301, "GET"), (302, "GET"), (303, "GET"), (307, "POST"), (308, "POST")])
 def test_redirects_are_followed_and_credentials_stay_at_their_origin(node, status, method):
     with HttpMock() as far, HttpMock(lambda request: (status, "", ("Location", "/next" if request.target == "/in" else far.url))) as near:
         hook = webhook(near.url + "/in", username="ada", password="a-word", headers={"X-Team": "db"}, hmacConfig={"secret": "a-key"})
-        assert tried(node.api(), hook)["status"] == "ok"
+        assert send_test(node.api(), hook)["status"] == "ok"
     [first, second], [third] = near.requests, far.requests
     assert (second.headers["Authorization"], second.headers["X-Team"]) == (basic("ada:a-word"), "db")
     assert not {"Authorization", "X-Team", "X-Grafana-Alerting-Signature"} & set(third.headers)
     assert (third.method, third.body) == (method, first.body if method == "POST" else "")
 
 
-def test_a_key_in_the_body_follows_no_redirect_to_another_origin(node):
+def test_a_key_in_the_body_is_not_redirected_to_another_origin(node):
     with HttpMock() as far, HttpMock(lambda _: (307, "", ("Location", far.url))) as near:
-        assert "307" in tried(node.api(), {"type": "pagerduty", "settings": {"url": near.url, "integrationKey": "a-key"}})["error"]
+        assert "307" in send_test(node.api(), {"type": "pagerduty", "settings": {"url": near.url, "integrationKey": "a-key"}})["error"]
     assert not far.requests
 
 
-def test_credentials_in_urls_are_for_those_who_may_edit(node, users):
+def test_credentials_in_urls_are_shown_only_with_the_edit_permission(node, users):
     url, shown = "http://bot:canary@127.0.0.1:9/in?team=db&token=canary", "http://[REDACTED]@127.0.0.1:9/in?team=db&token=[REDACTED]"
     stored = saved(node, webhook(url))
     name = stored["name"]
@@ -175,34 +175,34 @@ def test_credentials_in_urls_are_for_those_who_may_edit(node, users):
     assert edit(users["Editor"], name, url=shown, title="new").status_code == 202 and exported(node, name, "true")["url"] == url
     assert edit(users["Editor"], name, url=shown.replace("/in", "/out")).status_code == 400
     with HttpMock(lambda request: (400, f"no such path: {request.target}")) as echo:
-        assert "canary" not in tried(node.api(), {"type": "teams", "settings": {"url": echo.url + "/canary?sig=canary"}})["error"]
+        assert "canary" not in send_test(node.api(), {"type": "teams", "settings": {"url": echo.url + "/canary?sig=canary"}})["error"]
 
 
-def test_an_editor_neither_sees_nor_loses_what_is_hidden_of_a_provisioned_contact_point(node, users):
+def test_an_editor_neither_sees_nor_loses_the_hidden_settings_of_a_provisioned_contact_point(node, users):
     settings = {"url": "http://127.0.0.1:9/?token=provided", "extra": "provided"}
     name = saved(node, {"type": "webhook", "settings": settings}, is_provisioned=True)["name"]
     assert "provided" not in users["Editor"]("GET", CONFIG).text
     assert edit(users["Editor"], name).status_code == 202 and exported(node, name, "true") == settings
 
 
-def test_unknown_settings_and_lacking_types_are_stored_with_a_warning(node, users):
+def test_unknown_settings_and_unsupported_types_are_stored_with_a_warning(node, users):
     with HttpMock() as hook:
         odd = webhook(hook.url, colour="odd-value", hmacConfig={"algorithm": "odd-value"})
         stored = saved(node, odd)
         assert [each.split('"')[1] for each in stored["warnings"]] == ["colour", "hmacConfig.algorithm"]
-        assert tried(node.api(), odd)["warnings"] == stored["warnings"]
+        assert send_test(node.api(), odd)["warnings"] == stored["warnings"]
     assert integration_in(users["Editor"]("GET", CONFIG).json(), stored["name"])["warnings"] == stored["warnings"]
     assert "odd-value" not in users["Viewer"]("GET", CONFIG).text
     sns = saved(node, {"type": "sns", "settings": {"topic_arn": "a", "sigv4": {"secret_key": "a-key"}}})
-    assert "send nothing" in sns["warnings"][0] and sns["settings"]["sigv4"] == {"secret_key": "[REDACTED]"}
+    assert "send no notifications" in sns["warnings"][0] and sns["settings"]["sigv4"] == {"secret_key": "[REDACTED]"}
     assert node.api()("POST", POINTS, json={"name": "typo", "type": "slak", "settings": {}}).status_code == 400
     file = {"apiVersion": 1, "contactPoints": [{"name": "future", "receivers": [{"uid": "future", "type": "hologram", "settings": {}}]}]}
     report = node.api()("POST", "/api/alerting/import", json={"files": [{"name": "a.json", "content": json.dumps(file)}]}).json()
-    assert report["contactPoints"] == 1 and "send nothing" in report["files"][0]["notes"][0]["text"]
+    assert report["contactPoints"] == 1 and "send no notifications" in report["files"][0]["notes"][0]["text"]
     assert edit(users["Editor"], "future").status_code == 202
 
 
-def test_only_server_administrators_learn_why_a_connection_failed(node, users):
+def test_only_server_administrators_see_why_a_connection_failed(node, users):
     closed = f"http://127.0.0.1:{free_port()}"
     name = saved(node, webhook(closed))["name"]
     route_to(node, name)
@@ -224,4 +224,4 @@ def test_only_server_administrators_learn_why_a_connection_failed(node, users):
         assert "connection refused" in node.api()(method, path, json=body).text, path
         general = users["Admin"](method, path, json=body).text
         assert "could not be reached" in general and "connection refused" not in general, path
-    assert tried(node.api(), webhook(node.url))["error"] == "The receiver could not be reached"
+    assert send_test(node.api(), webhook(node.url))["error"] == "The receiver could not be reached"

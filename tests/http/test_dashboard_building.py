@@ -28,7 +28,7 @@ def test_a_dashboard_is_fetched_by_its_id_without_the_credentials_of_the_caller(
 
 @pytest.mark.parametrize(("dashboard", "status", "words"), [
     ("1", 404, "no dashboard with the ID 1"), ("2", 502, "not a dashboard"), ("3", 502, "status 500"), ("x", 400, "id")])
-def test_a_failed_fetch_says_why(node, dashboard, status, words):
+def test_a_failed_fetch_reports_the_reason(node, dashboard, status, words):
     response = node.api()("GET", f"/api/gnet/dashboards/{dashboard}")
     assert (response.status_code, words in response.json()["message"]) == (status, True)
 

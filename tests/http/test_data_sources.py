@@ -1,4 +1,4 @@
-"""Dashboards that name data sources which are not here, and what is told about data sources that are."""
+"""Dashboards that refer to missing data sources, and what is reported about existing ones."""
 import json
 
 import pytest
@@ -30,7 +30,7 @@ def view(api):
     return lines["dashboard"].get("missingSources"), lines["panel"]["view"]
 
 
-def test_the_only_one_of_the_type_stands_in_and_of_several_the_chosen_one(api):
+def test_the_substitute_is_the_only_source_of_the_type_or_the_chosen_one(api):
     with fake_prometheus(value=111) as first, fake_prometheus(value=222) as second:
         add(api, "a", first)
         (missing,), panel = view(api)
@@ -50,7 +50,7 @@ def test_the_only_one_of_the_type_stands_in_and_of_several_the_chosen_one(api):
     assert api("GET", "/api/dashboards/uid/d").json()["dashboard"]["panels"] == [PANEL]
 
 
-def test_a_choice_needs_the_right_to_edit_and_a_source_that_fits(node, api):
+def test_a_choice_needs_the_edit_permission_and_a_matching_source(node, api):
     add(api, "logs", type="loki")
     wrong = api("PUT", CHOICES, json={"choices": [{"name": "Metrics", "type": "prometheus", "uid": "logs"}]})
     assert wrong.status_code == 400 and "logs" in wrong.text
@@ -69,30 +69,30 @@ def test_a_choice_needs_the_right_to_edit_and_a_source_that_fits(node, api):
     ({"target": "servers.*.load"}, "graphite"),
     ({"rawSql": "SELECT 1"}, ""),
 ])
-def test_the_language_of_a_query_tells_the_type_before_an_import(node, query, kind):
-    answer = node.api()("POST", "/api/dashboards/missing-datasources", json={"dashboard": {"panels": [PANEL | {"targets": [query]}]}})
-    assert [(one["name"], one["type"], one["panels"]) for one in answer.json()["missing"]] == [("Metrics", kind, 1)]
+def test_the_type_is_inferred_from_the_query_language_before_an_import(node, query, kind):
+    response = node.api()("POST", "/api/dashboards/missing-datasources", json={"dashboard": {"panels": [PANEL | {"targets": [query]}]}})
+    assert [(one["name"], one["type"], one["panels"]) for one in response.json()["missing"]] == [("Metrics", kind, 1)]
 
 
-def test_of_several_the_default_stands_in(api):
+def test_the_default_source_is_the_substitute_among_several(api):
     add(api, "a")
     add(api, "b", isDefault=True)
     assert view(api)[0][0]["uid"] == "b"
 
 
 @pytest.mark.parametrize("is_partial", [True, False])
-def test_a_partial_answer_of_victoriametrics_is_told_on_the_panel(api, is_partial):
+def test_a_partial_response_of_victoriametrics_is_reported_on_the_panel(api, is_partial):
     with fake_prometheus(isPartial=is_partial) as url:
         add(api, f"partial-{is_partial}", url, name="Metrics")
         missing, panel = view(api)
     assert missing is None and panel["state"] == "done"
-    assert ("partial" in json.dumps(panel.get("notices"))) == is_partial
+    assert ("Partial response" in json.dumps(panel.get("notices"))) == is_partial
 
 
 def test_the_log_names_who_sent_stored_secrets_to_another_host(node, api):
     source = add(api, "moved", secureJsonData={"basicAuthPassword": "not-for-logs"})
     changed = api("PUT", "/api/datasources/uid/moved", json=source | {"url": "http://u:not-for-logs@127.0.0.2:9", "secureJsonData": {}})
     assert changed.json()["datasource"]["secureJsonFields"] == {"basicAuthPassword": True}
-    line = next(line for line in node.text().splitlines() if "address of a data source" in line)
+    line = next(line for line in node.text().splitlines() if "data source URL changed" in line)
     assert all(word in line for word in ('"admin"', '"moved"', "127.0.0.1:9", "127.0.0.2:9", "basicAuthPassword"))
     assert "not-for-logs" not in node.text()

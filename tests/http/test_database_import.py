@@ -1,4 +1,4 @@
-"""`import-database`: Grafana's database, of the same kind as the node's, is taken over while the node runs."""
+"""`import-database` imports a Grafana database of the same type as the node's while the node runs."""
 import base64
 import contextlib
 import hashlib
@@ -87,22 +87,23 @@ def add_content(source, team, twin):
 
 
 def add_sources_and_alerting(source, url):
-    stored = source.sealed(json.dumps({"basicAuthPassword": "from-the-store"})).rstrip("=")
+    stored = source.encrypt(json.dumps({"basicAuthPassword": "from-the-store"})).rstrip("=")
     source.add("secrets", org_id=1, namespace="Prometheus", type="datasource", value=stored)
-    for uid, name, secret in [("prom", "Prometheus", source.sealed("stale")), ("direct", "Direct", source.sealed_directly("directly")),
-                              ("gcm", "GCM", UNDER_GCM), ("lost", "Lost", source.sealed_directly("under a former key, long", b"former"))]:
+    for uid, name, secret in [("prom", "Prometheus", source.encrypt("stale")), ("direct", "Direct", source.encrypt_legacy("directly")),
+                              ("gcm", "GCM", UNDER_GCM), ("lost", "Lost", source.encrypt_legacy("under a former key, long", b"former"))]:
         source.add("data_source", org_id=1, uid=uid, name=name, type="prometheus", access="proxy", url=url, basic_auth=True,
                    basic_auth_user=uid, is_default=uid == "prom", json_data={"httpMethod": "POST"},
                    secure_json_data={"basicAuthPassword": secret})
     source.add("data_source", org_id=1, uid="no uid", name="Odd", type="prometheus", access="proxy", url=url)
     hook = {"uid": "hook", "name": "ops", "type": "webhook", "settings": {"url": url, "username": "hook"},
-            "secureSettings": {"password": source.sealed("of-the-hook")}}
+            "secureSettings": {"password": source.encrypt("of-the-hook")}}
     source.add("alert_configuration", org_id=1, default=True, alertmanager_configuration={"alertmanager_config": {}})
     shipped = {"name": "grafana-default-email", "grafana_managed_receiver_configs": [
         {"uid": "", "name": "email receiver", "type": "email", "settings": {"addresses": "<example@email.com>"}}]}
     source.add("alert_configuration", org_id=2, default=True, alertmanager_configuration={
         "alertmanager_config": {"route": {"receiver": shipped["name"], "group_by": ["grafana_folder", "alertname"]}, "receivers": [shipped]}})
-    source.add("alert_configuration", org_id=1, default=True, alertmanager_configuration={  # provisioning leaves it the default
+    # provisioning leaves this configuration marked as the default
+    source.add("alert_configuration", org_id=1, default=True, alertmanager_configuration={
         "template_files": {"ops": '{{ define "ops" }}x{{ end }}'},
         "alertmanager_config": {"route": {"receiver": "ops", "routes": [{"object_matchers": [["a", "=", "b"]], "mute_time_intervals": ["past"]}]},
                                 "templates": None, "mute_time_intervals": [{"name": "past", "time_intervals": [{"years": ["2020"]}]}],
@@ -127,7 +128,7 @@ def reasons(report, name):
     return " ".join(each["reason"] for each in report["notes"] if each["name"] == name)
 
 
-def seen_by(node, *credentials):
+def visible_to(node, *credentials):
     return {each["uid"] for each in node.api(*credentials)("GET", "/api/search").json()}
 
 
@@ -136,7 +137,7 @@ def paused(node):
 
 
 class Imported:
-    """A node after a refused import, a dry run and the import."""
+    """A node after a rejected import, a dry run and the real import."""
 
     def __init__(self, node, place, receiver):
         self.node, self.api, self.receiver = node, node.api(), receiver
@@ -162,7 +163,7 @@ def imported(node, tmp_path_factory):
 
 
 def test_a_wrong_key_and_a_dry_run_change_nothing(imported):
-    assert imported.refused.returncode == 1 and "the secret key does not open" in imported.refused.stderr
+    assert imported.refused.returncode == 1 and "the secret key cannot decrypt" in imported.refused.stderr
     for kind in ("orgs", "users", "dashboards", "datasources"):
         assert imported.after_dry[kind] == imported.before[kind]
     assert imported.dry == imported.report | {"applied": False}
@@ -175,15 +176,15 @@ def test_the_report_counts_and_gives_reasons(imported):
                               "team": (1, 0, 0), "data source": (4, 0, 1), "folder": (4, 0, 0), "library panel": (1, 0, 0),
                               "dashboard": (34, 0, 2), "alert rule": (2, 0, 1)}
     assert [report[kind] for kind in ("contactPoints", "policies", "muteTimings", "templates")] == [1, 2, 1, 1]
-    for name, words in {"ANA": "another user", "ldap": "no password", "past": "expired", "Odd": "uid", "Lost": "another secret key",
-                        "secret": "is closed to the user", "public": "public (public-2)", "binned": "deleted", "broken": "JSON",
-                        "orphan": "is gone", "salaries": "paused", "Homeless": "nowhere"}.items():
+    for name, words in {"ANA": "another user", "ldap": "no password", "past": "expired", "Odd": "uid", "Lost": "a different secret key",
+                        "secret": "the permission of the user", "public": "public (public-2)", "binned": "deleted", "broken": "JSON",
+                        "orphan": "no longer exists", "salaries": "paused", "Homeless": "nowhere"}.items():
         assert words in reasons(report, name), name
     assert "playlists" in {each["kind"] for each in report["notes"]}
     assert not any(secret in json.dumps(report) for secret in ("from-the-store", "of-the-hook", KEY))
 
 
-def test_people_sign_in_as_before(imported):
+def test_users_sign_in_as_before(imported):
     def status(user, password):
         return requests.post(imported.node.url + "/login", json={"user": user, "password": password}, timeout=60).status_code
 
@@ -206,7 +207,7 @@ def test_a_sign_in_replaces_the_old_hash(imported):
     wait_until(lambda: scheme() == "argon2id", 60, "the new hash")
 
 
-def test_tokens_go_on_working(imported):
+def test_tokens_keep_working(imported):
     def status(token):
         return requests.get(imported.node.url + "/api/folders", headers={"Authorization": f"Bearer {token}"}, timeout=60).status_code
 
@@ -214,7 +215,7 @@ def test_tokens_go_on_working(imported):
 
 
 @pytest.mark.only_on("sqlite")
-def test_unknown_tokens_cost_few_hashes_and_keep_no_imported_one_out(make_node, tmp_path):
+def test_unknown_tokens_cost_few_hashes_and_lock_out_no_imported_token(make_node, tmp_path):
     node = make_node(**{"server.trusted_proxies": "127.0.0.1"}).start()
     source = source_at(tmp_path, True)
     robot = source.user("sa-robot", {1: "Editor"}, name="robot", is_service_account=True)
@@ -230,8 +231,8 @@ def test_unknown_tokens_cost_few_hashes_and_keep_no_imported_one_out(make_node, 
     def unknown(number):
         return base64.b64encode(json.dumps({"k": f"{number:032}", "n": "old key", "id": 1}).encode()).decode()
 
-    assert {status(token) for token, _ in good[2:]} == {200}  # who is found does not count
-    assert {status(unknown(0)) for _ in range(25)} == {401}  # nor who comes again
+    assert {status(token) for token, _ in good[2:]} == {200}  # valid tokens do not count towards the limit
+    assert {status(unknown(0)) for _ in range(25)} == {401}  # nor do repeats of the same token
     began = time.monotonic()
     statuses = [status(unknown(number)) for number in range(1, 61)]
     assert set(statuses) <= {401, 429} and statuses.count(401) <= 20 * (2 + (time.monotonic() - began) // 10)
@@ -239,14 +240,14 @@ def test_unknown_tokens_cost_few_hashes_and_keep_no_imported_one_out(make_node, 
     assert status(good[0][0]) == 200
 
 
-def test_nobody_sees_more_than_before(imported):
-    assert seen_by(imported.node, "ana", "pässword of ana".encode()) == {"public", "overview", "secret", "inner", "salaries"}
-    assert seen_by(imported.node, "bo", "password of bo") == seen_by(imported.node, "cy", "password of cy") == {"public", "overview"}
+def test_no_user_gains_access(imported):
+    assert visible_to(imported.node, "ana", "pässword of ana".encode()) == {"public", "overview", "secret", "inner", "salaries"}
+    assert visible_to(imported.node, "bo", "password of bo") == visible_to(imported.node, "cy", "password of cy") == {"public", "overview"}
     inner = imported.node.api("ana", "pässword of ana".encode())("GET", "/api/folders/inner").json()
     assert (inner["parentUid"], inner["canEdit"], inner["canAdmin"]) == ("secret", True, False)
 
 
-def test_dashboards_keep_their_place_and_library_panels(imported):
+def test_dashboards_keep_their_folder_and_library_panels(imported):
     overview = imported.api("GET", "/api/dashboards/uid/overview").json()
     assert (overview["dashboard"]["title"], overview["meta"]["folderUid"]) == ("Übersicht <b>", "public")
     assert len(imported.api("GET", "/api/library-elements/lib/connections").json()["result"]) == 1
@@ -262,7 +263,7 @@ def test_data_sources_send_their_old_passwords(imported):
     assert imported.api("GET", "/api/datasources/uid/lost").json()["secureJsonFields"] == {}
 
 
-def test_again_adds_nothing_and_rules_run_only_when_told(imported):
+def test_a_repeated_import_adds_nothing_and_rules_run_only_on_request(imported):
     node, api = imported.node, imported.api
     rule = api("GET", "/api/v1/provisioning/alert-rules/full").json()
     assert (rule["folderUID"], rule["for"], rule["noDataState"], rule["notification_settings"]["receiver"]) == ("secret", "5m", "OK", "ops")
@@ -273,14 +274,14 @@ def test_again_adds_nothing_and_rules_run_only_when_told(imported):
     assert not any(new for new, _, _ in counts(again).values()), again["counts"]
     assert paused(node) == {"Full": False, "Resting": True, "Old": True}
     text = node.run("import-database", "--from", "-", "--without-secrets", "--apply", stdin=imported.source.place).stdout
-    assert 'left out: dashboard "binned" in ACME: it is deleted there' in text and text.endswith("The import is complete.\n")
+    assert 'skipped: dashboard "binned" in ACME: it is deleted in Grafana' in text and text.endswith("The import is complete.\n")
     assert paused(node)["Full"] is False
     exported = api("GET", "/api/v1/provisioning/contact-points/export", params={"decrypt": "true", "format": "json"}).text
     assert "of-the-hook" in exported
     assert api("PUT", "/api/org", json={"name": "ACME"}).status_code == 200
 
 
-def test_unified_storage_counts_and_the_old_tables_do_not(make_node, tmp_path):
+def test_unified_storage_takes_precedence_over_the_old_tables(make_node, tmp_path):
     node, source = make_node().start(), source_at(tmp_path, True)
     source.add("migration_log", migration_id="dashboard permissions", success=True, timestamp=LONG_AGO)
     source.add("unifiedstorage_migration_log", migration_id="folders and dashboards migration", success=True)
@@ -298,9 +299,9 @@ def test_unified_storage_counts_and_the_old_tables_do_not(make_node, tmp_path):
     open_to_all(source, "folders", "top")
     assert node.api()("POST", "/api/folders", json={"uid": "taken", "title": "Open here"}).status_code == 200
     report = report_of(node, source.commit(), "--apply")
-    assert "open to more people here" in reasons(report, "Hidden")
-    assert seen_by(node) == {"top", "a-child", "taken", "circle", "new", "classic"}
-    assert seen_by(node, "cy", "password of cy") == {"top", "a-child", "taken", "new", "classic"}
+    assert "accessible to more users" in reasons(report, "Hidden")
+    assert visible_to(node) == {"top", "a-child", "taken", "circle", "new", "classic"}
+    assert visible_to(node, "cy", "password of cy") == {"top", "a-child", "taken", "new", "classic"}
     stored = node.api()("GET", "/api/dashboards/uid/new", params={"apiVersion": "stored"}).json()["dashboard"]
     assert stored["layout"]["kind"] == "GridLayout"
     assert node.api()("GET", "/api/users/lookup?loginOrEmail=cy").json()["uid"] == "cys-uid"
@@ -317,16 +318,16 @@ def test_release_9_without_role_based_access_and_a_failure_halfway(make_node, tm
     open_to_all(source, "folders", "closed-since")
     open_to_all(source, "folders", "open")
     source.add("data_source", org_id=1, uid="prom", name="P", type="prometheus", access="proxy",
-               secure_json_data={"basicAuthPassword": source.sealed("under the default key")})
+               secure_json_data={"basicAuthPassword": source.encrypt("under the default key")})
     cut = node.run("import-database", "--from", source.commit().place, "--apply", environment={"MD_FAILPOINT": "dashboard.saved:error@1"})
-    assert cut.returncode == 1 and "cut short" in cut.stdout
+    assert cut.returncode == 1 and "was interrupted" in cut.stdout
     assert counts(report_of(node, source, "--apply"))["dashboard"] == (1, 1, 0)
-    assert seen_by(node, "cy", "password of cy") == {"open", "second"}
+    assert visible_to(node, "cy", "password of cy") == {"open", "second"}
     assert node.api()("GET", "/api/datasources/uid/prom").json()["secureJsonFields"] == {"basicAuthPassword": True}
 
 
 @pytest.mark.only_on("sqlite")
-def test_times_are_compared_as_times_and_one_that_cannot_be_read_stops_the_import(node, tmp_path):
+def test_times_are_compared_as_times_and_an_invalid_one_stops_the_import(node, tmp_path):
     def imported_with(name, updated):
         source = GrafanaDatabase(tmp_path / name, False)
         source.add("org", name="Timed", created="2020-01-01 00:00:00")
@@ -356,11 +357,11 @@ def test_an_earlier_import_is_recognised_with_either_client_library(make_node, t
 
 
 @pytest.mark.only_on("sqlite")
-def test_release_13_brings_its_policy_trees_templates_and_renamed_administrator(make_node, tmp_path):
+def test_release_13_is_imported_with_policy_trees_templates_and_a_renamed_administrator(make_node, tmp_path):
     node, source = make_node().start(), source_at(tmp_path, True)
     source.user("operator", {1: "Admin"}, "their password", email="admin@localhost", is_admin=True)
     source.add("data_source", org_id=1, uid="prom", name="P", type="prometheus", access="proxy", json_data={"sigV4Auth": True})
-    source.add("secrets", org_id=1, namespace="P", type="datasource", value=source.sealed("{}"))
+    source.add("secrets", org_id=1, namespace="P", type="datasource", value=source.encrypt("{}"))
     folder(source, "ops")
     receivers = [{"name": name, "grafana_managed_receiver_configs": []} for name in ("all", "pay")]
     source.add("alert_configuration", org_id=1, alertmanager_configuration={
@@ -370,7 +371,7 @@ def test_release_13_brings_its_policy_trees_templates_and_renamed_administrator(
     source.add("alert_rule", **RULE, uid="cards", title="Cards", namespace_uid="ops", alert_routing_policy="payments")
     report, api = report_of(node, source.commit(), "--apply"), node.api("operator", "their password")
     assert reasons(report, "P") == "jsonData.sigV4Auth is not supported and has no effect"
-    assert "payments" in reasons(report, "Cards") and "Alertmanager" in reasons(report, "theirs") and "no e-mail" in reasons(report, "operator")
+    assert "payments" in reasons(report, "Cards") and "Alertmanager" in reasons(report, "theirs") and "without an e-mail address" in reasons(report, "operator")
     assert [each["name"] for each in api("GET", "/api/v1/provisioning/templates").json()] == ["mine"]
     assert api("GET", "/api/v1/provisioning/alert-rules/cards").json()["labels"]["policy_tree"] == "payments"
     tree, _ = api("GET", "/api/v1/provisioning/policies").json()["routes"]
@@ -378,14 +379,14 @@ def test_release_13_brings_its_policy_trees_templates_and_renamed_administrator(
 
 
 @pytest.mark.only_on("sqlite")
-def test_what_is_no_database_of_grafana_is_said(node, tmp_path):
+def test_a_source_that_is_not_a_grafana_database_is_reported(node, tmp_path):
     (tmp_path / "text").write_text("no database " * 100)
     (tmp_path / "empty").touch()
-    for words, sentence in [([], "expected --from"), (["--from", str(tmp_path / "none")], "no such file"),
-                            (["--from", str(tmp_path / "text")], "not a database"), (["--from", str(tmp_path / "empty")], "without the table"),
-                            (["--from", "oracle://u:hidden@127.0.0.1/x"], "oracle"),
-                            (["--from", "x", "--secret-key-file", str(tmp_path / "empty")], "got nothing")]:
+    for words, message in [([], "expected --from"), (["--from", str(tmp_path / "none")], "does not exist"),
+                           (["--from", str(tmp_path / "text")], "not a database"), (["--from", str(tmp_path / "empty")], "not a Grafana database"),
+                           (["--from", "oracle://u:hidden@127.0.0.1/x"], "oracle"),
+                           (["--from", "x", "--secret-key-file", str(tmp_path / "empty")], "got nothing")]:
         done = node.run("import-database", *words)
-        assert done.returncode == 1 and sentence in done.stderr and "hidden" not in done.stderr, done.stderr
+        assert done.returncode == 1 and message in done.stderr and "hidden" not in done.stderr, done.stderr
     assert not (tmp_path / "none").exists()
-    assert "--apply belongs to import-database" in node.run("migrate", "--apply").stderr
+    assert "--apply is valid only with import-database" in node.run("migrate", "--apply").stderr

@@ -1,4 +1,4 @@
-"""Moving to another database while people work. The target is a server of the kind under test."""
+"""Online database migration while users write. The target is a server of the database type under test."""
 import collections
 import concurrent.futures
 import contextlib
@@ -18,12 +18,12 @@ from processes import Process, state_of
 pytestmark = pytest.mark.only_on("postgres", "mysql")
 
 OTHER_SERVER = os.environ.get("MD_TEST_MYSQL" if SERVER.startswith("postgres") else "MD_TEST_POSTGRES") or SERVER
-MOVE = "/api/admin/database/move"
+MIGRATION = "/api/admin/database/move"
 
 
 @pytest.fixture
 def node_on():
-    """Factory of started nodes on a database's URL, "" for SQLite."""
+    """A factory that starts a node on a database URL, or on SQLite for ""."""
     with contextlib.ExitStack() as stack:
         def make(url, **settings):
             node = Node(url, settings)
@@ -34,7 +34,7 @@ def node_on():
 
 
 def signed_in(node):
-    """A browser, whose cookie every node takes."""
+    """A browser session whose cookie every node accepts."""
     session = requests.Session()
     session.trust_env = False
     assert session.post(node.url + "/login", json={"user": "admin", "password": PASSWORD}, timeout=30).ok
@@ -42,7 +42,7 @@ def signed_in(node):
 
 
 class Writers:
-    """Each saves a dashboard of his own again and again, and makes and renames teams, until the block ends."""
+    """Each writer repeatedly saves its own dashboard, and creates and renames teams, until the block ends."""
 
     def __init__(self, nodes, cookies):
         self.versions, self.teams, self.statuses = collections.defaultdict(list), {}, collections.Counter()
@@ -50,7 +50,7 @@ class Writers:
         self._threads = [threading.Thread(target=self._write, args=(f"w{number}", node, cookies)) for number, node in enumerate(nodes)]
 
     def _write(self, uid, node, cookies):
-        def answer(method, path, body):
+        def request(method, path, body):
             try:
                 got = requests.request(method, node.url + path, json=body, cookies=cookies, timeout=30)
             except requests.ConnectionError:
@@ -60,11 +60,11 @@ class Writers:
             return got.json() if got.ok else None
 
         for turn in itertools.takewhile(lambda _: not self._is_over.wait(0.03), itertools.count()):
-            if saved := answer("POST", "/api/dashboards/db", {"dashboard": {"uid": uid, "title": f"{uid} 监控 {turn}"}, "overwrite": True}):
+            if saved := request("POST", "/api/dashboards/db", {"dashboard": {"uid": uid, "title": f"{uid} 监控 {turn}"}, "overwrite": True}):
                 self.versions[uid].append((saved["version"], f"{uid} 监控 {turn}"))
-            made = answer("POST", "/api/teams", {"name": f"{uid} new"})  # a unique name that goes from row to row
-            if made and answer("PUT", f"/api/teams/{made['teamId']}", {"name": f"{uid} {turn}"}):
-                self.teams[made["teamId"]] = f"{uid} {turn}"
+            created = request("POST", "/api/teams", {"name": f"{uid} new"})  # a unique name that moves from row to row
+            if created and request("PUT", f"/api/teams/{created['teamId']}", {"name": f"{uid} {turn}"}):
+                self.teams[created["teamId"]] = f"{uid} {turn}"
 
     def wait_for_more(self):
         before = {uid: len(saves) for uid, saves in self.versions.items()}
@@ -82,7 +82,8 @@ class Writers:
             thread.join()
 
     def check(self, api):
-        failed = self.statuses[503] + self.statuses["no answer"]  # only a request that a busy machine keeps running into the pause
+        # allowed only for a request that, on a busy machine, is still running when the pause starts
+        failed = self.statuses[503] + self.statuses["no answer"]
         assert set(self.statuses) <= {200, 409, 503, "no answer"} and failed <= len(self._threads), self.statuses
         for uid, saves in self.versions.items():
             assert [version for version, _ in saves] == sorted({version for version, _ in saves})
@@ -99,39 +100,39 @@ def database_of(node):
         return {}
 
 
-def wait_for_arrival(node, target):
+def wait_for_migration(node, target):
     wait_until(lambda: database_of(node).get("name", "").endswith(target.split("/")[-1].split("?")[0]), 90, f"the move, log: {node.text()}", 0.1)
 
 
 @contextlib.contextmanager
-def move_standing_at(point, node, target):
-    mover = Process(node.command("move", "--to", target), node.folder / "move.log", environment={"MD_FAILPOINT": f"{point}:stop"}).start()
+def migration_stopped_at(point, node, target):
+    migrator = Process(node.command("move", "--to", target), node.folder / "move.log", environment={"MD_FAILPOINT": f"{point}:stop"}).start()
     try:
-        wait_until(lambda: not mover.is_running or state_of(mover.pid) == "T", 90, point)
-        assert mover.is_running, mover.text()
-        yield mover
+        wait_until(lambda: not migrator.is_running or state_of(migrator.pid) == "T", 90, point)
+        assert migrator.is_running, migrator.text()
+        yield migrator
     finally:
-        mover.kill()
+        migrator.kill()
 
 
 def sqlite_of(node):
     return contextlib.closing(sqlite3.connect(node.folder / "data/metrics-dashboard.db"))
 
 
-def test_a_file_is_moved_while_people_write(node_on):
+def test_a_sqlite_file_is_migrated_while_users_write(node_on):
     node, target = node_on(""), fresh_database()
     api, browser = node.api(), signed_in(node)
     secret = {"name": "p", "type": "prometheus", "url": "http://127.0.0.1:1", "access": "proxy", "secureJsonData": {"password": "kept"}}
     source = api("POST", "/api/datasources", json=secret).json()["datasource"]
     gone = api("POST", "/api/folders", json={"title": "Gone"}).json()
     api("DELETE", f"/api/folders/{gone['uid']}")
-    assert "rows can be moved" in node.run("move", "--to", "-", "--dry-run", stdin=target + "\n").stdout
+    assert "rows can be migrated" in node.run("move", "--to", "-", "--dry-run", stdin=target + "\n").stdout
 
     with Writers([node] * 3, browser.cookies) as writers:
         writers.wait_for_more()
         moved = node.run("move", "--to", target)
         assert (moved.returncode, moved.stderr) == (0, "")
-        wait_for_arrival(node, target)
+        wait_for_migration(node, target)
         writers.wait_for_more()
 
     writers.check(api)
@@ -140,40 +141,40 @@ def test_a_file_is_moved_while_people_write(node_on):
     assert api("POST", "/api/folders", json={"title": "New"}).json()["id"] > gone["id"]
     assert api("GET", "/api/audit?kind=database").json()["events"][0]["action"] == "move"
     wait_until(lambda: "database-moved" in api("GET", "/api/cluster").text, 30, "the finding")
-    with sqlite_of(node) as left, pytest.raises(sqlite3.IntegrityError, match="left by a move"):
+    with sqlite_of(node) as left, pytest.raises(sqlite3.IntegrityError, match="was migrated to another one"):
         left.execute("UPDATE org SET name = 'too late'")
 
     node.stop()
     node.start()  # with the old settings
     assert browser.get(node_on(target).url + "/api/user", timeout=30).json()["login"] == "admin"
     assert node.run("admin", "sign-in-code").returncode == 0
-    wait_for_arrival(node, target)
+    wait_for_migration(node, target)
 
 
-def test_a_cluster_is_moved_by_the_api(node_on):
+def test_a_cluster_is_migrated_through_the_api(node_on):
     source, target = fresh_database(OTHER_SERVER), fresh_database()
     first, second = (node_on(source, instance_name=name) for name in "ab")
     with Writers([first, second] * 2, signed_in(first).cookies) as writers:
         writers.wait_for_more()
-        assert first.api()("POST", MOVE, json={"url": target}).status_code == 202
-        assert second.api()("POST", MOVE, json={"url": target}).status_code == 409
+        assert first.api()("POST", MIGRATION, json={"url": target}).status_code == 202
+        assert second.api()("POST", MIGRATION, json={"url": target}).status_code == 409
         for node in (first, second):
-            wait_for_arrival(node, target)
+            wait_for_migration(node, target)
         writers.wait_for_more()
     writers.check(second.api())
     move = database_of(second)["move"]
     assert (move["state"], move["startedBy"], move["changedRows"] > 0) == ("done", "admin", True)
-    assert "left by a move" in run_sql(source, "UPDATE org SET name = 'too late'").stderr
+    assert "was migrated to another one" in run_sql(source, "UPDATE org SET name = 'too late'").stderr
 
 
 def test_requests_wait_through_the_pause(node_on):
     node, target = node_on(""), fresh_database()
-    with concurrent.futures.ThreadPoolExecutor() as pool, move_standing_at("move.fenced", node, target) as mover:
-        made = pool.submit(node.api(), "POST", "/api/folders", json={"uid": "waited", "title": "Waited"})
-        assert not concurrent.futures.wait([made], 0.2).done
-        mover.thaw()
-        assert made.result(60).status_code == 200
-    wait_for_arrival(node, target)
+    with concurrent.futures.ThreadPoolExecutor() as pool, migration_stopped_at("move.fenced", node, target) as migrator:
+        created = pool.submit(node.api(), "POST", "/api/folders", json={"uid": "waited", "title": "Waited"})
+        assert not concurrent.futures.wait([created], 0.2).done
+        migrator.thaw()
+        assert created.result(60).status_code == 200
+    wait_for_migration(node, target)
     assert node.api()("GET", "/api/folders/waited").status_code == 200
 
 
@@ -184,40 +185,40 @@ def test_a_frozen_node_loses_no_write_and_follows(node_on):
     with concurrent.futures.ThreadPoolExecutor() as pool:
         try:
             assert first.run("move", "--to", target).returncode == 0
-            wait_for_arrival(first, target)
+            wait_for_migration(first, target)
             assert first.api()("POST", "/api/folders", json={"uid": "new", "title": "New"}).status_code == 200
             late = pool.submit(frozen.api(), "POST", "/api/folders", json={"uid": "late", "title": "Late"})
             assert not concurrent.futures.wait([late], 0.2).done
         finally:
             frozen.thaw()
         is_acknowledged = not late.exception(60) and late.result().ok
-    wait_for_arrival(frozen, target)
+    wait_for_migration(frozen, target)
     assert frozen.api()("GET", "/api/folders/new").status_code == 200
     assert first.api()("GET", "/api/folders/late").ok == is_acknowledged
     wait_until(lambda: [each["state"] for each in first.api()("GET", "/api/cluster").json()["nodes"]] == ["ready"] * 2, 30, "both ready")
 
 
-def test_a_cancelled_move_leaves_no_trace_and_can_be_begun_again(node_on):
+def test_a_cancelled_migration_leaves_no_trace_and_can_be_restarted(node_on):
     node, target = node_on(""), fresh_database()
-    with move_standing_at("move.copied", node, target) as mover:
+    with migration_stopped_at("move.copied", node, target) as migrator:
         early = Node(target)
-        assert "has not finished filling" in early.run("serve").stderr
+        assert "to this database has not finished" in early.run("serve").stderr
         early.remove()
-        assert node.api()("DELETE", MOVE).status_code == 200
-        mover.thaw()
-        wait_until(lambda: not mover.is_running, 60, "its end")
-        assert (mover.exit_code, "cancelled" in mover.text()) == (1, True)
+        assert node.api()("DELETE", MIGRATION).status_code == 200
+        migrator.thaw()
+        wait_until(lambda: not migrator.is_running, 60, "its end")
+        assert (migrator.exit_code, "cancelled" in migrator.text()) == (1, True)
     with sqlite_of(node) as file:
         assert file.execute("SELECT name FROM sqlite_master WHERE type = 'trigger' UNION SELECT row_key FROM move_change").fetchall() == []
-    assert database_of(node)["move"]["error"] == "admin cancelled it"
+    assert database_of(node)["move"]["error"] == "cancelled by admin"
 
-    with move_standing_at("move.left", node, target):  # and is killed there
-        wait_for_arrival(node, target)
+    with migration_stopped_at("move.left", node, target):  # the command is killed at that step
+        wait_for_migration(node, target)
 
 
-def test_a_move_that_dies_under_the_lock_is_ended_by_the_node(node_on):
+def test_the_node_aborts_a_migration_that_dies_while_holding_the_lock(node_on):
     node = node_on("")
-    with move_standing_at("move.fenced", node, fresh_database()):
+    with migration_stopped_at("move.fenced", node, fresh_database()):
         pass
     assert node.api()("POST", "/api/folders", json={"title": "Still here"}).status_code == 200
     with sqlite_of(node) as file:
@@ -227,7 +228,7 @@ def test_a_move_that_dies_under_the_lock_is_ended_by_the_node(node_on):
     assert database_of(node)["move"]["state"] == "failed"
 
 
-def test_what_does_not_fit_is_named_and_the_old_database_stays(node_on):
+def test_data_that_does_not_fit_is_reported_and_the_old_database_stays(node_on):
     node = node_on("")
     with sqlite_of(node) as file:
         file.execute("UPDATE org SET city = ?", ["x" * 300])
@@ -237,19 +238,19 @@ def test_what_does_not_fit_is_named_and_the_old_database_stays(node_on):
     assert node.api()("POST", "/api/folders", json={"title": "Still here"}).status_code == 200
 
 
-def test_refusals(node_on):
+def test_rejected_migrations(node_on):
     used = fresh_database()
     node, closed = node_on(""), node_on(used, **{"database.move_by_api": "false"})
     nobody = f"postgres://ana:a-secret@127.0.0.1:{free_port()}/db"
-    for url, status, sentence in [(used, 412, "holds data already"), ("sqlite3:///tmp/other.db", 400, "expected postgres://"),
-                                  ("ftp://x", 400, "no known scheme, expected postgres://"), ("", 400, "is empty, expected postgres://"),
-                                  (nobody, 400, "127.0.0.1")]:
-        answer = node.api()("POST", MOVE, json={"url": url})
-        assert (answer.status_code, sentence in answer.text, "a-secret" in answer.text) == (status, True, False)
-        assert "sqlite3:" not in answer.text
+    for url, status, message in [(used, 412, "already contains data"), ("sqlite3:///tmp/other.db", 400, "expected postgres://"),
+                                 ("ftp://x", 400, "an unknown scheme, expected postgres://"), ("", 400, "is empty, expected postgres://"),
+                                 (nobody, 400, "127.0.0.1")]:
+        response = node.api()("POST", MIGRATION, json={"url": url})
+        assert (response.status_code, message in response.text, "a-secret" in response.text) == (status, True, False)
+        assert "sqlite3:" not in response.text
     assert "a-secret" not in node.api()("GET", "/api/audit").text + node.text()
-    assert node.api()("DELETE", MOVE).status_code == 404
-    assert closed.api()("POST", MOVE, json={"url": nobody}).status_code == 403
+    assert node.api()("DELETE", MIGRATION).status_code == 404
+    assert closed.api()("POST", MIGRATION, json={"url": nobody}).status_code == 403
     assert "expected --to" in node.run("move").stderr
     node.settings["security.secret_key"] = "another-key-of-the-tests-0123456789"
-    assert "is not the cluster's" in node.run("move", "--to", fresh_database()).stderr
+    assert "does not match the cluster's key" in node.run("move", "--to", fresh_database()).stderr

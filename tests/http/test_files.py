@@ -1,4 +1,4 @@
-"""Files, variables and proxies as people bring them. The same on every database."""
+"""Files, environment variables and proxies in the forms that users provide. The behaviour is the same on every database."""
 import json
 
 import pytest
@@ -22,12 +22,12 @@ def provide_dashboards(node, more=""):
 
 
 @pytest.mark.parametrize("encoding", ENCODINGS)
-def test_settings_provisioning_and_bodies_are_read_in_any_encoding_case_and_line_end(make_node, encoding):
+def test_settings_provisioning_and_bodies_are_read_in_any_encoding_case_and_line_ending(make_node, encoding):
     node = make_node()
     write(node, "metrics-dashboard.ini", f"; für später\r[SMTP]\rFrom_Name = {NAME}\r", encoding)
     write(node, "provisioning/datasources/a.YML", f"DataSources:\r  - <<: {{Type: Prometheus}}\r    NAME: {NAME}\r", encoding)
-    answered = json.dumps({"meta": {}, "dashboard": {"uid": "file", "title": NAME}}, ensure_ascii=False)
-    write(node, "boards/a.json", answered, encoding)
+    responded = json.dumps({"meta": {}, "dashboard": {"uid": "file", "title": NAME}}, ensure_ascii=False)
+    write(node, "boards/a.json", responded, encoding)
     provide_dashboards(node)
     api = node.start().api()
     assert f"smtp.from_name = {NAME} " in node.run("config", "show").stdout
@@ -39,18 +39,18 @@ def test_settings_provisioning_and_bodies_are_read_in_any_encoding_case_and_line
 
 
 @pytest.mark.parametrize("name, encoding", [("Метрики", "cp1251"), ("Łódź", "cp1250"), ("监控", "gbk")])
-def test_a_code_page_that_cannot_be_told_is_named_unless_only_comments_use_it(make_node, name, encoding):
+def test_an_undetectable_code_page_is_reported_unless_only_comments_use_it(make_node, name, encoding):
     node = make_node()
     write(node, "provisioning/datasources/a.yaml", f"datasources: # {name}\r\n  - {{type: loki, name: {name}}}\r\n", encoding)
-    assert "a.yaml: line 2 is not in the encoding UTF-8" in node.start().text()
+    assert "a.yaml: line 2 is not valid UTF-8" in node.start().text()
     assert node.api()("GET", "/api/datasources").json() == []
 
 
-def test_what_breaks_a_pasted_file_is_named(make_node):
+def test_the_cause_of_a_broken_pasted_file_is_reported(make_node):
     node = make_node()
     provide_dashboards(node)
     write(node, "boards/a.json", '{\n"title": "A",\n// a comment\n}')
-    assert "line 3; JSON has no comments" in node.start().text()
+    assert "line 3; JSON does not allow comments" in node.start().text()
     node.stop()
     write(node, "provisioning/datasources/a.yaml", "datasources:\n\t- name: A\n")
     assert "indented with tabs" in node.start().text()
@@ -64,7 +64,7 @@ def test_a_variable_may_name_a_file_with_its_value(make_node):
     assert "unknown setting" not in node.text()
 
 
-def test_dashboard_files_are_looked_at_as_often_as_their_provider_says(make_node):
+def test_dashboard_files_are_polled_at_the_interval_of_their_provider(make_node):
     node = make_node()
     provide_dashboards(node, "updateIntervalSeconds: 1,")
     write(node, "boards/a.json", '{"title": "A"}')
@@ -97,16 +97,16 @@ def test_a_log_that_cannot_be_written_goes_to_the_console(make_node):
     ({"auth.anonymous.enabled": "true"}, lambda path: path, "serve_from_sub_path = true"),
     ({"server.enforce_domain": "true"}, lambda path: path.removeprefix("http://localhost/md"), "enforce_domain"),
 ])
-def test_a_proxy_that_disagrees_leads_to_a_page_that_names_the_setting(make_node, settings, proxy, named):
+def test_a_mismatched_proxy_leads_to_a_page_that_names_the_setting(make_node, settings, proxy, named):
     node = make_node(**{"server.root_url": "http://localhost/md/"} | settings).start()
-    answer = requests.get(node.url + proxy("/md/d/x?a=b"), allow_redirects=False, timeout=10)
-    if answer.is_redirect:
-        answer = requests.get(node.url + proxy(answer.headers["Location"]), allow_redirects=False, timeout=10)
-    assert answer.status_code == 404 and named in answer.text
+    response = requests.get(node.url + proxy("/md/d/x?a=b"), allow_redirects=False, timeout=10)
+    if response.is_redirect:
+        response = requests.get(node.url + proxy(response.headers["Location"]), allow_redirects=False, timeout=10)
+    assert response.status_code == 404 and named in response.text
 
 
-def test_a_change_of_a_folder_that_a_balancer_repeats_is_made_once(node):
+def test_a_folder_change_that_a_load_balancer_retries_is_applied_once(node):
     api = node.api()
     api("POST", "/api/folders", json={"uid": "f", "title": "Before"})
-    answers = [api("PUT", "/api/folders/f", json={"title": title, "version": 1}) for title in ("After", "After", "Other")]
-    assert [(one.status_code, one.json().get("version")) for one in answers] == [(200, 2), (200, 2), (412, None)]
+    responses = [api("PUT", "/api/folders/f", json={"title": title, "version": 1}) for title in ("After", "After", "Other")]
+    assert [(one.status_code, one.json().get("version")) for one in responses] == [(200, 2), (200, 2), (412, None)]

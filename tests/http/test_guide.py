@@ -1,27 +1,207 @@
-"""docs/high-availability.md names settings and files; they are what it says."""
+"""Runs the commands of the tutorial, the high availability guide and the backup page, with only paths, hosts, ports and owners replaced.
+
+The unit's ExecStart replaces systemctl. Two kinds of blocks are left out: `apt-get install`, because a test must not change the machine
+(tests/install checks the package), and the MariaDB backup, because test_cluster_backup.py covers it without starting another server.
+"""
+import contextlib
+import json
+import os
 import re
-import subprocess
+import shlex
+import shutil
+import types
 
-from node import BINARY, ROOT
+import pytest
+import requests
 
-GUIDE = (ROOT / "docs/high-availability.md").read_text()
+import databases
+from balancers import HaProxy
+from cluster import own_database_server
+from manual import Machine, Page
+from node import ROOT
+from ports import accepts, free_port, wait_until
+from processes import Process
+from receiver import Receiver
+from scriptedprometheus import ScriptedPrometheus
+
+GUIDE = "docs/operate/high-availability.md"
+BACKUP = "docs/operate/backup-and-restore.md"
+WORKER_THREADS = 4  # the default with two CPUs, whatever this machine has
 
 
-def test_the_settings_of_the_guide_are_accepted(tmp_path):
-    text = re.search(r"```ini\n(.*?)```", GUIDE, re.S).group(1)
-    for file in re.findall(r"/etc/metrics-dashboard/([a-z.-]+)", text):
-        (tmp_path / file).write_text(f"the content of {file}, which is long enough to be a key\n")
-    (tmp_path / "ini").write_text(text.replace("/etc/metrics-dashboard", str(tmp_path)))
-    shown = subprocess.run([BINARY, "config", "show", "--config", tmp_path / "ini"], capture_output=True, text=True, timeout=30)
-    assert "server.root_url = https://metrics.example.org/ " in shown.stdout
-    assert "server.trusted_proxies = 10.0.0.1, 10.0.0.2 " in shown.stdout
-    assert "database.host = db1.example.org:5432,db2.example.org:5432 " in shown.stdout
-    checked = subprocess.run([BINARY, "check-config", "--config", tmp_path / "ini"], capture_output=True, text=True, timeout=30)
-    assert checked.returncode == 0, checked.stderr
-    assert checked.stderr == "", "no warning about what the guide says"
+def admin_api(machine, password):
+    session = requests.Session()
+    session.trust_env = False
+    session.auth = ("admin", password)
+    return lambda method, path, **options: session.request(method, f"http://127.0.0.1:{machine.port}/api/{path}", timeout=30, **options)
 
 
-def test_every_file_of_the_guide_is_there():
-    named = set(re.findall(r"(?:resources|tests|build)/[\w./*-]+[\w*]", GUIDE)) - {"build/release/server"}
-    assert len(named) > 8
-    assert [name for name in named if not list(ROOT.glob(name))] == []
+def copy(source, target, *files):
+    for file in files:
+        shutil.copy(source.home / file, target.home)
+
+
+@pytest.fixture
+def cleanup():
+    with contextlib.ExitStack() as stack:
+        yield stack
+
+
+def start_single_node(root, cleanup, names):
+    """Returns the machine and the generated admin password."""
+    machine = Machine(root, names)
+    cleanup.callback(machine.server.kill)
+    start = Page("docs/get-started/tutorial.md").take("Start the servers")[0]
+    return machine, re.search(r"password (\S+)", machine.run(start))[1]
+
+
+def test_the_tutorial_leads_to_a_delivered_notification(tmp_path, cleanup):
+    page, port = Page("docs/get-started/tutorial.md"), free_port()
+    prometheus = cleanup.enter_context(ScriptedPrometheus())
+    prometheus.set(up=1)
+    machine, password = start_single_node(tmp_path, cleanup, {"http://localhost:9090": prometheus.url, "8449": str(port)})
+    machine.services["prometheus-node-exporter"] = lambda _: prometheus.set(up=0)
+    _, start_receiver = page.take("Start the servers")
+    receiver = Process(shlex.split(machine.localise(start_receiver)), tmp_path / "receiver", folder=ROOT).start()
+    cleanup.callback(receiver.kill)
+    wait_until(lambda: accepts(port), 10, "the receiver listens")
+    machine.profile += machine.localise(*page.take("Define a helper")).replace("YOUR-PASSWORD", password)
+    api = admin_api(machine, password)
+
+    assert '"status":"OK"' in machine.run(*page.take("Add a data source"))
+    machine.run(*page.take("Create a dashboard"))
+    assert api("GET", "dashboards/uid/targets").json()["meta"]["folderTitle"] == "Tutorial"
+    assert json.loads(machine.run(*page.take("Create a contact point"))).get("provenance", "") == ""
+    machine.run(*page.take("Create an alert rule"))
+    machine.run(*page.take("Trigger the alert"))
+
+    wait_until(lambda: "firing Target is down" in receiver.text(), 60, "the receiver prints the notification")
+    (check,) = page.take("Check the delivery")
+    wait_until(lambda: [each["state"] for each in json.loads(machine.run(check))["notifications"]] == ["sent"], 10, "it is logged as sent")
+    assert page.unused == []
+
+
+def test_an_sqlite_backup_restores_the_data_and_the_secret_key(tmp_path, cleanup):
+    backup, restore = Page(BACKUP).take("SQLite")
+    machine, password = start_single_node(tmp_path, cleanup, {})
+    api = admin_api(machine, password)
+    assert api("POST", "folders", json={"uid": "kept", "title": "Kept"}).status_code == 200
+
+    machine.run(backup)
+    assert api("DELETE", "folders/kept").status_code == 200
+    (machine.data / "secret_key").unlink()
+    machine.run(restore)
+
+    assert api("GET", "folders/kept").json()["title"] == "Kept"
+
+
+def database_machine(root, server):
+    """A server that accepts only its administrator, until the guide's commands allow the nodes."""
+    home = server.process.folder
+    (home / "data/pg_hba.conf").write_text("host all postgres 127.0.0.1/32 trust\n")
+    names = {"/etc/postgresql/15/main": f"{home}/data", "10.0.0.0/24": "127.0.0.1/32", "'*'": "'127.0.0.1'",
+             "-o postgres": f"-o {databases.account_of(databases.Postgres) or os.getuid()}"}
+    machine = Machine(root, names, {"PGHOST": "127.0.0.1", "PGPORT": str(server.port)})
+    machine.services["postgresql"] = lambda _: (server.stop(), server.start())
+    shutil.copy(home / "server.pem", machine.home / "db.pem")
+    shutil.copy(home / "server.key", machine.home / "db.key")
+    return machine
+
+
+def load_balancer_machine(root, haproxy, names):
+    """Starts HAProxy as Debian's unit does, with the variables of /etc/default/haproxy."""
+    machine = Machine(root, names)
+
+    def restart(_):
+        variables = {name: value for name, value in haproxy.process.environment.items() if not name.startswith("MD_NODE_")}
+        variables |= dict(line.split("=") for line in (root / "etc/default/haproxy").read_text().split())
+        variables["MD_CERTIFICATE"] = str(root / "etc/haproxy/metrics-dashboard.pem")
+        haproxy.process = Process(["haproxy", "-db", "-f", root / "etc/haproxy/haproxy.cfg"], root / "journal", environment=variables)
+        haproxy.start().wait_ready()
+
+    machine.services["haproxy"] = restart
+    shutil.copy(haproxy.folder / "server.pem", machine.home / "site.pem")
+    shutil.copy(haproxy.folder / "server.key", machine.home / "site.key")
+    return machine
+
+
+@pytest.fixture(scope="module")
+def installed(tmp_path_factory):
+    """The cluster after steps 1 to 4 of the guide."""
+    root, page = tmp_path_factory.mktemp("guide"), Page(GUIDE)
+    with own_database_server("postgres") as server, contextlib.ExitStack() as stack:
+        nodes = [Machine(root / f"node-{number}", {}, {"MD_SERVER_WORKER_THREADS": str(WORKER_THREADS)}) for number in (1, 2, 3)]
+        haproxy = HaProxy(root / "haproxy", [types.SimpleNamespace(port=node.port, is_running=True) for node in nodes])
+        stack.callback(haproxy.stop)
+        names = {"https://metrics.example.org": haproxy.url, "db.example.org:5432": f"127.0.0.1:{server.port}",
+                 "10.0.0.1, 10.0.0.2": "127.0.0.1", **{f"10.0.0.1{i}:3000": f"127.0.0.1:{node.port}" for i, node in enumerate(nodes, 1)}}
+        database, first = database_machine(root / "database", server), nodes[0]
+        load_balancer = load_balancer_machine(root / "load-balancer", haproxy, names)
+
+        first.run(*page.take("1. Install the package"))
+        for node in nodes[1:]:
+            copy(first, node, "database-password", "secret-key", "admin-password")
+        copy(first, database, "postgresql.sql", "database-password")
+        copy(first, load_balancer, "haproxy.cfg")
+        database.run(*page.take("2. Create the database"))
+        ini, start = page.take("3. Start the nodes")
+        for node in nodes:
+            stack.callback(node.server.kill)
+            node.names |= names
+            node.environment["CURL_CA_BUNDLE"] = str(haproxy.authority)
+            shutil.copy(server.process.folder.parent / "tls/ca.pem", node.home / "database-ca.pem")
+            node.ini.write_text(node.localise(ini))
+            node.run(start)
+        load_balancer.run(*page.take("4. Start the load balancer"))
+        password = (first.home / "admin-password").read_text().strip()
+        yield types.SimpleNamespace(page=page, nodes=nodes, server=server, database=database, password=password)
+
+
+def test_the_nodes_open_as_many_connections_as_the_guide_says(installed, tmp_path):
+    """A node opens its last connection when it first sends a notification. Here, one of the three does."""
+    per_node = WORKER_THREADS + int(re.search(r"`worker_threads` \+ (\d+) database connections", installed.page.text)[1])
+    api = admin_api(installed.nodes[0], installed.password)
+    with Receiver(tmp_path) as receiver:
+        api("POST", "v1/provisioning/contact-points", json={"name": "pager", "type": "webhook", "settings": {"url": receiver.url}})
+        api("PUT", "v1/provisioning/policies", json={"receiver": "pager", "group_wait": "1s"})
+        api("POST", "alertmanager/grafana/api/v2/alerts", json=[{"labels": {"alertname": "Example"}}])
+        receiver.wait_for(1, 30)
+
+    expected = per_node + 2 * (per_node - 1)
+    count = "SELECT COUNT(*) FROM pg_stat_activity WHERE usename = 'metrics_dashboard'"
+    wait_until(lambda: installed.server.sql(count) == [[str(expected)]], 20, f"{expected} connections, not {installed.server.sql(count)}")
+
+
+def test_the_cluster_of_the_guide_survives_a_killed_node(installed):
+    page, first = installed.page, installed.nodes[0]
+    *readiness, cluster = map(json.loads, first.run(*page.take("5. Sign in and check the cluster")).splitlines())
+    assert [each["state"] for each in readiness] == ["ready"] * 3
+    assert sorted(node["name"] for node in cluster["nodes"]) == ["node-1", "node-2", "node-3"]
+    assert cluster["findings"] == []
+
+    responses = first.run(*page.take("6. Test failover")).splitlines()
+    first.run("systemctl start metrics-dashboard-server\n")  # as Restart=on-failure does
+
+    assert len(responses) == 6 and set(responses) <= {"200 node-2", "200 node-3"}
+    assert page.unused == []
+
+
+def test_a_postgresql_backup_restores_the_data(installed):
+    backup, restore = Page(BACKUP).take("PostgreSQL")
+    api = admin_api(installed.nodes[0], installed.password)
+    assert api("POST", "folders", json={"uid": "kept", "title": "Kept"}).status_code == 200
+
+    installed.database.run(backup)
+    assert api("DELETE", "folders/kept").status_code == 200
+    for node in installed.nodes:
+        node.server.kill()
+    installed.database.run(restore)
+    installed.nodes[0].run("systemctl start metrics-dashboard-server\n")
+
+    assert api("GET", "folders/kept").json()["title"] == "Kept"
+
+
+def test_the_files_that_the_guide_names_are_shipped():
+    named = set(re.findall(r"(?:resources|/usr/share/metrics-dashboard)/([\w./-]+\w)", Page(GUIDE).text))
+    assert len(named) >= 5
+    assert [name for name in named if not (ROOT / "resources" / name).exists()] == []

@@ -1,4 +1,4 @@
-"""Each integration holds to the contract of its service, from the first message to the one that resolves."""
+"""Each integration follows the API contract of its service, from the firing notification to the resolved one."""
 import hmac
 import json
 
@@ -7,11 +7,11 @@ from mailbox import Mailbox, html_of, text_of
 from ports import wait_until
 from services import KEY, SERVICES, Services
 
-POINTS, LEDGER, CHOICE = "/api/v1/provisioning/contact-points", "/api/alerting/notifications", "/api/v1/ngalert/admin_config"
+POINTS, NOTIFICATION_LOG, CHOICE = "/api/v1/provisioning/contact-points", "/api/alerting/notifications", "/api/v1/ngalert/admin_config"
 ALERTMANAGER = "prometheus-alertmanager"
 MARKUP = "<!channel> <b>a & b_ [x](y) @everyone"
 LOOP = "{{ range 1000000000 }}{{ end }}"
-# By name: a service, and how it says "not within the next three seconds".
+# By name: a service, and its response that means "retry after three seconds".
 BUSY = {
     "seconds": ("slack", (429, {"ok": False, "error": "ratelimited"}, ("Retry-After", "3"))),
     "date": ("webhook", (503, "", ("Date", "Sun, 05 May 2024 10:00:00 GMT"), ("Retry-After", "Sun, 05 May 2024 10:00:03 GMT"))),
@@ -20,13 +20,13 @@ BUSY = {
 }
 
 
-class PickyMailbox(Mailbox):
-    """Puts late@example.org off once."""
-    has_put_off = False
+class DeferringMailbox(Mailbox):
+    """Defers late@example.org once."""
+    has_deferred = False
 
     async def handle_RCPT(self, _server, _session, envelope, address, _options):  # noqa: N802, the library's name
-        if address == "late@example.org" and not self.has_put_off:
-            self.has_put_off = True
+        if address == "late@example.org" and not self.has_deferred:
+            self.has_deferred = True
             return "451 later"
         envelope.rcpt_tos.append(address)
         return "250 OK"
@@ -40,7 +40,7 @@ def services():
 
 @pytest.fixture(scope="module")
 def mailbox():
-    with PickyMailbox() as one:
+    with DeferringMailbox() as one:
         yield one
 
 
@@ -49,55 +49,55 @@ def node(module_node, mailbox):
     return module_node(**mailbox.settings())
 
 
-def ask(node, method, path, body=None):
-    answer = node.api()(method, path, json=body)
-    assert answer.ok, f"{path}: {answer.text}"
-    return answer.json()
+def request(node, method, path, body=None):
+    response = node.api()(method, path, json=body)
+    assert response.ok, f"{path}: {response.text}"
+    return response.json()
 
 
 def states(node, uid):
-    return [each["state"] for each in ask(node, "GET", f"{LEDGER}?integration={uid}")["notifications"]]
+    return [each["state"] for each in request(node, "GET", f"{NOTIFICATION_LOG}?integration={uid}")["notifications"]]
 
 
-def try_out(node, integration, **alert):
+def send_test(node, integration, **alert):
     body = {"alert": alert, "receivers": [{"name": "tried", "grafana_managed_receiver_configs": [integration]}]}
     return node.api()("POST", "/api/alertmanager/grafana/config/api/v1/receivers/test", json=body)
 
 
 def sent(node, services, kind, alert=None, **settings):
-    """What the service gets of a test."""
-    answer = try_out(node, services.integration(kind, "tried", **settings), **alert or {})
-    assert answer.status_code == 200, answer.text
+    """The request that the service receives for a test notification."""
+    response = send_test(node, services.integration(kind, "tried", **settings), **alert or {})
+    assert response.status_code == 200, response.text
     return services.calls["tried"][-1]
 
 
 def set_firing(node, fires):
     step = {"refId": "A", "datasourceUid": "__expr__", "model": {"type": "math", "expression": str(int(fires))}}
     rule = {"uid": "load", "title": "Load", "condition": "A", "for": "0s", "noDataState": "OK", "execErrState": "Error", "data": [step]}
-    ask(node, "PUT", "/api/v1/provisioning/folder/alerts/rule-groups/load", {"interval": 10, "rules": [rule]})
+    request(node, "PUT", "/api/v1/provisioning/folder/alerts/rule-groups/load", {"interval": 10, "rules": [rule]})
 
 
 @pytest.fixture(scope="module")
 def incident(node, services):
-    """An alert has fired, the node was started anew, and the alert has resolved: the calls, by integration."""
+    """The calls by integration, after an alert has fired, the node has restarted, and the alert has resolved."""
     integrations = [services.integration(kind, kind) for kind in SERVICES] + [
         *(services.integration(kind, name) for name, (kind, _) in BUSY.items()),
         *(services.integration("slack", name, editInPlace=True) for name in ("edited", "deleted")),
         services.integration("telegram", "markup", message="<b>{{ .Status }}"),
         services.integration("opsgenie", "open", autoClose=False),
         {"uid": "each", "type": "email", "settings": {"addresses": "early@example.org; late@example.org", "singleEmail": False}}]
-    services.answers.update({(name, 0): answer for name, (_, answer) in BUSY.items()})
-    services.answers["deleted", 1] = 200, {"ok": False, "error": "message_not_found"}
+    services.responses.update({(name, 0): response for name, (_, response) in BUSY.items()})
+    services.responses["deleted", 1] = 200, {"ok": False, "error": "message_not_found"}
     for each in integrations:
-        ask(node, "POST", POINTS, {"name": "all", **each})
-    ask(node, "PUT", "/api/v1/provisioning/policies", {"receiver": "all", "group_wait": "1s", "group_interval": "5s"})
-    ask(node, "POST", "/api/folders", {"uid": "alerts", "title": "alerts"})
-    ask(node, "POST", "/api/datasources", {"name": "outside", "type": "alertmanager", "access": "proxy",
-                                           "url": services.url(ALERTMANAGER, "source"), "jsonData": {"handleGrafanaManagedAlerts": True}})
+        request(node, "POST", POINTS, {"name": "all", **each})
+    request(node, "PUT", "/api/v1/provisioning/policies", {"receiver": "all", "group_wait": "1s", "group_interval": "5s"})
+    request(node, "POST", "/api/folders", {"uid": "alerts", "title": "alerts"})
+    request(node, "POST", "/api/datasources", {"name": "outside", "type": "alertmanager", "access": "proxy",
+                                               "url": services.url(ALERTMANAGER, "source"), "jsonData": {"handleGrafanaManagedAlerts": True}})
 
     def wait_for_messages(count):
         def are_sent():
-            return len(ask(node, "GET", f"{LEDGER}?rule=load&state=sent&limit=100")["notifications"]) == count
+            return len(request(node, "GET", f"{NOTIFICATION_LOG}?rule=load&state=sent&limit=100")["notifications"]) == count
         wait_until(are_sent, 60, f"{count} messages are sent", 0.2)
 
     set_firing(node, True)
@@ -121,11 +121,11 @@ def incident(node, services):
     ("pushover", lambda body: body["title"].split()[0], ["[FIRING:1]", "[RESOLVED]"]),
     ("googlechat", lambda body: body["fallbackText"].split()[0], ["[FIRING:1]", "[RESOLVED]"]),
 ])
-def test_each_service_hears_once_that_it_fires_and_once_that_it_is_over(incident, kind, read, expected):
+def test_each_service_gets_one_firing_and_one_resolved_notification(incident, kind, read, expected):
     assert [read(call.body) for call in incident[kind]] == expected
 
 
-def test_pagers_close_what_they_opened(incident):
+def test_pagers_close_the_incidents_that_they_opened(incident):
     for kind, key in ("pagerduty", "dedup_key"), ("victorops", "entity_id"):
         assert len({call.body[key] for call in incident[kind]}) == 1
     opened, closed = incident["opsgenie"]
@@ -134,27 +134,27 @@ def test_pagers_close_what_they_opened(incident):
 
 
 @pytest.mark.parametrize("name", BUSY)
-def test_a_busy_service_is_left_alone_as_long_as_it_asks(incident, name):
+def test_a_rate_limited_service_is_not_retried_before_the_requested_time(incident, name):
     refused, taken, _ = incident[name]
     assert taken.at - refused.at >= 3 and taken.raw == refused.raw
 
 
-def test_slack_has_its_message_edited_by_another_process_or_gets_a_new_one(incident):
+def test_a_slack_message_is_edited_by_another_process_or_posted_again(incident):
     posted, edited = incident["edited"]
     assert (edited.path, edited.body["ts"]) == ("/chat.update", str(posted.at))
     assert [call.path for call in incident["deleted"]] == ["/chat.postMessage", "/chat.update", "/chat.postMessage"]
 
 
-def test_markup_that_telegram_refuses_arrives_as_plain_text(incident):
+def test_markup_that_telegram_rejects_arrives_as_plain_text(incident):
     assert [(call.body["text"], call.body.get("parse_mode")) for call in incident["markup"][:2]] == [("<b>firing", "HTML"), ("firing", None)]
 
 
-def test_an_address_that_is_put_off_makes_no_copy_for_the_others(incident, mailbox):
+def test_a_deferred_address_causes_no_duplicate_for_the_others(incident, mailbox):
     assert [each.receivers for each in mailbox.messages if "Load" in each["Subject"]] == [["early@example.org"], ["late@example.org"]] * 2
 
 
 @pytest.mark.parametrize("name", [ALERTMANAGER, "source"])
-def test_alertmanagers_hear_again_of_what_fires_until_it_ends(node, incident, name):
+def test_firing_alerts_are_resent_to_alertmanagers_until_they_resolve(node, incident, name):
     def end(place):
         return incident[name][place].body[0]["endsAt"]
     wait_until(lambda: end(-1) < end(0), 10, "the alert has ended")
@@ -162,24 +162,24 @@ def test_alertmanagers_hear_again_of_what_fires_until_it_ends(node, incident, na
     assert states(node, ALERTMANAGER) == ["sent", "sent"]
 
 
-def test_the_ledger_holds_no_secret(node, incident):
-    for each in ask(node, "GET", f"{LEDGER}?rule=load&limit=100")["notifications"]:
-        assert KEY not in json.dumps(ask(node, "GET", f"{LEDGER}/{each['nkey']}"))
+def test_the_notification_log_contains_no_secret(node, incident):
+    for each in request(node, "GET", f"{NOTIFICATION_LOG}?rule=load&limit=100")["notifications"]:
+        assert KEY not in json.dumps(request(node, "GET", f"{NOTIFICATION_LOG}/{each['nkey']}"))
 
 
 def test_administrators_choose_who_gets_alerts(node, incident):
     def active():
-        return len(ask(node, "GET", "/api/v1/ngalert/alertmanagers")["data"]["activeAlertManagers"])
-    assert ask(node, "GET", "/api/v1/ngalert") == {"alertmanagersChoice": "all", "numExternalAlertmanagers": 1}
+        return len(request(node, "GET", "/api/v1/ngalert/alertmanagers")["data"]["activeAlertManagers"])
+    assert request(node, "GET", "/api/v1/ngalert") == {"alertmanagersChoice": "all", "numExternalAlertmanagers": 1}
     assert node.api()("POST", CHOICE, json={"alertmanagersChoice": "some"}).status_code == 400
-    ask(node, "POST", CHOICE, {"alertmanagersChoice": "internal"})
-    assert (ask(node, "GET", CHOICE), active()) == ({"alertmanagersChoice": "internal"}, 0)
-    ask(node, "DELETE", CHOICE)
+    request(node, "POST", CHOICE, {"alertmanagersChoice": "internal"})
+    assert (request(node, "GET", CHOICE), active()) == ({"alertmanagersChoice": "internal"}, 0)
+    request(node, "DELETE", CHOICE)
     assert (node.api()("GET", CHOICE).status_code, active()) == (404, 1)
 
 
 @pytest.mark.parametrize("kind", SERVICES)
-def test_a_huge_alert_is_cut_to_what_the_service_takes(node, services, kind):
+def test_a_huge_alert_is_truncated_to_the_limit_of_the_service(node, services, kind):
     alert = {"labels": {f"k8s.label-{i}": "🔥<" * 60 for i in range(30)}, "annotations": {"summary": '"é\n' * 15000}}
     assert not sent(node, services, kind, alert, sendTagsAs="both", priority="P2" if kind == "opsgenie" else "2").problem
 
@@ -197,14 +197,14 @@ def test_labels_stay_text(node, services):
         assert "b\\_" in sent(node, services, "telegram", alert, parse_mode=mode).body["text"]
 
 
-def test_your_own_template_writes_markup(node, services):
+def test_a_custom_template_can_write_markup(node, services):
     alert, own = {"annotations": {"note": "see <b>this</b>"}}, "{{ .CommonAnnotations.note }}"
     assert sent(node, services, "telegram", alert, message=own).body["text"] == "see <b>this</b>"
     form = sent(node, services, "pushover", alert, message=own).body
     assert (form["message"], form["html"]) == ("see <b>this</b>", "1")
 
 
-def test_settings_of_grafana_have_their_effect(node, services):
+def test_grafana_settings_take_effect(node, services):
     assert sent(node, services, "slack", footer="{{ .Status }}!").body["attachments"][0]["footer"] == "firing!"
     assert b"buttonList" not in sent(node, services, "googlechat", hide_open_button=True).raw
     body = sent(node, services, "discord", message="text", use_embed_description=True).body
@@ -238,44 +238,44 @@ def test_settings_are_templates(node, services):
 def test_a_template_that_loops_gives_the_built_in_text_with_a_note(node, services):
     body = sent(node, services, "webhook", title=LOOP, payload={"template": "{{ .Nope }}"}).body
     assert body["title"].startswith("[FIRING:1] TestAlert") and body["message"].startswith('The template of "title" failed')
-    assert "line 1: there is no .Nope" in body["notes"][1]
+    assert "line 1: cannot evaluate the field .Nope" in body["notes"][1]
 
 
 def test_mail_has_its_own_subject_and_message(node, mailbox):
     settings = {"addresses": "Ops <ops@example.org>, db@example.org", "singleEmail": True, "subject": "{{ .Status }}\n!", "message": "{{ .CommonLabels.note }}"}
-    assert try_out(node, {"type": "email", "settings": settings}, labels={"note": MARKUP}).status_code == 200
+    assert send_test(node, {"type": "email", "settings": settings}, labels={"note": MARKUP}).status_code == 200
     mail = mailbox.messages[-1]
     assert (mail["Subject"], text_of(mail).strip(), mail.receivers) == ("firing !", MARKUP, ["ops@example.org", "db@example.org"])
     assert "&lt;b&gt;a &amp; b" in html_of(mail)
 
 
-@pytest.mark.parametrize("kind, said", [
+@pytest.mark.parametrize("kind, reply", [
     ("slack", {"ok": False, "error": f"invalid_auth {KEY}"}), ("teams", "Microsoft Teams endpoint returned HTTP error 413"),
     ("pushover", {"status": 0}), ("victorops", {"result": "failure"}), ("slack", "channel_not_found")])
-def test_a_refusal_with_status_200_is_a_refusal(node, services, kind, said):
+def test_a_rejection_with_status_200_is_a_failure(node, services, kind, reply):
     name = f"no-{len(services.calls)}"
-    services.answers[name, 0] = 200, said
-    answer = try_out(node, services.integration(kind, name))
-    assert answer.status_code == 207 and "answered 200" in answer.text and KEY not in answer.text
+    services.responses[name, 0] = 200, reply
+    response = send_test(node, services.integration(kind, name))
+    assert response.status_code == 207 and "returned 200" in response.text and KEY not in response.text
     assert states(node, name) == ["dead"]
 
 
-def test_a_stored_secret_signs_a_custom_payload_and_follows_no_other_address(node, services):
+def test_a_stored_secret_signs_a_custom_payload_and_is_not_sent_to_another_url(node, services):
     hook = services.integration("webhook", "signed", headers={"X-Team": "db"}, hmacConfig={"secret": KEY, "timestampHeader": "X-At"},
                                 payload={"template": '{{ dict "env" .Vars.env | toJson }}', "vars": {"env": "prod"}})
-    stored = ask(node, "POST", POINTS, {"name": "signed", **hook})
+    stored = request(node, "POST", POINTS, {"name": "signed", **hook})
     assert stored["settings"]["hmacConfig"] == {"secret": "[REDACTED]", "timestampHeader": "X-At"}
-    assert try_out(node, stored).status_code == 200
+    assert send_test(node, stored).status_code == 200
     [call] = services.calls["signed"]
     assert (call.body, call.headers["X-Team"]) == ({"env": "prod"}, "db")
     signature = hmac.digest(KEY.encode(), call.headers["X-At"].encode() + b":" + call.raw, "sha256")
     assert call.headers["X-Grafana-Alerting-Signature"] == signature.hex()
-    assert [each["kind"] for each in ask(node, "GET", f"{LEDGER}?integration=signed")["notifications"]] == ["test"]
+    assert [each["kind"] for each in request(node, "GET", f"{NOTIFICATION_LOG}?integration=signed")["notifications"]] == ["test"]
 
     stored["settings"]["url"] = services.url("webhook", "elsewhere")
-    slack = ask(node, "POST", POINTS, {"name": "signed", **services.integration("slack", "token")})
+    slack = request(node, "POST", POINTS, {"name": "signed", **services.integration("slack", "token")})
     for moved in stored, {**slack, "secureSettings": {"url": services.url("slack", "elsewhere")}}:
-        assert "the address has changed" in try_out(node, moved).json()["message"]
+        assert "the URL changed" in send_test(node, moved).json()["message"]
     assert "elsewhere" not in services.calls
 
 
@@ -284,6 +284,6 @@ def test_a_stored_secret_signs_a_custom_payload_and_follows_no_other_address(nod
     ("webhook", "headers", {"a b": "c"}), ("webhook", "headers", 5), ("webhook", "title", {"a": "b"}), ("webhook", "password", ["a"]),
     ("webhook", "hmacConfig", "key"), ("webhook", "url", "http://127.0.0.1:9/{{ end }}"), ("webhook", "http_config", {"oauth2": {"client_id": "a"}}),
     ("pagerduty", "severity", "page"), ("pushover", "priority", "high"), ("opsgenie", "responders", [{"type": "gang", "name": "a"}])])
-def test_a_wrong_setting_is_refused_by_its_name(node, services, kind, name, value):
-    answer = node.api()("POST", POINTS, json={"name": "wrong", **services.integration(kind, "wrong", **{name: value})})
-    assert answer.status_code == 400 and name in answer.json()["message"]
+def test_an_invalid_setting_is_rejected_with_its_name(node, services, kind, name, value):
+    response = node.api()("POST", POINTS, json={"name": "wrong", **services.integration(kind, "wrong", **{name: value})})
+    assert response.status_code == 400 and name in response.json()["message"]

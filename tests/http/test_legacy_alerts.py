@@ -7,7 +7,7 @@ from ports import wait_until
 from receiver import Receiver
 
 CHANNELS = "/api/alert-notifications"
-everybody = defined.everybody
+users_by_role = defined.users_by_role
 
 
 def condition(limit, ref="A", since="5m"):
@@ -16,7 +16,7 @@ def condition(limit, ref="A", since="5m"):
 
 
 def panel(number, name, source="Made up", **alert):
-    """Its query gives 1, 2, 3; its alert is quiet unless it gets other conditions."""
+    """A panel whose query returns 1, 2, 3. Its alert does not fire unless other conditions are given."""
     return {"id": number, "type": "graph", "datasource": source,
             "targets": [{"refId": "A", "scenarioId": "csv_metric_values", "stringInput": "1,2,3", "hide": True}],
             "alert": {"name": name, "frequency": "10s", "conditions": [condition(5)], **alert}}
@@ -36,8 +36,8 @@ def channel(name, **more):
 
 
 @pytest.fixture(scope="module")
-def api(everybody):
-    call = everybody["admin"]
+def api(users_by_role):
+    call = users_by_role["admin"]
     ok(call("POST", "/api/datasources", json={"uid": "made-up", "name": "Made up", "type": "testdata", "access": "proxy"}))
     assert ok(call("GET", "/api/alerts")) == ok(call("GET", CHANNELS)) == []
     return call
@@ -45,7 +45,7 @@ def api(everybody):
 
 @pytest.fixture(scope="module", autouse=True)
 def firing(api, tmp_path_factory):
-    """Made first, so that it is evaluated while the other tests run."""
+    """Created first, so that the rule is evaluated while the other tests run."""
     with Receiver(tmp_path_factory.mktemp("receiver")) as receiver:
         hook = ok(api("POST", CHANNELS, json=channel("hook", type="webhook", settings={"url": receiver.url})))
         loud = panel(1, "Loud", conditions=[condition(2)], notifications=[{"id": hook["id"]}], message="{{ as is }}", alertRuleTags={"team": "db"})
@@ -73,12 +73,12 @@ def test_a_rule_follows_its_dashboard(api):
 @pytest.mark.parametrize("wrong, words", [
     ({"conditions": [condition(1, ref="Z")]}, 'no query "Z"'), ({"conditions": 7}, "at least one"), ({"frequency": "often"}, "often"),
     ({"source": "$source"}, "variable"), ({"message": "x" * 300_000}, "bytes")])
-def test_a_dashboard_with_an_unsound_alert_is_saved_and_the_rule_says_why(api, wrong, words):
+def test_a_dashboard_with_an_invalid_alert_is_saved_and_the_rule_reports_why(api, wrong, words):
     save(api, "unsound", panel(1, "\0" + "long " * 100, **wrong))
     assert words in rules_of(api, "unsound")[0]["lastError"]
 
 
-def test_an_alert_finds_a_data_source_that_comes_later(api):
+def test_an_alert_finds_a_data_source_that_is_added_later(api):
     save(api, "early", panel(1, "Early", source="Late"))
     ok(api("POST", "/api/datasources", json={"uid": "late", "name": "Late", "type": "testdata", "access": "proxy"}))
     assert api("POST", "/api/cluster/jobs/dashboard-alerts/run").ok
@@ -107,39 +107,39 @@ def test_rules_follow_their_channels(api):
 
 def test_a_channel_is_tested_before_it_is_saved(api, tmp_path):
     with Receiver(tmp_path) as receiver:
-        tried = channel("tried", type="webhook", settings={"url": receiver.url})
-        assert ok(api("POST", f"{CHANNELS}/test", json=tried)) == {"message": "Test notification sent"}
+        tested = channel("tried", type="webhook", settings={"url": receiver.url})
+        assert ok(api("POST", f"{CHANNELS}/test", json=tested)) == {"message": "Test notification sent"}
         assert receiver.wait_for(1)[0]["body"]["status"] == "firing"
-    ok(api("POST", f"{CHANNELS}/test", json=tried), 412)
-    assert "url" in ok(api("POST", f"{CHANNELS}/test", json={**tried, "settings": {}}), 400)["message"]
+    ok(api("POST", f"{CHANNELS}/test", json=tested), 412)
+    assert "url" in ok(api("POST", f"{CHANNELS}/test", json={**tested, "settings": {}}), 400)["message"]
 
 
-def test_an_alert_has_the_rights_of_its_dashboard_and_stays_paused(api, everybody):
-    asked = f"/api/alerts?dashboardId={save(api, 'private', panel(1, 'Private'))['id']}"
-    [alert] = ok(everybody["viewer"]("GET", asked))
-    ok(everybody["viewer"]("POST", f"/api/alerts/{alert['id']}/pause", json={"paused": True}), 403)
-    assert ok(everybody["editor"]("POST", f"/api/alerts/{alert['id']}/pause", json={"paused": True}))["message"] == "Alert paused"
+def test_an_alert_has_the_permissions_of_its_dashboard_and_stays_paused(api, users_by_role):
+    requested = f"/api/alerts?dashboardId={save(api, 'private', panel(1, 'Private'))['id']}"
+    [alert] = ok(users_by_role["viewer"]("GET", requested))
+    ok(users_by_role["viewer"]("POST", f"/api/alerts/{alert['id']}/pause", json={"paused": True}), 403)
+    assert ok(users_by_role["editor"]("POST", f"/api/alerts/{alert['id']}/pause", json={"paused": True}))["message"] == "Alert paused"
     save(api, "private", panel(1, "Private", message="changed"))
     one = ok(api("GET", f"/api/alerts/{alert['id']}"))
     assert (one["State"], one["Settings"]["message"], one["Frequency"]) == ("paused", "changed", 10)
     ok(api("POST", "/api/dashboards/uid/private/permissions", json={"items": []}))
-    assert ok(everybody["editor"]("GET", asked)) == rules_of(everybody["editor"], "private") == []
+    assert ok(users_by_role["editor"]("GET", requested)) == rules_of(users_by_role["editor"], "private") == []
 
 
 def test_an_alert_is_tested_before_it_is_saved(api):
-    def tested(*conditions):
+    def run_test(*conditions):
         return api("POST", "/api/alerts/test", json={"dashboard": {"panels": [panel(1, "New", conditions=conditions)]}, "panelId": 1})
 
-    fires = ok(tested(condition("2")))
+    fires = ok(run_test(condition("2")))
     assert (fires["firing"], fires["state"], fires["matches"][0]["value"]) == (True, "alerting", 3)
-    assert ok(tested(condition(2), condition(9, since="1h")))["conditionEvals"] == "[true AND false] = false"
-    ok(tested(), 422)
+    assert ok(run_test(condition(2), condition(9, since="1h")))["conditionEvals"] == "[true AND false] = false"
+    ok(run_test(), 422)
 
 
-def test_an_alert_is_told_once_though_it_is_imported(api, firing):
+def test_an_alert_is_notified_once_although_it_is_imported(api, firing):
     dashboard, receiver = firing
-    [told] = receiver.wait_for(1, 30)[0]["body"]["alerts"]
-    assert (told["labels"]["alertname"], told["labels"]["team"], told["annotations"]["message"]) == ("Loud", "db", "{{ as is }}")
+    [notified] = receiver.wait_for(1, 30)[0]["body"]["alerts"]
+    assert (notified["labels"]["alertname"], notified["labels"]["team"], notified["annotations"]["message"]) == ("Loud", "db", "{{ as is }}")
     assert [one["name"] for one in ok(api("GET", "/api/alerts?state=alerting&dashboardTag=prod&folderId=0"))] == ["Loud"]
     states = ok(api("GET", f"/api/alerts/states-for-dashboard?dashboardId={dashboard['id']}"))
     assert {one["panelId"]: one["state"] for one in states} == {1: "alerting", 2: "ok"}

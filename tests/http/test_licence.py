@@ -1,4 +1,4 @@
-"""The licence as an operator and the vendor use it. Only builds for tests trust the key of tests/vectors/licence."""
+"""The licence as an operator and the vendor use it. Only test builds trust the key in tests/vectors/licence."""
 import subprocess
 
 import pytest
@@ -42,13 +42,13 @@ def test_a_licence_is_installed_shown_and_removed(make_node):
 
 @pytest.mark.parametrize("change, words", [
     (lambda url: issue("https://example.org/"), "is for https://example.org/"),
-    (lambda url: issue(url, days=1, begin="2020-01-01"), "ended on 2020-01-02"),
-    (lambda url: issue(url, begin="2099-01-01"), "begins on 2099-01-01"),
-    (lambda url: issue(url)[:-9], "not complete"),
-    (lambda url: "a licence, honestly", "That is no licence"),
-    (lambda url: "", "That is no licence"),
+    (lambda url: issue(url, days=1, begin="2020-01-01"), "expired on 2020-01-02"),
+    (lambda url: issue(url, begin="2099-01-01"), "not valid before 2099-01-01"),
+    (lambda url: issue(url)[:-9], "is incomplete"),
+    (lambda url: "a licence, honestly", "Not a valid licence"),
+    (lambda url: "", "Not a valid licence"),
 ])
-def test_a_licence_that_is_not_valid_changes_nothing(node, change, words):
+def test_an_invalid_licence_changes_nothing(node, change, words):
     api = node.api()
     assert api("POST", "/api/licensing/token", json={"token": issue_for(node)}).status_code == 200
     held = report(node)
@@ -58,19 +58,19 @@ def test_a_licence_that_is_not_valid_changes_nothing(node, change, words):
 
 
 def test_only_server_administrators_see_it(node):
-    made = node.api()("POST", "/api/admin/users", json={"login": "ada", "email": "ada@localhost", "password": "a password"})
-    assert made.status_code == 200
+    created = node.api()("POST", "/api/admin/users", json={"login": "ada", "email": "ada@localhost", "password": "a password"})
+    assert created.status_code == 200
     ada = node.api("ada", "a password")
     for method, path in (("GET", "check"), ("GET", "token"), ("POST", "token"), ("DELETE", "token"), ("POST", "token/preview"),
                          ("GET", "nodes"), ("GET", "history"), ("GET", "request"), ("GET", "usage")):
         assert ada(method, f"/api/licensing/{path}").status_code == 403
 
 
-def test_settings_bring_a_licence(make_node):
+def test_settings_provide_a_licence(make_node):
     node = make_node(**{"enterprise.license_text": "no licence"}).start()
-    wait_until(lambda: "That is no licence" in node.api()("GET", "/api/cluster").text, 12, "the finding")
+    wait_until(lambda: "Not a valid licence" in node.api()("GET", "/api/cluster").text, 12, "the finding")
     file = node.folder / "data" / "license.jwt"
-    foreign = issue("https://example.org/")  # told of, although it is older than the one that will hold
+    foreign = issue("https://example.org/")  # reported, although it is older than the licence that will apply
     file.write_text(issue_for(node, customer="by file"))
     wait_until(lambda: report(node)["state"] == "valid", 5, "the file is noticed")
     assert "license_path" in report(node)["installedBy"]
@@ -79,7 +79,7 @@ def test_settings_bring_a_licence(make_node):
     assert report(node)["company"] == "by file"
 
 
-def test_the_vendor_makes_keys_and_licences(tmp_path):
+def test_the_vendor_tool_creates_keys_and_licences(tmp_path):
     key = tmp_path / "key.pem"
     public = vendor("make-key", key).stdout.strip()
     assert len(public) == 43 and key.stat().st_mode & 0o777 == 0o600
@@ -88,30 +88,30 @@ def test_the_vendor_makes_keys_and_licences(tmp_path):
     assert vendor("public-key", key).stdout.strip() == public
     licence = issue("HTTPS://Metrics.Example.org:443", key=key, days=30, customer="Example")
     shown = vendor("show", "--trust", public, text=licence).stdout
-    assert "https://metrics.example.org/\n" in shown and "customer  Example" in shown and "good" in shown.splitlines()[-1]
-    assert "NOT GOOD" in vendor("show", text=licence).stdout
+    assert "https://metrics.example.org/\n" in shown and "customer  Example" in shown and shown.splitlines()[-1] == "signature valid"
+    assert "NOT VALID" in vendor("show", text=licence).stdout
     assert vendor("check", "--trust", public, "--for", "http://metrics.example.org:3000", text=licence).returncode == 0
     foreign = vendor("check", "--trust", public, "--for", "https://example.org", text=licence)
     assert foreign.returncode == 1 and "is for https://metrics.example.org/" in foreign.stderr
 
 
 @pytest.mark.parametrize("words, expected", [
-    ([], "expected one of make-key"), (["sell"], 'unknown command "sell"'), (["make-key"], "make-key FILE"), (["issue"], "--for"),
+    ([], "expected one of create-key"), (["sell"], 'unknown command "sell"'), (["create-key"], "create-key FILE"), (["issue"], "--for"),
     (["issue", "--for", "example.org", "--days", 1, "--customer", "A", "--key", KEY], "such as https://metrics.example.org/"),
     (["issue", "--for", "https://a.example", "--days", "many", "--customer", "A", "--key", KEY], '--days is "many"'),
     (["issue", "--for", "https://a.example", "--days", 0, "--customer", "A", "--key", KEY], "from 1 to"),
     (["issue", "--for", "https://a.example", "--days", 1, "--key", KEY], "--customer"),
-    (["issue", "--for", "https://a.example", "--days", 1, "--customer", "A"], "issue --key FILE"),
+    (["issue", "--for", "https://a.example", "--days", 1, "--customer", "A"], "pass --key FILE"),
     (["issue", "--for", "https://a.example", "--days", 1, "--customer", "A", "--key", "/none"], '"/none": No such file'),
-    (["issue", "--for", "https://a.example", "--days", 1, "--customer", "A", "--key", __file__], "is no key"),
+    (["issue", "--for", "https://a.example", "--days", 1, "--customer", "A", "--key", __file__], "is not a valid key"),
     (["issue", "--for", "https://a.example", "--days", 1, "--customer", "A", "--key", KEY, "--from", "today"], "such as 2027-01-31"),
     (["show", "/none"], '"/none": No such file'), (["check", "--for", "nowhere"], "--for"), (["show", "a", "b"], 'unexpected "b"'),
     (["issue", "--kee", "x"], "kee"),
 ])
-def test_the_vendor_s_mistakes_are_named(words, expected):
+def test_the_vendor_tool_reports_invalid_input(words, expected):
     refused = vendor(*words)
     assert refused.returncode == 1 and expected in refused.stderr and refused.stderr.count("\n") == 1, refused.stderr
 
 
-def test_the_vendor_is_helped():
-    assert "make-key FILE" in vendor("--help").stdout
+def test_the_vendor_tool_prints_help():
+    assert "create-key FILE" in vendor("--help").stdout

@@ -1,4 +1,4 @@
-"""A licence from its preview to its end, and under another name of the host."""
+"""A licence from preview to expiry, and after the host is renamed."""
 import contextlib
 import json
 import sqlite3
@@ -6,7 +6,7 @@ import subprocess
 
 import pytest
 
-from alertscene import AlertScene, threshold_rule
+from alertscenario import AlertScenario, threshold_rule
 from licences import KEY, PROGRAM, issue
 from node import Node
 from ports import wait_until
@@ -24,7 +24,7 @@ def post(node, what, token):
     return node.api()("POST", f"/api/licensing/{what}", json={"token": token})
 
 
-def findings(node):
+def warning_kinds(node):
     return {each["kind"] for each in node.api()("GET", "/api/cluster").json()["findings"] if each["kind"].startswith("licence")}
 
 
@@ -34,7 +34,7 @@ def rename(node, url):
     return get(node.start(), "token").json()
 
 
-def answer(request, *words):
+def vendor_response(request, *words):
     return subprocess.run([PROGRAM, "answer", "--key", KEY, *words], input=request, capture_output=True, text=True, timeout=60)
 
 
@@ -61,48 +61,48 @@ def test_a_preview_changes_nothing(make_node):
     assert get(node, "usage").json()["days"][-1]["activeUsers"] == 1
 
 
-def test_a_renamed_host_keeps_it_until_the_answer_comes(make_node):
+def test_a_renamed_host_keeps_its_licence_until_the_response_arrives(make_node):
     node = make_node(**{"server.root_url": OLD}).start()
     token = issue(OLD, days=365, customer="Büro")
     (node.folder / "data/license.jwt").write_text(token)
     wait_until(lambda: get(node, "check").json(), 20, "the licence of the file")
     first = rename(node, "http://between.example/")
-    assert (first["state"], first["daysLeft"]) == ("valid", 30) and "renamed from old.example" in first["message"]
+    assert (first["state"], first["daysLeft"]) == ("valid", 30) and "changed from old.example" in first["message"]
     assert rename(node, NEW)["graceUntil"] == first["graceUntil"]
-    wait_until(lambda: findings(node) == {"licence-renamed"}, 30, "the finding")
+    wait_until(lambda: warning_kinds(node) == {"licence-renamed"}, 30, "the finding")
 
     request = get(node, "request").text
     assert token.split(".")[2] not in request and json.loads(request)["for"] == NEW
     assert "Büro" in subprocess.run([PROGRAM, "show"], input=request, capture_output=True, text=True, timeout=60).stdout
-    assert "was changed" in answer(request.replace("new.example", "else.example")).stderr
-    now = post(node, "token", answer(request).stdout).json()
+    assert "was modified" in vendor_response(request.replace("new.example", "else.example")).stderr
+    now = post(node, "token", vendor_response(request).stdout).json()
     assert (now["sub"], now["company"], now["exp"]) == (NEW, "Büro", first["exp"]) and "graceUntil" not in now
-    assert post(node, "token", answer(get(node, "request").text, "--days", "10").stdout).json()["exp"] == first["exp"] + 10 * DAY
+    assert post(node, "token", vendor_response(get(node, "request").text, "--days", "10").stdout).json()["exp"] == first["exp"] + 10 * DAY
     assert [each["act"] for each in get(node, "history").json()["events"]] == ["installed", "installed", "renamed", "installed"]
 
     assert node.api()("DELETE", "/api/licensing/token", json={"instance": NEW}).status_code == 202
     request = get(node, "request").text
-    assert "--days" in answer(request).stderr and "--customer" in answer(request, "--days", "5").stderr
-    assert "no request file" in answer("[]").stderr
-    assert post(node, "token", answer(request, "--days", "5", "--customer", "First").stdout).json()["daysLeft"] == 5
-    wait_until(lambda: findings(node) == {"licence-ends"}, 30, "the warning")
+    assert "--days" in vendor_response(request).stderr and "--customer" in vendor_response(request, "--days", "5").stderr
+    assert "Not a valid request file" in vendor_response("[]").stderr
+    assert post(node, "token", vendor_response(request, "--days", "5", "--customer", "First").stdout).json()["daysLeft"] == 5
+    wait_until(lambda: warning_kinds(node) == {"licence-ends"}, 30, "the warning")
 
 
 @pytest.mark.only_on("postgres", "mysql")
-def test_nodes_that_differ_are_named(make_node):
+def test_nodes_that_differ_are_reported(make_node):
     one = make_node(**{"server.root_url": OLD, "instance_name": "one"}).start()
     other = Node(settings={key: one.settings[key] for key in ("database.url", "server.root_url")} | {"instance_name": "other"})
 
-    def beliefs():
+    def node_states():
         return [(each["name"], each["state"], each["agreement"]) for each in get(one, "nodes").json()["nodes"]]
 
     try:
         other.start()
         assert post(one, "token", issue(OLD, days=365)).ok
-        wait_until(lambda: beliefs() == [("one", "valid", "same"), ("other", "valid", "same")], 30, "both have it")
-        assert findings(one) == set()
+        wait_until(lambda: node_states() == [("one", "valid", "same"), ("other", "valid", "same")], 30, "both have it")
+        assert warning_kinds(one) == set()
         rename(other, NEW)
-        wait_until(lambda: beliefs()[1][2] == "differs" and "licence-differs" in findings(one), 40, "the difference")
+        wait_until(lambda: node_states()[1][2] == "differs" and "licence-differs" in warning_kinds(one), 40, "the difference")
     finally:
         other.remove()
 
@@ -116,13 +116,13 @@ def test_an_expired_licence_stops_neither_dashboards_nor_alerts(make_node, tmp_p
     assert get(node.start(), "token").json()["state"] == "expired" and get(node, "usage").status_code == 403
     with ScriptedPrometheus() as source, Receiver(tmp_path / "receiver") as receiver:
         source.set(hot=10)
-        scene = AlertScene(node, receiver, prom=source.url)
-        scene.configure({"all": [{}]})
-        scene.put_rules([threshold_rule("hot")])
+        scenario = AlertScenario(node, receiver, prom=source.url)
+        scenario.configure({"all": [{}]})
+        scenario.put_rules([threshold_rule("hot")])
         panel = {"id": 1, "type": "text", "options": {"content": "still shown"}}
-        scene.call("POST", "/api/dashboards/db", {"dashboard": {"uid": "kept", "title": "Kept", "panels": [panel]}})
+        scenario.call("POST", "/api/dashboards/db", {"dashboard": {"uid": "kept", "title": "Kept", "panels": [panel]}})
         assert "still shown" in node.api()("POST", "/api/dashboards/uid/kept/view", json={}).text
-        assert scene.told("hot", 1)[0]["status"] == "firing"
-    wait_until(lambda: findings(node) == {"licence-invalid"}, 30, "the finding")
+        assert scenario.notified("hot", 1)[0]["status"] == "firing"
+    wait_until(lambda: warning_kinds(node) == {"licence-invalid"}, 30, "the finding")
     assert node.api()("GET", "/api/cluster").json()["health"] == "ok"
     assert node.api()("GET", "/api/audit?kind=dashboard").json()["events"]

@@ -84,7 +84,7 @@ def test_port_in_use_is_one_sentence(make_node):
     ({"server.http_addr": "here"}, '[server] http_addr is "here", expected an IP address'),
     ({"server.http_port": "$__file{/no/such}"}, 'server.http_port: file "/no/such" cannot be read: No such file or directory'),
     ({"server.http_port": "$__env{NO_SUCH}"}, "expected a whole number from 0 to 65535 (the environment variable NO_SUCH is not set)"),
-    ({"server.http_port": "$__vault{x}"}, 'provider "vault" is not known: expected $__env{…} or $__file{…}'),
+    ({"server.http_port": "$__vault{x}"}, 'unknown provider "vault": expected $__env{…} or $__file{…}'),
     ({"database.url": "oracle://me:s3cret@host/name"}, '[database] url: database type "oracle" is unknown'),
     ({"database.url": "postgres://me:s3cret@host/name?colour=red"}, '[database] url: unknown parameter "colour"'),
     ({"users.home_page": "https://elsewhere.example.org"}, "[users] home_page = https://elsewhere.example.org: expected a path"),
@@ -117,7 +117,7 @@ def test_wrong_file_names_the_line(make_node, text, words):
 def test_unknown_key_warns_once_and_names_the_nearest(make_node):
     node = make_node(**{"server.htp_addr": "127.0.0.1"})
     checked = node.run("check-config")
-    assert checked.returncode == 0 and "the settings are fine" in checked.stdout
+    assert checked.returncode == 0 and "the configuration is valid" in checked.stdout
     assert checked.stderr.count("unknown setting server.htp_addr; did you mean server.http_addr?") == 1
 
 
@@ -137,7 +137,7 @@ def test_data_folder_that_cannot_be_written(make_node):
         for command in (["serve"], ["migrate"]):
             refused = node.run(*command)
             assert refused.returncode == 1
-            assert f"[paths] data = {place}: cannot write there: {why}" in refused.stderr
+            assert f"[paths] data = {place}: cannot write to the directory: {why}" in refused.stderr
 
 
 @pytest.mark.parametrize("command", [["serve"], ["migrate"], ["migrate", "--dry-run"], ["admin", "reset-password"]])
@@ -180,7 +180,7 @@ def test_unknown_command_names_the_known_ones():
 
 
 @pytest.mark.parametrize("words, sentence", [
-    (["version", "--dry-run"], "--dry-run belongs to migrate"), (["serve", "--login", "ada"], "--login belongs to admin reset-password"),
+    (["version", "--dry-run"], "--dry-run is valid only with migrate"), (["serve", "--login", "ada"], "--login is valid only with admin reset-password"),
     (["serve", "--nonsense"], "nknown option 'nonsense'"), (["serve", "cfg:nonsense"], "cfg:nonsense: expected cfg:section.key=value"),
 ])
 @pytest.mark.only_on("sqlite")
@@ -224,7 +224,7 @@ def test_reset_password_refuses_a_short_one(make_node):
 def test_reset_password_where_no_node_has_run(make_node):
     node = make_node()
     refused = node.run("admin", "reset-password", stdin="a-new-password\n")
-    assert refused.returncode == 1 and "no node has worked with the database" in refused.stderr and "--config" in refused.stderr
+    assert refused.returncode == 1 and "no node has used the database" in refused.stderr and "--config" in refused.stderr
     assert len(refused.stderr.splitlines()) == 1 and not (node.folder / "data").exists()
 
 

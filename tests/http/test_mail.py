@@ -87,15 +87,15 @@ def test_the_password_goes_encrypted_to_a_server_that_is_known(make_node, tmp_pa
             reply = invite(node, "ada@example.org")
             assert "s3cret" not in node.text() and "s3cret" not in reply.text
             return reply.status_code, reply.json()["message"]
-        assert "no encrypted connection" in answer(startTLS_policy="MandatoryStartTLS")[1]
+        assert "TLS connection to the mail server failed" in answer(startTLS_policy="MandatoryStartTLS")[1]
         assert answer() == (200, "Sent invite to ada@example.org"), "on this machine encryption is taken as it is offered"
         assert answer(skip_verify="true") == (200, "Sent invite to ada@example.org")
         status, sentence = answer(skip_verify="true", user="md2", password="wrong")
-        assert status == 502 and "does not accept [smtp] user and password" in sentence
+        assert status == 502 and "rejected [smtp] user and password" in sentence
 
 
 def test_a_server_without_encryption_or_none_at_all_is_named(make_node):
     with Mailbox() as mailbox:
         node = make_node(**mailbox.settings(startTLS_policy="MandatoryStartTLS")).start()
-        assert "offers no encryption" in invite(node, "ada@example.org").json()["message"]
+        assert "does not support STARTTLS" in invite(node, "ada@example.org").json()["message"]
     assert "cannot be reached" in invite(node, "ada@example.org").json()["message"]

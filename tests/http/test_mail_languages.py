@@ -1,4 +1,4 @@
-"""E-mails are in the language of who gets them."""
+"""E-mails are in the recipient's language."""
 import pytest
 
 from mailbox import Mailbox, html_of, text_of
@@ -17,8 +17,8 @@ def mailing_node(mailbox, module_node):
     return module_node(**mailbox.settings(), **{"users.default_language": "de-DE"})
 
 
-def mail_after(mailbox, answer):
-    assert answer.status_code == 200, answer.text
+def mail_after(mailbox, response):
+    assert response.status_code == 200, response.text
     message = mailbox.wait_for(1)[0]
     mailbox.messages.clear()
     return message

@@ -22,53 +22,53 @@ def node(module_node):
 
 
 @pytest.fixture(scope="module")
-def ask(node):
+def get(node):
     api = node.api()
     own = api("GET", "/api/cluster").json()["nodes"][0]["id"]
     return lambda what, **params: api("GET", f"/api/cluster/nodes/{own}/{what}", params=params)
 
 
-def lines_with(ask, text, **params):
-    return [line for line in ask("log", **params).json()["lines"] if text in line["message"]]
+def lines_with(get, text, **params):
+    return [line for line in get("log", **params).json()["lines"] if text in line["message"]]
 
 
-def test_the_log_goes_on_after_a_line_and_from_a_level(node, ask):
+def test_the_log_is_read_after_a_line_and_from_a_level(node, get):
     node.status_of("/api/first-mark")
-    wait_until(lambda: lines_with(ask, "first-mark"), 10, "the first line")
-    first = lines_with(ask, "first-mark")[0]
+    wait_until(lambda: lines_with(get, "first-mark"), 10, "the first line")
+    first = lines_with(get, "first-mark")[0]
     assert (first["level"], first["logger"]) == ("info", "mdash.access")
     node.status_of("/api/second-mark")
-    wait_until(lambda: lines_with(ask, "second-mark", after=first["number"]), 10, "the second line")
-    assert not lines_with(ask, "first-mark", after=first["number"])
-    assert not lines_with(ask, "-mark", level="warn")
-    newest = ask("log", limit=1).json()
+    wait_until(lambda: lines_with(get, "second-mark", after=first["number"]), 10, "the second line")
+    assert not lines_with(get, "first-mark", after=first["number"])
+    assert not lines_with(get, "-mark", level="warn")
+    newest = get("log", limit=1).json()
     assert newest["skipped"] and [line["number"] > first["number"] for line in newest["lines"]] == [True]
 
 
-def test_what_is_wrong_with_a_question_is_named(node, ask):
-    assert ask("log", level="loud").json()["message"] == 'level is "loud", expected debug, info, warn or error'
-    assert ask("log", limit=0).json()["message"] == 'limit is "0", expected a number from 1 to 2000'
+def test_an_invalid_request_is_reported(node, get):
+    assert get("log", level="loud").json()["message"] == 'level is "loud", expected debug, info, warn or error'
+    assert get("log", limit=0).json()["message"] == 'limit is "0", expected a number from 1 to 2000'
     for what in ("log", "diagnostics"):
         assert node.api()("GET", f"/api/cluster/nodes/nobody/{what}").json()["messageId"] == "cluster.nodeNotFound"
 
 
-def test_only_server_administrators_ask(node):
-    made = node.api()("POST", "/api/admin/users", json={"login": "olga", "password": "olga-password-1"}).json()
-    node.api()("PATCH", f"/api/org/users/{made['id']}", json={"role": "Admin"})
+def test_only_server_administrators_have_access(node):
+    created = node.api()("POST", "/api/admin/users", json={"login": "olga", "password": "olga-password-1"}).json()
+    node.api()("PATCH", f"/api/org/users/{created['id']}", json={"role": "Admin"})
     olga = node.api("olga", "olga-password-1")
     for path in ("reach", "live", "nodes/any/log", "nodes/any/diagnostics"):
         assert olga("GET", f"/api/cluster/{path}").status_code == 403
 
 
-def test_diagnostics_have_no_configured_secret_even_if_the_log_has(node, ask):
+def test_diagnostics_have_no_configured_secret_even_if_the_log_has(node, get):
     for secret in (PASSWORD, IN_URL):
         node.status_of(f"/api/slip/{secret}")
-    wait_until(lambda: len(lines_with(ask, "/api/slip/*********")) == 2, 10, "both masked")
-    answer = ask("diagnostics")
-    whole = answer.json()
+    wait_until(lambda: len(lines_with(get, "/api/slip/*********")) == 2, 10, "both masked")
+    response = get("diagnostics")
+    whole = response.json()
     assert whole["config"]["node"]["name"] == "<b>a</b>" and whole["answer"]["readiness"]["state"] == "ready"
     assert whole["answer"]["log"]["lines"] and whole["events"] and whole["answer"]["reach"]["databaseMs"] >= 0
-    everything = answer.text + node.api()("GET", "/api/admin/settings").text
-    assert "redis://md:*********@127.0.0.1" in answer.text
+    everything = response.text + node.api()("GET", "/api/admin/settings").text
+    assert "redis://md:*********@127.0.0.1" in response.text
     for secret in (*SECRETS.values(), IN_URL, PASSWORD, node.settings.get("database.url", IN_URL)):
         assert json.dumps(secret)[1:-1] not in everything

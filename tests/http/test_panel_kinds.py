@@ -1,4 +1,4 @@
-"""What the engine makes of rows for trends, XY charts, candles, maps, graphs and canvases, and of the transformations beside them."""
+"""The panel engine's output for trends, XY charts, candlesticks, geomaps, node graphs and canvases, and for related transformations."""
 import json
 
 import pytest
@@ -14,13 +14,13 @@ def view(node):
     assert api("POST", "/api/datasources", json={"name": "Rows", "uid": "rows", "type": "testdata", "access": "proxy"}).ok
 
     def of(kind, *tables, **panel):
-        """Each table is CSV with a space between its lines."""
+        """Each table is CSV with spaces in place of line breaks."""
         targets = [{"refId": "AB"[i], "scenarioId": "csv_content", "csvContent": text.replace(" ", "\n")} for i, text in enumerate(tables)]
         dashboard = {"schemaVersion": 41, "templating": {"list": [{"name": "limit", "type": "custom", "query": "5"}]},
                      "panels": [{"id": 1, "type": kind, "datasource": {"uid": "rows"}, "targets": targets, **panel}]}
-        answer = api("POST", "/api/panels/preview", json={"dashboard": dashboard, "panels": [{"id": 1, "width": 300, "height": 200}]})
-        assert answer.ok, answer.text
-        return next(line["view"] for line in map(json.loads, answer.content.splitlines()) if line["kind"] == "panel")
+        response = api("POST", "/api/panels/preview", json={"dashboard": dashboard, "panels": [{"id": 1, "width": 300, "height": 200}]})
+        assert response.ok, response.text
+        return next(line["view"] for line in map(json.loads, response.content.splitlines()) if line["kind"] == "panel")
     return of
 
 
@@ -48,7 +48,7 @@ def test_a_trend_sorts_and_joins_by_x(view):
 
 @pytest.mark.parametrize("options", [{"mapping": "manual", "series": [{"x": named("b"), "y": named("c")}]},
                                      {"seriesMapping": "manual", "series": [{"x": "b", "y": "c"}]}, {"dims": {"x": "b", "exclude": ["a"]}}])
-def test_an_xy_chart_reads_options_of_every_age(view, options):
+def test_an_xy_chart_reads_options_of_every_version(view, options):
     [layer] = view("xychart", "a,b,c 1,2,3 4,5,6", options=options)["xy"]["layers"]
     assert (layer["x"], layer["y"]) == ([2, 5], [3, 6])
 
@@ -77,17 +77,17 @@ def test_a_table_has_footers_by_field_and_pills(view):
 
 @pytest.mark.parametrize("kind, options, things", [("geomap", {"layers": [{}] * 50}, "places"),
                                                    ("xychart", {"mapping": "manual", "series": [{}] * 50}, "points")])
-def test_too_many_marks_are_cut_and_counted(view, kind, options, things):
+def test_too_many_marks_are_truncated_and_counted(view, kind, options, things):
     shown = view(kind, "lat,lon" + " 1,2" * 600, options=options)
     assert shown["notices"][0]["text"] == f"The first 20000 of 30000 {things} are shown."
 
 
-def test_candles_without_room_become_longer_ones(view):
+def test_candles_that_do_not_fit_are_merged(view):
     chart = view("candlestick", timed("Close,Low,High,Open,Volume", ["5,1,6,2,10", "4,3,9,5,20"] * 100))["timeseries"]
     assert [chart["series"][chart["candles"][part]]["values"][0] for part in ("open", "high", "low", "close", "volume")] == [2, 9, 1, 4, 30]
 
 
-def test_candles_are_made_of_a_single_price(view):
+def test_candles_are_built_from_a_single_price(view):
     assert [series["values"][0] for series in view("candlestick", timed("price", [3, 7]))["timeseries"]["series"]] == [3, 7, 3, 7]
 
 
@@ -96,7 +96,7 @@ def test_a_map_finds_places_and_counts_the_others(view, rows):
     shown = view("geomap", rows)
     [layer] = shown["map"]["layers"]
     assert layer["x"] + layer["y"] == pytest.approx([2.4, 46.6], abs=0.6)
-    assert shown["notices"][0]["text"] == "Rows without a known place are left out: 1."
+    assert shown["notices"][0]["text"] == "Rows with an unknown location are not shown: 1."
 
 
 def test_an_old_worldmap_is_a_geomap(view):
@@ -105,13 +105,13 @@ def test_an_old_worldmap_is_a_geomap(view):
     assert columns(shown["map"]["data"]) == {"Field": ["TX", "NY"], "Total": [3, 13]}
 
 
-def test_a_graph_leads_to_the_right_despite_circles(view):
+def test_a_graph_is_laid_out_left_to_right_despite_cycles(view):
     graph = view("nodeGraph", "id,mainStat c,1500", "source,target b,c c,b a,b", options={"nodes": {"mainStatUnit": "ms"}})["graph"]
     assert [one["title"] for one in sorted(graph["nodes"], key=lambda one: one["x"])] == ["a", "b", "c"]
     assert graph["nodes"][0]["stats"] == ["1.50 s"]
 
 
-def test_a_large_graph_is_cut_and_says_so(view):
+def test_a_large_graph_is_truncated_with_a_notice(view):
     shown = view("nodeGraph", "source,target " + " ".join(f"hub,n{i}" for i in range(600)))
     assert (len(shown["graph"]["edges"]), shown["notices"][0]["text"]) == (499, "The first 500 of 601 nodes are shown.")
     assert len({one["y"] for one in shown["graph"]["nodes"]}) < 50, "not in one tall column"
@@ -125,7 +125,7 @@ def test_a_canvas_needs_no_query_and_binds_elements_to_its_edges(view):
 
 
 @pytest.mark.parametrize("kind", ["trend", "xychart", "candlestick", "geomap", "nodeGraph", "canvas", "barchart", "histogram", "flamegraph"])
-def test_what_is_not_drawn_is_a_table_and_says_so(view, kind):
+def test_an_unsupported_panel_is_a_table_with_a_notice(view, kind):
     shown = view(kind, "word one")
     assert shown["error"]["message"].endswith("the data is shown as a table.")
     assert columns(shown["table"]) == {"word": ["one"]}
@@ -133,7 +133,7 @@ def test_what_is_not_drawn_is_a_table_and_says_so(view, kind):
 
 def test_no_table_is_promised_without_data(view):
     shown = view("news", targets=[{"refId": "A", "hide": True}])
-    assert shown["error"]["message"] == "Panels of type news cannot be drawn here."
+    assert shown["error"]["message"] == "Panels of type news are not supported."
 
 
 @pytest.mark.parametrize("tables, steps, expected", [
@@ -155,9 +155,9 @@ def test_regression_keeps_its_digits_on_epoch_times(view, model, name, expected)
     assert (chart["series"][1]["name"], chart["series"][1]["values"]) == (name, pytest.approx(expected, abs=1e-9))
 
 
-def test_data_that_transformations_took_away_is_told_of(view):
+def test_data_removed_by_transformations_is_reported(view):
     shown = view("table", "a 1", **step("organize", excludeByName={"a": True}))
-    assert (shown["state"], shown["notices"][0]["text"]) == ("nodata", "The queries gave data, but the transformations leave none of it.")
+    assert (shown["state"], shown["notices"][0]["text"]) == ("nodata", "The queries returned data, but none is left after the transformations.")
 
 
 def test_smoothing_removes_a_ripple_and_keeps_a_dip(view):

@@ -48,7 +48,7 @@ def test_odd_yaml_is_read_as_meant(provisioned):
     assert first["jsonData"] == {"accountId": 123456789012345678, "ratio": 0.1, "flag": True, "word": "nan", "quoted": "5", "none": None, "list": [1, "a"]}
     second = api("GET", "/api/datasources/name/prometheus").json()
     assert second["uid"] == "P1809F7CD0C75ACF3" and not second["isDefault"]
-    assert "prometheus is not made the default" in node.text()
+    assert "prometheus was not set as the default" in node.text()
     node.stop()
     again = node.start().api()("GET", "/api/datasources/name/Prometheus").json()
     assert again == first  # neither deleted and made anew, nor changed
@@ -100,7 +100,7 @@ def test_dashboards_of_one_uid_would_replace_each_other_and_those_of_one_title_d
     assert {one["uid"]: one["title"] for one in api("GET", "/api/search").json()} == {"one": "One", "three": "One"}
     log = node.text()
     assert "2.json" in log and "3.json" not in log and "1.json has the same uid" in log
-    assert "another provider is called so too" in log
+    assert "another provider has the same name" in log
     (node.folder / "provisioning/boards/4.json").write_text(json.dumps({"uid": "four", "title": "Four"}))
     api("POST", "/api/admin/provisioning/dashboards/reload")
     wait_until(lambda: len(api("GET", "/api/search").json()) == 3, 20, "the new file is applied")

@@ -1,4 +1,4 @@
-"""What the provisioning API returns is what Grafana returns, and writing it back changes nothing. The random inputs are seeded."""
+"""The provisioning API returns the same as Grafana, and writing a response back changes nothing. The random inputs are seeded."""
 import json
 import random
 
@@ -7,7 +7,7 @@ import pytest
 PROVISIONING = "/api/v1/provisioning"
 RULES = f"{PROVISIONING}/alert-rules"
 ROUNDS = 12
-# As given, and as Duration.String() of prometheus/common/model writes it.
+# Input, and the output of Duration.String() in prometheus/common/model.
 DURATIONS = {"90s": "1m30s", "5m": "5m", "24h": "1d", "1d": "1d", "36h": "1d12h", "7d": "1w", "8d": "8d", "365d": "1y"}
 WORDS = ["plain", "Übersicht 烤箱", "a $$ b $c", 'say "x"', "a/b", "{{ $labels.host }}", "500"]
 STEP = {"refId": "A", "datasourceUid": "__expr__", "model": {"type": "math", "expression": "1 > 2"}}
@@ -66,7 +66,7 @@ def random_integration(chance):
     return {"type": kind, "settings": settings, "disableResolveMessage": chance.random() < 0.5}
 
 
-# The path to create it at (None: by PUT), the path of the resource, and a random one.
+# The path for creating the resource (None: created by PUT), the path of the resource, and a generator of random ones.
 RESOURCES = {
     "rule": ("alert-rules", "alert-rules/{}", random_rule),
     "group": (None, "folder/f/rule-groups/{}", lambda chance, name: {
@@ -80,7 +80,7 @@ RESOURCES = {
 
 
 def as_given(read, given):
-    """Without the fields that the node adds."""
+    """The response without the fields that the node adds."""
     if isinstance(read, dict) and isinstance(given, dict):
         return {key: as_given(read[key], given[key]) for key in given if key in read}
     if isinstance(read, list) and isinstance(given, list) and len(read) == len(given):
@@ -114,7 +114,7 @@ def test_durations_of_rules_are_returned_as_grafana_writes_them(call):
     assert call("GET", "/api/ruler/grafana/api/v1/rules/f/daily")["interval"] == "1d"
 
 
-def test_the_spelling_that_a_client_edits_counts(call):
+def test_the_spelling_that_a_client_edits_takes_precedence(call):
     saved = call("POST", RULES, rule("spellings", missingSeriesEvalsToResolve=3))
     for name, value in (("missing_series_evals_to_resolve", 4), ("missingSeriesEvalsToResolve", 5)):
         saved = call("PUT", f"{RULES}/spellings", saved | {name: value})
@@ -139,7 +139,7 @@ def test_values_of_another_type_are_converted(call):
     ({}, {"missingSeriesEvalsToResolve": "two"}, "missingSeriesEvalsToResolve"),
     ({}, {"record": {"metric": "m", "from": "A", "target_datasource_uid": {"uid": "p"}}}, "target_datasource_uid"),
 ])
-def test_other_values_are_refused_with_their_place(call, step, fields, place):
+def test_other_values_are_rejected_with_their_path(call, step, fields, place):
     assert place in call("POST", RULES, rule("refused", step, **fields), status=400)["message"]
 
 

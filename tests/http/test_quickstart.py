@@ -15,7 +15,7 @@ def run(folder, script, *words):
 @pytest.mark.parametrize("script", SCRIPTS)
 @pytest.mark.parametrize("words, expected", [
     (["--port"], "expected a number"), (["--port", "x"], "expected a number"), (["--port=70000"], "expected a number"),
-    (["--data"], "--data: expected a folder"), (["--data", ""], "--data: expected a folder"), (["--prot", "1"], 'unknown argument "--prot"'),
+    (["--data"], "--data: expected a directory"), (["--data", ""], "--data: expected a directory"), (["--prot", "1"], 'unknown argument "--prot"'),
 ])
 def test_a_wrong_argument_is_named(tmp_path, script, words, expected):
     refused = run(tmp_path, script, *words)
@@ -24,4 +24,4 @@ def test_a_wrong_argument_is_named(tmp_path, script, words, expected):
 
 def test_a_relative_data_folder_counts_from_where_the_user_is(tmp_path):
     stopped = run(tmp_path, SCRIPTS[0], "--data", "mine", "--stop")
-    assert stopped.returncode == 0 and stopped.stdout == f"No node runs on {tmp_path}/mine.\n"
+    assert stopped.returncode == 0 and stopped.stdout == f"No node is running on {tmp_path}/mine.\n"

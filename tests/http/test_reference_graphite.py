@@ -3,7 +3,7 @@ import time
 
 import pytest
 
-from askedsources import Asked, chosen
+from sourceclient import SourceClient, custom_variable
 from referencesources import Graphite
 
 pytestmark = pytest.mark.only_on("sqlite")
@@ -12,13 +12,13 @@ LOADS = {"servers.web.user": 4, "servers.web.system": 3, "servers.db.user": 1}
 
 @pytest.fixture(scope="module")
 def source(node):
-    """Whisper only keeps recent points, so these are of two minutes ago."""
+    """Whisper keeps only recent points, so these are from two minutes ago."""
     at = int(time.time()) // 60 * 60 - 120
     with Graphite({path: [(at, load)] for path, load in LOADS.items()}) as graphite:
         graphite.send("POST", "/events/", json={"what": "Deployed", "data": "v2", "tags": ["web"], "when": at})
-        asked = Asked(node, "graphite", graphite.url)
-        asked.range = {"from": str((at - 300) * 1000), "to": str((at + 60) * 1000)}
-        yield asked
+        client = SourceClient(node, "graphite", graphite.url)
+        client.range = {"from": str((at - 300) * 1000), "to": str((at + 60) * 1000)}
+        yield client
 
 
 def loads(columns):
@@ -28,8 +28,8 @@ def loads(columns):
 @pytest.mark.parametrize("target, expected", [
     ("servers.db.*", {"servers.db.user": [1]}), ("aliasByNode(servers.$x.user, 1)", {"web": [4], "db": [1]}),
     ("groupByNode(servers.*.*, 1, 'sum')", {"web": [7], "db": [1]}), ("alias(summarize(servers.db.user, '1m', 'max'), '1m')", {"1m": [1]})])
-def test_a_target_gives_its_series(source, target, expected):
-    assert loads(source.shown({"target": target}, chosen("x", "web", "db"))) == expected
+def test_a_target_returns_its_series(source, target, expected):
+    assert loads(source.shown({"target": target}, custom_variable("x", "web", "db"))) == expected
 
 
 def test_alerts_are_named_by_the_target(source):

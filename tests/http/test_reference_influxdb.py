@@ -1,9 +1,9 @@
-"""InfluxQL against a real InfluxDB. Names and the builder's meaning are those of Grafana's plugin."""
+"""InfluxQL against a real InfluxDB. Series names and the query builder follow Grafana's plugin."""
 import json
 
 import pytest
 
-from askedsources import BEGIN, Asked, chosen, filtered, lines_of
+from sourceclient import BEGIN, SourceClient, custom_variable, ad_hoc_variable, lines_of
 from referencesources import InfluxDb
 
 pytestmark = pytest.mark.only_on("sqlite")
@@ -26,7 +26,7 @@ def server():
 @pytest.fixture(scope="module")
 def source(node, server):
     user, password = server.account
-    return Asked(node, "influxdb", server.url, user=user, secureJsonData={"password": password}, jsonData={"dbName": "metrics"})
+    return SourceClient(node, "influxdb", server.url, user=user, secureJsonData={"password": password}, jsonData={"dbName": "metrics"})
 
 
 def built(*tags, field="value", math=(), **more):
@@ -50,17 +50,17 @@ def series(columns):
     (("host", "=~", "$x"), ["/^web/"], {WEB}), (("host", "Is Not", "$x"), [DB], {WEB}), (("up::field", "Is", "$x"), ["False"], {DB}),
     (("code", "Is", "$x"), ["201"], {DB})])
 def test_a_condition_of_the_builder_selects_hosts(source, tag, values, hosts):
-    assert set(series(source.shown(built(tag), chosen("x", *values)))) == hosts
+    assert set(series(source.shown(built(tag), custom_variable("x", *values)))) == hosts
 
 
 def test_names_and_parameters_take_variables(source):
-    assert series(source.shown(built(field="value::field", math=["/ $x"]), chosen("x", "2.5"))) == {WEB: [12], DB: [4]}
-    assert series(source.shown(built(("host", "=", DB), measurement="/^$x$/", alias="$m"), chosen("x", "cpu", "mem"))) == {"cpu": [10], "mem": [7]}
+    assert series(source.shown(built(field="value::field", math=["/ $x"]), custom_variable("x", "2.5"))) == {WEB: [12], DB: [4]}
+    assert series(source.shown(built(("host", "=", DB), measurement="/^$x$/", alias="$m"), custom_variable("x", "cpu", "mem"))) == {"cpu": [10], "mem": [7]}
     for place in ["/disk.*/", '"autogen"./disk.*/']:
-        assert series(source.shown(raw(f"SELECT used FROM {place} WHERE path =~ /^$x$/"), chosen("x", "/var"))) == {"disk.used": [1]}
+        assert series(source.shown(raw(f"SELECT used FROM {place} WHERE path =~ /^$x$/"), custom_variable("x", "/var"))) == {"disk.used": [1]}
 
 
-def test_series_have_the_names_of_grafana(source):
+def test_series_are_named_as_in_grafana(source):
     assert series(source.columns(**raw("SELECT mean(value) FROM mem GROUP BY host"))) == {"mem.mean { host: db1 }": [7]}
     assert series(source.columns(**raw("SELECT value FROM mem"))) == {"mem.value": [7]}
 
@@ -79,12 +79,12 @@ def test_a_variable_offers_one_column(source, query, options):
     assert sorted(source.options(query)) == options
 
 
-def test_ad_hoc_filters_narrow_the_query_or_say_that_they_do_not(source):
-    assert series(source.shown(built(), filtered(("host", "!=", DB)))) == {WEB: [30]}
+def test_ad_hoc_filters_narrow_the_query_or_cause_a_notice(source):
+    assert series(source.shown(built(), ad_hoc_variable(("host", "!=", DB)))) == {WEB: [30]}
     text = raw("SELECT value AS \"where\" FROM cpu WHERE $timeFilter", alias="v")
-    assert series(source.shown(text, filtered(("path", "=~", "^/var"), ("value", ">", "5")))) == {"v": [30]}
-    assert series(source.shown(text, filtered(("host", "=", "' OR 1 = 1 --")))) == {}
-    view = source.preview(source.dashboard([raw("SELECT value FROM cpu")], [filtered(("host", "=", DB))]))["panel"]["view"]
+    assert series(source.shown(text, ad_hoc_variable(("path", "=~", "^/var"), ("value", ">", "5")))) == {"v": [30]}
+    assert series(source.shown(text, ad_hoc_variable(("host", "=", "' OR 1 = 1 --")))) == {}
+    view = source.preview(source.dashboard([raw("SELECT value FROM cpu")], [ad_hoc_variable(("host", "=", DB))]))["panel"]["view"]
     assert "WHERE" in view["notices"][0]["text"]
 
 
@@ -93,7 +93,7 @@ def test_an_annotation_takes_tags_from_several_columns(source):
     assert (event["text"], event["tags"]) == ("v2", [DB, "hotfix"])
 
 
-def test_a_viewer_types_values_but_no_names(node, source):
+def test_a_viewer_can_enter_values_but_not_identifiers(node, source):
     source.api("POST", "/api/admin/users", json={"login": "viewer", "password": "a-password"})
     viewer = node.api("viewer", "a-password")
 

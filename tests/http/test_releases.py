@@ -1,4 +1,4 @@
-"""What an earlier release stored opens, and answers as it did then. tests/releases/record.py made the folders."""
+"""Databases of earlier releases open, and the API returns the same responses as it did then. tests/releases/record.py recorded the data."""
 import contextlib
 import json
 import sqlite3
@@ -14,7 +14,7 @@ from ports import wait_until
 
 
 def restore(node, release):
-    """Gives what that release answered."""
+    """Restores the release's database, and returns its recorded responses."""
     url = urllib.parse.urlsplit(node.settings.get("database.url", "sqlite:"))
     kind = url.scheme.replace("postgresql", "postgres")
     dump = (release / f"{kind}.sql").read_text()
@@ -29,31 +29,32 @@ def restore(node, release):
     return json.loads((release / f"{kind}.json").read_text())
 
 
-def as_known_then(now, then):
-    """Without the members that came since, and with the old values of those that move with time."""
+def in_old_format(now, then):
+    """Removes the fields that were added since, and uses the old values of time-dependent fields."""
     if isinstance(now, dict) and isinstance(then, dict):
-        return {key: then[key] if key.startswith("lastSeen") else as_known_then(now[key], then[key]) for key in then if key in now}
+        return {key: then[key] if key.startswith("lastSeen") else in_old_format(now[key], then[key]) for key in then if key in now}
     if isinstance(now, list) and isinstance(then, list) and len(now) == len(then):
-        return list(map(as_known_then, now, then))
+        return list(map(in_old_format, now, then))
     return now
 
 
 def assert_alerts_and_audit_log_are_kept(api, recorded):
     wait_until(lambda: api("GET", "/api/alerting/rules").json()["rules"][0].get("tookMs") is not None, 25, "the rule is evaluated", 0.2)
-    assert as_known_then(api("GET", "/api/alertmanager/grafana/api/v2/alerts").json(), recorded["alerts"]) == recorded["alerts"]
-    assert api("GET", "/api/alerting/notifications").json()["notifications"] == []
+    assert in_old_format(api("GET", "/api/alertmanager/grafana/api/v2/alerts").json(), recorded["alerts"]) == recorded["alerts"]
+    active = [alert for alert in recorded["alerts"] if alert["status"]["state"] == "active"]  # recorded before its first notification
+    assert len(api("GET", "/api/alerting/notifications").json()["notifications"]) <= len(active)
     assert "sealed-word" in api("GET", "/api/v1/provisioning/contact-points/export?decrypt=true").text
     events = recorded["audit"]["events"]
-    assert as_known_then(api("GET", "/api/audit?limit=1000").json()["events"][-len(events):], events) == events
+    assert in_old_format(api("GET", "/api/audit?limit=1000").json()["events"][-len(events):], events) == events
 
 
 @pytest.mark.parametrize("release", sorted((ROOT / "tests/releases").glob("[0-9]*")), ids=lambda path: path.name)
-def test_everything_answers_as_before(make_node, release):
+def test_all_responses_are_unchanged(make_node, release):
     node = make_node(**{"quota.enabled": "true", "audit.retention": "3660d", "server.root_url": "http://recorded.example/"})
     recorded = restore(node, release)
     api = node.start().api()
     for path, then in recorded["answers"].items():
-        assert as_known_then(api("GET", "/api/" + path).json(), then) == then, path
+        assert in_old_format(api("GET", "/api/" + path).json(), then) == then, path
     for token in recorded["tokens"]:
         assert requests.get(node.url + "/api/search", headers={"Authorization": "Bearer " + token}, timeout=10).status_code == 200
 
@@ -64,8 +65,8 @@ def test_everything_answers_as_before(make_node, release):
     dashboard = recorded["answers"]["dashboards/uid/ovens"]["dashboard"]
     saved = node.api("editor", "word-of-the-editor")("POST", "/api/dashboards/db", json={"dashboard": dashboard, "folderUid": "inner"})
     assert saved.json()["version"] == 3
-    heard = []
-    with fake_prometheus(heard=heard) as url:
+    received = []
+    with fake_prometheus(received=received) as url:
         api("PUT", "/api/datasources/uid/p", json=recorded["answers"]["datasources/uid/p"] | {"url": url}).raise_for_status()
         api("GET", "/api/datasources/uid/p/health")
-    assert heard[0]["X-Tenant"] == "sealed-tenant"
+    assert received[0]["X-Tenant"] == "sealed-tenant"

@@ -1,4 +1,4 @@
-"""Pictures and reports by the renderer, and in the messages of alerts."""
+"""Images and reports from the renderer, and images in alert notifications."""
 import base64
 import concurrent.futures
 import io
@@ -13,7 +13,7 @@ from PIL import Image
 from processes import descendants
 from services import Services
 
-pytestmark = pytest.mark.only_on("sqlite")  # pictures have no statement of their own
+pytestmark = pytest.mark.only_on("sqlite")  # rendering has no SQL statements of its own
 KINDS = ["timeseries", "stat", "gauge", "bargauge", "piechart", "barchart", "histogram", "state-timeline", "candlestick", "xychart"]
 INK, PNG, SOLO = (255, 0, 255), b"\x89PNG", "/render/d-solo/all/slug?panelId=1"
 MARKUP = "<b>a & b</b>"
@@ -57,9 +57,9 @@ def api(node):
     return api
 
 
-def picture(answer):
-    assert answer.headers["Content-Type"] == "image/png", answer.text
-    return Image.open(io.BytesIO(answer.content)).convert("RGB")
+def image(response):
+    assert response.headers["Content-Type"] == "image/png", response.text
+    return Image.open(io.BytesIO(response.content)).convert("RGB")
 
 
 def signal_renderers(node, number):
@@ -71,25 +71,25 @@ def signal_renderers(node, number):
 
 @pytest.mark.parametrize("number", [*range(1, len(KINDS) + 1), "panel-23"], ids=[*KINDS, "repeated in a closed row"])
 def test_a_panel_is_drawn_in_its_colour(api, number):
-    drawn = picture(api("GET", f"/render/d-solo/all?panelId={number}&width=300&height=200&scale=2"))
+    drawn = image(api("GET", f"/render/d-solo/all?panelId={number}&width=300&height=200&scale=2"))
     assert drawn.size == (600, 400) and INK in [colour for _, colour in drawn.crop((0, 0, 600, 340)).getcolors(1 << 20)]
 
 
-def test_a_dashboard_is_drawn_whole_or_cut_in_either_theme(api):
-    whole, cut = (picture(api("GET", f"/render/d/all/slug?width=500&{more}")) for more in ("height=-1", "height=300&theme=light&kiosk"))
+def test_a_dashboard_is_drawn_in_full_or_cropped_in_either_theme(api):
+    whole, cut = (image(api("GET", f"/render/d/all/slug?width=500&{more}")) for more in ("height=-1", "height=300&theme=light&kiosk"))
     assert whole.height > 12 * 8 * 38 and cut.size == (500, 300)
     assert sum(whole.getpixel((1, 1))) < 100 and sum(cut.getpixel((1, 1))) > 700
 
 
-def test_a_report_has_pages_and_its_words_stay_text(api):
+def test_a_report_has_pages_and_keeps_its_text_as_text(api):
     report = api("GET", "/render/d/all?encoding=pdf&var-host=two&from=1700000000000&to=1700003600000&tz=Asia/Tokyo").content
     text = subprocess.run(["pdftotext", "-", "-"], input=report, capture_output=True, check=True).stdout.decode()
     for words in (MARKUP, "2023-11-15 07:13", "host: two", "table of two", "Notes", "Page 2 of"):
         assert words in text
 
 
-def test_a_report_is_in_the_language_of_who_asks_unless_another_is_named(api):
-    def words(query=""):
+def test_a_report_is_in_the_language_of_the_caller_by_default(api):
+    def report_text(query=""):
         report = api("GET", f"/render/d/spoken?encoding=pdf{query}").content
         return subprocess.run(["pdftotext", "-", "-"], input=report, capture_output=True, check=True).stdout.decode()
 
@@ -97,7 +97,7 @@ def test_a_report_is_in_the_language_of_who_asks_unless_another_is_named(api):
     assert api("POST", "/api/dashboards/db", json={"dashboard": {"uid": "spoken", "title": "spoken", "schemaVersion": 39, "panels": panels}}).ok
     api("PUT", "/api/user/preferences", json={"language": "de-AT"})
     try:
-        german, english = words(), words("&lang=en")
+        german, english = report_text(), report_text("&lang=en")
     finally:
         api("PUT", "/api/user/preferences", json={})
     assert all(part in german for part in ("Seite 1 von 1", "letzte 2 Stunden", "Die Zeitverschiebung")), german
@@ -108,12 +108,12 @@ def test_a_report_is_in_the_language_of_who_asks_unless_another_is_named(api):
     ("", 400, "panelId"), ("panelId=99", 404, "panelId is 99"), ("panelId=1&width=nan", 400, 'width is "nan"'),
     ("panelId=1&theme=pink", 400, "dark or light"), ("panelId=1&tz=Moon/Base", 400, "Moon"), ("panelId=1&from=then", 400, "then"),
     ("panelId=1&width=16000&height=16000", 400, "64 million")])
-def test_what_is_wrong_is_named(api, query, status, words):
-    answer = api("GET", f"/render/d-solo/all?{query}")
-    assert answer.status_code == status and words in answer.json()["message"]
+def test_invalid_requests_are_reported(api, query, status, words):
+    response = api("GET", f"/render/d-solo/all?{query}")
+    assert response.status_code == status and words in response.json()["message"]
 
 
-def test_only_who_may_see_a_dashboard_gets_its_picture(node, api):
+def test_rendering_requires_access_to_the_dashboard(node, api):
     api("POST", "/api/admin/users", json={"login": "viewer", "password": "of the viewer"})
     viewer = node.api("viewer", "of the viewer")
     assert [viewer("GET", f"/render/d-solo/{uid}?panelId=1").status_code for uid in ("all", "closed", "none")] == [200, 403, 404]
@@ -121,15 +121,15 @@ def test_only_who_may_see_a_dashboard_gets_its_picture(node, api):
 
 
 def test_a_renderer_that_dies_or_hangs_is_replaced(node, api):
-    picture(api("GET", SOLO))
+    image(api("GET", SOLO))
     signal_renderers(node, signal.SIGKILL)
-    picture(api("GET", SOLO))
+    image(api("GET", SOLO))
     signal_renderers(node, signal.SIGSTOP)
     assert api("GET", SOLO + "&timeout=1").status_code == 504
-    picture(api("GET", SOLO))
+    image(api("GET", SOLO))
 
 
-def test_pictures_beyond_the_limit_are_refused(api):
+def test_images_beyond_the_limit_are_rejected(api):
     slow = panel(1, "stat", targets=[{"refId": "A", "scenarioId": "slow_query", "stringInput": "5s"}])
     api("POST", "/api/dashboards/db", json={"dashboard": {"uid": "slow", "title": "slow", "panels": [slow]}})
     with concurrent.futures.ThreadPoolExecutor(9) as pool:
@@ -138,13 +138,13 @@ def test_pictures_beyond_the_limit_are_refused(api):
 
 
 @pytest.fixture(scope="module")
-def told(api):
-    """Of a rule with a panel, and of one that names a dashboard of a closed folder: the calls, by integration."""
+def notified(api):
+    """The calls by integration, for a rule with a panel and for a rule that refers to a dashboard in a restricted folder."""
     with Services() as services:
         points = {"all": [services.integration(kind, kind) for kind in ("webhook", "slack", "discord", "telegram", "pushover")]
                   + [services.integration("discord", "picky"), {"type": "email", "settings": {"addresses": "ops@example.org"}}],
                   "closed": [services.integration(kind, f"closed-{kind}") for kind in ("webhook", "discord")]}
-        services.answers["picky", 0] = 413, ""
+        services.responses["picky", 0] = 413, ""
         step = {"refId": "A", "datasourceUid": "__expr__", "model": {"type": "math", "expression": "1"}}
         for name, integrations in points.items():
             for each in integrations:
@@ -157,23 +157,23 @@ def told(api):
         return {each["uid"]: services.wait_for(each["uid"], 1) for each in sum(points.values(), []) if "uid" in each}
 
 
-def test_messages_carry_the_picture_or_its_address(told, mailbox):
-    assert not any(call.problem for calls in told.values() for call in calls)
-    for url in (told["webhook"][0].body["alerts"][0]["imageURL"], told["slack"][0].body["attachments"][0]["image_url"]):
-        assert picture(requests.get(url, timeout=20)).size == (1000, 500)
+def test_notifications_include_the_image_or_its_url(notified, mailbox):
+    assert not any(call.problem for calls in notified.values() for call in calls)
+    for url in (notified["webhook"][0].body["alerts"][0]["imageURL"], notified["slack"][0].body["attachments"][0]["image_url"]):
+        assert image(requests.get(url, timeout=20)).size == (1000, 500)
         assert requests.get(url.replace("/alerts/M", "/alerts/N"), timeout=20).status_code == 404
     [mail] = mailbox.wait_for(1)
     [embedded] = [part.get_content() for part in mail.walk() if part["Content-ID"] == "<panel.png>"]
     assert "cid:panel.png" in html_of(mail)
-    for file in (embedded, told["discord"][0].body["files[0]"], told["telegram"][0].body["photo"],
-                 base64.b64decode(told["pushover"][0].body["attachment_base64"])):
+    for file in (embedded, notified["discord"][0].body["files[0]"], notified["telegram"][0].body["photo"],
+                 base64.b64decode(notified["pushover"][0].body["attachment_base64"])):
         assert file.startswith(PNG)
 
 
-def test_a_message_that_is_refused_with_its_picture_goes_without(told):
-    assert ["files[0]" in call.body for call in told["picky"]] == [True, False]
+def test_a_notification_that_is_rejected_with_its_image_is_sent_without_it(notified):
+    assert ["files[0]" in call.body for call in notified["picky"]] == [True, False]
 
 
-def test_a_rule_shows_nothing_of_a_folder_that_is_closed_to_its_authors(told):
-    assert "files[0]" not in told["closed-discord"][0].body
-    assert "imageURL" not in told["closed-webhook"][0].body["alerts"][0]
+def test_a_rule_shows_nothing_of_a_folder_that_its_authors_cannot_access(notified):
+    assert "files[0]" not in notified["closed-discord"][0].body
+    assert "imageURL" not in notified["closed-webhook"][0].body["alerts"][0]

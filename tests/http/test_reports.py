@@ -1,4 +1,4 @@
-"""Scheduled reports on one node. Paths and fields are those of Grafana's docs/sources/developers/http_api/reporting.md."""
+"""Scheduled reports on one node. Paths and fields follow Grafana's docs/sources/developers/http_api/reporting.md."""
 import contextlib
 import sqlite3
 
@@ -85,7 +85,7 @@ def test_a_report_is_edited_paused_and_deleted(api):
     ({"schedule": {"frequency": "yearly"}}, '"yearly"'), ({"schedule": {"frequency": "daily", "timeZone": "Mars"}}, '"Mars"'),
     ({"schedule": {"frequency": "custom", "intervalFrequency": "days"}}, "intervalAmount"),
 ])
-def test_what_is_wrong_or_unsupported_is_named(api, change, words):
+def test_invalid_and_unsupported_input_is_reported(api, change, words):
     refused = api("POST", "/api/reports", json=definition("main") | change)
     assert refused.status_code == 400 and words in refused.json()["message"], refused.text
 
@@ -96,12 +96,12 @@ def test_reports_are_for_admins_of_their_organisation(node, api):
     assert editor("GET", "/api/reports").status_code == send_now(editor, number).status_code == 403
     other = api("POST", "/api/orgs", json={"name": "other"}).json()["orgId"]
 
-    def there(method, path, **options):
+    def in_other_org(method, path, **options):
         return api(method, path, headers={"X-Grafana-Org-Id": str(other)}, **options)
 
-    assert there("GET", f"/api/reports/{number}/history").status_code == send_now(there, number).status_code == 404
-    save_dashboard(there, "main")
-    create(there, "main")
+    assert in_other_org("GET", f"/api/reports/{number}/history").status_code == send_now(in_other_org, number).status_code == 404
+    save_dashboard(in_other_org, "main")
+    create(in_other_org, "main")
     assert api("DELETE", f"/api/orgs/{other}").ok
 
 
@@ -158,7 +158,8 @@ def test_runs_that_were_missed_without_a_licence_are_not_sent_later(node, api):
     number = create(api, "main", schedule=started)
     due = api("GET", f"/api/reports/{number}").json()["nextRunAt"]
     with contextlib.closing(sqlite3.connect(node.folder / "data/metrics-dashboard.db", timeout=20)) as database, database:
-        database.execute("UPDATE report SET next_run_at = next_run_at - 7200000 WHERE id = ?", (number,))  # from before the licence
+        # due before the licence was installed
+        database.execute("UPDATE report SET next_run_at = next_run_at - 7200000 WHERE id = ?", (number,))
     wait_until(lambda: api("GET", f"/api/reports/{number}").json()["nextRunAt"] == due, 20, "the next run")
     assert history(api, number) == []
 
@@ -167,4 +168,4 @@ def test_a_wrong_public_key_stops_the_start_and_an_untrusted_licence_names_the_s
     make_key(tmp_path / "other.pem")
     assert "[enterprise] license_public_keys" in install_licence(node, key=tmp_path / "other.pem").json()["message"]
     refused = make_node(**{"enterprise.license_public_keys": "abc"}).run("serve")
-    assert refused.returncode != 0 and "license_public_keys: abc is no public key" in refused.stderr
+    assert refused.returncode != 0 and "license_public_keys: abc is not a valid public key" in refused.stderr

@@ -1,4 +1,4 @@
-"""The resource interface below /apis."""
+"""The resource API under /apis."""
 import concurrent.futures
 import itertools
 import uuid
@@ -40,7 +40,7 @@ def each(api, request):
     return Resources(api, request.param)
 
 
-def test_discovery_lists_what_is_served(api):
+def test_discovery_lists_the_served_resources(api):
     groups = api("GET", "/apis").json()["groups"]
     assert {one["name"].split(".")[0]: sorted(version["version"] for version in one["versions"]) for one in groups} == VERSIONS
     for group in groups:
@@ -51,30 +51,30 @@ def test_discovery_lists_what_is_served(api):
 
 
 @pytest.mark.parametrize("kind, version", [(kind, version) for kind in VERSIONS for version in VERSIONS[kind]])
-def test_life_of_an_object(api, kind, version):
+def test_object_lifecycle(api, kind, version):
     client = Resources(api, kind, version)
     sent = client.draft(labels={"team": "a"}, annotations={"grafana.app/managedBy": "terraform"})
-    name, made = sent["metadata"]["name"], client("POST", body=sent, status=201)
-    assert (made["spec"], made["status"], made["metadata"]["labels"]["team"]) == (sent["spec"], {}, "a")
-    assert made["metadata"]["annotations"]["grafana.app/createdBy"].startswith("service-account:")
-    assert client("GET", name) == client("PUT", name, made) == made
+    name, created = sent["metadata"]["name"], client("POST", body=sent, status=201)
+    assert (created["spec"], created["status"], created["metadata"]["labels"]["team"]) == (sent["spec"], {}, "a")
+    assert created["metadata"]["annotations"]["grafana.app/createdBy"].startswith("service-account:")
+    assert client("GET", name) == client("PUT", name, created) == created
     assert client("POST", body=sent, status=409)["reason"] == "AlreadyExists"
 
-    made["spec"]["title"] += " changed"
-    changed = client("PUT", name, made)
-    assert (changed["metadata"]["generation"], changed["metadata"]["uid"]) == (2, made["metadata"]["uid"])
+    created["spec"]["title"] += " changed"
+    changed = client("PUT", name, created)
+    assert (changed["metadata"]["generation"], changed["metadata"]["uid"]) == (2, created["metadata"]["uid"])
     assert client("GET", fieldSelector=f"metadata.name={name}")["items"] == [changed]
-    assert client("PUT", name, made, status=409)["reason"] == "Conflict"
-    client("DELETE", name, {"preconditions": {"resourceVersion": made["metadata"]["resourceVersion"]}}, status=409)
-    client("DELETE", name, {"preconditions": {"uid": made["metadata"]["uid"]}})
+    assert client("PUT", name, created, status=409)["reason"] == "Conflict"
+    client("DELETE", name, {"preconditions": {"resourceVersion": created["metadata"]["resourceVersion"]}}, status=409)
+    client("DELETE", name, {"preconditions": {"uid": created["metadata"]["uid"]}})
     assert client("GET", name, status=404)["details"] == {"group": f"{kind}.grafana.app", "kind": kind + "s", "name": name}
 
 
 def test_a_dry_run_stores_nothing(each):
     name = each.create()
     before = each("GET")
-    made = each("POST", body=each.draft(name=None, generateName="try-"), status=201, dryRun="All")
-    assert made["metadata"]["name"].startswith("try-")
+    created = each("POST", body=each.draft(name=None, generateName="try-"), status=201, dryRun="All")
+    assert created["metadata"]["name"].startswith("try-")
     assert each.merge(name, {"spec": {"title": "Tried"}}, dryRun="All")["spec"]["title"] == "Tried"
     each.merge(name, {"metadata": {"labels": {"a": "b"}}}, dryRun="All")
     each("DELETE", name, {"dryRun": ["All"]})
@@ -106,7 +106,7 @@ def test_pages_and_selectors(dashboards):
     assert {one: " ".join(dashboards.names(labelSelector="paged," + one)) for one in wanted} == wanted
 
 
-def test_labels_make_no_version_and_outlive_a_classic_save(api, dashboards):
+def test_labels_create_no_version_and_survive_a_classic_save(api, dashboards):
     name = dashboards.create(annotations={"grafana.app/message": "Born"})
     before = dashboards("GET", name)["metadata"]
     after = dashboards.merge(name, {"metadata": {"labels": {"a": "b"}}})["metadata"]
@@ -116,7 +116,7 @@ def test_labels_make_no_version_and_outlive_a_classic_save(api, dashboards):
     assert [one["message"] for one in api("GET", f"/api/dashboards/uid/{name}/versions").json()] == ["By hand", "Born"]
 
 
-def test_a_classic_client_moves_a_dashboard_without_taking_its_tabs(api, dashboards, folders):
+def test_a_classic_client_moves_a_dashboard_without_losing_its_tabs(api, dashboards, folders):
     new = Resources(api, version="v2beta1")
     name, folder = new.create(), folders.create()
     stored = new("GET", name)["spec"]
@@ -125,7 +125,7 @@ def test_a_classic_client_moves_a_dashboard_without_taking_its_tabs(api, dashboa
     assert (new("GET", name)["spec"], moved["metadata"]["annotations"][FOLDER]) == (stored, folder)
 
 
-def test_a_classic_client_renames_a_dashboard_without_taking_its_tabs(api, dashboards):
+def test_a_classic_client_renames_a_dashboard_without_losing_its_tabs(api, dashboards):
     new = Resources(api, version="v2")
     name = new.create()
     stored = new("GET", name)["spec"]
@@ -135,7 +135,7 @@ def test_a_classic_client_renames_a_dashboard_without_taking_its_tabs(api, dashb
 
 @pytest.mark.only_on("sqlite")
 @pytest.mark.parametrize("version", VERSIONS["dashboard"])
-def test_a_classic_dashboard_is_read_in_each_version_and_stays_as_it_came(api, dashboards, version):
+def test_a_classic_dashboard_is_read_in_each_version_and_stored_unchanged(api, dashboards, version):
     sent, other = dashboards.draft(), Resources(api, version=version)
     sent["spec"] |= {"gnetId": 7, "panels": [{"id": 1, "type": "graph", "title": "Load"}]}
     name = dashboards("POST", body=sent, status=201)["metadata"]["name"]
@@ -156,13 +156,13 @@ def test_kinds_of_patches(dashboards):
 
 
 @pytest.mark.only_on("sqlite")
-def test_a_patch_that_doubles_the_object_again_and_again_is_cut(dashboards):
+def test_a_patch_that_repeatedly_doubles_the_object_is_stopped(dashboards):
     doubling = [{"op": "copy", "from": "/spec", "path": f"/spec/{i}"} for i in range(60)]
     patch = [{"op": "add", "path": "/spec/text", "value": "x" * 1000}, *doubling]
     assert "32 MiB" in dashboards("PATCH", dashboards.create(), patch, media=JSON_PATCH, status=413)["message"]
 
 
-def test_patches_at_one_time_lose_nothing(dashboards):
+def test_concurrent_patches_lose_nothing(dashboards):
     name = dashboards.create()
     patches = [patch for key in "abcd" for patch in ({"spec": {key: 1}}, {"metadata": {"labels": {key: "1"}}})]
     with concurrent.futures.ThreadPoolExecutor(8) as pool:
@@ -181,22 +181,22 @@ def test_patches_at_one_time_lose_nothing(dashboards):
     ({"metadata": {"name": "a", "labels": {"a": "b c"}}}, 422, "metadata.labels"),
     ({"metadata": {"name": "a", "annotations": {FOLDER: "nowhere"}}}, 404, "nowhere"),
 ])
-def test_a_wrong_object_is_refused_by_its_field(dashboards, change, status, words):
+def test_an_invalid_object_is_rejected_with_the_field_name(dashboards, change, status, words):
     assert words in dashboards("POST", body=dashboards.draft() | change, status=status)["message"]
 
 
 def test_every_error_is_a_status(node, api, dashboards, folders):
-    answers = {"Unauthorized": requests.get(node.url + "/apis", timeout=30).json(),
-               "Forbidden": Resources(api, namespace="org-9")("GET", status=403),
-               "NotFound": Resources(api, version="v9")("GET", status=404),
-               "MethodNotAllowed": dashboards("POST", "a", {}, status=405),
-               "UnsupportedMediaType": dashboards("PATCH", "a", {}, status=415),
-               "RequestEntityTooLarge": folders("DELETE", "a", " " * 5000, status=413),
-               "BadRequest": dashboards("GET", labelSelector="a in b", status=400)}
-    assert [one["reason"] for one in answers.values()] == list(answers)
+    responses = {"Unauthorized": requests.get(node.url + "/apis", timeout=30).json(),
+                 "Forbidden": Resources(api, namespace="org-9")("GET", status=403),
+                 "NotFound": Resources(api, version="v9")("GET", status=404),
+                 "MethodNotAllowed": dashboards("POST", "a", {}, status=405),
+                 "UnsupportedMediaType": dashboards("PATCH", "a", {}, status=415),
+                 "RequestEntityTooLarge": folders("DELETE", "a", " " * 5000, status=413),
+                 "BadRequest": dashboards("GET", labelSelector="a in b", status=400)}
+    assert [one["reason"] for one in responses.values()] == list(responses)
 
 
-def test_the_namespace_chooses_the_organisation(node, dashboards):
+def test_the_namespace_selects_the_organisation(node, dashboards):
     number = node.api()("POST", "/api/orgs", json={"name": "Other"}).json()["orgId"]
     other = Resources(node.api(), namespace=f"org-{number}")
     name = other.create()
@@ -204,7 +204,7 @@ def test_the_namespace_chooses_the_organisation(node, dashboards):
     dashboards("GET", name, status=404)
 
 
-def test_rights_hold_in_lists_trash_and_watches(node, api, dashboards):
+def test_permissions_apply_to_lists_trash_and_watches(node, api, dashboards):
     editor, viewer = Resources(account(node, "Editor")[1]), Resources(account(node, "Viewer")[1])
     since, secret, common = dashboards.newest_version(), dashboards.create(), dashboards.create()
     api("POST", f"/api/dashboards/uid/{secret}/permissions", json={"items": []})
@@ -216,8 +216,8 @@ def test_rights_hold_in_lists_trash_and_watches(node, api, dashboards):
         api("DELETE", f"/api/dashboards/uid/{name}")
     assert {secret, common} & set(editor.names(labelSelector=TRASH)) == {common}
     with editor.watch(resourceVersion=since, fieldSelector=f"metadata.name={secret}") as events:
-        kind, told = next(events)
-    assert (kind, told["spec"]) == ("DELETED", {})
+        kind, notified = next(events)
+    assert (kind, notified["spec"]) == ("DELETED", {})
 
 
 def test_subresources_and_search(api, dashboards, folders):
@@ -235,7 +235,7 @@ def test_subresources_and_search(api, dashboards, folders):
     assert api("GET", search + "&deleted=true").json()["hits"] == hits
 
 
-def test_a_watch_tells_each_change_live_and_afterwards(each):
+def test_a_watch_reports_each_change_live_and_on_replay(each):
     each.create()
     since = each.newest_version()
     with each.watch(resourceVersion=since) as live:
@@ -244,11 +244,11 @@ def test_a_watch_tells_each_change_live_and_afterwards(each):
         each("DELETE", name)
         with each.watch(resourceVersion=since) as late:
             for events in (live, late):
-                told = [(kind, one["spec"]["title"]) for kind, one in itertools.islice(events, 3)]
-                assert told == [("ADDED", f"Title of {name}"), ("MODIFIED", "Watched"), ("DELETED", "Watched")]
+                notified = [(kind, one["spec"]["title"]) for kind, one in itertools.islice(events, 3)]
+                assert notified == [("ADDED", f"Title of {name}"), ("MODIFIED", "Watched"), ("DELETED", "Watched")]
 
 
-def test_a_watch_begins_with_what_there_is_and_follows_its_selector(dashboards):
+def test_a_watch_begins_with_the_existing_objects_and_follows_its_selector(dashboards):
     name = dashboards.create(labels={"watched": "yes"})
     with dashboards.watch(labelSelector="watched", sendInitialEvents="true") as events:
         assert [next(events)[0], next(events)[0]] == ["ADDED", "BOOKMARK"]
@@ -257,7 +257,7 @@ def test_a_watch_begins_with_what_there_is_and_follows_its_selector(dashboards):
 
 
 @pytest.mark.only_on("sqlite")
-def test_a_watch_ends_in_its_time_with_a_bookmark(dashboards):
+def test_a_watch_ends_at_its_timeout_with_a_bookmark(dashboards):
     with dashboards.watch(sendInitialEvents="false", allowWatchBookmarks="true", timeoutSeconds=1) as events:
         assert [(kind, one["metadata"]["resourceVersion"]) for kind, one in events] == [("BOOKMARK", dashboards.newest_version())]
 
@@ -273,7 +273,7 @@ def test_a_watch_ends_at_an_unknown_version_and_with_its_token(node, api, dashbo
 
 
 @pytest.mark.only_on("sqlite")
-def test_clients_of_resources_see_what_files_keep_and_the_version_they_ask_for(make_node):
+def test_resource_clients_see_provisioned_dashboards_and_the_configured_version(make_node):
     node = make_node(**{"server.reported_version": "13.0.0"})
     files = node.folder / "provisioning/dashboards"
     (files / "kept").mkdir(parents=True)

@@ -1,4 +1,4 @@
-"""Matchers, routes and time intervals: compared with amtool and Alertmanager, and what happens to input that cannot be used."""
+"""Matchers, routes and time intervals, compared with amtool and Alertmanager, and the handling of invalid input."""
 import datetime
 import json
 import pathlib
@@ -17,7 +17,7 @@ from receiver import Receiver
 pytestmark = pytest.mark.only_on("sqlite")
 
 POLICIES = "/api/v1/provisioning/policies"
-TIMINGS = "/api/v1/provisioning/mute-timings"
+MUTE_TIMINGS = "/api/v1/provisioning/mute-timings"
 CONFIG = "/api/alertmanager/grafana/config/api/v1/alerts"
 V2 = "/api/alertmanager/grafana/api/v2"
 DEFAULT = "grafana-default-email"
@@ -44,7 +44,7 @@ def amtool(folder, config, *words):
 
 
 def configure(api, config):
-    """Sets an Alertmanager configuration whose receivers have at most webhooks."""
+    """Sets an Alertmanager configuration whose receivers have only webhooks, or no integration."""
     receivers = [{"name": each["name"], "grafana_managed_receiver_configs": [{"type": "webhook", "settings": hook}
                                                                               for hook in each.get("webhook_configs", [])]}
                  for each in config["receivers"]]
@@ -56,7 +56,7 @@ def silence(*matchers):
     return {"matchers": matchers, "startsAt": now.isoformat(), "endsAt": (now + datetime.timedelta(hours=1)).isoformat(), "comment": "c"}
 
 
-def test_the_matcher_vectors_are_those_of_amtool(tmp_path):
+def test_the_matcher_vectors_agree_with_amtool(tmp_path):
     def shown(*texts):
         config = {"route": {"receiver": "r", "routes": [{"matchers": [text]} for text in texts]}, "receivers": [{"name": "r"}]}
         done = amtool(tmp_path, config, "config", "routes", "show", "--config.file=alertmanager.yml")
@@ -93,15 +93,15 @@ def test_alerts_take_the_routes_that_amtool_finds(api, tmp_path):
 
 
 def random_interval(chance):
-    """Near the present, so that about half of them hold, but with no boundary within five minutes of it."""
+    """An interval near the current time, so that about half of them are active. No boundary is within five minutes of now."""
     zones = ["UTC", "Etc/UTC", "CET", "US/Eastern", "Asia/Calcutta", "Europe/Kiev", "Etc/GMT+3", "Pacific/Auckland", "Singapore"]
     now = datetime.datetime.now(zoneinfo.ZoneInfo(chance.choice(zones)))
     minute = now.hour * 60 + now.minute
     if not 5 < minute < 1435:
         return random_interval(chance)
 
-    def around(value, least, most):
-        return sorted(min(max(value + chance.randint(-2, 2), least), most) for _ in range(2))
+    def around(value, minimum, maximum):
+        return sorted(min(max(value + chance.randint(-2, 2), minimum), maximum) for _ in range(2))
 
     start, end = sorted(chance.sample([each for each in range(0, 1441, 15) if abs(each - minute) > 5], 2))
     fields = {"times": [{"start_time": f"{start // 60:02}:{start % 60:02}", "end_time": f"{end // 60:02}:{end % 60:02}"}],
@@ -114,15 +114,15 @@ def random_interval(chance):
 
 def test_time_intervals_mute_and_read_back_as_in_alertmanager(api, tmp_path):
     chance = random.Random(2)
-    timings = [{"name": f"t{number}", "time_intervals": [random_interval(chance)]} for number in range(30)]
+    mute_timings = [{"name": f"t{number}", "time_intervals": [random_interval(chance)]} for number in range(30)]
     durations = ["24h", "36h", "168h", "8d", "90m", "365d", "1w1d1s", "3600s", "1500ms"]
-    # Of the two routes of an interval, exactly one notifies.
+    # Exactly one of the two routes of an interval notifies.
     routes = [{"receiver": f"{kind}-{each['name']}", f"{kind}_time_intervals": [each["name"]], "continue": True}
-              for each in timings for kind in ("mute", "active")]
+              for each in mute_timings for kind in ("mute", "active")]
     routes += [{"receiver": "root", "matchers": ["never=so"], "repeat_interval": duration} for duration in durations]
 
     def config(url):
-        return {"route": {"receiver": "root", "group_wait": "0s", "routes": routes}, "time_intervals": timings,
+        return {"route": {"receiver": "root", "group_wait": "0s", "routes": routes}, "time_intervals": mute_timings,
                 "receivers": [{"name": "root"}] + [{"name": each["receiver"], "webhook_configs": [{"url": f"{url}/{each['receiver']}"}]}
                                                    for each in routes[:-len(durations)]]}
 
@@ -137,7 +137,7 @@ def test_time_intervals_mute_and_read_back_as_in_alertmanager(api, tmp_path):
             wait_until(lambda: "Listening on" in (tmp_path / "log").read_text(), 20, "Alertmanager")
             requests.post(f"http://{address}/api/v2/alerts", json=alerts, timeout=10).raise_for_status()
             theirs = yaml.safe_load(requests.get(f"http://{address}/api/v2/status", timeout=10).json()["config"]["original"])
-            receiver.wait_for(2 * len(timings), 30)
+            receiver.wait_for(2 * len(mute_timings), 30)
         finally:
             manager.kill()
         paths = [each["path"].split("/")[-2:] for each in receiver.requests()]
@@ -165,17 +165,17 @@ def test_values_of_another_type_are_converted(api):
     ("PUT", POLICIES, {"receiver": DEFAULT, "routes": [{"group_wait": 30}]}, "routes[0].group_wait"),
     ("POST", V2 + "/silences", silence({"name": "a", "value": "b", "isEqual": "no"}), "matchers[0].isEqual"),
     ("POST", V2 + "/silences", silence({"name": "a", "value": ["b"]}), "matchers[0].value"),
-    ("POST", TIMINGS, {"name": "t", "time_intervals": [{}, {"weekdays": "monday"}]}, "time_intervals[1]: weekdays"),
-    ("POST", TIMINGS, {"name": "t", "time_intervals": ["monday"]}, "time_intervals[0]"),
+    ("POST", MUTE_TIMINGS, {"name": "t", "time_intervals": [{}, {"weekdays": "monday"}]}, "time_intervals[1]: weekdays"),
+    ("POST", MUTE_TIMINGS, {"name": "t", "time_intervals": ["monday"]}, "time_intervals[0]"),
     ("POST", CONFIG, {"alertmanager_config": {"route": {"receiver": "r"}, "receivers": [{"name": "r"}], "inhibit_rules": {}}}, "inhibit_rules"),
     ("POST", CONFIG, {"alertmanager_config": {"route": {"receiver": "r"}, "receivers": [{"name": "r"}], "time_intervals": {}}}, "time_intervals"),
 ])
-def test_what_is_not_understood_is_refused_with_its_place(api, method, path, body, place):
+def test_invalid_input_is_rejected_with_its_path(api, method, path, body, place):
     refused = api(method, path, json=body)
     assert refused.status_code == 400 and place in refused.json()["message"]
 
 
-def test_a_pattern_that_go_refuses_warns_and_its_limit_is_an_error(api):
+def test_a_pattern_that_go_rejects_warns_and_its_limit_is_an_error(api):
     labels = {"alertname": "Runaway", "path": "a" * 40 + "!"}
     saved = accepted(api("PUT", POLICIES, json={"receiver": DEFAULT, "routes": [{"object_matchers": [["path", "=~", RUNAWAY]]}]}))
     created = accepted(api("POST", V2 + "/silences", json=silence({"name": "path", "value": RUNAWAY, "isRegex": True})))

@@ -1,4 +1,4 @@
-"""Dashboards of schema v2: taken in every form, kept as they came, converted both ways, and laid out."""
+"""Schema v2 dashboards: accepted in every format, stored unchanged, converted in both directions, and laid out."""
 import copy
 import json
 from pathlib import Path
@@ -46,9 +46,9 @@ def api(module_node, tmp_path_factory):
 
 
 def save(api, dashboard, status=200, route="db", **more):
-    answer = api("POST", f"/api/dashboards/{route}", json={"dashboard": dashboard, "overwrite": True} | more)
-    assert answer.status_code == status, answer.text
-    return answer.json()
+    response = api("POST", f"/api/dashboards/{route}", json={"dashboard": dashboard, "overwrite": True} | more)
+    assert response.status_code == status, response.text
+    return response.json()
 
 
 def read(api, uid, version=""):
@@ -62,10 +62,10 @@ def stored(api, uid, version="v2"):
 
 
 def view(api, dashboard, **request):
-    """The lines of the answer by their kind."""
-    answer = api("POST", "/api/panels/preview", json={"dashboard": dashboard, "panels": []} | request)
-    assert answer.status_code == 200, answer.text
-    lines = [json.loads(line) for line in answer.content.splitlines()]
+    """The lines of the response by their kind."""
+    response = api("POST", "/api/panels/preview", json={"dashboard": dashboard, "panels": []} | request)
+    assert response.status_code == 200, response.text
+    lines = [json.loads(line) for line in response.content.splitlines()]
     return {what: [line for line in lines if line["kind"] == what] for what in ("dashboard", "variable", "panel")}
 
 
@@ -74,17 +74,17 @@ def shown(api, dashboard, **request):
 
 
 @pytest.mark.parametrize("form", FORMS)
-def test_save_import_and_files_keep_each_form_as_it_came(api, form):
+def test_save_import_and_files_keep_each_format_unchanged(api, form):
     for route in ("db", "import"):
         save(api, FORMS[form](f"{route}-{form}"), route=route)
     assert [stored(api, f"{way}-{form}") for way in ("db", "import", "file")] == [FLEET] * 3
 
 
-def test_yaml_is_taken_and_names_no_environment(api):
+def test_yaml_is_accepted_and_expands_no_environment_variable(api):
     sent = YAML.replace("Größe", "Sent").encode()
     assert api("POST", "/api/dashboards/db", data=sent, headers={"Content-Type": "application/yaml"}).json()["title"] == "Sent $HOME"
-    answer = api("GET", "/api/dashboards/uid/file-yaml").json()
-    assert (answer["dashboard"]["title"], answer["meta"]["storedVersion"]) == ("Größe $HOME", "v2beta1")
+    response = api("GET", "/api/dashboards/uid/file-yaml").json()
+    assert (response["dashboard"]["title"], response["meta"]["storedVersion"]) == ("Größe $HOME", "v2beta1")
 
 
 def test_a_classic_resource_goes_to_the_folder_that_it_names(api):
@@ -99,13 +99,13 @@ def test_a_classic_resource_goes_to_the_folder_that_it_names(api):
     (resource("bad", FLEET) | {"kind": "Folder"}, 'expected Dashboard, got "Folder"'),
     (resource("bad", FLEET | {"title": ""}), "title"),
 ])
-def test_what_is_no_dashboard_is_not_stored(api, sent, words):
+def test_a_document_that_is_not_a_dashboard_is_not_stored(api, sent, words):
     assert words in save(api, sent, 400)["message"]
     assert api("GET", "/api/dashboards/uid/bad").status_code == 404
 
 
 @pytest.mark.parametrize("dialect, viz", [("v2alpha1", "stat"), ("v2beta1", "VizConfig")])
-def test_dialects_are_converted_and_told_by_their_shape(api, dialect, viz):
+def test_dialects_are_converted_and_detected_by_their_shape(api, dialect, viz):
     older = stored(api, "file-bare", dialect)
     first = older["elements"]["p1"]["spec"]
     assert (first["vizConfig"]["kind"], first["data"]["spec"]["transformations"][0]["kind"]) == (viz, "merge")
@@ -113,7 +113,7 @@ def test_dialects_are_converted_and_told_by_their_shape(api, dialect, viz):
     assert read(api, dialect, "stored")["apiVersion"].endswith(dialect) and stored(api, dialect) == FLEET
 
 
-def test_a_spec_that_was_read_is_saved_with_the_usual_check_of_versions(api):
+def test_a_spec_that_was_read_is_saved_with_the_usual_version_check(api):
     save(api, resource("checked", FLEET))
     changed = read(api, "checked", "v2") | {"description": "new"}
     save(api, changed, overwrite=False)
@@ -150,13 +150,13 @@ def test_variables_changed_in_the_classic_view_keep_what_it_does_not_show(api):
     assert stored(api, "lists")["variables"] == [custom("c", "3", origin=origin, label="C"), custom("a", "1", origin=origin)]
 
 
-def test_a_classic_dashboard_of_its_own_replaces_one_of_schema_v2(api):
+def test_an_unrelated_classic_dashboard_replaces_one_of_schema_v2(api):
     save(api, resource("replaced", FLEET))
     save(api, {"uid": "replaced", "title": "Plain"})
     assert stored(api, "replaced", "stored") == {"title": "Plain"}
 
 
-def test_a_published_dashboard_looks_the_same_there_and_back(api):
+def test_a_published_dashboard_looks_the_same_after_a_round_trip(api):
     def places(dashboard):
         return [[one[name] for name in ("type", "title", *"xywh")] for one in view(api, dashboard)["dashboard"][-1]["layout"] if one["h"]]
     classic = json.loads((Path(__file__).parent.parent / "corpus/dashboards/canal.json").read_text())
@@ -174,18 +174,18 @@ def test_an_export_for_sharing_gets_its_data_sources_by_their_labels(api):
     assert read(api, "shared")["panels"][0]["datasource"] == {"type": "prometheus", "uid": "p"}
 
 
-@pytest.mark.parametrize("asked, titles", [
+@pytest.mark.parametrize("requested, titles", [
     ({}, ["Overview", "1 east"]),
     ({"tabs": {"dtab": "gone"}, "variables": {"zone": ["west"]}}, ["Overview", "1 west"]),
     ({"tabs": {"dtab": "By-host"}, "variables": {"zone-2": ["south"]}}, ["By host", "Disks", "Read", "2 south", "3 south"]),
     ({"tabs": {"dtab": "by-host", "by-host-disks-dtab": "write"}}, ["By host", "Disks", "Write", "4 north"]),
     ({"reveal": "panel-4"}, ["By host", "Disks", "Write", "4 north"]),
 ])
-def test_only_the_chosen_tabs_are_laid_out_with_their_own_variables(api, asked, titles):
-    assert shown(api, FLEET, **asked) == titles
+def test_only_the_chosen_tabs_are_laid_out_with_their_own_variables(api, requested, titles):
+    assert shown(api, FLEET, **requested) == titles
 
 
-def test_a_clone_in_a_closed_tab_is_answered_when_it_is_named(api):
+def test_a_clone_in_a_closed_tab_is_returned_when_requested(api):
     repeated = spec_of(tabs(section("$a", auto_grid(1, repeat=repeat("b")), repeat=repeat("a"))), panel(1, "$a$b"),
                        variables=[custom("a", "x,y", includeAll=True), custom("b", "1,2", includeAll=True)])
     assert shown(api, repeated, tabs={"dtab": "y"}) == ["y", "y1", "y2"]
@@ -216,7 +216,7 @@ def test_switches_static_options_and_groupings_reach_the_query(api):
     assert line["view"]["queries"][0]["expression"] == 'sum by (pod) (a{job="any",b="sum(x)"}) / max(b) by (c, pod) * min without (d) (e) * 0'
 
 
-def test_a_repeat_over_ten_thousand_values_is_cut_and_the_panel_says_so(api):
+def test_a_repeat_over_ten_thousand_values_is_truncated_with_a_notice(api):
     many = [custom("n", ",".join(map(str, range(10_000))), includeAll=True)]
     nested = spec_of(rows(section("", grid(1, repeat=repeat("n")), repeat=repeat("n"))), panel(1), variables=many)
     lines = view(api, nested, panels=[{"id": 1, "repeatIndex": 99}])
@@ -224,6 +224,6 @@ def test_a_repeat_over_ten_thousand_values_is_cut_and_the_panel_says_so(api):
     assert "repeats for 10000 values; the first 100 are shown" in lines["panel"][0]["view"]["notices"][-1]["text"]
 
 
-def test_a_dashboard_of_ten_mebibytes_is_cut_and_its_last_panel_says_so(api):
+def test_a_dashboard_of_ten_mebibytes_is_truncated_with_a_notice_on_its_last_panel(api):
     large = {"panels": [{"id": n, "type": "text", "options": {"content": "x" * 5_000}} for n in range(1, 2_100)]}
-    assert "the rest is left out" in view(api, large, panels=[{"id": 2_000}])["panel"][0]["view"]["notices"][0]["text"]
+    assert "the rest are not shown" in view(api, large, panels=[{"id": 2_000}])["panel"][0]["view"]["notices"][0]["text"]

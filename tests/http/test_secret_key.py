@@ -40,7 +40,7 @@ def test_a_new_key_keeps_the_passwords_of_data_sources(make_node, upstream):
     assert refused.returncode == 1 and "stop all nodes first" in refused.stderr
     node.stop()
     refused = node.run("admin", "change-secret-key", stdin="a-guess-that-is-long-enough\n")
-    assert refused.returncode == 1 and "not the former secret key" in refused.stderr and "a-guess" not in refused.stderr
+    assert refused.returncode == 1 and "wrong previous secret key" in refused.stderr and "a-guess" not in refused.stderr
 
     changed = node.run("admin", "change-secret-key", stdin=former + "\n")
 
@@ -59,7 +59,7 @@ def test_a_lost_key_costs_the_passwords_but_not_the_cluster(make_node, upstream)
 
     changed = node.run("admin", "change-secret-key", stdin="lost\n")
 
-    assert changed.returncode == 0 and "have to be entered again" in changed.stdout
+    assert changed.returncode == 0 and "must be entered again" in changed.stdout
     node.start()
     assert password_that_arrives(node, upstream) is None
     assert node.api()("PUT", "/api/datasources/uid/guarded", json=source).status_code == 200

@@ -15,10 +15,10 @@ QUERY = "sum(canary{host='a'})"
 
 
 class Sums(ScriptedPrometheus):
-    """Series without labels, which are named by their query."""
+    """Returns series without labels, which are named after their query."""
 
-    def answer(self, form):
-        data = super().answer(form)
+    def respond(self, form):
+        data = super().respond(form)
         return {**data, "result": [{**series, "metric": {}} for series in data["result"]]}
 
 
@@ -27,9 +27,9 @@ def client(node, **headers):
     session.trust_env = False
 
     def call(method, path, body=None, status=200, **params):
-        answer = session.request(method, node.url + path, json=body, params=params, headers=headers, timeout=30)
-        assert answer.status_code == status, answer.text
-        return [json.loads(line) for line in answer.text.splitlines()] if "ndjson" in answer.headers["Content-Type"] else answer.json()
+        response = session.request(method, node.url + path, json=body, params=params, headers=headers, timeout=30)
+        assert response.status_code == status, response.text
+        return [json.loads(line) for line in response.text.splitlines()] if "ndjson" in response.headers["Content-Type"] else response.json()
 
     return call
 
@@ -66,7 +66,7 @@ def editor(node):
 
 
 @pytest.fixture(scope="module")
-def stranger(node):
+def outsider(node):
     return member(node, "Admin", node.api()("POST", "/api/orgs", json={"name": "Other"}).json()["orgId"])
 
 
@@ -116,7 +116,7 @@ def test_a_dashboard_shows_its_annotations_and_those_of_its_tags(api, editor, bo
     editor("PATCH", f"{NOTES}/{own}", {"text": "changed", "time": None})
     assert marks(view(editor, uid)) == [("changed", [3]), ("for all", None)]
     assert editor("GET", f"{NOTES}/tags", tag="dep")["result"]["tags"] == [{"tag": "deploy:api", "count": 1}]
-    assert [one["text"] for one in editor("GET", NOTES, limit=1)] == ["changed"]  # behind a later one that is hidden
+    assert [one["text"] for one in editor("GET", NOTES, limit=1)] == ["changed"]  # a later annotation exists, but is hidden
     editor("POST", f"{NOTES}/mass-delete", {"dashboardUID": uid, "panelId": 3})
     assert marks(view(editor, uid)) == [("for all", None)]
 
@@ -128,16 +128,16 @@ def test_a_graphite_event_has_its_time_in_seconds_or_milliseconds(api, when):
     api("DELETE", path)
 
 
-def test_annotations_have_the_rights_and_the_life_of_their_dashboard(api, editor, stranger, board):
+def test_annotations_share_the_permissions_and_the_lifetime_of_their_dashboard(api, editor, outsider, board):
     path = f"{NOTES}/{api('GET', NOTES, dashboardUID=board)[0]['id']}"
     for method, body in ("GET", None), ("PUT", {"text": "x"}), ("DELETE", None):
         editor(method, path, body, 403)
-        stranger(method, path, body, 404)
+        outsider(method, path, body, 404)
     api("DELETE", f"/api/dashboards/uid/{board}")
     api("GET", path, status=404)
 
 
-def test_a_search_names_up_to_500_tags(api, board):
+def test_a_search_accepts_up_to_500_tags(api, board):
     for tag in "rack:1", "rack:2", "hall:1":
         api("POST", NOTES, {"dashboardUID": board, "text": tag, "tags": [tag], "time": 1})
     tags = ["rack:1", "hall", *map(str, range(498))]
@@ -154,7 +154,7 @@ def test_retention_keeps_the_newest_annotations_of_its_kind(node, api, board):
 
 
 @pytest.mark.parametrize("path, body, word", [
-    (NOTES, {"text": "x", "time": BEGIN * 1_000_000}, "time: expected milliseconds"),
+    (NOTES, {"text": "x", "time": BEGIN * 1_000_000}, "time: expected Unix time in milliseconds"),
     (NOTES, {"text": "x", "tags": ["t" * 501]}, "tags"),
     (NOTES, {"text": "x", "dashboardUID": "absent"}, "absent"),
     (f"{NOTES}/mass-delete", {}, "panelId"),
@@ -163,7 +163,7 @@ def test_retention_keeps_the_newest_annotations_of_its_kind(node, api, board):
     ("/api/playlists", {"name": "x", "items": [{"type": "folder"}]}, "items[0].type"),
     ("/api/snapshots", {"dashboard": {}, "key": "a/b"}, "key"),
 ])
-def test_what_is_wrong_is_named(api, path, body, word):
+def test_invalid_requests_are_reported(api, path, body, word):
     assert word in api("POST", path, body, 400)["error"]
 
 
@@ -187,14 +187,14 @@ def test_an_edit_of_a_library_panel_shows_in_dashboards_of_both_schemas(api):
     assert "Second schema" in api("DELETE", f"{LIBRARY}/both", status=403)["error"]
 
 
-def test_a_closed_folder_keeps_its_library_panels(api, editor):
+def test_a_restricted_folder_protects_its_library_panels(api, editor):
     uid = save(api, panels=[element(api, "kept", "closed")])
     assert "First" in panels(view(api, uid)) and "First" not in panels(view(editor, uid))
     editor("GET", f"{LIBRARY}/kept", status=404)
     assert editor("GET", LIBRARY, searchString="KEPT")["result"]["totalCount"] == 0
 
 
-def test_imported_elements_lie_in_the_folder_and_go_with_it(api):
+def test_imported_elements_are_stored_in_the_folder_and_deleted_with_it(api):
     api("POST", "/api/folders", {"uid": "brought", "title": "Brought"})
     export = {"uid": "import", "title": "Import", "panels": [{"id": 1, "libraryPanel": {"uid": "guest"}}],
               "__inputs": [{"name": "WHO", "type": "constant", "value": "filled"}],
@@ -209,30 +209,30 @@ def test_imported_elements_lie_in_the_folder_and_go_with_it(api):
     api("GET", f"{LIBRARY}/guest", status=404)
 
 
-def test_a_playlist_plays_what_the_viewer_may_see(api, editor, stranger):
+def test_a_playlist_plays_what_the_viewer_may_see(api, editor, outsider):
     named, tagged, _ = save(api), save(api, tags=["wall"]), save(api, "closed", tags=["wall"])
     items = [{"type": "dashboard_by_uid", "value": named, "order": 2}, {"type": "dashboard_by_tag", "value": "wall", "order": 1}]
-    made = editor("POST", "/api/playlists", {"name": "Wall", "items": items})
-    path = f"/api/playlists/{made['uid']}"
+    created = editor("POST", "/api/playlists", {"name": "Wall", "items": items})
+    path = f"/api/playlists/{created['uid']}"
     assert [one["uid"] for one in editor("GET", f"{path}/dashboards")] == [tagged, named]
-    editor("PUT", path, made)
-    editor("PUT", path, made, 412)
-    stranger("DELETE", path, status=404)
+    editor("PUT", path, created)
+    editor("PUT", path, created, 412)
+    outsider("DELETE", path, status=404)
 
 
-def test_a_snapshot_keeps_the_data_without_the_queries(node, api, editor, stranger, visitor, board):
+def test_a_snapshot_keeps_the_data_without_the_queries(node, api, editor, outsider, visitor, board):
     editor("POST", f"/api/dashboards/uid/{board}/snapshots", {}, 403)
-    made = api("POST", f"/api/dashboards/uid/{board}/snapshots", {"name": "Taken", "variables": {"host": ["a", "b"]}})
-    path = f"/api/snapshots/{made['key']}"
+    created = api("POST", f"/api/dashboards/uid/{board}/snapshots", {"name": "Taken", "variables": {"host": ["a", "b"]}})
+    path = f"/api/snapshots/{created['key']}"
     editor("DELETE", path, status=403)
-    stranger("DELETE", path, status=404)
+    outsider("DELETE", path, status=404)
     api("DELETE", f"/api/dashboards/uid/{board}")
     lines = visitor("POST", f"{path}/view", {})
     assert figures(lines) == {"Load a": "7", "Load b": "8", "Broken": "error"} and marks(lines) == [("within", [1])]
     assert lines[0]["snapshot"]["variables"] == [{"label": "host", "text": "a + b"}]
     assert "canary" not in json.dumps(visitor("GET", path))
-    assert [one["key"] for one in api("GET", "/api/dashboard/snapshots", query="take")] == [made["key"]]
-    assert made["key"] not in node.text()
+    assert [one["key"] for one in api("GET", "/api/dashboard/snapshots", query="take")] == [created["key"]]
+    assert created["key"] not in node.text()
 
 
 @pytest.mark.parametrize("data, shown", [
@@ -255,13 +255,13 @@ def test_a_snapshot_expires(node, api):
 
 
 def publish(api, uid, /, **switches):
-    """The paths for its owner and for visitors."""
+    """Returns the paths for the owner and for visitors."""
     path = f"/api/dashboards/uid/{uid}/public-dashboards"
-    made = api("POST", path, {"isEnabled": True, **switches})
-    return f"{path}/{made['uid']}", f"/api/public/dashboards/{made['accessToken']}"
+    created = api("POST", path, {"isEnabled": True, **switches})
+    return f"{path}/{created['uid']}", f"/api/public/dashboards/{created['accessToken']}"
 
 
-def test_visitors_run_the_saved_queries_and_see_no_text_of_them(api, visitor, board):
+def test_visitors_run_the_saved_queries_without_seeing_their_text(api, visitor, board):
     _, public = publish(api, board)
     lines = visitor("POST", f"{public}/view", {"variables": {"host": ["b"]}, "from": "now-1h", "to": "now", "inspect": True})
     assert figures(lines) == {"Load a": "7", "Broken": "error"} and marks(lines) == []
@@ -291,16 +291,16 @@ def test_visitors_see_what_the_owner_sees_of_series_that_are_named_by_their_quer
              (step("filterFieldsByName", exclude={"pattern": ".*'a'.*"}), [("B", "8")]),
              (step("renameByRegex", regex=".*'(.)'.*", renamePattern="Host $1"), [("Host a", "7"), ("Host b", "8")])]
     stat = {"type": "stat", "options": {"textMode": "value_and_name"}, "targets": [{"refId": "A", "expr": seven}, {"refId": "B", "expr": eight}]}
-    uid = save(api, "closed", panels=[{**stat, "id": 1 + place, "title": str(place), **look} for place, (look, _) in enumerate(looks)])
+    uid = save(api, "closed", panels=[{**stat, "id": 1 + place, "title": str(place), **theme} for place, (theme, _) in enumerate(looks)])
     snapshot = "/api/snapshots/" + api("POST", f"/api/dashboards/uid/{uid}/snapshots", {})["key"]
     for path in (publish(api, uid)[1], snapshot):
         shown = panels(visitor("POST", f"{path}/view", {}))
-        for place, (look, expected) in enumerate(looks):
-            assert [(item["name"], item["text"] + item.get("suffix", "")) for item in shown[str(place)]["stats"]["items"]] == expected, look
+        for place, (theme, expected) in enumerate(looks):
+            assert [(item["name"], item["text"] + item.get("suffix", "")) for item in shown[str(place)]["stats"]["items"]] == expected, theme
     assert "canary" not in json.dumps(visitor("GET", snapshot))
 
 
-def test_the_switches_of_a_public_dashboard_hold_at_once(api, editor, stranger, visitor, board):
+def test_the_settings_of_a_public_dashboard_apply_immediately(api, editor, outsider, visitor, board):
     own, public = publish(api, board, annotationsEnabled=True)
     wide = {"from": BEGIN, "to": END + 100_000}
     assert [one["text"] for one in visitor("GET", f"{public}/annotations", **wide)] == ["within"]
@@ -308,7 +308,7 @@ def test_the_switches_of_a_public_dashboard_hold_at_once(api, editor, stranger, 
     assert [one["text"] for one in visitor("GET", f"{public}/annotations", **wide)] == ["within", "later"]
     assert editor("GET", "/api/dashboards/public-dashboards")["totalCount"] == 0
     editor("DELETE", own, status=403)
-    stranger("DELETE", own, status=404)
+    outsider("DELETE", own, status=404)
     api("PATCH", own, {"isEnabled": False})
     meta = api("GET", f"/api/dashboards/uid/{board}")["meta"]
     assert meta["hasPublicDashboard"] and not meta["publicDashboardEnabled"] and own.endswith(meta["publicDashboardUid"])
@@ -349,7 +349,7 @@ def test_panels_of_all_tabs_are_shared_with_the_variables_of_their_tab(api, visi
 
 
 @pytest.mark.parametrize("holder", ["folder", "organisation"])
-def test_links_and_annotations_go_with_what_holds_their_dashboard(node, visitor, holder):
+def test_links_and_annotations_are_deleted_with_the_container_of_their_dashboard(node, visitor, holder):
     org = node.api()("POST", "/api/orgs", json={"name": holder}).json()["orgId"]
     owner = member(node, "Admin", org)
     owner("POST", "/api/folders", {"uid": "going", "title": "Going"})

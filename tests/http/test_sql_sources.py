@@ -8,7 +8,7 @@ import urllib.parse
 
 import pytest
 
-from askedsources import BEGIN, MINUTE, Asked, columns_of, lines_of
+from sourceclient import BEGIN, MINUTE, SourceClient, columns_of, lines_of
 from conftest import SERVER, fresh_database
 from ports import free_port, wait_until
 
@@ -28,7 +28,7 @@ def make_source(node):
     place = urllib.parse.urlsplit(fresh_database())
 
     def make(url=f"127.0.0.1:{place.port}", kind="grafana-postgresql-datasource" if POSTGRES else "mysql", user=place.username, secrets=None, **more):
-        return Asked(node, kind, url, user=user, secureJsonData=secrets, jsonData={"database": place.path[1:], "timezone": "UTC", **more})
+        return SourceClient(node, kind, url, user=user, secureJsonData=secrets, jsonData={"database": place.path[1:], "timezone": "UTC", **more})
 
     table(make(allowWrites=True), """CREATE TABLE loads (at TIMESTAMP NULL, host VARCHAR(20), busy DECIMAL(5, 1));
         INSERT INTO loads VALUES ('2023-11-14 22:17:10', 'a', 3.5), ('2023-11-14 22:15:10', 'a', 1), ('2023-11-14 22:16:00', 'b', 9)""")
@@ -56,13 +56,13 @@ def test_rows_become_series_with_their_gaps_filled(source, fill, values):
 
 
 @pytest.mark.parametrize("sql, words", [
-    ("SELECT $__nothing(at)", 'unknown macro "__nothing"'), ("SELECT $__timeFilter()", "missing time column"), ("SELECT $__time(at", "closing bracket"),
+    ("SELECT $__nothing(at)", 'unknown macro "__nothing"'), ("SELECT $__timeFilter()", "missing time column"), ("SELECT $__time(at", "closing parenthesis"),
     ("SELECT $__timeGroup(at, 0s)", "error parsing interval"), ("SELECT 1", "no time column"), ("SELECT * FROM absent", "absent")])
-def test_a_mistake_is_named(source, sql, words):
+def test_a_query_error_is_reported(source, sql, words):
     assert words in source.query(rawSql=sql)["error"]
 
 
-def test_no_query_undoes_read_only(source, tmp_path):
+def test_no_query_disables_read_only_mode(source, tmp_path):
     delete = "WITH gone AS (DELETE FROM loads RETURNING 1) SELECT * FROM gone"
     own = [delete, f"SET TRANSACTION READ WRITE; {delete}", f"SET transaction_read_only TO DEFAULT; {delete}", "SELECT 1 INTO other"] if POSTGRES else [
         "/*! SET STATEMENT tx_read_only = 0 FOR */ SELECT 1", f"SELECT 1 INTO OUTFILE '{tmp_path}/rows'", "SELECT * FROM loads FOR UPDATE"]
@@ -87,7 +87,7 @@ def test_macros_are_replaced_in_dollar_quotes(source):
 
 
 @pytest.mark.only_on("mysql")
-def test_only_a_real_file_clause_is_refused(source, tmp_path):
+def test_only_a_real_file_clause_is_rejected(source, tmp_path):
     assert table(source, "SELECT /* into */ 1 AS `outfile` FROM DUAL WHERE 'a' NOT LIKE '%INTO OUTFILE%'") == {"outfile": [1]}
     for clause in ["INTO/**/OUTFILE", "/*! INTO OUTFILE */", "into -- x\n dumpfile"]:
         assert "read-only" in source.query(rawSql=f"SELECT 1 {clause} '{tmp_path}/rows'")["error"], clause
@@ -97,7 +97,7 @@ def test_an_unknown_format_is_an_error(source):
     assert "format: expected one of time_series, table" in source.query(rawSql=LOADS, format="tabel")["error"]
 
 
-def test_a_connection_serves_again_and_remembers_nothing(source, make_source):
+def test_a_connection_is_reused_without_session_state(source, make_source):
     session = f"SELECT {'pg_backend_pid' if POSTGRES else 'connection_id'}() AS id"
     [first] = table(source, session)["id"]
     table(source, "SELECT set_config('my.word', 'kept', false)" if POSTGRES else "SELECT @word := 'kept'")
@@ -108,20 +108,20 @@ def test_a_connection_serves_again_and_remembers_nothing(source, make_source):
     assert table(source, session)["id"] != [first]
 
 
-def test_too_many_rows_are_cut_for_people_and_fail_a_rule(make_source):
+def test_too_many_rows_are_truncated_for_users_and_fail_a_rule(make_source):
     limited, query = make_source(rowLimit=10), {"rawSql": f"SELECT seq FROM {MANY}", "format": "table"}
     assert limited.columns(**query) == {"seq": list(range(1, 11))}
     assert "limited to 10 rows" in limited.preview(limited.dashboard([query]))["panel"]["view"]["notices"][0]["text"]
     assert "limited to 10 rows" in json.dumps(limited.alerts(**query))
 
 
-def test_a_slow_query_is_ended_at_the_server_too(source, make_source):
+def test_a_slow_query_is_cancelled_on_the_server_too(source, make_source):
     assert "within 1 s" in make_source(timeout=1).query(rawSql=f"SELECT {SLEEP}(61)")["error"]
     running = "pg_stat_activity WHERE query" if POSTGRES else "information_schema.processlist WHERE info"
     wait_until(lambda: not table(source, f"SELECT 1 FROM {running} = 'SELECT {SLEEP}(61)'"), 30, "the end of the query")
 
 
-def test_what_a_viewer_types_stays_a_value(node, source):
+def test_viewer_input_stays_a_value(node, source):
     source.api("POST", "/api/admin/users", json={"login": "viewer", "password": "a-password"})
     viewer = node.api("viewer", "a-password")
 
@@ -139,7 +139,7 @@ def test_what_a_viewer_types_stays_a_value(node, source):
     assert '"3.5' in shown("SELECT busy FROM loads LIMIT $v", "3")
 
 
-def test_any_two_marks_come_back_as_they_were_given(source):
+def test_any_two_special_characters_round_trip(source):
     marks = ["'", '"', "\\", "`", "$$", ";", "-- ", "/*", "*/", "#", "\n", "\u02bc"]
     values = {f"v{i}": [first + second] for i, (first, second) in enumerate(itertools.product(marks, marks))}
     sql = "SELECT " + ", ".join(f"'${name}' AS {name}" for name in values)
@@ -148,7 +148,7 @@ def test_any_two_marks_come_back_as_they_were_given(source):
     assert columns_of(frame) == values
 
 
-def test_variables_annotations_and_rules_ask_too(source):
+def test_variables_annotations_and_rules_can_query_too(source):
     assert source.options("SELECT host FROM loads") == {"a": "a", "b": "b"}
     assert source.options({"rawSql": "SELECT 'big' AS __text, 9007199254740993 AS __value"}) == {"big": "9007199254740993"}
     assert source.options({"rawSql": "SELECT 'Berlin' AS city, 7 AS id", "meta": {"textField": "city", "valueField": "id"}}) == {"Berlin": "7"}
@@ -158,7 +158,7 @@ def test_variables_annotations_and_rules_ask_too(source):
     assert source.states(rawSql=LOADS) == {"a": "Normal", "b": "Alerting"}
 
 
-def test_tls_checks_authority_and_name(make_source):
+def test_tls_verifies_ca_and_host_name(make_source):
     verified = {"sslmode": "verify-full", "tlsAuthWithCACert": True}
     authority = {"tlsCACert": pathlib.Path(os.environ["MD_TEST_TLS_CA"]).read_text()}
     assert make_source(secrets=authority, **verified).health() == make_source(sslmode="require", tlsSkipVerify=True).health() == "Database Connection OK"
@@ -166,7 +166,7 @@ def test_tls_checks_authority_and_name(make_source):
     assert "certificate" in make_source(f"localhost:{make_source.port}", secrets=authority, **verified).health()
 
 
-def test_health_says_what_is_wrong(make_source, tmp_path):
+def test_the_health_check_reports_the_problem(make_source, tmp_path):
     assert "absent" in make_source(database="absent").health()
     assert "user is empty" in make_source(user="").health()
     assert "expected host:port" in make_source(str(tmp_path)).health()
@@ -177,6 +177,6 @@ def test_a_closed_port_has_a_reason(node, make_source):
     wait_until(lambda: "connection refused" in node.text(), 30, "the reason in the log")
 
 
-def test_the_allow_list_holds_for_databases(make_node, make_source):
+def test_the_allow_list_applies_to_databases(make_node, make_source):
     guarded = make_node(**{"security.data_source_proxy_whitelist": f"localhost:{make_source.port}"}).start()
-    assert "could not be reached" in Asked(guarded, "postgres" if POSTGRES else "mysql", f"127.0.0.1:{make_source.port}", user="any").health()
+    assert "could not be reached" in SourceClient(guarded, "postgres" if POSTGRES else "mysql", f"127.0.0.1:{make_source.port}", user="any").health()

@@ -1,4 +1,4 @@
-"""Message templates are those of Go, with the data and functions of the field, and within bounds."""
+"""Notification templates use Go's language with Grafana's data and functions, and have resource limits."""
 import json
 import pathlib
 
@@ -10,8 +10,8 @@ TEMPLATES = "/api/v1/provisioning/templates"
 COMMON = {"alertname": "Load", "instance": "x", "a": "1"}
 ALERTS = [{"labels": {**COMMON, "host": "a"}, "startsAt": "2024-05-05T16:07:08.25Z"},
           {"labels": {**COMMON, "host": "b"}, "startsAt": "2024-05-05T16:07:08.25Z", "endsAt": "2024-05-05T17:09:41Z"}]
-# A template a line, and what text/template of Go 1.26 makes of it with these alerts.
-OF_GO = [json.loads(line) for line in pathlib.Path(__file__).with_name("gotemplates.jsonl").read_text("utf-8").splitlines()]
+# One template per line, with the output of Go 1.26's text/template for these alerts.
+GO_VECTORS = [json.loads(line) for line in pathlib.Path(__file__).with_name("gotemplates.jsonl").read_text("utf-8").splitlines()]
 
 
 @pytest.fixture(scope="module")
@@ -19,11 +19,11 @@ def api(node):
     return node.api()
 
 
-def tried(api, text):
+def expand(api, text):
     """The result, or the error."""
     body = {"name": "file", "template": '{{ define "t" }}' + text + "{{ end }}", "alerts": ALERTS}
-    answer = api("POST", "/api/alertmanager/grafana/config/api/v1/templates/test", json=body).json()
-    [one] = answer["results"] + answer.get("errors", [])
+    response = api("POST", "/api/alertmanager/grafana/config/api/v1/templates/test", json=body).json()
+    [one] = response["results"] + response.get("errors", [])
     return one
 
 
@@ -38,9 +38,9 @@ def test_a_provisioned_template_is_not_changed_with_the_whole_configuration(api)
     assert api("DELETE", TEMPLATES + "/theirs").ok
 
 
-@pytest.mark.parametrize("text, expected", OF_GO)
-def test_the_language_is_that_of_go(api, text, expected):
-    result = tried(api, text)
+@pytest.mark.parametrize("text, expected", GO_VECTORS)
+def test_the_language_matches_go(api, text, expected):
+    result = expand(api, text)
     assert result.get("text", result.get("kind")) == expected, result
 
 
@@ -58,8 +58,8 @@ def test_the_language_is_that_of_go(api, text, expected):
     ('{{ tenantID }} [{{ routeLabels "team" }}] {{ match "^[0-9]+[.]" .AppVersion }}', "1 [] true"),
     ('{{ data.JSON "[1234567, 1.5]" }} {{ coll.Dict "a" | toJson }}', '[1234567 1.5] {"a":""}'),
 ])
-def test_data_and_functions_are_those_of_grafana_and_alertmanager(api, text, expected):
-    assert tried(api, text).get("text") == expected
+def test_data_and_functions_match_grafana_and_alertmanager(api, text, expected):
+    assert expand(api, text).get("text") == expected
 
 
 @pytest.mark.parametrize("text, expected", [
@@ -75,36 +75,36 @@ def test_data_and_functions_are_those_of_grafana_and_alertmanager(api, text, exp
     ('{{ (tmpl.Exec "webhook.default.payload" . | data.JSON).state }} {{ tmpl.Inline "{{ .arg0 }}" (args 7) }}', "alerting 7"),
     ("{{ if 0 }}" + "{{ else if 0 }}" * 500 + "{{ else }}long chain{{ end }}", "long chain"),
 ], ids=lambda text: text[:40])
-def test_data_and_functions_are_those_of_the_field(api, text, expected):
-    assert tried(api, text) == {"name": "t", "text": expected}
+def test_data_and_functions_match_grafana(api, text, expected):
+    assert expand(api, text) == {"name": "t", "text": expected}
 
 
 @pytest.mark.parametrize("text, reason", [
     ('{{ template "t" . }}', "deep"),
     ('{{ tmpl "t" . }}', "deep"),
-    ("{{ range 1000000000 }}x{{ end }}", "it takes"),
-    ('{{ $x := "ab" }}{{ range 99 }}{{ $x = print $x $x }}{{ end }}', "it takes"),
+    ("{{ range 1000000000 }}x{{ end }}", "execution takes"),
+    ('{{ $x := "ab" }}{{ range 99 }}{{ $x = print $x $x }}{{ end }}', "execution takes"),
     ("{{ $x := 1 }}{{ range 99 }}{{ $x = list $x $x }}{{ end }}", "4 MiB"),
     ("{{ $x := 1 }}{{ range 9999 }}{{ $x = list $x }}{{ end }}", "32 levels"),
     ('{{ range 999 }}{{ match "(?!b)(a+)+$" "' + "a" * 50 + '!" }}{{ end }}', "matching limit"),
     ("{{ " + "(" * 10000 + " }}", "nested"),
-    ('{{ printf "' + "%.0[1]s" * 10000 + '" . }}', "it takes"),
+    ('{{ printf "' + "%.0[1]s" * 10000 + '" . }}', "execution takes"),
     ("{{ 1" + " | not" * 10000 + " }}", "nested"),
 ], ids=lambda text: text[:40])
-def test_a_template_that_would_not_end_is_ended(api, text, reason):
-    assert reason in tried(api, text)["message"]
+def test_a_runaway_template_is_stopped(api, text, reason):
+    assert reason in expand(api, text)["message"]
 
 
-def test_what_cannot_be_read_is_refused_with_its_line(api):
+def test_a_syntax_error_is_rejected_with_its_line(api):
     point = {"name": "p", "type": "email", "settings": {"addresses": "ops@example.org", "subject": "\n\n{{ nope }}"}}
-    for answer in (api("PUT", f"{TEMPLATES}/bad", json={"template": "\n\n{{ nope }}"}),
-                   api("POST", "/api/v1/provisioning/contact-points", json=point)):
-        assert answer.status_code == 400 and 'line 3: there is no function "nope"' in answer.json()["message"]
+    for response in (api("PUT", f"{TEMPLATES}/bad", json={"template": "\n\n{{ nope }}"}),
+                     api("POST", "/api/v1/provisioning/contact-points", json=point)):
+        assert response.status_code == 400 and 'line 3: function "nope" is not defined' in response.json()["message"]
 
 
-def test_a_saved_template_is_called_and_keeps_an_outdated_version_out(api):
+def test_a_saved_template_is_called_and_an_outdated_version_is_rejected(api):
     first = api("PUT", f"{TEMPLATES}/saved", json={"template": "undefined"}).json()
-    assert tried(api, '{{ template "saved" }}')["text"].strip() == "undefined"
+    assert expand(api, '{{ template "saved" }}')["text"].strip() == "undefined"
     assert api("PUT", f"{TEMPLATES}/saved", json={**first, "template": "two"}).status_code == 202
     assert api("PUT", f"{TEMPLATES}/saved", json={**first, "template": "three"}).status_code == 409
     assert api("DELETE", f"{TEMPLATES}/saved", params={"version": first["version"]}).status_code == 409

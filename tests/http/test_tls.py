@@ -62,7 +62,7 @@ def test_who_comes_without_tls_is_told_so(node):
 def test_broken_certificate_keeps_the_old_one_and_says_so(node):
     first = (node.folder / "first.pem").read_text()
     use(node, "second", "first")
-    wait_until(lambda: "does not belong to cert_file" in node.text(), 10, "a word about the pair")
+    wait_until(lambda: "does not match cert_file" in node.text(), 10, "a word about the pair")
     assert certificate_of(node) == first
     (node.folder / "in-use.pem").write_text("torn")
     wait_until(lambda: "cert_file: cannot use" in node.text(), 10, "a word about the torn file")

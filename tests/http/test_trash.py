@@ -1,8 +1,8 @@
-"""Deleting a folder or dashboard is reversible, and restoring it never opens it to more people."""
+"""Deleting a folder or dashboard is reversible, and restoring it never gives more users access."""
 import uuid
 
 import pytest
-from alertscene import threshold_rule
+from alertscenario import threshold_rule
 from test_legacy_alerts import panel
 from test_sharing import client, member
 
@@ -76,7 +76,7 @@ def as_earlier_console(call, uid):
 
 
 @pytest.mark.parametrize("bring_back", [restore, post_from_trash, as_earlier_console])
-def test_a_dashboard_comes_back_whole(node, admin, viewer, uid, bring_back):
+def test_a_dashboard_is_restored_completely(node, admin, viewer, uid, bring_back):
     path = f"/api/dashboards/uid/{uid}"
     save(admin, uid)
     save(admin, uid, tags=["kept"], panels=[panel(1, f"Alert of {uid}")])
@@ -121,7 +121,7 @@ def test_a_new_dashboard_with_the_uid_inherits_nothing_and_hides_nothing(admin, 
     assert len(admin("GET", "/api/annotations", dashboardUID=uid)) == 1
 
 
-def test_a_folder_comes_back_with_its_contents_but_without_people_who_left(node, admin, viewer, uid):
+def test_a_folder_is_restored_with_its_contents_but_without_users_who_left(node, admin, viewer, uid):
     (stays, staying), (leaves, _) = person(node, admin, f"stays-{uid}"), person(node, admin, f"leaves-{uid}")
     team = admin("POST", "/api/teams", {"name": uid})["teamId"]
     folder(admin, uid, [{"userId": stays, "permission": 2}, {"userId": leaves, "permission": 1}, {"teamId": team, "permission": 1}])
@@ -146,7 +146,7 @@ def test_a_folder_comes_back_with_its_contents_but_without_people_who_left(node,
     viewer("GET", f"/api/dashboards/uid/d-{uid}", status=403)
 
 
-def test_a_dashboard_is_not_opened_by_the_loss_of_its_folder(admin, editor, viewer, uid):
+def test_losing_its_folder_does_not_expose_a_dashboard(admin, editor, viewer, uid):
     folder(admin, f"f-{uid}", [])
     folder(editor, f"older-{uid}")
     save(admin, uid, f"f-{uid}")
@@ -155,11 +155,11 @@ def test_a_dashboard_is_not_opened_by_the_loss_of_its_folder(admin, editor, view
     folder(editor, f"f-{uid}")
 
     assert in_trash(editor, uid) == []
-    assert "more people" in post_from_trash(admin, uid, 409)["message"]
+    assert "more users" in post_from_trash(admin, uid, 409)["message"]
     restore(admin, uid)
     assert admin("GET", f"/api/dashboards/uid/{uid}")["meta"]["folderUid"] == ""
-    for stranger in (viewer, editor):
-        stranger("GET", f"/api/dashboards/uid/{uid}", status=403)
+    for outsider in (viewer, editor):
+        outsider("GET", f"/api/dashboards/uid/{uid}", status=403)
 
 
 def test_a_dry_run_and_a_full_quota_restore_nothing(admin, uid):
@@ -172,7 +172,7 @@ def test_a_dry_run_and_a_full_quota_restore_nothing(admin, uid):
     assert len(in_trash(admin, uid)) == 1
 
 
-def test_a_hidden_library_panel_is_not_held_by_who_only_names_it(admin, editor, uid):
+def test_a_reference_by_a_user_without_access_does_not_block_deleting_a_library_panel(admin, editor, uid):
     folder(admin, uid, [])
     for name in (f"named-{uid}", f"placed-{uid}"):
         admin("POST", "/api/library-elements", {"uid": name, "name": name, "kind": 1, "folderUid": uid, "model": {"type": "text"}})

@@ -5,7 +5,7 @@ HUGE, NEGATIVE = 9223372036854775807, -1
 
 # method, path, body, status, words of the answer
 BODIES = [
-    ("POST", "/api/folders", {"title": 12}, 400, ["title", "text", "12"]),
+    ("POST", "/api/folders", {"title": 12}, 400, ["title", "string", "12"]),
     ("POST", "/api/folders", {"title": " "}, 400, ["title cannot be empty"]),
     ("POST", "/api/folders", {"title": "t", "uid": "a b"}, 400, ["uid contains illegal characters"]),
     ("POST", "/api/folders", {"title": "t", "uid": "x" * 41}, 400, ["uid too long"]),
@@ -18,14 +18,14 @@ BODIES = [
     ("POST", "/api/folders/kept/move", {"parentUid": "kept"}, 400, ["itself"]),
     ("POST", "/api/dashboards/db", {}, 400, ["dashboard", "an object"]),
     ("POST", "/api/dashboards/db", {"dashboard": "{}"}, 400, ["dashboard", "an object"]),
-    ("POST", "/api/dashboards/db", {"dashboard": {"title": 3}}, 400, ["dashboard.title", "text", "3"]),
+    ("POST", "/api/dashboards/db", {"dashboard": {"title": 3}}, 400, ["dashboard.title", "string", "3"]),
     ("POST", "/api/dashboards/db", {"dashboard": {"title": "t", "uid": 3}}, 400, ["dashboard.uid", "3"]),
     ("POST", "/api/dashboards/db", {"dashboard": {"title": "t", "id": "4"}}, 400, ["dashboard.id", "whole number"]),
     ("POST", "/api/dashboards/db", {"dashboard": {"title": "t", "id": HUGE}}, 404, ["not-found"]),
     ("POST", "/api/dashboards/db", {"dashboard": {"title": "t", "id": -5}}, 404, ["not-found"]),
     ("POST", "/api/dashboards/db", {"dashboard": {"title": "t", "version": "1"}}, 400, ["dashboard.version"]),
     ("POST", "/api/dashboards/db", {"dashboard": {"title": "t", "tags": "a"}}, 400, ["dashboard.tags", "a list"]),
-    ("POST", "/api/dashboards/db", {"dashboard": {"title": "t", "tags": [1]}}, 400, ["dashboard.tags", "texts"]),
+    ("POST", "/api/dashboards/db", {"dashboard": {"title": "t", "tags": [1]}}, 400, ["dashboard.tags", "strings"]),
     ("POST", "/api/dashboards/db", {"dashboard": {"title": "t"}, "folderId": "general"}, 400, ["folderId", "general"]),
     ("POST", "/api/dashboards/db", {"dashboard": {"title": "t"}, "folderUid": "nowhere"}, 400, ["Folder not found"]),
     ("POST", "/api/dashboards/db", {"dashboard": {"title": "t"}, "folderId": 987654}, 404, ["Folder not found"]),

@@ -1,4 +1,4 @@
-"""The preset server-only, installed under a prefix and packed for Debian."""
+"""The server-only preset, installed under a prefix and packaged for Debian."""
 import pathlib
 import re
 import subprocess
@@ -27,7 +27,7 @@ def test_a_node_needs_no_gui_library(prefix):
     assert re.findall(r"Qt6Gui|Qt6Widgets|libX11|libGL", run("ldd", prefix / "bin/metrics-dashboard-server")) == []
 
 
-def test_it_finds_its_settings_and_dashboards_and_an_upgrade_keeps_what_was_changed(prefix):
+def test_it_finds_its_settings_and_dashboards_and_an_upgrade_keeps_local_changes(prefix):
     ini = prefix / "etc/metrics-dashboard/metrics-dashboard.ini"
     ini.write_text(ini.read_text().replace(";admin_password =", f"admin_password = {PASSWORD}"))
     run("cmake", "--install", BUILD, "--prefix", prefix)
@@ -43,20 +43,29 @@ def test_it_finds_its_settings_and_dashboards_and_an_upgrade_keeps_what_was_chan
 
 @pytest.mark.parametrize("file", ["man/man1/metrics-dashboard-server.1", "bash-completion/completions/metrics-dashboard-server",
                                   "zsh/vendor-completions/_metrics-dashboard-server"])
-def test_manual_and_completions_know_every_command_and_option(prefix, file):
+def test_man_page_and_completions_list_every_command_and_option(prefix, file):
     commands, options = run(prefix / "bin/metrics-dashboard-server", "--help").split("Options:")
     words = " ".join(re.findall(r"^  (.{23})", commands, re.M)).split() + re.findall(r"--[a-z-]+", options)
     text = (prefix / "share" / file).read_text().replace("\\-", "-")
     assert len(words) > 15 and [word for word in words if word not in text] == []
 
 
-def test_the_notices_have_the_licences_of_what_the_browser_gets(prefix):
+def test_the_notices_have_the_licences_of_the_browser_dependencies(prefix):
     notices = (prefix / "share/doc/metrics-dashboard/NOTICE").read_text()
     for package in ("preact", "@preact/signals", "@preact/signals-core", "uplot", "yaml"):
         assert re.search(r"Copyright.*", (ROOT / "server/web/node_modules" / package / "LICENSE").read_text())[0] in notices
 
 
-def test_the_package_marks_every_file_of_etc_as_a_setting(tmp_path):
+def test_the_installed_manual_has_every_page_and_image_that_it_links_to(prefix):
+    top = (prefix / "share/doc/metrics-dashboard").resolve()
+    targets = {(page.parent / link).resolve().relative_to(top)
+               for page in top.rglob("*.md") for link in re.findall(r"\]\(([\w./-]+)[#)]", page.read_text())}
+    assert {"CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md"} <= set(map(str, targets))
+    sources = {"app", "server", "shared"}  # contributor pages also link to the source code, which is not installed
+    assert [target for target in targets if target.parts[0] not in sources and not (top / target).exists()] == []
+
+
+def test_the_package_marks_every_file_in_etc_as_a_conffile(tmp_path):
     run("cpack", "--config", BUILD / "CPackConfig.cmake", "-B", tmp_path)
     root = tmp_path / "root"
     run("dpkg-deb", "--raw-extract", next(tmp_path.glob("*.deb")), root)

@@ -1,4 +1,4 @@
-"""What is new or changed since the first release, with what is not committed yet. Older lines are left as they are."""
+"""Finds the lines that are new or changed since the first release, including uncommitted ones. Older lines are not checked."""
 import dataclasses
 import pathlib
 import re
@@ -6,7 +6,7 @@ import subprocess
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 BASE = "d130b21"
-TIDIED = "9cf4c7a4"  # clang-tidy found nothing up to here; move it on to a later commit that passed
+TIDIED = "9cf4c7a4"  # clang-tidy passed up to this commit; advance it to a later commit that passed
 
 
 @dataclasses.dataclass
@@ -26,13 +26,28 @@ def has_history(commit: str = BASE) -> bool:
     return subprocess.run(["git", "cat-file", "-e", commit], cwd=ROOT, capture_output=True).returncode == 0
 
 
+def ranges_in(difference: str) -> list[tuple[int, int]]:
+    hunks = [(int(first), int(count or 1)) for first, count in re.findall(r"^@@ \S+ \+(\d+),?(\d*)", difference, re.M)]
+    return [(first, first + count - 1) for first, count in hunks if count]
+
+
+def path_without_domain(path: str) -> str:
+    """The path of a feature's file at BASE. Git does not detect the move of a file that has also changed a lot."""
+    return re.sub(r"^server/features/[^/]+/(?=.*/)", "server/features/", path)
+
+
 def changes(*endings: str, since: str = BASE) -> dict[str, Change]:
-    """By path below the root."""
+    """The changes by path, relative to the repository root."""
     patterns = ["*" + ending for ending in endings]
     found = {path: Change(True, [(1, 10**6)]) for path in git("ls-files", "--others", "--exclude-standard", *patterns).splitlines()}
-    difference = git("diff", "--no-color", "--no-prefix", "--find-renames", "--diff-filter=d", "-U0", since, "--", *patterns)
+    difference = git("diff", "--no-color", "--no-prefix", "--find-renames", "-l0", "--diff-filter=d", "-U0", since, "--", *patterns)
+    existing = set(git("ls-tree", "-r", "--name-only", since).splitlines())
     for part in re.split(r"^diff --git ", difference, flags=re.M)[1:]:
-        hunks = [(int(first), int(count or 1)) for first, count in re.findall(r"^@@ \S+ \+(\d+),?(\d*)", part, re.M)]
-        if ranges := [(first, first + count - 1) for first, count in hunks if count]:
-            found[re.findall(r"^\+\+\+ (.*)", part, re.M)[0]] = Change("\n--- /dev/null\n" in part, ranges)
+        if not (ranges := ranges_in(part)):
+            continue
+        path, is_new = re.findall(r"^\+\+\+ (.*)", part, re.M)[0], "\n--- /dev/null\n" in part
+        if is_new and (former := path_without_domain(path)) in existing:
+            is_new, ranges = False, ranges_in(git("diff", "--no-color", "-U0", f"{since}:{former}", "--", path))
+        if ranges:
+            found[path] = Change(is_new, ranges)
     return found

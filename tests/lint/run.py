@@ -16,14 +16,14 @@ MAY_USE_JSON_DEFAULTS = (
     "delivery/", "routing/notificationdocument.cpp", "rules/alertruledefinition.cpp", "integrations/urltemplate.cpp",
     # responses of notification services
     "integrations/pushover.cpp", "integrations/serviceexchange.cpp", "integrations/slack.cpp", "integrations/telegram.cpp",
-    # accessors of the same name that return an error (YAML) or nothing (templates)
+    # accessors of the same name that return an error (YAML) or no value (templates)
     "files/", "import/", "templates/templateprint.cpp",
-    # checked by a BodyReader before
-    "rehearsal/rehearsalfeature.cpp")
+    # already validated by a BodyReader
+    "backtest/backtestfeature.cpp")
 
 
 def complaints(*commands: list) -> list[str]:
-    """What those commands say that fail."""
+    """Runs the commands, and returns the output of those that fail."""
     def one(command: list) -> str:
         done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, errors="replace")
         return done.stdout + done.stderr + f"{command[0]} ended with {done.returncode}" if done.returncode else ""
@@ -33,10 +33,10 @@ def complaints(*commands: list) -> list[str]:
 
 
 def on_changed_lines(command: list, changed: dict[str, Change]) -> list[str]:
-    """For a linter that writes `path:line:…` and reads whole files."""
-    said = complaints([*command, *changed])
-    found = list(re.finditer(r"^([^\s:]+):(\d+):.*", "\n".join(said), re.M))
-    return [one[0] for one in found if one[1] in changed and changed[one[1]].has(int(one[2]))] if found else said
+    """Runs a linter that checks whole files and prints `path:line:…`, and keeps the findings on changed lines."""
+    output = complaints([*command, *changed])
+    found = list(re.finditer(r"^([^\s:]+):(\d+):.*", "\n".join(output), re.M))
+    return [one[0] for one in found if one[1] in changed and changed[one[1]].has(int(one[2]))] if found else output
 
 
 def clang_format(fix: bool) -> list[str]:
@@ -46,19 +46,19 @@ def clang_format(fix: bool) -> list[str]:
 
 
 def prettier(fix: bool) -> list[str]:
-    """New files only: it cannot keep to lines."""
-    paths = [path for path, change in changes(".ts", ".tsx", ".mjs").items() if change.is_new and not path.startswith("translations/")]
+    """Checks new files only, because Prettier cannot be limited to line ranges."""
+    paths = [path for path, change in changes(".ts", ".tsx", ".mjs", ".css").items() if change.is_new and not path.startswith("translations/")]
     return complaints([NODE_TOOLS / "prettier", "--config", "tests/lint/prettier.json", "--write" if fix else "--check", *paths])
 
 
 def tidy(_: bool) -> list[str]:
-    """All new code takes it a quarter of an hour, so it leaves out what it has passed with the same checks."""
+    """Checking all new code takes a quarter of an hour, so code that has already passed with the same checks is skipped."""
     reads_all = not has_history(TIDIED) or changes(".clang-tidy", since=TIDIED)
     return clang_tidy(changes(".cpp", ".h", since=BASE if reads_all else TIDIED))
 
 
 def json_defaults(_: bool) -> list[str]:
-    """`value["x"].integer()` is 0 for "90" and for "soon". In alerting, only what no user has written may be read that way."""
+    """`value["x"].integer()` is 0 for "90" and for "soon". Alerting code must not read user input that way."""
     lines = git("grep", "--untracked", "-nE", r"\]\.(number|integer|boolean)\(", "--", "server/features/alerting").splitlines()
     return [f"{line}\nRead it with BodyReader, asNumber() or asBoolean()." for line in lines
             if not line.removeprefix("server/features/alerting/").startswith(MAY_USE_JSON_DEFAULTS)]

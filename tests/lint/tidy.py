@@ -1,4 +1,5 @@
-"""clang-tidy on changed files, many as one: a run spends six seconds in the headers of libraries, and a fraction of one in a file of ours."""
+"""Runs clang-tidy on changed files in batches. A run spends six seconds on library headers, and a fraction of a second on each project
+file."""
 import concurrent.futures
 import dataclasses
 import json
@@ -19,7 +20,7 @@ DEFINITION = re.compile(r"^(?:(?:struct|class|enum class) (\w+)\b(?!:)|[A-Za-z][
 
 @dataclasses.dataclass
 class Batch:
-    """Files of one part of the tree, no two of which call something of their own by the same name."""
+    """Files from one part of the tree whose file-local names do not collide."""
     top: str
     sources: list[pathlib.Path] = dataclasses.field(default_factory=list)
     names: set[str] = dataclasses.field(default_factory=set)
@@ -33,7 +34,7 @@ def sources_of(unit: pathlib.Path) -> list[pathlib.Path]:
 
 
 def flags_of(command: str) -> list[str]:
-    """Those that say what the code means; GCC's others are not clang's."""
+    """The flags that affect the meaning of the code. Clang does not support all of GCC's other flags."""
     return [word for word in shlex.split(command.replace("-isystem ", "-isystem")) if word.startswith(("-D", "-I", "-std", "-isystem"))]
 
 
@@ -62,7 +63,7 @@ def batches_of(sources: list[pathlib.Path]) -> list[Batch]:
 
 
 def findings_in(sources: list[pathlib.Path], flags: dict[pathlib.Path, list[str]], line_filter: str) -> list[str]:
-    with tempfile.TemporaryDirectory(dir=ROOT / "build") as folder:  # below .clang-tidy
+    with tempfile.TemporaryDirectory(dir=ROOT / "build") as folder:  # inside the tree, so that .clang-tidy applies
         batch, options = pathlib.Path(folder, "batch.cpp"), pathlib.Path(folder, "options")
         before = f'#include "{ROOT}/tests/support/testclass.h"\n' if any(path.name.startswith("tst_") for path in sources) else ""
         batch.write_text(before + "".join(f'#include "{path}"\n' for path in sources))

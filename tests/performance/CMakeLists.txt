@@ -7,7 +7,7 @@ target_precompile_headers(bench_panels REUSE_FROM mdash_base)
 
 if(MDASH_CONSOLE)
     add_executable(bench_console bench_console.cpp)
-    target_link_libraries(bench_console PRIVATE mdash_console_desk)
+    target_link_libraries(bench_console PRIVATE mdash_console_windows)
     target_compile_definitions(bench_console PRIVATE MDASH_VERSION="${PROJECT_VERSION}")
     target_precompile_headers(bench_console REUSE_FROM mdash_base)
 endif()

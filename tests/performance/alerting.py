@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""What alerting costs and how quick it is, on real nodes of the release preset (MDASH_SERVER names another). Each part takes minutes."""
+"""Measures the cost and latency of alerting on real nodes (MDASH_SERVER, default: the release preset). Each part takes minutes."""
 import argparse
 import datetime
 import pathlib
@@ -10,7 +10,7 @@ import threading
 import time
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "support"))
-from alertscene import AlertScene, threshold_rule
+from alertscenario import AlertScenario, threshold_rule
 from cluster import Cluster, own_database_server
 from http_requests import cpu_seconds
 from metrics import metric
@@ -32,33 +32,33 @@ def timed(call):
     return call(), time.monotonic() - begin
 
 
-def asking(name, model, **more):
+def rule_with_query(name, model, **more):
     rule = threshold_rule(name, **more)
     rule["data"][0]["model"] = model
     return rule
 
 
-def rehearse_a_week(scene):
+def backtest_a_week(scenario):
     for kind in ("instant", "range"):
-        rule = asking("daily", {"expr": "vector(time() % 86400)", kind: True}, above=80_000)
+        rule = rule_with_query("daily", {"expr": "vector(time() % 86400)", kind: True}, above=80_000)
         body = {"from": "now-7d", "rule": rule, "intervalSeconds": 60}
-        report, seconds = timed(lambda body=body: scene.call("POST", "/api/alerting/rehearse", body))
+        report, seconds = timed(lambda body=body: scenario.call("POST", "/api/alerting/rehearse", body))
         print(f"rehearsal of 7 days at 1 min, {kind} query: {seconds:.2f} s, {report['queries']} queries, {len(report['after'])} messages")
 
 
-def evaluate_many(scene):
+def evaluate_many(scenario):
     for group in range(500):
-        rules = [asking(f"r{number}", {"expr": f"vector(-{number})", "instant": True}) for number in range(group * 20, group * 20 + 20)]
-        scene.put_rules(rules, f"g{group}", interval=60)
+        rules = [rule_with_query(f"r{number}", {"expr": f"vector(-{number})", "instant": True}) for number in range(group * 20, group * 20 + 20)]
+        scenario.put_rules(rules, f"g{group}", interval=60)
     time.sleep(30)
-    node, lateness = scene.node, []
+    node, lateness = scenario.node, []
     cpu, done = cpu_seconds(node.process.pid), metric(node, "md_alert_evaluations_total")
     for _ in range(60):
         time.sleep(1)
         lateness.append(metric(node, "md_alert_behind_seconds"))
     cpu, done = cpu_seconds(node.process.pid) - cpu, metric(node, "md_alert_evaluations_total") - done
     print(f"10,000 rules at 60 s: {cpu / 60:.3f} core, {cpu / done * 1e6:.0f} µs for each of {done:.0f}, p99 late {p99(lateness):.2f} s")
-    pages = [timed(lambda: scene.call("GET", "/api/alerting/rules", offset=5_000))[1] for _ in range(9)]
+    pages = [timed(lambda: scenario.call("GET", "/api/alerting/rules", offset=5_000))[1] for _ in range(9)]
     print(f"a page of their list: {statistics.median(pages) * 1e3:.0f} ms, the first {pages[0] * 1e3:.0f} ms")
 
 
@@ -67,9 +67,9 @@ def one_node(folder):
     with empty_prometheus(folder) as url:
         node = Node().start()
         try:
-            scene = AlertScene(node, None, prom=url)
-            rehearse_a_week(scene)
-            evaluate_many(scene)
+            scenario = AlertScenario(node, None, prom=url)
+            backtest_a_week(scenario)
+            evaluate_many(scenario)
         finally:
             node.remove()
 
@@ -77,30 +77,30 @@ def one_node(folder):
 def follow_shards(cluster):
     first, second, witness = cluster.nodes
 
-    def holders():
+    def owners():
         return {group["node"] for group in witness.api()("GET", "/api/alerting/shards").json()["groups"]}
     ending = threading.Thread(target=first.stop)
     ending.start()
-    print(f"hand-over: {wait_until(lambda: not holders() & {'', first.name}, 30, 'hand-over'):.2f} s")
+    print(f"hand-over: {wait_until(lambda: not owners() & {'', first.name}, 30, 'hand-over'):.2f} s")
     ending.join()
     second.kill()
-    print(f"take-over: {wait_until(lambda: holders() == {witness.name}, 30, 'take-over'):.1f} s")
+    print(f"take-over: {wait_until(lambda: owners() == {witness.name}, 30, 'take-over'):.1f} s")
 
 
 def three_nodes(folder, database, mode):
-    """200 rules every 10 s that begin to fire together, each with a message of its own."""
+    """200 rules, evaluated every 10 s, that start firing together. Each has its own notification."""
     names, settings = [f"r{number}" for number in range(200)], {"unified_alerting.evaluation_mode": mode}
     counting = ["-c", "shared_preload_libraries=pg_stat_statements"] if database == "postgres" else []
     with own_database_server(database, counting) as server, Cluster(server, balancer=None, settings=settings) as cluster, \
             ScriptedPrometheus() as source, Receiver(folder / "receiver") as receiver:
         source.set(**dict.fromkeys(names, 0))
-        scene = AlertScene(cluster.nodes[0], receiver, prom=source.url)
-        scene.configure({"all": [{}]}, [{"group_wait": "1s", "group_interval": "5m"}])
+        scenario = AlertScenario(cluster.nodes[0], receiver, prom=source.url)
+        scenario.configure({"all": [{}]}, [{"group_wait": "1s", "group_interval": "5m"}])
         for first in range(0, 200, 5):
-            scene.put_rules([threshold_rule(name) for name in names[first:first + 5]], f"g{first}")
+            scenario.put_rules([threshold_rule(name) for name in names[first:first + 5]], f"g{first}")
         known = wait_until(lambda: all(metric(node, "grafana_alerting_schedule_alert_rules") == 200 for node in cluster.nodes), 9, "rules")
         print(f"an edit is on all nodes after {known:.1f} s")
-        time.sleep(75)  # shards have settled
+        time.sleep(75)  # until the shards are balanced
 
         def totals():
             statements = server.sql(STATEMENTS[database], cluster.database)[-1][-1]

@@ -1,10 +1,10 @@
-// The console's figures; measure_console.py starts it with a node. Work is counted in CPU time, which other programs do not lengthen.
-//   bench_console NODE PASSWORD IDLE_SECONDS WALK_SECONDS
-#include "desk.h"
+// Console benchmark. measure_console.py starts it with a node. Work is measured in CPU time, which other processes do not affect.
+// Usage: bench_console NODE PASSWORD IDLE_SECONDS WALK_SECONDS
 #include "pagelist.h"
 #include "widgets/consolestyle.h"
 #include "widgets/filterbar.h"
 #include "widgets/rowsview.h"
+#include "windowmanager.h"
 
 #include <QApplication>
 #include <QElapsedTimer>
@@ -43,20 +43,20 @@ double costOf(const std::function<void()> &work)
     return cpuMs() - before;
 }
 
-/// Runs the event loop for @p span or until @p isOver; returns its longest turn.
+/// Runs the event loop for @p span or until @p isOver. Returns its longest iteration.
 double pass(std::chrono::milliseconds span, const std::function<bool()> &isOver = {})
 {
     QTimer end;
     end.setSingleShot(true);
     end.start(span);
-    double longest = 0;
+    double maxLength = 0;
     while (end.isActive() && !(isOver && isOver())) {
-        longest = std::max(longest, costOf([] {
-                               QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
-                               QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
-                           }));
+        maxLength = std::max(maxLength, costOf([] {
+                                 QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
+                                 QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
+                             }));
     }
-    return longest;
+    return maxLength;
 }
 
 void measureRows()
@@ -98,7 +98,7 @@ void measureRows()
 
 void measureIdle(std::chrono::seconds span)
 {
-    pass(8s); // the other pages are made, and the first round of badges is asked for
+    pass(8s); // the other pages are created, and the first badges are fetched
     QElapsedTimer wall;
     wall.start();
     const double before = cpuMs(CLOCK_PROCESS_CPUTIME_ID);
@@ -107,14 +107,14 @@ void measureIdle(std::chrono::seconds span)
                 100 * (cpuMs(CLOCK_PROCESS_CPUTIME_ID) - before) / static_cast<double>(wall.elapsed()), residentMb());
 }
 
-/// What a person does on a page, each in a turn of its own.
+/// A user's actions on a page. Each runs in its own event loop iteration.
 std::vector<std::function<void()>> stepsOn(MainWindow &window, const QString &id, int round)
 {
-    const auto inTable = [&window, id](const std::function<void(RowsView &)> &act) {
-        return [&window, id, act] {
+    const auto inTable = [&window, id](const std::function<void(RowsView &)> &action) {
+        return [&window, id, action] {
             const QList<RowsView *> views = window.page(id)->findChildren<RowsView *>();
             if (const auto seen = std::ranges::find_if(views, &QWidget::isVisible); seen != views.end())
-                act(**seen);
+                action(**seen);
         };
     };
     const auto filter = [&window, id](const QString &text) {
@@ -134,18 +134,18 @@ std::vector<std::function<void()>> stepsOn(MainWindow &window, const QString &id
 
 void measureWalk(MainWindow &window, std::chrono::seconds span)
 {
-    QHash<QString, double> longest;
+    QHash<QString, double> maxLength;
     const QDeadlineTimer end(span);
     for (int round = 0; round == 0 || !end.hasExpired(); ++round) {
         for (const QString &id : pageIds()) {
             for (const auto &step : stepsOn(window, id, round)) {
-                const double act = costOf(step);
-                longest[id] = std::max({longest[id], act, pass(300ms)});
+                const double action = costOf(step);
+                maxLength[id] = std::max({maxLength[id], action, pass(300ms)});
             }
         }
     }
     for (const QString &id : pageIds())
-        std::printf("longest stall on %s: %.0f ms\n", qPrintable(id), longest[id]);
+        std::printf("longest stall on %s: %.0f ms\n", qPrintable(id), maxLength[id]);
     std::printf("after the walk: %.0f MB\n", residentMb());
 }
 
@@ -167,23 +167,23 @@ int main(int argc, char *argv[])
 
     QElapsedTimer wall;
     wall.start();
-    Desk desk({.profile = profiles[0].name, .credentials = admin}, folder.path());
-    OpenCluster *first = desk.start().value_or(nullptr);
+    WindowManager windowManager({.profile = profiles[0].name, .credentials = admin}, folder.path());
+    OpenCluster *first = windowManager.start().value_or(nullptr);
     if (!first)
         qFatal("the profile was not opened");
-    const auto isThere = [&page = first->window().shelf().page({})] { return page.progress() == Page::Progress::Ready; };
-    pass(30s, isThere);
-    if (!isThere())
+    const auto exists = [&page = first->window().pageRegistry().page({})] { return page.progress() == Page::Progress::Ready; };
+    pass(30s, exists);
+    if (!exists())
         qFatal("the first page did not come");
     QCoreApplication::processEvents();
     std::printf("first page: %lld ms by the clock; %.0f ms of CPU since the program began\n", wall.elapsed(),
                 cpuMs(CLOCK_PROCESS_CPUTIME_ID));
 
-    desk.open(profiles[1], admin);
-    desk.open(profiles[2], admin);
-    desk.open(profiles[0], {});
+    windowManager.open(profiles[1], admin);
+    windowManager.open(profiles[2], admin);
+    windowManager.open(profiles[0], {});
     measureIdle(std::chrono::seconds(arguments[3].toInt()));
     measureWalk(first->window(), std::chrono::seconds(arguments[4].toInt()));
-    desk.signOut();
+    windowManager.signOut();
     measureRows();
 }

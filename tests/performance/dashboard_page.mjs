@@ -1,5 +1,5 @@
-// The longest task of the browser's main thread while large dashboards are opened and scrolled. Arguments choose among them by name.
-// Takes MDASH_SERVER and MDASH_WEB_DIST as the browser tests do.
+// Measures the longest main-thread task while large dashboards are opened and scrolled. Arguments select dashboards by name.
+// Uses MDASH_SERVER and MDASH_WEB_DIST as the browser tests do.
 import { longestTask } from '../web/longesttask.mjs'
 import { startNode } from '../web/node.mjs'
 import { launch, open, picture, ready } from '../web/support.mjs'
@@ -25,7 +25,7 @@ const DASHBOARDS = {
 
 const said = ({ clock, processor }) => `${Math.round(clock)} ms (processor ${Math.round(processor)} ms)`
 
-/** Over the first hundred panels, each drawn before the next comes. */
+/** Scrolls over the first hundred panels, and waits for each to be drawn. */
 async function scroll() {
   for (const section of [...document.querySelectorAll('section[data-key]')].slice(0, 100)) {
     const isBelow = () => section.getBoundingClientRect().bottom > innerHeight
@@ -43,7 +43,7 @@ try {
   await post('datasources', { name: 'test', type: 'grafana-testdata-datasource', access: 'proxy', isDefault: true })
   for (const uid of process.argv.length > 2 ? process.argv.slice(2) : Object.keys(DASHBOARDS)) {
     await post('dashboards/db', { dashboard: { uid, title: uid, schemaVersion: 39, ...DASHBOARDS[uid] } })
-    // A tab of its own: else taking down the dashboard before counts as a task of opening this one.
+    // Use a new tab. Otherwise unmounting the previous dashboard counts towards opening this one.
     const page = await context.newPage()
     await page.goto(`${node.url}/dashboards`)
     await ready(page, 'dashboards')

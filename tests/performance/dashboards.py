@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
-"""Time of a picture of 10 lines with 1,000 points, and saves a second in one organisation with a database 1 ms away each way."""
+"""Measures the time to render an image of 10 lines with 1,000 points, and the saves per second in one organisation with 1 ms of database
+latency each way."""
 import concurrent.futures
 import pathlib
 import statistics
@@ -15,18 +16,18 @@ from node import Node  # noqa: E402
 WRITERS, SAVES = 4, 600
 
 
-def picture_seconds(api) -> list[float]:
+def render_seconds(api) -> list[float]:
     api("POST", "/api/datasources", json={"uid": "test", "name": "test", "type": "testdata", "access": "proxy"})
     panel = {"id": 1, "type": "timeseries", "datasource": {"uid": "test"}, "maxDataPoints": 1000,
              "fieldConfig": {"defaults": {"custom": {"lineWidth": 2, "fillOpacity": 10}}},
              "targets": [{"refId": "A", "scenarioId": "random_walk", "seriesCount": 10}]}
     api("POST", "/api/dashboards/db", json={"dashboard": {"uid": "lines", "title": "Lines", "panels": [panel]}})
-    answers = [api("GET", "/render/d-solo/lines?panelId=1&width=1000&height=500&from=now-1000s") for _ in range(21)]
-    assert all(answer.ok for answer in answers)
-    return [answer.elapsed.total_seconds() for answer in answers]
+    responses = [api("GET", "/render/d-solo/lines?panelId=1&width=1000&height=500&from=now-1000s") for _ in range(21)]
+    assert all(response.ok for response in responses)
+    return [response.elapsed.total_seconds() for response in responses]
 
 
-def saves_a_second(kind: str, pipelining: str) -> float:
+def saves_per_second(kind: str, pipelining: str) -> float:
     settings = {"database.pipelining": pipelining}
     with own_database_server(kind) as server, FaultProxy(server.port) as proxy, Cluster(server, 1, None, settings, proxy.port) as cluster:
         person = cluster.person()
@@ -40,12 +41,12 @@ def saves_a_second(kind: str, pipelining: str) -> float:
 def main() -> None:
     node = Node().start()
     try:
-        first, *warm = picture_seconds(node.api())
+        first, *warm = render_seconds(node.api())
     finally:
         node.remove()
     print(f"picture: first {first * 1000:.0f} ms, then {statistics.median(warm) * 1000:.0f} ms")
     for kind in ("postgres", "mysql"):
-        print(f"{kind}: {saves_a_second(kind, 'true'):.0f} saves a second, without pipelining {saves_a_second(kind, 'false'):.0f}")
+        print(f"{kind}: {saves_per_second(kind, 'true'):.0f} saves a second, without pipelining {saves_per_second(kind, 'false'):.0f}")
 
 
 if __name__ == "__main__":

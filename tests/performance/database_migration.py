@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
-"""Moves a filled database while four people save as fast as they can: how long it takes, the longest time without an acknowledged
-save, and how many of those are lost."""
+"""Migrates a filled database while four users save as fast as they can. Reports the duration, the longest time without an acknowledged
+save, and how many acknowledged saves were lost."""
 import argparse
 import concurrent.futures
 import contextlib
@@ -22,7 +22,7 @@ PANELS = [{"id": n, "type": "timeseries", "title": f"Panel {n}", "description": 
 
 
 def save_while(node, cookies, uids):
-    """(uid, when it was acknowledged) of those that were."""
+    """Returns (uid, time of acknowledgement) for each acknowledged save."""
     saved = []
     with requests.Session() as session:
         for uid in uids:

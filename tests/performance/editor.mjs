@@ -1,5 +1,5 @@
-// The editor with 100 charts: the longest tasks while they scroll and one is dragged, and how soon a changed option is drawn.
-// Takes MDASH_SERVER and MDASH_WEB_DIST as the browser tests do.
+// Measures the editor with 100 charts: the longest tasks during scrolling and dragging, and the time to draw a changed option.
+// Uses MDASH_SERVER and MDASH_WEB_DIST as the browser tests do.
 import { longestTask } from '../web/longesttask.mjs'
 import { startNode } from '../web/node.mjs'
 import { launch, open } from '../web/support.mjs'

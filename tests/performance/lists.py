@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
-"""Median time of lists and searches with 10,000 dashboards, 10,000 users and 1,000 teams, as a multiple of that with 100 of each.
+"""Median time of lists and searches with 10,000 dashboards, 10,000 users and 1,000 teams, relative to the time with 100 of each.
 
-Starts two nodes of the release preset (MDASH_SERVER names another), each on a database of its own, and asks them in turn. Both
-give answers of the same length. Rows are written by SQL, since 10,000 passwords take minutes to hash. Ends with 1 if a multiple is
+Starts two nodes (MDASH_SERVER, default: the release preset), each with its own database, and queries them in turn. Their responses
+have the same length. Rows are inserted with SQL, because hashing 10,000 passwords takes minutes. Exits with status 1 if a ratio is
 above 2."""
 import argparse
 import contextlib
@@ -21,7 +21,7 @@ from node import PASSWORD, Node  # noqa: E402
 
 LIMIT = 2
 # {number} and {word} change with each request: the first finds one row, the second all.
-OF_ADMIN = [
+ADMIN_PATHS = [
     "/api/users/search?perpage=50",
     "/api/users/search?perpage=50&page={last}",
     "/api/users/search?perpage=50&query={number}",
@@ -48,11 +48,11 @@ OF_ADMIN = [
     "/api/access-control/dashboards/d{number}",
     "/api/teams/2/usage",
 ]
-# He has no role, and sees one folder through a team.
-OF_MEMBER = ["/api/search?limit=50", "/api/search?query={number}", "/api/dashboards/tags", "/api/frontend/session"]
+# The member has no role, and sees one folder through a team.
+MEMBER_PATHS = ["/api/search?limit=50", "/api/search?query={number}", "/api/dashboards/tags", "/api/frontend/session"]
 
 
-def people_rows(users, teams):
+def user_rows(users, teams):
     people = ",".join(f"('u{n}','person{n:05}','person{n:05}@example.org','Person {n:05}',1,0,0,0,'',0,1,1)" for n in range(users))
     crews = ",".join(f"('t{n}',1,'team{n:05}','',1,1)" for n in range(teams))
     members = ",".join(f"(1,{team + 1},{(team * 10 + n) % users + 2},0,1)" for team in range(teams) for n in range(10))
@@ -66,7 +66,8 @@ def people_rows(users, teams):
 
 
 def content_rows(count):
-    """Fifty folders; the first has twenty dashboards. Each dashboard is given to a user, and each team but the first has one."""
+    """Fifty folders, the first with twenty dashboards. Each dashboard grants a permission to a user, and each team except the first has
+    one."""
     folders = ",".join(f"(1,'f{n}','','Folder {n}','',1,9,1,1,1,1)" for n in range(1, 51))
     places = [(1, "rare") if n >= count - 20 else (2 + n % 49, f"tag{n % 7}") for n in range(count)]
     boards = ",".join(f"""(1,'d{n:05}','f{folder}','Service {n:05} overview','["{tag}"]',1,9,1,1,1,1)"""
@@ -114,9 +115,9 @@ def timer_of(node, login, users):
         target = path.format(last=users // 50, number=f"{turn % 100:05}", word=("person", "example")[turn % 2])
         began = time.perf_counter()
         connection.request("GET", target, headers=headers)
-        answer = connection.getresponse()
-        body = answer.read()
-        assert answer.status == 200, body
+        response = connection.getresponse()
+        body = response.read()
+        assert response.status == 200, body
         return (time.perf_counter() - began) * 1000
 
     return milliseconds
@@ -134,10 +135,10 @@ def main():
             url = server.url(server.make_database()) if server else ""
             node = Node(url)
             ending.callback(node.remove)
-            run_sql(node.start(), url, people_rows(users, teams) + content_rows(users))
+            run_sql(node.start(), url, user_rows(users, teams) + content_rows(users))
             add_member(node)
             timers.append({login: timer_of(node, login, users) for login in ("admin", "member")})
-        for login, path in [("admin", each) for each in OF_ADMIN] + [("member", each) for each in OF_MEMBER]:
+        for login, path in [("admin", each) for each in ADMIN_PATHS] + [("member", each) for each in MEMBER_PATHS]:
             times = [[timer[login](path, turn) for timer in timers] for turn in range(options.turns)]
             few, many = (statistics.median(column) for column in zip(*times, strict=True))
             print(f"{login:7}{path:52} {few:6.2f} ms {many:6.2f} ms {many / few:5.2f} x   first {times[0][1]:6.1f} ms")

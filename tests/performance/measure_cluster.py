@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Measures what users notice of a cluster of three nodes behind HAProxy: the figures of docs/high-availability.md.
+"""Measures what users notice of a cluster of three nodes behind HAProxy: the figures of docs/reference/performance.md.
 
     measure_cluster.py [--database postgres|mysql] [--people 20] [--rounds 5] [HARM …]
 

@@ -1,6 +1,6 @@
 #!/usr/bin/python3
-"""The console's figures (docs/console.md): starts a node with some content, and bench_console against it. Without a screen, unless
-QT_QPA_PLATFORM says otherwise."""
+"""Measures the console for docs/reference/performance.md. Starts a node with some content and runs bench_console against it. Runs
+headless unless QT_QPA_PLATFORM is set."""
 import argparse
 import os
 import pathlib
@@ -18,7 +18,7 @@ def fill(node, count):
     account = api("POST", "/api/serviceaccounts", json={"name": "filling", "role": "Admin"}).json()
     token = api("POST", f"/api/serviceaccounts/{account['id']}/tokens", json={"name": "filling"}).json()["key"]
 
-    def sign(request):  # spares hashing a password each time
+    def sign(request):  # avoids hashing a password for each request
         request.headers["Authorization"] = f"Bearer {token}"
         return request
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Measures when a node knows what another one saved: a figure of docs/high-availability.md.
+"""Measures when a node knows what another one saved.
 
     measure_events.py [--database postgres|mysql] [--saves 200]
 

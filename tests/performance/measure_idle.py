@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Counts what idle nodes ask their database, as the server's own log of statements has it: a figure of docs/high-availability.md.
+"""Counts what idle nodes ask their database, as the server's own log of statements has it.
 
     measure_idle.py [--database postgres|mysql] [--seconds 60] [--each] [NODES …]
 

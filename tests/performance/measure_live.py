@@ -1,11 +1,11 @@
 #!/usr/bin/env python3
-"""Measures live messages: figures of docs/live.md.
+"""Measures live messages for docs/reference/performance.md.
 
     measure_live.py [postgres] [redis] [polling] [sockets] [--messages 300] [--sockets 5000]
 
-postgres, redis (on MariaDB) and polling (MariaDB alone): one node is given a broadcast at random moments, and a socket at another one
-waits for it; the time runs from before the request. sockets: what a node's resident memory grows by for each connection that has
-subscribed a dashboard. The node is MDASH_SERVER, by default that of the release preset.
+postgres, redis (on MariaDB) and polling (MariaDB alone) measure latency. One node receives a broadcast at random times, and a socket
+on another node waits for it. The time starts before the request. sockets measures the growth of a node's resident memory for each
+connection that is subscribed to a dashboard. MDASH_SERVER names the node (default: the release preset's).
 """
 import argparse
 import contextlib
@@ -61,8 +61,8 @@ def measure_delay(way, count):
           own_database_server("postgres" if way == "postgres" else "mysql") as server,
           Cluster(server, 2, balancer=None, settings=settings) as cluster):
         seconds = delays(cluster, count)
-    p50, p99, most = (seconds[min(count - 1, int(share * count))] * 1000 for share in (0.5, 0.99, 1))
-    print(f"{way}: {count} messages seen after p50 {p50:.0f} ms, p99 {p99:.0f} ms, max {most:.0f} ms")
+    p50, p99, maximum = (seconds[min(count - 1, int(share * count))] * 1000 for share in (0.5, 0.99, 1))
+    print(f"{way}: {count} messages seen after p50 {p50:.0f} ms, p99 {p99:.0f} ms, max {maximum:.0f} ms")
 
 
 def resident_bytes(node):
@@ -71,8 +71,8 @@ def resident_bytes(node):
 
 def measure_memory(count):
     warm = 20
-    _, most = resource.getrlimit(resource.RLIMIT_NOFILE)
-    resource.setrlimit(resource.RLIMIT_NOFILE, (most, most))
+    _, maximum = resource.getrlimit(resource.RLIMIT_NOFILE)
+    resource.setrlimit(resource.RLIMIT_NOFILE, (maximum, maximum))
     node = Node(settings={"live.max_connections": "-1", "server.trusted_proxies": "127.0.0.1"})
     with contextlib.ExitStack() as ends:
         ends.callback(node.remove)

@@ -15,7 +15,7 @@ function endsInGrafana(context, { text, now, zone, weekStart, fiscalStart }) {
   return ends.map((end) => end.toISOString())
 }
 
-test('the vectors that server and browser share are what Grafana computes', (context) => {
+test('the vectors that server and browser share match Grafana', (context) => {
   const { math } = JSON.parse(readFileSync(new URL('../vectors/times.json', import.meta.url), 'utf8'))
   assert.ok(math.length > 0)
   for (const one of math) assert.deepEqual([one.from, one.to], endsInGrafana(context, one), JSON.stringify(one))

@@ -84,7 +84,7 @@ test('values are shown by their type, unit and decimals', async () => {
     await compareTable(defaults, [], MIXED)
 })
 
-test('the first mapping that fits counts, and those of an override come first', async () => {
+test('the first matching value mapping applies, and those of an override come first', async () => {
   const result = { text: 'mapped', color: 'purple' }
   const values = { type: 'value', options: { 0: { text: '' }, 1: { text: 'one' }, idle: { color: 'yellow' }, false: { text: 'off' } } }
   const others = [
@@ -103,7 +103,7 @@ test('the first mapping that fits counts, and those of an override come first', 
   await compareTable({ mappings: [values] }, [rule('byName', 'number', { mappings: null })], MIXED)
 })
 
-test('thresholds are passed in their stored order', async () => {
+test('thresholds are applied in their stored order', async () => {
   const fields = [numbers('low', [-5, 0, 20, 40, 60]), numbers('high', [70, 100, 150, 300, 300]), numbers('flat', [9, 9, 9, 9, 9])]
   const lists = [
     steps(['orange', 20], ['red', 60]),

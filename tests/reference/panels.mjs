@@ -1,4 +1,4 @@
-// What Grafana's application does around `@grafana/data` to show a panel, and the same parts of a node's view.
+// Reproduces how Grafana uses `@grafana/data` to show a panel, and extracts the same parts from a node's view.
 import { createRequire } from 'node:module'
 import { data } from './grafana.mjs'
 import { TO } from './kit.mjs'
@@ -10,7 +10,7 @@ globalThis.window ??= {} // the library looks for a running scene there
 globalThis.navigator ??= { languages: ['en-US'] }
 const { firstValueFrom } = createRequire(import.meta.url)('rxjs')
 
-/** A theme in which every colour stays its name. */
+/** A theme that maps every colour to its own name. */
 const theme = data.createTheme()
 theme.visualization.getColorByName = (name) => name
 

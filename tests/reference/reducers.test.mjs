@@ -21,7 +21,7 @@ const COLUMNS = {
   infinity: [3, Infinity],
 }
 
-/** Where we differ on purpose: see docs/differences-from-grafana.md. */
+/** Intentional differences: see docs/get-started/differences-from-grafana.md. */
 function differsOnPurpose(reducer, values) {
   const present = values.filter((value) => value !== null && !Number.isNaN(value))
   if (reducer === 'delta') return present.some((value, row) => value < present[row - 1])
@@ -30,7 +30,7 @@ function differsOnPurpose(reducer, values) {
 }
 
 for (const [name, values] of Object.entries(COLUMNS))
-  test(`every reducer gives Grafana's value for ${name}`, async () => {
+  test(`every reducer returns Grafana's value for ${name}`, async () => {
     const calcs = data.fieldReducers.list().flatMap(({ id }) => (differsOnPurpose(id, values) ? [] : [id]))
     const [frames, fieldConfig] = [[{ refId: 'A', fields: [numbers('n', values)] }], { defaults: { decimals: 5 } }]
     const { view } = await preview({ type: 'stat', options: { reduceOptions: { calcs } }, fieldConfig, ...queriesReturning(frames) })

@@ -1,4 +1,4 @@
-// Units. `MDASH_RECORD=1` writes Grafana's texts into tests/vectors/units.json, which binds the C++ and the TypeScript code.
+// Units. `MDASH_RECORD=1` writes Grafana's output to tests/vectors/units.json, which the C++ and TypeScript tests check against.
 import assert from 'node:assert/strict'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { test } from 'node:test'
@@ -24,10 +24,10 @@ const CUSTOM = [
 const FINANCIAL = ['currency:financial:£', 'currency:financial:kr:suffix']
 const DATES = ['time:dddd, Do MMMM YYYY kk:mm:ss.SS', 'time:GGGG-[W]WW-E gggg wo dd d Qo DDD']
 
-/** Which space stands before AM depends on the ICU of Node. */
+/** The kind of space before AM depends on the ICU version of Node.js. */
 const spaced = (text) => text.replaceAll('\u202f', ' ')
 
-/** Where we differ on purpose: see docs/differences-from-grafana.md. */
+/** Intentional differences: see docs/get-started/differences-from-grafana.md. */
 function differsOnPurpose(unit, value) {
   if (Number.isNaN(value)) return true
   if (!Number.isFinite(value))
@@ -55,7 +55,7 @@ test('every unit writes numbers as Grafana does', async () => {
   assert.deepEqual(wrong, [])
 })
 
-test('the shared vectors have the texts of Grafana', () => {
+test('the shared vectors match the output of Grafana', () => {
   const vectors = JSON.parse(readFileSync(VECTORS, 'utf8'))
   const recorded = vectors.map((vector) => {
     const [unit, decimals, value] = vector

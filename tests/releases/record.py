@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
-"""Fills a node of a release through its API on each database, and keeps the database and the answers for tests/http/test_releases.py.
+"""Fills a node of a release through its API on each database, and saves the database and the responses for tests/http/test_releases.py.
 
-Usage: MDASH_SERVER=<program of that release> record.py <folder named by its schema release, 2 or later>"""
+Usage: MDASH_SERVER=<program of that release> record.py <directory named after its schema release, 2 or later>"""
 import json
 import pathlib
 import re
@@ -14,7 +14,7 @@ from cluster import own_database_server  # noqa: E402
 from node import Node  # noqa: E402
 from ports import wait_until  # noqa: E402
 
-BOARD = {"uid": "ovens", "title": "Öfen 烤箱 🥖", "tags": ["a", "b"], "panels": [{"id": 1, "type": "stat", "title": "it's \\ \"hot\""}]}
+DASHBOARD = {"uid": "ovens", "title": "Öfen 烤箱 🥖", "tags": ["a", "b"], "panels": [{"id": 1, "type": "stat", "title": "it's \\ \"hot\""}]}
 HOT = {"uid": "hot", "title": "Oven is hot", "condition": "B", "labels": {"cost": "$$ high", "value": "{{ $value }}"},
        "annotations": {"summary": "{{ $labels.oven }}"}, "missing_series_evals_to_resolve": 3, "data": [
            {"refId": "A", "datasourceUid": "made-up", "model": {"scenarioId": "csv_content", "csvContent": "oven,heat\nleft,250"}},
@@ -30,8 +30,8 @@ WRITES = [
     ("POST", "folders", {"uid": "top", "title": "Top"}),
     ("POST", "folders", {"uid": "inner", "title": "Inner", "parentUid": "top"}),
     ("POST", "folders/top/permissions", {"items": [{"teamId": 1, "permission": 2}]}),
-    ("POST", "dashboards/db", {"dashboard": BOARD, "folderUid": "inner"}),
-    ("POST", "dashboards/db", {"dashboard": BOARD | {"refresh": "1m"}, "folderUid": "inner", "overwrite": True, "message": "again"}),
+    ("POST", "dashboards/db", {"dashboard": DASHBOARD, "folderUid": "inner"}),
+    ("POST", "dashboards/db", {"dashboard": DASHBOARD | {"refresh": "1m"}, "folderUid": "inner", "overwrite": True, "message": "again"}),
     ("POST", "dashboards/uid/ovens/permissions", {"items": [{"userId": 2, "permission": 4}]}),
     ("POST", "user/stars/dashboard/uid/ovens", {}),
     ("PUT", "user/preferences", {"theme": "dark"}),
@@ -61,13 +61,13 @@ WRITES = [
     ("PUT", "v1/provisioning/folder/inner/rule-groups/ovens", {"interval": 10, "rules": [HOT, HOT | {"uid": "gone", "title": "Gone"}]}),
     ("PUT", "v1/provisioning/folder/inner/rule-groups/ovens", {"interval": 10, "rules": [HOT]}),
     ("POST", "dashboards/uid/ovens/public-dashboards", {"uid": "public", "accessToken": "0123456789abcdef0123456789abcdef", "isEnabled": True}),
-    ("POST", "snapshots", {"dashboard": BOARD, "name": "Taken", "key": "taken", "deleteKey": "delete-taken"}),
+    ("POST", "snapshots", {"dashboard": DASHBOARD, "name": "Taken", "key": "taken", "deleteKey": "delete-taken"}),
     ("POST", "annotations", {"dashboardUID": "ovens", "time": 1700000000000, "text": "lit", "tags": ["fire"]}),
     ("POST", "library-elements", {"uid": "shared", "name": "Shared", "kind": 1, "folderUid": "top", "model": {"type": "text"}}),
     ("POST", "playlists", {"uid": "wall", "name": "Wall", "interval": "5m", "items": [{"type": "dashboard_by_uid", "value": "ovens"}]}),
     ("POST", "query-history", {"datasourceUid": "p", "queries": [{"expr": "up"}]}),
 ]
-# Not invitations, short links and sessions, which end with time.
+# Excludes invitations, short links and sessions, which expire.
 READS = ("orgs orgs/2/users org/users users/2 teams/search teams/1/members folders folders/inner folders/top/permissions search "
          "dashboards/uid/ovens dashboards/uid/ovens/versions dashboards/uid/ovens/versions/1 dashboards/uid/ovens/permissions "
          "dashboards/tags user/stars user/preferences teams/1/preferences org/preferences datasources/uid/p datasources/correlations "
@@ -81,19 +81,19 @@ READS = ("orgs orgs/2/users org/users users/2 teams/search teams/1/members folde
 def fill(node, file):
     api = node.start().api()
 
-    def ask(method, path, body=None):
-        answer = api(method, "/api/" + path, json=body)
-        assert answer.ok, f"{path}: {answer.text}"
-        return answer.json()
+    def request(method, path, body=None):
+        response = api(method, "/api/" + path, json=body)
+        assert response.ok, f"{path}: {response.text}"
+        return response.json()
 
-    made = [ask(*write) for write in WRITES]
-    ask("POST", "query-history/star/" + made[-1]["result"]["uid"])
-    wait_until(lambda: ask("GET", ALERTS), 30, "the rule fires", 0.2)
-    alerts = [{name: alert[name] for name in ("labels", "fingerprint", "receivers", "status")} for alert in ask("GET", ALERTS)]
-    rest = json.dumps({"tokens": [one["key"] for one in made if "key" in one and "deleteKey" not in one], "alerts": alerts,
-                       "audit": ask("GET", "audit?limit=1000")})
-    answers = ",\n".join(f"{json.dumps(path)}: {json.dumps(ask('GET', path), ensure_ascii=False)}" for path in READS)
-    file.write_text(f'{rest[:-1]}, "answers": {{\n{answers}}}}}\n')
+    created = [request(*write) for write in WRITES]
+    request("POST", "query-history/star/" + created[-1]["result"]["uid"])
+    wait_until(lambda: request("GET", ALERTS), 30, "the rule fires", 0.2)
+    alerts = [{name: alert[name] for name in ("labels", "fingerprint", "receivers", "status")} for alert in request("GET", ALERTS)]
+    rest = json.dumps({"tokens": [one["key"] for one in created if "key" in one and "deleteKey" not in one], "alerts": alerts,
+                       "audit": request("GET", "audit?limit=1000")})
+    responses = ",\n".join(f"{json.dumps(path)}: {json.dumps(request('GET', path), ensure_ascii=False)}" for path in READS)
+    file.write_text(f'{rest[:-1]}, "answers": {{\n{responses}}}}}\n')
     api("POST", "/login", json={"user": "editor", "password": "word-of-the-editor"}).raise_for_status()
     node.stop()
 

@@ -1,4 +1,4 @@
-"""Three nodes go from the previous release to this one and back, node by node, while alerts fire.
+"""Rolling upgrade of three nodes from the previous release to this one, and rollback, while alerts fire.
 
 Usage: MDASH_OLD_SERVER=<program of 25fff372> [MDASH_SERVER=<this one>] [MD_UPGRADE_DATABASE=mysql] pytest tests/releases/upgrade.py"""
 import os
@@ -8,7 +8,7 @@ import sys
 import pytest
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "support"))
-from alertscene import ALERTMANAGER, PROVISIONING, AlertScene, threshold_rule
+from alertscenario import ALERTMANAGER, PROVISIONING, AlertScenario, threshold_rule
 from cluster import Cluster, own_database_server
 from node import BINARY, Node
 from ports import wait_until
@@ -25,11 +25,11 @@ RULE_FILE = """groups: [{name: files, folder: CI/CD, interval: 10s, rules: [{uid
 @pytest.fixture
 def cluster():
     with own_database_server(os.environ.get("MD_UPGRADE_DATABASE", "postgres")) as server, \
-            Cluster(server, balancer=None, start=False) as made:
-        for node in made.nodes:
+            Cluster(server, balancer=None, start=False) as created:
+        for node in created.nodes:
             node.binary = OLD
             (node.folder / "provisioning/alerting").mkdir(parents=True)
-        yield made.start()
+        yield created.start()
 
 
 def restart(node: Node, binary: str) -> None:
@@ -43,24 +43,24 @@ def notified(receiver: Receiver, name: str) -> list[tuple[str, str, str]]:
             for each in receiver.requests() for alert in each["body"]["alerts"] if alert["labels"]["alertname"] == name]
 
 
-def set_up(scene: AlertScene, cluster: Cluster) -> None:
-    """A policy and a silence rely on the title of a subfolder; labels on dollar signs and on `$value` being text."""
-    scene.call("POST", "/api/folders", {"uid": "db", "title": "Database", "parentUid": "ops"})
-    scene.configure({"others": [{}], "team": [{}]}, [{"receiver": "team", "object_matchers": [["grafana_folder", "=", "Database"]]}])
-    scene.call("POST", f"{ALERTMANAGER}/api/v2/silences", {
+def set_up(scenario: AlertScenario, cluster: Cluster) -> None:
+    """A policy and a silence rely on the title of a subfolder. Labels rely on dollar signs and on `$value` being a string."""
+    scenario.call("POST", "/api/folders", {"uid": "db", "title": "Database", "parentUid": "ops"})
+    scenario.configure({"others": [{}], "team": [{}]}, [{"receiver": "team", "object_matchers": [["grafana_folder", "=", "Database"]]}])
+    scenario.call("POST", f"{ALERTMANAGER}/api/v2/silences", {
         "startsAt": "2020-01-01T00:00:00Z", "endsAt": "2099-01-01T00:00:00Z", "createdBy": "admin", "comment": "repair",
         "matchers": [{"name": "grafana_folder", "value": "Database"}, {"name": "alertname", "value": "silenced"}]})
     rules = [threshold_rule(name, labels=LABELS) for name in ("steady", "silenced", "pulse")]
-    scene.call("PUT", f"{PROVISIONING}/folder/db/rule-groups/all", {"interval": 10, "rules": rules})
+    scenario.call("PUT", f"{PROVISIONING}/folder/db/rule-groups/all", {"interval": 10, "rules": rules})
     for node in cluster.nodes:
         (node.folder / "provisioning/alerting/rules.yaml").write_text(RULE_FILE)
 
 
-def test_an_upgrade_and_the_way_back_send_no_notification_and_lose_none(cluster, tmp_path):
+def test_an_upgrade_and_a_rollback_send_no_notification_and_lose_none(cluster, tmp_path):
     with Receiver(tmp_path) as receiver, ScriptedPrometheus() as source:
         source.set(steady=9, silenced=9, pulse=1)
-        scene = AlertScene(cluster.nodes[0], receiver, prom=source.url)
-        set_up(scene, cluster)
+        scenario = AlertScenario(cluster.nodes[0], receiver, prom=source.url)
+        set_up(scenario, cluster)
         wait_until(lambda: notified(receiver, "steady") and notified(receiver, "filed"), 90, "the alerts fire", 0.2)
         before = {name: notified(receiver, name) for name in ("steady", "silenced", "filed")}
         assert [[each[:2] for each in sent] for sent in before.values()] == [[("team", "firing")], [], [("others", "firing")]]
@@ -74,14 +74,14 @@ def test_an_upgrade_and_the_way_back_send_no_notification_and_lose_none(cluster,
             if count == 1:
                 refused = node.api()("PUT", SWITCH, json={"legacyAlerting": False})
                 assert refused.status_code == 409 and "node-2 (release 2)" in refused.text
-            if count == 3:  # the previous release must tolerate what only this one stores
+            if count == 3:  # the previous release must tolerate data that only this release stores
                 shared = [threshold_rule(uid, title="Shared title", isPaused=True) for uid in ("one", "two")]
-                scene.put_rules(shared)
+                scenario.put_rules(shared)
         pulses = notified(receiver, "pulse")
         assert [each[1] for each in pulses] == (["firing", "resolved"] * len(steps))[:len(steps)] and len({each[2] for each in pulses}) == 1
 
-        assert not scene.call("PUT", SWITCH, {"legacyAlerting": False})["legacyAlerting"]
-        [alert] = scene.told("steady", 1, 90, grafana_folder="Ops/Database")[0]["alerts"]
+        assert not scenario.call("PUT", SWITCH, {"legacyAlerting": False})["legacyAlerting"]
+        [alert] = scenario.notified("steady", 1, 90, grafana_folder="Ops/Database")[0]["alerts"]
         assert alert["labels"]["kind"] == "number"
-        wait_until(lambda: {each["labels"]["cost"] for body in scene.told("filed") for each in body["alerts"]} == {"$$ high", "$ high"},
+        wait_until(lambda: {each["labels"]["cost"] for body in scenario.notified("filed") for each in body["alerts"]} == {"$$ high", "$ high"},
                    90, "the file is applied again", 0.2)

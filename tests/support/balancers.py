@@ -1,4 +1,4 @@
-"""HAProxy and nginx with the configuration files that docs/high-availability.md ships, in front of nodes on loopback."""
+"""HAProxy and nginx with the configuration files that docs/operate/high-availability.md ships, in front of nodes on loopback."""
 import csv
 import io
 import pathlib

@@ -51,7 +51,7 @@ class DatabaseServer:
         self.process.thaw()
 
     def make_database(self):
-        """The name of a new, empty database, made as docs/high-availability.md says, with a user of the same name."""
+        """The name of a new, empty database, made as docs/operate/high-availability.md says, with a user of the same name."""
         name = "cluster_" + uuid.uuid4().hex[:12]
         text = (SHIPPED / ("postgresql.sql" if self.kind == "postgres" else "mariadb.sql")).read_text()
         for statement in text.replace("metrics_dashboard", name).replace("change-me", PASSWORD).split(";")[:-1]:

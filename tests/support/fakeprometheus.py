@@ -1,4 +1,4 @@
-"""A data source that answers every query with one sample."""
+"""A data source that returns one sample for every query."""
 import contextlib
 import http.server
 import json
@@ -7,15 +7,15 @@ import time
 
 
 @contextlib.contextmanager
-def fake_prometheus(value=1, heard=None, **members):
-    """Its address. The list `heard` gets the headers of each request; `members` stand at the top of each answer."""
+def fake_prometheus(value=1, received=None, **fields):
+    """Yields its URL. The headers of each request are appended to `received`. `fields` are added at the top level of each response."""
     class Handler(http.server.BaseHTTPRequestHandler):
         def do_POST(self):
             self.rfile.read(int(self.headers["Content-Length"] or 0))
-            if heard is not None:
-                heard.append(self.headers)
+            if received is not None:
+                received.append(self.headers)
             result = [{"metric": {}, "value": [time.time(), str(value)]}]
-            body = json.dumps({"status": "success", **members, "data": {"resultType": "vector", "result": result}}).encode()
+            body = json.dumps({"status": "success", **fields, "data": {"resultType": "vector", "result": result}}).encode()
             self.send_response(200)
             self.send_header("Content-Length", str(len(body)))
             self.end_headers()

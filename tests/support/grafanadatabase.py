@@ -1,4 +1,4 @@
-"""A database as Grafana leaves it, with the columns that an import reads: a SQLite file, or on the server of a URL."""
+"""A database as Grafana writes it, with the columns that an import reads. It is a SQLite file, or a database on the server at a URL."""
 import base64
 import hashlib
 import json
@@ -11,7 +11,7 @@ import zlib
 DEFAULT_KEY = "SW2YcwTIb9zpOOhoPsMm"
 LONG_AGO = "2022-06-14 10:00:00"
 
-# name or name:type; text if it says none. Every table has an id unless it begins with a key of its own.
+# Columns are name or name:type, and the default type is text. Every table has an id unless it starts with its own key.
 RELEASE_9 = {
     "migration_log": "migration_id success:bool timestamp:time",
     "org": "name created:time",
@@ -56,7 +56,7 @@ def slow_hash(secret, salt):
 
 
 def token_of(secret):
-    """A service account's token with these 32 letters, and what api_key holds of it."""
+    """A service account token with these 32 letters, and its hash as stored in api_key."""
     checksum = zlib.crc32(f"glsa_{secret}".encode()).to_bytes(4, "little").hex()
     return f"glsa_{secret}_{checksum}", slow_hash(secret, checksum)
 
@@ -73,7 +73,7 @@ def encrypted(text, key, head=b"*YWVzLWNmYg*"):
 
 
 class GrafanaDatabase:
-    """Rows are gathered by add() and written by commit()."""
+    """add() collects rows, and commit() writes them."""
 
     def __init__(self, place, is_recent, key=DEFAULT_KEY):
         self.place, self.key = str(place), key.encode()
@@ -98,23 +98,23 @@ class GrafanaDatabase:
         return "'" + (value if isinstance(value, str) else json.dumps(value, ensure_ascii=False)).replace("'", "''") + "'"
 
     def add(self, table, **row):
-        """Answers its id."""
+        """Returns the row's id."""
         if table in self.ids:
             row["id"] = self.ids[table] = self.ids[table] + 1
         names = ", ".join(f'"{name}"' for name in row)
         self.statements.append(f'INSERT INTO "{table}" ({names}) VALUES ({", ".join(map(self.literal, row.values()))})')
         return row.get("id")
 
-    def sealed(self, text):
-        """Under the data key, as base64."""
+    def encrypt(self, text):
+        """Encrypts with the data key. Returns base64."""
         return base64.b64encode(b"#" + unpadded(b"key-1") + b"#" + encrypted(text.encode(), self.data_key)).decode()
 
-    def sealed_directly(self, text, key=None):
-        """As before there were data keys and names of algorithms."""
+    def encrypt_legacy(self, text, key=None):
+        """Encrypts in the legacy format, which has no data key and no algorithm name."""
         return base64.b64encode(encrypted(text.encode(), key or self.key, head=b"")).decode()
 
     def user(self, login, roles, password=None, **more):
-        """`roles` by organisation."""
+        """`roles` maps organisations to roles."""
         secret = {"password": slow_hash(password, "salt$56789"), "salt": "salt$56789"} if password else {}
         user = self.add("user", **{"login": login, "email": f"{login}@example.org", "org_id": next(iter(roles)), "created": LONG_AGO,
                                    **secret, **more})

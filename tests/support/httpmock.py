@@ -29,7 +29,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
 
 
 class HttpMock(http.server.ThreadingHTTPServer):
-    """Use as a context manager. `respond(request)` gives the status, the body, and headers as pairs."""
+    """Use as a context manager. `respond(request)` returns the status, the body, and the headers as pairs."""
 
     def __init__(self, respond=lambda _: (200, "ok")):
         super().__init__(("127.0.0.1", 0), Handler)

@@ -1,4 +1,4 @@
-"""Licences for tests, issued by the vendor's program with the key that only builds for tests trust."""
+"""Licences for tests, issued by the vendor tool with the key that only test builds trust."""
 import pathlib
 import subprocess
 
@@ -15,7 +15,7 @@ def issue(url, days=30, customer="Example", begin="", key=KEY):
 
 
 def make_key(path):
-    """A new issuer key in that file; its public key."""
+    """Creates an issuer key in that file, and returns its public key."""
     return subprocess.run([PROGRAM, "make-key", str(path)], capture_output=True, text=True, timeout=60, check=True).stdout.strip()
 
 

@@ -1,4 +1,4 @@
-"""Holds answers against a node's OpenAPI document. Knows the keywords of JSON Schema that the document uses."""
+"""Validates responses against a node's OpenAPI document. Supports the JSON Schema keywords that the document uses."""
 import functools
 import itertools
 import json
@@ -7,7 +7,7 @@ import urllib.parse
 
 KINDS = {"object": (dict,), "array": (list,), "string": (str,), "integer": (int,), "number": (int, float), "boolean": (bool,),
          "null": (type(None),)}
-LOOKED_AT = 25  # elements of a list, lines of a stream
+MAX_CHECKED = 25  # elements of a list, or lines of a stream
 
 
 class OpenApi:
@@ -24,13 +24,13 @@ class OpenApi:
 
     def responses_of(self, method, path):
         routes = self.routes.get(method, [])
-        return next((answers for begin, pattern, answers in routes if path.startswith(begin) and re.fullmatch(pattern, path)), None)
+        return next((responses for begin, pattern, responses in routes if path.startswith(begin) and re.fullmatch(pattern, path)), None)
 
-    def problem_of_answer(self, method, url, status, content_type, body):
-        """A sentence, or None if the answer is as the document says."""
+    def problem_of_response(self, method, url, status, content_type, body):
+        """Returns an error message, or None if the response matches the document."""
         parts = urllib.parse.urlsplit(url)
         responses = self.responses_of(method, parts.path)
-        if responses is None or status // 100 == 3:  # a page or a file; redirects to the root URL come before any route
+        if responses is None or status // 100 == 3:  # a page or a file; redirects to the root URL happen before routing
             return None
         listed = responses.get(str(status))
         content = (listed or responses["default"])["content"]
@@ -40,7 +40,7 @@ class OpenApi:
         if (not listed and status < 400) or media not in content:
             problem = f"not in the document as {media}"
         elif media.endswith("json"):
-            texts = body.splitlines()[:LOOKED_AT] if media.endswith("ndjson") or "watch=" in parts.query else [body]
+            texts = body.splitlines()[:MAX_CHECKED] if media.endswith("ndjson") or "watch=" in parts.query else [body]
             problem = first(self.problem_of_text(content[media]["schema"], text) for text in texts if text)
         else:
             problem = None
@@ -65,7 +65,7 @@ class OpenApi:
         if type(value) not in KINDS[schema["type"]] or ("enum" in schema and value not in schema["enum"]):
             return f"{place}: expected {schema.get('enum', schema['type'])}, got {value!r:.60}"
         if schema["type"] == "array":
-            return first(self.problem(schema["items"], each, f"{place}[]") for each in value[:LOOKED_AT])
+            return first(self.problem(schema["items"], each, f"{place}[]") for each in value[:MAX_CHECKED])
         if schema["type"] == "object":
             known, other = schema.get("properties", {}), schema.get("additionalProperties", {})
             missing = first(f"{place}.{name} is missing" for name in schema.get("required", []) if name not in value)

@@ -67,7 +67,7 @@ class InfluxDb(ReferenceServer):
         return Process(["influxd", "-config", self.folder / "influxdb.conf"], self.folder / "log")
 
     def load(self, database, lines):
-        """Once. `lines` are of the line protocol, with times in milliseconds."""
+        """Loads the data once. `lines` are in the line protocol, with times in milliseconds."""
         self.send("POST", "/query", data={"q": "CREATE USER {} WITH PASSWORD '{}' WITH ALL PRIVILEGES".format(*self.account)})
         self.send("POST", "/query", data={"q": f"CREATE DATABASE {database}"}, auth=self.account)
         self.send("POST", "/write", params={"db": database, "precision": "ms"}, data="\n".join(lines), auth=self.account)
@@ -81,7 +81,7 @@ class Graphite(ReferenceServer):
         self.series = series
 
     def prepare(self):
-        import whisper  # only the tests of Graphite need it
+        import whisper  # only the Graphite tests need it
 
         for path, points in self.series.items():
             file = self.folder / "whisper" / (path.replace(".", "/") + ".wsp")
@@ -118,7 +118,7 @@ class SearchServer(ReferenceServer):
         if self.product == "elasticsearch":
             settings["xpack.security.enabled"] = False
         (home / "config" / f"{self.product}.yml").write_text(json.dumps(settings))
-        user = "daemon" if os.geteuid() == 0 else None  # both refuse root
+        user = "daemon" if os.geteuid() == 0 else None  # both products refuse to run as root
         for path in [self.folder, *self.folder.rglob("*")] if user else []:
             shutil.chown(path, user)
         prefix = "ES" if self.product == "elasticsearch" else "OPENSEARCH"

@@ -1,4 +1,4 @@
-"""What tests of scheduled reports share."""
+"""Helpers for the tests of scheduled reports."""
 import datetime
 import subprocess
 
@@ -6,7 +6,7 @@ from ports import wait_until
 
 
 def save_dashboard(api, uid, target=None, **more):
-    """With the variable `host`, and a panel in a collapsed row."""
+    """Saves a dashboard with the variable `host` and a panel in a collapsed row."""
     api("POST", "/api/datasources", json={"uid": "test", "name": "test", "type": "testdata", "access": "proxy"})
     inner = {"id": 2, "type": "stat", "title": "Load of $host", "gridPos": {"x": 0, "y": 1, "w": 24, "h": 8}, "datasource": {"uid": "test"},
              "targets": [{"refId": "A", **(target or {"scenarioId": "csv_metric_values", "stringInput": "1,4711"})}]}
@@ -42,7 +42,7 @@ def history(api, number):
 
 
 def run_in_state(api, number, state, seconds=40):
-    """The newest run, once it is in that state."""
+    """Waits until the newest run is in that state, and returns it."""
     wait_until(lambda: [run["state"] for run in history(api, number)[:1]] == [state], seconds, f"a run that is {state}")
     return history(api, number)[0]
 

@@ -1,4 +1,4 @@
-"""A client of one kind below /apis."""
+"""A client for one resource kind under /apis."""
 import contextlib
 import json
 import uuid
@@ -14,9 +14,9 @@ class Resources:
 
     def __call__(self, method, name="", body=None, status=200, media="application/json", **query):
         data = body if body is None or isinstance(body, str) else json.dumps(body)
-        answer = self.api(method, f"{self.path}/{name}".rstrip("/"), data=data, params=query, headers={"Content-Type": media})
-        assert answer.status_code == status, answer.text
-        return answer.json()
+        response = self.api(method, f"{self.path}/{name}".rstrip("/"), data=data, params=query, headers={"Content-Type": media})
+        assert response.status_code == status, response.text
+        return response.json()
 
     def draft(self, **metadata):
         name = metadata.setdefault("name", uuid.uuid4().hex[:12])
@@ -29,7 +29,7 @@ class Resources:
         return {"apiVersion": self.api_version, "kind": self.kind.title(), "metadata": metadata, "spec": spec}
 
     def create(self, **metadata):
-        """The name of a new one."""
+        """Creates a resource and returns its name."""
         return self("POST", body=self.draft(**metadata), status=201)["metadata"]["name"]
 
     def merge(self, name, patch, **options):
@@ -44,6 +44,6 @@ class Resources:
     @contextlib.contextmanager
     def watch(self, **query):
         """Yields an iterator of (type, object)."""
-        with self.api("GET", self.path, params={"watch": "true", "timeoutSeconds": 60, **query}, stream=True) as answer:
-            assert answer.status_code == 200, answer.text
-            yield ((event["type"], event["object"]) for event in map(json.loads, filter(None, answer.iter_lines(None))))
+        with self.api("GET", self.path, params={"watch": "true", "timeoutSeconds": 60, **query}, stream=True) as response:
+            assert response.status_code == 200, response.text
+            yield ((event["type"], event["object"]) for event in map(json.loads, filter(None, response.iter_lines(None))))

@@ -1,4 +1,4 @@
-"""Dashboards of schema v2, written briefly."""
+"""Short builders for schema v2 dashboards."""
 
 
 def kind(what, /, **spec):

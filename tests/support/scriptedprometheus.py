@@ -1,4 +1,4 @@
-"""A Prometheus whose expressions have the values that a test gives them, and which remembers what they were at any time."""
+"""A mock Prometheus. A test sets the values of its expressions, and the mock keeps their history."""
 import contextlib
 import http.server
 import json
@@ -12,7 +12,7 @@ from processes import Process
 
 @contextlib.contextmanager
 def empty_prometheus(folder):
-    """The address of a real one that scrapes nothing and takes samples."""
+    """Yields the URL of a real Prometheus that scrapes nothing and accepts remote writes."""
     port = free_port()
     process = Process(["prometheus", "--config.file=/dev/null", f"--storage.tsdb.path={folder}/data",
                        f"--web.listen-address=127.0.0.1:{port}", "--web.enable-remote-write-receiver"], folder / "prometheus.log")
@@ -25,17 +25,17 @@ def empty_prometheus(folder):
 
 
 class ScriptedPrometheus:
-    """Use as a context manager. An expression that begins with "broken" gets status 500; "many" has 10,001 series."""
+    """Use as a context manager. An expression that starts with "broken" returns status 500, and "many" returns 10,001 series."""
 
     def __init__(self):
-        self.expressions = {}  # to a function of the time in seconds; None: no series
+        self.expressions = {}  # maps to a function of the time in seconds; None means no series
         source = self
 
         class Handler(http.server.BaseHTTPRequestHandler):
             def do_POST(self):
                 form = dict(urllib.parse.parse_qsl(self.rfile.read(int(self.headers["Content-Length"])).decode()))
                 is_broken = form["query"].startswith("broken")
-                body = b"" if is_broken else json.dumps({"status": "success", "data": source.answer(form)}).encode()
+                body = b"" if is_broken else json.dumps({"status": "success", "data": source.respond(form)}).encode()
                 self.send_response(500 if is_broken else 200)
                 self.send_header("Content-Length", str(len(body)))
                 self.end_headers()
@@ -58,13 +58,13 @@ class ScriptedPrometheus:
         self.server.server_close()
 
     def set(self, **values):
-        """From now on; the first value of an expression has always been."""
+        """Sets values from now on. The first value of an expression also applies to all earlier times."""
         now = time.time()
         for name, value in values.items():
             before = self.expressions.get(name)
             self.expressions[name] = lambda at, value=value, before=before: before(at) if before and at < now else value
 
-    def answer(self, form):
+    def respond(self, form):
         value_at = self.expressions.get(form["query"], lambda _: None)
         is_range = "step" in form
         times = range(int(form["start"]), int(form["end"]) + 1, int(form["step"])) if is_range else [float(form.get("time", time.time()))]

@@ -1,4 +1,4 @@
-"""The services that alerts are sent to, as one server on a free port. It refuses what their documentation does not allow."""
+"""Mocks of the notification services, as one server on a free port. It rejects requests that their documentation does not allow."""
 import dataclasses
 import email
 import html
@@ -16,7 +16,7 @@ KEY = "0123456789abcdef0123456789abcdef"
 
 @dataclasses.dataclass
 class Call:
-    path: str  # below /service/name
+    path: str  # relative to /service/name
     headers: object
     raw: bytes
     at: float
@@ -24,8 +24,8 @@ class Call:
     problem: str = ""
 
 
-def fits(text, most):
-    return 0 < len(text.encode("utf-16-le")) // 2 <= most
+def fits(text, maximum):
+    return 0 < len(text.encode("utf-16-le")) // 2 <= maximum
 
 
 def slack(call):
@@ -113,7 +113,7 @@ def webhook(call):
     return 200, ""
 
 
-# By type of integration: its contract, the setting for its address, the path of that, and what else it needs.
+# By integration type: its contract, the name of its URL setting, the path of that URL, and its other required settings.
 SERVICES = {
     "slack": (slack, "endpointUrl", "/chat.postMessage", {"token": KEY, "recipient": "#ops"}),
     "pagerduty": (pagerduty, "url", "/v2/enqueue", {"integrationKey": KEY}),
@@ -145,12 +145,12 @@ class Handler(http.server.BaseHTTPRequestHandler):
         call = Call(path, self.headers, self.rfile.read(int(self.headers["Content-Length"])), time.time())
         try:
             call.body = body_of(self.headers["Content-Type"], call.raw)
-            answer = SERVICES[kind][0](call)
+            response = SERVICES[kind][0](call)
         except (AssertionError, LookupError, ValueError) as error:
             call.problem = f"against the contract of {kind}: {error!r}"
-            answer = 400, call.problem
+            response = 400, call.problem
         calls = self.server.calls.setdefault(name, [])
-        status, body, *headers = self.server.answers.get((name, len(calls)), answer)
+        status, body, *headers = self.server.responses.get((name, len(calls)), response)
         calls.append(call)
         data = (body if isinstance(body, str) else json.dumps(body)).encode()
         self.send_response_only(status)
@@ -161,13 +161,13 @@ class Handler(http.server.BaseHTTPRequestHandler):
 
 
 class Services(http.server.ThreadingHTTPServer):
-    """Use as a context manager. `calls` are by name of the integration. `answers[name, number of the call]` is said in place of the
-    usual: status, body, and headers as pairs."""
+    """Use as a context manager. `calls` is keyed by integration name. `responses[name, number of the call]` overrides the default
+    response with a status, a body, and headers as pairs."""
     request_queue_size = 64
 
     def __init__(self):
         super().__init__(("127.0.0.1", 0), Handler)
-        self.calls, self.answers = {}, {}
+        self.calls, self.responses = {}, {}
 
     def __enter__(self):
         threading.Thread(target=self.serve_forever, daemon=True).start()
@@ -181,7 +181,7 @@ class Services(http.server.ThreadingHTTPServer):
         return f"http://127.0.0.1:{self.server_port}/{kind}/{name}"
 
     def integration(self, kind, name, **settings):
-        """One that sends here."""
+        """An integration that sends to this server."""
         _, address, path, needed = SERVICES[kind]
         return {"uid": name, "type": kind, "settings": {address: self.url(kind, name) + path, **needed, **settings}}
 

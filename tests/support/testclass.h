@@ -4,7 +4,7 @@
 
 namespace mdash {
 
-/// A Qt Test class in the program of its folder, which testmain.cpp runs. Its name is that of its file, without ".cpp".
+/// A Qt Test class in the test program of its directory, run by testmain.cpp. It is named after its file, without ".cpp".
 struct TestClass
 {
     using Run = int (*)(int argc, char *argv[]);
@@ -13,8 +13,8 @@ struct TestClass
 
 } // namespace mdash
 
-// Several test classes are one program: QTEST_GUILESS_MAIN and its kin, which end in this macro of Qt's, add a class to it instead
-// of a main(). The build includes this header before each test.
+// Several test classes share one program. QTEST_GUILESS_MAIN and the related macros expand to this Qt macro, which is redefined to register
+// a class instead of defining main(). The build includes this header before each test.
 #undef QTEST_MAIN_WRAPPER
 #define QTEST_MAIN_WRAPPER(Class, ...)                                                                                                     \
     static int run##Class(int argc, char *argv[])                                                                                          \

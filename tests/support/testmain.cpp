@@ -1,5 +1,5 @@
-// The program of a folder of tests: "unit-base" runs all its classes, each in a process of its own, "unit-base tst_json …" runs one.
-// What follows is for Qt Test: -help tells.
+// The test program of a directory. "unit-base" runs all its classes, each in its own process, and "unit-base tst_json …" runs one. Further
+// arguments are passed to Qt Test (see -help).
 #include "support/testclass.h"
 
 #include <cstdio>

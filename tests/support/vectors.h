@@ -8,7 +8,7 @@
 
 namespace mdash {
 
-/// tests/vectors/@p name.json, whose cases the browser's tests run, too.
+/// Reads tests/vectors/@p name.json. The browser's tests run the same cases.
 inline JsonDocument readVectorFile(const char *name)
 {
     QFile file(QStringLiteral(MDASH_SOURCE_DIR "/tests/vectors/%1.json").arg(QLatin1StringView(name)));
@@ -17,7 +17,7 @@ inline JsonDocument readVectorFile(const char *name)
     return JsonDocument::parse(file.readAll().toStdString()).value();
 }
 
-/// Whether @p value equals @p expected, but for further fields in objects.
+/// Whether @p value equals @p expected, ignoring extra fields in objects.
 inline bool matchesJson(const JsonValue &value, const JsonValue &expected)
 {
     if (expected.isArray())

@@ -1,8 +1,8 @@
-// An administrator's first day, on a real node: each test goes on where the one before ended.
+// An administrator's first day, on a real node. Each test builds on the previous one.
 import assert from 'node:assert/strict'
 import { after, afterEach, before, describe, it } from 'node:test'
 import { freePort, startNode } from './node.mjs'
-import { flawsOfLook } from './looks.mjs'
+import { findAppearanceFlaws } from './appearance.mjs'
 import { launch, open } from './support.mjs'
 
 const MARKUP = '<i>On call</i>'
@@ -10,9 +10,9 @@ const MARKUP = '<i>On call</i>'
 let browser, node, page, context, errors
 
 async function api(method, path, data) {
-  const answer = await context.request.fetch(`${node.url}/api/${path}`, { method, data })
-  assert.ok(answer.ok(), `${path}: ${await answer.text()}`)
-  return answer.json()
+  const response = await context.request.fetch(`${node.url}/api/${path}`, { method, data })
+  assert.ok(response.ok(), `${path}: ${await response.text()}`)
+  return response.json()
 }
 const dialog = () => page.locator('dialog[open]')
 const press = (name, within = page, role = 'button') => within.getByRole(role, { name, exact: true }).press('Enter')
@@ -27,8 +27,8 @@ async function pick(label, typed, name = typed) {
   await page.locator('.chooser .active', { hasText: name }).waitFor()
   await page.keyboard.press('Enter')
 }
-async function sent(act) {
-  await Promise.all([page.waitForResponse((answer) => answer.request().method() !== 'GET' && answer.ok()), act()])
+async function sent(action) {
+  await Promise.all([page.waitForResponse((response) => response.request().method() !== 'GET' && response.ok()), action()])
 }
 const confirm = (name) => sent(() => press(name, dialog()))
 async function go(path) {
@@ -39,10 +39,10 @@ async function go(path) {
   }, node.url + path)
   await page.locator('.arriving').waitFor({ state: 'detached' })
 }
-async function look(name) {
+async function checkAppearance(name) {
   await page.locator('main[data-state=ready]').waitFor()
   await page.evaluate(() => document.querySelectorAll('.toast button').forEach((button) => button.click()))
-  errors.push(...(await flawsOfLook(page, `admin-${name}`)))
+  errors.push(...(await findAppearanceFlaws(page, `admin-${name}`)))
 }
 
 before(async () => {
@@ -62,15 +62,15 @@ after(async () => {
 })
 
 describe('administration by keyboard', () => {
-  it('offers the switch for viewers among the first steps', async () => {
+  it('offers the viewer query setting in the first steps', async () => {
     await sent(() => page.getByRole('switch', { name: 'Block viewers’ own queries' }).press('Space'))
     assert.deepEqual(await api('GET', 'org/access'), { viewersMayQuery: false })
-    await look('home')
+    await checkAppearance('home')
     await api('POST', 'folders', { uid: 'prod', title: 'Production' })
     for (const title of ['Latency', 'Errors']) await api('POST', 'dashboards/db', { folderUid: 'prod', dashboard: { uid: title, title } })
   })
 
-  it('makes a user from the palette, keeps the form when the name is taken, and changes the role', async () => {
+  it('creates a user from the palette, keeps the form if the name is taken, and changes the role', async () => {
     await page.keyboard.press('Control+k')
     await page.getByRole('combobox').fill('>New user')
     await page.keyboard.press('Enter')
@@ -82,12 +82,12 @@ describe('administration by keyboard', () => {
     await press(/^Role, /)
     await sent(() => press('No role', page, 'menuitemradio'))
     assert.equal((await api('GET', 'org/users?query=night'))[0].role, 'None')
-    await look('user')
+    await checkAppearance('user')
     await follow('Members')
-    await look('members')
+    await checkAppearance('members')
   })
 
-  it('gives a team a folder and says why its member may edit', async () => {
+  it('grants a team access to a folder and explains why its member may edit', async () => {
     await go('/org/teams/new')
     await fill({ Name: MARKUP })
     await confirm('Create')
@@ -97,21 +97,21 @@ describe('administration by keyboard', () => {
     await pick('Home', 'Errors')
     await sent(() => press('Save', page.getByRole('region', { name: /^Default preferences/ })))
     assert.equal((await api('GET', 'teams/1/preferences')).homeDashboardUID, 'Errors')
-    await look('team')
+    await checkAppearance('team')
     await go('/dashboards/f/prod')
     await follow('Permissions')
     await pick('Check a user', 'night')
-    await seen('night cannot see it.')
+    await seen('night cannot view it.')
     await press('Add permission')
-    await dialog().getByLabel('For').selectOption('Team')
+    await dialog().getByLabel('Granted to').selectOption('Team')
     await pick('Team', 'On call')
     await dialog().getByLabel('Permission').selectOption('Edit')
     await confirm('Add')
     await seen(`Edit, as a member of the team “${MARKUP}”`)
-    await look('permissions')
+    await checkAppearance('permissions')
   })
 
-  it('pages and searches on the node, and says what a team has before deleting it', async () => {
+  it("pages and searches on the server, and lists a team's permissions before deleting it", async () => {
     for (let number = 10; number < 62; number += 1) await api('POST', 'teams', { name: `Team ${number}` })
     await go('/org/teams')
     await press('Next')
@@ -120,48 +120,48 @@ describe('administration by keyboard', () => {
     await follow(MARKUP)
     await press('Delete…')
     await seen('Permissions on folders: Production', dialog())
-    await look('deletion')
+    await checkAppearance('deletion')
     await confirm('Delete')
     await seen('1–50 of 52')
   })
 
-  it('shows a token once, which works until it is deleted', async () => {
+  it('shows a token once, and the token works until it is deleted', async () => {
     await go('/org/serviceaccounts/create')
     await fill({ Name: 'Pipeline' })
     await confirm('Create')
     await press('New token')
-    await fill({ Name: 'deploy', 'Days until it expires': '30' })
+    await fill({ Name: 'deploy', 'Expires in (days)': '30' })
     await confirm('Create')
     const headers = { Authorization: `Bearer ${await page.getByLabel('Your new token').inputValue()}` }
     assert.equal((await fetch(`${node.url}/api/search`, { headers })).status, 200)
-    await look('account')
+    await checkAppearance('account')
     await press('Delete: deploy')
     await confirm('Delete')
     assert.equal((await fetch(`${node.url}/api/search`, { headers })).status, 401)
   })
 
-  it('invites, and takes the invitation back', async () => {
+  it('invites a user and revokes the invitation', async () => {
     await go('/org/users/invite')
     await fill({ 'E-mail or user name': 'guest@example.org' })
-    await look('invitation')
+    await checkAppearance('invitation')
     await confirm('Invite')
     await press('Delete: guest@example.org')
     await confirm('Delete')
     assert.deepEqual(await api('GET', 'org/invites'), [])
   })
 
-  it('offers a member no administration, and ends his session', async () => {
+  it('hides administration from a member, and revokes their session', async () => {
     const other = await open({ browser, mock: node }, '/admin/users', { user: 'night' })
-    await seen('You may not see this', other.page)
+    await seen('Permission denied', other.page)
     assert.equal(await other.page.getByRole('link', { name: 'Administration' }).count(), 0)
     await go('/admin/users/edit/2')
     await press('Sign out everywhere…')
-    await confirm('End session')
+    await confirm('Revoke session')
     assert.equal((await other.context.request.get(`${node.url}/api/user`)).status(), 401)
     await other.context.close()
   })
 
-  it('saves a database, says which node cannot reach it, and what uses it', async () => {
+  it('saves a SQL data source, and shows which node cannot reach it and what uses it', async () => {
     await go('/connections/datasources/new')
     await page.getByRole('radio', { name: 'PostgreSQL' }).press('Space')
     await fill(
@@ -170,7 +170,7 @@ describe('administration by keyboard', () => {
     )
     await press('Add and test')
     await seen('Failing')
-    await look('source')
+    await checkAppearance('source')
     const { uid, type, jsonData, secureJsonFields } = await api('GET', 'datasources/name/Shop')
     assert.deepEqual([jsonData, secureJsonFields], [{ database: 'shop' }, { password: true }])
     await api('POST', 'dashboards/db', {
@@ -181,13 +181,13 @@ describe('administration by keyboard', () => {
     await press('Cancel')
   })
 
-  it('makes a playlist in the order chosen', async () => {
+  it('creates a playlist in the selected order', async () => {
     await go('/playlists/new')
     await fill({ Name: 'Wall' }, page)
     await pick('Add a dashboard', 'Latency')
     await pick('Add a dashboard', 'Errors')
     await press('Up: Errors')
-    await look('playlist')
+    await checkAppearance('playlist')
     await sent(() => press('Save'))
     await seen('1–1 of 1')
     const { items } = await api('GET', `playlists/${(await api('GET', 'playlists'))[0].uid}`)
@@ -197,10 +197,10 @@ describe('administration by keyboard', () => {
     )
   })
 
-  it('keeps a library panel while a dashboard shows it', async () => {
+  it('does not delete a library panel that a dashboard uses', async () => {
     await go('/library-panels/new')
     await fill({ Name: 'Load' }, page)
-    await look('library')
+    await checkAppearance('library')
     await sent(() => press('Save'))
     const [{ uid }] = (await api('GET', 'library-elements')).result.elements
     await api('POST', 'dashboards/db', { dashboard: { title: 'Hosts', panels: [{ id: 1, libraryPanel: { uid, name: 'Load' } }] } })
@@ -221,13 +221,13 @@ describe('administration by keyboard', () => {
     await pick('Dashboard', 'Latency')
     await confirm('Save')
     await press('Edit: Latency')
-    await page.getByLabel('The link works').press('Space')
+    await page.getByLabel('Link enabled').press('Space')
     await confirm('Save')
     await seen('Paused')
-    await look('public')
+    await checkAppearance('public')
   })
 
-  it('says what uses the dashboards of a folder, and why it stays while its library panel is shown', async () => {
+  it("lists what uses a folder's dashboards, and explains why a library panel in use blocks deletion", async () => {
     const [{ uid, version }] = (await api('GET', 'library-elements')).result.elements
     await api('PATCH', `library-elements/${uid}`, { kind: 1, version, folderUid: 'prod' })
     await go('/dashboards')
@@ -241,20 +241,20 @@ describe('administration by keyboard', () => {
     assert.match(errors.pop(), /status of 403/)
   })
 
-  it('pages the dashboards of a folder, from either end', async () => {
+  it('pages through the dashboards of a folder in both sort orders', async () => {
     for (let number = 100; number < 200; number += 1)
       await api('POST', 'dashboards/db', { folderUid: 'prod', dashboard: { title: `Shop ${number}` } })
     await go('/dashboards/f/prod')
     await press('Next')
     await seen('101–102')
     await seen('Shop 199')
-    await look('folder')
+    await checkAppearance('folder')
     await press('Name')
     await seen('1–100')
     assert.match(await page.locator('tbody tr').first().innerText(), /Shop 199/)
   })
 
-  it('restores a dashboard, and names its public link first', async () => {
+  it('restores a dashboard after warning about its public link', async () => {
     await api('POST', 'dashboards/db', { dashboard: { uid: 'binned', title: 'Binned' } })
     await api('POST', 'dashboards/uid/binned/public-dashboards', { isEnabled: true })
     await api('DELETE', 'dashboards/uid/binned')
@@ -281,12 +281,12 @@ describe('administration by keyboard', () => {
       'profile/select-org',
     ]) {
       await go(`/${path}`)
-      await look(path.replaceAll(/\W/g, '-'))
+      await checkAppearance(path.replaceAll(/\W/g, '-'))
       assert.notEqual(await page.locator('main tbody tr').count(), 0, path)
     }
   })
 
-  it('makes an organisation and switches to it', async () => {
+  it('creates an organisation and switches to it', async () => {
     await go('/org/new')
     await fill({ Name: 'Laboratory' })
     await confirm('Create')
@@ -297,6 +297,6 @@ describe('administration by keyboard', () => {
     await follow('This organisation')
     assert.equal(await page.getByLabel('Name', { exact: true }).inputValue(), 'Laboratory')
     assert.equal(await page.getByRole('switch').isChecked(), false)
-    await look('organisation')
+    await checkAppearance('organisation')
   })
 })

@@ -1,4 +1,4 @@
-// The alerting forms, filled in as a person does. `page` is signed in; `url` is that of a node or of a cluster's front.
+// Fills in the alerting forms as a user would. `page` is signed in, and `url` is that of a node or a load balancer.
 export const field = (within, label) => within.getByLabel(label, { exact: true })
 export const press = (within, name) => within.getByRole('button', { name, exact: true }).click()
 export const follow = (within, name) => within.getByRole('link', { name, exact: true }).click()
@@ -7,14 +7,14 @@ export async function fill(within, values) {
   for (const [label, value] of Object.entries(values)) await field(within, label).last().fill(value)
 }
 
-/** Presses the act of the open dialogue and waits until it has closed. */
-export async function confirm(page, act) {
-  await press(page.getByRole('dialog'), act)
+/** Clicks the named button of the open dialog and waits until the dialog has closed. */
+export async function confirm(page, action) {
+  await press(page.getByRole('dialog'), action)
   await page.getByRole('dialog').waitFor({ state: 'detached' })
 }
 
-/** `integrations` by type and the labels of their fields: `{ webhook: { URL: … }, email: { Addresses: … } }`. */
-export async function makeContactPoint(page, url, name, integrations) {
+/** `integrations` maps types to field labels and values: `{ webhook: { URL: … }, email: { Addresses: … } }`. */
+export async function createContactPoint(page, url, name, integrations) {
   await page.goto(`${url}/alerting/contact-points`)
   await press(page, 'New contact point')
   await fill(page, { Name: name })
@@ -26,8 +26,8 @@ export async function makeContactPoint(page, url, name, integrations) {
   await confirm(page, 'Save')
 }
 
-/** A rule in a new folder that tells `contactPoint` as soon as `query` is above `threshold`. Gives its uid. */
-export async function makeRule(page, url, { name, source, query, threshold, folder, contactPoint, every = '10s', beforeSave }) {
+/** Creates a rule in a new folder that notifies `contactPoint` as soon as `query` is above `threshold`. Returns its uid. */
+export async function createRule(page, url, { name, source, query, threshold, folder, contactPoint, every = '10s', beforeSave }) {
   await page.goto(`${url}/alerting/list`)
   await follow(page, 'New rule')
   await fill(page, { Name: name })

@@ -1,4 +1,4 @@
-// The alerting page against a mock node: why somebody was told or was not, and silences. alertrules.test.mjs has a real one.
+// The notification log and silences, against a mock node. alertrules.test.mjs uses a real node.
 import assert from 'node:assert/strict'
 import { after, before, beforeEach, describe, it } from 'node:test'
 import { axe, open, picture, ready, stage } from './support.mjs'
@@ -19,7 +19,7 @@ const row = (page, table, text) => page.getByRole('table', { name: table, exact:
 const detail = (page) => page.getByRole('complementary')
 
 describe('notifications', () => {
-  it('that were not delivered are announced above the rules and on their tab', async () => {
+  it('that were not delivered are reported above the rules and on their tab', async () => {
     const { page, context } = await alerting('list')
     await page.getByText('0 overdue, 2 failed.').waitFor()
     await page.getByRole('link', { name: /^Notifications ?2$/ }).waitFor()
@@ -29,7 +29,7 @@ describe('notifications', () => {
     await context.close()
   })
 
-  it('name integration, node, attempts and result, and are counted beyond the first page', async () => {
+  it('show integration, node, attempts and result, and are counted beyond the first page', async () => {
     Object.assign(set.mock.state.alerting.older[0], { state: 'queued', problem: 'overdue' })
     const { page, context } = await alerting('notifications')
     assert.match(await row(page, 'Notifications', 'Replication lag').textContent(), /Firingops-mailEmailnode-b2Possible duplicate19.s$/)
@@ -39,7 +39,7 @@ describe('notifications', () => {
     await context.close()
   })
 
-  it('that failed are retried or dismissed, and then count no more', async () => {
+  it('that failed can be retried or dismissed, and are then no longer counted', async () => {
     const { page, context } = await alerting('notifications?message=K4')
     await detail(page).getByRole('button', { name: 'Dismiss' }).click()
     await page.getByRole('button', { name: 'Problems 1' }).waitFor()
@@ -48,7 +48,7 @@ describe('notifications', () => {
     await context.close()
   })
 
-  it('explain why, who sent them, and what the others did', async () => {
+  it('show why they were created, which node sent them, and what the other nodes did', async () => {
     const { page, context } = await alerting('notifications')
     await page.getByRole('link', { name: 'Replication lag' }).click()
     await detail(page).getByText('node-b sent it again with the same key').waitFor()
@@ -60,13 +60,13 @@ describe('notifications', () => {
     await context.close()
   })
 
-  it('say why somebody was not told', async () => {
+  it('explain why a receiver was not notified', async () => {
     const { page, context } = await alerting('notifications')
     assert.match(await row(page, 'Suppressed notifications', 'mail-relay').textContent(), /Silenced until the relay is replaced/)
     await context.close()
   })
 
-  it('bring older ones on a press, and keep them', async () => {
+  it('load older entries on request, and keep them', async () => {
     const { page, context } = await alerting('notifications')
     await page.getByRole('button', { name: 'Older notifications' }).click()
     await row(page, 'Notifications', 'Certificate age').waitFor()
@@ -77,7 +77,7 @@ describe('notifications', () => {
     await context.close()
   })
 
-  it('whose fate is unknown are settled by an editor only', async () => {
+  it('with an unknown delivery status can be resolved only by an editor', async () => {
     const viewer = await alerting('notifications?message=K5', { user: 'viewer' })
     await detail(viewer.page).getByText('may have been delivered').waitFor()
     assert.equal(await viewer.page.getByRole('button', { name: 'Mark as delivered' }).count(), 0)
@@ -90,7 +90,7 @@ describe('notifications', () => {
 })
 
 describe('silences', () => {
-  it('are made of what a message links to, and say what they hold', async () => {
+  it('are prefilled from a notification link, and show which alerts they match', async () => {
     const { page, context } = await alerting('silence/new?orgId=1&alertmanager=grafana&matcher=alertname%3DReplication%20lag')
     const dialog = page.getByRole('dialog')
     await dialog.getByText('Silences 1 alert that is firing now.').waitFor()
@@ -101,14 +101,14 @@ describe('silences', () => {
     await page.keyboard.press('Enter')
     await row(page, 'Silences', 'alertname="Replication lag"').getByText('Active').waitFor()
     assert.equal(new URL(page.url()).pathname, '/alerting/silences')
-    const [made] = set.mock.state.alerting.silences
-    assert.deepEqual(made.matchers, [{ name: 'alertname', value: 'Replication lag', isRegex: false, isEqual: true }])
-    assert.equal(Math.round(made.left / 60_000), 120)
-    assert.equal(made.createdBy, 'admin')
+    const [created] = set.mock.state.alerting.silences
+    assert.deepEqual(created.matchers, [{ name: 'alertname', value: 'Replication lag', isRegex: false, isEqual: true }])
+    assert.equal(Math.round(created.left / 60_000), 120)
+    assert.equal(created.createdBy, 'admin')
     await context.close()
   })
 
-  it('that would hold everything, or that the node refuses, keep what was typed', async () => {
+  it('keep the input if they would match everything or the server rejects them', async () => {
     const { page, context } = await alerting('silences')
     await page.getByRole('link', { name: 'New silence' }).click()
     const dialog = page.getByRole('dialog')
@@ -125,7 +125,7 @@ describe('silences', () => {
     await context.close()
   })
 
-  it('are changed, and ended after asking', async () => {
+  it('can be edited, and expired after confirmation', async () => {
     const { page, context } = await alerting('silences')
     const relay = row(page, 'Silences', 'mail-relay')
     await relay.getByRole('button', { name: 'Edit' }).click()
@@ -133,16 +133,16 @@ describe('silences', () => {
     await page.getByRole('button', { name: 'Save' }).click()
     await relay.getByText('on Monday').waitFor()
     assert.equal(set.mock.state.alerting.silences.length, 2)
-    await relay.getByRole('button', { name: 'End' }).click()
+    await relay.getByRole('button', { name: 'Expire' }).click()
     await page.getByText('resume at the next group interval').waitFor()
-    await page.getByRole('dialog').getByRole('button', { name: 'End', exact: true }).click()
+    await page.getByRole('dialog').getByRole('button', { name: 'Expire', exact: true }).click()
     await relay.getByText('Expired').waitFor()
     await context.close()
   })
 
-  it('are only read by a viewer', async () => {
+  it('are read-only for a viewer', async () => {
     const { page, context } = await alerting('silences', { user: 'viewer' })
-    assert.equal(await page.getByRole('button', { name: 'End' }).count(), 0)
+    assert.equal(await page.getByRole('button', { name: 'Expire' }).count(), 0)
     assert.equal(await page.getByRole('link', { name: 'New silence' }).count(), 0)
     await context.close()
   })

@@ -8,13 +8,13 @@ before(async () => ([browser, node] = await Promise.all([launch(), startNode()])
 after(() => Promise.all([browser.close(), node.stop()]))
 
 for (const colorScheme of ['light', 'dark']) {
-  it(`finds a route and shows what it takes and answers, by keyboard, ${colorScheme}`, async () => {
+  it(`finds a route and shows its request and response, by keyboard, ${colorScheme}`, async () => {
     const { page, errors } = await open({ browser, mock: node }, '/api-docs', { colorScheme })
     await ready(page, 'apidocs')
-    await page.getByLabel('Find a route').fill('post create a folder')
+    await page.getByLabel('Search endpoints').fill('post create a folder')
     await page.keyboard.press('Tab')
     await page.keyboard.press('Enter')
-    assert.match(await page.locator('details[open] dl').innerText(), /folders:create.*parentUid\?: string.*Answer 200.*id: integer/s)
+    assert.match(await page.locator('details[open] dl').innerText(), /folders:create.*parentUid\?: string.*Response 200.*id: integer/s)
     for (const width of [1440, 800, PHONE.width]) {
       await page.setViewportSize({ width, height: 900 })
       assert.deepEqual(await axe(page), [])

@@ -1,19 +1,22 @@
 import { axe, picture, setColorScheme } from './support.mjs'
 
-const LOOKS = [1440, 390, 700].flatMap((width) => ['light', 'dark'].map((colorScheme) => ({ width, colorScheme })))
-let turn = 0
+const APPEARANCES = [1440, 390, 700].flatMap((width) => ['light', 'dark'].map((colorScheme) => ({ width, colorScheme })))
+let nextIndex = 0
 
-/** What axe finds, and whether the page scrolls sideways. Themes and widths take turns; with MDASH_ALL_LOOKS each call gets all six. */
-export async function flawsOfLook(page, name) {
+/**
+ * Returns axe violations and horizontal overflow. Calls rotate through the themes and widths; with MDASH_ALL_LOOKS, each call checks all
+ * six.
+ */
+export async function findAppearanceFlaws(page, name) {
   const [flaws, before] = [[], page.viewportSize()]
-  for (const { width, colorScheme } of process.env.MDASH_ALL_LOOKS ? LOOKS : [LOOKS[turn++ % LOOKS.length]]) {
-    const look = `${name}-${width}-${colorScheme}`
+  for (const { width, colorScheme } of process.env.MDASH_ALL_LOOKS ? APPEARANCES : [APPEARANCES[nextIndex++ % APPEARANCES.length]]) {
+    const appearance = `${name}-${width}-${colorScheme}`
     await page.setViewportSize({ width, height: 900 })
     await setColorScheme(page, colorScheme)
-    await page.evaluate(() => scrollTo(0, 0)) // what has scrolled under the top bar is too small for axe
-    await picture(page, look)
-    flaws.push(...(await axe(page)).map((line) => `${look}: ${line}`))
-    if (await page.evaluate(() => document.documentElement.scrollWidth > innerWidth)) flaws.push(`${look} scrolls sideways`)
+    await page.evaluate(() => scrollTo(0, 0)) // axe reports targets partly hidden by the top bar as too small
+    await picture(page, appearance)
+    flaws.push(...(await axe(page)).map((line) => `${appearance}: ${line}`))
+    if (await page.evaluate(() => document.documentElement.scrollWidth > innerWidth)) flaws.push(`${appearance} scrolls sideways`)
   }
   await page.setViewportSize(before)
   return flaws

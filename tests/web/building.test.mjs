@@ -1,4 +1,4 @@
-// The first hour against a real node: a data source, an imported dashboard, a panel with its options, a colleague.
+// A new user's first hour, against a real node: a data source, an imported dashboard, a panel with its options, and a second user.
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { createServer } from 'node:http'
@@ -20,16 +20,16 @@ afterEach(() => assert.deepEqual(errors.splice(0), []))
 after(() => Promise.all([browser?.close(), node?.stop(), mirror.close()]))
 
 async function api(path, data) {
-  const answer = await page.request.fetch(`${node.url}/api/${path}`, { method: data ? 'POST' : 'GET', data })
-  assert.ok(answer.ok(), await answer.text())
-  return answer.json()
+  const response = await page.request.fetch(`${node.url}/api/${path}`, { method: data ? 'POST' : 'GET', data })
+  assert.ok(response.ok(), await response.text())
+  return response.json()
 }
 const role = (kind, name, within = page) => within.getByRole(kind, { name, exact: typeof name === 'string' })
 const field = (name, within = page) => within.getByLabel(name, { exact: true })
 const press = (name, within) => role('button', name, within).click()
-const sees = (words, within = page) => within.getByText(words).first().waitFor()
+const waitForText = (words, within = page) => within.getByText(words).first().waitFor()
 
-async function looksRight(name) {
+async function checkAppearance(name) {
   errors.push(...(await axe(page)))
   await picture(page, `building-${name}`)
 }
@@ -62,17 +62,17 @@ async function saved() {
 }
 
 describe('data sources', () => {
-  it('offers the first as the default, and leads on from a test that passed', async () => {
+  it('makes the first one the default, and offers next steps after a successful test', async () => {
     await role('radio', /TestData/).check()
     assert.ok(await field('Default').isChecked())
     await field('Name').fill('Test')
     await press('Add and test')
     await role('link', 'Build a dashboard').waitFor()
-    await looksRight('source')
+    await checkAppearance('source')
     await role('link', 'Explore this data source').click()
     await field('Scenario').selectOption('CSV content or file')
     await field('Load from a file').setInputFiles({ name: 'a.csv', mimeType: 'text/csv', buffer: Buffer.from('host,load\nweb-7,3') })
-    await sees('web-7')
+    await waitForText('web-7')
     await press('Run')
     await role('cell', 'web-7').waitFor()
   })
@@ -85,28 +85,28 @@ describe('data sources', () => {
     await role('row', /^Test.*Working.*tested/).waitFor()
     await role('row', /^Closed.*Failing.*connection refused/).waitFor()
     await role('row', /^Lost.*Unknown/).waitFor()
-    await looksRight('sources')
+    await checkAppearance('sources')
   })
 })
 
 describe('the panel editor', () => {
-  it('keeps the value from before the typing while a number is invalid, and does not save', async () => {
+  it('keeps the previous value while a number is invalid, and does not save', async () => {
     await edit([panel(1, { fieldConfig: { defaults: { max: 7 } } })])
-    await field('Find an option').fill('max')
+    await field('Search options').fill('max')
     await field('Max', role('region', 'Panel options')).clear()
     await page.keyboard.type('1,000')
     await page.keyboard.press('Control+s')
-    await sees('Correct the field “Max” first.')
-    await looksRight('invalid')
+    await waitForText('Correct the field “Max” first.')
+    await checkAppearance('invalid')
     assert.equal(await page.getByRole('dialog').count(), 0)
-    await field('Find an option').fill('threshold')
+    await field('Search options').fill('threshold')
     await field('From', role('group', 'Threshold steps 2')).clear()
     await page.keyboard.type('0,95')
     await press('Colour', role('group', 'Threshold steps 2'))
     await role('dialog', 'Colour').locator(':focus').waitFor()
-    await looksRight('swatches')
+    await checkAppearance('swatches')
     for (const key of ['ArrowRight', 'ArrowDown', 'Enter']) await page.keyboard.press(key)
-    await field('Find an option').fill('unit')
+    await field('Search options').fill('unit')
     await press('Unit')
     await role('combobox', 'Unit').fill('seconds')
     await page.keyboard.press('Enter')
@@ -120,7 +120,7 @@ describe('the panel editor', () => {
   it('finds a visualization in the gallery by keyboard', async () => {
     await role('button', 'Visualization').press('Enter')
     await role('button', /^Time series/, role('group', 'Suggested for your data')).waitFor()
-    await looksRight('gallery')
+    await checkAppearance('gallery')
     await page.keyboard.press('Escape')
     await page.keyboard.press('Enter')
     await field('Search visualizations').fill('gauge')
@@ -138,8 +138,8 @@ describe('the panel editor', () => {
     await role('button', 'Edit “P2”').waitFor()
     await page.keyboard.press('n')
     await field('Data source').selectOption('self')
-    await sees('No query to run')
-    await looksRight('new-panel')
+    await waitForText('No query to run')
+    await checkAppearance('new-panel')
     await press('Discard panel changes')
     assert.deepEqual((await saved()).panels, [panel(1, { title: 'Kept' }), panel(2, { gridPos: { x: 12, y: 0, w: 12, h: 4 } })])
   })
@@ -151,7 +151,7 @@ describe('the panel editor', () => {
     await drag(page.locator('[data-element]'), 100, 30)
     await role('tab', /Transformations/).click()
     await drag(role('group', 'c').locator('.drag-handle'), 0, -140)
-    await looksRight('dragged')
+    await checkAppearance('dragged')
     const [{ options, transformations }] = (await saved()).panels
     assert.deepEqual(options.root.elements[0].placement, { left: 120, top: 50, width: 90, height: 50 })
     assert.deepEqual(transformations[0].options.indexByName, { c: 0, a: 1, b: 2 })
@@ -167,14 +167,14 @@ describe('the dashboard editor', () => {
     const [other, a, b, c] = await Promise.all(['P1', 'On a', 'On b', 'On c'].map((title) => role('group', title).boundingBox()))
     assert.deepEqual([a.x, c.x, a.y], [other.x, other.x, b.y])
     assert.ok(other.y < a.y && a.y < c.y)
-    await looksRight('repeats')
+    await checkAppearance('repeats')
   })
 
   it('stores when a variable refreshes', async () => {
     await edit([], '?editview=variables')
     await press('Add variable')
     await field('Refresh').selectOption('On dashboard load')
-    await looksRight('variable')
+    await checkAppearance('variable')
     assert.equal((await saved()).templating.list[0].refresh, 1)
   })
 })
@@ -183,12 +183,12 @@ it('imports a dashboard by its grafana.com ID or URL', async () => {
   await page.goto(`${node.url}/dashboards/import`)
   await page.getByLabel('grafana.com dashboard ID').fill('7')
   await press('Load')
-  await sees('has no dashboard with the ID 7')
+  await waitForText('has no dashboard with the ID 7')
   assert.match(errors.splice(0).join(), /404/)
   await page.getByLabel('grafana.com dashboard ID').fill('https://example.org/grafana/dashboards/1860-node-exporter-full/')
   await press('Load')
   await field('Title').waitFor()
-  await looksRight('import')
+  await checkAppearance('import')
   await press('Import')
   await role('heading', 'From the mirror').waitFor()
 })
@@ -200,7 +200,7 @@ it('creates a user while adding a member', async () => {
   await field('User name').fill('night-shift')
   await field('Password').fill('a long password')
   await field('Role').selectOption('Editor')
-  await looksRight('member')
+  await checkAppearance('member')
   await press('Create')
   await role('row', /night-shift.*Editor/).waitFor()
 })

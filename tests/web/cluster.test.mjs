@@ -86,7 +86,7 @@ describe('what can be done', () => {
     await page.getByRole('row').filter({ hasText: 'cleanup' }).getByText('Running').waitFor()
     set.mock.state.cluster.jobs[1].running = true
     await page.getByRole('button', { name: 'Run now: selfmetrics-retention' }).click()
-    await appears(page, 'selfmetrics-retention is running already.')
+    await appears(page, 'selfmetrics-retention is already running.')
     await context.close()
   })
 
@@ -99,7 +99,7 @@ describe('what can be done', () => {
     assert.equal(await dialog.getByRole('row').count(), 2, 'head and what differs')
     await picture(page, 'cluster-settings')
     assert.deepEqual(await axe(page), [])
-    await dialog.getByLabel('Only what differs from other nodes').uncheck()
+    await dialog.getByLabel('Only settings that differ between nodes').uncheck()
     await dialog.getByLabel('Search settings').fill('root')
     await dialog.getByText('https://dash.example.org/').waitFor()
     assert.equal(await dialog.getByRole('row').count(), 2)
@@ -110,7 +110,7 @@ describe('what can be done', () => {
 describe('how it follows', () => {
   it('asks again by itself, not while paused, not while hidden', async () => {
     const { page, context } = await cluster()
-    await page.getByRole('button', { name: /^Refresh period/ }).click()
+    await page.getByRole('button', { name: /^Refresh interval/ }).click()
     await page.getByRole('menuitemradio', { name: '1 s' }).click()
     set.mock.state.cluster.nodes[2].state = 'ready'
     await row(page, 'node-c').getByText('Ready').waitFor({ timeout: 4000 })

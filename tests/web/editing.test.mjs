@@ -1,11 +1,11 @@
-// Making dashboards against a real node. What is made by hand is read back through the API.
+// Creates dashboards in the UI against a real node, and reads them back through the API.
 import assert from 'node:assert/strict'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, afterEach, before, describe, it } from 'node:test'
 import { confirm, field, fill, follow, press } from './alertforms.mjs'
-import { flawsOfLook } from './looks.mjs'
+import { findAppearanceFlaws } from './appearance.mjs'
 import { startNode } from './node.mjs'
 import { launch, open, picture, ready } from './support.mjs'
 
@@ -33,9 +33,9 @@ after(async () => {
 afterEach(() => assert.deepEqual(errors.splice(0), []))
 
 async function api(path, data) {
-  const answer = await page.request.fetch(`${node.url}/api/${path}`, { method: data ? 'POST' : 'GET', data })
-  assert.ok(answer.ok(), await answer.text())
-  return answer.json()
+  const response = await page.request.fetch(`${node.url}/api/${path}`, { method: data ? 'POST' : 'GET', data })
+  assert.ok(response.ok(), await response.text())
+  return response.json()
 }
 const stored = async (query = '') =>
   (await api(`dashboards/uid/${await page.locator('main').getAttribute('data-dashboard-uid')}${query}`)).dashboard
@@ -45,7 +45,7 @@ async function edit(uid, dashboard, tab = page) {
   await tab.goto(`${node.url}/d-edit/${uid}`)
   await ready(tab, 'editor')
 }
-const sees = (words, tab = page) => tab.locator('main').getByText(words).first().waitFor()
+const waitForText = (words, tab = page) => tab.locator('main').getByText(words).first().waitFor()
 const tile = (id, tab = page) => tab.locator(`[data-tile="panel-${id}"]`)
 async function pick(button, item) {
   await (typeof button === 'number' ? tile(button).locator('.tile-head [aria-haspopup]').click() : press(page, button))
@@ -86,13 +86,13 @@ async function typeInto(label, text, key) {
   await keys('Control+a')
   await page.keyboard.insertText(text)
 }
-const looksRight = async (name) => errors.push(...(await flawsOfLook(page, `editing-${name}`)))
+const checkAppearance = async (name) => errors.push(...(await findAppearanceFlaws(page, `editing-${name}`)))
 
-describe('a dashboard made from nothing', () => {
+describe('a new dashboard', () => {
   const drawn = (id) => tile(id).locator('[data-state="done"]').waitFor()
   let byMouse
 
-  it('by mouse is stored as the editor shows it', async () => {
+  it('built with the mouse is stored as the editor shows it', async () => {
     await press(page, 'Create dashboard')
     await page.locator('.field-error').waitFor()
     await fill(page, { Title: 'By mouse' })
@@ -107,15 +107,15 @@ describe('a dashboard made from nothing', () => {
     await drag(tile(2).locator('.tile-corner'), -120, -38)
     await drag(tile(2).locator('h2'), -60, 0)
     await pick('Add', 'Row')
-    await looksRight('grid')
+    await checkAppearance('grid')
     await press(page, 'Settings')
     await follow(page, 'Variables')
     await add('variable')
     await fill(page, { Name: 'region' })
     await field(page, 'Type').selectOption('custom')
     await fill(page, { 'Values, separated by commas': 'eu,us' })
-    await sees('Preview: 2 values')
-    await looksRight('variable')
+    await waitForText('Preview: 2 values')
+    await checkAppearance('variable')
     await follow(page, 'JSON')
     const [file] = await Promise.all([page.waitForEvent('download'), press(page, 'Download JSON')])
     await save()
@@ -127,7 +127,7 @@ describe('a dashboard made from nothing', () => {
     )
   })
 
-  it('by keyboard alone is the same', async () => {
+  it('built with the keyboard alone is identical', async () => {
     await page.goto(`${node.url}/dashboards/new`)
     await typeInto('Title', 'By keyboard')
     await keys('Enter')
@@ -135,13 +135,13 @@ describe('a dashboard made from nothing', () => {
     await keys('Enter')
     await page.locator('.cm-content').first().waitFor()
     await typeInto('Query', 'time()')
-    await keys('Escape') // else Tab takes a completion
+    await keys('Escape') // otherwise Tab accepts a completion
     await typeInto('Title', '<b>One</b>')
     await tabTo(page.getByRole('button', { name: 'Back to dashboard' }), 'Shift+Tab')
     await keys('Enter')
     await drawn(1)
     await keys('p d Enter Shift+ArrowLeft Shift+ArrowLeft Shift+ArrowUp Enter Enter ArrowRight Escape Enter ArrowLeft')
-    assert.equal(await page.locator('#live').textContent(), 'Column 12, line 1, 10 wide, 7 high')
+    assert.equal(await page.locator('#live').textContent(), 'Column 12, row 1, 10 wide, 7 high')
     await keys('Enter Delete Control+z Control+z Control+Shift+z')
     await tabTo(page.getByRole('button', { name: 'Add', exact: true }), 'Shift+Tab')
     await keys('Enter r Enter d s')
@@ -171,12 +171,12 @@ describe('a dashboard made from nothing', () => {
     assert.equal((await stored()).title, 'Nodes of this cluster')
   })
 
-  it('from a question has the metrics and labels of its source', async () => {
+  it('from a question uses the metrics and labels of its data source', async () => {
     await page.goto(`${node.url}/dashboards/new`)
     await page.getByRole('radio', { name: /^A question/ }).check()
     await fill(page, { Question: 'up by host' })
-    await sees('sum by (node) (md_up)')
-    await looksRight('question')
+    await waitForText('sum by (node) (md_up)')
+    await checkAppearance('question')
     await press(page, 'Create dashboard')
     await ready(page, 'editor')
     assert.equal((await stored()).panels[0].targets[0].expr, 'sum by (node) (md_up)')
@@ -184,7 +184,7 @@ describe('a dashboard made from nothing', () => {
 })
 
 describe('a stored dashboard', () => {
-  it('opens by the field’s address, and keeps all that was not touched', async () => {
+  it('opens at Grafana’s URL, and preserves everything that was not edited', async () => {
     const panels = [
       { ...note(7, 'Seven'), own: [1] },
       { id: 2, type: 'graph', title: 'Old', gridPos: { x: 0, y: 40, w: 6, h: 5 }, bars: true },
@@ -208,23 +208,23 @@ describe('a stored dashboard', () => {
       /Changed\s+Panel Eight\s+title\s+Seven\s+Eight$/,
     )
     await keys('Escape')
-    await looksRight('versions')
+    await checkAppearance('versions')
     await press(page, 'Restore version 1')
     await confirm(page, 'Restore')
-    await sees('Restored from version 1')
+    await waitForText('Restored from version 1')
     assert.equal((await stored()).panels[0].title, 'Seven')
   })
 
-  it('takes no JSON that fails the check', async () => {
+  it('rejects invalid JSON', async () => {
     await follow(page, 'JSON')
     await page.locator('.cm-content').first().waitFor()
-    await typeInto('JSON of the dashboard', JSON.stringify({ title: 'Wide', panels: [{ type: 'text', gridPos: { w: 30 } }] }))
-    await sees('panels[0].gridPos.w is 30: expected a number from 1 to 24.')
+    await typeInto('Dashboard JSON', JSON.stringify({ title: 'Wide', panels: [{ type: 'text', gridPos: { w: 30 } }] }))
+    await waitForText('panels[0].gridPos.w is 30: expected a number from 1 to 24.')
     await page.getByRole('button', { name: 'Close editor' }).waitFor()
-    await looksRight('json')
+    await checkAppearance('json')
   })
 
-  it('merges the draft of a tab that is gone with what another saved', async () => {
+  it('merges the draft of a closed tab with changes that another user saved', async () => {
     const other = await page.context().newPage()
     await edit('both', { panels: [note(1, 'One'), note(2, 'Two', 12)] })
     await edit('both', undefined, other)
@@ -237,11 +237,11 @@ describe('a stored dashboard', () => {
     await fill(page, { Title: 'Saved' })
     await save()
     await edit('both')
-    await press(page, 'Continue the draft')
+    await press(page, 'Restore draft')
     await press(page, 'Save…')
-    await sees('You saved version 2 elsewhere.')
-    await page.getByRole('group', { name: 'Both changed One › title' }).getByRole('radio', { name: 'Use the saved one' }).check()
-    await looksRight('conflict')
+    await waitForText('You saved version 2 elsewhere.')
+    await page.getByRole('group', { name: 'Conflict in One › title' }).getByRole('radio', { name: 'Keep theirs' }).check()
+    await checkAppearance('conflict')
     await confirm(page, 'Merge and save')
     assert.deepEqual(
       (await stored()).panels.map((panel) => panel.title),
@@ -249,7 +249,7 @@ describe('a stored dashboard', () => {
     )
   })
 
-  it('keeps its draft over a reload, and does not overwrite a save that comes while the dialogue is open', async () => {
+  it('keeps its draft across a reload, and does not overwrite a save made while the dialog is open', async () => {
     await pick(2, 'Remove')
     await page.locator('[data-draft="kept"]').waitFor()
     await page.reload()
@@ -264,30 +264,30 @@ describe('a stored dashboard', () => {
     assert.equal(await page.getByRole('button', { name: /^Undo/ }).isDisabled(), true)
   })
 
-  it('takes settings, annotations and links, and names who uses what is removed', async () => {
+  it('accepts settings, annotations and links, and lists what uses a removed item', async () => {
     const user = { ...note(2, 'User', 12), type: 'stat', datasource: { uid: '-- Dashboard --' }, targets: [{ panelId: 1 }] }
     await edit('set', { panels: [note(1, 'In $site'), user], templating: { list: [{ type: 'custom', name: 'site', query: 'eu' }] } })
     await pick(1, 'Remove')
-    await page.getByText('1 part uses it: User').waitFor()
+    await page.getByText('Used in 1 place: User').waitFor()
     await confirm(page, 'Cancel')
     await press(page, 'Settings')
     await fill(page, { From: 'now-2d', 'Refresh every': 'often' })
     await add('time range')
-    await sees('Expected a period')
-    await looksRight('settings')
+    await waitForText('Expected a duration')
+    await checkAppearance('settings')
     await follow(page, 'Annotations')
     await page.getByText('Correct the field “Refresh every” first.').first().waitFor()
     await fill(page, { 'Refresh every': '' })
     await follow(page, 'Annotations')
     await add('annotation query')
     await fill(page, { Name: 'Deploys', Tags: 'deploy, $site' })
-    await looksRight('annotation')
+    await checkAppearance('annotation')
     await follow(page, 'Links')
     await add('link')
     await fill(page, { Title: 'Runbook', URL: '/runbooks/$site' })
     await follow(page, 'Variables')
     await page.getByRole('button', { name: /^Remove.*site/ }).click()
-    await page.getByText('3 parts use it: In $site, Deploys, Runbook').waitFor()
+    await page.getByText('Used in 3 places: In $site, Deploys, Runbook').waitFor()
     await confirm(page, 'Cancel')
     await press(page, 'site')
     await fill(page, { Name: 'zone' })
@@ -299,23 +299,23 @@ describe('a stored dashboard', () => {
     )
   })
 
-  it('becomes v2 for tabs, after a question, and takes a copied panel with its variable', async () => {
+  it('is converted to v2 for tabs after confirmation, and accepts a copied panel with its variable', async () => {
     await edit('source', { panels: [note(1, 'In $site')], templating: { list: [{ type: 'custom', name: 'site', query: 'eu' }] } })
     await pick(1, 'Copy panel')
     await edit('tabbed', { panels: [note(1, 'One')] })
     await pick('Add', 'Tab')
     await confirm(page, 'Change to schema v2')
     await pick('Change “Tab 2”', 'Title and settings')
-    await field(page, 'Arranged in').selectOption('AutoGridLayout')
+    await field(page, 'Layout type').selectOption('AutoGridLayout')
     await add('condition')
     await add('variable')
     await field(page, 'Type').selectOption('textbox')
-    await looksRight('section')
+    await checkAppearance('section')
     await press(page, 'Back to dashboard')
     await pick('Add', 'Copied panel')
-    await sees('In eu')
+    await waitForText('In eu')
     await page.locator('[role="tabpanel"] [data-variable="variable1"]').waitFor()
-    await looksRight('tabs')
+    await checkAppearance('tabs')
     await save()
     const { layout, variables } = await stored('?apiVersion=v2')
     const tab = layout.spec.tabs[1].spec
@@ -325,7 +325,7 @@ describe('a stored dashboard', () => {
     )
   })
 
-  it('makes, adds, unlinks and changes a library panel', async () => {
+  it('creates, adds, unlinks and edits a library panel', async () => {
     await edit('tabbed')
     await pick(1, 'Create library panel')
     await confirm(page, 'Add to the library')
@@ -341,7 +341,7 @@ describe('a stored dashboard', () => {
     assert.equal((await api(`library-elements/${elements['panel-1'].spec.libraryPanel.uid}`)).result.model.title, 'Shared')
   })
 
-  it('takes a panel that is dropped on a tab, and hides it from viewers by a rule', async () => {
+  it('accepts a panel dropped on a tab, and hides it from viewers with a rule', async () => {
     await edit('tabbed')
     await tile(3)
       .locator('.tile-grip')
@@ -353,13 +353,13 @@ describe('a stored dashboard', () => {
     await press(page, 'Close editor')
     await ready(page, 'dashboard')
     await page.getByRole('tab', { name: 'Tab 2' }).click()
-    await sees('In eu')
+    await waitForText('In eu')
     assert.deepEqual(await page.locator('[data-panel-title]').allTextContents(), ['In eu'])
   })
 
-  it('is saved as a copy where it is provisioned', async () => {
+  it('is saved as a copy if it is provisioned', async () => {
     await edit('filed')
-    await sees('provisioned from the file')
+    await waitForText('provisioned from the file')
     await pick(1, 'Duplicate')
     await press(page, 'Save…')
     await press(page, 'Save as…')

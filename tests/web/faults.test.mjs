@@ -1,5 +1,5 @@
-// What the cluster and alerting pages show during each fault: two real nodes on a PostgreSQL of their own.
-// The pages stay open in tabs of the first node while the faults follow each other, as they do on a screen of someone on call.
+// Checks what the cluster and alerting pages show during each fault, with two real nodes on their own PostgreSQL. The pages stay open in
+// tabs on the first node throughout, as they would on an on-call engineer's screen.
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
 import { randomUUID } from 'node:crypto'
@@ -13,7 +13,7 @@ import { after, before, describe, it } from 'node:test'
 import { startNode } from './node.mjs'
 import { launch, open, picture } from './support.mjs'
 
-const PATIENCE_MS = 45_000
+const TIMEOUT_MS = 45_000
 const ALERTMANAGER = 'alertmanager/grafana'
 const PAGES = {
   cluster: 'admin/cluster',
@@ -32,8 +32,8 @@ const tabs = {}
 let browser, context, databaseUrl, first, second, userId
 let isSourceDown = false
 
-/** A Prometheus in which `lag` is 8 and `calm` is 1, a receiver at /hook and a dead one at /dead. */
-const world = createServer(async (request, response) => {
+/** A mock Prometheus in which `lag` is 8 and `calm` is 1, a working receiver at /hook and a failing one at /dead. */
+const mockServer = createServer(async (request, response) => {
   const isLag = Buffer.concat(await request.toArray()).includes('lag')
   if (isSourceDown && request.url.startsWith('/api')) return request.socket.destroy()
   const result = [{ metric: { instance: 'db-1' }, value: [Date.now() / 1000, isLag ? '8' : '1'] }]
@@ -56,10 +56,10 @@ const nodeNamed = (name, more) =>
     },
   })
 
-/** As the administrator, on the node that no fault ends. Right after a fault it may need a second attempt. */
+/** Calls the API as the administrator, on the node that no fault stops. Right after a fault, it may need a second attempt. */
 async function api(method, path, body) {
   const headers = { Authorization: `Basic ${btoa('admin:admin')}`, 'Content-Type': 'application/json' }
-  for (const deadline = Date.now() + PATIENCE_MS; ; await pause(250)) {
+  for (const deadline = Date.now() + TIMEOUT_MS; ; await pause(250)) {
     const response = await fetch(`${second.url}/api/${path}`, { method, headers, body: JSON.stringify(body) })
     const text = await response.text()
     if (response.ok) return text && JSON.parse(text)
@@ -107,8 +107,9 @@ async function permit(isPermitted) {
 }
 
 async function failBehind500() {
-  const until = async (holds) => {
-    for (const deadline = Date.now() + PATIENCE_MS; !(await holds()); await pause(250)) assert.ok(Date.now() < deadline, String(holds))
+  const until = async (condition) => {
+    for (const deadline = Date.now() + TIMEOUT_MS; !(await condition()); await pause(250))
+      assert.ok(Date.now() < deadline, String(condition))
   }
   await api('POST', `${ALERTMANAGER}/api/v2/alerts`, [{ labels: { alertname: 'Disk full', severity: 'critical' } }])
   await until(async () => (await api('GET', 'alerting/delivery-status')).failed === 1)
@@ -117,7 +118,7 @@ async function failBehind500() {
   await until(async () => (await api('GET', 'alerting/notifications?limit=500')).notifications.every((one) => one.receiver === 'hook'))
 }
 
-/** The text of a page, and the words that are drawn in the colour of a good state. */
+/** Returns the page's text, and the labels that have the colour of a healthy state. */
 const shownOn = (page) =>
   page.evaluate(() => {
     const probe = document.body.appendChild(document.createElement('i'))
@@ -131,12 +132,12 @@ const shownOn = (page) =>
     }
   })
 
-/** Waits until the page says all of `says`, nothing of `lacks`, and, if `isGrey`, has nothing green. */
-async function expectCell(page, { says, lacks = /$^/, isGrey = false }) {
-  for (const deadline = Date.now() + PATIENCE_MS; ; await pause(400)) {
+/** Waits until the page matches all of `shows`, does not match `lacks` and, if `isGrey`, shows nothing green. */
+async function expectCell(page, { shows, lacks = /$^/, isGrey = false }) {
+  for (const deadline = Date.now() + TIMEOUT_MS; ; await pause(400)) {
     const { text, green } = await shownOn(page).catch(() => ({ text: 'the page is loading', green: [] }))
     try {
-      for (const pattern of [says].flat()) assert.match(text, pattern)
+      for (const pattern of [shows].flat()) assert.match(text, pattern)
       assert.doesNotMatch(text, lacks)
       return assert.deepEqual(isGrey ? green : [], [])
     } catch (problem) {
@@ -156,22 +157,22 @@ const CONTENT = {
   policies: /severity="critical"/,
 }
 const alertingPages = (cell) => Object.fromEntries(Object.entries(CONTENT).map(([name, content]) => [name, cell(content, name)]))
-const current = alertingPages((content) => ({ says: content, lacks: /Out of date|could not be loaded/ }))
-/** What was loaded stays, without colour, below a notice with the cause. */
-const stale = (cause) => alertingPages((content) => ({ says: [/Out of date\./, cause, content], isGrey: true }))
+const current = alertingPages((content) => ({ shows: content, lacks: /Out of date|could not be loaded/ }))
+/** Loaded data stays visible without state colours, below a notice that names the cause. */
+const stale = (cause) => alertingPages((content) => ({ shows: [/Out of date\./, cause, content], isGrey: true }))
 const UNDELIVERED = /1 failed/
-const BOTH_READY = { says: [/node-a Ready/, /node-b Ready/], lacks: /Old data/ }
-const FIRST_LOST = { says: /node-b Ready/, lacks: /node-a Ready/ }
+const BOTH_READY = { shows: [/node-a Ready/, /node-b Ready/], lacks: /Outdated data/ }
+const FIRST_LOST = { shows: /node-b Ready/, lacks: /node-a Ready/ }
 
-/** `peer` is the cluster page of the second node; it shows the same as `cluster` unless it has a cell. */
+/** `peer` is the cluster page of the second node. Unless it has its own cell, it must show the same as `cluster`. */
 const FAULTS = [
   {
     fault: 'none',
     cells: {
       ...current,
       cluster: BOTH_READY,
-      rules: { says: [/Firing Replication lag/, /Normal Calm/] },
-      points: { says: /Delivered/, lacks: UNDELIVERED },
+      rules: { shows: [/Firing Replication lag/, /Normal Calm/] },
+      points: { shows: /Delivered/, lacks: UNDELIVERED },
     },
   },
   {
@@ -180,10 +181,10 @@ const FAULTS = [
     cells: {
       ...current,
       cluster: BOTH_READY,
-      rules: { says: [UNDELIVERED, /dead/] },
-      active: { says: [UNDELIVERED, /All 502/] },
-      notifications: { says: [UNDELIVERED, /Noise/], lacks: /Disk full/ },
-      points: { says: /dead.*1 failed.*404/ },
+      rules: { shows: [UNDELIVERED, /dead/] },
+      active: { shows: [UNDELIVERED, /All 502/] },
+      notifications: { shows: [UNDELIVERED, /Noise/], lacks: /Disk full/ },
+      points: { shows: /dead.*1 failed.*404/ },
     },
   },
   {
@@ -193,29 +194,29 @@ const FAULTS = [
     cells: {
       ...current,
       cluster: BOTH_READY,
-      rules: { says: /Calm.*could not be reached|Calm.*broke off/, lacks: /Normal Calm/ },
-      rule: { says: /Evaluation failed\./ },
-      active: { says: /Datasource/ },
-      history: { says: /→ Error/ },
+      rules: { shows: /Calm.*could not be reached|Calm.*broke off/, lacks: /Normal Calm/ },
+      rule: { shows: /Evaluation failed\./ },
+      active: { shows: /Datasource/ },
+      history: { shows: /→ Error/ },
     },
   },
   {
     fault: 'node frozen',
     begin: () => first.signal('SIGSTOP'),
     end: () => first.signal('SIGCONT'),
-    cells: { ...stale(/No node answers/), cluster: { says: /Old data/, isGrey: true }, peer: FIRST_LOST },
+    cells: { ...stale(/No node is responding/), cluster: { shows: /Outdated data/, isGrey: true }, peer: FIRST_LOST },
   },
   {
     fault: 'database read-only',
     begin: () => setReadOnly('on'),
     end: () => setReadOnly('off'),
-    cells: { ...stale(/database is unavailable or read-only/), cluster: { says: /Read-only/, isGrey: true } },
+    cells: { ...stale(/database is unavailable or read-only/), cluster: { shows: /Read-only/, isGrey: true } },
   },
   {
     fault: 'database down',
     begin: () => process.kill(Number(readFileSync(join(folder, 'postgres/pid'), 'utf8')), 'SIGQUIT'),
     end: () => databases('resume', folder),
-    cells: { ...stale(/database is unavailable or read-only/), cluster: { says: /Unreachable/, isGrey: true } },
+    cells: { ...stale(/database is unavailable or read-only/), cluster: { shows: /Unreachable/, isGrey: true } },
   },
   {
     fault: 'node killed',
@@ -225,7 +226,7 @@ const FAULTS = [
       await first.stop()
       first = await nodeNamed('node-a', { MD_SERVER_HTTP_PORT: port, MD_SERVER_ROOT_URL: `${first.url}/` })
     },
-    cells: { ...stale(/No node answers/), cluster: { says: [/No answer/, /node-a Unknown/], isGrey: true }, peer: FIRST_LOST },
+    cells: { ...stale(/No node is responding/), cluster: { shows: [/Connection lost/, /node-a Unknown/], isGrey: true }, peer: FIRST_LOST },
   },
   { fault: 'none any more', cells: { ...current, cluster: BOTH_READY } },
   {
@@ -236,21 +237,21 @@ const FAULTS = [
       await Promise.all(Object.values(tabs).map((page) => page.reload()))
     },
     cells: {
-      ...alertingPages((content) => ({ says: /You may not see this/, lacks: content, isGrey: true })),
-      cluster: { says: /You may not see this/, isGrey: true },
+      ...alertingPages((content) => ({ shows: /Permission denied/, lacks: content, isGrey: true })),
+      cluster: { shows: /Permission denied/, isGrey: true },
     },
   },
   {
     fault: 'session expired',
     begin: () => api('POST', `admin/users/${userId}/logout`),
-    cells: { ...alertingPages((content) => ({ says: /^\/login .*Sign in/, lacks: content })), cluster: { says: /^\/login .*Sign in/ } },
+    cells: { ...alertingPages((content) => ({ shows: /^\/login .*Sign in/, lacks: content })), cluster: { shows: /^\/login .*Sign in/ } },
   },
 ]
 
 before(async () => {
   ;[, databaseUrl] = /MD_TEST_POSTGRES='(.*)'/.exec(databases('start', folder, '--only', 'postgres'))
-  ;[browser, second] = await Promise.all([launch(), nodeNamed('node-b'), once(world.listen(0, '127.0.0.1'), 'listening')])
-  ;[first] = await Promise.all([nodeNamed('node-a'), fill(`http://127.0.0.1:${world.address().port}`)])
+  ;[browser, second] = await Promise.all([launch(), nodeNamed('node-b'), once(mockServer.listen(0, '127.0.0.1'), 'listening')])
+  ;[first] = await Promise.all([nodeNamed('node-a'), fill(`http://127.0.0.1:${mockServer.address().port}`)])
   ;({ context, page: tabs.cluster } = await open({ browser, mock: first }, `/${PAGES.cluster}`, { user: 'night-shift' }))
   tabs.peer = await context.newPage()
   await tabs.peer.goto(`${second.url}/${PAGES.cluster}`)
@@ -261,9 +262,9 @@ before(async () => {
 })
 after(async () => {
   await browser?.close()
-  for (const node of [first, second]) node?.signal('SIGKILL') // a cluster's node would drain first
+  for (const node of [first, second]) node?.signal('SIGKILL') // after SIGTERM, a cluster node would drain first
   await Promise.all([first?.stop(), second?.stop()])
-  world.close()
+  mockServer.close()
   databases('stop', folder)
 })
 

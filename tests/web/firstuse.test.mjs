@@ -1,4 +1,4 @@
-// What somebody tries first who knows dashboard servers: a real node, a real Prometheus.
+// What an experienced Grafana user tries first, against a real node and a real Prometheus.
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -33,13 +33,13 @@ const PUBLISHED = {
 
 let browser, node, prometheus
 async function api(method, path, body) {
-  const answer = await fetch(`${node.url}/api/${path}`, {
+  const response = await fetch(`${node.url}/api/${path}`, {
     method,
     headers: { Authorization: `Basic ${btoa('admin:admin')}`, 'Content-Type': 'application/json' },
     body: JSON.stringify(body),
   })
-  assert.equal(answer.status, 200, path)
-  return answer.json()
+  assert.equal(response.status, 200, path)
+  return response.json()
 }
 async function visit(path, name, options) {
   const opened = await open({ browser, mock: node }, path, options)
@@ -47,13 +47,13 @@ async function visit(path, name, options) {
   return opened
 }
 const press = (page, name) => page.getByRole('button', { name, exact: true }).first().click()
-async function drag(page, address = /from=\d+/) {
+async function drag(page, url = /from=\d+/) {
   const { x, y } = await page.locator('.u-over').first().boundingBox()
   await page.mouse.move(x + 100, y + 50)
   await page.mouse.down()
   await page.mouse.move(x + 300, y + 50, { steps: 4 })
   await page.mouse.up()
-  await page.waitForURL(address)
+  await page.waitForURL(url)
 }
 
 before(async () => {
@@ -69,8 +69,8 @@ before(async () => {
 afterEach(() => Promise.all(browser.contexts().map((context) => context.close())))
 after(() => Promise.all([browser?.close(), node?.stop(), prometheus?.remove()]))
 
-describe('a visitor', () => {
-  it('gets the home dashboard and theme of the settings, then of the organisation, and no 401', async () => {
+describe('an anonymous user', () => {
+  it("gets the configured home dashboard and theme, then the organisation's, and no 401", async () => {
     const { page, errors } = await visit('/', 'dashboard', { user: null })
     assert.deepEqual([await page.textContent('h1'), await page.getAttribute('html', 'data-theme')], ['Canal locks', 'dark'])
     await api('PUT', 'org/preferences', { homeDashboardUID: 'd', theme: 'light' })
@@ -81,7 +81,7 @@ describe('a visitor', () => {
     assert.deepEqual(errors, [])
   })
 
-  it('is offered the pages that open for him, and reads one version', async () => {
+  it('is offered only the pages they may open, and sees one version number', async () => {
     const { page } = await visit('/?overview', 'home', { user: null })
     assert.deepEqual(await page.locator('.nav a').allTextContents(), ['Home', 'Dashboards', 'Alerting', 'Data sources'])
     const version = await page.textContent('.status > span:last-child')
@@ -91,17 +91,17 @@ describe('a visitor', () => {
 })
 
 describe('a dashboard', () => {
-  it('says once which data source stands in, until that is chosen', async () => {
+  it('shows one notice about a substitute data source until it is confirmed', async () => {
     const { page } = await visit('/d/d', 'dashboard')
-    const notice = page.getByText('“Metrics” is not here; its data is shown from “Ours”.')
+    const notice = page.getByText('“Metrics” does not exist. “Ours” is used instead.')
     await notice.waitFor()
     assert.equal(await page.locator('section[data-state=done]').count(), 2)
     await page.getByText('since now-1d/d').waitFor()
     await press(page, 'Choose data sources')
-    await page.getByLabel('Instead of “Metrics”').waitFor()
+    await page.getByLabel('Substitute for “Metrics”').waitFor()
     await picture(page, 'stand-in')
     assert.deepEqual(await axe(page), [])
-    await press(page, 'Use these')
+    await press(page, 'Use these data sources')
     await notice.waitFor({ state: 'detached' })
   })
 
@@ -126,7 +126,7 @@ describe('a dashboard', () => {
     )
   })
 
-  it('is copied as a link without a clipboard interface, and exported', async () => {
+  it('can be copied as a link without the Clipboard API, and exported', async () => {
     const { page } = await visit('/d/d', 'dashboard', { permissions: ['clipboard-read'] })
     const clipboard = await page.evaluateHandle(() => navigator.clipboard)
     await page.evaluate(() => delete Navigator.prototype.clipboard)
@@ -139,12 +139,12 @@ describe('a dashboard', () => {
     assert.deepEqual(JSON.parse(readFileSync(await file.path())), { ...PUBLISHED, uid: 'd', id: null, version: 1 })
   })
 
-  it('names a range over midnight whole', async () => {
+  it('shows both dates of a range that crosses midnight', async () => {
     const { page } = await visit('/d/d?from=now-24h&to=now', 'dashboard')
     assert.equal(await page.$eval('.dash-head .time-button b', (words) => words.scrollWidth - words.clientWidth), 0)
   })
 
-  it('refreshes without a request that ends as aborted', async () => {
+  it('refreshes without aborting a request', async () => {
     const { page } = await visit('/d/d', 'dashboard')
     for (let round = 0; round < 25; round += 1) {
       const ended = new Promise((resolve) => {
@@ -158,17 +158,17 @@ describe('a dashboard', () => {
 })
 
 describe('Explore', () => {
-  it('is reached from a panel, steps as the source scrapes, and shows a dragged range as dates', async () => {
+  it('opens from a panel, uses the scrape interval as its step, and shows a dragged range as dates', async () => {
     const { page } = await visit('/explore', 'explore')
     assert.equal(await page.getByLabel('Data source').inputValue(), 'p')
     await page.goto(`${node.url}/d/d`)
     await ready(page, 'dashboard')
     await page.locator('[data-key="1"] [aria-haspopup=menu]').click()
-    const [answer] = await Promise.all([
+    const [response] = await Promise.all([
       page.waitForResponse((one) => one.request().postData()?.includes('vector(1)')),
       page.getByRole('menuitem', { name: 'Explore' }).click(),
     ])
-    assert.match(await answer.text(), /"step":15000\b/)
+    assert.match(await response.text(), /"step":15000\b/)
     assert.equal(await page.textContent('.cm-content'), 'sum(up{job="itself"}) or vector(1)')
     await drag(page, /panes=.*from%22%3A%22\d+/)
     await page.getByRole('button', { name: /^Time range/ }).click()
@@ -177,10 +177,10 @@ describe('Explore', () => {
 })
 
 describe('a data source', () => {
-  it('that is down needs attention, and variables find their values when it is back', async () => {
+  it('that is down needs attention, and variables load their values when it recovers', async () => {
     await prometheus.stop()
     const { page } = await visit('/?overview', 'home')
-    await page.getByText('Data source “Ours” does not work').waitFor()
+    await page.getByText('Data source “Ours” is failing').waitFor()
     await picture(page, 'attention')
     await page.goto(`${node.url}/d/d?from=now-7h&to=now&refresh=5s`)
     await page.waitForSelector('[data-variable=job][data-state=error]')
@@ -188,7 +188,7 @@ describe('a data source', () => {
     await page.waitForSelector('[data-variable=job][data-value=itself]')
   })
 
-  it('takes headers and a bearer token, and asks for them again for another host', async () => {
+  it('accepts headers and a bearer token, and requires them again when the host changes', async () => {
     const { page } = await visit('/datasources/new', 'datasource')
     await page.getByLabel('Name', { exact: true }).fill('Tenant')
     await page.fill('input[type=url]', prometheus.url)
@@ -204,13 +204,13 @@ describe('a data source', () => {
     assert.deepEqual(secureJsonFields, { httpHeaderValue1: true, httpHeaderValue2: true })
     await page.fill('input[type=url]', 'http://127.0.0.2:9090')
     await page.getByLabel('Use a custom CA certificate').check()
-    await page.click('button[type=submit]', { timeout: 5000 }) // no toast is in its way
+    await page.click('button[type=submit]', { timeout: 5000 }) // no toast may cover the button
     await page.locator('.field-error', { hasText: 'Enter this value again' }).nth(1).waitFor()
     await picture(page, 'source-form')
     assert.deepEqual(await axe(page), [])
   })
 
-  it('is asked for by an import where several fit, of a file in UTF-16, into the folder where it began', async () => {
+  it('must be selected if several match when a UTF-16 file is imported into the current folder', async () => {
     await api('POST', 'datasources', { name: 'Second', type: 'prometheus', access: 'proxy', url: prometheus.url })
     await api('POST', 'folders', { uid: 'f', title: 'Empty' })
     const { page } = await visit('/dashboards/f/f', 'dashboards')
@@ -220,9 +220,9 @@ describe('a data source', () => {
       mimeType: 'application/json',
       buffer: Buffer.from(`\uFEFF${JSON.stringify({ meta: {}, dashboard: PUBLISHED })}`, 'utf16le'),
     })
-    await page.getByText('“Metrics” is not here: 2 panels will show no data').waitFor()
+    await page.getByText('“Metrics” does not exist. 2 panels will show no data').waitFor()
     await picture(page, 'import')
-    await page.getByLabel('Instead of “Metrics”').selectOption('Second')
+    await page.getByLabel('Substitute for “Metrics”').selectOption('Second')
     await page.getByRole('button', { name: 'Import', exact: true }).click()
     await ready(page, 'dashboard')
     assert.deepEqual([await page.locator('section[data-state=done]').count(), await page.textContent('.crumb a')], [2, 'Empty'])

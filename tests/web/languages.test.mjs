@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { after, before, describe, it } from 'node:test'
 import { startNode } from './node.mjs'
-import { speakPseudo, untranslated } from './pseudolanguage.mjs'
+import { usePseudoLanguage, untranslated } from './pseudolanguage.mjs'
 import { launch, open, picture, ready } from './support.mjs'
 
 const UNDRAWN = {
@@ -30,12 +30,12 @@ const PANELS = [
 
 let browser, node, set
 const api = async (method, path, body) => {
-  const answer = await fetch(node.url + path, {
+  const response = await fetch(node.url + path, {
     method,
     body: JSON.stringify(body),
     headers: { 'Content-Type': 'application/json', Authorization: `Basic ${btoa('admin:admin')}` },
   })
-  assert.equal(answer.status, 200, await answer.text())
+  assert.equal(response.status, 200, await response.text())
 }
 before(async () => {
   ;[browser, node] = await Promise.all([
@@ -51,16 +51,16 @@ after(async () => {
   await node?.stop()
 })
 
-const speaks = (page, tag) => page.waitForSelector(`html[lang="${tag}"] main[data-state="ready"]`)
+const waitForLanguage = (page, tag) => page.waitForSelector(`html[lang="${tag}"] main[data-state="ready"]`)
 
 describe('the sign-in page', () => {
   for (const [locale, tag, button] of [
     ['de-AT', 'de', 'Anmelden'],
     ['zh-CN', 'zh-CN', '登录'],
   ]) {
-    it(`speaks ${tag} to a browser set to ${locale}`, async () => {
+    it(`uses ${tag} in a browser set to ${locale}`, async () => {
       const { page, context, errors } = await open(set, '/login', { user: null, locale })
-      await speaks(page, tag)
+      await waitForLanguage(page, tag)
       await page.getByRole('button', { name: button, exact: true }).waitFor()
       assert.match(await page.title(), new RegExp(button))
       assert.deepEqual(errors, [])
@@ -68,19 +68,19 @@ describe('the sign-in page', () => {
     })
   }
 
-  it('stays English if the catalogue does not come', async () => {
+  it('stays in English if the catalogue fails to load', async () => {
     const { page, context } = await open(set, '/healthz', { user: null, locale: 'de' })
     await context.route('**/language-de-*.js', (route) => route.abort())
     await page.goto(`${node.url}/login`)
-    await speaks(page, 'en')
+    await waitForLanguage(page, 'en')
     await context.close()
   })
 })
 
-describe('who is signed in', () => {
-  it('reads the default language, then that of the organisation, then what he chooses', async () => {
+describe('a signed-in user', () => {
+  it("gets the default language, then the organisation's, then their own preference", async () => {
     const { page, context, errors } = await open(set, '/admin/cluster')
-    await speaks(page, 'de')
+    await waitForLanguage(page, 'de')
     await page.getByText('Der Knoten ist bereit.').first().waitFor()
     await page.goto(`${node.url}/d/one`)
     await page.getByText('Letzte 6 Stunden').first().waitFor()
@@ -88,13 +88,13 @@ describe('who is signed in', () => {
 
     await api('PUT', '/api/org/preferences', { language: 'zh-Hans' })
     await page.goto(`${node.url}/profile`)
-    await speaks(page, 'zh-CN')
+    await waitForLanguage(page, 'zh-CN')
     await picture(page, 'language-zh-CN')
     const choice = page.getByLabel('语言')
     assert.deepEqual((await choice.locator('option').allTextContents()).slice(1, 3), ['English', 'Deutsch'])
     await choice.selectOption('en')
     await page.locator('form', { has: choice }).getByRole('button', { name: '保存' }).click()
-    await speaks(page, 'en')
+    await waitForLanguage(page, 'en')
     assert.deepEqual(errors, [])
     await api('PUT', '/api/user/preferences', { language: 'de' })
     await context.close()
@@ -102,18 +102,18 @@ describe('who is signed in', () => {
 })
 
 const RULES = 'groups: [{ name: g, limit: 3, rules: [{ alert: A, record: b, expr: up }] }]'
-const SAID_BY_THE_NODE = {
+const SERVER_MESSAGES = {
   de: {
-    refusal: 'erwartet wird eine Liste von Dingen der Alarmierung',
-    note: 'nicht übernommen: diese Einstellung gibt es hier nicht',
+    refusal: 'die Liste enthält keine Ressourcen der Alarmierung',
+    note: 'nicht importiert: diese Einstellung wird nicht unterstützt',
     range: 'letzte 2 Stunden',
     search: 'Option suchen',
     option: 'Einheit',
     unit: 'Anfragen/s',
   },
   'zh-CN': {
-    refusal: '应为告警相关内容的列表',
-    note: '未导入：此处没有这项设置',
+    refusal: '列表中没有告警资源',
+    note: '未导入：不支持此设置',
     range: '最近 2 小时',
     search: '选项',
     option: '单位',
@@ -121,37 +121,37 @@ const SAID_BY_THE_NODE = {
   },
 }
 
-describe('what the node says', () => {
-  for (const [language, said] of Object.entries(SAID_BY_THE_NODE)) {
-    it(`is shown in ${language}`, async () => {
+describe('server messages', () => {
+  for (const [language, expected] of Object.entries(SERVER_MESSAGES)) {
+    it(`are shown in ${language}`, async () => {
       await api('PUT', '/api/user/preferences', { language })
       const { page, context } = await open(set, '/alerting/import', { locale: language })
-      await speaks(page, language)
+      await waitForLanguage(page, language)
       await page.locator('textarea').fill(RULES)
-      await page.getByText(said.note).waitFor()
+      await page.getByText(expected.note).waitFor()
       await picture(page, `import-report-${language}`)
       await page.locator('textarea').fill('- 1')
-      await page.getByText(said.refusal).waitFor()
+      await page.getByText(expected.refusal).waitFor()
       await goTo(page, '/d/one')
-      await page.getByText(said.range).waitFor()
+      await page.getByText(expected.range).waitFor()
       await goTo(page, '/d-edit/one?editPanel=2')
-      await page.getByPlaceholder(said.search).fill(said.option)
-      await page.getByText(said.unit).first().waitFor()
+      await page.getByPlaceholder(expected.search).fill(expected.option)
+      await page.getByText(expected.unit).first().waitFor()
       await context.close()
     })
   }
 
-  it('is fetched only when the node has something to say', async () => {
+  it('are fetched only when the server sends a message', async () => {
     await api('PUT', '/api/user/preferences', { language: 'de' })
     const quiet = { ...UNDRAWN, type: 'timeseries', timeShift: undefined }
     await api('POST', '/api/dashboards/db', { dashboard: { uid: 'quiet', title: '№3', schemaVersion: 39, panels: [quiet] } })
     const { page, context } = await open(set, '/d/quiet')
     const fetched = () => page.evaluate(() => performance.getEntriesByType('resource').some(({ name }) => name.includes('/sentences-de-')))
-    await speaks(page, 'de')
+    await waitForLanguage(page, 'de')
     await page.locator('.u-over').waitFor()
     assert.equal(await fetched(), false)
     await goTo(page, '/d/one')
-    await page.getByText(SAID_BY_THE_NODE.de.range).waitFor()
+    await page.getByText(SERVER_MESSAGES.de.range).waitFor()
     assert.equal(await fetched(), true)
     await context.close()
   })
@@ -174,23 +174,24 @@ const PAGES = {
 const NO_TEXTS = [
   /^(Ctrl .*|UTC|YAML|GET|POST|http:.*)$/,
   /^(Prometheus|Loki|InfluxDB|PostgreSQL|MySQL, MariaDB|Graphite|Elasticsearch|OpenSearch|TestData|SQLite .*)$/,
-  /admin|^[a-z0-9]+[_=-]\S+$|^(alertname(, .*)?|A-series|Self metrics|-- Grafana --|logs|primary|sessions|snapshots|trash)$/, // names that the node gives
-  /^(English|Deutsch|vor .*|\d+\smin)$/, // written by Intl
+  // names generated by the server
+  /admin|^[a-z0-9]+[_=-]\S+$|^(alertname(, .*)?|A-series|Self metrics|-- Grafana --|logs|primary|sessions|snapshots|trash)$/,
+  /^(English|Deutsch|vor .*|\d+\smin)$/, // formatted by Intl
 ]
 
-/** As the buttons of the browser do it, which is faster than loading the page. */
+/** Navigates as the browser's history buttons do, which is faster than loading the page. */
 const goTo = (page, path) =>
-  page.evaluate((address) => {
-    history.pushState(null, '', address)
+  page.evaluate((url) => {
+    history.pushState(null, '', url)
     dispatchEvent(new PopStateEvent('popstate'))
   }, path)
 
 describe('a pseudo-language', () => {
   it('leaves no English on the main pages', async () => {
     const { page, context } = await open(set, '/healthz', { user: null, locale: 'de' })
-    await speakPseudo(context)
+    await usePseudoLanguage(context)
     const found = []
-    const look = async (name) => {
+    const checkAppearance = async (name) => {
       await ready(page, name)
       await picture(page, `pseudo-${name}`)
       found.push(
@@ -198,12 +199,12 @@ describe('a pseudo-language', () => {
       )
     }
     await page.goto(`${node.url}/login`)
-    await look('login')
+    await checkAppearance('login')
     await context.request.post(`${node.url}/login`, { data: { user: 'admin', password: 'admin' } })
     await page.goto(node.url)
     for (const [name, path] of Object.entries(PAGES)) {
       await goTo(page, path)
-      await look(name)
+      await checkAppearance(name)
     }
     assert.deepEqual(found, [])
     await context.close()

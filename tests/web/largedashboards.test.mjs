@@ -1,10 +1,10 @@
-// How much a large dashboard makes the browser do, counted and not timed. The times are measured by tests/performance.
+// Counts the work that a large dashboard causes in the browser. tests/performance measures the times.
 import assert from 'node:assert/strict'
 import { after, afterEach, before, describe, it } from 'node:test'
 import { startNode } from './node.mjs'
 import { launch, open, picture, ready } from './support.mjs'
 
-const several = (length, make) => Array.from({ length }, (_, at) => make(at))
+const several = (length, create) => Array.from({ length }, (_, at) => create(at))
 const chart = (at) => ({
   id: at + 1,
   type: 'timeseries',
@@ -21,7 +21,7 @@ const DASHBOARDS = {
 }
 let browser, node, page, errors
 
-/** Runs in the page: each drawing of a chart begins by clearing its canvas. */
+/** Runs in the page. Each chart redraw starts by clearing its canvas. */
 function countDrawings() {
   const { clearRect } = CanvasRenderingContext2D.prototype
   CanvasRenderingContext2D.prototype.clearRect = function (...area) {
@@ -32,7 +32,7 @@ function countDrawings() {
 
 before(async () => {
   ;[browser, node] = await Promise.all([launch(), startNode()])
-  // So wide that a panel is 355.75 px.
+  // At this width, a panel is 355.75 px wide.
   ;({ page, errors } = await open({ browser, mock: node }, '/dashboards', { viewport: { width: 1463, height: 900 } }))
   await page.addInitScript(countDrawings)
   const post = (path, data) => page.request.post(`${node.url}/api/${path}`, { data, failOnStatusCode: true })
@@ -63,7 +63,7 @@ describe('a dashboard of 100 panels', () => {
     assert.deepEqual([...new Set(drawings)], [1])
   })
 
-  it('skips what far panels hold, but not their titles', async () => {
+  it('skips the content of off-screen panels, but not their titles', async () => {
     await panels().last().scrollIntoViewIfNeeded()
     await drawn(99)
     await painted()
@@ -78,7 +78,7 @@ describe('a dashboard of 100 panels', () => {
 describe('a panel that repeats over 10,000 values', () => {
   before(() => visit('/d/repeated', 'dashboard'))
 
-  it('stands 100 times, and its first and last clone say so', async () => {
+  it('is shown 100 times, and its first and last copies report the limit', async () => {
     const notice = (clone) => clone.getByRole('button', { name: /repeats for 10000 values; the first 100 are shown/ })
     assert.equal(await panels().count(), 100)
     await notice(panels().first()).hover()
@@ -87,13 +87,13 @@ describe('a panel that repeats over 10,000 values', () => {
     await notice(panels().last()).waitFor()
   })
 
-  it('draws the clones near the window only', async () => {
+  it('draws only the copies near the viewport', async () => {
     assert.equal(await panels().nth(50).getAttribute('data-state'), 'loading')
   })
 })
 
 describe('a drop among 100 tiles', () => {
-  /** Runs in the page: notes how many tiles each rendering moves in the document. */
+  /** Runs in the page. Records how many tiles each render moves in the DOM. */
   function countMoves(grid) {
     globalThis.moves = []
     new MutationObserver((changes) =>
@@ -128,7 +128,7 @@ describe('a drop among 100 tiles', () => {
     assert.equal(await page.locator('[data-tile]').first().getAttribute('data-tile'), 'panel-1')
   }
 
-  it('brings the document into reading order by a few tiles at a time', async () => {
+  it('restores reading order in the DOM a few tiles at a time', async () => {
     await drop()
     await page.waitForFunction(isInReadingOrder)
     const moves = await page.evaluate(() => globalThis.moves)
@@ -136,12 +136,12 @@ describe('a drop among 100 tiles', () => {
     await undo()
   })
 
-  it('is undone by a key that follows at once', async () => {
+  it('can be undone by a key pressed immediately afterwards', async () => {
     await drop()
     await undo()
   })
 
-  it('keeps the focus in a browser that takes it from what is moved', async () => {
+  it('keeps the focus in a browser that blurs moved elements', async () => {
     await page.addInitScript(() => delete Element.prototype.moveBefore)
     await drop()
     await page.waitForFunction(isInReadingOrder)

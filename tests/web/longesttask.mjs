@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 
-/** The longest task of the page's main thread during `work`, in ms: by the clock, and of processor time, which holds on a busy machine too. */
+/** The longest main-thread task during `work`, in ms, as wall-clock time and as CPU time. CPU time is reliable on a busy machine too. */
 export async function longestTask(page, work) {
   const browser = page.context().browser()
   await browser.startTracing(page, { categories: ['toplevel', 'blink.user_timing'] })
@@ -11,6 +11,6 @@ export async function longestTask(page, work) {
   const { pid, tid } = events.find((one) => one.name === 'main thread')
   const tasks = events.filter((one) => one.name.endsWith('RunTask') && one.pid === pid && one.tid === tid && one.tdur)
   assert.ok(tasks.length, 'the trace has no tasks')
-  const longest = (measure) => tasks.reduce((most, one) => Math.max(most, one[measure]), 0) / 1000
+  const longest = (measure) => tasks.reduce((longestSoFar, one) => Math.max(longestSoFar, one[measure]), 0) / 1000
   return { clock: longest('dur'), processor: longest('tdur') }
 }

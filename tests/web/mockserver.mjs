@@ -89,7 +89,7 @@ async function api(state, request, response, path, query, me) {
   if (path === 'login') return login(state, body, response)
   if (/^api\/user\/(invite|password)\//.test(path)) return mailed(path, body, response)
   if (state.fault.old) response.setHeader('X-MD-Stale', String(state.fault.old))
-  if (state.fault.database) return send(response, 503, { message: 'The database does not answer', messageId: 'database.unavailable' }, { 'Retry-After': '1' })
+  if (state.fault.database) return send(response, 503, { message: 'The database is not responding', messageId: 'database.unavailable' }, { 'Retry-After': '1' })
   if (state.fault.stale > 0) {
     state.fault.stale -= 1
     return send(response, 401, { message: 'Unauthorized', messageId: 'session.token.stale' })

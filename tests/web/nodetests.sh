@@ -1,5 +1,5 @@
 # shellcheck shell=sh disable=SC3013
-# Sourced with the repository as the working directory.
+# Source this file with the repository as the working directory.
 # run_node_tests DIRECTORY: installs its packages and runs its *.test.mjs. Last line: "N passed, N failed, N skipped".
 run_node_tests() {
     cd "$1" || return 1

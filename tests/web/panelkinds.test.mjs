@@ -1,4 +1,4 @@
-// Trend, XY chart, candlestick, geomap, node graph and canvas, from a real node's data to what a reader sees and hears.
+// End-to-end tests of the trend, XY chart, candlestick, geomap, node graph and canvas panels, including their screen reader output.
 import assert from 'node:assert/strict'
 import { after, before, describe, it } from 'node:test'
 import { startNode } from './node.mjs'
@@ -107,10 +107,17 @@ const panel = (id) => page.locator(`section[data-panel-id="${id}"]`)
 const drawing = (id) => panel(id).getByRole('application')
 const tip = (hasText) => page.locator('.tip', { hasText }).waitFor()
 
-describe('panel kinds', () => {
-  const told = [/3610.*torque101/, /size0wait100load0/, /high104/, /VisitscountryDEvisits90/, /<b>web<\/b>mainStat12/, /PumpValue91/]
-  told.forEach((words, i) =>
-    it(`${KINDS[i][0]} is read by keyboard, and as a table`, async () => {
+describe('panel types', () => {
+  const announcements = [
+    /3610.*torque101/,
+    /size0wait100load0/,
+    /high104/,
+    /VisitscountryDEvisits90/,
+    /<b>web<\/b>mainStat12/,
+    /PumpValue91/,
+  ]
+  announcements.forEach((words, i) =>
+    it(`${KINDS[i][0]} can be read by keyboard and as a table`, async () => {
       await drawing(i + 1).press('ArrowRight')
       await tip(words)
       await page.keyboard.press('Alt+t')
@@ -130,19 +137,19 @@ describe('panel kinds', () => {
     }),
   )
 
-  it('shows the links of what is clicked', async () => {
+  it('shows the data links of a clicked item', async () => {
     await drawing(6).click({ position: { x: 70, y: 100 } })
     assert.equal(await page.getByRole('link', { name: 'Manual' }).getAttribute('href'), '/d/manual')
     await page.keyboard.press('Escape')
   })
 
-  it('zooms a trend without changing the time of the dashboard', async () => {
-    const address = page.url()
+  it("zooms a trend without changing the dashboard's time range", async () => {
+    const url = page.url()
     await drawing(1).press('+')
     await panel(1)
       .getByText(/903.*2708/)
       .waitFor({ state: 'attached' })
-    assert.equal(page.url(), address)
+    assert.equal(page.url(), url)
     await drawing(1).press('-')
   })
 
@@ -153,11 +160,11 @@ describe('panel kinds', () => {
     assert.match(await page.locator(':focus').innerText(), /2 rows/)
   })
 
-  it('says why data is a table', async () => {
-    assert.match(await panel(9).innerText(), /No row has a place on the map; the data is shown as a table.*Atlantis/s)
+  it('explains why data is shown as a table', async () => {
+    assert.match(await panel(9).innerText(), /No row has a location; the data is shown as a table.*Atlantis/s)
   })
 
-  it('points to series that lie beyond the limits of their axis', async () => {
+  it('indicates series that are outside the limits of their axis', async () => {
     const colouredByThird = await panel(10)
       .locator('canvas')
       .evaluate((canvas) =>
@@ -169,14 +176,14 @@ describe('panel kinds', () => {
     assert.deepEqual(colouredByThird, [true, false, true])
   })
 
-  it('is accessible in both themes and three widths, and breaks no rule of the policy that forbids other hosts', async () => {
+  it('is accessible in both themes at three widths, and does not violate the content security policy', async () => {
     for (const colorScheme of ['light', 'dark']) {
       await setColorScheme(page, colorScheme)
       assert.deepEqual(await axe(page), [])
       await picture(page, `kinds-${colorScheme}`)
     }
     for (const width of [800, PHONE.width]) {
-      await page.setViewportSize({ width, height: 3200 }) // all panels: none lies half behind the status bar
+      await page.setViewportSize({ width, height: 3200 }) // show all panels, so that none is partly behind the status bar
       assert.deepEqual(await axe(page), [])
       await picture(page, `kinds-${width}`)
     }

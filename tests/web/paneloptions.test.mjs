@@ -1,4 +1,4 @@
-// Holds the options of the panel editor to the engine: each is set on a panel that a real node draws.
+// Checks the panel editor's options against the panel engine by setting each one on a panel that a real node renders.
 import assert from 'node:assert/strict'
 import { join } from 'node:path'
 import { after, before, describe, it } from 'node:test'
@@ -38,8 +38,8 @@ const OPTIONS = {
   nodeGraph: { nodes: { arcs: [{ field: 'b', color: 'red' }] } },
 }
 
-/** Values to try, by the end of the path or else by the kind of field. One of them must show. */
-const TRIED = {
+/** Test values, by path suffix or else by field type. At least one of them must change the output. */
+const TEST_VALUES = {
   text: ['b', '3', '2m'],
   choice: ['b', 'A', 'B'],
   code: ['b'],
@@ -56,8 +56,8 @@ const TRIED = {
   alertInstanceLabelFilter: ['{a="b"}'],
 }
 
-/** Many options show only beside others. */
-const SURROUNDINGS = [
+/** Many options have an effect only in combination with others. */
+const CONTEXTS = [
   {},
   {
     'options.legend.calcs': ['last'],
@@ -93,7 +93,7 @@ const INPUTS = [
   { targets: [walk('A', '1,5,2', 'b=1,c=2,d=3'), walk('B', '3,4', 'b=2,c=2,d=4')] },
 ]
 const above = (fieldName, value) => ({ fieldName, config: { id: 'greater', options: { value } } })
-/** What a transformation needs before its other options mean anything. */
+/** The options that a transformation needs before its other options have an effect. */
 const NEEDED = {
   calculateField: {
     binary: { left: 'a', right: 'a' },
@@ -120,15 +120,15 @@ const NEEDED = {
 let node
 async function api(path, body) {
   const headers = { Authorization: `Basic ${btoa('admin:admin')}`, 'Content-Type': 'application/json' }
-  const answer = await fetch(`${node.url}/api/${path}`, { headers, ...(body && { method: 'POST', body: JSON.stringify(body) }) })
-  assert.ok(answer.ok, `${path}: ${answer.status}`)
-  return answer.text()
+  const response = await fetch(`${node.url}/api/${path}`, { headers, ...(body && { method: 'POST', body: JSON.stringify(body) }) })
+  assert.ok(response.ok, `${path}: ${response.status}`)
+  return response.text()
 }
 
-function panelOf(type, setting, surroundings) {
+function panelOf(type, setting, context) {
   const targets = (DATA[type] ?? [SERIES]).map((csvContent, at) => ({ refId: 'AB'[at], scenarioId: 'csv_content', csvContent }))
-  const members = [...Object.entries(surroundings), ...(setting.when ? [setting.when] : [])]
-  return members.reduce((panel, [path, value]) => withValue(panel, path, value), {
+  const fields = [...Object.entries(context), ...(setting.when ? [setting.when] : [])]
+  return fields.reduce((panel, [path, value]) => withValue(panel, path, value), {
     type,
     datasource: { uid: 'test' },
     targets,
@@ -136,55 +136,55 @@ function panelOf(type, setting, surroundings) {
   })
 }
 
-/** For each trial, whether one of its values changes what is drawn. */
-async function shows(type, trials, surroundings) {
-  const variants = trials.map(({ setting, values }) => {
-    const plain = panelOf(type, setting, surroundings)
+/** For each test case, whether any of its values changes the output. */
+async function shows(type, testCases, context) {
+  const variants = testCases.map(({ setting, values }) => {
+    const plain = panelOf(type, setting, context)
     return [plain, ...values.map((value) => withShown(setting, plain, value))].map((panel) => JSON.stringify(panel))
   })
   const distinct = [...new Set(variants.flat())]
   const panels = distinct.map((panel, at) => ({ ...JSON.parse(panel), id: at + 1, gridPos: { x: 0, y: at * 8, w: 12, h: 8 } }))
-  const answer = await api('panels/preview', {
+  const response = await api('panels/preview', {
     dashboard: { schemaVersion: 41, panels },
     from: Date.parse(minute(0)),
     to: Date.parse(minute(5)),
-    stages: 'transformations' in surroundings,
+    stages: 'transformations' in context,
   })
-  const lines = answer
+  const lines = response
     .trim()
     .split('\n')
     .map((line) => JSON.parse(line))
   assert.equal(lines.filter((line) => line.view).length, distinct.length)
   for (const { view } of lines) view?.list?.states?.sort()
-  const results = lines.filter((line) => ('transformations' in surroundings ? line.stages : line.view))
+  const results = lines.filter((line) => ('transformations' in context ? line.stages : line.view))
   const views = new Map(results.map(({ id, view, stages }) => [distinct[id - 1], JSON.stringify(view ?? stages[1])]))
   return variants.map((group) => new Set(group.map((panel) => views.get(panel))).size > 1)
 }
 
-function valuesOf({ kind, path, usual, alternatives }) {
-  if (kind === 'flag') return [!usual]
-  if (alternatives?.length) return alternatives.map(([value]) => (kind === 'several' ? [value] : value))
-  return TRIED[path.split('.').at(-1)] ?? TRIED[kind]
+function valuesOf({ kind, path, defaultValue, options }) {
+  if (kind === 'flag') return [!defaultValue]
+  if (options?.length) return options.map(([value]) => (kind === 'several' ? [value] : value))
+  return TEST_VALUES[path.split('.').at(-1)] ?? TEST_VALUES[kind]
 }
 
-/** A list is tried by the fields of its first element. */
+/** A list is tested through the fields of its first element. */
 const fieldsOf = (setting) =>
   setting.items && !setting.path.startsWith('fieldConfig')
     ? under(`${setting.path}.0`, setting.items).flatMap((item) => fieldsOf({ when: setting.when, ...item }))
     : [setting]
 
-/** The paths of the settings that show in none of the surroundings. */
-async function withoutEffect(type, settings, allSurroundings) {
+/** The paths of the settings that have no effect in any of the contexts. */
+async function withoutEffect(type, settings, contexts) {
   let idle = settings.flatMap(fieldsOf).map((setting) => ({ setting, values: valuesOf(setting) }))
-  for (const surroundings of allSurroundings) {
+  for (const context of contexts) {
     if (idle.length === 0) break
-    const shown = await shows(type, idle, surroundings)
+    const shown = await shows(type, idle, context)
     idle = idle.filter((_, at) => !shown[at])
   }
   return pathsOf(idle)
 }
 
-const pathsOf = (trials) => trials.map(({ setting }) => setting.path).join(' ')
+const pathsOf = (testCases) => testCases.map(({ setting }) => setting.path).join(' ')
 
 before(async () => {
   node = await startNode()
@@ -193,28 +193,30 @@ before(async () => {
 after(() => node?.stop())
 
 describe('the panel editor', () => {
-  it('offers only kinds and transformations that the node has', async () => {
+  it('offers only panel types and transformations that the server supports', async () => {
     const { panels, transformations } = JSON.parse(await api('frontend/settings')).dashboardCapabilities
     const lacking = (offered, known) => [...offered.keys()].filter((id) => !known.includes(id))
     assert.deepEqual([...lacking(KINDS, panels), ...lacking(TRANSFORMATIONS, transformations)], [])
   })
 
-  for (const [id, { form, fresh }] of [...TRANSFORMATIONS].filter(([, { form }]) => Array.isArray(form) && form.length > 0)) {
+  for (const [id, { form, initial }] of [...TRANSFORMATIONS].filter(([, { form }]) => Array.isArray(form) && form.length > 0)) {
     it(`offers only options of the transformation ${id} that change its result`, async () => {
-      const surroundings = INPUTS.map((input) => ({ ...input, transformations: [{ id, options: { ...fresh, ...NEEDED[id] } }] }))
-      assert.equal(await withoutEffect('table', under('transformations.0.options', form), surroundings), '')
+      const context = INPUTS.map((input) => ({ ...input, transformations: [{ id, options: { ...initial, ...NEEDED[id] } }] }))
+      assert.equal(await withoutEffect('table', under('transformations.0.options', form), context), '')
     })
   }
 
   for (const type of KINDS.keys()) {
-    it(`offers only options of ${type} that change what is drawn`, async () => {
-      assert.equal(await withoutEffect(type, settingsOf(type), SURROUNDINGS), '')
+    it(`offers only options of ${type} that change the output`, async () => {
+      assert.equal(await withoutEffect(type, settingsOf(type), CONTEXTS), '')
     })
 
-    it(`shows for an absent option of ${type} what the engine takes`, async () => {
-      const trials = settingsOf(type).flatMap((setting) => (setting.usual === undefined ? [] : [{ setting, values: [setting.usual] }]))
-      const shown = await shows(type, trials, {})
-      assert.ok(!shown.includes(true), `the engine takes another value: ${pathsOf(trials.filter((_, at) => shown[at]))}`)
+    it(`shows the engine's default for each absent option of ${type}`, async () => {
+      const testCases = settingsOf(type).flatMap((setting) =>
+        setting.defaultValue === undefined ? [] : [{ setting, values: [setting.defaultValue] }],
+      )
+      const shown = await shows(type, testCases, {})
+      assert.ok(!shown.includes(true), `the engine takes another value: ${pathsOf(testCases.filter((_, at) => shown[at]))}`)
     })
   }
 })

@@ -1,4 +1,4 @@
-// A real Prometheus that scrapes itself each second, and that a test may stop and start again.
+// A real Prometheus that scrapes itself every second. Tests can stop and restart it.
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
@@ -8,21 +8,21 @@ import { setTimeout } from 'node:timers/promises'
 import { freePort } from './node.mjs'
 
 export async function startPrometheus() {
-  const [folder, address] = [mkdtempSync(join(tmpdir(), 'mdash-prometheus-')), `127.0.0.1:${await freePort()}`]
-  const url = `http://${address}`
+  const [folder, href] = [mkdtempSync(join(tmpdir(), 'mdash-prometheus-')), `127.0.0.1:${await freePort()}`]
+  const url = `http://${href}`
   writeFileSync(
     join(folder, 'prometheus.yml'),
-    `scrape_configs: [{job_name: itself, scrape_interval: 1s, static_configs: [{targets: ["${address}"]}]}]`,
+    `scrape_configs: [{job_name: itself, scrape_interval: 1s, static_configs: [{targets: ["${href}"]}]}]`,
   )
-  // Variables are asked for up to whole ten seconds.
+  // Variable queries round their time range down to whole ten seconds.
   const hasScraped = () =>
     fetch(`${url}/api/v1/query?query=up offset 11s`).then(
-      async (answer) => (await answer.text()).includes('itself'),
+      async (response) => (await response.text()).includes('itself'),
       () => false,
     )
   let child
   const start = async () => {
-    child = spawn('prometheus', ['--config.file=prometheus.yml', '--storage.tsdb.path=data', `--web.listen-address=${address}`], {
+    child = spawn('prometheus', ['--config.file=prometheus.yml', '--storage.tsdb.path=data', `--web.listen-address=${href}`], {
       cwd: folder,
       stdio: 'ignore',
     })

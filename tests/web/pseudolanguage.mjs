@@ -1,12 +1,13 @@
-// A made-up language in the place of German: each text is English in ⟦…⟧ and 40 % longer, so what is not in brackets went past translation.
+// A pseudo-language that replaces German. Each text is the English one in ⟦…⟧ and 40 % longer, so text outside brackets was not translated.
 import { readCatalogue, shipped } from '../../server/web/tools/catalogue.mjs'
 import { TRANSLATIONS } from '../../server/web/tools/paths.mjs'
 
 const pseudo = (text) => (Array.isArray(text) ? text.map(pseudo) : `⟦${text}${' ~'.repeat(Math.ceil(text.length * 0.2))}⟧`)
 
-export function speakPseudo(context) {
+export function usePseudoLanguage(context) {
   const texts = Object.fromEntries([...readCatalogue(TRANSLATIONS)].map(([id, message]) => [id, pseudo(shipped(message))]))
-  const body = `export default { tag: 'de', forms: ['one', 'other'], texts: ${JSON.stringify(texts)}, sentences: async () => ({ default: (said) => said && '⟦' + said + '⟧' }) }`
+  const sentences = `async () => ({ default: (translation) => translation && '⟦' + translation.id + '⟧' })`
+  const body = `export default { tag: 'de', forms: ['one', 'other'], texts: ${JSON.stringify(texts)}, sentences: ${sentences} }`
   return context.route('**/language-de-*.js', (route) => route.fulfill({ contentType: 'text/javascript', body }))
 }
 
@@ -31,7 +32,7 @@ function outsideBrackets(text) {
   return rest === text ? text.trim() : outsideBrackets(rest)
 }
 
-/** What a page shows or has spoken outside of brackets, where that has a word. */
+/** Returns the visible and accessible text outside brackets that contains a word. */
 export async function untranslated(page) {
   return [...new Set((await page.evaluate(textsOfPage)).map(outsideBrackets))].filter((text) => /[A-Za-z]{3}/.test(text))
 }

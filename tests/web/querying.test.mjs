@@ -1,4 +1,4 @@
-// Explore and the panel editor against a real node and a real Prometheus, and stand-ins for the other sources.
+// Explore and the panel editor against a real node, a real Prometheus, and mocks of the other data sources.
 import assert from 'node:assert/strict'
 import { after, afterEach, before, describe, it } from 'node:test'
 import { startNode } from './node.mjs'
@@ -10,15 +10,15 @@ const WIDE = { width: 1440, height: 900 }
 let browser, node, prometheus, sources, page, errors
 
 async function api(path, data) {
-  const answer = await page.request.fetch(`${node.url}/api/${path}`, { method: data ? 'POST' : 'GET', data })
-  assert.ok(answer.ok(), await answer.text())
-  return answer.json()
+  const response = await page.request.fetch(`${node.url}/api/${path}`, { method: data ? 'POST' : 'GET', data })
+  assert.ok(response.ok(), await response.text())
+  return response.json()
 }
 
 const role = (kind, name, within = page) => within.getByRole(kind, { name, exact: typeof name === 'string' })
 const field = (name, within = page) => within.getByLabel(name, { exact: true })
 const press = (name, within) => role('button', name, within).click()
-const sees = (words, within = page.locator('main')) => within.getByText(words).first().waitFor()
+const waitForText = (words, within = page.locator('main')) => within.getByText(words).first().waitFor()
 const code = (within = page) => within.locator('.cm-content[aria-label="Query"]')
 const panes = () => Object.values(JSON.parse(new URL(page.url()).searchParams.get('panes')))
 
@@ -37,7 +37,7 @@ async function explore(query = '') {
   await ready(page, 'explore')
 }
 
-async function looksRight(name, viewport = WIDE, colorScheme = 'light') {
+async function checkAppearance(name, viewport = WIDE, colorScheme = 'light') {
   await page.setViewportSize(viewport)
   await setColorScheme(page, colorScheme)
   await page.waitForFunction(() => document.documentElement.scrollWidth <= innerWidth)
@@ -63,7 +63,7 @@ afterEach(() => assert.deepEqual(errors.splice(0), []))
 after(() => Promise.all([browser?.close(), node?.stop(), prometheus?.remove(), sources?.stop()]))
 
 describe('Explore', () => {
-  it('completes metrics, labels and values, and shows the answer as lines and as a table', async () => {
+  it('completes metrics, labels and values, and shows the result as a graph and as a table', async () => {
     await explore('from=now-5m')
     await code().click()
     await complete('go_gorout', 'go_goroutines')
@@ -78,7 +78,7 @@ describe('Explore', () => {
     await role('application', /go_goroutines/).waitFor()
   })
 
-  it('finds a metric in the browser of a second pane, which follows the range of the first', async () => {
+  it('finds a metric in the metrics browser of a second pane, which follows the range of the first', async () => {
     await press('Split')
     const right = role('region', 'Right pane')
     await press('Metrics browser', right)
@@ -86,8 +86,8 @@ describe('Explore', () => {
     await role('listbox', 'Metrics').selectOption('process_cpu_seconds_total')
     await role('listbox', 'Labels').selectOption('job')
     await role('listbox', 'Values of job').selectOption('itself')
-    await sees('Total user and system CPU time')
-    await looksRight('explore-browser')
+    await waitForText('Total user and system CPU time')
+    await checkAppearance('explore-browser')
     await press('Use as rate')
     await role('button', /^Time range/, right).click()
     await press('Last 15 minutes')
@@ -96,68 +96,68 @@ describe('Explore', () => {
       panes().map(({ range }) => range.from),
       ['now-15m', 'now-15m'],
     )
-    await looksRight('explore-split', WIDE, 'dark')
+    await checkAppearance('explore-split', WIDE, 'dark')
   })
 
   it('shares both panes by a short link', async () => {
     const shared = panes()
     await press('Share')
     await role('menuitem', 'Copy short link').click()
-    await sees('Link copied', page)
+    await waitForText('Link copied', page)
     await page.goto(await page.evaluate(() => navigator.clipboard.readText()))
     await role('region', 'Right pane').waitFor()
     assert.deepEqual(panes(), shared)
   })
 
-  it('says what the source says about a bad query, and runs one of the history in its place', async () => {
+  it("shows the data source's error for an invalid query, and runs a query from the history instead", async () => {
     await explore('source=prom&query=rate((&from=now-5m')
-    await sees('parse error')
+    await waitForText('parse error')
     await press('History')
     const entry = page.getByRole('listitem').filter({ hasText: 'go_goroutines' })
     await press('Starred', entry)
     await entry.locator('[aria-pressed=true]').waitFor()
-    await looksRight('explore-history', PHONE)
+    await checkAppearance('explore-history', PHONE)
     await press('Run', entry)
     await role('application', /go_goroutines/).waitFor()
   })
 
-  it('completes LogQL, and shows logs that can be narrowed', async () => {
+  it('completes LogQL, and shows logs that can be filtered', async () => {
     await field('Data source').selectOption('logs')
     await code().click()
     await complete('{', 'app')
     await complete('="s', 'shop')
     await page.keyboard.press('Shift+Enter')
-    await sees('<b>card</b> declined')
+    await waitForText('<b>card</b> declined')
     assert.equal(panes()[0].queries[0].expr, '{app="shop"}')
-    await looksRight('explore-logs', { width: 820, height: 1000 })
-    await field('Find in lines').fill('PAID')
-    await sees('Lines: 1 of 3')
+    await checkAppearance('explore-logs', { width: 820, height: 1000 })
+    await field('Search log lines').fill('PAID')
+    await waitForText('Lines: 1 of 3')
   })
 
-  it('keeps the query of a source that is gone for the one that replaces it', async () => {
+  it('keeps the query of a deleted data source when another one replaces it', async () => {
     await explore('source=gone&query=up')
-    await sees('gone was not found. prom is used instead')
+    await waitForText('gone was not found. prom is used instead')
     await field('Data source').selectOption('prom')
     assert.equal(await code().textContent(), 'up')
   })
 
   it('collapses many queries, so that the graph is on the first screen', async () => {
     await explore(`left=${JSON.stringify({ datasource: 'prom', queries: [1, 2, 3, 4, 5].map((value) => ({ expr: `vector(${value})` })) })}`)
-    await sees('5 series')
-    await sees('vector(5)', role('group', 'Query E'))
+    await waitForText('5 series')
+    await waitForText('vector(5)', role('group', 'Query E'))
     assert.ok((await role('group', 'Result').boundingBox()).y < WIDE.height - 300)
-    await looksRight('explore-collapsed')
+    await checkAppearance('explore-collapsed')
     await press('Expand C')
     assert.equal(await code().textContent(), 'vector(3)')
   })
 
-  it('mixes sources and an expression, and hands them to a new dashboard', async () => {
+  it('mixes data sources and an expression, and adds them to a new dashboard', async () => {
     await explore(`left=${JSON.stringify({ datasource: 'prom', queries: [{ expr: 'vector(1)' }] })}`)
     await press('Add query')
     await field('Data source', role('group', 'Query B')).selectOption('test')
     await press('Add expression')
     await press('Run')
-    await sees('3 series')
+    await waitForText('3 series')
     assert.equal(panes()[0].datasource, '-- Mixed --')
     await press('Add to dashboard')
     await press('Open in the editor')
@@ -191,10 +191,10 @@ describe('the builders', () => {
     await press('Done')
     await field('Legend').fill('of {{job}}')
     await press('Run')
-    await sees('of itself')
+    await waitForText('of itself')
     const expr = 'sum by (job) (rate(process_cpu_seconds_total{job="itself"}[$__rate_interval]))'
     assert.deepEqual([panes()[0].queries[0].expr, panes()[0].queries[0].editorMode], [expr, 'builder'])
-    await looksRight('explore-promql-builder')
+    await checkAppearance('explore-promql-builder')
     await press('Code')
     await code().fill('sum(up)BY(job)')
     await press('Builder')
@@ -205,42 +205,42 @@ describe('the builders', () => {
     await page.getByRole('button', { name: 'Builder', disabled: true }).waitFor()
   })
 
-  it('write a target of Graphite, and go on as text', async () => {
+  it('write a Graphite target, and continue in the text editor', async () => {
     await explore('source=graphite')
     await takeSuggested('Series', 'web')
     await press('Add function')
     await takeSuggested('Function', 'scale')
     await field('Arguments').fill('2')
     await press('Run')
-    await sees('1 series')
-    assert.match(sources.asked.at(-1), /target=scale\(web,.2\)/)
+    await waitForText('1 series')
+    assert.match(sources.requests.at(-1), /target=scale\(web,.2\)/)
     await press('Code')
     assert.equal(await code().textContent(), 'scale(web, 2)')
   })
 
-  it('write InfluxQL as the node does', async () => {
+  it('write InfluxQL as the server does', async () => {
     await field('Data source').selectOption('influxdb')
     await takeSuggested('Measurement', 'cpu')
     await press('Run')
-    await sees('cpu.mean')
-    await sees('SELECT mean("value") FROM "cpu" WHERE')
-    assert.match(sources.asked.at(-1), /SELECT.mean\("value"\).FROM."cpu".WHERE/)
+    await waitForText('cpu.mean')
+    await waitForText('SELECT mean("value") FROM "cpu" WHERE')
+    assert.match(sources.requests.at(-1), /SELECT.mean\("value"\).FROM."cpu".WHERE/)
     await picture(page, 'explore-influx')
   })
 
-  it('write aggregations of Elasticsearch, without the settings of an earlier type', async () => {
+  it('write Elasticsearch aggregations without the settings of a previous type', async () => {
     await field('Data source').selectOption('elasticsearch')
     await field('Aggregation').selectOption('percentiles')
     await takeSuggested('Field', 'load', role('group', 'Metrics 1'))
     await field('Percentiles').fill('50')
     await field('Aggregation').selectOption('avg')
     await press('Run')
-    await sees('Average')
-    assert.match(sources.asked.at(-1), /"avg":\{"field":"load"\}/)
-    await looksRight('explore-elastic', WIDE, 'dark')
+    await waitForText('Average')
+    assert.match(sources.requests.at(-1), /"avg":\{"field":"load"\}/)
+    await checkAppearance('explore-elastic', WIDE, 'dark')
   })
 
-  it('serve alert rules too', async () => {
+  it('work in alert rules too', async () => {
     await page.goto(`${node.url}/alerting/new`)
     await code().click()
     await complete('go_gorout', 'go_goroutines')
@@ -248,7 +248,7 @@ describe('the builders', () => {
     await field('Data source').selectOption('graphite')
     await takeSuggested('Series', 'web')
     await role('application', /web|A/).waitFor()
-    await looksRight('rule-of-graphite')
+    await checkAppearance('rule-of-graphite')
   })
 })
 
@@ -273,11 +273,11 @@ describe('the panel editor', () => {
     targets: [{ refId: 'A', alias: 'borrowed' }],
   }
   const preview = () => role('region', 'Preview')
-  const find = (words) => field('Find an option').fill(words)
-  const askedOfPrometheus = async () =>
+  const find = (words) => field('Search options').fill(words)
+  const prometheusRequests = async () =>
     (await (await fetch(`${prometheus.url}/metrics`)).text()).match(/^prometheus_http_requests_total.*\/api\/v1\/(query|series|label).*$/gm)
 
-  /** Milliseconds from a key in the field to the frame after the preview has changed. */
+  /** The milliseconds from a keystroke in the field to the first frame after the preview has changed. */
   const timeToDraw = (input, value) =>
     input.evaluate(async (element, typed) => {
       const began = performance.now()
@@ -290,7 +290,7 @@ describe('the panel editor', () => {
       return performance.now() - began
     }, value)
 
-  it('draws a changed option, and asks no source for it', async (test) => {
+  it('previews a changed option without querying the data source', async (test) => {
     const job = { name: 'job', type: 'query', datasource: PANEL.datasource, query: 'label_values(up, job)', refresh: 2 }
     await api('dashboards/db', {
       dashboard: {
@@ -303,20 +303,20 @@ describe('the panel editor', () => {
       },
     })
     await page.goto(`${node.url}/d/e?editPanel=1`)
-    await sees(/^threads$/, preview())
-    await looksRight('panel-editor')
-    const asked = await askedOfPrometheus()
+    await waitForText(/^threads$/, preview())
+    await checkAppearance('panel-editor')
+    const requests = await prometheusRequests()
     const times = []
     for (let round = 0; round < 15; round += 1) times.push(await timeToDraw(field('Display name'), `name ${round}`))
     times.sort((a, b) => a - b)
     test.diagnostic(`an option is drawn after ${Math.round(times[7])} ms (median), ${Math.round(times[0])} ms at best`)
-    assert.deepEqual(await askedOfPrometheus(), asked)
+    assert.deepEqual(await prometheusRequests(), requests)
   })
 
-  it('finds options, lists the changed ones, and takes a change back', async () => {
+  it('finds options, lists the modified ones, and resets one', async () => {
     await find('line wid')
     await field('Line width').fill('99')
-    await sees('Expected a number from 0 to 20.')
+    await waitForText('Expected a number from 0 to 20.')
     await field('Line width').fill('3')
     await find('')
     await field('Only changed options, 3').check()
@@ -329,7 +329,7 @@ describe('the panel editor', () => {
     await press('Add query')
     await field('Data source', role('group', 'Query B')).selectOption('-- Dashboard --')
     await field('Use the results of').selectOption('Other')
-    await sees('borrowed', preview())
+    await waitForText('borrowed', preview())
     await press('Remove B')
   })
 
@@ -342,7 +342,7 @@ describe('the panel editor', () => {
     await role('columnheader', /workers/, role('group', 'After')).scrollIntoViewIfNeeded()
   })
 
-  it('changes the kind, and draws overrides and mappings', async () => {
+  it('changes the panel type, and previews overrides and value mappings', async () => {
     await press('Visualization')
     await press(/^Stat /, role('group', 'Suggested for your data'))
     await find('overrides')
@@ -350,23 +350,23 @@ describe('the panel editor', () => {
     await field('Field', role('group', 'Override 1')).fill('workers')
     await pick('Add property', 'Unit')
     await pick('Unit', /^Percent \(0–100/)
-    await sees('%', preview())
+    await waitForText('%', preview())
     await find('mappings')
     await press('Add mapping')
     await field('Type', role('group', 'Mappings 1')).selectOption('Range')
     await field('From').fill('1')
     await field('Display text').fill('busy')
-    await sees('busy', preview())
+    await waitForText('busy', preview())
     await find('threshold steps')
     await press('Add threshold')
     await field('From', role('group', 'Threshold steps 3')).fill('5')
     await find('')
     await page.getByLabel('Only changed options').check()
-    await looksRight('panel-editor-changed', WIDE, 'dark')
-    await looksRight('panel-editor-phone', PHONE)
+    await checkAppearance('panel-editor-changed', WIDE, 'dark')
+    await checkAppearance('panel-editor-phone', PHONE)
   })
 
-  it('saves what was changed, and keeps what it does not know', async () => {
+  it('saves the changes and preserves unknown fields', async () => {
     await page.keyboard.press('Control+s')
     await Promise.all([page.waitForResponse(/dashboards\/db/), press('Save', page.getByRole('dialog'))])
     const [saved] = (await api('dashboards/uid/e')).dashboard.panels
@@ -381,7 +381,7 @@ describe('the panel editor', () => {
     assert.deepEqual(overrides, [{ matcher: { id: 'byName', options: 'workers' }, properties: [{ id: 'unit', value: 'percent' }] }])
   })
 
-  it('hands the legend of a query to Explore', async () => {
+  it('passes the legend format of a query to Explore', async () => {
     await page.goto(`${node.url}/d/e`)
     await page.locator('[data-panel-id="1"][data-state="done"] [aria-haspopup]').click()
     await role('menuitem', 'Explore').click()

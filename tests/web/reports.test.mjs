@@ -1,9 +1,9 @@
-// Scheduled reports on a real node whose mail server is down: each test goes on where the one before ended.
+// Scheduled reports on a real node whose mail server is down. Each test builds on the previous one.
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
 import { dirname, join } from 'node:path'
 import { after, afterEach, before, describe, it } from 'node:test'
-import { flawsOfLook } from './looks.mjs'
+import { findAppearanceFlaws } from './appearance.mjs'
 import { freePort, SERVER, startNode } from './node.mjs'
 import { launch, open, ready } from './support.mjs'
 
@@ -13,13 +13,13 @@ const KEY = join(import.meta.dirname, '../vectors/licence/test-key.pem')
 let browser, node, page, context, errors
 
 async function api(method, path, data) {
-  const answer = await context.request.fetch(`${node.url}/api/${path}`, { method, data })
-  assert.ok(answer.ok(), `${path}: ${await answer.text()}`)
-  return answer.json()
+  const response = await context.request.fetch(`${node.url}/api/${path}`, { method, data })
+  assert.ok(response.ok(), `${path}: ${await response.text()}`)
+  return response.json()
 }
 const seen = (text) => page.locator('main').getByText(text).first().waitFor()
 const click = (name, role = 'button', within = page) => within.getByRole(role, { name, exact: true }).click()
-const look = async (name) => errors.push(...(await flawsOfLook(page, `reports-${name}`)))
+const checkAppearance = async (name) => errors.push(...(await findAppearanceFlaws(page, `reports-${name}`)))
 async function choose(action) {
   await click('Actions for Capacity')
   await click(action, 'menuitem')
@@ -38,10 +38,10 @@ after(async () => {
 })
 
 describe('scheduled reports', () => {
-  it('say that they need a licence', async () => {
+  it('show that they need a licence', async () => {
     await seen('Reports need a valid licence.')
     await seen('No reports yet')
-    await look('unlicensed')
+    await checkAppearance('unlicensed')
     const terms = ['issue', '--key', KEY, '--for', node.url, '--days', '30', '--customer', 'Example']
     await api('POST', 'licensing/token', { token: execFileSync(ISSUER, terms, { encoding: 'utf8' }) })
   })
@@ -57,24 +57,24 @@ describe('scheduled reports', () => {
     await page.getByLabel('Frequency').selectOption('Monthly')
     await page.getByLabel('Start').fill('2099-01-31T07:30')
     await page.getByLabel('Recipients').fill('ops@example.org')
-    await look('form')
+    await checkAppearance('form')
     await click('Save')
     await seen('Next: Jan 31, 2099, 07:30')
     const [{ dashboards }] = await api('GET', 'reports')
     assert.deepEqual([dashboards[0].reportVariables, dashboards[0].timeRange.from], [{ host: ['two'] }, 'now-1M/M'])
   })
 
-  it('show why a run has not arrived', async () => {
+  it('show why a run was not delivered', async () => {
     await click('Send now: Capacity')
     await click('Send now', 'button', page.locator('dialog[open]'))
     await seen('Retrying')
-    await look('list')
+    await checkAppearance('list')
     await click('Capacity', 'link')
     await seen('the mail server cannot be reached (connection refused)')
-    await look('history')
+    await checkAppearance('history')
   })
 
-  it('stay paused when they are edited, and are deleted', async () => {
+  it('stay paused when edited, and can be deleted', async () => {
     await choose('Pause')
     await seen('Paused')
     await choose('Edit')

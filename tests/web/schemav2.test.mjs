@@ -1,4 +1,4 @@
-// A dashboard of schema v2 on a real node: uploaded as YAML, walked by keyboard, exported in either form.
+// A schema v2 dashboard on a real node: uploaded as YAML, navigated by keyboard, and exported in both schemas.
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -26,7 +26,7 @@ async function downloaded(control) {
   return readFileSync(await file.path(), 'utf8')
 }
 
-describe('a dashboard of schema v2', () => {
+describe('a schema v2 dashboard', () => {
   it('is uploaded as YAML and opens on its first tab, without the panel that has no data', async () => {
     await page.getByLabel('File').setInputFiles(join(import.meta.dirname, 'fleet.yaml'))
     await page.getByRole('button', { name: 'Import', exact: true }).click()
@@ -38,13 +38,13 @@ describe('a dashboard of schema v2', () => {
     await picture(page, 'tabs-overview')
   })
 
-  it('shows a tab when its switch is on', async () => {
+  it('shows a tab when its switch variable is on', async () => {
     await page.getByRole('switch', { name: 'Details' }).press('Space')
     await tab('Raw').waitFor()
     assert.match(page.url(), /var-details=true/)
   })
 
-  it('is walked by keyboard, and its address leads to the same tabs', async () => {
+  it('can be navigated by keyboard, and its URL restores the same tabs', async () => {
     await tab('Overview').press('ArrowRight')
     await drawn('Reads of sda')
     assert.equal(await page.locator(':focus').textContent(), 'Disks <b>')
@@ -60,21 +60,21 @@ describe('a dashboard of schema v2', () => {
     await picture(page, 'tabs-phone')
   })
 
-  it('shows a panel of another tab alone, and its cells stay text in a spreadsheet', async () => {
+  it('shows a single panel from another tab, and exports its cells as plain text for spreadsheets', async () => {
     await page.goto(`${node.url}/d/fleet?viewPanel=panel-5&var-details=true`)
     await drawn('Names')
     await panel('Names').locator('.p-head [aria-haspopup]').click()
     assert.equal(await downloaded(page.getByRole('menuitem', { name: /CSV/ })), "\ufeff'=name,n\r\n'=1+1,-5\r\n'@host,2\r\n")
   })
 
-  it('is exported as it came, or as a classic one after saying what that loses', async () => {
+  it('is exported unchanged, or in the classic schema after listing what is lost', async () => {
     const more = page.getByRole('button', { name: 'Export' })
     await more.click()
     const { apiVersion, metadata, spec } = JSON.parse(await downloaded(page.getByText('Export as JSON', { exact: true })))
     assert.deepEqual([apiVersion, metadata, spec.layout.kind], ['dashboard.grafana.app/v2', { name: 'fleet' }, 'TabsLayout'])
     await more.click()
     await page.getByText('Export as JSON in another schema').click()
-    await page.getByLabel('Form', { exact: true }).selectOption('classic')
+    await page.getByLabel('Schema', { exact: true }).selectOption('classic')
     await page.getByText(/Tabs become rows/).waitFor()
     await picture(page, 'export-forms')
     const classic = JSON.parse(await downloaded(page.getByRole('button', { name: 'Download' })))

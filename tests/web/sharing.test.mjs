@@ -1,8 +1,8 @@
-// Annotating, sharing with people who have no account, and playing playlists, on a real node.
+// Annotations, sharing with anonymous users, and playlists, on a real node.
 import assert from 'node:assert/strict'
 import { json } from 'node:stream/consumers'
 import { after, before, it } from 'node:test'
-import { flawsOfLook } from './looks.mjs'
+import { findAppearanceFlaws } from './appearance.mjs'
 import { startNode } from './node.mjs'
 import { PHONE, launch, openDashboard } from './support.mjs'
 
@@ -12,13 +12,13 @@ const press = (page, name) => page.getByRole('button', { name, exact: true }).la
 
 async function post(path, body) {
   const headers = { Authorization: `Basic ${btoa('admin:admin')}`, 'Content-Type': 'application/json' }
-  const answer = await fetch(`${set.mock.url}/api/${path}`, { method: 'POST', headers, body: JSON.stringify(body) })
-  assert.equal(answer.status, 200, await answer.text())
+  const response = await fetch(`${set.mock.url}/api/${path}`, { method: 'POST', headers, body: JSON.stringify(body) })
+  assert.equal(response.status, 200, await response.text())
 }
 
-const looksRight = async (page, name) => assert.deepEqual(await flawsOfLook(page, name), [])
+const checkAppearance = async (page, name) => assert.deepEqual(await findAppearanceFlaws(page, name), [])
 
-/** Opens the link of the owner's dialogue as somebody without an account. */
+/** Opens the link from the owner's dialog as an anonymous user. */
 async function follow(options) {
   const link = await owner.page.getByLabel('Link', { exact: true }).inputValue()
   const visit = await openDashboard(set, link.slice(set.mock.url.length), { user: null, ...options })
@@ -39,7 +39,7 @@ before(async () => {
 })
 after(() => Promise.all([set.browser.close(), set.mock.stop()]))
 
-it('an annotation is added, changed and deleted at its panel', async () => {
+it('an annotation is added, edited and deleted on its panel', async () => {
   const { page, errors } = owner
   const annotate = async (index) => {
     await page.locator('[data-panel-id="1"] .p-head button').last().press('Enter')
@@ -54,7 +54,7 @@ it('an annotation is added, changed and deleted at its panel', async () => {
   await page.waitForSelector('.rail .band', { state: 'attached' })
   await annotate(1)
   await page.getByLabel('Text').fill(MARKUP)
-  await looksRight(page, 'annotation')
+  await checkAppearance(page, 'annotation')
   await press(page, 'Save')
   await page.locator('[data-panel-id="2"]').getByText(MARKUP).waitFor()
   await annotate(1)
@@ -64,31 +64,31 @@ it('an annotation is added, changed and deleted at its panel', async () => {
   assert.deepEqual(errors, [])
 })
 
-it('a snapshot is seen without an account', async () => {
+it('a snapshot is visible without an account', async () => {
   await post('annotations', { dashboardUID: 'ovens', text: MARKUP, time: Date.now() - 7_200_000 })
   for (const name of ['Share', 'Embed']) await press(owner.page, name)
   assert.match(await owner.page.getByLabel('HTML').inputValue(), /^<iframe src="http:.*\/md\/d\/ovens\//)
   await press(owner.page, 'Snapshot')
-  await looksRight(owner.page, 'share-snapshot')
+  await checkAppearance(owner.page, 'share-snapshot')
   await press(owner.page, 'Take snapshot')
   const { page, context, errors } = await follow({ colorScheme: 'dark', viewport: { width: 820, height: 800 } })
   await page.locator('[data-panel-id="2"]').getByText(MARKUP).waitFor()
-  await looksRight(page, 'snapshot')
+  await checkAppearance(page, 'snapshot')
   assert.equal(await page.locator('.time-button:visible').count(), 0)
   assert.deepEqual(errors, [])
   await context.close()
   await owner.page.keyboard.press('Escape')
 })
 
-it('a public dashboard is seen until it is paused', async () => {
+it('a public dashboard is visible until it is paused', async () => {
   const switchOn = (label) =>
-    Promise.all([owner.page.waitForResponse((answer) => answer.request().method() === 'PATCH'), owner.page.getByLabel(label).click()])
+    Promise.all([owner.page.waitForResponse((response) => response.request().method() === 'PATCH'), owner.page.getByLabel(label).click()])
   await owner.page.setViewportSize(PHONE)
   for (const name of ['Share', 'Public', 'Make public']) await press(owner.page, name)
-  await switchOn('Visitors may choose the time range')
-  await looksRight(owner.page, 'share-public')
+  await switchOn('Visitors can change the time range')
+  await checkAppearance(owner.page, 'share-public')
   const { page, context, errors } = await follow({ viewport: PHONE })
-  await looksRight(page, 'public')
+  await checkAppearance(page, 'public')
   assert.equal(await page.locator('.time-button:visible').count(), 1)
   assert.deepEqual([...errors, ...owner.errors], [])
   await switchOn('Pause sharing')
@@ -97,7 +97,7 @@ it('a public dashboard is seen until it is paused', async () => {
   await context.close()
 })
 
-it('a classic export carries its library panels', async () => {
+it('a classic export includes its library panels', async () => {
   const { page } = owner
   const lent = { uid: 'lent', name: 'Lent', kind: 1, model: { type: 'text', title: 'From the library' } }
   await post('library-elements', lent)
@@ -106,12 +106,12 @@ it('a classic export carries its library panels', async () => {
   await page.getByRole('heading', { name: 'From the library' }).waitFor()
   await press(page, 'Export')
   await page.getByRole('menuitem', { name: 'Export as JSON in another schema' }).click()
-  await page.getByLabel('Form', { exact: true }).selectOption('classic')
+  await page.getByLabel('Schema', { exact: true }).selectOption('classic')
   const [file] = await Promise.all([page.waitForEvent('download'), press(page, 'Download')])
   assert.deepEqual((await json(await file.createReadStream()))['__elements'], { lent })
 })
 
-it('a playlist goes round by itself and by hand', async () => {
+it('a playlist advances automatically and manually', async () => {
   const { page, errors } = owner
   const shows = (uid) => page.waitForSelector(`main[data-dashboard-uid="${uid}"][data-state="ready"]`)
   await post('playlists', { uid: 'wall', name: 'Bakery', interval: '1h30m', items: [{ type: 'dashboard_by_tag', value: 'wall' }] })
@@ -120,7 +120,7 @@ it('a playlist goes round by itself and by hand', async () => {
   await shows('mixers')
   await page.clock.fastForward('01:30:00')
   await shows('ovens')
-  await looksRight(page, 'player')
+  await checkAppearance(page, 'player')
   await press(page, 'Next dashboard')
   await shows('mixers')
   await page.getByRole('link', { name: 'Stop' }).click()

@@ -1,4 +1,4 @@
-// One stand-in for Loki, Graphite, InfluxDB and Elasticsearch, with a fixed answer to each kind of question.
+// One mock for Loki, Graphite, InfluxDB and Elasticsearch, with a fixed response to each kind of request.
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import { text } from 'node:stream/consumers'
@@ -13,8 +13,8 @@ const streams = () => [
   { stream: { app: 'mail' }, values: [line(30, 'level=info sent')] },
 ]
 
-/** By the first text that the question holds. */
-const ANSWERS = {
+/** The first key that occurs in the request selects the response. */
+const RESPONSES = {
   '/labels': () => ofLoki(['app']),
   '/values': () => ofLoki(['mail', 'shop']),
   '/loki': () => ofLoki({ resultType: 'streams', result: streams() }),
@@ -31,13 +31,13 @@ const ANSWERS = {
 }
 
 export async function startSources() {
-  const asked = []
+  const requests = []
   const server = createServer(async (request, response) => {
-    const question = decodeURIComponent(`${request.url} ${await text(request)}`)
-    const answer = Object.entries(ANSWERS).find(([part]) => question.includes(part))?.[1]()
-    asked.push(question)
-    response.writeHead(answer ? 200 : 404, { 'Content-Type': 'application/json' }).end(JSON.stringify(answer))
+    const requestText = decodeURIComponent(`${request.url} ${await text(request)}`)
+    const result = Object.entries(RESPONSES).find(([part]) => requestText.includes(part))?.[1]()
+    requests.push(requestText)
+    response.writeHead(result ? 200 : 404, { 'Content-Type': 'application/json' }).end(JSON.stringify(result))
   })
   await once(server.listen(0, '127.0.0.1'), 'listening')
-  return { url: `http://127.0.0.1:${server.address().port}`, asked, stop: () => server.close() }
+  return { url: `http://127.0.0.1:${server.address().port}`, requests, stop: () => server.close() }
 }

@@ -15,8 +15,8 @@ function respond(request, response) {
   request.on('data', (chunk) => (body += chunk))
   request.on('end', () => {
     if (isDown) return response.writeHead(503).end()
-    const asked = new URLSearchParams(body || request.url.split('?')[1])
-    const [start, end, step] = ['start', 'end', 'step'].map((name) => Number.parseFloat(asked.get(name)))
+    const requested = new URLSearchParams(body || request.url.split('?')[1])
+    const [start, end, step] = ['start', 'end', 'step'].map((name) => Number.parseFloat(requested.get(name)))
     const count = Math.floor((end - start) / step) + 1
     const values = Array.from({ length: count || 0 }, (_, i) => [start + i * step, String(15 + (2 * i) / count)])
     const result = ['north', 'south'].map((host) => ({ metric: { host }, values }))
@@ -89,7 +89,7 @@ it('the range and the variables stay in view', async () => {
   await page.evaluate(() => scrollTo(0, 0))
 })
 
-it('a pinned tooltip goes when the range changes', async () => {
+it('a pinned tooltip closes when the range changes', async () => {
   await panelOf(4).locator('.u-over').click()
   await page.locator('.tip.pinned').waitFor()
   await button('Zoom out').click()
@@ -123,7 +123,7 @@ it('Ctrl-click starts an annotation at that time', async () => {
   )
 })
 
-it('an image is exported in the theme that is on the screen', async () => {
+it('an image is exported in the current theme', async () => {
   await page.route('**/api/frontend/settings', async (route) =>
     route.fulfill({ json: { ...(await (await route.fetch()).json()), rendererAvailable: true } }),
   )
@@ -162,7 +162,7 @@ it('values that cannot be refreshed show their age, under one banner', async () 
   await visit()
   await page.clock.fastForward(50_000)
   isDown = true
-  // The node shares the result of a query for a moment.
+  // The server caches a query result briefly.
   await page.request.put(`${node.url}/api/datasources/uid/prom`, {
     data: await (await page.request.get(`${node.url}/api/datasources/uid/prom`)).json(),
   })
@@ -178,7 +178,7 @@ it('values that cannot be refreshed show their age, under one banner', async () 
   await page.locator('.banner, .panel.late').first().waitFor({ state: 'detached' })
 })
 
-it('a snapshot shows its variables and its true age, and not the node', async () => {
+it('a snapshot shows its variables and its real age, but not the node', async () => {
   const { key } = await post('dashboards/uid/hosts/snapshots', { variables: { site: ['airport'] } })
   const name = await page.locator('footer.status b').textContent()
   await page.clock.fastForward('02:00:00')
@@ -194,7 +194,7 @@ it('a snapshot shows its variables and its true age, and not the node', async ()
   assert.deepEqual(errors, [])
 })
 
-it('deleting names the dashboard, and leads to where it can be restored', async () => {
+it('deleting names the dashboard and links to where it can be restored', async () => {
   await post('dashboards/db', { folderUid: 'ops', dashboard: { title: 'Disks' } })
   await page.goto(`${node.url}/dashboards/f/ops`)
   await page.getByRole('checkbox', { name: /Disks/ }).check()

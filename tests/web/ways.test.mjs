@@ -60,7 +60,7 @@ describe('while no node answers', () => {
     await ready(page, 'dashboards')
     await context.route('**/*', (route) => route.fulfill({ status: 503, body: 'No server is available' }))
     await page.getByRole('link', { name: 'Explore' }).click()
-    await page.getByText('The node has gone away').first().waitFor()
+    await page.getByText('The node is down').first().waitFor()
     assert.equal(await page.getByRole('link', { name: 'Production' }).first().isVisible(), true)
     await context.unroute('**/*')
     await ready(page, 'explore')

@@ -1,4 +1,4 @@
-// A client that openapi-client-axios makes of the node's document.
+// A client that openapi-client-axios generates from the node's OpenAPI document.
 import assert from 'node:assert/strict'
 import { OpenAPIClientAxios } from 'openapi-client-axios'
 

@@ -6,7 +6,7 @@ import sys
 
 HERE = pathlib.Path(__file__).parent
 CLIENTS = pathlib.Path(os.environ["MDASH_CLIENTS"])
-# Nothing of the caller's own, such as credentials; and no client reports to its makers.
+# Excludes the caller's variables, such as credentials, and disables the clients' telemetry.
 ENVIRONMENT = {"PATH": os.environ["PATH"], "PYTHONPATH": str(CLIENTS / "py"), "CHECKPOINT_DISABLE": "1", "GRAFANA_USAGE_STATS": "disabled"}
 sys.path.append(str(CLIENTS / "py"))
 

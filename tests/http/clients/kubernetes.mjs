@@ -1,4 +1,4 @@
-// The client of Kubernetes: each kind in each version that discovery lists, seen by an informer.
+// The Kubernetes client: watches each kind in each discovered version with an informer.
 import assert from 'node:assert/strict'
 import { ApisApi, KubeConfig, KubernetesObjectApi, makeInformer } from '@kubernetes/client-node'
 

@@ -1,4 +1,4 @@
-"""Runs the clients in JavaScript where their packages are found."""
+"""Runs the JavaScript clients in the directory that has their packages."""
 import pytest
 from installed import CLIENTS, HERE, run
 from node import PASSWORD

@@ -1,4 +1,4 @@
-"""kubectl (Go), which learns everything by discovery."""
+"""kubectl (Go), which finds all resources through discovery."""
 import json
 
 import pytest
@@ -18,7 +18,7 @@ def kubectl(module_node, tmp_path_factory):
 
 
 @pytest.mark.parametrize("kind, version", [("dashboard", "v1"), ("dashboard", "v2"), ("folder", "v1"), ("playlist", "v1")])
-def test_life_of_an_object(kubectl, kind, version):
+def test_object_lifecycle(kubectl, kind, version):
     draft, kinds = Resources(None, kind, version).draft(name="one"), f"{kind}s.{version}.{kind}.grafana.app"
 
     def send(title, *words):

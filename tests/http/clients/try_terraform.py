@@ -6,7 +6,7 @@ from installed import CLIENTS, HERE, run
 from node import PASSWORD
 
 
-def test_everything_is_made_changed_and_destroyed_without_drift(node, tmp_path):
+def test_everything_is_created_changed_and_destroyed_without_drift(node, tmp_path):
     def terraform(*words):
         return run(tmp_path, "terraform", *words, TF_CLI_ARGS="-no-color", GRAFANA_URL=node.url, GRAFANA_AUTH=f"admin:{PASSWORD}",
                    TF_VAR_url=node.url)

@@ -5,7 +5,7 @@ import time
 
 import pytest
 
-from askedsources import BEGIN, MINUTE, Asked, chosen, filtered
+from sourceclient import BEGIN, MINUTE, SourceClient, custom_variable, ad_hoc_variable
 from referencesources import SearchServer
 
 TYPES = {"@timestamp": "date", "until": "date", "host": "keyword", "load": "double", "status": "long", "cached": "boolean", "message": "text"}
@@ -26,7 +26,7 @@ def source(request, node):
         now = [{"@timestamp": int(time.time()) * 1000, "host": host, "load": load} for host, load in (("busy", 9), ("calm", 1))]
         server.load("logs", TYPES, DOCUMENTS + now)
         kind = "elasticsearch" if request.param == "elasticsearch" else "grafana-opensearch-datasource"
-        yield Asked(node, kind, server.url, jsonData={"index": "logs", "timeField": "@timestamp"})
+        yield SourceClient(node, kind, server.url, jsonData={"index": "logs", "timeField": "@timestamp"})
 
 
 def metric(kind, **more):
@@ -48,8 +48,8 @@ def test_metrics_become_series(source, metrics, expected):
 def test_terms_become_a_table_and_take_variables_and_filters(source):
     target = {"metrics": [metric("sum")], "bucketAggs": [BY_HOST]}
     assert source.shown(target) == {"host": ["db:1", "web-1"], "Sum": [1, 8]}
-    assert source.shown({**target, "query": "host:$x"}, chosen("x", "db:1")) == {"host": ["db:1"], "Sum": [1]}
-    assert source.shown(target, filtered(("status", ">", "200"))) == {"host": ["web-1"], "Sum": [6]}
+    assert source.shown({**target, "query": "host:$x"}, custom_variable("x", "db:1")) == {"host": ["db:1"], "Sum": [1]}
+    assert source.shown(target, ad_hoc_variable(("status", ">", "200"))) == {"host": ["web-1"], "Sum": [6]}
 
 
 @pytest.mark.parametrize("query, options", [
@@ -74,5 +74,5 @@ def test_a_rule_has_an_alert_for_each_term(source):
     assert source.states(metrics=[metric("max")], bucketAggs=[BY_HOST, BY_MINUTE]) == {"busy": "Alerting", "calm": "Normal"}
 
 
-def test_the_server_names_a_mistake(source):
+def test_a_query_error_of_the_server_is_reported(source):
     assert "median" in source.query(metrics=[metric("median")], bucketAggs=[BY_MINUTE])["error"]

@@ -57,22 +57,23 @@ private Q_SLOTS:
     {
         QTest::addColumn<QByteArray>("json");
         QTest::addColumn<QString>("reason");
-        QTest::newRow("number as text") << R"({"text":12})"_ba << u"text: expected text, got 12"_s;
+        QTest::newRow("number as text") << R"({"text":12})"_ba << u"text: expected a string, got 12"_s;
         QTest::newRow("text as number") << R"({"number":"12"})"_ba << uR"(number: expected a whole number, got "12")"_s;
         QTest::newRow("fraction as whole number") << R"({"number":1.5})"_ba << u"number: expected a whole number, got 1.5"_s;
         QTest::newRow("beyond 64 bits") << R"({"number":1e30})"_ba << u"number: expected a whole number, got 1e+30"_s;
         QTest::newRow("version beyond 32 bits") << R"({"version":4294967297})"_ba
                                                 << u"version: expected a whole number from 0 to 2147483647, got 4294967297"_s;
         QTest::newRow("text as flag") << R"({"flag":"maybe"})"_ba << uR"(flag: expected true or false, got "maybe")"_s;
-        QTest::newRow("object as text") << R"({"text":{"a":1}})"_ba << u"text: expected text, got an object"_s;
+        QTest::newRow("object as text") << R"({"text":{"a":1}})"_ba << u"text: expected a string, got an object"_s;
         QTest::newRow("text as list") << R"({"list":"a"})"_ba << uR"(list: expected a list, got "a")"_s;
-        QTest::newRow("list of numbers") << R"({"texts":["a",1]})"_ba << u"texts: expected a list of texts, got a list"_s;
+        QTest::newRow("list of numbers") << R"({"texts":["a",1]})"_ba << u"texts: expected a list of strings, got a list"_s;
         QTest::newRow("list as object") << R"({"object":[]})"_ba << u"object: expected an object, got a list"_s;
-        QTest::newRow("text with NUL") << R"({"text":"a\u0000b"})"_ba << uR"(text: expected text without NUL characters, got "a\u0000b")"_s;
-        QTest::newRow("no object") << "[]"_ba << u"the body: expected an object, got a list"_s;
-        QTest::newRow("the first of two") << R"({"flag":1,"text":2})"_ba << u"text: expected text, got 2"_s;
-        QTest::newRow("a secret") << R"({"secret":12345})"_ba << u"secret: expected text"_s;
-        QTest::newRow("a password") << R"({"newPassword":12345})"_ba << u"newPassword: expected text, got something else"_s;
+        QTest::newRow("text with NUL") << R"({"text":"a\u0000b"})"_ba
+                                       << uR"(text: expected a string without NUL characters, got "a\u0000b")"_s;
+        QTest::newRow("no object") << "[]"_ba << u"request body: expected an object, got a list"_s;
+        QTest::newRow("the first of two") << R"({"flag":1,"text":2})"_ba << u"text: expected a string, got 2"_s;
+        QTest::newRow("a secret") << R"({"secret":12345})"_ba << u"secret: expected a string"_s;
+        QTest::newRow("a password") << R"({"newPassword":12345})"_ba << u"newPassword: expected a string, got something else"_s;
     }
     void wrongType_makesTheBodyBadAndIsNamed()
     {
@@ -105,7 +106,7 @@ private Q_SLOTS:
         static_cast<void>(name.requiredText("name"));
         static_cast<void>(id.requiredId("id"));
         static_cast<void>(object.requiredObject("config"));
-        QVERIFY2(reasonOf(name).contains(u"name: expected text that is not empty"_s), qPrintable(reasonOf(name)));
+        QVERIFY2(reasonOf(name).contains(u"name: expected a non-empty string"_s), qPrintable(reasonOf(name)));
         QVERIFY2(reasonOf(id).contains(u"id: expected a positive whole number, got -3"_s), qPrintable(reasonOf(id)));
         QVERIFY2(reasonOf(object).contains(u"items[1].config: expected an object, got nothing"_s), qPrintable(reasonOf(object)));
     }

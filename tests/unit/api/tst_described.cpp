@@ -43,6 +43,12 @@ struct SignIn
     Secret password;
 };
 
+struct Inspection
+{
+    UserText result;
+    UserTextList notes;
+};
+
 } // namespace
 
 namespace mdash {
@@ -60,6 +66,8 @@ inline constexpr auto members<Car> =
                member("spare", &Car::spare)};
 template<>
 inline constexpr auto members<SignIn> = std::tuple{member("user", &SignIn::user), member("password", &SignIn::password)};
+template<>
+inline constexpr auto members<Inspection> = std::tuple{member("result", &Inspection::result), sparse("notes", &Inspection::notes)};
 
 } // namespace mdash
 
@@ -81,7 +89,7 @@ class tst_Described : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void writes_membersInOrderWithoutWhatSaysNothing() { QCOMPARE(jsonOf(Car{u"Ada"_s, "B 1", 7, 4, false, Colour::Red}), plain); }
+    void writes_fieldsInOrderAndOmitsEmptyOnes() { QCOMPARE(jsonOf(Car{u"Ada"_s, "B 1", 7, 4, false, Colour::Red}), plain); }
 
     void everythingWritten_isReadBackTheSame()
     {
@@ -102,32 +110,32 @@ private Q_SLOTS:
         QVERIFY2(json.find(R"("prices":{"de":5,"fr":6},"speeds":[1.5,null],"extra":{"a":[1,2]},"side":"right","spare":{"size":3}})") !=
                      std::string::npos,
                  json.c_str());
-        const auto read = readAnswer<Car>(json);
-        QVERIFY2(read, qPrintable(read ? QString() : read.error().detail));
+        const auto read = readResponse<Car>(json);
+        QVERIFY2(read, qPrintable(read ? UserText() : read.error().detail.english()));
         QVERIFY(*read == car);
     }
 
-    void reads_ignoringCaseAndWhatIsUnknown()
+    void reads_ignoringCaseAndUnknownFields()
     {
         const auto car =
-            readAnswer<Car>(R"({"NAME":"Ada","plate":"","id":7.0,"colour":"green","wheels":[],"extra":1,"price":[{}],"seats":null})");
+            readResponse<Car>(R"({"NAME":"Ada","plate":"","id":7.0,"colour":"green","wheels":[],"extra":1,"price":[{}],"seats":null})");
         QVERIFY(car);
         QCOMPARE(car->name, u"Ada"_s);
         QCOMPARE(car->seats, std::uint8_t(4));
         QCOMPARE(car->side, std::string("left"));
     }
 
-    void whatIsWrong_isNamedWithTheExpectation_data()
+    void invalidValue_isReportedWithTheExpectation_data()
     {
         QTest::addColumn<QByteArray>("from");
         QTest::addColumn<QByteArray>("to");
         QTest::addColumn<QString>("problem");
         QTest::newRow("absent") << R"("name":"Ada",)"_ba
-                                << ""_ba << u"name: expected text, got nothing"_s;
+                                << ""_ba << u"name: expected a string, got nothing"_s;
         QTest::newRow("null") << R"("Ada")"_ba
-                              << "null"_ba << u"name: expected text, got null"_s;
+                              << "null"_ba << u"name: expected a string, got null"_s;
         QTest::newRow("NUL") << R"("Ada")"_ba
-                             << R"("a\u0000")"_ba << uR"(name: expected text without NUL characters, got "a\u0000")"_s;
+                             << R"("a\u0000")"_ba << uR"(name: expected a string without NUL characters, got "a\u0000")"_s;
         QTest::newRow("fraction") << R"("id":7)"_ba
                                   << R"("id":7.5)"_ba << u"id: expected a whole number, got 7.5"_s;
         QTest::newRow("beyond the type") << R"("id":7)"_ba
@@ -147,10 +155,10 @@ private Q_SLOTS:
         QTest::newRow("element") << R"("wheels":[])"_ba
                                  << R"("wheels":[1])"_ba << u"wheels[0]: expected an object, got 1"_s;
         QTest::newRow("the first of two") << R"("Ada","plate":"B 1")"_ba
-                                          << R"("Ada","plate":1,"seats":true)"_ba << u"plate: expected text, got 1"_s;
-        QTest::newRow("no object") << QByteArray::fromStdString(plain) << "[]"_ba << u"the body: expected an object, got a list"_s;
+                                          << R"("Ada","plate":1,"seats":true)"_ba << u"plate: expected a string, got 1"_s;
+        QTest::newRow("no object") << QByteArray::fromStdString(plain) << "[]"_ba << u"request body: expected an object, got a list"_s;
     }
-    void whatIsWrong_isNamedWithTheExpectation()
+    void invalidValue_isReportedWithTheExpectation()
     {
         QFETCH(QByteArray, from);
         QFETCH(QByteArray, to);
@@ -158,14 +166,14 @@ private Q_SLOTS:
         QCOMPARE(problemOf(QByteArray::fromStdString(plain).replace(from, to).toStdString()), problem);
     }
 
-    void secrets_areReadWrittenAndNeverRepeated()
+    void secrets_areReadWrittenAndNeverEchoed()
     {
-        const auto signIn = readAnswer<SignIn>(R"({"user":"ada","password":"tell nobody"})");
+        const auto signIn = readResponse<SignIn>(R"({"user":"ada","password":"tell nobody"})");
         QVERIFY(signIn);
         QCOMPARE(signIn->password.reveal(), "tell nobody"_ba);
         QCOMPARE(jsonOf(*signIn), std::string(R"({"user":"ada","password":"tell nobody"})"));
-        const auto wrong = readAnswer<SignIn>(R"({"user":"ada","password":4711})");
-        QCOMPARE(wrong.error().detail, u"The answer is not as expected: password: expected text"_s);
+        const auto wrong = readResponse<SignIn>(R"({"user":"ada","password":4711})");
+        QCOMPARE(wrong.error().detail, u"Unexpected response: password: expected a string"_s);
     }
 
     void typescript_declaresATypeAndWhatItRefersTo()
@@ -195,12 +203,54 @@ export type Wheel = {
 )"));
     }
 
-    void answers_keepNulAndSayWhatIsNoJson()
+    void userTexts_areWrittenAndReadWithTheirIds()
     {
-        const auto signIn = readAnswer<SignIn>(R"({"user":"a\u0000b","password":""})");
+        const UserText worn = userText("car.worn", u"%1 is worn"_s, u"tyre"_s);
+        const std::string json = jsonOf(Inspection{userText("car.failed", u"failed: %1"_s, worn), {u"stored"_s, worn}});
+        QCOMPARE(json, std::string(R"({"result":"failed: tyre is worn",)"
+                                   R"("resultTranslation":{"id":"car.failed","args":[{"id":"car.worn","args":["tyre"]}]},)"
+                                   R"("notes":["stored","tyre is worn"],"notesTranslation":[null,{"id":"car.worn","args":["tyre"]}]})"));
+        QCOMPARE(jsonOf(readResponse<Inspection>(json).value()), json);
+    }
+
+    void userTexts_withoutIds_haveNoTranslationFields()
+    {
+        const std::string json = R"({"result":"passed","notes":["stored"]})";
+        QCOMPARE(jsonOf(readResponse<Inspection>(json).value()), json);
+    }
+
+    void userTexts_keepTheirEnglishWhenExtendedAfterReading()
+    {
+        const UserText joined = userText("car.failed", u"failed"_s) + u"."_s;
+        const UserText extended = u"node-a: "_s + readResponse<Inspection>(jsonOf(Inspection{joined, {}})).value().result;
+        QCOMPARE(extended.english(), u"node-a: failed."_s);
+        QVERIFY(extended.hasId());
+    }
+
+    void typescript_declaresTranslationFields()
+    {
+        TypeScript types;
+        types.add<Inspection>();
+        QCOMPARE(types.text(), std::string(R"(export type Inspection = {
+  result: string
+  resultTranslation?: Translation
+  notes?: string[]
+  notesTranslation?: (Translation | null)[]
+}
+
+export type Translation = {
+  id: string
+  args: (string | Translation)[]
+}
+)"));
+    }
+
+    void responses_keepNulAndReportInvalidJson()
+    {
+        const auto signIn = readResponse<SignIn>(R"({"user":"a\u0000b","password":""})");
         QVERIFY(signIn);
         QCOMPARE(signIn->user.size(), 3);
-        QCOMPARE(readAnswer<SignIn>("<html>").error().messageId, u"answer.malformed"_s);
+        QCOMPARE(readResponse<SignIn>("<html>").error().messageId, u"answer.malformed"_s);
     }
 };
 

@@ -106,7 +106,7 @@ private Q_SLOTS:
     void readFrame_readsWhatWasWritten()
     {
         Frame frame = example();
-        frame.meta.notices = {{"warning", "partial"}};
+        frame.meta.notices = {{"warning", QStringLiteral("partial")}};
         frame.meta.customJson = json("{'stats':{'a':1}}");
         frame.fields[1].config.extraJson = json("{'links':[{'url':'/d/x'}]}");
         frame.fields[1].values.setNull(0);

@@ -32,8 +32,8 @@ void comesBack(const char *type, Body body)
 {
     PanelView view = panelOf(type);
     view.body = std::move(body);
-    const auto read = readAnswer<PanelView>(textOf(view));
-    QVERIFY2(read, qPrintable(read ? QString() : read.error().detail));
+    const auto read = readResponse<PanelView>(textOf(view));
+    QVERIFY2(read, qPrintable(read ? UserText() : read.error().detail));
     QCOMPARE(textOf(*read), textOf(view));
     QVERIFY(*read == view);
 }
@@ -91,7 +91,7 @@ private Q_SLOTS:
     {
         PanelView view = panelOf("stat");
         view.state = view::PanelState::Error;
-        view.error = view::PanelError{"query.failed", "no \"route\"", "", "A"};
+        view.error = view::PanelError{"query.failed", QStringLiteral("no \"route\""), "", "A"};
         const auto json = JsonDocument::parse(textOf(view));
         QVERIFY(json);
         QCOMPARE(json->root()["error"]["message"].string(), std::string_view("no \"route\""));

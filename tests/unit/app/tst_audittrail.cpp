@@ -1,7 +1,7 @@
 #include "models/audittrail.h"
 
+#include "models/auditmessages.h"
 #include "models/auditrows.h"
-#include "models/auditsentences.h"
 
 #include <QAbstractItemModelTester>
 #include <QTest>
@@ -51,7 +51,7 @@ private Q_SLOTS:
         QCOMPARE(trail.next(), 28);
     }
 
-    void query_escapesAndNamesWhatIsWrong()
+    void query_escapesValuesAndReportsInvalidOnes()
     {
         QCOMPARE((AuditFilter{.actor = u"a&b+c"_s, .result = u"ok"_s}.query().value_or(QString())), u"&actor=a%26b%2Bc&result=ok"_s);
         const qint64 start = QDate(2026, 1, 5).startOfDay().toMSecsSinceEpoch();
@@ -60,7 +60,7 @@ private Q_SLOTS:
         QVERIFY(AuditFilter{.to = u"soon"_s}.query().error().detail.startsWith(u"To is \"soon\", expected"_s));
     }
 
-    void sentence_saysWhoDidWhatToWhom_data()
+    void message_namesActorActionAndTarget_data()
     {
         QTest::addColumn<QString>("event"); // result, kind, action, name, related name, before, after
         QTest::addColumn<QString>("sentence");
@@ -87,29 +87,29 @@ private Q_SLOTS:
             {"failed|user|POST /api/admin/users/17/disable|night-shift", "admin tried to change the user night-shift"},
             {"unknown|team|DELETE /api/teams/17|sre", "admin tried to delete the team sre"},
             {"failed|session|POST /login", "admin tried to sign in"}};
-        for (const auto &[event, sentence] : cases)
-            QTest::newRow(sentence) << QString::fromUtf8(event) << QString::fromUtf8(sentence);
+        for (const auto &[event, message] : cases)
+            QTest::newRow(message) << QString::fromUtf8(event) << QString::fromUtf8(message);
     }
-    void sentence_saysWhoDidWhatToWhom()
+    void message_namesActorActionAndTarget()
     {
         QFETCH(const QString, event);
         const QStringList parts = event.split(u'|');
         const auto state = [&parts](int at) {
             return parts.value(at).isEmpty() ? std::nullopt : std::optional(RawJson{parts[at].toStdString()});
         };
-        QTEST(auditSentence({.actor = u"admin"_s,
-                             .action = parts[2],
-                             .kind = parts[1],
-                             .object = u"17"_s,
-                             .result = parts[0],
-                             .before = state(5),
-                             .after = state(6),
-                             .objectName = parts.value(3),
-                             .relatedName = parts.value(4)}),
+        QTEST(auditMessage({.actor = u"admin"_s,
+                            .action = parts[2],
+                            .kind = parts[1],
+                            .object = u"17"_s,
+                            .result = parts[0],
+                            .before = state(5),
+                            .after = state(6),
+                            .objectName = parts.value(3),
+                            .relatedName = parts.value(4)}),
               "sentence");
     }
 
-    void changeRows_nameWhatDiffers_asText()
+    void changeRows_listDifferencesAsText()
     {
         KeyedModel model(changeColumns());
         const QAbstractItemModelTester tester(&model);

@@ -1,4 +1,4 @@
-#include "client/clusternews.h"
+#include "client/clusterstatusfeed.h"
 
 #include "support/fakeupstream.h"
 
@@ -17,21 +17,21 @@ namespace {
 
 using Phase = ConnectionState::Phase;
 
-/// A node as far as a console asks it.
+/// A mock node with the routes that a console uses.
 struct Node : FakeUpstream
 {
     explicit Node(std::string nodeName) : name(std::move(nodeName))
     {
-        say("/readyz", "{}");
-        say("/api/login/console", R"({"token":"session-1","expiresAt":1})");
-        say("/api/thing", R"({"from":")" + name + R"("})");
+        showMessage("/readyz", "{}");
+        showMessage("/api/login/console", R"({"token":"session-1","expiresAt":1})");
+        showMessage("/api/thing", R"({"from":")" + name + R"("})");
     }
-    void say(const std::string &path, std::string body, int status = 200)
+    void showMessage(const std::string &path, std::string body, int status = 200)
     {
         answer(path, std::move(body), status, "X-Mdash-Node: " + name + "\r\n");
     }
     [[nodiscard]] QUrl address() const { return QUrl(QString::fromStdString(url())); }
-    /// Requests for @p path that came with @p authorization.
+    /// Counts the requests for @p path that had @p authorization.
     [[nodiscard]] int count(const std::string &path, const std::string &authorization = {}) const
     {
         int found = 0;
@@ -44,12 +44,12 @@ struct Node : FakeUpstream
 
 const Credentials ana{.user = u"ana"_s, .secret = Secret("right")};
 
-struct Heard
+struct Received
 {
-    std::optional<Result<ApiAnswer>> answer;
-    ClusterClient::Done take()
+    std::optional<Result<ApiResponse>> response;
+    ClusterClient::Done apply()
     {
-        return [this](const Result<ApiAnswer> &result) { answer = result; };
+        return [this](const Result<ApiResponse> &result) { response = result; };
     }
 };
 
@@ -60,27 +60,27 @@ class tst_ClusterClient : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void open_signsRequestsByHeader()
+    void open_authenticatesRequestsByHeader()
     {
         const Node node("node-a");
         ClusterClient client;
-        Heard heard;
+        Received received;
         client.open(node.address(), ana);
-        client.send({.path = u"/api/thing"_s}, this, heard.take()); // waits for the session
+        client.send({.path = u"/api/thing"_s}, this, received.apply()); // waits for the session
 
-        QTRY_VERIFY(heard.answer);
-        QVERIFY(heard.answer->has_value());
-        QCOMPARE((*heard.answer)->body, QByteArray(R"({"from":"node-a"})"));
+        QTRY_VERIFY(received.response);
+        QVERIFY(received.response->has_value());
+        QCOMPARE((*received.response)->body, QByteArray(R"({"from":"node-a"})"));
         QCOMPARE(node.count("/api/thing", "Authorization: Bearer session-1"), 1);
         QCOMPARE(node.count("/api/thing", "Cookie"), 0);
         QCOMPARE(client.state().nodeName, u"node-a"_s);
     }
 
-    void open_usesThePasswordItselfWhereNodesKnowNoConsoles()
+    void open_usesThePasswordIfNodesLackConsoleSessions()
     {
         Node node("node-a");
-        node.say("/api/login/console", "{}", 404);
-        node.say("/api/login/ping", "{}");
+        node.showMessage("/api/login/console", "{}", 404);
+        node.showMessage("/api/login/ping", "{}");
         ClusterClient client;
         client.open(node.address(), ana);
 
@@ -88,22 +88,22 @@ private Q_SLOTS:
         QCOMPARE(node.count("/api/login/ping", "Authorization: Basic " + QByteArray("ana:right").toBase64().toStdString()), 1);
     }
 
-    void open_saysThatThePasswordIsWrong_andTakesAnother()
+    void open_reportsAWrongPassword_andAcceptsAnother()
     {
         Node node("node-a");
-        node.say("/api/login/console", "{}", 401);
+        node.showMessage("/api/login/console", "{}", 401);
         ClusterClient client;
         client.open(node.address(), ana);
         QTRY_COMPARE(client.state().phase, Phase::SignInNeeded);
         QVERIFY(client.state().problem.contains(u"password"_s));
 
-        node.say("/api/login/console", R"({"token":"session-2"})");
+        node.showMessage("/api/login/console", R"({"token":"session-2"})");
         client.signIn(ana);
 
         QTRY_COMPARE(client.state().phase, Phase::Online);
     }
 
-    void open_saysThatNobodyListens()
+    void open_reportsARefusedConnection()
     {
         QUrl nobody;
         {
@@ -117,39 +117,39 @@ private Q_SLOTS:
         QCOMPARE(client.state().phase, Phase::Searching);
     }
 
-    void send_goesOnAtAnotherNodeWithin3s()
+    void send_failsOverToAnotherNodeWithin3s()
     {
         auto first = std::make_unique<Node>("node-a");
         const Node second("node-b");
         ClusterClient client;
         client.open(first->address(), ana);
         QTRY_COMPARE(client.state().phase, Phase::Online);
-        client.learn({QString::fromStdString(second.url()).remove(u"http://"_s)});
-        QSignalSpy wentOn(&client, &ClusterClient::wentOn);
+        client.addKnownNodes({QString::fromStdString(second.url()).remove(u"http://"_s)});
+        QSignalSpy failedOver(&client, &ClusterClient::failedOver);
 
         first.reset();
-        Heard heard;
-        client.send({.path = u"/api/thing"_s}, this, heard.take());
+        Received received;
+        client.send({.path = u"/api/thing"_s}, this, received.apply());
 
-        QTRY_VERIFY_WITH_TIMEOUT(heard.answer, 3000);
-        QCOMPARE((*heard.answer)->nodeName, u"node-b"_s);
-        QCOMPARE(wentOn.value(0), (QVariantList{u"node-a"_s, u"node-b"_s}));
-        QCOMPARE(second.count("/api/thing", "Bearer session-1"), 1); // nobody signs in again
+        QTRY_VERIFY_WITH_TIMEOUT(received.response, 3000);
+        QCOMPARE((*received.response)->nodeName, u"node-b"_s);
+        QCOMPARE(failedOver.value(0), (QVariantList{u"node-a"_s, u"node-b"_s}));
+        QCOMPARE(second.count("/api/thing", "Bearer session-1"), 1); // no second sign-in
     }
 
-    void watch_leavesANodeThatFellSilent_data()
+    void polling_leavesAnUnresponsiveNode_data()
     {
         QTest::addColumn<bool>("isInBackground");
         QTest::newRow("in use") << false;
         QTest::newRow("in the background") << true;
     }
 
-    void watch_leavesANodeThatFellSilent()
+    void polling_leavesAnUnresponsiveNode()
     {
         QFETCH(bool, isInBackground);
         std::mutex mutex;
         Node first("node-a");
-        std::unique_lock frozen(mutex, std::defer_lock); // let go before the node ends, which waits for its threads
+        std::unique_lock frozen(mutex, std::defer_lock); // must be released before the node is destroyed, which joins its threads
         const Node second("node-b");
         for (const char *path : {"/readyz", "/api/thing"})
             first.answer(path, [&mutex](const FakeUpstream::Seen &) {
@@ -159,61 +159,62 @@ private Q_SLOTS:
         ClusterClient client;
         client.open(first.address(), ana);
         QTRY_COMPARE(client.state().phase, Phase::Online);
-        client.learn({QString::fromStdString(second.url())});
+        client.addKnownNodes({QString::fromStdString(second.url())});
 
         client.setInBackground(isInBackground);
         frozen.lock();
-        Heard heard;
-        client.send({.path = u"/api/thing"_s}, this, heard.take());
+        Received received;
+        client.send({.path = u"/api/thing"_s}, this, received.apply());
 
-        QTRY_VERIFY_WITH_TIMEOUT(heard.answer, 3000);
-        QCOMPARE((*heard.answer)->nodeName, u"node-b"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(received.response, 3000);
+        QCOMPARE((*received.response)->nodeName, u"node-b"_s);
         frozen.unlock();
     }
 
-    void notes_holdNoSecret()
+    void requestInfo_containsNoSecret()
     {
         QCOMPARE(endpointOf("PATCH", u"/api/org/invites/abc/revoke?x=1"_s), u"PATCH /api/org/invites/…/revoke"_s);
         QCOMPARE(withoutSecrets(u"mysql://ana:p@ss@db/x?password=1&a=2 glsa_a_b Bearer 0123456789abcdef, ana@example.org"_s),
                  u"mysql://…@db/x?password=…&a=2 glsa_… Bearer …, ana@example.org"_s);
     }
 
-    void order_isRefusedWithItsReason()
+    void submit_isRejectedWithItsReason()
     {
         Node node("node-a");
-        node.say("/api/thing", R"({"message":"Too short","error":"expected at least 4 characters"})", 400);
+        node.showMessage("/api/thing", R"({"message":"Too short","error":"expected at least 4 characters"})", 400);
         ClusterClient client;
         client.open(node.address(), ana);
         QTRY_COMPARE(client.state().phase, Phase::Online);
 
-        Heard heard;
-        client.send(ApiCall::order("POST", u"/api/thing"_s), this, heard.take());
+        Received received;
+        client.send(ApiCall::submit("POST", u"/api/thing"_s), this, received.apply());
 
-        QTRY_VERIFY(heard.answer);
-        QCOMPARE(heard.answer->error().detail, u"Too short: expected at least 4 characters"_s);
+        QTRY_VERIFY(received.response);
+        QCOMPARE(received.response->error().detail, u"Too short: expected at least 4 characters"_s);
     }
 
-    void order_isNeverSentTwice()
+    void submit_neverSendsTwice()
     {
         Node first("node-a");
         const Node second("node-b");
-        first.answer("/api/thing", [](const FakeUpstream::Seen &) { return std::string(); }); // takes it, then closes the connection
+        // accepts the request, then closes the connection
+        first.answer("/api/thing", [](const FakeUpstream::Seen &) { return std::string(); });
         ClusterClient client;
         client.open(first.address(), ana);
         QTRY_COMPARE(client.state().phase, Phase::Online);
-        client.learn({QString::fromStdString(second.url())});
+        client.addKnownNodes({QString::fromStdString(second.url())});
 
-        Heard heard;
-        client.send(ApiCall::order("POST", u"/api/thing"_s), this, heard.take());
+        Received received;
+        client.send(ApiCall::submit("POST", u"/api/thing"_s), this, received.apply());
 
-        QTRY_VERIFY(heard.answer);
-        QVERIFY(!heard.answer->has_value());
-        QVERIFY(heard.answer->error().detail.contains(u"may have been applied"_s));
+        QTRY_VERIFY(received.response);
+        QVERIFY(!received.response->has_value());
+        QVERIFY(received.response->error().detail.contains(u"may have been applied"_s));
         QCOMPARE(first.count("/api/thing"), 1);
         QCOMPARE(second.count("/api/thing"), 0);
     }
 
-    void order_isAnsweredThoughAnotherIsGivenMeanwhile()
+    void submit_completesAlthoughAnotherWriteIsSubmitted()
     {
         std::promise<void> release;
         Node node("node-a");
@@ -223,19 +224,19 @@ private Q_SLOTS:
         });
         ClusterClient client;
         client.open(node.address(), ana);
-        Heard slow, quick;
-        client.send(ApiCall::order("POST", u"/api/slow"_s), this, slow.take());
+        Received slow, quick;
+        client.send(ApiCall::submit("POST", u"/api/slow"_s), this, slow.apply());
         QTRY_COMPARE(node.count("/api/slow"), 1);
 
-        client.send(ApiCall::order("POST", u"/api/thing"_s), this, quick.take());
-        QTRY_VERIFY(quick.answer);
+        client.send(ApiCall::submit("POST", u"/api/thing"_s), this, quick.apply());
+        QTRY_VERIFY(quick.response);
         release.set_value();
 
-        QTRY_VERIFY(slow.answer);
-        QVERIFY(slow.answer->has_value());
+        QTRY_VERIFY(slow.response);
+        QVERIFY(slow.response->has_value());
     }
 
-    void send_signsInAgainWhenTheSessionEnded()
+    void send_signsInAgainWhenTheSessionExpired()
     {
         Node node("node-a");
         node.answer("/api/thing", [](const FakeUpstream::Seen &seen) {
@@ -244,20 +245,20 @@ private Q_SLOTS:
         ClusterClient client;
         client.open(node.address(), ana);
         QTRY_COMPARE(client.state().phase, Phase::Online);
-        node.say("/api/login/console", R"({"token":"session-2"})");
+        node.showMessage("/api/login/console", R"({"token":"session-2"})");
 
-        Heard heard;
-        client.send({.path = u"/api/thing"_s}, this, heard.take());
+        Received received;
+        client.send({.path = u"/api/thing"_s}, this, received.apply());
 
-        QTRY_VERIFY(heard.answer);
-        QVERIFY(heard.answer->has_value());
+        QTRY_VERIFY(received.response);
+        QVERIFY(received.response->has_value());
     }
 
     void send_signsInAgainAlsoAfterAFailover()
     {
         auto first = std::make_unique<Node>("node-a");
         Node second("node-b");
-        second.say("/api/login/console", R"({"token":"session-2"})");
+        second.showMessage("/api/login/console", R"({"token":"session-2"})");
         second.answer("/api/thing", [](const FakeUpstream::Seen &seen) {
             return FakeUpstream::response("{}", seen.head.find("session-2") != std::string::npos ? 200 : 401);
         });
@@ -266,14 +267,14 @@ private Q_SLOTS:
         QTRY_COMPARE(client.state().phase, Phase::Online);
 
         first.reset();
-        Heard heard;
-        client.send({.path = u"/api/thing"_s}, this, heard.take());
+        Received received;
+        client.send({.path = u"/api/thing"_s}, this, received.apply());
 
-        QTRY_VERIFY(heard.answer);
-        QVERIFY(heard.answer->has_value());
+        QTRY_VERIFY(received.response);
+        QVERIFY(received.response->has_value());
     }
 
-    void correctedReport_callsANodeUpOnlyIfThatWasMeasured_data()
+    void correctedReport_marksANodeUpOnlyIfThatWasMeasured_data()
     {
         QTest::addColumn<bool>("isCurrent");
         QTest::addColumn<QString>("fault");
@@ -286,7 +287,7 @@ private Q_SLOTS:
         QTest::newRow("out of reach in an outage") << false << u"Down."_s << qint64(0) << u"unknown down"_s;
     }
 
-    void correctedReport_callsANodeUpOnlyIfThatWasMeasured()
+    void correctedReport_marksANodeUpOnlyIfThatWasMeasured()
     {
         QFETCH(bool, isCurrent);
         QFETCH(QString, fault);
@@ -298,63 +299,63 @@ private Q_SLOTS:
         QTEST(QString(shown.nodes.front().state + u' ' + shown.health), "expected");
     }
 
-    void send_asksForASessionWhenACodeWasUsedUp()
+    void send_promptsForSignInWhenACodeWasUsedUp()
     {
         Node node("node-a");
-        node.say("/api/thing", "{}", 401);
+        node.showMessage("/api/thing", "{}", 401);
         ClusterClient client;
         client.open(node.address(), {.kind = Credentials::Kind::Code, .user = {}, .secret = Secret("code")});
         QTRY_COMPARE(client.state().phase, Phase::Online);
 
-        Heard heard;
-        client.send({.path = u"/api/thing"_s}, this, heard.take());
+        Received received;
+        client.send({.path = u"/api/thing"_s}, this, received.apply());
 
         QTRY_COMPARE(client.state().phase, Phase::SignInNeeded);
-        QTRY_VERIFY(heard.answer && !heard.answer->has_value());
-        QCOMPARE(heard.answer->error().code, ErrorCode::Unauthenticated);
+        QTRY_VERIFY(received.response && !received.response->has_value());
+        QCOMPARE(received.response->error().code, ErrorCode::Unauthenticated);
     }
 
-    void send_forgetsWhoIsGone()
+    void send_dropsTheCallbackOfADestroyedContext()
     {
         const Node node("node-a");
         ClusterClient client;
         client.open(node.address(), ana);
-        bool isCalled = false;
+        bool isNamed = false;
         auto context = std::make_unique<QObject>();
-        client.send({.path = u"/api/thing"_s}, context.get(), [&](const Result<ApiAnswer> &) { isCalled = true; });
+        client.send({.path = u"/api/thing"_s}, context.get(), [&](const Result<ApiResponse> &) { isNamed = true; });
         context.reset();
 
         QTRY_COMPARE(node.count("/api/thing"), 1);
         QTest::qWait(50);
-        QVERIFY(!isCalled);
+        QVERIFY(!isNamed);
     }
 
-    void learn_neverLeavesAnEncryptedLineForAPlainOne()
+    void addKnownNodes_neverDowngradesFromTlsToPlainHttp()
     {
         ClusterClient client;
         client.open(QUrl(u"https://127.0.0.1:1"_s), ana);
-        client.learn({u"http://node-b:3000"_s, u"node-c:3000"_s, u"http://127.0.0.1:3001"_s});
+        client.addKnownNodes({u"http://node-b:3000"_s, u"node-c:3000"_s, u"http://127.0.0.1:3001"_s});
 
         QCOMPARE(client.nodes(),
                  (QList<QUrl>{QUrl(u"https://127.0.0.1:1"_s), QUrl(u"https://node-c:3000"_s), QUrl(u"http://127.0.0.1:3001"_s)}));
     }
 
-    void news_tellTheClientOfTheOtherNodes()
+    void statusFeed_passesTheOtherNodesToTheClient()
     {
         Node node("node-a");
         const Node other("node-b");
         ClusterReport report;
         report.health = u"ok"_s;
-        report.sentence.text = u"All is well."_s;
+        report.message.text = u"All is well."_s;
         report.nodes.resize(1);
         report.nodes[0].address = QString::fromStdString(other.url());
-        node.say("/api/cluster", jsonOf(report));
+        node.showMessage("/api/cluster", jsonOf(report));
         ClusterClient client;
-        ClusterNews news(client);
+        ClusterStatusFeed statusFeed(client);
         client.open(node.address(), ana);
 
-        QTRY_VERIFY2(news.cluster(), qPrintable(news.error() ? news.error()->detail : u"no answer"_s));
-        QCOMPARE(news.cluster()->sentence.text, u"All is well."_s);
+        QTRY_VERIFY2(statusFeed.cluster(), qPrintable(statusFeed.error() ? statusFeed.error()->detail : UserText(u"no answer"_s)));
+        QCOMPARE(statusFeed.cluster()->message.text, u"All is well."_s);
         QCOMPARE(client.nodes(), (QList<QUrl>{node.address(), other.address()}));
     }
 };

@@ -1,4 +1,4 @@
-#include "client/lookout.h"
+#include "client/clustermonitor.h"
 
 #include "api/deliverystatus.h"
 #include "support/fakeupstream.h"
@@ -17,54 +17,54 @@ struct WatchedNode : test::FakeUpstream
     {
         answer("/readyz", R"({"database":"ok"})");
         answer("/api/login/console", R"({"token":"t"})");
-        QObject::connect(&lookout, &Lookout::looked, &lookout, [this](const std::vector<Sighting> &all) {
-            seenLast = all.empty() ? Sighting() : all.front();
+        QObject::connect(&monitor, &ClusterMonitor::polled, &monitor, [this](const std::vector<ProbeResult> &all) {
+            seenLast = all.empty() ? ProbeResult() : all.front();
             ++looks;
         });
     }
     [[nodiscard]] QString address() const { return QString::fromStdString(url()); }
-    Trouble look()
+    HealthProblem poll()
     {
         const int before = looks;
-        lookout.look();
+        monitor.poll();
         std::ignore = QTest::qWaitFor([&] { return looks > before; });
-        return seenLast.trouble;
+        return seenLast.problem;
     }
 
     std::unique_ptr<ClusterClient> client;
-    Lookout lookout{{}, [this](const QString &) { return client.get(); }};
-    Sighting seenLast;
+    ClusterMonitor monitor{{}, [this](const QString &) { return client.get(); }};
+    ProbeResult seenLast;
     int looks = 0;
 };
 
 } // namespace
 
-class tst_Lookout : public QObject
+class tst_ClusterMonitor : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
-    void look_tellsTheTroublesApart_andSignsInNowhere()
+    void poll_distinguishesProblems_andNeverSignsIn()
     {
         WatchedNode node;
         auto other = std::make_unique<test::FakeUpstream>();
         const QString gone = QString::fromStdString(other->url());
         other.reset();
-        node.lookout.watch({{.id = u"a"_s, .nodes = {gone, node.address()}, .isWatched = true}, {.id = u"b"_s, .nodes = {gone}}});
-        QCOMPARE(node.look(), Trouble::None);
+        node.monitor.watch({{.id = u"a"_s, .nodes = {gone, node.address()}, .isWatched = true}, {.id = u"b"_s, .nodes = {gone}}});
+        QCOMPARE(node.poll(), HealthProblem::None);
 
         node.answer("/readyz", R"({"database":"failing"})", 503);
-        QCOMPARE(node.look(), Trouble::NoDatabase);
+        QCOMPARE(node.poll(), HealthProblem::NoDatabase);
         node.answer("/readyz", R"({"database":"ok"})", 503);
-        QCOMPARE(node.look(), Trouble::NotReady);
-        node.lookout.watch({{.id = u"a"_s, .nodes = {gone}, .isWatched = true}});
-        QCOMPARE(node.look(), Trouble::NoNode);
+        QCOMPARE(node.poll(), HealthProblem::NotReady);
+        node.monitor.watch({{.id = u"a"_s, .nodes = {gone}, .isWatched = true}});
+        QCOMPARE(node.poll(), HealthProblem::NoNode);
 
         for (const auto &request : node.seen())
             QCOMPARE(request.path, "/readyz");
     }
 
-    void look_reportsFailedAndLateNotifications()
+    void poll_reportsFailedAndLateNotifications()
     {
         WatchedNode node;
         const auto setTotals = [&node](qint64 overdue, qint64 failed, qint64 seconds) {
@@ -74,34 +74,34 @@ private Q_SLOTS:
         setTotals(0, 1, 0);
         node.client = std::make_unique<ClusterClient>();
         node.client->open(QUrl(node.address()), {.user = u"ana"_s, .secret = Secret("x")});
-        node.lookout.watch({{.id = u"a"_s, .nodes = {node.address()}, .isWatched = true}});
+        node.monitor.watch({{.id = u"a"_s, .nodes = {node.address()}, .isWatched = true}});
 
-        QTRY_VERIFY(node.look() == Trouble::LateMessage);
+        QTRY_VERIFY(node.poll() == HealthProblem::LateMessage);
         QCOMPARE(node.seenLast.detail, u"Notifications to pager: 0 overdue, 1 failed."_s);
         setTotals(1, 0, 299);
-        QTRY_VERIFY(node.look() == Trouble::None);
+        QTRY_VERIFY(node.poll() == HealthProblem::None);
         setTotals(1, 0, 301);
-        QTRY_VERIFY(node.look() == Trouble::LateMessage);
+        QTRY_VERIFY(node.poll() == HealthProblem::LateMessage);
     }
 
-    void look_findsAMessageThatWaitsOnAnOlderNode()
+    void poll_findsAPendingNotificationOnAnOlderNode()
     {
         WatchedNode node;
         node.answer("/api/alerting/delivery-status", "{}", 404);
         node.answer("/api/alerting/notifications", [](const test::FakeUpstream::Seen &seen) {
-            const bool isAsked = seen.query.ends_with("to=now-5m&state=sending");
-            return test::FakeUpstream::response(isAsked ? R"({"notifications":[{"title":"Disk","receiver":"pager"}]})" : "{}");
+            const bool isRequested = seen.query.ends_with("to=now-5m&state=sending");
+            return test::FakeUpstream::response(isRequested ? R"({"notifications":[{"title":"Disk","receiver":"pager"}]})" : "{}");
         });
         node.client = std::make_unique<ClusterClient>();
         node.client->open(QUrl(node.address()), {.user = u"ana"_s, .secret = Secret("x")});
-        node.lookout.watch({{.id = u"a"_s, .nodes = {node.address()}, .isWatched = true}});
+        node.monitor.watch({{.id = u"a"_s, .nodes = {node.address()}, .isWatched = true}});
 
-        QTRY_VERIFY(node.look() == Trouble::LateMessage);
-        QCOMPARE(node.seenLast.detail, u"\"Disk\" has not reached pager for more than 5 minutes."_s);
+        QTRY_VERIFY(node.poll() == HealthProblem::LateMessage);
+        QCOMPARE(node.seenLast.detail, u"Notification for \"Disk\" to pager has been undelivered for more than 5 minutes."_s);
         node.answer("/api/alerting/notifications", R"({"notifications":[]})");
-        QTRY_VERIFY(node.look() == Trouble::None);
+        QTRY_VERIFY(node.poll() == HealthProblem::None);
     }
 };
 
-QTEST_GUILESS_MAIN(tst_Lookout)
-#include "tst_lookout.moc"
+QTEST_GUILESS_MAIN(tst_ClusterMonitor)
+#include "tst_clustermonitor.moc"

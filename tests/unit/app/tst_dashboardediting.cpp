@@ -1,4 +1,4 @@
-#include "client/wholefile.h"
+#include "client/fileio.h"
 #include "pages/dashboards/dashboardmerge.h"
 #include "pages/dashboards/dashboardsharing.h"
 #include "pages/dashboards/draftfiles.h"
@@ -14,7 +14,7 @@ using namespace mdash::console;
 
 namespace {
 
-/// JSON with ` for quotation marks.
+/// JSON in which ` stands for a quotation mark.
 std::string ticked(QString text)
 {
     return text.replace(u'`', u'"').toStdString();
@@ -30,7 +30,7 @@ QString classicWith(const QString &panels)
     return u"{`title`:`T`,`panels`:[%1]}"_s.arg(panels);
 }
 
-/// Of `1a 2b`: the ids and titles of its panels.
+/// A v2 dashboard. @p panels lists ids and titles, such as `1a 2b`.
 QString v2With(const QString &panels)
 {
     QStringList elements, items;
@@ -42,10 +42,10 @@ QString v2With(const QString &panels)
         .arg(elements.join(u','), items.join(u','));
 }
 
-CursorPlace placeAtBar(QString text)
+CursorContext placeAtBar(QString text)
 {
     const qsizetype position = text.indexOf(u'|');
-    return cursorPlaceAt(text.remove(u'|').replace(u'`', u'"'), position);
+    return cursorContextAt(text.remove(u'|').replace(u'`', u'"'), position);
 }
 
 } // namespace
@@ -65,8 +65,8 @@ private Q_SLOTS:
         };
         const QString a = u"{`id`:1,`title`:`a`}"_s, b = u"{`id`:1,`title`:`b`}"_s, c = u"{`id`:1,`title`:`c`}"_s;
         const QString open = u"{`id`:9,`type`:`row`,`panels`:[]}"_s, closed = u"{`id`:9,`type`:`row`,`panels`:[%1]}"_s;
-        const QString asking = u"{`id`:1,`targets`:[{`refId`:`A`,`expr`:`%1`},{`refId`:`B`,`expr`:`%2`}]}"_s;
-        classic("other queries", {asking.arg(0).arg(0), asking.arg(1).arg(0), asking.arg(0).arg(2), asking.arg(1).arg(2)});
+        const QString querying = u"{`id`:1,`targets`:[{`refId`:`A`,`expr`:`%1`},{`refId`:`B`,`expr`:`%2`}]}"_s;
+        classic("other queries", {querying.arg(0).arg(0), querying.arg(1).arg(0), querying.arg(0).arg(2), querying.arg(1).arg(2)});
         classic("the same member", {a, b, c, b, c}, u"Panel b: title"_s);
         classic("the same change", {a, b, b, b});
         classic("both add", {{}, b, c, c + u",{`id`:2,`title`:`b`}"_s});
@@ -99,16 +99,16 @@ private Q_SLOTS:
         QTEST(compactTicked(mergeDashboards(ticked(base), ticked(mine), ticked(theirs), keys).value().text), "withTheirs");
     }
 
-    void merge_refusesTwoSchemasAndBrokenText()
+    void merge_rejectsMixedSchemasAndInvalidText()
     {
         const std::string classic = ticked(classicWith({}));
         QVERIFY(!mergeDashboards(classic, classic, ticked(v2With(u"1a"_s))));
         QVERIFY(!mergeDashboards(classic, "{", classic));
     }
 
-    void outline_bearsUnfinishedText()
+    void outline_toleratesIncompleteText()
     {
-        const CursorPlace name = placeAtBar(u"{`panels`: [{`title`: `}\\``}, {`gridPos`: {`x`: 1,\n `w|"_s);
+        const CursorContext name = placeAtBar(u"{`panels`: [{`title`: `}\\``}, {`gridPos`: {`x`: 1,\n `w|"_s);
         QCOMPARE(name.path.join(u'/'), u"panels/1/gridPos/w"_s);
         QVERIFY(name.isName && schemaHintFor(name.path).contains(u"1 to 24"_s));
         QCOMPARE(schemaChoicesAt(placeAtBar(u"{`panels`: [{`gridPos`: {|}}]}"_s)).join(u' ').remove(u'"'), u"h w x y"_s);
@@ -118,7 +118,7 @@ private Q_SLOTS:
 
         const auto titlesIn = [](const QString &text) {
             QString titles;
-            for (const PanelPlace &panel : panelPlacesIn(QString::fromStdString(ticked(text))))
+            for (const PanelPosition &panel : panelPositionsIn(QString::fromStdString(ticked(text))))
                 titles += QString::number(panel.id) + panel.title;
             return titles;
         };
@@ -127,7 +127,7 @@ private Q_SLOTS:
         QCOMPARE(titlesIn(v2With(u"1a 2b"_s)), u"1a2b"_s);
     }
 
-    void sharedText_leavesOpenWhatIsOfThisInstallation()
+    void sharedText_replacesLocalValuesWithInputs()
     {
         const std::vector<DataSourceReport> sources{{u"secret-1"_s, u"Main EU"_s, u"prometheus"_s},
                                                     {u"secret-2"_s, u"main-eu"_s, u"loki"_s}};
@@ -145,29 +145,30 @@ private Q_SLOTS:
         QVERIFY2(second.contains(u"export-label`:`loki-1`"_s) && !second.contains(u"secret"_s), qPrintable(second));
     }
 
-    void draftFiles_goToOneHolder()
+    void draftFiles_haveOneOwner()
     {
         const QTemporaryDir folder;
-        QStringList heard;
+        QStringList received;
         const auto listenTo = [&](DraftFiles &files) {
-            connect(&files, &DraftFiles::found, this, [&heard](const std::vector<KeptDraft> &all) { heard.append(all.front().text); });
-            connect(&files, &DraftFiles::failed, this, [&heard] { heard.append(u"failed"_s); });
-            files.findLeft();
+            connect(&files, &DraftFiles::found, this,
+                    [&received](const std::vector<SavedDraft> &all) { received.append(all.front().text); });
+            connect(&files, &DraftFiles::failed, this, [&received] { received.append(u"failed"_s); });
+            files.findAbandoned();
         };
         const QString name = DraftFiles::newFileFor(u"../a"_s);
-        std::optional<DraftFiles> holder(folder.path());
-        holder->keep({.uid = u"../a"_s, .text = u"typed"_s, .file = name});
+        std::optional<DraftFiles> container(folder.path());
+        container->keep({.uid = u"../a"_s, .text = u"typed"_s, .file = name});
         QTRY_VERIFY_WITH_TIMEOUT(QFile::exists(folder.filePath(name)), 30'000);
-        QVERIFY(writeWhole(folder.filePath(u"broken.json"_s), "{"));
+        QVERIFY(writeAtomically(folder.filePath(u"broken.json"_s), "{"));
         DraftFiles other(folder.path());
         listenTo(other);
-        QTRY_COMPARE_WITH_TIMEOUT(heard, QStringList{u"failed"_s}, 30'000);
+        QTRY_COMPARE_WITH_TIMEOUT(received, QStringList{u"failed"_s}, 30'000);
 
-        holder.emplace(folder.path());
-        listenTo(*holder);
-        QTRY_COMPARE_WITH_TIMEOUT(heard.join(u' '), u"failed failed typed"_s, 30'000);
-        holder->drop(name);
-        holder.reset();
+        container.emplace(folder.path());
+        listenTo(*container);
+        QTRY_COMPARE_WITH_TIMEOUT(received.join(u' '), u"failed failed typed"_s, 30'000);
+        container->drop(name);
+        container.reset();
         QCOMPARE(QDir(folder.path()).entryList(QDir::Files), QStringList{u"broken.json"_s});
     }
 };

@@ -1,4 +1,4 @@
-#include "models/dashboarddifference.h"
+#include "models/dashboarddiff.h"
 #include "models/dashboardimport.h"
 #include "models/dashboardrows.h"
 #include "models/dashboardtext.h"
@@ -22,9 +22,9 @@ private Q_SLOTS:
         QCOMPARE(text.value(), expected);
     }
 
-    void fileNameOf_staysInItsFolder() { QCOMPARE(fileNameOf(u"../../etc/pass*wd"_s, u"a/b"_s), u"-..-etc-pass-wd (a-b).json"_s); }
+    void fileNameOf_staysInItsDirectory() { QCOMPARE(fileNameOf(u"../../etc/pass*wd"_s, u"a/b"_s), u"-..-etc-pass-wd (a-b).json"_s); }
 
-    void safeNameOf_isTakenByEverySystem()
+    void safeNameOf_isValidOnEverySystem()
     {
         QCOMPARE(safeNameOf(u".."_s), u"_"_s);
         QCOMPARE(safeNameOf(u"NUL"_s), u"_NUL"_s);
@@ -42,7 +42,7 @@ private Q_SLOTS:
         QCOMPARE(lineOf("[]"), 1);
     }
 
-    void dashboardFileOf_takesFilesAndAnswers()
+    void dashboardFileOf_acceptsFilesAndApiResponses()
     {
         QCOMPARE(dashboardFileOf(R"({"title":"t"})").title, u"t"_s);
         QCOMPARE(dashboardFileOf(R"({"meta":{},"dashboard":{"title":"t"}})").title, u"t"_s);
@@ -60,9 +60,9 @@ private Q_SLOTS:
         QCOMPARE(fitting.at(0).uid, u"two"_s);
     }
 
-    void planImport_settlesClashes()
+    void planImport_resolvesConflicts()
     {
-        using Verdict = ImportStep::Verdict;
+        using Outcome = ImportStep::Outcome;
         const std::vector<mdash::ContentHit> hits{{.uid = u"f"_s, .title = u"F"_s, .type = u"dash-folder"_s},
                                                   {.uid = u"a"_s, .title = u"A"_s, .type = u"dash-db"_s, .folderUid = u"f"_s},
                                                   {.uid = u"b"_s, .title = u"B"_s, .type = u"dash-db"_s}};
@@ -71,17 +71,17 @@ private Q_SLOTS:
              {R"({"uid":"a","title":"A"})", R"({"uid":"x","title":"B"})", R"({"uid":"a","title":"C"})", R"({"title":"F"})"})
             files.push_back(dashboardFileOf(text));
 
-        const auto replacing = planImport(files, hits, {.clash = ImportChoices::Clash::Replace});
-        QVERIFY(replacing.at(0).verdict == Verdict::Replace && replacing.at(0).folderUid == u"f"_s);
-        QVERIFY(replacing.at(1).verdict == Verdict::Replace && replacing.at(1).file.uid == u"b"_s);
-        QVERIFY(replacing.at(2).verdict == Verdict::Refused && replacing.at(3).verdict == Verdict::Refused);
-        const auto copying = planImport(files, hits, {.clash = ImportChoices::Clash::Copy});
+        const auto replacing = planImport(files, hits, {.onConflict = ImportChoices::OnConflict::Replace});
+        QVERIFY(replacing.at(0).result == Outcome::Replace && replacing.at(0).folderUid == u"f"_s);
+        QVERIFY(replacing.at(1).result == Outcome::Replace && replacing.at(1).file.uid == u"b"_s);
+        QVERIFY(replacing.at(2).result == Outcome::Rejected && replacing.at(3).result == Outcome::Rejected);
+        const auto copying = planImport(files, hits, {.onConflict = ImportChoices::OnConflict::Copy});
         QVERIFY(copying.at(0).file.uid != u"a"_s);
         QCOMPARE(copying.at(1).file.title, u"B (2)"_s);
-        QVERIFY(importOrders(planImport(files, hits, {})).empty());
+        QVERIFY(importRequests(planImport(files, hits, {})).empty());
     }
 
-    void changesBetween_goByPanelAndIgnoreOrder()
+    void changesBetween_compareByPanelAndIgnoreOrder()
     {
         const auto changes = changesBetween(
             R"({"title":"t","version":1,"panels":[{"id":1,"title":"A","type":"stat"},{"id":2,"title":"B","targets":[{"refId":"Q","expr":"a"}]},{"id":3}]})",
@@ -103,17 +103,17 @@ private Q_SLOTS:
         QVERIFY(changesBetween(R"({"title":"t","panels":[]})", with("New")));
     }
 
-    void sidesOf_keepsEqualLinesLevel()
+    void sidesOf_alignsEqualLines()
     {
         QCOMPARE(sidesOf(u"…\n 1\n-2\n-3\n+x\n 4\n+y"_s), std::pair(u"…\n 1\n-2\n-3\n 4\n"_s, u"…\n 1\n+x\n\n 4\n+y"_s));
     }
 
-    void lineDifference_leavesOutWhatIsFarAway()
+    void lineDiff_omitsDistantContext()
     {
-        QCOMPARE(lineDifference(u"1\n2\n3\n4\n5\n6"_s, u"1\n2\n3\n4\nx\n6"_s), u"…\n 2\n 3\n 4\n-5\n+x\n 6"_s);
+        QCOMPARE(lineDiff(u"1\n2\n3\n4\n5\n6"_s, u"1\n2\n3\n4\nx\n6"_s), u"…\n 2\n 3\n 4\n-5\n+x\n 6"_s);
     }
 
-    void dashboardRows_stackFolders()
+    void dashboardRows_nestFolders()
     {
         mdash::ContentHit folder, inner, lost;
         folder.uid = u"f"_s;

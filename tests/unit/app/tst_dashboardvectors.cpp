@@ -1,4 +1,4 @@
-#include "models/dashboarddifference.h"
+#include "models/dashboarddiff.h"
 #include "pages/dashboards/dashboardmerge.h"
 #include "pages/dashboards/jsonmerge.h"
 
@@ -54,7 +54,7 @@ private Q_SLOTS:
 
     void changesBetween_dashboards()
     {
-        const QStringList verbs{u"added "_s, u"removed "_s, u"changed "_s}; // by PartChange::Kind
+        const QStringList verbs{u"added "_s, u"removed "_s, u"changed "_s}; // indexed by PartChange::Kind
         const JsonDocument vectors = readVectorFile("dashboardchanges");
         for (const JsonValue &one : vectors.root()["changes"].elements()) {
             const std::vector<PartChange> changes = changesBetween(one["before"].json(), one["after"].json()).value();

@@ -13,7 +13,7 @@ class tst_FilteredRows : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void setFilter_takesColumnsAndWords_data()
+    void setFilter_acceptsColumnsAndWords_data()
     {
         QTest::addColumn<QString>("filter");
         QTest::addColumn<QString>("names");
@@ -28,7 +28,7 @@ private Q_SLOTS:
         QTest::newRow("characters of patterns are plain") << u".*"_s << QString();
     }
 
-    void setFilter_takesColumnsAndWords()
+    void setFilter_acceptsColumnsAndWords()
     {
         QFETCH(QString, filter);
         QFETCH(QString, names);
@@ -86,7 +86,7 @@ private Q_SLOTS:
         QVERIFY(isSorted());
     }
 
-    void scatteredRows_areToldOfAtOnce()
+    void scatteredRows_areSignalledTogether()
     {
         std::vector<Row> all;
         for (int i = 0; i < 100; ++i)
@@ -101,7 +101,7 @@ private Q_SLOTS:
 
         model.setRows(all);
         for (int row = 0; row < 100; ++row)
-            QCOMPARE(rows.index(row, 0).data(KeyedModel::OrderRole).toInt(), 99 - row);
+            QCOMPARE(rows.index(row, 0).data(KeyedModel::SortRole).toInt(), 99 - row);
         rows.setFilter(u"odd"_s);
         QCOMPARE(rows.rowCount(), 50);
         rows.setFilter({});

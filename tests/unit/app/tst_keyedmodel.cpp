@@ -21,7 +21,7 @@ class tst_KeyedModel : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void setRows_tellsOnlyOfTheCellThatChanged()
+    void setRows_signalsOnlyTheChangedCell()
     {
         KeyedModel model({{u"key"_s, u"Key"_s}, {u"text"_s, u"Text"_s}});
         const QAbstractItemModelTester tester(&model);

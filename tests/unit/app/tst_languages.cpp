@@ -1,7 +1,9 @@
-#include "client/servertext.h"
+#include "base/usertextjson.h"
+#include "client/nodeerror.h"
+#include "languages/servertexts.h"
 #include "pagelist.h"
 #include "shell/mainwindow.h"
-#include "shell/spokenlanguage.h"
+#include "shell/uilanguage.h"
 
 #include <QAbstractItemModel>
 #include <QAction>
@@ -9,6 +11,7 @@
 #include <QHeaderView>
 #include <QJsonArray>
 #include <QJsonDocument>
+#include <QJsonObject>
 #include <QRegularExpression>
 #include <QStandardPaths>
 #include <QTabBar>
@@ -21,7 +24,7 @@ using namespace mdash::console;
 
 namespace {
 
-/// English in ⟦…⟧, for what German has: a text stays bare if it is not translated, or under another context than lupdate saw.
+/// Wraps in
 class PseudoLanguage final : public QTranslator
 {
 public:
@@ -44,23 +47,24 @@ QString settingsFolder()
 
 struct WholeConsole
 {
-    WholeConsole() { window.shelf().makeAll(); }
+    WholeConsole() { window.pageRegistry().createAll(); }
 
     QTemporaryDir folder;
     ClusterClient client{folder.filePath(u"certificates.json"_s)};
-    WriteGuard guard{client, WriteGuard::Policy::Asks};
-    ClusterNews news{client};
+    WriteGuard guard{client, WriteGuard::Policy::RequiresReason};
+    ClusterStatusFeed statusFeed{client};
     Jobs jobs;
     Preferences preferences{settingsFolder()};
     Keychain keychain;
-    MainWindow window{Profile(), client, guard, news, jobs, preferences, pageSource({client, news, jobs, preferences, keychain})};
+    MainWindow window{
+        Profile(), client, guard, statusFeed, jobs, preferences, pageSource({client, statusFeed, jobs, preferences, keychain})};
 };
 
 QStringList textsBelow(const QObject &parent)
 {
     QStringList texts;
     for (const QObject *object : parent.findChildren<QObject *>()) {
-        if (object->objectName().startsWith("qt_"_L1) || qobject_cast<QTabBar *>(object->parent())) // Qt has their texts
+        if (object->objectName().startsWith("qt_"_L1) || qobject_cast<QTabBar *>(object->parent())) // Qt provides their texts
             continue;
         for (const char *name : {"text", "title", "windowTitle", "toolTip", "placeholderText", "accessibleName", "currentText"})
             texts.append(object->property(name).toString());
@@ -72,7 +76,7 @@ QStringList textsBelow(const QObject &parent)
     return texts;
 }
 
-QAction *actionCalled(const QWidget &window, const QString &text)
+QAction *actionNamed(const QWidget &window, const QString &text)
 {
     const QList<QAction *> actions = window.findChildren<QAction *>();
     return actions.value(std::ranges::find(actions, text, &QAction::text) - actions.begin());
@@ -106,7 +110,7 @@ private Q_SLOTS:
         const PseudoLanguage pseudo;
         const WholeConsole whole;
         QStringList allowed{QDateTime::currentDateTime().timeZoneAbbreviation(), u"https://node-a:3000"_s};
-        allowed.append({u"Scroll Left"_s, u"Scroll Right"_s}); // of a tab bar, which Qt translates
+        allowed.append({u"Scroll Left"_s, u"Scroll Right"_s}); // tab bar buttons, which Qt translates
         for (const QString &tag : Language::tags())
             allowed.append(Language({tag}).name());
         const QStringList texts = textsBelow(whole.window);
@@ -124,39 +128,50 @@ private Q_SLOTS:
     {
         {
             const WholeConsole english;
-            QAction *german = actionCalled(english.window, u"Deutsch"_s);
+            QAction *german = actionNamed(english.window, u"Deutsch"_s);
             QVERIFY(german);
             german->trigger();
         }
-        const SpokenLanguage language({});
+        const UiLanguage language({});
         const WholeConsole next;
-        QVERIFY(actionCalled(next.window, u"&Beenden"_s));
+        QVERIFY(actionNamed(next.window, u"&Beenden"_s));
         QCOMPARE(QCoreApplication::translate("QPlatformTheme", "Cancel"), u"Abbrechen"_s);
     }
 
-    void serverText_isKnownByItsWording_data()
+    void serverText_isFormattedAsInTheBrowser_data()
     {
-        QTest::addColumn<QString>("english");
-        QTest::addColumn<QString>("german");
-        QFile file(QFINDTESTDATA("../../vectors/nodesentences.json"));
+        QTest::addColumn<QJsonObject>("patterns");
+        QTest::addColumn<QByteArray>("vector");
+        QFile file(QFINDTESTDATA("../../vectors/servertexts.json"));
         QVERIFY(file.open(QIODevice::ReadOnly));
-        for (const QJsonValue each : QJsonDocument::fromJson(file.readAll()).array())
-            QTest::newRow(qPrintable(each[u"case"].toString())) << each[u"english"].toString() << each[u"german"].toString();
+        const QJsonDocument vectors = QJsonDocument::fromJson(file.readAll());
+        for (const QJsonValue each : vectors[u"cases"].toArray())
+            QTest::newRow(qPrintable(each[u"case"].toString()))
+                << vectors[u"patterns"].toObject() << QJsonDocument(each.toObject()).toJson();
     }
 
-    void serverText_isKnownByItsWording()
+    void serverText_isFormattedAsInTheBrowser()
     {
-        QFETCH(QString, english);
-        QFETCH(QString, german);
-        QCOMPARE(serverText(english), english);
-        const SpokenLanguage language(u"de"_s);
-        QCOMPARE(serverText(english), german);
+        QFETCH(QJsonObject, patterns);
+        QFETCH(QByteArray, vector);
+        const auto document = JsonDocument::parse(vector.toStdString());
+        QVERIFY(document);
+        const auto patternOf = [&](const QString &id) {
+            return patterns.contains(id) ? std::optional(patterns.value(id).toString()) : std::nullopt;
+        };
+        const UserText text = withTranslation(u"English"_s, document->root()["translation"]);
+        QCOMPARE(formatText(text, patternOf), document->root()["shown"].text(u"English"_s));
     }
 
-    void serverText_ofEndlessNesting_comesToAnEnd()
+    void errorResponse_isTranslatedByItsIds()
     {
-        const SpokenLanguage language(u"de"_s);
-        QVERIFY(serverText(u"expected a or b, got c and d: "_s.repeated(60)).startsWith("erwartet"_L1));
+        const UiLanguage language(u"de"_s);
+        const auto shown = [](const char *body) { return errorIn({.status = 400, .body = body}).detail.english(); };
+        QCOMPARE(shown(R"({"message":"bad request data","translation":{"id":"http.badRequestData","args":[]},)"
+                       R"("error":"Data source not found","errorTranslation":{"id":"datasources.notFound","args":[]}})"),
+                 u"Ungültige Angaben: Datenquelle nicht gefunden"_s);
+        QCOMPARE(shown(R"({"message":"Data source not found"})"), u"Data source not found"_s);
+        QCOMPARE(shown(R"({"message":"Of a newer node","translation":{"id":"future.unknown","args":[]}})"), u"Of a newer node"_s);
     }
 
 private:

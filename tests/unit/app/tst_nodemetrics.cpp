@@ -1,4 +1,4 @@
-#include "models/nodefigures.h"
+#include "models/nodemetrics.h"
 
 #include "api/framejson.h"
 
@@ -25,29 +25,29 @@ RawJson series(const std::string &node, std::vector<std::int64_t> times, std::ve
 
 } // namespace
 
-class tst_NodeFigures : public QObject
+class tst_NodeMetrics : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
     void pointsOf_addsSeriesOfANode()
     {
-        const MetricReport answer{{series("a", {1000, 2000}, {1, 2}), series("a", {1000, 2000}, {10, 20}), series("b", {1000}, {5})}};
-        const NodePoints points = pointsOf(answer, "requests");
+        const MetricReport response{{series("a", {1000, 2000}, {1, 2}), series("a", {1000, 2000}, {10, 20}), series("b", {1000}, {5})}};
+        const NodePoints points = pointsOf(response, "requests");
 
         QCOMPARE(points.size(), 2U);
         QCOMPARE(points.at(u"a"_s), (std::vector<QPointF>{{1000, 11}, {2000, 22}}));
-        QVERIFY(pointsOf(answer, "other").empty());
+        QVERIFY(pointsOf(response, "other").empty());
     }
 
-    void growthOf_isPerSecondAndBeginsAnewWithTheNode()
+    void growthOf_isPerSecondAndResetsWhenTheNodeRestarts()
     {
         const NodePoints growth = growthOf({{u"a"_s, {{0, 100}, {10'000, 150}, {20'000, 30}}}});
 
         QCOMPARE(growth.at(u"a"_s), (std::vector<QPointF>{{10'000, 5}, {20'000, 3}}));
     }
 
-    void sharesOf_isNothingWhereNothingHappened()
+    void sharesOf_isEmptyWithoutActivity()
     {
         const NodePoints shares = sharesOf({{u"a"_s, {{1, 1}, {2, 0}, {3, 9}, {4, 1}}}}, {{u"a"_s, {{1, 4}, {2, 0}, {3, 8}}}});
 
@@ -61,7 +61,7 @@ private Q_SLOTS:
         QCOMPARE(total, (std::vector<QPointF>{{1, 11}, {2, 12}, {4, 4}}));
     }
 
-    void growthOf_leavesOutAStepThatIsNotOver()
+    void growthOf_omitsAnIncompleteStep()
     {
         const NodePoints growth = growthOf({{u"a"_s, {{0, 0}, {10'000, 10}, {11'000, 10}}}});
 
@@ -69,5 +69,5 @@ private Q_SLOTS:
     }
 };
 
-QTEST_APPLESS_MAIN(tst_NodeFigures)
-#include "tst_nodefigures.moc"
+QTEST_APPLESS_MAIN(tst_NodeMetrics)
+#include "tst_nodemetrics.moc"

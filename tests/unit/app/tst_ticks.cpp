@@ -47,7 +47,7 @@ private Q_SLOTS:
         QCOMPARE(roundNumbers(-3, 3, 2), (std::vector<double>{-5, 0, 5}));
     }
 
-    void roundNumbers_ofNoRangeAreStillTwo() { QCOMPARE(roundNumbers(5, 5, 4).size(), 2U); }
+    void roundNumbers_returnTwoForAnEmptyRange() { QCOMPARE(roundNumbers(5, 5, 4).size(), 2U); }
 
     void valueTicks_areRoundInTheirUnit()
     {
@@ -57,24 +57,24 @@ private Q_SLOTS:
         QCOMPARE(ticksUpTo(230, "s"), u"0 s|1 min|2 mins|3 mins|4 mins"_s);
     }
 
-    void stackedLines_standOnEachOther()
+    void stackedLines_addUp()
     {
         const ChartGeometry geometry = geometryOf({flatLine(1, "normal"), flatLine(3, "normal"), flatLine(2)});
         QCOMPARE(geometry.scales.front().high, 4);
-        QCOMPARE(geometry.stretches.at(1).base, QPolygonF() << QPointF(0, 0.25) << QPointF(1, 0.25));
-        QCOMPARE(geometry.stretches.at(1).top, QPolygonF() << QPointF(0, 1) << QPointF(1, 1));
-        QCOMPARE(geometry.stretches.at(2).top.first().y(), 0.5);
+        QCOMPARE(geometry.segments.at(1).base, QPolygonF() << QPointF(0, 0.25) << QPointF(1, 0.25));
+        QCOMPARE(geometry.segments.at(1).top, QPolygonF() << QPointF(0, 1) << QPointF(1, 1));
+        QCOMPARE(geometry.segments.at(2).top.first().y(), 0.5);
     }
 
     void percentStacking_fillsTheAxis()
     {
         const ChartGeometry geometry = geometryOf({flatLine(10, "percent"), flatLine(30, "percent")});
         QCOMPARE(geometry.scales.front().high, 1);
-        QCOMPARE(geometry.stretches.at(0).top.first().y(), 0.25);
-        QCOMPARE(geometry.stretches.at(1).top.first().y(), 1);
+        QCOMPARE(geometry.segments.at(0).top.first().y(), 0.25);
+        QCOMPARE(geometry.segments.at(1).top.first().y(), 1);
     }
 
-    void timeTicks_standAtRoundTimes()
+    void timeTicks_areAtRoundTimes()
     {
         const qint64 from = 1'700'000'000'000; // 22:13:20
         const auto ticks = timeTicks(from, from + 3'600'000, 4);

@@ -1,4 +1,4 @@
-#include "models/alarms.h"
+#include "models/traynotifier.h"
 
 #include <QTest>
 
@@ -7,32 +7,36 @@ using namespace mdash::console;
 
 namespace {
 
-/// What rings at each of @p looks, as `look:title`. A look has a letter for each cluster: `.` well, `n` no node, `d` no database.
-QString ringsAt(const QString &looks)
+/// The desktop notifications for a sequence of polls, as `poll:title`. A poll has one letter for each cluster: `.` healthy, `n` no node,
+/// `d` no database.
+QString notificationsAt(const QString &looks)
 {
-    Alarms alarms;
-    QStringList heard;
-    for (int number = 1; const QString &look : looks.split(u' ')) {
-        std::vector<Sighting> sightings;
-        for (char name = 'a'; const QChar letter : look) {
+    TrayNotifier notifier;
+    QStringList received;
+    for (int number = 1; const QString &theme : looks.split(u' ')) {
+        std::vector<ProbeResult> probes;
+        for (char name = 'a'; const QChar letter : theme) {
             const QString id(QChar::fromLatin1(name++));
-            sightings.push_back({id, id, letter == u'n' ? Trouble::NoNode : letter == u'd' ? Trouble::NoDatabase : Trouble::None});
+            probes.push_back({id, id,
+                              letter == u'n'   ? HealthProblem::NoNode
+                              : letter == u'd' ? HealthProblem::NoDatabase
+                                               : HealthProblem::None});
         }
-        for (const Ring &ring : alarms.judge(sightings))
-            heard.append(u"%1:%2%3"_s.arg(number).arg(ring.title, ring.state == State::Ok ? u" over"_s : QString()));
+        for (const DesktopNotification &notification : notifier.update(probes))
+            received.append(u"%1:%2%3"_s.arg(number).arg(notification.title, notification.state == State::Ok ? u" over"_s : QString()));
         ++number;
     }
-    return heard.join(u", "_s);
+    return received.join(u", "_s);
 }
 
 } // namespace
 
-class tst_Alarms : public QObject
+class tst_TrayNotifier : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
-    void judge_data()
+    void evaluate_data()
     {
         QTest::addColumn<QString>("looks");
         QTest::addColumn<QString>("rings");
@@ -46,23 +50,23 @@ private Q_SLOTS:
         QTest::newRow("one stays away") << u"nn nn n. n."_s << u"2:Local network problem, 3:Local network problem over, 4:a"_s;
         QTest::newRow("databases are not my network") << u"dd dd"_s << u"2:a, 2:b"_s;
     }
-    void judge()
+    void evaluate()
     {
         QFETCH(const QString, looks);
-        QTEST(ringsAt(looks), "rings");
+        QTEST(notificationsAt(looks), "rings");
     }
 
-    void standing_forgetsWhatIsNotWatchedAnyMore()
+    void activeNotifications_dropClustersThatAreNoLongerMonitored()
     {
-        Alarms alarms;
+        TrayNotifier notifier;
         for (int look = 0; look < 2; ++look)
-            std::ignore = alarms.judge({{u"a"_s, u"a"_s, Trouble::NoDatabase}});
-        QCOMPARE(alarms.standing().at(0).text, u"The database is unavailable."_s);
+            std::ignore = notifier.update({{u"a"_s, u"a"_s, HealthProblem::NoDatabase}});
+        QCOMPARE(notifier.activeNotifications().at(0).text, u"The database is unavailable."_s);
 
-        QVERIFY(alarms.judge({}).empty());
-        QVERIFY(alarms.standing().empty());
+        QVERIFY(notifier.update({}).empty());
+        QVERIFY(notifier.activeNotifications().empty());
     }
 };
 
-QTEST_APPLESS_MAIN(tst_Alarms)
-#include "tst_alarms.moc"
+QTEST_APPLESS_MAIN(tst_TrayNotifier)
+#include "tst_traynotifier.moc"

@@ -10,6 +10,8 @@
 
 #include <QApplication>
 #include <QContextMenuEvent>
+#include <QHeaderView>
+#include <QLineEdit>
 #include <QMenu>
 #include <QRandomGenerator>
 #include <QSignalSpy>
@@ -23,14 +25,14 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace {
 
-/// Has everything that can be green.
+/// A page with every widget that can be green.
 struct HealthyPage final : Page
 {
     HealthyPage() : Page({u"a"_s, u"A"_s, {}, {}})
     {
         rows.setRows({{u"1"_s, {{u"node-1"_s}, {u"Ready"_s, {}, State::Ok}}}});
-        label->say(State::Ok, u"3 of 3 up"_s);
-        banner->say(State::Ok, u"Up."_s, u"All nodes are ready."_s);
+        label->showMessage(State::Ok, u"3 of 3 up"_s);
+        banner->showMessage(State::Ok, u"Up."_s, u"All nodes are ready."_s);
         for (QWidget *widget : std::initializer_list<QWidget *>{banner, label, bar, view})
             body().addWidget(widget);
         resize(700, 400);
@@ -61,7 +63,7 @@ class tst_Widgets : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void initTestCase() { QApplication::setPalette(paletteOf(Look::Light)); }
+    void initTestCase() { QApplication::setPalette(paletteOf(ColourTheme::Light)); }
 
     void onlyFreshDataIsGreen()
     {
@@ -95,7 +97,7 @@ private Q_SLOTS:
 
     void theIdentityColumnIsShortenedLast_afterOptionalOnesAreHidden()
     {
-        const std::vector<ColumnNeed> needs{
+        const std::vector<ColumnSizeHint> needs{
             {.content = 300, .isIdentity = true}, {.content = 60}, {.content = 400}, {.content = 100, .isOptional = true}};
         QCOMPARE(columnWidths(needs, 1'000, 120), (std::vector{440, 60, 400, 100}));
         QCOMPARE(columnWidths(needs, 600, 120), (std::vector{300, 60, 140, 100}));
@@ -107,14 +109,31 @@ private Q_SLOTS:
     {
         QRandomGenerator random(26);
         for (int round = 0; round < 500; ++round) {
-            std::vector<ColumnNeed> needs(random.bounded(1U, 13U));
-            for (ColumnNeed &need : needs)
+            std::vector<ColumnSizeHint> needs(random.bounded(1U, 13U));
+            for (ColumnSizeHint &need : needs)
                 need = {.content = random.bounded(30, 900), .isOptional = random.bounded(3) == 0};
             needs.front().isIdentity = true;
             const int available = random.bounded(400, 1'600);
             const std::vector<int> widths = columnWidths(needs, available, 120);
             QCOMPARE(std::accumulate(widths.begin(), widths.end(), 0), available);
         }
+    }
+
+    void anOptionalColumnWithALongTitleStaysShownOrHidden()
+    {
+        KeyedModel rows({{u"name"_s, u"Name"_s}, {u"count"_s, u"A title much longer than its cells"_s, false, true}});
+        rows.setRows({{u"1"_s, {{u"A name that needs most of the width"_s}, {u"1"_s}}}});
+        RowsView view(rows, nullptr);
+        view.show();
+        for (int width = 600; width >= 200; width -= 20) {
+            view.resize(width, 200);
+            for (int round = 0; round < 5; ++round)
+                QApplication::processEvents();
+            const QSignalSpy resized(view.header(), &QHeaderView::sectionResized);
+            QApplication::processEvents();
+            QCOMPARE(resized.size(), 0);
+        }
+        QVERIFY(view.isColumnHidden(1));
     }
 
     void rowActionsAreInTheContextMenu_andInMoreWhereTheyDoNotFit()
@@ -132,15 +151,30 @@ private Q_SLOTS:
         QCOMPARE(page.view->findChild<QMenu *>()->actions().first(8), actions);
     }
 
-    void aQuestionCanBeCancelled()
+    void aConfirmationCanBeCancelled()
     {
         Banner banner;
-        const QSignalSpy acted(&banner, &Banner::acted), cancelled(&banner, &Banner::cancelled);
-        banner.askToDestroy(u"Delete Ops?"_s, u"3 dashboards are deleted."_s, u"Delete"_s, u"Ops"_s);
+        const QSignalSpy actionTriggered(&banner, &Banner::actionTriggered), cancelled(&banner, &Banner::cancelled);
+        banner.confirmDestructive(u"Delete Ops?"_s, u"3 dashboards are deleted."_s, u"Delete"_s, u"Ops"_s);
         QTest::keyClick(&banner, Qt::Key_Escape);
         QVERIFY(banner.isHidden());
         QCOMPARE(cancelled.size(), 1);
-        QCOMPARE(acted.size(), 0);
+        QCOMPARE(actionTriggered.size(), 0);
+    }
+
+    void aNewConfirmationFocusesCancel_anUpdateLeavesTheFocus()
+    {
+        QWidget window;
+        QLineEdit field(&window);
+        Banner banner(&window);
+        field.setFocus();
+
+        banner.confirm(u"Send now?"_s, u"To 3 addresses."_s, u"Send"_s);
+        QCOMPARE(window.focusWidget()->property("text").toString(), u"Cancel"_s);
+
+        field.setFocus();
+        banner.confirm(u"Send now?"_s, u"To 4 addresses."_s, u"Send"_s);
+        QCOMPARE(window.focusWidget(), &field);
     }
 };
 

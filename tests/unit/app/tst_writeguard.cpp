@@ -1,6 +1,6 @@
 #include "client/writeguard.h"
 
-#include "models/orders.h"
+#include "models/writerequests.h"
 #include "support/fakeupstream.h"
 
 #include <QTest>
@@ -12,10 +12,10 @@ using namespace mdash::console;
 
 namespace {
 
-/// A node with write windows, and a guarded client of it.
+/// A node that supports write windows, and a guarded client for it.
 struct GuardedNode : test::FakeUpstream
 {
-    explicit GuardedNode(WriteGuard::Policy policy = WriteGuard::Policy::Asks) : guard(client, policy, 300ms)
+    explicit GuardedNode(WriteGuard::Policy policy = WriteGuard::Policy::RequiresReason) : guard(client, policy, 300ms)
     {
         answer("/readyz", "{}");
         answer("/api/login/console", R"({"token":"t"})");
@@ -28,9 +28,10 @@ struct GuardedNode : test::FakeUpstream
         client.open(QUrl(QString::fromStdString(url())), {kind, u"ana"_s, Secret("x")});
         return QTest::qWaitFor([this] { return client.state().phase == ConnectionState::Phase::Online; });
     }
-    void order()
+    void submit()
     {
-        client.send(ApiCall::order("POST", u"/api/thing"_s), &client, [this](const Result<ApiAnswer> &each) { results.push_back(each); });
+        client.send(ApiCall::submit("POST", u"/api/thing"_s), &client,
+                    [this](const Result<ApiResponse> &each) { results.push_back(each); });
     }
     [[nodiscard]] int came(const std::string &method, const std::string &path = "/api/user/write-window") const
     {
@@ -38,7 +39,7 @@ struct GuardedNode : test::FakeUpstream
             std::ranges::count_if(seen(), [&](const Seen &each) { return each.method == method && each.path == path; }));
     }
 
-    std::vector<Result<ApiAnswer>> results;
+    std::vector<Result<ApiResponse>> results;
     ClusterClient client;
     WriteGuard guard;
 };
@@ -50,13 +51,13 @@ class tst_WriteGuard : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void order_waitsForAReason_andLeavesOnce()
+    void write_waitsForAReason_andIsSentOnce()
     {
         GuardedNode node;
         QVERIFY(node.signIn());
-        node.order();
+        node.submit();
         QTRY_COMPARE(node.came("DELETE"), 1);
-        QVERIFY(node.guard.isAsking());
+        QVERIFY(node.guard.isFetching());
 
         node.guard.open(u"  "_s);
         QCOMPARE(node.guard.problem(), u"The reason has 0 characters, expected 1 to 500."_s);
@@ -69,36 +70,36 @@ private Q_SLOTS:
         QCOMPARE(node.came("PUT"), 1);
     }
 
-    void order_thatANodeRefusesAsksAgain()
+    void write_thatANodeRejectsPromptsAgain()
     {
         GuardedNode node;
         QVERIFY(node.signIn());
-        node.guard.ask();
+        node.guard.fetch();
         node.guard.open(u"first"_s);
         QTRY_VERIFY(node.guard.isOpen());
         node.answer("/api/thing", R"({"messageId":"session.readOnly"})", 403);
 
-        node.order();
+        node.submit();
 
-        QTRY_VERIFY(node.guard.isAsking());
+        QTRY_VERIFY(node.guard.isFetching());
         QVERIFY(!node.guard.isOpen() && node.results.empty());
         node.answer("/api/thing", "{}");
         node.guard.open(u"second"_s);
         QTRY_VERIFY(node.results.size() == 1 && node.results[0]);
     }
 
-    void decline_endsTheWholeAct()
+    void decline_cancelsTheWholeBatch()
     {
         GuardedNode node;
         QVERIFY(node.signIn());
         Jobs jobs;
-        const Order one{u"kim"_s, ApiCall::order("POST", u"/api/thing"_s)};
-        runOrders(node.client, jobs, this, u"Do it"_s, {one, one}, {});
+        const WriteRequest one{u"kim"_s, ApiCall::submit("POST", u"/api/thing"_s)};
+        runBatch(node.client, jobs, this, u"Do it"_s, {one, one}, {});
 
         node.guard.decline();
 
         QTRY_COMPARE(jobs.running(), 0);
-        QVERIFY(!node.guard.isAsking());
+        QVERIFY(!node.guard.isFetching());
         QCOMPARE(node.came("POST", "/api/thing"), 0);
     }
 
@@ -107,32 +108,32 @@ private Q_SLOTS:
         GuardedNode node;
         QVERIFY(node.signIn());
         Jobs jobs;
-        const Order one{u"kim"_s, ApiCall::order("POST", u"/api/thing"_s)};
-        runOrders(node.client, jobs, this, u"Disable kim"_s, {one}, {});
-        runOrders(node.client, jobs, this, u"Disable ana"_s, {one, one}, {});
+        const WriteRequest one{u"kim"_s, ApiCall::submit("POST", u"/api/thing"_s)};
+        runBatch(node.client, jobs, this, u"Disable kim"_s, {one}, {});
+        runBatch(node.client, jobs, this, u"Disable ana"_s, {one, one}, {});
         QCOMPARE(node.guard.waitingTitles(), (QStringList{u"Disable kim"_s, u"Disable ana"_s}));
 
         jobs.cancel(2);
         QCOMPARE(node.guard.waitingTitles(), QStringList{u"Disable kim"_s});
         jobs.cancel(1);
-        QVERIFY(!node.guard.isAsking());
+        QVERIFY(!node.guard.isFetching());
 
-        node.guard.ask();
+        node.guard.fetch();
         node.guard.open(u"for something else"_s);
-        node.order();
+        node.submit();
         QTRY_COMPARE(node.results.size(), 1U);
         QCOMPARE(node.came("POST", "/api/thing"), 1);
         QCOMPARE(jobs.all()[0].result + jobs.all()[1].result, u"CancelledCancelled"_s);
     }
 
-    void jobThatANodeAlreadyHas_isNotCalledCancelled()
+    void jobThatANodeAlreadyReceived_isNotReportedAsCancelled()
     {
-        GuardedNode node(WriteGuard::Policy::Free);
+        GuardedNode node(WriteGuard::Policy::Unrestricted);
         QVERIFY(node.signIn());
         Jobs jobs;
-        const Order one{u"kim"_s, ApiCall::order("POST", u"/api/thing"_s)};
-        runOrders(node.client, jobs, this, u"One"_s, {one}, {});
-        runOrders(node.client, jobs, this, u"Two"_s, {one, one}, {});
+        const WriteRequest one{u"kim"_s, ApiCall::submit("POST", u"/api/thing"_s)};
+        runBatch(node.client, jobs, this, u"One"_s, {one}, {});
+        runBatch(node.client, jobs, this, u"Two"_s, {one, one}, {});
 
         jobs.cancel(1);
         jobs.cancel(2);
@@ -142,38 +143,69 @@ private Q_SLOTS:
         QCOMPARE(node.came("POST", "/api/thing"), 2);
     }
 
-    void guardsAlone_data()
+    void cancelledSave_reportsWhetherItWasSent_data()
+    {
+        QTest::addColumn<bool>("isGuarded");
+        QTest::addColumn<QString>("shown");
+        QTest::newRow("waiting for a reason") << true << u"Cancelled"_s;
+        QTest::newRow("already sent") << false << u"Done before it could be cancelled"_s;
+    }
+
+    void cancelledSave_reportsWhetherItWasSent()
+    {
+        QFETCH(bool, isGuarded);
+        QFETCH(QString, shown);
+        const auto node = isGuarded ? std::make_unique<GuardedNode>() : std::make_unique<GuardedNode>(WriteGuard::Policy::Unrestricted);
+        QVERIFY(node->signIn());
+        Jobs jobs;
+        const ChangeJob change = startChangeJob(node->client, jobs, u"Save"_s);
+        WriteRequest save{u"form"_s, ApiCall::submit("POST", u"/api/thing"_s)};
+        save.call.ticket = change.ticket;
+        bool hasEnded = false;
+        sendIdempotent(node->client, this, save, [&](const Result<void> &result) {
+            result ? jobs.finish(change.number) : jobs.fail(change.number, result.error());
+            hasEnded = true;
+        });
+
+        jobs.cancel(change.number);
+
+        QTRY_VERIFY(hasEnded);
+        QCOMPARE(jobs.all()[0].result, shown);
+        QCOMPARE(node->came("POST", "/api/thing"), isGuarded ? 0 : 1);
+    }
+
+    void guardsLocallyWithoutServerSupport_data()
     {
         QTest::addColumn<bool>("usesToken");
         QTest::newRow("older node") << false;
         QTest::newRow("token") << true;
     }
-    void guardsAlone()
+    void guardsLocallyWithoutServerSupport()
     {
         QFETCH(const bool, usesToken);
         GuardedNode node;
         node.answer("/api/user/write-window", "{}", usesToken ? 401 : 404);
         QVERIFY(node.signIn(usesToken ? Credentials::Kind::Token : Credentials::Kind::Password));
         QTRY_VERIFY(node.guard.isAlone());
-        node.order();
+        node.submit();
         node.guard.open(u"why not"_s);
         QTRY_VERIFY(node.results.size() == 1 && node.results[0]);
 
         QTRY_VERIFY(!node.guard.isOpen());
-        node.order();
-        QVERIFY(node.guard.isAsking());
+        node.submit();
+        QVERIFY(node.guard.isFetching());
     }
 
-    void readOnly_refusesOrders_andLetsQuestionsPass()
+    void readOnly_rejectsWrites_andAllowsReads()
     {
         GuardedNode node(WriteGuard::Policy::Never);
         QVERIFY(node.signIn());
         node.guard.open(u"please"_s);
-        node.order();
+        node.submit();
         QTRY_COMPARE(node.results.size(), 1U);
         QCOMPARE(node.results[0].error().code, ErrorCode::Forbidden);
 
-        node.client.send({.path = u"/api/thing"_s, .method = "POST"}, this, [](const Result<ApiAnswer> &) {});
+        node.client.send({.path = u"/api/thing"_s, .method = "POST"}, this, [](const Result<ApiResponse> &) {});
         QTRY_COMPARE(node.came("POST", "/api/thing") + node.came("DELETE"), 2);
         QCOMPARE(node.came("PUT"), 0);
     }

@@ -1,4 +1,4 @@
-#include "models/orders.h"
+#include "models/writerequests.h"
 
 #include "support/fakeupstream.h"
 
@@ -8,12 +8,12 @@ using namespace Qt::Literals::StringLiterals;
 using namespace mdash;
 using namespace mdash::console;
 
-class tst_Orders : public QObject
+class tst_WriteRequests : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
-    void runOrders_goesOnAfterAFailureAndNamesIt()
+    void runBatch_continuesAfterAFailureAndReportsIt()
     {
         test::FakeUpstream node;
         node.answer("/readyz", "{}");
@@ -23,13 +23,13 @@ private Q_SLOTS:
         ClusterClient client;
         client.open(QUrl(QString::fromStdString(node.url())), {.user = u"ana"_s, .secret = Secret("x")});
         Jobs jobs;
-        OrderResults results;
+        BatchResults results;
 
-        runOrders(client, jobs, this, u"Do it"_s,
-                  {{u"first"_s, ApiCall::order("POST", u"/good"_s)},
-                   {u"second"_s, ApiCall::order("POST", u"/bad"_s)},
-                   {u"third"_s, ApiCall::order("POST", u"/good"_s)}},
-                  [&](const OrderResults &all) { results = all; });
+        runBatch(client, jobs, this, u"Do it"_s,
+                 {{u"first"_s, ApiCall::submit("POST", u"/good"_s)},
+                  {u"second"_s, ApiCall::submit("POST", u"/bad"_s)},
+                  {u"third"_s, ApiCall::submit("POST", u"/good"_s)}},
+                 [&](const BatchResults &all) { results = all; });
 
         QTRY_COMPARE(results.size(), 3U);
         QVERIFY(results[0] && !results[1] && results[2]);
@@ -38,5 +38,5 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(tst_Orders)
-#include "tst_orders.moc"
+QTEST_GUILESS_MAIN(tst_WriteRequests)
+#include "tst_writerequests.moc"

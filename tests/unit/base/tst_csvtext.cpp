@@ -1,3 +1,4 @@
+#include "base/csvrow.h"
 #include "base/csvtext.h"
 #include "base/json.h"
 
@@ -25,7 +26,21 @@ private Q_SLOTS:
         }
     }
 
-    void aCellIsQuoted() { QCOMPARE(csvCell(u"=\"a\",b"_s), u"\"'=\"\"a\"\",b\""_s); }
+    void textCellsAreQuoted() { QCOMPARE(csvRowText({u"1.5"_s, u"=\"a\",b"_s}, 1), u"1.5,\"'=\"\"a\"\",b\"\r\n"_s); }
+
+    void aRowIsRead()
+    {
+        const std::tuple<std::string_view, CsvQuotes, std::vector<std::string>, bool> cases[] = {
+            {"a,\"b,\"\"c\"\"\n\",\r\nnext", CsvQuotes::Anywhere, {"a", "b,\"c\"\n", ""}, false},
+            {"a\"b,c\"d", CsvQuotes::Anywhere, {"ab,cd"}, false},
+            {"5\" disk, \"b,c\"", CsvQuotes::AtCellStart, {"5\" disk", " b,c"}, false},
+            {"a,\"b\nc", CsvQuotes::AtCellStart, {"a", "b\nc"}, true}};
+        for (auto [text, quotes, cells, hasUnclosedQuote] : cases) {
+            const CsvRow row = takeCsvRow(text, ',', quotes);
+            QCOMPARE(row.cells, cells);
+            QCOMPARE(row.hasUnclosedQuote, hasUnclosedQuote);
+        }
+    }
 };
 
 QTEST_APPLESS_MAIN(tst_CsvText)

@@ -13,8 +13,9 @@ class tst_GoRegex : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    // The first row has the subjects. The others have a pattern, the subjects that it matches as a whole, and its first match in each.
-    void matches_whatGoMatches()
+    // The first row has the subjects. Each other row has a pattern, the subjects that it matches in full, and its first match in each
+    // subject.
+    void matches_agreesWithGo()
     {
         QFile file(QFINDTESTDATA("../../vectors/goregex.json"));
         QVERIFY(file.open(QIODevice::ReadOnly));

@@ -54,11 +54,11 @@ private Q_SLOTS:
             {"{\"a\": 01}", u"line 1, column 8: expected a comma or }"_s},
             {"[1.]", u"line 1, column 4: expected a digit"_s},
             {"[1e999]", u"line 1, column 2: expected a number below 1.8e308"_s},
-            {"{} {}", u"line 1, column 4: expected the end of the text"_s},
+            {"{} {}", u"line 1, column 4: expected the end of the input"_s},
             {"[\"secret\n\"]", u"line 1, column 9: expected a closing double quote, or an escaped control character"_s},
             {"\"C:\\data\"", u"line 1, column 4: expected a valid escape sequence"_s},
             {"\"\\ud83d\\ude00\\ud83d\"", u"line 1, column 14: expected a valid escape sequence"_s},
-            {"\"caf\xE9\"", u"line 1, column 5: expected text in UTF-8"_s},
+            {"\"caf\xE9\"", u"line 1, column 5: expected valid UTF-8"_s},
             {"", u"line 1, column 1: expected a value"_s},
             {std::string(200, '[') + std::string(200, ']'), u"line 1, column 128: expected at most 128 levels of nesting"_s}};
         for (const auto &[text, mistake] : cases)

@@ -4,7 +4,7 @@
 
 using namespace mdash;
 
-/// With the default limits: 256 MiB for each job and 768 MiB for the node. Nothing is allocated.
+/// Uses the default limits: 256 MiB for each job and 768 MiB for the node. Nothing is allocated.
 class tst_MemoryBudget : public QObject
 {
     Q_OBJECT

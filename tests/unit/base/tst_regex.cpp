@@ -1,6 +1,6 @@
 #include "base/regex.h"
 
-#include "base/regexwatch.h"
+#include "base/regexbudget.h"
 
 #include <QTest>
 
@@ -74,7 +74,7 @@ private Q_SLOTS:
     {
         const auto regex = Regex::compile("^(a+)+$");
         {
-            RegexWatch watch;
+            RegexBudget watch;
             for (int cell = 0; cell < 2'000; ++cell) // 2,000 times the limit would take minutes
                 QVERIFY(!regex->matches(runaway));
             QVERIFY(watch.result().error().detail.contains(u"^(a+)+$"_s));
@@ -87,7 +87,7 @@ private Q_SLOTS:
         std::string subject;
         for (int i = 0; i < 2'000; ++i)
             subject += std::string(18, 'a') + '!';
-        RegexWatch watch(std::chrono::milliseconds(20));
+        RegexBudget watch(std::chrono::milliseconds(20));
         QVERIFY(!Regex::compile("(a+)+[bc]")->matches(subject));
         QVERIFY(watch.hasFailed());
     }
@@ -98,7 +98,7 @@ private Q_SLOTS:
         for (int i = 1; i < 100; ++i)
             services += "|.*service-" + std::to_string(i) + "!.*";
         const auto regex = Regex::fromDashboard(services);
-        RegexWatch watch;
+        RegexBudget watch;
         for (int i = 0; i < 60; ++i)
             QVERIFY(regex->matches(std::string(1'000, 'x') + "service-99!"));
         QVERIFY(!watch.hasFailed());

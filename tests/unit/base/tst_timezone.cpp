@@ -38,7 +38,7 @@ private Q_SLOTS:
 
     void local_isTheZoneOfTheMachine() { QCOMPARE(*parseTimeZone("Local"), QTimeZone::systemTimeZone()); }
 
-    void otherWords_areRefused()
+    void otherNames_areRejected()
     {
         for (const char *name : {"", "Berlin", "Europe", "Mars/Olympus", "ABC3", "zone.tab", "../../etc/localtime", "right/UTC"})
             QVERIFY2(!parseTimeZone(name), name);

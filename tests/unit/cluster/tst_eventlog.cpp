@@ -15,7 +15,7 @@ void publish(Database &database, const QString &payload)
         transaction.publish(u"t"_s, payload);
         return {};
     });
-    QVERIFY2(done, qPrintable(done ? QString() : done.error().detail));
+    QVERIFY2(done, qPrintable(done ? UserText() : done.error().detail));
 }
 
 QStringList payloadsOf(const EventBatch &batch)

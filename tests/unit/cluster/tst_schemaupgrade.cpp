@@ -107,7 +107,7 @@ private Q_SLOTS:
         VERIFY_OK(fresh.jobs->runDue(database));
         QCOMPARE(fresh.lastRun.result, u"failed"_s);
         const auto message = database->selectOne(u"SELECT message FROM cluster_job"_s, {}, [](const Row &row) { return row.text(0); });
-        QVERIFY2((*message)->startsWith(u"old (release 1) still runs; upgrade it to release 2"_s), qPrintable(**message));
+        QVERIFY2((*message)->startsWith(u"old (release 1) is still running; upgrade it to release 2"_s), qPrintable(**message));
         QCOMPARE(SchemaStore(database).state()->contracted, 1);
 
         VERIFY_OK(old.membership.leave(database));
@@ -171,7 +171,7 @@ private Q_SLOTS:
 
         const auto refused = migrate(database, next.migration);
         QVERIFY(!refused);
-        QVERIFY2(refused.error().detail.startsWith(u"old (release 1) still runs"_s), qPrintable(refused.error().detail));
+        QVERIFY2(refused.error().detail.startsWith(u"old (release 1) is still running"_s), qPrintable(refused.error().detail));
 
         VERIFY_OK(database->execute(u"UPDATE cluster_node SET heartbeat_at = heartbeat_at - 15001"_s)); // it was killed
         VERIFY_OK(migrate(database, next.migration));

@@ -46,6 +46,36 @@ private Q_SLOTS:
         QCOMPARE(settings->text(u"DEFAULT"_s, u"instance_name"_s), u"node-x"_s);
     }
 
+    void load_acceptsBothNamesOfASetting_data()
+    {
+        QTest::addColumn<QByteArray>("ini");
+        QTest::addColumn<QString>("variable"); // set to false
+        QTest::addColumn<QString>("expected");
+        QTest::newRow("neither") << QByteArray() << QString() << u"true"_s;
+        QTest::newRow("standard") << QByteArray("migration_api_enabled = false") << QString() << u"false"_s;
+        QTest::newRow("older") << QByteArray("move_by_api = false") << QString() << u"false"_s;
+        QTest::newRow("standard variable") << QByteArray() << u"GF_DATABASE_MIGRATION_API_ENABLED"_s << u"false"_s;
+        QTest::newRow("older variable") << QByteArray() << u"GF_DATABASE_MOVE_BY_API"_s << u"false"_s;
+        QTest::newRow("both equal") << QByteArray("migration_api_enabled = off\nmove_by_api = false") << QString() << u"false"_s;
+        QTest::newRow("both different") << QByteArray("migration_api_enabled = true") << u"GF_DATABASE_MOVE_BY_API"_s << QString();
+    }
+
+    void load_acceptsBothNamesOfASetting()
+    {
+        QFETCH(QByteArray, ini);
+        QFETCH(QString, variable);
+        QFETCH(QString, expected);
+        const auto settings = load("[database]\n" + ini, {{variable, u"false"_s}});
+        QCOMPARE(settings.has_value(), !expected.isEmpty());
+        if (!settings) {
+            QVERIFY(settings.error().detail.contains(u"line 2) and its older alias database.move_by_api (environment GF_"_s));
+            return;
+        }
+        QCOMPARE(settings->text(u"database"_s, u"migration_api_enabled"_s), expected);
+        QCOMPARE(settings->text(u"database"_s, u"move_by_api"_s), expected);
+        QCOMPARE(settings->warnings(), QStringList());
+    }
+
     void load_emptyValueChangesNothing()
     {
         QCOMPARE(load("[server]\nhttp_port =\n")->integer(u"server"_s, u"http_port"_s), 3000);
@@ -106,7 +136,7 @@ private Q_SLOTS:
         QTest::newRow("enum") << "[database]\ntype = oracle\n"_ba << QStringList{u"line 2"_s, u"type = oracle"_s, u"sqlite3, postgres, mysql"_s};
         QTest::newRow("boolean") << "[auth.basic]\nenabled = perhaps\n"_ba << QStringList{u"[auth.basic] enabled = perhaps"_s, u"true or false"_s};
         QTest::newRow("duration") << "[auth]\nlogin_maximum_lifetime_duration = soon\n"_ba << QStringList{u"soon"_s, u"a duration"_s};
-        QTest::newRow("url") << "[server]\nroot_url = here\n"_ba << QStringList{u"root_url = here"_s, u"an address such as"_s};
+        QTest::newRow("url") << "[server]\nroot_url = here\n"_ba << QStringList{u"root_url = here"_s, u"a URL such as"_s};
         QTest::newRow("host with a scheme") << "[server]\ndomain = http://md.example.org\n"_ba << QStringList{u"line 2"_s, u"[server] domain"_s, u"a host name such as"_s};
         QTest::newRow("host with a port") << "[server]\ndomain = md.example.org:3000\n"_ba << QStringList{u"[server] domain"_s, u"a host name such as"_s};
         QTest::newRow("networks") << "[server]\ntrusted_proxies = 10.0.0.0/99\n"_ba << QStringList{u"trusted_proxies"_s, u"networks such as"_s};
@@ -227,8 +257,10 @@ private Q_SLOTS:
         const auto keys = SettingKeys::parse(SettingKeys::embeddedDefaults());
         static const QRegularExpression read(uR"re((?:text|secret|path|boolean|integer|duration|list)\(\s*u"([\w.]+)"_s,\s*u"([\w.]+)"_s\))re"_s);
         QSet<QString> unread;
-        for (const SettingKey &key : keys->all())
-            unread.insert(key.name());
+        for (const SettingKey &key : keys->all()) {
+            if (key.aliasOf.isEmpty())
+                unread.insert(key.name());
+        }
         QDirIterator files(QStringLiteral(MDASH_SOURCE_DIR "/server"), {u"*.cpp"_s, u"*.h"_s}, QDir::Files, QDirIterator::Subdirectories);
         while (files.hasNext()) {
             QFile file(files.next());
@@ -248,11 +280,11 @@ private Q_SLOTS:
 
     void documentationIsMadeFromTheTable()
     {
-        QFile page(QStringLiteral(MDASH_SOURCE_DIR "/docs/configuration.md"));
+        QFile page(QStringLiteral(MDASH_SOURCE_DIR "/docs/reference/configuration.md"));
         QVERIFY(page.open(QIODevice::ReadOnly));
         const QString text = QString::fromUtf8(page.readAll());
         QVERIFY2(text.endsWith(SettingKeys::parse(SettingKeys::embeddedDefaults())->markdown()),
-                 "docs/configuration.md is old: run `metrics-dashboard-server config docs`");
+                 "docs/reference/configuration.md is old: run `metrics-dashboard-server config docs`");
     }
 };
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "features/people/organisationsstore.h"
-#include "features/people/usersstore.h"
+#include "features/identity/people/organisationsstore.h"
+#include "features/identity/people/usersstore.h"
 #include "model/principal.h"
 #include "platform/crypto/argon2hash.h"
 

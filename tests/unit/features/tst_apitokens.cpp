@@ -1,6 +1,6 @@
-#include "features/serviceaccounts/apitoken.h"
-#include "features/serviceaccounts/apitokensservice.h"
-#include "features/serviceaccounts/serviceaccountsservice.h"
+#include "features/identity/serviceaccounts/apitoken.h"
+#include "features/identity/serviceaccounts/apitokensservice.h"
+#include "features/identity/serviceaccounts/serviceaccountsservice.h"
 #include "identityfixture.h"
 #include "support/testdatabase.h"
 

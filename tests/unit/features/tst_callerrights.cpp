@@ -1,5 +1,5 @@
-#include "features/permissions/actions.h"
-#include "features/permissions/callerrights.h"
+#include "features/identity/permissions/actions.h"
+#include "features/identity/permissions/callerrights.h"
 
 #include <QTest>
 

@@ -1,4 +1,4 @@
-#include "features/secrets/datakeysstore.h"
+#include "platform/secrets/datakeysstore.h"
 #include "support/testdatabase.h"
 
 #include <thread>

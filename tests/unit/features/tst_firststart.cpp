@@ -1,5 +1,5 @@
-#include "features/people/membersstore.h"
-#include "features/users/firststart.h"
+#include "features/identity/people/membersstore.h"
+#include "features/identity/users/firststart.h"
 #include "identityfixture.h"
 #include "support/testdatabase.h"
 

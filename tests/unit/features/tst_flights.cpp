@@ -1,4 +1,4 @@
-#include "features/panels/answers.h"
+#include "features/views/panels/answers.h"
 #include "platform/work/executor.h"
 
 #include "support/testclock.h"

@@ -1,5 +1,5 @@
 #include "base/json.h"
-#include "features/licence/licence.h"
+#include "features/operations/licence/licence.h"
 
 #include <QFile>
 #include <QTest>
@@ -39,7 +39,7 @@ private Q_SLOTS:
         QCOMPARE(normalRootUrl(normal), normal);
     }
 
-    void judge_looksAtTheHost_data()
+    void validateLicence_checksTheHost_data()
     {
         QTest::addColumn<QString>("rootUrl");
         QTest::addColumn<bool>("isSame");
@@ -51,28 +51,28 @@ private Q_SLOTS:
         QTest::newRow("the host as a user") << u"https://metrics.example.org@example.com/"_s << false;
         QTest::newRow("none") << QString() << false;
     }
-    void judge_looksAtTheHost()
+    void validateLicence_checksTheHost()
     {
         QFETCH(QString, rootUrl);
         QFETCH(bool, isSame);
-        QCOMPARE(judge(forAYear, rootUrl, 2'000'000), isSame ? LicenceState::Valid : LicenceState::OtherHost);
+        QCOMPARE(validateLicence(forAYear, rootUrl, 2'000'000), isSame ? LicenceState::Valid : LicenceState::OtherHost);
     }
 
-    void judge_bearsFiveMinutes()
+    void validateLicence_toleratesFiveMinutesOfSkew()
     {
-        const auto at = [](qint64 now) { return judge(forAYear, forAYear.url, now); };
+        const auto at = [](qint64 now) { return validateLicence(forAYear, forAYear.url, now); };
         QCOMPARE(at(1'000'000 - 301), LicenceState::NotYetValid);
         QCOMPARE(at(1'000'000 - 300), LicenceState::Valid);
         QCOMPARE(at(32'536'000 + 299), LicenceState::Valid);
         QCOMPARE(at(32'536'000 + 300), LicenceState::Expired);
     }
 
-    void sentence_saysWhatToDo()
+    void message_saysWhatToDo()
     {
         const QString other = u"https://example.org/"_s;
-        QCOMPARE(sentenceOf(LicenceState::OtherHost, forAYear, other),
-                 u"The licence is for https://metrics.example.org/, and this installation is https://example.org/ ([server] root_url)."_s);
-        QCOMPARE(sentenceOf(LicenceState::Expired, forAYear, other), u"The licence ended on 1971-01-12 13:46 UTC."_s);
+        QCOMPARE(messageOf(LicenceState::OtherHost, forAYear, other),
+                 u"The licence is for https://metrics.example.org/, but this installation is https://example.org/ ([server] root_url)."_s);
+        QCOMPARE(messageOf(LicenceState::Expired, forAYear, other), u"The licence expired on 1971-01-12 13:46 UTC."_s);
     }
 };
 

@@ -1,5 +1,5 @@
-#include "features/licence/licenceservice.h"
-#include "features/licence/licenceusagestore.h"
+#include "features/operations/licence/licenceservice.h"
+#include "features/operations/licence/licenceusagestore.h"
 #include "support/testclock.h"
 #include "support/testdatabase.h"
 
@@ -10,18 +10,18 @@ using namespace mdash;
 
 namespace {
 
-const SigningKey key = SigningKey::make();
+const SigningKey key = SigningKey::create();
 const std::vector<VerifyingKey> trusted{key.verifyingKey()};
 const QString rootUrl = u"https://metrics.example.org/"_s;
 constexpr qint64 day = 86'400; // s
 
-/// One node: a connection of its own to the shared database.
+/// One node, with its own connection to the shared database.
 struct Node
 {
-    explicit Node(Database &database, const QString &url = rootUrl) : store(database), licences(store, memory, url, trusted) {}
+    explicit Node(Database &database, const QString &url = rootUrl) : store(database), licences(store, cache, url, trusted) {}
     LicenceStore store;
     TestClock clock;
-    LicenceMemory memory{clock};
+    LicenceCache cache{clock};
     LicenceService licences;
 
     QString customer()
@@ -47,7 +47,7 @@ class tst_LicenceService : public QObject
 private Q_SLOTS:
     void initTestCase_data() { TestDatabase::addRows(); }
 
-    void install_holdsOnAllNodes()
+    void install_appliesToAllNodes()
     {
         TEST_DATABASE(database);
         const auto elsewhere = database.connect();
@@ -65,41 +65,41 @@ private Q_SLOTS:
         QCOMPARE(other.licences.current()->version, 2);
     }
 
-    void install_ofWhatIsNotValid_keepsWhatHolds()
+    void install_ofAnInvalidLicence_keepsTheCurrentOne()
     {
         TEST_DATABASE(database);
         Node node(database);
         const qint64 now = node.store.find()->now / 1'000;
         QVERIFY(node.licences.install(token(u"held"_s, now), {}));
-        const auto refusal = [&](const QString &text) { return node.licences.install(text, {}).error(); };
-        QVERIFY(refusal(token(u"B"_s, now + 1, u"https://example.org/"_s)).detail.contains("is for https://example.org/"_L1));
-        QVERIFY(refusal(token(u"B"_s, now - 31 * day)).detail.startsWith("The licence ended on"_L1));
-        QVERIFY(refusal(token(u"B"_s, now + day)).detail.startsWith("The licence begins on"_L1));
-        QVERIFY(refusal(token(u"B"_s, now + 1).chopped(1)).detail.contains("not complete"_L1));
-        const auto older = refusal(token(u"B"_s, now - 1));
+        const auto rejection = [&](const QString &text) { return node.licences.install(text, {}).error(); };
+        QVERIFY(rejection(token(u"B"_s, now + 1, u"https://example.org/"_s)).detail.contains("is for https://example.org/"_L1));
+        QVERIFY(rejection(token(u"B"_s, now - 31 * day)).detail.startsWith("The licence expired on"_L1));
+        QVERIFY(rejection(token(u"B"_s, now + day)).detail.startsWith("The licence is not valid before"_L1));
+        QVERIFY(rejection(token(u"B"_s, now + 1).chopped(1)).detail.contains("is incomplete"_L1));
+        const auto older = rejection(token(u"B"_s, now - 1));
         QCOMPARE(older.code, ErrorCode::Conflict);
         QCOMPARE(node.customer(), u"held"_s);
         QCOMPARE(node.licences.current()->version, 1);
     }
 
-    void offer_neverBringsBackWhatWasReplaced()
+    void offer_neverRestoresAReplacedLicence()
     {
         TEST_DATABASE(database);
         Node node(database);
         const qint64 now = node.store.find()->now / 1'000;
         const QString ofFile = token(u"file"_s, now - 100), uploaded = token(u"uploaded"_s, now);
-        QVERIFY(*node.licences.offer(ofFile, u"node-1"_s));
-        QVERIFY(*node.licences.offer(ofFile, u"node-2"_s));
+        QVERIFY(*node.licences.installIfNewer(ofFile, u"node-1"_s));
+        QVERIFY(*node.licences.installIfNewer(ofFile, u"node-2"_s));
         QCOMPARE(node.licences.current()->version, 1);
         QVERIFY(node.licences.install(uploaded, u"admin"_s));
-        QVERIFY(!*node.licences.offer(ofFile, u"node-1"_s));
+        QVERIFY(!*node.licences.installIfNewer(ofFile, u"node-1"_s));
         QCOMPARE(node.customer(), u"uploaded"_s);
         QVERIFY(node.licences.remove(rootUrl, u"admin"_s));
-        QVERIFY(!*node.licences.offer(ofFile, u"node-1"_s));
-        QVERIFY(!*node.licences.offer(uploaded, u"node-1"_s));
+        QVERIFY(!*node.licences.installIfNewer(ofFile, u"node-1"_s));
+        QVERIFY(!*node.licences.installIfNewer(uploaded, u"node-1"_s));
         QCOMPARE(node.customer(), QString());
         QVERIFY2(node.licences.install(ofFile, u"admin"_s), "by hand one may go back");
-        QVERIFY(!node.licences.offer(u"nonsense"_s, {}));
+        QVERIFY(!node.licences.installIfNewer(u"nonsense"_s, {}));
         QCOMPARE(node.customer(), u"file"_s);
     }
 
@@ -112,13 +112,13 @@ private Q_SLOTS:
         QCOMPARE(node.licences.remove(rootUrl, {}).error().code, ErrorCode::NotFound);
     }
 
-    void clockThatGoesBack_givesNoMoreTime()
+    void clockThatGoesBack_doesNotExtendTheLicence()
     {
         TEST_DATABASE(database);
         Node node(database);
         const qint64 now = node.store.find()->now / 1'000;
         QVERIFY(node.licences.install(token(u"A"_s, now), {}));
-        const auto showLater = [&](qint64 days) { // as if the clock had been set back by so much since
+        const auto showLater = [&](qint64 days) { // as if the clock had since been set back by that many days
             return database->execute(u"UPDATE licence SET latest_time = DBNOW + ?"_s, {days * day * 1'000}).has_value();
         };
         QVERIFY(showLater(1) && node.customer() == "A"_L1);
@@ -131,7 +131,7 @@ private Q_SLOTS:
         QCOMPARE(node.customer(), u"B"_s);
     }
 
-    void renamedHost_hasItsDaysOnce()
+    void renamedHost_getsOneGracePeriod()
     {
         TEST_DATABASE(database);
         const QString newUrl = u"https://new.example.org/"_s;
@@ -156,7 +156,7 @@ private Q_SLOTS:
         QCOMPARE(renamed.licences.fresh()->state, LicenceState::OtherHost);
     }
 
-    void renamedHost_getsNoDaysFromAClockThatStands()
+    void renamedHost_gainsNoTimeFromAStoppedClock()
     {
         TEST_DATABASE(database);
         Node old(database), renamed(database, u"https://new.example.org/"_s);
@@ -180,7 +180,7 @@ private Q_SLOTS:
         QCOMPARE(days.at(0).activeUsers, 2);
     }
 
-    void current_asksTheDatabaseOnceASecond()
+    void current_queriesTheDatabaseOnceASecond()
     {
         TEST_DATABASE(database);
         Node node(database);

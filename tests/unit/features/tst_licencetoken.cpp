@@ -1,4 +1,4 @@
-#include "features/licence/licencetoken.h"
+#include "features/operations/licence/licencetoken.h"
 #include "platform/crypto/digest.h"
 
 #include <QFile>
@@ -12,11 +12,11 @@ namespace {
 SigningKey testKey()
 {
     QFile file(QStringLiteral(MDASH_SOURCE_DIR "/tests/vectors/licence/test-key.pem"));
-    return file.open(QIODevice::ReadOnly) ? *SigningKey::fromPem(Secret(file.readAll())) : SigningKey::make();
+    return file.open(QIODevice::ReadOnly) ? *SigningKey::fromPem(Secret(file.readAll())) : SigningKey::create();
 }
 
 const SigningKey key = testKey();
-const std::vector<VerifyingKey> trusted{SigningKey::make().verifyingKey(), key.verifyingKey()};
+const std::vector<VerifyingKey> trusted{SigningKey::create().verifyingKey(), key.verifyingKey()};
 
 Licence licenceNumber(int number)
 {
@@ -24,7 +24,7 @@ Licence licenceNumber(int number)
             1'800'000'000,          1'900'000'000 + number};
 }
 
-/// JSON in which ' stands for " and KID for the id of our key.
+/// JSON in which ' stands for " and KID for the id of the trusted key.
 QByteArray json(const char *text)
 {
     return QByteArray(text).replace('\'', '"').replace("KID", QByteArray::fromStdString(keyIdOf(key.verifyingKey())));
@@ -34,7 +34,7 @@ const QByteArray goodHeader = json("{'alg':'EdDSA','kid':'KID','typ':'JWT'}");
 const QByteArray claims = json(
     "{'iss':'metrics-dashboard-licence','aud':'metrics-dashboard-server','sub':'https://a.example/','jti':'1','iat':1,'nbf':1,'exp':9,'company':'A'}");
 
-/// What somebody makes who can sign with @p signer.
+/// A token crafted by someone who can sign with @p signer.
 std::string crafted(const QByteArray &header, const QByteArray &content = claims, const SigningKey &signer = key)
 {
     const std::string text = base64Url(header) + '.' + base64Url(content);
@@ -48,7 +48,7 @@ class tst_LicenceToken : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void read_givesWhatWasWritten()
+    void read_returnsWhatWasWritten()
     {
         const std::string token = writeLicence(licenceNumber(1), key);
         QCOMPARE(readLicence(token, trusted).value(), licenceNumber(1));
@@ -58,7 +58,7 @@ private Q_SLOTS:
         QVERIFY(readLicence(token, {}).error().detail.contains(u"[enterprise] license_public_keys"));
     }
 
-    void read_goesOnToAcceptWhatWasOnceIssued()
+    void read_stillAcceptsPreviouslyIssuedLicences()
     {
         QFile file(QStringLiteral(MDASH_SOURCE_DIR "/tests/vectors/licence/example.jwt"));
         QVERIFY(file.open(QIODevice::ReadOnly));
@@ -67,7 +67,7 @@ private Q_SLOTS:
         QCOMPARE(licence->customer, u"Example"_s);
     }
 
-    void read_refusesEveryChangedBit()
+    void read_rejectsEveryChangedBit()
     {
         for (int number = 0; number < 5; ++number) {
             std::string token = writeLicence(licenceNumber(number), key);
@@ -81,13 +81,13 @@ private Q_SLOTS:
         }
     }
 
-    void read_refusesForgeries_data()
+    void read_rejectsForgeries_data()
     {
         QTest::addColumn<std::string>("token");
         const std::string good = crafted(goodHeader);
-        QVERIFY(readLicence(good, trusted)); // so that what follows is refused for what it names
+        QVERIFY(readLicence(good, trusted)); // shows that each case below is rejected only for its own defect
         const std::string body = base64Url(claims), publicKey = base64Url(key.verifyingKey().bytes());
-        const SigningKey stranger = SigningKey::make();
+        const SigningKey outsider = SigningKey::create();
 
         QTest::newRow("alg none, unsigned") << base64Url(json("{'alg':'none','typ':'JWT'}")) + '.' + body + '.';
         QTest::newRow("alg none with our key") << crafted(json("{'alg':'none','kid':'KID','typ':'JWT'}"));
@@ -98,13 +98,13 @@ private Q_SLOTS:
             QTest::newRow(algorithm) << crafted(QByteArray(goodHeader).replace("EdDSA", algorithm));
         QTest::newRow("unknown kid") << crafted(json("{'alg':'EdDSA','kid':'0123456789abcdef','typ':'JWT'}"));
         QTest::newRow("no kid") << crafted(json("{'alg':'EdDSA','typ':'JWT'}"));
-        QTest::newRow("another key under our kid") << crafted(goodHeader, claims, stranger);
-        QTest::newRow("another key under its own kid") << writeLicence(licenceNumber(1), stranger);
+        QTest::newRow("another key under our kid") << crafted(goodHeader, claims, outsider);
+        QTest::newRow("another key under its own kid") << writeLicence(licenceNumber(1), outsider);
         for (const char *member : {"jku", "x5u", "x5c", "crit"})
             QTest::newRow(member) << crafted(QByteArray(goodHeader).replace("typ", member));
         const QByteArray embedded = json("{'alg':'EdDSA','jwk':{'kty':'OKP','crv':'Ed25519','x':'KEY'},'typ':'JWT'}");
         QTest::newRow("embedded key") << crafted(
-            QByteArray(embedded).replace("KEY", QByteArray::fromStdString(base64Url(stranger.verifyingKey().bytes()))), claims, stranger);
+            QByteArray(embedded).replace("KEY", QByteArray::fromStdString(base64Url(outsider.verifyingKey().bytes()))), claims, outsider);
         QTest::newRow("member twice in the header") << crafted(json("{'alg':'none','alg':'EdDSA','kid':'KID','typ':'JWT'}"));
         const auto claiming = [](const char *before, const char *after) {
             return crafted(goodHeader, QByteArray(claims).replace(json(before), json(after)));
@@ -126,7 +126,7 @@ private Q_SLOTS:
         QTest::newRow("dots") << std::string("..");
         QTest::newRow("a megabyte") << std::string(1 << 20, '.');
     }
-    void read_refusesForgeries()
+    void read_rejectsForgeries()
     {
         QFETCH(std::string, token);
         const auto read = readLicence(token, trusted);
@@ -140,7 +140,7 @@ private Q_SLOTS:
         const QString text = QString::fromStdString(base64Url(key.verifyingKey().bytes()));
         QCOMPARE(parseLicenceKeys(text + u" ; "_s + text)->size(), 2u);
         QVERIFY(parseLicenceKeys(QString())->empty());
-        QVERIFY(parseLicenceKeys(u"no key"_s).error().detail.startsWith("no is no public key"_L1));
+        QVERIFY(parseLicenceKeys(u"no key"_s).error().detail.startsWith("no is not a valid public key"_L1));
         QVERIFY(SigningKey::fromPem(key.pem())->verifyingKey().bytes() == key.verifyingKey().bytes());
         QVERIFY(!SigningKey::fromPem(Secret("-----BEGIN PRIVATE KEY-----"_ba)));
     }

@@ -1,4 +1,4 @@
-#include "features/sessions/loginthrottle.h"
+#include "features/identity/sessions/loginthrottle.h"
 #include "support/testdatabase.h"
 
 #include <thread>

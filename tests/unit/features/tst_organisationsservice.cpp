@@ -1,5 +1,5 @@
-#include "features/organisations/organisationsservice.h"
-#include "features/teams/teamsstore.h"
+#include "features/identity/organisations/organisationsservice.h"
+#include "features/identity/teams/teamsstore.h"
 #include "identityfixture.h"
 #include "support/testdatabase.h"
 

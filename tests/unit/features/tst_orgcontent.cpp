@@ -1,4 +1,4 @@
-#include "features/content/orgcontent.h"
+#include "features/dashboards/content/orgcontent.h"
 
 #include <QTest>
 

@@ -1,4 +1,4 @@
-#include "features/passwordresets/passwordresetsstore.h"
+#include "features/identity/passwordresets/passwordresetsstore.h"
 #include "identityfixture.h"
 #include "support/testdatabase.h"
 

@@ -1,5 +1,5 @@
-#include "features/permissions/permissionsservice.h"
-#include "features/teams/teamsstore.h"
+#include "features/identity/permissions/permissionsservice.h"
+#include "features/identity/teams/teamsstore.h"
 #include "identityfixture.h"
 #include "support/testdatabase.h"
 

@@ -1,6 +1,6 @@
-#include "features/preferences/preferencesservice.h"
-#include "features/stars/starsstore.h"
-#include "features/teams/teamsstore.h"
+#include "features/dashboards/stars/starsstore.h"
+#include "features/identity/preferences/preferencesservice.h"
+#include "features/identity/teams/teamsstore.h"
 #include "identityfixture.h"
 #include "support/testdatabase.h"
 

@@ -1,4 +1,4 @@
-#include "features/provisioning/provisioningfiles.h"
+#include "features/operations/provisioning/provisioningfiles.h"
 
 #include <QDir>
 #include <QTemporaryDir>
@@ -135,7 +135,7 @@ private Q_SLOTS:
         QTest::newRow("misspelled key") << "provider: []\n"_ba << u"expected the key providers, got only provider"_s;
         QTest::newRow("no list") << "providers: {name: x}\n"_ba << u"providers: expected a list, got a mapping"_s;
         QTest::newRow("a list of old") << "- name: x\n"_ba << u"expected a mapping, got a list"_s;
-        QTest::newRow("no path") << "providers: [{name: x}]\n"_ba << u"expected text, got nothing"_s;
+        QTest::newRow("no path") << "providers: [{name: x}]\n"_ba << u"expected a string, got nothing"_s;
     }
     void providers_areRefusedWhereNothingWouldBeRead()
     {

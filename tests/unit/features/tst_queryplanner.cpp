@@ -1,4 +1,4 @@
-#include "features/panels/queryplanner.h"
+#include "features/views/panels/queryplanner.h"
 #include "panels/upgrade/upgrade.h"
 
 #include "support/jsontext.h"
@@ -45,14 +45,14 @@ private Q_SLOTS:
         QVERIFY(timeFor("now/d").range == (TimeRange{TimePoint(Millis(1'699'920'000'000)), now}));
         QVERIFY(timeFor("now-2y/y").range == (TimeRange{TimePoint(Millis(1'609'459'200'000)), now}));
         QVERIFY(timeFor("+1h").range == (TimeRange{now, now + Millis(3'600'000)}));
-        QCOMPARE(timeFor("now-90m").info, std::string("last 90 minutes"));
+        QCOMPARE(timeFor("now-90m").info, u"last 90 minutes"_s);
     }
 
     void timeThatCannotBeRead_isSaidOnThePanel()
     {
         const Planned planned("{'type':'stat','timeFrom':'today','timeShift':'a week','hideTimeOverride':true}");
         QCOMPARE(planned.plan.notices.size(), 2u);
-        QVERIFY(planned.plan.notices[0].find("\"today\"") != std::string::npos);
+        QVERIFY(planned.plan.notices[0].toStdString().find("\"today\"") != std::string::npos);
     }
 
     void queries_areInterpolatedAndAligned()
@@ -231,11 +231,11 @@ private Q_SLOTS:
         const Planned made("{'type':'stat','datasource':'p1','timeFrom':'2h','timeShift':'1d','targets':[{'refId':'A','expr':'up'}]}");
         QCOMPARE(made.plan.time.range.length(), Millis(7'200'000));
         QCOMPARE(made.plan.time.range.to, now - Millis(86'400'000));
-        QCOMPARE(made.plan.time.info, std::string("last 2 hours, shifted by 1d"));
+        QCOMPARE(made.plan.time.info.toStdString(), std::string("last 2 hours, shifted by 1d"));
         const Planned month("{'type':'stat','datasource':'p1','timeShift':'1M'}"); // November 14 has October 14 behind it
         QCOMPARE(month.plan.time.range.to, now - Millis(31 * 86'400'000LL));
         const Planned hidden("{'type':'stat','hideTimeOverride':true,'timeFrom':'1h'}");
-        QVERIFY(hidden.plan.time.info.empty());
+        QVERIFY(hidden.plan.time.info.isEmpty());
     }
 };
 

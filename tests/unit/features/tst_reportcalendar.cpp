@@ -31,7 +31,7 @@ ReportSchedule scheduleIn(const char *zone, const char *frequency, const char *s
 
 } // namespace
 
-/// The UTC times of local ones are those of Python's zoneinfo with fold=0.
+/// The expected conversions from local time to UTC come from Python's zoneinfo with fold=0.
 class tst_ReportCalendar : public QObject
 {
     Q_OBJECT
@@ -73,7 +73,7 @@ private Q_SLOTS:
             runsAfter(scheduleIn("Europe/Berlin", "monthly", "2000-01-01T08:00"), u"2045-06-15T00:00"_s).startsWith("2045-07-01T06:00"_L1));
     }
 
-    void workdaysAreThoseOfTheZoneAndTheEndIsIncluded()
+    void workdaysFollowTheZoneAndTheEndIsIncluded()
     {
         ReportSchedule schedule = scheduleIn("Pacific/Auckland", "daily", "2027-01-08T08:00");
         schedule.workdaysOnly = true;
@@ -89,14 +89,14 @@ private Q_SLOTS:
         QCOMPARE(runsAfter(schedule), u"2027-01-11T06:00 2027-01-25T06:00 2027-02-08T06:00"_s);
     }
 
-    void ofMissedTimesTheLatestCounts()
+    void onlyTheLatestMissedTimeCounts()
     {
         const auto calendar = ReportCalendar::of(scheduleIn("UTC", "hourly", "2020-01-01T00:15"));
         QVERIFY(calendar);
         QCOMPARE(calendar->latest(utcMillis(u"2020-01-01T00:15"_s), utcMillis(u"2027-05-05T10:14"_s)), utcMillis(u"2027-05-05T09:15"_s));
     }
 
-    void aStartThatDoesNotExistIsRefused()
+    void aStartThatDoesNotExistIsRejected()
     {
         QVERIFY(runsAfter(scheduleIn("Europe/Berlin", "daily", "2027-03-28T02:30")).contains("daylight saving"_L1));
         QVERIFY(runsAfter(scheduleIn("UTC", "daily", "2027-02-30T02:30")).startsWith("schedule.startDate"_L1));

@@ -1,8 +1,8 @@
-#include "features/serviceaccounts/apitoken.h"
-#include "features/serviceaccounts/apitokensstore.h"
-#include "features/serviceaccounts/serviceaccountsstore.h"
-#include "features/sessions/sessionauthenticator.h"
-#include "features/users/usersservice.h"
+#include "features/identity/serviceaccounts/apitoken.h"
+#include "features/identity/serviceaccounts/apitokensstore.h"
+#include "features/identity/serviceaccounts/serviceaccountsstore.h"
+#include "features/identity/sessions/sessionauthenticator.h"
+#include "features/identity/users/usersservice.h"
 #include "identityfixture.h"
 #include "support/testdatabase.h"
 

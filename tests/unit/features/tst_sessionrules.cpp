@@ -1,4 +1,4 @@
-#include "features/sessions/sessionrules.h"
+#include "features/identity/sessions/sessionrules.h"
 
 #include <QTest>
 

@@ -1,5 +1,5 @@
-#include "features/sessions/sessionnoticesstore.h"
-#include "features/sessions/sessionsservice.h"
+#include "features/identity/sessions/sessionnoticesstore.h"
+#include "features/identity/sessions/sessionsservice.h"
 #include "identityfixture.h"
 #include "support/testclock.h"
 #include "support/testdatabase.h"
@@ -268,7 +268,7 @@ private Q_SLOTS:
         Node node(database);
         const auto token = node.sessions.begin(fixture.addUser(u"ada"_s), client);
         const auto dropped = database->run(u"DROP TABLE user_session"_s);
-        QVERIFY2(dropped, qPrintable(dropped ? QString() : dropped.error().detail));
+        QVERIFY2(dropped, qPrintable(dropped ? UserText() : dropped.error().detail));
         const SessionCheck check = node.sessions.check(token->token, OrgId{}, client);
         QVERIFY(check.refusal);
         QVERIFY(check.refusal->code != ErrorCode::Unauthenticated);

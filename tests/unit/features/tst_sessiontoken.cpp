@@ -1,4 +1,4 @@
-#include "features/sessions/sessiontoken.h"
+#include "features/identity/sessions/sessiontoken.h"
 
 #include <QRegularExpression>
 #include <QSet>

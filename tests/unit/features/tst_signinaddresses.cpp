@@ -1,4 +1,4 @@
-#include "features/sessions/signinaddresses.h"
+#include "features/identity/sessions/signinaddresses.h"
 
 #include <QTest>
 

@@ -1,4 +1,4 @@
-#include "features/sessions/signincodesstore.h"
+#include "features/identity/sessions/signincodesstore.h"
 #include "identityfixture.h"
 #include "support/testdatabase.h"
 
@@ -12,14 +12,14 @@ class tst_SignInCodesStore : public QObject
 private Q_SLOTS:
     void initTestCase_data() { TestDatabase::addRows(); }
 
-    void use_letsAUserInOnce()
+    void use_signsAUserInOnce()
     {
         TEST_DATABASE(database);
         IdentityFixture fixture(database);
         const UserId ada = fixture.addUser(u"ada"_s);
         const auto elsewhere = database.connect();
         SignInCodesStore here(database), there(*elsewhere);
-        const auto code = here.make(ada), another = here.make(ada);
+        const auto code = here.create(ada), another = here.create(ada);
         QVERIFY(code && another);
         QCOMPARE((*there.use(*code))->login, u"ada"_s);
         QVERIFY(!*here.use(*code));
@@ -27,26 +27,26 @@ private Q_SLOTS:
         QVERIFY(!*here.use(Secret("a guess"_ba)));
     }
 
-    void use_refusesWhatIsTooOldAndWhoIsDisabled()
+    void use_rejectsExpiredCodesAndDisabledUsers()
     {
         TEST_DATABASE(database);
         IdentityFixture fixture(database);
         const UserId ada = fixture.addUser(u"ada"_s);
         SignInCodesStore codes(database);
-        const Secret old = *codes.make(ada);
+        const Secret old = *codes.create(ada);
         QVERIFY(database->execute(u"UPDATE sign_in_code SET created_at = created_at - 90000"_s));
         QVERIFY(!*codes.use(old));
-        const Secret fresh = *codes.make(ada);
+        const Secret fresh = *codes.create(ada);
         QCOMPARE(fixture.number(u"SELECT COUNT(*) FROM sign_in_code"_s), 1);
         QVERIFY(database->execute(u"UPDATE user_account SET is_disabled = 1"_s));
         QVERIFY(!*codes.use(fresh));
     }
 
-    void make_storesNoCode()
+    void create_storesNoCode()
     {
         TEST_DATABASE(database);
         IdentityFixture fixture(database);
-        const Secret code = *SignInCodesStore(database).make(fixture.addUser(u"ada"_s));
+        const Secret code = *SignInCodesStore(database).create(fixture.addUser(u"ada"_s));
         const QString stored =
             *database->selectOne(u"SELECT code_hash FROM sign_in_code"_s, {}, [](const Row &row) { return row.text(0); }).value();
         QCOMPARE(stored.size(), 64);

@@ -1,5 +1,5 @@
-#include "features/administration/statisticscache.h"
-#include "features/administration/statisticsstore.h"
+#include "features/operations/administration/statisticscache.h"
+#include "features/operations/administration/statisticsstore.h"
 #include "identityfixture.h"
 #include "support/testclock.h"
 #include "support/testdatabase.h"

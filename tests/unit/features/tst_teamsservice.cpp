@@ -1,4 +1,4 @@
-#include "features/teams/teamsservice.h"
+#include "features/identity/teams/teamsservice.h"
 #include "identityfixture.h"
 #include "support/testdatabase.h"
 

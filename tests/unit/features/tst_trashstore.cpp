@@ -1,6 +1,6 @@
-#include "features/content/contentstore.h"
-#include "features/content/dashboardsstore.h"
-#include "features/content/trashstore.h"
+#include "features/dashboards/content/contentstore.h"
+#include "features/dashboards/content/dashboardsstore.h"
+#include "features/dashboards/content/trashstore.h"
 #include "identityfixture.h"
 #include "support/testdatabase.h"
 
@@ -26,7 +26,7 @@ class tst_TrashStore : public QObject
 private Q_SLOTS:
     void initTestCase_data() { TestDatabase::addRows(); }
 
-    void purge_deletesWhatWasKeptOnceTheDeletionHasExpired()
+    void purge_deletesRetainedDataOnceTheDeletionHasExpired()
     {
         TEST_DATABASE(database);
         const IdentityFixture fixture(database);
@@ -34,7 +34,8 @@ private Q_SLOTS:
         addDeleted(database, fixture.orgId, u"recent"_s);
         TrashStore trash(database);
         QCOMPARE(trash.purge(10).value(), 0);
-        QVERIFY(database->execute(u"UPDATE content_change SET updated_at = DBNOW - ? WHERE uid = 'old'"_s, {TrashStore::keptFor + 60'000}));
+        QVERIFY(
+            database->execute(u"UPDATE content_change SET updated_at = DBNOW - ? WHERE uid = 'old'"_s, {TrashStore::retention + 60'000}));
         QVERIFY(ChangeLogStore(database).prune(10));
         QCOMPARE(trash.purge(10).value(), 1);
         for (const QString &table : {u"star"_s, u"dashboard_version"_s, u"trash_item"_s})
@@ -42,7 +43,7 @@ private Q_SLOTS:
         QCOMPARE(trash.list(fixture.orgId, {}).value().at(0).uid, u"recent"_s);
     }
 
-    void restore_ofWhatTheEarlierReleaseDeleted_bringsTheNewestVersionOnce()
+    void restore_ofADeletionByTheEarlierRelease_restoresTheNewestVersionOnce()
     {
         TEST_DATABASE(database);
         const IdentityFixture fixture(database);

@@ -1,6 +1,6 @@
-#include "features/people/lastseen.h"
-#include "features/sessions/sessionsstore.h"
-#include "features/users/usersservice.h"
+#include "features/identity/people/lastseen.h"
+#include "features/identity/sessions/sessionsstore.h"
+#include "features/identity/users/usersservice.h"
 #include "identityfixture.h"
 #include "support/testdatabase.h"
 

@@ -1,4 +1,4 @@
-#include "features/sessions/verifiedpasswords.h"
+#include "features/identity/sessions/verifiedpasswords.h"
 
 #include "identityfixture.h"
 

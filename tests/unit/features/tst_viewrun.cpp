@@ -1,4 +1,4 @@
-#include "features/panels/panelsservice.h"
+#include "features/views/panels/panelsservice.h"
 #include "platform/work/executor.h"
 
 #include "support/jsontext.h"
@@ -32,7 +32,10 @@ public:
             answer(asked.size() - 1);
         return asked.back().promise->future();
     }
-    QFuture<Result<std::string>> checkHealth(const DataSourceSettings &) override { return readyFuture(Result<std::string>("ok")); }
+    QFuture<Result<UserText>> checkHealth(const DataSourceSettings &) override
+    {
+        return readyFuture(Result<UserText>(QStringLiteral("ok")));
+    }
     QFuture<VariableAnswer> variableValues(const DataSourceSettings &, std::string query, TimeRange) override
     {
         ++variableQuestions;
@@ -249,7 +252,7 @@ private Q_SLOTS:
         const auto lines = stage.lines(*stream);
         QCOMPARE(kinds(lines), std::string("dashboard panel3 panel4 panel1 panel2 end "));
         QCOMPARE(lines[1].root()["view"]["state"].string(), "unsupported");
-        QCOMPARE(lines[1].root()["view"]["error"]["message"].string(), "Data sources of type postgres cannot be asked by this version.");
+        QCOMPARE(lines[1].root()["view"]["error"]["message"].string(), "This version cannot query data sources of type postgres.");
         QCOMPARE(lines[2].root()["view"]["error"]["message"].string(), "Data source not found: gone");
         QCOMPARE(lines[3].root()["view"]["error"]["message"].string(), "connection refused");
         QCOMPARE(lines[4].root()["view"]["state"].string(), "done");

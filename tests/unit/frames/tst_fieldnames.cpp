@@ -34,7 +34,7 @@ using Names = std::vector<std::vector<std::string>>;
 
 bool isMatched(const std::string &matcher, const Frame &frame, std::size_t index)
 {
-    std::string error;
+    UserText error;
     const auto document = JsonDocument::parse(matcher);
     return FieldMatcher::read(document->root(), error)->matches(frame, index, fieldDisplayNames(frame)[index]);
 }
@@ -102,7 +102,7 @@ private Q_SLOTS:
 
     void read_knowsNoOtherMatchers()
     {
-        std::string error;
+        UserText error;
         const auto document = JsonDocument::parse("{\"id\":\"byMood\",\"options\":\"good\"}");
         QVERIFY(!FieldMatcher::read(document->root(), error));
     }

@@ -223,7 +223,7 @@ private Q_SLOTS:
         QCOMPARE(described(input), before); // a stage never changes its input
         QCOMPARE(notices.size(), vector["notices"].size());
         for (std::size_t i = 0; i < notices.size(); ++i)
-            QCOMPARE(notices[i].text, std::string(vector["notices"].elements()[i].string()));
+            QCOMPARE(notices[i].text.toStdString(), std::string(vector["notices"].elements()[i].string()));
     }
 
     void transformed_replacesVariables()
@@ -248,7 +248,7 @@ private Q_SLOTS:
         const Frames result = ran(frames, R"([{"id":"joinByField","options":{}}])", notices);
         QCOMPARE(result.size(), frames.size());
         QCOMPARE(notices.size(), std::size_t(1));
-        QVERIFY(notices[0].text.find("at most 1000000 cells") != std::string::npos);
+        QVERIFY(notices[0].text.toStdString().find("the limit is 1000000 cells") != std::string::npos);
     }
 
     void joinByField_leavesASingleFrameAsItIs()

@@ -1,4 +1,4 @@
-#include "features/frontend/webfiles.h"
+#include "features/api/frontend/webfiles.h"
 
 #include <QTest>
 

@@ -1,4 +1,4 @@
-#include "features/frontend/webpagesroutes.h"
+#include "features/api/frontend/webpagesroutes.h"
 
 #include <QTest>
 

@@ -1,4 +1,4 @@
-#include "features/health/healthroutes.h"
+#include "features/operations/health/healthroutes.h"
 
 #include "base/json.h"
 

@@ -1,6 +1,6 @@
-#include "features/health/fieldmetrics.h"
-#include "features/health/openmetrics.h"
-#include "features/health/processmetrics.h"
+#include "features/operations/health/fieldmetrics.h"
+#include "features/operations/health/openmetrics.h"
+#include "features/operations/health/processmetrics.h"
 
 #include <prometheus/counter.h>
 #include <prometheus/histogram.h>

@@ -28,7 +28,8 @@ public:
             found.principal.sessionId = SessionId{7};
             found.setCookies.emplace_back("session=ada2; HttpOnly");
         } else if (const std::string_view said = request.header("authorization"); said == "Away" || said == "Remembered") {
-            found.error = Error{ErrorCode::Unavailable, QStringLiteral("The database does not answer"), QStringLiteral("database.unavailable"), {}};
+            found.error =
+                Error{ErrorCode::Unavailable, QStringLiteral("The database is not responding"), QStringLiteral("database.unavailable"), {}};
             if (said == "Remembered") {
                 found.principal.kind = Principal::Kind::User;
                 found.principal.staleFor = std::chrono::milliseconds(4'200);
@@ -46,7 +47,7 @@ public:
     [[nodiscard]] Result<bool> hasAction(const Principal &, std::string_view action) override
     {
         if (action == "rights:unknown")
-            return fail(ErrorCode::Unavailable, QStringLiteral("The database does not answer"));
+            return fail(ErrorCode::Unavailable, QStringLiteral("The database is not responding"));
         return action == "teams:read";
     }
     [[nodiscard]] Result<void> requireRoom(const Principal &, std::string_view target) override

@@ -13,7 +13,7 @@ class tst_Continuation : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void step_runsWhenTheResultIsThere()
+    void step_runsWhenTheResultIsReady()
     {
         QPromise<int> promise;
         promise.start();
@@ -29,7 +29,7 @@ private Q_SLOTS:
     {
         QFutureInterface<int> state(QFutureInterfaceBase::Running);
         state.reportResult(1);
-        state.QFutureInterfaceBase::reportFinished(); // the first half of finishing, after which its thread may be put aside
+        state.QFutureInterfaceBase::reportFinished(); // the first half of finishing, after which the thread may be preempted
         int runs = 0;
         const QFuture<int> next = whenFinished(state.future(), [&](int number) { return runs += number; });
         state.reportFinished();
@@ -58,7 +58,7 @@ private Q_SLOTS:
         QCOMPARE(runs.load(), promises.size());
     }
 
-    void brokenPromise_cancelsWhatFollowsAndFreesIt()
+    void brokenPromise_cancelsAndFreesLaterSteps()
     {
         auto promise = std::make_unique<QPromise<int>>();
         const auto runs = std::make_shared<int>(0);
@@ -69,7 +69,7 @@ private Q_SLOTS:
         QCOMPARE(runs.use_count(), 1);
     }
 
-    void exception_cancelsWhatFollows()
+    void exception_cancelsLaterSteps()
     {
         QTest::ignoreMessage(QtCriticalMsg, "a continuation failed exception a mistake");
         const auto next = whenFinished(QtFuture::makeReadyFuture(1), [](int) -> int { throw std::runtime_error("a mistake"); });

@@ -314,7 +314,7 @@ private Q_SLOTS:
             clients.back()->send("GET /healthz HTTP/1.1\r\nHost: x\r\n\r\n");
             QCOMPARE(clients.back()->read().status, 200);
         }
-        QTest::ignoreMessage(QtWarningMsg, QRegularExpression(QStringLiteral("127.0.0.1: an address may hold 3, .*trusted_proxies")));
+        QTest::ignoreMessage(QtWarningMsg, QRegularExpression(QStringLiteral("127.0.0.1: the limit per address is 3, .*trusted_proxies")));
         RawClient fourth(fixture.port());
         fourth.send("GET /healthz HTTP/1.1\r\nHost: x\r\n\r\n");
         QCOMPARE(fourth.read().status, 0);

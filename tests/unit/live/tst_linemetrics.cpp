@@ -1,4 +1,4 @@
-#include "features/live/linemetrics.h"
+#include "features/operations/live/linemetrics.h"
 
 #include <QTest>
 

@@ -1,4 +1,4 @@
-#include "features/live/livechannel.h"
+#include "features/operations/live/livechannel.h"
 
 #include <QTest>
 

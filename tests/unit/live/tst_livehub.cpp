@@ -1,5 +1,5 @@
-#include "features/live/liveclient.h"
-#include "features/live/livehub.h"
+#include "features/operations/live/liveclient.h"
+#include "features/operations/live/livehub.h"
 #include "support/testclock.h"
 
 #include <QTest>

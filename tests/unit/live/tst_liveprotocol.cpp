@@ -1,4 +1,4 @@
-#include "features/live/liveprotocol.h"
+#include "features/operations/live/liveprotocol.h"
 
 #include <QTest>
 

@@ -288,7 +288,7 @@ private Q_SLOTS:
         request.body = "secret";
         std::atomic<bool> hasArrived = false;
         request.gate = std::make_shared<BodyGate>([&] { hasArrived = true; });
-        request.gate->refuse();
+        request.gate->reject();
         QVERIFY(!egress.send(request).result());
         QVERIFY(upstream.seen().empty());
     }

@@ -12,7 +12,7 @@ class tst_OutboundProxy : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    /// The rules are those of golang.org/x/net/http/httpproxy.
+    /// The rules follow golang.org/x/net/http/httpproxy.
     void urlFor_followsNoProxy_data()
     {
         QTest::addColumn<QByteArray>("exceptions");
@@ -57,14 +57,14 @@ private Q_SLOTS:
                  u"HTTP_PROXY=[REDACTED]@proxy.test HTTPS_PROXY= NO_PROXY="_s);
     }
 
-    void send_checksTheTargetBeforeItAsksTheProxy()
+    void send_checksTheTargetBeforeItContactsTheProxy()
     {
         FakeUpstream proxy, ourselves;
         Egress egress({.ownPorts = {ourselves.port()}});
         const OutboundProxy forAll{.forHttp = proxy.url(), .exceptsLoopback = false};
         for (const std::string host : {"127.0.0.1", "127.1", "localhost", "[::ffff:127.0.0.1]"}) {
-            const auto answer = egress.send({.url = "http://" + host + ':' + std::to_string(ourselves.port()), .proxy = forAll}).result();
-            QVERIFY2(!answer && answer.error().reason.isEmpty(), host.c_str());
+            const auto response = egress.send({.url = "http://" + host + ':' + std::to_string(ourselves.port()), .proxy = forAll}).result();
+            QVERIFY2(!response && response.error().reason.isEmpty(), host.c_str());
         }
         QCOMPARE(proxy.connections(), 0);
         QVERIFY(egress.send({.url = "http://localhost:8080/x", .proxy = forAll}).result());
@@ -75,9 +75,9 @@ private Q_SLOTS:
     {
         FakeUpstream ourselves, target;
         Egress egress({.ownPorts = {ourselves.port()}});
-        const auto answer =
+        const auto response =
             egress.send({.url = target.url(), .proxy = OutboundProxy{.forHttp = ourselves.url(), .exceptsLoopback = false}}).result();
-        QVERIFY(!answer && answer.error().reason.isEmpty());
+        QVERIFY(!response && response.error().reason.isEmpty());
         QCOMPARE(ourselves.connections() + target.connections(), 0);
     }
 };

@@ -203,7 +203,7 @@ private Q_SLOTS:
         QCOMPARE(findings[0].id(), u"setting-differs:root_url"_s);
         QCOMPARE(findings[0].since, 42);
         QCOMPARE(findings[1].since, 0);
-        QCOMPARE(healthOf(state, findings).text, u"All nodes are ready, but something needs attention."_s);
+        QCOMPARE(healthOf(state, findings).text, u"All nodes are ready, but there are warnings."_s);
     }
 
     void health_isDownWithoutAReadyNode()

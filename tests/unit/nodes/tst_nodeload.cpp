@@ -1,4 +1,4 @@
-#include "features/nodes/nodeload.h"
+#include "features/operations/nodes/nodeload.h"
 
 #include "base/json.h"
 

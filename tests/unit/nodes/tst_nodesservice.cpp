@@ -1,4 +1,4 @@
-#include "features/nodes/nodesjson.h"
+#include "features/operations/nodes/nodesjson.h"
 
 #include "api/describedjson.h"
 #include "base/json.h"

@@ -1,6 +1,6 @@
 #include "runtime/periodicjobs.h"
 
-#include "features/sessions/sessionnoticesstore.h"
+#include "features/identity/sessions/sessionnoticesstore.h"
 #include "support/testdatabase.h"
 
 #include <QTemporaryDir>

@@ -113,7 +113,7 @@ private Q_SLOTS:
         const auto model = upgradeDashboard(jsonText("{'panels':[{'id':1,'type':'stat','title':'T','repeat':'h'}]}"));
         const Layout layout = layOut(**model, repeats({{"h", 250}}));
         QCOMPARE(layout.instances.size(), 100u);
-        QCOMPARE(layout.notices, std::vector<std::string>{"Panel \"T\" repeats for 250 values; the first 100 are shown"});
+        QCOMPARE(layout.notices, UserTextList{QStringLiteral("Panel \"T\" repeats for 250 values; the first 100 are shown")});
     }
 
     void rowRepeat_clonesItsPanels()

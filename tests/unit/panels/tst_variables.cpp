@@ -244,7 +244,7 @@ private Q_SLOTS:
         QVERIFY(!resolver.isDone());
         resolver.answer(questions[0].index, Strings{"p"});
         QVERIFY(resolver.advance().empty() && resolver.isDone());
-        QCOMPARE(resolver.variables()[3].error, std::string("no connection"));
+        QCOMPARE(resolver.variables()[3].error.toStdString(), std::string("no connection"));
         QVERIFY(resolver.variables()[3].state == ResolvedVariable::State::Failed);
     }
 
@@ -272,8 +272,8 @@ private Q_SLOTS:
     {
         VariableResolver resolver(dashboard("{'name':'a','type':'hologram'},{'name':'b','type':'query','query':'x','datasource':{'uid':'gone'}},{'name':'f','type':'adhoc'}"), context());
         QVERIFY(resolver.advance().empty());
-        QCOMPARE(resolver.variables()[0].error, std::string("Variables of type hologram are not supported"));
-        QCOMPARE(resolver.variables()[1].error, std::string("Data source not found: gone"));
+        QCOMPARE(resolver.variables()[0].error.toStdString(), std::string("Variables of type hologram are not supported"));
+        QCOMPARE(resolver.variables()[1].error.toStdString(), std::string("Data source not found: gone"));
         QCOMPARE(scoped(resolver, "[$f]"), std::string("[]"));
     }
 
@@ -308,7 +308,7 @@ private Q_SLOTS:
             resolver.answer(question.index, Strings{"p1"});
         QCOMPARE(resolver.scope().find("x")->trusted, trusted);
         if (variable.contains("datasource"))
-            QVERIFY(resolver.variables()[1].error.find("variable t") != std::string::npos);
+            QVERIFY(resolver.variables()[1].error.toStdString().find("variable t") != std::string::npos);
     }
 
     void typedValue_ofAListIsNoRegularExpression()

@@ -125,11 +125,11 @@ private Q_SLOTS:
               "{'type':'canvas','options':{'root':{'elements':[{'type':'text','background':{'color':{'field':'gone'}}}]}}}"}) {
             const PanelView view = shown(panel, {frameOf({twoTimes(), field("lat", numbers({1, 2})), field("lon", numbers({3, 4}))})});
             QVERIFY2(view.notices.size() == 1, panel);
-            QCOMPARE(view.notices[0].text, std::string("An option is ignored: no field is named \"gone\"."));
+            QCOMPARE(view.notices[0].text.toStdString(), std::string("An option is ignored: no field is named \"gone\"."));
         }
     }
 
-    void nodeGraph_ofEdgesSumsWhatComesIn()
+    void nodeGraph_ofEdgesSumsIncomingValues()
     {
         const auto body = shownAs<view::GraphBody>(
             "{'type':'nodeGraph'}", {frameOf({field("source", Column::strings({"a", "b"})), field("target", Column::strings({"c", "c"})),
@@ -139,7 +139,7 @@ private Q_SLOTS:
         QVERIFY(body.nodes.at(0).stats.empty());
     }
 
-    void logs_leaveOutRepeatedLines()
+    void logs_omitRepeatedLines()
     {
         const Frame lines =
             frameOf({field("Line", Column::strings({"2020-01-02T03:04:05.6Z a 1", "2021-01-02T03:04:05.7+01:00 a 1",

@@ -140,7 +140,7 @@ private Q_SLOTS:
         const PanelView view = PanelFixture(R"({"type":"stat",)" + fields.toStdString() + "}").view({series("a", {1})});
         QCOMPARE(view.count, std::size_t(1));
         QCOMPARE(view.notices.size(), std::size_t(1));
-        QVERIFY2(view.notices[0].text.find(notice.toStdString()) != std::string::npos, view.notices[0].text.c_str());
+        QVERIFY2(view.notices[0].text.toStdString().find(notice.toStdString()) != std::string::npos, qPrintable(view.notices[0].text));
     }
 
     void histogram_counts()

@@ -64,7 +64,7 @@ private Q_SLOTS:
     {
         const PanelFixture panel(R"({"type":"stat","options":{"reduceOptions":{"values":true}}})");
         const PanelView view = panel.view({series("a", std::vector<double>(30, 1))});
-        QCOMPARE(view.notices, (std::vector<Notice>{{"warning", "The first 25 of 30 values are shown."}}));
+        QCOMPARE(view.notices, (std::vector<Notice>{{"warning", QStringLiteral("The first 25 of 30 values are shown.")}}));
     }
 
     void stat_hasASparkWhereItsOptionsSayNothing()

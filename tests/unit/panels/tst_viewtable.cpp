@@ -123,7 +123,7 @@ private Q_SLOTS:
         for (const auto &[type, first] : {std::pair{"barchart", words}, {"timeseries", series("a", {1, 2})}}) {
             const PanelView view = PanelFixture(std::string(R"({"type":")") + type + "\"}").view({first, words});
             QCOMPARE(view.notices.size(), std::size_t(1));
-            QVERIFY(view.notices[0].text.starts_with("This visualization shows 1 of 2 frames."));
+            QVERIFY(view.notices[0].text.toStdString().starts_with("This visualization shows 1 of 2 frames."));
         }
     }
 
@@ -188,7 +188,7 @@ private Q_SLOTS:
     {
         const PanelView view = PanelFixture(R"({"type":"sankey-panel"})").view({table()});
         QCOMPARE(view.state, view::PanelState::Unsupported);
-        QVERIFY(view.error->message.find("sankey-panel") != std::string::npos);
+        QVERIFY(view.error->message.toStdString().find("sankey-panel") != std::string::npos);
         QCOMPARE(bodyOf(view).rows.size(), std::size_t(3));
     }
 
@@ -198,7 +198,7 @@ private Q_SLOTS:
         panel.panel.type.clear();
         const PanelView view = panel.view({});
         QCOMPARE(view.state, view::PanelState::Unsupported);
-        QVERIFY(view.error->message.find("library panel") != std::string::npos);
+        QVERIFY(view.error->message.toStdString().find("library panel") != std::string::npos);
     }
 };
 

@@ -106,7 +106,7 @@ private Q_SLOTS:
         const PanelView view = PanelFixture("{}").view({frame});
         QVERIFY(same(bodyOf(view).series[0].values, {1, none, none}));
         QCOMPARE(view.notices.size(), std::size_t(1));
-        QVERIFY(view.notices[0].text.starts_with("2 values"));
+        QVERIFY(view.notices[0].text.toStdString().starts_with("2 values"));
     }
 
     void build_keepsPeaksWhenItReduces()
@@ -254,7 +254,7 @@ private Q_SLOTS:
             frames.push_back(series("s" + std::to_string(i), {1}));
         const PanelView view = PanelFixture("{}").view(frames);
         QCOMPARE(*view.count, std::size_t(2'000));
-        QVERIFY(view.notices[0].text.find("2100") != std::string::npos);
+        QVERIFY(view.notices[0].text.toStdString().find("2100") != std::string::npos);
     }
 
     void overrides_knowSeriesByTheNamesThatThePanelShows()

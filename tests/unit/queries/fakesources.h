@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/queries/queryservice.h"
+#include "features/datasources/queries/queryservice.h"
 
 #include <deque>
 

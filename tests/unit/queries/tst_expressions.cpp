@@ -1,4 +1,4 @@
-#include "features/queries/expressions/expressionengine.h"
+#include "features/datasources/queries/expressions/expressionengine.h"
 
 #include <QTest>
 
@@ -173,7 +173,8 @@ private Q_SLOTS:
         const auto many = evaluateExpressions(steps, data({seriesOf({1})}), {});
         MemoryBudget::setLimits({});
         QVERIFY(!few.at("10").error);
-        QCOMPARE(many.at("29").error->detail, u"More than 4 MiB of memory are needed ([memory] request_limit_mb): use less data"_s);
+        QCOMPARE(many.at("29").error->detail,
+                 u"The request needs more than 4 MiB of memory ([memory] request_limit_mb): query less data"_s);
     }
 
     void circles_areErrorsOnAllOfThem()
@@ -201,7 +202,7 @@ private Q_SLOTS:
         Frame texts;
         texts.fields = {{.name = "host", .labels = {}, .values = Column::strings({"a"}), .config = {}}};
         const auto results = evaluateExpressions({expression("B", "{'type':'math','expression':'$A'}")}, data({texts}), {});
-        QVERIFY2(results.at("B").error->detail.contains(u"query A has no number column"_s), qPrintable(results.at("B").error->detail));
+        QVERIFY2(results.at("B").error->detail.contains(u"query A has no numeric column"_s), qPrintable(results.at("B").error->detail));
     }
 
     void classic_data()

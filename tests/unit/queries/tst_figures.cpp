@@ -1,4 +1,4 @@
-#include "features/selfmetrics/figurecollector.h"
+#include "features/operations/selfmetrics/figurecollector.h"
 
 #include <QTest>
 

@@ -1,4 +1,4 @@
-#include "features/queries/graphite/graphiteanswer.h"
+#include "features/datasources/queries/graphite/graphiteresponse.h"
 #include "support/jsontext.h"
 
 #include <QTest>
@@ -7,7 +7,7 @@ using namespace mdash;
 
 namespace {
 
-/// The label `name` of two series that Graphite calls web and db, and tags with @p first and @p second.
+/// The `name` labels of two series that Graphite calls web and db, and tags with @p first and @p second.
 std::string graphiteLabelsOf(const std::string &first, const std::string &second, const DataQuery &query)
 {
     EgressResponse response;

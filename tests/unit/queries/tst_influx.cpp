@@ -1,6 +1,6 @@
-#include "features/queries/influx/influxanswer.h"
-#include "features/queries/influx/influxbackend.h"
-#include "features/queries/influx/influxbuilder.h"
+#include "features/datasources/queries/influx/influxanswer.h"
+#include "features/datasources/queries/influx/influxbackend.h"
+#include "features/datasources/queries/influx/influxbuilder.h"
 #include "support/fakeupstream.h"
 #include "support/jsontext.h"
 
@@ -319,7 +319,7 @@ private Q_SLOTS:
         f.upstream.answer("/api/v2/query", fluxCsvOf(u"name id"_s, {u"telegraf,0a1"_s}));
         QCOMPARE(values("buckets()"), std::vector<std::string>{"telegraf"});
         f.upstream.answer("/query", jsonText("{'results':[{'series':[{'name':'measurements','columns':['name'],'values':[['cpu'],['mem']]}]}]}"));
-        QCOMPARE(*f.backend.checkHealth(f.source).result(), std::string("datasource is working. 2 measurements found"));
+        QCOMPARE(f.backend.checkHealth(f.source).result()->toStdString(), std::string("datasource is working. 2 measurements found"));
     }
 };
 

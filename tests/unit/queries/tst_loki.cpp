@@ -1,5 +1,5 @@
-#include "features/queries/loki/lokianswer.h"
-#include "features/queries/loki/lokibackend.h"
+#include "features/datasources/queries/loki/lokianswer.h"
+#include "features/datasources/queries/loki/lokibackend.h"
 #include "support/fakeupstream.h"
 #include "support/jsontext.h"
 
@@ -127,7 +127,7 @@ private Q_SLOTS:
         QVERIFY(f.upstream.last().query.find("query=%7Bx%3D%22y%22%7D") != std::string::npos);
         QCOMPARE(values("{'type':1,'label':'job','stream':''}"), (std::vector<std::string>{"a", "b"}));
         QCOMPARE(values("query_result(x)"), std::vector<std::string>{"failed"});
-        QCOMPARE(*f.backend.checkHealth(f.source).result(), std::string("Data source successfully connected."));
+        QCOMPARE(f.backend.checkHealth(f.source).result()->toStdString(), std::string("Data source successfully connected."));
     }
 };
 

@@ -1,5 +1,5 @@
-#include "features/queries/prometheus/promframes.h"
-#include "features/queries/prometheus/promvariable.h"
+#include "features/datasources/queries/prometheus/promframes.h"
+#include "features/datasources/queries/prometheus/promvariable.h"
 #include "frames/fieldnames.h"
 
 #include <QTest>
@@ -135,7 +135,7 @@ private Q_SLOTS:
     void readPromTarget_namesAMinStepThatIsNoDuration()
     {
         const Frames frames = promFrames(matrix({}), *readPromTarget(queryOf("{'expr':'up','interval':'$gone'}"), {}));
-        QVERIFY(frames.at(0).meta.notices.at(0).text.starts_with("Min step (interval) \"$gone\" is not applied"));
+        QVERIFY(frames.at(0).meta.notices.at(0).text.toStdString().starts_with("Min step (interval) \"$gone\" is ignored"));
     }
 
     void readPromTarget_withoutAnIntervalKeepsToTheSources()
@@ -184,7 +184,7 @@ private Q_SLOTS:
         QCOMPARE(answer->series[0].values[4], 2.5e-7);
         QVERIFY(std::isnan(answer->series[0].values[1]));
         QVERIFY(std::isinf(answer->series[0].values[2]) && answer->series[0].values[3] < 0);
-        QCOMPARE(answer->notices, (std::vector<Notice>{{"warning", "partial answer"}, {"info", "slow"}}));
+        QCOMPARE(answer->notices, (std::vector<Notice>{{"warning", QStringLiteral("partial answer")}, {"info", QStringLiteral("slow")}}));
     }
 
     void parsePromAnswer_otherTypes()
@@ -234,18 +234,22 @@ private Q_SLOTS:
         row("parse error", "{'status':'error','errorType':'bad_data','error':'parse error near x'}", 400, ErrorCode::InvalidInput, "bad_data: parse error near x");
         row("timeout", "{'status':'error','errorType':'timeout','error':'too long'}", 503, ErrorCode::Timeout, "timeout: too long");
         row("internal", "{'status':'error','errorType':'internal','error':'oops'}", 500, ErrorCode::BadGateway, "internal: oops");
-        row("sign-in", "unauthorised", 401, ErrorCode::BadGateway, "refused our credentials (HTTP status 401)");
-        row("page", "<html>", 200, ErrorCode::BadGateway, "not that of a Prometheus API");
+        row("sign-in", "unauthorised", 401, ErrorCode::BadGateway, "rejected the credentials (HTTP status 401)");
+        row("page", "<html>", 200, ErrorCode::BadGateway, "not return a valid Prometheus API response");
         row("not found", "404 page not found\n", 404, ErrorCode::BadGateway, "HTTP status 404: 404 page not found");
-        row("proxy's page", "<html>Bad gateway", 502, ErrorCode::BadGateway, "The data source answered HTTP status 502");
-        row("redirect", "<a href='/login'>Found</a>", 302, ErrorCode::BadGateway, "redirects to another address (HTTP status 302)");
-        row("error without words", "{'status':'error','errorType':null,'error':null}", 500, ErrorCode::BadGateway, "answered HTTP status 500");
+        row("proxy's page", "<html>Bad gateway", 502, ErrorCode::BadGateway, "The data source returned HTTP status 502");
+        row("redirect", "<a href='/login'>Found</a>", 302, ErrorCode::BadGateway, "redirects to another URL (HTTP status 302)");
+        row("error without words", "{'status':'error','errorType':null,'error':null}", 500, ErrorCode::BadGateway,
+            "returned HTTP status 500");
         row("error without a type", "{'status':'error','error':'no such tenant'}", 500, ErrorCode::BadGateway, "no such tenant");
-        row("empty", "", 200, ErrorCode::BadGateway, "not that of a Prometheus API");
-        row("broken off", "{'status':'success','data':{'resultType':'matrix','result':[{'metric':{'a':'b'},'values':[[1,'2'],[3", 200, ErrorCode::BadGateway, "not that of");
-        row("wrong types", "{'status':'success','data':{'resultType':'matrix','result':[{'metric':{'a':5}}]}}", 200, ErrorCode::BadGateway, "not that of");
-        row("short pair", "{'status':'success','data':{'resultType':'matrix','result':[{'metric':{},'values':[[1]]}]}}", 200, ErrorCode::BadGateway, "not that of");
-        row("deep", "[[[[[[[[[[[[", 200, ErrorCode::BadGateway, "not that of");
+        row("empty", "", 200, ErrorCode::BadGateway, "not return a valid Prometheus API response");
+        row("broken off", "{'status':'success','data':{'resultType':'matrix','result':[{'metric':{'a':'b'},'values':[[1,'2'],[3", 200,
+            ErrorCode::BadGateway, "did not return a valid");
+        row("wrong types", "{'status':'success','data':{'resultType':'matrix','result':[{'metric':{'a':5}}]}}", 200, ErrorCode::BadGateway,
+            "did not return a valid");
+        row("short pair", "{'status':'success','data':{'resultType':'matrix','result':[{'metric':{},'values':[[1]]}]}}", 200,
+            ErrorCode::BadGateway, "did not return a valid");
+        row("deep", "[[[[[[[[[[[[", 200, ErrorCode::BadGateway, "did not return a valid");
     }
     void parsePromAnswer_errors()
     {
@@ -275,7 +279,7 @@ private Q_SLOTS:
     void promFrames_matrix()
     {
         auto answer = matrix({series({{"job", "a"}}, {1000, 2000}, {1, 2})});
-        answer.notices = {{"warning", "partial"}};
+        answer.notices = {{"warning", QStringLiteral("partial")}};
         const Frames frames = promFrames(answer, named("{{job}}"));
         QCOMPARE(frames.size(), std::size_t(1));
         QCOMPARE(frames[0].name, std::string("a"));

@@ -1,4 +1,4 @@
-#include "features/queries/prometheus/prometheusbackend.h"
+#include "features/datasources/queries/prometheus/prometheusbackend.h"
 #include "support/fakeupstream.h"
 
 #include <QTest>
@@ -184,7 +184,7 @@ private Q_SLOTS:
         f.upstream.answer("/base/api/v1/query", json("{'status':'success','data':{'resultType':'scalar','result':[1,'2']}}"));
         const auto health = f.backend.checkHealth(f.source).result();
         QVERIFY(health);
-        QCOMPARE(*health, std::string("Successfully queried the Prometheus API."));
+        QCOMPARE(*health, u"Successfully queried the Prometheus API."_s);
         QCOMPARE(f.upstream.last().query, std::string("query=1%2B1"));
         f.upstream.answer("/base/api/v1/query", "<html>");
         QVERIFY(!f.backend.checkHealth(f.source).result());

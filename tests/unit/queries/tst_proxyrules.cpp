@@ -1,5 +1,5 @@
-#include "features/queries/datasourcehttp.h"
-#include "features/queries/proxyrules.h"
+#include "features/datasources/queries/datasourcehttp.h"
+#include "features/datasources/queries/proxyrules.h"
 #include "support/jsontext.h"
 
 #include <QTest>

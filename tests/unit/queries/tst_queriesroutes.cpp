@@ -1,9 +1,9 @@
 #include "fakesources.h"
-#include "features/queries/datasourceproxyroutes.h"
-#include "features/queries/prometheus/prometheusbackend.h"
-#include "features/queries/proxyrules.h"
-#include "features/queries/queriesroutes.h"
-#include "features/queries/testdata/testdatabackend.h"
+#include "features/datasources/queries/datasourceproxyroutes.h"
+#include "features/datasources/queries/prometheus/prometheusbackend.h"
+#include "features/datasources/queries/proxyrules.h"
+#include "features/datasources/queries/queriesroutes.h"
+#include "features/datasources/queries/testdata/testdatabackend.h"
 #include "platform/work/bodystream.h"
 #include "support/fakeupstream.h"
 #include "support/jsontext.h"
@@ -30,7 +30,10 @@ class EchoBackend final : public DataSourceBackend
 {
 public:
     QFuture<QueryResults> query(const DataSourceSettings &, std::vector<DataQuery>) override { return readyFuture(QueryResults()); }
-    QFuture<Result<std::string>> checkHealth(const DataSourceSettings &) override { return readyFuture(Result<std::string>("ok")); }
+    QFuture<Result<UserText>> checkHealth(const DataSourceSettings &) override
+    {
+        return readyFuture(Result<UserText>(QStringLiteral("ok")));
+    }
     QFuture<Result<std::vector<std::string>>> variableValues(const DataSourceSettings &, std::string query, TimeRange range) override
     {
         const auto seconds = [](TimePoint time) { return std::to_string(time.time_since_epoch().count() / 1000); };
@@ -199,7 +202,8 @@ private Q_SLOTS:
     {
         Fixture f;
         const auto ok = f.call(Method::Get, "/api/datasources/uid/test/health");
-        QCOMPARE(text(ok), jsonText("{'status':'OK','message':'Data source is working'}"));
+        QCOMPARE(text(ok), jsonText("{'status':'OK','message':'Data source is working',"
+                                    "'messageTranslation':{'id':'datasources.healthy','args':[]}}"));
         const auto dead = f.call(Method::Get, "/api/datasources/uid/dead/health");
         QCOMPARE(dead->status, 400);
         QVERIFY(text(dead).find("\"status\":\"ERROR\"") != std::string::npos);

@@ -1,6 +1,6 @@
-#include "features/queries/expressions/classicconditions.h"
-#include "features/queries/expressions/querymath.h"
-#include "features/queries/expressions/reduction.h"
+#include "features/datasources/queries/expressions/classicconditions.h"
+#include "features/datasources/queries/expressions/querymath.h"
+#include "features/datasources/queries/expressions/reduction.h"
 
 #include <QTest>
 
@@ -226,7 +226,7 @@ private Q_SLOTS:
         const auto result = math("$B + $A", {{"A", hosts}, {"B", racks}});
         QCOMPARE(result->values.size(), std::size_t(10'000));
         QVERIFY(result->values[7] == MathValue(Number{{{"host", "7"}, {"rack", "3"}}, 8}));
-        QVERIFY(result->notices.at(0).text.starts_with("5000 series were dropped"));
+        QVERIFY(result->notices.at(0).text.toStdString().starts_with("5000 series were dropped"));
     }
 
     void math_boundsCombinations()
@@ -296,7 +296,7 @@ private Q_SLOTS:
     {
         const auto result = reduce(set({Number{{}, 3}}), "A", {.reducer = "sum"});
         QVERIFY(result.values == std::vector<MathValue>{Number({}, 3)});
-        QVERIFY(result.notices.at(0).text.starts_with("Reduce operation is not needed. Input query or expression A"));
+        QVERIFY(result.notices.at(0).text.toStdString().starts_with("Reduce operation is not needed. Input query or expression A"));
     }
 
     void reduce_appliesItsModeToNumbers()

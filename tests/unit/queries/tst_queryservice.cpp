@@ -1,5 +1,5 @@
 #include "fakesources.h"
-#include "features/queries/testdata/testdatabackend.h"
+#include "features/datasources/queries/testdata/testdatabackend.h"
 
 #include <QTest>
 
@@ -19,7 +19,10 @@ public:
         promise.start();
         return promise.future();
     }
-    QFuture<Result<std::string>> checkHealth(const DataSourceSettings &) override { return readyFuture(Result<std::string>("fine")); }
+    QFuture<Result<UserText>> checkHealth(const DataSourceSettings &) override
+    {
+        return readyFuture(Result<UserText>(QStringLiteral("fine")));
+    }
     QFuture<Result<std::vector<std::string>>> variableValues(const DataSourceSettings &, std::string query, TimeRange) override
     {
         return readyFuture(Result<std::vector<std::string>>(std::vector{query}));
@@ -139,7 +142,7 @@ private Q_SLOTS:
         Fixture f;
         QCOMPARE(*f.service.variableValues(OrgId{1}, {{}, "held"}, "x", {}).result(), std::vector<std::string>{"x"});
         QCOMPARE(f.service.variableValues(OrgId{1}, {{}, "gone"}, "x", {}).result().error().code, ErrorCode::NotFound);
-        QCOMPARE(*f.service.checkHealth(OrgId{1}, {{}, "held"}).result(), std::string("fine"));
+        QCOMPARE(f.service.checkHealth(OrgId{1}, {{}, "held"}).result()->toStdString(), std::string("fine"));
         QCOMPARE(f.service.checkHealth(OrgId{1}, {{}, "odd"}).result().error().code, ErrorCode::NotImplemented);
     }
 };

@@ -1,4 +1,4 @@
-#include "features/selfmetrics/selfmetricsbackend.h"
+#include "features/operations/selfmetrics/selfmetricsbackend.h"
 #include "support/jsontext.h"
 #include "support/testdatabase.h"
 

@@ -1,6 +1,6 @@
-#include "features/selfmetrics/figures.h"
-#include "features/selfmetrics/selfqueryevaluator.h"
-#include "features/selfmetrics/windowfunctions.h"
+#include "features/operations/selfmetrics/figures.h"
+#include "features/operations/selfmetrics/selfqueryevaluator.h"
+#include "features/operations/selfmetrics/windowfunctions.h"
 
 #include <QTest>
 
@@ -104,16 +104,16 @@ private Q_SLOTS:
         row("", "at character 1: expected a metric");
         row("md_up{", "at character 7: expected a label or }");
         row("md_up{node}", "expected = != =~ or !~");
-        row("md_up{node=a}", "expected a text in quotes");
+        row("md_up{node=a}", "expected a quoted string");
         row("md_up{node=\"a}", "expected the closing quote");
         row("md_up[5m", "expected a duration");
         row("md_up[5 minutes]", "expected a duration");
-        row("rate(md_up)", "expected a selector with a window");
-        row("abs(md_up[5m])", "expected a selector without a window");
-        row("md_up[5m]", "needs a function such as rate");
-        row("histogram_quantile(0.9, x)", "at character 1: expected a function of the self metrics (sum, avg,");
+        row("rate(md_up)", "expected a range vector selector");
+        row("abs(md_up[5m])", "expected an instant vector selector");
+        row("md_up[5m]", "must be wrapped in a function such as rate");
+        row("histogram_quantile(0.9, x)", "at character 1: expected a supported function (sum, avg,");
         row("topk (3, md_up)", ", not \"topk\"");
-        row("md_up offset 5m", "at character 7: expected an operator or the end, not \"offset\"");
+        row("md_up offset 5m", "at character 7: expected an operator or the end of the expression, not \"offset\"");
         row("sum(1)", "needs series");
         row("md_up md_up", "at character 7: expected an operator");
         row("sum by (node (md_up)", "expected , or )");

@@ -1,4 +1,4 @@
-#include "features/queries/sourceloads.h"
+#include "features/datasources/queries/sourceloads.h"
 
 #include <QTest>
 
@@ -10,14 +10,14 @@ class tst_SourceLoads : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void of_hasThePercentileOfOneSourceAndForgets()
+    void of_returnsThePercentileOfOneSourceAndDropsOldSamples()
     {
         SourceLoads loads;
         const SourceLoads::Time begin(1h);
         for (int ms = 1; ms <= 1'000; ++ms)
-            loads.note(OrgId{1}, "a", ms * 1ms, ms % 100 == 0, begin);
-        loads.note(OrgId{1}, "a", 1h, true, begin + 10min);
-        loads.note(OrgId{2}, "a", 0ms, false, begin + 10min);
+            loads.record(OrgId{1}, "a", ms * 1ms, ms % 100 == 0, begin);
+        loads.record(OrgId{1}, "a", 1h, true, begin + 10min);
+        loads.record(OrgId{2}, "a", 0ms, false, begin + 10min);
 
         const SourceLoads::Load load = loads.of(OrgId{1}, "a", begin + 14min);
         QCOMPARE(load.queries, 1'001);

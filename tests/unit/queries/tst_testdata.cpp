@@ -1,7 +1,7 @@
 #include "api/framejson.h"
-#include "features/queries/testdata/csvframe.h"
-#include "features/queries/testdata/scenario.h"
-#include "features/queries/testdata/testdatabackend.h"
+#include "features/datasources/queries/testdata/csvframe.h"
+#include "features/datasources/queries/testdata/scenario.h"
+#include "features/datasources/queries/testdata/testdatabackend.h"
 
 #include <QTest>
 

@@ -1,4 +1,4 @@
-#include "features/sessions/answerdelay.h"
+#include "features/identity/sessions/answerdelay.h"
 
 #include <QTest>
 

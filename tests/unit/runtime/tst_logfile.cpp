@@ -13,10 +13,10 @@ class tst_LogFile : public QObject
     const QDateTime m_noon{QDate(2030, 3, 1), QTime(12, 0)};
 
 private Q_SLOTS:
-    void write_beginsAFileEachDayAndWhenOneIsFull()
+    void write_startsAFileEachDayAndWhenOneIsFull()
     {
         const QTemporaryDir folder;
-        LogFile log({.path = folder.filePath(u"log"_s), .mostBytes = 4, .keptDays = 2});
+        LogFile log({.path = folder.filePath(u"log"_s), .maxBytes = 4, .retentionDays = 2});
         for (const int day : {0, 2, 2, 2, 3})
             QVERIFY(log.write("x\n", m_noon.addDays(day)));
         QCOMPARE(QDir(folder.path()).entryList(QDir::Files).join(u' '), u"log log.2030-03-03.001 log.2030-03-03.002"_s);

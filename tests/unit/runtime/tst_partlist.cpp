@@ -13,43 +13,47 @@ struct Base
     QStringList log;
 };
 
-struct Cellar // of the list below
+struct Storage // belongs to the parent list
 {
-    explicit Cellar(Base &) {}
+    explicit Storage(Base &) {}
     int depth = 3;
 };
 
-struct Floor
+struct Named
 {
-    explicit Floor(Base &base) : log(base.log) { log += u"floor made"_s; }
-    ~Floor() { log += u"floor ended"_s; }
+    QString name;
+};
+
+struct Service : Named
+{
+    explicit Service(Base &base) : Named{u"floor"_s}, log(base.log) { log += u"floor made"_s; }
+    ~Service() { log += u"floor ended"_s; }
     void paint() { log += u"floor painted"_s; }
     static QString material() { return u"wood"_s; }
 
     QStringList &log;
 };
 
-struct Chair
+struct Routes : Named
 {
-    using Needs = Uses<Floor, Cellar>;
-    Chair(Base &base, Needs needs) : floor(needs.get<Floor>()), height(needs.get<Cellar>().depth + 1), log(base.log)
+    using Dependencies = Uses<Service, Storage>;
+    Routes(Base &base, Dependencies deps)
+        : Named{u"chair"_s}, service(deps.get<Service>()), height(deps.get<Storage>().depth + 1), log(base.log)
     {
         log += u"chair made"_s;
     }
-    ~Chair() { log += u"chair ended"_s; }
+    ~Routes() { log += u"chair ended"_s; }
 
-    Floor &floor;
+    Service &service;
     int height;
     QStringList &log;
 };
 
-using Below = PartList<Base, const NoParts, Cellar>;
-using House = PartList<Base, Below, Floor, Chair>;
+using Below = PartList<Base, const NoParts, Storage>;
+using Application = PartList<Base, Below, Service, Routes>;
 
 template<class Part>
 concept IsPainted = requires(Part &part) { part.paint(); };
-template<class Part>
-concept HasMaterial = requires { Part::material(); };
 
 } // namespace
 
@@ -58,38 +62,51 @@ class tst_partlist : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void parts_areMadeInOrderAndEndedInTheReverseOne()
+    void parts_areCreatedInOrderAndDestroyedInReverse()
     {
         Base base;
         {
             Below below(base, noParts);
-            House house(base, below);
+            Application application(base, below);
             QCOMPARE(base.log, QStringList({u"floor made"_s, u"chair made"_s}));
         }
         QCOMPARE(base.log.mid(2), QStringList({u"chair ended"_s, u"floor ended"_s}));
     }
 
-    void needs_areFoundInTheListAndInTheOneBelow()
+    void dependencies_areFoundInTheListAndInItsParent()
     {
         Base base;
         Below below(base, noParts);
-        House house(base, below);
-        QCOMPARE(&house.get<Chair>().floor, &house.get<Floor>());
-        QCOMPARE(house.get<Chair>().height, 4);
+        Application application(base, below);
+        QCOMPARE(&application.get<Routes>().service, &application.get<Service>());
+        QCOMPARE(application.get<Routes>().height, 4);
     }
 
-    void each_asksOnlyWhoOffersIt()
+    void each_callsOnlyPartsThatHaveTheHook()
     {
         Base base;
         Below below(base, noParts);
-        House house(base, below);
+        Application application(base, below);
         base.log.clear();
-        house.each([](IsPainted auto &part) { part.paint(); });
-        house.eachBackwards([](IsPainted auto &part) { part.paint(); });
-        QCOMPARE(base.log, QStringList({u"floor painted"_s, u"floor painted"_s}));
+        application.each([](IsPainted auto &part) { part.paint(); });
+        QCOMPARE(base.log, QStringList(u"floor painted"_s));
+    }
 
+    void all_returnsThePartsInListOrder()
+    {
+        Base base;
+        Below below(base, noParts);
+        Application application(base, below);
+        QStringList names;
+        for (const Named *part : application.all<Named>())
+            names += part->name;
+        QCOMPARE(names, QStringList({u"floor"_s, u"chair"_s}));
+    }
+
+    void eachType_needsNoInstance()
+    {
         QStringList materials;
-        House::eachType([&]<HasMaterial Part>(std::type_identity<Part>) { materials += Part::material(); });
+        PartList<Base, Below, Service>::eachType([&]<class Part>(std::type_identity<Part>) { materials += Part::material(); });
         QCOMPARE(materials, QStringList(u"wood"_s));
     }
 };

@@ -42,7 +42,7 @@ private Q_SLOTS:
             folders.push_back(std::make_unique<QTemporaryDir>());
             nodes.push_back(std::make_unique<ServerRuntime>(nodeIn(folders.back()->path())));
             const auto started = nodes.back()->start();
-            QVERIFY2(started, qPrintable(started ? QString() : started.error().detail));
+            QVERIFY2(started, qPrintable(started ? UserText() : started.error().detail));
         }
         for (const auto &node : nodes) {
             QCOMPARE(get(*node, "/api/health").status, 200);

@@ -14,7 +14,7 @@ struct StoredTable
     QStringList columns, types;
 };
 
-/// All tables but those in which the migrator keeps its own records.
+/// All tables except the migrator's own.
 std::vector<StoredTable> tablesOf(TestDatabase &database)
 {
     QString sql;
@@ -49,7 +49,7 @@ std::vector<StoredTable> tablesOf(TestDatabase &database)
 SqlValue valueFor(const QString &type, int number)
 {
     if (type.contains(u"char"_s) || type.contains(u"text"_s))
-        return QString(u"é%1"_s.arg(number)); // fits everywhere
+        return QString(u"é%1"_s.arg(number)); // fits every column
     if (type.contains(u"blob"_s) || type.contains(u"bytea"_s))
         return QByteArray("\0\xff", 2) + QByteArray::number(number);
     return number;
@@ -66,7 +66,7 @@ void addRow(Database &database, const StoredTable &table, int number)
              qPrintable(table.name + u": "_s + database.lastDriverText()));
 }
 
-/// Each row of a table, as far as release 1 knows its columns.
+/// Each row of a table, limited to the columns of release 1.
 QStringList rowsOf(Database &database, const StoredTable &table)
 {
     const auto rows = database.select(u"SELECT %1 FROM %2"_s.arg(table.columns.join(u", "_s), table.name), {}, [&](const Row &row) {
@@ -84,7 +84,7 @@ QStringList rowsOf(Database &database, const StoredTable &table)
 
 } // namespace
 
-/// Databases that release 1 made open in this release.
+/// Databases that release 1 created open in this release.
 class tst_FirstRelease final : public QObject
 {
     Q_OBJECT

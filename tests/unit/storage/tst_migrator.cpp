@@ -212,7 +212,7 @@ void TestMigrator::migrate_leavesTheDatabaseOfAnotherProgramAlone()
     const auto done = migrate(database, {});
 
     QVERIFY(!done);
-    QVERIFY2(done.error().detail.contains(u"tables of another program, such as \"dashboard\""_s), qPrintable(done.error().detail));
+    QVERIFY2(done.error().detail.contains(u"tables of another application, such as \"dashboard\""_s), qPrintable(done.error().detail));
     QCOMPARE(schemaOf(database), before);
 }
 
@@ -245,7 +245,7 @@ void TestMigrator::migrate_reportsWhomItWaitsFor()
     VERIFY_OK(migrate(**second, options));
 
     QVERIFY(sentences.size() > 2);
-    QVERIFY2(sentences.front().startsWith(u"waits for "_s), qPrintable(sentences.front()));
+    QVERIFY2(sentences.front().startsWith(u"waiting for "_s), qPrintable(sentences.front()));
     if (database.kind() != DatabaseKind::Sqlite)
         QVERIFY2(sentences.front().contains(u"connection "_s), qPrintable(sentences.front()));
     QVERIFY(sentences.back().isEmpty());

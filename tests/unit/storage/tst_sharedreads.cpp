@@ -29,7 +29,7 @@ class TestSharedReads final : public QObject
 private Q_SLOTS:
     void initTestCase_data() { TestDatabase::addRows(); }
 
-    void whoWaitedWhenItWasAsked_takesTheAnswer()
+    void readerThatWaitedDuringTheQuery_sharesItsResult()
     {
         TEST_DATABASE(database);
         const auto other = database.connect();
@@ -43,7 +43,7 @@ private Q_SLOTS:
         QCOMPARE(other->statementCount(), statements);
     }
 
-    void whoCameLater_asksAgain()
+    void laterReader_queriesAgain()
     {
         TEST_DATABASE(database);
         database->shareReadsSince(arrivalOfNow());
@@ -54,7 +54,7 @@ private Q_SLOTS:
         QCOMPARE(sharedCounter(database), 1);
     }
 
-    void whatWasReadAhead_isAsOldAsItsExchange()
+    void readAheadResult_isAsOldAsItsRoundTrip()
     {
         TEST_DATABASE(database);
         const auto other = database.connect();
@@ -68,7 +68,7 @@ private Q_SLOTS:
         QCOMPARE(sharedCounter(*other), 1);
     }
 
-    void whoHasWritten_readsHisOwn()
+    void writer_readsItsOwnWrites()
     {
         TEST_DATABASE(database);
         database->shareReadsSince(arrivalOfNow());
@@ -77,7 +77,7 @@ private Q_SLOTS:
         QCOMPARE(sharedCounter(database), 1);
     }
 
-    void whatIsNotCommitted_isNotShared()
+    void uncommittedData_isNotShared()
     {
         TEST_DATABASE(database);
         const auto other = database.connect();
@@ -91,7 +91,7 @@ private Q_SLOTS:
         QCOMPARE(sharedCounter(*other), 0);
     }
 
-    void otherValues_haveTheirOwnAnswer()
+    void otherParameters_haveTheirOwnResult()
     {
         TEST_DATABASE(database);
         database->shareReadsSince(arrivalOfNow());

@@ -69,7 +69,7 @@ void TestSqliteFile::open_refusesAFileOfAnotherKind()
     const auto database = Database::open(options);
     QVERIFY(!database);
     QCOMPARE(database.error().code, ErrorCode::InvalidInput);
-    QVERIFY2(database.error().detail.contains("put a backup in its place"_L1), qPrintable(database.error().detail));
+    QVERIFY2(database.error().detail.contains("replace it with a backup"_L1), qPrintable(database.error().detail));
 }
 
 void TestSqliteFile::commit_failsOnceTheFileIsGone()
@@ -123,7 +123,7 @@ void TestSqliteFile::open_namesAFileOfAnotherUser()
     QVERIFY(!isRoot || setresuid(0, 0, 0) == 0);
     QVERIFY(!refused);
     QCOMPARE(refused.error().code, ErrorCode::InvalidInput);
-    QVERIFY2(refused.error().detail.contains("may not read and write "_L1), qPrintable(refused.error().detail));
+    QVERIFY2(refused.error().detail.contains("cannot read and write "_L1), qPrintable(refused.error().detail));
 }
 
 void TestSqliteFile::open_survivesALostProcess()

@@ -1,4 +1,4 @@
-#include "platform/storage/writewatch.h"
+#include "platform/storage/writemonitor.h"
 
 #include <QTest>
 
@@ -11,29 +11,29 @@ class tst_WriteWatch : public QObject
 private Q_SLOTS:
     void commitOverItsLimit_stallsWritesUntilOneIsStored()
     {
-        WriteWatch writes;
+        WriteMonitor writes;
         auto commit = writes.watch(-1, std::chrono::seconds(1));
         writes.tick();
-        QCOMPARE(writes.state(), WriteWatch::State::Fine);
+        QCOMPARE(writes.state(), WriteMonitor::State::Ok);
         writes.tick();
         commit.reset();
         writes.tick();
-        QCOMPARE(writes.state(), WriteWatch::State::Stalled);
-        writes.noteStored();
+        QCOMPARE(writes.state(), WriteMonitor::State::Stalled);
+        writes.recordStored();
         writes.tick();
-        QCOMPARE(writes.state(), WriteWatch::State::Fine);
+        QCOMPARE(writes.state(), WriteMonitor::State::Ok);
     }
 
-    void fullDisk_outlastsAHeartbeatThatStillFits()
+    void fullDisk_isNotClearedByAHeartbeatThatStillFits()
     {
-        WriteWatch writes;
-        writes.noteFull();
-        writes.noteStored();
+        WriteMonitor writes;
+        writes.recordFull();
+        writes.recordStored();
         for (int second = 0; second < 7; ++second) {
-            QCOMPARE(writes.state(), WriteWatch::State::Full);
+            QCOMPARE(writes.state(), WriteMonitor::State::Full);
             writes.tick();
         }
-        QCOMPARE(writes.state(), WriteWatch::State::Fine);
+        QCOMPARE(writes.state(), WriteMonitor::State::Ok);
     }
 };
 

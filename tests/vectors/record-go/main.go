@@ -1,4 +1,4 @@
-// Records what Go makes of templates and regular expressions, for tst_gotemplates and tst_goregex:
+// Records Go's results for templates and regular expressions, for tst_gotemplates and tst_goregex:
 //
 //	cd tests/vectors/record-go && go run .
 package main

@@ -1,4 +1,4 @@
-// Alerting as a node answers it: a list of rules, messages with their tries, silences.
+// Mock alerting API: rules, notifications with their delivery attempts, and silences.
 const SECOND = 1000
 const MINUTE = 60 * SECOND
 const HOUR = 60 * MINUTE
@@ -39,8 +39,8 @@ const message = (nkey, title, ago, more) => ({
   ...more,
 })
 
-/** What is alerted; `ago` and the like are ages in ms, made into times when asked for. */
-export const freshAlerting = () => ({
+/** The initial alerting state. `ago` and similar fields are ages in ms, converted to timestamps on each request. */
+export const initialAlertingState = () => ({
   rules: [
     rule('lag', 'Replication lag', 'firing', { firing: 1, labels: { severity: 'critical' }, receivers: ['ops-mail'] }),
     rule('refunds', 'Refund errors', 'error', { lastError: 'prometheus-eu does not answer: connection refused' }),
@@ -125,7 +125,7 @@ const entry = ({ ago, took, tries: _tries, explanation: _explanation, ...one }) 
   ...(one.state === 'sent' || one.state === 'dead' ? { finishedAt: Date.now() - ago + took } : {}),
 })
 
-function messages({ state, query }) {
+function notifications({ state, query }) {
   const old = query.get('cursor') === 'older'
   return {
     body: {
@@ -152,14 +152,14 @@ function deliveryStatus({ state }) {
 }
 
 const changing = (change) =>
-  messageOf((_, found) => {
+  notificationOf((_, found) => {
     Object.assign(found, { problem: '' }, change)
     return { body: { message: 'Done' } }
   })
 
-const messageOf = (act) => (context) => {
+const notificationOf = (action) => (context) => {
   const found = [...context.state.alerting.messages, ...context.state.alerting.older].find((one) => one.nkey === context.params.nkey)
-  return found ? act(context, found) : problem(404, 'Notification not found', 'alerting.notificationNotFound')
+  return found ? action(context, found) : problem(404, 'Notification not found', 'alerting.notificationNotFound')
 }
 
 function details(_, found) {
@@ -203,7 +203,7 @@ function saveSilence({ state, me, body }) {
   return { status: 202, body: { silenceID: next.id } }
 }
 
-function endSilence({ state, params }) {
+function expireSilence({ state, params }) {
   const found = state.alerting.silences.find((one) => one.id === params.id)
   if (!found) return problem(404, 'silence not found', 'alerting.silenceNotFound')
   found.left = 0
@@ -218,9 +218,9 @@ export const ALERTING_ROUTES = [
   ['GET', `${V2}/alerts`, () => ({ body: [{ labels: { alertname: 'Replication lag' }, status: {} }] })],
   ['GET', `${V2}/silences`, ({ state }) => ({ body: state.alerting.silences.map(silenceBody) })],
   ['POST', `${V2}/silences`, saveSilence],
-  ['DELETE', `${V2}/silence/:id`, endSilence],
-  ['GET', 'api/alerting/notifications', messages],
-  ['GET', 'api/alerting/notifications/:nkey', messageOf(details)],
+  ['DELETE', `${V2}/silence/:id`, expireSilence],
+  ['GET', 'api/alerting/notifications', notifications],
+  ['GET', 'api/alerting/notifications/:nkey', notificationOf(details)],
   ['POST', 'api/alerting/notifications/:nkey/settle', changing({ state: 'sent' })],
   ['POST', 'api/alerting/notifications/:nkey/retry', changing({ state: 'queued' })],
   ['POST', 'api/alerting/notifications/:nkey/dismiss', changing({ dismissedBy: 'admin' })],

@@ -1,6 +1,6 @@
 // What the mock server knows: one organisation with folders, dashboards, data sources and an administrator. Plain data.
 
-import { freshAlerting } from './alerting.mjs'
+import { initialAlertingState } from './alerting.mjs'
 import { freshCluster } from './cluster.mjs'
 
 const HOUR = 3_600_000
@@ -33,7 +33,7 @@ export function freshState() {
     ],
     nodes: { up: 2, total: 3 },
     cluster: freshCluster(),
-    alerting: freshAlerting(),
+    alerting: initialAlertingState(),
     /** Faults that a test can switch on. */
     fault: { database: false, /** Seconds: answers come from memory and are that old. */ old: 0, delay: 0, throttled: 0, stale: 0 },
     /** Every API request that came, as "METHOD path". */

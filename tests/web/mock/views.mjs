@@ -17,7 +17,7 @@ const DASHBOARDS = {
   kinds: { title: 'Every kind', layout: (range) => kindsLayout(range), view: (placed, range) => kindsViews(range)[placed.id - 1], variables: [] },
   twenty: { title: 'Twenty panels', layout: () => TWENTY, view: (placed, range, round) => twentyView(placed.id, range, round), variables: [] },
   long: { title: 'Long', layout: (_, rows) => longLayout(rows), view: longView, variables: VARIABLES.slice(2, 4) },
-  manyoptions: { title: 'Many options', layout: () => [], view: () => null, variables: [{ name: 'pod', label: 'Pod', type: 'query', values: Array.from({ length: 500 }, (_, i) => `pod-${i}`), more: 4500, current: ['pod-7'] }, { name: 'bad', label: 'Bad', type: 'query', values: [], current: [], error: 'Prometheus EU did not answer within 30 s.' }] },
+  manyoptions: { title: 'Many options', layout: () => [], view: () => null, variables: [{ name: 'pod', label: 'Pod', type: 'query', values: Array.from({ length: 500 }, (_, i) => `pod-${i}`), more: 4500, current: ['pod-7'] }, { name: 'bad', label: 'Bad', type: 'query', values: [], current: [], error: 'Prometheus EU did not respond within 30 s.' }] },
   filtered: { title: 'Filtered', layout: () => [], view: () => null, variables: [{ name: 'Filters', label: '', type: 'adhoc', values: [], current: ['env|=|eu'] }] },
   linked: { title: 'Linked', layout: () => [], view: () => null, variables: [], links: [{ text: `Runbook ${'of all that can go wrong '.repeat(8)}`, url: '/d/empty' }, { text: 'Acquirers', url: '/d/acq', menu: 'Payments' }, { text: 'Hosts', url: '/d/hosts', menu: 'Payments' }] },
   empty: { title: 'Nothing yet', layout: () => [], view: () => null, variables: [] },
@@ -57,7 +57,7 @@ async function stream({ state, params, body }, response, node) {
   const given = [body.from, body.to].find((text) => text && !/^(now|\d)/.test(text))
   if (given) {
     response.writeHead(400, { 'Content-Type': 'application/json', 'X-Mdash-Node': node })
-    return response.end(JSON.stringify({ message: `Expected a time like now-6h, got "${given}"`, messageId: 'badRequest' }))
+    return response.end(JSON.stringify({ message: `Expected a time such as now-6h, got "${given}"`, messageId: 'badRequest' }))
   }
   response.writeHead(200, { 'Content-Type': 'application/x-ndjson', 'Cache-Control': 'no-store', 'X-Mdash-Node': node })
   round += 1

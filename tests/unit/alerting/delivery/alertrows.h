@@ -10,26 +10,26 @@
 
 namespace mdash::test {
 
-/// A database in which one rule has an instance for each host, all in one group that is told to one webhook.
+/// A database in which one rule has an instance for each host. All instances are in one group, which notifies one webhook.
 class AlertRows
 {
 public:
     explicit AlertRows(Database &database) : m_database(database)
     {
-        auto made = std::make_shared<NotificationConfig>();
-        made->orgId = OrgId{1};
-        made->version = 0; // as long as there is no row of alert_config
-        made->contactPoints = {{QStringLiteral("team"), {{.uid = QStringLiteral("hook"), .type = "webhook"}}}};
-        made->root.receiver = QStringLiteral("team");
-        made->root.groupBy = {"alertname"};
-        nameRoutes(made->root);
-        config = made;
+        auto created = std::make_shared<NotificationConfig>();
+        created->orgId = OrgId{1};
+        created->version = 0; // the version while alert_config has no row
+        created->contactPoints = {{QStringLiteral("team"), {{.uid = QStringLiteral("hook"), .type = "webhook"}}}};
+        created->root.receiver = QStringLiteral("team");
+        created->root.groupBy = {"alertname"};
+        nameRoutes(created->root);
+        config = created;
         groupId = groupsOf(*config, labelsOf("a")).front().groupId;
     }
 
     static Labels labelsOf(const std::string &host) { return {{"alertname", "Down"}, {"host", host}}; }
 
-    /// As evaluation records it: the group is woken first, in the same transaction.
+    /// Stores the state as an evaluation does: the group is woken first, in the same transaction.
     void set(const std::string &host, AlertState state)
     {
         const SqlValue group = SqlValue::text(groupId), hash = SqlValue::text(labelsHashOf(labelsOf(host)));
@@ -38,7 +38,7 @@ public:
         const auto done = m_database.transact([&](Transaction &) -> Result<void> {
             run(QStringLiteral("UPDATE alert_group SET grid_from = CASE WHEN next_flush_at = ? THEN DBNOW ELSE grid_from END,"
                                " next_flush_at = CASE WHEN next_flush_at = ? THEN 0 ELSE next_flush_at END WHERE group_id = ?"),
-                {neverFlushed, neverFlushed, group});
+                {epochMillisOf(neverFlushed), epochMillisOf(neverFlushed), group});
             run(QStringLiteral(
                     "INSERT INTO alert_group (group_id, org_id, route_uid, group_labels, grid_from, next_flush_at, flushes, last_why)"
                     " VALUES (?, 1, ?, '{\"alertname\":\"Down\"}', DBNOW, 0, 0, '') {ifabsent group_id}"),
@@ -56,12 +56,12 @@ public:
                     {group, rule, hash});
             return {};
         });
-        QVERIFY2(done, qPrintable(done ? QString() : done.error().detail));
+        QVERIFY2(done, qPrintable(done ? UserText() : done.error().detail));
     }
     void fire(const std::string &host) { set(host, AlertState::Alerting); }
     void resolve(const std::string &host) { set(host, AlertState::Normal); }
 
-    /// Where the webhook leads; nowhere before that.
+    /// Sets the webhook's URL. It has no usable one before this call.
     void setReceiver(const std::string &url, const std::string &type = "webhook")
     {
         auto changed = std::make_shared<NotificationConfig>(*config);
@@ -72,10 +72,10 @@ public:
         config = changed;
     }
 
-    /// As if all time limits had passed.
-    void letTimePass()
+    /// Makes all deadlines expire.
+    void advanceTime()
     {
-        run(QStringLiteral("UPDATE alert_group SET next_flush_at = 0 WHERE next_flush_at <> ?"), {neverFlushed});
+        run(QStringLiteral("UPDATE alert_group SET next_flush_at = 0 WHERE next_flush_at <> ?"), {epochMillisOf(neverFlushed)});
         run(QStringLiteral("UPDATE alert_outbox SET lease_until = 0, available_at = 0"), {});
     }
 
@@ -85,8 +85,8 @@ public:
                 .clusterId = QStringLiteral("cluster"),
                 .rootUrl = "http://localhost:3000/",
                 .configOf = [this](OrgId, qint64) -> Result<NotificationConfigPtr> { return config; },
-                .whyUnsendable = [](const Integration &) { return QString(); },
-                .hasRoom = [](const Integration &) { return true; }};
+                .unsendableReason = [](const Integration &) { return QString(); },
+                .hasCapacity = [](const Integration &) { return true; }};
     }
     [[nodiscard]] QStringList states()
     {

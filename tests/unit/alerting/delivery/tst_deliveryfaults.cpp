@@ -6,18 +6,18 @@ using namespace Qt::Literals::StringLiterals;
 using namespace mdash;
 using mdash::test::AlertRows;
 
-/// Three nodes decide and send while they die at any step, stand still, and receivers fail. Then all is quiet, and what the receiver holds
-/// has to be true, with no copy that the ledger cannot explain.
+/// Three nodes flush and send while they crash at any step or freeze, and while receivers fail. After the faults stop, the receiver's state
+/// must be correct, and the notification log must explain every duplicate.
 class tst_DeliveryFaults : public QObject
 {
     Q_OBJECT
 
-    /// Who gets the messages: of older ones that come late it takes no notice.
+    /// Receives the notifications. Ignores an older one that arrives late.
     struct Receiver
     {
-        void take(const ClaimedMessage &message)
+        void take(const ClaimedNotification &message)
         {
-            ++copies[message.nkey];
+            ++copies[message.idempotencyKey];
             if (message.seq < seq)
                 return;
             seq = message.seq;
@@ -37,13 +37,13 @@ class tst_DeliveryFaults : public QObject
         QString owner;
         GroupFlusher flusher;
         OutboxStore outbox;
-        std::vector<ClaimedMessage> claimed, armed;
+        std::vector<ClaimedNotification> claimed, armed;
     };
 
 private Q_SLOTS:
     void initTestCase_data() { TestDatabase::addRows(); }
 
-    void atRest_theReceiverKnowsTheTruth()
+    void afterFaults_theReceiverHasTheCurrentState()
     {
         TEST_DATABASE(database);
         const unsigned seeds = database.kind() == DatabaseKind::Sqlite ? 12 : 4;
@@ -67,9 +67,9 @@ private Q_SLOTS:
                     rows.set(host, truth[host] ? AlertState::Alerting : AlertState::Normal);
                 }
                 if (isQuiet || chance(3))
-                    rows.letTimePass();
+                    rows.advanceTime();
                 Node &node = *nodes[random() % nodes.size()];
-                if (!isQuiet && chance(8)) { // it dies with all that it had taken
+                if (!isQuiet && chance(8)) { // the node crashes with all its claims
                     node.claimed.clear();
                     node.armed.clear();
                 }
@@ -79,44 +79,46 @@ private Q_SLOTS:
             }
             for (const auto &[host, fires] : truth)
                 QVERIFY2(receiver.fires[host] == fires, qPrintable(u"seed %1, host %2"_s.arg(seed).arg(QString::fromStdString(host))));
-            for (const auto &[nkey, copies] : receiver.copies) {
-                const auto doubts = database->selectOne(u"SELECT amb FROM alert_outbox WHERE nkey = ?"_s, {SqlValue::text(nkey)},
-                                                        [](const Row &row) { return row.integer(0); });
-                QVERIFY2(copies <= 1 + **doubts, qPrintable(u"seed %1: %2 copies"_s.arg(seed).arg(copies)));
+            for (const auto &[idempotencyKey, copies] : receiver.copies) {
+                const auto ambiguousAttempts =
+                    database->selectOne(u"SELECT amb FROM alert_outbox WHERE nkey = ?"_s, {SqlValue::text(idempotencyKey)},
+                                        [](const Row &row) { return row.integer(0); });
+                QVERIFY2(copies <= 1 + **ambiguousAttempts, qPrintable(u"seed %1: %2 copies"_s.arg(seed).arg(copies)));
             }
         }
     }
 
 private:
-    /// The node does what comes next; @p fails says whether something goes wrong.
+    /// Runs the node's next step. @p fails decides whether a fault occurs.
     static void go(Node &node, AlertRows &rows, Receiver &receiver, const std::function<bool(unsigned)> &fails)
     {
         const auto flushed = node.flusher.flush(rows.groupId);
-        QVERIFY2(flushed, qPrintable(flushed ? QString() : flushed.error().detail));
+        QVERIFY2(flushed, qPrintable(flushed ? UserText() : flushed.error().detail));
         if (*flushed)
             node.claimed.insert(node.claimed.end(), (*flushed)->messages.begin(), (*flushed)->messages.end());
         const auto due = node.outbox.findDue({}, true);
-        for (const WaitingMessage &waiting : *due) {
+        for (const PendingNotification &waiting : *due) {
             if (const auto claimed = node.outbox.claim(waiting); *claimed)
                 node.claimed.push_back(**claimed);
         }
         if (fails(3))
-            return; // it stands still with what it has
-        for (const ClaimedMessage &message : std::exchange(node.claimed, {})) {
+            return; // the node freezes and keeps its claims
+        for (const ClaimedNotification &message : std::exchange(node.claimed, {})) {
             if (fails(6))
-                QVERIFY(node.outbox.finish(message, {.result = DeliveryResult::NotDelivered, .endedAt = 1}));
+                QVERIFY(node.outbox.finish(message, {.result = DeliveryResult::NotDelivered, .endedAt = fromEpochMillis(1)}));
             else if (*node.outbox.arm(message, Millis(38'000)))
                 node.armed.push_back(message);
         }
         if (fails(4))
             return;
-        for (const ClaimedMessage &message : std::exchange(node.armed, {})) {
-            const bool isLost = fails(6), isUnsure = fails(4);
+        for (const ClaimedNotification &message : std::exchange(node.armed, {})) {
+            const bool isLost = fails(6), isAmbiguous = fails(4);
             if (!isLost)
                 receiver.take(message);
-            if (!isUnsure || isLost)
-                QVERIFY(node.outbox.finish(
-                    message, {.result = isLost ? DeliveryResult::Unsure : DeliveryResult::Delivered, .armedAt = 1, .endedAt = 1}));
+            if (!isAmbiguous || isLost)
+                QVERIFY(node.outbox.finish(message, {.result = isLost ? DeliveryResult::Ambiguous : DeliveryResult::Delivered,
+                                                     .armedAt = fromEpochMillis(1),
+                                                     .endedAt = fromEpochMillis(1)}));
         }
     }
 };

@@ -1,7 +1,7 @@
 #include "alertrows.h"
 #include "features/alerting/delivery/deliverytotals.h"
-#include "features/alerting/delivery/failedmessages.h"
-#include "features/alerting/delivery/messageledger.h"
+#include "features/alerting/delivery/failednotifications.h"
+#include "features/alerting/delivery/notificationhistory.h"
 
 using namespace Qt::Literals::StringLiterals;
 using namespace mdash;
@@ -19,17 +19,17 @@ struct Delivery
     /// Flushes the group; its notification ends with @p result.
     NotificationEntry notify(DeliveryResult result)
     {
-        rows.letTimePass();
-        const ClaimedMessage message = (*GroupFlusher(database, rows.node(u"a/1"_s)).flush(rows.groupId))->messages.at(0);
+        rows.advanceTime();
+        const ClaimedNotification message = (*GroupFlusher(database, rows.node(u"a/1"_s)).flush(rows.groupId))->messages.at(0);
         (void)outbox.finish(message, {.result = result, .detail = result == DeliveryResult::Delivered ? QString() : u"no"_s});
-        return (*ledger.find(org, QString::fromStdString(message.nkey)))->entry;
+        return (*history.find(org, QString::fromStdString(message.idempotencyKey)))->entry;
     }
     NotificationEntry fireAndFail()
     {
         rows.fire("x");
         return notify(DeliveryResult::Rejected);
     }
-    /// Newer than all others, and of other groups.
+    /// Adds delivered notifications of other groups that are newer than all existing ones.
     void addDelivered(int count)
     {
         (void)database.transact([&](Transaction &) {
@@ -40,28 +40,28 @@ struct Delivery
                     " state, owner, fence, lease_ms, lease_until, attempt, amb, available_at, decided_at, decided_by, finished_at, last_error,"
                     " receiver) VALUES (?, 1, 'other', 'mail', ?, 'firing', 'alo', 0, '{}', ?, 'sent', ?, 1, 0, 0, 1, ?, 0, DBNOW + 1, '',"
                     " DBNOW, '', 'others')"_s,
-                    {QString::number(i), i, ToldSet().bytes(), u"b/%1"_s.arg(i % 2), i < 3 ? 1 : 0});
+                    {QString::number(i), i, NotifiedSet().bytes(), u"b/%1"_s.arg(i % 2), i < 3 ? 1 : 0});
             }
             return done;
         });
     }
     DeliveryStatus status() { return DeliveryTotals(database).of(org, true).value(); }
-    QString refusalOfRetry(const NotificationEntry &message)
+    QString rejectionOfRetry(const NotificationEntry &message)
     {
         const auto retried = failed.retry(org, message, u"ada"_s);
-        return retried ? QString() : retried.error().detail;
+        return retried ? UserText() : retried.error().detail;
     }
 
     Database &database;
     AlertRows rows{database};
     OutboxStore outbox{database, u"a/1"_s};
-    MessageLedger ledger{database};
-    FailedMessages failed{database};
+    NotificationHistory history{database};
+    FailedNotifications failed{database};
 };
 
 } // namespace
 
-class tst_FailedMessages : public QObject
+class tst_FailedNotifications : public QObject
 {
     Q_OBJECT
 
@@ -84,8 +84,8 @@ private Q_SLOTS:
         QVERIFY((status.receivers ==
                  std::vector<ReceiverDeliveryStatus>{{.name = u"others"_s, .sent = 500}, {.name = u"team"_s, .pending = 1, .overdue = 1}}));
         QVERIFY((status.nodes == std::vector<NodeDeliveryStatus>{{u"b"_s, u"b"_s, 500, 0, 3}}));
-        QCOMPARE(node.ledger.list(org, {.state = u"problem"_s, .receiver = u"team"_s}, 10)->at(0).nkey, stuck.nkey);
-        QVERIFY(node.ledger.list(org, {.state = u"problem"_s, .receiver = u"others"_s}, 10)->empty());
+        QCOMPARE(node.history.list(org, {.state = u"problem"_s, .receiver = u"team"_s}, 10)->at(0).idempotencyKey, stuck.idempotencyKey);
+        QVERIFY(node.history.list(org, {.state = u"problem"_s, .receiver = u"others"_s}, 10)->empty());
         QCOMPARE(DeliveryTotals(database).ofAllOrganisations()->overdue, 1);
         QCOMPARE(DeliveryTotals(database).of(OrgId{2}, true)->pending, 0);
     }
@@ -110,10 +110,10 @@ private Q_SLOTS:
         QCOMPARE(first.problem, u"failed"_s);
         (void)node.notify(DeliveryResult::Rejected);
         QCOMPARE(node.status().failed, 2);
-        QVERIFY(node.refusalOfRetry(first).contains(u"has replaced this one"_s));
+        QVERIFY(node.rejectionOfRetry(first).contains(u"has replaced this one"_s));
         (void)node.notify(DeliveryResult::Delivered);
         QCOMPARE(node.status().failed, 0);
-        QCOMPARE(node.refusalOfRetry(first), u"a newer notification of this alert group has been delivered"_s);
+        QCOMPARE(node.rejectionOfRetry(first), u"a newer notification of this alert group has been delivered"_s);
     }
 
     void retry_queuesOnce()
@@ -121,29 +121,29 @@ private Q_SLOTS:
         TEST_DATABASE(database);
         Delivery node(database);
         const NotificationEntry message = node.fireAndFail();
-        QCOMPARE(node.refusalOfRetry(message), QString());
-        QVERIFY(node.refusalOfRetry(message).contains(u"\"queued\""_s));
+        QCOMPARE(node.rejectionOfRetry(message), QString());
+        QVERIFY(node.rejectionOfRetry(message).contains(u"\"queued\""_s));
         QCOMPARE(node.rows.states(), QStringList{u"queued"_s});
         QCOMPARE((QList<qint64>{node.status().pending, node.status().failed}), (QList<qint64>{1, 0}));
-        QCOMPARE(node.ledger.attempts(message.nkey)->back().detail, u"ada requested a retry"_s);
-        QCOMPARE((*node.ledger.find(org, message.nkey))->entry.attempts, 1);
+        QCOMPARE(node.history.attempts(message.idempotencyKey)->back().detail, u"ada requested a retry"_s);
+        QCOMPARE((*node.history.find(org, message.idempotencyKey))->entry.attempts, 1);
     }
 
-    void retry_sendsNothingThatIsNoLongerTrue()
+    void retry_sendsNothingOutdated()
     {
         TEST_DATABASE(database);
         Delivery node(database);
         const NotificationEntry firing = node.fireAndFail();
         node.rows.resolve("x");
-        QCOMPARE(node.refusalOfRetry(firing), u"an alert in this notification is no longer firing"_s);
+        QCOMPARE(node.rejectionOfRetry(firing), u"an alert in this notification is no longer firing"_s);
 
         node.rows.fire("x");
         (void)node.notify(DeliveryResult::Delivered);
         node.rows.resolve("x");
         const NotificationEntry resolved = node.notify(DeliveryResult::Rejected);
-        QCOMPARE(*node.failed.retryRefusal(org, resolved), QString());
+        QCOMPARE(*node.failed.retryRejection(org, resolved), QString());
         node.rows.fire("x");
-        QVERIFY(node.refusalOfRetry(resolved).contains(u"is firing again"_s));
+        QVERIFY(node.rejectionOfRetry(resolved).contains(u"is firing again"_s));
     }
 
     void unknownDelivery_countsAsFailedAndIsResolvedOnce()
@@ -153,8 +153,8 @@ private Q_SLOTS:
         const NotificationEntry message = node.fireAndFail();
         QVERIFY(database->execute(u"UPDATE alert_outbox SET state = 'unknown'"_s));
         QCOMPARE(node.status().failed, 1);
-        QCOMPARE(node.refusalOfRetry(message), QString());
-        QVERIFY((*node.ledger.find(org, message.nkey))->entry.isRepeatPossible);
+        QCOMPARE(node.rejectionOfRetry(message), QString());
+        QVERIFY((*node.history.find(org, message.idempotencyKey))->entry.isRepeatPossible);
         QVERIFY(!node.failed.markDelivered(org, message, u"ada"_s));
         QVERIFY(database->execute(u"UPDATE alert_outbox SET state = 'unknown', finished_at = DBNOW"_s));
         QVERIFY(node.failed.markDelivered(org, message, u"ada"_s));
@@ -166,11 +166,11 @@ private Q_SLOTS:
         TEST_DATABASE(database);
         Delivery node(database);
         const NotificationEntry message = node.fireAndFail();
-        QCOMPARE(*node.failed.dismiss(OrgId{2}, {message.nkey}, u"eve"_s), 0);
-        QCOMPARE(*node.failed.dismiss(org, {message.nkey}, u"ada"_s), 1);
-        QCOMPARE(*node.failed.dismiss(org, {message.nkey}, u"bob"_s), 0);
+        QCOMPARE(*node.failed.dismiss(OrgId{2}, {message.idempotencyKey}, u"eve"_s), 0);
+        QCOMPARE(*node.failed.dismiss(org, {message.idempotencyKey}, u"ada"_s), 1);
+        QCOMPARE(*node.failed.dismiss(org, {message.idempotencyKey}, u"bob"_s), 0);
         QCOMPARE(node.status().failed, 0);
-        QCOMPARE((*node.ledger.find(org, message.nkey))->entry.dismissedBy, u"ada"_s);
+        QCOMPARE((*node.history.find(org, message.idempotencyKey))->entry.dismissedBy, u"ada"_s);
         QVERIFY(database->execute(u"UPDATE alert_outbox SET finished_at = dismissed_at + 1"_s)); // it failed again
         QCOMPARE(node.status().failed, 1);
     }
@@ -186,11 +186,11 @@ private Q_SLOTS:
         QVERIFY(database->execute(u"UPDATE alert_outbox SET finished_at = 1"_s));
         QVERIFY(database->execute(u"DELETE FROM alert_told"_s));
         for (const qint64 removed : {1, 1, 0}) {
-            QCOMPARE(*node.ledger.removeMessages(Millis(1'000), 1), removed);
+            QCOMPARE(*node.history.removeMessages(Millis(1'000), 1), removed);
             QCOMPARE(node.status().failed, 1);
         }
     }
 };
 
-QTEST_MAIN(tst_FailedMessages)
-#include "tst_failedmessages.moc"
+QTEST_MAIN(tst_FailedNotifications)
+#include "tst_failednotifications.moc"

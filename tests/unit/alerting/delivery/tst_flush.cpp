@@ -5,22 +5,23 @@
 #include <random>
 
 using namespace Qt::Literals::StringLiterals;
+using namespace std::chrono_literals;
 using namespace mdash;
 
 namespace {
 
-constexpr qint64 interval = 300'000, repeat = 14'400'000;
-constexpr qint64 begin = 1'700'000'000'000;
+constexpr Millis interval = 5min, repeat = 4h;
+constexpr TimePoint begin = fromEpochMillis(1'700'000'000'000);
 
-/// One group, one contact point with one integration, as a flush finds it.
-struct Scene
+/// The input of a flush: one group, and one contact point with one integration.
+struct Scenario
 {
-    Scene()
+    Scenario()
     {
         config.version = 7;
         config.contactPoints = {{u"team"_s, {{.uid = u"hook"_s, .type = "webhook"}}}};
         config.root.receiver = u"team"_s;
-        told.integrationUid = u"hook"_s;
+        logEntry.integrationUid = u"hook"_s;
     }
 
     void set(const std::string &host, AlertState state)
@@ -35,39 +36,46 @@ struct Scene
     void fire(const std::string &host) { set(host, AlertState::Alerting); }
     void resolve(const std::string &host) { set(host, AlertState::Normal); }
 
-    [[nodiscard]] FlushAnswer flush() const
+    [[nodiscard]] FlushPlan flush() const
     {
         return decide({.config = config,
                        .route = config.root,
                        .instances = instances,
-                       .told = {told},
+                       .logEntries = {logEntry},
                        .silences = silences,
                        .firingLabels = firingLabels,
-                       .gridFrom = begin,
-                       .instant = now,
-                       .slotAt = slotAt});
+                       .scheduleOrigin = begin,
+                       .now = now,
+                       .flushAt = flushAt});
     }
     [[nodiscard]] IntegrationFlush decided() const { return flush().integrations.at(0); }
 
-    /// Writes the message of @p flush as a store does, and lets it end as @p state.
-    void store(const IntegrationFlush &flush, MessageState state, int doubts = 0)
+    /// Stores the notification of @p flush as the store does, with the final state @p state.
+    void store(const IntegrationFlush &flush, NotificationState state, int ambiguousAttempts = 0)
     {
         if (flush.supersedesLast)
-            told.last->state = MessageState::Superseded;
-        if (flush.told) {
-            told.told = *flush.told;
-            told.toldAt = flush.toldAt;
-            told.last.reset();
+            logEntry.last->state = NotificationState::Superseded;
+        if (flush.notified) {
+            logEntry.notified = *flush.notified;
+            logEntry.notifiedAt = flush.notifiedAt;
+            logEntry.last.reset();
         }
         if (!flush.message)
             return;
-        ++told.seq;
-        told.last = LastMessage{
-            .state = state, .fence = 1, .doubts = doubts, .configVersion = config.version, .decidedAt = now, .tells = flush.message->tells};
+        ++logEntry.seq;
+        logEntry.last = LastNotification{.state = state,
+                                         .fence = 1,
+                                         .ambiguousAttempts = ambiguousAttempts,
+                                         .configVersion = config.version,
+                                         .decidedAt = now,
+                                         .notifiedSet = flush.message->notifiedSet};
     }
-    void tell(MessageState state = MessageState::Sent, int doubts = 0) { store(decided(), state, doubts); }
-    /// What the newest message says fires, and what it says resolved.
-    [[nodiscard]] std::pair<QStringList, QStringList> said() const
+    void notify(NotificationState state = NotificationState::Sent, int ambiguousAttempts = 0)
+    {
+        store(decided(), state, ambiguousAttempts);
+    }
+    /// The firing and the resolved alerts of the newest notification.
+    [[nodiscard]] std::pair<QStringList, QStringList> decisions() const
     {
         const IntegrationFlush flush = decided();
         std::pair<QStringList, QStringList> names;
@@ -80,13 +88,13 @@ struct Scene
 
     NotificationConfig config;
     std::vector<AlertInstance> instances;
-    ToldIntegration told;
+    NotificationLogEntry logEntry;
     std::vector<Silence> silences;
     std::vector<Labels> firingLabels;
-    qint64 now = begin, slotAt = 0;
+    TimePoint now = begin, flushAt{};
 };
 
-using Said = std::pair<QStringList, QStringList>;
+using Decision = std::pair<QStringList, QStringList>;
 const QStringList a{u"a"_s}, b{u"b"_s}, ab{u"a"_s, u"b"_s};
 const QStringList none{};
 
@@ -102,299 +110,299 @@ class tst_Flush : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void whatFires_isToldOnce()
+    void firingAlert_isNotifiedOnce()
     {
-        Scene scene;
-        scene.fire("a");
-        QCOMPARE(scene.decided().reason, FlushReason::Fires);
-        QCOMPARE(scene.said(), Said(a, none));
-        scene.tell();
-        QCOMPARE(scene.decided().reason, FlushReason::Unchanged);
-        QVERIFY(!scene.decided().message);
+        Scenario scenario;
+        scenario.fire("a");
+        QCOMPARE(scenario.decided().reason, FlushReason::Firing);
+        QCOMPARE(scenario.decisions(), Decision(a, none));
+        scenario.notify();
+        QCOMPARE(scenario.decided().reason, FlushReason::Unchanged);
+        QVERIFY(!scenario.decided().message);
     }
 
-    void whatIsNew_comesWithWhatStillFires()
+    void newAlert_isSentWithThoseStillFiring()
     {
-        Scene scene;
-        scene.fire("a");
-        scene.tell();
-        scene.fire("b");
-        QCOMPARE(scene.said(), Said(ab, none));
-        scene.tell();
-        scene.resolve("a");
-        QCOMPARE(scene.decided().reason, FlushReason::Resolved);
-        QCOMPARE(scene.said(), Said(b, a));
+        Scenario scenario;
+        scenario.fire("a");
+        scenario.notify();
+        scenario.fire("b");
+        QCOMPARE(scenario.decisions(), Decision(ab, none));
+        scenario.notify();
+        scenario.resolve("a");
+        QCOMPARE(scenario.decided().reason, FlushReason::Resolved);
+        QCOMPARE(scenario.decisions(), Decision(b, a));
     }
 
-    void whatResolved_leavesTheGroupOnceItIsTold()
+    void resolvedAlert_leavesTheGroupOnceNotified()
     {
-        Scene scene;
-        scene.fire("a");
-        scene.tell();
-        scene.resolve("a");
-        QVERIFY(scene.decided().message->isResolved());
-        QVERIFY(scene.flush().settled.empty());
-        scene.tell();
-        QCOMPARE(scene.flush().settled, std::vector<std::size_t>{0});
-        QCOMPARE(scene.flush().nextFlushAt, neverFlushed);
+        Scenario scenario;
+        scenario.fire("a");
+        scenario.notify();
+        scenario.resolve("a");
+        QVERIFY(scenario.decided().message->isResolved());
+        QVERIFY(scenario.flush().removable.empty());
+        scenario.notify();
+        QCOMPARE(scenario.flush().removable, std::vector<std::size_t>{0});
+        QCOMPARE(scenario.flush().nextFlushAt, neverFlushed);
     }
 
-    void whatResolvedBeforeAnybodyWasTold_isNotToldAtAll()
+    void alertResolvedBeforeAnyNotification_isNotNotified()
     {
-        Scene scene;
-        scene.resolve("a");
-        QVERIFY(!scene.decided().message);
-        QCOMPARE(scene.flush().settled, std::vector<std::size_t>{0});
+        Scenario scenario;
+        scenario.resolve("a");
+        QVERIFY(!scenario.decided().message);
+        QCOMPARE(scenario.flush().removable, std::vector<std::size_t>{0});
     }
 
-    void repeatInterval_tellsAgainWhatFires()
+    void repeatInterval_resendsFiringAlerts()
     {
-        Scene scene;
-        scene.fire("a");
-        scene.tell();
-        scene.now += repeat - interval;
-        QVERIFY(!scene.decided().message);
-        scene.now += interval - 900; // nodes look at a slot a little later or earlier after it than the last time
-        QCOMPARE(scene.decided().reason, FlushReason::Repeats);
-        scene.tell();
-        QVERIFY(!scene.decided().message);
+        Scenario scenario;
+        scenario.fire("a");
+        scenario.notify();
+        scenario.now += repeat - interval;
+        QVERIFY(!scenario.decided().message);
+        scenario.now += interval - 900ms; // the delay after the scheduled flush time varies a little
+        QCOMPARE(scenario.decided().reason, FlushReason::Repeat);
+        scenario.notify();
+        QVERIFY(!scenario.decided().message);
     }
 
-    void resolvedMessages_areNotSentToWhoDoesNotWantThem()
+    void resolvedNotifications_areNotSentIfDisabled()
     {
-        Scene scene;
-        scene.config.contactPoints[0].integrations[0].tellsResolved = false;
-        scene.fire("a");
-        scene.tell();
-        scene.resolve("a");
-        QCOMPARE(scene.decided().reason, FlushReason::NotWanted);
-        QVERIFY(!scene.decided().message);
-        QCOMPARE(scene.flush().settled, std::vector<std::size_t>{0});
-        scene.tell();
-        scene.fire("a"); // it is news again
-        QCOMPARE(scene.said(), Said(a, none));
+        Scenario scenario;
+        scenario.config.contactPoints[0].integrations[0].sendResolved = false;
+        scenario.fire("a");
+        scenario.notify();
+        scenario.resolve("a");
+        QCOMPARE(scenario.decided().reason, FlushReason::ResolvedDisabled);
+        QVERIFY(!scenario.decided().message);
+        QCOMPARE(scenario.flush().removable, std::vector<std::size_t>{0});
+        scenario.notify();
+        scenario.fire("a"); // counts as a new alert again
+        QCOMPARE(scenario.decisions(), Decision(a, none));
     }
 
-    void silence_keepsQuietAboutNewOnes()
+    void silence_suppressesNewAlerts()
     {
-        Scene scene;
-        scene.silences = {{u"s1"_s, {{"host", LabelMatcher::Operator::Equal, "a"}}}};
-        scene.fire("a");
-        QCOMPARE(scene.decided().reason, FlushReason::Suppressed);
-        QCOMPARE(scene.decided().detail, QStringList{u"s1"_s});
-        scene.fire("b");
-        QCOMPARE(scene.said(), Said(b, none));
-        scene.tell();
-        scene.silences.clear();
-        QCOMPARE(scene.said(), Said(ab, none));
+        Scenario scenario;
+        scenario.silences = {{u"s1"_s, {{"host", LabelMatcher::Operator::Equal, "a"}}}};
+        scenario.fire("a");
+        QCOMPARE(scenario.decided().reason, FlushReason::Suppressed);
+        QCOMPARE(scenario.decided().detail, QStringList{u"s1"_s});
+        scenario.fire("b");
+        QCOMPARE(scenario.decisions(), Decision(b, none));
+        scenario.notify();
+        scenario.silences.clear();
+        QCOMPARE(scenario.decisions(), Decision(ab, none));
     }
 
-    void silence_doesNotKeepBackThatSomethingToldResolved()
+    void silence_doesNotSuppressResolvingANotifiedAlert()
     {
-        Scene scene;
-        scene.fire("a");
-        scene.tell();
-        scene.silences = {{u"s1"_s, {{"host", LabelMatcher::Operator::Equal, "a"}}}};
-        QCOMPARE(scene.decided().reason, FlushReason::Unchanged);
-        scene.resolve("a");
-        QCOMPARE(scene.said(), Said(none, a));
+        Scenario scenario;
+        scenario.fire("a");
+        scenario.notify();
+        scenario.silences = {{u"s1"_s, {{"host", LabelMatcher::Operator::Equal, "a"}}}};
+        QCOMPARE(scenario.decided().reason, FlushReason::Unchanged);
+        scenario.resolve("a");
+        QCOMPARE(scenario.decisions(), Decision(none, a));
     }
 
-    void timings_postponeWhatIsThenStillTrue()
+    void muteTimings_postponeNotificationsThatStillApply()
     {
-        Scene scene;
-        scene.config.timings["weekend"] = {*always()};
-        scene.config.root.muteTimings = {"weekend"};
-        scene.fire("a");
-        QCOMPARE(scene.decided().reason, FlushReason::Muted);
-        QCOMPARE(scene.decided().detail, QStringList{u"weekend"_s});
-        scene.config.root.muteTimings.clear();
-        scene.config.root.activeTimings = {"office hours"}; // which never come
-        QCOMPARE(scene.decided().reason, FlushReason::Inactive);
-        scene.config.root.activeTimings = {"office hours", "weekend"};
-        QCOMPARE(scene.said(), Said(a, none));
+        Scenario scenario;
+        scenario.config.muteTimings["weekend"] = {*always()};
+        scenario.config.root.muteTimings = {"weekend"};
+        scenario.fire("a");
+        QCOMPARE(scenario.decided().reason, FlushReason::Muted);
+        QCOMPARE(scenario.decided().detail, QStringList{u"weekend"_s});
+        scenario.config.root.muteTimings.clear();
+        scenario.config.root.activeTimings = {"office hours"}; // never active
+        QCOMPARE(scenario.decided().reason, FlushReason::Inactive);
+        scenario.config.root.activeTimings = {"office hours", "weekend"};
+        QCOMPARE(scenario.decisions(), Decision(a, none));
     }
 
-    void inhibitRule_hushesTheLesserAlert()
+    void inhibitRule_suppressesTheTargetAlert()
     {
         using enum LabelMatcher::Operator;
-        Scene scene;
-        scene.config.inhibitRules = {{{{"host", Equal, "a"}}, {{"host", Matches, "a|b"}}, {}}};
-        scene.fire("a");
-        scene.fire("b");
-        scene.firingLabels = {{{"host", "a"}}, {{"host", "b"}}};
-        QCOMPARE(scene.said(), Said(a, none)); // a matches both sides and does not hush itself
-        scene.config.inhibitRules[0].equal = {"host"};
-        QCOMPARE(scene.said(), Said(ab, none));
+        Scenario scenario;
+        scenario.config.inhibitRules = {{{{"host", Equal, "a"}}, {{"host", Matches, "a|b"}}, {}}};
+        scenario.fire("a");
+        scenario.fire("b");
+        scenario.firingLabels = {{{"host", "a"}}, {{"host", "b"}}};
+        QCOMPARE(scenario.decisions(), Decision(a, none)); // a matches both sides and does not inhibit itself
+        scenario.config.inhibitRules[0].equal = {"host"};
+        QCOMPARE(scenario.decisions(), Decision(ab, none));
     }
 
-    void messageUnderWay_isWaitedFor()
+    void notificationInFlight_isWaitedFor()
     {
-        Scene scene;
-        scene.fire("a");
-        scene.tell(MessageState::Sending);
-        scene.fire("b");
-        QCOMPARE(scene.decided().reason, FlushReason::Waits);
-        QCOMPARE(scene.flush().nextFlushAt, scene.now + 5'000);
+        Scenario scenario;
+        scenario.fire("a");
+        scenario.notify(NotificationState::Sending);
+        scenario.fire("b");
+        QCOMPARE(scenario.decided().reason, FlushReason::InFlight);
+        QCOMPARE(scenario.flush().nextFlushAt, scenario.now + 5s);
     }
 
-    void queuedMessage_isReplacedOnlyIfItsNewsAreOld()
+    void queuedNotification_isReplacedOnlyIfOutdated()
     {
-        Scene scene;
-        scene.fire("a");
-        scene.tell(MessageState::Queued);
-        QCOMPARE(scene.decided().reason, FlushReason::Waits);
-        QVERIFY(!scene.decided().supersedesLast);
-        scene.fire("b");
-        QVERIFY(scene.decided().supersedesLast);
-        QCOMPARE(scene.said(), Said(ab, none));
-        scene.resolve("a");
-        scene.resolve("b"); // nobody was told: no successor
-        QVERIFY(scene.decided().supersedesLast);
-        QVERIFY(!scene.decided().message);
+        Scenario scenario;
+        scenario.fire("a");
+        scenario.notify(NotificationState::Queued);
+        QCOMPARE(scenario.decided().reason, FlushReason::InFlight);
+        QVERIFY(!scenario.decided().supersedesLast);
+        scenario.fire("b");
+        QVERIFY(scenario.decided().supersedesLast);
+        QCOMPARE(scenario.decisions(), Decision(ab, none));
+        scenario.resolve("a");
+        scenario.resolve("b"); // nothing was delivered, so there is no replacement
+        QVERIFY(scenario.decided().supersedesLast);
+        QVERIFY(!scenario.decided().message);
     }
 
-    void queuedMessageThatMayHaveArrived_isTakenBackByAnother()
+    void queuedNotificationThatMayHaveArrived_isCorrectedByAnother()
     {
-        Scene scene;
-        scene.fire("a");
-        scene.tell(MessageState::Queued, 1);
-        QCOMPARE(scene.decided().reason, FlushReason::Waits);
-        scene.resolve("a");
-        QVERIFY(scene.decided().supersedesLast);
-        QCOMPARE(scene.said(), Said(none, a));
+        Scenario scenario;
+        scenario.fire("a");
+        scenario.notify(NotificationState::Queued, 1);
+        QCOMPARE(scenario.decided().reason, FlushReason::InFlight);
+        scenario.resolve("a");
+        QVERIFY(scenario.decided().supersedesLast);
+        QCOMPARE(scenario.decisions(), Decision(none, a));
     }
 
-    void refusedMessage_isDecidedAnew()
+    void rejectedNotification_isDecidedAgain()
     {
-        Scene scene;
-        scene.fire("a");
-        scene.tell(MessageState::Dead);
-        QCOMPARE(scene.said(), Said(a, none));
+        Scenario scenario;
+        scenario.fire("a");
+        scenario.notify(NotificationState::Failed);
+        QCOMPARE(scenario.decisions(), Decision(a, none));
     }
 
-    void messageThatNobodyCanSend_isWrittenOnceForEachConfiguration()
+    void unsendableNotification_isStoredOnceForEachConfiguration()
     {
-        Scene scene;
-        scene.fire("a");
-        scene.tell(MessageState::Dead);
-        scene.told.last->fence = 0;
-        QVERIFY(!scene.decided().message);
-        scene.config.version = 8;
-        QCOMPARE(scene.said(), Said(a, none));
+        Scenario scenario;
+        scenario.fire("a");
+        scenario.notify(NotificationState::Failed);
+        scenario.logEntry.last->fence = 0;
+        QVERIFY(!scenario.decided().message);
+        scenario.config.version = 8;
+        QCOMPARE(scenario.decisions(), Decision(a, none));
     }
 
-    void otherReceiver_isToldAndTheFormerOneRelieved()
+    void newReceiver_isNotifiedAndTheFormerOneGetsAResolve()
     {
-        Scene scene;
-        scene.fire("a");
-        scene.tell();
-        scene.config.contactPoints.push_back({u"others"_s, {{.uid = u"mail"_s, .type = "email"}}});
-        scene.config.root.receiver = u"others"_s;
-        const FlushAnswer answer = scene.flush();
-        QCOMPARE(answer.integrations.size(), std::size_t(2));
-        QCOMPARE(answer.integrations[0].integrationUid, u"mail"_s);
-        QCOMPARE(answer.integrations[0].reason, FlushReason::Fires);
-        QCOMPARE(answer.integrations[1].integrationUid, u"hook"_s);
-        QCOMPARE(answer.integrations[1].reason, FlushReason::Rerouted);
-        QVERIFY(answer.integrations[1].message->isResolved());
-        scene.store(answer.integrations[1], MessageState::Sent);
-        QCOMPARE(scene.flush().integrations.size(), std::size_t(1));
+        Scenario scenario;
+        scenario.fire("a");
+        scenario.notify();
+        scenario.config.contactPoints.push_back({u"others"_s, {{.uid = u"mail"_s, .type = "email"}}});
+        scenario.config.root.receiver = u"others"_s;
+        const FlushPlan plan = scenario.flush();
+        QCOMPARE(plan.integrations.size(), std::size_t(2));
+        QCOMPARE(plan.integrations[0].integrationUid, u"mail"_s);
+        QCOMPARE(plan.integrations[0].reason, FlushReason::Firing);
+        QCOMPARE(plan.integrations[1].integrationUid, u"hook"_s);
+        QCOMPARE(plan.integrations[1].reason, FlushReason::Rerouted);
+        QVERIFY(plan.integrations[1].message->isResolved());
+        scenario.store(plan.integrations[1], NotificationState::Sent);
+        QCOMPARE(scenario.flush().integrations.size(), std::size_t(1));
     }
 
-    void removedReceiver_endsItsQueuedMessage()
+    void removedReceiver_cancelsItsQueuedNotification()
     {
-        Scene scene;
-        scene.fire("a");
-        scene.tell(MessageState::Queued);
-        scene.config.contactPoints[0].integrations[0].uid = u"new"_s;
-        QCOMPARE(scene.flush().removedIntegrations, QStringList{u"hook"_s});
+        Scenario scenario;
+        scenario.fire("a");
+        scenario.notify(NotificationState::Queued);
+        scenario.config.contactPoints[0].integrations[0].uid = u"new"_s;
+        QCOMPARE(scenario.flush().removedIntegrations, QStringList{u"hook"_s});
     }
 
-    void fallback_isLookedForBetweenSlotsAndNobodyElseIsToldThen()
+    void fallback_isCheckedBetweenFlushTimesWithoutNotifyingOthers()
     {
-        Scene scene;
-        auto &integrations = scene.config.contactPoints[0].integrations;
+        Scenario scenario;
+        auto &integrations = scenario.config.contactPoints[0].integrations;
         integrations[0].fallbackAfter = Millis(60'000);
         integrations.push_back({.uid = u"spare"_s, .type = "webhook"});
-        scene.fire("a");
-        QCOMPARE(scene.flush().integrations.at(1).reason, FlushReason::StandsBy);
-        QCOMPARE(scene.flush().fallbackLookAt, begin + flushAgainAfter);
-        scene.tell(MessageState::Queued);
-        scene.told.last->waitingSince = begin;
-        scene.slotAt = begin + interval;
-        scene.fire("b");
-        scene.now += 59'000;
-        QVERIFY(!scene.flush().integrations.at(1).message);
-        scene.now += 1'000;
-        QCOMPARE(scene.flush().integrations.at(1).inPlaceOf, u"team"_s);
-        QVERIFY(scene.flush().integrations.at(1).message && !scene.decided().message);
-        QCOMPARE(scene.flush().nextFlushAt, scene.slotAt);
+        scenario.fire("a");
+        QCOMPARE(scenario.flush().integrations.at(1).reason, FlushReason::FallbackIdle);
+        QCOMPARE(scenario.flush().fallbackCheckAt, begin + flushRetryDelay);
+        scenario.notify(NotificationState::Queued);
+        scenario.logEntry.last->waitingSince = begin;
+        scenario.flushAt = begin + interval;
+        scenario.fire("b");
+        scenario.now += 59s;
+        QVERIFY(!scenario.flush().integrations.at(1).message);
+        scenario.now += 1s;
+        QCOMPARE(scenario.flush().integrations.at(1).fallbackFor, u"team"_s);
+        QVERIFY(scenario.flush().integrations.at(1).message && !scenario.decided().message);
+        QCOMPARE(scenario.flush().nextFlushAt, scenario.flushAt);
     }
 
-    void fallback_isToldAtOnceOfWhatIsDeadOrUnknown()
+    void fallback_isNotifiedImmediatelyOfFailedOrUnknownDeliveries()
     {
-        for (const MessageState state : {MessageState::Dead, MessageState::Unknown, MessageState::Sent}) {
-            Scene scene;
-            scene.config.contactPoints[0].integrations[0].fallbackAfter = Millis(repeat);
-            scene.config.contactPoints[0].integrations.push_back({.uid = u"spare"_s, .type = "webhook"});
-            scene.fire("a");
-            scene.tell(state);
-            QCOMPARE(scene.flush().integrations.at(1).message.has_value(), state != MessageState::Sent);
+        for (const NotificationState state : {NotificationState::Failed, NotificationState::Unknown, NotificationState::Sent}) {
+            Scenario scenario;
+            scenario.config.contactPoints[0].integrations[0].fallbackAfter = repeat;
+            scenario.config.contactPoints[0].integrations.push_back({.uid = u"spare"_s, .type = "webhook"});
+            scenario.fire("a");
+            scenario.notify(state);
+            QCOMPARE(scenario.flush().integrations.at(1).message.has_value(), state != NotificationState::Sent);
         }
     }
 
-    void slots_areAGridThatNobodysDelayMoves()
+    void flushTimes_followAScheduleThatDelaysDoNotShift()
     {
-        Scene scene;
-        scene.fire("a");
+        Scenario scenario;
+        scenario.fire("a");
         for (const qint64 late : {0, 1, 1'200, 299'999}) {
-            scene.now = begin + 3 * interval + late;
-            QCOMPARE(scene.flush().nextFlushAt, begin + 4 * interval);
+            scenario.now = begin + 3 * interval + Millis(late);
+            QCOMPARE(scenario.flush().nextFlushAt, begin + 4 * interval);
         }
     }
 
-    /// Whatever happens to messages, and whatever fires meanwhile: once it is quiet, the receiver knows what is the case.
-    void atRest_theReceiverKnowsTheTruth()
+    /// For any sequence of delivery results and alert changes, the receiver has the current state once the changes stop.
+    void afterChanges_theReceiverHasTheCurrentState()
     {
         const std::vector<std::string> hosts{"a", "b", "c"};
         for (unsigned seed = 1; seed <= 300; ++seed) {
             std::mt19937 random(seed);
             const auto chance = [&](unsigned one) { return random() % one == 0; };
-            Scene scene;
+            Scenario scenario;
             std::map<std::string, bool> receiver;
-            const auto deliver = [&](const MessageContent &content) {
+            const auto deliver = [&](const NotificationContent &content) {
                 for (const std::size_t i : content.firing)
-                    receiver[scene.instances[i].labelsHash] = true;
+                    receiver[scenario.instances[i].labelsHash] = true;
                 for (const std::size_t i : content.resolved)
-                    receiver[scene.instances[i].labelsHash] = false;
+                    receiver[scenario.instances[i].labelsHash] = false;
             };
-            std::optional<MessageContent> open; // of the last message
+            std::optional<NotificationContent> open; // content of the last notification
             for (int step = 0; step < 40; ++step) {
                 const bool isQuiet = step >= 30;
                 for (const std::string &host : hosts) {
                     if (!isQuiet && chance(3))
-                        scene.set(host, chance(2) ? AlertState::Alerting : AlertState::Normal);
+                        scenario.set(host, chance(2) ? AlertState::Alerting : AlertState::Normal);
                 }
-                scene.now += interval;
-                const IntegrationFlush flush = scene.decided();
-                scene.store(flush, MessageState::Queued);
+                scenario.now += interval;
+                const IntegrationFlush flush = scenario.decided();
+                scenario.store(flush, NotificationState::Queued);
                 if (flush.message)
                     open = flush.message;
-                if (!scene.told.last || scene.told.last->state != MessageState::Queued)
+                if (!scenario.logEntry.last || scenario.logEntry.last->state != NotificationState::Queued)
                     continue;
-                // The instances named by the message have not changed since, or another flush supersedes it first.
+                // The notification's instances have not changed since it was queued. Otherwise another flush would have superseded it.
                 const bool arrives = isQuiet || chance(2), isKnown = isQuiet || chance(2);
                 if (arrives)
                     deliver(*open);
                 if (arrives && isKnown)
-                    scene.told.last->state = MessageState::Sent;
+                    scenario.logEntry.last->state = NotificationState::Sent;
                 else if (arrives || !isKnown)
-                    ++scene.told.last->doubts;
-                if (scene.told.last->state == MessageState::Queued && chance(4))
-                    scene.told.last->state = MessageState::Dead;
+                    ++scenario.logEntry.last->ambiguousAttempts;
+                if (scenario.logEntry.last->state == NotificationState::Queued && chance(4))
+                    scenario.logEntry.last->state = NotificationState::Failed;
             }
-            for (const AlertInstance &instance : scene.instances)
+            for (const AlertInstance &instance : scenario.instances)
                 QVERIFY2(receiver[instance.labelsHash] == instance.isFiring(), qPrintable(u"seed %1"_s.arg(seed)));
         }
     }

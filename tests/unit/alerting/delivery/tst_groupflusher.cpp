@@ -21,10 +21,10 @@ private Q_SLOTS:
         QCOMPARE(a.findDue()->groups.size(), std::size_t(1));
 
         const auto flushed = a.flush(rows.groupId);
-        QVERIFY2(flushed, qPrintable(flushed ? QString() : flushed.error().detail + database->lastDriverText()));
+        QVERIFY2(flushed, qPrintable(flushed ? UserText() : flushed.error().detail + database->lastDriverText()));
         QCOMPARE((*flushed)->messages.size(), std::size_t(1));
-        const ClaimedMessage &message = (*flushed)->messages.front();
-        QCOMPARE(message.nkey.size(), std::size_t(52));
+        const ClaimedNotification &message = (*flushed)->messages.front();
+        QCOMPARE(message.idempotencyKey.size(), std::size_t(52));
         const auto payload = JsonDocument::parse(message.payload);
         QCOMPARE(payload->root()["status"].text(), u"firing"_s);
         QCOMPARE(payload->root()["alerts"].elements().at(0)["labels"]["host"].text(), u"x"_s);
@@ -32,16 +32,16 @@ private Q_SLOTS:
 
         QVERIFY(!*b.flush(rows.groupId)); // not due any more
         QVERIFY(b.findDue()->groups.empty());
-        rows.letTimePass();
-        QVERIFY((*b.flush(rows.groupId))->messages.empty()); // it is under way
+        rows.advanceTime();
+        QVERIFY((*b.flush(rows.groupId))->messages.empty()); // the notification is in flight
         QCOMPARE(rows.states().size(), 1);
     }
 
-    void flush_leavesAGroupThatAnotherNodeFlushes()
+    void flush_skipsAGroupThatAnotherNodeFlushes()
     {
         TEST_DATABASE(database);
         if (database.kind() == DatabaseKind::Sqlite)
-            return; // whose transactions exclude each other
+            return; // SQLite serialises its transactions
         AlertRows rows(database);
         rows.fire("x");
         const auto other = database.connect();
@@ -52,19 +52,20 @@ private Q_SLOTS:
         QVERIFY(flushed && !*flushed);
     }
 
-    void messages_followTheAlertUntilItIsOver()
+    void notifications_followTheAlertUntilItResolves()
     {
         TEST_DATABASE(database);
         AlertRows rows(database);
         GroupFlusher flusher(database, rows.node(u"a/1"_s));
         OutboxStore outbox(database, u"a/1"_s);
         const auto deliver = [&] {
-            rows.letTimePass();
+            rows.advanceTime();
             const auto flushed = flusher.flush(rows.groupId);
-            for (const ClaimedMessage &message : (*flushed)->messages) {
+            for (const ClaimedNotification &message : (*flushed)->messages) {
                 QVERIFY(database->execute(u"UPDATE alert_outbox SET lease_until = DBNOW + 8000"_s));
                 QVERIFY(*outbox.arm(message, Millis(38'000)));
-                QVERIFY(*outbox.finish(message, {.result = DeliveryResult::Delivered, .armedAt = 5, .endedAt = 6}));
+                QVERIFY(*outbox.finish(
+                    message, {.result = DeliveryResult::Delivered, .armedAt = fromEpochMillis(5), .endedAt = fromEpochMillis(6)}));
             }
         };
         rows.fire("x");
@@ -77,7 +78,7 @@ private Q_SLOTS:
         QCOMPARE(rows.number(u"SELECT COUNT(*) FROM alert_group_member"_s), 1);
         deliver();
         QCOMPARE(rows.number(u"SELECT COUNT(*) FROM alert_group_member"_s), 0);
-        QCOMPARE(rows.number(u"SELECT next_flush_at FROM alert_group"_s), neverFlushed);
+        QCOMPARE(rows.number(u"SELECT next_flush_at FROM alert_group"_s), epochMillisOf(neverFlushed));
         rows.fire("x");
         deliver();
         QCOMPARE(rows.states().size(), 3);
@@ -89,7 +90,7 @@ private Q_SLOTS:
         AlertRows rows(database);
         GroupFlusher flusher(database, rows.node(u"a/1"_s));
         const auto nextKey = [&] {
-            rows.letTimePass();
+            rows.advanceTime();
             const auto payload = JsonDocument::parse((*flusher.flush(rows.groupId))->messages.at(0).payload);
             static_cast<void>(database->execute(u"UPDATE alert_outbox SET state = 'sent'"_s));
             return std::string(payload->root()["incidentKey"].string());
@@ -118,51 +119,51 @@ private Q_SLOTS:
                                   {SqlValue::text(matchersJson({{"host", LabelMatcher::Operator::Equal, "x"}}))}));
         rows.fire("x");
         QVERIFY((*flusher.flush(rows.groupId))->messages.empty());
-        const auto why = database->selectOne(u"SELECT last_why FROM alert_group"_s, {}, [](const Row &row) { return row.text(0); });
-        QVERIFY2((*why)->contains(u"suppressed"_s), qPrintable(**why));
+        const auto reason = database->selectOne(u"SELECT last_why FROM alert_group"_s, {}, [](const Row &row) { return row.text(0); });
+        QVERIFY2((*reason)->contains(u"suppressed"_s), qPrintable(**reason));
         QVERIFY(database->execute(u"UPDATE alert_silence SET ends_at = DBNOW"_s));
-        rows.letTimePass();
+        rows.advanceTime();
         QCOMPARE((*flusher.flush(rows.groupId))->messages.size(), std::size_t(1));
     }
 
-    void messages_withoutRoomWaitAndGiveWayToNewerOnes()
+    void notifications_withoutCapacityWaitAndAreSupersededByNewerOnes()
     {
         TEST_DATABASE(database);
         AlertRows rows(database);
         FlushNode node = rows.node(u"a/1"_s);
-        node.hasRoom = [](const Integration &) { return false; };
+        node.hasCapacity = [](const Integration &) { return false; };
         GroupFlusher flusher(database, node);
         rows.fire("x");
         QVERIFY((*flusher.flush(rows.groupId))->messages.empty());
         QCOMPARE(rows.states(), QStringList{u"queued"_s});
         rows.fire("y");
-        rows.letTimePass();
+        rows.advanceTime();
         QCOMPARE((*flusher.flush(rows.groupId))->superseded, 1);
         QCOMPARE(rows.states(), (QStringList{u"superseded"_s, u"queued"_s}));
         rows.resolve("x");
         rows.resolve("y");
-        rows.letTimePass();
+        rows.advanceTime();
         QVERIFY(*flusher.flush(rows.groupId));
         QCOMPARE(rows.states(), (QStringList{u"superseded"_s, u"superseded"_s}));
     }
 
-    void messages_thatNobodyCanSendEndAtOnceAndSayWhy()
+    void unsendableNotifications_failImmediatelyWithAReason()
     {
         TEST_DATABASE(database);
         AlertRows rows(database);
         FlushNode node = rows.node(u"a/1"_s);
-        node.whyUnsendable = [](const Integration &) { return u"set a real address"_s; };
+        node.unsendableReason = [](const Integration &) { return u"set a real address"_s; };
         GroupFlusher flusher(database, node);
         rows.fire("x");
         for (int i = 0; i < 3; ++i) {
             QVERIFY((*flusher.flush(rows.groupId))->messages.empty());
-            rows.letTimePass();
+            rows.advanceTime();
         }
         QCOMPARE(rows.states(), QStringList{u"dead"_s});
         QCOMPARE(rows.number(u"SELECT COUNT(*) FROM alert_outbox WHERE last_error = 'set a real address'"_s), 1);
     }
 
-    void instances_thatMoveToAnotherGroupTakeAlongWhatIsKnownOfThem()
+    void instances_thatMoveToAnotherGroupKeepTheirNotifiedState()
     {
         TEST_DATABASE(database);
         AlertRows rows(database);
@@ -172,14 +173,15 @@ private Q_SLOTS:
         QVERIFY(database->execute(u"UPDATE alert_outbox SET state = 'sent'"_s));
         const std::string old = std::exchange(rows.groupId, std::string(32, '0'));
         rows.fire("x"); // now in the other group
-        QVERIFY(ToldStore(database).move(old, rows.groupId, {toldHashOf(u"rule"_s, labelsHashOf(AlertRows::labelsOf("x")))}));
+        QVERIFY(
+            NotificationLogStore(database).move(old, rows.groupId, {instanceHashOf(u"rule"_s, labelsHashOf(AlertRows::labelsOf("x")))}));
         QVERIFY((*flusher.flush(rows.groupId))->messages.empty());
         rows.fire("y");
-        rows.letTimePass();
+        rows.advanceTime();
         QCOMPARE((*flusher.flush(rows.groupId))->messages.size(), std::size_t(1));
     }
 
-    void instance_thatMovesWhileItIsToldIsNotToldAgain()
+    void instance_thatMovesDuringDeliveryIsNotNotifiedAgain()
     {
         TEST_DATABASE(database);
         AlertRows rows(database);
@@ -188,21 +190,23 @@ private Q_SLOTS:
         QCOMPARE((*flusher.flush(rows.groupId))->messages.size(), std::size_t(1));
         const std::string old = std::exchange(rows.groupId, std::string(32, '0'));
         rows.fire("x");
-        QVERIFY(ToldStore(database).move(old, rows.groupId, {toldHashOf(u"rule"_s, labelsHashOf(AlertRows::labelsOf("x")))}));
+        QVERIFY(
+            NotificationLogStore(database).move(old, rows.groupId, {instanceHashOf(u"rule"_s, labelsHashOf(AlertRows::labelsOf("x")))}));
         QVERIFY((*flusher.flush(rows.groupId))->messages.empty());
         QVERIFY(database->execute(u"UPDATE alert_outbox SET state = 'sent'"_s));
-        rows.letTimePass();
+        rows.advanceTime();
         QVERIFY((*flusher.flush(rows.groupId))->messages.empty());
     }
 
-    void messageKey_isThatOfTheDecision()
+    void idempotencyKey_comesFromTheDecision()
     {
         AlertInstance instance;
         instance.ruleUid = u"rule"_s;
         instance.labelsHash = "0123456789abcdef";
-        MessageContent firing{.firing = {0}, .resolved = {}, .tells = {}}, resolved{.firing = {}, .resolved = {0}, .tells = {}};
-        firing.tells.add(toldHashOf(instance), true);
-        const auto key = [&](const QString &integration, qint64 seq, const MessageContent &content) {
+        NotificationContent firing{.firing = {0}, .resolved = {}, .notifiedSet = {}},
+            resolved{.firing = {}, .resolved = {0}, .notifiedSet = {}};
+        firing.notifiedSet.add(instanceHashOf(instance), true);
+        const auto key = [&](const QString &integration, qint64 seq, const NotificationContent &content) {
             return messageKey(u"cluster"_s, integration, "group", seq, {instance}, content);
         };
         QCOMPARE(key(u"hook"_s, 1, firing), key(u"hook"_s, 1, firing));

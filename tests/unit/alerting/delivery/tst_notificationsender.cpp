@@ -1,6 +1,6 @@
 #include "alertrows.h"
-#include "features/alerting/delivery/messageledger.h"
-#include "features/alerting/delivery/messagesender.h"
+#include "features/alerting/delivery/notificationhistory.h"
+#include "features/alerting/delivery/notificationsender.h"
 #include "features/alerting/delivery/notifier.h"
 #include "support/fakeupstream.h"
 
@@ -13,7 +13,7 @@ using mdash::test::FakeUpstream;
 
 namespace {
 
-/// A node that tells of alerts, and the receiver of its webhook.
+/// A node that sends notifications, and the receiver of its webhook.
 struct SendingNode
 {
     explicit SendingNode(TestDatabase &testDatabase) : database(testDatabase), rows(testDatabase)
@@ -21,12 +21,12 @@ struct SendingNode
         rows.setReceiver(receiver.url() + "/hook");
         receiver.answer("/hook", "{}");
     }
-    /// Looks until a message has reached @p state.
-    void lookUntil(const QString &state)
+    /// Polls until a notification has reached @p state.
+    void pollUntil(const QString &state)
     {
         for (int i = 0; i < 500 && !rows.states().contains(state); ++i) {
-            const auto looked = notifier.run();
-            QVERIFY2(looked, qPrintable(looked ? QString() : looked.error().detail));
+            const auto polled = notifier.run();
+            QVERIFY2(polled, qPrintable(polled ? UserText() : polled.error().detail));
             QTest::qWait(10);
         }
         QVERIFY2(rows.states().contains(state), qPrintable(rows.states().join(u' ')));
@@ -41,20 +41,20 @@ struct SendingNode
     prometheus::Registry registry;
     DeliveryMetrics metrics{registry};
     Mailer mailer{{}, clock};
-    MessageSender sender{{.database = database.options(),
-                          .owner = u"a/1"_s,
-                          .dataFolder = folder.path(),
-                          .egress = {},
-                          .mailer = mailer,
-                          .clock = clock,
-                          .boot = boot,
-                          .metrics = metrics}};
+    NotificationSender sender{{.database = database.options(),
+                               .owner = u"a/1"_s,
+                               .dataFolder = folder.path(),
+                               .egress = {},
+                               .mailer = mailer,
+                               .clock = clock,
+                               .boot = boot,
+                               .metrics = metrics}};
     Notifier notifier{database, sender, {.node = rows.node(u"a/1"_s), .boot = boot, .metrics = metrics}};
 };
 
 } // namespace
 
-class tst_MessageSender : public QObject
+class tst_NotificationSender : public QObject
 {
     Q_OBJECT
 
@@ -71,24 +71,24 @@ private Q_SLOTS:
         node.rows.fire("x");
         const auto pause = [&] { return node.rows.number(u"SELECT next_flush_at - DBNOW FROM alert_group"_s); };
         for (int failures = 1; failures <= 8; ++failures) {
-            node.rows.letTimePass();
+            node.rows.advanceTime();
             QCOMPARE(notifier.run(), Result<bool>(false));
             QCOMPARE(node.metrics.flushFailures.Value(), failures);
             QVERIFY(pause() <= std::min(300'000, 2'500 << failures));
         }
         QVERIFY(pause() > 200'000);
-        QCOMPARE(MessageLedger(database).groups(OrgId{1})->at(0).group.integrations.at(0).sentence,
+        QCOMPARE(NotificationHistory(database).groups(OrgId{1})->at(0).group.integrations.at(0).message,
                  u"No notification could be created: unreadable"_s);
-        node.rows.letTimePass();
-        node.lookUntil(u"sent"_s);
+        node.rows.advanceTime();
+        node.pollUntil(u"sent"_s);
     }
 
-    void message_reachesTheReceiverWithItsKey()
+    void notification_reachesTheReceiverWithItsKey()
     {
         TEST_DATABASE(database);
         SendingNode node(database);
         node.rows.fire("x");
-        node.lookUntil(u"sent"_s);
+        node.pollUntil(u"sent"_s);
         QCOMPARE(node.receiver.seen().size(), std::size_t(1));
         const FakeUpstream::Seen seen = node.receiver.last();
         const auto key = database->selectOne(u"SELECT nkey FROM alert_outbox"_s, {}, [](const Row &row) { return row.utf8(0); });
@@ -101,7 +101,7 @@ private Q_SLOTS:
             1);
     }
 
-    void answers_decideWhatComesNext_data()
+    void responses_determineTheNextState_data()
     {
         QTest::addColumn<int>("status");
         QTest::addColumn<QString>("state");
@@ -111,7 +111,7 @@ private Q_SLOTS:
         QTest::newRow("bad request") << 400 << u"dead"_s << 0;
         QTest::newRow("multiple choices") << 300 << u"dead"_s << 0;
     }
-    void answers_decideWhatComesNext()
+    void responses_determineTheNextState()
     {
         TEST_DATABASE(database);
         QFETCH(const int, status);
@@ -119,25 +119,25 @@ private Q_SLOTS:
         SendingNode node(database);
         node.receiver.answer("/hook", "no", status, "Location: /elsewhere\r\n");
         node.rows.fire("x");
-        node.lookUntil(state);
+        node.pollUntil(state);
         QTEST(static_cast<int>(node.rows.number(u"SELECT amb FROM alert_outbox"_s)), "doubts");
         QCOMPARE(node.receiver.seen().size(), std::size_t(1));
     }
 
-    void receiverThatMoved_getsTheBodyAtItsNewPlace()
+    void redirectingReceiver_getsTheBodyAtItsNewUrl()
     {
         TEST_DATABASE(database);
         SendingNode node(database);
         node.receiver.answer("/hook", "", 308, "Location: /moved\r\n");
         node.receiver.answer("/moved", "ok");
         node.rows.fire("x");
-        node.lookUntil(u"sent"_s);
+        node.pollUntil(u"sent"_s);
         const auto seen = node.receiver.seen();
         QCOMPARE(seen.size(), std::size_t(2));
         QVERIFY(seen[1].path == "/moved" && !seen[1].body.empty() && seen[1].body == seen[0].body);
     }
 
-    void receiverThatRefuses_leavesNoDoubt()
+    void refusedConnection_isNotAmbiguous()
     {
         TEST_DATABASE(database);
         SendingNode node(database);
@@ -146,26 +146,26 @@ private Q_SLOTS:
             node.rows.setReceiver(gone.url());
         }
         node.rows.fire("x");
-        node.lookUntil(u"queued"_s);
+        node.pollUntil(u"queued"_s);
         QCOMPARE(node.rows.number(u"SELECT amb FROM alert_outbox"_s), 0);
-        node.rows.setReceiver(node.receiver.url() + "/hook"); // a corrected address helps the message that waits
-        node.rows.letTimePass();
-        node.lookUntil(u"sent"_s);
+        node.rows.setReceiver(node.receiver.url() + "/hook"); // the queued notification uses the corrected URL
+        node.rows.advanceTime();
+        node.pollUntil(u"sent"_s);
         QCOMPARE(node.rows.states().size(), 1);
     }
 
-    void unknownType_endsVisibly()
+    void unknownType_failsVisibly()
     {
         TEST_DATABASE(database);
         SendingNode node(database);
         node.rows.setReceiver(node.receiver.url() + "/hook", "pigeon");
         node.rows.fire("x");
-        node.lookUntil(u"dead"_s);
+        node.pollUntil(u"dead"_s);
         const auto error = database->selectOne(u"SELECT last_error FROM alert_outbox"_s, {}, [](const Row &row) { return row.text(0); });
         QVERIFY2((*error)->contains(u"pigeon"_s), qPrintable(**error));
     }
 
-    void journal_savesAMessageFromBeingSentTwice()
+    void journal_preventsADuplicateNotification()
     {
         TEST_DATABASE(database);
         AlertRows rows(database);
@@ -175,22 +175,22 @@ private Q_SLOTS:
         QTemporaryDir folder;
         SystemClock clock;
         {
-            const ClaimedMessage message = (*GroupFlusher(database, rows.node(u"a/1"_s)).flush(rows.groupId))->messages.at(0);
+            const ClaimedNotification message = (*GroupFlusher(database, rows.node(u"a/1"_s)).flush(rows.groupId))->messages.at(0);
             QVERIFY(*OutboxStore(database, u"a/1"_s).arm(message, Millis(38'000)));
-            QVERIFY(DeliveryJournal(folder.path(), clock).add(message.nkey, message.fence)); // and here the node ends
+            QVERIFY(DeliveryJournal(folder.path(), clock).add(message.idempotencyKey, message.fence)); // the node crashes at this point
         }
         SystemBootClock boot;
         prometheus::Registry registry;
         DeliveryMetrics metrics(registry);
         Mailer mailer({}, clock);
-        MessageSender sender({.database = database.options(),
-                              .owner = u"a/2"_s,
-                              .dataFolder = folder.path(),
-                              .egress = {},
-                              .mailer = mailer,
-                              .clock = clock,
-                              .boot = boot,
-                              .metrics = metrics});
+        NotificationSender sender({.database = database.options(),
+                                   .owner = u"a/2"_s,
+                                   .dataFolder = folder.path(),
+                                   .egress = {},
+                                   .mailer = mailer,
+                                   .clock = clock,
+                                   .boot = boot,
+                                   .metrics = metrics});
         Notifier notifier(database, sender, {.node = rows.node(u"a/2"_s), .boot = boot, .metrics = metrics});
         QVERIFY(notifier.run());
         QCOMPARE(rows.states(), QStringList{u"sent"_s});
@@ -198,5 +198,5 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(tst_MessageSender)
-#include "tst_messagesender.moc"
+QTEST_MAIN(tst_NotificationSender)
+#include "tst_notificationsender.moc"

@@ -1,6 +1,6 @@
-mdash_add_test(tst_alertprogress LINKS mdash_services)
+mdash_add_test(tst_alertstateupdate LINKS mdash_services)
 mdash_add_test(tst_alertoutcome LINKS mdash_services)
 mdash_add_test(tst_evaluationrun LINKS mdash_services)
 mdash_add_test(tst_alertrecorder LINKS mdash_services mdash_test_database TIMEOUT 300)
 mdash_add_test(tst_alertshards LINKS mdash_services mdash_test_database TIMEOUT 300)
-mdash_add_test(tst_alertkeeper LINKS mdash_services mdash_test_database TIMEOUT 300)
+mdash_add_test(tst_shardcoordinator LINKS mdash_services mdash_test_database TIMEOUT 300)

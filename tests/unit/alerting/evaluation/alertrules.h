@@ -1,10 +1,11 @@
 #pragma once
 
-#include "features/alerting/evaluation/alertprogress.h"
+#include "features/alerting/evaluation/alertstateupdate.h"
 
 namespace mdash {
 
-/// A rule "High load" of folder "Ops", evaluated each 10 s, that fires at once. It asks A, reduces it to B and compares it with 2.
+/// The rule "High load" in the folder "Ops", evaluated every 10 s, without a pending period. It queries A, reduces it to B and compares B
+/// with 2.
 inline AlertRule loadRule()
 {
     AlertRule rule;
@@ -24,32 +25,32 @@ inline AlertRule loadRule()
     return rule;
 }
 
-/// What an evaluation found at @p tick: the hosts that fire and those that do not.
-inline AlertOutcome found(const PreparedRule &rule, qint64 tick, const std::vector<std::string> &firing,
+/// The result of an evaluation at @p tick, with the hosts that fire and those that do not.
+inline AlertOutcome found(const PreparedRule &rule, TimePoint tick, const std::vector<std::string> &firing,
                           const std::vector<std::string> &quiet = {})
 {
     AlertOutcome outcome{tick, {}, {}};
-    const auto add = [&](const std::string &host, double value, AlertOutcome::Verdict verdict) {
+    const auto add = [&](const std::string &host, double value, AlertOutcome::Condition condition) {
         const Labels series{{"host", host}};
         const AlertValues values{{"B", series, value}};
         const Labels labels = rule.labelsFor(series, values);
-        outcome.series.push_back({labelsHashOf(labels), labels, values, verdict});
+        outcome.series.push_back({labelsHashOf(labels), labels, values, condition});
     };
     for (const std::string &host : firing)
-        add(host, 3, AlertOutcome::Verdict::Alerting);
+        add(host, 3, AlertOutcome::Condition::Alerting);
     for (const std::string &host : quiet)
-        add(host, 1, AlertOutcome::Verdict::Normal);
+        add(host, 1, AlertOutcome::Condition::Normal);
     return outcome;
 }
 
-inline AlertOutcome foundNoData(qint64 tick)
+inline AlertOutcome foundNoData(TimePoint tick)
 {
-    return {tick, {}, AlertOutcome::Trouble{false, "A", "prom", {}}};
+    return {tick, {}, AlertOutcome::EvaluationError{false, "A", "prom", {}}};
 }
 
-inline AlertOutcome foundError(qint64 tick)
+inline AlertOutcome foundError(TimePoint tick)
 {
-    return {tick, {}, AlertOutcome::Trouble{true, "A", "prom", "query A: refused"}};
+    return {tick, {}, AlertOutcome::EvaluationError{true, "A", "prom", QStringLiteral("query A: refused")}};
 }
 
 } // namespace mdash

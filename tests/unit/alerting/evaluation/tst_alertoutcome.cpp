@@ -7,7 +7,7 @@
 
 using namespace mdash;
 
-/// How a rule's queries become verdicts, and its templates texts.
+/// Evaluation of a rule's query results, and expansion of its templates.
 class tst_alertoutcome : public QObject
 {
     Q_OBJECT
@@ -22,7 +22,7 @@ class tst_alertoutcome : public QObject
         frame.fields[1].labels = Labels{{"host", host}};
         return frame;
     }
-    static QueryResults answer(Frames frames)
+    static QueryResults onResult(Frames frames)
     {
         QueryResults results;
         results["A"].frames = std::move(frames);
@@ -43,97 +43,100 @@ class tst_alertoutcome : public QObject
     }
 
 private Q_SLOTS:
-    void judge_givesAVerdictForEachSeries()
+    void evaluateResults_returnsAResultForEachSeries()
     {
-        const AlertOutcome outcome = judge(PreparedRule(loadRule()), 10'000, answer({series("a", {1, 3}), series("b", {3, 1})}));
-        QVERIFY(!outcome.trouble);
+        const AlertOutcome outcome =
+            evaluateResults(PreparedRule(loadRule()), fromEpochMillis(10'000), onResult({series("a", {1, 3}), series("b", {3, 1})}));
+        QVERIFY(!outcome.error);
         QCOMPARE(outcome.series.size(), 2u);
         const auto &first = outcome.series[0];
-        QCOMPARE(first.verdict, AlertOutcome::Verdict::Alerting);
+        QCOMPARE(first.condition, AlertOutcome::Condition::Alerting);
         QCOMPARE(first.labels, (Labels{{"alertname", "High load"}, {"grafana_folder", "Ops"}, {"host", "a"}}));
         QCOMPARE(first.labelsHash, labelsHashOf(first.labels));
         QCOMPARE(writeAlertValues(first.values), "[ var='B' labels={host=a} value=3 ], [ var='C' labels={host=a} value=1 ]");
-        QCOMPARE(outcome.series[1].verdict, AlertOutcome::Verdict::Normal);
+        QCOMPARE(outcome.series[1].condition, AlertOutcome::Condition::Normal);
     }
 
-    void judge_tellsNoDataAndWhichQueryHadNone()
+    void evaluateResults_reportsNoDataAndTheEmptyQuery()
     {
-        const AlertOutcome outcome = judge(PreparedRule(loadRule()), 10'000, answer({}));
-        QVERIFY(outcome.trouble && !outcome.trouble->isError);
-        QCOMPARE(outcome.trouble->refId, "A");
-        QCOMPARE(outcome.trouble->datasourceUid, "prom");
+        const AlertOutcome outcome = evaluateResults(PreparedRule(loadRule()), fromEpochMillis(10'000), onResult({}));
+        QVERIFY(outcome.error && !outcome.error->isError);
+        QCOMPARE(outcome.error->refId, "A");
+        QCOMPARE(outcome.error->datasourceUid, "prom");
     }
 
-    void judge_namesTheQueryThatFailed()
+    void evaluateResults_namesTheQueryThatFailed()
     {
         QueryResults results;
         results["A"].error = Error{ErrorCode::BadGateway, QStringLiteral("refused"), {}, {}};
-        const AlertOutcome outcome = judge(PreparedRule(loadRule()), 10'000, results);
-        QVERIFY(outcome.trouble && outcome.trouble->isError);
-        QCOMPARE(outcome.trouble->text, "query A: refused");
+        const AlertOutcome outcome = evaluateResults(PreparedRule(loadRule()), fromEpochMillis(10'000), results);
+        QVERIFY(outcome.error && outcome.error->isError);
+        QCOMPARE(outcome.error->text.toStdString(), "query A: refused");
     }
 
-    void judge_refusesWhatIsTooMuch()
+    void evaluateResults_rejectsResultsOverTheLimit()
     {
         Frames frames(100'000, series("a", {1}));
-        const AlertOutcome outcome = judge(PreparedRule(loadRule()), 10'000, answer(std::move(frames)));
-        QVERIFY(outcome.trouble && outcome.trouble->isError);
-        QCOMPARE(outcome.trouble->text, "query A gave 100000 series: a rule may watch 10000 at most");
+        const AlertOutcome outcome = evaluateResults(PreparedRule(loadRule()), fromEpochMillis(10'000), onResult(std::move(frames)));
+        QVERIFY(outcome.error && outcome.error->isError);
+        QCOMPARE(outcome.error->text.toStdString(), "query A returned 100000 series: the limit for a rule is 10000");
     }
 
-    void judge_refusesSeriesThatNobodyCouldTellApart()
+    void evaluateResults_rejectsIndistinguishableSeries()
     {
-        const AlertOutcome outcome = judge(PreparedRule(loadRule()), 10'000, answer({series("a", {1}), series("a", {2})}));
-        QVERIFY(outcome.trouble && outcome.trouble->isError);
-        QVERIFY(outcome.trouble->text.find("two series with the labels") != std::string::npos);
+        const AlertOutcome outcome =
+            evaluateResults(PreparedRule(loadRule()), fromEpochMillis(10'000), onResult({series("a", {1}), series("a", {2})}));
+        QVERIFY(outcome.error && outcome.error->isError);
+        QVERIFY(outcome.error->text.toStdString().find("two series with the labels") != std::string::npos);
     }
 
-    void judge_namesAConditionThatIsNotThere()
+    void evaluateResults_reportsAMissingCondition()
     {
         AlertRule rule = loadRule();
         rule.condition = "Z";
-        const AlertOutcome outcome = judge(PreparedRule(rule), 10'000, answer({series("a", {1})}));
-        QCOMPARE(outcome.trouble->text, "Z: the condition is none of the rule's queries and expressions");
+        const AlertOutcome outcome = evaluateResults(PreparedRule(rule), fromEpochMillis(10'000), onResult({series("a", {1})}));
+        QCOMPARE(outcome.error->text.toStdString(), "Z: the condition does not refer to a query or expression of the rule");
     }
 
-    void judge_takesAQueryAsCondition()
+    void evaluateResults_acceptsAQueryAsCondition()
     {
         AlertRule rule = loadRule();
         rule.condition = "A";
-        const AlertOutcome outcome = judge(PreparedRule(rule), 10'000, answer({series("a", {0, 1}), series("b", {1, 0})}));
-        QCOMPARE(outcome.series.at(0).verdict, AlertOutcome::Verdict::Alerting);
-        QCOMPARE(outcome.series.at(1).verdict, AlertOutcome::Verdict::Normal);
+        const AlertOutcome outcome =
+            evaluateResults(PreparedRule(rule), fromEpochMillis(10'000), onResult({series("a", {0, 1}), series("b", {1, 0})}));
+        QCOMPARE(outcome.series.at(0).condition, AlertOutcome::Condition::Alerting);
+        QCOMPARE(outcome.series.at(1).condition, AlertOutcome::Condition::Normal);
     }
 
-    void labels_ofTheRuleWinOverThoseOfASeries()
+    void ruleLabels_overrideSeriesLabels()
     {
         AlertRule rule = loadRule();
         rule.labels = {{"host", "fixed"}, {"level", "{{ $values.B }}"}, {"alertname", "other"}};
-        const AlertOutcome outcome = judge(PreparedRule(rule), 10'000, answer({series("a", {3})}));
+        const AlertOutcome outcome = evaluateResults(PreparedRule(rule), fromEpochMillis(10'000), onResult({series("a", {3})}));
         QCOMPARE(outcome.series.at(0).labels,
                  (Labels{{"alertname", "High load"}, {"grafana_folder", "Ops"}, {"host", "fixed"}, {"level", "3"}}));
     }
 
-    void seriesThatALabelOfTheRuleMakesAlike_areOneAlert()
+    void seriesMadeEqualByARuleLabel_areOneAlert()
     {
         AlertRule rule = loadRule();
         rule.labels = {{"host", "any"}};
-        const QueryResults results = answer({series("a", {1}), series("b", {3}), series("c", {1})});
-        const AlertOutcome outcome = judge(PreparedRule(rule), 10'000, results);
+        const QueryResults results = onResult({series("a", {1}), series("b", {3}), series("c", {1})});
+        const AlertOutcome outcome = evaluateResults(PreparedRule(rule), fromEpochMillis(10'000), results);
         QCOMPARE(outcome.series.size(), 1u);
-        QCOMPARE(outcome.series[0].verdict, AlertOutcome::Verdict::Alerting);
+        QCOMPARE(outcome.series[0].condition, AlertOutcome::Condition::Alerting);
         rule.condition = rule.data[2].refId = "prometheus_math"; // Prometheus fails such a rule
-        QVERIFY(judge(PreparedRule(rule), 10'000, results).trouble->isError);
+        QVERIFY(evaluateResults(PreparedRule(rule), fromEpochMillis(10'000), results).error->isError);
     }
 
-    void emptyLabelsAndAnnotations_areLeftOut()
+    void emptyLabelsAndAnnotations_areOmitted()
     {
         AlertRule rule = loadRule();
         rule.labels = rule.annotations = {{"team", "{{ if false }}x{{ end }}"}};
         QVERIFY(!PreparedRule(rule).labelsFor({{"zone", ""}}, {}).contains("team"));
         QVERIFY(!PreparedRule(rule).labelsFor({{"zone", ""}}, {}).contains("zone"));
         QVERIFY(PreparedRule(rule).annotationsFor({}, {}).empty());
-        rule.behaviour = Behaviour::Legacy; // its fingerprint stays
+        rule.behaviour = Behaviour::Legacy; // the fingerprint does not change
         QVERIFY(PreparedRule(rule).labelsFor({}, {}).contains("team"));
     }
 
@@ -144,7 +147,7 @@ private Q_SLOTS:
         rule.annotations = {{"summary", "{{ $labels.alertname }} {{ $labels.host }} {{ $labels.team }}"}};
         const auto summary = [&] {
             const PreparedRule prepared(rule);
-            const auto one = judge(prepared, 10'000, answer({series("a", {3})})).series.at(0);
+            const auto one = evaluateResults(prepared, fromEpochMillis(10'000), onResult({series("a", {3})})).series.at(0);
             return prepared.annotationsFor(one.labels, one.values, one.replaced).at("summary");
         };
         QCOMPARE(summary(), "High load a [no value]");
@@ -152,12 +155,12 @@ private Q_SLOTS:
         QCOMPARE(summary(), "High load a web");
     }
 
-    void labelsThatCannotBeStored_areRepairedAndStayApart()
+    void labelsThatCannotBeStored_areRepairedAndStayDistinct()
     {
         const std::string longText(1'500'000, 'x');
         const AlertOutcome outcome =
-            judge(PreparedRule(loadRule()), 10'000,
-                  answer({series(std::string("/\0\xff", 3), {3}), series(longText + 'a', {3}), series(longText + 'b', {3})}));
+            evaluateResults(PreparedRule(loadRule()), fromEpochMillis(10'000),
+                            onResult({series(std::string("/\0\xff", 3), {3}), series(longText + 'a', {3}), series(longText + 'b', {3})}));
         QCOMPARE(outcome.series.size(), 3u);
         QCOMPARE(outcome.series[0].labels.at("host"), "/\uFFFD\uFFFD");
         QVERIFY(outcome.series[1].labels.at("host").find("… (cut from 1500001 bytes, ") == 1'024);
@@ -170,7 +173,8 @@ private Q_SLOTS:
                                     R"("evaluator":{"type":"gt","params":[5]}}]})";
         const auto values = [&](Behaviour behaviour) {
             const PreparedRule rule(ruleWith(classic, behaviour));
-            return writeAlertValues(judge(rule, 10'000, answer({series("a", {7}), series("b", {1})})).series.at(0).values);
+            return writeAlertValues(
+                evaluateResults(rule, fromEpochMillis(10'000), onResult({series("a", {7}), series("b", {1})})).series.at(0).values);
         };
         QCOMPARE(values(Behaviour::Current), "[ var='C0' metric='Value' labels={host=a} value=7 ]");
         QCOMPARE(readAlertValues(values(Behaviour::Current)).at("C0"), 7.0);
@@ -182,9 +186,11 @@ private Q_SLOTS:
         const AlertRule rule =
             ruleWith(R"({"type":"threshold","expression":"B","conditions":[{"evaluator":{"type":"gt","params":[null]}}]})");
         const PreparedRule stored(rule);
-        QCOMPARE(judge(stored, 10'000, answer({series("a", {1})})).series.at(0).verdict, AlertOutcome::Verdict::Alerting);
+        QCOMPARE(evaluateResults(stored, fromEpochMillis(10'000), onResult({series("a", {1})})).series.at(0).condition,
+                 AlertOutcome::Condition::Alerting);
         QCOMPARE(stored.note, "expression C: conditions[0].evaluator.params[0]: expected a number, got null");
-        QVERIFY(judge(PreparedRule(rule, PreparedRule::Purpose::Preview), 10'000, answer({series("a", {1})})).trouble->isError);
+        QVERIFY(evaluateResults(PreparedRule(rule, PreparedRule::Purpose::Preview), fromEpochMillis(10'000), onResult({series("a", {1})}))
+                    .error->isError);
         QVERIFY(checkRuleExpressions(rule, nullptr)
                     .error()
                     .detail.endsWith(u"data[2].model.conditions[0].evaluator.params[0]: expected a number, got null"));
@@ -196,10 +202,10 @@ private Q_SLOTS:
         Frame gap = series("a", {1});
         gap.fields[1].values.setNull(0);
         const PreparedRule rule(ruleWith(R"({"type":"math","expression":"abs($B) > 2"})", Behaviour::Legacy));
-        QCOMPARE(judge(rule, 10'000, answer({gap})).series.at(0).verdict, AlertOutcome::Verdict::NoData);
+        QCOMPARE(evaluateResults(rule, fromEpochMillis(10'000), onResult({gap})).series.at(0).condition, AlertOutcome::Condition::NoData);
     }
 
-    void queries_askForNoExemplars()
+    void queries_requestNoExemplars()
     {
         QCOMPARE(dataQueryOf({.model = R"({"expr":"up","exemplar":true})"}).model, R"({"expr":"up","exemplar":false})");
     }
@@ -224,7 +230,7 @@ private Q_SLOTS:
         QCOMPARE(expanded("{{ $labels.host | toUpper }}"), "A");
     }
 
-    void templates_haveTheWholeLanguage()
+    void templates_supportTheWholeLanguage()
     {
         QCOMPARE(expanded("{{ $labels }}"), "host=a, job=node");
         QCOMPARE(expanded("{{ range $id, $v := $values }}{{ if gt $v.Value 1 }}{{ $id }}: {{ printf `%.0f` $v }}{{ end }}{{ end }}"),
@@ -242,7 +248,7 @@ private Q_SLOTS:
         QCOMPARE(AlertTemplate("{{ $value | humanize }}").expand({}, imported), "1.235M");
     }
 
-    void templates_leaveWhatTheyCannotReadAndSaySo()
+    void templates_keepInvalidTextAndReportIt()
     {
         QCOMPARE(expanded("{{ $labels.host }} {{ $values.B.Size }}"), "a {{ $values.B.Size }}");
         for (const char *text : {"{{ if $labels.host }}x", "{{ }}", "{{ $values.B | nope }}", "{{ range 999999999 }}{{ end }}", "a {{ b"}) {
@@ -251,7 +257,7 @@ private Q_SLOTS:
         }
         AlertRule rule = loadRule();
         rule.annotations = {{"summary", "{{ range .Alerts }}"}};
-        QCOMPARE(PreparedRule(rule).note, "annotation summary: {{ range .Alerts }} cannot be read, so it stays as it is");
+        QCOMPARE(PreparedRule(rule).note, "annotation summary: {{ range .Alerts }} cannot be parsed and is left unexpanded");
     }
 
     void values_areReadBack()
@@ -265,18 +271,18 @@ private Q_SLOTS:
         QVERIFY(readAlertValues("").empty());
     }
 
-    void grid_isTheSameForAGroup()
+    void schedule_isTheSameForAGroup()
     {
         AlertRule rule = loadRule();
-        const AlertGrid grid = AlertGrid::of(rule);
+        const EvaluationSchedule schedule = EvaluationSchedule::of(rule);
         rule.uid = QStringLiteral("other");
-        QCOMPARE(AlertGrid::of(rule).shard, grid.shard);
-        QCOMPARE(AlertGrid::of(rule).offset, grid.offset);
-        QVERIFY(grid.shard >= 0 && grid.shard < AlertGrid::shards && grid.offset < 10'000);
-        const qint64 tick = grid.newest(1'700'000'005'000);
-        QVERIFY(tick <= 1'700'000'005'000 && tick > 1'699'999'995'000);
-        QCOMPARE(grid.newest(tick), tick);
-        QCOMPARE(grid.newest(tick - 1), tick - 10'000);
+        QCOMPARE(EvaluationSchedule::of(rule).shard, schedule.shard);
+        QCOMPARE(EvaluationSchedule::of(rule).offset, schedule.offset);
+        QVERIFY(schedule.shard >= 0 && schedule.shard < EvaluationSchedule::shards && schedule.offset < Millis(10'000));
+        const TimePoint tick = schedule.newest(fromEpochMillis(1'700'000'005'000));
+        QVERIFY(epochMillisOf(tick) <= 1'700'000'005'000 && epochMillisOf(tick) > 1'699'999'995'000);
+        QCOMPARE(schedule.newest(tick), tick);
+        QCOMPARE(schedule.newest(tick - Millis(1)), tick - Millis(10'000));
     }
 };
 

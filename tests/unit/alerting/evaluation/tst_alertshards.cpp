@@ -7,19 +7,19 @@ using namespace mdash;
 using namespace Qt::Literals::StringLiterals;
 using namespace std::chrono_literals;
 
-/// Which node holds which shards, and when they change hands.
+/// Shard ownership and handover between nodes.
 class tst_alertshards : public QObject
 {
     Q_OBJECT
 
-    static constexpr qint64 now = 1'000'000;
+    static constexpr TimePoint now = fromEpochMillis(1'000'000);
 
-    static AlertClusterLook lookWith(const std::vector<QString> &evaluators)
+    static AlertClusterSnapshot snapshotWith(const std::vector<QString> &evaluators)
     {
-        AlertClusterLook look;
-        look.now = now;
-        look.evaluators = evaluators;
-        return look;
+        AlertClusterSnapshot snapshot;
+        snapshot.now = now;
+        snapshot.evaluators = evaluators;
+        return snapshot;
     }
     static void addNode(Database &database, const QString &id, const QString &state = u"ready"_s, const QString &detail = u"{}"_s)
     {
@@ -33,54 +33,55 @@ class tst_alertshards : public QObject
 private Q_SLOTS:
     void initTestCase_data() { TestDatabase::addRows(); }
 
-    void freeShards_goToThoseWhoShouldHaveThemAtOnce()
+    void freeShards_goToTheirPreferredOwnersImmediately()
     {
-        AlertClusterLook look = lookWith({u"a/1"_s, u"b/1"_s, u"c/1"_s});
-        for (auto &shard : look.shards)
-            shard.leaseUntil = now - 1;
+        AlertClusterSnapshot snapshot = snapshotWith({u"a/1"_s, u"b/1"_s, u"c/1"_s});
+        for (auto &shard : snapshot.shards)
+            shard.leaseUntil = now - Millis(1);
         std::set<int> taken;
-        for (const QString &one : look.evaluators) {
-            const auto plan = AlertShards::plan(look, one, EvaluationMode::All, false, true);
-            QVERIFY(plan.take.size() > 10 && plan.take.size() < 35);
-            taken.insert(plan.take.begin(), plan.take.end());
+        for (const QString &one : snapshot.evaluators) {
+            const auto plan = AlertShards::plan(snapshot, one, EvaluationMode::All, false, true);
+            QVERIFY(plan.acquire.size() > 10 && plan.acquire.size() < 35);
+            taken.insert(plan.acquire.begin(), plan.acquire.end());
         }
-        QCOMPARE(taken.size(), 64u); // all, none twice
+        QCOMPARE(taken.size(), 64u); // every shard exactly once
 
-        for (auto &shard : look.shards)
-            shard.leaseUntil = now - 2'000;
-        QCOMPARE(AlertShards::plan(look, u"a/1"_s, EvaluationMode::All, false, true).take.size(), 64u);
+        for (auto &shard : snapshot.shards)
+            shard.leaseUntil = now - Millis(2'000);
+        QCOMPARE(AlertShards::plan(snapshot, u"a/1"_s, EvaluationMode::All, false, true).acquire.size(), 64u);
     }
 
-    void whoLetItsLeaseRunOut_isLeftOut()
+    void nodeWithAnExpiredLease_isExcluded()
     {
-        AlertClusterLook look = lookWith({u"a/1"_s, u"b/1"_s});
-        for (auto &shard : look.shards)
-            shard = {u"a/1"_s, 1, now - 1, 0};
-        QCOMPARE(AlertShards::plan(look, u"b/1"_s, EvaluationMode::All, false, true).take.size(), 64u);
-        QVERIFY(AlertShards::plan(look, u"a/1"_s, EvaluationMode::All, false, true).take.empty());
-        QVERIFY(AlertShards::plan(look, u"b/1"_s, EvaluationMode::All, false, false).take.empty()); // the database's clock has jumped
+        AlertClusterSnapshot snapshot = snapshotWith({u"a/1"_s, u"b/1"_s});
+        for (auto &shard : snapshot.shards)
+            shard = {u"a/1"_s, 1, now - Millis(1), {}};
+        QCOMPARE(AlertShards::plan(snapshot, u"b/1"_s, EvaluationMode::All, false, true).acquire.size(), 64u);
+        QVERIFY(AlertShards::plan(snapshot, u"a/1"_s, EvaluationMode::All, false, true).acquire.empty());
+        QVERIFY(
+            AlertShards::plan(snapshot, u"b/1"_s, EvaluationMode::All, false, false).acquire.empty()); // the database's clock has jumped
     }
 
-    void restartedNode_leavesItsShardsToThoseWhoMissedNothing()
+    void restartedNode_leavesItsShardsToNodesThatMissedNothing()
     {
-        AlertClusterLook look = lookWith({u"a/2"_s, u"b/1"_s});
-        for (auto &shard : look.shards)
-            shard = {u"a/1"_s, 1, now + 10'000, 0};
-        QCOMPARE(AlertShards::plan(look, u"a/2"_s, EvaluationMode::All, false, true).give.size(), 64u);
-        QVERIFY(AlertShards::plan(look, u"b/1"_s, EvaluationMode::All, false, true).take.empty());
-        QCOMPARE(AlertShards::plan(look, u"a/2"_s, EvaluationMode::Shard, false, true).take.size(), 64u);
-        look.evaluators = {u"a/2"_s};
-        QCOMPARE(AlertShards::plan(look, u"a/2"_s, EvaluationMode::All, false, true).take.size(), 64u);
+        AlertClusterSnapshot snapshot = snapshotWith({u"a/2"_s, u"b/1"_s});
+        for (auto &shard : snapshot.shards)
+            shard = {u"a/1"_s, 1, now + Millis(10'000), {}};
+        QCOMPARE(AlertShards::plan(snapshot, u"a/2"_s, EvaluationMode::All, false, true).release.size(), 64u);
+        QVERIFY(AlertShards::plan(snapshot, u"b/1"_s, EvaluationMode::All, false, true).acquire.empty());
+        QCOMPARE(AlertShards::plan(snapshot, u"a/2"_s, EvaluationMode::Shard, false, true).acquire.size(), 64u);
+        snapshot.evaluators = {u"a/2"_s};
+        QCOMPARE(AlertShards::plan(snapshot, u"a/2"_s, EvaluationMode::All, false, true).acquire.size(), 64u);
     }
 
     void newNode_getsItsShareInSmallSteps()
     {
-        AlertClusterLook look = lookWith({u"a/1"_s, u"b/1"_s});
-        for (auto &shard : look.shards)
-            shard = {u"a/1"_s, 1, now + 10'000, 0};
-        QVERIFY(AlertShards::plan(look, u"a/1"_s, EvaluationMode::All, false, true).give.empty());
-        QCOMPARE(AlertShards::plan(look, u"a/1"_s, EvaluationMode::All, true, true).give.size(), AlertShards::mostMoves);
-        QVERIFY(AlertShards::plan(look, u"a/1"_s, EvaluationMode::Single, true, true).give.empty());
+        AlertClusterSnapshot snapshot = snapshotWith({u"a/1"_s, u"b/1"_s});
+        for (auto &shard : snapshot.shards)
+            shard = {u"a/1"_s, 1, now + Millis(10'000), {}};
+        QVERIFY(AlertShards::plan(snapshot, u"a/1"_s, EvaluationMode::All, false, true).release.empty());
+        QCOMPARE(AlertShards::plan(snapshot, u"a/1"_s, EvaluationMode::All, true, true).release.size(), AlertShards::maxMoves);
+        QVERIFY(AlertShards::plan(snapshot, u"a/1"_s, EvaluationMode::Single, true, true).release.empty());
     }
 
     void onlyReadyNodesThatEvaluate_areCounted()
@@ -89,11 +90,12 @@ private Q_SLOTS:
         addNode(database, u"a"_s);
         addNode(database, u"b"_s, u"draining"_s);
         addNode(database, u"c"_s, u"ready"_s, u"{\"evaluates\":false}"_s);
-        const auto look = lookAtAlertCluster(database);
-        QVERIFY(look);
-        QCOMPARE(look->evaluators, std::vector{u"a/1"_s});
-        QVERIFY(look->now > 1'700'000'000'000);
-        QVERIFY(std::ranges::all_of(look->shards, [](const auto &shard) { return shard.epoch == 0 && shard.leaseUntil == 0; }));
+        const auto snapshot = readAlertClusterSnapshot(database);
+        QVERIFY(snapshot);
+        QCOMPARE(snapshot->evaluators, std::vector{u"a/1"_s});
+        QVERIFY(snapshot->now > fromEpochMillis(1'700'000'000'000));
+        QVERIFY(
+            std::ranges::all_of(snapshot->shards, [](const auto &shard) { return shard.epoch == 0 && shard.leaseUntil == TimePoint(); }));
     }
 
     void oneNode_takesAllAndRenews()
@@ -108,16 +110,16 @@ private Q_SLOTS:
 
         clock.advance(5s);
         const qint64 before = database->statementCount();
-        QVERIFY(shards.renewDue(database, 12'345));
-        QVERIFY(shards.renewDue(database, 12'345)); // not due
+        QVERIFY(shards.renewDue(database, fromEpochMillis(12'345)));
+        QVERIFY(shards.renewDue(database, fromEpochMillis(12'345))); // not due
         QCOMPARE(database->statementCount(), before + 1);
-        QCOMPARE(lookAtAlertCluster(database)->shards[7].evaluatedTo, 12'345);
+        QCOMPARE(readAlertClusterSnapshot(database)->shards[7].evaluatedTo, fromEpochMillis(12'345));
         clock.advance(5s);
-        QVERIFY(shards.renewDue(database, 12'000)); // never back
-        QCOMPARE(lookAtAlertCluster(database)->shards[7].evaluatedTo, 12'345);
+        QVERIFY(shards.renewDue(database, fromEpochMillis(12'000))); // never moves backwards
+        QCOMPARE(readAlertClusterSnapshot(database)->shards[7].evaluatedTo, fromEpochMillis(12'345));
     }
 
-    void takeOver_makesTheEpochGrowAndTheOldHolderNoticesIt()
+    void takeover_incrementsTheEpochAndTheFormerOwnerDetectsIt()
     {
         TEST_DATABASE(database);
         addNode(database, u"a"_s);
@@ -136,7 +138,7 @@ private Q_SLOTS:
         QCOMPARE(a.heldCount(), 0);
     }
 
-    void nodeThatStops_givesItsShardsToOthersAtOnce()
+    void stoppingNode_handsOverItsShardsImmediately()
     {
         TEST_DATABASE(database);
         addNode(database, u"a"_s);
@@ -144,22 +146,22 @@ private Q_SLOTS:
         TestBootClock clock;
         AlertShards a(u"a/1"_s, EvaluationMode::All, clock), b(u"b/1"_s, EvaluationMode::All, clock);
         QVERIFY(a.run(database, true));
-        QVERIFY(a.run(database, false)); // it drains
+        QVERIFY(a.run(database, false)); // the node is draining
         QCOMPARE(a.heldCount(), 0);
         QVERIFY(b.run(database, true));
         QCOMPARE(b.heldCount(), 64);
     }
 
-    void raise_letsTheStateOfAMovedRuleBeWritten()
+    void raiseEpoch_letsTheStateOfAMovedRuleBeWritten()
     {
         TEST_DATABASE(database);
         addNode(database, u"a"_s);
         TestBootClock clock;
         AlertShards shards(u"a/1"_s, EvaluationMode::All, clock);
         QVERIFY(shards.run(database, true));
-        QVERIFY(shards.raise(database, 3, 9));
+        QVERIFY(shards.raiseEpoch(database, 3, 9));
         QCOMPARE(shards.epochOf(3), 9);
-        QCOMPARE(lookAtAlertCluster(database)->shards[3].epoch, 9);
+        QCOMPARE(readAlertClusterSnapshot(database)->shards[3].epoch, 9);
     }
 };
 

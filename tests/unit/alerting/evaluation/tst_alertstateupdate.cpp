@@ -5,26 +5,26 @@
 using namespace mdash;
 using namespace std::chrono_literals;
 
-/// The state machine of a rule, evaluated each ten seconds.
-class tst_alertprogress : public QObject
+/// The state machine of a rule that is evaluated every ten seconds.
+class tst_AlertStateUpdate : public QObject
 {
     Q_OBJECT
 
     AlertRule m_rule;
     AlertInstances m_instances;
 
-    AlertProgress follow(AlertProgress progress)
+    AlertStateUpdate follow(AlertStateUpdate update)
     {
-        m_instances = progress.instances;
-        return progress;
+        m_instances = update.instances;
+        return update;
     }
     /// The evaluation at @p second finds these hosts firing.
-    AlertProgress at(qint64 second, const std::vector<std::string> &firing, const std::vector<std::string> &quiet = {})
+    AlertStateUpdate at(qint64 second, const std::vector<std::string> &firing, const std::vector<std::string> &quiet = {})
     {
         const PreparedRule rule(m_rule);
-        return follow(advance(rule, m_instances, found(rule, second * 1'000, firing, quiet)));
+        return follow(advance(rule, m_instances, found(rule, fromEpochMillis(second * 1'000), firing, quiet)));
     }
-    AlertProgress without(const AlertOutcome &outcome) { return follow(advance(PreparedRule(m_rule), m_instances, outcome)); }
+    AlertStateUpdate without(const AlertOutcome &outcome) { return follow(advance(PreparedRule(m_rule), m_instances, outcome)); }
 
     const AlertInstance *instanceOf(const std::string &label, const std::string &value) const
     {
@@ -47,20 +47,20 @@ private Q_SLOTS:
         m_instances.clear();
     }
 
-    void withoutFor_firesAtOnceAndResolvesAtOnce()
+    void withoutFor_firesAndResolvesImmediately()
     {
-        AlertProgress progress = at(10, {"a"}, {"b"});
+        AlertStateUpdate update = at(10, {"a"}, {"b"});
         QCOMPARE(stateOf("a"), "Alerting");
         QCOMPARE(stateOf("b"), "Normal");
-        QCOMPARE(progress.transitions.size(), 1u);
-        QCOMPARE(instanceOf("host", "a")->startsAt, 10'000);
+        QCOMPARE(update.transitions.size(), 1u);
+        QCOMPARE(instanceOf("host", "a")->startsAt, fromEpochMillis(10'000));
         QVERIFY(at(20, {"a"}, {"b"}).transitions.empty());
 
-        progress = at(30, {}, {"a", "b"});
+        update = at(30, {}, {"a", "b"});
         QCOMPARE(stateOf("a"), "Normal");
-        QCOMPARE(progress.transitions.size(), 1u);
-        QCOMPARE(instanceOf("host", "a")->resolvedAt, 30'000);
-        QCOMPARE(instanceOf("host", "a")->startsAt, 10'000);
+        QCOMPARE(update.transitions.size(), 1u);
+        QCOMPARE(instanceOf("host", "a")->resolvedAt, fromEpochMillis(30'000));
+        QCOMPARE(instanceOf("host", "a")->startsAt, fromEpochMillis(10'000));
     }
 
     void withFor_isPendingUntilTheTimeHasPassed()
@@ -72,16 +72,16 @@ private Q_SLOTS:
         QCOMPARE(stateOf("a"), "Pending");
         at(30, {"a"});
         QCOMPARE(stateOf("a"), "Alerting");
-        QCOMPARE(instanceOf("host", "a")->startsAt, 30'000);
+        QCOMPARE(instanceOf("host", "a")->startsAt, fromEpochMillis(30'000));
     }
 
-    void withFor_beginsAnewAfterAQuietEvaluation()
+    void withFor_restartsAfterANormalEvaluation()
     {
         m_rule.pendingFor = 20s;
         at(10, {"a"});
-        const AlertProgress quiet = at(20, {}, {"a"});
+        const AlertStateUpdate quiet = at(20, {}, {"a"});
         QCOMPARE(stateOf("a"), "Normal");
-        QVERIFY(!instanceOf("host", "a")->resolvedAt); // nobody was told
+        QVERIFY(!instanceOf("host", "a")->resolvedAt); // no notification was sent
         QCOMPARE(quiet.transitions.size(), 1u);
         at(30, {"a"});
         at(40, {"a"});
@@ -105,7 +105,7 @@ private Q_SLOTS:
         QVERIFY(instanceOf("host", "a")->isFiring());
         at(30, {"a"});
         QCOMPARE(stateOf("a"), "Alerting");
-        QCOMPARE(instanceOf("host", "a")->startsAt, 10'000);
+        QCOMPARE(instanceOf("host", "a")->startsAt, fromEpochMillis(10'000));
         at(40, {}, {"a"});
         at(50, {}, {"a"});
         QCOMPARE(stateOf("a"), "Recovering");
@@ -113,7 +113,7 @@ private Q_SLOTS:
         QCOMPARE(stateOf("a"), "Normal");
     }
 
-    void missingSeries_isOverAfterTwoIntervals()
+    void missingSeries_resolvesAfterTwoIntervals()
     {
         at(10, {"a", "b"});
         at(20, {"b"});
@@ -128,8 +128,8 @@ private Q_SLOTS:
     void noData_isAnAlertOfItsOwn()
     {
         at(10, {"a"});
-        AlertProgress progress = without(foundNoData(20'000));
-        QCOMPARE(progress.health, "nodata");
+        AlertStateUpdate update = without(foundNoData(fromEpochMillis(20'000)));
+        QCOMPARE(update.health, "nodata");
         const AlertInstance *own = instanceOf("alertname", "DatasourceNoData");
         QVERIFY(own);
         QCOMPARE(own->state, AlertState::NoData);
@@ -138,8 +138,8 @@ private Q_SLOTS:
         QCOMPARE(own->labels.at("ref_id"), "A");
         QCOMPARE(stateOf("a"), "Alerting");
 
-        progress = at(30, {"a"}); // there is data again
-        QCOMPARE(progress.health, "ok");
+        update = at(30, {"a"}); // there is data again
+        QCOMPARE(update.health, "ok");
         QCOMPARE(instanceOf("alertname", "DatasourceNoData")->state, AlertState::Normal);
         QCOMPARE(stateOf("a"), "Alerting");
     }
@@ -147,8 +147,8 @@ private Q_SLOTS:
     void seriesWithoutAValue_isAnAlertDatasourceNoData()
     {
         at(10, {"a"});
-        AlertOutcome outcome = found(PreparedRule(m_rule), 20'000, {"a"});
-        outcome.series[0].verdict = AlertOutcome::Verdict::NoData;
+        AlertOutcome outcome = found(PreparedRule(m_rule), fromEpochMillis(20'000), {"a"});
+        outcome.series[0].condition = AlertOutcome::Condition::NoData;
         const AlertInstances before = m_instances;
         without(outcome);
         QCOMPARE(instanceOf("alertname", "High load")->state, AlertState::Normal);
@@ -174,12 +174,12 @@ private Q_SLOTS:
         };
         m_rule.execErrState = ExecErrState::KeepLast;
         at(10, {"a", "b", "c"});
-        without(foundError(20'000));
+        without(foundError(fromEpochMillis(20'000)));
         QCOMPARE(reasonOf("a"), "Error, KeepLast");
         at(40, {"c"}, {"b"});
         QCOMPARE(reasonOf("a"), "MissingSeries");
         QCOMPARE(reasonOf("b") + reasonOf("c"), "");
-        follow(endAll(m_instances, 45'000, "Paused"));
+        follow(resolveAll(m_instances, fromEpochMillis(45'000), "Paused"));
         QCOMPARE(reasonOf("c"), "Paused");
     }
 
@@ -187,20 +187,20 @@ private Q_SLOTS:
     {
         m_rule.annotations = {{"summary", std::string(60'000, 'x')}};
         MemoryBudget::setLimits({.each = 1u << 20});
-        const AlertProgress few = at(10, {"a"}), many = at(20, {"a", "b", "c", "d"});
+        const AlertStateUpdate few = at(10, {"a"}), many = at(20, {"a", "b", "c", "d"});
         MemoryBudget::setLimits({});
         QCOMPARE(few.health, "ok");
-        QVERIFY(many.error.starts_with("annotations: More than 1 MiB of memory"));
+        QVERIFY(many.error.starts_with("annotations: The request needs more than 1 MiB of memory"));
         QCOMPARE(stateOf("a") + ' ' + stateOf("b"), "Alerting gone");
     }
 
-    void error_leavesWhatIsKnownAsItIs()
+    void error_keepsTheExistingStates()
     {
         at(10, {"a"});
         for (const qint64 second : {20, 30, 40, 50}) {
-            const AlertProgress progress = without(foundError(second * 1'000));
-            QCOMPARE(progress.health, "error");
-            QCOMPARE(progress.error, "query A: refused");
+            const AlertStateUpdate update = without(foundError(fromEpochMillis(second * 1'000)));
+            QCOMPARE(update.health, "error");
+            QCOMPARE(update.error, "query A: refused");
         }
         QCOMPARE(stateOf("a"), "Alerting");
         QCOMPARE(instanceOf("alertname", "DatasourceError")->state, AlertState::Error);
@@ -213,9 +213,9 @@ private Q_SLOTS:
         m_rule.noDataState = NoDataState::Alerting;
         m_rule.pendingFor = 10s;
         at(10, {}, {"a", "b"});
-        without(foundNoData(20'000));
+        without(foundNoData(fromEpochMillis(20'000)));
         QCOMPARE(stateOf("a"), "Pending");
-        without(foundNoData(30'000));
+        without(foundNoData(fromEpochMillis(30'000)));
         QCOMPARE(stateOf("a"), "Alerting");
         QCOMPARE(instanceOf("host", "b")->reason, "NoData");
         QVERIFY(!instanceOf("alertname", "DatasourceNoData"));
@@ -224,7 +224,7 @@ private Q_SLOTS:
     void noDataAsAlerting_firesWithoutAnyInstance()
     {
         m_rule.noDataState = NoDataState::Alerting;
-        without(foundNoData(10'000));
+        without(foundNoData(fromEpochMillis(10'000)));
         QCOMPARE(instanceOf("alertname", "High load")->state, AlertState::Alerting);
     }
 
@@ -232,72 +232,72 @@ private Q_SLOTS:
     {
         m_rule.execErrState = ExecErrState::Ok;
         at(10, {"a"});
-        without(foundError(20'000));
+        without(foundError(fromEpochMillis(20'000)));
         QCOMPARE(stateOf("a"), "Normal");
     }
 
-    void keepLast_keepsTheStateAndATimerThatRuns()
+    void keepLast_keepsTheStateAndARunningTimer()
     {
         m_rule.execErrState = ExecErrState::KeepLast;
         m_rule.pendingFor = 20s;
         at(10, {"a"}, {"b"});
-        without(foundError(20'000));
+        without(foundError(fromEpochMillis(20'000)));
         QCOMPARE(stateOf("a"), "Pending");
-        without(foundError(30'000));
+        without(foundError(fromEpochMillis(30'000)));
         QCOMPARE(stateOf("a"), "Alerting");
         QCOMPARE(stateOf("b"), "Normal");
-        without(foundError(90'000));
+        without(foundError(fromEpochMillis(90'000)));
         QCOMPARE(stateOf("a"), "Alerting");
     }
 
-    void changedRule_goesOnFiringWithoutANewBeginning()
+    void changedRule_keepsFiringWithTheSameStartTime()
     {
         at(10, {"a", "b"});
         const PreparedRule rule(m_rule);
-        const AlertProgress progress = follow(advanceChanged(rule, m_instances, found(rule, 20'000, {"a"}, {"b"})));
-        QCOMPARE(instanceOf("host", "a")->startsAt, 10'000);
-        QCOMPARE(progress.transitions.size(), 1u); // only b
+        const AlertStateUpdate update = follow(advanceChanged(rule, m_instances, found(rule, fromEpochMillis(20'000), {"a"}, {"b"})));
+        QCOMPARE(instanceOf("host", "a")->startsAt, fromEpochMillis(10'000));
+        QCOMPARE(update.transitions.size(), 1u); // only b
         QCOMPARE(instanceOf("host", "b")->state, AlertState::Normal);
         QCOMPARE(instanceOf("host", "b")->reason, "Updated");
-        QCOMPARE(instanceOf("host", "b")->resolvedAt, 20'000);
+        QCOMPARE(instanceOf("host", "b")->resolvedAt, fromEpochMillis(20'000));
     }
 
-    void changedRule_beginsItsTimerAnewAndEndsWhatIsNotThere()
+    void changedRule_restartsItsTimerAndResolvesMissingInstances()
     {
         at(10, {"a", "b"});
         m_rule.pendingFor = 60s;
         const PreparedRule rule(m_rule);
-        const AlertProgress progress = follow(advanceChanged(rule, m_instances, found(rule, 20'000, {"a"})));
+        const AlertStateUpdate update = follow(advanceChanged(rule, m_instances, found(rule, fromEpochMillis(20'000), {"a"})));
         QCOMPARE(stateOf("a"), "Pending");
-        QCOMPARE(instanceOf("host", "a")->resolvedAt, 20'000);
+        QCOMPARE(instanceOf("host", "a")->resolvedAt, fromEpochMillis(20'000));
         QCOMPARE(stateOf("b"), "Normal");
         QCOMPARE(instanceOf("host", "b")->reason, "Updated");
-        QCOMPARE(progress.transitions.size(), 2u);
-        QCOMPARE(progress.changed.size(), 2u);
+        QCOMPARE(update.transitions.size(), 2u);
+        QCOMPARE(update.changed.size(), 2u);
     }
 
-    void endAll_endsWhatIsNotNormal()
+    void resolveAll_resolvesInstancesThatAreNotNormal()
     {
         at(10, {"a"}, {"b"});
-        const AlertProgress progress = endAll(m_instances, 15'000, "Paused");
-        QCOMPARE(progress.transitions.size(), 1u);
-        QCOMPARE(progress.instances.size(), 1u);
-        QCOMPARE(progress.instances.begin()->second.reason, "Paused");
-        QCOMPARE(progress.instances.begin()->second.resolvedAt, 15'000);
+        const AlertStateUpdate update = resolveAll(m_instances, fromEpochMillis(15'000), "Paused");
+        QCOMPARE(update.transitions.size(), 1u);
+        QCOMPARE(update.instances.size(), 1u);
+        QCOMPARE(update.instances.begin()->second.reason, "Paused");
+        QCOMPARE(update.instances.begin()->second.resolvedAt, fromEpochMillis(15'000));
     }
 
-    void texts_followTheValuesOfWhatFires()
+    void annotations_followTheValuesOfFiringInstances()
     {
         m_rule.annotations = {{"summary", "{{ $labels.host }} is at {{ $values.B }}"}};
         at(10, {"a"}, {"b"});
         QCOMPARE(instanceOf("host", "a")->annotations.at("summary"), "a is at 3");
         QCOMPARE(instanceOf("host", "a")->value, "[ var='B' labels={host=a} value=3 ]");
-        QVERIFY(instanceOf("host", "b")->annotations.empty()); // nobody reads it
+        QVERIFY(instanceOf("host", "b")->annotations.empty()); // they would never be read
         QVERIFY(at(20, {"a"}, {"b"}).changed.empty());
         at(30, {}, {"a", "b"});
         QCOMPARE(instanceOf("host", "a")->annotations.at("summary"), "a is at 1");
     }
 };
 
-QTEST_APPLESS_MAIN(tst_alertprogress)
-#include "tst_alertprogress.moc"
+QTEST_APPLESS_MAIN(tst_AlertStateUpdate)
+#include "tst_alertstateupdate.moc"

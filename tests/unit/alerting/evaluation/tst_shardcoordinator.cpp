@@ -1,7 +1,7 @@
 #include "alertrules.h"
 #include "features/alerting/evaluation/alertscheduler.h"
 #include "features/alerting/rules/alertrulesstore.h"
-#include "features/queries/testdata/testdatabackend.h"
+#include "features/datasources/queries/testdata/testdatabackend.h"
 #include "support/testclock.h"
 #include "support/testdatabase.h"
 
@@ -15,11 +15,11 @@ namespace {
 struct EvaluatingNode
 {
     EvaluatingNode(const TestDatabase &database, const QString &id)
-        : share{id + u"/1"_s, keys, sourceSettings, {}, [](const std::function<void()> &job) { job(); }}, graph(share, database.connect()),
-          shards(share.owner, EvaluationMode::All, clock)
+        : shared{id + u"/1"_s, keys, sourceSettings, {}, [](const std::function<void()> &job) { job(); }},
+          context(shared, database.connect()), shards(shared.owner, EvaluationMode::All, clock)
     {
-        share.backends.add({"testdata"}, std::make_shared<TestDataBackend>(Delay(), share.executor, 1));
-        QVERIFY(graph.database->execute(
+        shared.backends.add({"testdata"}, std::make_shared<TestDataBackend>(Delay(), shared.executor, 1));
+        QVERIFY(context.database->execute(
             u"INSERT INTO cluster_node (node_id, incarnation, host_id, name, address, release_no, version, state, started_at, heartbeat_at,"
             " clock_offset, last_event, fingerprints, detail) VALUES (?, 1, '', ?, '', 2, '', 'ready', 0, DBNOW, 0, 0, '{}', '{}')"_s,
             {id, id}));
@@ -30,36 +30,38 @@ struct EvaluatingNode
         DataSourceDraft draft;
         draft.source.uid = draft.source.name = u"numbers"_s;
         draft.source.type = u"testdata"_s;
-        QVERIFY(graph.sources.create(OrgId{1}, draft));
+        QVERIFY(context.sources.create(OrgId{1}, draft));
     }
-    /// The clock goes on, and the node does what it does then.
-    void pass(Millis time)
+    /// Advances the clock and runs the work that is then due.
+    void pass(Millis duration)
     {
-        clock.advance(time);
+        clock.advance(duration);
         scheduler.run();
     }
-    void keep() { QVERIFY(keeper.run(graph, true)); }
+    void keep() { QVERIFY(coordinator.run(context, true)); }
 
     TestBootClock clock;
     SystemClock dates;
     KeyRing keys{Secret(QByteArray("a key of the tests that is long")), dates};
     DataSourceSettingsCache sourceSettings;
-    EvaluationShare share;
-    EvaluationGraph graph;
-    AlertBook book;
+    EvaluationSharedState shared;
+    EvaluationContext context;
+    RuleRegistry ruleRegistry;
     AlertShards shards;
     DatabaseTime time{clock};
     prometheus::Registry registry;
     EvaluationMetrics metrics{registry};
-    AlertScheduler scheduler{{share, book, shards, time, metrics}, EvaluationMode::All, {}, clock, [this](const auto &job) { job(graph); }};
-    AlertKeeper keeper{
-        {share, book, shards, time, metrics}, clock, [this](std::shared_ptr<TrackedRule> rule) { scheduler.settleSoon(std::move(rule)); }};
+    AlertScheduler scheduler{
+        {shared, ruleRegistry, shards, time, metrics}, EvaluationMode::All, {}, clock, [this](const auto &job) { job(context); }};
+    ShardCoordinator coordinator{{shared, ruleRegistry, shards, time, metrics}, clock, [this](std::shared_ptr<TrackedRule> rule) {
+                                     scheduler.schedulePersist(std::move(rule));
+                                 }};
 };
 
 } // namespace
 
-/// Rules of the database, from their first evaluation to their end, on one node and on two.
-class tst_alertkeeper : public QObject
+/// Stored rules from their first evaluation to their deletion, on one node and on two.
+class tst_ShardCoordinator : public QObject
 {
     Q_OBJECT
 
@@ -86,7 +88,7 @@ class tst_alertkeeper : public QObject
     {
         write(database, [&](AlertRulesStore &store, qint64) { return store.remove(m_rule.orgId, m_rule.uid).map([](bool) {}); });
     }
-    /// As the history has it: "Alerting", "Normal RuleDeleted".
+    /// The state history, such as "Alerting" or "Normal RuleDeleted".
     static std::vector<QString> history(Database &database)
     {
         return database
@@ -105,7 +107,7 @@ private Q_SLOTS:
         m_rule.data[0].model = R"({"scenarioId":"csv_metric_values","stringInput":"1,2,3"})";
     }
 
-    void rule_livesFromItsFirstEvaluationToItsDeletion()
+    void rule_isTrackedFromItsFirstEvaluationToItsDeletion()
     {
         TEST_DATABASE(database);
         EvaluatingNode node(database, u"a"_s);
@@ -115,12 +117,12 @@ private Q_SLOTS:
         QCOMPARE(node.shards.heldCount(), 64);
         node.pass(0s);
         QCOMPARE(history(database), std::vector{u"Alerting"_s});
-        QCOMPARE(node.book.rules()->front()->isHeld(), true);
+        QCOMPARE(node.ruleRegistry.rules()->front()->isHeld(), true);
 
-        const qint64 before = node.graph.database->statementCount();
+        const qint64 before = node.context.database->statementCount();
         for (int i = 0; i < 5; ++i)
             node.pass(10s);
-        QCOMPARE(node.graph.database->statementCount(), before); // nothing changed, so nothing is asked of the database
+        QCOMPARE(node.context.database->statementCount(), before); // nothing changed, so the database is not queried
         QCOMPARE(history(database).size(), 1u);
 
         remove(database);
@@ -128,13 +130,13 @@ private Q_SLOTS:
         QCOMPARE(history(database), (std::vector{u"Alerting"_s, u"Normal RuleDeleted"_s}));
         QVERIFY(AlertStatesStore(database).all()->empty());
 
-        insert(database); // it counts its versions anew
+        insert(database); // its version numbers start again
         node.keep();
         node.pass(10s);
         QCOMPARE(history(database).back(), u"Alerting"_s);
     }
 
-    void pausedRule_isOverAndBeginsAnew()
+    void pausedRule_resolvesAndStartsAgain()
     {
         TEST_DATABASE(database);
         EvaluatingNode node(database, u"a"_s);
@@ -161,27 +163,27 @@ private Q_SLOTS:
         EvaluatingNode node(database, u"a"_s);
         node.addSource();
         insert(database);
-        QVERIFY(database->execute(u"UPDATE alert_shard SET epoch = shard * 10"_s)); // some are higher, some lower
+        QVERIFY(database->execute(u"UPDATE alert_shard SET epoch = shard * 10"_s)); // some epochs are higher, some lower
         node.keep();
         node.pass(0s);
         for (int i = 1; i <= 4; ++i) {
             m_rule.group = QString::number(i);
             update(database);
-            node.keep(); // learns the time anew
+            node.keep(); // synchronises the time again
             node.pass(i * 10s);
-            QVERIFY(node.book.rules()->front()->isHeld());
+            QVERIFY(node.ruleRegistry.rules()->front()->isHeld());
         }
         QCOMPARE(history(database), std::vector{u"Alerting"_s});
         QCOMPARE((*AlertStatesStore(database).find(m_rule.orgId, m_rule.uid))->ruleVersion, 5);
     }
 
-    void standby_recordsWhatItKeptWhenTheHolderIsGone()
+    void standby_recordsItsBufferedResultsWhenTheOwnerIsGone()
     {
         TEST_DATABASE(database);
         EvaluatingNode a(database, u"a"_s), b(database, u"b"_s);
         a.addSource();
         a.keep();
-        insert(database); // a holds every shard, and dies before it knows of the rule
+        insert(database); // a owns every shard, and dies before it loads the rule
         b.keep();
         QCOMPARE(b.shards.heldCount(), 0);
         b.pass(0s);
@@ -208,5 +210,5 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(tst_alertkeeper)
-#include "tst_alertkeeper.moc"
+QTEST_GUILESS_MAIN(tst_ShardCoordinator)
+#include "tst_shardcoordinator.moc"

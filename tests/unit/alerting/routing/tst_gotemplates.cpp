@@ -15,7 +15,7 @@ class tst_GoTemplates : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void expand_givesWhatGoGives_data()
+    void expand_matchesGo_data()
     {
         QTest::addColumn<QString>("text");
         QTest::addColumn<QString>("expected");
@@ -26,7 +26,7 @@ private Q_SLOTS:
         for (const JsonValue &row : document->root().elements())
             QTest::addRow("line %d", ++line) << row.elements()[0].text() << row.elements()[1].text(u"(error)"_s);
     }
-    void expand_givesWhatGoGives()
+    void expand_matchesGo()
     {
         QFETCH(const QString, text);
         QFETCH(const QString, expected);
@@ -34,7 +34,7 @@ private Q_SLOTS:
         const tmpl::Value dot = tmpl::mapOf(std::map<std::string, tmpl::Value>{
             {"NaN", {Limits::quiet_NaN()}}, {"Inf", {Limits::infinity()}}, {"MinusInf", {-Limits::infinity()}}});
         const auto expanded = tmpl::parse(text.toStdString()).and_then([&](const tmpl::Template &parsed) {
-            return tmpl::Run({.steps = 200'000, .longestOutput = 100'000}).expand(parsed, dot);
+            return tmpl::Run({.steps = 200'000, .maxOutputLength = 100'000}).expand(parsed, dot);
         });
         const QString found = QString::fromStdString(expanded.value_or("(error)"));
         QVERIFY2(found == expected, qPrintable(text.left(120) + u'\n' + found + u'\n' + expected));

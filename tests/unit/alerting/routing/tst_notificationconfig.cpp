@@ -19,12 +19,12 @@ using enum LabelMatcher::Operator;
 
 NotificationRoute route(const QString &receiver, std::vector<LabelMatcher> matchers, std::vector<NotificationRoute> routes = {})
 {
-    NotificationRoute made;
-    made.receiver = receiver;
-    made.matchers = std::move(matchers);
-    made.groupBy = {"alertname"};
-    made.routes = std::move(routes);
-    return made;
+    NotificationRoute created;
+    created.receiver = receiver;
+    created.matchers = std::move(matchers);
+    created.groupBy = {"alertname"};
+    created.routes = std::move(routes);
+    return created;
 }
 
 NotificationConfig configOf(NotificationRoute root)
@@ -90,7 +90,7 @@ private Q_SLOTS:
             const std::vector<InhibitRule> rules{{.target = matchers}};
             const std::vector<Labels> firing{{{"alertname", "other"}}};
             QVERIFY(Inhibitors(rules, firing).of(instance).empty());
-            QVERIFY2(recentRoutingProblem().contains(u"matcher of \"alertname\""_s), qPrintable(recentRoutingProblem()));
+            QVERIFY2(recentRoutingProblem().contains(u"matcher for \"alertname\""_s), qPrintable(recentRoutingProblem()));
         }
         QVERIFY(!Silence{.id = u"torn"_s}.covers({}));
         QVERIFY(recentRoutingProblem().contains(u"torn"_s));
@@ -118,7 +118,7 @@ private Q_SLOTS:
         for (const auto &[pattern, label] : {std::pair("[\\w-.]+", "db-1.example"), std::pair("[\\x{1F300}-\\x{1F6FF}]", "\U0001F525")}) {
             const std::string stored = storedMatchers({{"a", Matches, pattern}}).front().value;
             QVERIFY(Regex::compile("^(?:" + stored + ")$").value().matches(label));
-            QCOMPARE(makeMatcher("a", Matches, stored).value, pattern);
+            QCOMPARE(createMatcher("a", Matches, stored).value, pattern);
         }
         QCOMPARE(storedMatchers({{"a", Matches, "db|web"}}).front().value, "db|web");
     }
@@ -140,7 +140,7 @@ private Q_SLOTS:
         QVERIFY(!parseMatchers("a=~(") && parseMatchers("a=~(", ReadFrom::Storage));
     }
 
-    void readMatchers_givesWhatMatchersJsonWrote()
+    void readMatchers_readsTheOutputOfMatchersJson()
     {
         const std::vector<LabelMatcher> matchers{{"a", Equal, "1"}, {"b", NotEqual, ""}, {"c", Matches, "x|y"}, {"d", MatchesNot, "\"z"}};
         const auto document = JsonDocument::parse(matchersJson(matchers));
@@ -150,7 +150,7 @@ private Q_SLOTS:
         QCOMPARE(readMatchers(JsonDocument::parse("[{\"name\":\"a\",\"value\":\"(\"}]")->root())->front().op, Equal);
     }
 
-    void groupsOf_asksTheDeepestRouteThatMatches()
+    void groupsOf_usesTheDeepestMatchingRoute()
     {
         const NotificationConfig config =
             configOf(route(u"default"_s, {},
@@ -164,7 +164,7 @@ private Q_SLOTS:
         QCOMPARE(receiversOf(config, {{"severity", "critical"}}), QStringList{u"default"_s});
     }
 
-    void groupsOf_goesOnWhereARouteContinues()
+    void groupsOf_honoursContinue()
     {
         NotificationRoute log = route(u"log"_s, {});
         log.continues = true;
@@ -173,7 +173,7 @@ private Q_SLOTS:
         QCOMPARE(receiversOf(config, {{"team", "web"}}), QStringList{u"log"_s});
     }
 
-    void groupsOf_groupsByTheLabelsThatAreThere()
+    void groupsOf_groupsByTheLabelsThatArePresent()
     {
         NotificationRoute root = route(u"default"_s, {});
         root.groupBy = {"alertname", "region"};
@@ -205,7 +205,7 @@ private Q_SLOTS:
         QVERIFY(groupsOf(configOf(route(u"default"_s, {}, {first, second})), labels).front().groupId != id);
     }
 
-    void nameRoutes_tellsEqualSiblingsApart()
+    void nameRoutes_distinguishesEqualSiblings()
     {
         const NotificationConfig config = configOf(route(u"default"_s, {}, {route(u"a"_s, {}), route(u"b"_s, {})}));
         QVERIFY(config.root.routes[0].uid != config.root.routes[1].uid);

@@ -1,7 +1,7 @@
 #include "base/json.h"
 #include "features/alerting/routing/notificationconfigstore.h"
 #include "features/alerting/routing/policyjson.h"
-#include "features/secrets/datakeysstore.h"
+#include "platform/secrets/datakeysstore.h"
 #include "support/testdatabase.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -42,7 +42,7 @@ class tst_NotificationConfigStore : public QObject
 private Q_SLOTS:
     void initTestCase_data() { TestDatabase::addRows(); }
 
-    void whereNobodySavedOne_theDefaultHolds()
+    void withoutASavedConfiguration_theDefaultApplies()
     {
         TEST_DATABASE(database);
         Node one(database), other(database);
@@ -64,10 +64,10 @@ private Q_SLOTS:
         TEST_DATABASE(database);
         const auto connection = database.connect();
         Node one(database), other(*connection);
-        const auto sealed = one.store.seal(org, u"hook-1"_s, "password", Secret("s3cret"_ba));
-        QVERIFY(sealed);
+        const auto encrypted = one.store.encrypt(org, u"hook-1"_s, "password", Secret("s3cret"_ba));
+        QVERIFY(encrypted);
         QVERIFY(one.store.change(org, u"ada"_s, [&](NotificationDocument &document) -> Result<void> {
-            StoredIntegration hook{u"hook-1"_s, "webhook", R"({"delivery":"at_most_once"})", {{"password", *sealed}}, false, {}};
+            StoredIntegration hook{u"hook-1"_s, "webhook", R"({"delivery":"at_most_once"})", {{"password", *encrypted}}, false, {}};
             document.contactPoints.push_back({u"hook"_s, {hook}});
             document.policies = policyOf(
                 R"({"receiver":"hook","group_wait":"1s","routes":[{"object_matchers":[["team","=","db"]],"repeat_interval":"1h"}]})");
@@ -78,7 +78,7 @@ private Q_SLOTS:
         QVERIFY(config->version > 0);
         const Integration &hook = config->find(u"hook"_s)->integrations[0];
         QCOMPARE(hook.secrets.at("password").reveal(), "s3cret"_ba);
-        QVERIFY(!hook.tellsResolved && !hook.repeatsWhenUnsure);
+        QVERIFY(!hook.sendResolved && !hook.isAtLeastOnce);
         const NotificationRoute &route = config->root.routes[0];
         QCOMPARE(std::tuple(route.receiver, route.groupWait, route.groupInterval, route.repeatInterval),
                  std::tuple(u"hook"_s, Millis(1s), Millis(5min), Millis(1h)));
@@ -90,7 +90,7 @@ private Q_SLOTS:
         QVERIFY(!(*other.store.find(OrgId{8}))->find(u"hook"_s));
     }
 
-    void whatChangesNothingOrFails_makesNoVersion()
+    void unchangedOrFailedSave_createsNoVersion()
     {
         TEST_DATABASE(database);
         Node node(database);
@@ -110,7 +110,7 @@ private Q_SLOTS:
         QCOMPARE((*node.store.find(org))->contactPoints.size(), 1u);
     }
 
-    void versions_areKeptForThirtyDaysAfterTheirEnd()
+    void versions_areKeptForThirtyDaysAfterBeingReplaced()
     {
         TEST_DATABASE(database);
         Node node(database);
@@ -126,7 +126,7 @@ private Q_SLOTS:
         const auto kept = database->select(u"SELECT config FROM alert_config ORDER BY version"_s, {}, [](const Row &row) {
             return JsonDocument::parse(row.utf8(0))->root()["contactPoints"].elements()[0]["name"].text();
         });
-        QCOMPARE(*kept, std::vector<QString>({u"b"_s, u"c"_s, u"d"_s})); // b counted until just now
+        QCOMPARE(*kept, std::vector<QString>({u"b"_s, u"c"_s, u"d"_s})); // b was current until just now
     }
 
     void aDamagedDocument_isReplacedOnlyByAReset()
@@ -140,23 +140,23 @@ private Q_SLOTS:
         }));
         QVERIFY(database->execute(u"UPDATE alert_config SET config = REPLACE(config, '\"group_by\"', '\"routes\"')"_s));
         QVERIFY(!node.store.document(org) && !node.store.change(org, {}, unchanged));
-        QVERIFY(node.store.change(org, {}, unchanged, IfDamaged::Salvage));
+        QVERIFY(node.store.change(org, {}, unchanged, OnCorruption::Salvage));
         QVERIFY(node.store.document(org)->contactPoint(u"kept"_s));
 
         QVERIFY(database->execute(u"UPDATE alert_config SET config = 'torn'"_s));
-        QVERIFY(node.store.change(org, {}, unchanged, IfDamaged::Salvage));
+        QVERIFY(node.store.change(org, {}, unchanged, OnCorruption::Salvage));
         QCOMPARE(node.store.document(org)->policies.receiver, defaultContactPoint);
     }
 
-    void aDeepTree_isRefusedButReadIfItIsStored()
+    void aDeepTree_isRejectedButReadIfAlreadyStored()
     {
         TEST_DATABASE(database);
         Node node(database);
         const auto withLevels = [](int levels) {
             NotificationDocument document = defaultNotifications();
-            NotificationPolicy *deepest = &document.policies;
+            NotificationPolicy *maxDepth = &document.policies;
             for (int i = 1; i < levels; ++i)
-                deepest = &deepest->routes.emplace_back(NotificationPolicy{.matchers = {{"a", LabelMatcher::Operator::Equal, "b"}}});
+                maxDepth = &maxDepth->routes.emplace_back(NotificationPolicy{.matchers = {{"a", LabelMatcher::Operator::Equal, "b"}}});
             return document;
         };
         const auto store = [&](int levels) {

@@ -15,8 +15,8 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("json");
         QTest::addColumn<QString>("instant"); // UTC
         QTest::addColumn<bool>("expected");
-        const auto row = [](const char *name, const char *json, const char *instant, bool expected) {
-            QTest::newRow(name) << QByteArray(json) << QString::fromLatin1(instant) << expected;
+        const auto row = [](const char *name, const char *json, const char *timestamp, bool expected) {
+            QTest::newRow(name) << QByteArray(json) << QString::fromLatin1(timestamp) << expected;
         };
         row("nothing named: always", "{}", "2026-12-21T05:00:00Z", true);
         const char *const night = R"({"times":[{"start_time":"22:00","end_time":"24:00"},{"start_time":"00:00","end_time":"06:00"}]})";
@@ -43,12 +43,12 @@ private Q_SLOTS:
         QFETCH(const QString, instant);
         const auto document = JsonDocument::parse(json.toStdString());
         const auto interval = TimeInterval::read(document->root());
-        QVERIFY2(interval, qPrintable(interval ? QString() : interval.error().detail));
+        QVERIFY2(interval, qPrintable(interval ? UserText() : interval.error().detail));
         const TimePoint time{Millis(QDateTime::fromString(instant, Qt::ISODate).toMSecsSinceEpoch())};
         QTEST(interval->contains(time), "expected");
     }
 
-    void read_namesWhatItDoesNotUnderstand_data()
+    void read_reportsInvalidInput_data()
     {
         QTest::addColumn<QByteArray>("json");
         for (const char *json :
@@ -58,7 +58,7 @@ private Q_SLOTS:
               R"({"weekday":["monday"]})", R"({"days_of_month":["-5:3"]})"})
             QTest::newRow(json) << QByteArray(json);
     }
-    void read_namesWhatItDoesNotUnderstand()
+    void read_reportsInvalidInput()
     {
         QFETCH(const QByteArray, json);
         const auto document = JsonDocument::parse(json.toStdString());

@@ -1,8 +1,8 @@
 #include "features/alerting/legacy/panelalertrules.h"
 #include "features/alerting/rules/alertrulesstore.h"
 #include "features/alerting/rules/ruleversionsstore.h"
-#include "features/content/contentstore.h"
-#include "features/content/dashboardsstore.h"
+#include "features/dashboards/content/contentstore.h"
+#include "features/dashboards/content/dashboardsstore.h"
 #include "support/testdatabase.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -12,14 +12,14 @@ namespace {
 
 const OrgId org{7};
 
-AlertRule ruleNamed(const QString &title, const QString &group = u"g"_s, int place = 1)
+AlertRule ruleNamed(const QString &title, const QString &group = u"g"_s, int position = 1)
 {
     AlertRule rule;
     rule.orgId = org;
     rule.uid = u"uid-"_s + title;
     rule.folderUid = u"f1"_s;
     rule.group = group;
-    rule.groupIndex = place;
+    rule.groupIndex = position;
     rule.title = title;
     rule.condition = "C";
     rule.data = {{"A", "prometheus", "", std::chrono::seconds(600), std::chrono::seconds(0), R"({"refId":"A","expr":"up == 0"})"}};
@@ -56,7 +56,7 @@ class tst_AlertRulesStore : public QObject
 private Q_SLOTS:
     void initTestCase_data() { TestDatabase::addRows(); }
 
-    void rules_readBackWhole()
+    void rules_roundTrip()
     {
         TEST_DATABASE(database);
         QVERIFY(database->execute(
@@ -94,7 +94,7 @@ private Q_SLOTS:
                  std::tie(rule.data[0].refId, rule.data[0].datasourceUid, rule.data[0].from, rule.data[0].model));
     }
 
-    void order_isThatOfGroupsAndPlaces()
+    void order_isByGroupAndPosition()
     {
         TEST_DATABASE(database);
         AlertRulesStore store(database);
@@ -104,7 +104,7 @@ private Q_SLOTS:
         QVERIFY(store.list(OrgId{8}, {})->empty());
     }
 
-    void everyWrite_raisesTheChangeNumber_andTellsTheNodes()
+    void everyWrite_incrementsTheChangeNumber_andNotifiesTheNodes()
     {
         TEST_DATABASE(database);
         AlertRulesStore store(database);
@@ -133,7 +133,7 @@ private Q_SLOTS:
         QCOMPARE(titlesOf(*store.all()), QStringList({u"one"_s, u"one"_s}));
     }
 
-    void thePast_isKeptFor100VersionsAnd30Days()
+    void history_isKeptFor100VersionsAnd30Days()
     {
         TEST_DATABASE(database);
         AlertRulesStore store(database);
@@ -147,8 +147,8 @@ private Q_SLOTS:
         QVERIFY(database->execute(u"UPDATE alert_rule SET version = 101"_s));
         QVERIFY(database->execute(u"UPDATE alert_rule_version SET deleted_at = DBNOW - ? WHERE title = 'old' AND version = 2"_s,
                                   {qint64{31} * 24 * 3'600'000}));
-        QCOMPARE(past.bin(org, {}).value().size(), 1u);
-        QCOMPARE(past.removeOld(10).value(), 3); // the first of the busy one, both of the old one
+        QCOMPARE(past.trash(org, {}).value().size(), 1u);
+        QCOMPARE(past.removeOld(10).value(), 3); // the first version of the busy rule, and both versions of the old rule
     }
 
     void dashboardsOfAnEarlierRelease_getTheirRulesAndLoseThem()
