@@ -42,8 +42,8 @@ def backtest_a_week(scenario):
     for kind in ("instant", "range"):
         rule = rule_with_query("daily", {"expr": "vector(time() % 86400)", kind: True}, above=80_000)
         body = {"from": "now-7d", "rule": rule, "intervalSeconds": 60}
-        report, seconds = timed(lambda body=body: scenario.call("POST", "/api/alerting/rehearse", body))
-        print(f"rehearsal of 7 days at 1 min, {kind} query: {seconds:.2f} s, {report['queries']} queries, {len(report['after'])} messages")
+        report, seconds = timed(lambda body=body: scenario.call("POST", "/api/alerting/backtest", body))
+        print(f"backtest of 7 days at 1 min, {kind} query: {seconds:.2f} s, {report['queries']} queries, {len(report['after'])} notifications")
 
 
 def evaluate_many(scenario):
@@ -59,7 +59,7 @@ def evaluate_many(scenario):
     cpu, done = cpu_seconds(node.process.pid) - cpu, metric(node, "md_alert_evaluations_total") - done
     print(f"10,000 rules at 60 s: {cpu / 60:.3f} core, {cpu / done * 1e6:.0f} µs for each of {done:.0f}, p99 late {p99(lateness):.2f} s")
     pages = [timed(lambda: scenario.call("GET", "/api/alerting/rules", offset=5_000))[1] for _ in range(9)]
-    print(f"a page of their list: {statistics.median(pages) * 1e3:.0f} ms, the first {pages[0] * 1e3:.0f} ms")
+    print(f"one page of the rule list: {statistics.median(pages) * 1e3:.0f} ms, the first {pages[0] * 1e3:.0f} ms")
 
 
 def one_node(folder):
@@ -114,7 +114,7 @@ def three_nodes(folder, database, mode):
         print(f"{(totals()[1] - 2 * quiet[1] + before[1]) / 200:.1f} statements to record, decide and send one change")
         delays = [each["at"] + time.time() - time.monotonic() - 1
                   - datetime.datetime.fromisoformat(each["body"]["alerts"][0]["startsAt"]).timestamp() for each in receiver.wait_for(200)]
-        print(f"from the tick to the message, beyond the group wait: p50 {statistics.median(delays):.2f} s, p99 {p99(delays):.2f} s")
+        print(f"from the evaluation to the notification, beyond the group wait: p50 {statistics.median(delays):.2f} s, p99 {p99(delays):.2f} s")
         follow_shards(cluster)
 
 

@@ -49,14 +49,14 @@ double pass(std::chrono::milliseconds span, const std::function<bool()> &isOver 
     QTimer end;
     end.setSingleShot(true);
     end.start(span);
-    double maxLength = 0;
+    double longestStall = 0;
     while (end.isActive() && !(isOver && isOver())) {
-        maxLength = std::max(maxLength, costOf([] {
-                                 QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
-                                 QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
-                             }));
+        longestStall = std::max(longestStall, costOf([] {
+                                    QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
+                                    QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
+                                }));
     }
-    return maxLength;
+    return longestStall;
 }
 
 void measureRows()
@@ -134,18 +134,18 @@ std::vector<std::function<void()>> stepsOn(MainWindow &window, const QString &id
 
 void measureWalk(MainWindow &window, std::chrono::seconds span)
 {
-    QHash<QString, double> maxLength;
+    QHash<QString, double> longestStall;
     const QDeadlineTimer end(span);
     for (int round = 0; round == 0 || !end.hasExpired(); ++round) {
         for (const QString &id : pageIds()) {
             for (const auto &step : stepsOn(window, id, round)) {
                 const double action = costOf(step);
-                maxLength[id] = std::max({maxLength[id], action, pass(300ms)});
+                longestStall[id] = std::max({longestStall[id], action, pass(300ms)});
             }
         }
     }
     for (const QString &id : pageIds())
-        std::printf("longest stall on %s: %.0f ms\n", qPrintable(id), maxLength[id]);
+        std::printf("longest stall on %s: %.0f ms\n", qPrintable(id), longestStall[id]);
     std::printf("after the walk: %.0f MB\n", residentMb());
 }
 

@@ -44,7 +44,7 @@ def main() -> None:
         first, *warm = render_seconds(node.api())
     finally:
         node.remove()
-    print(f"picture: first {first * 1000:.0f} ms, then {statistics.median(warm) * 1000:.0f} ms")
+    print(f"image: first {first * 1000:.0f} ms, then {statistics.median(warm) * 1000:.0f} ms")
     for kind in ("postgres", "mysql"):
         print(f"{kind}: {saves_per_second(kind, 'true'):.0f} saves a second, without pipelining {saves_per_second(kind, 'false'):.0f}")
 

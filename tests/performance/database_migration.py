@@ -46,17 +46,17 @@ def measure(node, target, dashboards):
     with concurrent.futures.ThreadPoolExecutor() as pool:
         writers = pool.map(write, range(4))
         began = time.monotonic()
-        moved = node.run("move", "--to", target)
+        migration = node.run("migrate-database", "--to", target)
         took = time.monotonic() - began
         time.sleep(5)
         is_over.set()
         saved = [save for saves in writers for save in saves]
-    assert moved.returncode == 0, moved.stderr
+    assert migration.returncode == 0, migration.stderr
     wait_until(lambda: node.status_of("/readyz") == 200, 30, "the node")
     pages = (node.api()("GET", f"/api/search?limit=5000&page={page}").json() for page in itertools.count(1))
     stored = {hit["uid"] for page in itertools.takewhile(bool, pages) for hit in page}
     pause = max(b - a for a, b in itertools.pairwise(sorted([*(at for _, at in saved), began + took + 5])))
-    print(next(line for line in moved.stdout.splitlines() if line.startswith("moved")))
+    print(next(line for line in migration.stdout.splitlines() if line.startswith("migrated")))
     print(f"{took:.1f} s; {len(saved)} saves meanwhile, {sum(uid not in stored for uid, _ in saved)} lost; longest pause {pause:.2f} s")
 
 
