@@ -235,17 +235,17 @@ void WindowManager::onClosed(OpenCluster &cluster)
 
 void WindowManager::end(OpenCluster &cluster)
 {
-    const auto isIt = [gone = &cluster](const auto &each) { return each.get() == gone; };
-    const auto found = std::ranges::find_if(m_open, isIt);
+    const auto isMatch = [gone = &cluster](const auto &each) { return each.get() == gone; };
+    const auto found = std::ranges::find_if(m_open, isMatch);
     if (found == m_open.end())
         return;
     m_ending.push_back(std::move(*found));
     m_open.erase(found);
     listOpen();
-    cluster.client().signOut(this, [this, isIt] {
+    cluster.client().signOut(this, [this, isMatch] {
         // Queued, so that the client is not deleted inside a signal of its own reply.
         QMetaObject::invokeMethod(
-            this, [this, isIt] { std::erase_if(m_ending, isIt); }, Qt::QueuedConnection);
+            this, [this, isMatch] { std::erase_if(m_ending, isMatch); }, Qt::QueuedConnection);
     });
 }
 

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""The alert of the demo cluster: sets it up through the API that provisioning programs use, and says who told its changes.
+"""Creates the demo cluster's alert through the provisioning API, and shows which node sent each notification.
 
     demoalert.py --node http://127.0.0.1:8444 --code CODE set-up --receiver http://127.0.0.1:8449/
     demoalert.py --node http://127.0.0.1:8444 --code CODE last

@@ -25,7 +25,7 @@ struct ClusterClient::Pending
     QPointer<QNetworkReply> reply;
     int failovers = 0; // number of retries on another node
     bool hasSignedInAgain = false, hasSearchedAgain = false; // one retry after a 401, and one after a 503
-    bool isAtGate = false;
+    bool awaitsPermit = false;
     RequestInfo requestInfo; // describes the last attempt
 
     [[nodiscard]] std::chrono::milliseconds left() const { return call.deadline - std::chrono::milliseconds(since.elapsed()); }
@@ -36,8 +36,8 @@ namespace {
 /// Exponential backoff from 0.5 s to 10 s, with jitter so that many consoles do not reconnect at once.
 std::chrono::milliseconds pauseAfter(int failures)
 {
-    const int maxLength = std::min(10'000, 500 << std::min(failures, 5));
-    return std::chrono::milliseconds(maxLength / 2 + QRandomGenerator::global()->bounded(maxLength / 2));
+    const int maxDelayMs = std::min(10'000, 500 << std::min(failures, 5));
+    return std::chrono::milliseconds(maxDelayMs / 2 + QRandomGenerator::global()->bounded(maxDelayMs / 2));
 }
 
 } // namespace
@@ -339,7 +339,7 @@ void ClusterClient::sendWaiting()
 {
     const auto calls = m_calls;
     for (const PendingCall &pending : calls) {
-        if (pending->node.isEmpty() && !pending->isAtGate)
+        if (pending->node.isEmpty() && !pending->awaitsPermit)
             dispatch(pending);
     }
 }
@@ -348,7 +348,7 @@ void ClusterClient::failWaiting(const Error &error, bool onlyLate)
 {
     const auto calls = m_calls;
     for (const PendingCall &pending : calls) {
-        if (pending->node.isEmpty() && !pending->isAtGate && (!onlyLate || pending->left() <= 0ms))
+        if (pending->node.isEmpty() && !pending->awaitsPermit && (!onlyLate || pending->left() <= 0ms))
             finish(pending, tl::unexpected(error));
     }
 }
@@ -364,7 +364,7 @@ void ClusterClient::cancel(ChangeTicket &ticket)
     ticket.isCancelled = true;
     for (const PendingCall &pending : m_calls) {
         if (pending->node.isEmpty() && endIfCancelled(pending))
-            pending->isAtGate = false;
+            pending->awaitsPermit = false;
     }
     Q_EMIT cancelled();
 }
@@ -373,7 +373,7 @@ QStringList ClusterClient::heldWrites() const
 {
     QStringList titles;
     for (const PendingCall &pending : m_calls) {
-        if (pending->isAtGate)
+        if (pending->awaitsPermit)
             titles.append(pending->call.ticket ? pending->call.ticket->title : QString());
     }
     return titles;
@@ -394,7 +394,7 @@ void ClusterClient::dispatch(const PendingCall &pending)
         return;
     if (pending->call.isRepeatable || !m_gate)
         return transmit(pending);
-    pending->isAtGate = true;
+    pending->awaitsPermit = true;
     m_gate([this, pending](const Result<void> &permit) {
         QMetaObject::invokeMethod(
             this, [this, pending, permit] { onPermit(pending, permit); }, Qt::QueuedConnection);
@@ -405,7 +405,7 @@ void ClusterClient::onPermit(const PendingCall &pending, const Result<void> &per
 {
     if (std::find(m_calls.begin(), m_calls.end(), pending) == m_calls.end())
         return;
-    pending->isAtGate = false;
+    pending->awaitsPermit = false;
     pending->since.restart();
     if (endIfCancelled(pending))
         return;

@@ -138,8 +138,8 @@ void ClusterMonitor::report(const Target &target, HealthProblem problem, const Q
     m_probes.push_back({target.profile.id, target.profile.name, problem, detail, target.seesMessages, roundTripMs});
     if (m_probes.size() < m_targets.size())
         return;
-    const bool isCalm = std::ranges::all_of(m_probes, [](const ProbeResult &each) { return each.problem == HealthProblem::None; });
-    m_next.start(isCalm ? 10s : 5s);
+    const bool areAllHealthy = std::ranges::all_of(m_probes, [](const ProbeResult &each) { return each.problem == HealthProblem::None; });
+    m_next.start(areAllHealthy ? 10s : 5s);
     Q_EMIT polled(m_probes);
 }
 

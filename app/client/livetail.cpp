@@ -77,8 +77,8 @@ void LiveTail::open(qint64 orgId)
         }
     });
     const auto onEnd = [this] {
-        const bool isSentAway = m_socket->closeCode() == QWebSocketProtocol::CloseCodeGoingAway;
-        retry(isSentAway ? tr("The node is draining, or has reached its limit of live connections.") : m_socket->errorString());
+        const bool isGoingAway = m_socket->closeCode() == QWebSocketProtocol::CloseCodeGoingAway;
+        retry(isGoingAway ? tr("The node is draining, or has reached its limit of live connections.") : m_socket->errorString());
     };
     connect(m_socket, &QWebSocket::disconnected, this, onEnd);
     connect(m_socket, qOverload<QAbstractSocket::SocketError>(&QWebSocket::error), this, onEnd);

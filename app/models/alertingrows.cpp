@@ -104,8 +104,8 @@ Cell alertStateCell(const QString &state)
     Cell cell = wordFor(first.toLower(), alertStates);
     if (const QString reason = alertReasonText(state.section(u'(', 1).section(u')', 0, 0)); !reason.isEmpty() && reason != cell.text)
         cell.text += u" (%1)"_s.arg(reason);
-    const auto isIt = [&first](const Word &word) { return first.compare(word.name, Qt::CaseInsensitive) == 0; };
-    cell.order = static_cast<int>(std::ranges::find_if(alertStates, isIt) - std::begin(alertStates));
+    const auto isMatch = [&first](const Word &word) { return first.compare(word.name, Qt::CaseInsensitive) == 0; };
+    cell.order = static_cast<int>(std::ranges::find_if(alertStates, isMatch) - std::begin(alertStates));
     return cell;
 }
 

@@ -17,8 +17,8 @@ void add(const Frame &frame, std::string_view metric, Sums &sums)
     for (const Field &field : frame.fields) {
         const Labels labels = field.labels.value_or(Labels());
         const auto name = labels.find("__name__"), node = labels.find("node");
-        const bool isIt = field.type() == FieldType::Number && (name == labels.end() ? field.name : name->second) == metric;
-        if (!isIt || time == frame.fields.end())
+        const bool isMatch = field.type() == FieldType::Number && (name == labels.end() ? field.name : name->second) == metric;
+        if (!isMatch || time == frame.fields.end())
             continue;
         auto &points = sums[node == labels.end() ? QString() : QString::fromStdString(node->second)];
         for (std::size_t row = 0; row < field.values.size(); ++row) {

@@ -171,10 +171,10 @@ void sendIdempotent(ClusterClient &client, QObject *context, WriteRequest reques
     if (!existenceCheck || existenceCheck->ifExists == ExistenceCheck::IfExists::Impossible)
         return sendPendingWrite(pending);
     checkExistence(pending, *existenceCheck,
-                   [pending, isWelcome = existenceCheck->ifExists == ExistenceCheck::IfExists::Skip](const Result<bool> &exists) {
+                   [pending, skipsExisting = existenceCheck->ifExists == ExistenceCheck::IfExists::Skip](const Result<bool> &exists) {
                        if (!exists && isAmbiguousFailure(exists.error()))
                            return pending->done(tl::unexpected(exists.error()));
-                       if (exists && *exists && isWelcome)
+                       if (exists && *exists && skipsExisting)
                            return pending->done({});
                        if (!exists || *exists)
                            pending->request.existenceCheck.reset(); // the check could not confirm this write

@@ -40,8 +40,8 @@ void StateLabel::paintEvent(QPaintEvent *)
         drawState(painter, QRectF(place.left(), place.center().y() - 5.5, 12, 12), state, palette());
         place.setLeft(place.left() + mark);
     }
-    const bool isCalm = state == State::None || state == State::Ok;
-    painter.setPen(isCalm ? palette().color(QPalette::WindowText) : stateColours(palette(), state).text);
+    const bool isNeutral = state == State::None || state == State::Ok;
+    painter.setPen(isNeutral ? palette().color(QPalette::WindowText) : stateColours(palette(), state).text);
     painter.drawText(place, Qt::AlignVCenter | Qt::AlignLeft, text());
 }
 

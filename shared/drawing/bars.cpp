@@ -7,7 +7,7 @@ namespace mdash::drawing {
 
 void drawBody(const Canvas &canvas, QRectF area, const view::BarsBody &body)
 {
-    const bool isStacked = body.stacking != "none", isLying = body.orientation == "horizontal";
+    const bool isStacked = body.stacking != "none", isHorizontal = body.orientation == "horizontal";
     std::vector<LegendEntry> entries;
     std::vector<view::Series> series;
     for (const view::BarSeries &each : body.series) {
@@ -19,12 +19,12 @@ void drawBody(const Canvas &canvas, QRectF area, const view::BarsBody &body)
     Extent extent{0, 0};
     for (const Layer &layer : layers)
         extent.add(layer.top);
-    const Scale bands = bandScale(body.categories, isLying);
+    const Scale bands = bandScale(body.categories, isHorizontal);
     view::Axis axis = body.axes.empty() ? view::Axis() : body.axes.front();
     if (body.stacking == "percent")
         axis = {.unit = {.id = "percentunit"}};
-    const Scale values = valueScale(canvas.zone, axis, extent, isLying ? area.width() / 90 : area.height() / 40);
-    const Scale &x = isLying ? values : bands, &y = isLying ? bands : values;
+    const Scale values = valueScale(canvas.zone, axis, extent, isHorizontal ? area.width() / 90 : area.height() / 40);
+    const Scale &x = isHorizontal ? values : bands, &y = isHorizontal ? bands : values;
     const Plot plot{drawAxes(canvas, area, x, {y}), x, y};
     const double group = body.edges.empty() ? body.groupWidth.value_or(0.7) : 1;
     const double slot = group / (isStacked ? 1 : static_cast<double>(layers.size())), half = slot * body.barWidth.value_or(0.95) / 2;
@@ -36,8 +36,8 @@ void drawBody(const Canvas &canvas, QRectF area, const view::BarsBody &body)
             const double from = isStacked ? layers[n].base[i] : 0, to = layers[n].top[i];
             if (!std::isfinite(to))
                 continue;
-            const QRectF bar = plot.box & (isLying ? plot.between(from, middle - half, to, middle + half)
-                                                   : plot.between(middle - half, from, middle + half, to));
+            const QRectF bar = plot.box & (isHorizontal ? plot.between(from, middle - half, to, middle + half)
+                                                        : plot.between(middle - half, from, middle + half, to));
             canvas.painter.fillRect(bar, entries[n].colour);
             if (body.showValue != "never" && i < each.texts.size() && bar.height() > style.size &&
                 bar.width() > textWidth(each.texts[i], style))

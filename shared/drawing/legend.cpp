@@ -66,8 +66,8 @@ void drawLegend(const Canvas &canvas, QRectF &area, const view::Legend &legend, 
     if (!legend.shown || entries.empty())
         return;
     if (legend.placement == "right") {
-        const auto maxLength = std::ranges::max_element(entries, {}, [](const LegendEntry &each) { return each.name.size(); });
-        const double wanted = 2 * swatchRoom + textWidth(maxLength->name) + legendColumn * static_cast<double>(legend.columns.size());
+        const auto longest = std::ranges::max_element(entries, {}, [](const LegendEntry &each) { return each.name.size(); });
+        const double wanted = 2 * swatchRoom + textWidth(longest->name) + legendColumn * static_cast<double>(legend.columns.size());
         const QRectF box = cut(area, Qt::RightEdge, std::min(legend.width.value_or(wanted), area.width() * 0.55));
         drawLegendTable(canvas, box.adjusted(10, 0, 0, 0), legend, entries);
     } else if (legend.mode == "table") {

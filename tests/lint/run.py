@@ -26,7 +26,7 @@ def complaints(*commands: list) -> list[str]:
     """Runs the commands, and returns the output of those that fail."""
     def one(command: list) -> str:
         done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, errors="replace")
-        return done.stdout + done.stderr + f"{command[0]} ended with {done.returncode}" if done.returncode else ""
+        return done.stdout + done.stderr + f"{command[0]} exited with {done.returncode}" if done.returncode else ""
 
     with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
         return [text for text in pool.map(one, commands) if text]
@@ -83,7 +83,7 @@ def main() -> int:
     parser.add_argument("--only", nargs="+", choices=CHECKS, default=list(CHECKS))
     options = parser.parse_args()
     if not has_history():
-        print(f"What is new cannot be told without the history back to {BASE}.\n0 passed, 0 failed, {len(options.only)} skipped")
+        print(f"Finding new code needs the Git history back to {BASE}.\n0 passed, 0 failed, {len(options.only)} skipped")
         return 0
     failed = 0
     for name in options.only:

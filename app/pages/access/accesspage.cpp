@@ -97,8 +97,8 @@ qint64 AccessPage::refreshPauseMs() const
 void AccessPage::refresh()
 {
     showDetails();
-    const bool isResting = std::abs(QDateTime::currentMSecsSinceEpoch() - respondedAt()) < refreshPauseMs();
-    if (!isResting && !std::exchange(m_isLoading, true))
+    const bool isThrottled = std::abs(QDateTime::currentMSecsSinceEpoch() - respondedAt()) < refreshPauseMs();
+    if (!isThrottled && !std::exchange(m_isLoading, true))
         load();
 }
 

@@ -57,9 +57,8 @@ Result<std::vector<StoredReport>> ReportsStore::find(const QString &where, const
     auto rows = TRY(m_database.select(columns + u" WHERE "_s + where, values, readStoredReport));
     std::vector<StoredReport> reports;
     for (Result<StoredReport> &row : rows) {
-        if (!row)
-            return tl::unexpected(row.error());
-        reports.push_back(*std::move(row));
+        StoredReport report = TRY(std::move(row));
+        reports.push_back(std::move(report));
     }
     return reports;
 }

@@ -18,8 +18,8 @@
 
 namespace mdash {
 
-/// The services that a node provides to its features' parts. A part declares all else that it uses in its Needs. One per node, created on
-/// the main thread. Each member is thread-safe or read-only once it is set.
+/// The services that a node provides to its features' parts. A part declares all else that it uses in its Dependencies. One per node,
+/// created on the main thread. Each member is thread-safe or read-only once it is set.
 struct NodeBase
 {
     NodeBase(std::shared_ptr<const Settings> given, QUrl root, SmtpOptions smtp)

@@ -8,7 +8,7 @@
 
 namespace mdash {
 
-/// The other parts that a part may access, as in needs.get<DashboardsWorker>(). No others are available.
+/// The other parts that a part may access, as in deps.get<DashboardsWorker>(). No others are available.
 template<class... Others>
 class Uses
 {
@@ -32,8 +32,8 @@ struct NoParts
 };
 inline constexpr NoParts noParts;
 
-/// One part per feature, created in list order and destroyed in reverse order. A part declares its dependencies with `using Needs =
-/// Uses<…>`. They must come before it or be in the list @p Below, or the code does not compile.
+/// One part per feature, created in list order and destroyed in reverse order. A part declares its dependencies with
+/// `using Dependencies = Uses<…>`. They must come before it or be in the list @p Below, or the code does not compile.
 template<class Base, class Below, class... Parts>
 class PartList
 {
@@ -43,7 +43,7 @@ public:
 
     /// Both must outlive the parts.
     PartList(Base &base, Below &below) : m_below(below) { (create<Parts>(base), ...); }
-    ~PartList() { end(std::index_sequence_for<Parts...>{}); }
+    ~PartList() { destroy(std::index_sequence_for<Parts...>{}); }
     PartList(const PartList &) = delete;
     PartList &operator=(const PartList &) = delete;
 
@@ -77,7 +77,7 @@ public:
 
 private:
     template<class Part>
-    static constexpr std::size_t placeOf()
+    static constexpr std::size_t indexOf()
     {
         std::size_t position = 0, found = sizeof...(Parts);
         ((std::is_same_v<Part, Parts> ? found = position : 0, ++position), ...);
@@ -94,7 +94,7 @@ private:
     template<class Part, class... Others>
     std::unique_ptr<Part> createWith(Base &base, std::type_identity<Uses<Others...>>)
     {
-        static_assert(((placeOf<Others>() < placeOf<Part>() || Below::template has<Others>)&&...), "a part stands after all that it needs");
+        static_assert(((indexOf<Others>() < indexOf<Part>() || Below::template has<Others>)&&...), "list a part after its dependencies");
         return std::make_unique<Part>(base, Uses<Others...>(find<Others>()...));
     }
     template<class Part>
@@ -106,7 +106,7 @@ private:
             std::get<std::unique_ptr<Part>>(m_parts) = std::make_unique<Part>(base);
     }
     template<std::size_t... I>
-    void end(std::index_sequence<I...>)
+    void destroy(std::index_sequence<I...>)
     {
         (std::get<sizeof...(Parts) - 1 - I>(m_parts).reset(), ...);
     }

@@ -22,7 +22,7 @@ void RecentLog::add(LogLevel level, const char *logger, const QString &message)
     line.message.squeeze();
     const std::lock_guard lock(m_mutex);
     line.number = m_newest = std::max(m_newest + 1, line.time * 1'000);
-    auto &lines = level < LogLevel::Warn ? m_verboseLines : m_problem;
+    auto &lines = level < LogLevel::Warn ? m_verboseLines : m_warningLines;
     if (lines.size() == maxLines)
         lines.pop_front();
     lines.push_back(std::move(line));
@@ -33,7 +33,7 @@ std::vector<RecentLog::Line> RecentLog::after(qint64 number, LogLevel minimum) c
     std::vector<Line> found;
     {
         const std::lock_guard lock(m_mutex);
-        for (const auto *lines : {&m_verboseLines, &m_problem})
+        for (const auto *lines : {&m_verboseLines, &m_warningLines})
             std::ranges::copy_if(*lines, std::back_inserter(found),
                                  [&](const Line &one) { return one.number > number && one.level >= minimum; });
     }

@@ -35,7 +35,7 @@ public:
 
 private:
     mutable std::mutex m_mutex; // guards the members below
-    std::deque<Line> m_verboseLines, m_problem;
+    std::deque<Line> m_verboseLines, m_warningLines;
     qint64 m_newest = 0;
 };
 

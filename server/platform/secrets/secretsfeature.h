@@ -12,7 +12,7 @@ struct SecretsNode final : NodePart
     KeyRing keys;
 };
 
-/// Code with its own connection creates its own box: `SecretBox box(needs.get<SecretsNode>().keys, dataKeysStore)`.
+/// Code with its own connection creates its own box: `SecretBox box(deps.get<SecretsNode>().keys, dataKeysStore)`.
 struct SecretsWorker final : WorkerPart
 {
     using Dependencies = Uses<SecretsNode>;

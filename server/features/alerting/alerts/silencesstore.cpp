@@ -46,15 +46,15 @@ bool isWorseThanAcknowledged(const Acknowledgement &acknowledged, const AlertIns
 }
 
 /// Returns true if @p silence was changed.
-bool updateForInstance(Silence &silence, Acknowledgement &acknowledged, const AlertInstance &instance, qint64 now, bool isMissingWell)
+bool updateForInstance(Silence &silence, Acknowledgement &acknowledged, const AlertInstance &instance, qint64 now, bool isMissingNormal)
 {
     const qint64 before = silence.endsAt;
     if (instance.isFiring()) {
         acknowledged.hasWorsened = isWorseThanAcknowledged(acknowledged, instance);
-        silence.endsAt = acknowledged.hasWorsened ? now : silence.startsAt + Acknowledgement::maxLength;
+        silence.endsAt = acknowledged.hasWorsened ? now : silence.startsAt + Acknowledgement::maxDurationMs;
     } else {
         const bool isGone = instance.state == AlertState::Pending || instance.reason == "Paused" || instance.reason == "Error" ||
-                            (instance.reason == "MissingSeries" && !isMissingWell);
+                            (instance.reason == "MissingSeries" && !isMissingNormal);
         silence.endsAt = std::min(before, now + (isGone ? acknowledged.idleMs : 0));
     }
     return silence.endsAt != before;
@@ -86,7 +86,7 @@ Result<std::vector<Silence>> SilencesStore::forFlush(OrgId orgId, qint64 now)
 }
 
 Result<void> SilencesStore::updateAcknowledged(OrgId orgId, const QString &ruleUid, const std::vector<const AlertInstance *> &changed,
-                                               bool isMissingWell)
+                                               bool isMissingNormal)
 {
     if (changed.empty())
         return {};
@@ -97,7 +97,7 @@ Result<void> SilencesStore::updateAcknowledged(OrgId orgId, const QString &ruleU
     for (Silence &silence : *silences) {
         const auto instance = std::ranges::find_if(changed, [&](const AlertInstance *each) { return silence.covers(*each); });
         if (instance == changed.end() || !silence.acknowledgement ||
-            !updateForInstance(silence, *silence.acknowledgement, **instance, time, isMissingWell))
+            !updateForInstance(silence, *silence.acknowledgement, **instance, time, isMissingNormal))
             continue;
         TRY(put(orgId, silence));
     }

@@ -21,7 +21,7 @@ public:
     /// Ends the acknowledgements of @p changed instances that have resolved or got worse. Those whose instance is gone are left to expire.
     /// @p isMissingNormal means that a missing series counts as resolved.
     Result<void> updateAcknowledged(OrgId orgId, const QString &ruleUid, const std::vector<const AlertInstance *> &changed,
-                                    bool isMissingWell);
+                                    bool isMissingNormal);
     /// Inserts or replaces it; updatedAt is the database's time.
     Result<void> put(OrgId orgId, const Silence &silence);
     /// Deletes silences that ended before @p endedBefore.

@@ -19,7 +19,7 @@ public:
     ~BacktestNode() override { stop(); }
     void stop() override;
 
-    /// Fails with TooManyRequests while other backtests are running. @p isCancelled may be null.
+    /// Fails with TooManyRequests while other backtests are running. @p isUnwanted may be null.
     [[nodiscard]] Reply run(std::shared_ptr<const BacktestPlan> plan, std::shared_ptr<const std::atomic<bool>> isUnwanted);
 
 private:

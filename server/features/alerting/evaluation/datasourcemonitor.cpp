@@ -73,20 +73,20 @@ Result<void> DataSourceMonitor::run(Database &database, QueryService &queries, c
     for (const auto &[source, connectivity] : snapshot.sources)
         m_watched.try_emplace(source);
     for (auto &[source, watched] : m_watched) {
-        const bool isDoubted = snapshot.sources.contains(source);
-        const SourceConnectivity connectivity = isDoubted ? snapshot.sources.at(source) : SourceConnectivity();
+        const bool isSuspect = snapshot.sources.contains(source);
+        const SourceConnectivity connectivity = isSuspect ? snapshot.sources.at(source) : SourceConnectivity();
         if (watched.probe && watched.probe->isFinished()) {
             const Result<UserText> health = watched.probe->resultCount() > 0 ? watched.probe->result() : UserText();
             const bool isAvailable = health || !isConnectivityError(health.error()) || !isQueried(source);
             watched.probe.reset();
             recordProbe(watched, isAvailable, snapshot.now, calls);
-            if (isAvailable ? isDoubted && !connectivity.responded.contains(owner) : !connectivity.failing.contains(owner))
+            if (isAvailable ? isSuspect && !connectivity.responded.contains(owner) : !connectivity.failing.contains(owner))
                 rows.push_back(
                     {source.first, SqlValue::text(source.second), owner, epochMillisOf(watched.failingSince.value_or(TimePoint()))});
         }
         if (watched.failingSince > TimePoint())
             assignCause(watched, connectivity, snapshot, owner, calls);
-        const bool matters = isDoubted || watched.failingSince > TimePoint() || !watched.waiting.empty();
+        const bool matters = isSuspect || watched.failingSince > TimePoint() || !watched.waiting.empty();
         if (matters && !watched.probe && std::chrono::abs(snapshot.now - watched.probedAt) >= sourceProbeInterval) {
             watched.probedAt = snapshot.now;
             // Only this thread erases entries and touches probes.

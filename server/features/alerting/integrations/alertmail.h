@@ -11,7 +11,7 @@ namespace mdash {
 
 /// Sends one e-mail to all addresses, or one after another to each address that no earlier attempt reached. Every attempt uses the same
 /// message id, so that mail clients merge duplicates. A rejected address does not block the others: the result is then Delivered, and its
-/// detail names that address. @p mayStart is called at most once, as in Mailer::send(). @p done is called once, on any thread. With
+/// detail names that address. @p mayBegin is called at most once, as in Mailer::send(). @p done is called once, on any thread. With
 /// Behaviour::Legacy, `singleEmail` defaults to on.
 void sendAlertMails(Mailer &mailer, const OutgoingNotification &message, Behaviour behaviour, std::function<bool()> mayBegin,
                     std::function<void(SendOutcome)> done);

@@ -383,9 +383,9 @@ void decideForRecipients(FlushPlan &plan, FlushPlanner &decision, const FlushInp
         } else if (isItsTurn) {
             flush = decision.decideFor(integration, logEntry, {!isFallback, {}});
         }
-        const bool isOnDuty = !isFallback || stepsIn;
-        failures.append(isOnDuty ? fallbackReason(integration, logEntry, flush, input.now) : QString());
-        if (isOnDuty && integration.fallbackAfter && failures.last().isEmpty() && (flush.message || hasPendingNotification(logEntry)))
+        const bool isInUse = !isFallback || stepsIn;
+        failures.append(isInUse ? fallbackReason(integration, logEntry, flush, input.now) : QString());
+        if (isInUse && integration.fallbackAfter && failures.last().isEmpty() && (flush.message || hasPendingNotification(logEntry)))
             plan.fallbackCheckAt = input.now + std::clamp<Millis>(*integration.fallbackAfter, 1s, flushRetryDelay);
         plan.integrations.push_back(std::move(flush));
     }

@@ -10,7 +10,7 @@ namespace mdash {
 /// Makes a silence end automatically. Applies to one instance.
 struct Acknowledgement
 {
-    static constexpr qint64 maxLength = 365 * 86'400'000LL;
+    static constexpr qint64 maxDurationMs = 365 * 86'400'000LL;
 
     QString ruleUid;
     std::string labelsHash;

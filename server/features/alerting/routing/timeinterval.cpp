@@ -122,17 +122,11 @@ Result<TimeInterval> TimeInterval::read(JsonValue json)
 Result<TimeInterval> TimeInterval::readStored(JsonValue json)
 {
     TimeInterval interval;
-    const auto take = [](Result<Ranges> ranges, Ranges &into) -> Result<void> {
-        if (!ranges)
-            return tl::unexpected(ranges.error());
-        into = *std::move(ranges);
-        return {};
-    };
-    TRY(take(readTimes(json["times"]), interval.m_minutes));
-    TRY(take(readRanges(json["weekdays"], "weekdays", &weekdayOf), interval.m_weekdays));
-    TRY(take(readRanges(json["days_of_month"], "days_of_month", &dayOfMonth), interval.m_days));
-    TRY(take(readRanges(json["months"], "months", &monthOf), interval.m_months));
-    TRY(take(readRanges(json["years"], "years", &yearOf), interval.m_years));
+    interval.m_minutes = TRY(readTimes(json["times"]));
+    interval.m_weekdays = TRY(readRanges(json["weekdays"], "weekdays", &weekdayOf));
+    interval.m_days = TRY(readRanges(json["days_of_month"], "days_of_month", &dayOfMonth));
+    interval.m_months = TRY(readRanges(json["months"], "months", &monthOf));
+    interval.m_years = TRY(readRanges(json["years"], "years", &yearOf));
     interval.m_location = json["location"].string();
     if (!interval.m_location.empty()) {
         auto zone = parseTimeZone(interval.m_location);

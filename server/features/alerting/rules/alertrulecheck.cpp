@@ -126,15 +126,15 @@ Result<void> checkRuleExpressions(const AlertRule &rule, const AlertRule *stored
 
 Result<void> checkGroupInterval(std::chrono::seconds interval)
 {
-    constexpr qint64 maxLength = std::numeric_limits<qint32>::max();
+    constexpr qint64 maxSeconds = std::numeric_limits<qint32>::max();
     if (interval.count() <= 0 || interval % schedulerStep != std::chrono::seconds(0))
         return fail(ErrorCode::InvalidInput,
                     withLabel(u"interval"_s, userText("rules.invalidInterval", u"expected a positive multiple of %1 seconds, got %2"_s,
                                                       schedulerStep.count(), interval.count())));
-    if (interval.count() > maxLength)
+    if (interval.count() > maxSeconds)
         return fail(ErrorCode::InvalidInput,
                     withLabel(u"interval"_s,
-                              userText("rules.intervalTooLong", u"expected at most %1 seconds, got %2"_s, maxLength, interval.count())));
+                              userText("rules.intervalTooLong", u"expected at most %1 seconds, got %2"_s, maxSeconds, interval.count())));
     return {};
 }
 

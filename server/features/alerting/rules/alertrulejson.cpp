@@ -23,11 +23,11 @@ BodyReader ruleReader(const JsonValue &object, const QString &place)
 /// One end of `relativeTimeRange`: a number of seconds, or a duration such as "10m". Nullopt for any other value.
 std::optional<std::chrono::seconds> secondsBeforeEvaluation(const JsonValue &value)
 {
-    constexpr double maxLength = 9e12; // its milliseconds fit 64 bits
+    constexpr double maxSeconds = 9e12; // its milliseconds fit 64 bits
     std::optional<double> seconds = value.isNull() ? 0.0 : asNumber(value);
     if (const auto duration = seconds ? Result<Millis>() : parseDuration(value.string()); !seconds && duration)
         seconds = std::chrono::duration<double>(*duration).count();
-    if (!seconds || !(*seconds >= 0 && *seconds <= maxLength))
+    if (!seconds || !(*seconds >= 0 && *seconds <= maxSeconds))
         return std::nullopt;
     return std::chrono::seconds(static_cast<qint64>(*seconds));
 }

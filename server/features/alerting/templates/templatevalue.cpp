@@ -153,8 +153,8 @@ std::vector<Value> sortedPairs(const Collection &labels)
 
 Duration durationOfMillis(qint64 millis)
 {
-    constexpr qint64 maxLength = 4'600'000'000'000;
-    return {std::clamp(millis, -maxLength, maxLength) * 1'000'000};
+    constexpr qint64 maxMillis = 4'600'000'000'000;
+    return {std::clamp(millis, -maxMillis, maxMillis) * 1'000'000};
 }
 
 qint64 integerOf(double number)

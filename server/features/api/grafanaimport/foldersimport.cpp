@@ -48,14 +48,13 @@ Result<FolderId> addImportedFolder(GrafanaImportRun &run, const ImportedOrganisa
                                    const ContentDestination &destination, GrafanaImportSubject &subject)
 {
     Database &database = run.deps.database;
-    auto title = checkFolderUid(content.uid).and_then([&] { return checkedFolderTitle(content.title); });
-    if (!title)
-        return tl::unexpected(title.error());
-    const auto isFolders = TRY(hasFolderNamed(run, org.id, destination.folderUid, *title));
-    const auto dashboard = TRY(DashboardsStore(database).findByTitle(org.id, destination.folderUid, *title));
-    if (isFolders || dashboard)
+    TRY(checkFolderUid(content.uid));
+    QString title = TRY(checkedFolderTitle(content.title));
+    const auto hasFolder = TRY(hasFolderNamed(run, org.id, destination.folderUid, title));
+    const auto dashboard = TRY(DashboardsStore(database).findByTitle(org.id, destination.folderUid, title));
+    if (hasFolder || dashboard)
         title = renamedForImport(subject, content.uid);
-    run.folderTitles.emplace(org.id, destination.folderUid, *title);
+    run.folderTitles.emplace(org.id, destination.folderUid, title);
     if (!run.options.applies)
         return FolderId{-1};
     const auto grant = [&] {
@@ -63,7 +62,7 @@ Result<FolderId> addImportedFolder(GrafanaImportRun &run, const ImportedOrganisa
             return created ? destination.grantOn(database, org.id, SecuredObject::Kind::Folder, created->id.value) : folderNotFound();
         });
     };
-    return run.deps.folders.create(org.caller(), {content.uid, *title, content.description, destination.folderUid}, grant)
+    return run.deps.folders.create(org.caller(), {content.uid, title, content.description, destination.folderUid}, grant)
         .map([](const FolderView &created) { return created.folder.id; });
 }
 

@@ -224,16 +224,13 @@ Result<qint64> TrashStore::purge(qint64 maxItems)
     for (const char *table : {"annotation", "annotation_tag", "star", "source_choice"})
         byOrgAndId << u"DELETE FROM %1 WHERE org_id = ? AND dashboard_id = ?"_s.arg(QLatin1StringView(table));
     for (const auto &[kind, id, orgId] : expired) {
-        auto done = forget(kind, id);
-        if (done)
-            done = executeEach({u"DELETE FROM object_grant WHERE org_id = ? AND kind = ? AND object_id = ?"_s},
-                               {orgId, ContentColumns::of(kind).table, id});
-        if (done && kind == ContentKind::Dashboard)
-            done = executeEach(byId, {id});
-        if (done && kind == ContentKind::Dashboard)
-            done = executeEach(byOrgAndId, {orgId, id});
-        if (!done)
-            return tl::unexpected(done.error());
+        TRY(forget(kind, id));
+        TRY(executeEach({u"DELETE FROM object_grant WHERE org_id = ? AND kind = ? AND object_id = ?"_s},
+                        {orgId, ContentColumns::of(kind).table, id}));
+        if (kind == ContentKind::Dashboard) {
+            TRY(executeEach(byId, {id}));
+            TRY(executeEach(byOrgAndId, {orgId, id}));
+        }
     }
     return static_cast<qint64>(expired.size());
 }

@@ -54,7 +54,7 @@ void ClusterRpc::begin(ClusterRequest rpcRequest, Done done)
     {
         const Instant deadline = std::chrono::steady_clock::now() + rpcTimeoutOf(rpcRequest.kind);
         const std::lock_guard lock(m_mutex);
-        m_rounds[rpcRequest.call] = {{rpcRequest.to.begin(), rpcRequest.to.end()}, {}, deadline, std::move(done)};
+        m_calls[rpcRequest.call] = {{rpcRequest.to.begin(), rpcRequest.to.end()}, {}, deadline, std::move(done)};
     }
     if (rpcRequest.to != QStringList{m_node.nodeId})
         m_live.publishToPeers(rpcRequestTopic, jsonOf(rpcRequest));
@@ -100,14 +100,14 @@ void ClusterRpc::onResponse(std::string_view text)
 void ClusterRpc::record(const QString &call, const QString &nodeId, std::string_view result)
 {
     std::unique_lock lock(m_mutex);
-    const auto found = m_rounds.find(call);
-    if (found == m_rounds.end() || found->second.awaited.erase(nodeId) == 0)
+    const auto found = m_calls.find(call);
+    if (found == m_calls.end() || found->second.awaited.erase(nodeId) == 0)
         return;
     found->second.responses[nodeId] = result;
     if (!found->second.awaited.empty())
         return;
     Call whole = std::move(found->second);
-    m_rounds.erase(found);
+    m_calls.erase(found);
     lock.unlock();
     whole.done(std::move(whole.responses));
 }
@@ -118,11 +118,11 @@ void ClusterRpc::tick()
     std::vector<Call> late;
     {
         const std::lock_guard lock(m_mutex);
-        for (auto &[id, call] : m_rounds) {
+        for (auto &[id, call] : m_calls) {
             if (call.deadline <= now)
                 late.push_back(std::move(call));
         }
-        std::erase_if(m_rounds, [now](const auto &entry) { return entry.second.deadline <= now; });
+        std::erase_if(m_calls, [now](const auto &entry) { return entry.second.deadline <= now; });
         std::erase_if(m_lastSeenAt, [now](const auto &entry) { return now - entry.second > std::chrono::seconds(10); });
     }
     for (Call &call : late)

@@ -29,8 +29,8 @@ public:
 
     /// Call before the node starts serving.
     void setHandler(ClusterRequest::Kind kind, Handler handler) { m_handlers[kind] = std::move(handler); }
-    /// Sends the request to the nodes in `question.to`, which may include this one. Completes when all have responded or the kind's timeout
-    /// expires.
+    /// Sends the request to the nodes in `rpcRequest.to`, which may include this one. Completes when all have responded or the kind's
+    /// timeout expires.
     void call(ClusterRequest rpcRequest, Done done);
     /// The other nodes that sent a request or response in the last 10 s.
     [[nodiscard]] QStringList recentlySeenNodes() const;
@@ -56,11 +56,11 @@ private:
     LiveNode &m_live;
     std::map<ClusterRequest::Kind, Handler> m_handlers;
     mutable std::mutex m_mutex; // guards the members below
-    std::map<QString, Call> m_rounds;
+    std::map<QString, Call> m_calls;
     std::map<QString, Instant> m_lastSeenAt;
 };
 
-/// The node part of a feature that handles requests of these kinds with `answer(question, tell)` of its worker part. If all workers are too
+/// The node part of a feature that handles requests of these kinds with `handle()` of its worker part. If all workers are too
 /// busy, the node counts as unresponsive.
 template<class Part, ClusterRequest::Kind... kinds>
 class ClusterRpcHandler final : public NodePartWithWorker<Part>

@@ -28,7 +28,7 @@ class ClusterRpcReplies
 public:
     ClusterRpcReplies(WorkerBase &worker, ClusterRpc &rpc) : m_node(worker.node), m_database(worker.database), m_rpc(rpc) {}
 
-    /// Applies @p respond to the responses of the nodes in `question.to`.
+    /// Applies @p respond to the responses of the nodes in `rpcRequest.to`.
     [[nodiscard]] Reply after(ClusterRequest rpcRequest, std::function<Result<Response>(const ClusterRpc::Responses &)> respond);
     /// A Report with `nodes`: the `id` and `name` of each live node, and its `answer` if it responded.
     template<class Report>

@@ -53,9 +53,9 @@ Result<void> ProvisioningNode::start()
         std::promise<Result<Outcome>> applied;
         const bool isPosted = m_post([this, &applied](Worker &worker) { applied.set_value(poll(worker, true)); });
         const auto outcome = isPosted ? applied.get_future().get() : Result<Outcome>(Outcome::Applied);
-        const bool isAgain =
+        const bool shouldRetry =
             outcome ? *outcome == Outcome::Busy && std::chrono::steady_clock::now() < givesUpAt : isAway(outcome.error(), m_node.database);
-        if (!isAgain)
+        if (!shouldRetry)
             return outcome.map([](Outcome) {});
         std::this_thread::sleep_for(ProvisioningPause);
     }
