@@ -105,8 +105,8 @@ def module_node():
     made = []
 
     def make(environment=None, **settings):
-        made.append(Node(fresh_database(), settings, environment=environment).start())
-        return made[-1]
+        made.append(Node(fresh_database(), settings, environment=environment))
+        return made[-1].start()
 
     yield make
     for node in made:
