@@ -372,7 +372,7 @@ browse() {
 }
 
 kill_one() {
-    balancer_pid >/dev/null && database_runs || die "the cluster is not running. Start it first: $SELF"
+    { balancer_pid >/dev/null && database_runs; } || die "the cluster is not running. Start it first: $SELF"
     start_nodes # one may be missing since somebody broke this off
     number=$(for number in $NODES; do node_pid "$number" >/dev/null && echo "$number"; done | shuf -n 1)
     told=
