@@ -1,0 +1,30 @@
+#pragma once
+
+#include "platform/storage/database.h"
+
+#include <QHash>
+
+namespace mdash {
+
+/// The instance counts and health of a rule.
+struct RuleCounts
+{
+    qint64 firing = 0, pending = 0;
+    QString health; // error or nodata; empty: healthy
+    QString lastError, errorReason; // see AlertRuleState
+    bool isEvaluated = true;
+};
+
+/// Counts the stored alert states without loading any instance.
+class RuleCountsStore
+{
+public:
+    explicit RuleCountsStore(Database &database) : m_database(database) {}
+    /// By rule uid. Omits the rules whose last evaluation was normal.
+    [[nodiscard]] Result<QHash<QString, RuleCounts>> of(OrgId orgId);
+
+private:
+    Database &m_database;
+};
+
+} // namespace mdash

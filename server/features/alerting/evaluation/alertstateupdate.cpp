@@ -1,0 +1,359 @@
+#include "features/alerting/evaluation/alertstateupdate.h"
+
+#include "base/commontexts.h"
+#include "base/try.h"
+#include "features/alerting/routing/policyroutes.h"
+#include "features/alerting/states/storabletext.h"
+#include "features/datasources/queries/resultmemory.h"
+
+namespace mdash {
+namespace {
+
+using Condition = AlertOutcome::Condition;
+using EvaluationError = AlertOutcome::EvaluationError;
+
+AlertState next(const AlertInstance &instance, bool fires, const AlertRule &rule, TimePoint tick)
+{
+    const Millis lasted = tick - instance.since;
+    switch (instance.state) {
+    case AlertState::Alerting:
+        return fires ? AlertState::Alerting : rule.keepFiringFor > Millis(0) ? AlertState::Recovering : AlertState::Normal;
+    case AlertState::Recovering:
+        return fires ? AlertState::Alerting : lasted < rule.keepFiringFor ? AlertState::Recovering : AlertState::Normal;
+    case AlertState::Pending: return !fires ? AlertState::Normal : lasted < rule.pendingFor ? AlertState::Pending : AlertState::Alerting;
+    case AlertState::Normal:
+    case AlertState::NoData:
+    case AlertState::Error: break;
+    }
+    return !fires ? AlertState::Normal : rule.pendingFor > Millis(0) ? AlertState::Pending : AlertState::Alerting;
+}
+
+/// KeepLast: the state stays, but a running timer continues.
+AlertState kept(const AlertInstance &instance, const AlertRule &rule, TimePoint tick)
+{
+    return instance.state == AlertState::Pending ? next(instance, true, rule, tick) : instance.state;
+}
+
+/// The rule's configured handling of no data or of an error.
+enum class FailurePolicy { OwnState, Alerting, Ok, KeepLast };
+
+FailurePolicy failurePolicyOf(const AlertRule &rule, bool isError)
+{
+    if (isError) {
+        switch (rule.execErrState) {
+        case ExecErrState::Error: return FailurePolicy::OwnState;
+        case ExecErrState::Alerting: return FailurePolicy::Alerting;
+        case ExecErrState::Ok: return FailurePolicy::Ok;
+        case ExecErrState::KeepLast: return FailurePolicy::KeepLast;
+        }
+    }
+    switch (rule.noDataState) {
+    case NoDataState::NoData: return FailurePolicy::OwnState;
+    case NoDataState::Alerting: return FailurePolicy::Alerting;
+    case NoDataState::Ok: return FailurePolicy::Ok;
+    case NoDataState::KeepLast: return FailurePolicy::KeepLast;
+    }
+    return FailurePolicy::OwnState;
+}
+
+/// Returns true if the annotations changed.
+bool setStateReason(AlertInstance &one, const std::string &reason)
+{
+    if (reason.empty())
+        return one.annotations.erase(stateReasonAnnotation) > 0;
+    return std::exchange(one.annotations[stateReasonAnnotation], reason) != reason;
+}
+
+/// One evaluation.
+class Step
+{
+public:
+    Step(const PreparedRule &rule, AlertInstances before, TimePoint tick)
+        : m_rule(rule), m_tick(tick), m_memory(MemoryBudget(rule.memoryOwner))
+    {
+        m_update.instances = std::move(before);
+    }
+
+    AlertStateUpdate run(const AlertOutcome &outcome)
+    {
+        auto annotations = annotationsOf(outcome.series);
+        if (!annotations) {
+            m_memory = MemoryCharge(MemoryBudget(m_rule.memoryOwner));
+            return run(
+                {m_tick, {}, EvaluationError{true, m_rule.condition(), "__expr__", withLabel("annotations", annotations.error().detail)}});
+        }
+        for (std::size_t i = 0; i < outcome.series.size(); ++i)
+            follow(outcome.series[i], {outcome.series[i].values, std::move((*annotations)[i])});
+        if (outcome.error)
+            follow(*outcome.error);
+        else if (m_update.error.empty())
+            m_update.error = m_rule.note;
+        // After an error, it is unknown which series still exist.
+        if (!outcome.error || !outcome.error->isError)
+            resolveMissing();
+        return std::move(m_update);
+    }
+
+private:
+    /// The texts of an instance after this evaluation.
+    struct Texts
+    {
+        const AlertValues &values;
+        Labels annotations;
+    };
+
+    /// Charged six times, for the copies that states, rows and notifications hold.
+    Result<Labels> expanded(const Labels &labels, const AlertValues &values, const Labels &replaced)
+    {
+        if (const auto remaining = m_memory.add(0); !remaining && remaining.error().code == ErrorCode::TooLarge)
+            return tl::unexpected(remaining.error());
+        Labels annotations = m_rule.annotationsFor(labels, values, replaced);
+        return m_memory.add(sizeOf(annotations) + 5 * textBytesOf(annotations)).map([&] { return std::move(annotations); });
+    }
+
+    /// Expands the annotations for each of @p all before any state changes. Series that stay Normal need none.
+    Result<std::vector<Labels>> annotationsOf(const std::vector<AlertOutcome::Series> &all)
+    {
+        std::vector<Labels> annotations(all.size());
+        for (std::size_t i = 0; i < all.size(); ++i) {
+            const auto known = m_update.instances.find(all[i].labelsHash);
+            if (all[i].condition == Condition::Normal && (known == m_update.instances.end() || known->second.state == AlertState::Normal))
+                continue;
+            annotations[i] = TRY(expanded(all[i].labels, all[i].values, all[i].replaced));
+        }
+        return annotations;
+    }
+
+    AlertInstance &instance(const std::string &hash, const Labels &labels)
+    {
+        const auto [it, isNew] = m_update.instances.try_emplace(hash);
+        if (isNew) {
+            m_update.hasOtherNormal = true;
+            it->second.orgId = m_rule.rule.orgId;
+            it->second.ruleUid = m_rule.rule.uid;
+            it->second.labelsHash = hash;
+            it->second.labels = labels;
+            it->second.since = m_tick;
+        }
+        it->second.lastTick = m_tick;
+        return it->second;
+    }
+
+    void follow(const AlertOutcome::Series &series, Texts texts)
+    {
+        const FailurePolicy policy = failurePolicyOf(m_rule.rule, false);
+        if (series.condition == Condition::NoData && policy == FailurePolicy::OwnState && m_rule.rule.behaviour != Behaviour::Legacy)
+            return reportWithoutData(series, std::move(texts));
+        AlertInstance &one = instance(series.labelsHash, series.labels);
+        if (series.condition == Condition::NoData) {
+            enter(one, policy == FailurePolicy::OwnState ? AlertState::NoData : applyFailurePolicy(one, policy), "NoData", &texts);
+        } else {
+            const bool isAbove = one.state == AlertState::Pending || one.state == AlertState::Alerting;
+            const bool fires = series.condition == Condition::Alerting || (isAbove && !series.isRecovered.value_or(true));
+            enter(one, next(one, fires, m_rule.rule, m_tick), {}, &texts);
+        }
+    }
+
+    /// Resolves the rule's own alert for the series and replaces it with a DatasourceNoData alert.
+    void reportWithoutData(const AlertOutcome::Series &series, Texts texts)
+    {
+        if (const auto own = m_update.instances.find(series.labelsHash); own != m_update.instances.end()) {
+            if (own->second.state != AlertState::Normal)
+                own->second.lastTick = m_tick;
+            enter(own->second, AlertState::Normal, "NoData");
+        }
+        Labels labels = series.labels;
+        labels["rulename"] = std::exchange(labels["alertname"], noDataAlertName);
+        enter(instance(labelsHashOf(labels), labels), AlertState::NoData, "NoData", &texts);
+    }
+
+    [[nodiscard]] AlertState applyFailurePolicy(const AlertInstance &one, FailurePolicy policy) const
+    {
+        return policy == FailurePolicy::KeepLast ? kept(one, m_rule.rule, m_tick)
+                                                 : next(one, policy == FailurePolicy::Alerting, m_rule.rule, m_tick);
+    }
+
+    /// Reports the failure either as a separate alert or through all existing instances of the rule.
+    void follow(const EvaluationError &error)
+    {
+        m_update.health = error.isError ? "error" : "nodata";
+        m_update.error = error.text.toStdString();
+        m_update.errorReason = error.reason;
+        if (m_rule.settings.recording)
+            return;
+        if (error.isUnreachable) { // a recovered data source gets the usual grace period to return each series again
+            for (auto &[hash, one] : m_update.instances)
+                one.lastTick = m_tick;
+        }
+        const std::string reason = error.isError ? "Error" : "NoData";
+        const FailurePolicy policy = failurePolicyOf(m_rule.rule, error.isError);
+        if (policy != FailurePolicy::OwnState) {
+            for (auto &[hash, one] : m_update.instances) {
+                if (isOfSource(one))
+                    continue;
+                one.lastTick = m_tick;
+                enter(one, applyFailurePolicy(one, policy), reason);
+                m_isNotified = true;
+            }
+            if (m_isNotified)
+                return;
+        }
+        const std::string_view name = policy != FailurePolicy::OwnState ? std::string_view()
+                                      : error.isError                   ? errorAlertName
+                                                                        : noDataAlertName;
+        Labels labels = m_rule.errorLabels(error.datasourceUid, error.refId, name);
+        if (error.isUnreachable && policy == FailurePolicy::OwnState)
+            labels[unreachableSourceLabel] = "true";
+        AlertInstance &one = instance(labelsHashOf(labels), labels);
+        enter(one,
+              policy != FailurePolicy::OwnState ? applyFailurePolicy(one, policy)
+              : error.isError                   ? AlertState::Error
+                                                : AlertState::NoData,
+              reason);
+        if (error.isError)
+            one.annotations["Error"] = error.text.toStdString();
+    }
+
+    /// Whether the alert reports a data source problem.
+    [[nodiscard]] static bool isOfSource(const AlertInstance &one)
+    {
+        const auto name = one.labels.find("alertname");
+        return one.labels.contains("rulename") && name != one.labels.end() &&
+               (name->second == noDataAlertName || name->second == errorAlertName);
+    }
+
+    /// Resolves the alerts of missing series, and data source alerts once the data source responds.
+    void resolveMissing()
+    {
+        const qint64 timeout = m_rule.settings.missingEvaluations;
+        for (auto it = m_update.instances.begin(); it != m_update.instances.end();) {
+            AlertInstance &one = it->second;
+            const bool isMissing =
+                one.lastTick < m_tick && (isOfSource(one) || m_tick - one.lastTick >= timeout * m_rule.schedule.interval);
+            if (isMissing && one.state == AlertState::Normal) {
+                it = m_update.instances.erase(it);
+                m_update.hasOtherNormal = true;
+                continue;
+            }
+            if (isMissing) // a filtering query omits a healthy series, so "keep firing for" applies here too
+                enter(one, next(one, false, m_rule.rule, m_tick), isOfSource(one) ? "" : "MissingSeries");
+            ++it;
+        }
+    }
+
+    /// An instance keeps its texts if there are no new values. Returns true if they changed.
+    bool updateTexts(AlertInstance &one, Texts *texts)
+    {
+        const bool hasValues = texts && !texts->values.empty();
+        if (!hasValues && one.annotations.size() > one.annotations.count(stateReasonAnnotation))
+            return false;
+        Labels annotations = texts ? std::move(texts->annotations) : expanded(one.labels, {}, {}).value_or(Labels());
+        if (const auto reason = one.annotations.find(stateReasonAnnotation); reason != one.annotations.end())
+            annotations.insert(*reason);
+        const std::string value = std::exchange(one.value, hasValues ? writeAlertValues(texts->values) : std::string());
+        annotations.swap(one.annotations);
+        return value != one.value || annotations != one.annotations;
+    }
+
+    /// The text of the annotation grafana_state_reason.
+    [[nodiscard]] std::string shownReason(AlertState state, const std::string &reason) const
+    {
+        const bool isError = reason == "Error";
+        if (state == AlertState::NoData || state == AlertState::Error)
+            return {};
+        if (m_rule.isOfPrometheus && !isError)
+            return {}; // a series that the query omits has simply recovered
+        return (isError || reason == "NoData") && failurePolicyOf(m_rule.rule, isError) == FailurePolicy::KeepLast ? reason + ", KeepLast"
+                                                                                                                   : reason;
+    }
+
+    void enter(AlertInstance &one, AlertState state, const std::string &reason, Texts *texts = nullptr)
+    {
+        const bool wasFiring = one.isFiring(), wasNormal = one.state == AlertState::Normal;
+        const AlertState from = std::exchange(one.state, state);
+        one.reason = reason;
+        if (state == AlertState::Normal && wasNormal)
+            return;
+        const bool hasOtherTexts = updateTexts(one, texts);
+        if (setStateReason(one, shownReason(state, reason)) || hasOtherTexts)
+            m_update.changed.insert(one.labelsHash);
+        if (from == state)
+            return;
+        m_update.changed.insert(one.labelsHash);
+        m_update.hasOtherNormal = m_update.hasOtherNormal || wasNormal || state == AlertState::Normal;
+        one.since = m_tick;
+        if (one.isFiring() && !wasFiring) {
+            one.startsAt = m_tick;
+            one.resolvedAt.reset();
+        } else if (wasFiring && !one.isFiring()) {
+            one.resolvedAt = m_tick;
+        }
+        m_update.transitions.push_back({one.labelsHash, from, state, reason, one.value});
+    }
+
+    const PreparedRule &m_rule;
+    const TimePoint m_tick;
+    MemoryCharge m_memory; // of annotations
+    AlertStateUpdate m_update;
+    bool m_isNotified = false;
+};
+
+} // namespace
+
+AlertStateUpdate advance(const PreparedRule &rule, AlertInstances before, const AlertOutcome &outcome)
+{
+    return Step(rule, std::move(before), outcome.tick).run(outcome);
+}
+
+AlertStateUpdate resolveAll(AlertInstances before, TimePoint tick, const std::string &reason)
+{
+    AlertStateUpdate update;
+    for (auto &[hash, one] : before) {
+        if (one.state == AlertState::Normal)
+            continue;
+        update.transitions.push_back({hash, one.state, AlertState::Normal, reason, one.value});
+        update.changed.insert(hash);
+        if (one.isFiring())
+            one.resolvedAt = tick;
+        one.state = AlertState::Normal;
+        one.reason = reason;
+        setStateReason(one, reason);
+        one.since = one.lastTick = tick;
+        update.instances.insert({hash, std::move(one)});
+    }
+    return update;
+}
+
+AlertStateUpdate advanceChanged(const PreparedRule &rule, AlertInstances before, const AlertOutcome &outcome)
+{
+    AlertStateUpdate update = advance(rule, {}, outcome);
+    AlertInstances ended;
+    std::erase_if(update.transitions, [&](AlertTransition &transition) {
+        const auto old = before.find(transition.labelsHash);
+        if (old == before.end() || old->second.state == AlertState::Normal)
+            return false;
+        AlertInstance &now = update.instances.at(transition.labelsHash);
+        if (now.isFiring() && old->second.isFiring())
+            now.startsAt = old->second.startsAt;
+        else if (old->second.isFiring())
+            now.resolvedAt = outcome.tick;
+        transition.from = old->second.state;
+        if (transition.from == transition.to)
+            now.since = now.state == AlertState::Pending ? now.since : old->second.since;
+        else
+            transition.reason = now.reason = now.isFiring() ? now.reason : "Updated";
+        if (now.reason == "Updated")
+            setStateReason(now, now.reason);
+        before.erase(old);
+        return transition.from == transition.to;
+    });
+    AlertStateUpdate over = resolveAll(std::move(before), outcome.tick, "Updated");
+    for (AlertTransition &transition : over.transitions) {
+        update.changed.insert(transition.labelsHash);
+        update.instances.insert_or_assign(transition.labelsHash, over.instances.at(transition.labelsHash));
+        update.transitions.push_back(std::move(transition));
+    }
+    return update;
+}
+
+} // namespace mdash

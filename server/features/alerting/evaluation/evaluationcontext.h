@@ -1,0 +1,66 @@
+#pragma once
+
+#include "features/alerting/evaluation/alertrecorder.h"
+#include "features/alerting/evaluation/datasourcemonitor.h"
+#include "features/alerting/evaluation/sourcesettingscache.h"
+#include "features/alerting/routing/notificationconfigstore.h"
+#include "features/datasources/datasources/datasourcesservice.h"
+#include "features/datasources/queries/queryservice.h"
+#include "platform/secrets/datakeysstore.h"
+
+namespace mdash {
+
+class Egress;
+
+/// Caches policies and contact points by organisation. Thread-safe.
+class NotificationConfigCache
+{
+public:
+    [[nodiscard]] Result<NotificationConfigPtr> find(OrgId orgId, NotificationConfigStore &store);
+    /// Call when a configuration has changed.
+    void forget();
+
+private:
+    std::mutex m_mutex; // guards the members below
+    std::map<OrgId, NotificationConfigPtr> m_configs;
+    qint64 m_forgotten = 0; // invalidation count; keeps an earlier read from being cached
+};
+
+/// State shared by the evaluation threads.
+struct EvaluationSharedState
+{
+    QString owner; // "node id/incarnation"
+    KeyRing &keys;
+    DataSourceSettingsCache &sourceSettings;
+    QueryBackends backends;
+    Executor executor;
+    Egress *egress = nullptr; // for recording rules
+    std::string recordingTarget{}; // UID of the data source for recording rules that name none
+    AlertRecorder::Listener recorded{};
+    DataSourceMonitor watch{};
+    SourceSettingsCache sources{};
+    NotificationConfigCache configs{};
+};
+
+/// Objects owned by one evaluation thread: its connection and the stores and services that use it.
+struct EvaluationContext
+{
+    EvaluationContext(EvaluationSharedState &shared, std::unique_ptr<Database> connection)
+        : database(std::move(connection)), dataKeys(*database), secrets(shared.keys, dataKeys), sourcesStore(*database),
+          sources(*database, sourcesStore, secrets, shared.sourceSettings), registry(sources, shared.sources),
+          queries(registry, shared.backends, shared.executor), configs(*database, secrets),
+          recorder(*database, shared.owner, shared.recorded)
+    {}
+
+    const std::unique_ptr<Database> database;
+    DataKeysStore dataKeys;
+    SecretBox secrets;
+    DataSourcesStore sourcesStore;
+    DataSourcesService sources;
+    CachingRegistry registry;
+    QueryService queries;
+    NotificationConfigStore configs;
+    AlertRecorder recorder;
+};
+
+} // namespace mdash

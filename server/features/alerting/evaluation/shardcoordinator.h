@@ -1,0 +1,59 @@
+#pragma once
+
+#include "features/alerting/evaluation/alertshards.h"
+#include "features/alerting/evaluation/databasetime.h"
+#include "features/alerting/evaluation/evaluationcontext.h"
+#include "features/alerting/evaluation/evaluationmetrics.h"
+#include "features/alerting/evaluation/ruleregistry.h"
+#include "features/alerting/evaluation/unreachabledatasources.h"
+
+namespace mdash {
+
+/// Runs every two seconds to keep the node's rules current and to ensure that exactly one node writes the state of each. Use from one
+/// thread.
+class ShardCoordinator
+{
+public:
+    /// The data that the coordinator keeps current for evaluation.
+    struct Caches
+    {
+        EvaluationSharedState &shared;
+        RuleRegistry &ruleRegistry;
+        AlertShards &shards;
+        DatabaseTime &time;
+        EvaluationMetrics &metrics;
+    };
+    using SchedulePersist = std::function<void(std::shared_ptr<TrackedRule>)>;
+
+    /// @p schedulePersist is called for rules that may have results to record.
+    ShardCoordinator(Caches caches, const BootClock &clock, SchedulePersist schedulePersist);
+
+    /// @p mayHold is true if the node is ready and evaluates rules.
+    Result<void> run(EvaluationContext &context, bool mayHold);
+    /// Reloads the rules although none was changed, for example after a folder was renamed. Callable from any thread.
+    void reloadRules() { m_areRulesStale = true; }
+
+private:
+    Result<void> syncRules(EvaluationContext &context, const AlertClusterSnapshot &snapshot);
+    /// Loads the rule states of newly acquired shards and drops those of lost shards.
+    Result<void> syncShards(EvaluationContext &context, const AlertClusterSnapshot &snapshot);
+    Result<void> acquire(EvaluationContext &context, const std::shared_ptr<TrackedRule> &rule, std::optional<AlertRuleState> state,
+                         TimePoint evaluatedTo);
+    /// Resolves the alerts of deleted rules.
+    Result<void> resolveDeleted(EvaluationContext &context, TimePoint now);
+    Result<void> resolveDeleted(EvaluationContext &context, AlertRuleState state, TimePoint now);
+    /// Compares the states that other nodes wrote with this node's results for the same evaluation times.
+    Result<void> compare(EvaluationContext &context, TimePoint now);
+    [[nodiscard]] TimePoint recordedTo(const AlertClusterSnapshot &snapshot) const;
+
+    Caches m_caches;
+    const BootClock &m_clock;
+    const SchedulePersist m_schedulePersist;
+    UnreachableDataSources m_unreachable{m_caches.shared, m_caches.ruleRegistry, m_caches.shards};
+    std::atomic<bool> m_areRulesStale{true};
+    qint64 m_rulesChange = 0, m_configChange = 0;
+    Millis m_deletedCheckedAt{0};
+    TimePoint m_comparedTo{};
+};
+
+} // namespace mdash

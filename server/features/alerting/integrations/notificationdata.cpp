@@ -1,0 +1,146 @@
+#include "features/alerting/integrations/notificationdata.h"
+
+#include "base/percentencoding.h"
+#include "features/alerting/integrations/alertmanagerformat.h"
+#include "features/alerting/states/alertvalues.h"
+#include "platform/feature/buildinfo.h"
+
+namespace mdash {
+
+namespace {
+
+std::string annotationOf(const AlertInstance &instance, const std::string &name)
+{
+    const auto found = instance.annotations.find(name);
+    return found == instance.annotations.end() ? std::string() : found->second;
+}
+
+/// The `var-…` parameters of @p query, each preceded by `&`.
+std::string variablesInLink(const std::string &query)
+{
+    std::string kept;
+    for (const QByteArray &parameter : QByteArray::fromStdString(query).split('&')) {
+        if (parameter.startsWith("var-"))
+            kept += '&' + percentEncode(parameter.toStdString(), "=%+");
+    }
+    return kept;
+}
+
+/// Indexes of the instances, and whether each fires. Unless @p isAsInAlertmanager, firing ones come first, so that a limit drops resolved
+/// ones.
+std::vector<std::pair<std::size_t, bool>> alertsInOrder(const std::vector<AlertInstance> &instances, const NotificationContent &content,
+                                                        bool isAsInAlertmanager)
+{
+    std::vector<std::pair<std::size_t, bool>> order;
+    for (const bool isFiring : {true, false}) {
+        for (const std::size_t i : isFiring ? content.firing : content.resolved)
+            order.emplace_back(i, isFiring);
+    }
+    std::stable_sort(order.begin(), order.end(), [&](const auto &a, const auto &b) {
+        return a.second != b.second && !isAsInAlertmanager ? a.second
+                                                           : isBeforeInAlertmanager(instances[a.first].labels, instances[b.first].labels);
+    });
+    return order;
+}
+
+Labels commonPairs(std::span<const NotificationAlert> alerts, Labels NotificationAlert::*member)
+{
+    Labels common = alerts.empty() ? Labels() : alerts.front().*member;
+    for (const NotificationAlert &alert : alerts)
+        std::erase_if(common, [&](const auto &entry) {
+            const auto found = (alert.*member).find(entry.first);
+            return found == (alert.*member).end() || found->second != entry.second;
+        });
+    return common;
+}
+
+tmpl::Value recordOfAlert(const NotificationAlert &alert, OrgId orgId)
+{
+    std::map<std::string, tmpl::Value> values;
+    for (const auto &[refId, number] : readAlertValues(alert.instance.value))
+        values[refId] = {number};
+    return tmpl::recordOf({
+        {"Status", {std::string(alert.isFiring ? "firing" : "resolved")}},
+        {"Labels", tmpl::mapOf(alert.labels)},
+        {"Annotations", tmpl::mapOf(alert.annotations)},
+        {"StartsAt", {tmpl::Time{epochMillisOf(alert.instance.startsAt)}}},
+        {"EndsAt", {tmpl::Time{alert.isFiring ? tmpl::Time::unset : alert.endsAt()}}},
+        {"GeneratorURL", {alert.generatorUrl}},
+        {"Fingerprint", {alert.instance.labelsHash}},
+        {"SilenceURL", {alert.silenceUrl}},
+        {"DashboardURL", {alert.dashboardUrl}},
+        {"PanelURL", {alert.panelUrl}},
+        {"Values", tmpl::mapOf(values, tmpl::Collection::Kind::Numbers)},
+        {"ValueString", {alert.instance.value}},
+        {"ImageURL", {alert.imageUrl}},
+        {"EmbeddedImage", {std::string()}},
+        {"RuleUID", {alert.instance.ruleUid.toStdString()}},
+        {"OrgID", {qint64{orgId.value}}},
+    });
+}
+
+} // namespace
+
+NotificationAlert::NotificationAlert(const AlertInstance &of, bool fires, OrgId orgId, const std::string &rootUrl)
+    : instance(of), isFiring(fires), labels(withoutInternal(of.labels)), annotations(withoutInternal(of.annotations))
+{
+    const std::string org = "?orgId=" + std::to_string(orgId.value);
+    generatorUrl = of.ruleUid.startsWith(u'(') ? annotationOf(of, "__generatorURL__")
+                                               : rootUrl + "alerting/grafana/" + percentEncode(of.ruleUid.toStdString()) + "/view" + org;
+    silenceUrl = rootUrl + "alerting/silence/new" + org + "&alertmanager=grafana";
+    for (const auto &[name, value] : labels)
+        silenceUrl += "&matcher=" + percentEncode(name + '=' + value);
+    if (const std::string uid = ruleUidValue(of.ruleUid); !uid.empty()) // so that the rule's permissions apply to the silence
+        silenceUrl += "&matcher=" + percentEncode(ruleUidLabel + '=' + uid);
+    const std::string dashboard = annotationOf(of, "__dashboardUid__"), panel = annotationOf(of, "__panelId__");
+    if (!dashboard.empty())
+        dashboardUrl = rootUrl + "d/" + percentEncode(dashboard) + org + variablesInLink(annotationOf(of, "__dashboardVariables__"));
+    if (!dashboard.empty() && !panel.empty())
+        panelUrl = dashboardUrl + "&viewPanel=" + percentEncode(panel);
+}
+
+NotificationData::NotificationData(const NotificationSubject &about, const std::vector<AlertInstance> &instances,
+                                   const NotificationContent &content)
+    : subject(about), status(content.isResolved() ? "resolved" : "firing"), groupLabels(withoutInternal(about.groupLabels))
+{
+    alerts.reserve(content.firing.size() + content.resolved.size());
+    const bool isAsInAlertmanager = about.integration && hasAlertmanagerFormat(IntegrationSettings(*about.integration));
+    for (const auto &[i, isFiring] : alertsInOrder(instances, content, isAsInAlertmanager))
+        alerts.emplace_back(instances[i], isFiring, about.orgId, about.rootUrl);
+    if (about.imageUrlOf) {
+        for (NotificationAlert &alert : alerts)
+            alert.imageUrl = about.imageUrlOf(alert.instance);
+    }
+    const std::size_t compared = isAsInAlertmanager && about.maxAlerts > 0 ? std::min(about.maxAlerts, alerts.size()) : alerts.size();
+    commonLabels = commonPairs(std::span(alerts).first(compared), &NotificationAlert::labels);
+    commonAnnotations = commonPairs(std::span(alerts).first(compared), &NotificationAlert::annotations);
+}
+
+tmpl::Value NotificationData::dot(std::size_t count, const Labels &variables) const
+{
+    tmpl::Collection all{tmpl::Collection::Kind::Alerts};
+    std::vector<tmpl::Value> firing, resolved, notes;
+    for (std::size_t i = 0; i < count; ++i)
+        (alerts[i].isFiring ? firing : resolved).push_back(all.items.emplace_back(recordOfAlert(alerts[i], subject.orgId)));
+    all.firing = tmpl::listOf(std::move(firing), all.kind);
+    all.resolved = tmpl::listOf(std::move(resolved), all.kind);
+    for (const QString &note : subject.notes)
+        notes.push_back({note.toStdString()});
+    return tmpl::recordOf({
+        {"Receiver", {subject.receiver.toStdString()}},
+        {"Status", {status}},
+        {"Alerts", tmpl::valueOf(std::move(all))},
+        {"GroupLabels", tmpl::mapOf(groupLabels)},
+        {"CommonLabels", tmpl::mapOf(commonLabels)},
+        {"CommonAnnotations", tmpl::mapOf(commonAnnotations)},
+        {"ExternalURL", {subject.rootUrl}},
+        {"GroupKey", {subject.groupKey}},
+        {"OrgID", {qint64{subject.orgId.value}}},
+        {"TruncatedAlerts", {static_cast<qint64>(alerts.size() - count)}},
+        {"Notes", tmpl::listOf(std::move(notes))},
+        {"Vars", tmpl::mapOf(variables, tmpl::Collection::Kind::Texts)},
+        {"AppVersion", {std::string(compatibilityVersion)}},
+    });
+}
+
+} // namespace mdash

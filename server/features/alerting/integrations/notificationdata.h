@@ -1,0 +1,37 @@
+#pragma once
+
+#include "features/alerting/integrations/notificationpayload.h"
+#include "features/alerting/templates/templatevalue.h"
+
+namespace mdash {
+
+/// One alert as receivers see it: with its links, and without labels and annotations that start with `__`.
+struct NotificationAlert
+{
+    /// @p of must outlive this object. @p rootUrl ends in '/'.
+    NotificationAlert(const AlertInstance &of, bool fires, OrgId orgId, const std::string &rootUrl);
+
+    /// 0 while it fires.
+    [[nodiscard]] qint64 endsAt() const { return isFiring ? 0 : epochMillisOf(instance.resolvedAt.value_or(instance.since)); }
+
+    const AlertInstance &instance;
+    bool isFiring;
+    Labels labels, annotations;
+    std::string generatorUrl, silenceUrl, dashboardUrl, panelUrl, imageUrl;
+};
+
+/// The alerts of a notification in sending order, and their common data. The inputs must outlive this object.
+struct NotificationData
+{
+    NotificationData(const NotificationSubject &about, const std::vector<AlertInstance> &instances, const NotificationContent &content);
+
+    /// The template data (dot) with the first @p count alerts. @p variables become its `.Vars`.
+    [[nodiscard]] tmpl::Value dot(std::size_t count, const Labels &variables = {}) const;
+
+    const NotificationSubject &subject;
+    std::string status; // "firing" or "resolved"
+    std::vector<NotificationAlert> alerts;
+    Labels groupLabels, commonLabels, commonAnnotations;
+};
+
+} // namespace mdash

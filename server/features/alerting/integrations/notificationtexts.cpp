@@ -1,0 +1,188 @@
+#include "features/alerting/integrations/notificationtexts.h"
+
+#include "base/utf8.h"
+#include "features/alerting/integrations/servicetext.h"
+#include "features/alerting/templates/builtintemplates.h"
+#include "features/alerting/templates/templatefunctions.h"
+#include "features/alerting/templates/templatelibrary.h"
+
+#include <array>
+
+using namespace Qt::StringLiterals;
+
+namespace mdash {
+
+namespace {
+
+constexpr std::size_t maxLineTextLength = 4u << 10, maxMessageTextLength = 48u << 10, maxDocumentTextLength = 384u << 10,
+                      spaceForAllTexts = 512u << 10;
+constexpr qint64 budgetsOfMessage = 4; // this many of a notification's templates may exhaust their steps
+constexpr std::string_view customPayload = "payload.template";
+
+tmpl::Escape escapeOfService(const IntegrationSettings &settings)
+{
+    const std::string_view type = settings.type().type;
+    if (type == "slack" || type == "googlechat")
+        return escapedAngles;
+    if (type == "discord" || type == "teams")
+        return escapedLinks;
+    if (type == "pushover")
+        return settings.isOnUnlessSet("html", false) ? tmpl::escapedHtml : nullptr;
+    const std::string mode = type == "telegram" ? settings.text("parse_mode") : std::string();
+    return mode == "HTML" ? tmpl::escapedHtml : mode == "Markdown" ? escapedMarkdown : mode == "MarkdownV2" ? escapedMarkdownV2 : nullptr;
+}
+
+class SettingsRenderer
+{
+public:
+    SettingsRenderer(const NotificationData &data, const IntegrationSettings &settings, TemplateLibrary &library)
+        : m_data(data), m_settings(settings), m_library(library), m_bounds(messageRunOptions(data, library.definitions())),
+          m_steps(budgetsOfMessage * m_bounds.steps)
+    {
+        const SettingPairs variables = settings.pairs("payload.vars");
+        const std::size_t limit = settings.isSet(customPayload) ? data.subject.maxAlerts : 0;
+        m_dot = data.dot(limit > 0 ? std::min(limit, data.alerts.size()) : data.alerts.size(), {variables.begin(), variables.end()});
+    }
+
+    NotificationTexts render()
+    {
+        const IntegrationType &type = m_settings.type();
+        const tmpl::Escape escape = escapeOfService(m_settings);
+        NotificationTexts texts;
+        texts.title = textOf({type.titleOption, defaultTitleTemplate, maxLineTextLength});
+        const bool escapesValues = type.type == "telegram" && escape == tmpl::escapedHtml && m_settings.isOnUnlessSet("escapeValues", true);
+        const std::string message = textOf({type.messageOption, defaultMessageTemplate, maxMessageTextLength, escape, escapesValues});
+        texts.others = otherTexts();
+        texts.notes = m_data.subject.notes + englishOf(m_failures);
+        const std::string notes = texts.notes.isEmpty() ? std::string() : texts.notes.join(u'\n').toStdString() + "\n\n";
+        texts.message = (escape ? escape(notes) : notes) + message;
+        return texts;
+    }
+
+private:
+    struct Field
+    {
+        std::string_view name, standard;
+        std::size_t maxLength = 0;
+        tmpl::Escape escape = nullptr; // for the output of built-in templates
+        bool escapesValues = false; // also escape values that a user's template inserts
+    };
+
+    std::string otherTexts()
+    {
+        using enum IntegrationOption::Kind;
+        const IntegrationType &type = m_settings.type();
+        std::string out;
+        JsonWriter json(out);
+        json.beginObject();
+        for (const IntegrationOption &option : type.options) {
+            if (option.kind == TemplatePairs) {
+                json.key(option.name).beginArray();
+                for (const auto &[name, source] : m_settings.pairs(option.name)) {
+                    json.beginArray().value(option.name == "responders" ? textOf({option.name, {}, maxLineTextLength}, name) : name);
+                    json.value(textOf({option.name, {}, maxMessageTextLength}, source)).endArray();
+                }
+                json.endArray();
+            } else if (option.isTemplate() && option.name != type.titleOption && option.name != type.messageOption) {
+                const std::string text =
+                    textOf({option.name, option.standard, option.kind == Template ? maxLineTextLength : maxDocumentTextLength,
+                            option.name == "html" ? tmpl::escapedHtml : nullptr, option.name == "html"});
+                if (!text.empty())
+                    json.member(option.name, text);
+            }
+        }
+        if (m_settings.text("addresses").find("{{") != std::string::npos)
+            json.member("addresses", textOf({"addresses", {}, maxMessageTextLength}));
+        if (type.type == "email" && isMessageRedefined())
+            json.member(redefinedMessageMark, "true");
+        json.endObject();
+        return out == "{}" ? std::string() : out;
+    }
+
+    [[nodiscard]] bool isMessageRedefined() const
+    {
+        return std::ranges::any_of(std::array{"default.message", "__text_alert_list", "__text_pairs"},
+                                   [&](const char *name) { return !m_library.definitions().at(name)->isBuiltIn; });
+    }
+
+    std::string textOf(const Field &field)
+    {
+        return textOf(field, field.name.empty() ? std::string(field.standard) : m_settings.text(field.name));
+    }
+
+    std::string textOf(const Field &field, const std::string &source)
+    {
+        if (source.empty())
+            return {};
+        tmpl::RunOptions options = m_bounds;
+        options.isHtmlDocument = field.name == "html";
+        options.maxOutputLength = std::min(field.maxLength, m_remaining);
+        options.escape = field.escape;
+        options.escapesValues = field.escapesValues;
+        if (source.find("{{") != std::string::npos)
+            options.steps = std::clamp<qint64>(m_steps, 0, options.steps);
+        auto text = expand(field, source, options);
+        if (!text)
+            recordFailure(field, text.error());
+        // Services reject a notification if its text, or another field that has a default, is empty.
+        if (!text || (text->empty() && m_settings.type().type != "webhook")) {
+            options.steps = m_bounds.steps;
+            options.definitions = &tmpl::builtInDefinitions();
+            text = expand(field, std::string(field.standard), options);
+        }
+        return std::move(text).value_or(std::string());
+    }
+
+    tl::expected<std::string, tmpl::Failure> expand(const Field &field, const std::string &source, const tmpl::RunOptions &options)
+    {
+        tmpl::Run run(options);
+        auto text = m_library.read(source).and_then([&](const tmpl::Template &read) { return run.expand(read, m_dot); });
+        m_steps -= run.steps();
+        if (!text)
+            return text;
+        if (run.isCut() && field.name == customPayload)
+            return tl::unexpected(
+                tmpl::Failure{userText("templates.outputTooLarge", u"the output is larger than %1 bytes"_s, options.maxOutputLength)});
+        m_remaining -= std::min(m_remaining, text->size());
+        return std::string(trimmed(*text)) + (run.isCut() ? "…" : "");
+    }
+
+    void recordFailure(const Field &field, const tmpl::Failure &failure)
+    {
+        constexpr qsizetype maxNotes = 3;
+        const std::string cause = failure.isLimit || m_library.problem().empty() ? std::string() : "; " + m_library.problem();
+        if (m_failures.size() < maxNotes)
+            m_failures.append(userText("integrations.templateFailed",
+                                       u"The template of \"%1\" failed, so the built-in text is used (%2)."_s,
+                                       field.name.empty() ? field.standard : field.name, failure.text() + fromUtf8(cause)));
+    }
+
+    const NotificationData &m_data;
+    const IntegrationSettings &m_settings;
+    TemplateLibrary &m_library;
+    const tmpl::RunOptions m_bounds;
+    tmpl::Value m_dot;
+    qint64 m_steps; // remaining steps, as m_remaining counts bytes
+    std::size_t m_remaining = spaceForAllTexts;
+    UserTextList m_failures;
+};
+
+} // namespace
+
+tmpl::RunOptions messageRunOptions(const NotificationData &data, const tmpl::Definitions &definitions)
+{
+    return {.steps = std::min<qint64>(50'000 + 2'000 * std::ssize(data.alerts), 2'000'000),
+            .maxOutputLength = maxMessageTextLength,
+            .definitions = &definitions,
+            .rootUrl = data.subject.rootUrl,
+            .orgId = data.subject.orgId.value};
+}
+
+NotificationTexts notificationTexts(const NotificationData &data, const IntegrationSettings &settings)
+{
+    static const TemplateLibrary::Files none;
+    const NotificationConfig *config = data.subject.config;
+    return SettingsRenderer(data, settings, TemplateLibrary::of(data.subject.orgId, config ? config->templates : none)).render();
+}
+
+} // namespace mdash

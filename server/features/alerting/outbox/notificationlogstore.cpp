@@ -1,0 +1,78 @@
+#include "features/alerting/outbox/notificationlogstore.h"
+
+#include "base/try.h"
+#include "platform/storage/columns.h"
+#include "platform/storage/dialect.h"
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+
+Result<std::vector<NotificationLogEntry>> NotificationLogStore::of(const std::string &groupId)
+{
+    static constexpr Columns columns({"t.integration_uid", "t.seq", "t.told", "t.told_at", "o.nkey", "o.state", "o.fence", "o.amb",
+                                      "o.config_version", "o.decided_at", "o.tells", "o.waiting_since"});
+    return m_database.select(columns.select(u"FROM alert_told t LEFT JOIN alert_outbox o ON o.nkey = t.open_nkey"
+                                            " WHERE t.group_id = ? ORDER BY t.integration_uid"_s),
+                             {SqlValue::text(groupId)}, [](const Row &row) {
+                                 const auto timeIn = [&](int column) { return fromEpochMillis(row.integer(column)); };
+                                 NotificationLogEntry logEntry{.integrationUid = row.text(columns["integration_uid"]),
+                                                               .seq = row.integer(columns["seq"]),
+                                                               .notified = NotifiedSet::fromBytes(row.bytes(columns["told"])),
+                                                               .notifiedAt = timeIn(columns["told_at"])};
+                                 if (!row.isNull(columns["nkey"]))
+                                     logEntry.last = LastNotification{.idempotencyKey = row.utf8(columns["nkey"]),
+                                                                      .state = notificationStateOf(row.text(columns["state"])),
+                                                                      .fence = static_cast<int>(row.integer(columns["fence"])),
+                                                                      .ambiguousAttempts = static_cast<int>(row.integer(columns["amb"])),
+                                                                      .configVersion = row.integer(columns["config_version"]),
+                                                                      .decidedAt = timeIn(columns["decided_at"]),
+                                                                      .notifiedSet = NotifiedSet::fromBytes(row.bytes(columns["tells"])),
+                                                                      .waitingSince = timeIn(row.integer(columns["waiting_since"]) > 0
+                                                                                                 ? columns["waiting_since"]
+                                                                                                 : columns["decided_at"])};
+                                 return logEntry;
+                             });
+}
+
+Result<void> NotificationLogStore::write(const std::string &groupId, const QString &integrationUid, qint64 seq, const NotifiedSet &notified,
+                                         TimePoint notifiedAt, const std::string &idempotencyKey)
+{
+    TRY(m_database.execute(m_database.dialect().upsert(u"alert_told"_s, {u"group_id"_s, u"integration_uid"_s},
+                                                       {u"seq"_s, u"told"_s, u"told_at"_s, u"open_nkey"_s}),
+                           {SqlValue::text(groupId), integrationUid, seq, notified.bytes(), epochMillisOf(notifiedAt),
+                            idempotencyKey.empty() ? SqlValue(std::nullopt) : SqlValue::text(idempotencyKey)}));
+    return {};
+}
+
+Result<void> NotificationLogStore::move(const std::string &from, const std::string &to, const std::vector<quint64> &instances,
+                                        const QStringList &skipped)
+{
+    const auto before = TRY(of(from));
+    const auto present = TRY(of(to));
+    const auto scheduleOrigin = TRY(m_database.selectOne(u"SELECT grid_from FROM alert_group WHERE group_id = ?"_s, {SqlValue::text(to)},
+                                                         [](const Row &row) { return row.integer(0); }));
+    for (const NotificationLogEntry &known : before) {
+        if (skipped.contains(known.integrationUid))
+            continue;
+        const auto there = std::ranges::find(present, known.integrationUid, &NotificationLogEntry::integrationUid);
+        const bool isNew = there == present.end();
+        if (!isNew && there->last && !there->isNotified())
+            continue; // a pending notification does not include these instances
+        NotifiedSet notified = isNew ? NotifiedSet() : there->activeAlerts();
+        const NotifiedSet active = known.activeAlerts(), previous = notified;
+        for (const quint64 instance : instances) {
+            if (active.has(instance))
+                notified.add(instance, active.isConfirmed(instance));
+        }
+        // The new group waits for an in-flight notification, as the old one would have.
+        const std::string underWay = isNew && known.isInFlight() ? known.last->idempotencyKey : std::string();
+        if (notified == previous && underWay.empty())
+            continue;
+        const TimePoint notifiedAt = std::max(known.lastNotifiedAt(), isNew ? TimePoint() : there->lastNotifiedAt());
+        TRY(write(to, known.integrationUid, isNew ? scheduleOrigin.value_or(0) : there->seq, notified, notifiedAt, underWay));
+    }
+    return {};
+}
+
+} // namespace mdash

@@ -1,0 +1,28 @@
+#pragma once
+
+#include "features/alerting/outbox/flush.h"
+#include "platform/storage/database.h"
+
+namespace mdash {
+
+/// Rows of alert_told with the notifications that they refer to. Call in transactions that have locked the groups.
+class NotificationLogStore
+{
+public:
+    explicit NotificationLogStore(Database &database) : m_database(database) {}
+
+    [[nodiscard]] Result<std::vector<NotificationLogEntry>> of(const std::string &groupId);
+    /// @p idempotencyKey identifies the notification that follows the given set. It is empty if that set is what the receiver holds now.
+    Result<void> write(const std::string &groupId, const QString &integrationUid, qint64 seq, const NotifiedSet &notified,
+                       TimePoint notifiedAt, const std::string &idempotencyKey);
+
+    /// Carries the log entries of instances along when a policy change moves them to another group, so that they are not notified again.
+    /// Skips the listed integrations, which a third group notifies of these instances.
+    Result<void> move(const std::string &from, const std::string &to, const std::vector<quint64> &instances,
+                      const QStringList &skipped = {});
+
+private:
+    Database &m_database;
+};
+
+} // namespace mdash

@@ -1,0 +1,4 @@
+mdash_add_feature(
+    STORE alertshadowstore.cpp
+    SERVICE alertshadowservice.cpp shadowcomparison.cpp
+    ROUTES alertshadowroutes.cpp)

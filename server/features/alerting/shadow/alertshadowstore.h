@@ -1,0 +1,26 @@
+#pragma once
+
+#include "features/alerting/shadow/shadowcomparison.h"
+#include "platform/storage/database.h"
+
+namespace mdash {
+
+/// The notifications of both systems in a shadow run: rows of alert_trial_told, and the shadowed rows of alert_outbox.
+class AlertShadowStore
+{
+public:
+    explicit AlertShadowStore(Database &database) : m_database(database) {}
+
+    /// An entry that already exists keeps its time.
+    Result<void> addExternal(OrgId orgId, const ShadowNotifications &messages);
+    Result<void> removeExternal(OrgId orgId, qint64 before);
+    /// The newest 100,000.
+    [[nodiscard]] Result<ShadowNotifications> theirs(OrgId orgId);
+    /// Calls @p read with the time, receiver and payload of the newest 20,000 notifications since @p from.
+    Result<void> forEachShadowed(OrgId orgId, qint64 from, const std::function<void(qint64, const QString &, const std::string &)> &read);
+
+private:
+    Database &m_database;
+};
+
+} // namespace mdash

@@ -1,0 +1,3 @@
+# Routes that show and change the permissions on folders, dashboards, teams and service accounts.
+mdash_add_feature(STORE dependantsstore.cpp
+                  ROUTES accesscontroljson.cpp accesscontrolroutes.cpp dependantsroutes.cpp effectiveaccessroutes.cpp objectpermissionsroutes.cpp)

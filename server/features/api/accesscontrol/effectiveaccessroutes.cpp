@@ -1,0 +1,146 @@
+#include "features/api/accesscontrol/effectiveaccessroutes.h"
+
+#include "api/access.h"
+#include "api/describedjson.h"
+#include "base/try.h"
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace mdash {
+namespace {
+
+bool isAmongGrantees(const Principal &person, const std::vector<Team> &teams, const Grantee &grantee)
+{
+    if (grantee.role != OrgRole::None)
+        return person.role >= grantee.role;
+    return grantee.userId == person.userId || std::ranges::find(teams, grantee.teamId, &Team::id) != teams.end();
+}
+
+AccessReason accessReasonOf(const ObjectGrant &grant, const std::vector<FolderEntry> &folders)
+{
+    AccessReason reason;
+    reason.permission = rightName(grant.right);
+    reason.role = grant.grantee.role == OrgRole::None ? QString() : roleName(grant.grantee.role);
+    reason.team = grant.teamName;
+    reason.isDefault = grant.id == 0;
+    const auto owner = std::ranges::find(folders, FolderId{grant.holderId}, &FolderEntry::id);
+    if (grant.isInherited && owner != folders.end()) {
+        reason.folderUid = owner->uid;
+        reason.folderTitle = owner->title;
+    }
+    return reason;
+}
+
+/// Sorted by permission, highest first.
+std::vector<AccessReason> accessReasonsOf(const std::vector<ObjectGrant> &grants, const std::vector<FolderEntry> &folders,
+                                          const std::function<bool(const Grantee &)> &counts)
+{
+    std::vector<AccessReason> reasons;
+    for (const Right strength : {Right::Admin, Right::Edit, Right::View}) {
+        for (const ObjectGrant &grant : grants) {
+            if (grant.right == strength && counts(grant.grantee))
+                reasons.push_back(accessReasonOf(grant, folders));
+        }
+    }
+    return reasons;
+}
+
+} // namespace
+
+void EffectiveAccessRoutes::declare(Router &router)
+{
+    router.add({Method::Get, "/api/access-control/:resource/:id/users/:userId",
+                Access::to("dashboards.permissions:read|folders.permissions:read"), 0, handler(this, &EffectiveAccessRoutes::explain)});
+    router.add({Method::Get, "/api/access-control/:resource/:id/teams/:teamId",
+                Access::to("dashboards.permissions:read|folders.permissions:read"), 0, handler(this, &EffectiveAccessRoutes::explainTeam)});
+    router.add({Method::Get, "/api/org/access", Access::to("orgs:read"), 0, handler(this, &EffectiveAccessRoutes::ofViewers)});
+    router.add({Method::Put, "/api/org/access", Access::to("orgs:write"), 1_KiB, handler(this, &EffectiveAccessRoutes::setOfViewers)});
+}
+
+Result<EffectiveAccessRoutes::Subject> EffectiveAccessRoutes::subjectOf(const Request &request, const Principal &caller)
+{
+    const QString resource = request.param("resource"), uid = request.param("id");
+    if (resource == "folders"_L1) {
+        return m_folders.get(caller, uid).map([](const FolderView &view) {
+            return Subject{SecuredObject::folder(view.folder.id, idsOf(view.parents)), view.parents};
+        });
+    }
+    if (resource != "dashboards"_L1)
+        return fail(ErrorCode::NotFound, userText("common.notFound", u"Not found"_s));
+    return m_dashboards.get(caller, uid).map([](const DashboardView &view) {
+        return Subject{DashboardsService::secured(view), view.folders};
+    });
+}
+
+Result<EffectiveAccessRoutes::Subject> EffectiveAccessRoutes::administrated(const Request &request, const Principal &caller)
+{
+    const Subject subject = TRY(subjectOf(request, caller));
+    const QString action = request.param("resource") + u".permissions:read"_s;
+    return m_permissions.require(caller, subject.secured, Right::Admin, action).map([&] { return subject; });
+}
+
+Result<Response> EffectiveAccessRoutes::explainTeam(const Request &request, const Principal &caller)
+{
+    const auto subject = TRY(administrated(request, caller));
+    const auto team = TRY(m_teams.find(caller, request.param("teamId")));
+    const auto grants = TRY(m_permissions.grantsOn(caller.orgId, subject.secured));
+    GrantedAccess notified;
+    notified.reasons = accessReasonsOf(grants, subject.folders, [&](const Grantee &grantee) { return grantee.teamId == team.id; });
+    notified.permission = notified.reasons.empty() ? QString() : notified.reasons.front().permission;
+    return Response::json(jsonOf(notified));
+}
+
+Result<Response> EffectiveAccessRoutes::explain(const Request &request, const Principal &caller)
+{
+    const auto subject = TRY(administrated(request, caller));
+    const auto id = TRY(request.idParam("userId"));
+    const auto user = TRY(m_people.users.find(UserId{id}));
+    const auto role = TRY(m_people.members.roleOf(caller.orgId, UserId{id}));
+    if (!user || !role)
+        return fail(ErrorCode::NotFound, userText("users.notFound", u"User not found"_s));
+    Principal asUser;
+    asUser.userId = UserId{id};
+    asUser.orgId = caller.orgId;
+    asUser.role = *role;
+    asUser.isServerAdmin = user->isAdmin;
+    return explanation(subject, *user, asUser);
+}
+
+/// Uses the same calls that authorise the user's own requests.
+Result<Response> EffectiveAccessRoutes::explanation(const Subject &subject, const User &user, const Principal &asUser)
+{
+    const auto permission = TRY(m_permissions.rightOn(asUser, subject.secured));
+    const auto queries = TRY(m_permissions.hasAction(asUser, "datasources:query"));
+    auto grants = TRY(m_permissions.grantsOn(asUser.orgId, subject.secured));
+    const auto teams = TRY(m_teams.teamsOf(asUser.orgId, user.id));
+    grants.push_back({0, {UserId{}, TeamId{}, OrgRole::Admin}, Right::Admin});
+
+    AccessExplanation notified{user.login,
+                               roleName(asUser.role),
+                               user.isDisabled,
+                               user.isAdmin,
+                               queries && !user.isDisabled,
+                               rightName(user.isDisabled ? Right::None : permission),
+                               {}};
+    notified.reasons =
+        accessReasonsOf(grants, subject.folders, [&](const Grantee &grantee) { return isAmongGrantees(asUser, teams, grantee); });
+    return Response::json(jsonOf(notified));
+}
+
+Result<Response> EffectiveAccessRoutes::ofViewers(const Request &, const Principal &caller)
+{
+    return m_permissions.viewersMayQuery(caller.orgId).map([](bool queries) {
+        return Response::json(jsonOf(OrganisationAccess{queries}));
+    });
+}
+
+Result<Response> EffectiveAccessRoutes::setOfViewers(const Request &request, const Principal &caller)
+{
+    const auto document = TRY(request.json());
+    const OrganisationAccess wanted = TRY(readBody<OrganisationAccess>(document.root()));
+    return m_permissions.setViewersMayQuery(caller.orgId, wanted.viewersMayQuery).map([&] { return Response::json(jsonOf(wanted)); });
+}
+
+} // namespace mdash

@@ -1,0 +1,285 @@
+// Imports organisations, users and service accounts.
+#include "base/try.h"
+#include "features/api/grafanaimport/grafanaimportstore.h"
+#include "features/api/grafanaimport/importsteps.h"
+#include "features/identity/people/membersstore.h"
+#include "features/identity/serviceaccounts/apitokensstore.h"
+#include "features/identity/serviceaccounts/importedtoken.h"
+#include "features/identity/users/firststart.h"
+#include "features/identity/users/usersservice.h"
+#include "platform/crypto/grafanacrypto.h"
+
+#include <QDateTime>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+/// Returns the local organisation with the same name. Grafana's first organisation falls back to the local main organisation, if that has
+/// its default name and at most one member. Unset if there is no match.
+Result<OrgId> organisationToFill(GrafanaImportRun &run, const ImportedOrganisation &org)
+{
+    OrganisationsStore store(run.deps.database);
+    const auto named = store.findByName(org.name);
+    if (!named || *named || org.sourceId != 1)
+        return named.map([](const auto &found) { return found ? found->id : OrgId(); });
+    const auto first = store.findByName(mainOrganisationName());
+    if (!first || !*first)
+        return first.map([](const auto &) { return OrgId(); });
+    const OrgId id = (*first)->id;
+    return MembersStore(run.deps.database).list(id, {.limit = 1}).map([&](const auto &page) { return page.total <= 1 ? id : OrgId(); });
+}
+
+/// With some versions of libmariadb, the previous release read timestamps from MySQL as empty and derived uids from the empty values.
+Result<void> recogniseUidsWithoutTime(GrafanaImportRun &run)
+{
+    if (run.source.kind() != DatabaseKind::Mysql)
+        return {};
+    const auto isImported = [&](const ForeignRow &org, bool withoutTime) {
+        run.derivesUidsWithoutTime = withoutTime;
+        return GrafanaImportStore(run.deps.database).organisationOf(run.stableUidOf(org, u"org"_s)).map([](OrgId id) {
+            return id.isSet();
+        });
+    };
+    const std::vector<ForeignRow> organisations = TRY(run.source.all({"org"}));
+    if (organisations.empty())
+        return {};
+    return isImported(organisations.front(), false)
+        .and_then([&](bool hasTime) { return hasTime ? Result<bool>(false) : isImported(organisations.front(), true); })
+        .map([&](bool withoutTime) { run.derivesUidsWithoutTime = withoutTime; });
+}
+
+Result<ImportOutcome> importOrganisation(GrafanaImportRun &run, const ForeignRow &row, GrafanaImportSubject &subject)
+{
+    GrafanaImportStore store(run.deps.database);
+    const QString origin = run.stableUidOf(row, u"org"_s);
+    ImportedOrganisation org{row.integer("id"), subject.name};
+    auto id = store.organisationOf(origin);
+    org.isFirstImport = id && !id->isSet();
+    if (org.isFirstImport)
+        id = organisationToFill(run, org);
+    if (id && std::ranges::any_of(run.organisations, [&](const auto &each) { return each.second.id == *id; }))
+        id = OrgId(); // a dry run still finds the first organisation by its old name
+    if (id && id->isSet())
+        subject.changes.append(u"is imported into the organisation %1"_s.arg(id->value));
+    if (id && org.isFirstImport && run.options.applies)
+        id = store.adoptOrganisation(*id, org.name, origin);
+    return id.map([&](OrgId ours) {
+        org.id = ours.isSet() ? ours : OrgId{-org.sourceId};
+        run.organisations.emplace(org.sourceId, org);
+        return org.isFirstImport ? ImportOutcome::Added : ImportOutcome::Present;
+    });
+}
+
+class AccountsImporter
+{
+public:
+    explicit AccountsImporter(GrafanaImportRun &run) : m_run(run) {}
+    Result<void> importAll();
+
+private:
+    using Roles = std::map<OrgId, OrgRole>;
+    Result<void> recordToken(const ForeignRow &row);
+    Result<ImportOutcome> take(const ForeignRow &row, GrafanaImportSubject &subject);
+    Result<QString> emailOf(const ForeignRow &row, GrafanaImportSubject &subject);
+    Result<UserId> duplicateOf(const User &user);
+    Result<void> join(UserId id, const Roles &roles, bool hasSameName);
+    Result<UserId> add(const ForeignRow &row, User user, GrafanaImportSubject &subject);
+    Result<ImportOutcome> validateToken(const ForeignRow &token, OrgId orgId);
+    Result<void> insertToken(const ForeignRow &token, OrgId orgId, UserId owner);
+
+    GrafanaImportRun &m_run;
+    GrafanaImportStore m_store{m_run.deps.database};
+    const qint64 m_now = QDateTime::currentSecsSinceEpoch();
+    std::map<qint64, Roles> m_roles; // this and m_tokens: by Grafana's user id
+    std::map<qint64, std::vector<ForeignRow>> m_tokens;
+    std::set<QString> m_identifiers; // of the accounts added so far
+};
+
+/// Grafana and this server give their first administrator the same placeholder e-mail address, so it does not identify a user.
+Result<QString> AccountsImporter::emailOf(const ForeignRow &row, GrafanaImportSubject &subject)
+{
+    const QString email = row.boolean("is_service_account") ? QString() : row.text("email");
+    if (email.compare("admin@localhost"_L1, Qt::CaseInsensitive) != 0)
+        return email;
+    UserId owner = TRY(m_store.userNamed(email));
+    return m_store.userNamed(row.text("login")).map([&](UserId duplicate) {
+        if (!owner.isSet() || owner == duplicate)
+            return email;
+        subject.changes.append(u"is imported without an e-mail address, because another user has %1"_s.arg(email));
+        return QString();
+    });
+}
+
+/// Returns the local user who has the login of @p user and counts as the same person. Fails if the login or e-mail address belongs to
+/// someone else.
+Result<UserId> AccountsImporter::duplicateOf(const User &user)
+{
+    for (const QString &name : {user.login, user.email}) {
+        const auto id = TRY(m_store.userNamed(name));
+        const auto other = TRY(UsersStore(m_run.deps.database).find(id));
+        const User ours = other.value_or(User());
+        const auto isSame = [](const QString &a, const QString &b) { return a.compare(b, Qt::CaseInsensitive) == 0; };
+        const bool isSameUser = !user.isServiceAccount && !ours.isServiceAccount && isSame(ours.login, user.login) &&
+                                (isSame(ours.email, user.email) || (ours.isAdmin && user.isAdmin));
+        if (m_identifiers.contains(name.toLower()) || (id.isSet() && !isSameUser))
+            return skippedBecause(u"%1 is already the login or e-mail address of another user"_s.arg(name));
+        if (id.isSet())
+            return id;
+    }
+    return UserId();
+}
+
+/// Does not restore the memberships of a user from an earlier import, because they may have been removed here on purpose.
+Result<void> AccountsImporter::join(UserId id, const Roles &roles, bool hasSameName)
+{
+    MembersStore members(m_run.deps.database);
+    for (const auto &each : m_run.organisations) {
+        const ImportedOrganisation &org = each.second;
+        const auto wanted = roles.find(org.id);
+        if (wanted == roles.end())
+            continue;
+        const auto present = TRY(members.roleOf(org.id, id));
+        if (!present && !hasSameName && !org.isFirstImport)
+            continue;
+        TRY(present ? Result<void>() : m_run.write([&] { return members.add(org.id, id, wanted->second); }));
+        m_run.members.emplace(org.id, id);
+    }
+    return {};
+}
+
+Result<ImportOutcome> AccountsImporter::validateToken(const ForeignRow &token, OrgId orgId)
+{
+    if (token.boolean("is_revoked") || (!token.isNull("expires") && token.integer("expires") <= m_now))
+        return skippedBecause(u"it is revoked or has expired"_s);
+    if (!isGrafanaHash(token.bytes("key")))
+        return skippedBecause(u"its hash has an unknown format"_s);
+    const bool isTaken = TRY(m_store.hasTokenNamed(orgId, token.text("name")));
+    if (isTaken)
+        return skippedBecause(u"another token already has its name"_s);
+    return ImportOutcome::Added;
+}
+
+Result<void> AccountsImporter::insertToken(const ForeignRow &token, OrgId orgId, UserId owner)
+{
+    const qint64 lifetime =
+        token.isNull("expires") ? 0 : std::max<qint64>(1, token.integer("expires") - QDateTime::currentSecsSinceEpoch());
+    return ApiTokensStore(m_run.deps.database)
+        .insert(orgId, owner, token.text("name"), OrgRole::None, importedTokenHash(token.bytes("key")), lifetime)
+        .map([](TokenId) {});
+}
+
+Result<UserId> AccountsImporter::add(const ForeignRow &row, User user, GrafanaImportSubject &subject)
+{
+    const Roles &roles = m_roles[row.integer("id")];
+    const ImportedOrganisation *active = m_run.organisation(row.integer("org_id"));
+    user.orgId = active && roles.contains(active->id) ? active->id : roles.empty() ? OrgId() : roles.begin()->first;
+    if (user.isServiceAccount && roles.size() != 1)
+        return skippedBecause(u"expected it to belong to one organisation, got %1"_s.arg(roles.size()));
+    const bool hasPassword = !user.isServiceAccount && isGrafanaHash(row.bytes("password"));
+    if (!hasPassword && !user.isServiceAccount)
+        subject.changes.append(u"has no password in Grafana (LDAP or OAuth user): set one, or have the user reset it by e-mail"_s);
+    std::vector<ForeignRow> tokens;
+    for (const ForeignRow &token : user.isServiceAccount ? m_tokens[row.integer("id")] : std::vector<ForeignRow>()) {
+        const auto result = validateToken(token, user.orgId);
+        TRY(m_run.recordOutcome({subject.organisation, u"token"_s, token.text("name")}, result));
+        if (result)
+            tokens.push_back(token);
+    }
+    if (!m_run.options.applies)
+        return UserId{-row.integer("id")};
+    return m_run.deps.database.transact([&](Transaction &) {
+        auto id =
+            m_store.insertAccount(user, hasPassword ? importedPasswordHash(row.bytes("password"), row.bytes("salt")) : QString(), roles);
+        for (const ForeignRow &token : tokens)
+            id = id.and_then([&](UserId owner) { return insertToken(token, user.orgId, owner).map([&] { return owner; }); });
+        return id;
+    });
+}
+
+Result<ImportOutcome> AccountsImporter::take(const ForeignRow &row, GrafanaImportSubject &subject)
+{
+    constexpr qsizetype maxNameLength = 190;
+    const bool isAccount = row.boolean("is_service_account");
+    const QString email = TRY(emailOf(row, subject));
+    const auto profile = TRY(UsersService::checkedProfile({row.text("login"), email, row.text("name").left(maxNameLength)}));
+    const User user{.id = {},
+                    .uid = m_run.stableUidOf(row, u"user"_s),
+                    .login = profile.login,
+                    .email = profile.email,
+                    .name = profile.name,
+                    .isAdmin = !isAccount && row.boolean("is_admin"),
+                    .isDisabled = row.boolean("is_disabled"),
+                    .isServiceAccount = isAccount};
+    const Roles &roles = m_roles[row.integer("id")];
+    auto id = m_store.userWithUid(user.uid);
+    const bool isImported = id && id->isSet();
+    if (id && !isImported)
+        id = duplicateOf(user);
+    if (!id)
+        return tl::unexpected(id.error());
+    if (id->isSet()) {
+        if (!isImported)
+            m_run.report.notes.push_back(
+                {{}, subject.kind, subject.name, false, u"already exists, and keeps the current password and roles"_s});
+        m_run.users[row.integer("id")] = *id;
+        return join(*id, roles, !isImported).map([] { return ImportOutcome::Present; });
+    }
+    return add(row, user, subject).map([&](UserId added) {
+        m_run.users[row.integer("id")] = added;
+        for (const auto &role : roles)
+            m_run.members.emplace(role.first, added);
+        m_identifiers.insert({user.login.toLower(), user.email.toLower()});
+        m_identifiers.erase(QString());
+        return ImportOutcome::Added;
+    });
+}
+
+Result<void> AccountsImporter::recordToken(const ForeignRow &row)
+{
+    const ImportedOrganisation *org = m_run.organisation(row.integer("org_id"));
+    if (org && row.integer("service_account_id") <= 0)
+        return m_run.recordOutcome({org->name, u"token"_s, row.text("name")},
+                                   skippedBecause(u"it is an API key without a service account: migrate it to one in Grafana first"_s));
+    m_tokens[row.integer("service_account_id")].push_back(row);
+    return {};
+}
+
+Result<void> AccountsImporter::importAll()
+{
+    const auto noteRole = [&](const ForeignRow &row) {
+        if (const ImportedOrganisation *org = m_run.organisation(row.integer("org_id")))
+            m_roles[row.integer("user_id")][org->id] = parseRole(row.text("role")).value_or(OrgRole::None);
+        return Result<void>();
+    };
+    const auto importOne = [&](const ForeignRow &row) {
+        const bool isAccount = row.boolean("is_service_account");
+        const ImportedOrganisation *org = isAccount ? m_run.organisation(row.integer("org_id")) : nullptr;
+        GrafanaImportSubject subject{org ? org->name : QString(), isAccount ? u"service account"_s : u"user"_s, row.text("login")};
+        const auto outcome = take(row, subject);
+        return m_run.recordOutcome(subject, outcome);
+    };
+    TRY(m_run.source.forEach({"org_user"}, noteRole));
+    TRY(m_run.source.forEach({"api_key"}, [&](const ForeignRow &row) { return recordToken(row); }));
+    return m_run.source.forEach({"user"}, importOne);
+}
+
+} // namespace
+
+Result<void> importOrganisations(GrafanaImportRun &run)
+{
+    TRY(recogniseUidsWithoutTime(run));
+    return run.source.forEach({"org"}, [&](const ForeignRow &row) {
+        GrafanaImportSubject subject{{}, u"organisation"_s, row.text("name")};
+        const auto outcome = importOrganisation(run, row, subject);
+        return run.recordOutcome(subject, outcome);
+    });
+}
+
+Result<void> importAccounts(GrafanaImportRun &run)
+{
+    return AccountsImporter(run).importAll();
+}
+
+} // namespace mdash

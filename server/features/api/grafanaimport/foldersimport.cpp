@@ -1,0 +1,143 @@
+#include "base/try.h"
+#include "features/api/grafanaimport/contentdestination.h"
+#include "features/api/grafanaimport/importsteps.h"
+#include "features/api/grafanaimport/unifiedstorage.h"
+#include "features/dashboards/folders/folderrules.h"
+#include "features/dashboards/folders/foldersservice.h"
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+using SourceFolders = std::map<std::pair<qint64, QString>, SourceContent>; // by organisation and uid
+
+/// Each folder has a row in `dashboard`. In Grafana versions with nested folders, a row in `folder` holds its parent.
+Result<void> readSourceFolderTables(GrafanaImportRun &run, SourceFolders &folders)
+{
+    const auto ofDashboard = [&](const ForeignRow &row) {
+        SourceContent content = contentOfSourceRow(run, row);
+        content.folderUid = folderUidOf(row.text("folder_uid"));
+        run.folderUids[content.id] = content.uid;
+        folders.try_emplace({content.orgId, content.uid}, content);
+        return Result<void>();
+    };
+    const auto ofFolder = [&](const ForeignRow &row) {
+        if (const auto known = folders.find({row.integer("org_id"), row.text("uid")}); known != folders.end()) {
+            known->second.folderUid = folderUidOf(row.text("parent_uid"));
+            known->second.description = row.text("description");
+        }
+        return Result<void>();
+    };
+    TRY(run.source.forEach({"dashboard", {{"is_folder", true}}}, ofDashboard));
+    return run.source.forEach({"folder"}, ofFolder);
+}
+
+/// Whether the local folder with the same uid is visible to someone who has no grant in @p theirs.
+Result<bool> hasWiderAccessHere(GrafanaImportRun &run, OrgId orgId, std::vector<FolderEntry> path, const Grants &theirs)
+{
+    const FolderId id = path.back().id;
+    path.pop_back();
+    return run.deps.permissions.grantsOn(orgId, SecuredObject::folder(id, idsOf(path))).map([&](const std::vector<ObjectGrant> &ours) {
+        return !theirs.contains(granteesWithRole(OrgRole::Viewer)) &&
+               std::ranges::any_of(ours, [&](const ObjectGrant &grant) { return !theirs.contains(grant.grantee); });
+    });
+}
+
+Result<FolderId> addImportedFolder(GrafanaImportRun &run, const ImportedOrganisation &org, const SourceContent &content,
+                                   const ContentDestination &destination, GrafanaImportSubject &subject)
+{
+    Database &database = run.deps.database;
+    TRY(checkFolderUid(content.uid));
+    QString title = TRY(checkedFolderTitle(content.title));
+    const auto hasFolder = TRY(hasFolderNamed(run, org.id, destination.folderUid, title));
+    const auto dashboard = TRY(DashboardsStore(database).findByTitle(org.id, destination.folderUid, title));
+    if (hasFolder || dashboard)
+        title = renamedForImport(subject, content.uid);
+    run.folderTitles.emplace(org.id, destination.folderUid, title);
+    if (!run.options.applies)
+        return FolderId{-1};
+    const auto grant = [&] {
+        return FoldersStore(database).find(org.id, content.uid).and_then([&](const std::optional<FolderEntry> &created) {
+            return created ? destination.grantOn(database, org.id, SecuredObject::Kind::Folder, created->id.value) : folderNotFound();
+        });
+    };
+    return run.deps.folders.create(org.caller(), {content.uid, title, content.description, destination.folderUid}, grant)
+        .map([](const FolderView &created) { return created.folder.id; });
+}
+
+Result<ImportOutcome> importFolder(GrafanaImportRun &run, const ImportedOrganisation &org, const SourceContent &content,
+                                   GrafanaImportSubject &subject, ImportedFolder &imported)
+{
+    if (!content.problem.isEmpty())
+        return skippedBecause(content.problem);
+    const auto destination = destinationOfContent(run, org, content, subject);
+    const auto path = TRY(FoldersStore(run.deps.database).path(org.id, content.uid));
+    if (!destination) {
+        imported.problem = destination.error().detail;
+        return path.empty() ? tl::unexpected(destination.error()) : Result<ImportOutcome>(ImportOutcome::Present);
+    }
+    imported.grants = destination->withInherited;
+    if (path.empty()) {
+        return addImportedFolder(run, org, content, *destination, subject).map([&](FolderId id) {
+            imported.id = id;
+            return ImportOutcome::Added;
+        });
+    }
+    imported.id = path.back().id;
+    return hasWiderAccessHere(run, org.id, path, imported.grants).map([&](bool isWider) {
+        if (isWider)
+            imported.problem =
+                u"the existing folder \"%1\" (%2) is accessible to more users than in Grafana"_s.arg(path.back().title, content.uid);
+        return ImportOutcome::Present;
+    });
+}
+
+/// Imports the folder at @p start after its ancestors. A cycle of parents is broken where it closes.
+Result<void> importFolderWithParents(GrafanaImportRun &run, const ImportedOrganisation &org, SourceFolders &waiting,
+                                     SourceFolders::iterator start)
+{
+    std::vector<SourceContent> chain;
+    for (auto each = start; each != waiting.end(); each = waiting.find({org.sourceId, chain.back().folderUid}))
+        chain.push_back(std::move(waiting.extract(each).mapped()));
+    for (auto content = chain.rbegin(); content != chain.rend(); ++content) {
+        GrafanaImportSubject subject{org.name, u"folder"_s, content->title};
+        ImportedFolder imported;
+        const auto outcome = importFolder(run, org, *content, subject, imported);
+        if (!outcome && imported.problem.isEmpty())
+            imported.problem = u"the folder \"%1\" was skipped"_s.arg(content->title);
+        run.folders[{org.sourceId, content->uid}] = std::move(imported);
+        TRY(run.recordOutcome(subject, outcome));
+    }
+    return {};
+}
+
+} // namespace
+
+Result<void> importFolders(GrafanaImportRun &run)
+{
+    if (run.grants.isAmbiguous()) {
+        run.report.notes.push_back({{},
+                                    u"permissions"_s,
+                                    {},
+                                    false,
+                                    u"Grafana has run with [rbac] both on and off: folders and dashboards get only the permissions "
+                                    "that both modes grant"_s});
+    }
+    SourceFolders waiting;
+    auto done = (run.isUnified ? Result<void>() : readSourceFolderTables(run, waiting)).and_then([&] {
+        return forEachUnifiedContent(run.source, true, [&](const SourceContent &content) {
+            waiting.try_emplace({content.orgId, content.uid}, content);
+            return Result<void>();
+        });
+    });
+    while (done && !waiting.empty()) {
+        if (const ImportedOrganisation *org = run.organisation(waiting.begin()->first.first))
+            done = importFolderWithParents(run, *org, waiting, waiting.begin());
+        else
+            waiting.erase(waiting.begin());
+    }
+    return done;
+}
+
+} // namespace mdash

@@ -1,0 +1,32 @@
+#pragma once
+
+#include "features/api/grafanaimport/grafanaimportreport.h"
+#include "platform/storage/foreigndatabase.h"
+
+namespace mdash {
+
+class AlertImportService;
+class DashboardsService;
+class Database;
+class DataSourcesService;
+class FoldersService;
+class PermissionsService;
+
+/// The worker's services that an import uses.
+struct GrafanaImportDependencies
+{
+    Database &database;
+    FoldersService &folders;
+    DashboardsService &dashboards;
+    PermissionsService &permissions;
+    DataSourcesService &sources;
+    AlertImportService &alerting;
+};
+
+/// Imports the objects of the Grafana database @p source that do not exist here, each in its own transaction. Problems with single objects
+/// go into @p report. Fails before any write if @p source is not a Grafana database or @p key is not its secret_key. Also fails on a
+/// database error.
+Result<void> importGrafanaDatabase(ForeignDatabase &source, const Secret &key, const GrafanaImportDependencies &deps,
+                                   const GrafanaImportOptions &options, GrafanaImportReport &report);
+
+} // namespace mdash

@@ -1,0 +1,43 @@
+#pragma once
+
+#include <QString>
+
+#include <vector>
+
+namespace mdash {
+
+struct GrafanaImportOptions
+{
+    bool applies = false; // false: dry run
+    bool activatesRules = false;
+    bool skipsSecrets = false;
+};
+
+struct GrafanaImportCount
+{
+    QString kind;
+    qint64 added = 0, present = 0, skipped = 0;
+};
+
+/// An object that was skipped, or imported with changes.
+struct GrafanaImportNote
+{
+    QString organisation; // name in Grafana; empty for objects outside any organisation
+    QString kind, name;
+    bool isSkipped = false;
+    QString reason;
+};
+
+struct GrafanaImportReport
+{
+    bool applied = false; // writing has started
+    bool isComplete = false;
+    std::vector<GrafanaImportCount> counts;
+    qint64 contactPoints = 0, policies = 0, muteTimings = 0, templates = 0; // equal to Grafana's, including existing ones
+    std::vector<GrafanaImportNote> notes;
+};
+
+[[nodiscard]] QString grafanaImportReportText(const GrafanaImportReport &report);
+[[nodiscard]] QString grafanaImportReportJson(const GrafanaImportReport &report);
+
+} // namespace mdash

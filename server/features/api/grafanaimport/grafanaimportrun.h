@@ -1,0 +1,89 @@
+#pragma once
+
+#include "features/api/grafanaimport/grafanaimport.h"
+#include "features/api/grafanaimport/sourcegrants.h"
+#include "features/api/grafanaimport/sourcesecrets.h"
+#include "model/principal.h"
+
+#include <set>
+
+namespace mdash {
+
+// An object that a dry run would create uses its negated Grafana id. That id is unique and matches no row.
+
+struct ImportedOrganisation
+{
+    qint64 sourceId = 0;
+    QString name; // there
+    OrgId id{};
+    bool isFirstImport = false;
+
+    /// The principal that the import writes as.
+    [[nodiscard]] Principal caller() const;
+};
+
+struct ImportedFolder
+{
+    FolderId id{};
+    Grants grants{}; // Grafana's grants, including inherited ones, mapped to local users and teams
+    QString problem{}; // why nothing can be imported into it
+};
+
+/// The object being imported.
+struct GrafanaImportSubject
+{
+    QString organisation, kind, name;
+    QStringList changes{}; // reported if the object is added
+};
+
+enum class ImportOutcome { Added, Present };
+
+/// The state of one import.
+struct GrafanaImportRun
+{
+    ForeignDatabase &source;
+    const GrafanaImportDependencies &deps;
+    const GrafanaImportOptions &options;
+    GrafanaImportReport &report;
+    SourceSecrets secrets;
+    SourceGrants grants{};
+    bool isUnified = false; // Grafana no longer writes the legacy folder and dashboard tables
+    bool derivesUidsWithoutTime = false; // to match an earlier import from this source
+
+    // Keyed by Grafana's ids.
+    std::map<qint64, ImportedOrganisation> organisations{};
+    std::map<qint64, UserId> users{};
+    std::map<qint64, TeamId> teams{};
+    std::map<qint64, QString> folderUids{};
+    std::map<std::pair<qint64, QString>, ImportedFolder> folders{}; // organisation, uid
+
+    std::set<std::pair<OrgId, UserId>> members{};
+    std::set<std::pair<OrgId, QString>> sourceUids{};
+    std::set<std::tuple<OrgId, QString, QString>> folderTitles{}; // assigned by this run: parent's uid, title
+
+    /// Null if the organisation is not imported.
+    [[nodiscard]] const ImportedOrganisation *organisation(qint64 sourceId) const;
+    /// Null for the root. Fails if nothing can be imported into the folder.
+    [[nodiscard]] Result<const ImportedFolder *> usableFolder(const ImportedOrganisation &org, const QString &uid) const;
+    /// The folder uid of a row of `dashboard` or `library_element`.
+    [[nodiscard]] QString folderUidOfRow(const ForeignRow &row) const;
+    /// The uid of @p row in @p table. If the Grafana version has no uids there, derives one that is the same in every import.
+    [[nodiscard]] QString stableUidOf(const ForeignRow &row, const QString &table) const;
+
+    /// Does nothing in a dry run.
+    Result<void> write(const std::function<Result<void>()> &work) const { return options.applies ? work() : Result<void>(); }
+    /// Counts and reports the outcome. On failure, @p subject is skipped. Only database errors are returned.
+    Result<void> recordOutcome(const GrafanaImportSubject &subject, const Result<ImportOutcome> &outcome);
+    [[nodiscard]] GrafanaImportCount &countOf(const QString &kind);
+
+    using ImportRow = std::function<Result<ImportOutcome>(const ForeignRow &, const ImportedOrganisation &, GrafanaImportSubject &)>;
+    /// Imports each row of an imported organisation and records the outcome. The report identifies a row by its column `name`.
+    Result<void> importEach(const ForeignRows &rows, const QString &kind, const ImportRow &take);
+};
+
+/// An error that skips the object with this reason.
+[[nodiscard]] tl::unexpected<Error> skippedBecause(const QString &reason);
+/// Returns a new name for @p subject, whose name is already in use, and notes the change.
+[[nodiscard]] QString renamedForImport(GrafanaImportSubject &subject, const QString &uid);
+
+} // namespace mdash

@@ -1,0 +1,33 @@
+#pragma once
+
+#include "features/identity/people/usersstore.h"
+#include "features/identity/teams/team.h"
+
+namespace mdash {
+
+/// Accesses org_origin. Also inserts users and teams with a given uid and all their memberships at once, which their own stores cannot do.
+class GrafanaImportStore
+{
+public:
+    explicit GrafanaImportStore(Database &database) : m_database(database) {}
+
+    // These return the id 0 if there is no match.
+    [[nodiscard]] Result<OrgId> organisationOf(const QString &origin);
+    [[nodiscard]] Result<UserId> userWithUid(const QString &uid);
+    /// The user or service account whose login or e-mail address is @p name.
+    [[nodiscard]] Result<UserId> userNamed(const QString &name);
+    [[nodiscard]] Result<bool> hasTeamNamed(OrgId orgId, const QString &name);
+    [[nodiscard]] Result<bool> hasTokenNamed(OrgId orgId, const QString &name);
+
+    /// Sets the name and origin of the organisation @p orgId. Creates an organisation if @p orgId is unset.
+    Result<OrgId> adoptOrganisation(OrgId orgId, const QString &name, const QString &origin);
+    /// Runs in the caller's transaction. An empty @p passwordHash means no password.
+    Result<UserId> insertAccount(const User &user, const QString &passwordHash, const std::map<OrgId, OrgRole> &roles);
+    Result<TeamId> insertTeam(const Team &team, const std::map<UserId, TeamPermission> &members);
+
+private:
+    Result<qint64> firstId(const QString &sql, const SqlValues &values);
+    Database &m_database;
+};
+
+} // namespace mdash

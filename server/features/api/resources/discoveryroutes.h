@@ -1,0 +1,10 @@
+#pragma once
+
+#include "platform/http/router.h"
+
+namespace mdash {
+
+/// Declares the discovery routes: groups, versions, resources and the caller's namespace. Also handles all other requests below /apis.
+void declareDiscovery(Router &router);
+
+} // namespace mdash

@@ -1,0 +1,44 @@
+#pragma once
+
+#include "features/dashboards/library/libraryelement.h"
+#include "platform/storage/conditions.h"
+
+namespace mdash {
+
+/// Accesses the tables library_element and library_connection.
+class LibraryStore
+{
+public:
+    explicit LibraryStore(Database &database) : m_database(database) {}
+
+    [[nodiscard]] Result<std::vector<LibraryElement>> search(OrgId orgId, const LibrarySearch &wanted);
+    [[nodiscard]] Result<qint64> count(OrgId orgId, const LibrarySearch &wanted);
+    /// The versions of the panels in @p uids.
+    [[nodiscard]] Result<std::vector<LibraryVersion>> versions(OrgId orgId, const QStringList &uids);
+    /// Keyed by uid.
+    [[nodiscard]] Result<std::map<std::string, std::string, std::less<>>> models(OrgId orgId, const std::vector<LibraryVersion> &versions);
+
+    /// insert() and update() fail with Conflict if the uid is in use, or the name is in use in the folder.
+    Result<void> insert(OrgId orgId, const LibraryElement &element, UserId by);
+    /// Returns false if the stored version differs.
+    Result<bool> update(const LibraryElement &element, UserId by);
+    Result<void> remove(qint64 id);
+
+    [[nodiscard]] Result<qint64> countInFolder(OrgId orgId, const QString &folderUid);
+    /// The names of the first ten elements that dashboards use.
+    [[nodiscard]] Result<std::vector<QString>> usedInFolder(OrgId orgId, const QString &folderUid);
+    Result<void> removeInFolder(OrgId orgId, const QString &folderUid);
+
+    [[nodiscard]] Result<std::vector<LibraryConnection>> connections(OrgId orgId, const QString &uid);
+    /// The uid and folder id of each element in @p uids that is in a folder and has no connection to @p dashboard at @p version or later.
+    [[nodiscard]] Result<std::vector<std::pair<QString, FolderId>>> unconnected(OrgId orgId, DashboardId dashboard, int version,
+                                                                                const QStringList &uids);
+    Result<void> connect(OrgId orgId, DashboardId dashboard, int version, const QStringList &uids);
+
+private:
+    [[nodiscard]] SqlConditions conditionsOf(OrgId orgId, const LibrarySearch &wanted) const;
+
+    Database &m_database;
+};
+
+} // namespace mdash

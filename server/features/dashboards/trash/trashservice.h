@@ -1,0 +1,68 @@
+#pragma once
+
+#include "features/dashboards/content/foldersstore.h"
+#include "features/dashboards/trash/trashedrules.h"
+#include "features/dashboards/trash/trashlistservice.h"
+
+namespace mdash {
+
+class DashboardsService;
+class FoldersService;
+class QuotasService;
+
+/// Restores folders and dashboards from the trash. A restore never widens access to them. One per worker.
+class TrashService
+{
+public:
+    struct Services
+    {
+        TrashListService &list;
+        FoldersService &folders;
+        DashboardsService &dashboards;
+        PermissionsService &permissions;
+        QuotasService &quotas;
+    };
+    TrashService(Database &database, Services services) : m_database(database), m_services(services) {}
+    void add(TrashedRules &rules) { m_rules = &rules; }
+
+    struct Options
+    {
+        /// The target folder of the first item. If unset, its former folder, or the top level if that no longer exists.
+        std::optional<QString> folderUid{};
+        /// If true, quotas do not apply, dashboards stay provisioned, and the alert rules of folders stay deleted.
+        bool isProvisioning = false;
+        BeforeCommit last{};
+    };
+    /// Restores all of @p items or none. Each folder must precede its contents. Returns warnings about anything that could not be restored
+    /// with them. Fails with Conflict if a name is in use, or if a different target folder would widen access to an item.
+    Result<UserTextList> restore(const Principal &caller, const std::vector<TrashItem> &items, const Options &options);
+    /// Restores a dashboard whose provisioning file has reappeared, together with its deleted ancestors. If those cannot be restored, it
+    /// uses the folder whose uid @p folderOfFile returns. Fails with Conflict if that folder would widen access, and with NotFound if the
+    /// dashboard's uid is in use again.
+    Result<void> restoreProvisioned(const Principal &provisioner, DashboardId id, const std::function<Result<QString>()> &folderOfFile);
+
+private:
+    struct Place
+    {
+        std::vector<FolderEntry> path; // empty: the top level
+        bool keepsPermissions = false; // the item's own grants and its folders are unchanged
+
+        [[nodiscard]] QString folderUid() const { return path.empty() ? QString() : path.back().uid; }
+    };
+    struct Run;
+    Result<Place> placeOf(OrgId orgId, const TrashItem &item, const std::optional<QString> &folderUid);
+    Result<void> restoreOne(Run &run, const TrashItem &item, const std::optional<QString> &folderUid);
+    Result<void> restorePermissions(const Principal &caller, const TrashItem &item, const Place &place);
+    Result<void> restoreFolder(Run &run, const TrashItem &item, const QString &parentUid);
+    Result<void> restoreDashboard(Run &run, TrashItem item, const QString &folderUid);
+    Result<void> restoreRules(Run &run, const TrashItem &item, const QString &folderUid);
+    Result<void> restoreRow(Run &run, const TrashItem &item, const QString &folderUid);
+
+    Database &m_database;
+    Services m_services;
+    TrashStore m_store{m_database};
+    FoldersStore m_folders{m_database};
+    TrashedRules *m_rules = nullptr;
+};
+
+} // namespace mdash

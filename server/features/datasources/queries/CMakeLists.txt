@@ -1,0 +1,25 @@
+# Queries: data source backends, expressions and the query service, as a library of its own; routes join the others.
+find_package(PostgreSQL REQUIRED)
+find_package(PkgConfig REQUIRED)
+pkg_check_modules(libmariadb REQUIRED IMPORTED_TARGET libmariadb)
+mdash_add_library(mdash_queries HOT
+    SOURCES answeredqueries.cpp builtinbackend.cpp countedbackend.cpp datasourcehttp.cpp proxyrules.cpp queryservice.cpp
+        expressions/classicconditions.cpp expressions/expressionengine.cpp expressions/mathparser.cpp expressions/mathvalue.cpp
+        expressions/comparison.cpp expressions/expressioncommand.cpp expressions/labeljoin.cpp expressions/expressionfield.cpp
+        expressions/querymath.cpp expressions/reduction.cpp
+        influx/fluxanswer.cpp influx/influxanswer.cpp influx/influxbackend.cpp influx/influxtarget.cpp
+        influx/influxbuilder.cpp
+        loki/lokianswer.cpp loki/lokibackend.cpp loki/lokitarget.cpp
+        prometheus/promanswer.cpp prometheus/promformats.cpp prometheus/promframes.cpp prometheus/promtarget.cpp prometheus/promvariable.cpp
+        prometheus/prometheusbackend.cpp
+        testdata/csvframe.cpp testdata/csvtable.cpp testdata/series.cpp testdata/tables.cpp testdata/testdatabackend.cpp
+        responselimits.cpp framevalues.cpp modelreader.cpp querymodel.cpp resultmemory.cpp sparsetable.cpp
+        elastic/elasticbackend.cpp elastic/elasticbuckets.cpp elastic/elasticdocuments.cpp elastic/elasticoptions.cpp
+        elastic/elasticsearchbody.cpp elastic/elastictarget.cpp
+        graphite/graphiteresponse.cpp graphite/graphitebackend.cpp
+        sql/postgresconnection.cpp sql/socketwatchdog.cpp sql/sqlbackend.cpp sql/sqlconnection.cpp sql/sqlframes.cpp sql/sqlmacros.cpp
+        sql/sqlpool.cpp sql/sqlrows.cpp sql/sqlsource.cpp sql/sqlstatements.cpp sql/mysqlconnection.cpp
+        runningqueries.cpp sourceloads.cpp
+    LINKS mdash_api mdash_frames mdash_model mdash_net
+    PRIVATE_LINKS PostgreSQL::PostgreSQL PkgConfig::libmariadb)
+mdash_add_feature(SERVICE queryjson.cpp ROUTES datasourceproxyroutes.cpp queriesfeature.cpp queriesroutes.cpp)

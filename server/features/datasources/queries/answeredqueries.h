@@ -1,0 +1,57 @@
+#pragma once
+
+#include "features/datasources/queries/datasourcequery.h"
+#include "platform/net/egress.h"
+#include "platform/work/executor.h"
+
+#include <atomic>
+#include <chrono>
+
+namespace mdash {
+
+/// A query with the one request that answers it, for backends of which each query needs just one.
+struct SentQuery
+{
+    std::string refId;
+    EgressRequest request;
+    std::function<Result<Frames>(EgressResponse)> read; // runs on the executor
+};
+
+/// Sends what @p prepare makes of each query, and gathers what came.
+[[nodiscard]] QFuture<QueryResults> sendAll(Egress &egress, const Executor &executor, const std::vector<DataQuery> &queries,
+                                            const std::function<Result<SentQuery>(const DataQuery &)> &prepare);
+
+/// What @p read makes of @p response; of one that is cut, with a warning.
+[[nodiscard]] Result<Frames> framesOfResponse(Result<EgressResponse> response, const std::function<Result<Frames>(EgressResponse)> &read);
+
+/// @p futures when all have their results. Cancelled if one of them is: a node that ends drops the work on answers.
+template<class T>
+[[nodiscard]] QFuture<QList<QFuture<T>>> whenAllAnswered(const std::vector<QFuture<T>> &futures)
+{
+    if (futures.empty())
+        return readyFuture(QList<QFuture<T>>());
+    struct Gathering
+    {
+        QList<QFuture<T>> all;
+        std::atomic<std::size_t> missing;
+        QPromise<QList<QFuture<T>>> promise{};
+    };
+    const std::shared_ptr<Gathering> gathering(new Gathering{{futures.begin(), futures.end()}, futures.size()});
+    gathering->promise.start();
+    for (const QFuture<T> &future : futures) {
+        whenFinished(future, [gathering](const T &) {
+            if (--gathering->missing > 0)
+                return;
+            gathering->promise.addResult(std::move(gathering->all));
+            gathering->promise.finish();
+        });
+    }
+    return gathering->promise.future();
+}
+
+using AnsweredQuery = std::pair<std::string, QueryResult>; // with its refId
+
+/// @p results has what failed before.
+[[nodiscard]] QFuture<QueryResults> gatherAnswers(std::vector<QFuture<AnsweredQuery>> answers, QueryResults results);
+
+} // namespace mdash

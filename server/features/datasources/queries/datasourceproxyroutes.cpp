@@ -1,0 +1,217 @@
+#include "features/datasources/queries/datasourceproxyroutes.h"
+
+#include "features/datasources/queries/datasourcehttp.h"
+#include "features/datasources/queries/elastic/elasticoptions.h"
+#include "features/datasources/queries/proxyrules.h"
+#include "features/datasources/queries/queriesroutes.h"
+#include "features/datasources/queries/testdata/testdatabackend.h"
+#include "panels/queries/datasourcelist.h"
+#include "platform/http/httpmetrics.h"
+#include "platform/work/bodystream.h"
+#include "platform/work/continuation.h"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+/// What follows @p marker and @p segments further path segments in the path as it was sent, still encoded.
+std::string_view encodedRest(std::string_view rawPath, std::string_view marker, int segments)
+{
+    const auto at = rawPath.find(marker);
+    if (at == std::string_view::npos)
+        return {};
+    std::string_view rest = rawPath.substr(at + marker.size());
+    for (; segments > 0; --segments) {
+        const auto slash = rest.find('/');
+        if (slash == std::string_view::npos)
+            return {};
+        rest.remove_prefix(slash + 1);
+    }
+    return rest;
+}
+
+/// Hands on the source's bytes at the client's pace.
+class ClientSink final : public EgressSink
+{
+public:
+    explicit ClientSink(std::shared_ptr<BodyStream> stream) : m_stream(std::move(stream)) {}
+    void write(std::string_view bytes) override { m_stream->write(std::string(bytes)); }
+    [[nodiscard]] bool isFull() const override { return m_stream->isFull(); }
+    [[nodiscard]] bool isUnwanted() const override { return m_stream->isCancelled(); }
+    void finish(bool isWhole) override { isWhole ? m_stream->finish() : m_stream->breakOff(); }
+
+private:
+    const std::shared_ptr<BodyStream> m_stream;
+};
+
+/// The head of the source's answer as ours, whose body comes through @p stream.
+Result<Response> toAnswer(const Result<EgressResponse> &answer, const std::shared_ptr<BodyStream> &stream)
+{
+    if (!answer)
+        return tl::unexpected(answer.error());
+    const auto type = std::ranges::find(answer->headers, "content-type", &std::pair<std::string, std::string>::first);
+    Response response = Response::stream(stream, type == answer->headers.end() ? "application/octet-stream" : type->second);
+    response.status = answer->status == 401 ? 400 : answer->status; // a 401 would sign the browser out of us
+    if (response.status == 204 || response.status == 304)
+        response.body = std::string();
+    response.headers = returnedHeaders(answer->headers);
+    return response;
+}
+
+/// What the path of a Prometheus' label call asks, as a variable would; nullopt if it is another call.
+std::optional<std::string> labelQuestion(std::string_view path, const QString &selector)
+{
+    constexpr std::string_view before = "api/v1/label/", after = "/values";
+    if (path == "api/v1/labels")
+        return "label_names()";
+    if (!path.starts_with(before) || !path.ends_with(after) || path.size() <= before.size() + after.size())
+        return std::nullopt;
+    const std::string label(path.substr(before.size(), path.size() - before.size() - after.size()));
+    return "label_values(" + (selector.isEmpty() ? std::string() : selector.toStdString() + ", ") + label + ')';
+}
+
+/// `start` and `end` in seconds; without them, the last hour.
+TimeRange labelRange(const Request &request, TimePoint now)
+{
+    const auto time = [&request](std::string_view name, TimePoint fallback) {
+        bool isNumber = false;
+        const double seconds = request.query(name).value_or(QString()).toDouble(&isNumber);
+        return isNumber && std::abs(seconds) < 1e12 ? TimePoint(Millis(std::llround(seconds * 1'000))) : fallback;
+    };
+    const TimePoint to = time("end", now);
+    return {time("start", to - std::chrono::hours(1)), to};
+}
+
+std::string labelsJson(const std::vector<std::string> &values)
+{
+    return jsonBody([&values](JsonWriter &json) {
+        json.beginObject().member("status", "success").key("data").beginArray();
+        for (const std::string &value : values)
+            json.value(value);
+        json.endArray().endObject();
+    });
+}
+
+} // namespace
+
+DataSourceProxyRoutes::DataSourceProxyRoutes(QueryService &queries, Egress &egress, Executor executor, const Clock &clock)
+    : m_queries(queries), m_egress(egress), m_executor(std::move(executor)), m_clock(clock)
+{
+}
+
+void DataSourceProxyRoutes::declare(Router &router)
+{
+    const Access asks = Access::to("datasources:query");
+    const Handler proxies = [this](const Request &r, const Principal &c) { return proxy(r, c); };
+    const Handler resources = [this](const Request &r, const Principal &c) { return resource(r, c); };
+    for (const char *path : {"/api/prometheus/:uid/api/v1/rules", "/api/prometheus/:uid/api/v1/alerts"})
+        router.add({Method::Get, path, Access::to("alert.rules.external:read"), 1_KiB, handler(this, &DataSourceProxyRoutes::ownAlerting)});
+    constexpr std::array methods{Method::Get, Method::Post, Method::Put, Method::Patch, Method::Delete};
+    for (const Method method : methods) {
+        for (const char *prefix : {"/api/datasources/proxy/uid/:uid", "/api/datasources/proxy/:id"}) {
+            router.add({method, prefix, asks, 4_MiB, proxies});
+            router.add({method, std::string(prefix) + "/*rest", asks, 4_MiB, proxies});
+        }
+        for (const char *prefix : {"/api/datasources/uid/:uid/resources", "/api/datasources/:id/resources"}) {
+            router.add({method, prefix, asks, 4_MiB, resources});
+            router.add({method, std::string(prefix) + "/*rest", asks, 4_MiB, resources});
+        }
+    }
+}
+
+Reply DataSourceProxyRoutes::proxy(const Request &request, const Principal &caller)
+{
+    const auto ref = dataSourceRefOf(request);
+    if (!ref)
+        return Result<Response>(tl::unexpected(ref.error()));
+    const auto source = m_queries.source(caller.orgId, *ref);
+    if (!source) {
+        Error error = source.error();
+        if (error.code == ErrorCode::NotFound)
+            error.detail = userText("queries.dataSourceNotFound", u"Unable to find datasource"_s);
+        return Result<Response>(tl::unexpected(error));
+    }
+    const bool isByUid = !ref->id.isSet();
+    return forward(request, caller, **source, encodedRest(request.rawPath, isByUid ? "/datasources/proxy/uid/" : "/datasources/proxy/", 1));
+}
+
+Reply DataSourceProxyRoutes::resource(const Request &request, const Principal &caller)
+{
+    const auto ref = dataSourceRefOf(request);
+    if (!ref)
+        return Result<Response>(tl::unexpected(ref.error()));
+    const auto source = m_queries.source(caller.orgId, *ref);
+    if (!source)
+        return Result<Response>(tl::unexpected(source.error()));
+    const std::string_view rest = encodedRest(request.rawPath, "/resources/", 0);
+    const std::string &type = (*source)->type;
+    const bool isTestData = type == "testdata" || type == "grafana-testdata-datasource";
+    if (isTestData && rest == "scenarios")
+        return Result<Response>(Response::json(TestDataBackend::scenariosJson()));
+    if (type == "metrics-dashboard-self")
+        return labels(request, **source, rest);
+    if (queryLanguageOf(type) == QueryLanguage::Lucene && (rest == "_mapping" || rest == "_field_caps"))
+        return forward(request, caller, **source, ElasticOptions(**source).pathOf(rest));
+    if (queryLanguageOf(type) == QueryLanguage::Lucene || type == "graphite")
+        return forward(request, caller, **source, rest);
+    if (!forwardsResources(type))
+        return Result<Response>(fail(ErrorCode::NotFound, userText("common.notFound", u"Not found"_s)));
+    return forward(request, caller, **source, resourcePath(type, rest));
+}
+
+/// The rules or alerts that a Prometheus or a Loki evaluates itself.
+Reply DataSourceProxyRoutes::ownAlerting(const Request &request, const Principal &caller)
+{
+    const auto source = m_queries.source(caller.orgId, {{}, request.param("uid").toStdString()});
+    if (!source)
+        return Result<Response>(tl::unexpected(source.error()));
+    const std::string &type = (*source)->type;
+    if (!forwardsResources(type))
+        return Result<Response>(
+            fail(ErrorCode::InvalidInput, userText("queries.wrongDataSourceType",
+                                                   u"expected a data source of type prometheus or loki, got one of type %1"_s, type)));
+    const std::string path = request.path.substr(request.path.rfind("api/v1/"));
+    return forward(request, caller, **source, type == "loki" ? "prometheus/" + path : path);
+}
+
+/// The self metrics have no address to forward to, but editors ask every source of their language for labels.
+Reply DataSourceProxyRoutes::labels(const Request &request, const DataSourceSettings &source, std::string_view path)
+{
+    const auto question = labelQuestion(path, request.query("match[]").value_or(QString()));
+    if (!question)
+        return Result<Response>(fail(ErrorCode::NotFound, userText("common.notFound", u"Not found"_s)));
+    return whenFinished(m_queries.variableValues(source.orgId, {{}, source.uid}, *question, labelRange(request, m_clock.now())),
+                        [](const Result<std::vector<std::string>> &values) {
+                            return values.map([](const std::vector<std::string> &found) { return Response::json(labelsJson(found)); });
+                        });
+}
+
+Reply DataSourceProxyRoutes::forward(const Request &request, const Principal &caller, const DataSourceSettings &source, std::string_view path)
+{
+    const std::string_view method = methodName(request.method);
+    if (const auto allowed = checkProxyCall(source.type, method, path, caller.role); !allowed)
+        return Result<Response>(tl::unexpected(allowed.error()));
+    FormText query;
+    query.addEncoded(request.rawQuery).addEncoded(addedParameters(source));
+    auto outgoing = requestTo(source, path, query.text());
+    if (!outgoing)
+        return Result<Response>(tl::unexpected(outgoing.error()));
+    outgoing->method = method;
+    outgoing->body = request.body;
+    Headers headers = forwardedHeaders(request.headers);
+    headers.insert(headers.end(), outgoing->headers.begin(), outgoing->headers.end()); // the stored ones come last
+    outgoing->headers = std::move(headers);
+    const auto stream = std::make_shared<BodyStream>();
+    stream->onDrained([&egress = m_egress] { egress.resume(); });
+    outgoing->sink = std::make_shared<ClientSink>(stream);
+    outgoing->isUnwanted = request.isUnwanted;
+    return thenOn(m_executor, m_egress.send(std::move(*outgoing)),
+                  [stream](const Result<EgressResponse> &answer) { return toAnswer(answer, stream); });
+}
+
+} // namespace mdash

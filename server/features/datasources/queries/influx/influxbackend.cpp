@@ -1,0 +1,128 @@
+#include "features/datasources/queries/influx/influxbackend.h"
+
+#include "features/datasources/queries/answeredqueries.h"
+#include "features/datasources/queries/datasourcehttp.h"
+#include "features/datasources/queries/influx/influxanswer.h"
+#include "features/datasources/queries/influx/influxbuilder.h"
+#include "features/datasources/queries/prometheus/promvariable.h"
+#include "features/datasources/queries/querymodel.h"
+#include "features/datasources/queries/responselimits.h"
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+Result<EgressRequest> influxQlRequest(const DataSourceSettings &source, const InfluxOptions &options, const InfluxTarget &target)
+{
+    FormText where, what;
+    if (!options.database.empty())
+        where.add("db", options.database);
+    where.add("epoch", "ms");
+    what.add("q", target.text);
+    if (!options.usesPost)
+        return requestTo(source, "query", where.addEncoded(what.text()).text());
+    auto request = requestTo(source, "query", where.text());
+    if (request) {
+        request->method = "POST";
+        request->headers.emplace_back("Content-Type", "application/x-www-form-urlencoded");
+        request->body = what.text();
+    }
+    return request;
+}
+
+Result<EgressRequest> fluxRequest(const DataSourceSettings &source, const InfluxOptions &options, const InfluxTarget &target)
+{
+    FormText where;
+    if (!options.organization.empty())
+        where.add("org", options.organization);
+    auto request = requestTo(source, "api/v2/query", where.text());
+    if (!request)
+        return request;
+    request->method = "POST";
+    request->headers.emplace_back("Content-Type", "application/json");
+    request->headers.emplace_back("Accept", "text/csv");
+    if (const std::string token = secretOf(source, "token").reveal().toStdString(); !token.empty())
+        request->headers.emplace_back("Authorization", "Token " + token);
+    JsonWriter json(request->body);
+    json.beginObject().member("query", target.text).member("type", "flux");
+    json.rawMember("dialect", R"({"annotations":["datatype","group","default"],"delimiter":",","header":true})").endObject();
+    return request;
+}
+
+Result<Frames> influxFrames(const EgressResponse &response, const InfluxTarget &target)
+{
+    auto frames = (target.isFlux ? parseFluxAnswer : parseInfluxAnswer)(response.body, response.status, target);
+    if (frames && target.lacksFilters)
+        addWarning(*frames,
+                   userText("influxdb.filtersNeedWhere", u"The filters are only applied to InfluxQL queries that have a WHERE clause."_s));
+    return frames;
+}
+
+Result<SentQuery> influxQuery(const DataSourceSettings &source, const InfluxOptions &options, const DataQuery &query)
+{
+    return readInfluxTarget(query, options).and_then([&](const InfluxTarget &target) {
+        return (target.isFlux ? fluxRequest : influxQlRequest)(source, options, target).map([&](EgressRequest request) {
+            return SentQuery{target.refId, std::move(request),
+                             [target](const EgressResponse &response) { return influxFrames(response, target); }};
+        });
+    });
+}
+
+Result<SentQuery> rawInfluxQuery(const DataSourceSettings &source, const InfluxOptions &options, const std::string &text, TimeRange range)
+{
+    DataQuery query;
+    query.range = range;
+    JsonWriter(query.model).beginObject().member("query", text).member("rawQuery", true).endObject();
+    return influxQuery(source, options, query);
+}
+
+/// Ad-hoc filters request their keys and values in Prometheus' form.
+std::string influxVariableText(std::string_view query)
+{
+    std::string text = variableQueryText(query);
+    if (!text.starts_with("label_"))
+        return text;
+    const auto asked = parsePromVariable(text);
+    if (!asked)
+        return text;
+    return asked->label.empty() ? "SHOW TAG KEYS" : "SHOW TAG VALUES WITH KEY = " + influxName(asked->label);
+}
+
+} // namespace
+
+QFuture<QueryResults> InfluxBackend::query(const DataSourceSettings &source, std::vector<DataQuery> queries)
+{
+    const auto options = readInfluxOptions(source);
+    return sendAll(m_egress, m_executor, queries, [&](const DataQuery &query) {
+        return options.and_then([&](const InfluxOptions &known) { return influxQuery(source, known, query); });
+    });
+}
+
+QFuture<Result<UserText>> InfluxBackend::checkHealth(const DataSourceSettings &source)
+{
+    const auto options = readInfluxOptions(source);
+    const auto sent = options.and_then(
+        [&](const InfluxOptions &known) { return rawInfluxQuery(source, known, known.usesFlux ? "buckets()" : "SHOW MEASUREMENTS", {}); });
+    if (!sent)
+        return readyFuture(Result<UserText>(tl::unexpected(sent.error())));
+    const std::string thing = options->usesFlux ? "buckets" : "measurements";
+    return ask<UserText>(hurried(sent->request), [thing, read = sent->read](EgressResponse response) {
+        return read(std::move(response)).map([&](const Frames &frames) {
+            return userText("influxdb.healthy", u"datasource is working. %1 %2 found"_s, influxValues(frames).size(), thing);
+        });
+    });
+}
+
+QFuture<Result<std::vector<std::string>>> InfluxBackend::variableValues(const DataSourceSettings &source, std::string query, TimeRange range)
+{
+    const auto sent = readInfluxOptions(source).and_then(
+        [&](const InfluxOptions &options) { return rawInfluxQuery(source, options, influxVariableText(query), range); });
+    if (!sent)
+        return readyFuture(Result<std::vector<std::string>>(tl::unexpected(sent.error())));
+    return ask<std::vector<std::string>>(sent->request, [read = sent->read](EgressResponse response) {
+        return read(std::move(response)).map(influxValues);
+    });
+}
+
+} // namespace mdash

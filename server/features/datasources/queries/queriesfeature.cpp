@@ -1,0 +1,111 @@
+#include "features/datasources/queries/queriesfeature.h"
+
+#include "features/datasources/queries/builtinbackend.h"
+#include "features/datasources/queries/countedbackend.h"
+#include "features/datasources/queries/elastic/elasticbackend.h"
+#include "features/datasources/queries/graphite/graphitebackend.h"
+#include "features/datasources/queries/influx/influxbackend.h"
+#include "features/datasources/queries/loki/lokibackend.h"
+#include "features/datasources/queries/prometheus/prometheusbackend.h"
+#include "features/datasources/queries/runningqueries.h"
+#include "features/datasources/queries/sql/sqlbackend.h"
+#include "features/datasources/queries/testdata/testdatabackend.h"
+#include "platform/feature/registeredmetrics.h"
+
+#include <QRandomGenerator>
+#include <QTimer>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+EgressOptions egressOptions(const Settings &settings)
+{
+    EgressOptions egress;
+    for (const QString &place : settings.list(u"security"_s, u"data_source_proxy_whitelist"_s))
+        egress.allowList.push_back(place.toStdString());
+    egress.maxConnectionsPerHost = static_cast<int>(settings.integer(u"dataproxy"_s, u"max_conns_per_host"_s));
+    egress.timeout = settings.duration(u"dataproxy"_s, u"timeout"_s);
+    egress.ownPorts = {static_cast<quint16>(settings.integer(u"server"_s, u"http_port"_s))};
+    return egress;
+}
+
+bool returnsMultiStatus(const Settings &settings)
+{
+    return featureToggles(settings).contains("datasourceQueryMultiStatus"_L1);
+}
+
+} // namespace
+
+QueriesNode::QueriesNode(NodeBase &node)
+    : m_running(std::make_shared<RunningQueries>([this] {
+          QMetaObject::invokeMethod(
+              &m_timers, [this] { trackCallers(); }, Qt::QueuedConnection);
+      })),
+      m_egress(egressOptions(*node.settings)),
+      m_sql(std::make_shared<SqlPool>(egressOptions(*node.settings),
+                                      static_cast<std::size_t>(node.settings->integer(u"dataproxy"_s, u"row_limit"_s)))),
+      m_queries(registeredCounter(*node.registry, "md_queries_total", "Data source queries.")),
+      m_errors(registeredCounter(*node.registry, "md_query_errors_total", "Data source queries that failed.")),
+      m_seconds(registeredCounter(*node.registry, "md_query_seconds_total", "Total duration of data source queries, in seconds.")),
+      m_memory(
+          registeredGauge(*node.registry, "md_memory_budget_used_bytes", "Memory that counts toward [memory] node_limit_mb, in bytes."))
+{
+    const auto bytes = [&node](const QString &key) { return static_cast<std::size_t>(node.settings->integer(u"memory"_s, key)) << 20; };
+    MemoryBudget::setLimits({bytes(u"request_limit_mb"_s), bytes(u"node_limit_mb"_s)});
+}
+
+void QueriesNode::trackCallers()
+{
+    QTimer::singleShot(std::chrono::milliseconds(100), &m_timers, [this] {
+        if (m_running->propagateCancellations())
+            trackCallers();
+    });
+}
+
+void QueriesNode::tick()
+{
+    m_sql->closeIdle();
+    m_memory.Set(static_cast<double>(MemoryBudget::usedByNode()));
+    moveTo(m_queries, static_cast<double>(m_counters.queries));
+    moveTo(m_errors, static_cast<double>(m_counters.errors));
+    moveTo(m_seconds, static_cast<double>(m_counters.milliseconds) / 1000);
+}
+
+QueryBackends QueriesNode::backendsOn(const Executor &executor)
+{
+    const auto delay = [this](Millis wait, std::function<void()> job) {
+        QMetaObject::invokeMethod(&m_timers, [this, wait, job = std::move(job)] { QTimer::singleShot(wait, &m_timers, job); });
+    };
+    const auto testData = std::make_shared<TestDataBackend>(delay, executor, QRandomGenerator::global()->generate64());
+    QueryBackends backends;
+    const auto add = [&](std::initializer_list<std::string_view> types, std::shared_ptr<DataSourceBackend> backend) {
+        backends.add(types, std::make_shared<CountedBackend>(std::move(backend), m_counters, *m_running));
+    };
+    add({"prometheus", "victoriametrics-metrics-datasource"}, std::make_shared<PrometheusBackend>(m_egress, executor));
+    add({"loki"}, std::make_shared<LokiBackend>(m_egress, executor));
+    add({"influxdb"}, std::make_shared<InfluxBackend>(m_egress, executor));
+    add({"graphite"}, std::make_shared<GraphiteBackend>(m_egress, executor));
+    add({"elasticsearch", "opensearch", "grafana-opensearch-datasource"}, std::make_shared<ElasticBackend>(m_egress, executor));
+    add({"postgres", "grafana-postgresql-datasource"}, std::make_shared<SqlBackend>(SqlDialect::Postgres, *m_sql, executor));
+    add({"mysql", "mariadb", "grafana-mysql-datasource"}, std::make_shared<SqlBackend>(SqlDialect::MySql, *m_sql, executor));
+    add({"testdata", "grafana-testdata-datasource"}, testData);
+    add({"datasource", "grafana"}, std::make_shared<BuiltInBackend>(testData));
+    return backends;
+}
+
+QueriesWorker::QueriesWorker(WorkerBase &worker, Dependencies deps)
+    : backends(deps.get<QueriesNode>().backendsOn(worker.node.workers.executor())),
+      service(deps.get<DataSourcesWorker>().service, backends, worker.node.workers.executor()),
+      routes(service, worker.node.workers.executor(), worker.node.clock, returnsMultiStatus(*worker.node.settings)),
+      proxyRoutes(service, deps.get<QueriesNode>().egress(), worker.node.workers.executor(), worker.node.clock)
+{}
+
+void QueriesWorker::declare(Router &router)
+{
+    routes.declare(router);
+    proxyRoutes.declare(router);
+}
+
+} // namespace mdash

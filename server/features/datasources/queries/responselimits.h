@@ -1,0 +1,26 @@
+#pragma once
+
+#include "features/datasources/queries/datasourcequery.h"
+
+namespace mdash {
+
+// Handling of oversized responses: users get a truncated result with a warning, and alert rules fail.
+
+[[nodiscard]] inline bool needsCompleteResponse(const DataQuery &query)
+{
+    return query.mostSeries != SIZE_MAX;
+}
+
+[[nodiscard]] tl::unexpected<Error> tooManySeries(std::size_t limit);
+
+/// Repairs a truncated body. JSON is cut after its last closing bracket, and the open brackets are closed. Other text is cut after its last
+/// complete line.
+void closeTruncatedResponse(std::string &body);
+
+/// Adds the warning to the first frame, creating a frame if there is none.
+void addWarning(Frames &frames, UserText text);
+
+/// Sets the refId on all frames and the executed query on the first.
+void signFrames(Frames &frames, const std::string &refId, const std::string &executed);
+
+} // namespace mdash

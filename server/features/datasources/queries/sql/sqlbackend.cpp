@@ -1,0 +1,116 @@
+#include "features/datasources/queries/sql/sqlbackend.h"
+
+#include "base/utf8.h"
+#include "features/datasources/queries/answeredqueries.h"
+#include "features/datasources/queries/framevalues.h"
+#include "features/datasources/queries/modelreader.h"
+#include "features/datasources/queries/prometheus/promtarget.h"
+#include "features/datasources/queries/querymodel.h"
+#include "features/datasources/queries/responselimits.h"
+#include "features/datasources/queries/resultmemory.h"
+#include "features/datasources/queries/sql/sqlframes.h"
+#include "features/datasources/queries/sql/sqlstatements.h"
+
+using namespace Qt::StringLiterals;
+
+namespace mdash {
+
+namespace {
+
+struct SqlRequest
+{
+    ExpandedSql sql;
+    QFuture<Result<Frame>> table;
+};
+
+SqlRequest querySql(SqlPool &pool, const Result<SqlSource> &source, std::string_view text, const DataQuery &query, bool keepsText)
+{
+    const auto failed = [text](const Error &error) {
+        return SqlRequest{{std::string(text), {}}, readyFuture(Result<Frame>(tl::unexpected(error)))};
+    };
+    if (!source)
+        return failed(source.error());
+    const Millis step = intervalOf(query, source->timeInterval, std::chrono::minutes(1));
+    // These macros expand to digits and letters only, so they are safe inside strings too.
+    QByteArray plain = QByteArray::fromStdString(replacePromMacros(text, query.range, step, step));
+    plain.replace("$__unixEpochFrom()", QByteArray::number(epochMillisOf(query.range.from) / 1000));
+    plain.replace("$__unixEpochTo()", QByteArray::number(epochMillisOf(query.range.to) / 1000));
+    auto sql = expandSqlMacros(plain.toStdString(), {source->dialect, query.range, source->isTimescale});
+    if (!sql)
+        return failed(sql.error());
+    auto statements = sqlStatementsOf(sql->text, source->dialect, source->allowsWrites);
+    if (!statements)
+        return failed(statements.error());
+    return {std::move(*sql), pool.submit({*source, std::move(*statements), keepsText, query.isUnwanted, query.memory})};
+}
+
+QueryResult resultOfSql(Result<Frame> response, const ExpandedSql &sql, const DataQuery &query, bool isTable)
+{
+    auto frames = std::move(response).and_then([&](Frame table) -> Result<Frames> {
+        if (needsCompleteResponse(query) && !table.meta.notices.empty())
+            return fail(ErrorCode::TooLarge, table.meta.notices.front().text);
+        if (table.rows() == 0)
+            return Frames();
+        return isTable ? Frames{sqlTable(std::move(table))} : sqlSeries(std::move(table), sql.fill, query);
+    });
+    QueryResult result;
+    if (!frames)
+        result.error = frames.error();
+    result.frames = frames ? std::move(*frames) : Frames(query.appliesFormat ? 0 : 1); // carries the executed query
+    signFrames(result.frames, query.refId, sql.text);
+    chargeResult(result, query.memory);
+    return result;
+}
+
+} // namespace
+
+QFuture<QueryResults> SqlBackend::query(const DataSourceSettings &source, std::vector<DataQuery> queries)
+{
+    const auto database = readSqlSource(source, m_dialect, m_pool.limits());
+    const auto started = std::chrono::steady_clock::now();
+    std::vector<QFuture<AnsweredQuery>> results;
+    for (const DataQuery &query : queries) {
+        const JsonDocument model = jsonOrEmpty(query.model);
+        ModelReader reader(query.refId);
+        const std::string text = reader.text("rawSql", model.root()["rawSql"]);
+        if (trimmed(text).empty() && reader.done())
+            continue;
+        const bool isTable = reader.choice("format", model.root()["format"], {"time_series", "table"}) == "table";
+        SqlRequest requested = querySql(m_pool, reader.done().and_then([&] { return database; }), text, query, false);
+        results.push_back(
+            thenOn(m_executor, requested.table, [sql = std::move(requested.sql), query, isTable, started](Result<Frame> table) {
+                AnsweredQuery result(query.refId, resultOfSql(std::move(table), sql, query, isTable));
+                result.second.took = std::chrono::duration_cast<Millis>(std::chrono::steady_clock::now() - started);
+                return result;
+            }));
+    }
+    return gatherAnswers(std::move(results), {});
+}
+
+QFuture<Result<UserText>> SqlBackend::checkHealth(const DataSourceSettings &source)
+{
+    auto database = readSqlSource(source, m_dialect, m_pool.limits());
+    if (database)
+        database->limits.timeout = std::min(database->limits.timeout, Millis(10'000));
+    return thenOn(m_executor, querySql(m_pool, database, "SELECT 1", {}, true).table, [](const Result<Frame> &table) {
+        return table.map([](const Frame &) { return userText("sql.healthy", u"Database Connection OK"_s); });
+    });
+}
+
+QFuture<Result<std::vector<std::string>>> SqlBackend::variableValues(const DataSourceSettings &source, std::string query, TimeRange range)
+{
+    constexpr std::size_t maxValues = 100'000;
+    const JsonDocument document = jsonOrEmpty(query);
+    const JsonValue model = document.root();
+    DataQuery requested;
+    requested.range = range;
+    const auto database = readSqlSource(source, m_dialect, {m_pool.limits().timeout, std::min(m_pool.limits().rows, maxValues)});
+    // Pickers filter the full list of values themselves.
+    const QString text = fromUtf8(model.string(model["rawSql"].string(model["query"].string()))).replace("$__searchFilter"_L1, "%"_L1);
+    return thenOn(m_executor, querySql(m_pool, database, text.toStdString(), requested, true).table,
+                  [document](const Result<Frame> &table) {
+                      return table.and_then([&](const Frame &rows) { return optionsInTable(rows, document.root()["meta"]); });
+                  });
+}
+
+} // namespace mdash

@@ -1,0 +1,26 @@
+#pragma once
+
+#include "base/error.h"
+
+#include <QStringList>
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace mdash {
+
+/// Cells are trimmed. A row may be shorter than the header.
+struct CsvTable
+{
+    std::vector<std::string> header;
+    std::vector<std::vector<std::string>> rows;
+    UserTextList warnings; // about ambiguous input
+};
+
+/// Reads CSV as saved by spreadsheets: separated by commas, semicolons or tabs, with any line endings. Converts decimal commas to points,
+/// and dates to ISO 8601 if the order of day and month is unambiguous. Fails with InvalidInput for a title above the header, an unclosed
+/// quote or a row with more cells than the header. Fails with TooLarge above 100,000 rows.
+[[nodiscard]] Result<CsvTable> readCsvTable(std::string_view text);
+
+} // namespace mdash

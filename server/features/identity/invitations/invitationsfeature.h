@@ -1,0 +1,29 @@
+#pragma once
+
+#include "features/identity/invitations/invitationsroutes.h"
+#include "features/identity/sessions/sessionsfeature.h"
+
+namespace mdash {
+
+struct InvitationsWorker final : WorkerPart
+{
+    using Dependencies = Uses<UsersNode, SessionsNode, OrganisationsWorker, UsersWorker, SessionsWorker>;
+    InvitationsWorker(WorkerBase &worker, Dependencies deps)
+        : store(worker.database,
+                worker.node.settings->duration(QStringLiteral("users"), QStringLiteral("user_invite_max_lifetime_duration"))),
+          service(store, deps.get<UsersWorker>().service, deps.get<OrganisationsWorker>().service),
+          languages(worker.database, *worker.node.settings),
+          routes(service, deps.get<OrganisationsWorker>().service,
+                 {worker.node.mailer, languages, worker.node.rootUrl.toString(QUrl::FullyEncoded),
+                  worker.node.settings->boolean(QStringLiteral("emails"), QStringLiteral("welcome_email_on_sign_up"))},
+                 deps.get<SessionsWorker>().service, deps.get<SessionsNode>().cookies, deps.get<UsersNode>().hasher, worker.worker)
+    {}
+    void declare(Router &router) override { routes.declare(router); }
+
+    InvitationsStore store;
+    InvitationsService service;
+    PreferredLanguages languages;
+    InvitationsRoutes routes;
+};
+
+} // namespace mdash

@@ -1,0 +1,25 @@
+#pragma once
+
+#include "features/identity/passwordresets/passwordresetsroutes.h"
+#include "features/identity/sessions/sessionsfeature.h"
+
+namespace mdash {
+
+struct PasswordResetsWorker final : WorkerPart
+{
+    using Dependencies = Uses<UsersNode, UsersWorker, SessionsWorker>;
+    PasswordResetsWorker(WorkerBase &worker, Dependencies deps)
+        : store(worker.database), languages(worker.database, *worker.node.settings),
+          service(store, deps.get<UsersWorker>().service, deps.get<SessionsWorker>().throttle, worker.node.mailer, languages,
+                  worker.node.rootUrl.toString(QUrl::FullyEncoded)),
+          routes(service, deps.get<UsersNode>().hasher, worker.worker)
+    {}
+    void declare(Router &router) override { routes.declare(router); }
+
+    PasswordResetsStore store;
+    PreferredLanguages languages;
+    PasswordResetsService service;
+    PasswordResetsRoutes routes;
+};
+
+} // namespace mdash

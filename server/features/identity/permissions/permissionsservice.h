@@ -1,0 +1,75 @@
+#pragma once
+
+#include "features/identity/permissions/actions.h"
+#include "features/identity/permissions/callerrights.h"
+#include "model/principal.h"
+#include "model/rolepermissions.h"
+
+namespace mdash {
+
+/// Rights on single folders and dashboards. One per worker.
+class PermissionsService
+{
+public:
+    /// @p editorsCanAdmin is `[users] editors_can_admin`: editors may make teams.
+    PermissionsService(PermissionsStore &store, bool editorsCanAdmin, bool viewersCanEdit = false)
+        : m_store(store), m_editorsCanAdmin(editorsCanAdmin), m_viewersCanEdit(viewersCanEdit)
+    {}
+
+    /// The caller's right on one object. At most one statement; none for administrators.
+    [[nodiscard]] Result<Right> rightOn(const Principal &caller, const SecuredObject &object);
+    /// Succeeds if the caller has at least @p least on @p object; else Forbidden that names @p action.
+    [[nodiscard]] Result<void> require(const Principal &caller, const SecuredObject &object, Right least, const QString &action);
+    /// The caller's rights on all objects of his organisation, for lists and searches: one statement, then arithmetic.
+    [[nodiscard]] Result<CallerRights> rightsOf(const Principal &caller);
+
+    /// Whether role, server administration, or a grant on some object gives the caller @p action.
+    [[nodiscard]] Result<bool> hasAction(const Principal &caller, std::string_view action);
+    /// Every action the caller has, in order of name.
+    [[nodiscard]] Result<std::vector<const Action *>> actionsOf(const Principal &caller);
+    [[nodiscard]] Result<bool> viewersMayQuery(OrgId orgId) { return m_store.viewersMayQuery(orgId); }
+    Result<void> setViewersMayQuery(OrgId orgId, bool mayQuery) { return m_store.setViewersMayQuery(orgId, mayQuery); }
+
+    /// Everybody's rights on @p object: own and inherited grants, and the defaults of roles that nothing overrides.
+    /// An administrator's is not listed.
+    [[nodiscard]] Result<std::vector<ObjectGrant>> grantsOn(OrgId orgId, const SecuredObject &object);
+    /// Whether the object has grants of its own.
+    [[nodiscard]] Result<bool> hasOwnGrants(OrgId orgId, const SecuredObject &object);
+
+    /// Gives each grantee his right, or takes it with Right::None; all or nothing. Fails with InvalidInput if a grantee does
+    /// not belong to the organisation or the role's right cannot be changed. The caller's own right is not checked here.
+    Result<void> grant(OrgId orgId, const SecuredObject &object, const std::vector<std::pair<Grantee, Right>> &grants);
+    Result<void> grant(OrgId orgId, const SecuredObject &object, const Grantee &grantee, Right right) { return grant(orgId, object, {{grantee, right}}); }
+    /// The object's list becomes @p grants; a role at the root that is not in it loses its default. Checks as grant(),
+    /// and fails with InvalidInput "permission already exists" for a grantee named twice.
+    Result<void> replace(OrgId orgId, const SecuredObject &object, std::vector<std::pair<Grantee, Right>> grants);
+    /// What a new object at the root gives to the one who made it: a member below Admin administrates what he made.
+    /// Runs no transaction of its own, so it may be part of the one that makes the object.
+    Result<void> grantCreator(const Principal &creator, const SecuredObject &object);
+    /// Call in the transaction that moves @p object to the root: each role may do there what it could before, so that what
+    /// leaves a private folder stays private.
+    Result<void> keepRoles(OrgId orgId, const SecuredObject &object);
+    /// Call in the transaction that deletes @p object, before the folders that hold it: its grants give nothing until resume().
+    /// Returns what the roles could do with it.
+    Result<RolePermissions> suspend(OrgId orgId, const SecuredObject &object);
+    Result<void> resume(OrgId orgId, const SecuredObject &object) { return m_store.setSuspended(orgId, object.kind, object.id, false); }
+    /// Call in the transaction that restores @p object to the root without the folder that held it: the roles may do what they could
+    /// before, and the caller may edit it.
+    Result<void> restoreRoles(const Principal &caller, const SecuredObject &object, RolePermissions roles);
+    /// Whether the folders that hold @p object give a role more than @p before, or show the object to a user or team that could not
+    /// see it. The caller does not count.
+    [[nodiscard]] Result<bool> inheritsMoreThan(const Principal &caller, const SecuredObject &object, RolePermissions before);
+
+private:
+    Result<RolePermissions> roleRightsOn(OrgId orgId, const SecuredObject &object);
+    /// For an object at the root.
+    Result<void> setRoleRights(OrgId orgId, const SecuredObject &object, RolePermissions roles);
+    Result<void> check(OrgId orgId, const Grantee &grantee, Right right);
+    [[nodiscard]] bool holdsByRole(const Action &action, const Principal &caller) const;
+    /// False for a viewer whose organisation has taken that from viewers, unless he may edit something: editing is querying.
+    [[nodiscard]] Result<bool> keepsQuerying(const Principal &caller);
+    PermissionsStore &m_store;
+    bool m_editorsCanAdmin, m_viewersCanEdit;
+};
+
+} // namespace mdash

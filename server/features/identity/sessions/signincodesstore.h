@@ -1,0 +1,26 @@
+#pragma once
+
+#include "base/secret.h"
+#include "features/identity/sessions/identity.h"
+#include "platform/storage/database.h"
+
+namespace mdash {
+
+/// Accesses the table sign_in_code. A code signs its user in once, on any node. Only its SHA-256 is stored.
+class SignInCodesStore
+{
+public:
+    static constexpr std::chrono::seconds lifetime{90};
+
+    explicit SignInCodesStore(Database &database) : m_database(database) {}
+
+    /// Creates a code for the user and deletes expired codes.
+    Result<Secret> create(UserId userId);
+    /// The id and login of the user that @p code signs in. Empty if the code is unknown, used or expired, or if the user may not sign in.
+    Result<std::optional<Identity>> use(const Secret &code);
+
+private:
+    Database &m_database;
+};
+
+} // namespace mdash

@@ -1,0 +1,28 @@
+#pragma once
+
+#include "features/identity/people/peoplefeature.h"
+#include "features/identity/teams/teammembersroutes.h"
+#include "features/identity/teams/teamsroutes.h"
+
+namespace mdash {
+
+struct TeamsWorker final : WorkerPart
+{
+    using Dependencies = Uses<PeopleWorker>;
+    TeamsWorker(WorkerBase &worker, Dependencies deps)
+        : store(worker.database, &deps.get<PeopleWorker>().indexes), service(store, deps.get<PeopleWorker>().users), routes(service),
+          membersRoutes(service)
+    {}
+    void declare(Router &router) override
+    {
+        routes.declare(router);
+        membersRoutes.declare(router);
+    }
+
+    TeamsStore store;
+    TeamsService service;
+    TeamsRoutes routes;
+    TeamMembersRoutes membersRoutes;
+};
+
+} // namespace mdash

@@ -1,0 +1,153 @@
+#include "features/operations/audit/auditstore.h"
+
+#include "base/try.h"
+#include "features/operations/audit/auditnamesstore.h"
+#include "platform/storage/columns.h"
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+/// Client input must never prevent a write from being recorded.
+QString fittedToColumn(const QString &text, qsizetype length)
+{
+    return text.left(length).replace(QChar::Null, QChar::ReplacementCharacter);
+}
+
+SqlValue auditStateValue(const std::optional<RawJson> &state)
+{
+    return state ? SqlValue::text(state->text) : SqlValue(std::nullopt);
+}
+
+ColumnValues auditOutcomeValues(const AuditEvent &event)
+{
+    return {
+        {"object_key", fittedToColumn(event.object, 190)},
+        {"object_name", fittedToColumn(event.objectName, 255)},
+        {"related_name", fittedToColumn(event.relatedName, 255)},
+        {"status", event.status},
+        {"message", fittedToColumn(event.message, 500)},
+        {"old_state", auditStateValue(event.before)},
+        {"new_state", auditStateValue(event.after)},
+    };
+}
+
+ColumnValues auditEventValues(const AuditEvent &event)
+{
+    return auditOutcomeValues(event).with({
+        {"actor", fittedToColumn(event.actor, 190)},
+        {"actor_kind", event.actorKind},
+        {"user_id", event.userId},
+        {"org_id", event.orgId},
+        {"node", fittedToColumn(event.node, 190)},
+        {"address", fittedToColumn(event.address, 64)},
+        {"operation", fittedToColumn(event.action, 500)},
+        {"reason", fittedToColumn(event.reason, 500)},
+        {"trace_id", fittedToColumn(event.traceId, 32)},
+        {"object_kind", event.kind},
+        {"created_at", SqlExpression("DBNOW")},
+    });
+}
+
+constexpr Columns auditEventColumns({"id", "created_at", "actor", "actor_kind", "user_id", "org_id", "node", "address", "operation",
+                                     "object_kind", "object_key", "status", "message", "reason", "trace_id", "old_state", "new_state",
+                                     "object_name", "related_name"});
+
+AuditEvent readAuditEvent(const Row &row)
+{
+    const auto state = [&](int column) { return row.isNull(column) ? std::nullopt : std::optional(RawJson{row.utf8(column)}); };
+    const int status = static_cast<int>(row.integer(auditEventColumns["status"]));
+    return {.id = row.integer(auditEventColumns["id"]),
+            .time = row.integer(auditEventColumns["created_at"]),
+            .actor = row.text(auditEventColumns["actor"]),
+            .actorKind = row.text(auditEventColumns["actor_kind"]),
+            .userId = row.integer(auditEventColumns["user_id"]),
+            .orgId = row.integer(auditEventColumns["org_id"]),
+            .node = row.text(auditEventColumns["node"]),
+            .address = row.text(auditEventColumns["address"]),
+            .action = row.text(auditEventColumns["operation"]),
+            .kind = row.text(auditEventColumns["object_kind"]),
+            .object = row.text(auditEventColumns["object_key"]),
+            .result = status == 0 ? u"unknown"_s : (status < 400 ? u"ok"_s : u"failed"_s),
+            .status = status,
+            .message = row.text(auditEventColumns["message"]),
+            .reason = row.text(auditEventColumns["reason"]),
+            .traceId = row.text(auditEventColumns["trace_id"]),
+            .before = state(auditEventColumns["old_state"]),
+            .after = state(auditEventColumns["new_state"]),
+            .objectName = row.text(auditEventColumns["object_name"]),
+            .relatedName = row.text(auditEventColumns["related_name"])};
+}
+
+SqlConditions auditConditions(const AuditFilter &filter)
+{
+    SqlConditions where(u"1 = 1"_s, {});
+    for (const auto &[condition, text] :
+         {std::pair(u"actor = ?"_s, filter.actor), {u"object_kind = ?"_s, filter.kind}, {u"object_key = ?"_s, filter.object}}) {
+        if (!text.isEmpty())
+            where.add(condition, {text});
+    }
+    for (const auto &[condition, number] :
+         {std::pair(u"created_at >= ?"_s, filter.from), {u"created_at <= ?"_s, filter.to}, {u"id < ?"_s, filter.below}}) {
+        if (number > 0)
+            where.add(condition, {number});
+    }
+    if (filter.result == "ok"_L1)
+        where.add(u"status BETWEEN 1 AND 399"_s, {});
+    else if (!filter.result.isEmpty())
+        where.add(filter.result == "failed"_L1 ? u"status >= 400"_s : u"status = 0"_s, {});
+    return where;
+}
+
+} // namespace
+
+Result<qint64> AuditStore::insert(const AuditEvent &event)
+{
+    const ColumnValues row = auditEventValues(event);
+    return m_database.insert(row.insertInto(u"audit_event"_s), row.values());
+}
+
+Result<void> AuditStore::insertWithCommit(const AuditEvent &event)
+{
+    const ColumnValues row = auditEventValues(event);
+    return m_database.defer(row.insertInto(u"audit_event"_s), row.values());
+}
+
+Result<void> AuditStore::complete(const AuditEvent &event)
+{
+    const ColumnValues row = auditOutcomeValues(event);
+    TRY(m_database.execute(row.update(u"audit_event"_s, u"id = ? AND status = 0"_s), row.values({event.id})));
+    return {};
+}
+
+Result<AuditPage> AuditStore::page(const AuditFilter &filter, qint64 limit)
+{
+    AuditNamesStore names(m_database);
+    SqlConditions where = auditConditions(filter);
+    for (const QString &word : filter.words)
+        names.requireWord(where, word);
+    const QString sql = auditEventColumns.select(u"FROM audit_event%1 ORDER BY id DESC LIMIT ? OFFSET ?"_s);
+    return m_database.select(sql.arg(where.sql), where.paged(limit + 1, 0), readAuditEvent).map([&](std::vector<AuditEvent> events) {
+        const bool hasMore = std::ssize(events) > limit;
+        if (hasMore)
+            events.pop_back();
+        const qint64 next = hasMore ? events.back().id : 0;
+        names.complete(events);
+        return AuditPage{std::move(events), next, filter.words.join(u' ')};
+    });
+}
+
+Result<qint64> AuditStore::prune(std::chrono::milliseconds kept, qint64 limit)
+{
+    return m_database.execute(u"DELETE FROM audit_event WHERE id IN (SELECT id FROM"
+                              " (SELECT id FROM audit_event WHERE created_at < SCANNOW - ? LIMIT ?) AS aged)"_s,
+                              {static_cast<qint64>(kept.count()), limit});
+}
+
+AuditEvent localAuditEvent(const QString &node, const QString &actorKind, const QString &action, const QString &kind)
+{
+    return {.actor = actorKind, .actorKind = actorKind, .node = node, .action = action, .kind = kind, .status = 200};
+}
+
+} // namespace mdash

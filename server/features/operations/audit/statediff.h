@@ -1,0 +1,14 @@
+#pragma once
+
+#include "api/described.h"
+#include "base/json.h"
+
+#include <optional>
+
+namespace mdash {
+
+/// Returns @p state without the parts that are equal in @p other: object fields at any depth, and array elements. Masks strings that look
+/// like secrets. Empty if @p state does not exist. Returns a note instead if more than 32 KiB remain.
+[[nodiscard]] std::optional<RawJson> stateDiff(const JsonValue &state, const JsonValue &other);
+
+} // namespace mdash

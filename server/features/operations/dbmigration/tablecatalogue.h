@@ -1,0 +1,38 @@
+#pragma once
+
+#include "platform/storage/database.h"
+
+#include <map>
+
+namespace mdash {
+
+struct TableColumn
+{
+    enum class Type { Integer, Real, Text, PaddedText, Bytes };
+    QString name;
+    Type type = Type::Text;
+};
+
+struct TableSchema
+{
+    QString name;
+    std::vector<TableColumn> columns; // sorted by name, so the order is the same in every database
+    std::vector<std::size_t> key; // indexes into `columns`, in primary key order
+    bool hasSerial = false; // `id {serial}`
+
+    [[nodiscard]] QStringList columnNames() const;
+    [[nodiscard]] QStringList keyNames() const;
+};
+
+/// The tables to copy, sorted by name: all that the schema migrations created, except those specific to one database.
+[[nodiscard]] Result<std::vector<TableSchema>> readMigratedTables(Database &database);
+/// Fails with PreconditionFailed, naming the first table or column that differs.
+[[nodiscard]] Result<void> requireSameTables(const std::vector<TableSchema> &source, const std::vector<TableSchema> &target);
+
+/// The highest id ever assigned, by table. It must not be reused, even if its row was deleted.
+using SerialCounters = std::map<QString, qint64>;
+[[nodiscard]] Result<SerialCounters> readSerialCounters(Database &database);
+/// For PostgreSQL or MySQL. Call outside a transaction.
+[[nodiscard]] Result<void> advanceSerialCounter(Database &database, const QString &table, qint64 lastId);
+
+} // namespace mdash

@@ -1,0 +1,31 @@
+#pragma once
+
+#include "features/operations/administration/administrationfeature.h"
+#include "features/operations/health/metricsroutes.h"
+
+namespace mdash {
+
+class DirectRoutes;
+
+struct HealthNode final : NodePart
+{
+    explicit HealthNode(NodeBase &node);
+    void declare(DirectRoutes &routes) override;
+
+private:
+    const HealthService &m_health;
+    const std::string m_version;
+};
+
+struct HealthWorker final : WorkerPart
+{
+    using Dependencies = Uses<AdministrationNode, AdministrationWorker>;
+    HealthWorker(WorkerBase &worker, Dependencies deps);
+    void declare(Router &router) override;
+
+private:
+    const bool m_servesMetrics;
+    MetricsRoutes m_metricsRoutes;
+};
+
+} // namespace mdash

@@ -1,0 +1,58 @@
+#include "features/operations/provisioning/provisionedkind.h"
+
+#include "base/commontexts.h"
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+
+void UnreadItems::add(const Error &error, const QString &path, const YamlValue &item, const QString &name)
+{
+    m_names.insert(name);
+    const QString which = name.isEmpty() ? item.field() : u"%1 \"%2\""_s.arg(item.field(), name);
+    const QString reason = error.detail.startsWith(path + u": "_s) ? UserText(error.detail.mid(path.size() + 2)) : error.detail;
+    m_rules.report(withLabel(path, userText("provisioning.notApplied", u"%1 was not applied: %2"_s, which, reason)));
+}
+
+std::vector<YamlValue> UnreadItems::list(const QString &path, const YamlValue &value)
+{
+    auto elements = value.list();
+    if (!elements)
+        add(elements.error(), path, value, {});
+    return std::move(elements).value_or(std::vector<YamlValue>());
+}
+
+void UnreadItems::addFile(const Error &error)
+{
+    m_names.insert(QString());
+    m_rules.reportFile(error.detail);
+}
+
+QStringList foldersOf(const ProvisionedKinds &kinds)
+{
+    QStringList folders;
+    for (const ProvisionedKind *kind : kinds)
+        folders.append(kind->folder());
+    folders.removeDuplicates();
+    folders.sort();
+    return folders;
+}
+
+QStringList keysIn(const ProvisionedKinds &kinds, const QString &folder)
+{
+    QStringList keys;
+    for (const ProvisionedKind *kind : kinds)
+        keys += kind->folder() == folder ? kind->keys() : QStringList();
+    return keys;
+}
+
+Principal provisioner(OrgId orgId)
+{
+    Principal principal;
+    principal.kind = Principal::Kind::ServiceAccount;
+    principal.orgId = orgId;
+    principal.role = OrgRole::Admin;
+    return principal;
+}
+
+} // namespace mdash

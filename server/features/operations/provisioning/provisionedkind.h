@@ -1,0 +1,85 @@
+#pragma once
+
+#include "model/principal.h"
+#include "platform/yaml/yamlvalue.h"
+
+#include <QSet>
+
+#include <functional>
+#include <optional>
+
+namespace mdash {
+
+struct ProvisioningRules
+{
+    bool mayDelete = true; // objects that are no longer in any file
+    bool mayDeleteAll = false; // also objects from a directory that has no files at all
+    std::function<bool()> continuesOnError = [] { return true; }; // false: stop before the next file
+    std::function<void(const QString &)> publish = [](const QString &) {}; // logs a message
+    /// Reports an item that was not applied, and why, in the log and as a cluster warning. May be called twice with the same text.
+    std::function<void(const QString &)> report = [](const QString &) {};
+    /// The same for a whole file.
+    std::function<void(const QString &)> reportFile = [](const QString &) {};
+};
+
+/// The items of one kind that could not be read. They are reported and skipped. Objects that they provisioned earlier must not be deleted.
+class UnreadItems
+{
+public:
+    explicit UnreadItems(ProvisioningRules rules = {}) : m_rules(std::move(rules)) {}
+
+    /// Returns the value of @p read. On failure, returns nothing and records @p item of the file @p path as unread, identified by its field
+    /// @p nameKey.
+    template<class T>
+    std::optional<T> take(Result<T> read, const QString &path, const YamlValue &item, const char *nameKey)
+    {
+        if (read)
+            return *std::move(read);
+        add(read.error(), path, item, item[nameKey].text().value_or(QString()));
+        return std::nullopt;
+    }
+    /// The elements of the list @p value. If it is not a list, returns nothing, and any item may be unread.
+    [[nodiscard]] std::vector<YamlValue> list(const QString &path, const YamlValue &value);
+    void addFile(const Error &error);
+
+    [[nodiscard]] bool isEmpty() const { return m_names.isEmpty(); }
+    /// Whether an item with that name or uid may be unread.
+    [[nodiscard]] bool mayInclude(const QString &name) const { return m_names.contains(name) || m_names.contains(QString()); }
+
+private:
+    void add(const Error &error, const QString &path, const YamlValue &item, const QString &name);
+
+    ProvisioningRules m_rules;
+    QSet<QString> m_names; // an empty name stands for items whose names are unknown
+};
+
+struct ProvisioningFile
+{
+    QString path;
+    YamlValue content;
+};
+
+/// A kind of object that a feature reads from its own provisioning files. One per worker.
+class ProvisionedKind
+{
+public:
+    virtual ~ProvisionedKind() = default;
+    /// The directory of its YAML files below the provisioning path, such as "alerting". Several kinds may share a directory and its files.
+    [[nodiscard]] virtual QString folder() const = 0;
+    /// The top-level keys that this kind reads. A file is rejected if no kind reads any of its keys.
+    [[nodiscard]] virtual QStringList keys() const = 0;
+    /// Applies the combined content of all files to the database. Applying the same files again writes nothing. Adds unreadable items to @p
+    /// unread, which already lists the unreadable files. Returns false if something could not be saved. That is reported and retried.
+    virtual Result<bool> apply(const std::vector<ProvisioningFile> &files, UnreadItems &unread, const ProvisioningRules &rules) = 0;
+};
+using ProvisionedKinds = std::vector<ProvisionedKind *>;
+
+/// Provisioning acts as an organisation administrator without a user account.
+[[nodiscard]] Principal provisioner(OrgId orgId);
+
+/// The distinct directories of @p kinds, sorted.
+[[nodiscard]] QStringList foldersOf(const ProvisionedKinds &kinds);
+/// The keys that the kinds in @p folder read.
+[[nodiscard]] QStringList keysIn(const ProvisionedKinds &kinds, const QString &folder);
+
+} // namespace mdash

@@ -1,0 +1,237 @@
+#include "features/operations/provisioning/provisioningfiles.h"
+
+#include "base/commontexts.h"
+#include "base/textfile.h"
+#include "features/datasources/datasources/datasourcetypes.h"
+#include "features/operations/provisioning/yamlfields.h"
+#include "platform/yaml/references.h"
+
+#include <QCryptographicHash>
+#include <QDirIterator>
+#include <QRegularExpression>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+/// Dashboards in YAML lie among providers and other manifests. By the text, so that one with a mistake is named, not deleted.
+Result<bool> isYamlDashboard(const QString &path)
+{
+    static const QRegularExpression dashboard(
+        uR"(^[^#\n]*apiVersion\W+dashboard\.grafana\.app/|^(panels|rows|elements|schemaVersion|dashboard):)"_s,
+        QRegularExpression::MultilineOption);
+    return readTextFile(path, 16, "#").map([](const std::string &text) { return QString::fromStdString(text).contains(dashboard); });
+}
+
+QStringList yamlFilesIn(const QString &folder)
+{
+    QStringList paths;
+    QStringList patterns{u"*.yaml"_s, u"*.yml"_s};
+    if (!folder.endsWith("/dashboards"_L1) && !folder.endsWith("/datasources"_L1)) // dashboards often lie beside their providers
+        patterns.append(u"*.json"_s);
+    for (const QString &name : QDir(folder).entryList(patterns, QDir::Files, QDir::Name))
+        paths.append(QDir(folder).absoluteFilePath(name));
+    return paths;
+}
+
+Result<ProvisionedSource> readSource(const YamlValue &value)
+{
+    YamlFields fields(value);
+    ProvisionedSource provisioned;
+    DataSource &source = provisioned.draft.source;
+    provisioned.orgId = OrgId{fields.integer("orgId", 1)};
+    source.name = fields.required("name");
+    source.type = canonicalSourceType(fields.required("type"));
+    source.uid = fields.text("uid");
+    source.access = fields.text("access", u"proxy"_s).toLower() == "direct"_L1 ? u"direct"_s : u"proxy"_s;
+    source.url = fields.text("url");
+    source.user = fields.text("user");
+    source.database = fields.text("database");
+    source.basicAuth = fields.boolean("basicAuth");
+    source.basicAuthUser = fields.text("basicAuthUser");
+    source.withCredentials = fields.boolean("withCredentials");
+    source.isDefault = fields.boolean("isDefault");
+    source.jsonData = fields.object("jsonData");
+    source.isReadOnly = !fields.boolean("editable");
+    for (const auto &[name, secret] : fields.mapping("secureJsonData"))
+        provisioned.draft.secrets.insert(name, Secret(fields.take(secret.text(), QString()).toUtf8()));
+    return fields.finish(std::move(provisioned));
+}
+
+Result<DashboardProvider> readProvider(const YamlValue &value, const QString &file)
+{
+    YamlFields fields(value);
+    DashboardProvider provider;
+    constexpr qsizetype longestName = 190;
+    provider.name = fields.text("name", u"default"_s);
+    if (provider.name.size() > longestName)
+        return value["name"].failExpecting(userText("expected.maxCharacters", u"at most %1 characters"_s, longestName));
+    provider.orgId = OrgId{fields.integer("orgId", 1)};
+    provider.folder = fields.text("folder");
+    provider.folderUid = fields.text("folderUid");
+    provider.disablesDeletion = fields.boolean("disableDeletion");
+    provider.allowsUiUpdates = fields.boolean("allowUiUpdates");
+    if (const qint64 seconds = value["updateIntervalSeconds"].integer(0).value_or(0); seconds > 0)
+        provider.updateSeconds = seconds;
+    YamlFields options(value["options"]);
+    const QString path = value["options"]["path"].exists() ? options.required("path") : options.required("folder"); // its name in old files
+    provider.hasFoldersFromFiles = options.boolean("foldersFromFilesStructure");
+    provider.path = QDir::cleanPath(QFileInfo(file).dir().absoluteFilePath(path));
+    auto checked = options.finish(std::move(provider));
+    return checked ? fields.finish(std::move(*checked)) : checked;
+}
+
+/// A file that says something, but none of @p known, is a mistake: a misspelled key would be read as "nothing to provide".
+Result<void> checkKeys(const YamlValue &document, const QString &path, const QStringList &known)
+{
+    const auto members = document.mapping();
+    if (!members)
+        return tl::unexpected(members.error());
+    QStringList others;
+    for (const auto &[key, value] : *members) {
+        if (known.contains(key, Qt::CaseInsensitive))
+            return {};
+        if (key.compare("apiVersion"_L1, Qt::CaseInsensitive) != 0)
+            others.append(key);
+    }
+    if (others.isEmpty())
+        return {};
+    return fail(ErrorCode::InvalidInput, withLabel(path, userText("provisioning.keyMissing", u"expected the key %1, got only %2"_s,
+                                                                  joinWithOr(known), others.join(u", "_s))));
+}
+
+/// The document of the file @p path, if it can be read and has one of @p keys.
+std::optional<YamlValue> readDocumentWith(const QStringList &keys, const QString &path, const QMap<QString, QString> &environment,
+                                          UnreadItems &unread)
+{
+    const auto document = YamlValue::parseFile(path, environment);
+    const auto good = document.and_then([&](const YamlValue &root) { return checkKeys(root, path, keys); });
+    if (good)
+        return *document;
+    unread.addFile(good.error());
+    return std::nullopt;
+}
+
+DataSourcesFile readDataSources(const YamlValue &document, const QString &path, UnreadItems &unread)
+{
+    DataSourcesFile file{.path = path,
+                         .prunes = unread.take(document["prune"].boolean(false), path, document["prune"], "").value_or(false)};
+    for (const YamlValue &each : unread.list(path, document["deleteDatasources"])) {
+        YamlFields fields(each);
+        const DeletedSource source{OrgId{fields.integer("orgId", 1)}, fields.required("name")};
+        if (const auto read = unread.take(fields.finish(source), path, each, "name"))
+            file.deleted.push_back(*read);
+    }
+    for (const YamlValue &each : unread.list(path, document["datasources"])) {
+        if (auto read = unread.take(readSource(each), path, each, "name"))
+            file.sources.push_back(*std::move(read));
+    }
+    return file;
+}
+
+QByteArray bytesOfFile(const QString &path)
+{
+    QFile file(path);
+    return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+}
+
+void addLabelled(QCryptographicHash &hash, const QString &label, const QByteArray &bytes)
+{
+    hash.addData(label.toUtf8() + '\0' + QByteArray::number(bytes.size()) + '\0');
+    hash.addData(bytes);
+}
+
+void addYamlFiles(QCryptographicHash &hash, const QString &root, const QMap<QString, QString> &environment, const QStringList &otherFolders)
+{
+    for (const QString &kind : QStringList{u"datasources"_s, u"dashboards"_s} + otherFolders) {
+        for (const QString &path : yamlFilesIn(root + u'/' + kind)) {
+            const std::string bytes = bytesOfFile(path).toStdString();
+            const QString text = QString::fromStdString(decodeText(bytes, "#").value_or(bytes));
+            addLabelled(hash, kind + u'/' + QFileInfo(path).fileName(), withReferences(text, environment).value_or(text).toUtf8());
+        }
+    }
+}
+
+} // namespace
+
+std::vector<DataSourcesFile> readDataSourceFiles(const QString &root, const QMap<QString, QString> &environment, UnreadItems &unread)
+{
+    std::vector<DataSourcesFile> files;
+    for (const QString &path : yamlFilesIn(root + u"/datasources"_s)) {
+        if (const auto document = readDocumentWith({u"datasources"_s, u"deleteDatasources"_s}, path, environment, unread))
+            files.push_back(readDataSources(*document, path, unread));
+    }
+    return files;
+}
+
+std::vector<DashboardProvider> readDashboardProviders(const QString &root, const QMap<QString, QString> &environment, UnreadItems &unread)
+{
+    std::vector<DashboardProvider> providers;
+    for (const QString &path : yamlFilesIn(root + u"/dashboards"_s)) {
+        if (isYamlDashboard(path).value_or(false))
+            continue;
+        const auto document = readDocumentWith({u"providers"_s}, path, environment, unread);
+        for (const YamlValue &each : document ? unread.list(path, (*document)["providers"]) : std::vector<YamlValue>()) {
+            if (auto provider = unread.take(readProvider(each, path), path, each, "name"))
+                providers.push_back(*std::move(provider));
+        }
+    }
+    return providers;
+}
+
+QStringList dashboardFilesOf(const DashboardProvider &provider)
+{
+    QStringList paths;
+    QDirIterator it(provider.path, {u"*.json"_s, u"*.yaml"_s, u"*.yml"_s}, QDir::Files, QDirIterator::Subdirectories);
+    while (it.hasNext()) {
+        if (const QString path = it.next(); path.endsWith(".json"_L1, Qt::CaseInsensitive) || isYamlDashboard(path).value_or(true))
+            paths.append(QDir(provider.path).relativeFilePath(path));
+    }
+    paths.sort();
+    return paths;
+}
+
+std::vector<ProvisioningFile> readProvisioningFiles(const QString &folder, const QStringList &keys,
+                                                    const QMap<QString, QString> &environment, UnreadItems &unread,
+                                                    const ProvisioningRules &rules)
+{
+    std::vector<ProvisioningFile> files;
+    for (const QString &path : yamlFilesIn(folder)) {
+        const auto documents = YamlValue::parseDocuments(path, environment);
+        if (!documents) {
+            unread.addFile(documents.error());
+            continue;
+        }
+        for (const YamlValue &document : *documents) {
+            if (const auto good = checkKeys(document, path, keys); good)
+                files.push_back({path, document});
+            else if (path.endsWith(".json"_L1)) // people keep answers of the API beside their files
+                rules.publish(userText("provisioning.fileSkipped", u"skipped a file: %1"_s, good.error().detail));
+            else
+                unread.addFile(good.error());
+        }
+    }
+    return files;
+}
+
+QString hashOfYamlFiles(const QString &root, const QMap<QString, QString> &environment, const QStringList &otherFolders)
+{
+    QCryptographicHash hash(QCryptographicHash::Sha256);
+    addYamlFiles(hash, root, environment, otherFolders);
+    return QString::fromLatin1(hash.result().toHex());
+}
+
+QString hashOfFiles(const QString &root, const QMap<QString, QString> &environment, const QStringList &otherFolders)
+{
+    QCryptographicHash hash(QCryptographicHash::Sha256);
+    addYamlFiles(hash, root, environment, otherFolders);
+    UnreadItems unread;
+    for (const DashboardProvider &provider : readDashboardProviders(root, environment, unread)) {
+        for (const QString &path : dashboardFilesOf(provider))
+            addLabelled(hash, provider.name + u'/' + path, bytesOfFile(QDir(provider.path).filePath(path)));
+    }
+    return QString::fromLatin1(hash.result().toHex());
+}
+
+} // namespace mdash

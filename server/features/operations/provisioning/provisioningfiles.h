@@ -1,0 +1,76 @@
+#pragma once
+
+#include "features/datasources/datasources/datasource.h"
+#include "features/operations/provisioning/provisionedkind.h"
+
+#include "base/error.h"
+
+#include <QMap>
+#include <QString>
+#include <QStringList>
+
+#include <vector>
+
+namespace mdash {
+
+/// A data source as a provisioning file declares it.
+struct ProvisionedSource
+{
+    OrgId orgId{1};
+    DataSourceDraft draft;
+};
+
+struct DeletedSource
+{
+    OrgId orgId{1};
+    QString name;
+};
+
+/// datasources/*.yaml
+struct DataSourcesFile
+{
+    QString path;
+    std::vector<DeletedSource> deleted;
+    std::vector<ProvisionedSource> sources;
+    bool prunes = false; // its sources go when no file names them any more
+};
+
+inline constexpr qint64 usualUpdateSeconds = 10;
+
+/// One provider of dashboards/*.yaml: a folder of dashboard files.
+struct DashboardProvider
+{
+    QString name;
+    OrgId orgId{1};
+    QString folder, folderUid; // where the dashboards go; both empty: General
+    QString path;              // of the folder with JSON files, absolute
+    bool disablesDeletion = false;
+    bool allowsUiUpdates = false;
+    bool hasFoldersFromFiles = false; // sub-folders of the path become folders
+    qint64 updateSeconds = usualUpdateSeconds; // between two looks at its files
+};
+
+/// Read every YAML file of `<root>/datasources` and `<root>/dashboards`. Values may hold $NAME, ${NAME}, $__env{NAME} and
+/// $__file{/path}; `$$` is a dollar sign. Relative paths of providers count from the file's folder.
+/// Files and items that cannot be read are added to @p unread. A missing folder is no failure.
+[[nodiscard]] std::vector<DataSourcesFile> readDataSourceFiles(const QString &root, const QMap<QString, QString> &environment,
+                                                               UnreadItems &unread);
+[[nodiscard]] std::vector<DashboardProvider> readDashboardProviders(const QString &root, const QMap<QString, QString> &environment,
+                                                                    UnreadItems &unread);
+
+/// The dashboard files of a provider, sorted; relative to its path, so that they are called alike on all nodes.
+[[nodiscard]] QStringList dashboardFilesOf(const DashboardProvider &provider);
+/// SHA-256 over the paths and bytes of all files that provisioning reads, 64 hexadecimal digits: equal on nodes with equal files,
+/// wherever their folders lie. It changes with the environment variables and files that the YAML files refer to.
+/// @p otherFolders of @p root hold YAML files of other kinds.
+[[nodiscard]] QString hashOfFiles(const QString &root, const QMap<QString, QString> &environment, const QStringList &otherFolders = {});
+
+/// The same without the dashboards, which may be many.
+[[nodiscard]] QString hashOfYamlFiles(const QString &root, const QMap<QString, QString> &environment, const QStringList &otherFolders);
+
+/// Every YAML file of @p folder, sorted by name. One that has none of @p keys is unread too.
+[[nodiscard]] std::vector<ProvisioningFile> readProvisioningFiles(const QString &folder, const QStringList &keys,
+                                                                  const QMap<QString, QString> &environment, UnreadItems &unread,
+                                                                  const ProvisioningRules &rules = {});
+
+} // namespace mdash

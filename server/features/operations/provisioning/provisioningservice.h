@@ -1,0 +1,68 @@
+#pragma once
+
+#include "features/dashboards/dashboards/dashboardsservice.h"
+#include "features/dashboards/folders/foldersservice.h"
+#include "features/datasources/datasources/datasourcesservice.h"
+#include "features/identity/people/organisationsstore.h"
+#include "features/operations/provisioning/missingfiles.h"
+#include "features/operations/provisioning/provisioningfiles.h"
+#include "features/operations/provisioning/provisioningstore.h"
+
+namespace mdash {
+
+/// Brings what the provisioning files say into the database; ProvisioningTurn says when. One per worker. Applying the same
+/// files again writes nothing; a file that cannot be read or saved is reported and the others are applied.
+class ProvisioningService
+{
+public:
+    ProvisioningService(Database &database, DataSourcesService &sources, DashboardsService &dashboards, FoldersService &folders,
+                        MissingFiles &missingFiles, const ProvisionedKinds &others, QString root, QMap<QString, QString> environment);
+
+    /// See hashOfFiles().
+    [[nodiscard]] QString filesHash() const;
+    [[nodiscard]] QString yamlHash() const;
+    /// The shortest `updateIntervalSeconds` of the providers: the cluster agrees on all files at once.
+    [[nodiscard]] qint64 updateSeconds() const;
+    /// Whether unchanged files have to be applied again, to delete a dashboard whose grace period is over.
+    [[nodiscard]] Result<bool> isDeletionDue() { return m_missingFiles.isAnyDue(); }
+
+    using Rules = ProvisioningRules;
+    /// False if something could not be saved, and is to be tried again. What cannot be read is only reported.
+    Result<bool> applyDataSources(const Rules &rules);
+    Result<bool> applyDashboards(const Rules &rules);
+    /// What features brought files for.
+    Result<bool> applyOthers(const Rules &rules);
+
+private:
+    struct File;
+    using Known = std::vector<DashboardsStore::Provisioned>;
+    using SourceFiles = std::vector<DataSourcesFile>;
+    Result<void> checkOrganisation(OrgId orgId);
+    Result<void> applySource(ProvisionedSource source, const SourceFiles &files);
+    Result<std::optional<DataSource>> meantSource(const ProvisionedSource &wanted, const SourceFiles &files);
+    Result<void> prune(const SourceFiles &files, bool mayDelete);
+    Result<bool> applyProvider(const DashboardProvider &provider, const Rules &rules);
+    Result<bool> applyFiles(const DashboardProvider &provider, const Rules &rules);
+    Result<void> deleteUnnamed(const DashboardProvider &provider, bool mayDeleteAll);
+    Result<void> releaseOthers(const std::vector<DashboardProvider> &providers);
+    Result<File> readFile(const DashboardProvider &provider, const QString &path);
+    /// Adds what it saved to @p known, which are the provider's dashboards.
+    Result<void> applyFile(const DashboardProvider &provider, const File &file, Known &known);
+    Result<void> checkOwner(const DashboardProvider &provider, const File &file, const QString &folderUid, const Known &known);
+    Result<QString> folderFor(const DashboardProvider &provider, const File &file);
+    Result<QString> folderNamed(OrgId orgId, const QString &title, const QString &uid);
+
+    ProvisioningStore m_store;
+    OrganisationsStore m_organisations;
+    DataSourcesService &m_sources;
+    DashboardsService &m_dashboards;
+    DashboardsStore m_dashboardsStore;
+    FoldersService &m_folders;
+    FoldersStore m_foldersStore;
+    MissingFiles &m_missingFiles;
+    const ProvisionedKinds &m_others;
+    QString m_root;
+    QMap<QString, QString> m_environment;
+};
+
+} // namespace mdash

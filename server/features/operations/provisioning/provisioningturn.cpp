@@ -1,0 +1,150 @@
+#include "features/operations/provisioning/provisioningturn.h"
+
+#include "features/operations/compatibility/compatibilitystore.h"
+#include "platform/cluster/mustmatch.h"
+#include "platform/crypto/digest.h"
+
+#include <QLoggingCategory>
+
+using namespace Qt::Literals::StringLiterals;
+
+Q_LOGGING_CATEGORY(lcProvisioning, "mdash.provisioning")
+
+namespace mdash {
+namespace {
+
+const QString leaseName = u"provisioning"_s;
+constexpr std::chrono::milliseconds leaseTime{60'000};
+
+/// What provisioning_state holds instead of @p hash while not all of those files is applied.
+QString hashWithFaults(const QString &hash)
+{
+    return QString::fromLatin1(sha256Hex(hash.toLatin1() + " with faults"));
+}
+
+} // namespace
+
+ProvisioningTurn::ProvisioningTurn(Database &database, ProvisioningService &provisioning, Leases &leases, QString nodeId, Print print,
+                                   ProvisioningHash &hash)
+    : m_database(database), m_provisioning(provisioning), m_leases(leases), m_nodeId(std::move(nodeId)), m_print(std::move(print)),
+      m_hash(hash), m_nodes(database), m_store(database)
+{
+}
+
+/// A node that has told nothing yet does not vote, but nothing is deleted before it has.
+Result<ProvisioningTurn::Votes> ProvisioningTurn::votes(const QString &print)
+{
+    const auto state = m_nodes.state();
+    if (!state)
+        return tl::unexpected(state.error());
+    QMap<QString, int> others;
+    Votes votes;
+    for (const ClusterNode &node : state->nodes) {
+        const QString theirs = readFingerprints(node.fingerprints).value(provisioningFilesName());
+        if (!node.isLive() || node.id == m_nodeId)
+            continue;
+        ++votes.all;
+        if (theirs == print)
+            ++votes.mine;
+        else if (!theirs.isEmpty())
+            votes.most = std::max(votes.most, ++others[theirs]);
+    }
+    return votes;
+}
+
+Result<ProvisioningTurn::Outcome> ProvisioningTurn::run(bool again)
+{
+    m_hash.set(m_provisioning.filesHash());
+    return resume(again);
+}
+
+/// Of the print, since the files may name secrets. The compatibility switch changes what files mean, so it is part of the hash.
+Result<QString> ProvisioningTurn::hashToKeep(const QString &print)
+{
+    return CompatibilityStore(m_database).behaviour().map([&](Behaviour behaviour) {
+        return QString::fromLatin1(sha256Hex(print.toUtf8() + (behaviour == Behaviour::Legacy ? "" : " current")));
+    });
+}
+
+Result<ProvisioningTurn::Outcome> ProvisioningTurn::resume(bool again)
+{
+    const QString print = m_print(m_hash.value());
+    const auto kept = hashToKeep(print);
+    const auto applied = kept.and_then([&](const QString &) { return m_store.applied(); });
+    const auto isDeletionDue = applied.and_then([&](const auto &) { return m_provisioning.isDeletionDue(); });
+    if (!isDeletionDue)
+        return tl::unexpected(isDeletionDue.error());
+    // Each node tries files with faults once, so that each logs them and raises the cluster warning.
+    const bool isSettled = applied->hash == hashWithFaults(*kept) && applied->hash == m_hash.faults().settledHash;
+    const bool isDone = !again && (applied->hash == *kept || isSettled);
+    if (isDone && !isSettled)
+        m_hash.setFaults({});
+    if (isDone && applied->hasDeleted && !*isDeletionDue)
+        return Outcome::Applied;
+    const auto votes = this->votes(print);
+    if (!votes)
+        return tl::unexpected(votes.error());
+    if (votes->mine <= votes->most)
+        return Outcome::Outvoted;
+    const bool mayDelete = votes->mine == votes->all;
+    if (isDone && !mayDelete)
+        return Outcome::Applied;
+    const auto lease = m_leases.take(m_database, leaseName, leaseTime);
+    if (!lease || !*lease)
+        return lease.map([](const auto &) { return Outcome::Busy; });
+    auto outcome = apply({*kept, mayDelete}, **lease);
+    const auto released = m_leases.release(m_database, **lease);
+    return outcome && !released ? tl::unexpected(released.error()) : outcome;
+}
+
+/// What could not be saved is tried again; what could not be read waits for other files.
+Result<ProvisioningTurn::Outcome> ProvisioningTurn::apply(const ProvisioningStore::Applied &wanted, const Lease &lease)
+{
+    ProvisioningHash::Faults faults;
+    const auto tell = [&](const QString &sentence) {
+        if (m_hash.isNews(sentence))
+            qCWarning(lcProvisioning).noquote() << sentence;
+    };
+    const auto report = [&](const QString &text) {
+        tell(text);
+        faults.texts.append(text);
+    };
+    const auto reportFile = [&](const QString &text) {
+        report(text);
+        if (faults.ofFile.isEmpty())
+            faults.ofFile = text;
+    };
+    const ProvisioningService::Rules rules{.mayDelete = wanted.hasDeleted,
+                                           .mayDeleteAll = m_hash.hasChanged(),
+                                           .continuesOnError = [&] { return m_leases.isHeld(lease); },
+                                           .publish = tell,
+                                           .report = report,
+                                           .reportFile = reportFile};
+    const auto hasSources = m_provisioning.applyDataSources(rules);
+    if (!hasSources)
+        return tl::unexpected(hasSources.error());
+    const auto hasDashboards = m_provisioning.applyDashboards(rules);
+    if (!hasDashboards)
+        return tl::unexpected(hasDashboards.error());
+    const auto hasOthers = m_provisioning.applyOthers(rules);
+    if (!hasOthers)
+        return tl::unexpected(hasOthers.error());
+    const bool isSaved = *hasSources && *hasDashboards && *hasOthers;
+    const QString hash = isSaved && faults.texts.isEmpty() ? wanted.hash : hashWithFaults(wanted.hash);
+    faults.texts.removeDuplicates();
+    faults.settledHash = isSaved ? hash : QString();
+    m_hash.setFaults(faults);
+    if (!isSaved && !rules.continuesOnError())
+        return Outcome::Applied;
+    return record({hash, wanted.hasDeleted}, lease, isSaved).map([] { return Outcome::Applied; });
+}
+
+Result<void> ProvisioningTurn::record(const ProvisioningStore::Applied &applied, const Lease &lease, bool isAudited)
+{
+    return m_database.transact([&](Transaction &) {
+        const auto recorded = m_leases.guard(m_database, lease).and_then([&] { return m_store.record(applied); });
+        return recorded && isAudited ? onApplied() : recorded;
+    });
+}
+
+} // namespace mdash

@@ -1,0 +1,26 @@
+#pragma once
+
+#include "features/datasources/queries/queriesfeature.h"
+#include "features/operations/sourcereports/sourcereportsroutes.h"
+
+namespace mdash {
+
+struct SourceReportsWorker final : WorkerPart
+{
+    using Dependencies = Uses<ClusterRpc, QueriesNode, DataSourcesWorker, QueriesWorker>;
+    SourceReportsWorker(WorkerBase &worker, Dependencies deps)
+        : queries(deps.get<QueriesWorker>().service), loads(deps.get<QueriesNode>().counters().bySource),
+          routes(worker, deps.get<DataSourcesWorker>().service, deps.get<ClusterRpc>())
+    {}
+    void declare(Router &router) override { routes.declare(router); }
+    /// Runs the health check of a data source.
+    void handle(const ClusterRequest &rpcRequest, const RespondCallback &respond);
+
+    QueryService &queries;
+    SourceLoads &loads;
+    SourceReportsRoutes routes;
+};
+
+using SourceReportsNode = ClusterRpcHandler<SourceReportsWorker, ClusterRequest::Kind::SourceHealth>;
+
+} // namespace mdash

@@ -1,0 +1,27 @@
+#pragma once
+
+#include "features/datasources/datasources/datasourcesservice.h"
+#include "features/operations/nodes/clusterrpcreplies.h"
+
+namespace mdash {
+
+/// Reports on a data source for administrators: which nodes can reach it, and what uses it. One per worker.
+class SourceReportsRoutes
+{
+public:
+    SourceReportsRoutes(WorkerBase &worker, DataSourcesService &sources, ClusterRpc &rpc)
+        : m_database(worker.database), m_sources(sources), m_replies(worker, rpc)
+    {}
+
+    void declare(Router &router);
+
+private:
+    Reply healthByNode(const Request &request, const Principal &caller);
+    Result<Response> usage(const Request &request, const Principal &caller);
+
+    Database &m_database;
+    DataSourcesService &m_sources;
+    ClusterRpcReplies m_replies;
+};
+
+} // namespace mdash

@@ -1,0 +1,43 @@
+#pragma once
+
+#include "features/dashboards/annotations/annotationsfeature.h"
+#include "features/dashboards/dashboards/dashboardsfeature.h"
+#include "features/dashboards/library/libraryfeature.h"
+#include "features/dashboards/search/searchfeature.h"
+#include "features/datasources/queries/queriesfeature.h"
+#include "features/identity/organisations/organisationsfeature.h"
+#include "features/views/panels/featuresources.h"
+#include "features/views/panels/panelsroutes.h"
+
+namespace mdash {
+
+struct PanelsNode final : NodePart
+{
+    explicit PanelsNode(NodeBase &node) : queries(node.clock), variables(node.clock) {}
+    void follow(EventBus &bus) override;
+    void forget() override { models.clear(); }
+    void tick() override
+    {
+        queries.removeOld();
+        variables.removeOld();
+    }
+
+    ModelCache models;
+    SeenSources seenSources;
+    QueryFlights queries;
+    VariableFlights variables;
+};
+
+struct PanelsWorker final : WorkerPart
+{
+    using Dependencies = Uses<PanelsNode, DashboardsNode, OrganisationsWorker, DashboardsWorker, SearchWorker, DataSourcesWorker,
+                              QueriesWorker, AnnotationsWorker, LibraryWorker>;
+    PanelsWorker(WorkerBase &worker, Dependencies deps);
+    void declare(Router &router) override { routes.declare(router); }
+
+    FeatureSources sources;
+    PanelsService service;
+    PanelsRoutes routes;
+};
+
+} // namespace mdash

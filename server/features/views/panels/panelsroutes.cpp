@@ -1,0 +1,104 @@
+#include "features/views/panels/panelsroutes.h"
+
+#include "api/describedjson.h"
+#include "api/missingsourcetypes.h"
+#include "features/views/panels/viewresponses.h"
+#include "platform/work/continuation.h"
+
+#include <QUrlQuery>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+
+ViewRequest viewInAddress(const Request &request)
+{
+    const auto text = [&](const char *name) { return request.query(name).value_or(QString()).toStdString(); };
+    ViewRequest view{.from = text("from"), .to = text("to"), .timezone = text("timezone")};
+    const QUrlQuery query(QString::fromStdString(request.rawQuery).replace(u'+', u"%20"_s)); // browsers write a blank so
+    for (const auto &[name, value] : query.queryItems(QUrl::FullyDecoded)) {
+        if (name.startsWith("var-"_L1))
+            view.variables[name.mid(4).toStdString()].push_back(value.toStdString());
+        else if (name.endsWith("dtab"_L1))
+            view.tabs[name.toStdString()] = value.toStdString();
+    }
+    return view;
+}
+
+namespace {
+
+std::string writeOptions(const OptionsPage &page)
+{
+    return jsonBody([&](JsonWriter &json) {
+        json.beginObject().key("options").beginArray();
+        for (const VariableOption &option : page.options)
+            json.beginObject().member("text", option.text).member("value", option.value).endObject();
+        json.endArray().member("total", page.total).member("page", page.page).endObject();
+    });
+}
+
+} // namespace
+
+void PanelsRoutes::declare(Router &router)
+{
+    const Access reads = Access::to("dashboards:read");
+    router.add({Method::Post, "/api/dashboards/uid/:uid/view", reads, 256_KiB, handler(this, &PanelsRoutes::view), WithoutDatabase::Remembers});
+    router.add({Method::Post, "/api/panels/preview", Access::to("datasources:explore|dashboards:write"), 16_MiB, handler(this, &PanelsRoutes::preview)});
+    router.add({Method::Get, "/api/dashboards/uid/:uid/variables/:name/options", reads, 0, handler(this, &PanelsRoutes::options)});
+    const Access writes = Access::to("dashboards:create|dashboards:write");
+    router.add({Method::Post, "/api/dashboards/missing-datasources", writes, 16_MiB, handler(this, &PanelsRoutes::missingSources)});
+    router.add({Method::Put, "/api/dashboards/uid/:uid/datasources", Access::to("dashboards:write"), 16_KiB,
+                handler(this, &PanelsRoutes::chooseSources)});
+}
+
+Result<Response> PanelsRoutes::missingSources(const Request &request, const Principal &caller)
+{
+    return request.json()
+        .and_then([&](const JsonDocument &body) { return m_panels.missingSources(caller, body.root().member("dashboard").json()); })
+        .map([](std::vector<MissingSource> missing) { return Response::json(jsonOf(MissingSourceList{std::move(missing)})); });
+}
+
+Result<Response> PanelsRoutes::chooseSources(const Request &request, const Principal &caller)
+{
+    return request.json()
+        .and_then([](const JsonDocument &body) { return readBody<SourceChoiceList>(body.root()); })
+        .and_then([&](const SourceChoiceList &list) { return m_panels.chooseSources(caller, request.param("uid"), list.choices); })
+        .map([] { return Response::message("Data source substitutes saved"); });
+}
+
+Result<Response> PanelsRoutes::view(const Request &request, const Principal &caller)
+{
+    return viewRequestIn(request)
+        .and_then([&](ViewRequest wanted) { return m_panels.view(caller, request.param("uid"), std::move(wanted)); })
+        .map(viewLinesResponse);
+}
+
+Result<Response> PanelsRoutes::preview(const Request &request, const Principal &caller)
+{
+    const auto body = request.json();
+    if (!body)
+        return tl::unexpected(body.error());
+    const JsonValue dashboard = body->root()["dashboard"];
+    if (!dashboard.isObject())
+        return fail(ErrorCode::InvalidInput,
+                    userText("panels.dashboardMissing", u"dashboard is missing: expected the JSON of a dashboard"_s));
+    return readViewRequest(body->root())
+        .and_then([&](ViewRequest wanted) { return m_panels.preview(caller, dashboard.json(), std::move(wanted)); })
+        .map(viewLinesResponse);
+}
+
+QFuture<Result<Response>> PanelsRoutes::options(const Request &request, const Principal &caller)
+{
+    OptionsRequest wanted;
+    wanted.uid = request.param("uid");
+    wanted.variable = request.param("name").toStdString();
+    wanted.label = request.query("label").value_or(QString()).toStdString();
+    wanted.search = request.query("search").value_or(QString()).toStdString();
+    wanted.page = static_cast<std::size_t>(std::clamp<qint64>(request.queryInteger("page", 1), 1, 1'000'000));
+    wanted.view = viewInAddress(request);
+    return whenFinished(m_panels.options(caller, wanted), [](const Result<OptionsPage> &page) {
+        return page.map([](const OptionsPage &found) { return Response::json(writeOptions(found)); });
+    });
+}
+
+} // namespace mdash

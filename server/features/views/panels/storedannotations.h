@@ -1,0 +1,12 @@
+#pragma once
+
+#include "features/dashboards/annotations/annotationsservice.h"
+#include "features/views/panels/viewsubject.h"
+
+namespace mdash {
+
+/// Runs a dashboard's annotation queries against the built-in data source. A dashboard without a query for its own annotations still shows
+/// them.
+[[nodiscard]] std::vector<AnnotationItem> storedAnnotationsOf(AnnotationsService &annotations, const ViewSubject &view, const Scope &scope);
+
+} // namespace mdash

@@ -1,0 +1,52 @@
+#pragma once
+
+#include "features/views/panels/answers.h"
+#include "features/views/panels/runsources.h"
+#include "features/views/panels/viewparts.h"
+#include "panels/variables/variableresolver.h"
+
+#include <functional>
+#include <memory>
+#include <vector>
+
+namespace mdash {
+
+/// Resolves the variables of a dashboard by asking their data sources, independent ones at once. Equal questions of several
+/// viewers are one. Lives on one worker's thread and holds itself alive while it waits.
+class VariableRun final : public std::enable_shared_from_this<VariableRun>
+{
+public:
+    VariableRun(const ViewParts &parts, std::shared_ptr<RunSources> sources, OrgId orgId, DashboardModelPtr dashboard, VariableContext context);
+
+    /// Answers may be as old as `keptForReuse`.
+    void reuseAnswers() { m_reuses = true; }
+    /// Variables that refresh only on dashboard load are queried over @p range.
+    void setLoadedRange(const TimeRange &range);
+    void showFailureReasons(bool shows) { m_showsFailureReasons = shows; }
+    /// Calls @p onProgress now and each time that more is known, until every variable is done.
+    void begin(std::function<void()> onProgress);
+    /// Asks and tells no more; what nobody else waits for is cancelled.
+    void cancel();
+    using Done = std::function<void(const VariableAnswer &)>;
+    /// @p done gets the answer later on this thread, unless cancel() comes before.
+    void ask(const VariableQuestion &question, Done done);
+    [[nodiscard]] const VariableResolver &resolver() const { return m_resolver; }
+
+private:
+    void advance();
+    void onAnswer(std::size_t index, const VariableAnswer &values);
+
+    const ViewParts &m_parts;
+    const std::shared_ptr<RunSources> m_sources;
+    const OrgId m_orgId;
+    const TimeRange m_range;
+    TimeRange m_loadedRange = m_range;
+    const DashboardModelPtr m_dashboard;
+    bool m_reuses = false;
+    bool m_showsFailureReasons = false;
+    VariableResolver m_resolver;
+    std::function<void()> m_onProgress;
+    std::vector<VariableFlights::Ticket> m_tickets;
+};
+
+} // namespace mdash

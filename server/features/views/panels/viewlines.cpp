@@ -1,0 +1,186 @@
+#include "features/views/panels/viewlines.h"
+
+#include "api/describedjson.h"
+#include "api/panelviewjson.h"
+#include "api/viewstream.h"
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+const std::vector<std::string> refreshChoices{"5s", "10s", "30s", "1m", "5m", "15m", "30m", "1h", "2h", "1d"};
+
+template<class Line>
+std::string lineOf(const Line &line)
+{
+    return jsonOf(line) += '\n';
+}
+
+std::int64_t millisOf(TimePoint time)
+{
+    return time.time_since_epoch().count();
+}
+
+view::Placed placed(const PanelInstance &instance, const std::string &title)
+{
+    const PanelModel &panel = *instance.panel;
+    view::Placed place{panel.id,        instance.repeatIndex, panel.type,      title,
+                       instance.grid.x, instance.grid.y,      instance.grid.w, instance.grid.h};
+    if (panel.isRow()) {
+        place.collapsed = instance.collapsed;
+        if (instance.collapsed)
+            place.panels = instance.hiddenPanels;
+    }
+    if (instance.row)
+        place.row = {instance.row->id, instance.row->repeatIndex};
+    place.transparent = panel.transparent;
+    if (!instance.tabParameter.empty())
+        place.tab = view::PlacedTab{instance.tabParameter, instance.tabSlug};
+    if (panel.autoGrid)
+        place.autoGrid = {panel.autoGrid->columns, panel.autoGrid->minWidth, panel.autoGrid->rowHeight};
+    place.fillScreen = panel.fillsScreen;
+    place.shownWithData = instance.shownWithData;
+    return place;
+}
+
+std::string stateName(ResolvedVariable::State state)
+{
+    switch (state) {
+    case ResolvedVariable::State::Ready: return "ready";
+    case ResolvedVariable::State::Failed: return "error";
+    case ResolvedVariable::State::Waiting:
+    case ResolvedVariable::State::Asked: break;
+    }
+    return "loading";
+}
+
+view::SnapshotFacts snapshotFacts(const DashboardModel &model, TimePoint takenAt)
+{
+    constexpr int hidden = 2;
+    view::SnapshotFacts facts{millisOf(takenAt), {}};
+    for (const VariableModel &variable : model.variables) {
+        std::string text;
+        for (const std::string &one : variable.currentTexts)
+            text.append(text.empty() ? "" : " + ").append(one);
+        if (variable.hide != hidden && variable.kind != VariableKind::Constant && !text.empty())
+            facts.variables.push_back({variable.label.empty() ? variable.name : variable.label, std::move(text)});
+    }
+    return facts;
+}
+
+} // namespace
+
+std::string dashboardLine(const DashboardModel &model, const DashboardHead &head, const Layout &layout, const std::vector<std::string> &titles)
+{
+    view::DashboardLine line;
+    line.uid = head.uid;
+    line.version = head.version;
+    line.title = head.title;
+    line.tags = model.tags;
+    line.description = model.description;
+    line.range = {millisOf(head.range.from), millisOf(head.range.to), {head.rawFrom, head.rawTo}};
+    line.timezone = head.timezone;
+    line.refresh = model.time.refresh;
+    line.refreshChoices = model.time.refreshChoices.empty() ? refreshChoices : model.time.refreshChoices;
+    for (const JsonValue &range : model.time.quickRanges)
+        line.quickRanges.push_back(
+            {std::string(range["display"].string()), std::string(range["from"].string()), std::string(range["to"].string("now"))});
+    if (head.weekStart != Qt::Monday)
+        line.weekStart = head.weekStart % 7; // 0 is Sunday
+    line.fiscalStart = model.time.fiscalStart;
+    line.graphTooltip = model.graphTooltip;
+    line.hideTimePicker = model.time.hidden;
+    line.links = head.links;
+    line.missingSources = head.missingSources;
+    for (const VariableModel &variable : model.variables) {
+        if (head.namesVariables)
+            line.variables.push_back(variable.key);
+    }
+    line.sections = model.hasSections;
+    for (std::size_t i = 0; i < layout.instances.size(); ++i)
+        line.layout.push_back(placed(layout.instances[i], titles[i]));
+    for (const auto *notices : {&model.notices, &layout.notices}) {
+        for (const UserText &text : *notices)
+            line.notices.push_back({"warning", text});
+    }
+    if (!head.folderUid.empty())
+        line.folder = {head.folderUid, head.folderTitle};
+    line.canEdit = head.canEdit;
+    line.starred = head.isStarred;
+    if (head.staleSince)
+        line.staleSince = millisOf(*head.staleSince);
+    if (head.snapshotTakenAt)
+        line.snapshot = snapshotFacts(model, *head.snapshotTakenAt);
+    return lineOf(line);
+}
+
+std::string variableLine(const VariableModel &variable, const ResolvedVariable &resolved)
+{
+    view::VariableLine line;
+    line.name = variable.key;
+    if (variable.section != 0)
+        line.section = variable.section;
+    line.label = variable.label.empty() ? variable.name : variable.label;
+    line.type = variable.kind == VariableKind::Unknown ? "custom" : variable.typeName;
+    line.hide = variable.hide;
+    line.state = stateName(resolved.state);
+    line.multi = variable.multi;
+    line.includeAll = variable.includeAll;
+    line.current = {resolved.choice.texts, resolved.choice.values};
+    for (std::size_t i = 0; i < std::min(resolved.options.size(), mostOptions); ++i)
+        line.options.push_back({resolved.options[i].text, resolved.options[i].value});
+    if (resolved.options.size() > mostOptions)
+        line.more = resolved.options.size() - mostOptions;
+    line.error = resolved.error;
+    return lineOf(line);
+}
+
+std::string panelLine(qint64 id, std::optional<int> repeatIndex, const PanelView &view, std::string_view known)
+{
+    std::string body;
+    JsonWriter writer(body);
+    writePanelView(writer, view);
+    const std::string etag = etagOf(body);
+    std::string text; // as view::PanelLine, with the view written once
+    JsonWriter json(text);
+    json.beginObject().member("kind", "panel").member("id", id);
+    if (repeatIndex)
+        json.member("repeatIndex", *repeatIndex);
+    json.member("etag", etag);
+    if (etag == known)
+        json.member("same", true);
+    else
+        json.rawMember("view", body);
+    json.endObject();
+    return text += '\n';
+}
+
+std::string annotationsLine(const std::vector<AnnotationItem> &items, const std::vector<Notice> &notices)
+{
+    view::AnnotationsLine line;
+    line.notices = notices;
+    for (const AnnotationItem &item : items)
+        line.items.push_back(
+            {item.time, item.timeEnd, item.title, item.text, item.colour, item.tags, {item.panels.begin(), item.panels.end()}});
+    return lineOf(line);
+}
+
+std::string movedLine()
+{
+    return lineOf(view::MovedLine());
+}
+
+std::string errorLine(const Error &error)
+{
+    const QString id = error.messageId.isEmpty() ? defaultMessageId(error.code) : error.messageId;
+    const UserText message = error.code == ErrorCode::Internal ? userText("common.internalError", u"Internal error"_s) : error.detail;
+    return lineOf(view::ErrorLine{"error", id.toStdString(), message});
+}
+
+std::string endLine(Millis took)
+{
+    return lineOf(view::EndLine{"end", took.count()});
+}
+
+} // namespace mdash

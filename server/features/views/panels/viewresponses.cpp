@@ -1,0 +1,42 @@
+#include "features/views/panels/viewresponses.h"
+
+#include <QPromise>
+
+namespace mdash {
+
+Result<ViewRequest> viewRequestIn(const Request &request)
+{
+    return request.json().and_then([](const JsonDocument &body) { return readViewRequest(body.root()); });
+}
+
+Result<ViewRequest> visitorsViewRequestIn(const Request &request)
+{
+    return viewRequestIn(request).map([](ViewRequest wanted) {
+        wanted.variables.clear();
+        wanted.reuse = wanted.stages = false;
+        wanted.now.reset();
+        return wanted;
+    });
+}
+
+Response viewLinesResponse(std::shared_ptr<BodyStream> stream)
+{
+    // Responses to POST are never cached. With no-store, Chromium reports some fully read streams as aborted.
+    return Response::stream(std::move(stream), "application/x-ndjson").header("Cache-Control", "private, no-cache");
+}
+
+Reply responseAfterView(PanelsService &panels, const Result<std::shared_ptr<BodyStream>> &view,
+                        const std::function<Result<Response>(const ViewOutline &)> &response)
+{
+    if (!view)
+        return tl::unexpected(view.error());
+    const auto promise = std::make_shared<QPromise<Result<Response>>>();
+    promise->start();
+    panels.await(*view, [promise, response](const Result<ViewOutline> &outline) {
+        promise->addResult(outline.and_then(response));
+        promise->finish();
+    });
+    return promise->future();
+}
+
+} // namespace mdash

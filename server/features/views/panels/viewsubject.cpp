@@ -1,0 +1,36 @@
+#include "features/views/panels/viewsubject.h"
+
+namespace mdash {
+
+Qt::DayOfWeek weekStartOf(const DashboardModel &model, const ViewRequest &request)
+{
+    const std::string &own = model.time.weekStart;
+    const std::string &day = own.empty() || own == "browser" ? request.weekStart : own;
+    return day == "sunday" ? Qt::Sunday : day == "saturday" ? Qt::Saturday : Qt::Monday;
+}
+
+bool usesBrowserZone(const DashboardModel &model, const ViewRequest &request)
+{
+    const std::string &named = request.timezone.empty() ? model.time.timezone : request.timezone;
+    return named.empty() || named == "browser";
+}
+
+BuiltInValues builtInsOf(const ViewSubject &subject)
+{
+    BuiltInValues values;
+    values.range = subject.range;
+    values.zone = subject.zone;
+    values.rawFrom = subject.rawFrom;
+    values.rawTo = subject.rawTo;
+    values.dashboardUid = subject.stored.uid;
+    values.dashboardTitle = subject.dashboard->model->title;
+    values.orgId = subject.caller.orgId.value;
+    values.orgName = subject.orgName.toStdString();
+    values.userId = subject.caller.userId.value;
+    values.userLogin = subject.caller.login.toStdString();
+    values.userEmail = subject.caller.email.toStdString();
+    values.mayQuery = subject.mayQuery;
+    return values;
+}
+
+} // namespace mdash

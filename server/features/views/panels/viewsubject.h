@@ -1,0 +1,52 @@
+#pragma once
+
+#include "features/views/panels/annotations.h"
+#include "features/views/panels/modelcache.h"
+#include "features/views/panels/panelsources.h"
+#include "features/views/panels/viewrequest.h"
+#include "panels/layout.h"
+#include "panels/variables/builtins.h"
+
+namespace mdash {
+
+/// What sets snapshots, public dashboards and the views of members apart.
+struct ViewTerms
+{
+    bool isForVisitor = false; // who is told nothing of variables
+    bool asksSources = true;
+    bool showsAnnotations = true;
+    std::vector<AnnotationItem> annotations{}; // of a view that asks no sources
+    /// Sees, and may change, what each panel is about to be drawn from.
+    std::function<void(const PanelInstance &, const Scope &, PanelPlan &, QueryResults &)> onAnswers{};
+    std::optional<TimePoint> snapshotTakenAt{};
+};
+
+/// Who looks at what.
+struct ViewSubject
+{
+    Principal caller;
+    StoredDashboard stored;
+    LoadedDashboardPtr dashboard;
+    ViewRequest request;
+    TimeRange range;
+    QTimeZone zone = QTimeZone::utc();
+    std::string rawFrom, rawTo;
+    bool mayQuery = false; // may send query text, so that what he types is trusted
+    QString orgName;       // if the dashboard names it
+    std::vector<MissingSource> missingSources{};
+    ViewTerms terms{};
+
+    /// Why a data source could not be reached. Not in views that are published or stored.
+    [[nodiscard]] bool showsFailureReasons() const { return caller.isServerAdmin && !terms.isForVisitor && !terms.onAnswers; }
+};
+
+/// First day of the week of the dashboard, else of its reader, else Monday.
+[[nodiscard]] Qt::DayOfWeek weekStartOf(const DashboardModel &model, const ViewRequest &request);
+
+/// Whether neither the request nor the dashboard names a time zone.
+[[nodiscard]] bool usesBrowserZone(const DashboardModel &model, const ViewRequest &request);
+
+/// What the built-in names of a view stand for.
+[[nodiscard]] BuiltInValues builtInsOf(const ViewSubject &subject);
+
+} // namespace mdash

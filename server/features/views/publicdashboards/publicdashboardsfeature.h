@@ -1,0 +1,29 @@
+#pragma once
+
+#include "features/views/panels/panelsfeature.h"
+#include "features/views/publicdashboards/publicdashboardsroutes.h"
+#include "features/views/publicdashboards/visitorsroutes.h"
+#include "platform/secrets/secretsfeature.h"
+
+namespace mdash {
+
+struct PublicDashboardsWorker final : WorkerPart
+{
+    using Dependencies = Uses<SecretsWorker, ContentRightsWorker, PanelsWorker>;
+    PublicDashboardsWorker(WorkerBase &worker, Dependencies deps)
+        : service(worker.database, deps.get<ContentRightsWorker>().service, deps.get<SecretsWorker>().box,
+                  worker.node.settings->boolean(QStringLiteral("public_dashboards"), QStringLiteral("enabled"))),
+          routes(service), visitors(service, deps.get<PanelsWorker>().service)
+    {}
+    void declare(Router &router) override
+    {
+        routes.declare(router);
+        visitors.declare(router);
+    }
+
+    PublicDashboardsService service;
+    PublicDashboardsRoutes routes;
+    VisitorsRoutes visitors;
+};
+
+} // namespace mdash

@@ -1,0 +1,387 @@
+#include "platform/yaml/yamlvalue.h"
+
+#include "base/commontexts.h"
+#include "base/json.h"
+#include "base/textfile.h"
+#include "base/try.h"
+#include "base/utf8.h"
+#include "platform/yaml/references.h"
+#include "platform/yaml/yamltree.h"
+
+#include <QRegularExpression>
+
+#include <set>
+#include <yaml-cpp/exceptions.h>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+
+namespace {
+
+/// Appends a likely cause to the parser's @p message if @p text has a common copy-and-paste mistake.
+UserText withLikelyCause(const QString &message, const std::string &text)
+{
+    if (text.starts_with("```"))
+        return userText("yaml.markdownFence", u"%1; the file starts with a Markdown code fence (```)"_s, message);
+    if (text.find("\n\t") != std::string::npos)
+        return userText("yaml.tabIndentation", u"%1; lines are indented with tabs, expected spaces"_s, message);
+    return text.find("\u00a0") != std::string::npos
+               ? userText("yaml.noBreakSpaces", u"%1; the file contains no-break spaces (U+00A0), expected ordinary spaces"_s, message)
+               : UserText(message);
+}
+
+const YamlNode absentYamlNode;
+
+/// The value of the first key in the mapping @p node that satisfies @p isWanted, or null.
+template<class IsWanted>
+const YamlNode *findYamlKey(const YamlNode &node, IsWanted isWanted)
+{
+    for (std::size_t i = 0; i + 1 < node.children.size(); i += 2) {
+        if (node.children[i]->kind == YamlNode::Kind::Scalar && isWanted(node.children[i]->text))
+            return node.children[i + 1];
+    }
+    return nullptr;
+}
+
+/// @p visits bounds the search: aliases can merge a mapping into itself.
+const YamlNode *yamlMember(const YamlNode &node, const char *key, int &visits)
+{
+    if (node.kind != YamlNode::Kind::Mapping || --visits < 0)
+        return nullptr;
+    if (const YamlNode *exact = findYamlKey(node, [key](const std::string &name) { return name == key; }))
+        return exact;
+    if (const YamlNode *alike = findYamlKey(node, [key](const std::string &name) { return qstricmp(name.c_str(), key) == 0; }))
+        return alike;
+    const YamlNode *merged = findYamlKey(node, [](const std::string &name) { return name == "<<"; });
+    if (!merged || merged->kind != YamlNode::Kind::List)
+        return merged ? yamlMember(*merged, key, visits) : nullptr;
+    for (const YamlNode *each : merged->children) {
+        if (const YamlNode *found = yamlMember(*each, key, visits))
+            return found;
+    }
+    return nullptr;
+}
+
+using YamlMembers = std::vector<std::pair<std::string_view, const YamlNode *>>;
+
+/// Adds the entries of @p node, a mapping or a list of mappings, whose keys are not in @p taken. Then adds the entries that they merge in.
+void addYamlMembers(YamlMembers &members, std::set<std::string_view> &taken, const YamlNode &node, int &visits)
+{
+    if (--visits < 0)
+        return;
+    if (node.kind == YamlNode::Kind::List) {
+        for (const YamlNode *each : node.children)
+            addYamlMembers(members, taken, *each, visits);
+        return;
+    }
+    const std::size_t first = members.size();
+    std::vector<const YamlNode *> merged;
+    for (std::size_t i = 0; i + 1 < node.children.size(); i += 2) {
+        const std::string &key = node.children[i]->text;
+        if (key == "<<" && node.children[i + 1]->kind != YamlNode::Kind::Scalar)
+            merged.push_back(node.children[i + 1]);
+        else if (!taken.contains(key))
+            members.emplace_back(key, node.children[i + 1]);
+    }
+    for (std::size_t i = first; i < members.size(); ++i)
+        taken.insert(members[i].first);
+    for (const YamlNode *each : merged)
+        addYamlMembers(members, taken, *each, visits);
+}
+
+YamlMembers yamlMembersOf(const YamlNode &node)
+{
+    YamlMembers all;
+    std::set<std::string_view> taken;
+    int visits = 64;
+    if (node.kind == YamlNode::Kind::Mapping)
+        addYamlMembers(all, taken, node, visits);
+    return all;
+}
+
+QString yamlFieldOf(const QString &parent, const QString &key)
+{
+    return (parent.isEmpty() ? QString() : parent + u'.') + key.left(200);
+}
+
+/// Subtracts the size of @p node, with aliases expanded, from @p remaining.
+bool fitsWrittenOut(const YamlNode &node, int levels, qint64 &remaining)
+{
+    constexpr qint64 perValue = 16;
+    remaining -= perValue + std::ssize(node.text);
+    if (remaining < 0 || levels < 0)
+        return false;
+    return std::ranges::all_of(node.children, [&](const YamlNode *each) { return fitsWrittenOut(*each, levels - 1, remaining); });
+}
+
+/// The end of the document that starts at @p begin. YAML::LoadAll() loops forever on some inputs.
+std::size_t endOfYamlDocument(const std::string &text, std::size_t begin)
+{
+    constexpr std::string_view mark = "\n---";
+    for (std::size_t at = text.find(mark, begin); at != std::string::npos; at = text.find(mark, at + 1)) {
+        if (static_cast<unsigned char>(text[at + mark.size()]) <= ' ')
+            return at + 1;
+    }
+    return text.size();
+}
+
+} // namespace
+
+struct YamlValue::Document
+{
+    enum class Dollars { Expanded, Unescaped, Verbatim };
+
+    QString path; // empty for text from a request
+    QMap<QString, QString> environment;
+    Dollars dollars = Dollars::Expanded;
+    bool isTextual = false;
+    std::shared_ptr<YamlTree> tree{};
+};
+
+YamlValue::YamlValue(std::shared_ptr<const Document> document, const YamlNode &node, QString field)
+    : m_document(std::move(document)), m_node(&node), m_field(std::move(field))
+{}
+
+Result<YamlValue> YamlValue::parseFile(const QString &path, const QMap<QString, QString> &environment)
+{
+    return parseDocuments(path, environment).map([&](const std::vector<YamlValue> &all) {
+        return all.empty() ? YamlValue(std::make_shared<const Document>(Document{path, environment}), absentYamlNode, {}) : all.front();
+    });
+}
+
+Result<std::vector<YamlValue>> YamlValue::parseDocuments(const QString &path, const QMap<QString, QString> &environment)
+{
+    return readTextFile(path, 4, "#").and_then([&](const std::string &text) { return parseAll(text, {path, environment}); });
+}
+
+Result<std::vector<YamlValue>> YamlValue::parseSent(const std::string &text)
+{
+    constexpr int levels = 64;
+    qint64 remaining = 10 * std::ssize(text) + (4 << 20);
+    auto all = parseAll(text, {{}, {}, Document::Dollars::Verbatim});
+    if (all && !std::ranges::all_of(*all, [&](const YamlValue &each) { return fitsWrittenOut(*each.m_node, levels, remaining); }))
+        return fail(ErrorCode::InvalidInput,
+                    userText("yaml.tooComplex",
+                             u"the file is nested more than 64 levels deep, or its aliases expand it to more than ten times its size"_s));
+    return all;
+}
+
+Result<std::vector<YamlValue>> YamlValue::parseAll(const std::string &text, Document document)
+{
+    document.tree =
+        std::make_shared<YamlTree>(MemoryBudget(document.path.isEmpty() ? MemoryBudget::Owner::Request : MemoryBudget::Owner::Node));
+    const auto shared = std::make_shared<const Document>(document);
+    std::vector<YamlValue> all;
+    for (std::size_t begin = 0, end = 0; begin < text.size(); begin = end) {
+        end = endOfYamlDocument(text, begin);
+        try {
+            const auto node = document.tree->parse(std::string_view(text).substr(begin, end - begin));
+            if (!node)
+                return fail(node.error().code, (document.path.isEmpty() ? QString() : document.path + u": "_s) + node.error().detail,
+                            node.error().messageId);
+            if ((*node)->kind != YamlNode::Kind::Null)
+                all.push_back({shared, **node, {}});
+        } catch (const YAML::Exception &error) {
+            const auto line = std::ranges::count(std::string_view(text).substr(0, begin), '\n') + error.mark.line + 1;
+            const UserText reason = withLikelyCause(QString::fromStdString(error.msg), text);
+            return fail(ErrorCode::InvalidInput, document.path.isEmpty()
+                                                     ? userText("templates.errorAtLine", u"%1line %2: %3"_s, QString(), line, reason)
+                                                     : userText("yaml.errorAtLine", u"%1 line %2: %3"_s, document.path, line, reason));
+        }
+    }
+    document.tree->finish();
+    return all;
+}
+
+bool YamlValue::isMapping() const
+{
+    return m_node->kind == YamlNode::Kind::Mapping;
+}
+
+bool YamlValue::isList() const
+{
+    return m_node->kind == YamlNode::Kind::List;
+}
+
+tl::unexpected<Error> YamlValue::failExpecting(const UserText &what) const
+{
+    const UserText got = m_node->kind == YamlNode::Kind::Scalar ? UserText(u"\"%1\""_s.arg(QString::fromStdString(m_node->text)))
+                         : isMapping()                          ? userText("expected.mapping", u"a mapping"_s)
+                         : isList()                             ? userText("expected.list", u"a list"_s)
+                                                                : userText("expected.nothing", u"nothing"_s);
+    const QString file = m_document->path.isEmpty() ? QString() : m_document->path + u": "_s;
+    return fail(ErrorCode::InvalidInput,
+                m_field.isEmpty() ? userText("yaml.invalidRoot", u"%1the file: expected %2, got %3"_s, file, what, got)
+                                  : withLabel(file + m_field, userText("validation.expectedGot", u"expected %1, got %2"_s, what, got)));
+}
+
+bool YamlValue::exists() const
+{
+    return m_node->kind != YamlNode::Kind::Null;
+}
+
+YamlValue YamlValue::operator[](const char *key) const
+{
+    int visits = 64;
+    const YamlNode *found = yamlMember(*m_node, key, visits);
+    return {m_document, found ? *found : absentYamlNode, yamlFieldOf(m_field, QString::fromLatin1(key))};
+}
+
+YamlValue YamlValue::verbatim() const
+{
+    Document document = *m_document;
+    document.dollars = Document::Dollars::Verbatim;
+    return {std::make_shared<const Document>(std::move(document)), *m_node, m_field};
+}
+
+YamlValue YamlValue::unescaped() const
+{
+    Document document = *m_document;
+    document.dollars = Document::Dollars::Unescaped;
+    return {std::make_shared<const Document>(std::move(document)), *m_node, m_field};
+}
+
+YamlValue YamlValue::textual() const
+{
+    Document document = *m_document;
+    document.isTextual = true;
+    return {std::make_shared<const Document>(std::move(document)), *m_node, m_field};
+}
+
+std::vector<YamlValue> YamlValue::elements() const
+{
+    std::vector<YamlValue> values;
+    if (!isList())
+        return values;
+    for (const YamlNode *each : m_node->children)
+        values.push_back({m_document, *each, u"%1[%2]"_s.arg(m_field).arg(values.size())});
+    return values;
+}
+
+std::vector<std::pair<QString, YamlValue>> YamlValue::members() const
+{
+    std::vector<std::pair<QString, YamlValue>> values;
+    for (const auto &[name, node] : yamlMembersOf(*m_node))
+        values.emplace_back(fromUtf8(name), YamlValue{m_document, *node, yamlFieldOf(m_field, fromUtf8(name))});
+    return values;
+}
+
+Result<std::vector<YamlValue>> YamlValue::list() const
+{
+    if (exists() && !isList())
+        return failExpecting(userText("expected.list", u"a list"_s));
+    return elements();
+}
+
+Result<std::vector<std::pair<QString, YamlValue>>> YamlValue::mapping() const
+{
+    if (exists() && !isMapping())
+        return failExpecting(userText("expected.mapping", u"a mapping"_s));
+    return members();
+}
+
+Result<std::string> YamlValue::scalar() const
+{
+    if (m_document->dollars == Document::Dollars::Unescaped)
+        return QByteArray::fromStdString(m_node->text).replace("$$", "$").toStdString();
+    if (m_document->dollars == Document::Dollars::Verbatim)
+        return m_node->text;
+    auto expanded = withReferences(QString::fromStdString(m_node->text), m_document->environment);
+    if (!expanded)
+        return fail(ErrorCode::InvalidInput, withLabel(m_document->path, withLabel(m_field, expanded.error().detail)));
+    return expanded->toStdString();
+}
+
+Result<QString> YamlValue::text(const QString &fallback) const
+{
+    if (!exists())
+        return fallback;
+    if (m_node->kind != YamlNode::Kind::Scalar)
+        return failExpecting(userText("expected.string", u"a string"_s));
+    return scalar().map([](const std::string &text) { return QString::fromStdString(text); });
+}
+
+Result<QString> YamlValue::templateText() const
+{
+    const auto plain = text(); // its errors name the field
+    if (!plain || m_document->dollars != Document::Dollars::Expanded)
+        return plain;
+    const QString written = TRY(verbatim().text());
+    return withReferences(written, m_document->environment, ReferringText::Template);
+}
+
+Result<bool> YamlValue::boolean(bool fallback) const
+{
+    if (!exists())
+        return fallback;
+    const auto value = TRY(text());
+    static const QStringList yes{u"true"_s, u"yes"_s, u"on"_s}, no{u"false"_s, u"no"_s, u"off"_s};
+    const QString word = value.toLower();
+    if (!yes.contains(word) && !no.contains(word))
+        return failExpecting(userText("expected.boolean", u"true or false"_s));
+    return yes.contains(word);
+}
+
+Result<qint64> YamlValue::integer(qint64 fallback) const
+{
+    if (!exists())
+        return fallback;
+    const auto value = TRY(text());
+    bool isNumber = false;
+    const qint64 number = value.toLongLong(&isNumber);
+    return isNumber ? Result<qint64>(number) : Result<qint64>(failExpecting(userText("expected.integer", u"a whole number"_s)));
+}
+
+Result<std::string> YamlValue::json(std::size_t largest) const
+{
+    std::string out;
+    return writeJson(out, 0, largest).map([&] { return std::move(out); });
+}
+
+Result<void> YamlValue::writeScalar(std::string &out) const
+{
+    const auto value = TRY(scalar());
+    const QString text = QString::fromStdString(value);
+    static const QRegularExpression jsonNumber(u"^-?(0|[1-9][0-9]*)(\\.[0-9]+)?([eE][-+]?[0-9]+)?$"_s);
+    static const QStringList truths{u"true"_s, u"True"_s, u"TRUE"_s, u"false"_s, u"False"_s, u"FALSE"_s};
+    const bool isQuoted = m_document->isTextual || m_node->isQuoted;
+    if (!isQuoted && jsonNumber.match(text).hasMatch())
+        out += value; // verbatim, so long ids keep all their digits
+    else if (!isQuoted && truths.contains(text))
+        out += text.toLower().toStdString();
+    else
+        JsonWriter(out).value(value);
+    return {};
+}
+
+Result<void> YamlValue::writeJson(std::string &out, int depth, std::size_t largest) const
+{
+    constexpr int maxDepth = 64;
+    if (out.size() > largest || depth > maxDepth) // aliases can expand a small file into a large value
+        return failExpecting(userText("expected.yamlLimits", u"at most %1 MiB and 64 levels"_s, largest >> 20));
+    if (!exists()) {
+        out += "null";
+    } else if (m_node->kind == YamlNode::Kind::Scalar) {
+        return writeScalar(out);
+    } else {
+        const bool isMap = isMapping();
+        out += isMap ? '{' : '[';
+        const YamlMembers fields = yamlMembersOf(*m_node);
+        for (std::size_t i = 0; i < (isMap ? fields.size() : m_node->children.size()); ++i) {
+            out += i == 0 ? "" : ",";
+            const QString key = isMap ? fromUtf8(fields[i].first) : QString();
+            if (isMap) {
+                JsonWriter(out).value(key);
+                out += ':';
+            }
+            const YamlValue value = isMap ? YamlValue(m_document, *fields[i].second, yamlFieldOf(m_field, key))
+                                          : YamlValue(m_document, *m_node->children[i], u"%1[%2]"_s.arg(m_field).arg(i));
+            TRY(value.writeJson(out, depth + 1, largest));
+        }
+        out += isMap ? '}' : ']';
+    }
+    return {};
+}
+
+} // namespace mdash

@@ -1,0 +1,74 @@
+#pragma once
+
+#include "base/error.h"
+
+#include <QMap>
+#include <QString>
+
+#include <memory>
+#include <string>
+#include <vector>
+
+namespace mdash {
+
+struct YamlNode;
+
+/// A value in a provisioning file, with its location for error messages. Copies share the document.
+class YamlValue
+{
+public:
+    /// Fails with InvalidInput, naming the file and line. Also fails if the file exceeds its memory budget.
+    [[nodiscard]] static Result<YamlValue> parseFile(const QString &path, const QMap<QString, QString> &environment);
+
+    /// All non-empty documents in the file.
+    [[nodiscard]] static Result<std::vector<YamlValue>> parseDocuments(const QString &path, const QMap<QString, QString> &environment);
+    /// The same for @p text from a request. It is read verbatim, without expanding local environment variables or files. With aliases
+    /// expanded, it may be at most 64 levels deep and ten times its size plus 4 MiB.
+    [[nodiscard]] static Result<std::vector<YamlValue>> parseSent(const std::string &text);
+
+    [[nodiscard]] bool exists() const;
+    [[nodiscard]] bool isMapping() const;
+    [[nodiscard]] bool isList() const;
+    /// The value's path in its document: "datasources[0].url".
+    [[nodiscard]] const QString &field() const { return m_field; }
+    /// Falls back to a case-insensitive match, then to mappings merged in with `<<`.
+    [[nodiscard]] YamlValue operator[](const char *key) const;
+    /// The same value without expansion of strings. Use it where `$` is not an environment variable, as in templates and formulas.
+    [[nodiscard]] YamlValue verbatim() const;
+    /// The same value, but `$$` in strings becomes a dollar sign and references are not expanded.
+    [[nodiscard]] YamlValue unescaped() const;
+    /// The same value, but json() returns numbers and booleans as strings, exactly as written.
+    [[nodiscard]] YamlValue textual() const;
+    /// Empty unless it is a list.
+    [[nodiscard]] std::vector<YamlValue> elements() const;
+    /// Includes the entries merged in with `<<`. Empty unless the value is a mapping.
+    [[nodiscard]] std::vector<std::pair<QString, YamlValue>> members() const;
+
+    // Getters fail with InvalidInput "<file>: <field>: expected …, got …" for a value of the wrong kind.
+    /// Empty if the value is absent.
+    [[nodiscard]] Result<std::vector<YamlValue>> list() const;
+    [[nodiscard]] Result<std::vector<std::pair<QString, YamlValue>>> mapping() const;
+    [[nodiscard]] Result<QString> text(const QString &fallback = {}) const;
+    /// Like text(), but keeps a template's own variables, such as `$labels`.
+    [[nodiscard]] Result<QString> templateText() const;
+    [[nodiscard]] Result<bool> boolean(bool fallback) const;
+    [[nodiscard]] Result<qint64> integer(qint64 fallback) const;
+    /// Returns compact JSON of at most @p largest bytes. Numbers, true, false and null keep their type. Quoted scalars are strings.
+    [[nodiscard]] Result<std::string> json(std::size_t largest = 1 << 20) const;
+
+    [[nodiscard]] tl::unexpected<Error> failExpecting(const UserText &what) const;
+
+private:
+    struct Document;
+    YamlValue(std::shared_ptr<const Document> document, const YamlNode &node, QString field);
+    [[nodiscard]] static Result<std::vector<YamlValue>> parseAll(const std::string &text, Document document);
+    [[nodiscard]] Result<std::string> scalar() const;
+    Result<void> writeScalar(std::string &out) const;
+    Result<void> writeJson(std::string &out, int depth, std::size_t largest) const;
+
+    std::shared_ptr<const Document> m_document;
+    const YamlNode *m_node; // owned by the document
+    QString m_field; // "datasources[0].url"
+};
+
+} // namespace mdash

@@ -1,0 +1,25 @@
+#pragma once
+
+#include "platform/cluster/finding.h"
+#include "platform/storage/database.h"
+#include "runtime/nodeoptions.h"
+
+namespace mdash {
+
+/// The error id of a startup failure on a database that was migrated to another one.
+inline const QString databaseMigratedAway = QStringLiteral("database.left");
+
+/// Returns @p options with the target database if the configured one was migrated. An unreachable database counts as not migrated.
+[[nodiscard]] Result<NodeOptions> followDbMigrations(NodeOptions options);
+
+/// Fails if no node may use @p database, because it was migrated to another one or is not fully copied yet. Completes the migration that @p
+/// options followed.
+[[nodiscard]] Result<void> requireServable(Database &database, const NodeOptions &options);
+
+/// The cluster warning for a node that has followed a migration.
+[[nodiscard]] Finding outdatedDatabaseSetting();
+
+/// Implements the database migration command. Prints its progress and result.
+[[nodiscard]] Result<void> migrateDatabase(const NodeOptions &options, const Secret &url, const QString &by, bool isDryRun);
+
+} // namespace mdash

@@ -1,0 +1,73 @@
+import type { JSX } from 'preact'
+import { explainRule, type AlertExplanation } from '../../api/alerthistory'
+import { withQuery } from '../../api/client'
+import { url } from '../../app/router'
+import { Card } from '../../ui/card'
+import { StateWord } from '../../ui/glyph'
+import { t } from '../../ui/i18n'
+import { notificationUrl } from './urls'
+import { PastTimeField, type ValueProps } from './forms/fields'
+import { useDebounced } from '../../ui/typing'
+import { RULE_LABELS } from './labelsets'
+import { usePolled } from './loading'
+import { AlertName, RequestState, Labels, Timestamp, ShowMore } from './parts'
+import { instanceState } from './statelabels'
+
+const POLL_INTERVAL_MS = 5000
+
+/** Explains, for each alert of a rule and each receiver, why a notification was or was not sent, either now or at a past time. */
+export function RuleNotifications({
+  uid,
+  common,
+  ...timeField
+}: ValueProps<number | undefined> & { uid: string; common: string[] }): JSX.Element {
+  const at = timeField.value
+  const alerts = usePolled((signal) => explainRule(uid, at, signal), at ? 0 : POLL_INTERVAL_MS, useDebounced(String(at)))
+  return (
+    <Card
+      title={t('alerting.whoWasTold')}
+      aside={<a href={url(withQuery('alerting/notifications', { rule: uid }))}>{t('alerting.allMessages')}</a>}
+    >
+      <div class="card-body alert-fields alert-filters">
+        <PastTimeField {...timeField} />
+      </div>
+      <RequestState to={alerts}>{(rows) => <ExplainedAlerts alerts={rows} common={common} />}</RequestState>
+    </Card>
+  )
+}
+
+type ListProps = { alerts: AlertExplanation[]; common?: string[] }
+
+/** `common` holds the labels of one rule. Without it, each alert shows its rule's name. */
+export function ExplainedAlerts({ alerts, common }: ListProps): JSX.Element {
+  return (
+    <>
+      {alerts.length === 0 && <p class="card-body soft">{t('alerting.nothingFired')}</p>}
+      <ShowMore of={alerts}>
+        {(shown) => (
+          <ul class="alert-entries">
+            {shown.map((alert) => (
+              <li key={alert.ruleUid + alert.fingerprint}>
+                <div class="row wrap">
+                  <StateWord {...instanceState(alert.state)} />
+                  {!common && <AlertName of={alert} />}
+                  <Labels of={alert.labels} without={common ?? RULE_LABELS} />
+                  <span class="soft grow">
+                    <Timestamp at={alert.since} />
+                  </span>
+                </div>
+                {alert.receivers.map((one, index) => (
+                  <p key={index}>
+                    <span class={one.told ? 'badge ok' : 'badge'}>{one.told ? t('alerting.told') : t('alerting.notTold')}</span>{' '}
+                    <b class="strong">{[one.receiver, one.integrationName].filter(Boolean).join(' · ')}</b>{' '}
+                    <span class="soft">{one.sentence}</span> {one.nkey && <a href={notificationUrl(one.nkey)}>{t('alerting.message')}</a>}
+                  </p>
+                ))}
+              </li>
+            ))}
+          </ul>
+        )}
+      </ShowMore>
+    </>
+  )
+}

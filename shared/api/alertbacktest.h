@@ -1,0 +1,103 @@
+#pragma once
+
+#include "api/described.h"
+
+#include <QStringList>
+
+#include <map>
+#include <vector>
+
+// The effect that an edit would have: responses of /api/alerting/preview, routes and rehearse. Times and durations are in ms.
+
+namespace mdash {
+
+struct PreviewedInstance
+{
+    std::map<std::string, std::string> labels, annotations;
+    std::string state, value;
+};
+template<>
+inline constexpr auto members<PreviewedInstance> =
+    std::tuple{member("labels", &PreviewedInstance::labels), member("annotations", &PreviewedInstance::annotations),
+               member("state", &PreviewedInstance::state), member("value", &PreviewedInstance::value)};
+
+struct RulePreview
+{
+    std::string health;
+    UserText error;
+    std::vector<PreviewedInstance> instances;
+};
+template<>
+inline constexpr auto members<RulePreview> =
+    std::tuple{member("health", &RulePreview::health), sparse("error", &RulePreview::error), member("instances", &RulePreview::instances)};
+
+struct PreviewedRoute
+{
+    std::vector<qint64> path; // child indexes, starting at the root
+    bool isOwn = false; // the rule's own route, not one of the policy tree
+    QString receiver;
+    std::map<std::string, std::string> groupLabels;
+    qint64 groupWait = 0, groupInterval = 0, repeatInterval = 0;
+    std::vector<std::string> muteTimings, activeTimings;
+};
+template<>
+inline constexpr auto members<PreviewedRoute> = std::tuple{member("path", &PreviewedRoute::path),
+                                                           sparse("own", &PreviewedRoute::isOwn),
+                                                           member("receiver", &PreviewedRoute::receiver),
+                                                           member("groupLabels", &PreviewedRoute::groupLabels),
+                                                           member("groupWait", &PreviewedRoute::groupWait),
+                                                           member("groupInterval", &PreviewedRoute::groupInterval),
+                                                           member("repeatInterval", &PreviewedRoute::repeatInterval),
+                                                           member("muteTimings", &PreviewedRoute::muteTimings),
+                                                           member("activeTimings", &PreviewedRoute::activeTimings)};
+
+struct RoutePreview
+{
+    std::vector<PreviewedRoute> routes;
+};
+template<>
+inline constexpr auto members<RoutePreview> = std::tuple{member("routes", &RoutePreview::routes)};
+
+struct SimulatedNotification
+{
+    qint64 at = 0;
+    QString receiver, integration, kind, title;
+    qint64 firing = 0, resolved = 0;
+    bool differs = false; // the other list has no matching notification
+    QString integrationName{}; // as in NotificationEntry
+};
+template<>
+inline constexpr auto members<SimulatedNotification> = std::tuple{member("at", &SimulatedNotification::at),
+                                                                  member("receiver", &SimulatedNotification::receiver),
+                                                                  member("integration", &SimulatedNotification::integration),
+                                                                  member("kind", &SimulatedNotification::kind),
+                                                                  member("title", &SimulatedNotification::title),
+                                                                  member("firing", &SimulatedNotification::firing),
+                                                                  member("resolved", &SimulatedNotification::resolved),
+                                                                  member("differs", &SimulatedNotification::differs),
+                                                                  sparse("integrationName", &SimulatedNotification::integrationName)};
+
+struct BacktestReceiver
+{
+    QString name;
+    qint64 before = 0, after = 0; // messages
+};
+template<>
+inline constexpr auto members<BacktestReceiver> = std::tuple{
+    member("name", &BacktestReceiver::name), member("before", &BacktestReceiver::before), member("after", &BacktestReceiver::after)};
+
+struct BacktestReport
+{
+    qint64 from = 0, to = 0, queries = 0;
+    UserTextList notes; // what is approximate or omitted
+    std::vector<BacktestReceiver> receivers;
+    std::vector<SimulatedNotification> before, after; // oldest first
+};
+template<>
+inline constexpr auto members<BacktestReport> =
+    std::tuple{member("from", &BacktestReport::from),           member("to", &BacktestReport::to),
+               member("queries", &BacktestReport::queries),     member("notes", &BacktestReport::notes),
+               member("receivers", &BacktestReport::receivers), member("before", &BacktestReport::before),
+               member("after", &BacktestReport::after)};
+
+} // namespace mdash
