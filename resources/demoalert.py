@@ -71,7 +71,9 @@ def set_up(api, receiver):
         api.ask("PUT", f"/api/v1/provisioning/contact-points/{CONTACT_POINT}", point)
     else:
         api.ask("POST", "/api/v1/provisioning/contact-points", point)
-    api.ask("PUT", "/api/v1/provisioning/policies", {"receiver": CONTACT_POINT, "group_by": ["alertname"], "group_wait": "1s", "group_interval": "5s", "repeat_interval": "4h"})
+    routes = api.ask("GET", "/api/v1/provisioning/policies").get("routes", [])  # added by demodata.py
+    root = {"receiver": CONTACT_POINT, "group_by": ["alertname"], "group_wait": "1s", "group_interval": "5s", "repeat_interval": "4h"}
+    api.ask("PUT", "/api/v1/provisioning/policies", root | {"routes": routes})
     api.ask("PUT", f"/api/v1/provisioning/folder/{FOLDER}/rule-groups/{GROUP}", {"title": GROUP, "folderUid": FOLDER, "interval": 10, "rules": [rule()]})
 
 

@@ -20,4 +20,8 @@ def test_a_second_run_adds_nothing(make_node, tmp_path):
             stats = node.api()("GET", "/api/admin/stats").json()
             assert [stats[name] for name in ("orgs", "users", "dashboards", "alerts")] == [2, 7, 101, 60]
         assert len(node.api()("GET", "/api/alertmanager/grafana/api/v2/silences").json()) == 3
+        code = node.api()("POST", "/api/login/code").json()["code"]
+        subprocess.run([sys.executable, "-B", ROOT / "resources/demoalert.py", "--node", node.url, "--code", code, "set-up",
+                        "--receiver", f"http://127.0.0.1:{receiver.server_port}/"], check=True, timeout=60)
+        assert node.api()("GET", "/api/v1/provisioning/policies").json().get("routes"), "the demo alert must keep the routes"
         node.kill()
