@@ -188,8 +188,9 @@ const columns = (silencedCounts: SilenceCounts, onChange: (silence: Silence) => 
     hide: 'phone',
     cell: (silence) => (
       <span class="alert-why">
-        {silence.acknowledgement && <span class="badge info">{t('alerting.acknowledged')}</span>} {silence.comment}{' '}
-        <span class="muted">{silence.createdBy}</span>
+        {silence.acknowledgement && <span class="badge info">{t('alerting.acknowledged')}</span>} {silence.comment}
+        <br />
+        <span class="muted caption">{silence.createdBy}</span>
       </span>
     ),
   },
