@@ -169,10 +169,6 @@
         <source>Up</source>
         <translation>In Betrieb</translation>
     </message>
-    <message id="state.down">
-        <source>Down</source>
-        <translation>Ausgefallen</translation>
-    </message>
     <message id="cluster.title">
         <source>Cluster</source>
         <translation>Cluster</translation>
@@ -6972,10 +6968,6 @@
         <extra-one>%n alert rule is firing</extra-one>
         <extra-other>%n alert rules are firing</extra-other>
     </message>
-    <message id="home.nodesGone">
-        <source>The other nodes have taken over. Check why the node is down.</source>
-        <translation>Die anderen Knoten haben übernommen. Prüfen Sie, warum der Knoten ausgefallen ist.</translation>
-    </message>
     <message id="home.recent">
         <source>Recent dashboards</source>
         <translation>Zuletzt geöffnete Dashboards</translation>
@@ -7283,19 +7275,6 @@
         <source>Expected a URL such as http://localhost:9090.</source>
         <oldsource>Expected an address like http://localhost:9090.</oldsource>
         <translation>Erwartet wird eine Adresse wie http://localhost:9090.</translation>
-    </message>
-    <message id="datasources.origin">
-        <source>Origin</source>
-        <translation>Herkunft</translation>
-    </message>
-    <message id="datasources.fromFile">
-        <source>Provisioning file</source>
-        <translation>Provisioning-Datei</translation>
-    </message>
-    <message id="datasources.byHand">
-        <source>Created manually</source>
-        <oldsource>Made here</oldsource>
-        <translation>Hier erstellt</translation>
     </message>
     <message id="datasources.default">
         <source>Default</source>
@@ -11956,6 +11935,30 @@
     <message id="edit.restoredFromVersion">
         <source>Restored from version %1</source>
         <translation>Wiederhergestellt aus Version %1</translation>
+    </message>
+    <message id="home.clusterProblem">
+        <source>The cluster is not healthy</source>
+        <translation>Der Cluster ist beeinträchtigt</translation>
+    </message>
+    <message id="home.statusUnknown">
+        <source>The current status is unknown</source>
+        <translation>Der aktuelle Status ist unbekannt</translation>
+    </message>
+    <message id="home.undelivered">
+        <source>Undelivered notifications: %1</source>
+        <translation>Nicht zugestellte Benachrichtigungen: %1</translation>
+    </message>
+    <message id="datasources.editable">
+        <source>Editable</source>
+        <translation>Bearbeitbar</translation>
+    </message>
+    <message id="datasources.editableInFile">
+        <source>Only in its provisioning file</source>
+        <translation>Nur in der Provisionierungsdatei</translation>
+    </message>
+    <message id="datasources.editableHere">
+        <source>Yes</source>
+        <translation>Ja</translation>
     </message>
 </context>
 <context>
@@ -28375,20 +28378,16 @@ Browser: %3</translation>
         <translation>Benachrichtigungen/min</translation>
     </message>
     <message>
-        <source>Unknown</source>
-        <translation>Unbekannt</translation>
-    </message>
-    <message>
         <source>Total</source>
         <translation>Gesamt</translation>
     </message>
     <message>
-        <source>%1 total</source>
-        <translation>%1 gesamt</translation>
+        <source>Latest value, summed over all nodes</source>
+        <translation>Letzter Wert, summiert über alle Knoten</translation>
     </message>
     <message>
-        <source>%1 max</source>
-        <translation>max. %1</translation>
+        <source>Latest value of the node where it is highest</source>
+        <translation>Letzter Wert des Knotens, auf dem er am höchsten ist</translation>
     </message>
 </context>
 <context>

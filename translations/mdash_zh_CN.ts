@@ -169,10 +169,6 @@
         <source>Up</source>
         <translation>在线</translation>
     </message>
-    <message id="state.down">
-        <source>Down</source>
-        <translation>离线</translation>
-    </message>
     <message id="cluster.title">
         <source>Cluster</source>
         <translation>集群</translation>
@@ -6927,10 +6923,6 @@
         <extra-one>%n alert rule is firing</extra-one>
         <extra-other>%n alert rules are firing</extra-other>
     </message>
-    <message id="home.nodesGone">
-        <source>The other nodes have taken over. Check why the node is down.</source>
-        <translation>其他节点已接手工作。请排查节点失联的原因。</translation>
-    </message>
     <message id="home.recent">
         <source>Recent dashboards</source>
         <translation>最近访问的仪表板</translation>
@@ -7231,19 +7223,6 @@
         <source>Expected a URL such as http://localhost:9090.</source>
         <oldsource>Expected an address like http://localhost:9090.</oldsource>
         <translation>应为地址，例如 http://localhost:9090。</translation>
-    </message>
-    <message id="datasources.origin">
-        <source>Origin</source>
-        <translation>来源</translation>
-    </message>
-    <message id="datasources.fromFile">
-        <source>Provisioning file</source>
-        <translation>预配文件</translation>
-    </message>
-    <message id="datasources.byHand">
-        <source>Created manually</source>
-        <oldsource>Made here</oldsource>
-        <translation>在此创建</translation>
     </message>
     <message id="datasources.default">
         <source>Default</source>
@@ -11895,6 +11874,30 @@
     <message id="edit.restoredFromVersion">
         <source>Restored from version %1</source>
         <translation>从版本 %1 还原</translation>
+    </message>
+    <message id="home.clusterProblem">
+        <source>The cluster is not healthy</source>
+        <translation>集群状态异常</translation>
+    </message>
+    <message id="home.statusUnknown">
+        <source>The current status is unknown</source>
+        <translation>当前状态未知</translation>
+    </message>
+    <message id="home.undelivered">
+        <source>Undelivered notifications: %1</source>
+        <translation>未送达的通知：%1</translation>
+    </message>
+    <message id="datasources.editable">
+        <source>Editable</source>
+        <translation>可编辑</translation>
+    </message>
+    <message id="datasources.editableInFile">
+        <source>Only in its provisioning file</source>
+        <translation>仅限在其预配文件中</translation>
+    </message>
+    <message id="datasources.editableHere">
+        <source>Yes</source>
+        <translation>是</translation>
     </message>
 </context>
 <context>
@@ -28314,20 +28317,16 @@ IP 地址：%2
         <translation>通知/分钟</translation>
     </message>
     <message>
-        <source>Unknown</source>
-        <translation>未知</translation>
-    </message>
-    <message>
         <source>Total</source>
         <translation>合计</translation>
     </message>
     <message>
-        <source>%1 total</source>
-        <translation>合计 %1</translation>
+        <source>Latest value, summed over all nodes</source>
+        <translation>所有节点最新值的总和</translation>
     </message>
     <message>
-        <source>%1 max</source>
-        <translation>最高 %1</translation>
+        <source>Latest value of the node where it is highest</source>
+        <translation>各节点最新值中的最大值</translation>
     </message>
 </context>
 <context>

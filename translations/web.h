@@ -97,8 +97,6 @@ qtTrId("connection.old");
 qtTrId("connection.back");
 //% "Up"
 qtTrId("state.up");
-//% "Down"
-qtTrId("state.down");
 //% "Cluster"
 qtTrId("cluster.title");
 //% "Cluster %1"

@@ -32,8 +32,12 @@ qtTrId("home.sourceDown");
 //~ one %n alert rule is firing
 //~ other %n alert rules are firing
 qtTrId("home.firing", n);
-//% "The other nodes have taken over. Check why the node is down."
-qtTrId("home.nodesGone");
+//% "The cluster is not healthy"
+qtTrId("home.clusterProblem");
+//% "The current status is unknown"
+qtTrId("home.statusUnknown");
+//% "Undelivered notifications: %1"
+qtTrId("home.undelivered");
 //% "Recent dashboards"
 qtTrId("home.recent");
 //% "Dashboards"
@@ -188,12 +192,12 @@ qtTrId("datasources.url");
 qtTrId("datasources.urlHelp");
 //% "Expected a URL such as http://localhost:9090."
 qtTrId("datasources.urlExpected");
-//% "Origin"
-qtTrId("datasources.origin");
-//% "Provisioning file"
-qtTrId("datasources.fromFile");
-//% "Created manually"
-qtTrId("datasources.byHand");
+//% "Editable"
+qtTrId("datasources.editable");
+//% "Only in its provisioning file"
+qtTrId("datasources.editableInFile");
+//% "Yes"
+qtTrId("datasources.editableHere");
 //% "Default"
 qtTrId("datasources.default");
 //% "Default"

@@ -1,5 +1,5 @@
-// Checks what the cluster and alerting pages show during each fault, with two real nodes on their own PostgreSQL. The pages stay open in
-// tabs on the first node throughout, as they would on an on-call engineer's screen.
+// Checks what the home, cluster and alerting pages show during each fault, with two real nodes on their own PostgreSQL. The pages stay
+// open in tabs on the first node throughout, as they would on an on-call engineer's screen.
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
 import { randomUUID } from 'node:crypto'
@@ -16,6 +16,7 @@ import { launch, open, picture } from './support.mjs'
 const TIMEOUT_MS = 45_000
 const ALERTMANAGER = 'alertmanager/grafana'
 const PAGES = {
+  home: '',
   cluster: 'admin/cluster',
   rules: 'alerting/list',
   rule: 'alerting/grafana/lag/view',
@@ -159,7 +160,10 @@ const CONTENT = {
 const alertingPages = (cell) => Object.fromEntries(Object.entries(CONTENT).map(([name, content]) => [name, cell(content, name)]))
 const current = alertingPages((content) => ({ shows: content, lacks: /Out of date|could not be loaded/ }))
 /** Loaded data stays visible without state colours, below a notice that names the cause. */
-const stale = (cause) => alertingPages((content) => ({ shows: [/Out of date\./, cause, content], isGrey: true }))
+const stale = (cause) => ({
+  ...alertingPages((content) => ({ shows: [/Out of date\./, cause, content], isGrey: true })),
+  home: { shows: [/current status is unknown/, cause, /Nodes Unknown/], lacks: /Nothing needs attention/ },
+})
 const UNDELIVERED = /1 failed/
 const BOTH_READY = { shows: [/node-a Ready/, /node-b Ready/], lacks: /Outdated data/ }
 const FIRST_LOST = { shows: /node-b Ready/, lacks: /node-a Ready/ }
@@ -171,6 +175,7 @@ const FAULTS = [
     cells: {
       ...current,
       cluster: BOTH_READY,
+      home: { shows: [/2 of 2 nodes up/, /Replication lag/], lacks: /Undelivered/ },
       rules: { shows: [/Firing Replication lag/, /Normal Calm/] },
       points: { shows: /Delivered/, lacks: UNDELIVERED },
     },
@@ -181,6 +186,7 @@ const FAULTS = [
     cells: {
       ...current,
       cluster: BOTH_READY,
+      home: { shows: /Undelivered notifications: 1 dead/ },
       rules: { shows: [UNDELIVERED, /dead/] },
       active: { shows: [UNDELIVERED, /All 502/] },
       notifications: { shows: [UNDELIVERED, /Noise/], lacks: /Disk full/ },
@@ -255,7 +261,7 @@ before(async () => {
   ;({ context, page: tabs.cluster } = await open({ browser, mock: first }, `/${PAGES.cluster}`, { user: 'night-shift' }))
   tabs.peer = await context.newPage()
   await tabs.peer.goto(`${second.url}/${PAGES.cluster}`)
-  for (const name of Object.keys(CONTENT)) {
+  for (const name of ['home', ...Object.keys(CONTENT)]) {
     tabs[name] = await context.newPage()
     await tabs[name].goto(`${first.url}/${PAGES[name]}`)
   }

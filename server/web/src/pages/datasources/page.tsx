@@ -17,7 +17,7 @@ const columns = (health: Record<string, HealthState>): Column<ListedSource>[] =>
   { id: 'health', title: t('source.health'), cell: (source) => <HealthCell source={source} tested={health[source.uid]} /> },
   { id: 'kind', title: t('datasources.kind'), hide: 'phone', cell: (source) => kindName(source.type) },
   { id: 'url', title: t('datasources.url'), hide: 'phone', cell: (source) => <span class="soft mono">{source.url || '–'}</span> },
-  { id: 'origin', title: t('datasources.origin'), hide: 'phone', cell: (source) => <span class="soft">{source.readOnly ? t('datasources.fromFile') : t('datasources.byHand')}</span> },
+  { id: 'editable', title: t('datasources.editable'), hide: 'phone', cell: (source) => <span class="soft">{source.readOnly ? t('datasources.editableInFile') : t('datasources.editableHere')}</span> },
 ]
 
 /** Where the data of dashboards comes from. */

@@ -1,26 +1,23 @@
 import type { JSX } from 'preact'
-import { findRules } from '../../api/alertrules'
-import { away } from '../../api/connection'
 import { probeSource } from '../../api/datasources'
 import { ok, type Result } from '../../api/result'
 import { url } from '../../app/router'
-import { addedSources, may, mayOpen, settings } from '../../app/session'
+import { addedSources, may, settings } from '../../app/session'
 import { Card } from '../../ui/card'
-import { Glyph, type State } from '../../ui/glyph'
+import { Glyph } from '../../ui/glyph'
 import { t } from '../../ui/i18n'
 import { Loading } from '../../ui/states'
 import { useData } from '../../ui/usedata'
-
-type Matter = { state: State; title: string; sentence: string; path?: string }
+import type { HomeStatus, Problem } from './status'
 
 /** Each is asked at each visit, and a browser has few connections to a node. */
 const MOST_SOURCES = 20
 const SOURCES_AT_ONCE = 3
 
-async function failingSources(signal: AbortSignal): Promise<Result<Matter[]>> {
+async function failingSources(signal: AbortSignal): Promise<Result<Problem[]>> {
   const askable = may('datasources:query') ? settings.value?.dashboardCapabilities?.datasources ?? [] : []
   const waiting = addedSources.value.filter((source) => askable.includes(source.type)).toSorted((a, b) => Number(b.isDefault) - Number(a.isDefault)).slice(0, MOST_SOURCES)
-  const matters: Matter[] = []
+  const matters: Problem[] = []
   await Promise.all(Array.from({ length: SOURCES_AT_ONCE }, async () => {
     for (let source = waiting.shift(); source?.uid && !signal.aborted; source = waiting.shift()) {
       const answer = await probeSource(source.uid, signal)
@@ -30,25 +27,14 @@ async function failingSources(signal: AbortSignal): Promise<Result<Matter[]>> {
   return ok(matters)
 }
 
-async function firingRules(signal: AbortSignal): Promise<Result<Matter[]>> {
-  if (!mayOpen('alerting')) return ok([])
-  const answer = await findRules({ state: 'firing', limit: 5 }, signal)
-  if (!answer.ok) return answer
-  const { total, rules } = answer.value
-  return ok(total > 0 ? [{ state: 'down', title: t('home.firing', total), sentence: rules.map((rule) => rule.title).join(', '), path: 'alerting/list' }] : [])
-}
-
-/** What a person should look at now, worst first; nothing is an answer too. */
-export function Attention(): JSX.Element {
-  const found = [useData('sources', failingSources), useData('firing', firingRules)]
-  const matters = found.flatMap((one) => one.value ?? [])
-  const nodes = settings.value?.nodes
-  if (away.value) matters.push({ state: 'down', title: t('connection.word'), sentence: t('connection.sentence') })
-  if (nodes && nodes.up < nodes.total) matters.push({ state: 'degraded', title: t('cluster.upOf', nodes.up, nodes.total), sentence: t('home.nodesGone') })
+/** Lists the current problems, or says that there are none. */
+export function Attention({ status }: { status: HomeStatus | undefined }): JSX.Element {
+  const sources = useData('sources', failingSources)
+  const matters = [...(status?.problems ?? []), ...(sources.value ?? [])]
   return (
     <Card title={t('home.attention')}>
       {matters.length === 0
-        ? found.some((one) => one.loading) ? <Loading /> : <p class="card-body row"><Glyph state="ok" /><span>{t('home.quiet')}</span></p>
+        ? !status || sources.loading ? <Loading /> : <p class="card-body row"><Glyph state="ok" /><span>{t('home.quiet')}</span></p>
         : matters.map((matter) => (
           <div key={matter.title} class="matter"><Glyph state={matter.state} /><div><b class="strong">{matter.path ? <a href={url(matter.path)}>{matter.title}</a> : matter.title}</b><br /><span class="soft caption">{matter.sentence}</span></div></div>
         ))}

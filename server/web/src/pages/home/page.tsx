@@ -15,6 +15,7 @@ import { Attention } from './attention'
 import { ClusterCard } from './clustercard'
 import { FirstSteps } from './firststeps'
 import { RecentTable } from './recenttable'
+import { useHomeStatus } from './status'
 import dashboardIcon from 'icon:layout-dashboard'
 import fileText from 'icon:file-text'
 import plus from 'icon:plus'
@@ -30,6 +31,7 @@ export default function HomePage(): JSX.Element | null {
   const visited = recent.value.slice(0, NEWEST).map((visit) => visit.uid)
   const opened = useData(`recent:${visited.join()}`, (signal) => search({ type: 'dash-db', limit: NEWEST, ...(visited.length > 0 ? { dashboardUIDs: visited } : {}) }, signal))
   const starred = useData('starred', (signal) => search({ type: 'dash-db', starred: true, limit: 50 }, signal))
+  const status = useHomeStatus(sessionKnown.value && !wanted)
   const ready = !opened.loading && !starred.loading && sessionKnown.value
   return (
     <Page name="home" state={ready ? 'ready' : 'loading'} title={t('nav.home')}>
@@ -43,14 +45,14 @@ export default function HomePage(): JSX.Element | null {
         <div class="home-columns">
           <div class="stack">
             <FirstSteps />
-            {sessionKnown.value && !wanted && <Attention />}
+            {sessionKnown.value && !wanted && <Attention status={status} />}
             <Card title={visited.length > 0 ? t('home.recent') : t('home.dashboards')} aside={<a href={url('dashboards')}>{t('home.all')}</a>}>
               {opened.error ? <Failed error={opened.error} acts={<Button label={t('states.retry')} onClick={opened.again} />} />
                 : opened.value === undefined ? <Loading /> : opened.value.length === 0 ? <NoDashboards /> : <RecentTable hits={ordered(opened.value, visited)} visits={recent.value} />}
             </Card>
           </div>
           <div class="stack">
-            <ClusterCard />
+            <ClusterCard cluster={status?.cluster} />
             <Card title={t('home.starred')} class="items">{starred.value === undefined ? <Loading /> : <Starred hits={starred.value} />}</Card>
           </div>
         </div>
