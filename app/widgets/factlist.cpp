@@ -28,7 +28,8 @@ void CellLabel::setCell(const Cell &cell)
     m_cell = cell;
     setContentsMargins(cell.state == State::None ? 0 : 18, 0, 0, 0);
     setText(cell.chips.isEmpty() ? cell.text : cell.chips.join(u' '));
-    setToolTip(cell.tip.isEmpty() ? QString() : plainTip(cell.tip));
+    const QString tip = cell.tip.isEmpty() ? cell.chips.join(u'\n') : cell.tip; // long chips are elided
+    setToolTip(tip.isEmpty() ? QString() : plainTip(tip));
     updateGeometry();
     update();
 }

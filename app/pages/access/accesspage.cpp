@@ -226,6 +226,11 @@ void AccessPage::showFacts()
     std::vector<Fact> facts;
     for (std::size_t column = 1; column < cells.size(); ++column)
         facts.push_back({m_rows.columns()[column].title, cells[column]});
+    constexpr qsizetype maxChips = 3; // leaves room for the tabs, which list all teams
+    for (Fact &fact : facts) {
+        if (QStringList &chips = fact.value.chips; chips.size() > maxChips)
+            chips = chips.first(maxChips) << u"+%1"_s.arg(chips.size() - maxChips);
+    }
     facts.insert(facts.end(), m_furtherFacts.begin(), m_furtherFacts.end());
     m_pane->setDetail(cells.front().text, facts);
 }

@@ -13,6 +13,7 @@
 
 #include <QAction>
 #include <QDateTime>
+#include <QScrollArea>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -34,19 +35,13 @@ OverviewPage::OverviewPage(ClusterClient &client, ClusterStatusFeed &statusFeed,
     m_warningsView->setWideColumn(0);
     m_warningsView->setAccessibleName(tr("Cluster warnings"));
     for (RowsView *view : {m_nodesView, m_warningsView})
-        view->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Maximum);
+        view->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
+    m_eventsView->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
+    m_eventsView->setMinimumHeight(m_eventsView->sizeHint().height());
     m_warningsView->hide();
     addPdfAction();
     body().addWidget(m_health);
-    auto *top = new QHBoxLayout;
-    top->setSpacing(10);
-    top->addWidget(m_map, 3);
-    top->addWidget(m_summary, 2);
-    body().addLayout(top);
-    body().addWidget(m_charts);
-    body().addWidget(m_nodesView);
-    body().addWidget(m_warningsView);
-    body().addWidget(m_eventsView, 1);
+    body().addWidget(createContent(), 1);
     connect(&statusFeed, &ClusterStatusFeed::changed, this, &OverviewPage::follow);
     connect(m_charts, &NodeCharts::failed, this, &OverviewPage::recordResponse);
     connect(m_charts, &NodeCharts::responseReceived, this, &OverviewPage::recordResponse);
@@ -59,6 +54,28 @@ OverviewPage::OverviewPage(ClusterClient &client, ClusterStatusFeed &statusFeed,
         Q_EMIT pageRequested(id, id == "alerting/ha"_L1 && m_summary->undelivered() > 0 ? u"problems"_s : QString());
     });
     followNodes();
+}
+
+/// The content scrolls, so that warnings do not make the window higher than the screen.
+QWidget *OverviewPage::createContent()
+{
+    auto *top = new QHBoxLayout;
+    top->addWidget(m_map, 3);
+    top->addWidget(m_summary, 2);
+    auto *column = new QVBoxLayout(new QWidget(this));
+    column->setContentsMargins({});
+    column->setSpacing(10);
+    column->addLayout(top);
+    column->addWidget(m_charts);
+    column->addWidget(m_nodesView);
+    column->addWidget(m_warningsView);
+    column->addWidget(m_eventsView, 1);
+    auto *area = new QScrollArea(this);
+    area->setFrameShape(QFrame::NoFrame);
+    area->setFocusPolicy(Qt::NoFocus);
+    area->setWidgetResizable(true);
+    area->setWidget(column->parentWidget());
+    return area;
 }
 
 void OverviewPage::addPdfAction()

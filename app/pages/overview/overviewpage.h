@@ -26,6 +26,7 @@ public:
     void savePdf(const QString &path);
 
 private:
+    QWidget *createContent();
     void addPdfAction();
     void follow();
     void recordResponse();
