@@ -178,6 +178,8 @@ private Q_SLOTS:
             if (qEnvironmentVariable("MDASH_PICTURE_PAGES").split(u',').contains(id))
                 saveScreenshots(window, name + u'-' + id.section(u'/', -1));
         }
+        if (fault.pages == Shown::Current) // cluster warnings must not enlarge the window
+            QCOMPARE(window.height(), 720);
         QCOMPARE(switched.size(), name == "node-killed"_L1 ? 1 : 0);
     }
 
@@ -194,6 +196,20 @@ private Q_SLOTS:
         QCOMPARE(freshnessOf(*window.page(u"overview"_s)), Freshness::Stale);
         QVERIFY2(visibleText(window).contains(u"Status unknown for "_s) && !hasGreen(*window.page(u"overview"_s)),
                  qPrintable(visibleText(window)));
+    }
+
+    void hiddenPagesRespondToBadgeRequests()
+    {
+        const Opened console(u"operator"_s, m_settings.path());
+        MainWindow &window = console.cluster.window();
+        for (const QString &id : {u"dashboards"_s, u"settings"_s}) {
+            Page &page = *window.page(id);
+            expectPage(window, page, Shown::Current);
+            expectPage(window, *window.page(u"overview"_s), Shown::Current);
+            const QSignalSpy responded(&page, &Page::badgeChanged);
+            page.refreshBadge();
+            QTRY_VERIFY2_WITH_TIMEOUT(!responded.isEmpty(), qPrintable(id), timeoutMs);
+        }
     }
 
 private:

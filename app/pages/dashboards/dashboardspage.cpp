@@ -124,7 +124,7 @@ void DashboardsPage::showInstead(const QWidget *pane)
 
 void DashboardsPage::refresh()
 {
-    refreshBadge();
+    m_detail->editor().files().findAbandoned();
     fetchHits(1, {});
     m_side->currentWidget() == m_folderGrants ? m_folderGrants->refresh() : m_detail->refresh();
 }
@@ -132,6 +132,8 @@ void DashboardsPage::refresh()
 void DashboardsPage::refreshBadge()
 {
     m_detail->editor().files().findAbandoned();
+    if (m_hasHits) // counting needs the whole list, so the badge appears only after the first visit
+        fetchHits(1, {});
 }
 
 void DashboardsPage::fetchHits(int page, std::vector<ContentHit> before)
@@ -157,6 +159,8 @@ void DashboardsPage::apply(std::vector<ContentHit> hits)
         m_import->follow(m_hits);
         m_trash->follow(m_hits);
         showTree();
+    } else {
+        showBadge();
     }
     if (isFirst && !m_openBeforeFilter)
         m_view->expandToDepth(0);
@@ -164,7 +168,8 @@ void DashboardsPage::apply(std::vector<ContentHit> hits)
         isFirst && !m_openBeforeFilter && m_pendingSelection.isEmpty() && m_view->selectedKeys().isEmpty() && first != m_hits.end())
         m_pendingSelection = first->uid;
     selectRequested();
-    if (m_detail->uid().isEmpty() || m_isDetailReady)
+    const bool isBadgeOnly = !isFirst && !isVisible(); // the preview was not refreshed, so the page keeps its age
+    if (!isBadgeOnly && (m_detail->uid().isEmpty() || m_isDetailReady))
         setReady();
 }
 
@@ -194,8 +199,14 @@ void DashboardsPage::showTree()
         m_view->expandAll();
     if (!m_offered.isEmpty() && !drafted.contains(m_offered))
         m_drafts->clear();
+    showBadge();
+}
+
+void DashboardsPage::showBadge()
+{
+    const auto drafts = static_cast<int>(m_detail->editor().drafted().size());
     const QString count = QString::number(std::ssize(m_hits) - std::ranges::count_if(m_hits, isFolderHit));
-    Q_EMIT badgeChanged(drafted.isEmpty() ? Badge{count} : Badge{QString::number(drafted.size()), State::Info, {}, int(drafted.size())});
+    Q_EMIT badgeChanged(drafts == 0 ? Badge{count} : Badge{QString::number(drafts), State::Info, {}, drafts});
 }
 
 void DashboardsPage::showObject(const QString &object)

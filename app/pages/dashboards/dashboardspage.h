@@ -55,6 +55,7 @@ private:
     void fetchHits(int page, std::vector<ContentHit> before);
     void apply(std::vector<ContentHit> hits);
     void showTree();
+    void showBadge();
     void selectRequested();
     void followFilter();
     void onSelection();

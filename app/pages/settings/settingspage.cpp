@@ -53,13 +53,18 @@ void SettingsPage::refresh()
     m_statusFeed.refresh();
 }
 
-void SettingsPage::followStatus()
+void SettingsPage::refreshBadge()
 {
     if (m_statusFeed.isCurrent()) {
         const auto problem =
             std::ranges::count_if(m_statusFeed.cluster()->warnings, [](const ClusterWarningReport &each) { return each.key.has_value(); });
         Q_EMIT badgeChanged(problem > 0 ? Badge{QString::number(problem), State::Warning, u"others:!"_s} : Badge{});
     }
+}
+
+void SettingsPage::followStatus()
+{
+    refreshBadge();
     if ((!m_statusFeed.isCurrent() && !m_statusFeed.error()) || !std::exchange(m_waitsForStatus, false))
         return;
     const MemberReport *node = m_statusFeed.respondingNode();

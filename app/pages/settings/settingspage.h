@@ -24,6 +24,7 @@ public:
                  QWidget *parent = nullptr);
 
     void refresh() override;
+    void refreshBadge() override;
     void showObject(const QString &object) override;
     void showFiltered(const QString &filter) override;
 
