@@ -149,16 +149,18 @@ std::vector<Row> evaluatorRows(const ClusterReport &cluster, const std::optional
         const AlertEvaluator evaluator = share == shares.nodes.end() ? AlertEvaluator{} : *share;
         const NodeDeliveryStatus totals = sender == senders.end() ? NodeDeliveryStatus{} : *sender;
         const qint64 age = cluster.now - node.heartbeatAt;
+        const bool hasHeartbeat = node.state != "unknown"_L1 && node.state != "unready"_L1;
+        const Cell offset{AlertingTexts::tr("%1 ms").arg(signedText(node.clockOffsetMs)), node.clockOffsetMs}, unknown{u"–"_s, -1};
         rows.push_back({node.id,
                         {{node.name, {}},
                          stateCell(node, cluster.now),
                          count(shards, shares.mode == "all"_L1 && evaluator.shards > 0 ? allRules : evaluator.rules),
                          count(shards, evaluator.shards),
-                         {durationText(age), age},
+                         hasHeartbeat ? Cell{durationText(age), age} : unknown,
                          count(delivery, totals.sending),
                          count(delivery, totals.sent),
                          count(delivery, totals.possibleDuplicates),
-                         {AlertingTexts::tr("%1 ms").arg(signedText(node.clockOffsetMs)), node.clockOffsetMs},
+                         hasHeartbeat ? offset : unknown,
                          {node.version, {}}}});
     }
     return rows;
@@ -249,12 +251,12 @@ std::vector<Column> notificationColumns()
 {
     return {{u"time"_s, AlertingTexts::tr("Time")},
             {u"group"_s, AlertingTexts::tr("Rule")},
-            {u"kind"_s, AlertingTexts::tr("Kind"), false, true},
             {u"receiver"_s, AlertingTexts::tr("Contact point")},
             {u"integration"_s, AlertingTexts::tr("Integration")},
             {u"result"_s, AlertingTexts::tr("Result")},
-            {u"tries"_s, AlertingTexts::tr("Attempts"), true, true},
             {u"node"_s, AlertingTexts::tr("Node"), false, true},
+            {u"tries"_s, AlertingTexts::tr("Attempts"), true, true},
+            {u"kind"_s, AlertingTexts::tr("Kind"), false, true},
             {u"title"_s, AlertingTexts::tr("Title"), false, true}};
 }
 
@@ -269,12 +271,12 @@ std::vector<Row> notificationRows(const std::vector<NotificationEntry> &messages
         rows.push_back({message.idempotencyKey,
                         {alertTimeCell(message.decidedAt),
                          {.text = notifiedRulesText(message), .order = {}, .tip = message.title, .icon = kindIcon},
-                         notificationKindCell(message.kind),
                          {message.receiver, {}},
                          {integrationText(message), {}},
                          deliveryStatusCell(message),
-                         alertCountCell(message.attempts),
                          {message.node.isEmpty() ? u"–"_s : message.node, {}},
+                         alertCountCell(message.attempts),
+                         notificationKindCell(message.kind),
                          {message.title, {}}},
                         {},
                         message.idempotencyKey});

@@ -130,7 +130,7 @@ void NodeCharts::showUnavailable(const Error &error)
 {
     m_hasResponse = true;
     for (const Tile &card : m_cards) {
-        card.newest->showMessage(State::Unknown, tr("Unknown"));
+        card.newest->showMessage(State::Unknown, u"–"_s);
         card.newest->setToolTip(plainTip(error.detail));
     }
     Q_EMIT failed(error);
@@ -190,11 +190,9 @@ void NodeCharts::draw(const Tile &card)
         headline(total);
     }
     card.chart->show(content);
-    const QString number = numberText(newest, 1);
-    card.newest->showMessage(State::None, !isOfSeveral || !newest ? number
-                                          : addsUp                ? tr("%1 total").arg(number)
-                                                                  : tr("%1 max").arg(number));
-    card.newest->setToolTip({});
+    const QString meaning = addsUp ? tr("Latest value, summed over all nodes") : tr("Latest value of the node where it is highest");
+    card.newest->showMessage(State::None, numberText(newest, 1));
+    card.newest->setToolTip(isOfSeveral ? meaning : QString());
 }
 
 } // namespace mdash::console

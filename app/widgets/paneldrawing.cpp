@@ -4,6 +4,7 @@
 #include "drawing/panel.h"
 #include "models/texts.h"
 #include "widgets/colours.h"
+#include "widgets/freshness.h"
 
 #include <QScrollBar>
 
@@ -57,11 +58,24 @@ PanelDrawing::PanelDrawing(PanelView view, std::vector<view::Annotation> annotat
 
 void PanelDrawing::paintEvent(QPaintEvent *)
 {
+    const auto drawOn = [this](QPaintDevice *device) {
+        QPainter painter(device);
+        painter.setFont(font());
+        painter.setRenderHint(QPainter::Antialiasing);
+        const drawing::Canvas canvas{painter, drawingTheme(palette()), QTimeZone::systemTimeZone(), m_annotations,
+                                     static_cast<std::size_t>(verticalScrollBar()->value())};
+        drawing::drawPanel(canvas, QRectF(viewport()->rect()).marginsAdded(drawing::untitledMargins), m_view, false);
+    };
+    if (freshnessOf(*this) != Freshness::Stale)
+        return drawOn(viewport());
+    // Stale values lose their threshold colours, as in the browser.
+    QImage image(viewport()->size() * devicePixelRatio(), QImage::Format_RGB32);
+    image.setDevicePixelRatio(devicePixelRatio());
+    image.fill(palette().color(QPalette::Base));
+    drawOn(&image);
     QPainter painter(viewport());
-    painter.setRenderHint(QPainter::Antialiasing);
-    const drawing::Canvas canvas{painter, drawingTheme(palette()), QTimeZone::systemTimeZone(), m_annotations,
-                                 static_cast<std::size_t>(verticalScrollBar()->value())};
-    drawing::drawPanel(canvas, QRectF(viewport()->rect()).marginsAdded(drawing::untitledMargins), m_view, false);
+    painter.setOpacity(0.6);
+    painter.drawImage(0, 0, image.convertToFormat(QImage::Format_Grayscale8));
 }
 
 void PanelDrawing::resizeEvent(QResizeEvent *)

@@ -482,7 +482,8 @@ private Q_SLOTS:
         Page &page = console.page(u"ha"_s);
         QTRY_VERIFY_WITH_TIMEOUT(choose(page, u"Notifications"_s, u"Delivery unknown"_s), 15'000);
         WAIT_TO_SEE(page, u"0 notifications pending, 1 failed."_s);
-        WAIT_TO_SEE(page, u"|<b>CPU</b> & more|Firing|ops|Webhook|Delivery unknown|1|"_s);
+        WAIT_TO_SEE(page, u"|<b>CPU</b> & more|ops|Webhook|Delivery unknown|"_s);
+        WAIT_TO_SEE(page, u"|1|Firing|"_s);
         WAIT_TO_SEE(page, u"Queued for ops (Webhook)\n"_s);
         WAIT_TO_SEE(page, u"Attempt 1 by node-"_s);
         saveScreenshots(console.window, u"alert-ha"_s);
