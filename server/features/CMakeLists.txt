@@ -1,5 +1,5 @@
 # Each directory of a domain that has a CMakeLists.txt is a feature. Its files compile into one library per layer.
-foreach(domain IN ITEMS identity dashboards datasources views operations api)
+foreach(domain IN ITEMS identity dashboards datasources views operations signin api)
     file(GLOB features RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS ${domain}/*/CMakeLists.txt)
     foreach(feature IN LISTS features)
         cmake_path(GET feature PARENT_PATH directory)

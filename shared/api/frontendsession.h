@@ -28,6 +28,7 @@ struct FrontendSession
     qint64 orgId = 0;
     std::vector<std::string> actions; // actions that routes require and that the caller has in at least one scope
     SessionPreferences preferences;
+    bool hidesSignOut = false;
 };
 
 template<>
@@ -41,6 +42,7 @@ inline constexpr auto members<SessionPreferences> =
 template<>
 inline constexpr auto members<FrontendSession> =
     std::tuple{member("user", &FrontendSession::user), member("orgId", &FrontendSession::orgId),
-               member("actions", &FrontendSession::actions), member("preferences", &FrontendSession::preferences)};
+               member("actions", &FrontendSession::actions), member("preferences", &FrontendSession::preferences),
+               sparse("hidesSignOut", &FrontendSession::hidesSignOut)};
 
 } // namespace mdash

@@ -22,6 +22,7 @@
 #include "api/queryreports.h"
 #include "api/reports.h"
 #include "api/routereport.h"
+#include "api/signin.h"
 #include "api/sourcereports.h"
 #include "api/typescript.h"
 #include "api/viewstream.h"
@@ -43,6 +44,7 @@ int main(int count, char *arguments[])
     types.add<ClusterReport, EventList, UserPage, ProfileReport, ContentHit, DashboardReport>();
     types.add<RuleListPage, RuleForm, RuleVersionList, RuleTrash, BulkEditOutcome, LegacyImportOutcome>();
     types.add<StateChangeList, AlertExplanation, AlertingAsOf, AcknowledgeRequest, RulePreview, RoutePreview, BacktestReport>();
+    types.add<SignInOptions, SignInOverview, SignInTestRequest, SignInTest, SignInConnectivity>();
     types.add<AuditPage, WriteWindow, WriteWindowOpening>();
     types.add<DatabaseInUse, DbMigrationBody>();
     types.add<SourceHealthReport, SourceUsage>();

@@ -39,7 +39,9 @@ constexpr std::array pointNames{PointName{FailPoint::MigrationStatement, "migrat
                                 PointName{FailPoint::NotifyStored, "notify.stored"_L1},
                                 PointName{FailPoint::MoveCopied, "move.copied"_L1},
                                 PointName{FailPoint::MoveFenced, "move.fenced"_L1},
-                                PointName{FailPoint::MoveLeft, "move.left"_L1}};
+                                PointName{FailPoint::MoveLeft, "move.left"_L1},
+                                PointName{FailPoint::OAuthRefreshClaimed, "oauth.refresh_claimed"_L1},
+                                PointName{FailPoint::OAuthRefreshReceived, "oauth.refresh_received"_L1}};
 
 struct ActionName
 {

@@ -30,6 +30,8 @@ enum class FailPoint {
     MoveCopied, // all tables are copied once; people go on writing
     MoveFenced, // the old database is locked and the new one complete; the old one does not know that it is left
     MoveLeft, // it knows; the new one does not
+    OAuthRefreshClaimed, // the node has claimed a token refresh, but has not called the provider
+    OAuthRefreshReceived, // the provider has returned new tokens, which are not stored yet
 };
 
 /// What a text such as `dashboard.saved:exit@3` makes fail. Thread-safe once made.

@@ -21,6 +21,8 @@ struct Authentication
     /// The answer needs a slow hash that runs elsewhere: ask again, on a worker, when this is finished. An error ends
     /// the request.
     std::optional<QFuture<Result<void>>> wait;
+    /// A proxy may have added the credential because of its own cookie, so the request needs the cross-site check.
+    bool isByProxy = false;
 };
 
 /// Says who asks. One per worker, on its thread. Implemented in features/identity/sessions.
@@ -29,6 +31,8 @@ class Authenticator
 public:
     virtual ~Authenticator() = default;
     [[nodiscard]] virtual Authentication authenticate(const Request &request) = 0;
+    /// Removes the credentials of external sign-in methods, so that no handler can pass them on.
+    virtual void stripCredentials(Request &) {}
 };
 
 /// Says whether a caller may do something at all. One per worker. Implemented in features/identity/permissions.

@@ -171,7 +171,8 @@ bool Dispatcher::isFromForeignSite(const Request &request, const Authentication 
 {
     if (wantsWebSocket(request))
         return !webSocketOriginAllowed(m_webSocketOrigins, request);
-    return who.principal.sessionId.isSet() && !who.isByHeader && !originAllowed(m_origins, request);
+    const bool isByCookie = who.principal.sessionId.isSet() && !who.isByHeader;
+    return (isByCookie || who.isByProxy) && !originAllowed(m_origins, request);
 }
 
 Result<Reply> Dispatcher::reply(HandlerContext &context, const Job &job, Authentication &who) const

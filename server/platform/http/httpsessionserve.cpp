@@ -175,7 +175,7 @@ Request HttpSession::makeRequest(const RequestParser::Header &header)
     if (m_match)
         request.params = std::move(m_match->params);
     request.isSecure = m_context.options.useTls;
-    request.clientAddress = m_peer;
+    request.clientAddress = request.peerAddress = m_peer;
     if (m_isPeerTrusted) {
         m_client = m_context.proxies.clientOf(m_peer, request.header("x-forwarded-for"));
         request.clientAddress = m_client;

@@ -34,6 +34,7 @@ struct Request
     bool isFromStrangeProxy = false; // it said for whom it asks, but is not among the trusted ones
     /// True once the client has hung up: what is asked of others for it may end. Absent where no connection stands behind it.
     std::shared_ptr<const std::atomic<bool>> isUnwanted;
+    std::string peerAddress{}; // of the TCP connection, whatever the headers say
 
     /// Value of the header @p name (lower case); empty if absent.
     [[nodiscard]] std::string_view header(std::string_view name) const;

@@ -1,2 +1,2 @@
 # Stores for users, organisations and memberships, and the user details that many responses share.
-mdash_add_feature(STORE lastseen.cpp loginnamesstore.cpp membersstore.cpp nameindex.cpp namesstore.cpp organisationsstore.cpp usersstore.cpp)
+mdash_add_feature(STORE identitiesstore.cpp lastseen.cpp loginnamesstore.cpp membersstore.cpp nameindex.cpp namesstore.cpp organisationsstore.cpp usersstore.cpp)

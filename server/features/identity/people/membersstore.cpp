@@ -44,21 +44,24 @@ Result<std::vector<Membership>> MembersStore::membershipsOf(UserId userId)
 
 Result<void> MembersStore::add(OrgId orgId, UserId userId, OrgRole role)
 {
-    return m_database.transact([&](Transaction &transaction) -> Result<void> {
-        const auto inserted = m_database.execute(
-            u"INSERT INTO org_user (org_id, user_id, role, created_at, updated_at) VALUES (?, ?, ?, DBNOW, DBNOW)"_s,
-            {orgId, userId, roleName(role)});
-        if (!inserted)
-            return tl::unexpected(inserted.error());
-        const auto activated = m_database.execute(
-            u"UPDATE user_account SET org_id = ? WHERE id = ?"
-            " AND NOT EXISTS (SELECT 1 FROM org_user m WHERE m.user_id = user_account.id AND m.org_id = user_account.org_id)"_s,
-            {orgId, userId});
-        if (!activated)
-            return tl::unexpected(activated.error());
-        transaction.publish(u"permission"_s, u"user %1"_s.arg(userId.value));
-        return m_names.recordChange();
-    });
+    return m_database.transact([&](Transaction &transaction) { return add(transaction, orgId, userId, role); });
+}
+
+Result<void> MembersStore::add(Transaction &transaction, OrgId orgId, UserId userId, OrgRole role)
+{
+    const auto inserted = m_database.execute(
+        u"INSERT INTO org_user (org_id, user_id, role, created_at, updated_at) VALUES (?, ?, ?, DBNOW, DBNOW)"_s,
+        {orgId, userId, roleName(role)});
+    if (!inserted)
+        return tl::unexpected(inserted.error());
+    const auto activated = m_database.execute(
+        u"UPDATE user_account SET org_id = ? WHERE id = ?"
+        " AND NOT EXISTS (SELECT 1 FROM org_user m WHERE m.user_id = user_account.id AND m.org_id = user_account.org_id)"_s,
+        {orgId, userId});
+    if (!activated)
+        return tl::unexpected(activated.error());
+    transaction.publish(u"permission"_s, u"user %1"_s.arg(userId.value));
+    return m_names.recordChange();
 }
 
 Result<std::optional<MembersStore::Change>> MembersStore::wouldNotLeaveAnAdministrator(OrgId orgId, UserId userId)
@@ -80,43 +83,49 @@ Result<std::optional<MembersStore::Change>> MembersStore::wouldNotLeaveAnAdminis
 
 Result<MembersStore::Change> MembersStore::setRole(OrgId orgId, UserId userId, OrgRole role)
 {
-    return m_database.transact([&](Transaction &transaction) -> Result<Change> {
-        const auto refused = wouldNotLeaveAnAdministrator(orgId, userId);
-        if (!refused)
-            return tl::unexpected(refused.error());
-        const bool keepsAdministrator = role == OrgRole::Admin && *refused == Change::LastAdministrator;
-        if (*refused && !keepsAdministrator)
-            return **refused;
-        const auto changed = m_database.execute(u"UPDATE org_user SET role = ?, updated_at = DBNOW WHERE user_id = ? AND org_id = ?"_s,
-                                                {roleName(role), userId, orgId});
-        if (!changed)
-            return tl::unexpected(changed.error());
-        transaction.publish(u"permission"_s, u"user %1"_s.arg(userId.value));
-        return Change::Done;
-    });
+    return m_database.transact([&](Transaction &transaction) { return setRole(transaction, orgId, userId, role); });
+}
+
+Result<MembersStore::Change> MembersStore::setRole(Transaction &transaction, OrgId orgId, UserId userId, OrgRole role)
+{
+    const auto refused = wouldNotLeaveAnAdministrator(orgId, userId);
+    if (!refused)
+        return tl::unexpected(refused.error());
+    const bool keepsAdministrator = role == OrgRole::Admin && *refused == Change::LastAdministrator;
+    if (*refused && !keepsAdministrator)
+        return **refused;
+    const auto changed = m_database.execute(u"UPDATE org_user SET role = ?, updated_at = DBNOW WHERE user_id = ? AND org_id = ?"_s,
+                                            {roleName(role), userId, orgId});
+    if (!changed)
+        return tl::unexpected(changed.error());
+    transaction.publish(u"permission"_s, u"user %1"_s.arg(userId.value));
+    return Change::Done;
 }
 
 Result<MembersStore::Change> MembersStore::remove(OrgId orgId, UserId userId)
 {
-    return m_database.transact([&](Transaction &transaction) -> Result<Change> {
-        const auto refused = wouldNotLeaveAnAdministrator(orgId, userId);
-        if (!refused)
-            return tl::unexpected(refused.error());
-        if (*refused)
-            return **refused;
-        for (const char16_t *sql : {u"DELETE FROM org_user WHERE org_id = ? AND user_id = ?",
-                                    u"DELETE FROM team_member WHERE org_id = ? AND user_id = ?",
-                                    u"DELETE FROM object_grant WHERE org_id = ? AND user_id = ?",
-                                    u"DELETE FROM star WHERE org_id = ? AND user_id = ?",
-                                    u"DELETE FROM preference WHERE org_id = ? AND user_id = ?",
-                                    u"UPDATE user_account SET org_id = COALESCE((SELECT MIN(m.org_id) FROM org_user m"
-                                    " WHERE m.user_id = user_account.id), 0) WHERE org_id = ? AND id = ?"}) {
-            if (const auto done = m_database.execute(QString::fromUtf16(sql), {orgId, userId}); !done)
-                return tl::unexpected(done.error());
-        }
-        transaction.publish(u"permission"_s, u"user %1"_s.arg(userId.value));
-        return m_names.recordChange().map([] { return Change::Done; });
-    });
+    return m_database.transact([&](Transaction &transaction) { return remove(transaction, orgId, userId); });
+}
+
+Result<MembersStore::Change> MembersStore::remove(Transaction &transaction, OrgId orgId, UserId userId)
+{
+    const auto refused = wouldNotLeaveAnAdministrator(orgId, userId);
+    if (!refused)
+        return tl::unexpected(refused.error());
+    if (*refused)
+        return **refused;
+    for (const char16_t *sql : {u"DELETE FROM org_user WHERE org_id = ? AND user_id = ?",
+                                u"DELETE FROM team_member WHERE org_id = ? AND user_id = ?",
+                                u"DELETE FROM object_grant WHERE org_id = ? AND user_id = ?",
+                                u"DELETE FROM star WHERE org_id = ? AND user_id = ?",
+                                u"DELETE FROM preference WHERE org_id = ? AND user_id = ?",
+                                u"UPDATE user_account SET org_id = COALESCE((SELECT MIN(m.org_id) FROM org_user m"
+                                " WHERE m.user_id = user_account.id), 0) WHERE org_id = ? AND id = ?"}) {
+        if (const auto done = m_database.execute(QString::fromUtf16(sql), {orgId, userId}); !done)
+            return tl::unexpected(done.error());
+    }
+    transaction.publish(u"permission"_s, u"user %1"_s.arg(userId.value));
+    return m_names.recordChange().map([] { return Change::Done; });
 }
 
 } // namespace mdash

@@ -26,6 +26,11 @@ public:
     Result<Change> setRole(OrgId orgId, UserId userId, OrgRole role);
     Result<Change> remove(OrgId orgId, UserId userId);
 
+    // The same operations as part of the caller's transaction.
+    Result<void> add(Transaction &transaction, OrgId orgId, UserId userId, OrgRole role);
+    Result<Change> setRole(Transaction &transaction, OrgId orgId, UserId userId, OrgRole role);
+    Result<Change> remove(Transaction &transaction, OrgId orgId, UserId userId);
+
 private:
     Result<std::optional<Change>> wouldNotLeaveAnAdministrator(OrgId orgId, UserId userId);
     Database &m_database;

@@ -1,7 +1,10 @@
 #pragma once
 
+#include "features/identity/people/forwardedtokens.h"
+#include "features/identity/people/identitiesstore.h"
 #include "features/identity/people/membersstore.h"
 #include "features/identity/people/organisationsstore.h"
+#include "features/identity/people/signinpolicy.h"
 #include "features/identity/people/usersstore.h"
 #include "platform/feature/workerbase.h"
 
@@ -12,6 +15,9 @@ struct PeopleNode final : NodePart
     explicit PeopleNode(NodeBase &) {}
 
     NameIndexCache indexes;
+    // Both are set by the domain signin before the node serves requests.
+    CurrentSignInPolicy signInPolicy;
+    ForwardedTokenSource forwardedTokens;
 };
 
 /// The user, organisation and membership stores, shared by the features that implement their business logic.

@@ -1,5 +1,6 @@
 #include "features/identity/people/usersstore.h"
 
+#include "base/try.h"
 #include "platform/crypto/random.h"
 
 #include <QSet>
@@ -76,7 +77,7 @@ Result<UserId> UsersStore::insertRows(const NewUser &user)
     const auto id = m_database.insert(
         u"INSERT INTO user_account (uid, login, email, name, password_hash, org_id, is_admin, is_disabled,"
         " is_service_account, theme, help_flags, created_at, updated_at) VALUES (?, ?, ?, ?, ?, ?, ?, 0, 0, ?, 0, DBNOW, DBNOW)"_s,
-        {randomUid(), user.profile.login, user.profile.email, user.profile.name, user.passwordHash, user.orgId, user.isAdmin,
+        {randomUid(), user.profile.login, user.profile.email, user.profile.name, user.passwordHash.isEmpty() ? std::nullopt : std::optional(user.passwordHash), user.orgId, user.isAdmin,
          user.profile.theme});
     if (!id)
         return tl::unexpected(id.error());
@@ -107,18 +108,21 @@ Result<void> UsersStore::insertIdentifiers(UserId id, const UserProfile &profile
 
 Result<bool> UsersStore::setProfile(UserId id, const UserProfile &profile)
 {
-    return m_database.transact([&](Transaction &) -> Result<bool> {
-        const auto changed = m_database.execute(
-            u"UPDATE user_account SET login = ?, email = ?, name = ?, theme = ?, updated_at = DBNOW WHERE id = ? AND is_service_account = 0"_s,
-            {profile.login, profile.email, profile.name, profile.theme, id});
-        if (!changed)
-            return tl::unexpected(changed.error());
-        if (*changed == 0)
-            return false;
-        if (const auto gone = m_database.execute(u"DELETE FROM user_identifier WHERE user_id = ?"_s, {id}); !gone)
-            return tl::unexpected(gone.error());
-        return insertIdentifiers(id, profile).and_then([this] { return m_names.recordChange(); }).map([] { return true; });
-    });
+    return m_database.transact([&](Transaction &transaction) { return setProfile(transaction, id, profile); });
+}
+
+Result<bool> UsersStore::setProfile(Transaction &, UserId id, const UserProfile &profile)
+{
+    const auto changed = m_database.execute(
+        u"UPDATE user_account SET login = ?, email = ?, name = ?, theme = ?, updated_at = DBNOW WHERE id = ? AND is_service_account = 0"_s,
+        {profile.login, profile.email, profile.name, profile.theme, id});
+    if (!changed)
+        return tl::unexpected(changed.error());
+    if (*changed == 0)
+        return false;
+    if (const auto gone = m_database.execute(u"DELETE FROM user_identifier WHERE user_id = ?"_s, {id}); !gone)
+        return tl::unexpected(gone.error());
+    return insertIdentifiers(id, profile).and_then([this] { return m_names.recordChange(); }).map([] { return true; });
 }
 
 Result<bool> UsersStore::setActiveOrg(UserId id, OrgId orgId)
@@ -186,39 +190,46 @@ Result<std::optional<UsersStore::Change>> UsersStore::wouldNotLeaveAnAdministrat
 
 Result<UsersStore::Change> UsersStore::setAdmin(UserId id, bool isAdmin)
 {
-    return m_database.transact([&](Transaction &transaction) -> Result<Change> {
-        const auto refused = wouldNotLeaveAnAdministrator(id);
-        if (!refused)
-            return tl::unexpected(refused.error());
-        if (*refused && !(isAdmin && *refused == Change::LastAdministrator))
-            return **refused;
-        const auto changed = m_database.execute(u"UPDATE user_account SET is_admin = ?, updated_at = DBNOW WHERE id = ?"_s, {isAdmin, id});
-        if (!changed)
-            return tl::unexpected(changed.error());
-        transaction.publish(u"permission"_s, u"user %1"_s.arg(id.value));
-        return Change::Done;
-    });
+    return m_database.transact([&](Transaction &transaction) { return setAdmin(transaction, id, isAdmin); });
+}
+
+Result<UsersStore::Change> UsersStore::setAdmin(Transaction &transaction, UserId id, bool isAdmin)
+{
+    const auto refused = wouldNotLeaveAnAdministrator(id);
+    if (!refused)
+        return tl::unexpected(refused.error());
+    if (*refused && !(isAdmin && *refused == Change::LastAdministrator))
+        return **refused;
+    const auto changed = m_database.execute(u"UPDATE user_account SET is_admin = ?, updated_at = DBNOW WHERE id = ?"_s, {isAdmin, id});
+    if (!changed)
+        return tl::unexpected(changed.error());
+    transaction.publish(u"permission"_s, u"user %1"_s.arg(id.value));
+    return Change::Done;
 }
 
 Result<UsersStore::Change> UsersStore::setDisabled(UserId id, bool isDisabled)
 {
-    return m_database.transact([&](Transaction &transaction) -> Result<Change> {
-        const auto refused = wouldNotLeaveAnAdministrator(id);
-        if (!refused)
-            return tl::unexpected(refused.error());
-        if (*refused && !(!isDisabled && *refused == Change::LastAdministrator))
-            return **refused;
-        const auto changed =
-            m_database.execute(u"UPDATE user_account SET is_disabled = ?, updated_at = DBNOW WHERE id = ?"_s, {isDisabled, id});
-        if (!changed)
-            return tl::unexpected(changed.error());
-        if (!isDisabled)
-            return Change::Done;
-        if (const auto ended = m_database.execute(endSessions, {u"disabled"_s, id, 0}); !ended)
-            return tl::unexpected(ended.error());
-        transaction.publish(u"session"_s, u"user %1"_s.arg(id.value));
+    return m_database.transact([&](Transaction &transaction) { return setDisabled(transaction, id, isDisabled); });
+}
+
+Result<UsersStore::Change> UsersStore::setDisabled(Transaction &transaction, UserId id, bool isDisabled)
+{
+    const auto refused = wouldNotLeaveAnAdministrator(id);
+    if (!refused)
+        return tl::unexpected(refused.error());
+    if (*refused && !(!isDisabled && *refused == Change::LastAdministrator))
+        return **refused;
+    const auto changed =
+        m_database.execute(u"UPDATE user_account SET is_disabled = ?, updated_at = DBNOW WHERE id = ?"_s, {isDisabled, id});
+    if (!changed)
+        return tl::unexpected(changed.error());
+    TRY(m_database.execute(u"UPDATE user_identity SET disabled_by_sync = 0 WHERE user_id = ?"_s, {id}));
+    if (!isDisabled)
         return Change::Done;
-    });
+    if (const auto ended = m_database.execute(endSessions, {u"disabled"_s, id, 0}); !ended)
+        return tl::unexpected(ended.error());
+    transaction.publish(u"session"_s, u"user %1"_s.arg(id.value));
+    return Change::Done;
 }
 
 Result<UsersStore::Change> UsersStore::remove(UserId id)
@@ -230,7 +241,7 @@ Result<UsersStore::Change> UsersStore::remove(UserId id)
         if (*refused)
             return **refused;
         for (const QString &table : {u"user_identifier"_s, u"org_user"_s, u"team_member"_s, u"user_session"_s, u"session_notice"_s, u"password_reset"_s,
-                                     u"object_grant"_s, u"star"_s, u"preference"_s, u"quota"_s, u"query_history"_s}) {
+                                     u"object_grant"_s, u"star"_s, u"preference"_s, u"quota"_s, u"query_history"_s, u"user_identity"_s, u"identity_conflict"_s}) {
             if (const auto gone = m_database.execute(u"DELETE FROM %1 WHERE user_id = ?"_s.arg(table), {id}); !gone)
                 return tl::unexpected(gone.error());
         }

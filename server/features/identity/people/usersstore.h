@@ -58,6 +58,11 @@ public:
     /// Removes the user with everything that is his alone.
     Result<Change> remove(UserId id);
 
+    // The same operations as part of the caller's transaction.
+    Result<bool> setProfile(Transaction &transaction, UserId id, const UserProfile &profile);
+    Result<Change> setAdmin(Transaction &transaction, UserId id, bool isAdmin);
+    Result<Change> setDisabled(Transaction &transaction, UserId id, bool isDisabled);
+
 private:
     Result<std::optional<Change>> wouldNotLeaveAnAdministrator(UserId id);
     Result<void> insertIdentifiers(UserId id, const UserProfile &profile);

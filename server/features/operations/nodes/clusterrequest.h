@@ -12,7 +12,7 @@ namespace mdash {
 /// A request from one node to others. A node does not respond to a kind that it does not support.
 struct ClusterRequest
 {
-    enum class Kind { Ping, Connectivity, Live, Log, Diagnostics, Queries, CancelQuery, SourceHealth, ReceiverTest, ReceiverConnectivity };
+    enum class Kind { Ping, Connectivity, Live, Log, Diagnostics, Queries, CancelQuery, SourceHealth, ReceiverTest, ReceiverConnectivity, SignInConnectivity };
 
     Kind kind = Kind::Ping;
     qint64 orgId = 0;
@@ -33,7 +33,7 @@ inline constexpr auto names<ClusterRequest::Kind> = std::array{named(ClusterRequ
                                                                named(ClusterRequest::Kind::CancelQuery, "cancel-query"),
                                                                named(ClusterRequest::Kind::SourceHealth, "source-health"),
                                                                named(ClusterRequest::Kind::ReceiverTest, "receiver-test"),
-                                                               named(ClusterRequest::Kind::ReceiverConnectivity, "receiver-reach")};
+                                                               named(ClusterRequest::Kind::ReceiverConnectivity, "receiver-reach"), named(ClusterRequest::Kind::SignInConnectivity, "sign-in-connectivity")};
 template<>
 inline constexpr auto names<LogLevel> = std::array{named(LogLevel::Debug, logLevelNames[0]), named(LogLevel::Info, logLevelNames[1]),
                                                    named(LogLevel::Warn, logLevelNames[2]), named(LogLevel::Error, logLevelNames[3])};

@@ -1,0 +1,38 @@
+#pragma once
+
+#include "platform/storage/database.h"
+
+namespace mdash {
+
+/// A user's account in another system.
+struct LinkedIdentity
+{
+    QString method; // as in Grafana's user_auth: "oauth_<provider>", "ldap", "authproxy" or "jwt"
+    QString subject; // empty in a link that was imported without one
+    UserId userId;
+    bool isDisabledBySync = false;
+};
+
+/// Accesses the table user_identity. Opens no transactions.
+class IdentitiesStore
+{
+public:
+    explicit IdentitiesStore(Database &database) : m_database(database) {}
+
+    [[nodiscard]] static QString hashOf(const QString &subject);
+
+    [[nodiscard]] Result<std::optional<LinkedIdentity>> find(const QString &method, const QString &subject);
+    [[nodiscard]] Result<std::vector<LinkedIdentity>> ofUser(UserId userId);
+    [[nodiscard]] Result<std::vector<LinkedIdentity>> ofMethod(const QString &method);
+    /// Returns false if the subject is already linked.
+    Result<bool> link(const LinkedIdentity &identity);
+    Result<void> unlink(const LinkedIdentity &identity);
+    Result<void> setDisabledBySync(UserId userId, const QString &method, bool isDisabled);
+
+private:
+    [[nodiscard]] Result<std::vector<LinkedIdentity>> where(const QString &condition, const SqlValues &values);
+
+    Database &m_database;
+};
+
+} // namespace mdash
