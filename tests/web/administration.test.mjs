@@ -270,6 +270,7 @@ describe('administration by keyboard', () => {
     await api('POST', 'org/invites', { loginOrEmail: 'guest@example.org', name: MARKUP, role: 'Editor' })
     for (const path of [
       'admin/users',
+      'admin/authentication',
       'admin/orgs',
       'admin/orgs/edit/1',
       'org/teams?page=2',

@@ -86,6 +86,7 @@ async function api(state, request, response, path, query, me) {
   const body = request.method === 'GET' ? undefined : await bodyOf(request)
   const isFailing = state.fault.database || state.fault.old > 0 // a node answers from memory only while its database is away
   if (path === 'api/health') return send(response, isFailing ? 503 : 200, { commit: '', database: isFailing ? 'failing' : 'ok', version: '10.4.0', productVersion: '0.1.0', clusterName: 'prod-eu', nodes: state.nodes })
+  if (path === 'api/login/options') return send(response, 200, { providers: [], showsForm: true, allowsPasswordReset: true, loginHint: '', passwordHint: '', error: '' })
   if (path === 'login') return login(state, body, response)
   if (/^api\/user\/(invite|password)\//.test(path)) return mailed(path, body, response)
   if (state.fault.old) response.setHeader('X-MD-Stale', String(state.fault.old))

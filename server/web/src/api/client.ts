@@ -27,6 +27,11 @@ export function basePath(): string {
   return written?.startsWith('/') ? written : '/'
 }
 
+/** The JWT that the page was opened with (`url_login`). It starts no session, so every request carries it. */
+export const urlToken = /[?&]auth_token=([\w.-]+)/.exec(globalThis.location?.search ?? '')?.[1]
+/** The page's query string, for links that must not contain the user's JWT. */
+export const searchWithoutToken = (): string => location.search.replace(/([?&])auth_token=[^&]*&?/, '$1')
+
 let onSignedOut: (error: ApiError) => void = () => {}
 /** Called once a request learns that the session has ended. */
 export function whenSignedOut(handler: (error: ApiError) => void): void {
@@ -79,6 +84,7 @@ async function problemOf(response: Response): Promise<ApiError> {
 async function once(path: string, options: RequestOptions): Promise<Result<Response>> {
   const headers: Record<string, string> = { Accept: 'application/json', ...options.headers }
   if (options.body !== undefined) headers['Content-Type'] = 'application/json'
+  if (urlToken) headers['X-Auth-Token-From-Url'] = urlToken
   const began = performance.now()
   try {
     const response = await fetch(basePath() + path.replace(/^\//, ''), {

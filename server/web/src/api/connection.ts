@@ -17,7 +17,8 @@ const STALE = 'X-MD-Stale'
 
 export function noteAnswer(response: Response, ms: number, now: number): void {
   lastAnswer.value = { node: response.headers.get(NODE) ?? lastAnswer.peek()?.node, ms, at: now }
-  if (response.status === 502 || response.status === 503 || response.status === 504) noteAway(response.headers.has(NODE), now)
+  // A 502 from a node is about another server, such as the LDAP directory.
+  if ((response.status === 502 && !response.headers.has(NODE)) || response.status === 503 || response.status === 504) noteAway(response.headers.has(NODE), now)
   else {
     const stale = response.headers.get(STALE)
     oldSince.value = stale === null ? undefined : now - Math.max(0, Number(stale) || 0) * 1000

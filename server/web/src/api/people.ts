@@ -1,21 +1,35 @@
 // Users, organisations, teams, invitations and service accounts.
 import type { OrganisationHit, ProfileReport, UserReport } from '../../generated/api'
-import { request } from './client'
+import { request, withQuery } from './client'
 import { array, boolean, number, object, optional, string, withDefault, type Decoded, type Reads } from './decode'
 import { countedList, sendWrite, plainList, write } from './lists'
 import type { Result } from './result'
 
 const person = { login: string, name: string, email: string }
+/** The names of the external sign-in methods of a user. */
+const authLabels = withDefault(array(string), [])
+const flag = withDefault(boolean, false)
 const createdDecoder = object({ id: number })
 type WriteResult = Promise<Result<null>>
 
-const listedUser = object({ ...person, id: number, isAdmin: boolean, isDisabled: boolean, lastSeenAt: string } satisfies Reads<UserReport>)
+const listedUser = object({
+  ...person,
+  id: number,
+  isAdmin: boolean,
+  isDisabled: boolean,
+  lastSeenAt: string,
+  authLabels,
+} satisfies Reads<UserReport>)
 const profile = object({
   ...person,
   id: number,
   theme: string,
   isGrafanaAdmin: boolean,
   isDisabled: boolean,
+  authLabels,
+  isExternal: flag,
+  isExternallySynced: flag,
+  isGrafanaAdminExternallySynced: flag,
 } satisfies Reads<ProfileReport>)
 const membership = object({ orgId: number, name: string, role: string })
 export type ListedUser = Decoded<typeof listedUser>
@@ -27,7 +41,7 @@ export type Membership = Decoded<typeof membership>
 const userPath = (id: number | string | undefined): string => (id === undefined ? 'api/user' : `api/users/${encodeURIComponent(id)}`)
 
 export const listUsers = countedList('api/users/search', 'users', listedUser)
-export const getUser = (id: string, signal: AbortSignal) => request(userPath(id), profile, { signal })
+export const getUser = (id: string | undefined, signal: AbortSignal) => request(userPath(id), profile, { signal })
 export const createUser = (user: Person & { password: string; orgId?: number }) => write('POST', 'api/admin/users', user, createdDecoder)
 export const setPassword = (id: number, password: string): WriteResult => sendWrite('PUT', `api/admin/users/${id}/password`, { password })
 export const setServerAdmin = (id: number, isGrafanaAdmin: boolean): WriteResult =>
@@ -43,7 +57,15 @@ export async function changeProfile(id: number | undefined, { login, name, email
 }
 
 const organisation = object({ id: number, name: string } satisfies Reads<OrganisationHit>)
-const member = object({ ...person, userId: number, role: string, isDisabled: boolean, lastSeenAt: string })
+const member = object({
+  ...person,
+  userId: number,
+  role: string,
+  isDisabled: boolean,
+  lastSeenAt: string,
+  authLabels,
+  isExternallySynced: flag,
+})
 export type Organisation = Decoded<typeof organisation>
 export type Member = Decoded<typeof member>
 
@@ -81,7 +103,7 @@ export const invite = (invitationForm: { loginOrEmail: string; name: string; rol
 export const revokeInvitation = (code: string): WriteResult => sendWrite('PATCH', `api/org/invites/${code}/revoke`)
 
 const team = object({ id: number, name: string, email: string, memberCount: number })
-const teamMember = object({ ...person, userId: number, permission: number })
+const teamMember = object({ ...person, userId: number, permission: number, labels: authLabels })
 export type Team = Decoded<typeof team>
 export type TeamMember = Decoded<typeof teamMember>
 type TeamDraft = Pick<Team, 'name' | 'email'>
@@ -93,6 +115,14 @@ export const createTeam = (draft: TeamDraft) => write('POST', 'api/teams', draft
 export const changeTeam = (id: number, draft: TeamDraft): WriteResult => sendWrite('PUT', `api/teams/${id}`, draft)
 export const deleteTeam = (id: number): WriteResult => sendWrite('DELETE', `api/teams/${id}`)
 export const teamMembersOf = (id: number) => plainList(`api/teams/${id}/members`, teamMember)
+
+const teamGroup = object({ groupId: string })
+export type TeamGroup = Decoded<typeof teamGroup>
+
+export const teamGroupsOf = (id: number, signal: AbortSignal) => request(`api/teams/${id}/groups`, array(teamGroup), { signal })
+export const addTeamGroup = (id: number, groupId: string): WriteResult => sendWrite('POST', `api/teams/${id}/groups`, { groupId })
+export const removeTeamGroup = (id: number, groupId: string): WriteResult =>
+  sendWrite('DELETE', withQuery(`api/teams/${id}/groups`, { groupId }))
 
 const account = object({ id: number, orgId: number, name: string, login: string, role: string, isDisabled: boolean, tokens: number })
 const token = object({

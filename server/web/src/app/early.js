@@ -26,7 +26,7 @@
   if (stored('mdash.density') === 'compact') root.dataset.density = 'compact'
   const base = document.querySelector('meta[name=base]').content
   if (!location.pathname.startsWith(`${base}d/`)) return
-  askView(base)
+  if (!location.search.includes('auth_token=')) askView(base) // only api/client.ts sends that token
   const chunks = document.querySelector('meta[name=dashboard-chunks]')
   for (const file of chunks ? chunks.content.split(' ').filter(Boolean) : []) {
     const link = document.createElement('link')

@@ -35,6 +35,7 @@ export const routes: Route[] = [
   { pattern: 'profile/:tab?', page: 'profile', load: () => import('../pages/profile/page') },
   { pattern: 'explore', page: 'explore', load: () => import('../pages/explore/page') },
   { pattern: 'admin/cluster', page: 'cluster', load: () => import('../pages/cluster/page') },
+  { pattern: 'admin/authentication/*', page: 'admin', load: () => import('../pages/admin/authentication/page') },
   { pattern: 'alerting/*', page: 'alerting', load: alerting },
   { pattern: 'alerting', page: 'alerting', load: alerting },
   { pattern: 'reports/*', page: 'reports', load: () => import('../pages/reports/page') },

@@ -1,6 +1,6 @@
 // Who is signed in, and what the node said about itself. Loaded beside the page, never before it.
 import { computed, signal } from '@preact/signals'
-import { request, whenSignedOut, withQuery, basePath } from '../api/client'
+import { request, searchWithoutToken, whenSignedOut, withQuery, basePath } from '../api/client'
 import { array, boolean, number, object, optional, record, string, unknown, withDefault, type Decoded, type Reads } from '../api/decode'
 import type { FrontendSession } from '../../generated/api'
 import { keep, kept } from './kept'
@@ -25,6 +25,7 @@ export const preferencesDecoder = object({
 
 const sessionDecoder = object({
   user: optional(object({ id: number, login: string, name: string, email: string })), orgId: number, actions: array(string), preferences: preferencesDecoder,
+  hidesSignOut: optional(boolean),
 } satisfies Reads<FrontendSession>)
 
 export type Settings = Decoded<typeof settingsDecoder>
@@ -75,7 +76,7 @@ export const addedSources = computed(() => Object.values(settings.value?.datasou
 
 /** Goes to the sign-in page, which comes back here. */
 export function toSignIn(): void {
-  location.replace(basePath() + withQuery('login', { redirect: location.pathname + location.search + location.hash }))
+  location.replace(basePath() + withQuery('login', { redirect: location.pathname + searchWithoutToken() + location.hash }))
 }
 
 export async function loadSession(): Promise<void> {
@@ -93,7 +94,9 @@ export async function loadSettings(): Promise<void> {
   if (answer.ok) settings.value = answer.value
 }
 
-/** Ends this session; the node clears the cookie and shows the sign-in page. */
+export const hidesSignOut = (): boolean => session.value?.hidesSignOut ?? false
+
+/** Ends this session. It is a navigation, because the node may redirect to the identity provider. */
 export function signOut(): void {
   location.assign(`${basePath()}logout`)
 }

@@ -7,7 +7,7 @@ import { Menu, type MenuItem } from '../ui/menu'
 import { t } from '../ui/i18n'
 import { openHelp, openPalette } from './overlays'
 import { url, view } from './router'
-import { isVisitor, mayOpen, settings, signOut, toSignIn, user } from './session'
+import { hidesSignOut, isVisitor, mayOpen, settings, signOut, toSignIn, user } from './session'
 import { chooseTheme, themeChoice, themeName, THEME_CHOICES } from './theme'
 import menuIcon from 'icon:menu'
 import searchIcon from 'icon:search'
@@ -85,8 +85,7 @@ function accountItems(): MenuItem[] {
     { kind: 'link', label: t('account.sessions'), href: url('profile/sessions') },
     { kind: 'link', label: t('admin.organisations'), href: url('profile/select-org') },
     { label: t('help.open'), keys: '?', run: openHelp },
-    { kind: 'line' },
-    { label: t('account.signOut'), run: signOut },
+    ...(hidesSignOut() ? [] : [{ kind: 'line' } as const, { label: t('account.signOut'), run: signOut }]),
   ]
 }
 

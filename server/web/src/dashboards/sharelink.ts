@@ -1,3 +1,4 @@
+import { searchWithoutToken } from '../api/client'
 import { shownTheme } from '../app/theme'
 import { absoluteText } from './time/range'
 import type { DashboardModel } from './dashboardmodel'
@@ -13,7 +14,7 @@ export type LinkOptions = {
 /** Address of what is on the screen: range, zone and every variable's value. */
 export function lockedLink(model: DashboardModel, options: LinkOptions): string {
   const variables = Object.fromEntries(model.session.variables.peek().filter((one) => one.type !== 'constant' && one.state === 'ready').map((one) => [one.name, one.current.value]))
-  const search = writeUrl(location.search, {
+  const search = writeUrl(searchWithoutToken(), {
     range: options.locked ? absoluteText(model.instants.peek()) : model.range.peek(), timezone: model.url.peek().timezone, variables, viewPanel: options.viewPanel ?? null,
     ...(options.locked ? { refresh: null } : {}),
   })

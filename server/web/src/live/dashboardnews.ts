@@ -1,5 +1,5 @@
 // What others do with the dashboard that is open, as the node's socket says it. Loaded once the dashboard is ready.
-import { basePath } from '../api/client'
+import { basePath, urlToken, withQuery } from '../api/client'
 import { number, object, optional, record, string, unknown, withDefault } from '../api/decode'
 
 export type News = { action: 'saved' | 'deleted'; by: string }
@@ -70,7 +70,7 @@ export function followNews(orgId: number, uid: string, version: number, onNews: 
 
   const open = () => {
     let opened = false
-    const link = new WebSocket(new URL(`${basePath()}api/live/ws`, location.href.replace(/^http/, 'ws')))
+    const link = new WebSocket(new URL(withQuery(`${basePath()}api/live/ws`, { auth_token: urlToken }), location.href.replace(/^http/, 'ws')))
     socket = link
     link.addEventListener('open', () => {
       opened = true

@@ -5,6 +5,7 @@ import { basePath } from '../api/client'
 import { startLanguage } from '../app/language'
 import { startTheme } from '../app/theme'
 import { t } from '../ui/i18n'
+import { loadSignInOptions } from './options'
 import { LoginPage } from './page'
 
 /** All pages for people who are not signed in; only the first comes with this file. */
@@ -26,6 +27,11 @@ async function page(): Promise<JSX.Element> {
     const { ConsolePage } = await import('./console')
     return <ConsolePage search={location.search} />
   }
+  if (path === 'user/sign-in-test') {
+    const { TestFinishedPage } = await import('./testfinished')
+    return <TestFinishedPage />
+  }
+  await loadSignInOptions()
   return <LoginPage />
 }
 

@@ -8,3 +8,9 @@ export function safePath(wanted: string | null | undefined, origin: string): str
   if (target.origin !== origin || /\/(login|logout)(\/|$)/.test(target.pathname)) return undefined
   return target.pathname + target.search + target.hash
 }
+
+/** The page that the URL names for after the sign-in. Grafana calls the parameter `redirectTo`. */
+export function returnPath(): string | undefined {
+  const query = new URLSearchParams(location.search)
+  return safePath(query.get('redirect') ?? query.get('redirectTo'), location.origin)
+}

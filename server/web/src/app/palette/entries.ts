@@ -7,7 +7,7 @@ import { t } from '../../ui/i18n'
 import type { Shapes } from '../../ui/icon'
 import { openHelp } from '../overlays'
 import { navigate } from '../router'
-import { addedSources, may, mayOpen, signOut } from '../session'
+import { addedSources, hidesSignOut, may, mayOpen, signOut } from '../session'
 import { chooseDensity, chooseTheme, density, THEME_CHOICES, themeName } from '../theme'
 import { sections } from '../topbar'
 import type { Visit } from '../recent'
@@ -46,7 +46,7 @@ function acts(): Entry[] {
     ...THEME_CHOICES.map((choice) => act(`theme-${choice}`, t('palette.theme', themeName(choice)), () => chooseTheme(choice))),
     act('density', density.value === 'compact' ? t('palette.comfortable') : t('palette.compact'), () => chooseDensity(density.value === 'compact' ? 'comfortable' : 'compact')),
     act('help', t('help.open'), openHelp, '?'),
-    act('signout', t('account.signOut'), signOut),
+    ...(hidesSignOut() ? [] : [act('signout', t('account.signOut'), signOut)]),
   ]
 }
 

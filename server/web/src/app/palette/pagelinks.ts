@@ -23,6 +23,7 @@ const ALERTING_PAGES: AreaTab[] = [
   { path: 'alerting/trial', name: msg('alerting.trial'), needs: IMPORTS },
   { path: 'alerting/compatibility', name: msg('alerting.compatibility'), needs: ['orgs:delete'] },
 ]
+const SINGLE_SIGN_ON: AreaTab = { path: 'admin/authentication', name: msg('auth.search'), needs: ['settings:write'] }
 
 const within = (area: string, places: AreaTab[]): PageLink[] =>
   places.filter(({ needs }) => needs?.some((action) => may(action)) ?? true).map(({ path, name }) => ({ path, title: t(name), area }))
@@ -31,5 +32,5 @@ const within = (area: string, places: AreaTab[]): PageLink[] =>
 export const subpageLinks = (): PageLink[] => [
   ...within(t('nav.dashboards'), DASHBOARD_TABS.slice(1)),
   ...(user.value && mayOpen('alerting') ? within(t('nav.alerting'), ALERTING_PAGES) : []),
-  ...within(t('palette.settings'), [...PROFILE_TABS, ...ADMIN_TABS]),
+  ...within(t('palette.settings'), [...PROFILE_TABS, ...ADMIN_TABS, SINGLE_SIGN_ON]),
 ]

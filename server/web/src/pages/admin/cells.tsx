@@ -63,7 +63,22 @@ export function Timestamp({ at }: { at: string | undefined }): JSX.Element {
   )
 }
 
-export function NameCell({ name, path, badge }: { name: string; path?: string | false; badge?: string | false }): JSX.Element {
+type NameProps = { name: string; badge?: string | false; /** A user's external sign-in methods. */ labels?: string[] | undefined }
+
+const Badges = ({ badge, labels = [] }: Omit<NameProps, 'name'>): JSX.Element => (
+  <>
+    {[...labels, badge].map(
+      (text) =>
+        text && (
+          <span key={text} class="badge">
+            {text}
+          </span>
+        ),
+    )}
+  </>
+)
+
+export function NameCell({ name, path, ...badges }: NameProps & { path?: string | false }): JSX.Element {
   return (
     <span class="row">
       {path ? (
@@ -73,12 +88,14 @@ export function NameCell({ name, path, badge }: { name: string; path?: string | 
       ) : (
         <b class="strong">{name}</b>
       )}
-      {badge && <span class="badge">{badge}</span>}
+      <Badges {...badges} />
     </span>
   )
 }
 
-export const personColumns = <Row extends Person & { isDisabled?: boolean }>(idOf: (row: Row) => number): Column<Row>[] => [
+export const personColumns = <Row extends Person & { isDisabled?: boolean; authLabels?: string[]; labels?: string[] }>(
+  idOf: (row: Row) => number,
+): Column<Row>[] => [
   {
     id: 'login',
     title: t('admin.login'),
@@ -86,6 +103,7 @@ export const personColumns = <Row extends Person & { isDisabled?: boolean }>(idO
       <NameCell
         name={row.login}
         path={may('users:read') && `admin/users/edit/${idOf(row)}`}
+        labels={row.authLabels ?? row.labels}
         badge={row.isDisabled === true && t('admin.disabled')}
       />
     ),
@@ -146,19 +164,11 @@ export function AddButton({
   )
 }
 
-export function EntryHeader({
-  name,
-  badge,
-  children,
-}: {
-  name: string
-  badge?: string | false
-  children?: ComponentChildren
-}): JSX.Element {
+export function EntryHeader({ name, children, ...badges }: NameProps & { children?: ComponentChildren }): JSX.Element {
   return (
     <div class="row wrap">
       <h2 class="record-title">{name}</h2>
-      {badge && <span class="badge">{badge}</span>}
+      <Badges {...badges} />
       <span class="grow" />
       {children}
     </div>

@@ -13,7 +13,18 @@ import { PagedList, usePages } from '../../ui/pagedlist'
 import { SearchPicker, type Finder } from '../../ui/picker'
 import { FormDialog, reportResult } from '../../ui/saving'
 import type { Column } from '../../ui/table'
-import { actionsColumn, AddButton, personColumns, RoleField, roleOptions, RowAction, timeColumn, ValueMenu, type CloseProps } from './cells'
+import {
+  actionsColumn,
+  AddButton,
+  personColumns,
+  RoleField,
+  roleOptions,
+  roleText,
+  RowAction,
+  timeColumn,
+  ValueMenu,
+  type CloseProps,
+} from './cells'
 import { confirmAndRemove } from './deletion'
 import { nothingSelected } from './finders'
 import { NewMember } from './newmember'
@@ -61,7 +72,19 @@ export function Members({ orgId }: { orgId: number }): JSX.Element {
   )
 }
 
-export function MemberRole({ orgId, userId, name, role, onChanged }: Membership & { userId: number; onChanged: () => void }): JSX.Element {
+type RoleProps = Membership & { userId: number; isExternallySynced: boolean; onChanged: () => void }
+
+const SyncedRole = ({ role }: { role: string }): JSX.Element => (
+  <span class="row nowrap">
+    {roleText(role)}
+    <span class="badge" data-tip={t('auth.syncedHelp')}>
+      {t('auth.synced')}
+    </span>
+  </span>
+)
+
+export function MemberRole({ orgId, userId, name, role, isExternallySynced, onChanged }: RoleProps): JSX.Element {
+  if (isExternallySynced) return <SyncedRole role={role} />
   const change = async (newRole: string): Promise<void> => {
     const isOwn = userId === user.value?.id
     const question = { title: t('admin.ownRoleTitle'), effect: t('admin.ownRoleEffect'), act: t('admin.ownRole'), danger: true }

@@ -40,6 +40,7 @@ export const ADMIN_TABS: AreaTab[] = [
     needs: ['orgs:delete'],
     add: { path: 'org/new', name: msg('admin.newOrganisation'), needs: 'orgs:create' },
   },
+  { path: 'admin/authentication', name: msg('auth.title'), needs: ['settings:write'] },
   { path: 'api-docs', name: msg('admin.apiDocs') },
 ]
 

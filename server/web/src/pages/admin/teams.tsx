@@ -19,6 +19,7 @@ import { PreferencesCard } from '../profile/preferencesform'
 import { AddButton, EntryHeader, NameField, personColumns, type CloseProps } from './cells'
 import { confirmAndDelete } from './deletion'
 import { grantColumns, NewGrant, type GrantEntry } from './grants'
+import { TeamGroups } from './teamgroups'
 
 const TEAM_ADMIN = 4
 const noTeams: PageLoader<Team> = () => Promise.resolve(ok({ rows: [], total: 0 }))
@@ -90,7 +91,10 @@ export function TeamPage({ params }: SubpageParams): JSX.Element {
             {may('teams:delete') && <Button kind="danger" label={t('browse.deleteAsk')} onClick={() => void remove(team)} />}
           </EntryHeader>
           <div class="record-columns">
-            <TeamMembers id={team.id} />
+            <div class="stack">
+              <TeamMembers id={team.id} />
+              {may('teams.permissions:read') && <TeamGroups teamId={team.id} />}
+            </div>
             {may('teams:write') && <TeamSettings team={team} onSaved={stored.again} />}
           </div>
         </>

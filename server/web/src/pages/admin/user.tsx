@@ -27,6 +27,7 @@ import { reportResult } from '../../ui/saving'
 import { Table, type Column } from '../../ui/table'
 import { useData, type Data } from '../../ui/usedata'
 import type { SubpageParams } from '../area'
+import { ExternalProfile } from '../profile/externalprofile'
 import { TeamsCard } from '../profile/memberships'
 import { ProfileForm } from '../profile/profileform'
 import { Sessions } from '../profile/sessions'
@@ -54,13 +55,17 @@ function UserDetails({ profile, onChanged }: Props): JSX.Element {
   const isHere = memberships.value?.some((one) => one.orgId === organisationId.value)
   return (
     <>
-      <EntryHeader name={login} badge={isDisabled ? t('admin.disabled') : profile.isGrafanaAdmin && t('admin.serverAdmin')}>
+      <EntryHeader
+        name={login}
+        labels={profile.authLabels}
+        badge={isDisabled ? t('admin.disabled') : profile.isGrafanaAdmin && t('admin.serverAdmin')}
+      >
         {memberships.value && <UserActions profile={profile} memberships={memberships.value} onChanged={onChanged} />}
       </EntryHeader>
       <div class="record-columns">
         <div class="stack">
-          <ProfileForm userId={id} person={profile} onSaved={onChanged} />
-          <NewPassword key={passwords} id={id} onSaved={() => setPasswords(passwords + 1)} />
+          {profile.isExternal ? <ExternalProfile profile={profile} /> : <ProfileForm userId={id} person={profile} onSaved={onChanged} />}
+          {!profile.isExternal && <NewPassword key={passwords} id={id} onSaved={() => setPasswords(passwords + 1)} />}
         </div>
         <div class="stack">
           <Memberships profile={profile} memberships={memberships} />
@@ -80,7 +85,7 @@ function UserDetails({ profile, onChanged }: Props): JSX.Element {
 }
 
 function UserActions({
-  profile: { id, login, isDisabled, isGrafanaAdmin },
+  profile: { id, login, isDisabled, isGrafanaAdmin, isGrafanaAdminExternallySynced },
   memberships,
   onChanged,
 }: Props & { memberships: Membership[] }): JSX.Element {
@@ -112,7 +117,11 @@ function UserActions({
     })
   return (
     <>
-      <Button label={promotion} onClick={() => void promote()} />
+      <Button
+        label={promotion}
+        disabledReason={isGrafanaAdminExternallySynced ? t('auth.syncedHelp') : undefined}
+        onClick={() => void promote()}
+      />
       <Button label={isDisabled ? t('admin.enable') : t('admin.disable')} onClick={() => void disable()} />
       <Button kind="danger" label={t('browse.deleteAsk')} onClick={() => void remove()} />
     </>
@@ -142,10 +151,20 @@ function NewPassword({ id, onSaved }: { id: number; onSaved: () => void }): JSX.
   )
 }
 
-function Memberships({ profile: { id, login }, memberships }: { profile: Profile; memberships: Data<Membership[]> }): JSX.Element {
+function Memberships({
+  profile: { id, login, isExternallySynced },
+  memberships,
+}: {
+  profile: Profile
+  memberships: Data<Membership[]>
+}): JSX.Element {
   const columns: Column<Membership>[] = [
     { id: 'name', title: t('table.name'), cell: (one) => <NameCell name={one.name} path={`admin/orgs/edit/${one.orgId}`} /> },
-    { id: 'role', title: t('admin.role'), cell: (one) => <MemberRole {...one} userId={id} onChanged={memberships.again} /> },
+    {
+      id: 'role',
+      title: t('admin.role'),
+      cell: (one) => <MemberRole {...one} userId={id} isExternallySynced={isExternallySynced} onChanged={memberships.again} />,
+    },
     actionsColumn((one) => (
       <RowAction label={t('admin.remove')} of={one.name} run={() => removeMembership(one.orgId, id, login, memberships.again)} />
     )),

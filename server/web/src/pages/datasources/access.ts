@@ -5,6 +5,7 @@ import type { DataSource } from '../../api/datasources'
 export type Header = { slot: number; name: string; value: string; isBearer?: boolean }
 export type Access = {
   headers: Header[]
+  forwardsOAuth: boolean
   withCa: boolean
   withClient: boolean
   serverName: string
@@ -24,6 +25,7 @@ export function accessOf(jsonData: Record<string, unknown>): Access {
   })
   return {
     headers,
+    forwardsOAuth: jsonData['oauthPassThru'] === true,
     withCa: jsonData['tlsAuthWithCACert'] === true,
     withClient: jsonData['tlsAuth'] === true,
     serverName: String(jsonData['serverName'] ?? ''),

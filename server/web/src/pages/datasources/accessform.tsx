@@ -23,6 +23,12 @@ export function HeaderFields({ access, stored, disabled, noteOf, onAccess }: Pro
     onAccess({ headers: [...headers, { slot: freeSlot(access, stored), name, value: '', isBearer }] })
   return (
     <>
+      <Check
+        label={t('auth.passThrough')}
+        checked={access.forwardsOAuth}
+        disabled={disabled}
+        onChecked={(forwardsOAuth) => onAccess({ forwardsOAuth })}
+      />
       {headers.map((header) => (
         <div key={header.slot} class="header-row">
           <TextField

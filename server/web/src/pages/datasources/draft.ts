@@ -135,6 +135,7 @@ export function toSend(draft: Draft, stored: DataSource | undefined): SourceDraf
     put('version', draft.flux ? 'Flux' : 'InfluxQL', true)
     for (const [key, value] of [['dbName', draft.database], ['organization', draft.organization], ['defaultBucket', draft.bucket]] as const) put(key, value.trim(), value.trim() !== '')
   }
+  put('oauthPassThru', true, draft.forwardsOAuth)
   put('tlsSkipVerify', true, draft.tlsSkipVerify)
   put('tlsAuthWithCACert', true, draft.withCa)
   put('tlsAuth', true, draft.withClient)

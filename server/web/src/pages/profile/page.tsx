@@ -3,13 +3,14 @@ import { user } from '../../app/session'
 import { t } from '../../ui/i18n'
 import { PROFILE_TABS } from '../admin/tabs'
 import { Area, type SubpageRoute } from '../area'
+import { LocalUserOnly } from './externalprofile'
 import { OwnMemberships } from './memberships'
 import { PasswordForm } from './passwordform'
 import { PreferencesForm } from './preferencesform'
 import { Sessions } from './sessions'
 
 const SPOTS: SubpageRoute[] = [
-  { pattern: 'profile/password', tab: 'profile/password', component: PasswordForm },
+  { pattern: 'profile/password', tab: 'profile/password', component: () => <LocalUserOnly><PasswordForm /></LocalUserOnly> },
   { pattern: 'profile/sessions', tab: 'profile/sessions', component: () => <Sessions /> },
   { pattern: 'profile/select-org', tab: 'profile/select-org', component: OwnMemberships },
   { pattern: 'profile/*', tab: 'profile', component: PreferencesForm },

@@ -14,6 +14,7 @@ import { Picker, SearchPicker } from '../../ui/picker'
 import { useData } from '../../ui/usedata'
 import { optionText } from '../admin/cells'
 import { contentFinder } from '../admin/finders'
+import { LocalUserOnly } from './externalprofile'
 import { ProfileForm } from './profileform'
 import { LANGUAGES, nearestLanguage } from '../../app/language'
 import { chooseSingleKeys, singleKeys } from '../../app/shortcuts'
@@ -38,7 +39,7 @@ function zones(): string[] {
 export function PreferencesForm(): JSX.Element {
   return (
     <div class="record-columns">
-      <div class="stack">{user.value && <ProfileForm person={user.value} onSaved={() => void loadSession()} />}<HereCard /></div>
+      <div class="stack">{user.value && <LocalUserOnly><ProfileForm person={user.value} onSaved={() => void loadSession()} /></LocalUserOnly>}<HereCard /></div>
       <PreferencesCard owner="user" title={t('preferences.everywhere')} />
     </div>
   )
