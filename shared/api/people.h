@@ -18,6 +18,8 @@ struct OrgUserReport
     QString role; // Viewer, Editor, Admin or None
     QString lastSeenAt; // ISO 8601; a time ten years ago means never
     bool isDisabled = false;
+    std::optional<QStringList> authLabels{};
+    std::optional<bool> isExternallySynced{}; // the role is read-only
     friend bool operator==(const OrgUserReport &, const OrgUserReport &) = default;
 };
 template<>
@@ -27,7 +29,9 @@ inline constexpr auto members<OrgUserReport> = std::tuple{member("userId", &OrgU
                                                           member("email", &OrgUserReport::email),
                                                           member("role", &OrgUserReport::role),
                                                           member("lastSeenAt", &OrgUserReport::lastSeenAt),
-                                                          member("isDisabled", &OrgUserReport::isDisabled)};
+                                                          member("isDisabled", &OrgUserReport::isDisabled),
+                                                          member("authLabels", &OrgUserReport::authLabels),
+                                                          member("isExternallySynced", &OrgUserReport::isExternallySynced)};
 
 /// An element of GET /api/users: any user. Only for server administrators.
 struct UserReport
@@ -79,23 +83,27 @@ struct ProfileReport
     QStringList authLabels;
     QString updatedAt, createdAt; // ISO 8601
     QString avatarUrl; // a path
+    std::optional<bool> isExternallySynced{}, isGrafanaAdminExternallySynced{}; // the roles, or isGrafanaAdmin, are read-only
     friend bool operator==(const ProfileReport &, const ProfileReport &) = default;
 };
 template<>
-inline constexpr auto members<ProfileReport> = std::tuple{member("id", &ProfileReport::id),
-                                                          member("uid", &ProfileReport::uid),
-                                                          member("email", &ProfileReport::email),
-                                                          member("name", &ProfileReport::name),
-                                                          member("login", &ProfileReport::login),
-                                                          member("theme", &ProfileReport::theme),
-                                                          member("orgId", &ProfileReport::orgId),
-                                                          member("isGrafanaAdmin", &ProfileReport::isGrafanaAdmin),
-                                                          member("isDisabled", &ProfileReport::isDisabled),
-                                                          member("isExternal", &ProfileReport::isExternal),
-                                                          member("authLabels", &ProfileReport::authLabels),
-                                                          member("updatedAt", &ProfileReport::updatedAt),
-                                                          member("createdAt", &ProfileReport::createdAt),
-                                                          member("avatarUrl", &ProfileReport::avatarUrl)};
+inline constexpr auto members<ProfileReport> =
+    std::tuple{member("id", &ProfileReport::id),
+               member("uid", &ProfileReport::uid),
+               member("email", &ProfileReport::email),
+               member("name", &ProfileReport::name),
+               member("login", &ProfileReport::login),
+               member("theme", &ProfileReport::theme),
+               member("orgId", &ProfileReport::orgId),
+               member("isGrafanaAdmin", &ProfileReport::isGrafanaAdmin),
+               member("isDisabled", &ProfileReport::isDisabled),
+               member("isExternal", &ProfileReport::isExternal),
+               member("isExternallySynced", &ProfileReport::isExternallySynced),
+               member("isGrafanaAdminExternallySynced", &ProfileReport::isGrafanaAdminExternallySynced),
+               member("authLabels", &ProfileReport::authLabels),
+               member("updatedAt", &ProfileReport::updatedAt),
+               member("createdAt", &ProfileReport::createdAt),
+               member("avatarUrl", &ProfileReport::avatarUrl)};
 
 /// POST /api/admin/users.
 struct NewUser

@@ -84,6 +84,8 @@ QString Dialect::expandBraces(QStringView token) const
         const QString column = name.mid(9).trimmed().toString();
         return m_kind == DatabaseKind::Mysql ? u"ON DUPLICATE KEY UPDATE %1 = %1"_s.arg(column) : u"ON CONFLICT DO NOTHING"_s;
     }
+    if (name.startsWith("joined "_L1))
+        return (m_kind == DatabaseKind::Postgres ? u"string_agg(%1, ',')"_s : u"GROUP_CONCAT(%1)"_s).arg(name.mid(7));
     if (name.startsWith("of "_L1)) // an index has its name within its table
         return m_kind == DatabaseKind::Mysql ? u"ON "_s + name.mid(3).toString() : QString();
     return token.toString();

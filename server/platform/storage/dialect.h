@@ -19,6 +19,7 @@ public:
     /// `{forupdate}`: row lock at the end of a SELECT, nothing on SQLite, whose transactions exclude each other anyway;
     /// `{skiplocked}`: after it, leaves out rows that another transaction has locked;
     /// `{ifabsent key}`: end of an INSERT that does nothing when the row exists; `key` is any column of the table.
+    /// `{joined column}`: aggregate that joins the values with commas, in any order; NULL without rows.
     /// `{of table}`: end of DROP INDEX.
     /// On MySQL a CREATE TABLE gets InnoDB, a row format that allows long indexes, and the collation utf8mb4_bin, which ignores spaces at
     /// the end of a text.

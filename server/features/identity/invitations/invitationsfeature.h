@@ -7,11 +7,11 @@ namespace mdash {
 
 struct InvitationsWorker final : WorkerPart
 {
-    using Dependencies = Uses<UsersNode, SessionsNode, OrganisationsWorker, UsersWorker, SessionsWorker>;
+    using Dependencies = Uses<UsersNode, SessionsNode, OrganisationsWorker, PeopleWorker, UsersWorker, SessionsWorker>;
     InvitationsWorker(WorkerBase &worker, Dependencies deps)
         : store(worker.database,
                 worker.node.settings->duration(QStringLiteral("users"), QStringLiteral("user_invite_max_lifetime_duration"))),
-          service(store, deps.get<UsersWorker>().service, deps.get<OrganisationsWorker>().service),
+          service(store, deps.get<UsersWorker>().service, deps.get<PeopleWorker>().signInPolicy, deps.get<OrganisationsWorker>().service),
           languages(worker.database, *worker.node.settings),
           routes(service, deps.get<OrganisationsWorker>().service,
                  {worker.node.mailer, languages, worker.node.rootUrl.toString(QUrl::FullyEncoded),

@@ -1,6 +1,7 @@
 #include "features/identity/invitations/invitationsservice.h"
 
 #include "base/commontexts.h"
+#include "base/try.h"
 #include "platform/crypto/random.h"
 #include "platform/net/mailmessage.h"
 
@@ -30,6 +31,16 @@ Result<void> checkOffer(const QString &email, const QString &name)
     return {};
 }
 
+/// Accepting an invitation sets a local password and starts a session, which would bypass the provider.
+Result<void> requireInvitations(const SignInPolicy &policy)
+{
+    if (allowsPasswordSignIn(policy))
+        return {};
+    return fail(ErrorCode::InvalidInput,
+                userText("invitations.passwordsDisabled",
+                         u"New users cannot join by invitation while password sign-in is off: use single sign-on"_s));
+}
+
 } // namespace
 
 Result<InvitationsService::Outcome> InvitationsService::invite(const Principal &caller, const QString &loginOrEmail, const QString &name, OrgRole role)
@@ -43,6 +54,7 @@ Result<InvitationsService::Outcome> InvitationsService::invite(const Principal &
         return fail(ErrorCode::PreconditionFailed, added.error().detail);
     if (added.error().code != ErrorCode::NotFound)
         return tl::unexpected(added.error());
+    TRY(requireInvitations(*m_policy.get()));
     const QString code = QString::fromStdString(randomAlphanumeric(CodeLength));
     return checkOffer(loginOrEmail, name)
         .and_then([&] { return m_store.insert({caller.orgId, loginOrEmail, name, role, caller.userId}, code); })
@@ -71,6 +83,7 @@ Result<void> InvitationsService::revoke(OrgId orgId, const QString &code)
 /// Takes the invitation away first, so that it serves once.
 Result<User> InvitationsService::accept(const Invitation &invitation, const UserProfile &profile, const QString &passwordHash)
 {
+    TRY(requireInvitations(*m_policy.get()));
     const NewInvitation &offer = invitation.offer;
     if (const auto taken = revoke(offer.orgId, invitation.code); !taken)
         return tl::unexpected(taken.error());

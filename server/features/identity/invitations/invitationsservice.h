@@ -11,8 +11,8 @@ namespace mdash {
 class InvitationsService
 {
 public:
-    InvitationsService(InvitationsStore &store, UsersService &users, OrganisationsService &organisations)
-        : m_store(store), m_users(users), m_organisations(organisations)
+    InvitationsService(InvitationsStore &store, UsersService &users, const CurrentSignInPolicy &policy, OrganisationsService &organisations)
+        : m_store(store), m_users(users), m_policy(policy), m_organisations(organisations)
     {
     }
 
@@ -32,6 +32,7 @@ public:
 private:
     InvitationsStore &m_store;
     UsersService &m_users;
+    const CurrentSignInPolicy &m_policy;
     OrganisationsService &m_organisations;
 };
 

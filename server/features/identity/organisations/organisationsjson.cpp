@@ -24,8 +24,10 @@ void writeMember(JsonWriter &json, const OrgMember &member, TimePoint now)
     json.member("email", member.email).member("name", member.name).member("login", member.login);
     json.member("avatarUrl", avatarPath(member.email, member.login)).member("role", roleName(member.role));
     writeLastSeen(json, member.lastSeenAt, now);
-    json.member("isDisabled", member.isDisabled).member("isExternallySynced", false).key("authLabels").beginArray().endArray();
-    json.endObject();
+    json.member("isDisabled", member.isDisabled).member("isExternallySynced", member.external.syncsRoles).key("authLabels").beginArray();
+    for (const QString &label : authLabelsOf(member.external.methods))
+        json.value(label);
+    json.endArray().endObject();
 }
 
 std::string membersJson(const std::vector<OrgMember> &members, TimePoint now)

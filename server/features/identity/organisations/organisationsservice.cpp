@@ -1,5 +1,6 @@
 #include "features/identity/organisations/organisationsservice.h"
 
+#include "base/try.h"
 #include "features/identity/people/usersstore.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -122,6 +123,15 @@ Result<void> OrganisationsService::setMemberRole(const Principal &caller, OrgId 
 {
     if (auto allowed = mayAssign(caller, role); !allowed)
         return allowed;
+    const auto user = TRY(m_users.find(userId));
+    if (user && user->external.syncsRoles) {
+        const auto current = TRY(m_members.roleOf(orgId, userId));
+        if (current && *current != role)
+            return fail(ErrorCode::Forbidden,
+                        userText("orgs.externalRole", u"The role of %1 is synchronised from %2: change it there"_s, user->login,
+                                 authLabelsOf(user->external.methods).join(u", "_s)),
+                        u"org.externallySynced"_s);
+    }
     return m_members.setRole(orgId, userId, role).and_then([](MembersStore::Change change) -> Result<void> {
         switch (change) {
         case MembersStore::Change::Done: return {};

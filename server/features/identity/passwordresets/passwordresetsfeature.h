@@ -7,11 +7,11 @@ namespace mdash {
 
 struct PasswordResetsWorker final : WorkerPart
 {
-    using Dependencies = Uses<UsersNode, UsersWorker, SessionsWorker>;
+    using Dependencies = Uses<UsersNode, PeopleWorker, UsersWorker, SessionsWorker>;
     PasswordResetsWorker(WorkerBase &worker, Dependencies deps)
         : store(worker.database), languages(worker.database, *worker.node.settings),
-          service(store, deps.get<UsersWorker>().service, deps.get<SessionsWorker>().throttle, worker.node.mailer, languages,
-                  worker.node.rootUrl.toString(QUrl::FullyEncoded)),
+          service(store, deps.get<UsersWorker>().service, deps.get<PeopleWorker>().signInPolicy, deps.get<SessionsWorker>().throttle,
+                  worker.node.mailer, languages, worker.node.rootUrl.toString(QUrl::FullyEncoded)),
           routes(service, deps.get<UsersNode>().hasher, worker.worker)
     {}
     void declare(Router &router) override { routes.declare(router); }

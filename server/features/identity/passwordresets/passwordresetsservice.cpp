@@ -1,5 +1,6 @@
 #include "features/identity/passwordresets/passwordresetsservice.h"
 
+#include "base/try.h"
 #include "platform/crypto/random.h"
 #include "platform/mail/letter.h"
 
@@ -45,6 +46,7 @@ Mail resetLetter(const User &user, const Language &language, const QString &root
 
 Result<void> PasswordResetsService::admit(const QString &loginOrEmail, const std::string &address)
 {
+    TRY(requirePasswordResets(*m_policy.get(), ErrorCode::Unauthenticated));
     if (!m_mailer.isOn())
         return fail(ErrorCode::PreconditionFailed,
                     userText("passwordReset.smtpNotConfigured", u"SMTP not configured, check [smtp] in the configuration"_s),
@@ -61,7 +63,8 @@ Result<void> PasswordResetsService::admit(const QString &loginOrEmail, const std
 void PasswordResetsService::send(const QString &loginOrEmail)
 {
     const auto user = m_users.findByIdentifier(loginOrEmail);
-    const auto done = user.and_then([this](const User &found) { return found.isDisabled ? Result<void>() : mailCode(found); });
+    const auto done = user.and_then(
+        [this](const User &found) { return found.isDisabled || !found.external.methods.isEmpty() ? Result<void>() : mailCode(found); });
     if (!done && done.error().code != ErrorCode::NotFound)
         qCWarning(lcPasswordResets) << "password reset code not sent"
                                     << "reason" << done.error().detail;
@@ -77,6 +80,7 @@ Result<void> PasswordResetsService::mailCode(const User &user)
 
 Result<void> PasswordResetsService::check(const QString &code)
 {
+    TRY(requirePasswordResets(*m_policy.get(), ErrorCode::Unauthenticated));
     return m_store.find(hashOf(code)).and_then([](const std::optional<UserId> &found) -> Result<void> {
         if (!found)
             return badCode();

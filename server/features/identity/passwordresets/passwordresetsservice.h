@@ -9,13 +9,15 @@
 namespace mdash {
 
 /// New passwords for those who forgot theirs, by a code that only their mailbox knows. One per worker.
+/// A linked user gets no code, even if the method is not enabled: the mailbox would let in someone whom the provider has removed.
 class PasswordResetsService
 {
 public:
     /// @p rootUrl ends in '/'.
-    PasswordResetsService(PasswordResetsStore &store, UsersService &users, LoginThrottle &throttle, Mailer &mailer,
-                          PreferredLanguages &languages, QString rootUrl)
-        : m_store(store), m_users(users), m_throttle(throttle), m_mailer(mailer), m_languages(languages), m_rootUrl(std::move(rootUrl))
+    PasswordResetsService(PasswordResetsStore &store, UsersService &users, const CurrentSignInPolicy &policy, LoginThrottle &throttle,
+                          Mailer &mailer, PreferredLanguages &languages, QString rootUrl)
+        : m_store(store), m_users(users), m_policy(policy), m_throttle(throttle), m_mailer(mailer), m_languages(languages),
+          m_rootUrl(std::move(rootUrl))
     {
     }
 
@@ -35,6 +37,7 @@ private:
 
     PasswordResetsStore &m_store;
     UsersService &m_users;
+    const CurrentSignInPolicy &m_policy;
     LoginThrottle &m_throttle;
     Mailer &m_mailer;
     PreferredLanguages &m_languages;

@@ -23,7 +23,8 @@ Result<void> PasswordResetsStore::insert(UserId userId, const QString &codeHash)
 Result<std::optional<UserId>> PasswordResetsStore::find(const QString &codeHash)
 {
     return m_database.selectOne(u"SELECT u.id FROM password_reset r JOIN user_account u ON u.id = r.user_id"
-                                " WHERE r.code_hash = ? AND r.created_at > DBNOW - ? AND u.is_disabled = 0"_s,
+                                " WHERE r.code_hash = ? AND r.created_at > DBNOW - ? AND u.is_disabled = 0"
+                                " AND NOT EXISTS (SELECT 1 FROM user_identity i WHERE i.user_id = u.id)"_s,
                                 {codeHash, lifetime}, [](const Row &row) { return row.id<UserId>(0); });
 }
 

@@ -1,2 +1,5 @@
 # Stores for users, organisations and memberships, and the user details that many responses share.
-mdash_add_feature(STORE identitiesstore.cpp lastseen.cpp loginnamesstore.cpp membersstore.cpp nameindex.cpp namesstore.cpp organisationsstore.cpp usersstore.cpp)
+mdash_add_feature(
+    STORE externalaccount.cpp identitiesstore.cpp lastseen.cpp loginnamesstore.cpp membersstore.cpp nameindex.cpp namesstore.cpp
+        organisationsstore.cpp usersstore.cpp
+    SERVICE authproxyheaders.cpp)

@@ -14,8 +14,9 @@ Result<ListPage<OrgMember>> MembersStore::list(OrgId orgId, const ListFilter &fi
         .nameColumns = 3,
         // For a join PostgreSQL reads all users.
         .rowsSql = u"SELECT u.id, u.uid, u.login, u.email, u.name, (SELECT m.role FROM org_user m WHERE m.org_id = ? AND m.user_id = u.id),"
-                   " u.is_disabled, u.last_seen_at FROM user_account u WHERE u.id"_s,
+                   " u.is_disabled, u.last_seen_at, u.is_admin, %1 FROM user_account u WHERE u.id"_s.arg(linkedMethodsSql),
         .rowsValues = {orgId}};
+    const auto policy = m_policy ? m_policy->get() : nullptr;
     return m_names.page<OrgMember>(people, filter, [&](const Row &row) {
         return OrgMember{orgId,
                          row.id<UserId>(0),
@@ -25,7 +26,9 @@ Result<ListPage<OrgMember>> MembersStore::list(OrgId orgId, const ListFilter &fi
                          row.text(4),
                          parseRole(row.text(5)).value_or(OrgRole::None),
                          row.truth(6),
-                         row.optionalInteger(7)};
+                         row.optionalInteger(7),
+                         policy ? externalAccountOf(*policy, splitLinkedMethods(row.text(9)), row.text(2), row.truth(8))
+                                : ExternalAccount()};
     });
 }
 
@@ -49,9 +52,9 @@ Result<void> MembersStore::add(OrgId orgId, UserId userId, OrgRole role)
 
 Result<void> MembersStore::add(Transaction &transaction, OrgId orgId, UserId userId, OrgRole role)
 {
-    const auto inserted = m_database.execute(
-        u"INSERT INTO org_user (org_id, user_id, role, created_at, updated_at) VALUES (?, ?, ?, DBNOW, DBNOW)"_s,
-        {orgId, userId, roleName(role)});
+    const auto inserted =
+        m_database.execute(u"INSERT INTO org_user (org_id, user_id, role, created_at, updated_at) VALUES (?, ?, ?, DBNOW, DBNOW)"_s,
+                           {orgId, userId, roleName(role)});
     if (!inserted)
         return tl::unexpected(inserted.error());
     const auto activated = m_database.execute(
@@ -114,13 +117,12 @@ Result<MembersStore::Change> MembersStore::remove(Transaction &transaction, OrgI
         return tl::unexpected(refused.error());
     if (*refused)
         return **refused;
-    for (const char16_t *sql : {u"DELETE FROM org_user WHERE org_id = ? AND user_id = ?",
-                                u"DELETE FROM team_member WHERE org_id = ? AND user_id = ?",
-                                u"DELETE FROM object_grant WHERE org_id = ? AND user_id = ?",
-                                u"DELETE FROM star WHERE org_id = ? AND user_id = ?",
-                                u"DELETE FROM preference WHERE org_id = ? AND user_id = ?",
-                                u"UPDATE user_account SET org_id = COALESCE((SELECT MIN(m.org_id) FROM org_user m"
-                                " WHERE m.user_id = user_account.id), 0) WHERE org_id = ? AND id = ?"}) {
+    for (const char16_t *sql :
+         {u"DELETE FROM org_user WHERE org_id = ? AND user_id = ?", u"DELETE FROM team_member WHERE org_id = ? AND user_id = ?",
+          u"DELETE FROM object_grant WHERE org_id = ? AND user_id = ?", u"DELETE FROM star WHERE org_id = ? AND user_id = ?",
+          u"DELETE FROM preference WHERE org_id = ? AND user_id = ?",
+          u"UPDATE user_account SET org_id = COALESCE((SELECT MIN(m.org_id) FROM org_user m"
+          " WHERE m.user_id = user_account.id), 0) WHERE org_id = ? AND id = ?"}) {
         if (const auto done = m_database.execute(QString::fromUtf16(sql), {orgId, userId}); !done)
             return tl::unexpected(done.error());
     }

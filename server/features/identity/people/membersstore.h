@@ -10,7 +10,9 @@ namespace mdash {
 class MembersStore
 {
 public:
-    explicit MembersStore(Database &database, NameIndexCache *kept = nullptr) : m_database(database), m_names(database, kept) {}
+    explicit MembersStore(Database &database, NameIndexCache *kept = nullptr, const CurrentSignInPolicy *policy = nullptr)
+        : m_database(database), m_names(database, kept), m_policy(policy)
+    {}
 
     /// By login, e-mail address or name, in order of login.
     [[nodiscard]] Result<ListPage<OrgMember>> list(OrgId orgId, const ListFilter &filter);
@@ -35,6 +37,7 @@ private:
     Result<std::optional<Change>> wouldNotLeaveAnAdministrator(OrgId orgId, UserId userId);
     Database &m_database;
     NamesStore m_names;
+    const CurrentSignInPolicy *m_policy;
 };
 
 } // namespace mdash

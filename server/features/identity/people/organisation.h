@@ -1,6 +1,7 @@
 #pragma once
 
 #include "base/id.h"
+#include "features/identity/people/externalaccount.h"
 #include "model/roles.h"
 
 #include <QString>
@@ -32,6 +33,7 @@ struct OrgMember
     OrgRole role = OrgRole::None;
     bool isDisabled = false;
     std::optional<qint64> lastSeenAt{}; // ms
+    ExternalAccount external{}; // set only by a MembersStore that has the sign-in policy
 };
 
 /// An organisation that a user belongs to.

@@ -54,6 +54,7 @@ const QStringList contentTables{
     u"preference"_s,
     u"api_token"_s,
     u"team_member"_s,
+    u"team_group"_s,
     u"team"_s,
     u"data_key"_s,
     u"org_user"_s,
@@ -190,6 +191,7 @@ Result<bool> OrganisationsStore::remove(OrgId id)
             return tl::unexpected(gone.error());
         if (*gone == 0)
             return false;
+        TRY(m_database.execute(u"INSERT INTO deleted_org (id) VALUES (?)"_s, {id}));
         if (const auto done = removeContent(id); !done)
             return tl::unexpected(done.error());
         const auto moved = m_database.execute(

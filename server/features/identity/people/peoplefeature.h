@@ -25,11 +25,13 @@ struct PeopleWorker final : WorkerPart
 {
     using Dependencies = Uses<PeopleNode>;
     PeopleWorker(WorkerBase &worker, Dependencies deps)
-        : indexes(deps.get<PeopleNode>().indexes), users(worker.database, &indexes), organisations(worker.database, &indexes),
-          members(worker.database, &indexes)
+        : indexes(deps.get<PeopleNode>().indexes), signInPolicy(deps.get<PeopleNode>().signInPolicy),
+          users(worker.database, &indexes, &signInPolicy), organisations(worker.database, &indexes),
+          members(worker.database, &indexes, &signInPolicy)
     {}
 
     NameIndexCache &indexes;
+    const CurrentSignInPolicy &signInPolicy;
     UsersStore users;
     OrganisationsStore organisations;
     MembersStore members;

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "base/id.h"
+#include "features/identity/people/externalaccount.h"
 #include "model/roles.h"
 
 #include <QString>
@@ -21,6 +22,7 @@ struct User
     qint64 helpFlags = 0;
     qint64 createdAt = 0, updatedAt = 0;
     std::optional<qint64> lastSeenAt{};
+    ExternalAccount external{}; // set only by a UsersStore that has the sign-in policy
 };
 
 /// What can be said about a user by himself or an administrator.

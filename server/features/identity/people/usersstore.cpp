@@ -11,7 +11,7 @@ namespace mdash {
 namespace {
 
 const QString userColumns = u"SELECT u.id, u.uid, u.login, u.email, u.name, u.theme, u.org_id, u.is_admin, u.is_disabled,"
-                        " u.is_service_account, u.help_flags, u.created_at, u.updated_at, u.last_seen_at FROM user_account u"_s;
+                            " u.is_service_account, u.help_flags, u.created_at, u.updated_at, u.last_seen_at"_s;
 
 User readUser(const Row &row)
 {
@@ -31,27 +31,42 @@ const QString endSessions = u"UPDATE user_session SET revoked_at = DBNOW, revoke
 
 } // namespace
 
+const QString &UsersStore::selectUsers() const
+{
+    static const QString plain = userColumns + u" FROM user_account u"_s;
+    static const QString withLinks = u"%1, %2 FROM user_account u"_s.arg(userColumns, linkedMethodsSql);
+    return m_policy ? withLinks : plain;
+}
+
+User UsersStore::userOf(const Row &row) const
+{
+    User user = readUser(row);
+    if (m_policy && !row.isNull(14))
+        user.external = externalAccountOf(*m_policy->get(), splitLinkedMethods(row.text(14)), user.login, user.isAdmin);
+    return user;
+}
+
 Result<std::optional<User>> UsersStore::find(UserId id)
 {
-    static const QString sql = userColumns + u" WHERE u.id = ?"_s;
-    return m_database.selectOne(sql, {id}, readUser);
+    const QString sql = selectUsers() + u" WHERE u.id = ?"_s;
+    return m_database.selectOne(sql, {id}, [this](const Row &row) { return userOf(row); });
 }
 
 Result<std::optional<User>> UsersStore::findByIdentifier(const QString &loginOrEmail)
 {
-    return m_database.selectOne(userColumns + u" JOIN user_identifier i ON i.user_id = u.id WHERE i.name = ? AND u.is_service_account = 0"_s,
-                                {loginOrEmail.trimmed().toLower()}, readUser);
+    return m_database.selectOne(selectUsers() +
+                                    u" JOIN user_identifier i ON i.user_id = u.id WHERE i.name = ? AND u.is_service_account = 0"_s,
+                                {loginOrEmail.trimmed().toLower()}, [this](const Row &row) { return userOf(row); });
 }
 
 Result<ListPage<User>> UsersStore::list(const ListFilter &filter)
 {
-    static const NamedList people{.key = u"users"_s,
-                                  .namesSql =
-                                      u"SELECT id, login, email, name FROM user_account WHERE is_service_account = 0 ORDER BY login"_s,
-                                  .namesValues = {},
-                                  .nameColumns = 3,
-                                  .rowsSql = userColumns + u" WHERE u.id"_s};
-    return m_names.page<User>(people, filter, readUser);
+    const NamedList people{.key = u"users"_s,
+                           .namesSql = u"SELECT id, login, email, name FROM user_account WHERE is_service_account = 0 ORDER BY login"_s,
+                           .namesValues = {},
+                           .nameColumns = 3,
+                           .rowsSql = selectUsers() + u" WHERE u.id"_s};
+    return m_names.page<User>(people, filter, [this](const Row &row) { return userOf(row); });
 }
 
 Result<UserId> UsersStore::idOf(const QString &idOrUid)
@@ -77,8 +92,8 @@ Result<UserId> UsersStore::insertRows(const NewUser &user)
     const auto id = m_database.insert(
         u"INSERT INTO user_account (uid, login, email, name, password_hash, org_id, is_admin, is_disabled,"
         " is_service_account, theme, help_flags, created_at, updated_at) VALUES (?, ?, ?, ?, ?, ?, ?, 0, 0, ?, 0, DBNOW, DBNOW)"_s,
-        {randomUid(), user.profile.login, user.profile.email, user.profile.name, user.passwordHash.isEmpty() ? std::nullopt : std::optional(user.passwordHash), user.orgId, user.isAdmin,
-         user.profile.theme});
+        {randomUid(), user.profile.login, user.profile.email, user.profile.name,
+         user.passwordHash.isEmpty() ? std::nullopt : std::optional(user.passwordHash), user.orgId, user.isAdmin, user.profile.theme});
     if (!id)
         return tl::unexpected(id.error());
     if (const auto named = insertIdentifiers(UserId{*id}, user.profile); !named)
@@ -240,8 +255,9 @@ Result<UsersStore::Change> UsersStore::remove(UserId id)
             return tl::unexpected(refused.error());
         if (*refused)
             return **refused;
-        for (const QString &table : {u"user_identifier"_s, u"org_user"_s, u"team_member"_s, u"user_session"_s, u"session_notice"_s, u"password_reset"_s,
-                                     u"object_grant"_s, u"star"_s, u"preference"_s, u"quota"_s, u"query_history"_s, u"user_identity"_s, u"identity_conflict"_s}) {
+        for (const QString &table :
+             {u"user_identifier"_s, u"org_user"_s, u"team_member"_s, u"user_session"_s, u"session_notice"_s, u"password_reset"_s,
+              u"object_grant"_s, u"star"_s, u"preference"_s, u"quota"_s, u"query_history"_s, u"user_identity"_s, u"identity_conflict"_s}) {
             if (const auto gone = m_database.execute(u"DELETE FROM %1 WHERE user_id = ?"_s.arg(table), {id}); !gone)
                 return tl::unexpected(gone.error());
         }

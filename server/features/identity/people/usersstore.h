@@ -12,7 +12,10 @@ namespace mdash {
 class UsersStore
 {
 public:
-    explicit UsersStore(Database &database, NameIndexCache *kept = nullptr) : m_database(database), m_names(database, kept) {}
+    /// Without @p policy it reads no links, so that commands also work on the schema of an earlier release.
+    explicit UsersStore(Database &database, NameIndexCache *kept = nullptr, const CurrentSignInPolicy *policy = nullptr)
+        : m_database(database), m_names(database, kept), m_policy(policy)
+    {}
 
     /// People and service accounts.
     [[nodiscard]] Result<std::optional<User>> find(UserId id);
@@ -64,10 +67,13 @@ public:
     Result<Change> setDisabled(Transaction &transaction, UserId id, bool isDisabled);
 
 private:
+    [[nodiscard]] const QString &selectUsers() const;
+    [[nodiscard]] User userOf(const Row &row) const;
     Result<std::optional<Change>> wouldNotLeaveAnAdministrator(UserId id);
     Result<void> insertIdentifiers(UserId id, const UserProfile &profile);
     Database &m_database;
     NamesStore m_names;
+    const CurrentSignInPolicy *m_policy;
 };
 
 } // namespace mdash

@@ -24,6 +24,6 @@ QuotaSettings readQuotaSettings(const Settings &settings)
 
 } // namespace
 
-QuotasNode::QuotasNode(NodeBase &node) : settings(readQuotaSettings(*node.settings)) {}
+QuotasNode::QuotasNode(const NodeBase &node) : settings(readQuotaSettings(*node.settings)) {}
 
 } // namespace mdash

@@ -8,7 +8,7 @@ namespace mdash {
 /// `[quota]`.
 struct QuotasNode final : NodePart
 {
-    explicit QuotasNode(NodeBase &node);
+    explicit QuotasNode(const NodeBase &node);
 
     const QuotaSettings settings;
 };

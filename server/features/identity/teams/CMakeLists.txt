@@ -1,1 +1,4 @@
-mdash_add_feature(STORE teamsstore.cpp SERVICE teamsservice.cpp ROUTES teammembersroutes.cpp teamsjson.cpp teamsroutes.cpp)
+mdash_add_feature(
+    STORE teamgroupsstore.cpp teamsstore.cpp
+    SERVICE teamsservice.cpp
+    ROUTES teamgroupsroutes.cpp teammembersroutes.cpp teamsjson.cpp teamsroutes.cpp)

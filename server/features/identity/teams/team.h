@@ -2,7 +2,7 @@
 
 #include "base/id.h"
 
-#include <QString>
+#include <QStringList>
 
 namespace mdash {
 
@@ -24,6 +24,7 @@ struct TeamMember
     QString login{}, email{}, name{};
     TeamPermission permission = TeamPermission::Member;
     QString userUid{}, teamUid{};
+    QStringList syncedBy{}; // the user's sign-in methods if team sync added the member
 };
 
 } // namespace mdash

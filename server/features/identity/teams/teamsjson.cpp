@@ -1,6 +1,7 @@
 #include "features/identity/teams/teamsjson.h"
 
 #include "features/identity/people/avatar.h"
+#include "features/identity/people/externalaccount.h"
 #include "platform/http/response.h"
 
 namespace mdash {
@@ -38,9 +39,12 @@ std::string teamMembersJson(OrgId orgId, const std::vector<TeamMember> &members)
         for (const TeamMember &member : members) {
             json.beginObject().member("orgId", orgId.value).member("teamId", member.teamId.value);
             json.member("teamUID", member.teamUid).member("userUID", member.userUid);
-            json.member("userId", member.userId.value).member("auth_module", "").member("email", member.email);
+            json.member("userId", member.userId.value).member("auth_module", member.syncedBy.value(0)).member("email", member.email);
             json.member("name", member.name).member("login", member.login).member("avatarUrl", avatarPath(member.email, member.login));
-            json.key("labels").beginArray().endArray().member("permission", static_cast<int>(member.permission)).endObject();
+            json.key("labels").beginArray();
+            for (const QString &label : authLabelsOf(member.syncedBy))
+                json.value(label);
+            json.endArray().member("permission", static_cast<int>(member.permission)).endObject();
         }
         json.endArray();
     });

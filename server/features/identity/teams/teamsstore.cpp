@@ -1,5 +1,6 @@
 #include "features/identity/teams/teamsstore.h"
 
+#include "features/identity/people/externalaccount.h"
 #include "platform/crypto/random.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -93,7 +94,7 @@ Result<bool> TeamsStore::remove(OrgId orgId, TeamId id)
             return tl::unexpected(gone.error());
         if (*gone == 0)
             return false;
-        for (const QString &table : {u"team_member"_s, u"object_grant"_s, u"preference"_s}) {
+        for (const QString &table : {u"team_member"_s, u"team_group"_s, u"object_grant"_s, u"preference"_s}) {
             const auto done = m_database.execute(u"DELETE FROM %1 WHERE org_id = ? AND team_id = ?"_s.arg(table), {orgId, id});
             if (!done)
                 return tl::unexpected(done.error());
@@ -111,10 +112,13 @@ Result<ListPage<TeamMember>> TeamsStore::members(OrgId orgId, TeamId id, const L
                            .namesSql = u"SELECT u.id, u.login, u.email, u.name%1 ORDER BY u.login"_s.arg(from),
                            .namesValues = {orgId, id},
                            .nameColumns = 3,
-                           .rowsSql = u"SELECT u.id, u.login, u.email, u.name, m.permission, u.uid, t.uid%1 AND m.user_id"_s.arg(from),
+                           .rowsSql = u"SELECT u.id, u.login, u.email, u.name, m.permission, u.uid, t.uid,"
+                                      " CASE WHEN m.is_external = 1 THEN %1 END%2 AND m.user_id"_s.arg(linkedMethodsSql, from),
                            .rowsValues = {orgId, id}};
     return m_names.page<TeamMember>(people, filter, [&](const Row &row) {
-        return TeamMember{id, row.id<UserId>(0), row.text(1), row.text(2), row.text(3), permissionAt(row, 4), row.text(5), row.text(6)};
+        return TeamMember{id,          row.id<UserId>(0), row.text(1),
+                          row.text(2), row.text(3),       permissionAt(row, 4),
+                          row.text(5), row.text(6),       splitLinkedMethods(row.text(7))};
     });
 }
 
@@ -198,6 +202,8 @@ Result<void> TeamsStore::replaceMembers(OrgId orgId, TeamId id, const std::vecto
 {
     return m_database.transact([&](Transaction &transaction) -> Result<void> {
         transaction.publish(teamTopic, QString::number(id.value));
+        const auto synced = TRY(m_database.select(u"SELECT user_id FROM team_member WHERE team_id = ? AND is_external = 1"_s, {id},
+                                                  [](const Row &row) { return row.id<UserId>(0); }));
         const auto gone = m_database.execute(u"DELETE FROM team_member WHERE org_id = ? AND team_id = ?"_s, {orgId, id});
         if (!gone)
             return tl::unexpected(gone.error());
@@ -205,8 +211,16 @@ Result<void> TeamsStore::replaceMembers(OrgId orgId, TeamId id, const std::vecto
             if (auto added = insertMember(orgId, id, userId, permission); !added)
                 return added;
         }
+        TRY(markSynced(id, synced));
         return m_names.recordChange();
     });
+}
+
+Result<void> TeamsStore::markSynced(TeamId id, const std::vector<UserId> &users)
+{
+    for (const UserId userId : users)
+        TRY(m_database.execute(u"UPDATE team_member SET is_external = 1 WHERE team_id = ? AND user_id = ?"_s, {id, userId}));
+    return {};
 }
 
 } // namespace mdash

@@ -42,8 +42,10 @@ public:
     using MemberChanges = std::vector<std::pair<UserId, std::optional<TeamPermission>>>;
     /// Sets each permission, whether the user was a member or not, or ends the membership for nullopt; all or none.
     Result<void> changeMembers(OrgId orgId, TeamId id, const MemberChanges &changes);
-    /// The members become exactly @p members.
+    /// The members become exactly @p members. Synced members who stay remain synced.
     Result<void> replaceMembers(OrgId orgId, TeamId id, const std::vector<std::pair<UserId, TeamPermission>> &members);
+    /// Lets team sync remove these members. Ignores users who are not members.
+    Result<void> markSynced(TeamId id, const std::vector<UserId> &users);
 
 private:
     Result<void> insertMember(OrgId orgId, TeamId id, UserId userId, TeamPermission permission);

@@ -1,6 +1,7 @@
 #include "features/identity/users/adminusersroutes.h"
 
 #include "api/bodyreader.h"
+#include "base/try.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -65,6 +66,7 @@ Reply AdminUsersRoutes::setPassword(const Request &request, const Principal &cal
         return refused(readable.error());
     if (const auto good = UsersService::checkPassword(password, userText("users.newPasswordTooShort", u"New password too short"_s)); !good)
         return refused(good.error());
+    TRY(requirePasswordResets(*m_policy.get(), ErrorCode::Forbidden));
     const SessionId kept = caller.userId == *id ? caller.sessionId : SessionId{};
     return continueOn(m_worker, m_hasher.hash(password), [this, id = *id, kept](const Result<QString> &hash) -> Result<Response> {
         return hash.and_then([&](const QString &phc) { return m_users.setPassword(id, phc, kept); }).map([] {

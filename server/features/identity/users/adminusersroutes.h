@@ -11,7 +11,9 @@ namespace mdash {
 class AdminUsersRoutes
 {
 public:
-    AdminUsersRoutes(UsersService &users, PasswordHasher &hasher, Worker &worker) : m_users(users), m_hasher(hasher), m_worker(worker) {}
+    AdminUsersRoutes(UsersService &users, const CurrentSignInPolicy &policy, PasswordHasher &hasher, Worker &worker)
+        : m_users(users), m_policy(policy), m_hasher(hasher), m_worker(worker)
+    {}
     void declare(Router &router);
 
 private:
@@ -23,6 +25,7 @@ private:
     Result<Response> remove(const Request &request, const Principal &caller);
 
     UsersService &m_users;
+    const CurrentSignInPolicy &m_policy;
     PasswordHasher &m_hasher;
     Worker &m_worker;
 };

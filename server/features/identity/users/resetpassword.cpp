@@ -3,6 +3,7 @@
 #include "base/try.h"
 #include "features/identity/users/usersservice.h"
 #include "platform/crypto/passwordhasher.h"
+#include "platform/storage/dialect.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -22,19 +23,14 @@ Result<User> wantedUser(UsersService &users, const QString &login)
 
 } // namespace
 
-Result<User> userOrAdministrator(Database &database, const QString &login)
-{
-    UsersStore usersStore(database);
-    OrganisationsStore organisations(database);
-    MembersStore members(database);
-    UsersService users(usersStore, organisations, members, {});
-    return wantedUser(users, login);
-}
-
-Result<QString> resetPassword(Database &database, const QString &login, const Secret &password)
+Result<QString> resetPassword(Database &database, const SignInPolicy &policy, const QString &login, const Secret &password)
 {
     TRY(UsersService::checkPassword(password, u"the password is too short: expected at least 4 characters"_s));
-    UsersStore usersStore(database);
+    CurrentSignInPolicy current;
+    current.set(policy);
+    const auto linksTable =
+        TRY(database.selectOne(database.dialect().tableExists(), {u"user_identity"_s}, [](const Row &) { return true; }));
+    UsersStore usersStore(database, nullptr, linksTable ? &current : nullptr);
     OrganisationsStore organisations(database);
     MembersStore members(database);
     UsersService users(usersStore, organisations, members, {});

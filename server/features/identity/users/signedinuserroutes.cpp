@@ -1,6 +1,7 @@
 #include "features/identity/users/signedinuserroutes.h"
 
 #include "api/bodyreader.h"
+#include "base/try.h"
 #include "features/identity/organisations/organisationsjson.h"
 #include "features/identity/users/usersjson.h"
 #include "features/identity/users/usersroutes.h"
@@ -71,6 +72,7 @@ Reply SignedInUserRoutes::changePassword(const Request &request, const Principal
     const Secret fresh = body.secret("newPassword");
     if (const auto readable = body.done(); !readable)
         return Result<Response>(tl::unexpected(readable.error()));
+    TRY(m_users.requireLocalPassword(caller.userId));
     const auto stored = m_users.passwordHashOf(caller.userId);
     if (!stored)
         return Result<Response>(tl::unexpected(stored.error()));

@@ -19,12 +19,6 @@ Argon2Cost hashingCost(const Settings &settings)
     return settings.text(u"security"_s, u"password_hashing"_s) == "light"_L1 ? Argon2Cost() : Argon2Cost::forMemory(memoryOfMachine());
 }
 
-NewUserPolicy newUserPolicy(const Settings &settings)
-{
-    return {settings.boolean(u"users"_s, u"auto_assign_org"_s), OrgId{settings.integer(u"users"_s, u"auto_assign_org_id"_s)},
-            parseRole(settings.text(u"users"_s, u"auto_assign_org_role"_s)).value_or(OrgRole::Viewer)};
-}
-
 FirstStart::Options firstStartOptions(const Settings &settings)
 {
     return {!settings.boolean(u"security"_s, u"disable_initial_admin_creation"_s), settings.text(u"security"_s, u"admin_user"_s),
@@ -32,6 +26,12 @@ FirstStart::Options firstStartOptions(const Settings &settings)
 }
 
 } // namespace
+
+NewUserPolicy newUserPolicy(const Settings &settings)
+{
+    return {settings.boolean(u"users"_s, u"auto_assign_org"_s), OrgId{settings.integer(u"users"_s, u"auto_assign_org_id"_s)},
+            parseRole(settings.text(u"users"_s, u"auto_assign_org_role"_s)).value_or(OrgRole::Viewer)};
+}
 
 UsersNode::UsersNode(NodeBase &node)
     : hasher(hashingCost(*node.settings)), newUsers(newUserPolicy(*node.settings)),
@@ -44,7 +44,7 @@ UsersWorker::UsersWorker(WorkerBase &worker, Dependencies deps)
     : service(deps.get<PeopleWorker>().users, deps.get<PeopleWorker>().organisations, deps.get<PeopleWorker>().members,
               deps.get<UsersNode>().newUsers),
       routes(service, deps.get<OrganisationsWorker>().service, worker.node.clock),
-      adminRoutes(service, deps.get<UsersNode>().hasher, worker.worker),
+      adminRoutes(service, deps.get<PeopleWorker>().signInPolicy, deps.get<UsersNode>().hasher, worker.worker),
       signedInRoutes(service, deps.get<OrganisationsWorker>().service, deps.get<UsersNode>().hasher, worker.worker)
 {}
 

@@ -8,6 +8,8 @@
 
 namespace mdash {
 
+[[nodiscard]] NewUserPolicy newUserPolicy(const Settings &settings);
+
 struct UsersNode final : NodePart
 {
     explicit UsersNode(NodeBase &node);

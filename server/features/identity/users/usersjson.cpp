@@ -15,17 +15,9 @@ std::vector<UserReport> reportsOf(const std::vector<User> &users, TimePoint now)
     reports.reserve(users.size());
     for (const User &user : users) {
         const LastSeen seen = lastSeenOf(user.lastSeenAt, now);
-        reports.push_back({user.id.value,
-                           user.uid,
-                           user.name,
-                           user.login,
-                           user.email,
-                           QString::fromStdString(avatarPath(user.email, user.login)),
-                           user.isAdmin,
-                           user.isDisabled,
-                           seen.at,
-                           seen.age,
-                           {}});
+        reports.push_back({user.id.value, user.uid, user.name, user.login, user.email,
+                           QString::fromStdString(avatarPath(user.email, user.login)), user.isAdmin, user.isDisabled, seen.at, seen.age,
+                           authLabelsOf(user.external.methods)});
     }
     return reports;
 }
@@ -41,6 +33,10 @@ std::string profileJson(const User &user)
 {
     ProfileReport report{user.id.value, user.uid,         user.email,   user.name,      user.login,
                          user.theme,    user.orgId.value, user.isAdmin, user.isDisabled};
+    report.isExternal = user.external.isExternal;
+    report.isExternallySynced = user.external.syncsRoles;
+    report.isGrafanaAdminExternallySynced = user.external.syncsServerAdmin;
+    report.authLabels = authLabelsOf(user.external.methods);
     report.updatedAt = profileTime(user.updatedAt);
     report.createdAt = profileTime(user.createdAt);
     report.avatarUrl = QString::fromStdString(avatarPath(user.email, user.login));

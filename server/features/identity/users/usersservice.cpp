@@ -1,6 +1,7 @@
 #include "features/identity/users/usersservice.h"
 
 #include "base/badrequest.h"
+#include "base/try.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -44,6 +45,11 @@ Result<void> outcome(UsersStore::Change change, const UserText &refusal)
     case UsersStore::Change::LastAdministrator: return fail(ErrorCode::InvalidInput, refusal);
     }
     return {};
+}
+
+QString providersOfUser(const User &user)
+{
+    return authLabelsOf(user.external.methods).join(u", "_s);
 }
 
 } // namespace
@@ -132,8 +138,25 @@ Result<User> UsersService::create(const UserProfile &profile, const QString &pas
     return id.and_then([this](UserId made) { return find(made); });
 }
 
+Result<void> UsersService::requireLocalPassword(UserId id)
+{
+    const User user = TRY(find(id));
+    if (user.external.isExternal)
+        return fail(ErrorCode::Forbidden,
+                    userText("users.externalPassword", u"%1 signs in with %2 and cannot have a local password"_s, user.login,
+                             providersOfUser(user)),
+                    u"user.external"_s);
+    return {};
+}
+
 Result<void> UsersService::setProfile(UserId id, const UserProfile &profile)
 {
+    const User user = TRY(find(id));
+    if (user.external.isExternal && (profile.login != user.login || profile.email != user.email))
+        return fail(ErrorCode::Forbidden,
+                    userText("users.externalProfile", u"The login and e-mail address of %1 come from %2: change them there"_s, user.login,
+                             providersOfUser(user)),
+                    u"user.external"_s);
     const auto changed = m_users.setProfile(id, profile);
     if (!changed && changed.error().code == ErrorCode::Conflict)
         return fail(ErrorCode::Conflict, userText("users.loginConflict", u"Update would result in user login conflict"_s));
@@ -142,6 +165,7 @@ Result<void> UsersService::setProfile(UserId id, const UserProfile &profile)
 
 Result<void> UsersService::setPassword(UserId id, const QString &hash, SessionId kept)
 {
+    TRY(requireLocalPassword(id));
     return m_users.setPassword(id, hash, kept).and_then(changedOrNot);
 }
 
@@ -162,6 +186,12 @@ Result<void> UsersService::setActiveOrg(UserId id, OrgId orgId)
 
 Result<void> UsersService::setAdmin(UserId id, bool isAdmin)
 {
+    const User user = TRY(find(id));
+    if (user.external.syncsServerAdmin && isAdmin != user.isAdmin)
+        return fail(ErrorCode::Forbidden,
+                    userText("users.externalAdmin", u"The server administrator role of %1 is synchronised from %2: change it there"_s,
+                             user.login, providersOfUser(user)),
+                    u"user.adminExternallySynced"_s);
     return m_users.setAdmin(id, isAdmin).and_then([](UsersStore::Change change) {
         return outcome(change, userText("users.lastAdminDemotion", u"cannot remove last grafana admin"_s));
     });

@@ -37,9 +37,11 @@ public:
     /// @p profile is checked. Without @p orgId the policy says where he goes, without @p role as what. Fails with PreconditionFailed if login or
     /// e-mail is taken, with InvalidInput "organization not found".
     Result<User> create(const UserProfile &profile, const QString &passwordHash, OrgId orgId, std::optional<OrgRole> role = {});
-    /// Fails with Conflict if login or e-mail is another one's.
+    /// Fails with Forbidden for an external user.
+    [[nodiscard]] Result<void> requireLocalPassword(UserId id);
+    /// Fails with Conflict if login or e-mail is another one's, and with Forbidden if it changes those of an external user.
     Result<void> setProfile(UserId id, const UserProfile &profile);
-    /// Ends the user's sessions but @p kept.
+    /// Ends the user's sessions but @p kept. Fails as requireLocalPassword().
     Result<void> setPassword(UserId id, const QString &hash, SessionId kept);
     /// The hash of the user's password; nothing if he has none.
     [[nodiscard]] Result<std::optional<QString>> passwordHashOf(UserId id) { return m_users.passwordHashOf(id); }
