@@ -19,7 +19,8 @@ RELEASE_9 = {
     "org_user": "org_id:int user_id:int role",
     "api_key": "org_id:int name key expires:int service_account_id:int",
     "team": "org_id:int name email created:time",
-    "team_member": "org_id:int team_id:int user_id:int permission:int",
+    "team_member": "org_id:int team_id:int user_id:int permission:int external:bool",
+    "user_auth": "user_id:int auth_module auth_id created:time o_auth_access_token",
     "data_source": "org_id:int uid name type access url user database basic_auth:bool basic_auth_user is_default:bool json_data"
                    " secure_json_data",
     "data_keys": "name:key provider encrypted_data:bytes",
@@ -42,6 +43,8 @@ SINCE = {
     "alert_rule": "is_paused:bool notification_settings record keep_firing_for:int alert_routing_policy",
     "folder": "org_id:int uid title description parent_uid",
     "resource": "guid:key group resource namespace name value",
+    "sso_setting": "id:key provider settings is_deleted:bool",
+    "team_group": "org_id:int team_id:int group_id",  # only in Grafana Enterprise
     "unifiedstorage_migration_log": "migration_id success:bool",
 }
 TYPES = {  # sqlite, postgres, mysql
@@ -100,7 +103,7 @@ class GrafanaDatabase:
     def add(self, table, **row):
         """Returns the row's id."""
         if table in self.ids:
-            row["id"] = self.ids[table] = self.ids[table] + 1
+            row["id"] = self.ids[table] = row.get("id", self.ids[table] + 1)
         names = ", ".join(f'"{name}"' for name in row)
         self.statements.append(f'INSERT INTO "{table}" ({names}) VALUES ({", ".join(map(self.literal, row.values()))})')
         return row.get("id")
@@ -121,6 +124,9 @@ class GrafanaDatabase:
         for org, role in roles.items():
             self.add("org_user", org_id=org, user_id=user, role=role)
         return user
+
+    def link(self, user, method, subject, created=LONG_AGO):
+        self.add("user_auth", user_id=user, auth_module=method, auth_id=subject, created=created, o_auth_access_token="token-in-grafana")
 
     def permit(self, scope, actions, org=1, **who):
         """`who` is one of user_id, team_id and role."""

@@ -2,6 +2,7 @@
 #include "base/try.h"
 #include "features/api/grafanaimport/grafanaimportstore.h"
 #include "features/api/grafanaimport/importsteps.h"
+#include "features/api/grafanaimport/linksimport.h"
 #include "features/identity/people/membersstore.h"
 #include "features/identity/serviceaccounts/apitokensstore.h"
 #include "features/identity/serviceaccounts/importedtoken.h"
@@ -50,26 +51,40 @@ Result<void> recogniseUidsWithoutTime(GrafanaImportRun &run)
         .map([&](bool withoutTime) { run.derivesUidsWithoutTime = withoutTime; });
 }
 
-Result<ImportOutcome> importOrganisation(GrafanaImportRun &run, const ForeignRow &row, GrafanaImportSubject &subject)
+/// Chooses the ids of new organisations. Settings and links refer to Grafana's ids, so these are kept where possible.
+struct NewOrganisationIds
+{
+    std::set<OrgId> used;
+    qint64 highest = 0; // here or in Grafana, so that a renumbered organisation does not take the id of another
+
+    OrgId take(qint64 sourceId) { return OrgId{sourceId > 0 && !used.contains(OrgId{sourceId}) ? sourceId : ++highest}; }
+};
+
+Result<ImportOutcome> importOrganisation(GrafanaImportRun &run, const ForeignRow &row, NewOrganisationIds &ids,
+                                         GrafanaImportSubject &subject)
 {
     GrafanaImportStore store(run.deps.database);
     const QString origin = run.stableUidOf(row, u"org"_s);
     ImportedOrganisation org{row.integer("id"), subject.name};
-    auto id = store.organisationOf(origin);
-    org.isFirstImport = id && !id->isSet();
+    OrgId id = TRY(store.organisationOf(origin));
+    org.isFirstImport = !id.isSet();
     if (org.isFirstImport)
-        id = organisationToFill(run, org);
-    if (id && std::ranges::any_of(run.organisations, [&](const auto &each) { return each.second.id == *id; }))
-        id = OrgId(); // a dry run still finds the first organisation by its old name
-    if (id && id->isSet())
-        subject.changes.append(u"is imported into the organisation %1"_s.arg(id->value));
-    if (id && org.isFirstImport && run.options.applies)
-        id = store.adoptOrganisation(*id, org.name, origin);
-    return id.map([&](OrgId ours) {
-        org.id = ours.isSet() ? ours : OrgId{-org.sourceId};
-        run.organisations.emplace(org.sourceId, org);
-        return org.isFirstImport ? ImportOutcome::Added : ImportOutcome::Present;
-    });
+        id = TRY(organisationToFill(run, org));
+    // A dry run still finds the first organisation by its old name.
+    const bool isNew = !id.isSet() || std::ranges::any_of(run.organisations, [&](const auto &each) { return each.second.id == id; });
+    if (isNew)
+        id = ids.take(org.sourceId);
+    else
+        subject.changes.append(u"is imported into the organisation %1"_s.arg(id.value));
+    if (org.isFirstImport && run.options.applies)
+        TRY(store.adoptOrganisation(id, isNew, org.name, origin));
+    if (id.value != org.sourceId) {
+        const QString advice = u"has another id here, %1 → %2: update auto_assign_org_id, org_mapping, ldap.toml, provisioning and links"_s;
+        run.report.notes.push_back({{}, subject.kind, subject.name, false, advice.arg(org.sourceId).arg(id.value)});
+    }
+    org.id = isNew && !(org.isFirstImport && run.options.applies) ? OrgId{-org.sourceId} : id;
+    run.organisations.emplace(org.sourceId, org);
+    return org.isFirstImport ? ImportOutcome::Added : ImportOutcome::Present;
 }
 
 class AccountsImporter
@@ -91,6 +106,7 @@ private:
 
     GrafanaImportRun &m_run;
     GrafanaImportStore m_store{m_run.deps.database};
+    LinksImporter m_links{m_run};
     const qint64 m_now = QDateTime::currentSecsSinceEpoch();
     std::map<qint64, Roles> m_roles; // this and m_tokens: by Grafana's user id
     std::map<qint64, std::vector<ForeignRow>> m_tokens;
@@ -178,8 +194,8 @@ Result<UserId> AccountsImporter::add(const ForeignRow &row, User user, GrafanaIm
     if (user.isServiceAccount && roles.size() != 1)
         return skippedBecause(u"expected it to belong to one organisation, got %1"_s.arg(roles.size()));
     const bool hasPassword = !user.isServiceAccount && isGrafanaHash(row.bytes("password"));
-    if (!hasPassword && !user.isServiceAccount)
-        subject.changes.append(u"has no password in Grafana (LDAP or OAuth user): set one, or have the user reset it by e-mail"_s);
+    if (!hasPassword && !user.isServiceAccount && !m_links.hasLinks(row))
+        subject.changes.append(u"has no password and no sign-in link in Grafana: set a password, or disable the user"_s);
     std::vector<ForeignRow> tokens;
     for (const ForeignRow &token : user.isServiceAccount ? m_tokens[row.integer("id")] : std::vector<ForeignRow>()) {
         const auto result = validateToken(token, user.orgId);
@@ -258,11 +274,14 @@ Result<void> AccountsImporter::importAll()
         const ImportedOrganisation *org = isAccount ? m_run.organisation(row.integer("org_id")) : nullptr;
         GrafanaImportSubject subject{org ? org->name : QString(), isAccount ? u"service account"_s : u"user"_s, row.text("login")};
         const auto outcome = take(row, subject);
-        return m_run.recordOutcome(subject, outcome);
+        return m_run.recordOutcome(subject, outcome).and_then([&] { return m_links.importFor(row); });
     };
     TRY(m_run.source.forEach({"org_user"}, noteRole));
     TRY(m_run.source.forEach({"api_key"}, [&](const ForeignRow &row) { return recordToken(row); }));
-    return m_run.source.forEach({"user"}, importOne);
+    TRY(m_links.read());
+    TRY(m_run.source.forEach({"user"}, importOne));
+    m_links.reportMethods();
+    return {};
 }
 
 } // namespace
@@ -270,11 +289,16 @@ Result<void> AccountsImporter::importAll()
 Result<void> importOrganisations(GrafanaImportRun &run)
 {
     TRY(recogniseUidsWithoutTime(run));
-    return run.source.forEach({"org"}, [&](const ForeignRow &row) {
+    const std::vector<ForeignRow> rows = TRY(run.source.all({"org"}));
+    NewOrganisationIds ids;
+    ids.used = TRY(GrafanaImportStore(run.deps.database).usedOrganisationIds());
+    ids.highest = std::max(ids.used.empty() ? 0 : ids.used.rbegin()->value, rows.empty() ? 0 : rows.back().integer("id"));
+    for (const ForeignRow &row : rows) {
         GrafanaImportSubject subject{{}, u"organisation"_s, row.text("name")};
-        const auto outcome = importOrganisation(run, row, subject);
-        return run.recordOutcome(subject, outcome);
-    });
+        const auto outcome = importOrganisation(run, row, ids, subject);
+        TRY(run.recordOutcome(subject, outcome));
+    }
+    return {};
 }
 
 Result<void> importAccounts(GrafanaImportRun &run)

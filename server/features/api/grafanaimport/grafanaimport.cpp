@@ -19,6 +19,21 @@ Result<void> requireGrafanaTables(const ForeignDatabase &source)
     return {};
 }
 
+/// Importing them would change how users sign in on the running nodes, with a callback URL that the provider may not know.
+Result<void> recordSignInSettings(GrafanaImportRun &run)
+{
+    return run.source.forEach({"sso_setting"}, [&](const ForeignRow &row) {
+        if (!row.boolean("is_deleted"))
+            run.report.notes.push_back(
+                {{},
+                 u"sign-in settings"_s,
+                 row.text("provider"),
+                 true,
+                 u"they are in Grafana's database, where they override its configuration file: enter them again here"_s});
+        return Result<void>();
+    });
+}
+
 Result<void> recordSkippedTables(GrafanaImportRun &run)
 {
     constexpr std::pair<const char *, const char *> tables[] = {
@@ -45,8 +60,8 @@ Result<void> importGrafanaDatabase(ForeignDatabase &source, const Secret &key, c
                     .and_then([&] { return hasMovedToUnifiedStorage(source); })
                     .map([&](bool hasMoved) { run.isUnified = hasMoved; });
     report.applied = done && options.applies;
-    for (const auto step : {importOrganisations, importAccounts, importTeams, importDataSources, importFolders, importLibrary,
-                            importDashboards, importAlerting, recordSkippedTables})
+    for (const auto step : {importOrganisations, importAccounts, importTeams, importTeamSync, importDataSources, importFolders,
+                            importLibrary, importDashboards, importAlerting, recordSignInSettings, recordSkippedTables})
         done = done.and_then([&] { return step(run); });
     report.isComplete = done.has_value();
     return done;

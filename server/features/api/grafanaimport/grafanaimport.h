@@ -11,6 +11,7 @@ class Database;
 class DataSourcesService;
 class FoldersService;
 class PermissionsService;
+struct SignInPolicy;
 
 /// The worker's services that an import uses.
 struct GrafanaImportDependencies
@@ -21,6 +22,7 @@ struct GrafanaImportDependencies
     PermissionsService &permissions;
     DataSourcesService &sources;
     AlertImportService &alerting;
+    std::shared_ptr<const SignInPolicy> signInPolicy;
 };
 
 /// Imports the objects of the Grafana database @p source that do not exist here, each in its own transaction. Problems with single objects

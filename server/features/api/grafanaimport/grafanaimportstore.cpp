@@ -1,7 +1,7 @@
 #include "features/api/grafanaimport/grafanaimportstore.h"
 
 #include "base/try.h"
-#include "features/identity/people/organisationsstore.h"
+#include "platform/storage/dialect.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -39,19 +39,35 @@ Result<bool> GrafanaImportStore::hasTokenNamed(OrgId orgId, const QString &name)
     return firstId(u"SELECT id FROM api_token WHERE org_id = ? AND name = ?"_s, {orgId, name}).map(anyRow);
 }
 
-Result<OrgId> GrafanaImportStore::adoptOrganisation(OrgId orgId, const QString &name, const QString &origin)
+/// Earlier releases did not write deleted_org, so the audit log is all that remains of their deleted organisations.
+Result<std::set<OrgId>> GrafanaImportStore::usedOrganisationIds()
 {
-    return m_database.transact([&](Transaction &) {
-        const auto renamed = [&] {
-            return m_database.execute(u"UPDATE org SET name = ?, updated_at = DBNOW WHERE id = ?"_s, {name, orgId}).map([&](qint64) {
-                return orgId;
-            });
-        };
-        return (orgId.isSet() ? renamed() : OrganisationsStore(m_database).insertRow(name)).and_then([&](OrgId id) {
-            return m_database.execute(u"INSERT INTO org_origin (origin, org_id) VALUES (?, ?)"_s, {origin, id})
-                .and_then([&](qint64) { return NamesStore(m_database, nullptr).recordChange(); })
-                .map([&] { return id; });
-        });
+    std::set<OrgId> ids;
+    TRY(m_database.forEach(u"SELECT id FROM org UNION SELECT id FROM deleted_org UNION SELECT org_id FROM audit_event WHERE status < 400"_s,
+                           {}, [&](const Row &row) { ids.insert(row.id<OrgId>(0)); }));
+    return ids;
+}
+
+Result<void> GrafanaImportStore::insertOrganisation(OrgId orgId, const QString &name)
+{
+    if (m_database.dialect().kind() == DatabaseKind::Postgres) // the other databases advance their counters themselves
+        TRY(firstId(u"SELECT setval(s, ?) FROM pg_get_serial_sequence('org', 'id') s WHERE COALESCE(pg_sequence_last_value(s), 0) < ?"_s,
+                    {orgId, orgId}));
+    TRY(m_database.execute(u"INSERT INTO org (id, name, address1, address2, city, zip_code, state, country, created_at, updated_at)"
+                           " {ownid} VALUES (?, ?, '', '', '', '', '', '', DBNOW, DBNOW)"_s,
+                           {orgId, name}));
+    return {};
+}
+
+Result<void> GrafanaImportStore::adoptOrganisation(OrgId orgId, bool isNew, const QString &name, const QString &origin)
+{
+    return m_database.transact([&](Transaction &) -> Result<void> {
+        if (isNew)
+            TRY(insertOrganisation(orgId, name));
+        else
+            TRY(m_database.execute(u"UPDATE org SET name = ?, updated_at = DBNOW WHERE id = ?"_s, {name, orgId}));
+        TRY(m_database.execute(u"INSERT INTO org_origin (origin, org_id) VALUES (?, ?)"_s, {origin, orgId}));
+        return NamesStore(m_database, nullptr).recordChange();
     });
 }
 

@@ -3,6 +3,8 @@
 #include "features/identity/people/usersstore.h"
 #include "features/identity/teams/team.h"
 
+#include <set>
+
 namespace mdash {
 
 /// Accesses org_origin. Also inserts users and teams with a given uid and all their memberships at once, which their own stores cannot do.
@@ -19,13 +21,16 @@ public:
     [[nodiscard]] Result<bool> hasTeamNamed(OrgId orgId, const QString &name);
     [[nodiscard]] Result<bool> hasTokenNamed(OrgId orgId, const QString &name);
 
-    /// Sets the name and origin of the organisation @p orgId. Creates an organisation if @p orgId is unset.
-    Result<OrgId> adoptOrganisation(OrgId orgId, const QString &name, const QString &origin);
+    /// The ids of current and deleted organisations.
+    [[nodiscard]] Result<std::set<OrgId>> usedOrganisationIds();
+    /// Sets the name and origin of the organisation @p orgId, and creates it first if @p isNew.
+    Result<void> adoptOrganisation(OrgId orgId, bool isNew, const QString &name, const QString &origin);
     /// Runs in the caller's transaction. An empty @p passwordHash means no password.
     Result<UserId> insertAccount(const User &user, const QString &passwordHash, const std::map<OrgId, OrgRole> &roles);
     Result<TeamId> insertTeam(const Team &team, const std::map<UserId, TeamPermission> &members);
 
 private:
+    Result<void> insertOrganisation(OrgId orgId, const QString &name);
     Result<qint64> firstId(const QString &sql, const SqlValues &values);
     Database &m_database;
 };

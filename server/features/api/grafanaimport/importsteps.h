@@ -8,6 +8,7 @@ namespace mdash {
 Result<void> importOrganisations(GrafanaImportRun &run);
 Result<void> importAccounts(GrafanaImportRun &run);
 Result<void> importTeams(GrafanaImportRun &run);
+Result<void> importTeamSync(GrafanaImportRun &run);
 Result<void> importDataSources(GrafanaImportRun &run);
 Result<void> importFolders(GrafanaImportRun &run);
 Result<void> importLibrary(GrafanaImportRun &run);

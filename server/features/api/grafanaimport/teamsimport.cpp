@@ -1,6 +1,7 @@
 #include "base/try.h"
 #include "features/api/grafanaimport/grafanaimportstore.h"
 #include "features/api/grafanaimport/importsteps.h"
+#include "features/identity/teams/teamgroupsstore.h"
 #include "features/identity/teams/teamsstore.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -28,6 +29,36 @@ Result<TeamId> addImportedTeam(GrafanaImportRun &run, Team team, const SourceTea
     return run.options.applies ? store.insertTeam(team, members) : team.id;
 }
 
+/// Skips teams that already use team sync here, because their members may have been added by hand since.
+Result<void> markImportedSyncedMembers(GrafanaImportRun &run)
+{
+    std::map<TeamId, std::vector<UserId>> synced;
+    TRY(run.source.forEach({"team_member"}, [&](const ForeignRow &row) {
+        const auto user = run.users.find(row.integer("user_id"));
+        const auto team = run.teams.find(row.integer("team_id"));
+        if (row.boolean("external") && user != run.users.end() && team != run.teams.end())
+            synced[team->second].push_back(user->second);
+        return Result<void>();
+    }));
+    for (const auto &[team, users] : synced) {
+        const auto groups = TRY(TeamGroupsStore(run.deps.database).groupsOf(team));
+        if (groups.empty())
+            TRY(TeamsStore(run.deps.database).markSynced(team, users));
+    }
+    return {};
+}
+
+Result<ImportOutcome> importTeamGroup(GrafanaImportRun &run, TeamId team, const QString &group)
+{
+    TRY(TeamGroupsStore::validate(group));
+    TeamGroupsStore store(run.deps.database);
+    const auto present = TRY(store.groupsOf(team));
+    if (std::ranges::binary_search(present, group))
+        return ImportOutcome::Present;
+    TRY(run.write([&] { return store.add(team, group); }));
+    return ImportOutcome::Added;
+}
+
 } // namespace
 
 Result<void> importTeams(GrafanaImportRun &run)
@@ -50,6 +81,19 @@ Result<void> importTeams(GrafanaImportRun &run)
     };
     TRY(run.source.forEach({"team_member"}, noteMember));
     return run.importEach({"team"}, u"team"_s, take);
+}
+
+Result<void> importTeamSync(GrafanaImportRun &run)
+{
+    TRY(run.write([&] { return markImportedSyncedMembers(run); }));
+    const auto take = [&](const ForeignRow &row, const ImportedOrganisation &, GrafanaImportSubject &subject) -> Result<ImportOutcome> {
+        subject.name = row.text("group_id").trimmed();
+        const auto team = run.teams.find(row.integer("team_id"));
+        if (team == run.teams.end())
+            return skippedBecause(u"its team is not imported"_s);
+        return importTeamGroup(run, team->second, subject.name);
+    };
+    return run.importEach({"team_group"}, u"team group"_s, take);
 }
 
 } // namespace mdash
