@@ -86,6 +86,7 @@ struct EgressOptions
     int maxConnectionsPerHost = 32;
     std::chrono::milliseconds timeout{30'000};
     OutboundProxy proxy = OutboundProxy::ofEnvironment();
+    std::vector<std::string> authProxyHeaders{}; // a request with one of these names fails with InvalidInput
 };
 
 /// Every outgoing HTTP request of the node, on one thread of its own (libcurl multi): connection reuse, deadlines, size

@@ -36,12 +36,26 @@ bool hasLineBreak(std::string_view text)
     return text.find_first_of(std::string_view("\r\n\0", 3)) != std::string_view::npos;
 }
 
+/// Some proxies ignore spaces around a name, and treat '_' as '-'.
+std::string canonicalHeaderName(std::string_view name)
+{
+    std::string canonical = lowered(name);
+    std::erase_if(canonical, [](char c) { return c == ' ' || c == '\t'; });
+    std::ranges::replace(canonical, '_', '-');
+    return canonical;
+}
+
 /// As curl wants it.
-Result<std::string> headerLine(const std::string &name, const std::string &value)
+Result<std::string> headerLine(const std::string &name, const std::string &value, const EgressOptions &options)
 {
     if (name.empty() || hasLineBreak(name) || name.find(':') != std::string::npos || hasLineBreak(value))
         return fail(ErrorCode::InvalidInput,
                     userText("net.invalidHeader", u"header \"%1\": expected a name without ':' and a single-line value"_s, name));
+    const auto isSameName = [&](const std::string &reserved) { return canonicalHeaderName(reserved) == canonicalHeaderName(name); };
+    if (std::ranges::any_of(options.authProxyHeaders, isSameName))
+        return fail(
+            ErrorCode::InvalidInput,
+            userText("net.authProxyHeader", u"header \"%1\" is reserved for [auth.proxy] and cannot be sent: remove or rename it"_s, name));
     return value.empty() ? name + ';' : name + ": " + value;
 }
 
@@ -106,7 +120,7 @@ Result<void> Transfer::setProxy()
     if (m_request.proxy && !m_policy.allowsTarget(m_proxyHost, m_peerPort)) // the operator's own needs no entry in the allow-list
         return tl::unexpected(unreachable(m_request.server));
     for (const auto &[name, value] : proxy.headers) {
-        const auto line = headerLine(name, value);
+        const auto line = headerLine(name, value, m_options);
         if (!line)
             return tl::unexpected(line.error());
         append(m_proxyHeaders, *line);
@@ -171,7 +185,7 @@ Result<void> Transfer::setHeaders()
 {
     bool hasContentType = false;
     for (const auto &[name, value] : m_request.headers) {
-        const auto line = headerLine(name, value);
+        const auto line = headerLine(name, value, m_options);
         if (!line)
             return tl::unexpected(line.error());
         append(m_headers, *line);

@@ -130,15 +130,19 @@ private Q_SLOTS:
     void keys_tellQuestionsApart()
     {
         DataQuery query{.datasourceUid = "p", .model = "{}"};
-        const std::string key = flightKey(OrgId{1}, 2, query);
-        QCOMPARE(flightKey(OrgId{1}, 2, query), key);
-        QVERIFY(flightKey(OrgId{2}, 2, query) != key);
-        QVERIFY(flightKey(OrgId{1}, 3, query) != key);
+        DataSourceSettings source, edited, ofSession;
+        edited.version = 1;
+        ofSession.session = SessionId{1};
+        const std::string key = flightKey(OrgId{1}, source, query);
+        QCOMPARE(flightKey(OrgId{1}, source, query), key);
+        QVERIFY(flightKey(OrgId{2}, source, query) != key);
+        QVERIFY(flightKey(OrgId{1}, edited, query) != key);
+        QVERIFY(flightKey(OrgId{1}, ofSession, query) != key);
         DataQuery other = query;
         other.refId = std::string("B");
-        QVERIFY(flightKey(OrgId{1}, 2, other) != key);
+        QVERIFY(flightKey(OrgId{1}, source, other) != key);
         query.range.to += Millis(1);
-        QVERIFY(flightKey(OrgId{1}, 2, query) != key);
+        QVERIFY(flightKey(OrgId{1}, source, query) != key);
     }
 };
 

@@ -1,6 +1,7 @@
 #include "features/alerting/delivery/alertdeliveryfeature.h"
 
 #include "features/alerting/routing/notificationconfigstore.h"
+#include "features/identity/people/authproxyheaders.h"
 #include "platform/storage/schemastore.h"
 
 #include <QLoggingCategory>
@@ -62,6 +63,7 @@ Result<void> AlertDeliveryNode::start()
         return {};
     EgressOptions egress;
     egress.ownPorts = {static_cast<int>(m_node.settings->integer(u"server"_s, u"http_port"_s))};
+    egress.authProxyHeaders = authProxyHeaderNames(*m_node.settings);
     m_sender = std::make_unique<NotificationSender>(SenderDependencies{.database = m_node.database,
                                                                        .owner = m_node.leases->owner(),
                                                                        .dataFolder = m_node.settings->path(u"paths"_s, u"data"_s),

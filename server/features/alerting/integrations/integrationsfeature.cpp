@@ -1,6 +1,7 @@
 #include "features/alerting/integrations/integrationsfeature.h"
 
 #include "features/alerting/templates/alerttemplate.h"
+#include "features/identity/people/authproxyheaders.h"
 #include "platform/cluster/eventbus.h"
 
 using namespace Qt::StringLiterals;
@@ -9,7 +10,9 @@ namespace mdash {
 
 IntegrationsNode::IntegrationsNode(NodeBase &node, Dependencies deps)
     : m_node(node), m_isEnabled(node.settings->boolean(u"unified_alerting"_s, u"enabled"_s)),
-      m_egress({.ownPorts = {static_cast<int>(node.settings->integer(u"server"_s, u"http_port"_s))}, .timeout = std::chrono::seconds(15)}),
+      m_egress({.ownPorts = {static_cast<int>(node.settings->integer(u"server"_s, u"http_port"_s))},
+                .timeout = std::chrono::seconds(15),
+                .authProxyHeaders = authProxyHeaderNames(*node.settings)}),
       m_forwarder(node, m_egress, deps.get<QueriesNode>().egress())
 {
     AlertTemplate::setRootUrl(node.rootUrl.toString(QUrl::FullyEncoded).toStdString());

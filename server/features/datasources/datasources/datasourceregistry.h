@@ -27,6 +27,10 @@ struct DataSourceSettings
     std::string jsonData = "{}";
     std::map<std::string, Secret> secureJsonData;
     qint64 version = 0;
+    bool forwardsOAuth = false; // jsonData.oauthPassThru
+    // Set only in the copy for one caller, which is never cached. See queries/tokenforwarding.h.
+    SessionId session{};
+    Secret accessToken{}, idToken{};
 };
 
 /// Names a data source. The first member that is set decides; none of them means the organisation's default.

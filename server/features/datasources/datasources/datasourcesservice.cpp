@@ -1,5 +1,6 @@
 #include "features/datasources/datasources/datasourcesservice.h"
 
+#include "api/bodyreader.h"
 #include "base/badrequest.h"
 #include "base/commontexts.h"
 #include "features/dashboards/content/slug.h"
@@ -63,6 +64,8 @@ DataSourceSettings settingsOf(OrgId orgId, const DataSource &source)
     settings.withCredentials = source.withCredentials;
     settings.jsonData = source.jsonData;
     settings.version = source.version;
+    if (const auto json = JsonDocument::parse(source.jsonData))
+        settings.forwardsOAuth = asBoolean(json->root()["oauthPassThru"]).value_or(false);
     return settings;
 }
 

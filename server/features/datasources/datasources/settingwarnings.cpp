@@ -27,6 +27,7 @@ constexpr KnownSettings knownSettings[] = {
     {"*", "timeInterval", SettingForm::Interval},
     {"*", "tlsSkipVerify tlsAuth tlsAuthWithCACert allowAsRecordingRulesTarget", SettingForm::Switch},
     {"prometheus loki influxdb graphite elasticsearch", "serverName", SettingForm::Text},
+    {"prometheus loki influxdb graphite elasticsearch", "oauthPassThru", SettingForm::Switch},
     {"prometheus", "customQueryParameters prometheusType", SettingForm::Text},
     {"prometheus", "httpMethod", SettingForm::Choice, "GET POST"},
     {"loki", "maxLines", SettingForm::Count},
@@ -132,6 +133,12 @@ UserTextList settingWarningsOf(const QString &type, std::string_view jsonData)
                                       userText("validation.expectedGot", u"expected %1, got %2"_s, expected, shownValue(key, value))));
     }
     return warnings;
+}
+
+bool canQuerySourceType(const QString &type)
+{
+    return !settingsFamilyOf(type).isEmpty() ||
+           wordsOfSetting("testdata grafana-testdata-datasource datasource grafana metrics-dashboard-self").contains(type);
 }
 
 } // namespace mdash

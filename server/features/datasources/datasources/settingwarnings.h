@@ -10,4 +10,7 @@ namespace mdash {
 /// invalid. Ignores empty and disabled fields, fields that only affect Grafana's UI, and types that cannot be queried.
 [[nodiscard]] UserTextList settingWarningsOf(const QString &type, std::string_view jsonData);
 
+/// For code that runs without a node, and so has no QueryBackends.
+[[nodiscard]] bool canQuerySourceType(const QString &type);
+
 } // namespace mdash

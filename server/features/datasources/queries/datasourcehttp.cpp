@@ -50,6 +50,19 @@ void addOwnHeaders(EgressRequest &request, const DataSourceSettings &source, con
     }
 }
 
+/// The caller's tokens replace stored headers of the same name, and Basic authentication.
+void addForwardedTokens(EgressRequest &request, const DataSourceSettings &source)
+{
+    if (source.accessToken.isEmpty())
+        return;
+    std::erase_if(request.headers,
+                  [](const auto &header) { return lowered(header.first) == "authorization" || lowered(header.first) == "x-id-token"; });
+    request.basicUser.clear();
+    request.headers.emplace_back("Authorization", "Bearer " + source.accessToken.reveal().toStdString());
+    if (!source.idToken.isEmpty())
+        request.headers.emplace_back("X-ID-Token", source.idToken.reveal().toStdString());
+}
+
 /// The credentials that only one type of data source has.
 void addProductCredentials(EgressRequest &request, const DataSourceSettings &source, const JsonValue &json)
 {
@@ -58,9 +71,9 @@ void addProductCredentials(EgressRequest &request, const DataSourceSettings &sou
     if (source.type != "influxdb" || source.user.empty() || source.basicAuth)
         return;
     const Secret password = secretOf(source, "password");
-    const bool isHeaderTaken = source.url.find('@') != std::string::npos || std::ranges::any_of(request.headers, [](const auto &header) {
-                                   return lowered(header.first) == "authorization";
-                               });
+    const bool isHeaderTaken =
+        !source.accessToken.isEmpty() || source.url.find('@') != std::string::npos ||
+        std::ranges::any_of(request.headers, [](const auto &header) { return lowered(header.first) == "authorization"; });
     if (isHeaderTaken) { // by the credentials of a gateway
         request.url += request.url.find('?') == std::string::npos ? '?' : '&';
         request.url += FormText().add("u", source.user).add("p", password.reveal().toStdString()).text();
@@ -131,6 +144,7 @@ Result<EgressRequest> requestTo(const DataSourceSettings &source, std::string_vi
         request.timeout = std::chrono::seconds(std::min(seconds, mostSeconds));
     addOwnHeaders(request, source, json);
     addProductCredentials(request, source, json);
+    addForwardedTokens(request, source);
     addTls(request, source, json);
     return request;
 }

@@ -49,8 +49,13 @@ private:
     const std::shared_ptr<BodyStream> m_stream;
 };
 
+bool controlsCaching(std::string_view header)
+{
+    return header.ends_with("cache-control") || header == "surrogate-control" || header == "expires" || header == "pragma";
+}
+
 /// The head of the source's answer as ours, whose body comes through @p stream.
-Result<Response> toAnswer(const Result<EgressResponse> &answer, const std::shared_ptr<BodyStream> &stream)
+Result<Response> toAnswer(const Result<EgressResponse> &answer, const std::shared_ptr<BodyStream> &stream, bool isPrivate)
 {
     if (!answer)
         return tl::unexpected(answer.error());
@@ -60,6 +65,8 @@ Result<Response> toAnswer(const Result<EgressResponse> &answer, const std::share
     if (response.status == 204 || response.status == 304)
         response.body = std::string();
     response.headers = returnedHeaders(answer->headers);
+    if (isPrivate) // the default, no-store, then applies to browsers and shared caches
+        std::erase_if(response.headers, [](const auto &header) { return controlsCaching(header.first); });
     return response;
 }
 
@@ -97,10 +104,33 @@ std::string labelsJson(const std::vector<std::string> &values)
     });
 }
 
+QFuture<Result<Response>> sendProxied(Egress &egress, const Executor &executor, const Request &request, const DataSourceSettings &source,
+                                      std::string_view path)
+{
+    FormText query;
+    query.addEncoded(request.rawQuery).addEncoded(addedParameters(source));
+    auto outgoing = requestTo(source, path, query.text());
+    if (!outgoing)
+        return readyFuture(Result<Response>(tl::unexpected(outgoing.error())));
+    outgoing->method = methodName(request.method);
+    outgoing->body = request.body;
+    Headers headers = forwardedHeaders(request.headers);
+    headers.insert(headers.end(), outgoing->headers.begin(), outgoing->headers.end()); // the stored ones come last
+    outgoing->headers = std::move(headers);
+    const auto stream = std::make_shared<BodyStream>();
+    stream->onDrained([&egress] { egress.resume(); });
+    outgoing->sink = std::make_shared<ClientSink>(stream);
+    outgoing->isUnwanted = request.isUnwanted;
+    return thenOn(
+        executor, egress.send(std::move(*outgoing)),
+        [stream, isPrivate = source.forwardsOAuth](const Result<EgressResponse> &answer) { return toAnswer(answer, stream, isPrivate); });
+}
+
 } // namespace
 
-DataSourceProxyRoutes::DataSourceProxyRoutes(QueryService &queries, Egress &egress, Executor executor, const Clock &clock)
-    : m_queries(queries), m_egress(egress), m_executor(std::move(executor)), m_clock(clock)
+DataSourceProxyRoutes::DataSourceProxyRoutes(QueryService &queries, Egress &egress, Executor executor, const Clock &clock,
+                                             ForwardedTokenSource tokens)
+    : m_queries(queries), m_egress(egress), m_executor(std::move(executor)), m_clock(clock), m_forwarding(std::move(tokens), m_executor)
 {
 }
 
@@ -129,7 +159,7 @@ Reply DataSourceProxyRoutes::proxy(const Request &request, const Principal &call
     const auto ref = dataSourceRefOf(request);
     if (!ref)
         return Result<Response>(tl::unexpected(ref.error()));
-    const auto source = m_queries.source(caller.orgId, *ref);
+    const auto source = m_queries.source(caller.orgId, *ref, caller.sessionId);
     if (!source) {
         Error error = source.error();
         if (error.code == ErrorCode::NotFound)
@@ -145,7 +175,7 @@ Reply DataSourceProxyRoutes::resource(const Request &request, const Principal &c
     const auto ref = dataSourceRefOf(request);
     if (!ref)
         return Result<Response>(tl::unexpected(ref.error()));
-    const auto source = m_queries.source(caller.orgId, *ref);
+    const auto source = m_queries.source(caller.orgId, *ref, caller.sessionId);
     if (!source)
         return Result<Response>(tl::unexpected(source.error()));
     const std::string_view rest = encodedRest(request.rawPath, "/resources/", 0);
@@ -167,7 +197,7 @@ Reply DataSourceProxyRoutes::resource(const Request &request, const Principal &c
 /// The rules or alerts that a Prometheus or a Loki evaluates itself.
 Reply DataSourceProxyRoutes::ownAlerting(const Request &request, const Principal &caller)
 {
-    const auto source = m_queries.source(caller.orgId, {{}, request.param("uid").toStdString()});
+    const auto source = m_queries.source(caller.orgId, {{}, request.param("uid").toStdString()}, caller.sessionId);
     if (!source)
         return Result<Response>(tl::unexpected(source.error()));
     const std::string &type = (*source)->type;
@@ -196,22 +226,10 @@ Reply DataSourceProxyRoutes::forward(const Request &request, const Principal &ca
     const std::string_view method = methodName(request.method);
     if (const auto allowed = checkProxyCall(source.type, method, path, caller.role); !allowed)
         return Result<Response>(tl::unexpected(allowed.error()));
-    FormText query;
-    query.addEncoded(request.rawQuery).addEncoded(addedParameters(source));
-    auto outgoing = requestTo(source, path, query.text());
-    if (!outgoing)
-        return Result<Response>(tl::unexpected(outgoing.error()));
-    outgoing->method = method;
-    outgoing->body = request.body;
-    Headers headers = forwardedHeaders(request.headers);
-    headers.insert(headers.end(), outgoing->headers.begin(), outgoing->headers.end()); // the stored ones come last
-    outgoing->headers = std::move(headers);
-    const auto stream = std::make_shared<BodyStream>();
-    stream->onDrained([&egress = m_egress] { egress.resume(); });
-    outgoing->sink = std::make_shared<ClientSink>(stream);
-    outgoing->isUnwanted = request.isUnwanted;
-    return thenOn(m_executor, m_egress.send(std::move(*outgoing)),
-                  [stream](const Result<EgressResponse> &answer) { return toAnswer(answer, stream); });
+    if (!source.session.isSet()) // saves the copy of the request
+        return sendProxied(m_egress, m_executor, request, source, path);
+    return m_forwarding.run(source, [&egress = m_egress, executor = m_executor, request, rest = std::string(path)](
+                                        const DataSourceSettings &own) { return sendProxied(egress, executor, request, own, rest); });
 }
 
 } // namespace mdash

@@ -2,6 +2,7 @@
 
 #include "base/clock.h"
 #include "features/datasources/queries/queryservice.h"
+#include "features/datasources/queries/tokenforwarding.h"
 #include "platform/http/router.h"
 #include "platform/net/egress.h"
 
@@ -12,7 +13,7 @@ namespace mdash {
 class DataSourceProxyRoutes
 {
 public:
-    DataSourceProxyRoutes(QueryService &queries, Egress &egress, Executor executor, const Clock &clock);
+    DataSourceProxyRoutes(QueryService &queries, Egress &egress, Executor executor, const Clock &clock, ForwardedTokenSource tokens = {});
     void declare(Router &router);
 
 private:
@@ -26,6 +27,7 @@ private:
     Egress &m_egress;
     Executor m_executor;
     const Clock &m_clock;
+    TokenForwarding m_forwarding;
 };
 
 } // namespace mdash

@@ -10,6 +10,8 @@
 #include "features/datasources/queries/runningqueries.h"
 #include "features/datasources/queries/sql/sqlbackend.h"
 #include "features/datasources/queries/testdata/testdatabackend.h"
+#include "features/identity/people/authproxyheaders.h"
+#include "features/identity/people/peoplefeature.h"
 #include "platform/feature/registeredmetrics.h"
 
 #include <QRandomGenerator>
@@ -28,6 +30,7 @@ EgressOptions egressOptions(const Settings &settings)
     egress.maxConnectionsPerHost = static_cast<int>(settings.integer(u"dataproxy"_s, u"max_conns_per_host"_s));
     egress.timeout = settings.duration(u"dataproxy"_s, u"timeout"_s);
     egress.ownPorts = {static_cast<quint16>(settings.integer(u"server"_s, u"http_port"_s))};
+    egress.authProxyHeaders = authProxyHeaderNames(settings);
     return egress;
 }
 
@@ -38,8 +41,8 @@ bool returnsMultiStatus(const Settings &settings)
 
 } // namespace
 
-QueriesNode::QueriesNode(NodeBase &node)
-    : m_running(std::make_shared<RunningQueries>([this] {
+QueriesNode::QueriesNode(NodeBase &node, Dependencies deps)
+    : m_forwardedTokens(deps.get<PeopleNode>().forwardedTokens), m_running(std::make_shared<RunningQueries>([this] {
           QMetaObject::invokeMethod(
               &m_timers, [this] { trackCallers(); }, Qt::QueuedConnection);
       })),
@@ -83,11 +86,13 @@ QueryBackends QueriesNode::backendsOn(const Executor &executor)
     const auto add = [&](std::initializer_list<std::string_view> types, std::shared_ptr<DataSourceBackend> backend) {
         backends.add(types, std::make_shared<CountedBackend>(std::move(backend), m_counters, *m_running));
     };
-    add({"prometheus", "victoriametrics-metrics-datasource"}, std::make_shared<PrometheusBackend>(m_egress, executor));
-    add({"loki"}, std::make_shared<LokiBackend>(m_egress, executor));
-    add({"influxdb"}, std::make_shared<InfluxBackend>(m_egress, executor));
-    add({"graphite"}, std::make_shared<GraphiteBackend>(m_egress, executor));
-    add({"elasticsearch", "opensearch", "grafana-opensearch-datasource"}, std::make_shared<ElasticBackend>(m_egress, executor));
+    const TokenForwarding forwarding(forwardedTokens(), executor);
+    add({"prometheus", "victoriametrics-metrics-datasource"}, forwarding.wrap(std::make_shared<PrometheusBackend>(m_egress, executor)));
+    add({"loki"}, forwarding.wrap(std::make_shared<LokiBackend>(m_egress, executor)));
+    add({"influxdb"}, forwarding.wrap(std::make_shared<InfluxBackend>(m_egress, executor)));
+    add({"graphite"}, forwarding.wrap(std::make_shared<GraphiteBackend>(m_egress, executor)));
+    add({"elasticsearch", "opensearch", "grafana-opensearch-datasource"},
+        forwarding.wrap(std::make_shared<ElasticBackend>(m_egress, executor)));
     add({"postgres", "grafana-postgresql-datasource"}, std::make_shared<SqlBackend>(SqlDialect::Postgres, *m_sql, executor));
     add({"mysql", "mariadb", "grafana-mysql-datasource"}, std::make_shared<SqlBackend>(SqlDialect::MySql, *m_sql, executor));
     add({"testdata", "grafana-testdata-datasource"}, testData);
@@ -99,7 +104,8 @@ QueriesWorker::QueriesWorker(WorkerBase &worker, Dependencies deps)
     : backends(deps.get<QueriesNode>().backendsOn(worker.node.workers.executor())),
       service(deps.get<DataSourcesWorker>().service, backends, worker.node.workers.executor()),
       routes(service, worker.node.workers.executor(), worker.node.clock, returnsMultiStatus(*worker.node.settings)),
-      proxyRoutes(service, deps.get<QueriesNode>().egress(), worker.node.workers.executor(), worker.node.clock)
+      proxyRoutes(service, deps.get<QueriesNode>().egress(), worker.node.workers.executor(), worker.node.clock,
+                  deps.get<QueriesNode>().forwardedTokens())
 {}
 
 void QueriesWorker::declare(Router &router)

@@ -10,6 +10,7 @@
 
 namespace mdash {
 
+struct PeopleNode;
 class RunningQueries;
 class SqlPool;
 
@@ -17,18 +18,21 @@ class SqlPool;
 class QueriesNode final : public NodePart
 {
 public:
-    explicit QueriesNode(NodeBase &node);
+    using Dependencies = Uses<PeopleNode>;
+    QueriesNode(NodeBase &node, Dependencies deps);
     void tick() override;
 
     [[nodiscard]] Egress &egress() { return m_egress; }
     [[nodiscard]] QueryCounters &counters() { return m_counters; }
     [[nodiscard]] RunningQueries &running() { return *m_running; }
+    [[nodiscard]] ForwardedTokenSource forwardedTokens() const { return std::cref(m_forwardedTokens); }
     /// Backends that parse their responses on @p executor. They must not outlive this object.
     [[nodiscard]] QueryBackends backendsOn(const Executor &executor);
 
 private:
     void trackCallers();
 
+    const ForwardedTokenSource &m_forwardedTokens; // set after this part is constructed
     QueryCounters m_counters;
     QObject m_timers; // context for timers, on the main thread
     std::shared_ptr<RunningQueries> m_running;

@@ -75,7 +75,7 @@ Reply QueriesRoutes::query(const Request &request, const Principal &caller)
     for (DataQuery &query : *queries)
         query.isUnwanted = request.isUnwanted;
     const int statusOfFailure = m_answersMultiStatus ? 207 : 400;
-    const auto results = m_queries.run(caller.orgId, std::move(*queries));
+    const auto results = m_queries.run(caller.orgId, std::move(*queries), caller.sessionId);
     if (results.isFinished()) // nothing to wait for: no way over another thread
         return toAnswer(takeResultOf(results), statusOfFailure, caller.isServerAdmin);
     return thenOn(m_executor, results, [statusOfFailure, isServerAdmin = caller.isServerAdmin](const QueryResults &done) {
@@ -91,7 +91,7 @@ Reply QueriesRoutes::health(const Request &request, const Principal &caller)
     const int statusOfFailure = request.queryBoolean("quiet") ? 200 : 400;
     const auto source = m_queries.source(caller.orgId, *ref);
     const UserTextList warnings = source ? settingWarningsOf(fromUtf8((*source)->type), (*source)->jsonData) : UserTextList();
-    return thenOn(m_executor, m_queries.checkHealth(caller.orgId, *ref),
+    return thenOn(m_executor, m_queries.checkHealth(caller.orgId, *ref, caller.sessionId),
                   [warnings, statusOfFailure, isServerAdmin = caller.isServerAdmin](const Result<UserText> &health) {
                       return healthAnswer(health, warnings, statusOfFailure, isServerAdmin);
                   });

@@ -3,6 +3,7 @@
 #include "base/utf8.h"
 #include "features/datasources/queries/answeredqueries.h"
 #include "features/datasources/queries/expressions/expressionengine.h"
+#include "features/datasources/queries/tokenforwarding.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -27,12 +28,12 @@ QueryService::QueryService(DataSourceRegistry &registry, const QueryBackends &ba
 {
 }
 
-Result<DataSourceRegistry::Settings> QueryService::source(OrgId orgId, const DataSourceRef &ref)
+Result<DataSourceRegistry::Settings> QueryService::source(OrgId orgId, const DataSourceRef &ref, SessionId session)
 {
     auto found = m_registry.find(orgId, ref);
     if (found && !*found)
         return fail(ErrorCode::NotFound, userText("datasources.notFound", u"Data source not found"_s), u"query.dataSourceNotFound"_s);
-    return found;
+    return found ? forSession(*found, session) : found;
 }
 
 Result<DataSourceBackend *> QueryService::backendOf(const DataSourceSettings &source) const
@@ -44,7 +45,8 @@ Result<DataSourceBackend *> QueryService::backendOf(const DataSourceSettings &so
                 u"query.unsupportedType"_s);
 }
 
-std::vector<QueryService::Batch> QueryService::batchesOf(OrgId orgId, std::vector<DataQuery> queries, QueryResults &failed)
+std::vector<QueryService::Batch> QueryService::batchesOf(OrgId orgId, std::vector<DataQuery> queries, SessionId session,
+                                                         QueryResults &failed)
 {
     std::vector<Batch> batches;
     for (DataQuery &query : queries) {
@@ -56,7 +58,7 @@ std::vector<QueryService::Batch> QueryService::batchesOf(OrgId orgId, std::vecto
             known->queries.push_back(std::move(query));
             continue;
         }
-        auto found = source(orgId, refOf(query));
+        auto found = source(orgId, refOf(query), session);
         if (!found)
             failed[query.refId].error = found.error();
         else
@@ -76,7 +78,7 @@ QFuture<QueryResults> QueryService::ask(Batch batch)
     return (*backend)->query(*batch.source, std::move(batch.queries));
 }
 
-QFuture<QueryResults> QueryService::run(OrgId orgId, std::vector<DataQuery> queries)
+QFuture<QueryResults> QueryService::run(OrgId orgId, std::vector<DataQuery> queries, SessionId session)
 {
     QueryResults results;
     if (queries.size() > mostQueries) {
@@ -105,7 +107,7 @@ QFuture<QueryResults> QueryService::run(OrgId orgId, std::vector<DataQuery> quer
             query.memory = MemoryCharge(budget);
     }
     std::vector<QFuture<QueryResults>> asked;
-    for (Batch &batch : batchesOf(orgId, std::move(queries), results))
+    for (Batch &batch : batchesOf(orgId, std::move(queries), session, results))
         asked.push_back(ask(std::move(batch)));
     if (asked.size() == 1 && results.empty() && expressions.empty())
         return std::move(asked.front());
@@ -117,10 +119,10 @@ QFuture<QueryResults> QueryService::run(OrgId orgId, std::vector<DataQuery> quer
     });
 }
 
-QFuture<Result<UserText>> QueryService::checkHealth(OrgId orgId, const DataSourceRef &ref)
+QFuture<Result<UserText>> QueryService::checkHealth(OrgId orgId, const DataSourceRef &ref, SessionId session)
 {
     using Answer = Result<UserText>;
-    const auto found = source(orgId, ref);
+    const auto found = source(orgId, ref, session);
     if (!found)
         return readyFuture(Answer(tl::unexpected(found.error())));
     const auto backend = backendOf(**found);

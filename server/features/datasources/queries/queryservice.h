@@ -8,7 +8,7 @@ namespace mdash {
 
 /// Runs queries of one organisation: finds their data sources, asks them in parallel, then evaluates expressions on what
 /// came. One per worker; call it on that worker, whose database connection finds the sources. The futures finish on any
-/// thread and hold no worker while they wait.
+/// thread and hold no worker while they wait. Data sources with `oauthPassThru` get the tokens of `session`, which must be the caller's.
 class QueryService
 {
 public:
@@ -20,14 +20,14 @@ public:
     /// A result for every query, by refId; a source that fails or is missing is an error of its own queries only. With
     /// expressions among them, hidden queries are left out of the answer. Queries that bring no memory charge share one budget.
     /// A missing source is NotFound with messageId "query.dataSourceNotFound".
-    [[nodiscard]] QFuture<QueryResults> run(OrgId orgId, std::vector<DataQuery> queries);
+    [[nodiscard]] QFuture<QueryResults> run(OrgId orgId, std::vector<DataQuery> queries, SessionId session = {});
 
-    [[nodiscard]] QFuture<Result<UserText>> checkHealth(OrgId orgId, const DataSourceRef &ref);
+    [[nodiscard]] QFuture<Result<UserText>> checkHealth(OrgId orgId, const DataSourceRef &ref, SessionId session = {});
     /// Values of a query variable; see DataSourceBackend.
     [[nodiscard]] QFuture<Result<std::vector<std::string>>> variableValues(OrgId orgId, const DataSourceRef &ref, std::string query,
                                                                            TimeRange range);
     /// Fails with NotFound "Data source not found".
-    [[nodiscard]] Result<DataSourceRegistry::Settings> source(OrgId orgId, const DataSourceRef &ref);
+    [[nodiscard]] Result<DataSourceRegistry::Settings> source(OrgId orgId, const DataSourceRef &ref, SessionId session = {});
 
 private:
     struct Batch
@@ -35,7 +35,7 @@ private:
         DataSourceRegistry::Settings source;
         std::vector<DataQuery> queries;
     };
-    [[nodiscard]] std::vector<Batch> batchesOf(OrgId orgId, std::vector<DataQuery> queries, QueryResults &failed);
+    [[nodiscard]] std::vector<Batch> batchesOf(OrgId orgId, std::vector<DataQuery> queries, SessionId session, QueryResults &failed);
     [[nodiscard]] QFuture<QueryResults> ask(Batch batch);
     [[nodiscard]] Result<DataSourceBackend *> backendOf(const DataSourceSettings &source) const;
 

@@ -11,7 +11,8 @@ void SourceReportsWorker::handle(const ClusterRequest &rpcRequest, const Respond
     const std::string uid = rpcRequest.subject.toStdString();
     const SourceLoads::Load load = loads.of(orgId, uid);
     whenFinished(
-        queries.checkHealth(orgId, {{}, uid}), [respond, load, shows = rpcRequest.showsFailureReasons](const Result<UserText> &health) {
+        queries.checkHealth(orgId, {{}, uid}, SessionId{rpcRequest.sessionId}),
+        [respond, load, shows = rpcRequest.showsFailureReasons](const Result<UserText> &health) {
             respond(healthResponseOf(health.has_value(), health ? *health : withFailureReason(health.error(), shows).detail, {}, load));
         });
 }

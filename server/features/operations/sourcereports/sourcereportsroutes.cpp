@@ -21,7 +21,8 @@ Reply SourceReportsRoutes::healthByNode(const Request &request, const Principal 
     return m_replies.healthOfAll({.kind = ClusterRequest::Kind::SourceHealth,
                                   .orgId = caller.orgId.value,
                                   .subject = uid,
-                                  .showsFailureReasons = caller.isServerAdmin});
+                                  .showsFailureReasons = caller.isServerAdmin,
+                                  .sessionId = caller.sessionId.value});
 }
 
 Result<Response> SourceReportsRoutes::usage(const Request &request, const Principal &caller)

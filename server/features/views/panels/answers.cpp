@@ -60,11 +60,13 @@ void keepFirstPoints(Frames &frames, std::size_t most)
     frames.erase(frame, frames.end());
 }
 
-std::string flightKey(OrgId orgId, qint64 sourceVersion, const DataQuery &query)
+std::string flightKey(OrgId orgId, const DataSourceSettings &source, const DataQuery &query)
 {
     std::string key;
-    for (const qint64 number : {orgId.value, sourceVersion, static_cast<qint64>(query.range.from.time_since_epoch().count()),
-                                static_cast<qint64>(query.range.to.time_since_epoch().count()), static_cast<qint64>(query.interval.count()), query.maxDataPoints, query.panelId})
+    for (const qint64 number :
+         {orgId.value, source.version, source.session.value, static_cast<qint64>(query.range.from.time_since_epoch().count()),
+          static_cast<qint64>(query.range.to.time_since_epoch().count()), static_cast<qint64>(query.interval.count()), query.maxDataPoints,
+          query.panelId})
         key += std::to_string(number) + '|';
     key += query.feedsExpression ? 'x' : '|';
     return key + query.refId + '|' + query.datasourceUid + '|' + query.queryType + '|' + query.model;

@@ -23,7 +23,7 @@ void keepFirstRows(Frame &frame, std::size_t most);
 inline constexpr Millis keptForReuse{600'000};
 
 /// All that makes the answer of a query, as a text: equal for equal questions.
-[[nodiscard]] std::string flightKey(OrgId orgId, qint64 sourceVersion, const DataQuery &query);
+[[nodiscard]] std::string flightKey(OrgId orgId, const DataSourceSettings &source, const DataQuery &query);
 
 using QueryFlights = Flights<QueryResult>;
 using VariableFlights = Flights<VariableAnswer>;

@@ -11,7 +11,7 @@ namespace {
 
 std::string literalPattern(std::string_view text)
 {
-    return escaped(text, "\\^$*+?.()|[]{}/", "\\");
+    return mdash::escaped(text, "\\^$*+?.()|[]{}/", "\\");
 }
 
 /// The name of the series @p name after the transformation @p step, given as JSON. Empty if the step removes the series.

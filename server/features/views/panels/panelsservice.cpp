@@ -239,7 +239,8 @@ QFuture<Result<OptionsPage>> PanelsService::options(const Principal &caller, con
     const auto builtIns = std::make_shared<Scope>(); // lives as long as the run's callback
     setBuiltIns(*builtIns, builtInsOf(subject));
     VariableContext context{subject.request.variables, std::move(*sources), subject.range, subject.mayQuery, builtIns.get()};
-    auto run = std::make_shared<VariableRun>(m_parts, std::make_shared<RunSources>(m_parts.sources, caller.orgId), caller.orgId, loaded->dashboard->model, std::move(context));
+    auto run = std::make_shared<VariableRun>(m_parts, std::make_shared<RunSources>(m_parts.sources, caller), caller.orgId,
+                                             loaded->dashboard->model, std::move(context));
     run->showFailureReasons(subject.showsFailureReasons());
     const auto index = run->resolver().indexOf(request.variable);
     if (!index) {

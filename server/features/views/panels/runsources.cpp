@@ -1,5 +1,7 @@
 #include "features/views/panels/runsources.h"
 
+#include "features/datasources/queries/tokenforwarding.h"
+
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
@@ -19,7 +21,7 @@ Result<AskableSource> RunSources::find(const std::string &uid)
                 userText("panels.dataSourceUnsupported", u"This version cannot query data sources of type %1."_s, (*settings)->type),
                 u"panels.unsupportedSource"_s);
         }
-        return AskableSource{std::move(*settings), backend};
+        return AskableSource{forSession(std::move(*settings), m_session), backend};
     };
     return m_found.emplace(uid, read()).first->second;
 }

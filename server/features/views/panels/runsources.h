@@ -17,7 +17,7 @@ struct AskableSource
 class RunSources
 {
 public:
-    RunSources(PanelSources &sources, OrgId orgId) : m_sources(sources), m_orgId(orgId) {}
+    RunSources(PanelSources &sources, const Principal &caller) : m_sources(sources), m_orgId(caller.orgId), m_session(caller.sessionId) {}
 
     /// Fails with NotFound, or with NotImplemented and messageId "panels.unsupportedSource" if nobody can ask its type.
     [[nodiscard]] Result<AskableSource> find(const std::string &uid);
@@ -25,6 +25,7 @@ public:
 private:
     PanelSources &m_sources;
     OrgId m_orgId;
+    SessionId m_session;
     std::map<std::string, Result<AskableSource>> m_found; // by uid
 };
 

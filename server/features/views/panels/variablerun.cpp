@@ -67,7 +67,7 @@ void VariableRun::ask(const VariableQuestion &question, Done done)
         return source->backend->variableValues(settings, question.query, asked.range);
     };
     const Millis keepFor = m_reuses ? keptForReuse : optionsKept;
-    m_tickets.push_back(m_parts.variables.join(flightKey(m_orgId, settings.version, asked), keepFor, start,
+    m_tickets.push_back(m_parts.variables.join(flightKey(m_orgId, settings, asked), keepFor, start,
                                                [&post = m_parts.post, done = std::move(done)](const VariableFlights::Shared &values) {
                                                    post([done, values] { done(*values); });
                                                }));

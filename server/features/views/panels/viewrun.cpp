@@ -32,7 +32,8 @@ void setSavedValues(Scope &scope, const DashboardModel &model)
 
 ViewRun::ViewRun(const ViewParts &parts, ViewSubject subject, DataSourceList sources, std::shared_ptr<BodyStream> stream)
     : m_parts(parts), m_subject(std::move(subject)), m_dataSources(std::move(sources)), m_stream(std::move(stream)),
-      m_sources(std::make_shared<RunSources>(parts.sources, m_subject.caller.orgId)), m_builtInValues(builtInsOf(m_subject)), m_begun(parts.clock.now())
+      m_sources(std::make_shared<RunSources>(parts.sources, m_subject.caller)), m_builtInValues(builtInsOf(m_subject)),
+      m_begun(parts.clock.now())
 {
     setBuiltIns(m_builtIns, m_builtInValues);
     setSavedValues(m_builtIns, model());
@@ -370,7 +371,7 @@ QueryFlights::Ticket ViewRun::fly(DataQuery query, Millis keepFor, const Askable
             return results.empty() ? QueryResult{} : std::move(results.begin()->second);
         });
     };
-    const std::string key = flightKey(m_subject.caller.orgId, source.settings->version, query);
+    const std::string key = flightKey(m_subject.caller.orgId, *source.settings, query);
     return m_parts.queries.join(key, keepFor, start, [self = shared_from_this(), then = std::move(then)](const QueryFlights::Shared &answer) {
         self->m_parts.post([self, then, answer] {
             if (!self->m_isOver)

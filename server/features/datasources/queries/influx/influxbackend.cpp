@@ -42,7 +42,7 @@ Result<EgressRequest> fluxRequest(const DataSourceSettings &source, const Influx
     request->method = "POST";
     request->headers.emplace_back("Content-Type", "application/json");
     request->headers.emplace_back("Accept", "text/csv");
-    if (const std::string token = secretOf(source, "token").reveal().toStdString(); !token.empty())
+    if (const std::string token = secretOf(source, "token").reveal().toStdString(); !token.empty() && source.accessToken.isEmpty())
         request->headers.emplace_back("Authorization", "Token " + token);
     JsonWriter json(request->body);
     json.beginObject().member("query", target.text).member("type", "flux");

@@ -1,5 +1,6 @@
 #include "features/datasources/queries/sql/sqlconnection.h"
 
+#include "base/utf8.h"
 #include "features/datasources/queries/sql/memoryfile.h"
 #include "features/datasources/queries/sql/sqlstatements.h"
 #include "panels/variables/interpolateformats.h"
