@@ -3,7 +3,7 @@
 # To add a part: name it in PARTS and in usage(), and write its function part_NAME.
 set -eu
 cd "$(dirname "$0")/.."
-PARTS="elasticsearch opensearch upgrade clients"
+PARTS="elasticsearch opensearch upgrade clients keycloak"
 export MDASH_EXTENDED="${MDASH_EXTENDED:-$PWD/build/extended}"
 
 usage() {
@@ -16,6 +16,7 @@ Runs the named parts, or all of them. Each installs what it needs; Debian packag
   opensearch      the same against OpenSearch 2.19.1, from Maven Central
   upgrade         three nodes of schema release 2 upgraded, downgraded and upgraded again while alerts fire; builds that release
   clients         Terraform's provider and other clients of Grafana (tests/clients.sh)
+  keycloak        sign-in through Keycloak 26.4.7, from Maven Central, and oauth2-proxy 7.15.1; needs micromamba
 
   MDASH_SERVER      the node to test, as for the HTTP tests; build it first
   MDASH_OLD_SERVER  a node of schema release 2, instead of building one
@@ -37,6 +38,20 @@ search_server() {
 part_elasticsearch() { search_server elasticsearch org.elasticsearch 8.17.0; }
 part_opensearch() { search_server opensearch org.opensearch 2.19.1; }
 part_clients() { sh tests/clients.sh; }
+
+part_keycloak() {
+    install_packages maven openjdk-17-jre-headless python3-pytest python3-requests
+    version=26.4.7
+    if [ ! -d "$MDASH_EXTENDED/keycloak" ]; then
+        mvn -q -B dependency:copy -Dartifact="org.keycloak:keycloak-quarkus-dist:$version:tar.gz" -DoutputDirectory="$MDASH_EXTENDED" &&
+            tar -xzf "$MDASH_EXTENDED/keycloak-quarkus-dist-$version.tar.gz" -C "$MDASH_EXTENDED" &&
+            mv "$MDASH_EXTENDED/keycloak-$version" "$MDASH_EXTENDED/keycloak" || return 1
+    fi
+    [ -x "$MDASH_EXTENDED/oauth2-proxy/bin/oauth2-proxy" ] ||
+        micromamba create -q -y -p "$MDASH_EXTENDED/oauth2-proxy" -c conda-forge oauth2-proxy=7.15.1 || return 1
+    MDASH_JAVA_HOME="/usr/lib/jvm/java-17-openjdk-$(dpkg --print-architecture)" \
+        /usr/bin/python3 -B -m pytest -q -rf -p no:cacheprovider tests/http/extended/try_keycloak.py
+}
 
 part_upgrade() {
     old=$MDASH_EXTENDED/release-2

@@ -118,6 +118,14 @@ def node(module_node):
     return module_node()
 
 
+@pytest.fixture
+def provider():
+    from oauthmock import OAuthMock  # tests/extended.sh does not install its packages
+
+    with OAuthMock() as mock:
+        yield mock
+
+
 @pytest.fixture(scope="session")
 def database_server():
     """A server for the tests of clusters, which they may kill and freeze; whoever does so starts it again."""

@@ -16,6 +16,7 @@ import time
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 from node import Node  # noqa: E402
+from oauthmock import OAuthMock, account as sso_account  # noqa: E402
 from ports import free_port  # noqa: E402
 
 DASHBOARDS = 100
@@ -25,11 +26,13 @@ LIMITS = {
     "health": (1.5, 1.5),
     "user": (4, None),
     "dashboard by session": (7, 20),
+    "dashboard by SSO session": (7, 20),
     "dashboard by token": (7, 20),
     "search": (18, None),
     "TestData query": (12, None),
     "save": (50, None),
 }
+SSO_LIMIT = 1.1  # CPU of a request with an SSO session, as a multiple of that with a local session
 
 WRK_SCRIPT = """
 local paths, body, number = {}, nil, 0
@@ -139,7 +142,14 @@ def fill(call):
     return call("POST", f"/api/serviceaccounts/{account['id']}/tokens", json={"name": "load"}).json()["key"]
 
 
-def rows(call, token, sign_in):
+def sso_cookie(node):
+    """The cookie of an OAuth session with a refresh token, for a user with the permissions of the local administrator."""
+    with OAuthMock() as provider:
+        provider.store(node, use_refresh_token=True, role_attribute_path="'GrafanaAdmin'", allow_assign_grafana_admin=True)
+        return "; ".join(f"{name}={value}" for name, value in provider.sign_in(node, sso_account()).cookies.items())
+
+
+def rows(node, token, sign_in):
     dashboards = [f"/api/dashboards/uid/load-{number:04d}" for number in range(DASHBOARDS)]
     query = {"queries": [{"refId": "A", "datasource": {"uid": "load-data", "type": "testdata"}, "scenarioId": "random_walk",
                           "intervalMs": 15000, "maxDataPoints": 500}], "from": "now-1h", "to": "now"}
@@ -148,6 +158,7 @@ def rows(call, token, sign_in):
     yield "health", dict(paths=["/api/health"])
     yield "user", dict(paths=["/api/user"], headers=session())
     yield "dashboard by session", dict(paths=dashboards, headers=session())
+    yield "dashboard by SSO session", dict(paths=dashboards, headers={"Cookie": sso_cookie(node)})
     yield "dashboard by token", dict(paths=dashboards, headers={"Authorization": f"Bearer {token}"})
     yield "search", dict(paths=["/api/search?query=checkout"], headers=session())
     yield "TestData query", dict(paths=["/api/ds/query"], headers=session(), body=json.dumps(query))
@@ -173,7 +184,7 @@ def main():
         units = [nginx_unit(options.seconds)]
         pids = [node.process.pid] + ([options.database_pid] if options.database_pid else [])
         measured = {name: measure(node.url, pids=pids, seconds=options.seconds, **row)
-                    for name, row in rows(call, token, sign_in) if options.only in name}
+                    for name, row in rows(node, token, sign_in) if options.only in name}
         units.append(nginx_unit(options.seconds))
     finally:
         node.stop()
@@ -187,6 +198,10 @@ def main():
         ratio = row["cpu"] / unit["cpu"]
         failed = failed or row["errors"] > 0 or (limit is not None and ratio > limit)
         print(f"{name:24}{ratio:12.2f}{limit if limit else '-':>8}{row['p99'] / unit['p99']:13.1f}{row['rate']:12.0f}{row['errors']:8}")
+    if {"dashboard by session", "dashboard by SSO session"} <= set(measured):
+        ratio = measured["dashboard by SSO session"]["cpu"] / measured["dashboard by session"]["cpu"]
+        failed = failed or ratio > SSO_LIMIT
+        print(f"\nSSO session ÷ local session: {ratio:.2f}, limit {SSO_LIMIT}")
     return 1 if failed else 0
 
 

@@ -16,7 +16,7 @@ import time
 import urllib.parse
 
 from httpmock import HttpMock
-from signingkey import SigningKey, base64url
+from signingkey import SigningKey, base64url, without_none
 from visitor import Provider, query_of
 
 CLIENT_ID, CLIENT_SECRET = "dashboards", "client-secret-of-the-tests"
@@ -29,6 +29,11 @@ def account(login=None, **claims):
     and None removes a claim."""
     login = login or "user-" + secrets.token_hex(4)
     return {"sub": f"subject-of-{login}", "login": login, "email": f"{login}@example.org", "email_verified": True, **claims}
+
+
+def wait_for_expiry(lifetime):
+    """Polling cannot replace this wait, because a request would use or renew what is meant to expire."""
+    time.sleep(lifetime + 0.05)
 
 
 def form_of(request):
@@ -50,7 +55,7 @@ class Grant:
 
 
 class OAuthMock(HttpMock, Provider):
-    """Use as a context manager. Tests change the attributes that reset() sets."""
+    """Use as a context manager. Tests can change its public attributes at any time."""
     request_queue_size = 128
     auth_path, token_path, api_path, keys_path = "/authorize", "/token", "/userinfo", "/keys"
 
@@ -59,10 +64,7 @@ class OAuthMock(HttpMock, Provider):
         self.provider = provider or self.provider
         self._lock = threading.Lock()
         self._unused, self._grant_of = set(), {}  # codes and tokens
-        self.reset()
-
-    def reset(self):
-        self.requests, self.grants = [], []
+        self.grants = []
         self.lifetime = 3600  # of new tokens, in seconds
         self.rotates = True  # if not, a refresh returns no refresh token and the old one stays valid
         self.auth_styles = ("InHeader", "InParams")
@@ -94,12 +96,22 @@ class OAuthMock(HttpMock, Provider):
 
     def secrets(self):
         """The client secret and all codes and tokens, none of which may appear in a log or message."""
-        return [CLIENT_SECRET, *self._grant_of, *(tokens["id_token"] for grant in self.grants for tokens in grant.issued if "id_token" in tokens)]
+        id_tokens = [tokens["id_token"] for grant in self.grants for tokens in grant.issued if "id_token" in tokens]
+        return [CLIENT_SECRET, *self._grant_of, *id_tokens]
 
     def logout_claims(self, **claims):
         """The claims of a back-channel logout token. Pass `sub`, `sid` or both."""
         return self._standard_claims() | {"jti": secrets.token_hex(8), "events": {"http://schemas.openid.net/event/backchannel-logout": {}},
                                           **claims}
+
+    def sign_in_expired(self, site):
+        """Signs a new user in, and returns when their access token has expired. Later tokens have the usual lifetime."""
+        usual, self.lifetime = self.lifetime, 1
+        visitor = self.sign_in(site, account())
+        self.lifetime = usual
+        assert visitor.token, visitor.refusal()
+        wait_for_expiry(1)
+        return visitor
 
     @contextlib.contextmanager
     def stalled(self, path):
@@ -118,10 +130,11 @@ class OAuthMock(HttpMock, Provider):
 
     def resources(self):
         """The routes that need an access token, as functions of the grant and the request."""
-        return {self.api_path: lambda grant, _: (200, {name: value for name, value in grant.claims("userinfo").items() if value is not None})}
+        return {self.api_path: lambda grant, _: (200, without_none(grant.claims("userinfo")))}
 
     def id_claims(self, grant):
-        return self._standard_claims() | {"sid": grant.sid, "nonce": None if grant.issued else grant.request.get("nonce")} | grant.claims("id_token")
+        nonce = None if grant.issued else grant.request.get("nonce")
+        return self._standard_claims() | {"sid": grant.sid, "nonce": nonce} | grant.claims("id_token")
 
     def issue(self, grant):
         claims = grant.account.get("access_token")
@@ -136,7 +149,7 @@ class OAuthMock(HttpMock, Provider):
     def knows_client(self, request):
         form = form_of(request)
         if header := request.headers["Authorization"]:
-            style, credentials = "InHeader", map(urllib.parse.unquote_plus, base64.b64decode(header.removeprefix("Basic ")).decode().split(":"))
+            style, credentials = "InHeader", map(urllib.parse.unquote_plus, base64.b64decode(header.split()[1]).decode().split(":"))
         else:
             style, credentials = "InParams", (form.get("client_id"), form.get("client_secret"))
         return style in self.auth_styles and tuple(credentials) == (CLIENT_ID, CLIENT_SECRET)

@@ -10,11 +10,15 @@ def query_of(url):
 
 
 class Visitor(Person):
-    """`site` is a Node or a Cluster."""
+    """`site` is a Node or a Cluster. `headers` are added to each request, as a proxy would do."""
 
-    def __init__(self, site):
+    def __init__(self, site, headers=None):
         balancer = getattr(site, "balancer", None)
         super().__init__(site.url, balancer.authority if balancer else None)
+        self.headers = headers or {}
+
+    def request(self, method, path, **options):
+        return super().request(method, path, headers=self.headers | options.pop("headers", {}), **options)
 
     def at(self, node):
         """The same browser, as if the load balancer sent its requests to this node."""
@@ -33,12 +37,12 @@ class Visitor(Person):
 
     def user(self):
         response = self.get("/api/user")
-        assert response.status == 200, self.get("/api/login/options").body
+        assert response.status == 200, (response.error or response.body, self.get("/api/login/options").body)
         return response.body
 
     def is_signed_in(self):
         status = self.get("/api/user").status
-        assert status in (200, 401)
+        assert status in (200, 401), self.answers[-1]
         return status == 200
 
     def roles(self):
@@ -48,6 +52,12 @@ class Visitor(Person):
     def teams(self):
         self.user()
         return sorted(team["name"] for team in self.get("/api/user/teams").body)
+
+    def console_session(self):
+        """Signs in as the console does, with a sign-in code of this session. Returns a function that sends requests."""
+        console = Person(self.url, self.authority)
+        token = console.request("POST", "/api/login/console", json=self.request("POST", "/api/login/code").body).body["token"]
+        return lambda method, path: console.request(method, path, headers={"Authorization": f"Bearer {token}"})
 
     def refusal(self):
         """Checks that the last request was a refused sign-in, and returns the reason that the sign-in page shows."""
