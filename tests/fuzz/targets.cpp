@@ -13,6 +13,7 @@
 #include "features/datasources/queries/testdata/csvframe.h"
 #include "features/operations/live/linemetrics.h"
 #include "features/operations/selfmetrics/selfquery.h"
+#include "features/signin/claims/jmespath.h"
 #include "panels/queries/labelfilters.h"
 #include "panels/queries/missingsources.h"
 #include "panels/schemav2/conversions.h"
@@ -162,6 +163,13 @@ void html(std::string_view text)
     ignore = plainWords(sanitisedHtml(text));
 }
 
+void claimPaths(std::string_view text)
+{
+    static const auto claims = JsonDocument::parse(R"({"groups":["a","ü"],"n":[1,-2.5,[3]],"o":{"a":[{"b":1},{"b":null}],"t":true}})");
+    if (const auto path = JmesPath::parse(fromUtf8(text)))
+        ignore = path->search(claims->root());
+}
+
 struct FuzzTarget
 {
     const char *name, *seeds;
@@ -180,6 +188,7 @@ constexpr FuzzTarget targets[] = {
     {"addresses", "uri clientaddress databaseurl mailmessage", addresses},
     {"dates", "timerange", dates},
     {"html", "viewtext", html},
+    {"jmespath", "jmespath", claimPaths},
 };
 const FuzzTarget *chosen = nullptr;
 

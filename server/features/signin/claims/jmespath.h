@@ -3,8 +3,14 @@
 #include "base/json.h"
 
 namespace mdash {
+namespace jmespath {
+struct Expression;
+}
 
 /// A JMESPath expression. Immutable, thread-safe and cheap to copy.
+///
+/// Where implementations differ, it behaves as go-jmespath, which Grafana uses. Unlike that library, it rejects a call that can never
+/// succeed when it is parsed, and visits the fields of an object in the order of their names.
 class JmesPath
 {
 public:
@@ -12,6 +18,11 @@ public:
     [[nodiscard]] static Result<JmesPath> parse(const QString &expression);
     /// Fails with InvalidInput for a type error, and with TooLarge if the evaluation exceeds a limit.
     [[nodiscard]] Result<JsonDocument> search(const JsonValue &data) const;
+
+private:
+    explicit JmesPath(std::shared_ptr<const jmespath::Expression> root) : m_root(std::move(root)) {}
+
+    std::shared_ptr<const jmespath::Expression> m_root;
 };
 
 } // namespace mdash
