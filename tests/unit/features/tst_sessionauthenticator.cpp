@@ -68,7 +68,8 @@ struct Worker
     LoginThrottleStore throttleStore{database};
     SessionCounters counters;
     LoginThrottle throttle{throttleStore, throttleKey, counters};
-    PasswordCheck check{store, throttle, passwords, hasher, [this](std::chrono::milliseconds time) { return delayed(time); }};
+    CurrentSignInPolicy policy;
+    PasswordCheck check{store, throttle, passwords, hasher, [this](std::chrono::milliseconds time) { return delayed(time); }, policy};
     std::vector<std::chrono::milliseconds> delays; // of refused tries
     SessionsStore sessionsStore{database};
     CheckedSessions checked{clock, true};
@@ -287,7 +288,9 @@ private Q_SLOTS:
             for (int i = 0; i < 4; ++i)
                 QVERIFY(worker.ask(request("authorization", basic("ada", "wrong " + QByteArray::number(10 * round + i)))).error);
             VerifiedPasswords forgotten(worker.hasher, worker.clock);
-            PasswordCheck check(worker.store, worker.throttle, forgotten, worker.hasher, [&](std::chrono::milliseconds time) { return worker.delayed(time); });
+            PasswordCheck check(
+                worker.store, worker.throttle, forgotten, worker.hasher,
+                [&](std::chrono::milliseconds time) { return worker.delayed(time); }, worker.policy);
             check.check(u"ada"_s, Secret(password), OrgId{}, "192.0.2.7")->wait->waitForFinished();
             QVERIFY(check.check(u"ada"_s, Secret(password), OrgId{}, "192.0.2.7")->credentials);
         }

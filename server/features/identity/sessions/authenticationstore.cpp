@@ -1,5 +1,7 @@
 #include "features/identity/sessions/authenticationstore.h"
 
+#include "features/identity/people/externalaccount.h"
+
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
@@ -19,7 +21,16 @@ Credentials readCredentials(const Row &row, OrgId wantedOrg)
     found.identity.lastSeenAt = row.optionalInteger(7);
     found.identity.role = roleAt(row, 8);
     found.identity.isMember = !row.isNull(8);
+    found.linkedMethods = splitLinkedMethods(row.text(11));
     return found;
+}
+
+QString selectCredentials(const QString &tables, const QString &key)
+{
+    return u"SELECT u.id, u.login, u.name, u.email, u.is_admin, u.is_disabled, u.org_id, u.last_seen_at, m.role,"
+           " u.password_hash, DBNOW, %1 FROM %2"
+           " LEFT JOIN org_user m ON m.user_id = u.id AND m.org_id = CASE WHEN ? > 0 THEN ? ELSE u.org_id END WHERE %3 = ?"_s.arg(
+               linkedMethodsSql, tables, key);
 }
 
 StoredToken readStoredToken(const Row &row)
@@ -45,12 +56,15 @@ StoredToken readStoredToken(const Row &row)
 
 Result<std::optional<Credentials>> AuthenticationStore::findCredentials(const QString &loginOrEmail, OrgId wantedOrg)
 {
-    return m_database.selectOne(
-        u"SELECT u.id, u.login, u.name, u.email, u.is_admin, u.is_disabled, u.org_id, u.last_seen_at, m.role,"
-        " u.password_hash, DBNOW"
-        " FROM user_identifier i JOIN user_account u ON u.id = i.user_id"
-        " LEFT JOIN org_user m ON m.user_id = u.id AND m.org_id = CASE WHEN ? > 0 THEN ? ELSE u.org_id END WHERE i.name = ?"_s,
-        {wantedOrg, wantedOrg, loginOrEmail.trimmed().toLower()}, [&](const Row &row) { return readCredentials(row, wantedOrg); });
+    static const QString sql = selectCredentials(u"user_identifier i JOIN user_account u ON u.id = i.user_id"_s, u"i.name"_s);
+    return m_database.selectOne(sql, {wantedOrg, wantedOrg, loginOrEmail.trimmed().toLower()},
+                                [&](const Row &row) { return readCredentials(row, wantedOrg); });
+}
+
+Result<std::optional<Credentials>> AuthenticationStore::findCredentials(UserId userId, OrgId wantedOrg)
+{
+    static const QString sql = selectCredentials(u"user_account u"_s, u"u.id"_s);
+    return m_database.selectOne(sql, {wantedOrg, wantedOrg, userId}, [&](const Row &row) { return readCredentials(row, wantedOrg); });
 }
 
 Result<std::optional<StoredToken>> AuthenticationStore::findToken(const QString &hash)

@@ -11,6 +11,7 @@ struct Credentials
     Identity identity;
     std::optional<QString> passwordHash;
     qint64 now = 0;
+    QStringList linkedMethods{};
 };
 
 /// A token of a service account or an API key, with its owner.
@@ -33,6 +34,7 @@ public:
     explicit AuthenticationStore(Database &database) : m_database(database) {}
 
     [[nodiscard]] Result<std::optional<Credentials>> findCredentials(const QString &loginOrEmail, OrgId wantedOrg);
+    [[nodiscard]] Result<std::optional<Credentials>> findCredentials(UserId userId, OrgId wantedOrg);
     /// @p hash is the SHA-256 of the whole token in hexadecimal.
     [[nodiscard]] Result<std::optional<StoredToken>> findToken(const QString &hash);
     /// Whether a token has a hash from @p mark on.

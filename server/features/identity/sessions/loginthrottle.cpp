@@ -81,6 +81,15 @@ Result<void> LoginThrottle::onSuccess(const QString &login, const std::string &a
     return m_store.succeed({names.pair, names.login}, names.network.isEmpty() ? QStringList() : QStringList{names.network});
 }
 
+Result<void> LoginThrottle::refund(const QString &login, const std::string &address)
+{
+    const Names names = namesOf(login, address);
+    QStringList buckets{names.pair, names.login};
+    if (!names.network.isEmpty())
+        buckets.append(names.network);
+    return m_store.succeed({}, buckets);
+}
+
 Result<void> LoginThrottle::onFailure(const QString &login)
 {
     ++m_counters.loginsWrong;

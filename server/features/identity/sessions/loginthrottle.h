@@ -26,6 +26,8 @@ public:
     Result<void> forget(const QStringList &logins, const std::string &address);
     Result<void> onSuccess(const QString &login, const std::string &address);
     Result<void> onFailure(const QString &login);
+    /// Takes back an admitted attempt whose password could not be checked.
+    Result<void> refund(const QString &login, const std::string &address);
 
 private:
     struct Names

@@ -1,26 +1,49 @@
 #include "features/identity/sessions/passwordcheck.h"
 
+#include "base/try.h"
+#include "features/identity/people/externalaccount.h"
+#include "features/identity/sessions/passwordchain.h"
+
 namespace mdash {
 
-Result<PasswordCheck::Outcome> PasswordCheck::check(const QString &login, const Secret &password, OrgId wantedOrg, const std::string &address)
+Result<PasswordCheck::Outcome> PasswordCheck::check(const QString &login, const Secret &password, OrgId wantedOrg,
+                                                    const std::string &address, std::optional<VerifiedPasswords::Instant> signInStart)
 {
-    const auto stored = m_store.findCredentials(login, wantedOrg);
-    if (!stored)
-        return tl::unexpected(stored.error());
-    const std::optional<QString> phc = *stored ? (*stored)->passwordHash : std::nullopt;
-    const QByteArray key = m_passwords.keyFor(login, phc, password);
-    const auto verdict = m_passwords.take(key);
+    auto stored = TRY(m_store.findCredentials(login, wantedOrg));
+    const std::optional<QString> phc = stored ? usableHashOf(*stored) : std::nullopt;
+    const std::optional<PasswordDirectory> directory = m_directory ? m_directory() : std::nullopt;
+    const QByteArray scope =
+        directory ? QByteArray::number(directory->version).append(signInStart ? " form " : " basic ").append(login.toUtf8()) : QByteArray();
+    const QByteArray key = m_passwords.keyFor(login, phc, password, scope);
+    // A server administrator with a local password must not wait for a directory that hangs.
+    const bool isLocalFirst = phc && stored->identity.isServerAdmin;
+    const auto verdict = directory && signInStart ? m_passwords.take(key, *signInStart) : m_passwords.take(key);
     if (!verdict)
-        return later(key, login, password, phc, address);
+        return later(key, {login, password, address, signInStart.has_value()}, phc, directory, isLocalFirst);
 
-    const bool comesIn = verdict->matches && *stored && !(*stored)->identity.isDisabled;
-    if (const auto counted = count(*verdict, comesIn, login, address); !counted)
-        return tl::unexpected(counted.error());
+    const DirectoryVerdict &external = verdict->directory;
+    if (external.userId.isSet() && (!stored || stored->identity.userId != external.userId))
+        stored = TRY(m_store.findCredentials(external.userId, wantedOrg));
+    const bool comesIn = verdict->matches && stored && !stored->identity.isDisabled;
+    if (phc || !external.isOutage)
+        TRY(count(*verdict, comesIn, login, address));
+    else if (verdict->isFresh)
+        TRY(m_throttle.refund(login, address));
+    if (external.refusal)
+        return tl::unexpected(*external.refusal);
     Outcome outcome;
     if (comesIn)
-        outcome.credentials = *stored;
+        outcome.credentials = stored;
     outcome.outdated = verdict->isFresh && verdict->outdated;
     return outcome;
+}
+
+std::optional<QString> PasswordCheck::usableHashOf(const Credentials &stored) const
+{
+    const auto policy = m_policy.get();
+    const bool isExternal =
+        externalAccountOf(*policy, stored.linkedMethods, stored.identity.login, stored.identity.isServerAdmin).isExternal;
+    return policy->allowsLocalPasswords && !isExternal && stored.passwordHash != QString() ? stored.passwordHash : std::nullopt;
 }
 
 /// A wrong password that is remembered counts like one that is hashed: whoever repeats it is guessing, too.
@@ -34,19 +57,25 @@ Result<void> PasswordCheck::count(const VerifiedPasswords::Verdict &verdict, boo
     return admitted.and_then([&](bool isCounted) { return isCounted ? m_throttle.onFailure(login) : Result<void>(); });
 }
 
-Result<PasswordCheck::Outcome> PasswordCheck::later(const QByteArray &key, const QString &login, const Secret &password,
-                                                    const std::optional<QString> &phc, const std::string &address)
+Result<PasswordCheck::Outcome> PasswordCheck::later(const QByteArray &key, const PasswordAttempt &attempt,
+                                                    const std::optional<QString> &phc, const std::optional<PasswordDirectory> &directory,
+                                                    bool isLocalFirst)
 {
     Outcome outcome;
     outcome.wait = m_passwords.join(key);
     if (outcome.wait)
         return outcome;
-    const auto admitted = m_throttle.admit(login, address);
+    const auto admitted = m_throttle.admit(attempt.login, attempt.address);
     if (!admitted) {
         m_passwords.abandon(key, admitted.error());
         return tl::unexpected(admitted.error());
     }
-    outcome.wait = *admitted ? m_passwords.verify(key, password, phc) : m_passwords.refuse(key, m_delay(m_hasher.typicalTime()));
+    if (!*admitted)
+        outcome.wait = m_passwords.refuse(key, m_delay(m_hasher.typicalTime()));
+    else if (directory)
+        outcome.wait = m_passwords.await(key, verifyInTurn({attempt, m_hasher, phc, *directory, isLocalFirst}));
+    else
+        outcome.wait = m_passwords.verify(key, attempt.password, phc);
     return outcome;
 }
 

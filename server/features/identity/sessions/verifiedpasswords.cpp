@@ -17,17 +17,18 @@ VerifiedPasswords::VerifiedPasswords(PasswordHasher &hasher, const Clock &clock)
 {
 }
 
-QByteArray VerifiedPasswords::keyFor(const QString &login, const std::optional<QString> &phc, const Secret &password) const
+QByteArray VerifiedPasswords::keyFor(const QString &login, const std::optional<QString> &phc, const Secret &password,
+                                     const QByteArray &scope) const
 {
     const QByteArray account = phc ? phc->toUtf8() : "login " + login.toUtf8().toHex();
-    return m_key.sign(account + '\n' + password.reveal()); // no account contains a line break
+    return m_key.sign(account + '\n' + scope.toHex() + '\n' + password.reveal()); // no account contains a line break
 }
 
-std::optional<VerifiedPasswords::Verdict> VerifiedPasswords::take(const QByteArray &key)
+std::optional<VerifiedPasswords::Verdict> VerifiedPasswords::take(const QByteArray &key, Instant notBefore)
 {
     const std::scoped_lock lock(m_state->mutex);
     const auto held = m_state->held.find(key.toStdString());
-    if (held == m_state->held.end() || held->second.until < m_clock.now())
+    if (held == m_state->held.end() || held->second.until < m_clock.now() || held->second.since < notBefore)
         return std::nullopt;
     const Verdict verdict = held->second.verdict;
     held->second.verdict.isFresh = false;
@@ -47,9 +48,16 @@ std::optional<QFuture<Result<void>>> VerifiedPasswords::join(const QByteArray &k
 
 QFuture<Result<void>> VerifiedPasswords::verify(const QByteArray &key, const Secret &password, const std::optional<QString> &phc)
 {
-    return whenFinished(m_hasher.verify(password, phc), [state = m_state, id = key.toStdString(),
-                                                         &clock = m_clock](const Result<PasswordHasher::Verdict> &verdict) {
-        settle(*state, id, verdict.map([](const auto &found) { return Verdict{found.matches, found.outdated, true}; }), clock.now());
+    const auto convert = [](const Result<PasswordHasher::Verdict> &verdict) {
+        return verdict.map([](const auto &found) { return Verdict{found.matches, found.outdated, true}; });
+    };
+    return await(key, whenFinished(m_hasher.verify(password, phc), convert));
+}
+
+QFuture<Result<void>> VerifiedPasswords::await(const QByteArray &key, const QFuture<Result<Verdict>> &pending)
+{
+    return whenFinished(pending, [state = m_state, id = key.toStdString(), &clock = m_clock](const Result<Verdict> &verdict) {
+        settle(*state, id, verdict, clock.now());
         return verdict.map([](const auto &) {});
     });
 }

@@ -1,8 +1,9 @@
 #pragma once
 
 #include "base/clock.h"
-#include "platform/crypto/passwordhasher.h"
+#include "features/identity/sessions/passworddirectory.h"
 #include "platform/crypto/digest.h"
+#include "platform/crypto/passwordhasher.h"
 
 #include <QPromise>
 
@@ -23,8 +24,10 @@ class VerifiedPasswords
 public:
     VerifiedPasswords(PasswordHasher &hasher, const Clock &clock);
 
-    /// What to ask with. Without @p phc, for who does not exist, @p login tells people apart.
-    [[nodiscard]] QByteArray keyFor(const QString &login, const std::optional<QString> &phc, const Secret &password) const;
+    /// What to ask with. Without @p phc, for who does not exist, @p login tells people apart. @p scope is all else that
+    /// the verdict depends on.
+    [[nodiscard]] QByteArray keyFor(const QString &login, const std::optional<QString> &phc, const Secret &password,
+                                    const QByteArray &scope = {}) const;
 
     struct Verdict
     {
@@ -32,14 +35,19 @@ public:
         bool outdated = false; // the stored hash was made with another cost than this node's
         bool isFresh = false;  // nobody took this verdict of a hash before
         bool isRefusal = false; // the password was not looked at
+        DirectoryVerdict directory{}; // empty if the local password matches
     };
-    [[nodiscard]] std::optional<Verdict> take(const QByteArray &key);
+    using Instant = std::chrono::steady_clock::time_point;
+    /// Ignores a verdict from before @p notBefore.
+    [[nodiscard]] std::optional<Verdict> take(const QByteArray &key, Instant notBefore = {});
     /// Where another request has this password looked at: finishes with it. Nullopt: the caller has to, by verify(), refuse()
     /// or abandon().
     [[nodiscard]] std::optional<QFuture<Result<void>>> join(const QByteArray &key);
     // After join(). Finish, on any thread, when take() knows, or with an error when nothing was found out; with them finish
     // those who joined.
     [[nodiscard]] QFuture<Result<void>> verify(const QByteArray &key, const Secret &password, const std::optional<QString> &phc);
+    /// With a verdict that the caller obtains.
+    [[nodiscard]] QFuture<Result<void>> await(const QByteArray &key, const QFuture<Result<Verdict>> &pending);
     /// For a password that must not be looked at: says no when @p delay is over, and for a moment after.
     [[nodiscard]] QFuture<Result<void>> refuse(const QByteArray &key, const QFuture<Result<void>> &delay);
     void abandon(const QByteArray &key, const Error &why);
@@ -49,6 +57,7 @@ private:
     {
         Verdict verdict;
         TimePoint until;
+        Instant since = std::chrono::steady_clock::now();
     };
     using Waiting = std::vector<std::shared_ptr<QPromise<Result<void>>>>; // of one password that is looked at
     struct State // outlives this object while hashes run
