@@ -1,6 +1,8 @@
 mdash_add_test(tst_licence LINKS mdash_licence)
 mdash_add_test(tst_licencetoken LINKS mdash_licence)
 mdash_add_test(tst_flights LINKS mdash_services)
+mdash_add_test(tst_jmespath LINKS mdash_services)
+mdash_add_test(tst_cronschedule LINKS mdash_services)
 mdash_add_test(tst_reportcalendar LINKS mdash_services)
 mdash_add_test(tst_provisioningfiles LINKS mdash_services)
 mdash_add_test(tst_orgcontent LINKS mdash_services)

@@ -1,0 +1,5 @@
+mdash_add_feature(
+    STORE ldapstore.cpp
+    SERVICE ldapaccounts.cpp ldapclient.cpp ldapconnection.cpp ldapdirectory.cpp ldapentry.cpp ldapgroups.cpp ldapsignin.cpp ldapsocket.cpp
+        ldapsyncjob.cpp ldapuser.cpp
+    ROUTES ldapfeature.cpp ldaproutes.cpp)

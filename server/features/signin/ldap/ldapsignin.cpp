@@ -1,0 +1,68 @@
+#include "features/signin/ldap/ldapsignin.h"
+
+#include <QRegularExpression>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+/// Directories ignore repeated spaces, invisible characters and Unicode variants. Each such spelling would have a throttle of its own.
+bool isPlainLdapLogin(const QString &login)
+{
+    constexpr qsizetype maxLoginLength = 256;
+    static const QRegularExpression invisible(u"[\\p{C}\\x{034f}\\x{1806}\\x{180b}-\\x{180d}\\x{fe00}-\\x{fe0f}\\x{fffc}]"_s);
+    return !login.isEmpty() && login.size() <= maxLoginLength && !login.contains(invisible) &&
+           login == login.normalized(QString::NormalizationForm_KC).simplified();
+}
+
+} // namespace
+
+QFuture<DirectoryVerdict> LdapSignIn::verify(const PasswordAttempt &attempt)
+{
+    const QString login = attempt.login.trimmed();
+    if (attempt.password.isEmpty() || !isPlainLdapLogin(login))
+        return readyFuture(DirectoryVerdict{});
+    const auto stored = m_accounts.store.user(login);
+    if (!stored)
+        return readyFuture(DirectoryVerdict{.refusal = stored.error(), .isOutage = true});
+    const auto pending = m_directory.run([login, password = attempt.password, linked = *stored](LdapClient &client) -> Result<Checked> {
+        const auto isMissing = [](const LdapLookup &lookup) { return lookup && !*lookup; };
+        const LdapAuthentication result = client.authenticate(login, password);
+        const bool isRemoved = linked && !result.wasPasswordSent && isMissing(result.user) && isMissing(client.find(*linked));
+        return Checked{result, isRemoved ? linked : std::nullopt};
+    });
+    return continueOn(m_worker, pending, [this, attempt](const Result<Checked> &checked) {
+        return conclude(attempt, checked ? *checked : Checked{{.user = tl::unexpected(checked.error())}});
+    });
+}
+
+DirectoryVerdict LdapSignIn::conclude(const PasswordAttempt &attempt, const Checked &checked)
+{
+    const LdapLookup &lookup = checked.authentication.user;
+    if (!lookup && !checked.authentication.wasPasswordRejected) {
+        DirectoryVerdict verdict = refuse(attempt, {.method = ldapMethod, .login = attempt.login}, publicLdapError(lookup.error()));
+        verdict.isOutage = lookup.error().code == ErrorCode::BadGateway && !checked.authentication.wasPasswordSent;
+        return verdict;
+    }
+    if (checked.removed) {
+        if (const auto disabled = m_accounts.disable(*checked.removed); !disabled)
+            return {.refusal = disabled.error()};
+    }
+    if (!lookup || !*lookup)
+        return {};
+    const LdapUser &found = **lookup;
+    const SyncCause cause{QString::fromStdString(attempt.address), attempt.startsSession};
+    const Result<UserId> userId = found.mapping.and_then([&] { return m_accounts.sync.apply(found.user, cause); });
+    return userId ? DirectoryVerdict{.userId = *userId} : refuse(attempt, found.user, userId.error());
+}
+
+DirectoryVerdict LdapSignIn::refuse(const PasswordAttempt &attempt, const ExternalUser &user, const Error &reason)
+{
+    const auto record = [this, user, reason, address = QString::fromStdString(attempt.address)] {
+        m_accounts.sync.recordRefusal(user, reason, address);
+    };
+    return {.refusal = reason, .auditRefusal = [&worker = m_worker, record] { worker.post(record); }};
+}
+
+} // namespace mdash
