@@ -38,7 +38,7 @@ def test_a_removed_user_is_disabled_at_the_next_attempt_and_enabled_by_a_good_on
     assert attempt(node, "ann@example.org")[0] == 401 and ann.is_signed_in()  # the filter does not match addresses
     directory.delete(dn)
     assert attempt(node, "ann")[0] == 401 and not ann.is_signed_in()
-    directory.add_user("ann")
+    directory.add_user("ann", ["editors"])
     assert sign_in(node, "ann").is_signed_in()
 
 
