@@ -6,6 +6,7 @@
 
 #include <QFile>
 #include <QHostAddress>
+#include <QRegularExpression>
 #include <QUrl>
 
 #include <algorithm>
@@ -102,10 +103,10 @@ int distance(const QString &one, const QString &other)
     return row.back();
 }
 
-/// Up to a third of the letters are others, or two of a short word.
+/// Up to a third of the letters are others, or two of a short word, or one of three.
 bool isMistyped(const QString &written, const QString &meant)
 {
-    return distance(written, meant) <= std::max(2, static_cast<int>(meant.size()) / 3);
+    return distance(written, meant) <= std::max(meant.size() > 3 ? 2 : 1, static_cast<int>(meant.size()) / 3);
 }
 
 bool isSame(const QString &one, const QString &other)
@@ -118,6 +119,45 @@ bool isNetwork(const QString &text)
     return text.contains(u'/') ? QHostAddress::parseSubnet(text).second >= 0 : !QHostAddress(text).isNull();
 }
 
+/// The lines of defaults.ini that apply to the rest of their section.
+class SectionMarks
+{
+public:
+    explicit SectionMarks(const QString &defaultsIni)
+    {
+        QString section = u"DEFAULT"_s;
+        int number = 0;
+        for (const QString &line : defaultsIni.split(u'\n')) {
+            ++number;
+            if (line.startsWith(u'['))
+                section = line.mid(1, line.indexOf(u']') - 1);
+            else if (line.trimmed() == ";@ any"_L1)
+                freeSections.append(section);
+            else if (line.startsWith(";@ like "_L1))
+                parents.insert(section, line.section(u' ', 2).trimmed());
+            else if (line.startsWith(";@ lenient"_L1))
+                m_lenientFrom.insert(section, number);
+            else if (line.startsWith(";@ own"_L1))
+                m_ownFrom.insert(section, number);
+        }
+    }
+
+    [[nodiscard]] SettingKey keyOf(const IniEntry &entry) const
+    {
+        return {.section = entry.section,
+                .key = entry.key,
+                .defaultValue = entry.value,
+                .isLenient = m_lenientFrom.value(parents.value(entry.section, entry.section), entry.line) < entry.line,
+                .isInheritable = m_ownFrom.value(entry.section, entry.line) >= entry.line};
+    }
+
+    QStringList freeSections;
+    QHash<QString, QString> parents;
+
+private:
+    QHash<QString, int> m_lenientFrom, m_ownFrom; // line numbers
+};
+
 } // namespace
 
 QString settingName(const QString &section, const QString &key)
@@ -125,10 +165,28 @@ QString settingName(const QString &section, const QString &key)
     return section == "DEFAULT"_L1 ? key : section + u'.' + key;
 }
 
+QString settingVariable(QString name)
+{
+    return name.replace(u'.', u'_').replace(u'-', u'_').toUpper();
+}
+
+std::optional<bool> settingBoolean(const QString &value)
+{
+    static const QStringList on = u"true t 1 yes y on"_s.split(u' '), off = u"false f 0 no n off"_s.split(u' ');
+    if (on.contains(value, Qt::CaseInsensitive))
+        return true;
+    return off.contains(value, Qt::CaseInsensitive) ? std::optional(false) : std::nullopt;
+}
+
+QString canonicalChoice(const SettingKey &key, const QString &value)
+{
+    const auto choice = std::ranges::find_if(key.choices, [&](const QString &each) { return isSame(each, value); });
+    return choice == key.choices.end() ? value : *choice;
+}
+
 QString SettingKey::variable() const
 {
-    const QString prefix = QString(section).replace(u'.', u'_').replace(u'-', u'_');
-    return (prefix + u'_' + QString(key).replace(u'.', u'_')).toUpper();
+    return settingVariable(section + u'_' + key);
 }
 
 QString SettingKey::expectation() const
@@ -158,11 +216,7 @@ std::optional<QString> problemWith(const SettingKey &key, const QString &value)
     using Type = SettingKey::Type;
     bool good = true;
     switch (key.type) {
-    case Type::Boolean: {
-        static const QStringList words{u"true"_s, u"false"_s, u"1"_s, u"0"_s, u"yes"_s, u"no"_s, u"on"_s, u"off"_s};
-        good = words.contains(value.toLower());
-        break;
-    }
+    case Type::Boolean: good = settingBoolean(value).has_value(); break;
     case Type::Integer: {
         const qint64 number = value.toLongLong(&good);
         good = good && number >= *key.least && number <= *key.most;
@@ -187,7 +241,7 @@ std::optional<QString> problemWith(const SettingKey &key, const QString &value)
         break;
     }
     case Type::Networks: {
-        const QStringList parts = value.split(QChar(u','), Qt::SkipEmptyParts);
+        const QStringList parts = QString(value).replace(u' ', u',').split(QChar(u','), Qt::SkipEmptyParts);
         good = std::all_of(parts.begin(), parts.end(), [](const QString &part) { return isNetwork(part.trimmed()); });
         break;
     }
@@ -208,18 +262,20 @@ QString SettingKeys::embeddedDefaults()
 Result<SettingKeys> SettingKeys::parse(const QString &defaultsIni)
 {
     SettingKeys keys;
-    QString section = u"DEFAULT"_s;
-    for (const QString &line : defaultsIni.split(u'\n')) { // sections whose keys are free have no entry to hang this on
-        if (line.startsWith(u'['))
-            section = line.mid(1, line.indexOf(u']') - 1);
-        else if (line.trimmed() == ";@ any"_L1)
-            keys.m_freeSections.append(section);
-    }
+    const SectionMarks marks(defaultsIni);
+    keys.m_freeSections = marks.freeSections;
     const auto entries = parseIni(defaultsIni);
     if (!entries)
         return tl::unexpected(entries.error());
     for (const IniEntry &entry : *entries) {
-        SettingKey key{.section = entry.section, .key = entry.key, .defaultValue = entry.value};
+        if (marks.parents.contains(entry.section)) {
+            keys.inherit(entry.section, marks.parents.value(entry.section));
+            if (const SettingKey *inherited = keys.find(entry.section, entry.key)) {
+                keys.m_keys[static_cast<std::size_t>(inherited - keys.m_keys.data())].defaultValue = entry.value;
+                continue;
+            }
+        }
+        SettingKey key = marks.keyOf(entry);
         if (entry.comments.isEmpty() || !entry.comments.last().startsWith(u'@'))
             return fail(ErrorCode::Internal, u"defaults.ini line %1: %2 has no type"_s.arg(entry.line).arg(entry.key));
         key.sentence = entry.comments.mid(0, entry.comments.size() - 1).join(u' ');
@@ -231,6 +287,43 @@ Result<SettingKeys> SettingKeys::parse(const QString &defaultsIni)
     return keys;
 }
 
+void SettingKeys::inherit(const QString &section, const QString &parent)
+{
+    if (hasSection(section))
+        return;
+    for (SettingKey &key : ofSection(parent)) {
+        key.inheritedFrom = std::exchange(key.section, section);
+        if (key.isInheritable)
+            m_keys.push_back(std::move(key));
+    }
+}
+
+bool SettingKeys::hasSection(const QString &section) const
+{
+    return std::ranges::any_of(m_keys, [&](const SettingKey &known) { return isSame(known.section, section); });
+}
+
+std::vector<SettingKey> SettingKeys::ofSection(const QString &section) const
+{
+    static const QRegularExpression provider(uR"(\A(auth\.generic_oauth)_([a-z0-9_-]{1,40})\z)"_s);
+    const auto named = provider.match(section);
+    const QString declared = named.hasMatch() ? named.captured(1) : section;
+    std::vector<SettingKey> keys;
+    std::ranges::copy_if(m_keys, std::back_inserter(keys), [&](const SettingKey &key) { return key.section == declared; });
+    for (SettingKey &key : keys) {
+        key.section = section;
+        if (named.hasMatch() && key.key == "name"_L1)
+            key.defaultValue = named.captured(2);
+    }
+    return keys;
+}
+
+void SettingKeys::addProvider(const QString &section)
+{
+    if (!hasSection(section))
+        std::ranges::move(ofSection(section.toLower()), std::back_inserter(m_keys));
+}
+
 const SettingKey *SettingKeys::find(const QString &section, const QString &key) const
 {
     const auto found = std::ranges::find_if(m_keys, [&](const SettingKey &each) {
@@ -239,20 +332,23 @@ const SettingKey *SettingKeys::find(const QString &section, const QString &key) 
     return found == m_keys.end() ? nullptr : &*found;
 }
 
-/// A key of the same section, mistyped or shortened; or one that only another section has. [auth.ldap] enabled is not meant to be
-/// the one of [auth.basic].
+/// A key of the same section, mistyped or shortened; or one that only another section has, unless it is a single word such as
+/// "timeout".
 const SettingKey *SettingKeys::nearest(const QString &section, const QString &key) const
 {
-    const bool isKnownSection = std::ranges::any_of(m_keys, [&](const SettingKey &known) { return isSame(known.section, section); });
+    const bool isKnownSection = hasSection(section);
     const bool isUnique = std::ranges::count_if(m_keys, [&](const SettingKey &known) { return isSame(known.key, key); }) == 1;
     const SettingKey *best = nullptr;
     int bestDistance = 0;
     for (const SettingKey &known : m_keys) {
         const bool isShortened = known.key.split(u'_').contains(key, Qt::CaseInsensitive);
-        const bool isNear = isMistyped(section, known.section) ? isMistyped(key, known.key) || isShortened
-                                                               : isKnownSection && isUnique && isSame(known.key, key);
+        const bool isInSection = isKnownSection ? isSame(section, known.section) : isMistyped(section, known.section);
+        const bool isNear = isInSection ? isMistyped(key, known.key) || isShortened
+                                        : isKnownSection && isUnique && key.contains(u'_') && isSame(known.key, key);
+        if (!isNear)
+            continue;
         const int away = distance(section, known.section) + distance(key, known.key);
-        if (isNear && (!best || away < bestDistance)) {
+        if (!best || away < bestDistance) {
             bestDistance = away;
             best = &known;
         }
@@ -276,21 +372,49 @@ QString SettingKeys::sectionOfVariable(const QString &name) const
 const SettingKey *SettingKeys::nearestVariable(const QString &name) const
 {
     constexpr int typingError = 2;
-    const auto nearest = std::ranges::min_element(m_keys, {}, [&](const SettingKey &known) { return distance(name, known.variable()); });
-    if (distance(name, nearest->variable()) <= typingError)
+    const auto away = [&](const SettingKey &known) {
+        const bool isFar = std::abs(known.section.size() + 1 + known.key.size() - name.size()) > typingError;
+        return isFar ? typingError + 1 : distance(name, known.variable());
+    };
+    if (const auto nearest = std::ranges::min_element(m_keys, {}, away); away(*nearest) <= typingError)
         return &*nearest;
     const QString section = sectionOfVariable(name);
     return section.isEmpty() ? nullptr : this->nearest(section, name.mid(section.size() + 1));
 }
 
+/// Describes all inherited keys of the section that starts with @p first.
+QString SettingKeys::inheritanceNote(const SettingKey &first) const
+{
+    QStringList defaults;
+    QString last;
+    for (const SettingKey &key : ofSection(first.section)) {
+        const SettingKey *parent = find(key.inheritedFrom, key.key);
+        if (!parent)
+            break;
+        last = key.key;
+        if (key.defaultValue != parent->defaultValue)
+            defaults.append(u"%1 = %2\n"_s.arg(key.key, key.defaultValue));
+    }
+    return u"This section has the keys of `[%1]` from `%2` to `%3`. These defaults differ:\n\n```ini\n%4```\n"_s.arg(
+        first.inheritedFrom, first.key, last, defaults.join(QString()));
+}
+
 QString SettingKeys::markdown() const
 {
     QString text;
-    QString section;
+    QString section, tableSection;
     for (const SettingKey &key : m_keys) {
         if (key.section != section || text.isEmpty()) {
             section = key.section;
             text += section == "DEFAULT"_L1 ? u"## Top-level settings\n\n"_s : u"\n## [%1]\n\n"_s.arg(section);
+            if (!key.inheritedFrom.isEmpty())
+                text += inheritanceNote(key);
+        }
+        if (!key.inheritedFrom.isEmpty())
+            continue;
+        if (std::exchange(tableSection, section) != section) {
+            if (!text.endsWith("\n\n"_L1))
+                text += u'\n';
             text += u"| key | default | description | valid values |\n| --- | --- | --- | --- |\n"_s;
         }
         const auto cell = [](QString content) { return content.replace(u'|', u"\\|"_s); };

@@ -13,6 +13,11 @@ namespace mdash {
 /// "server.http_port"; of a key before the first section "app_mode".
 [[nodiscard]] QString settingName(const QString &section, const QString &key);
 
+/// The environment variable of the setting @p name, without its prefix.
+[[nodiscard]] QString settingVariable(QString name);
+/// Null if @p value is not a boolean.
+[[nodiscard]] std::optional<bool> settingBoolean(const QString &value);
+
 /// What the code knows of one setting. Declared once, in defaults.ini, from which docs/reference/configuration.md is made too.
 struct SettingKey
 {
@@ -26,6 +31,9 @@ struct SettingKey
     QStringList choices;               // of Enum
     std::optional<qint64> least, most; // of Integer, and of Duration in ms
     QString aliasOf; // the standard key in the same section, if this key is an older alias
+    bool isLenient = false; // an invalid value does not stop the node, because earlier releases ignored the key
+    bool isInheritable = true;
+    QString inheritedFrom; // the section that declares the key, if that is another one
 
     [[nodiscard]] QString name() const { return settingName(section, key); }
     /// The environment variable that sets it, without its prefix: "SERVER_HTTP_PORT".
@@ -34,7 +42,7 @@ struct SettingKey
     [[nodiscard]] QString expectation() const;
 };
 
-/// Immutable after parse().
+/// Immutable once the settings are loaded.
 class SettingKeys
 {
 public:
@@ -44,6 +52,11 @@ public:
 
     [[nodiscard]] const std::vector<SettingKey> &all() const { return m_keys; }
     [[nodiscard]] const SettingKey *find(const QString &section, const QString &key) const;
+    [[nodiscard]] bool hasSection(const QString &section) const;
+    /// The keys of @p section. That can be any `auth.generic_oauth_<name>`, even if it was not added.
+    [[nodiscard]] std::vector<SettingKey> ofSection(const QString &section) const;
+    /// Declares @p section if it is a new `auth.generic_oauth_<name>`. That invalidates all pointers to keys.
+    void addProvider(const QString &section);
     /// A section whose keys are free, such as server.custom_response_headers.
     [[nodiscard]] bool isFreeSection(const QString &section) const { return m_freeSections.contains(section); }
     /// The known key that is probably meant by this one; null if none is near.
@@ -56,9 +69,15 @@ public:
     [[nodiscard]] QString markdown() const;
 
 private:
+    void inherit(const QString &section, const QString &parent);
+    [[nodiscard]] QString inheritanceNote(const SettingKey &first) const;
+
     std::vector<SettingKey> m_keys;
     QStringList m_freeSections;
 };
+
+/// @p value in the letter case of the choice that it names, if @p key has choices.
+[[nodiscard]] QString canonicalChoice(const SettingKey &key, const QString &value);
 
 /// Null if @p value is fine for @p key, else what was expected instead.
 [[nodiscard]] std::optional<QString> problemWith(const SettingKey &key, const QString &value);

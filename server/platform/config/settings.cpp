@@ -60,8 +60,7 @@ QString Settings::path(const QString &section, const QString &key) const
 
 bool Settings::boolean(const QString &section, const QString &key) const
 {
-    const QString value = text(section, key).toLower();
-    return value == "true"_L1 || value == "1"_L1 || value == "yes"_L1 || value == "on"_L1;
+    return settingBoolean(text(section, key)).value_or(false);
 }
 
 qint64 Settings::integer(const QString &section, const QString &key) const

@@ -24,6 +24,18 @@ struct Setting
     const SettingKey *key = nullptr;
     QString value;
     QString origin; // "default", "/etc/…/metrics-dashboard.ini line 12", "environment GF_SERVER_HTTP_PORT", "command line"
+    QString problem; // why the configured value of a lenient key was replaced by the default
+};
+
+/// A configured key or environment variable that defaults.ini does not declare.
+struct IgnoredSetting
+{
+    QString name; // as it was written: "analytics.enabled" or "GF_ANALYTICS_ENABLED"
+    QString variable; // "ANALYTICS_ENABLED" in both cases
+    QString section; // in lower case; empty for a variable of an unknown section
+    QString value; // may be a secret
+    QString warning; // empty if it is a known setting of Grafana
+    QString meantKey; // the declared key that it resembles
 };
 
 /// A setting as people may see it, or one of a free section.
@@ -49,6 +61,9 @@ public:
     /// One sentence for each unknown key.
     [[nodiscard]] const QStringList &warnings() const { return m_warnings; }
     [[nodiscard]] const std::vector<Setting> &all() const { return m_settings; }
+    [[nodiscard]] const SettingKeys &keys() const { return *m_keys; }
+    [[nodiscard]] const std::vector<IgnoredSetting> &ignored() const { return m_ignored; }
+    [[nodiscard]] const QMap<QString, QString> &environment() const { return m_environment; }
     /// True unless the value is the built-in default.
     [[nodiscard]] bool isConfigured(const QString &section, const QString &key) const { return at(section, key).origin != QLatin1StringView("default"); }
     /// The keys of a free section, such as server.custom_response_headers, in the order of the file.
@@ -78,6 +93,8 @@ private:
     std::shared_ptr<const SettingKeys> m_keys; // m_settings point into it
     std::vector<Setting> m_settings;           // in the order of m_keys
     std::vector<ShownSetting> m_free;
+    std::vector<IgnoredSetting> m_ignored;
+    QMap<QString, QString> m_environment;
     QString m_file;
     QString m_homePath;
     QStringList m_warnings;

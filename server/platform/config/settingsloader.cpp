@@ -1,7 +1,10 @@
 #include "base/textfile.h"
+#include "base/try.h"
 #include "platform/config/expander.h"
 #include "platform/config/inifile.h"
 #include "platform/config/settings.h"
+#include "platform/config/unsupportedsettings.h"
+#include "platform/config/urlpasswords.h"
 
 #include <QDir>
 #include <QFile>
@@ -14,10 +17,6 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
-
-/// Of servers that agree among themselves who tells of an alert.
-const QString gossipSettings =
-    u"the [unified_alerting] ha_… settings have no effect: nodes coordinate through the database and need no extra ports"_s;
 
 /// After the name of a variable: it names a file that holds the value, as containers get their secrets.
 constexpr QLatin1StringView fileSuffix("__FILE");
@@ -35,10 +34,10 @@ public:
         auto keys = SettingKeys::parse(SettingKeys::embeddedDefaults());
         if (!keys)
             return tl::unexpected(keys.error());
-        m_result.m_keys = std::make_shared<const SettingKeys>(std::move(*keys));
+        m_result.m_keys = m_keys = std::make_shared<SettingKeys>(std::move(*keys));
+        m_result.m_environment = m_sources.environment;
         m_result.m_homePath = QDir(m_sources.homePath.isEmpty() ? u"."_s : m_sources.homePath).absolutePath();
-        for (const SettingKey &key : m_result.m_keys->all())
-            m_result.m_settings.push_back({&key, key.defaultValue, u"default"_s});
+        addDefaults();
         return applyCommandLine(u"cfg:default."_s, u"command line default"_s)
             .and_then([this] { return applyFile(); })
             .and_then([this] { return applyEnvironment(); })
@@ -49,6 +48,40 @@ public:
     }
 
 private:
+    /// Gives each key a setting. Call it whenever keys were added.
+    void addDefaults()
+    {
+        const std::vector<SettingKey> &keys = m_keys->all();
+        for (std::size_t i = 0; i < keys.size(); ++i) {
+            if (i < m_result.m_settings.size())
+                m_result.m_settings[i].key = &keys[i];
+            else
+                m_result.m_settings.push_back({&keys[i], keys[i].defaultValue, u"default"_s});
+        }
+    }
+
+    void addProvider(const QString &section)
+    {
+        m_keys->addProvider(section);
+        addDefaults();
+    }
+
+    /// The variable that enables a provider also declares it.
+    void addProvidersOfEnvironment()
+    {
+        static const QRegularExpression enabling(u"^(?:GF|MD)_(AUTH_(GENERIC_OAUTH_[A-Z0-9_]+)_ENABLED)(?:__FILE)?$"_s);
+        for (const QString &name : m_sources.environment.keys()) {
+            if (const auto match = enabling.match(name); match.hasMatch() && !isDeclaredVariable(match.captured(1)))
+                addProvider(u"auth."_s + match.captured(2));
+        }
+    }
+
+    [[nodiscard]] bool isDeclaredVariable(const QString &name) const
+    {
+        return std::ranges::any_of(
+            m_keys->all(), [&](const SettingKey &key) { return name.endsWith(key.key, Qt::CaseInsensitive) && key.variable() == name; });
+    }
+
     Setting *find(const QString &section, const QString &key)
     {
         const SettingKey *declared = m_result.m_keys->find(section, key);
@@ -57,20 +90,37 @@ private:
 
     void set(const QString &section, const QString &key, const QString &value, const QString &origin)
     {
+        addProvider(section);
         if (Setting *setting = find(section, key)) {
             setting->value = value;
             setting->origin = origin;
         } else if (m_result.m_keys->isFreeSection(section.toLower())) {
             std::erase_if(m_result.m_free, [&](const ShownSetting &each) { return each.section == section.toLower() && each.key == key; });
             m_result.m_free.push_back({section.toLower(), key, value, origin});
-        } else if (section == "unified_alerting"_L1 && key.startsWith("ha_"_L1)) {
-            warnOnce(gossipSettings);
         } else {
-            const SettingKey *nearest = m_result.m_keys->nearest(section, key);
-            const QString warning = u"%1: unknown setting %2"_s.arg(origin, settingName(section, key))
-                + (nearest ? u"; did you mean %1?"_s.arg(nearest->name()) : QString());
-            warnOnce(warning);
+            const QString name = settingName(section, key);
+            IgnoredSetting ignored{name, settingVariable(section + u'_' + key), section.toLower(), value};
+            if (!isUnsupportedSetting(ignored.variable)) {
+                ignored.warning = u"%1: unknown setting %2"_s.arg(origin, name);
+                if (const SettingKey *nearest = m_keys->nearest(section, key))
+                    suggest(ignored, *nearest, nearest->name());
+            }
+            ignore(std::move(ignored));
         }
+    }
+
+    static void suggest(IgnoredSetting &setting, const SettingKey &meant, const QString &spelling)
+    {
+        setting.warning += u"; did you mean %1?"_s.arg(spelling);
+        setting.meantKey = meant.key;
+    }
+
+    void ignore(IgnoredSetting setting)
+    {
+        if (!setting.warning.isEmpty())
+            warnOnce(setting.warning);
+        std::erase_if(m_result.m_ignored, [&](const IgnoredSetting &earlier) { return earlier.variable == setting.variable; });
+        m_result.m_ignored.push_back(std::move(setting));
     }
 
     void warnOnce(const QString &warning)
@@ -133,6 +183,7 @@ private:
 
     Result<void> applyEnvironment()
     {
+        addProvidersOfEnvironment();
         for (Setting &setting : m_result.m_settings) {
             for (const QString &prefix : {u"GF_"_s, u"MD_"_s}) {
                 if (auto done = applyVariable(setting, prefix + setting.key->variable()); !done)
@@ -154,7 +205,7 @@ private:
         } else if (!file.isEmpty()) {
             setting.value = u"$__file{%1}"_s.arg(file);
             setting.origin = u"environment "_s + name + fileSuffix;
-            if (file.contains(u'}'))
+            if (file.contains(u'}') && !setting.key->isLenient)
                 return fail(ErrorCode::InvalidInput, u"%1 = %2: expected a path without }"_s.arg(setting.origin, file));
         }
         return {};
@@ -166,17 +217,17 @@ private:
         for (auto it = m_sources.environment.begin(); it != m_sources.environment.end(); ++it) {
             const QString prefix = it.key().left(3);
             const QString name = it.key().chopped(it.key().endsWith(fileSuffix) ? fileSuffix.size() : 0).mid(3);
-            const auto isNamed = [&](const SettingKey &key) { return key.variable() == name; };
-            if ((prefix != "GF_"_L1 && prefix != "MD_"_L1) || std::ranges::any_of(m_result.m_keys->all(), isNamed))
+            if ((prefix != "GF_"_L1 && prefix != "MD_"_L1) || it->isEmpty() || isDeclaredVariable(name))
                 continue;
-            if (name.startsWith("UNIFIED_ALERTING_HA_"_L1)) {
-                warnOnce(gossipSettings);
-                continue;
+            IgnoredSetting ignored{it.key(), name, m_keys->sectionOfVariable(name), it.value()};
+            if (!isUnsupportedSetting(name)) {
+                ignored.warning = u"environment %1: unknown setting"_s.arg(it.key());
+                if (const SettingKey *nearest = m_keys->nearestVariable(name))
+                    suggest(ignored, *nearest, prefix + nearest->variable());
+                else if (prefix == "MD_"_L1 && ignored.section.isEmpty())
+                    continue; // other programs use this prefix too
             }
-            const SettingKey *nearest = m_result.m_keys->nearestVariable(name);
-            if (nearest || !m_result.m_keys->sectionOfVariable(name).isEmpty())
-                m_result.m_warnings.append(u"environment %1: unknown setting"_s.arg(it.key())
-                                           + (nearest ? u"; did you mean %1%2?"_s.arg(prefix, nearest->variable()) : QString()));
+            ignore(std::move(ignored));
         }
     }
 
@@ -218,26 +269,36 @@ private:
 
     static Error wrongValue(const Setting &setting, const QString &expected, const QStringList &unset)
     {
-        const bool isSecret = setting.key->type == SettingKey::Type::Secret;
         const QString why = unset.isEmpty() ? QString() : u" (the environment variable %1 is not set)"_s.arg(unset.join(u", "_s));
-        return {ErrorCode::InvalidInput, u"%1: [%2] %3 = %4: expected %5%6"_s.arg(setting.origin, setting.key->section, setting.key->key,
-                                                                                isSecret ? maskedSecret() : setting.value, expected, why), {}, {}};
+        return {ErrorCode::InvalidInput,
+                u"%1: [%2] %3 = %4: expected %5%6"_s.arg(setting.origin, setting.key->section, setting.key->key, shownValue(setting),
+                                                         expected, why),
+                {},
+                {}};
+    }
+
+    Result<void> expandAndCheck(Setting &setting)
+    {
+        ShownSetting expanded{setting.key->section, setting.key->key, setting.value, setting.origin};
+        const QStringList unset = TRY(expand(expanded));
+        setting.value = canonicalChoice(*setting.key, expanded.value); // readers compare exactly
+        if (const auto expected = problemWith(*setting.key, setting.value))
+            return tl::unexpected(wrongValue(setting, *expected, unset));
+        if (setting.key->isLenient && isRestrictionKey(setting.key->key) && setting.value.isEmpty() && !unset.isEmpty())
+            return tl::unexpected(wrongValue(setting, setting.key->expectation(), unset)); // it would admit everyone
+        return {};
     }
 
     Result<void> expandAndCheck()
     {
         for (Setting &setting : m_result.m_settings) {
-            ShownSetting expanded{setting.key->section, setting.key->key, setting.value, setting.origin};
-            const auto unset = expand(expanded);
-            if (!unset)
-                return tl::unexpected(unset.error());
-            setting.value = expanded.value;
-            if (const auto expected = problemWith(*setting.key, setting.value))
-                return tl::unexpected(wrongValue(setting, *expected, *unset));
-            for (const QString &choice : setting.key->choices) {
-                if (choice.compare(setting.value, Qt::CaseInsensitive) == 0)
-                    setting.value = choice; // readers compare exactly
-            }
+            const auto checked = expandAndCheck(setting);
+            if (checked)
+                continue;
+            if (!setting.key->isLenient)
+                return checked;
+            setting.problem = checked.error().detail;
+            setting.value = setting.key->defaultValue;
         }
         for (ShownSetting &setting : m_result.m_free) {
             if (const auto done = expand(setting); !done)
@@ -269,6 +330,7 @@ private:
     }
 
     const SettingSources &m_sources;
+    std::shared_ptr<SettingKeys> m_keys; // those of m_result
     Settings m_result;
 };
 

@@ -1,5 +1,6 @@
 #include "platform/config/inifile.h"
 #include "platform/config/settings.h"
+#include "platform/config/unsupportedsettings.h"
 
 #include <QDirIterator>
 #include <QRegularExpression>
@@ -188,8 +189,11 @@ private Q_SLOTS:
         QTest::newRow("shortened key") << "[server]\nport = 1\n"_ba << u"server.http_port"_s;
         QTest::newRow("no section") << "http_port = 1\n"_ba << u"server.http_port"_s;
         QTest::newRow("another section's") << "[security]\nhttp_port = 1\n"_ba << u"server.http_port"_s;
-        QTest::newRow("a section that is not here") << "[auth.ldap]\nenabled = true\n"_ba << QString();
-        QTest::newRow("a key that is not here") << "[auth]\ndisable_login_form = true\n"_ba << QString();
+        QTest::newRow("a section that is not here") << "[auth.kerberos]\nenabled = true\n"_ba << QString();
+        QTest::newRow("a key that is not here") << "[auth]\ndisable_everything = true\n"_ba << QString();
+        QTest::newRow("a short key") << "[database]\nttl = 1\n"_ba << QString();
+        QTest::newRow("a common word") << "[smtp]\ntimeout = 1\n"_ba << QString();
+        QTest::newRow("a key of a similar section") << "[auth.gitlab]\nteam_ids = 1\n"_ba << QString();
     }
     void load_namesWhatIsProbablyMeant()
     {
@@ -205,19 +209,71 @@ private Q_SLOTS:
         const auto settings =
             load("[unified_alerting]\nha_peers = a:9094,b:9094\nha_listen_address = 0.0.0.0:9094\nha_single_node_evaluation = true\n",
                  {{u"GF_UNIFIED_ALERTING_HA_PEER_TIMEOUT"_s, u"15s"_s}});
-        QCOMPARE(settings->warnings().size(), 1);
-        QVERIFY(settings->warnings()[0].contains(u"have no effect"_s));
+        QCOMPARE(unsupportedSettingNotices(*settings).size(), 1u);
+        QVERIFY(unsupportedSettingNotices(*settings)[0].text.contains(u"have no effect"_s));
         QVERIFY(settings->boolean(u"unified_alerting"_s, u"ha_single_node_evaluation"_s));
     }
 
     void load_namesTheNearestVariable()
     {
         const auto warningsOf = [this](const QString &name) { return load("", {{name, u"1"_s}})->warnings().join(u'\n'); };
-        QVERIFY(warningsOf(u"GF_AUTH_GENERIC_OAUTH_ENABLED"_s).endsWith(u"GF_AUTH_GENERIC_OAUTH_ENABLED: unknown setting"_s));
+        QVERIFY(warningsOf(u"GF_NO_SECTION_ENABLED"_s).endsWith(u"GF_NO_SECTION_ENABLED: unknown setting"_s));
         QVERIFY(warningsOf(u"GF_SERVER_HTPP_PORT"_s).endsWith(u"did you mean GF_SERVER_HTTP_PORT?"_s));
         QVERIFY(warningsOf(u"MD_SEVER_HTTP_PORT"_s).endsWith(u"did you mean MD_SERVER_HTTP_PORT?"_s));
         QCOMPARE(warningsOf(u"MD_FAILPOINT"_s), QString());
         QCOMPARE(warningsOf(u"MD_SERVICE_HOST"_s), QString()); // of an orchestrator with a service named md
+    }
+
+    void load_presetsInheritKeysButNotValues()
+    {
+        const auto settings = load("[auth.generic_oauth]\nallow_sign_up = false\n", {{u"GF_AUTH_GITHUB_CLIENT_ID"_s, u"id"_s}});
+        QVERIFY(settings->boolean(u"auth.github"_s, u"allow_sign_up"_s));
+        QCOMPARE(settings->text(u"auth.github"_s, u"client_id"_s), u"id"_s);
+        QCOMPARE(settings->text(u"auth.github"_s, u"scopes"_s), u"user:email,read:org"_s);
+        QVERIFY(!settings->keys().find(u"auth.github"_s, u"teams_url"_s));
+    }
+
+    void load_addsProvidersFromTheFileAndTheEnvironment()
+    {
+        const auto settings =
+            load("[auth.generic_oauth_My-Staff]\nclient_id = a\n", {{u"GF_AUTH_GENERIC_OAUTH_MY_STAFF_ENABLED"_s, u"true"_s},
+                                                                    {u"MD_AUTH_GENERIC_OAUTH_GUESTS_ENABLED"_s, u"true"_s},
+                                                                    {u"GF_AUTH_GENERIC_OAUTH_GUESTS_CLIENT_SECRET"_s, u"hunter2"_s}});
+        QCOMPARE(settings->warnings(), QStringList());
+        QVERIFY(settings->boolean(u"auth.generic_oauth_my-staff"_s, u"enabled"_s));
+        QVERIFY(!settings->keys().hasSection(u"auth.generic_oauth_my_staff"_s));
+        QCOMPARE(settings->text(u"auth.generic_oauth_guests"_s, u"name"_s), u"guests"_s);
+        QVERIFY(settings->listing().contains(u"auth.generic_oauth_guests.client_secret = *********"_s));
+    }
+
+    void load_sortsUnsupportedSettings_data()
+    {
+        QTest::addColumn<QByteArray>("ini");
+        QTest::addColumn<QString>("levels"); // of the notices: Error, lost Function, Note
+        QTest::newRow("harmless") << "[analytics]\ncheck_for_updates = true\n[database]\nwal = true"_ba << u""_s;
+        QTest::newRow("turned off") << "[auth.saml]\nenabled = False\nname = x"_ba << u""_s;
+        QTest::newRow("turned on") << "[auth.saml]\nenabled = true\nname = x"_ba << u"E"_s;
+        QTest::newRow("left on") << "[explore]\nenabled = 1"_ba << u""_s;
+        QTest::newRow("cannot be turned off") << "[explore]\nenabled = false"_ba << u"E"_s;
+        QTest::newRow("one function") << "[date_formats]\nfull_date = YYYY\ninterval_day = DD"_ba << u"F"_s;
+        QTest::newRow("the last value counts") << "[users]\nallow_sign_up = true\nallow_sign_up = false"_ba << u""_s;
+        QTest::newRow("built-in toggle") << "[feature_toggles]\nenable = ngalert\nother = false"_ba << u""_s;
+        QTest::newRow("other toggles") << "[feature_toggles]\nenable = one\ntwo = true"_ba << u"F"_s;
+        QTest::newRow("protective toggle") << "[feature_toggles]\npublicDashboards = false"_ba << u"E"_s;
+        QTest::newRow("partial effect") << "[users]\neditors_can_admin = true\n[remote_cache]\ntype = memcached"_ba << u"FN"_s;
+        QTest::newRow("misspelt restriction") << "[auth]\ndisable_login_from = true"_ba << u"E"_s;
+        QTest::newRow("invalid restriction") << "[auth]\ndisable_login_form = perhaps"_ba << u"E"_s;
+        QTest::newRow("invalid hint") << "[users]\nlogin_hint = $__vault{x}"_ba << u"F"_s;
+    }
+    void load_sortsUnsupportedSettings()
+    {
+        QFETCH(QByteArray, ini);
+        const auto settings = load(ini);
+        QVERIFY(settings);
+        QString levels;
+        for (const ConfigNotice &notice : unsupportedSettingNotices(*settings))
+            levels += u"EFN"[static_cast<int>(notice.level)];
+        QTEST(levels, "levels");
     }
 
     void load_takesChoicesInAnyCase()
@@ -271,7 +327,11 @@ private Q_SLOTS:
                 QVERIFY2(keys->find(match.captured(1), match.captured(2)), qPrintable(file.fileName() + u" reads "_s + match.captured(0)));
             }
             for (const SettingKey &key : keys->all()) { // a feature may name its section once, for all its keys
-                if (text.contains(u'"' + key.section + u'"') && text.contains(u'"' + key.key + u'"'))
+                if (!unread.contains(key.name()))
+                    continue;
+                const bool isOfMethod = key.isLenient && key.section.startsWith("auth."_L1); // read through MethodSettings
+                if ((isOfMethod ? file.fileName().contains("/signin/"_L1) : text.contains(u'"' + key.section + u'"')) &&
+                    text.contains(u'"' + key.key + u'"'))
                     unread.remove(key.name());
             }
         }
