@@ -33,8 +33,9 @@ Finding secretKeyFinding(const QStringList &nodes)
 /// Names the few that differ from the many, or all where there are no many.
 Finding differenceFinding(const QString &name, const Groups &groups)
 {
-    const QString section = name.contains(u'.') ? name.section(u'.', 0, -2) : QString();
-    const QString key = name.section(u'.', -1);
+    const bool hasKey = name.contains(u'.') && !name.startsWith(u'['); // "[auth.github]" stands for a whole section
+    const QString section = hasKey ? name.section(u'.', 0, -2) : QString();
+    const QString key = hasKey ? name.section(u'.', -1) : name;
     const QString subject = section.isEmpty() ? key : u"[%1] %2"_s.arg(section, key);
     const auto most = std::max_element(groups.begin(), groups.end(), [](const QStringList &a, const QStringList &b) { return a.size() < b.size(); });
     const bool hasMany = std::count_if(groups.begin(), groups.end(), [&](const QStringList &nodes) { return nodes.size() == most->size(); }) == 1;
