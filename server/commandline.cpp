@@ -1,5 +1,7 @@
 #include "commandline.h"
 
+#include "base/try.h"
+
 #include <QCommandLineParser>
 
 using namespace Qt::Literals::StringLiterals;
@@ -19,7 +21,7 @@ const std::vector<Verb> &verbs()
     using Kind = Command::Kind;
     static const std::vector<Verb> all{
         {u"serve"_s, Kind::Serve, u"run the node (default)"_s},
-        {u"check-config"_s, Kind::CheckConfig, u"validate the configuration and exit"_s},
+        {u"check-config"_s, Kind::CheckConfig, u"check that the node will start, and list what a switch from Grafana would lose"_s},
         {u"config show"_s, Kind::ConfigShow, u"print every effective setting and its source; secrets are masked"_s},
         {u"config defaults"_s, Kind::ConfigDefaults, u"print the default configuration"_s},
         {u"config docs"_s, Kind::ConfigDocs, u"print the configuration reference as Markdown"_s},
@@ -72,6 +74,9 @@ QString helpText(const QString &words)
             "  --config FILE          configuration file; default: conf/metrics-dashboard.ini or metrics-dashboard.ini in the home\n"
             "                         path, otherwise etc/metrics-dashboard/metrics-dashboard.ini under the installation prefix or /\n"
             "  --homepath DIR         base directory for relative paths; default: the working directory\n"_s;
+    if (!isOne || asked->kind == Command::Kind::CheckConfig)
+        text += u"  --strict               check-config: also fail on a lost protection or a sign-in problem\n"
+                "  --connect              check-config: also connect to the database and the sign-in providers\n"_s;
     if (!isOne || takesDryRun(asked->kind))
         text += u"  --dry-run              migrate, migrate-database, import-alerts: show what would be done without changing anything\n"_s;
     if (!isOne || asked->kind == Command::Kind::Move)
@@ -91,7 +96,8 @@ QString helpText(const QString &words)
                 "  --json                 import-database: print the report as JSON\n"_s;
     if (!isOne || takesUser(asked->kind))
         text += u"  --user NAME, --login NAME\n"
-                "                         admin reset-password, sign-in-code: the user; default: the first server administrator\n"_s;
+                "                         admin reset-password, sign-in-code: the user; default: the first server administrator,\n"
+                "                         whom sign-in-code creates if there is none\n"_s;
     return text + u"  --help                 show this help, or the help of a command\n"
                   "  --version              print the version\n\n"
                   "Environment variables override settings: MD_SERVER_HTTP_PORT=3001 or GF_SERVER_HTTP_PORT=3001.\n"_s;
@@ -165,6 +171,15 @@ Result<void> readTakeoverOptions(Command &command, const QCommandLineParser &par
     return {};
 }
 
+Result<void> readCheckOptions(Command &command, const QCommandLineParser &parser)
+{
+    command.isStrict = parser.isSet(u"strict"_s);
+    command.connects = parser.isSet(u"connect"_s);
+    if ((command.isStrict || command.connects) && command.kind != Command::Kind::CheckConfig)
+        return fail(ErrorCode::InvalidInput, u"--strict and --connect are valid only with check-config"_s);
+    return {};
+}
+
 } // namespace
 
 Result<Command> parseCommandLine(const QStringList &arguments, const QMap<QString, QString> &environment)
@@ -178,6 +193,7 @@ Result<Command> parseCommandLine(const QStringList &arguments, const QMap<QStrin
     const QCommandLineOption version(QStringList{u"v"_s, u"version"_s});
     const QCommandLineOption target(u"to"_s, {}, u"URL"_s);
     parser.addOptions({config, home, dryRun, target, login, help, version});
+    parser.addOptions({QCommandLineOption(u"strict"_s), QCommandLineOption(u"connect"_s)});
     parser.addOptions(takeoverOptions);
     for (const QString &option : importOptions)
         parser.addOption({option, {}, u"VALUE"_s});
@@ -207,6 +223,7 @@ Result<Command> parseCommandLine(const QStringList &arguments, const QMap<QStrin
         return tl::unexpected(fits.error());
     if (const auto read = readTakeoverOptions(command, parser); !read)
         return tl::unexpected(read.error());
+    TRY(readCheckOptions(command, parser));
     command.sources.configFile = parser.value(config);
     command.sources.homePath = parser.value(home);
     command.sources.environment = environment;

@@ -28,6 +28,7 @@ struct Command
     Kind kind = Kind::Serve;
     SettingSources sources;
     bool isDryRun = false; // migrate, move and import-alerts
+    bool isStrict = false, connects = false; // check-config
     Secret moveTo; // an URL, or "-"
     QStringList files; // import-alerts, as the next three
     QString dataSource, folder, routes;

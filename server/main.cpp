@@ -5,10 +5,12 @@
 #include "features/identity/sessions/createsignincode.h"
 #include "features/identity/users/resetpassword.h"
 #include "features/operations/audit/auditstore.h"
+#include "features/signin/settings/signinconfiguration.h"
 #include "platform/feature/buildinfo.h"
 #include "platform/net/outboundproxy.h"
 #include "platform/secrets/changesecretkey.h"
 #include "runtime/administration.h"
+#include "runtime/checkconfig.h"
 #include "runtime/importalerts.h"
 #include "runtime/importdatabase.h"
 #include "runtime/log.h"
@@ -118,10 +120,13 @@ int serve(const mdash::NodeOptions &options, mdash::StopSignals &signals)
     }
 }
 
-int checkConfig(const mdash::NodeOptions &options)
+int checkConfig(const mdash::Command &command, const mdash::NodeOptions &options)
 {
-    const auto good = mdash::checkConfiguration(options);
-    return good ? print(u"the configuration is valid"_s) : reportFatal(good.error());
+    const auto report = mdash::checkConfiguration(options, command.connects);
+    if (!report)
+        return reportFatal(report.error());
+    print(report->text());
+    return command.isStrict && report->hasErrors() ? 1 : 0;
 }
 
 int migrate(const mdash::Command &command, const mdash::NodeOptions &options)
@@ -179,7 +184,11 @@ int resetPassword(const mdash::Command &command, const mdash::NodeOptions &optio
     const auto database = mdash::openServedDatabase(options);
     if (!database)
         return reportFatal(database.error());
-    const auto login = mdash::resetPassword(**database, command.login, readSecret(u"New password"_s));
+    const auto stored = mdash::storedSignInMethods(options, **database);
+    if (!stored)
+        return reportFatal(stored.error());
+    const auto policy = mdash::signInPolicyOf(*options.settings, mdash::signInSettingsOf(*options.settings, *stored));
+    const auto login = mdash::resetPassword(**database, policy, command.login, readSecret(u"New password"_s));
     if (login)
         audit(options, u"admin reset-password"_s, u"user"_s, *login);
     return login ? print(u"changed the password of %1 and revoked that user's sessions"_s.arg(*login)) : reportFatal(login.error());
@@ -190,10 +199,15 @@ int printSignInCode(const mdash::Command &command, const mdash::NodeOptions &opt
     const auto database = mdash::openServedDatabase(options);
     if (!database)
         return reportFatal(database.error());
-    const auto code = mdash::createSignInCode(**database, command.login);
-    if (code)
-        audit(options, u"admin sign-in-code"_s, u"session"_s, command.login);
-    return code ? print(QString::fromLatin1(code->reveal())) : reportFatal(code.error());
+    const auto created = mdash::createSignInCode(**database, command.login, options.settings->text(u"security"_s, u"admin_user"_s));
+    if (!created)
+        return reportFatal(created.error());
+    if (!created->createdLogin.isEmpty()) {
+        audit(options, u"admin sign-in-code"_s, u"user"_s, created->createdLogin);
+        QTextStream(stderr) << "metrics-dashboard-server: created the server administrator " << created->createdLogin << '\n';
+    }
+    audit(options, u"admin sign-in-code"_s, u"session"_s, command.login);
+    return print(QString::fromLatin1(created->code.reveal()));
 }
 
 int changeSecretKey(const mdash::NodeOptions &options)
@@ -278,7 +292,7 @@ int run(const mdash::Command &command, mdash::StopSignals &signals)
     if (!options)
         return reportFatal(options.error());
     switch (command.kind) {
-    case Kind::CheckConfig: return checkConfig(*options);
+    case Kind::CheckConfig: return checkConfig(command, *options);
     case Kind::Migrate: return migrate(command, *options);
     case Kind::Move: return move(command, *options);
     case Kind::ImportAlerts: return importAlerts(command, *options);

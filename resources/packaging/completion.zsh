@@ -2,6 +2,7 @@
 local state line context
 _arguments '--config[configuration file]:file:_files' '--homepath[base directory for relative paths]:directory:_directories' \
     '--dry-run[do not change anything]' '--to[URL of the new database]:url:' {--user,--login}'[user for the admin command]:name:' --help --version \
+    '--strict[also fail on a lost protection]' '--connect[also check the database and the sign-in providers]' \
     '--datasource[data source of imported rules]:uid:' '--folder[folder of imported rules]:uid:' '--org[organisation]:id:' \
     '--routes[how routes are added to the policy tree]:mode:(separate merge replace)' \
     '--from[Grafana database]:path or URL:_files' '--secret-key-file[file with the secret_key of Grafana]:file:_files' \

@@ -1,10 +1,12 @@
 #include "runtime/administration.h"
 
+#include "base/try.h"
+#include "features/signin/settings/signinsettingsfeature.h"
 #include "platform/cluster/schemaupgrade.h"
-#include "platform/http/httpserver.h"
+#include "platform/storage/dialect.h"
 #include "platform/storage/schemastore.h"
 #include "runtime/datafolder.h"
-#include "runtime/httpoptionsof.h"
+#include "runtime/secretkey.h"
 
 #include <QFile>
 #include <QTextStream>
@@ -24,9 +26,16 @@ Result<std::unique_ptr<Database>> openDatabase(const NodeOptions &options)
 
 } // namespace
 
-Result<void> checkConfiguration(const NodeOptions &options)
+Result<StoredMethods> storedSignInMethods(const NodeOptions &options, Database &database)
 {
-    return HttpServer::check(httpOptionsOf(options));
+    const auto hasTable =
+        TRY(database.selectOne(database.dialect().tableExists(), {u"sign_in_setting"_s}, [](const Row &) { return true; }));
+    if (!hasTable)
+        return StoredMethods();
+    const SystemClock clock;
+    const Secret key = existingSecretKey(options.security.secretKey, options.dataPath).value_or(Secret());
+    KeyRing keys(key.isEmpty() ? Secret("none") : key, clock); // without the key, all rows count as undecryptable
+    return readStoredMethods(database, keys);
 }
 
 Result<void> migrateNow(const NodeOptions &options)

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "features/signin/settings/signinsettingsstore.h"
 #include "platform/storage/database.h"
 #include "runtime/nodeoptions.h"
 
@@ -7,8 +8,8 @@
 
 namespace mdash {
 
-/// `check-config`: what a start would find wrong with the settings and the files that they name, without touching the network.
-[[nodiscard]] Result<void> checkConfiguration(const NodeOptions &options);
+/// The sign-in settings in @p database, which may have an older schema.
+[[nodiscard]] Result<StoredMethods> storedSignInMethods(const NodeOptions &options, Database &database);
 
 /// `migrate`: brings the schema to this release, waiting for a node that does so already.
 [[nodiscard]] Result<void> migrateNow(const NodeOptions &options);

@@ -52,6 +52,7 @@ Result<void> runCommandOnWorker(Worker &worker, const NodeOptions &options, OrgI
     Database &opened = *database;
     TRY(prepareCommandNode(node, options, opened, orgId));
     NodeFeatures features(node);
+    TRY(features.parts().get<SignInSettingsNode>().reload(opened));
     WorkerGraph graph(node, features.parts(), std::move(database), nullptr, worker);
     return work(graph.parts(), opened);
 }

@@ -11,17 +11,31 @@
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+namespace {
+
+Result<void> unwritableDataFolder(const QString &folder, std::error_code error)
+{
+    return fail(ErrorCode::InvalidInput,
+                u"[paths] data = %1: cannot write to the directory: %2"_s.arg(folder, QString::fromStdString(error.message())));
+}
+
+} // namespace
 
 Result<void> makeDataFolder(const QString &folder)
 {
     const std::filesystem::path path(QFile::encodeName(folder).toStdString());
     std::error_code error;
     std::filesystem::create_directories(path, error);
-    if (!error && access(path.c_str(), W_OK | X_OK) != 0)
-        error = std::error_code(errno, std::generic_category());
-    if (error)
-        return fail(ErrorCode::InvalidInput,
-                    u"[paths] data = %1: cannot write to the directory: %2"_s.arg(folder, QString::fromStdString(error.message())));
+    return error ? unwritableDataFolder(folder, error) : checkDataFolder(folder);
+}
+
+Result<void> checkDataFolder(const QString &folder)
+{
+    QFileInfo existing(folder);
+    while (!existing.exists() && existing.path() != existing.filePath())
+        existing.setFile(existing.path());
+    if (access(QFile::encodeName(existing.filePath() + u'/').constData(), W_OK | X_OK) != 0)
+        return unwritableDataFolder(folder, std::error_code(errno, std::generic_category()));
     return {};
 }
 

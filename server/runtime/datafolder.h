@@ -10,6 +10,8 @@ namespace mdash {
 /// Makes @p folder if it is not there. Fails with InvalidInput that says why it cannot be used: it is a file, its parent
 /// does not allow it, we may not write there.
 [[nodiscard]] Result<void> makeDataFolder(const QString &folder);
+/// Fails as makeDataFolder() would, but creates nothing.
+[[nodiscard]] Result<void> checkDataFolder(const QString &folder);
 
 /// Keeps other processes from the data folder, and from @p database if it is a file, for as long as the locks live. Fails with a
 /// sentence that names what is in use.

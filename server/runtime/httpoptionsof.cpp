@@ -1,5 +1,7 @@
 #include "runtime/httpoptionsof.h"
 
+#include "features/identity/people/authproxyheaders.h"
+
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
@@ -46,6 +48,7 @@ HttpOptions httpOptionsOf(const NodeOptions &node)
     http.domain = server.domain.toStdString();
     http.enforceDomain = server.enforceDomain;
     http.trustedProxies = toUtf8(server.trustedProxies);
+    http.signInHeaders = signInHeaderNames(*node.settings);
     http.logRequests = server.logsRequests;
     http.compress = server.compresses;
     for (const auto &[name, value] : server.customHeaders)

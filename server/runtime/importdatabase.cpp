@@ -41,7 +41,8 @@ GrafanaImportDependencies importDependenciesOf(WorkerFeatureParts &parts, Databa
             parts.get<DashboardsWorker>().service,
             parts.get<PermissionsWorker>().service,
             parts.get<DataSourcesWorker>().service,
-            parts.get<AlertImportWorker>().service};
+            parts.get<AlertImportWorker>().service,
+            parts.get<PeopleWorker>().signInPolicy.get()};
 }
 
 } // namespace

@@ -127,10 +127,6 @@ Result<LogOptions> readLogOptions(const Settings &settings)
     if (settings.text(u"DEFAULT"_s, u"app_mode"_s) == "development"_L1 && !settings.isConfigured(u"log"_s, u"level"_s))
         log.level = LogLevel::Debug;
     log.console.isOn = log.console.isOn || !log.file.isOn;
-    for (const QString &mode : settings.list(u"log"_s, u"mode"_s)) {
-        if (!QStringList{u"console"_s, u"file"_s}.contains(mode, Qt::CaseInsensitive))
-            qWarning().noquote() << "[log] mode =" << mode << "has no effect: expected console or file";
-    }
     static const QRegularExpression filter(u"^([\\w.*-]+):(debug|info|warn|error|critical)$"_s);
     for (const QString &each : settings.list(u"log"_s, u"filters"_s)) {
         const auto match = filter.match(each);

@@ -4,6 +4,7 @@
 #include "platform/config/urlpasswords.h"
 
 #include <QFile>
+#include <QSet>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -46,7 +47,14 @@ QString publishedSettings(const NodeOptions &options, const Fingerprints &finger
     const auto write = [&](const QString &section, const QString &key, const QString &value, const QString &origin) {
         json.beginObject().member("section", section).member("key", key).member("value", value).member("origin", origin);
     };
+    QSet<QString> usedSections;
     for (const Setting &setting : options.settings->all()) {
+        if (!setting.key->isLenient || setting.origin != "default"_L1)
+            usedSections.insert(setting.key->section);
+    }
+    for (const Setting &setting : options.settings->all()) {
+        if (!usedSections.contains(setting.key->section) && setting.key->key != "enabled"_L1)
+            continue; // unused sign-in methods would outnumber all other settings
         const QString shown = shownValue(setting);
         write(setting.key->section, setting.key->key, shown, setting.origin);
         if (shown != setting.value)

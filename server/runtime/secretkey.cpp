@@ -10,6 +10,11 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
+QString secretKeyFile(const QString &dataPath)
+{
+    return QDir(dataPath).filePath(u"secret_key"_s);
+}
+
 Result<Secret> createKey(const QString &path)
 {
     const Secret key(randomBytes(32).toHex());
@@ -25,14 +30,20 @@ Result<Secret> createKey(const QString &path)
 
 Result<Secret> secretKeyOf(const Secret &configured, const QString &dataPath)
 {
+    const auto key = existingSecretKey(configured, dataPath);
+    return key && key->isEmpty() ? createKey(secretKeyFile(dataPath)) : key;
+}
+
+Result<Secret> existingSecretKey(const Secret &configured, const QString &dataPath)
+{
     if (configured.reveal() == "SW2YcwTIb9zpOOhoPsMm") // published in Grafana's default settings
         return fail(ErrorCode::InvalidInput, u"[security] secret_key is Grafana's public default. Generate one: openssl rand -base64 36"_s);
     if (!configured.isEmpty())
         return configured;
-    const QString path = QDir(dataPath).filePath(u"secret_key"_s);
+    const QString path = secretKeyFile(dataPath);
     QFile file(path);
     if (!file.exists())
-        return createKey(path);
+        return Secret();
     if (!file.open(QIODevice::ReadOnly))
         return fail(ErrorCode::Internal, u"cannot read the secret key in \"%1\": %2"_s.arg(path, file.errorString()));
     const Secret key(file.read(4'096).trimmed());

@@ -10,6 +10,7 @@
 #include "platform/storage/sqlfailure.h"
 #include "runtime/certificatewatch.h"
 #include "runtime/clustermember.h"
+#include "runtime/confignotices.h"
 #include "runtime/databasemetrics.h"
 #include "runtime/databaseprobe.h"
 #include "runtime/databaserights.h"
@@ -460,6 +461,7 @@ Result<void> ServerRuntime::start(const std::vector<int> &sockets)
         if (auto done = d->patiently([&] { return d->joinCluster(*this, **connection); }); !done)
             return done;
     }
+    reportConfigNotices(*options.settings, d->node.warnings);
     d->watchMoves(*this);
     d->bus->start();
     d->startProbe();

@@ -88,7 +88,7 @@ def test_the_log_goes_to_a_file_that_is_rotated(make_node):
 
 def test_a_log_that_cannot_be_written_goes_to_the_console(make_node):
     node = make_node(**{"log.mode": "file syslog", "paths.logs": "/dev/null/logs"}).start()
-    assert all(words in node.process.text() for words in ("[paths] logs", "starts", "syslog has no effect"))
+    assert all(words in node.process.text() for words in ("[paths] logs", "starting", "syslog has no effect"))
 
 
 @pytest.mark.parametrize("settings, proxy, named", [

@@ -89,6 +89,8 @@ def test_port_in_use_is_one_sentence(make_node):
     ({"database.url": "postgres://me:s3cret@host/name?colour=red"}, '[database] url: unknown parameter "colour"'),
     ({"users.home_page": "https://elsewhere.example.org"}, "[users] home_page = https://elsewhere.example.org: expected a path"),
     ({"security.secret_key": "short"}, "[security] secret_key: expected at least 16 characters"),
+    ({"security.secret_key": "SW2YcwTIb9zpOOhoPsMm"}, "[security] secret_key is Grafana's public default"),
+    ({"paths.data": "/dev/null/data"}, "[paths] data = /dev/null/data: cannot write to the directory: Not a directory"),
 ])
 @pytest.mark.parametrize("command", ["serve", "check-config"])
 @pytest.mark.only_on("sqlite")
@@ -117,7 +119,7 @@ def test_wrong_file_names_the_line(make_node, text, words):
 def test_unknown_key_warns_once_and_names_the_nearest(make_node):
     node = make_node(**{"server.htp_addr": "127.0.0.1"})
     checked = node.run("check-config")
-    assert checked.returncode == 0 and "the configuration is valid" in checked.stdout
+    assert checked.returncode == 0 and "the node will start, but" in checked.stdout
     assert checked.stderr.count("unknown setting server.htp_addr; did you mean server.http_addr?") == 1
 
 

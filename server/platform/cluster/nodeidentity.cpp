@@ -59,4 +59,9 @@ Result<NodeIdentity> renewNodeIdentity(const QString &dataFolder)
     return makeNodeId(idFile(dataFolder)).map([&](const QString &nodeId) { return NodeIdentity{nodeId, hostIdOf(dataFolder)}; });
 }
 
+Result<void> checkNodeIdentity(const QString &dataFolder)
+{
+    return QFile::exists(idFile(dataFolder)) ? readNodeId(idFile(dataFolder)).map([](const QString &) {}) : Result<void>();
+}
+
 } // namespace mdash

@@ -1,0 +1,179 @@
+#include "runtime/checkconfig.h"
+
+#include "base/try.h"
+#include "features/identity/people/organisationsstore.h"
+#include "features/signin/ldap/ldapfeature.h"
+#include "features/signin/oauth/providerclient.h"
+#include "features/signin/settings/ldapconfig.h"
+#include "features/signin/settings/signinconfiguration.h"
+#include "features/signin/settings/signinwarnings.h"
+#include "platform/cluster/nodeidentity.h"
+#include "platform/http/httpserver.h"
+#include "platform/storage/foreigndatabase.h"
+#include "platform/storage/migrator.h"
+#include "platform/storage/schemastore.h"
+#include "runtime/administration.h"
+#include "runtime/confignotices.h"
+#include "runtime/datafolder.h"
+#include "runtime/httpoptionsof.h"
+#include "runtime/migrateddatabase.h"
+#include "runtime/secretkey.h"
+#include <QFile>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+/// What the sign-in checks know of the database.
+struct CheckedDatabase
+{
+    StoredMethods methods;
+    SignInAccounts accounts;
+};
+
+bool isMissingDatabaseFile(const DatabaseOptions &database)
+{
+    return database.kind == DatabaseKind::Sqlite && !QFile::exists(database.path);
+}
+
+/// Opens the database read-only, because it may still be Grafana's.
+Result<void> refuseGrafanaDatabase(const DatabaseOptions &options)
+{
+    const auto database = TRY(ForeignDatabase::open(options));
+    if (!database->has("schema_step") && (database->has("org") || database->has("dashboard")))
+        return fail(ErrorCode::Conflict, u"the database contains tables of another application; expected an empty database. If it is "
+                                         "Grafana's, configure a new one and run import-database"_s);
+    return {};
+}
+
+Result<void> checkLocalFiles(const NodeOptions &options)
+{
+    TRY(HttpServer::check(httpOptionsOf(options)));
+    TRY(checkDataFolder(options.dataPath));
+    TRY(checkNodeIdentity(options.dataPath));
+    TRY(existingSecretKey(options.security.secretKey, options.dataPath));
+    if (options.database.kind == DatabaseKind::Sqlite && !isMissingDatabaseFile(options.database))
+        return refuseGrafanaDatabase(options.database);
+    return {};
+}
+
+Result<void> checkClusterKey(Database &database, const NodeOptions &options)
+{
+    SchemaStore schema(database);
+    const SchemaState state = TRY(schema.state());
+    const QString known = TRY(schema.keyCheck());
+    const Secret key = TRY(existingSecretKey(options.security.secretKey, options.dataPath));
+    if (!known.isEmpty() && (key.isEmpty() || Fingerprints(key).keyCheck(state.clusterId) != known))
+        return fail(ErrorCode::InvalidInput, u"[security] secret_key differs from the cluster's key"_s);
+    return {};
+}
+
+Result<void> checkConnectedDatabase(const NodeOptions &configured, CheckedDatabase &checked)
+{
+    TRY(refuseGrafanaDatabase(configured.database));
+    const NodeOptions options = TRY(followDbMigrations(configured));
+    const auto database = TRY(Database::open(options.database));
+    TRY(pendingMigrations(*database, {}));
+    const bool hasSchema = TRY(SchemaStore(*database).exists());
+    if (!hasSchema)
+        return {};
+    TRY(checkClusterKey(*database, options));
+    checked.methods = TRY(storedSignInMethods(options, *database));
+    const bool hasStarted = TRY(OrganisationsStore(*database).hasAny());
+    if (hasStarted)
+        checked.accounts = TRY(SignInAccounts::read(*options.settings, *database));
+    return {};
+}
+
+/// Anyone can get an account at these services.
+bool admitsThePublic(const MethodSettings &method)
+{
+    const QStringList services{u"github.com"_s, u"gitlab.com"_s, u"accounts.google.com"_s};
+    const auto isSet = [&](const char *key) { return !method.list(key).isEmpty(); };
+    return services.contains(QUrl(method.text("auth_url")).host()) && method.boolean("allow_sign_up") &&
+           (!method.boolean("role_attribute_strict") || method.boolean("skip_org_role_sync")) &&
+           std::ranges::none_of(std::array{"allowed_domains", "allowed_groups", "allowed_organizations", "team_ids"}, isSet);
+}
+
+void checkUsableMethod(ConfigReport &report, const MethodSettings &method, bool connects)
+{
+    using Level = ConfigNotice::Level;
+    const QString subject = u"[auth.%1]"_s.arg(method.provider);
+    if (admitsThePublic(method))
+        report.notices.push_back({Level::Note, subject, u"no allowed_… setting limits who can sign up with an account at this provider"_s});
+    if (method.kind == MethodKind::Ldap) {
+        const LdapConfig ldap = parseLdapConfig(method).value_or(LdapConfig());
+        for (const UserText &warning : ldap.warnings)
+            report.notices.push_back({Level::LostFunction, subject, warning});
+    }
+    if (!connects || method.kind == MethodKind::Proxy)
+        return;
+    for (const SignInEndpoint &endpoint : method.kind == MethodKind::Ldap ? probeLdap(method) : probeProvider(method)) {
+        if (endpoint.error.isEmpty())
+            report.reached.append(subject + u' ' + endpoint.address);
+        else
+            report.notices.push_back({Level::Error, subject + u' ' + endpoint.address, endpoint.error});
+    }
+}
+
+void addUnknownSettings(ConfigReport &report, const Settings &settings)
+{
+    QStringList names;
+    for (const IgnoredSetting &setting : settings.ignored()) {
+        if (!setting.warning.isEmpty())
+            names.append(setting.name);
+    }
+    if (!names.isEmpty())
+        report.notices.push_back({ConfigNotice::Level::LostFunction, names.join(u", "_s), u"unknown settings have no effect"_s});
+}
+
+} // namespace
+
+bool ConfigReport::hasErrors() const
+{
+    return std::ranges::count(notices, ConfigNotice::Level::Error, &ConfigNotice::level) > 0;
+}
+
+QString ConfigReport::text() const
+{
+    using Level = ConfigNotice::Level;
+    std::map<Level, QStringList> lines;
+    for (const ConfigNotice &notice : notices)
+        lines[notice.level].append(notice.line());
+    const auto section = [](const QString &heading, const QStringList &items) {
+        return items.isEmpty() ? QString() : u"%1:\n  - %2\n\n"_s.arg(heading, items.join(u"\n  - "_s));
+    };
+    const QStringList lost = lines[Level::LostFunction], errors = lines[Level::Error];
+    const QString verdict =
+        lost.isEmpty() && errors.isEmpty()
+            ? u"the configuration is valid"_s
+            : u"the node will start, but not work as Grafana would (lost functions: %1, lost protections and sign-in problems: %2)"_s
+                  .arg(lost.size())
+                  .arg(errors.size());
+    return section(u"Reached"_s, reached) + section(u"Notes"_s, lines[Level::Note]) + section(u"Lost functions"_s, lost) +
+           section(u"Lost protections and sign-in problems"_s, errors) + verdict;
+}
+
+Result<ConfigReport> checkConfiguration(const NodeOptions &options, bool connects)
+{
+    TRY(checkLocalFiles(options));
+    const Settings &settings = *options.settings;
+    ConfigReport report{configNoticesOf(settings)};
+    addUnknownSettings(report, settings);
+    CheckedDatabase database{{}, SignInAccounts::assumed(settings)};
+    if (connects && !isMissingDatabaseFile(options.database)) {
+        TRY(checkConnectedDatabase(options, database));
+        report.reached.append(u"the database"_s);
+    }
+    const SignInSettings signIn = signInSettingsOf(settings, database.methods);
+    for (const SignInWarning &warning : signInWarningsOf(settings, signIn, database.accounts))
+        report.notices.push_back(warning.notice());
+    for (const MethodSettings &method : signIn.methods) {
+        if (method.isUsable())
+            checkUsableMethod(report, method, connects);
+    }
+    return report;
+}
+
+} // namespace mdash

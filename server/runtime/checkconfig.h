@@ -1,0 +1,21 @@
+#pragma once
+
+#include "platform/config/confignotice.h"
+#include "runtime/nodeoptions.h"
+
+namespace mdash {
+
+/// The result of `check-config` for a node that will start.
+struct ConfigReport
+{
+    ConfigNotices notices;
+    QStringList reached; // with --connect
+
+    [[nodiscard]] bool hasErrors() const;
+    [[nodiscard]] QString text() const;
+};
+
+/// Fails with the error that a start would give. Uses the network only if @p connects, and changes no data.
+[[nodiscard]] Result<ConfigReport> checkConfiguration(const NodeOptions &options, bool connects);
+
+} // namespace mdash

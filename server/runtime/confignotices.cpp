@@ -1,0 +1,118 @@
+#include "runtime/confignotices.h"
+
+#include "features/datasources/datasources/settingwarnings.h"
+#include "features/operations/provisioning/provisioningfiles.h"
+#include "panels/capabilities.h"
+#include "platform/config/unsupportedsettings.h"
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+/// An entry is "id", "id version", "id@version@url" or "url;id".
+QStringList pluginsToInstall(const Settings &settings)
+{
+    QStringList ids;
+    for (const IgnoredSetting &setting : settings.ignored()) {
+        if (!QStringList{u"INSTALL_PLUGINS"_s, u"PLUGINS_PREINSTALL"_s, u"PLUGINS_PREINSTALL_SYNC"_s}.contains(setting.variable))
+            continue;
+        for (const QString &entry : setting.value.split(u',')) {
+            const QString id = entry.section(u';', -1).trimmed().section(u' ', 0, 0).section(u'@', 0, 0);
+            if (!id.isEmpty())
+                ids.append(id.contains(u'/') ? setting.name : id); // a URL can hold a password
+        }
+    }
+    ids.removeDuplicates();
+    return ids;
+}
+
+void addPluginNotices(ConfigNotices &notices, const Settings &settings)
+{
+    QStringList missing = pluginsToInstall(settings);
+    missing.removeIf([](const QString &id) {
+        return canQuerySourceType(id) || std::ranges::count(dashboardCapabilities({}).panels, id.toStdString()) > 0;
+    });
+    if (!missing.isEmpty())
+        notices.push_back({ConfigNotice::Level::LostFunction, missing.join(u", "_s),
+                           u"plugins are not installed, so their panels show a table and their data sources cannot be queried"_s});
+}
+
+void addSourceNotices(ConfigNotices &notices, ConfigNotices &loggedElsewhere, const DataSource &source)
+{
+    using Level = ConfigNotice::Level;
+    const QString subject = u"provisioned data source \"%1\""_s.arg(source.name);
+    if (!canQuerySourceType(source.type))
+        notices.push_back({Level::LostFunction, subject, u"panels and rules cannot query the type %1"_s.arg(source.type)});
+    for (const UserText &warning : settingWarningsOf(source.type, source.jsonData)) {
+        if (warning.arguments().value(0) == "teamHttpHeaders"_L1) // limits the data that each team sees
+            notices.push_back({Level::Error, subject, warning});
+        else
+            loggedElsewhere.push_back({Level::LostFunction, subject, warning});
+    }
+}
+
+void addProvisioningNotices(ConfigNotices &notices, ConfigNotices &loggedElsewhere, const Settings &settings)
+{
+    using Level = ConfigNotice::Level;
+    const QString root = settings.path(u"paths"_s, u"provisioning"_s);
+    const auto addFault = [&](const QString &fault) { // without the value, which may be a misplaced secret
+        loggedElsewhere.push_back({Level::LostFunction, {}, fault.section(u", got \""_s, 0, 0)});
+    };
+    UnreadItems unread(ProvisioningRules{.report = addFault, .reportFile = addFault}), unreported;
+    static_cast<void>(readDashboardProviders(root, settings.environment(), unread));
+    for (const DataSourcesFile &file : readDataSourceFiles(root, settings.environment(), unread)) {
+        for (const ProvisionedSource &each : file.sources)
+            addSourceNotices(notices, loggedElsewhere, each.draft.source);
+    }
+    const auto addUnsupportedKind = [&](const QString &directory, const char *key, Level level, const QString &loss) {
+        for (const ProvisioningFile &file :
+             readProvisioningFiles(root + directory, {QString::fromLatin1(key)}, settings.environment(), unreported)) {
+            if (!file.content[key].elements().empty())
+                notices.push_back({level, file.path, loss});
+        }
+    };
+    addUnsupportedKind(u"/plugins"_s, "apps", Level::LostFunction, u"app plugins are not installed"_s);
+    addUnsupportedKind(u"/access-control"_s, "roles", Level::Error, u"roles are not created or changed"_s);
+}
+
+/// Notices that provisioning logs itself go to @p loggedElsewhere.
+ConfigNotices startupNoticesOf(const Settings &settings, ConfigNotices &loggedElsewhere)
+{
+    ConfigNotices notices = unsupportedSettingNotices(settings);
+    addPluginNotices(notices, settings);
+    addProvisioningNotices(notices, loggedElsewhere, settings);
+    return notices;
+}
+
+} // namespace
+
+ConfigNotices configNoticesOf(const Settings &settings)
+{
+    ConfigNotices others;
+    ConfigNotices notices = startupNoticesOf(settings, others);
+    std::ranges::move(others, std::back_inserter(notices));
+    return notices;
+}
+
+void reportConfigNotices(const Settings &settings, OwnFindings &warnings)
+{
+    constexpr qsizetype maxLength = 1'000; // sent in every heartbeat
+    QStringList lost;
+    ConfigNotices loggedElsewhere;
+    for (const ConfigNotice &notice : startupNoticesOf(settings, loggedElsewhere)) {
+        notice.log();
+        if (notice.level == ConfigNotice::Level::Error)
+            lost.append(notice.subject);
+    }
+    warnings.set({u"protection-lost"_s,
+                  FindingLevel::Yellow,
+                  {},
+                  {},
+                  userText("cluster.protectionLost", u"These security settings have no effect: %1."_s, lost.join(u", "_s).left(maxLength)),
+                  userText("cluster.protectionLostAdvice",
+                           u"Run metrics-dashboard-server check-config for details, then correct or remove them."_s)},
+                 !lost.isEmpty());
+}
+
+} // namespace mdash
