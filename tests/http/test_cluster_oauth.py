@@ -1,5 +1,4 @@
 """OAuth on three nodes behind HAProxy: any node continues a sign-in, and exactly one refreshes a token."""
-import concurrent.futures
 import contextlib
 import urllib.parse
 
@@ -8,7 +7,6 @@ from livesocket import LiveSocket
 from oauthmock import account, wait_for_expiry
 from oidcprovider import OidcProvider
 from ports import free_port, wait_until
-from processes import state_of
 from signinadmin import Admin, in_parallel
 from visitor import Visitor
 
@@ -94,6 +92,14 @@ def test_nodes_that_see_a_new_user_at_once_create_one_account(cluster, provider)
         in_parallel(lambda pair: Visitor.get(*pair), [(visitor, provider.callback(visitor, person)) for visitor in visitors])
         assert len({visitor.user()["id"] for visitor in visitors}) == 1
         assert visitors[0].teams() == ["Racers"] and not admin.conflicts(person["sub"])
+
+
+@on_postgres
+def test_a_load_balancer_that_does_not_report_https_is_named_in_the_refusal(cluster, provider):
+    configure(cluster, provider)
+    visitor = Visitor(cluster.nodes[0], {"X-Forwarded-Proto": None})
+    visitor.get(provider.callback(visitor, account()))
+    assert "X-Forwarded-Proto" in visitor.refusal()
 
 
 def test_a_replayed_state_is_refused_by_every_node(cluster, provider):
@@ -199,13 +205,11 @@ def test_a_node_that_is_killed_after_its_call_loses_only_that_session(cluster, p
 
 
 @pytest.mark.only_on("mysql")
-def test_a_node_that_was_frozen_before_its_call_does_not_use_the_old_token(cluster, provider):
+def test_a_node_that_stalls_before_its_call_does_not_use_the_old_token(cluster, provider):
     configure(cluster, provider, use_refresh_token=True, token_exchange_timeout=2)
-    with node_with_fail_point(cluster, "oauth.refresh_claimed:stop@1") as node, concurrent.futures.ThreadPoolExecutor() as pool:
+    with node_with_fail_point(cluster, "oauth.refresh_claimed:delay=6000@1") as node:
         visitor = provider.sign_in_expired(cluster.nodes[1])
-        pool.submit(visitor.at(node).get, "/api/user")
-        wait_until(lambda: state_of(node.process.pid) == "T", 10, "the fail point")
+        assert visitor.at(node).user()
         wait_until_refreshed(cluster, visitor)
-        node.thaw()
-        assert node.stop() == 0
+        wait_until(lambda: "did not respond in time" in node.text(), 15, "the end of the delay")
     assert len(provider.refreshes()) == 1 and visitor.user()

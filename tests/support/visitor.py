@@ -15,7 +15,8 @@ class Visitor(Person):
     def __init__(self, site, headers=None):
         balancer = getattr(site, "balancer", None)
         super().__init__(site.url, balancer.authority if balancer else None)
-        self.headers = headers or {}
+        is_behind_tls = balancer or getattr(site, "settings", {}).get("server.root_url", "").startswith("https")
+        self.headers = ({"X-Forwarded-Proto": "https"} if is_behind_tls else {}) | (headers or {})
 
     def request(self, method, path, **options):
         return super().request(method, path, headers=self.headers | options.pop("headers", {}), **options)
