@@ -12,6 +12,7 @@
 #include "pages/alerting/rules/alertrulespage.h"
 #include "pages/alerting/silences/silencespage.h"
 #include "pages/audit/auditlogpage.h"
+#include "pages/authentication/authenticationpage.h"
 #include "pages/dashboards/dashboardspage.h"
 #include "pages/database/databasepage.h"
 #include "pages/datasources/datasourcespage.h"
@@ -46,6 +47,7 @@ const std::vector<PageKind> &pageKinds()
         {u"alerting/contact-points"_s, [](const PageNeeds &of) -> Page * { return new ContactPointsPage(of.client, of.jobs); }},
         {u"alerting/policies"_s, [](const PageNeeds &of) -> Page * { return new PoliciesPage(of.client, of.jobs); }},
         {u"alerting/ha"_s, [](const PageNeeds &of) -> Page * { return new HaPage(of.client, of.statusFeed, of.jobs); }},
+        {u"authentication"_s, [](const PageNeeds &of) -> Page * { return new AuthenticationPage(of.client, of.jobs); }},
         {u"licence"_s, [](const PageNeeds &of) -> Page * { return new LicencePage(of.client, of.jobs); }},
         {u"live"_s, [](const PageNeeds &of) -> Page * { return new LivePage(of.client, of.jobs); }},
         {u"audit"_s, [](const PageNeeds &of) -> Page * { return new AuditLogPage(of.client, of.jobs); }},
@@ -81,6 +83,7 @@ static QHash<QString, QString> pagePermissions()
             {u"alerting/contact-points"_s, u"alert.notifications:read"_s},
             {u"alerting/policies"_s, u"alert.notifications:read"_s},
             {u"alerting/ha"_s, u"alert.rules:read"_s},
+            {u"authentication"_s, u"settings:write"_s},
             {u"licence"_s, u"licensing:read"_s},
             {u"reports"_s, u"reports:read"_s},
             {u"live"_s, u"cluster:read"_s},

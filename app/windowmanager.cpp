@@ -2,6 +2,7 @@
 
 #include "base/try.h"
 #include "shell/clusterswindow.h"
+#include "shell/connectpanel.h"
 #include "shell/tray.h"
 
 #include <QApplication>
@@ -319,6 +320,11 @@ ClustersWindow &WindowManager::showClusters()
         m_clusters = std::make_unique<ClustersWindow>(m_store, m_keychain);
         m_clusters->showProbeResults(m_probes, m_notifier.activeNotifications(), m_hasTray);
         connect(m_clusters.get(), &ClustersWindow::openRequested, this, &WindowManager::open);
+        connect(m_clusters.get(), &ClustersWindow::browserSignInRequested, this, [this](const Profile &profile) {
+            open(profile, {});
+            if (OpenCluster *cluster = find(profile.id))
+                cluster->window().connectPanel().startBrowserSignIn();
+        });
         connect(m_clusters.get(), &ClustersWindow::edited, this, [this](const QString &id) {
             OpenCluster *cluster = find(id);
             if (cluster && cluster->window().isVisible())

@@ -1,6 +1,7 @@
 #include "client/signin.h"
 
 #include "base/json.h"
+#include "client/nodeerror.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -22,6 +23,14 @@ tl::unexpected<Error> rejection(const NodeOutcome &outcome, const Credentials &c
         return fail(ErrorCode::Unavailable, outcome.problem);
     if (outcome.status == 429)
         return fail(ErrorCode::TooManyRequests, SignInTexts::tr("Too many failed attempts. Wait a few minutes, then sign in again."));
+    const Error error = errorIn(outcome);
+    if (error.messageId == "login.formDisabled"_L1)
+        return fail(ErrorCode::Unauthenticated,
+                    SignInTexts::tr("Password sign-in is disabled on this server. Sign in with a browser instead."));
+    if (error.messageId == "login.refused"_L1) // the password is correct, but an LDAP group is missing, for example
+        return fail(ErrorCode::Unauthenticated, error.detail);
+    if (outcome.status == 502 && !requestIdIn(outcome).isEmpty()) // the node cannot reach the LDAP directory
+        return fail(ErrorCode::Unavailable, error.detail);
     if (outcome.status >= 500)
         return fail(ErrorCode::Unavailable,
                     SignInTexts::tr("%1 cannot verify your credentials at the moment. Retrying.").arg(outcome.nodeName));

@@ -25,8 +25,8 @@ struct AuditKind
     const char *phrase; // inflected as a direct object; %1 is the name
 };
 
-/// Placeholders in `text`: %1 is the actor, %2 the object's name, %3 the related name, %4 and %5 the old and new value of `field`, and %6
-/// the kind's phrase.
+/// Placeholders in `text`: %1 is the actor, %2 the object's name, %3 the related name, %4 and %5 the old and new value of `field`, %6 the
+/// kind's phrase, and %7 the sign-in method.
 struct AuditWording
 {
     const char *kind, *action; // patterns
@@ -67,6 +67,7 @@ constexpr AuditKind auditKindList[] = {
     {"session"_L1, QT_TRANSLATE_NOOP("AuditMessages", "Session"), QT_TRANSLATE_NOOP("AuditMessages", "a session")},
     {"silence"_L1, QT_TRANSLATE_NOOP("AuditMessages", "Silence"), QT_TRANSLATE_NOOP("AuditMessages", "the silence %1")},
     {"snapshot"_L1, QT_TRANSLATE_NOOP("AuditMessages", "Snapshot"), QT_TRANSLATE_NOOP("AuditMessages", "the snapshot %1")},
+    {"sso-settings"_L1, QT_TRANSLATE_NOOP("AuditMessages", "Sign-in settings"), QT_TRANSLATE_NOOP("AuditMessages", "the sign-in settings of %1")},
     {"team"_L1, QT_TRANSLATE_NOOP("AuditMessages", "Team"), QT_TRANSLATE_NOOP("AuditMessages", "the team %1")},
     {"template"_L1, QT_TRANSLATE_NOOP("AuditMessages", "Notification template"), QT_TRANSLATE_NOOP("AuditMessages", "the notification template %1")},
     {"user"_L1, QT_TRANSLATE_NOOP("AuditMessages", "User"), QT_TRANSLATE_NOOP("AuditMessages", "the user %1")},
@@ -75,6 +76,18 @@ constexpr AuditKind auditKindList[] = {
 
 /// The first match wins.
 constexpr AuditWording auditWordings[] = {
+    // Single sign-on
+    {"session", "sign in with .*", QT_TRANSLATE_NOOP("AuditMessages", "%1 signed in with %7")},
+    {"session", "sign out with .*", QT_TRANSLATE_NOOP("AuditMessages", "The provider %7 ended a session of %1")},
+    {"user", "sync with .*", QT_TRANSLATE_NOOP("AuditMessages", "The user %2 was synced with %7")},
+    {"user", "POST .*/ldap/sync/.*", QT_TRANSLATE_NOOP("AuditMessages", "%1 synced %6 with LDAP")},
+    {".*", "POST /api/admin/ldap/reload", QT_TRANSLATE_NOOP("AuditMessages", "%1 reloaded the LDAP configuration")},
+    {".*", "POST /api/admin/sign-in/conflicts/.*", QT_TRANSLATE_NOOP("AuditMessages", "%1 linked an external identity to the user %2")},
+    {".*", "DELETE /api/admin/sign-in/conflicts/.*", QT_TRANSLATE_NOOP("AuditMessages", "%1 dismissed an identity conflict")},
+    {"sso-settings", "DELETE .*", QT_TRANSLATE_NOOP("AuditMessages", "%1 reverted %6 to the configuration file")},
+    {"sso-settings", "(PUT|PATCH) .*", QT_TRANSLATE_NOOP("AuditMessages", "%1 changed %6")},
+    {"team", "POST .*/groups", QT_TRANSLATE_NOOP("AuditMessages", "%1 added an external group to the team %2")},
+    {"team", "DELETE .*/groups.*", QT_TRANSLATE_NOOP("AuditMessages", "%1 removed an external group from the team %2")},
     // Users and sessions
     {"user", "PATCH /api/orgs?/.*", QT_TRANSLATE_NOOP("AuditMessages", "%1 changed the role of %2 from %4 to %5"), "role"},
     {"user", "POST /api/orgs?/.*", QT_TRANSLATE_NOOP("AuditMessages", "%1 added %2 to the organisation %3")},
@@ -236,6 +249,8 @@ QString generalAuditText(const AuditEvent &event, const AuditWording *wording)
         return deletes   ? AuditMessages::tr("%1 deleted %6")
                : creates ? AuditMessages::tr("%1 created %6")
                          : AuditMessages::tr("%1 changed %6");
+    if (event.action.startsWith("sign in with "_L1))
+        return AuditMessages::tr("%1 tried to sign in with %7");
     if (event.action.endsWith("/login"_L1) || event.action.endsWith("/login/console"_L1))
         return AuditMessages::tr("%1 tried to sign in");
     return isSave                              ? AuditMessages::tr("%1 tried to save %6")
@@ -273,10 +288,11 @@ QString auditMessage(const AuditEvent &event)
     const AuditWording *wording = wordingOf(event);
     const bool isWorded = wording && event.result == "ok"_L1;
     const char *field = isWorded ? wording->field : nullptr;
+    const QString method = event.action.section(event.action.contains(" with oauth_"_L1) ? u" with oauth_"_s : u" with "_s, 1);
     const QString message = filledAuditText(isWorded ? AuditMessages::tr(wording->text) : generalAuditText(event, wording),
                                             {auditActorText(event), name,
                                              event.relatedName.isEmpty() ? AuditMessages::tr("(name not recorded)") : event.relatedName,
-                                             auditValueText(event.before, field), auditValueText(event.after, field), phrase});
+                                             auditValueText(event.before, field), auditValueText(event.after, field), phrase, method});
     return event.action.endsWith("?dryRun"_L1) ? AuditMessages::tr("Dry run, nothing was changed: %1").arg(message) : message;
 }
 

@@ -71,6 +71,7 @@ std::vector<UserRow> userRowsOf(const UserLists &lists)
     for (const UserReport &user : lists.all) {
         UserRow &userRow = people[user.id];
         userRow = {user.id, user.login, user.name, user.email, userRow.role, user.lastSeenAt, user.isAdmin, user.isDisabled};
+        userRow.authLabels = user.authLabels;
     }
     if (lists.teams)
         addTeams(people, *lists.teams);
@@ -101,7 +102,8 @@ std::vector<Column> peopleColumns()
             {u"state"_s, PeopleTexts::tr("State")},
             {u"teams"_s, PeopleTexts::tr("Teams"), false, true},
             {u"sessions"_s, PeopleTexts::tr("Sessions"), true, true},
-            {u"seen"_s, PeopleTexts::tr("Last seen"), true}};
+            {u"seen"_s, PeopleTexts::tr("Last seen"), true},
+            {u"provider"_s, PeopleTexts::tr("Provider"), false, true}};
 }
 
 std::vector<Row> peopleRows(const std::vector<UserRow> &people)
@@ -119,7 +121,8 @@ std::vector<Row> peopleRows(const std::vector<UserRow> &people)
                          state,
                          user.teams ? chipCell(*user.teams) : Cell{u"–"_s, {}},
                          sessions,
-                         lastSeenCell(user.lastSeenAt)},
+                         lastSeenCell(user.lastSeenAt),
+                         chipCell(user.authLabels)},
                         {},
                         QVariant::fromValue(user)});
     }

@@ -15,6 +15,7 @@ struct UserRow
     bool isServerAdmin = false, isDisabled = false;
     std::optional<QStringList> teams = {}; // teams in the organisation; unset if unknown
     std::optional<qint64> sessions = {};
+    QStringList authLabels = {}; // the user's external sign-in methods
     friend bool operator==(const UserRow &, const UserRow &) = default;
 };
 

@@ -33,6 +33,7 @@ public:
                           {"secureJsonData", "basicAuthPassword", tr("Basic auth password")},
                           {"jsonData", "httpHeaderName1", tr("Header name"), Form::Text, {u"Authorization"_s}},
                           {"secureJsonData", "httpHeaderValue1", tr("Header value")},
+                          {"jsonData", "oauthPassThru", tr("Forward the user's OAuth identity"), Form::Switch},
                           {"jsonData", "tlsSkipVerify", tr("Skip TLS verification"), Form::Switch}};
         const SourceField step{"jsonData", "timeInterval", tr("Minimum interval"), Form::Text, {u"15s"_s}};
         const SourceField database{"", "database", tr("Database")}, user{"", "user", tr("User")};

@@ -125,6 +125,8 @@ QWidget *ClustersWindow::createEditor()
             m_note->showMessage(State::Ok, tr("Saved."), tr("An open window keeps its settings until you close it."));
     });
     primary(addButton(*buttons, u"open"_s, tr("C&onnect"), [this] { open(); }));
+    auto *browserRow = new QHBoxLayout;
+    addButton(*browserRow, u"browser"_s, tr("Sign in with a browser (SSO)"), [this] { openWithBrowser(); });
     auto *logo = new QLabel(this);
     logo->setPixmap(programIcon().pixmap(36));
     m_title->setWordWrap(true);
@@ -138,6 +140,7 @@ QWidget *ClustersWindow::createEditor()
     card->body().addLayout(header);
     card->body().addWidget(m_form);
     card->body().addLayout(buttons);
+    card->body().addLayout(browserRow);
     card->body().addWidget(m_note);
     card->body().addWidget(m_stepsView);
     return centredAndScrolling(card);
@@ -257,6 +260,14 @@ void ClustersWindow::open()
     if (const auto profile = save()) {
         m_form->setProfile(*profile);
         Q_EMIT openRequested(*profile, credentials);
+    }
+}
+
+void ClustersWindow::openWithBrowser()
+{
+    if (const auto profile = save()) {
+        m_form->setProfile(*profile);
+        Q_EMIT browserSignInRequested(*profile);
     }
 }
 

@@ -37,6 +37,7 @@ public:
 Q_SIGNALS:
     /// The secret is empty unless the user entered one.
     void openRequested(const mdash::console::Profile &profile, const mdash::console::Credentials &credentials);
+    void browserSignInRequested(const mdash::console::Profile &profile);
     /// The profile was changed or removed.
     void edited(const QString &id);
 
@@ -51,6 +52,7 @@ private:
     void keepPassphrase(const std::optional<Profile> &before, const Profile &stored);
     [[nodiscard]] Secret passphraseOf(const Profile &profile) const;
     void open();
+    void openWithBrowser();
     void test();
     void runTest(const Profile &profile, const Credentials &credentials);
     void confirmRemove();

@@ -22,7 +22,8 @@ ConnectPanel::ConnectPanel(ClusterClient &client, const Profile &profile, QWidge
     : QWidget(parent), m_client(client), m_banner(new Banner(this)), m_form(new QWidget(this)), m_user(new QLineEdit(profile.user, this)),
       m_secret(new QLineEdit(this)), m_kind(new QComboBox(this)), m_keep(new QCheckBox(tr("Save in the &keychain"), this)),
       m_userLabel(new QLabel(tr("Use&r"), this)), m_secretLabel(new QLabel(this)), m_certificate(new QLabel(this)),
-      m_submit(new QPushButton(tr("Sign in"), this)), m_canKeep(!profile.id.isEmpty())
+      m_submit(new QPushButton(tr("Sign in"), this)), m_useBrowser(new QPushButton(tr("Sign in with a browser (SSO)"), this)),
+      m_canKeep(!profile.id.isEmpty())
 {
     m_kind->addItem(tr("Password"), static_cast<int>(Credentials::Kind::Password));
     m_kind->addItem(tr("Service account token"), static_cast<int>(Credentials::Kind::Token));
@@ -44,6 +45,7 @@ ConnectPanel::ConnectPanel(ClusterClient &client, const Profile &profile, QWidge
 
     connect(m_kind, &QComboBox::currentIndexChanged, this, &ConnectPanel::showKind);
     connect(m_submit, &QPushButton::clicked, this, &ConnectPanel::submit);
+    connect(m_useBrowser, &QPushButton::clicked, this, &ConnectPanel::startBrowserSignIn);
     for (QLineEdit *field : {m_user, m_secret})
         connect(field, &QLineEdit::returnPressed, this, &ConnectPanel::submit);
     connect(m_banner, &Banner::actionTriggered, this, [this] {
@@ -73,6 +75,7 @@ void ConnectPanel::arrange()
     auto *last = new QHBoxLayout;
     last->addWidget(m_keep);
     last->addStretch();
+    last->addWidget(m_useBrowser);
     last->addWidget(m_submit);
     form->addRow(QString(), last);
     auto *column = new QWidget(this);
@@ -101,6 +104,8 @@ void ConnectPanel::showKind()
                                                                : tr("&Code"));
     m_secret->setVisible(!isByBrowser());
     m_secretLabel->setVisible(!isByBrowser());
+    m_useBrowser->setVisible(!isByBrowser());
+    m_isBrowserRequested = false;
     m_browser.stop();
     showBrowserStatus({});
 }
@@ -110,8 +115,16 @@ bool ConnectPanel::isByBrowser() const
     return m_kind->currentIndex() == m_kind->count() - 1;
 }
 
+void ConnectPanel::startBrowserSignIn()
+{
+    m_kind->setCurrentIndex(m_kind->count() - 1);
+    m_isBrowserRequested = true;
+    follow();
+}
+
 void ConnectPanel::signInWithBrowser()
 {
+    m_isBrowserRequested = false;
     const QUrl node = m_client.state().node.isEmpty() ? m_client.nodes().value(0) : m_client.state().node;
     const auto page = m_browser.start(node);
     if (!page)
@@ -141,12 +154,16 @@ void ConnectPanel::submit()
 void ConnectPanel::follow()
 {
     const ConnectionState &state = m_client.state();
+    if (m_isBrowserRequested && state.phase == Phase::SignInNeeded)
+        return signInWithBrowser();
     m_submit->setEnabled(state.phase != Phase::SigningIn && !(isByBrowser() && m_client.nodes().isEmpty()));
     m_submit->setText(state.phase == Phase::SigningIn ? tr("Signing in…") : isByBrowser() ? tr("Open the browser") : tr("Sign in"));
     m_certificate->setVisible(state.phase == Phase::CertificateNeeded);
     m_form->setVisible(state.phase != Phase::CertificateNeeded);
-    if (state.phase == Phase::Online)
+    if (state.phase == Phase::Online) {
         m_secret->clear();
+        m_isBrowserRequested = false;
+    }
     if (state.phase == Phase::Online || state.phase == Phase::CertificateNeeded) {
         m_browser.stop();
         m_browserMessage.clear();

@@ -24,6 +24,9 @@ class ConnectPanel final : public QWidget
 public:
     ConnectPanel(ClusterClient &client, const Profile &profile, QWidget *parent = nullptr);
 
+    /// Selects the browser sign-in, and opens the browser as soon as a node responds and a sign-in is needed.
+    void startBrowserSignIn();
+
 Q_SIGNALS:
     /// `signsInAgain` indicates whether to store the secret in the keychain.
     void entered(const mdash::console::Credentials &credentials);
@@ -45,8 +48,9 @@ private:
     QComboBox *m_kind;
     QCheckBox *m_keep;
     QLabel *m_userLabel, *m_secretLabel, *m_certificate;
-    QPushButton *m_submit;
+    QPushButton *m_submit, *m_useBrowser;
     bool m_canKeep;
+    bool m_isBrowserRequested = false;
     BrowserSignIn m_browser;
     QString m_browserMessage; // status of the browser sign-in; empty if it was not started
 };

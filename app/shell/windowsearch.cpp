@@ -39,6 +39,7 @@ void listActions(const QList<QAction *> &actions, const QString &above, std::vec
 std::vector<std::pair<QString, PageUrl>> searchAliases()
 {
     return {{WindowSearch::tr("License"), {.page = u"licence"_s}},
+            {WindowSearch::tr("Single sign-on (SSO, OAuth, LDAP)"), {.page = u"authentication"_s}},
             {WindowSearch::tr("Organizations"), {.page = u"organisations"_s}},
             {WindowSearch::tr("Service account tokens"), {.page = u"service-accounts"_s}},
             {WindowSearch::tr("Restore deleted dashboards"), {.page = u"dashboards"_s, .object = u"bin/"_s}},

@@ -130,7 +130,7 @@ private Q_SLOTS:
         QTest::newRow("permission-missing") << Fault{.window = {u"No permission for the node status"_s},
                                                      .denied = {u"overview"_s, u"nodes"_s, u"users"_s, u"teams"_s, u"sessions"_s,
                                                                 u"service-accounts"_s, u"organisations"_s, u"licence"_s, u"reports"_s,
-                                                                u"live"_s, u"audit"_s, u"database"_s},
+                                                                u"live"_s, u"audit"_s, u"database"_s, u"authentication"_s},
                                                      .user = u"editor"_s};
         QTest::newRow("node-frozen") << Fault{
             .window = {u"2 of 3 up"_s}, .texts = {{u"overview"_s, u"Degraded."_s}}, .badges = {{u"Nodes"_s, State::Down}}};

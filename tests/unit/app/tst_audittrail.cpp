@@ -86,6 +86,15 @@ private Q_SLOTS:
             {"ok|team|DELETE /api/teams/17", "admin deleted the team 17"},
             {"failed|user|POST /api/admin/users/17/disable|night-shift", "admin tried to change the user night-shift"},
             {"unknown|team|DELETE /api/teams/17|sre", "admin tried to delete the team sre"},
+            {"ok|session|sign in with ldap", "admin signed in with ldap"},
+            {"failed|session|sign in with oauth_github", "admin tried to sign in with github"},
+            {"ok|session|sign out with oauth_okta", "The provider okta ended a session of admin"},
+            {"ok|user|sync with ldap|ann", "The user ann was synced with ldap"},
+            {R"(ok|sso-settings|PUT /api/v1/sso-settings/okta|okta||{"name":"a"}|{"name":"b"})",
+             "admin changed the sign-in settings of okta"},
+            {"ok|sso-settings|DELETE /api/v1/sso-settings/okta|okta",
+             "admin reverted the sign-in settings of okta to the configuration file"},
+            {"ok|team|DELETE /api/teams/17/groups|sre", "admin removed an external group from the team sre"},
             {"failed|session|POST /login", "admin tried to sign in"}};
         for (const auto &[event, message] : cases)
             QTest::newRow(message) << QString::fromUtf8(event) << QString::fromUtf8(message);
