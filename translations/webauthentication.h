@@ -29,7 +29,7 @@ qtTrId("auth.status");
 qtTrId("auth.enabled");
 //% "Misconfigured"
 qtTrId("auth.misconfigured");
-//% "This method cannot be used."
+//% "%1 cannot be used:"
 qtTrId("auth.unusable");
 //% "Settings from"
 qtTrId("auth.source");

@@ -169,7 +169,7 @@ function Memberships({
       <RowAction label={t('admin.remove')} of={one.name} run={() => removeMembership(one.orgId, id, login, memberships.again)} />
     )),
   ]
-  const adder = (
+  const adder = !isExternallySynced && (
     <AddButton small label={t('admin.join')}>
       {(close) => (
         <NewMembership

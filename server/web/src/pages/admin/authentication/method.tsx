@@ -2,7 +2,6 @@ import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { deleteSsoSettings, getSignInOverview, type SignInMethod } from '../../../api/signin'
 import { ask } from '../../../ui/ask'
-import { Banner } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
 import { t } from '../../../ui/i18n'
 import { Loaded } from '../../../ui/loaded'
@@ -14,7 +13,7 @@ import { EntryHeader } from '../cells'
 import { Connectivity } from './connectivity'
 import { MethodSettings } from './settingsform'
 import { SignInTestCard } from './signintest'
-import { MethodStatus, sourceText } from './status'
+import { MethodProblem, MethodStatus, sourceText } from './status'
 import './authentication.css'
 
 export function MethodPage({ params: { provider = '' } }: SubpageParams): JSX.Element {
@@ -57,11 +56,7 @@ function MethodDetails({ method, onChanged }: { method: SignInMethod; onChanged:
         <MethodStatus method={method} />
         {method.isStored && <Button label={t('auth.revert')} onClick={() => void revert()} />}
       </EntryHeader>
-      {method.isEnabled && method.problem && (
-        <Banner state="warning" word={t('auth.unusable')}>
-          {method.problem}
-        </Banner>
-      )}
+      <MethodProblem method={method} />
       <div class="record-columns" key={reverts}>
         <MethodSettings method={method} onSaved={onSaved} />
         <div class="stack" key={saves}>

@@ -8,20 +8,11 @@ import { useData } from '../../../ui/usedata'
 import { AddButton, NameCell } from '../cells'
 import { Conflicts } from './conflicts'
 import { NewProvider } from './newprovider'
-import { MethodStatus, sourceText } from './status'
+import { MethodProblem, MethodStatus, sourceText } from './status'
 
 const columns = (): Column<SignInMethod>[] => [
   { id: 'name', title: t('auth.method'), cell: (one) => <NameCell name={one.name} path={`admin/authentication/${one.provider}`} /> },
-  {
-    id: 'status',
-    title: t('auth.status'),
-    cell: (one) => (
-      <span class="row wrap">
-        <MethodStatus method={one} />
-        {one.isEnabled && one.problem}
-      </span>
-    ),
-  },
+  { id: 'status', title: t('auth.status'), cell: (one) => <MethodStatus method={one} /> },
   { id: 'section', title: t('auth.section'), hide: 'phone', cell: (one) => <code class="soft">auth.{one.provider}</code> },
   { id: 'source', title: t('auth.source'), hide: 'phone', cell: sourceText },
 ]
@@ -34,6 +25,9 @@ export function AuthenticationOverview(): JSX.Element {
     <Loaded data={data}>
       {(overview) => (
         <>
+          {overview.methods.map((one) => (
+            <MethodProblem key={one.provider} method={one} />
+          ))}
           <Card
             title={t('auth.methods')}
             class="records"

@@ -6,13 +6,14 @@ import { MASKED_SECRET, type SsoSettings } from '../../../api/signin'
 import { Button } from '../../../ui/button'
 import { Check, TextField } from '../../../ui/field'
 import { t, type PlainId } from '../../../ui/i18n'
-import { NumberField, ParsedField, type ValueProps } from '../../alerting/forms/fields'
+import { NumberField, ParsedField, TextAreaField, type ValueProps } from '../../alerting/forms/fields'
 import '../../alerting/alerting.css'
 
 export type SettingLabels = Record<string, PlainId>
 type Labelled = { label: string; help?: string }
 
 const SECRET_KEYS = new Set(['clientSecret', 'bind_password', 'client_key_value'])
+const LONG_KEYS = new Set(['roleAttributePath', 'orgMapping'])
 
 /** The key in the configuration file, which the manual and the test results use. */
 const fileKey = (key: string): string => key.replaceAll(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`)
@@ -33,7 +34,7 @@ function SecretField({ value, onValue, label, help }: Labelled & ValueProps<stri
   return (
     <TextField
       label={label}
-      help={isKept ? <Button small kind="ghost" label={t('auth.removeSecret')} onClick={remove} /> : help}
+      help={isKept ? <Button small label={t('auth.removeSecret')} onClick={remove} /> : help}
       type="password"
       autocomplete="new-password"
       placeholder={isKept ? t('auth.secretKept') : ''}
@@ -59,6 +60,7 @@ function SettingField({ name, value, ...field }: Labelled & ValueProps<unknown> 
       />
     )
   const text = String(value ?? '')
+  if (LONG_KEYS.has(name)) return <TextAreaField {...field} value={text} rows={3} />
   return isSecret ? <SecretField {...field} value={text} /> : <TextField {...field} value={text} autocomplete="off" spellcheck={false} />
 }
 

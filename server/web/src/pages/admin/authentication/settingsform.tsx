@@ -20,8 +20,8 @@ const LABELS: SettingLabels = {
   apiUrl: msg('auth.apiUrl'),
   scopes: msg('auth.scopes'),
   roleAttributePath: msg('auth.rolePath'),
-  groupsAttributePath: msg('auth.groupsPath'),
   orgMapping: msg('auth.orgMapping'),
+  groupsAttributePath: msg('auth.groupsPath'),
   allowedGroups: msg('auth.allowedGroups'),
   allowedDomains: msg('auth.allowedDomains'),
   allowedOrganizations: msg('auth.allowedOrganisations'),
@@ -30,6 +30,8 @@ const LABELS: SettingLabels = {
   roleAttributeStrict: msg('auth.strict'),
   skipOrgRoleSync: msg('auth.skipRoles'),
 }
+/** The sign-in buttons have no icons. */
+const WITHOUT_EFFECT = ['icon']
 
 type Props = { method: SignInMethod; onSaved: () => void }
 
@@ -55,7 +57,7 @@ function SettingsForm({ method: { provider, callbackUrl }, stored, onSaved }: Pr
       <SettingFields {...fields} labels={{ enabled: msg('auth.enabled') }} />
       {callbackUrl && <CallbackUrl url={callbackUrl} />}
       <SettingFields {...fields} labels={LABELS} />
-      <AdvancedSettings {...fields} except={['enabled', 'config', ...Object.keys(LABELS)]} />
+      <AdvancedSettings {...fields} except={['enabled', 'config', ...WITHOUT_EFFECT, ...Object.keys(LABELS)]} />
       {provider === 'ldap' && <LdapServers value={draft['config']} onValue={(config) => setDraft({ ...draft, config })} />}
       <p class="help">{t('auth.saveEffect')}</p>
     </FormCard>
