@@ -3,6 +3,7 @@
 #include "features/identity/quotas/quota.h"
 #include "features/identity/users/usersservice.h"
 #include "features/signin/accounts/externaluser.h"
+#include "features/signin/accounts/refusallimit.h"
 
 namespace mdash {
 
@@ -12,6 +13,7 @@ struct AccountOptions
     QString nodeName;
     NewUserPolicy newUsers;
     QuotaSettings quotas;
+    std::shared_ptr<RefusalLimit> refusals = std::make_shared<RefusalLimit>();
 
     [[nodiscard]] OrgId defaultOrg() const { return newUsers.autoAssignOrg ? newUsers.autoAssignOrgId : OrgId{1}; }
 };
@@ -21,6 +23,7 @@ struct SyncCause
 {
     QString address; // of the client; empty for a background sync
     bool startsSession = false; // such a sync is audited even if it changes nothing
+    std::function<Result<void>()> beforeCommit = {}; // optional; runs in the transaction, while the user is locked
 };
 
 /// Finds, creates and updates the accounts of external users. Cheap to construct on any connection.
@@ -37,6 +40,8 @@ public:
     /// Disables and signs out a user whom the provider no longer has, with an audit event. Returns false if the user is already disabled or
     /// is the last server administrator.
     Result<bool> disableMissing(UserId userId, const QString &method);
+    /// Audits a session that starts without a sync.
+    Result<void> recordSession(const User &user, const QString &method, const QString &address);
     /// Writes a refused sign-in to the log and the audit log.
     void recordRefusal(const ExternalUser &user, const Error &reason, const QString &address);
 
@@ -50,5 +55,6 @@ private:
 {
     return fail(ErrorCode::Unauthenticated, reason, QStringLiteral("login.refused"));
 }
+[[nodiscard]] tl::unexpected<Error> refuseDisabledUser();
 
 } // namespace mdash

@@ -66,3 +66,6 @@ CREATE TABLE sign_in_attempt (
   report {text},
   expires_at BIGINT NOT NULL);
 CREATE INDEX sign_in_attempt_expiry ON sign_in_attempt (expires_at);
+
+-- The ids of deleted organisations. An import must not assign them again, because nodes cache data by organisation id.
+CREATE TABLE deleted_org (id BIGINT NOT NULL PRIMARY KEY);

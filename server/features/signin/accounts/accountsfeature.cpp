@@ -1,0 +1,22 @@
+#include "features/signin/accounts/accountsfeature.h"
+
+#include "features/identity/quotas/quotasfeature.h"
+#include "features/identity/users/usersfeature.h"
+#include "features/signin/accounts/syncstore.h"
+
+using namespace Qt::Literals::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace mdash {
+
+AccountOptions accountOptionsOf(const NodeBase &node)
+{
+    return {node.name(), newUserPolicy(*node.settings), QuotasNode(node).settings};
+}
+
+std::vector<PeriodicJob> AccountsNode::jobs(NodeBase &)
+{
+    return {guardedJob(u"identity-conflicts"_s, 1h, [](Database &database) { return SyncStore(database).removeOldConflicts(); })};
+}
+
+} // namespace mdash

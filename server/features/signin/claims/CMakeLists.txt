@@ -1,0 +1,2 @@
+mdash_add_feature(
+    SERVICE jmespath.cpp jmespathfunctions.cpp jmespathlexer.cpp jmespathparser.cpp jmespathvalue.cpp jwt.cpp pemkey.cpp)
