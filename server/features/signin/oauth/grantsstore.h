@@ -1,0 +1,64 @@
+#pragma once
+
+#include "features/signin/oauth/oauthtokens.h"
+#include "platform/crypto/secretbox.h"
+#include "platform/storage/database.h"
+
+namespace mdash {
+
+/// The tokens of one OAuth sign-in, which its sessions share. Times are by the database's clock.
+struct OAuthGrant
+{
+    QString uid, provider;
+    OAuthTokens tokens;
+    qint64 claim = 0; // incremented by each claim and each refresh
+    std::optional<TimePoint> expiresAt, refreshAt, failingSince;
+    TimePoint now;
+
+    [[nodiscard]] bool isDue() const { return refreshAt && *refreshAt <= now; }
+    [[nodiscard]] bool hasExpired() const { return expiresAt && *expiresAt <= now; }
+};
+
+/// Accesses the table oauth_grant, and keeps the sessions of a grant in step with it.
+class GrantsStore
+{
+public:
+    GrantsStore(Database &database, SecretBox &secrets, QString nodeName)
+        : m_database(database), m_secrets(secrets), m_nodeName(std::move(nodeName))
+    {}
+
+    /// What a logout token can name.
+    struct Origin
+    {
+        QString provider, subject, sid;
+    };
+    /// Returns the uid.
+    Result<QString> insert(const Origin &origin, const OAuthTokens &tokens, bool refreshes);
+    [[nodiscard]] Result<std::optional<OAuthGrant>> ofSession(SessionId id);
+
+    /// Increments `claim` and postpones the next attempt by @p delay, or for ever. Returns false if `claim` has changed since @p grant was
+    /// read.
+    Result<bool> postpone(OAuthGrant &grant, std::optional<Millis> delay);
+    /// Succeeds even if the claim has expired, because the previous refresh token may no longer work.
+    Result<void> storeRefreshed(const QString &uid, const OAuthTokens &tokens);
+    /// Deletes the grant and ends its sessions, unless `claim` has changed. The audit log gets @p reason.
+    Result<void> end(const OAuthGrant &grant, const QString &reason);
+    /// The same for all grants of @p origin, of which the subject or the sid may be empty.
+    Result<void> endAll(Transaction &transaction, const Origin &origin);
+
+    /// Deletes the grant unless another session still uses it.
+    Result<void> removeIfUnused(const QString &uid);
+    static Result<qint64> removeUnused(Database &database, qint64 limit);
+
+private:
+    Result<QByteArray> encrypt(const QString &uid, const OAuthTokens &tokens);
+    Result<void> copyRefreshTime(const QString &uid);
+    Result<void> endWhere(Transaction &transaction, const QString &condition, const SqlValues &values, const QString &reason);
+    Result<void> auditEnd(const QString &uid, const QString &reason);
+
+    Database &m_database;
+    SecretBox &m_secrets;
+    const QString m_nodeName;
+};
+
+} // namespace mdash

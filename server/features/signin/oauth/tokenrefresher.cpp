@@ -1,0 +1,165 @@
+#include "features/signin/oauth/tokenrefresher.h"
+
+#include "base/failpoint.h"
+#include "base/try.h"
+#include "features/signin/oauth/tokenendpoint.h"
+#include "model/failurereason.h"
+
+#include <QLoggingCategory>
+
+using namespace Qt::Literals::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace mdash {
+
+Q_DECLARE_LOGGING_CATEGORY(lcSignIn)
+
+struct TokenRefresher::Refresh
+{
+    /// Lets the request that waits continue. Only the first call has an effect.
+    void release()
+    {
+        if (!isReleased.exchange(true)) {
+            promise.addResult(Result<void>());
+            promise.finish();
+        }
+    }
+
+    OAuthGrant grant;
+    std::optional<MethodSettings> provider; // empty if it is no longer usable
+    QDeadlineTimer deadline; // starts before the claim, so a node that was frozen does not call the provider after losing it
+    QPromise<Result<void>> promise;
+    std::atomic<bool> isReleased = false;
+};
+
+struct TokenRefresher::TokenWait
+{
+    void finish(const Result<ForwardedTokens> &result)
+    {
+        promise.addResult(result);
+        promise.finish();
+    }
+
+    SessionId session;
+    QDeadlineTimer deadline{25s}; // outlasts the claim of a node that has died
+    std::optional<qint64> firstClaim;
+    QPromise<Result<ForwardedTokens>> promise;
+};
+
+std::optional<QFuture<Result<void>>> TokenRefresher::refreshIfDue(GrantsStore &store, OAuthGrant grant)
+{
+    if (!grant.isDue() || m_running >= maxRefreshes)
+        return std::nullopt;
+    const auto settings = m_settings();
+    const MethodSettings *provider = settings->usable(grant.provider);
+    // If the database rejects a write here, the request continues and a later one tries again.
+    if (provider && !provider->boolean("use_refresh_token")) {
+        static_cast<void>(store.postpone(grant, std::nullopt));
+        return std::nullopt;
+    }
+    if (provider && grant.now - *grant.refreshAt > std::max<Millis>(m_gracePeriod, 1h))
+        grant.failingSince.reset(); // the session was idle, so the last failure belongs to another outage
+    const Millis timeout = provider ? providerTimeout(*provider) : 0ms;
+    const auto refresh = std::make_shared<Refresh>();
+    refresh->deadline = QDeadlineTimer(timeout);
+    if (!store.postpone(grant, timeout + 3s).value_or(false))
+        return std::nullopt;
+    refresh->grant = grant;
+    refresh->provider = provider ? std::optional(*provider) : std::nullopt;
+    refresh->promise.start();
+    const auto called = m_pool.run([this, refresh] { return callProvider(*refresh); });
+    if (!called)
+        return std::nullopt;
+    ++m_running;
+    constexpr int maxStoreAttempts = 2'400; // ten minutes
+    whenFinished(*called,
+                 [this, refresh](const Result<OAuthTokens> &result) { storeWithRetries(refresh, result, result ? maxStoreAttempts : 1); });
+    if (!grant.hasExpired() || grant.failingSince)
+        return std::nullopt;
+    whenFinished(m_delay.after(1s), [refresh](const Result<void> &) { refresh->release(); });
+    return refresh->promise.future();
+}
+
+Result<OAuthTokens> TokenRefresher::callProvider(const Refresh &refresh)
+{
+    if (!refresh.provider)
+        return fail(ErrorCode::Unavailable, u"the provider is disabled or its settings are not valid"_s);
+    TRY(failPoint(FailPoint::OAuthRefreshClaimed));
+    ProviderClient client(m_connections, *refresh.provider, refresh.deadline);
+    OAuthTokens tokens = TRY(refreshTokens(client, refresh.grant.tokens));
+    TRY(failPoint(FailPoint::OAuthRefreshReceived));
+    return tokens;
+}
+
+/// New tokens exist only here, so they are kept until the database accepts them.
+void TokenRefresher::storeWithRetries(const std::shared_ptr<Refresh> &refresh, const Result<OAuthTokens> &result, int attemptsLeft)
+{
+    const auto finish = [=, this](bool isStored) {
+        if (!isStored && attemptsLeft > 1)
+            return whenFinished(m_delay.after(250ms),
+                                [=, this](const Result<void> &) { storeWithRetries(refresh, result, attemptsLeft - 1); });
+        --m_running;
+        refresh->release();
+    };
+    if (!m_post([=, this](GrantsStore &grants) { finish(store(grants, refresh->grant, result).has_value()); }))
+        finish(false);
+}
+
+Result<void> TokenRefresher::store(GrantsStore &grants, OAuthGrant grant, const Result<OAuthTokens> &result) const
+{
+    if (result)
+        return grants.storeRefreshed(grant.uid, *result);
+    grant.failingSince = grant.failingSince.value_or(grant.now);
+    const Millis failingFor = grant.now - *grant.failingSince;
+    const bool ends = result.error().code == ErrorCode::Unauthenticated || failingFor >= m_gracePeriod;
+    qCWarning(lcSignIn) << (ends ? "session ended, because its OAuth token cannot be refreshed"
+                                 : "OAuth token refresh failed and will be retried")
+                        << "provider" << grant.provider << "error" << withFailureReason(result.error(), true).detail;
+    if (ends)
+        return grants.end(grant, result.error().detail);
+    TRY(grants.postpone(grant, std::clamp<Millis>(failingFor / 4, 2s, 20s)));
+    return {};
+}
+
+QFuture<Result<ForwardedTokens>> TokenRefresher::tokensOf(SessionId session)
+{
+    const auto wait = std::make_shared<TokenWait>();
+    wait->session = session;
+    wait->promise.start();
+    poll(wait);
+    return wait->promise.future();
+}
+
+void TokenRefresher::poll(const std::shared_ptr<TokenWait> &wait)
+{
+    const bool isPosted = m_post([this, wait](GrantsStore &grants) {
+        const auto tokens = validTokens(grants, *wait);
+        if (tokens && !*tokens)
+            whenFinished(m_delay.after(200ms), [this, wait](const Result<void> &) { poll(wait); });
+        else
+            wait->finish(tokens.map([](const std::optional<ForwardedTokens> &found) { return *found; }));
+    });
+    if (!isPosted)
+        wait->finish(fail(ErrorCode::Unavailable, userText("signIn.busy", u"The server is busy. Try again in a moment."_s)));
+}
+
+/// Empty while the caller has to wait for a refresh.
+Result<std::optional<ForwardedTokens>> TokenRefresher::validTokens(GrantsStore &grants, TokenWait &wait)
+{
+    const auto grant = TRY(grants.ofSession(wait.session));
+    if (!grant && !wait.firstClaim)
+        return ForwardedTokens();
+    if (grant && (!grant->hasExpired() || !grant->refreshAt))
+        return ForwardedTokens{grant->tokens.access, grant->tokens.id};
+    // A claim and its failure each increment the counter, so after three steps an attempt has failed during this wait.
+    if (!grant || wait.deadline.hasExpired() || grant->claim >= wait.firstClaim.value_or(grant->claim) + 3)
+        return fail(
+            ErrorCode::BadGateway,
+            userText("signIn.refreshFailed",
+                     u"Your access token has expired, and the identity provider has not refreshed it. Try again, or sign in again."_s));
+    wait.firstClaim = wait.firstClaim.value_or(grant->claim);
+    refreshIfDue(grants, *grant);
+    return std::nullopt;
+}
+
+} // namespace mdash
