@@ -243,6 +243,8 @@ void Dispatcher::authenticate(Worker &worker, const std::shared_ptr<Job> &job, i
 
 void Dispatcher::serveAs(HandlerContext &context, const std::shared_ptr<Job> &job, Authentication who) const
 {
+    if (routeOf(context, *job).access.kind != Access::Kind::Public) // the sign-in page reads them itself
+        context.authenticator().stripCredentials(job->request);
     const std::vector<std::string> cookies = std::move(who.setCookies);
     const auto staleFor = who.principal.staleFor;
     const auto failed = [this, job, isServerAdmin = who.principal.isServerAdmin](const Error &error) {

@@ -59,6 +59,8 @@ struct HttpOptions
     std::string domain = "localhost";
     bool enforceDomain = false;
     std::vector<std::string> trustedProxies; // networks: 10.0.0.0/8, ::1
+    /// In lower case. These are kept from any peer, even if named X-Forwarded-…, because their sign-in method decides whom to trust.
+    std::vector<std::string> signInHeaders;
     std::vector<std::string> csrfTrustedOrigins;
     std::vector<std::string> csrfAdditionalHeaders; // lower case
     bool csrfStrict = false;

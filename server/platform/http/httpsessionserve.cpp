@@ -167,7 +167,7 @@ Request HttpSession::makeRequest(const RequestParser::Header &header)
     request.headers.reserve(header.fields.size());
     for (const auto &[name, value] : header.fields) {
         std::string lower = lowered(name);
-        if (m_isPeerTrusted || !isForwardingHeader(lower))
+        if (m_isPeerTrusted || !isForwardingHeader(lower) || std::ranges::count(m_context.options.signInHeaders, lower) > 0)
             request.headers.emplace_back(std::move(lower), value);
         else
             request.isFromStrangeProxy = true;

@@ -1,0 +1,171 @@
+#include "features/signin/headers/headersfeature.h"
+
+#include "api/describedjson.h"
+#include "base/epochtime.h"
+#include "base/try.h"
+#include "base/utf8.h"
+#include "features/signin/accounts/orgmapping.h"
+#include "platform/storage/sqlfailure.h"
+
+using namespace Qt::Literals::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace mdash {
+namespace {
+
+/// Covers everything that decides the result of a sync.
+QString syncHashOf(const ClaimedUser &user, const MethodSettings &settings)
+{
+    const QStringList fields{user.login,
+                             user.email,
+                             user.name,
+                             user.role ? roleName(user.role->role) : QString(),
+                             QString::number(user.role && user.role->isServerAdmin),
+                             user.roles ? roleName(user.roles->begin()->second) : QString()};
+    return IdentitiesStore::hashOf(
+        fromUtf8(jsonOf(std::vector{fields, user.groups.value_or(QStringList()), user.orgGroups, settings.values.values()})));
+}
+
+} // namespace
+
+struct HeaderSignInWorker::Caller
+{
+    [[nodiscard]] bool isUnchanged() const { return linked && linked->syncHash == hash; }
+    [[nodiscard]] Result<HeaderAuthentication> accept() const
+    {
+        if (!linked || linked->identity.isDisabled)
+            return refuseDisabledUser();
+        return HeaderAuthentication{linked->identity, epochMillisOf(linked->now)};
+    }
+
+    ClaimedUser user;
+    QString address;
+    OrgId wantedOrg;
+    // Set by isSynced():
+    QString hash;
+    std::optional<HeaderUsersStore::Linked> linked;
+};
+
+HeaderSignInNode::HeaderSignInNode(NodeBase &, Dependencies deps)
+    : proxy(*deps.get<SignInSettingsNode>().current()->find(u"proxy"_s)),
+      jwt(*deps.get<SignInSettingsNode>().current()->find(u"jwt"_s), deps.get<OAuthNode>().connections)
+{}
+
+Result<HeaderAuthentication> HeaderSignInWorker::byJwt(const Request &request, OrgId wantedOrg)
+{
+    const auto token = m_node.jwt.tokenOf(request);
+    if (!token)
+        return {};
+    const auto all = m_deps.get<SignInSettingsNode>().current();
+    const MethodSettings *settings = all->usable(u"jwt"_s);
+    if (!settings)
+        return {};
+    if (request.path == "/api/login/code")
+        return fail(ErrorCode::Forbidden,
+                    userText("signIn.noSessionForJwt", u"A JWT cannot be exchanged for a session, which would outlive it."_s));
+    Caller caller{{{settings->method()}}, fromUtf8(request.clientAddress), wantedOrg};
+    return authenticateJwt(*token, *settings, caller).map_error([&](const Error &error) { return audited(caller, error); });
+}
+
+Result<HeaderAuthentication> HeaderSignInWorker::authenticateJwt(const Jwt &token, const MethodSettings &settings, Caller &caller)
+{
+    const auto keys = TRY(m_node.jwt.verify(token));
+    if (keys) {
+        return HeaderAuthentication{.wait = continueOn(m_worker.worker, *keys, [this, caller](const Result<void> &loaded) {
+                                        if (!loaded)
+                                            m_accounts.recordRefusal(caller.user, loaded.error(), caller.address);
+                                        return loaded;
+                                    })};
+    }
+    TRY(m_node.jwt.read(token, estimatedDatabaseTime(m_worker.node), caller.user));
+    const bool isCurrent = TRY(isSynced(caller, settings, 1min));
+    if (isCurrent)
+        return caller.accept();
+    TRY(mapOrgRoles(m_worker.database, m_options, settings, caller.user));
+    return syncAndAccept(caller);
+}
+
+Result<HeaderAuthentication> HeaderSignInWorker::byProxy(const Request &request, OrgId wantedOrg)
+{
+    if (!m_node.proxy.isPresent(request))
+        return {};
+    Caller caller{{{m_node.proxy.settings().method()}}, fromUtf8(request.clientAddress), wantedOrg};
+    if (const auto trusted = m_node.proxy.checkPeer(request); !trusted)
+        return HeaderAuthentication{.ignoredBecause = audited(caller, trusted.error())};
+    return authenticateProxy(request, caller).map_error([&](const Error &error) { return audited(caller, error); });
+}
+
+Result<HeaderAuthentication> HeaderSignInWorker::authenticateProxy(const Request &request, Caller &caller)
+{
+    const MethodSettings &settings = m_node.proxy.settings();
+    TRY(m_node.proxy.read(request, m_options.defaultOrg(), caller.user));
+    if (caller.user.subject.isEmpty())
+        return {};
+    const bool usesLdap = m_deps.get<SignInSettingsNode>().current()->usable(u"ldap"_s) != nullptr;
+    // After an LDAP lookup, the request is authenticated again and must find its result.
+    const Millis ttl = std::max<Millis>(std::chrono::minutes(settings.integer("sync_ttl")), usesLdap ? 2s : 0s);
+    const bool isCurrent = TRY(isSynced(caller, settings, ttl));
+    if (isCurrent)
+        return caller.accept();
+    if (!usesLdap)
+        return syncAndAccept(caller);
+    const auto apply = [this, caller](const Result<std::optional<LdapUser>> &found) {
+        return syncWithDirectory(caller, found).map_error([&](const Error &error) { return audited(caller, error); });
+    };
+    return HeaderAuthentication{.wait = continueOn(m_worker.worker, m_deps.get<LdapNode>().find(caller.user.subject), apply)};
+}
+
+Result<bool> HeaderSignInWorker::isSynced(Caller &caller, const MethodSettings &settings, Millis ttl)
+{
+    caller.hash = syncHashOf(caller.user, settings);
+    caller.linked = TRY(m_store.find(caller.user.method, caller.user.subject, caller.wantedOrg));
+    return caller.isUnchanged() && caller.linked->now - caller.linked->syncedAt < ttl;
+}
+
+Result<void> HeaderSignInWorker::sync(const Caller &caller)
+{
+    // One transaction keeps the hash and the roles together if parallel requests have different headers.
+    const auto markSynced = [&] { return m_store.markSynced(caller.user.method, caller.user.subject, caller.hash); };
+    TRY(m_accounts.apply(caller.user, {.address = caller.address, .beforeCommit = markSynced}));
+    return {};
+}
+
+Result<HeaderAuthentication> HeaderSignInWorker::syncAndAccept(Caller &caller)
+{
+    const auto synced = sync(caller);
+    if (!synced && caller.isUnchanged() && isUnwritable(synced.error()))
+        return caller.accept();
+    TRY(synced);
+    caller.linked = TRY(m_store.find(caller.user.method, caller.user.subject, caller.wantedOrg));
+    return caller.accept();
+}
+
+/// The headers apply only to a user whom the directory does not have. While it is down, known users keep their roles.
+Result<void> HeaderSignInWorker::syncWithDirectory(const Caller &caller, const Result<std::optional<LdapUser>> &found)
+{
+    const bool cannotSearch = !found && found.error().code == ErrorCode::InvalidInput;
+    if (cannotSearch || (found && !*found))
+        return sync(caller);
+    if (found) {
+        TRY((*found)->mapping);
+        const UserId userId = TRY(m_accounts.apply((*found)->user, {caller.address}));
+        IdentitiesStore identities(m_worker.database);
+        const LinkedIdentity identity{caller.user.method, caller.user.subject, userId};
+        if (caller.linked && caller.linked->identity.userId != userId)
+            TRY(identities.unlink(identity));
+        if (const auto linked = identities.link(identity); !linked && linked.error().code != ErrorCode::Conflict)
+            return tl::unexpected(linked.error());
+    } else if (!caller.isUnchanged()) {
+        return tl::unexpected(found.error());
+    }
+    return m_store.markSynced(caller.user.method, caller.user.subject, caller.hash);
+}
+
+Error HeaderSignInWorker::audited(const Caller &caller, const Error &error)
+{
+    if (error.code != ErrorCode::Unavailable)
+        m_accounts.recordRefusal(caller.user, error, caller.address);
+    return error;
+}
+
+} // namespace mdash
