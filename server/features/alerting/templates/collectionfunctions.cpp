@@ -6,6 +6,8 @@
 
 #include <set>
 
+using namespace Qt::Literals::StringLiterals;
+
 namespace mdash::tmpl {
 
 namespace {

@@ -9,7 +9,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-FrontendFacts factsOf(const NodeBase &node, const QueryBackends &backends)
+FrontendFacts factsOf(const NodeBase &node, const QueryBackends &backends, const ExternalSignInWorker &signIn)
 {
     const Settings &settings = *node.settings;
     FrontendFacts facts;
@@ -27,6 +27,7 @@ FrontendFacts factsOf(const NodeBase &node, const QueryBackends &backends)
     facts.editorsCanAdmin = settings.boolean(u"users"_s, u"editors_can_admin"_s);
     facts.minRefreshInterval = settings.duration(u"dashboards"_s, u"min_refresh_interval"_s);
     facts.featureToggles = featureToggles(settings);
+    facts.writeSignIn = [&signIn](JsonWriter &out) { signIn.writeFrontendSettings(out); };
     JsonWriter json(facts.capabilities = {});
     writeCapabilities(json, dashboardCapabilities(backends.types()));
     return facts;
@@ -49,12 +50,12 @@ FrontendWorker::FrontendWorker(WorkerBase &worker, Dependencies deps)
     : sessionRoutes(deps.get<PermissionsWorker>().service, deps.get<PreferencesWorker>().service, deps.get<DashboardsWorker>().service,
                     *worker.node.settings),
       settingsRoutes(deps.get<DataSourcesWorker>().service, deps.get<LicenceWorker>().service,
-                     factsOf(worker.node, deps.get<QueriesWorker>().backends)),
+                     factsOf(worker.node, deps.get<QueriesWorker>().backends, deps.get<ExternalSignInWorker>())),
       pluginsRoutes(compatibilityVersion),
       pagesRoutes(webFiles(), worker.node.subUrl().toStdString(),
                   worker.node.settings->text(u"users"_s, u"home_page"_s).mid(1).toStdString(),
                   {worker.node.mailer.isOn(), worker.node.settings->text(u"users"_s, u"default_theme"_s).toUtf8(),
-                   QString::fromUtf8(productVersion).toUtf8()})
+                   QString::fromUtf8(productVersion).toUtf8()}, deps.get<ExternalSignInWorker>())
 {}
 
 void FrontendWorker::declare(Router &router)

@@ -7,6 +7,7 @@
 #include "features/dashboards/dashboards/dashboardsfeature.h"
 #include "features/operations/licence/licencefeature.h"
 #include "features/operations/selfmetrics/selfmetricsfeature.h"
+#include "features/signin/login/loginfeature.h"
 
 namespace mdash {
 
@@ -20,7 +21,7 @@ struct FrontendNode final : NodePart, ChecksSettings
 
 struct FrontendWorker final : WorkerPart
 {
-    using Dependencies = Uses<PermissionsWorker, PreferencesWorker, DashboardsWorker, DataSourcesWorker, LicenceWorker, QueriesWorker,
+    using Dependencies = Uses<ExternalSignInWorker, PermissionsWorker, PreferencesWorker, DashboardsWorker, DataSourcesWorker, LicenceWorker, QueriesWorker,
                               SelfMetricsWorker>; // SelfMetricsWorker adds a data source type
     FrontendWorker(WorkerBase &worker, Dependencies deps);
     void declare(Router &router) override;

@@ -20,7 +20,7 @@ SessionPreferences configuredPreferences(const Settings &settings)
 
 FrontendSessionRoutes::FrontendSessionRoutes(PermissionsService &permissions, PreferencesService &preferences,
                                              DashboardsService &dashboards, const Settings &settings)
-    : m_permissions(permissions), m_preferences(preferences), m_dashboards(dashboards), m_defaults(configuredPreferences(settings))
+    : m_permissions(permissions), m_preferences(preferences), m_dashboards(dashboards), m_defaults(configuredPreferences(settings)), m_hidesSignOut(settings.boolean(u"auth"_s, u"disable_signout_menu"_s))
 {}
 
 void FrontendSessionRoutes::declare(Router &router)
@@ -42,7 +42,7 @@ Result<Response> FrontendSessionRoutes::session(const Request &, const Principal
 {
     const auto actions = TRY(m_permissions.actionsOf(caller));
     return preferencesOf(caller).map([&](SessionPreferences preferences) {
-        FrontendSession result{.orgId = caller.orgId.value, .preferences = std::move(preferences)};
+        FrontendSession result{.orgId = caller.orgId.value, .preferences = std::move(preferences), .hidesSignOut = m_hidesSignOut};
         if (caller.userId.isSet())
             result.user = SessionUser{caller.userId.value, caller.login, caller.name, caller.email};
         for (const Action *action : actions)

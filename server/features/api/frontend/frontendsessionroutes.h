@@ -25,6 +25,7 @@ private:
     PreferencesService &m_preferences;
     DashboardsService &m_dashboards;
     const SessionPreferences m_defaults;
+    const bool m_hidesSignOut;
 };
 
 } // namespace mdash

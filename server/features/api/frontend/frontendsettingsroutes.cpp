@@ -59,11 +59,12 @@ void writeSwitches(JsonWriter &json, const FrontendFacts &facts)
 {
     json.member("appUrl", facts.appUrl).member("appSubUrl", facts.subUrl).member("allowOrgCreate", facts.allowsOrgCreate);
     json.member("autoAssignOrg", facts.autoAssignsOrg).member("anonymousEnabled", facts.acceptsAnonymous);
-    json.member("disableUserSignUp", true).member("disableLoginForm", false).member("viewersCanEdit", facts.viewersCanEdit);
+    json.member("disableUserSignUp", true).member("viewersCanEdit", facts.viewersCanEdit);
     json.member("editorsCanAdmin", facts.editorsCanAdmin).member("rbacEnabled", true).member("exploreEnabled", true);
     json.member("unifiedAlertingEnabled", true).member("alertingEnabled", false).member("liveEnabled", facts.hasLive);
     json.member("expressionsEnabled", true).member("rendererAvailable", !rendererProgram().isEmpty()).member("rendererVersion", "");
-    json.member("minRefreshInterval", formatDuration(facts.minRefreshInterval)).rawMember("oauth", "{}").rawMember("pluginsToPreload", "[]");
+    json.member("minRefreshInterval", formatDuration(facts.minRefreshInterval)).rawMember("pluginsToPreload", "[]");
+    facts.writeSignIn(json);
     json.key("featureToggles").beginObject();
     for (const QString &toggle : facts.featureToggles)
         json.member(toggle.toStdString(), true);

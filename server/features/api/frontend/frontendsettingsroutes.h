@@ -18,6 +18,7 @@ struct FrontendFacts
     Millis minRefreshInterval{5'000};
     QStringList featureToggles;
     std::string capabilities = "{}"; // `dashboardCapabilities` as JSON
+    std::function<void(JsonWriter &)> writeSignIn = [](JsonWriter &) {}; // these fields change at run time
 };
 
 /// GET /api/frontend/settings.

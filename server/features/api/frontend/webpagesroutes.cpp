@@ -47,9 +47,9 @@ bool isKnownPage(std::string_view path)
     return root.empty() || std::ranges::find(PageRoots, root) != PageRoots.end();
 }
 
-WebPagesRoutes::WebPagesRoutes(std::span<const WebFile> files, const std::string &subUrl, std::string startPage, const PageFacts &facts)
+WebPagesRoutes::WebPagesRoutes(std::span<const WebFile> files, const std::string &subUrl, std::string startPage, const PageFacts &facts, ExternalSignIn &external)
     : m_home(subUrl + "/"), m_startPage(std::move(startPage)), m_page(filled(files, "/index.html", m_home, facts)),
-      m_signIn(filled(files, "/login.html", m_home, facts))
+      m_signIn(filled(files, "/login.html", m_home, facts)), m_external(external)
 {
 }
 
@@ -61,7 +61,7 @@ void WebPagesRoutes::declare(Router &router)
     const auto signInFile = [this](const Request &, const Principal &) -> Reply {
         return Result<Response>(Response::shared(m_signIn, std::string(Html)));
     };
-    for (const char *pattern : {"/invite/:code", "/user/password/reset", "/user/password/send-reset-email"})
+    for (const char *pattern : {"/invite/:code", "/user/password/reset", "/user/password/send-reset-email", "/user/sign-in-test"})
         router.add({Method::Get, pattern, Access::everyone(), 1_KiB, signInFile});
     router.add({Method::Get, "/user/console", Access::user(), 1_KiB, signInFile});
     for (const char *pattern : {"/dashboard/snapshot/:code", "/public-dashboards/:code"})
@@ -92,10 +92,13 @@ Result<Response> WebPagesRoutes::page(const Request &request, const Principal &)
 }
 
 /// Who is signed in goes on to where he came from, unless he brings a code to sign in with.
-Result<Response> WebPagesRoutes::signIn(const Request &request, const Principal &caller)
+Reply WebPagesRoutes::signIn(const Request &request, const Principal &caller)
 {
-    if (!caller.isUser() || request.query("code"))
-        return Response::shared(m_signIn, std::string(Html));
+    const Response form = Response::shared(m_signIn, std::string(Html));
+    if (request.query("code"))
+        return form;
+    if (!caller.sessionId.isSet())
+        return m_external.signInPage(request, form);
     const std::string target = decodeQueryComponent(request.cookie("redirect_to"));
     return Response::redirect(isOwnPath(target) ? target : m_home);
 }

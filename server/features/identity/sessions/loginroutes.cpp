@@ -48,6 +48,7 @@ struct LoginRoutes::SignIn
     Request request;
     Keeper keeper = Keeper::Cookie;
     QPromise<Result<Response>> promise{};
+    VerifiedPasswords::Instant start = std::chrono::steady_clock::now();
 };
 
 void LoginRoutes::declare(Router &router)
@@ -58,7 +59,7 @@ void LoginRoutes::declare(Router &router)
     }
     router.add({Method::Post, "/api/login/console/end", Access::user(), 1_KiB, handler(this, &LoginRoutes::endSession)});
     router.add({Method::Post, "/api/login/code", Access::user(), 1_KiB,
-                [this](const Request &, const Principal &caller) -> Reply { return m_codes.create(caller.userId).map(answerWithCode); }});
+                [this](const Request &, const Principal &caller) -> Reply { return m_codes.create(caller.userId, caller.sessionId).map(answerWithCode); }});
     router.add({Method::Get, "/logout", Access::everyone(), 1_KiB, handler(this, &LoginRoutes::signOut)});
     router.add({Method::Get, "/api/login/ping", Access::signedIn(), 1_KiB, handler(this, &LoginRoutes::ping)});
 }
@@ -75,12 +76,14 @@ Reply LoginRoutes::signIn(const Request &request, Keeper keeper)
     if (!body.done())
         return bad;
     if (user.isEmpty() && password.isEmpty() && !code.isEmpty()) {
-        return m_codes.use(code).and_then([&](const std::optional<Identity> &who) {
-            return who ? begin(*who, request, keeper)
+        return m_codes.use(code).and_then([&](const std::optional<SignInCodesStore::Owner> &who) {
+            return who ? begin(*who, request, keeper, who->grantUid)
                        : fail(ErrorCode::Unauthenticated, userText("auth.invalidSignInCode", u"Invalid or expired sign-in code"_s),
                               u"login.code"_s);
         });
     }
+    if (!m_external->allowsForm())
+        return fail(ErrorCode::InvalidInput, userText("auth.formDisabled", u"Signing in with a password is disabled. Use single sign-on."_s), u"login.formDisabled"_s);
     if (user.trimmed().isEmpty() || password.isEmpty())
         return bad;
     auto signIn = std::make_shared<SignIn>(SignIn{user, password, request, keeper});
@@ -93,7 +96,7 @@ Reply LoginRoutes::signIn(const Request &request, Keeper keeper)
 /// the throttle counts, so this ends.
 void LoginRoutes::proceed(const std::shared_ptr<SignIn> &signIn)
 {
-    const auto outcome = m_passwords.check(signIn->user, signIn->password, OrgId{}, signIn->request.clientAddress);
+    const auto outcome = m_passwords.check(signIn->user, signIn->password, OrgId{}, signIn->request.clientAddress, signIn->start);
     if (outcome && outcome->wait) {
         continueOn(m_worker, *outcome->wait, [this, signIn](const Result<void> &done) {
             if (done)
@@ -118,20 +121,20 @@ Result<Response> LoginRoutes::answer(const PasswordCheck::Outcome &outcome, cons
     return response;
 }
 
-Result<Response> LoginRoutes::begin(const Identity &who, const Request &request, Keeper keeper)
+Result<Response> LoginRoutes::begin(const Identity &who, const Request &request, Keeper keeper, const QString &grantUid)
 {
     if (keeper == Keeper::Cookie)
-        return beginWithCookie(who.userId, request);
-    return m_sessions.beginBearer(who.userId, traitsOf(request)).map([&](const BearerToken &made) {
+        return beginWithCookie(who.userId, request, grantUid);
+    return m_sessions.beginBearer(who.userId, traitsOf(request), grantUid).map([&](const BearerToken &made) {
         return Response::json(jsonBody([&](JsonWriter &json) {
             json.beginObject().member("token", made.token).member("expiresAt", made.expiresAt).member("user", who.login).endObject();
         }));
     });
 }
 
-Result<Response> LoginRoutes::beginWithCookie(UserId userId, const Request &request)
+Result<Response> LoginRoutes::beginWithCookie(UserId userId, const Request &request, const QString &grantUid)
 {
-    const auto token = m_sessions.begin(userId, traitsOf(request));
+    const auto token = m_sessions.begin(userId, traitsOf(request), grantUid);
     if (!token)
         return tl::unexpected(token.error());
     const std::string target = targetOf(request);
@@ -155,13 +158,14 @@ void LoginRoutes::hashAnew(UserId userId, const QString &old, const Secret &pass
     });
 }
 
-Result<Response> LoginRoutes::signOut(const Request &request, const Principal &)
+Result<Response> LoginRoutes::signOut(const Request &request, const Principal &caller)
 {
     Response response = Response::redirect(m_subUrl + "/login");
     if (request.header("sec-fetch-dest") == "image" || request.header("sec-fetch-site") == "cross-site")
         return response; // neither another site nor a picture in a text panel ends our sessions
     if (const auto ended = m_sessions.signOut(m_cookies.read(request)); !ended)
         return tl::unexpected(ended.error());
+    response = m_external->afterSignOut(caller.sessionId, std::move(response));
     for (std::string &cookie : m_cookies.clear())
         response.header("Set-Cookie", std::move(cookie));
     return response;

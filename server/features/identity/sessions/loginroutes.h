@@ -1,5 +1,6 @@
 #pragma once
 
+#include "features/identity/sessions/externalsignin.h"
 #include "features/identity/sessions/passwordcheck.h"
 #include "features/identity/sessions/sessioncookies.h"
 #include "features/identity/sessions/sessionsservice.h"
@@ -24,6 +25,7 @@ public:
     {
     }
     void declare(Router &router);
+    void use(ExternalSignIn &external) { m_external = &external; }
 
 private:
     /// What the token of a new session is kept in: a cookie, or the memory of a program that sends it by header.
@@ -32,8 +34,8 @@ private:
     Reply signIn(const Request &request, Keeper keeper);
     void proceed(const std::shared_ptr<SignIn> &signIn);
     Result<Response> answer(const PasswordCheck::Outcome &outcome, const SignIn &signIn);
-    Result<Response> begin(const Identity &who, const Request &request, Keeper keeper);
-    Result<Response> beginWithCookie(UserId userId, const Request &request);
+    Result<Response> begin(const Identity &who, const Request &request, Keeper keeper, const QString &grantUid = {});
+    Result<Response> beginWithCookie(UserId userId, const Request &request, const QString &grantUid);
     void hashAnew(UserId userId, const QString &old, const Secret &password);
     Result<Response> signOut(const Request &request, const Principal &caller);
     Result<Response> endSession(const Request &request, const Principal &caller);
@@ -47,6 +49,7 @@ private:
     const SessionCookies &m_cookies;
     std::string m_subUrl;
     Worker &m_worker;
+    ExternalSignIn *m_external = &ExternalSignIn::none();
 };
 
 /// Whether @p target is a path of our own: one slash in front, no second one, no backslash, no control character.

@@ -72,6 +72,42 @@ ClientTraits traitsOf(const Request &request)
 
 Authentication SessionAuthenticator::authenticate(const Request &request)
 {
+    const OrgId wantedOrg = wantedOrganisation(request);
+    if (auto jwt = byHeaders(m_external->byJwt(request, wantedOrg), request))
+        return *std::move(jwt);
+    // An auth proxy may pass on an Authorization header that was meant for the proxy itself.
+    auto authorized = byAuthorization(request);
+    if (authorized && !(authorized->error && authorized->error->code == ErrorCode::Unauthenticated))
+        return *std::move(authorized);
+    const auto proxy = m_external->byProxy(request, wantedOrg);
+    if (auto proxied = byHeaders(proxy, request))
+        return *std::move(proxied);
+    if (authorized)
+        return *std::move(authorized);
+    if (const std::string_view token = m_cookies.read(request); !token.empty())
+        return byCookie(token, request);
+    if (m_options.anonymousIsEnabled)
+        return anonymously(request);
+    return {.error = proxy->ignoredBecause};
+}
+
+std::optional<Authentication> SessionAuthenticator::byHeaders(const Result<HeaderAuthentication> &found, const Request &request)
+{
+    if (!found)
+        return failed(found.error());
+    if (found->wait)
+        return Authentication{.wait = found->wait};
+    if (!found->identity)
+        return std::nullopt;
+    Authentication result = signedIn(*found->identity, Principal::Kind::User, found->now);
+    result.isByProxy = true;
+    if (!request.rawQuery.empty() && isPageLoad(request))
+        switchOrganisation(result, request, *found->identity);
+    return result;
+}
+
+std::optional<Authentication> SessionAuthenticator::byAuthorization(const Request &request)
+{
     const std::string_view authorization = request.header("authorization");
     if (const auto token = parseBearer(authorization)) {
         const auto session = m_sessions.checkBearer(*token, wantedOrganisation(request), traitsOf(request));
@@ -81,11 +117,7 @@ Authentication SessionAuthenticator::authenticate(const Request &request)
     }
     if (m_options.basicIsEnabled && isBasic(authorization))
         return byPassword(authorization, request);
-    if (const std::string_view token = m_cookies.read(request); !token.empty())
-        return byCookie(token, request);
-    if (m_options.anonymousIsEnabled)
-        return anonymously(request);
-    return {};
+    return std::nullopt;
 }
 
 /// An imported token costs Grafana's slow hash once: then it has ours.
@@ -179,6 +211,8 @@ Authentication SessionAuthenticator::bySession(const SessionCheck &check)
     answer.principal.sessionId = check.id;
     answer.principal.isReadOnly = check.isReadOnly;
     answer.principal.writeReason = check.writeReason;
+    if (check.isRefreshDue)
+        answer.wait = m_external->refreshTokens(check.id);
     return answer;
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "features/identity/sessions/authenticationstore.h"
+#include "features/identity/sessions/externalsignin.h"
 #include "features/identity/sessions/importedtokenhashes.h"
 #include "features/identity/sessions/passwordcheck.h"
 #include "features/identity/sessions/sessioncookies.h"
@@ -23,7 +24,7 @@ struct AuthenticationOptions
     std::function<Millis()> ageOfMemory = [] { return Millis{0}; };
 };
 
-/// Says who sends a request: bearer token, Basic, session cookie or anonymous, in this order; a bad credential of the
+/// Says who sends a request: JWT, bearer token, Basic, auth proxy, session cookie or anonymous, in this order; a bad credential of the
 /// first kind that is there ends the request. One per worker; one statement a request.
 class SessionAuthenticator final : public Authenticator
 {
@@ -35,8 +36,12 @@ public:
     {
     }
     [[nodiscard]] Authentication authenticate(const Request &request) override;
+    void stripCredentials(Request &request) override { m_external->stripCredentials(request); }
+    void use(ExternalSignIn &external) { m_external = &external; }
 
 private:
+    std::optional<Authentication> byAuthorization(const Request &request);
+    std::optional<Authentication> byHeaders(const Result<HeaderAuthentication> &found, const Request &request);
     Result<std::optional<StoredToken>> findOwnOrImportedToken(std::string_view token, const Request &request);
     Authentication byToken(std::string_view token, const Request &request);
     Authentication byPassword(std::string_view authorization, const Request &request);
@@ -55,6 +60,7 @@ private:
     PasswordCheck &m_passwords;
     ImportedTokenHashes &m_importedHashes;
     AuthenticationOptions m_options;
+    ExternalSignIn *m_external = &ExternalSignIn::none();
 };
 
 /// Where a request comes from, within the lengths of the session table.

@@ -24,6 +24,7 @@ class SessionCookies
 {
 public:
     explicit SessionCookies(CookieOptions options);
+    [[nodiscard]] const CookieOptions &options() const { return m_options; }
 
     /// The token of a request; empty if it has none.
     [[nodiscard]] std::string_view read(const struct Request &request) const;

@@ -27,6 +27,7 @@ struct SessionsNode final : NodePart, ChecksSettings, HasJobs
     const SessionLifetimes lifetimes;
     const SessionCookies cookies;
     VerifiedPasswords passwords;
+    PasswordDirectorySource directory; // set by the LDAP feature before the workers exist
     ImportedTokenHashes importedHashes;
     const HmacKey throttleKey;
     AnswerDelay delay;

@@ -33,6 +33,7 @@ SessionCheck servedTo(const StoredSession &session)
     check.id = session.id;
     check.identity = session.identity;
     check.now = session.state.now;
+    check.isRefreshDue = session.isRefreshDue;
     check.isReadOnly = session.writesUntil && *session.writesUntil <= session.state.now;
     check.writeReason = check.isReadOnly ? QString() : session.writeReason;
     return check;
@@ -45,10 +46,10 @@ SessionCheck revoked()
 
 } // namespace
 
-Result<StoredSession> SessionsService::make(UserId userId, const std::string &sid, qint64 n, const ClientTraits &client)
+Result<StoredSession> SessionsService::make(UserId userId, const std::string &sid, qint64 n, const ClientTraits &client, const QString &grantUid)
 {
     const QString hash = SessionTokens::hashOf(sid);
-    if (const auto id = m_store.insert(userId, hash, client.address, client.userAgent, n); !id)
+    if (const auto id = m_store.insert(userId, hash, client.address, client.userAgent, n, grantUid); !id)
         return tl::unexpected(id.error());
     const auto made = m_store.find(hash, OrgId{});
     if (!made)
@@ -59,18 +60,18 @@ Result<StoredSession> SessionsService::make(UserId userId, const std::string &si
     return **made;
 }
 
-Result<IssuedToken> SessionsService::begin(UserId userId, const ClientTraits &client)
+Result<IssuedToken> SessionsService::begin(UserId userId, const ClientTraits &client, const QString &grantUid)
 {
     const std::string sid = SessionTokens::newSid();
-    return make(userId, sid, 1, client).map([&](const StoredSession &made) {
+    return make(userId, sid, 1, client, grantUid).map([&](const StoredSession &made) {
         return IssuedToken{m_tokens.write(sid, 1), (made.state.rotatedAt + m_lifetimes.rotation.count()) / 1'000};
     });
 }
 
-Result<BearerToken> SessionsService::beginBearer(UserId userId, const ClientTraits &client)
+Result<BearerToken> SessionsService::beginBearer(UserId userId, const ClientTraits &client, const QString &grantUid)
 {
     const std::string sid = SessionTokens::newSid();
-    return make(userId, sid, 0, client).map([&](const StoredSession &made) {
+    return make(userId, sid, 0, client, grantUid).map([&](const StoredSession &made) {
         return BearerToken{m_tokens.writeBearer(sid), made.state.createdAt + m_lifetimes.absolute.count()};
     });
 }

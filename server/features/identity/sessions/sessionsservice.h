@@ -42,6 +42,7 @@ struct SessionCheck
     bool isReadOnly = false; // as in Principal
     QString writeReason;
     bool isRemembered = false; // refused since the database does not answer, but this node had just checked the session
+    bool isRefreshDue = false; // for its OAuth tokens
 };
 
 /// Sign-in sessions by counter tokens. One per worker; key, memory and counters are the node's.
@@ -55,9 +56,9 @@ public:
     }
 
     /// Always a new session; nothing that was presented before is adopted.
-    Result<IssuedToken> begin(UserId userId, const ClientTraits &client);
+    Result<IssuedToken> begin(UserId userId, const ClientTraits &client, const QString &grantUid = {});
     /// The same for a program that keeps no cookies.
-    Result<BearerToken> beginBearer(UserId userId, const ClientTraits &client);
+    Result<BearerToken> beginBearer(UserId userId, const ClientTraits &client, const QString &grantUid = {});
     /// Sessions of the whole cluster that were used in the last 15 minutes; noted among the counters.
     [[nodiscard]] Result<qint64> countOfLastQuarterHour();
     /// One statement for a token that is young and seen; a write for one that is new or old.
@@ -78,7 +79,7 @@ public:
     Result<void> revokeAll(UserId userId, const QString &why);
 
 private:
-    Result<StoredSession> make(UserId userId, const std::string &sid, qint64 n, const ClientTraits &client);
+    Result<StoredSession> make(UserId userId, const std::string &sid, qint64 n, const ClientTraits &client, const QString &grantUid);
     SessionCheck look(const SessionToken &presented, OrgId wantedOrg, const ClientTraits &client);
     SessionCheck judged(const SessionToken &presented, const StoredSession &session, const ClientTraits &client);
     SessionCheck recall(const Error &error, const SessionToken &presented, const QString &sidHash, OrgId wantedOrg);

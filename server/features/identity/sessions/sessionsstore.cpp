@@ -1,5 +1,6 @@
 #include "features/identity/sessions/sessionsstore.h"
 
+#include "base/try.h"
 #include "features/identity/sessions/sessionnoticesstore.h"
 #include "platform/cluster/clusterhistory.h"
 
@@ -10,8 +11,8 @@ namespace {
 
 const QString findSession =
     u"SELECT s.id, s.n, s.created_at, s.rotated_at, s.first_seen_at, s.revoked_at, DBNOW,"
-    " u.id, u.login, u.name, u.email, u.is_admin, u.is_disabled, u.org_id, u.last_seen_at, m.role, s.writes_until, s.write_reason"
-    " FROM user_session s LEFT JOIN user_account u ON u.id = s.user_id"
+    " u.id, u.login, u.name, u.email, u.is_admin, u.is_disabled, u.org_id, u.last_seen_at, m.role, s.writes_until, s.write_reason,"
+    " s.refresh_at FROM user_session s LEFT JOIN user_account u ON u.id = s.user_id"
     " LEFT JOIN org_user m ON m.user_id = s.user_id AND m.org_id = CASE WHEN ? > 0 THEN ? ELSE u.org_id END"
     " WHERE s.sid_hash = ?"_s;
 
@@ -42,6 +43,7 @@ StoredSession readSession(const Row &row, OrgId wantedOrg)
     session.state.userIsGoneOrDisabled = !identity.userId.isSet() || identity.isDisabled;
     session.writesUntil = row.optionalInteger(16);
     session.writeReason = row.text(17);
+    session.isRefreshDue = !row.isNull(18) && row.integer(18) <= session.state.now;
     return session;
 }
 
@@ -53,7 +55,7 @@ Result<std::optional<StoredSession>> SessionsStore::find(const QString &sidHash,
                                    [&](const Row &row) { return readSession(row, wantedOrg); });
 }
 
-Result<SessionId> SessionsStore::insert(UserId userId, const QString &sidHash, const QString &clientIp, const QString &userAgent, qint64 n)
+Result<SessionId> SessionsStore::insert(UserId userId, const QString &sidHash, const QString &clientIp, const QString &userAgent, qint64 n, const QString &grantUid)
 {
     return m_database.transact([&](Transaction &) -> Result<SessionId> {
         const auto id =
@@ -65,8 +67,19 @@ Result<SessionId> SessionsStore::insert(UserId userId, const QString &sidHash, c
         const auto seen = m_database.execute(u"UPDATE user_account SET last_seen_at = DBNOW WHERE id = ?"_s, {userId});
         if (!seen)
             return tl::unexpected(seen.error());
+        if (!grantUid.isEmpty())
+            TRY(attachGrant(SessionId{*id}, grantUid));
         return SessionId{*id};
     });
+}
+
+Result<void> SessionsStore::attachGrant(SessionId id, const QString &grantUid)
+{
+    const auto refreshAt = TRY(m_database.selectOne(u"SELECT refresh_at FROM oauth_grant WHERE uid = ? {forupdate}"_s, {grantUid}, [](const Row &row) { return row.optionalInteger(0); }));
+    if (!refreshAt)
+        return fail(ErrorCode::Unauthenticated, userText("auth.tokenRevoked", u"Token revoked"_s), u"session.revoked"_s);
+    TRY(m_database.execute(u"UPDATE user_session SET grant_uid = ?, refresh_at = ? WHERE id = ?"_s, {grantUid, *refreshAt, id}));
+    return {};
 }
 
 Result<void> SessionsStore::markSeen(SessionId id, qint64 k)

@@ -16,6 +16,7 @@ struct StoredSession
     Identity identity;
     std::optional<qint64> writesUntil{}; // ms; only a guarded session has it
     QString writeReason{};
+    bool isRefreshDue = false; // for its OAuth tokens
 };
 
 /// A session as lists show it.
@@ -44,7 +45,8 @@ public:
     [[nodiscard]] Result<std::optional<StoredSession>> find(const QString &sidHash, OrgId wantedOrg);
 
     /// Makes a session with number @p n and notes that the user was seen.
-    Result<SessionId> insert(UserId userId, const QString &sidHash, const QString &clientIp, const QString &userAgent, qint64 n = 1);
+    /// @p grantUid names its OAuth tokens, if it has any. Fails with Unauthenticated if they no longer exist.
+    Result<SessionId> insert(UserId userId, const QString &sidHash, const QString &clientIp, const QString &userAgent, qint64 n = 1, const QString &grantUid = {});
     /// Token @p k was carried for the first time; its time until the next rotation begins, so that what was sent with the token
     /// before has come in by then. No effect if somebody noted it before.
     Result<void> markSeen(SessionId id, qint64 k);
@@ -76,6 +78,7 @@ public:
     Result<qint64> removeEnded(const SessionLifetimes &lifetimes, std::chrono::milliseconds keptFor, qint64 most);
 
 private:
+    Result<void> attachGrant(SessionId id, const QString &grantUid);
     [[nodiscard]] Result<qint64> endCodesOf(UserId userId);
     Result<bool> revoke(Transaction &transaction, SessionId id, const QString &why);
 

@@ -19,22 +19,26 @@ QString hashOf(const Secret &code)
 
 } // namespace
 
-Result<Secret> SignInCodesStore::create(UserId userId)
+Result<Secret> SignInCodesStore::create(UserId userId, SessionId origin)
 {
     const Secret code(QByteArray::fromStdString(randomAlphanumeric(codeLength)));
     TRY(m_database.execute(u"DELETE FROM sign_in_code WHERE created_at <= DBNOW - ?"_s, {lifetimeMs}));
     TRY(m_database.execute(u"INSERT INTO sign_in_code (code_hash, user_id, created_at) VALUES (?, ?, DBNOW)"_s, {hashOf(code), userId}));
+    if (origin.isSet()) // `admin sign-in-code` has none, and must also work before an upgrade has added this column
+        TRY(m_database.execute(u"UPDATE sign_in_code SET grant_uid = (SELECT grant_uid FROM user_session WHERE id = ?)"
+                               " WHERE code_hash = ?"_s,
+                               {origin, hashOf(code)}));
     return code;
 }
 
-Result<std::optional<Identity>> SignInCodesStore::use(const Secret &code)
+Result<std::optional<SignInCodesStore::Owner>> SignInCodesStore::use(const Secret &code)
 {
     const QString hash = hashOf(code);
-    return m_database.transact([&](Transaction &) -> Result<std::optional<Identity>> {
-        const auto user = m_database.selectOne(u"SELECT u.id, u.login FROM sign_in_code c JOIN user_account u ON u.id = c.user_id"
+    return m_database.transact([&](Transaction &) -> Result<std::optional<Owner>> {
+        const auto user = m_database.selectOne(u"SELECT u.id, u.login, c.grant_uid FROM sign_in_code c JOIN user_account u ON u.id = c.user_id"
                                                " WHERE c.code_hash = ? AND c.created_at > DBNOW - ? AND u.is_disabled = 0"_s,
                                                {hash, lifetimeMs}, [](const Row &row) {
-                                                   return Identity{row.id<UserId>(0), row.text(1)};
+                                                   return Owner{{row.id<UserId>(0), row.text(1)}, row.text(2)};
                                                });
         if (!user || !*user)
             return user;

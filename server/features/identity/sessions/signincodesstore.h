@@ -14,10 +14,15 @@ public:
 
     explicit SignInCodesStore(Database &database) : m_database(database) {}
 
-    /// Creates a code for the user and deletes expired codes.
-    Result<Secret> create(UserId userId);
+    struct Owner : Identity
+    {
+        QString grantUid;
+    };
+
+    /// Creates a code for the user and deletes expired codes. The code's session will share the OAuth tokens of @p origin, and end with them.
+    Result<Secret> create(UserId userId, SessionId origin = {});
     /// The id and login of the user that @p code signs in. Empty if the code is unknown, used or expired, or if the user may not sign in.
-    Result<std::optional<Identity>> use(const Secret &code);
+    Result<std::optional<Owner>> use(const Secret &code);
 
 private:
     Database &m_database;

@@ -45,10 +45,10 @@ public:
     /// A SourceHealthReport, built from responses in the format of healthResponseOf().
     [[nodiscard]] Reply healthOfAll(ClusterRequest rpcRequest);
 
-private:
     using WriteReport = std::function<std::string(const std::vector<NamedNode> &, const ClusterRpc::Responses &)>;
     [[nodiscard]] Reply afterAll(ClusterRequest rpcRequest, WriteReport write);
 
+private:
     NodeBase &m_node;
     Database &m_database;
     ClusterRpc &m_rpc;

@@ -1,0 +1,3 @@
+mdash_add_feature(
+    SERVICE ssosettingschange.cpp ssosettingsjson.cpp
+    ROUTES signinadminfeature.cpp ssosettingsroutes.cpp)

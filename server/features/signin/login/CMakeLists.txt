@@ -1,0 +1,2 @@
+mdash_add_feature(
+    ROUTES loginfeature.cpp)
