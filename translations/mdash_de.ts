@@ -11957,6 +11957,510 @@
         <source>Restored from version %1</source>
         <translation>Wiederhergestellt aus Version %1</translation>
     </message>
+    <message id="login.with">
+        <source>Sign in with %1</source>
+        <translation>Mit %1 anmelden</translation>
+    </message>
+    <message id="login.or">
+        <source>or</source>
+        <translation>oder</translation>
+    </message>
+    <message id="login.noMethod">
+        <source>You cannot sign in on this page. Use the link that your organisation provides, or ask an administrator.</source>
+        <translation>Auf dieser Seite ist keine Anmeldung möglich. Verwenden Sie den Link Ihrer Organisation oder wenden Sie sich an einen Administrator.</translation>
+    </message>
+    <message id="login.testFinished">
+        <source>Test finished</source>
+        <translation>Test beendet</translation>
+    </message>
+    <message id="login.testReturn">
+        <source>Return to the other window to see the result. You can close this page.</source>
+        <translation>Das Ergebnis steht im anderen Fenster. Sie können diese Seite schließen.</translation>
+    </message>
+    <message id="auth.title">
+        <source>Authentication</source>
+        <translation>Authentifizierung</translation>
+    </message>
+    <message id="auth.search">
+        <source>Single sign-on (SSO, OAuth, LDAP)</source>
+        <translation>Single Sign-on (SSO, OAuth, LDAP)</translation>
+    </message>
+    <message id="auth.methods">
+        <source>Sign-in methods</source>
+        <translation>Anmeldemethoden</translation>
+    </message>
+    <message id="auth.method">
+        <source>Method</source>
+        <translation>Methode</translation>
+    </message>
+    <message id="auth.section">
+        <source>Section</source>
+        <translation>Abschnitt</translation>
+    </message>
+    <message id="auth.status">
+        <source>Status</source>
+        <translation>Status</translation>
+    </message>
+    <message id="auth.enabled">
+        <source>Enabled</source>
+        <translation>Aktiviert</translation>
+    </message>
+    <message id="auth.misconfigured">
+        <source>Misconfigured</source>
+        <translation>Falsch konfiguriert</translation>
+    </message>
+    <message id="auth.unusable">
+        <source>%1 cannot be used:</source>
+        <translation>%1 ist nicht verwendbar:</translation>
+    </message>
+    <message id="auth.source">
+        <source>Settings from</source>
+        <translation>Einstellungen aus</translation>
+    </message>
+    <message id="auth.database">
+        <source>Database</source>
+        <translation>Datenbank</translation>
+    </message>
+    <message id="auth.file">
+        <source>Configuration file</source>
+        <translation>Konfigurationsdatei</translation>
+    </message>
+    <message id="auth.unknown">
+        <source>There is no sign-in method “%1”.</source>
+        <translation>Es gibt keine Anmeldemethode „%1“.</translation>
+    </message>
+    <message id="auth.settings">
+        <source>Settings</source>
+        <translation>Einstellungen</translation>
+    </message>
+    <message id="auth.fileOnly">
+        <source>To change these settings, edit the section [auth.%1] of the configuration file and restart each node.</source>
+        <translation>Um diese Einstellungen zu ändern, bearbeiten Sie den Abschnitt [auth.%1] der Konfigurationsdatei und starten Sie jeden Knoten neu.</translation>
+    </message>
+    <message id="auth.saveEffect">
+        <source>Saved settings apply to all nodes and override the configuration file.</source>
+        <translation>Gespeicherte Einstellungen gelten auf allen Knoten und haben Vorrang vor der Konfigurationsdatei.</translation>
+    </message>
+    <message id="auth.revert">
+        <source>Revert to file</source>
+        <translation>Auf Datei zurücksetzen</translation>
+    </message>
+    <message id="auth.revertTitle">
+        <source>Revert %1 to the configuration file?</source>
+        <translation>%1 auf die Konfigurationsdatei zurücksetzen?</translation>
+    </message>
+    <message id="auth.revertEffect">
+        <source>The saved settings and their secrets are deleted. If the file does not enable this method, its users can no longer sign in with it.</source>
+        <translation>Die gespeicherten Einstellungen und ihre Geheimnisse werden gelöscht. Aktiviert die Datei diese Methode nicht, können sich ihre Benutzer damit nicht mehr anmelden.</translation>
+    </message>
+    <message id="auth.reverted">
+        <source>The configuration file applies again.</source>
+        <translation>Die Konfigurationsdatei gilt wieder.</translation>
+    </message>
+    <message id="auth.callback">
+        <source>Callback URL</source>
+        <translation>Callback-URL</translation>
+    </message>
+    <message id="auth.callbackHelp">
+        <source>Register this URL with the provider.</source>
+        <translation>Registrieren Sie diese URL beim Anbieter.</translation>
+    </message>
+    <message id="auth.secretKept">
+        <source>Configured. Type to replace it.</source>
+        <translation>Gesetzt. Zum Ersetzen neu eingeben.</translation>
+    </message>
+    <message id="auth.removeSecret">
+        <source>Remove the secret</source>
+        <translation>Geheimnis entfernen</translation>
+    </message>
+    <message id="auth.advanced">
+        <source>Advanced settings</source>
+        <translation>Erweiterte Einstellungen</translation>
+    </message>
+    <message id="auth.buttonName">
+        <source>Name on the sign-in button</source>
+        <translation>Name auf der Anmeldeschaltfläche</translation>
+    </message>
+    <message id="auth.clientId">
+        <source>Client ID</source>
+        <translation>Client-ID</translation>
+    </message>
+    <message id="auth.clientSecret">
+        <source>Client secret</source>
+        <translation>Client-Geheimnis</translation>
+    </message>
+    <message id="auth.issuerUrl">
+        <source>Issuer URL (discovery)</source>
+        <translation>Aussteller-URL (Discovery)</translation>
+    </message>
+    <message id="auth.authUrl">
+        <source>Authorisation URL</source>
+        <translation>Autorisierungs-URL</translation>
+    </message>
+    <message id="auth.tokenUrl">
+        <source>Token URL</source>
+        <translation>Token-URL</translation>
+    </message>
+    <message id="auth.apiUrl">
+        <source>User info URL</source>
+        <translation>UserInfo-URL</translation>
+    </message>
+    <message id="auth.scopes">
+        <source>Scopes</source>
+        <translation>Scopes</translation>
+    </message>
+    <message id="auth.rolePath">
+        <source>Role (JMESPath)</source>
+        <translation>Rolle (JMESPath)</translation>
+    </message>
+    <message id="auth.groupsPath">
+        <source>Groups (JMESPath)</source>
+        <translation>Gruppen (JMESPath)</translation>
+    </message>
+    <message id="auth.orgMapping">
+        <source>Organisation mapping</source>
+        <translation>Organisationszuordnung</translation>
+    </message>
+    <message id="auth.allowedGroups">
+        <source>Allowed groups</source>
+        <translation>Erlaubte Gruppen</translation>
+    </message>
+    <message id="auth.allowedDomains">
+        <source>Allowed e-mail domains</source>
+        <translation>Erlaubte E-Mail-Domains</translation>
+    </message>
+    <message id="auth.allowedOrganisations">
+        <source>Allowed organisations at the provider</source>
+        <translation>Erlaubte Organisationen beim Anbieter</translation>
+    </message>
+    <message id="auth.signUp">
+        <source>Create users at their first sign-in</source>
+        <translation>Benutzer bei der ersten Anmeldung anlegen</translation>
+    </message>
+    <message id="auth.autoLogin">
+        <source>Skip the sign-in page</source>
+        <translation>Anmeldeseite überspringen</translation>
+    </message>
+    <message id="auth.strict">
+        <source>Refuse users without a role</source>
+        <translation>Benutzer ohne Rolle ablehnen</translation>
+    </message>
+    <message id="auth.skipRoles">
+        <source>Do not sync roles</source>
+        <translation>Rollen nicht synchronisieren</translation>
+    </message>
+    <message id="auth.servers">
+        <source>LDAP servers</source>
+        <translation>LDAP-Server</translation>
+    </message>
+    <message id="auth.addServer">
+        <source>Add server</source>
+        <translation>Server hinzufügen</translation>
+    </message>
+    <message id="auth.removeServer">
+        <source>Remove server</source>
+        <translation>Server entfernen</translation>
+    </message>
+    <message id="auth.host">
+        <source>Host</source>
+        <translation>Host</translation>
+    </message>
+    <message id="auth.port">
+        <source>Port</source>
+        <translation>Port</translation>
+    </message>
+    <message id="auth.useTls">
+        <source>Use TLS</source>
+        <translation>TLS verwenden</translation>
+    </message>
+    <message id="auth.bindDn">
+        <source>Bind DN</source>
+        <translation>Bind-DN</translation>
+    </message>
+    <message id="auth.bindPassword">
+        <source>Bind password</source>
+        <translation>Bind-Passwort</translation>
+    </message>
+    <message id="auth.searchFilter">
+        <source>Search filter</source>
+        <translation>Suchfilter</translation>
+    </message>
+    <message id="auth.searchBases">
+        <source>Search base DNs</source>
+        <translation>Basis-DNs der Suche</translation>
+    </message>
+    <message id="auth.onePerLine">
+        <source>One per line</source>
+        <translation>Ein Eintrag pro Zeile</translation>
+    </message>
+    <message id="auth.attributes">
+        <source>Attributes</source>
+        <translation>Attribute</translation>
+    </message>
+    <message id="auth.givenName">
+        <source>First name</source>
+        <translation>Vorname</translation>
+    </message>
+    <message id="auth.surname">
+        <source>Surname</source>
+        <translation>Nachname</translation>
+    </message>
+    <message id="auth.mappings">
+        <source>Group mappings</source>
+        <translation>Gruppenzuordnungen</translation>
+    </message>
+    <message id="auth.addMapping">
+        <source>Add group mapping</source>
+        <translation>Gruppenzuordnung hinzufügen</translation>
+    </message>
+    <message id="auth.removeMapping">
+        <source>Remove group mapping</source>
+        <translation>Gruppenzuordnung entfernen</translation>
+    </message>
+    <message id="auth.groupDn">
+        <source>Group DN</source>
+        <translation>Gruppen-DN</translation>
+    </message>
+    <message id="auth.orgId">
+        <source>Organisation ID</source>
+        <translation>Organisations-ID</translation>
+    </message>
+    <message id="auth.notSet">
+        <source>Not set</source>
+        <translation>Nicht festgelegt</translation>
+    </message>
+    <message id="auth.no">
+        <source>No</source>
+        <translation>Nein</translation>
+    </message>
+    <message id="auth.test">
+        <source>Test sign-in</source>
+        <translation>Anmeldung testen</translation>
+    </message>
+    <message id="auth.testAbout">
+        <source>Shows what a sign-in would do with the saved settings. The test changes nothing.</source>
+        <translation>Zeigt, was eine Anmeldung mit den gespeicherten Einstellungen bewirken würde. Der Test ändert nichts.</translation>
+    </message>
+    <message id="auth.token">
+        <source>Token</source>
+        <translation>Token</translation>
+    </message>
+    <message id="auth.headers">
+        <source>Request headers</source>
+        <translation>Anfrage-Header</translation>
+    </message>
+    <message id="auth.headersExpected">
+        <source>Enter each header once, on its own line, as Name: value.</source>
+        <translation>Geben Sie jeden Header einmal in einer eigenen Zeile als Name: Wert ein.</translation>
+    </message>
+    <message id="auth.waiting">
+        <source>Waiting for the provider.</source>
+        <translation>Warten auf den Anbieter.</translation>
+    </message>
+    <message id="auth.waitingHelp">
+        <source>Sign in in the other window.</source>
+        <translation>Melden Sie sich im anderen Fenster an.</translation>
+    </message>
+    <message id="auth.openProvider">
+        <source>Open sign-in window</source>
+        <translation>Anmeldefenster öffnen</translation>
+    </message>
+    <message id="auth.testExpired">
+        <source>The test has expired. Start it again.</source>
+        <translation>Der Test ist abgelaufen. Starten Sie ihn erneut.</translation>
+    </message>
+    <message id="auth.wouldSucceed">
+        <source>The sign-in would succeed.</source>
+        <translation>Die Anmeldung wäre erfolgreich.</translation>
+    </message>
+    <message id="auth.wouldFail">
+        <source>The sign-in would be refused.</source>
+        <translation>Die Anmeldung würde abgelehnt.</translation>
+    </message>
+    <message id="auth.wouldCreate">
+        <source>A new user would be created.</source>
+        <translation>Ein neuer Benutzer würde angelegt.</translation>
+    </message>
+    <message id="auth.wouldUpdate">
+        <source>An existing user would be signed in.</source>
+        <translation>Ein vorhandener Benutzer würde angemeldet.</translation>
+    </message>
+    <message id="auth.subject">
+        <source>Subject ID</source>
+        <translation>Subjekt-ID</translation>
+    </message>
+    <message id="auth.groups">
+        <source>Groups</source>
+        <translation>Gruppen</translation>
+    </message>
+    <message id="auth.group">
+        <source>Group</source>
+        <translation>Gruppe</translation>
+    </message>
+    <message id="auth.steps">
+        <source>Mapping steps</source>
+        <translation>Zuordnungsschritte</translation>
+    </message>
+    <message id="auth.setting">
+        <source>Setting</source>
+        <translation>Einstellung</translation>
+    </message>
+    <message id="auth.result">
+        <source>Result</source>
+        <translation>Ergebnis</translation>
+    </message>
+    <message id="auth.roles">
+        <source>Roles</source>
+        <translation>Rollen</translation>
+    </message>
+    <message id="auth.currentRole">
+        <source>Now</source>
+        <translation>Jetzt</translation>
+    </message>
+    <message id="auth.newRole">
+        <source>After sign-in</source>
+        <translation>Nach der Anmeldung</translation>
+    </message>
+    <message id="auth.notMember">
+        <source>Not a member</source>
+        <translation>Kein Mitglied</translation>
+    </message>
+    <message id="auth.memberBy">
+        <source>Member through %1</source>
+        <translation>Mitglied über %1</translation>
+    </message>
+    <message id="auth.connectivity">
+        <source>Connectivity</source>
+        <translation>Erreichbarkeit</translation>
+    </message>
+    <message id="auth.checkAgain">
+        <source>Check again</source>
+        <translation>Erneut prüfen</translation>
+    </message>
+    <message id="auth.node">
+        <source>Node</source>
+        <translation>Knoten</translation>
+    </message>
+    <message id="auth.address">
+        <source>Address</source>
+        <translation>Adresse</translation>
+    </message>
+    <message id="auth.reachable">
+        <source>Reachable</source>
+        <translation>Erreichbar</translation>
+    </message>
+    <message id="auth.unreachable">
+        <source>Unreachable</source>
+        <translation>Nicht erreichbar</translation>
+    </message>
+    <message id="auth.noResponse">
+        <source>The node did not respond</source>
+        <translation>Der Knoten hat nicht geantwortet</translation>
+    </message>
+    <message id="auth.noEndpoints">
+        <source>No address to check</source>
+        <translation>Keine Adresse zu prüfen</translation>
+    </message>
+    <message id="auth.conflicts">
+        <source>Identity conflicts</source>
+        <translation>Identitätskonflikte</translation>
+    </message>
+    <message id="auth.conflictsAbout">
+        <source>These sign-ins were refused because an existing user has the same login or e-mail address.</source>
+        <translation>Diese Anmeldungen wurden abgelehnt, weil ein vorhandener Benutzer denselben Anmeldenamen oder dieselbe E-Mail-Adresse hat.</translation>
+    </message>
+    <message id="auth.identity">
+        <source>External identity</source>
+        <translation>Externe Identität</translation>
+    </message>
+    <message id="auth.existingUser">
+        <source>Existing user</source>
+        <translation>Vorhandener Benutzer</translation>
+    </message>
+    <message id="auth.lastAttempt">
+        <source>Last attempt</source>
+        <translation>Letzter Versuch</translation>
+    </message>
+    <message id="auth.link">
+        <source>Link to user</source>
+        <translation>Mit Benutzer verknüpfen</translation>
+    </message>
+    <message id="auth.linkTitle">
+        <source>Link this identity to the user %1?</source>
+        <translation>Diese Identität mit dem Benutzer %1 verknüpfen?</translation>
+    </message>
+    <message id="auth.linkEffect">
+        <source>The identity gets all permissions of this user, and the user&apos;s local password stops working. Link them only if they are the same person.</source>
+        <translation>Die Identität erhält alle Berechtigungen dieses Benutzers, und sein lokales Passwort gilt nicht mehr. Verknüpfen Sie beide nur, wenn es dieselbe Person ist.</translation>
+    </message>
+    <message id="auth.linkAdmin">
+        <source>%1 is a server administrator.</source>
+        <translation>%1 ist Serveradministrator.</translation>
+    </message>
+    <message id="auth.linked">
+        <source>Linked to %1.</source>
+        <translation>Mit %1 verknüpft.</translation>
+    </message>
+    <message id="auth.dismiss">
+        <source>Dismiss</source>
+        <translation>Verwerfen</translation>
+    </message>
+    <message id="auth.dismissed">
+        <source>Conflict dismissed.</source>
+        <translation>Konflikt verworfen.</translation>
+    </message>
+    <message id="auth.managedProfile">
+        <source>The profile and password are managed by %1 and cannot be changed here.</source>
+        <translation>Profil und Passwort werden von %1 verwaltet und können hier nicht geändert werden.</translation>
+    </message>
+    <message id="auth.synced">
+        <source>Synced</source>
+        <translation>Synchronisiert</translation>
+    </message>
+    <message id="auth.syncedHelp">
+        <source>The identity provider sets this role at each sign-in.</source>
+        <translation>Der Identitätsanbieter setzt diese Rolle bei jeder Anmeldung.</translation>
+    </message>
+    <message id="auth.teamGroups">
+        <source>External groups</source>
+        <translation>Externe Gruppen</translation>
+    </message>
+    <message id="auth.teamGroupsAbout">
+        <source>Members of these groups join the team when they sign in. Members that you added manually stay in the team.</source>
+        <translation>Mitglieder dieser Gruppen treten dem Team bei der Anmeldung bei. Manuell hinzugefügte Mitglieder bleiben im Team.</translation>
+    </message>
+    <message id="auth.addGroup">
+        <source>Add group</source>
+        <translation>Gruppe hinzufügen</translation>
+    </message>
+    <message id="auth.groupHelp">
+        <source>The name or ID that the provider sends, or the DN of an LDAP group.</source>
+        <translation>Der Name oder die ID, die der Anbieter sendet, oder der DN einer LDAP-Gruppe.</translation>
+    </message>
+    <message id="auth.removeGroupEffect">
+        <source>Users who joined only through this group leave the team at their next sign-in.</source>
+        <translation>Benutzer, die nur über diese Gruppe beigetreten sind, verlassen das Team bei der nächsten Anmeldung.</translation>
+    </message>
+    <message id="auth.passThrough">
+        <source>Forward the user&apos;s OAuth identity</source>
+        <translation>OAuth-Identität des Benutzers weiterleiten</translation>
+    </message>
+    <message id="auth.addProvider">
+        <source>Add OAuth provider</source>
+        <translation>OAuth-Anbieter hinzufügen</translation>
+    </message>
+    <message id="auth.providerId">
+        <source>Identifier</source>
+        <translation>Kennung</translation>
+    </message>
+    <message id="auth.providerIdHelp">
+        <source>Lower-case letters and digits. It becomes part of the callback URL and cannot be changed.</source>
+        <translation>Kleinbuchstaben und Ziffern. Sie wird Teil der Callback-URL und kann nicht geändert werden.</translation>
+    </message>
+    <message id="auth.providerExists">
+        <source>The provider %1 already exists.</source>
+        <translation>Der Anbieter %1 ist bereits vorhanden.</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -13427,6 +13931,58 @@
         <source>Dry run, nothing was changed: %1</source>
         <translation>Probelauf, nichts wurde geändert: %1</translation>
     </message>
+    <message>
+        <source>Sign-in settings</source>
+        <translation>Anmeldeeinstellungen</translation>
+    </message>
+    <message>
+        <source>the sign-in settings of %1</source>
+        <translation>die Anmeldeeinstellungen von %1</translation>
+    </message>
+    <message>
+        <source>%1 signed in with %7</source>
+        <translation>%1 hat sich mit %7 angemeldet</translation>
+    </message>
+    <message>
+        <source>The provider %7 ended a session of %1</source>
+        <translation>Der Anbieter %7 hat eine Sitzung von %1 beendet</translation>
+    </message>
+    <message>
+        <source>The user %2 was synced with %7</source>
+        <translation>Der Benutzer %2 wurde mit %7 synchronisiert</translation>
+    </message>
+    <message>
+        <source>%1 synced %6 with LDAP</source>
+        <translation>%1 hat %6 mit LDAP synchronisiert</translation>
+    </message>
+    <message>
+        <source>%1 reloaded the LDAP configuration</source>
+        <translation>%1 hat die LDAP-Konfiguration neu geladen</translation>
+    </message>
+    <message>
+        <source>%1 dismissed an identity conflict</source>
+        <translation>%1 hat einen Identitätskonflikt verworfen</translation>
+    </message>
+    <message>
+        <source>%1 reverted %6 to the configuration file</source>
+        <translation>%1 hat %6 auf die Konfigurationsdatei zurückgesetzt</translation>
+    </message>
+    <message>
+        <source>%1 added an external group to the team %2</source>
+        <translation>%1 hat dem Team %2 eine externe Gruppe hinzugefügt</translation>
+    </message>
+    <message>
+        <source>%1 removed an external group from the team %2</source>
+        <translation>%1 hat eine externe Gruppe aus dem Team %2 entfernt</translation>
+    </message>
+    <message>
+        <source>%1 tried to sign in with %7</source>
+        <translation>%1 hat versucht, sich mit %7 anzumelden</translation>
+    </message>
+    <message>
+        <source>%1 linked an external identity to the user %2</source>
+        <translation>%1 hat eine externe Identität mit dem Benutzer %2 verknüpft</translation>
+    </message>
 </context>
 <context>
     <name>AuditRows</name>
@@ -13509,6 +14065,133 @@
     <message>
         <source>Field</source>
         <translation>Feld</translation>
+    </message>
+</context>
+<context>
+    <name>AuthenticationRows</name>
+    <message>
+        <source>Misconfigured</source>
+        <translation>Falsch konfiguriert</translation>
+    </message>
+    <message>
+        <source>Enabled</source>
+        <translation>Aktiviert</translation>
+    </message>
+    <message>
+        <source>Disabled</source>
+        <translation>Deaktiviert</translation>
+    </message>
+    <message>
+        <source>Not a member</source>
+        <translation>Kein Mitglied</translation>
+    </message>
+    <message>
+        <source>Method</source>
+        <translation>Methode</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>Status</translation>
+    </message>
+    <message>
+        <source>Section</source>
+        <translation>Abschnitt</translation>
+    </message>
+    <message>
+        <source>Settings from</source>
+        <translation>Einstellungen aus</translation>
+    </message>
+    <message>
+        <source>Database</source>
+        <translation>Datenbank</translation>
+    </message>
+    <message>
+        <source>Configuration file</source>
+        <translation>Konfigurationsdatei</translation>
+    </message>
+    <message>
+        <source>Problem</source>
+        <translation>Problem</translation>
+    </message>
+    <message>
+        <source>Callback URL</source>
+        <translation>Callback-URL</translation>
+    </message>
+    <message>
+        <source>External identity</source>
+        <translation>Externe Identität</translation>
+    </message>
+    <message>
+        <source>E-mail</source>
+        <translation>E-Mail</translation>
+    </message>
+    <message>
+        <source>Existing user</source>
+        <translation>Vorhandener Benutzer</translation>
+    </message>
+    <message>
+        <source>Last attempt</source>
+        <translation>Letzter Versuch</translation>
+    </message>
+    <message>
+        <source>%1, server admin</source>
+        <translation>%1, Serveradmin</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Knoten</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>Adresse</translation>
+    </message>
+    <message>
+        <source>The node did not respond</source>
+        <translation>Der Knoten hat nicht geantwortet</translation>
+    </message>
+    <message>
+        <source>No address to check</source>
+        <translation>Keine Adresse zu prüfen</translation>
+    </message>
+    <message>
+        <source>Reachable</source>
+        <translation>Erreichbar</translation>
+    </message>
+    <message>
+        <source>Server administrator</source>
+        <translation>Serveradministrator</translation>
+    </message>
+    <message>
+        <source>%1: %2 (now: %3)</source>
+        <translation>%1: %2 (jetzt: %3)</translation>
+    </message>
+    <message>
+        <source>Member through %1</source>
+        <translation>Mitglied über %1</translation>
+    </message>
+    <message>
+        <source>Subject ID</source>
+        <translation>Subjekt-ID</translation>
+    </message>
+    <message>
+        <source>Login</source>
+        <translation>Benutzername</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>Groups</source>
+        <translation>Gruppen</translation>
+    </message>
+    <message>
+        <source>Roles</source>
+        <translation>Rollen</translation>
+    </message>
+    <message>
+        <source>Teams</source>
+        <translation>Teams</translation>
     </message>
 </context>
 <context>
@@ -15145,6 +15828,10 @@ Browser: %3</translation>
     <message>
         <source>%1, server admin</source>
         <translation>%1, Serveradmin</translation>
+    </message>
+    <message>
+        <source>Provider</source>
+        <translation>Anbieter</translation>
     </message>
 </context>
 <context>
@@ -23604,6 +24291,906 @@ Browser: %3</translation>
         <comment>sql.readOnly</comment>
         <translation>Fehler bei der Datenbankabfrage: Die Datenquelle ist schreibgeschützt (allowWrites ist aus): erwartet wird eine Anweisung wie SELECT, erhalten: %1</translation>
     </message>
+    <message>
+        <source>Signing in with a password is disabled. Use single sign-on.</source>
+        <comment>auth.formDisabled</comment>
+        <translation>Die Anmeldung mit Passwort ist deaktiviert. Verwenden Sie Single Sign-on.</translation>
+    </message>
+    <message>
+        <source>These security settings have no effect: %1.</source>
+        <comment>cluster.protectionLost</comment>
+        <translation>Diese Sicherheitseinstellungen sind wirkungslos: %1.</translation>
+    </message>
+    <message>
+        <source>Run metrics-dashboard-server check-config for details, then correct or remove them.</source>
+        <comment>cluster.protectionLostAdvice</comment>
+        <translation>Führen Sie metrics-dashboard-server check-config aus, um Details zu sehen, und korrigieren oder entfernen Sie die Einstellungen.</translation>
+    </message>
+    <message>
+        <source>New users cannot join by invitation while password sign-in is off: use single sign-on</source>
+        <comment>invitations.passwordsDisabled</comment>
+        <translation>Neue Benutzer können nicht per Einladung beitreten, solange die Anmeldung mit Passwort deaktiviert ist: Verwenden Sie Single Sign-on</translation>
+    </message>
+    <message>
+        <source>the end of the expression</source>
+        <comment>jmespath.end</comment>
+        <translation>das Ende des Ausdrucks</translation>
+    </message>
+    <message>
+        <source>the name of a JMESPath function</source>
+        <comment>jmespath.expectedFunction</comment>
+        <translation>der Name einer JMESPath-Funktion</translation>
+    </message>
+    <message>
+        <source>a 64-bit integer</source>
+        <comment>jmespath.expectedInteger</comment>
+        <translation>eine 64-Bit-Ganzzahl</translation>
+    </message>
+    <message>
+        <source>valid JSON, or a string in single quotes</source>
+        <comment>jmespath.expectedJson</comment>
+        <translation>gültiges JSON oder eine Zeichenkette in einfachen Anführungszeichen</translation>
+    </message>
+    <message>
+        <source>a field name</source>
+        <comment>jmespath.expectedName</comment>
+        <translation>ein Feldname</translation>
+    </message>
+    <message>
+        <source>a field name, a literal or a function</source>
+        <comment>jmespath.expectedOperand</comment>
+        <translation>ein Feldname, ein Literal oder eine Funktion</translation>
+    </message>
+    <message>
+        <source>an operator</source>
+        <comment>jmespath.expectedOperator</comment>
+        <translation>ein Operator</translation>
+    </message>
+    <message>
+        <source>an index, a slice or *</source>
+        <comment>jmespath.expectedSubscript</comment>
+        <translation>ein Index, ein Slice oder *</translation>
+    </message>
+    <message>
+        <source>position %1: the expression is nested more than %2 levels deep</source>
+        <comment>jmespath.nested</comment>
+        <translation>Position %1: Der Ausdruck ist mehr als %2 Ebenen tief verschachtelt</translation>
+    </message>
+    <message>
+        <source>position %1: expected %2, got %3</source>
+        <comment>jmespath.syntax</comment>
+        <translation>Position %1: erwartet: %2, erhalten: %3</translation>
+    </message>
+    <message>
+        <source>the expression produces data with more than %1 levels</source>
+        <comment>jmespath.tooDeep</comment>
+        <translation>der Ausdruck erzeugt Daten mit mehr als %1 Ebenen</translation>
+    </message>
+    <message>
+        <source>the expression produces more than %1 MiB of data</source>
+        <comment>jmespath.tooLarge</comment>
+        <translation>der Ausdruck erzeugt mehr als %1 MiB Daten</translation>
+    </message>
+    <message>
+        <source>the expression is longer than %1 characters</source>
+        <comment>jmespath.tooLong</comment>
+        <translation>der Ausdruck ist länger als %1 Zeichen</translation>
+    </message>
+    <message>
+        <source>the expression needs more than %1 steps</source>
+        <comment>jmespath.tooManySteps</comment>
+        <translation>der Ausdruck benötigt mehr als %1 Schritte</translation>
+    </message>
+    <message>
+        <source>argument %1 of %2(): expected %3, got %4</source>
+        <comment>jmespath.type</comment>
+        <translation>Argument %1 von %2(): erwartet: %3, erhalten: %4</translation>
+    </message>
+    <message>
+        <source>the step of a slice cannot be 0</source>
+        <comment>jmespath.zeroStep</comment>
+        <translation>die Schrittweite eines Slice darf nicht 0 sein</translation>
+    </message>
+    <message>
+        <source>%1 is no longer in LDAP or in a mapped group, but stays enabled as the server&apos;s administrator</source>
+        <comment>ldap.administratorKept</comment>
+        <translation>%1 ist nicht mehr in LDAP oder in einer zugeordneten Gruppe, bleibt aber als Administrator des Servers aktiv</translation>
+    </message>
+    <message>
+        <source>search_filter matches more than one entry: &quot;%1&quot; and &quot;%2&quot;</source>
+        <comment>ldap.ambiguous</comment>
+        <translation>search_filter passt auf mehr als einen Eintrag: „%1“ und „%2“</translation>
+    </message>
+    <message>
+        <source>bind as &quot;%1&quot;</source>
+        <comment>ldap.bind</comment>
+        <translation>Bind als „%1“</translation>
+    </message>
+    <message>
+        <source>the server closed the connection</source>
+        <comment>ldap.closed</comment>
+        <translation>der Server hat die Verbindung geschlossen</translation>
+    </message>
+    <message>
+        <source>LDAP is not enabled</source>
+        <comment>ldap.disabled</comment>
+        <translation>LDAP ist nicht aktiviert</translation>
+    </message>
+    <message>
+        <source>LDAP entry</source>
+        <comment>ldap.entry</comment>
+        <translation>LDAP-Eintrag</translation>
+    </message>
+    <message>
+        <source>at least one DN</source>
+        <comment>ldap.expectedBases</comment>
+        <translation>mindestens ein DN</translation>
+    </message>
+    <message>
+        <source>&quot;dn&quot; together with nested_groups</source>
+        <comment>ldap.expectedDnAttribute</comment>
+        <translation>„dn“ zusammen mit nested_groups</translation>
+    </message>
+    <message>
+        <source>a filter in parentheses, such as %1</source>
+        <comment>ldap.expectedFilter</comment>
+        <translation>ein Filter in Klammern, etwa %1</translation>
+    </message>
+    <message>
+        <source>host names or IP addresses, separated by spaces and without a scheme or port</source>
+        <comment>ldap.expectedHosts</comment>
+        <translation>Hostnamen oder IP-Adressen, durch Leerzeichen getrennt und ohne Schema oder Port</translation>
+    </message>
+    <message>
+        <source>an integer from 1 to %1</source>
+        <comment>ldap.expectedRange</comment>
+        <translation>eine ganze Zahl von 1 bis %1</translation>
+    </message>
+    <message>
+        <source>at least one server</source>
+        <comment>ldap.expectedServers</comment>
+        <translation>mindestens ein Server</translation>
+    </message>
+    <message>
+        <source>The LDAP settings are stored in the database, so config_file is not used</source>
+        <comment>ldap.fileNotUsed</comment>
+        <translation>Die LDAP-Einstellungen sind in der Datenbank gespeichert, daher wird config_file nicht verwendet</translation>
+    </message>
+    <message>
+        <source>expected a certificate in PEM format</source>
+        <comment>ldap.invalidCertificate</comment>
+        <translation>erwartet wird ein Zertifikat im PEM-Format</translation>
+    </message>
+    <message>
+        <source>expected a cron schedule such as &quot;0 1 * * *&quot; or &quot;@every 1h&quot;, got &quot;%1&quot;</source>
+        <comment>ldap.invalidCron</comment>
+        <translation>erwartet wird ein Cron-Zeitplan wie „0 1 * * *“ oder „@every 1h“, erhalten: „%1“</translation>
+    </message>
+    <message>
+        <source>expected the unencrypted key of the client certificate in PEM format</source>
+        <comment>ldap.invalidKey</comment>
+        <translation>erwartet wird der unverschlüsselte Schlüssel des Client-Zertifikats im PEM-Format</translation>
+    </message>
+    <message>
+        <source>the response is not valid LDAP. Check port and use_ssl</source>
+        <comment>ldap.invalidResponse</comment>
+        <translation>die Antwort ist kein gültiges LDAP. Prüfen Sie port und use_ssl</translation>
+    </message>
+    <message>
+        <source>invalid TOML in line %1, column %2</source>
+        <comment>ldap.invalidToml</comment>
+        <translation>ungültiges TOML in Zeile %1, Spalte %2</translation>
+    </message>
+    <message>
+        <source>The LDAP lookup failed. Your administrator can find the reason in the audit log</source>
+        <comment>ldap.lookupFailed</comment>
+        <translation>Die LDAP-Suche ist fehlgeschlagen. Ihr Administrator findet den Grund im Audit-Log</translation>
+    </message>
+    <message>
+        <source>the LDAP entry &quot;%1&quot; has no attribute &quot;%2&quot;</source>
+        <comment>ldap.missingAttribute</comment>
+        <translation>der LDAP-Eintrag „%1“ hat kein Attribut „%2“</translation>
+    </message>
+    <message>
+        <source>%1 cannot be searched without the user&apos;s password. Set bind_dn and bind_password to a search account.</source>
+        <comment>ldap.needsSearchAccount</comment>
+        <translation>%1 kann ohne das Passwort des Benutzers nicht durchsucht werden. Tragen Sie in bind_dn und bind_password ein Suchkonto ein.</translation>
+    </message>
+    <message>
+        <source>reading the nested groups took longer than the timeout of %1</source>
+        <comment>ldap.nestedTimeout</comment>
+        <translation>das Lesen der verschachtelten Gruppen hat das Zeitlimit von %1 überschritten</translation>
+    </message>
+    <message>
+        <source>You are not in an LDAP group that has access. Contact your administrator.</source>
+        <comment>ldap.noMappedGroup</comment>
+        <translation>Sie gehören keiner LDAP-Gruppe mit Zugriff an. Wenden Sie sich an Ihren Administrator.</translation>
+    </message>
+    <message>
+        <source>There is no LDAP user with the id %1</source>
+        <comment>ldap.notLinked</comment>
+        <translation>Es gibt keinen LDAP-Benutzer mit der ID %1</translation>
+    </message>
+    <message>
+        <source>the LDAP entry &quot;%1&quot; belongs to another user</source>
+        <comment>ldap.otherUser</comment>
+        <translation>der LDAP-Eintrag „%1“ gehört zu einem anderen Benutzer</translation>
+    </message>
+    <message>
+        <source>too many requests are waiting for the LDAP server</source>
+        <comment>ldap.overloaded</comment>
+        <translation>zu viele Anfragen warten auf den LDAP-Server</translation>
+    </message>
+    <message>
+        <source>the server returned only some groups of &quot;%1&quot;. Set group_search_filter</source>
+        <comment>ldap.partialGroups</comment>
+        <translation>der Server hat nur einen Teil der Gruppen von „%1“ geliefert. Setzen Sie group_search_filter</translation>
+    </message>
+    <message>
+        <source>the response is larger than %1 MiB</source>
+        <comment>ldap.responseTooLarge</comment>
+        <translation>die Antwort ist größer als %1 MiB</translation>
+    </message>
+    <message>
+        <source>search for %1 in &quot;%2&quot;</source>
+        <comment>ldap.search</comment>
+        <translation>Suche nach %1 in „%2“</translation>
+    </message>
+    <message>
+        <source>servers[%1].%2: enter the value again, because the server&apos;s address, bind_dn or TLS settings have changed</source>
+        <comment>ldap.secretNeededAgain</comment>
+        <translation>servers[%1].%2: Geben Sie den Wert erneut ein, da sich Adresse, bind_dn oder TLS-Einstellungen des Servers geändert haben</translation>
+    </message>
+    <message>
+        <source>Correct or remove these settings.</source>
+        <comment>ldap.settingsAdvice</comment>
+        <translation>Korrigieren oder entfernen Sie diese Einstellungen.</translation>
+    </message>
+    <message>
+        <source>Some LDAP settings have no effect: %1</source>
+        <comment>ldap.settingsWarning</comment>
+        <translation>Einige LDAP-Einstellungen sind wirkungslos: %1</translation>
+    </message>
+    <message>
+        <source>also set use_ssl = true, or passwords would be sent unencrypted</source>
+        <comment>ldap.startTlsAlone</comment>
+        <translation>setzen Sie auch use_ssl = true, sonst würden Passwörter unverschlüsselt gesendet</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; makes the user a server administrator</source>
+        <comment>ldap.stepAdmin</comment>
+        <translation>„%1“ macht den Benutzer zum Serveradministrator</translation>
+    </message>
+    <message>
+        <source>Found &quot;%1&quot; on %2</source>
+        <comment>ldap.stepEntry</comment>
+        <translation>„%1“ auf %2 gefunden</translation>
+    </message>
+    <message>
+        <source>Groups found: %1</source>
+        <comment>ldap.stepGroups</comment>
+        <translation>Gefundene Gruppen: %1</translation>
+    </message>
+    <message>
+        <source>Roles are not taken from LDAP</source>
+        <comment>ldap.stepNoRoles</comment>
+        <translation>Rollen werden nicht aus LDAP übernommen</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; grants the role %2 in organisation %3</source>
+        <comment>ldap.stepRole</comment>
+        <translation>„%1“ gewährt die Rolle %2 in Organisation %3</translation>
+    </message>
+    <message>
+        <source>The last LDAP sync failed: %1</source>
+        <comment>ldap.syncFailed</comment>
+        <translation>Die letzte LDAP-Synchronisierung ist fehlgeschlagen: %1</translation>
+    </message>
+    <message>
+        <source>Removed users may still have access. Correct the cause, and run the job ldap-sync.</source>
+        <comment>ldap.syncFailedAdvice</comment>
+        <translation>Entfernte Benutzer haben möglicherweise noch Zugriff. Beheben Sie die Ursache und starten Sie den Job ldap-sync.</translation>
+    </message>
+    <message>
+        <source>background sync is off, because sync_cron is invalid: %1</source>
+        <comment>ldap.syncOff</comment>
+        <translation>die Hintergrundsynchronisierung ist aus, da sync_cron ungültig ist: %1</translation>
+    </message>
+    <message>
+        <source>the server did not respond within %1</source>
+        <comment>ldap.timeout</comment>
+        <translation>der Server hat nicht innerhalb von %1 geantwortet</translation>
+    </message>
+    <message>
+        <source>The LDAP server is unavailable. Try again later, or contact your administrator</source>
+        <comment>ldap.unavailable</comment>
+        <translation>Der LDAP-Server ist nicht verfügbar. Versuchen Sie es später erneut oder wenden Sie sich an Ihren Administrator</translation>
+    </message>
+    <message>
+        <source>tls_ciphers: expected the IANA name of a supported cipher suite, got &quot;%1&quot;</source>
+        <comment>ldap.unknownCipher</comment>
+        <translation>tls_ciphers: Erwartet wird der IANA-Name einer unterstützten Cipher-Suite, erhalten: „%1“</translation>
+    </message>
+    <message>
+        <source>%1: the unknown key &quot;%2&quot; is ignored</source>
+        <comment>ldap.unknownKey</comment>
+        <translation>%1: Der unbekannte Schlüssel „%2“ wird ignoriert</translation>
+    </message>
+    <message>
+        <source>the server&apos;s certificate was rejected (%1). Check host and root_ca_cert</source>
+        <comment>ldap.untrustedCertificate</comment>
+        <translation>das Zertifikat des Servers wurde abgelehnt (%1). Prüfen Sie host und root_ca_cert</translation>
+    </message>
+    <message>
+        <source>%1 is no longer in LDAP or in a mapped group, and was disabled</source>
+        <comment>ldap.userDisabled</comment>
+        <translation>%1 ist nicht mehr in LDAP oder in einer zugeordneten Gruppe und wurde deaktiviert</translation>
+    </message>
+    <message>
+        <source>No LDAP server has the user &quot;%1&quot;</source>
+        <comment>ldap.userNotFound</comment>
+        <translation>Kein LDAP-Server enthält den Benutzer „%1“</translation>
+    </message>
+    <message>
+        <source>header &quot;%1&quot; is reserved for [auth.proxy] and cannot be sent: remove or rename it</source>
+        <comment>net.authProxyHeader</comment>
+        <translation>Der Header „%1“ ist für [auth.proxy] reserviert und kann nicht gesendet werden: Entfernen Sie ihn oder benennen Sie ihn um</translation>
+    </message>
+    <message>
+        <source>The role of %1 is synchronised from %2: change it there</source>
+        <comment>orgs.externalRole</comment>
+        <translation>Die Rolle von %1 wird aus %2 synchronisiert: Ändern Sie sie dort</translation>
+    </message>
+    <message>
+        <source>Passwords cannot be reset while [auth] %1 is on</source>
+        <comment>passwordReset.disabled</comment>
+        <translation>Passwörter können nicht zurückgesetzt werden, solange [auth] %1 aktiviert ist</translation>
+    </message>
+    <message>
+        <source>Tokens of version 1.0 are not supported. Set auth_url and token_url to the v2.0 endpoints.</source>
+        <comment>signIn.azureVersion</comment>
+        <translation>Tokens der Version 1.0 werden nicht unterstützt. Setzen Sie auth_url und token_url auf die v2.0-Endpunkte.</translation>
+    </message>
+    <message>
+        <source>The identity provider sent an unexpected response (HTTP %1)</source>
+        <comment>signIn.badResponse</comment>
+        <translation>Der Identitätsanbieter hat eine unerwartete Antwort gesendet (HTTP %1)</translation>
+    </message>
+    <message>
+        <source>The token&apos;s signature is not valid.</source>
+        <comment>signIn.badSignature</comment>
+        <translation>Die Signatur des Tokens ist ungültig.</translation>
+    </message>
+    <message>
+        <source>The server is busy. Try again in a moment.</source>
+        <comment>signIn.busy</comment>
+        <translation>Der Server ist ausgelastet. Versuchen Sie es gleich noch einmal.</translation>
+    </message>
+    <message>
+        <source>This conflict no longer exists.</source>
+        <comment>signIn.conflictNotFound</comment>
+        <translation>Dieser Konflikt besteht nicht mehr.</translation>
+    </message>
+    <message>
+        <source>Your account does not belong to a domain that may sign in.</source>
+        <comment>signIn.domainNotAllowed</comment>
+        <translation>Ihr Konto gehört zu keiner Domain, die sich anmelden darf.</translation>
+    </message>
+    <message>
+        <source>The token is not valid yet. Check the clocks of the servers.</source>
+        <comment>signIn.earlyToken</comment>
+        <translation>Das Token ist noch nicht gültig. Prüfen Sie die Uhren der Server.</translation>
+    </message>
+    <message>
+        <source>Your e-mail address is not verified at the identity provider.</source>
+        <comment>signIn.emailNotVerified</comment>
+        <translation>Ihre E-Mail-Adresse ist beim Identitätsanbieter nicht bestätigt.</translation>
+    </message>
+    <message>
+        <source>The key set has no RSA, EC or HMAC signing key.</source>
+        <comment>signIn.emptyKeySet</comment>
+        <translation>Der Schlüsselsatz enthält keinen RSA-, EC- oder HMAC-Signaturschlüssel.</translation>
+    </message>
+    <message>
+        <source>The token has expired.</source>
+        <comment>signIn.expiredToken</comment>
+        <translation>Das Token ist abgelaufen.</translation>
+    </message>
+    <message>
+        <source>You are not a member of a group that may sign in.</source>
+        <comment>signIn.groupNotAllowed</comment>
+        <translation>Sie sind in keiner Gruppe, die sich anmelden darf.</translation>
+    </message>
+    <message>
+        <source>Your account at the identity provider is not active.</source>
+        <comment>signIn.inactiveAtProvider</comment>
+        <translation>Ihr Konto beim Identitätsanbieter ist nicht aktiv.</translation>
+    </message>
+    <message>
+        <source>The sign-in failed because of an internal error. The server log has the details.</source>
+        <comment>signIn.internalError</comment>
+        <translation>Die Anmeldung ist wegen eines internen Fehlers fehlgeschlagen. Einzelheiten stehen im Serverprotokoll.</translation>
+    </message>
+    <message>
+        <source>expected an RSA or EC key in PEM format</source>
+        <comment>signIn.invalidPem</comment>
+        <translation>erwartet wird ein RSA- oder EC-Schlüssel im PEM-Format</translation>
+    </message>
+    <message>
+        <source>The provider sent no user id, or a name with invalid characters.</source>
+        <comment>signIn.invalidUser</comment>
+        <translation>Der Anbieter hat keine Benutzer-ID oder einen Namen mit ungültigen Zeichen gesendet.</translation>
+    </message>
+    <message>
+        <source>A list from the identity provider exceeds 200 pages or 16 MiB.</source>
+        <comment>signIn.listTooLong</comment>
+        <translation>Eine Liste des Identitätsanbieters überschreitet 200 Seiten oder 16 MiB.</translation>
+    </message>
+    <message>
+        <source>The token is not a valid signed JWT.</source>
+        <comment>signIn.malformedToken</comment>
+        <translation>Das Token ist kein gültiges signiertes JWT.</translation>
+    </message>
+    <message>
+        <source>The header %1 is missing.</source>
+        <comment>signIn.missingHeader</comment>
+        <translation>Der Header %1 fehlt.</translation>
+    </message>
+    <message>
+        <source>This sign-in has expired, or its state cookie is missing. Try again at %1</source>
+        <comment>signIn.missingState</comment>
+        <translation>Diese Anmeldung ist abgelaufen, oder ihr State-Cookie fehlt. Versuchen Sie es erneut unter %1</translation>
+    </message>
+    <message>
+        <source>The session cookie needs HTTPS, but the request arrived over HTTP. Check the load balancer&apos;s X-Forwarded-Proto header.</source>
+        <comment>signIn.needsHttps</comment>
+        <translation>Das Sitzungscookie erfordert HTTPS, aber die Anfrage kam über HTTP. Prüfen Sie den Header X-Forwarded-Proto des Load Balancers.</translation>
+    </message>
+    <message>
+        <source>The identity provider sent no e-mail address.</source>
+        <comment>signIn.noEmail</comment>
+        <translation>Der Identitätsanbieter hat keine E-Mail-Adresse gesendet.</translation>
+    </message>
+    <message>
+        <source>The identity provider sent no ID token. The scopes must include openid.</source>
+        <comment>signIn.noIdToken</comment>
+        <translation>Der Identitätsanbieter hat kein ID-Token gesendet. Die Scopes müssen openid enthalten.</translation>
+    </message>
+    <message>
+        <source>The token cannot be verified, because neither issuer_url nor jwk_set_url is set.</source>
+        <comment>signIn.noKeys</comment>
+        <translation>Das Token kann nicht geprüft werden, weil weder issuer_url noch jwk_set_url gesetzt ist.</translation>
+    </message>
+    <message>
+        <source>The token has no login or e-mail address in the configured claims.</source>
+        <comment>signIn.noLoginClaim</comment>
+        <translation>Das Token enthält in den konfigurierten Claims weder Benutzernamen noch E-Mail-Adresse.</translation>
+    </message>
+    <message>
+        <source>The organisation %1 does not exist.</source>
+        <comment>signIn.noOrganisation</comment>
+        <translation>Die Organisation %1 existiert nicht.</translation>
+    </message>
+    <message>
+        <source>The provider has not given you a role. Ask your administrator for access.</source>
+        <comment>signIn.noRole</comment>
+        <translation>Der Anbieter hat Ihnen keine Rolle zugewiesen. Bitten Sie Ihren Administrator um Zugang.</translation>
+    </message>
+    <message>
+        <source>A JWT cannot be exchanged for a session, which would outlive it.</source>
+        <comment>signIn.noSessionForJwt</comment>
+        <translation>Ein JWT kann nicht gegen eine Sitzung getauscht werden, da diese länger gültig wäre.</translation>
+    </message>
+    <message>
+        <source>The identity provider sent no subject (sub). Such a provider needs oauth_allow_insecure_email_lookup.</source>
+        <comment>signIn.noSubject</comment>
+        <translation>Der Identitätsanbieter hat kein Subject (sub) gesendet. Ein solcher Anbieter erfordert oauth_allow_insecure_email_lookup.</translation>
+    </message>
+    <message>
+        <source>No LDAP server has the user %1.</source>
+        <comment>signIn.notInDirectory</comment>
+        <translation>Kein LDAP-Server kennt den Benutzer %1.</translation>
+    </message>
+    <message>
+        <source>You are not a member of an organisation that may sign in.</source>
+        <comment>signIn.orgNotAllowed</comment>
+        <translation>Sie sind in keiner Organisation, die sich anmelden darf.</translation>
+    </message>
+    <message>
+        <source>This sign-in provider is not enabled, or not configured completely.</source>
+        <comment>signIn.providerDisabled</comment>
+        <translation>Dieser Anmeldeanbieter ist nicht aktiviert oder nicht vollständig konfiguriert.</translation>
+    </message>
+    <message>
+        <source>The identity provider refused the sign-in: %1</source>
+        <comment>signIn.providerRefused</comment>
+        <translation>Der Identitätsanbieter hat die Anmeldung abgelehnt: %1</translation>
+    </message>
+    <message>
+        <source>The identity provider did not respond in time.</source>
+        <comment>signIn.providerTimeout</comment>
+        <translation>Der Identitätsanbieter hat nicht rechtzeitig geantwortet.</translation>
+    </message>
+    <message>
+        <source>Your access token has expired, and the identity provider has not refreshed it. Try again, or sign in again.</source>
+        <comment>signIn.refreshFailed</comment>
+        <translation>Ihr Zugriffstoken ist abgelaufen, und der Identitätsanbieter hat es nicht erneuert. Versuchen Sie es erneut, oder melden Sie sich neu an.</translation>
+    </message>
+    <message>
+        <source>The header %1 occurs more than once. The proxy must replace it.</source>
+        <comment>signIn.repeatedHeader</comment>
+        <translation>Der Header %1 kommt mehrfach vor. Der Proxy muss ihn ersetzen.</translation>
+    </message>
+    <message>
+        <source>You have no account here, and sign-up is disabled. Ask your administrator for access.</source>
+        <comment>signIn.signUpDisabled</comment>
+        <translation>Sie haben hier kein Konto, und die Registrierung ist deaktiviert. Bitten Sie Ihren Administrator um Zugang.</translation>
+    </message>
+    <message>
+        <source>Access token</source>
+        <comment>signIn.source.accessToken</comment>
+        <translation>Zugriffstoken</translation>
+    </message>
+    <message>
+        <source>Groups</source>
+        <comment>signIn.source.groups</comment>
+        <translation>Gruppen</translation>
+    </message>
+    <message>
+        <source>Headers</source>
+        <comment>signIn.source.headers</comment>
+        <translation>Header</translation>
+    </message>
+    <message>
+        <source>ID token</source>
+        <comment>signIn.source.idToken</comment>
+        <translation>ID-Token</translation>
+    </message>
+    <message>
+        <source>User information</source>
+        <comment>signIn.source.userInfo</comment>
+        <translation>Benutzerinformationen</translation>
+    </message>
+    <message>
+        <source>This sign-in has already been used. Try again.</source>
+        <comment>signIn.stateReused</comment>
+        <translation>Diese Anmeldung wurde bereits verwendet. Versuchen Sie es erneut.</translation>
+    </message>
+    <message>
+        <source>%1 matches.</source>
+        <comment>signIn.step.allowed</comment>
+        <translation>%1 passt.</translation>
+    </message>
+    <message>
+        <source>%1 is ignored: expected group:organisation:role with an existing organisation.</source>
+        <comment>signIn.step.badMapping</comment>
+        <translation>%1 wird ignoriert: Erwartet wird Gruppe:Organisation:Rolle mit einer vorhandenen Organisation.</translation>
+    </message>
+    <message>
+        <source>The role in the default organisation is %1.</source>
+        <comment>signIn.step.defaultOrg</comment>
+        <translation>Die Rolle in der Standardorganisation ist %1.</translation>
+    </message>
+    <message>
+        <source>The user stays an Admin of %1, because it has no other.</source>
+        <comment>signIn.step.lastOrgAdmin</comment>
+        <translation>Der Benutzer bleibt Admin von %1, weil es dort keinen anderen gibt.</translation>
+    </message>
+    <message>
+        <source>The user stays a server administrator, because there is no other.</source>
+        <comment>signIn.step.lastServerAdmin</comment>
+        <translation>Der Benutzer bleibt Serveradministrator, weil es keinen anderen gibt.</translation>
+    </message>
+    <message>
+        <source>The subject is linked to the user %1.</source>
+        <comment>signIn.step.linked</comment>
+        <translation>Das Subject ist mit dem Benutzer %1 verknüpft.</translation>
+    </message>
+    <message>
+        <source>All entries are ignored, because role_attribute_strict is set.</source>
+        <comment>signIn.step.mappingDropped</comment>
+        <translation>Alle Einträge werden ignoriert, weil role_attribute_strict gesetzt ist.</translation>
+    </message>
+    <message>
+        <source>The user %1 is matched by login or e-mail address.</source>
+        <comment>signIn.step.matched</comment>
+        <translation>Der Benutzer %1 wird über Benutzernamen oder E-Mail-Adresse zugeordnet.</translation>
+    </message>
+    <message>
+        <source>No user matches, so signing in creates one.</source>
+        <comment>signIn.step.newUser</comment>
+        <translation>Kein Benutzer passt, daher legt die Anmeldung einen an.</translation>
+    </message>
+    <message>
+        <source>No entry matches.</source>
+        <comment>signIn.step.noMapping</comment>
+        <translation>Kein Eintrag passt.</translation>
+    </message>
+    <message>
+        <source>The provider issued no refresh token, so the session ends when the access token expires. It may need the scope offline_access.</source>
+        <comment>signIn.step.noRefreshToken</comment>
+        <translation>Der Anbieter hat kein Refresh-Token ausgestellt, daher endet die Sitzung mit dem Zugriffstoken. Möglicherweise fehlt der Scope offline_access.</translation>
+    </message>
+    <message>
+        <source>No header gives a valid role, so roles are not synchronised.</source>
+        <comment>signIn.step.noRoleHeader</comment>
+        <translation>Kein Header nennt eine gültige Rolle, daher werden Rollen nicht synchronisiert.</translation>
+    </message>
+    <message>
+        <source>Roles are not synchronised.</source>
+        <comment>signIn.step.noSync</comment>
+        <translation>Rollen werden nicht synchronisiert.</translation>
+    </message>
+    <message>
+        <source>None of these matches: %1</source>
+        <comment>signIn.step.notAllowed</comment>
+        <translation>Keiner dieser Werte passt: %1</translation>
+    </message>
+    <message>
+        <source>The user information has another subject than the ID token.</source>
+        <comment>signIn.subjectMismatch</comment>
+        <translation>Die Benutzerinformationen haben ein anderes Subject als das ID-Token.</translation>
+    </message>
+    <message>
+        <source>You are not a member of a team that may sign in.</source>
+        <comment>signIn.teamNotAllowed</comment>
+        <translation>Sie sind in keinem Team, das sich anmelden darf.</translation>
+    </message>
+    <message>
+        <source>This test has expired. Start a new one.</source>
+        <comment>signIn.testExpired</comment>
+        <translation>Dieser Test ist abgelaufen. Starten Sie einen neuen.</translation>
+    </message>
+    <message>
+        <source>The identity provider</source>
+        <comment>signIn.theProvider</comment>
+        <translation>Der Identitätsanbieter</translation>
+    </message>
+    <message>
+        <source>The token&apos;s claim %1 is not a number of seconds.</source>
+        <comment>signIn.timeClaim</comment>
+        <translation>Der Claim %1 des Tokens ist keine Anzahl von Sekunden.</translation>
+    </message>
+    <message>
+        <source>The identity provider refused to issue a token: %1</source>
+        <comment>signIn.tokenRefused</comment>
+        <translation>Der Identitätsanbieter hat die Ausstellung eines Tokens abgelehnt: %1</translation>
+    </message>
+    <message>
+        <source>The token is signed with the unknown key %1.</source>
+        <comment>signIn.unknownKey</comment>
+        <translation>Das Token ist mit dem unbekannten Schlüssel %1 signiert.</translation>
+    </message>
+    <message>
+        <source>The file in the setting %1 cannot be read</source>
+        <comment>signIn.unreadableFile</comment>
+        <translation>Die Datei der Einstellung %1 kann nicht gelesen werden</translation>
+    </message>
+    <message>
+        <source>The keys of [auth.jwt] cannot be read</source>
+        <comment>signIn.unreadableKeys</comment>
+        <translation>Die Schlüssel von [auth.jwt] können nicht gelesen werden</translation>
+    </message>
+    <message>
+        <source>The token has no signature (alg: none).</source>
+        <comment>signIn.unsignedToken</comment>
+        <translation>Das Token hat keine Signatur (alg: none).</translation>
+    </message>
+    <message>
+        <source>The token&apos;s signature (%1) is not supported. Use RSA, ECDSA or HMAC without critical extensions.</source>
+        <comment>signIn.unsupportedAlgorithm</comment>
+        <translation>Die Signatur des Tokens (%1) wird nicht unterstützt. Verwenden Sie RSA, ECDSA oder HMAC ohne kritische Erweiterungen.</translation>
+    </message>
+    <message>
+        <source>The auth proxy header is ignored, because %1 is not in [auth.proxy] whitelist.</source>
+        <comment>signIn.untrustedProxy</comment>
+        <translation>Der Auth-Proxy-Header wird ignoriert, weil %1 nicht in [auth.proxy] whitelist steht.</translation>
+    </message>
+    <message>
+        <source>Your account is disabled. Ask your administrator to enable it.</source>
+        <comment>signIn.userDisabled</comment>
+        <translation>Ihr Konto ist deaktiviert. Bitten Sie Ihren Administrator, es zu aktivieren.</translation>
+    </message>
+    <message>
+        <source>Another user with the login or e-mail address %1 already exists. Ask your administrator to link or rename that user.</source>
+        <comment>signIn.userExists</comment>
+        <translation>Es gibt bereits einen anderen Benutzer mit dem Benutzernamen oder der E-Mail-Adresse %1. Bitten Sie Ihren Administrator, diesen zu verknüpfen oder umzubenennen.</translation>
+    </message>
+    <message>
+        <source>The token&apos;s claim %1 is %2, but %3 was expected.</source>
+        <comment>signIn.wrongClaim</comment>
+        <translation>Der Claim %1 des Tokens ist %2, erwartet wurde %3.</translation>
+    </message>
+    <message>
+        <source>The provider&apos;s discovery document names the issuer %1, which differs from issuer_url.</source>
+        <comment>signIn.wrongIssuer</comment>
+        <translation>Das Discovery-Dokument des Anbieters nennt den Aussteller %1, der von issuer_url abweicht.</translation>
+    </message>
+    <message>
+        <source>The ID token&apos;s nonce does not belong to this sign-in. Try again.</source>
+        <comment>signIn.wrongNonce</comment>
+        <translation>Die Nonce des ID-Tokens gehört nicht zu dieser Anmeldung. Versuchen Sie es erneut.</translation>
+    </message>
+    <message>
+        <source>allowAssignGrafanaAdmin has no effect with skipOrgRoleSync: turn one of them off</source>
+        <comment>signInSettings.adminWithoutSync</comment>
+        <translation>allowAssignGrafanaAdmin ist mit skipOrgRoleSync wirkungslos: Schalten Sie eines davon aus</translation>
+    </message>
+    <message>
+        <source>Create it, or correct [auth.anonymous] org_name.</source>
+        <comment>signInSettings.anonymousOrgAdvice</comment>
+        <translation>Legen Sie sie an oder korrigieren Sie [auth.anonymous] org_name.</translation>
+    </message>
+    <message>
+        <source>Anonymous visitors must sign in, because the organisation &quot;%1&quot; does not exist.</source>
+        <comment>signInSettings.anonymousOrgMissing</comment>
+        <translation>Anonyme Besucher müssen sich anmelden, weil die Organisation „%1“ nicht existiert.</translation>
+    </message>
+    <message>
+        <source>a JSON object of claims</source>
+        <comment>signInSettings.claimsObject</comment>
+        <translation>ein JSON-Objekt mit Claims</translation>
+    </message>
+    <message>
+        <source>set exactly one of %1</source>
+        <comment>signInSettings.exactlyOne</comment>
+        <translation>setzen Sie genau eine der Einstellungen %1</translation>
+    </message>
+    <message>
+        <source>this path can be set only in the node&apos;s configuration</source>
+        <comment>signInSettings.fileOnly</comment>
+        <translation>dieser Pfad lässt sich nur in der Konfiguration des Knotens setzen</translation>
+    </message>
+    <message>
+        <source>the name of an HTTP header</source>
+        <comment>signInSettings.headerName</comment>
+        <translation>der Name eines HTTP-Headers</translation>
+    </message>
+    <message>
+        <source>a JSON array of strings in double quotes</source>
+        <comment>signInSettings.jsonArray</comment>
+        <translation>ein JSON-Array aus Zeichenketten in doppelten Anführungszeichen</translation>
+    </message>
+    <message>
+        <source>enter the password in this URL again</source>
+        <comment>signInSettings.maskedUrl</comment>
+        <translation>geben Sie das Passwort in dieser URL erneut ein</translation>
+    </message>
+    <message>
+        <source>%1 also requires %2</source>
+        <comment>signInSettings.needsOther</comment>
+        <translation>%1 erfordert außerdem %2</translation>
+    </message>
+    <message>
+        <source>No server administrator is created at the first start.</source>
+        <comment>signInSettings.noAdministrator</comment>
+        <translation>Beim ersten Start wird kein Serveradministrator angelegt.</translation>
+    </message>
+    <message>
+        <source>To create an administrator, run metrics-dashboard-server admin sign-in-code.</source>
+        <comment>signInSettings.noAdministratorAdvice</comment>
+        <translation>Führen Sie metrics-dashboard-server admin sign-in-code aus, um einen Administrator anzulegen.</translation>
+    </message>
+    <message>
+        <source>settings: expected an object</source>
+        <comment>signInSettings.noObject</comment>
+        <translation>settings: ein Objekt wurde erwartet</translation>
+    </message>
+    <message>
+        <source>No one can sign in while the database has no users, because neither the first start nor a sign-in method creates any.</source>
+        <comment>signInSettings.noUsers</comment>
+        <translation>Niemand kann sich anmelden, solange die Datenbank keine Benutzer hat, denn weder der erste Start noch eine Anmeldemethode legt welche an.</translation>
+    </message>
+    <message>
+        <source>anyone could send the header %1, so it is ignored. Add this line to [auth.proxy], with the address of your proxy: whitelist = 192.0.2.10</source>
+        <comment>signInSettings.noWhitelist</comment>
+        <translation>jeder könnte den Header %1 senden, daher wird er ignoriert. Ergänzen Sie [auth.proxy] um diese Zeile mit der Adresse Ihres Proxys: whitelist = 192.0.2.10</translation>
+    </message>
+    <message>
+        <source>%1 is required, but not set</source>
+        <comment>signInSettings.notSet</comment>
+        <translation>%1 ist erforderlich, aber nicht gesetzt</translation>
+    </message>
+    <message>
+        <source>no settings are stored for %1</source>
+        <comment>signInSettings.notStored</comment>
+        <translation>für %1 sind keine Einstellungen gespeichert</translation>
+    </message>
+    <message>
+        <source>Passwords still work in spite of [auth] %1, because no other way to sign in is usable.</source>
+        <comment>signInSettings.passwordsStayOn</comment>
+        <translation>Passwörter funktionieren trotz [auth] %1 weiter, weil keine andere Anmeldemethode nutzbar ist.</translation>
+    </message>
+    <message>
+        <source>Configure another sign-in method completely, or remove this setting.</source>
+        <comment>signInSettings.passwordsStayOnAdvice</comment>
+        <translation>Richten Sie eine andere Anmeldemethode vollständig ein oder entfernen Sie diese Einstellung.</translation>
+    </message>
+    <message>
+        <source>a readable file</source>
+        <comment>signInSettings.readableFile</comment>
+        <translation>eine lesbare Datei</translation>
+    </message>
+    <message>
+        <source>enter the secret again, because the token URL or the issuer has changed</source>
+        <comment>signInSettings.secretAgain</comment>
+        <translation>geben Sie das Secret erneut ein, weil sich die Token-URL oder der Aussteller geändert hat</translation>
+    </message>
+    <message>
+        <source>the stored settings cannot be decrypted; save them again, or delete them</source>
+        <comment>signInSettings.undecryptable</comment>
+        <translation>die gespeicherten Einstellungen lassen sich nicht entschlüsseln; speichern Sie sie erneut oder löschen Sie sie</translation>
+    </message>
+    <message>
+        <source>this provider has no such setting</source>
+        <comment>signInSettings.unknownKey</comment>
+        <translation>dieser Anbieter hat keine solche Einstellung</translation>
+    </message>
+    <message>
+        <source>the provider &quot;%1&quot; cannot be configured here: expected one of %2</source>
+        <comment>signInSettings.unknownProvider</comment>
+        <translation>der Anbieter „%1“ lässt sich hier nicht einrichten: erwartet wurde einer von %2</translation>
+    </message>
+    <message>
+        <source>a restriction would not be enforced (%1)</source>
+        <comment>signInSettings.unknownRestriction</comment>
+        <translation>eine Einschränkung würde nicht durchgesetzt (%1)</translation>
+    </message>
+    <message>
+        <source>No one can sign in with [auth.%1] (%2).</source>
+        <comment>signInSettings.unusable</comment>
+        <translation>Niemand kann sich mit [auth.%1] anmelden (%2).</translation>
+    </message>
+    <message>
+        <source>Correct its settings, or disable it.</source>
+        <comment>signInSettings.unusableAdvice</comment>
+        <translation>Korrigieren Sie die Einstellungen oder deaktivieren Sie die Methode.</translation>
+    </message>
+    <message>
+        <source>the workload identity is sent only to login.microsoftonline.com, or to the token_url in the node&apos;s configuration</source>
+        <comment>signInSettings.workloadTokenUrl</comment>
+        <translation>die Workload-Identität wird nur an login.microsoftonline.com oder an die token_url in der Konfiguration des Knotens gesendet</translation>
+    </message>
+    <message>
+        <source>Group is already added to this team</source>
+        <comment>teams.groupExists</comment>
+        <translation>Die Gruppe wurde diesem Team bereits hinzugefügt</translation>
+    </message>
+    <message>
+        <source>Group not found</source>
+        <comment>teams.groupNotFound</comment>
+        <translation>Gruppe nicht gefunden</translation>
+    </message>
+    <message>
+        <source>groupId: expected 1 to %1 bytes, got %2</source>
+        <comment>teams.invalidGroup</comment>
+        <translation>groupId: 1 bis %1 Bytes erwartet, %2 erhalten</translation>
+    </message>
+    <message>
+        <source>The server administrator role of %1 is synchronised from %2: change it there</source>
+        <comment>users.externalAdmin</comment>
+        <translation>Die Serveradministrator-Rolle von %1 wird aus %2 synchronisiert: Ändern Sie sie dort</translation>
+    </message>
+    <message>
+        <source>%1 signs in with %2 and cannot have a local password</source>
+        <comment>users.externalPassword</comment>
+        <translation>%1 meldet sich über %2 an und kann kein lokales Passwort haben</translation>
+    </message>
+    <message>
+        <source>The login and e-mail address of %1 come from %2: change them there</source>
+        <comment>users.externalProfile</comment>
+        <translation>Benutzername und E-Mail-Adresse von %1 stammen aus %2: Ändern Sie sie dort</translation>
+    </message>
+    <message>
+        <source>The LDAP file is invalid, so its previous content still applies (%1).</source>
+        <comment>signInSettings.ldapFileKept</comment>
+        <translation>Die LDAP-Datei ist ungültig, daher gilt weiter ihr vorheriger Inhalt (%1).</translation>
+    </message>
+    <message>
+        <source>Correct the file before you restart the node.</source>
+        <comment>signInSettings.ldapFileKeptAdvice</comment>
+        <translation>Korrigieren Sie die Datei, bevor Sie den Knoten neu starten.</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>
@@ -23676,6 +25263,10 @@ Browser: %3</translation>
     <message>
         <source>%1 sent an unexpected response.</source>
         <translation>%1 hat eine unerwartete Antwort gesendet.</translation>
+    </message>
+    <message>
+        <source>Password sign-in is disabled on this server. Sign in with a browser instead.</source>
+        <translation>Die Anmeldung mit Passwort ist auf diesem Server deaktiviert. Melden Sie sich stattdessen im Browser an.</translation>
     </message>
 </context>
 <context>
@@ -23751,6 +25342,10 @@ Browser: %3</translation>
     <message>
         <source>Time field</source>
         <translation>Feld für die Zeit</translation>
+    </message>
+    <message>
+        <source>Forward the user&apos;s OAuth identity</source>
+        <translation>OAuth-Identität des Benutzers weiterleiten</translation>
     </message>
 </context>
 <context>
@@ -25583,6 +27178,53 @@ Browser: %3</translation>
     </message>
 </context>
 <context>
+    <name>mdash::console::AuthenticationPage</name>
+    <message>
+        <source>Authentication</source>
+        <translation>Authentifizierung</translation>
+    </message>
+    <message>
+        <source>System</source>
+        <translation>System</translation>
+    </message>
+    <message>
+        <source>Select a method to test it.</source>
+        <translation>Wählen Sie eine Methode, um sie zu testen.</translation>
+    </message>
+    <message>
+        <source>Test sign-in</source>
+        <translation>Anmeldung testen</translation>
+    </message>
+    <message>
+        <source>Check connectivity</source>
+        <translation>Erreichbarkeit prüfen</translation>
+    </message>
+    <message>
+        <source>Edit in browser</source>
+        <translation>Im Browser bearbeiten</translation>
+    </message>
+    <message>
+        <source>Sign-in methods</source>
+        <translation>Anmeldemethoden</translation>
+    </message>
+    <message>
+        <source>Connectivity</source>
+        <translation>Erreichbarkeit</translation>
+    </message>
+    <message>
+        <source>Select an enabled method to see which nodes reach its provider.</source>
+        <translation>Wählen Sie eine aktivierte Methode, um zu sehen, welche Knoten ihren Anbieter erreichen.</translation>
+    </message>
+    <message>
+        <source>No browser was found. Open this link: %1</source>
+        <translation>Kein Browser gefunden. Öffnen Sie diesen Link: %1</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Schließen</translation>
+    </message>
+</context>
+<context>
     <name>mdash::console::Banner</name>
     <message>
         <source>Copy details</source>
@@ -26047,6 +27689,10 @@ Browser: %3</translation>
         <source>%1 contains no password, token or key.</source>
         <translation>%1 enthält kein Passwort, kein Token und keinen Schlüssel.</translation>
     </message>
+    <message>
+        <source>Sign in with a browser (SSO)</source>
+        <translation>Im Browser anmelden (SSO)</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::CommandPalette</name>
@@ -26187,6 +27833,10 @@ Browser: %3</translation>
     <message>
         <source>Trust certificate</source>
         <translation>Zertifikat vertrauen</translation>
+    </message>
+    <message>
+        <source>Sign in with a browser (SSO)</source>
+        <translation>Im Browser anmelden (SSO)</translation>
     </message>
 </context>
 <context>
@@ -27462,6 +29112,49 @@ Browser: %3</translation>
     <message>
         <source>Down: %1.</source>
         <translation>Ausgefallen: %1.</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::IdentityConflictsView</name>
+    <message>
+        <source>Identity conflicts</source>
+        <translation>Identitätskonflikte</translation>
+    </message>
+    <message>
+        <source>No conflicts. A sign-in appears here if an existing user has its login or e-mail address.</source>
+        <translation>Keine Konflikte. Eine Anmeldung erscheint hier, wenn ein vorhandener Benutzer ihren Anmeldenamen oder ihre E-Mail-Adresse hat.</translation>
+    </message>
+    <message>
+        <source>Link to user…</source>
+        <translation>Mit Benutzer verknüpfen…</translation>
+    </message>
+    <message>
+        <source>Dismiss</source>
+        <translation>Verwerfen</translation>
+    </message>
+    <message>
+        <source>Link an external identity</source>
+        <translation>Externe Identität verknüpfen</translation>
+    </message>
+    <message>
+        <source>The identity gets all permissions of this user, and the user&apos;s local password stops working. Link them only if they are the same person.</source>
+        <translation>Die Identität erhält alle Berechtigungen dieses Benutzers, und sein lokales Passwort gilt nicht mehr. Verknüpfen Sie beide nur, wenn es dieselbe Person ist.</translation>
+    </message>
+    <message>
+        <source>%1 is a server administrator.</source>
+        <translation>%1 ist Serveradministrator.</translation>
+    </message>
+    <message>
+        <source>Link the identity %1 (%2) to the user %3?</source>
+        <translation>Die Identität %1 (%2) mit dem Benutzer %3 verknüpfen?</translation>
+    </message>
+    <message>
+        <source>Link to user</source>
+        <translation>Mit Benutzer verknüpfen</translation>
+    </message>
+    <message>
+        <source>Dismiss identity conflicts</source>
+        <translation>Identitätskonflikte verwerfen</translation>
     </message>
 </context>
 <context>
@@ -30525,6 +32218,85 @@ Browser: %3</translation>
     </message>
 </context>
 <context>
+    <name>mdash::console::SignInTestView</name>
+    <message>
+        <source>Login</source>
+        <translation>Benutzername</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <translation>Token</translation>
+    </message>
+    <message>
+        <source>Request headers</source>
+        <translation>Anfrage-Header</translation>
+    </message>
+    <message>
+        <source>Test sign-in</source>
+        <translation>Anmeldung testen</translation>
+    </message>
+    <message>
+        <source>Shows what a sign-in would do with the saved settings. The test changes nothing.</source>
+        <translation>Zeigt, was eine Anmeldung mit den gespeicherten Einstellungen bewirken würde. Der Test ändert nichts.</translation>
+    </message>
+    <message>
+        <source>Data from the provider</source>
+        <translation>Daten des Anbieters</translation>
+    </message>
+    <message>
+        <source>Mapping steps</source>
+        <translation>Zuordnungsschritte</translation>
+    </message>
+    <message>
+        <source>Enter each header once, on its own line, as Name: value.</source>
+        <translation>Geben Sie jeden Header einmal in einer eigenen Zeile als Name: Wert ein.</translation>
+    </message>
+    <message>
+        <source>Testing…</source>
+        <translation>Test läuft…</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Sign in in the browser.</source>
+        <translation>Melden Sie sich im Browser an.</translation>
+    </message>
+    <message>
+        <source>No browser was found. Open this link: %1</source>
+        <translation>Kein Browser gefunden. Öffnen Sie diesen Link: %1</translation>
+    </message>
+    <message>
+        <source>Waiting for the provider.</source>
+        <translation>Warten auf den Anbieter.</translation>
+    </message>
+    <message>
+        <source>The test has expired. Start it again.</source>
+        <translation>Der Test ist abgelaufen. Starten Sie ihn erneut.</translation>
+    </message>
+    <message>
+        <source>The test did not finish.</source>
+        <translation>Der Test wurde nicht abgeschlossen.</translation>
+    </message>
+    <message>
+        <source>The sign-in would succeed.</source>
+        <translation>Die Anmeldung wäre erfolgreich.</translation>
+    </message>
+    <message>
+        <source>A new user would be created.</source>
+        <translation>Ein neuer Benutzer würde angelegt.</translation>
+    </message>
+    <message>
+        <source>An existing user would be signed in.</source>
+        <translation>Ein vorhandener Benutzer würde angemeldet.</translation>
+    </message>
+    <message>
+        <source>The sign-in would be refused.</source>
+        <translation>Die Anmeldung würde abgelehnt.</translation>
+    </message>
+</context>
+<context>
     <name>mdash::console::SilenceForm</name>
     <message>
         <source>Duration</source>
@@ -31581,6 +33353,10 @@ Browser: %3</translation>
     <message>
         <source>Go to this link</source>
         <translation>Zu diesem Link gehen</translation>
+    </message>
+    <message>
+        <source>Single sign-on (SSO, OAuth, LDAP)</source>
+        <translation>Single Sign-on (SSO, OAuth, LDAP)</translation>
     </message>
 </context>
 <context>

@@ -11896,6 +11896,510 @@
         <source>Restored from version %1</source>
         <translation>从版本 %1 还原</translation>
     </message>
+    <message id="login.with">
+        <source>Sign in with %1</source>
+        <translation>使用 %1 登录</translation>
+    </message>
+    <message id="login.or">
+        <source>or</source>
+        <translation>或</translation>
+    </message>
+    <message id="login.noMethod">
+        <source>You cannot sign in on this page. Use the link that your organisation provides, or ask an administrator.</source>
+        <translation>无法在此页面登录。请使用您的组织提供的链接，或联系管理员。</translation>
+    </message>
+    <message id="login.testFinished">
+        <source>Test finished</source>
+        <translation>测试已结束</translation>
+    </message>
+    <message id="login.testReturn">
+        <source>Return to the other window to see the result. You can close this page.</source>
+        <translation>请返回另一个窗口查看结果。您可以关闭此页面。</translation>
+    </message>
+    <message id="auth.title">
+        <source>Authentication</source>
+        <translation>身份验证</translation>
+    </message>
+    <message id="auth.search">
+        <source>Single sign-on (SSO, OAuth, LDAP)</source>
+        <translation>单点登录（SSO、OAuth、LDAP）</translation>
+    </message>
+    <message id="auth.methods">
+        <source>Sign-in methods</source>
+        <translation>登录方式</translation>
+    </message>
+    <message id="auth.method">
+        <source>Method</source>
+        <translation>方式</translation>
+    </message>
+    <message id="auth.section">
+        <source>Section</source>
+        <translation>配置节</translation>
+    </message>
+    <message id="auth.status">
+        <source>Status</source>
+        <translation>状态</translation>
+    </message>
+    <message id="auth.enabled">
+        <source>Enabled</source>
+        <translation>已启用</translation>
+    </message>
+    <message id="auth.misconfigured">
+        <source>Misconfigured</source>
+        <translation>配置有误</translation>
+    </message>
+    <message id="auth.unusable">
+        <source>%1 cannot be used:</source>
+        <translation>%1 无法使用：</translation>
+    </message>
+    <message id="auth.source">
+        <source>Settings from</source>
+        <translation>设置来源</translation>
+    </message>
+    <message id="auth.database">
+        <source>Database</source>
+        <translation>数据库</translation>
+    </message>
+    <message id="auth.file">
+        <source>Configuration file</source>
+        <translation>配置文件</translation>
+    </message>
+    <message id="auth.unknown">
+        <source>There is no sign-in method “%1”.</source>
+        <translation>不存在登录方式“%1”。</translation>
+    </message>
+    <message id="auth.settings">
+        <source>Settings</source>
+        <translation>设置</translation>
+    </message>
+    <message id="auth.fileOnly">
+        <source>To change these settings, edit the section [auth.%1] of the configuration file and restart each node.</source>
+        <translation>要更改这些设置，请编辑配置文件的 [auth.%1] 节并重启每个节点。</translation>
+    </message>
+    <message id="auth.saveEffect">
+        <source>Saved settings apply to all nodes and override the configuration file.</source>
+        <translation>保存的设置对所有节点生效，并优先于配置文件。</translation>
+    </message>
+    <message id="auth.revert">
+        <source>Revert to file</source>
+        <translation>恢复为配置文件</translation>
+    </message>
+    <message id="auth.revertTitle">
+        <source>Revert %1 to the configuration file?</source>
+        <translation>将 %1 恢复为配置文件中的设置？</translation>
+    </message>
+    <message id="auth.revertEffect">
+        <source>The saved settings and their secrets are deleted. If the file does not enable this method, its users can no longer sign in with it.</source>
+        <translation>已保存的设置及其密钥将被删除。如果配置文件未启用此方式，用户将无法再通过它登录。</translation>
+    </message>
+    <message id="auth.reverted">
+        <source>The configuration file applies again.</source>
+        <translation>配置文件已重新生效。</translation>
+    </message>
+    <message id="auth.callback">
+        <source>Callback URL</source>
+        <translation>回调 URL</translation>
+    </message>
+    <message id="auth.callbackHelp">
+        <source>Register this URL with the provider.</source>
+        <translation>请在提供方处注册此 URL。</translation>
+    </message>
+    <message id="auth.secretKept">
+        <source>Configured. Type to replace it.</source>
+        <translation>已配置。输入即可替换。</translation>
+    </message>
+    <message id="auth.removeSecret">
+        <source>Remove the secret</source>
+        <translation>移除密钥</translation>
+    </message>
+    <message id="auth.advanced">
+        <source>Advanced settings</source>
+        <translation>高级设置</translation>
+    </message>
+    <message id="auth.buttonName">
+        <source>Name on the sign-in button</source>
+        <translation>登录按钮上的名称</translation>
+    </message>
+    <message id="auth.clientId">
+        <source>Client ID</source>
+        <translation>客户端 ID</translation>
+    </message>
+    <message id="auth.clientSecret">
+        <source>Client secret</source>
+        <translation>客户端密钥</translation>
+    </message>
+    <message id="auth.issuerUrl">
+        <source>Issuer URL (discovery)</source>
+        <translation>颁发者 URL（自动发现）</translation>
+    </message>
+    <message id="auth.authUrl">
+        <source>Authorisation URL</source>
+        <translation>授权 URL</translation>
+    </message>
+    <message id="auth.tokenUrl">
+        <source>Token URL</source>
+        <translation>令牌 URL</translation>
+    </message>
+    <message id="auth.apiUrl">
+        <source>User info URL</source>
+        <translation>用户信息 URL</translation>
+    </message>
+    <message id="auth.scopes">
+        <source>Scopes</source>
+        <translation>权限范围</translation>
+    </message>
+    <message id="auth.rolePath">
+        <source>Role (JMESPath)</source>
+        <translation>角色（JMESPath）</translation>
+    </message>
+    <message id="auth.groupsPath">
+        <source>Groups (JMESPath)</source>
+        <translation>组（JMESPath）</translation>
+    </message>
+    <message id="auth.orgMapping">
+        <source>Organisation mapping</source>
+        <translation>组织映射</translation>
+    </message>
+    <message id="auth.allowedGroups">
+        <source>Allowed groups</source>
+        <translation>允许的组</translation>
+    </message>
+    <message id="auth.allowedDomains">
+        <source>Allowed e-mail domains</source>
+        <translation>允许的电子邮件域</translation>
+    </message>
+    <message id="auth.allowedOrganisations">
+        <source>Allowed organisations at the provider</source>
+        <translation>允许的提供方组织</translation>
+    </message>
+    <message id="auth.signUp">
+        <source>Create users at their first sign-in</source>
+        <translation>首次登录时创建用户</translation>
+    </message>
+    <message id="auth.autoLogin">
+        <source>Skip the sign-in page</source>
+        <translation>跳过登录页面</translation>
+    </message>
+    <message id="auth.strict">
+        <source>Refuse users without a role</source>
+        <translation>拒绝没有角色的用户</translation>
+    </message>
+    <message id="auth.skipRoles">
+        <source>Do not sync roles</source>
+        <translation>不同步角色</translation>
+    </message>
+    <message id="auth.servers">
+        <source>LDAP servers</source>
+        <translation>LDAP 服务器</translation>
+    </message>
+    <message id="auth.addServer">
+        <source>Add server</source>
+        <translation>添加服务器</translation>
+    </message>
+    <message id="auth.removeServer">
+        <source>Remove server</source>
+        <translation>移除服务器</translation>
+    </message>
+    <message id="auth.host">
+        <source>Host</source>
+        <translation>主机</translation>
+    </message>
+    <message id="auth.port">
+        <source>Port</source>
+        <translation>端口</translation>
+    </message>
+    <message id="auth.useTls">
+        <source>Use TLS</source>
+        <translation>使用 TLS</translation>
+    </message>
+    <message id="auth.bindDn">
+        <source>Bind DN</source>
+        <translation>绑定 DN</translation>
+    </message>
+    <message id="auth.bindPassword">
+        <source>Bind password</source>
+        <translation>绑定密码</translation>
+    </message>
+    <message id="auth.searchFilter">
+        <source>Search filter</source>
+        <translation>搜索过滤器</translation>
+    </message>
+    <message id="auth.searchBases">
+        <source>Search base DNs</source>
+        <translation>搜索基准 DN</translation>
+    </message>
+    <message id="auth.onePerLine">
+        <source>One per line</source>
+        <translation>每行一个</translation>
+    </message>
+    <message id="auth.attributes">
+        <source>Attributes</source>
+        <translation>属性</translation>
+    </message>
+    <message id="auth.givenName">
+        <source>First name</source>
+        <translation>名</translation>
+    </message>
+    <message id="auth.surname">
+        <source>Surname</source>
+        <translation>姓</translation>
+    </message>
+    <message id="auth.mappings">
+        <source>Group mappings</source>
+        <translation>组映射</translation>
+    </message>
+    <message id="auth.addMapping">
+        <source>Add group mapping</source>
+        <translation>添加组映射</translation>
+    </message>
+    <message id="auth.removeMapping">
+        <source>Remove group mapping</source>
+        <translation>移除组映射</translation>
+    </message>
+    <message id="auth.groupDn">
+        <source>Group DN</source>
+        <translation>组 DN</translation>
+    </message>
+    <message id="auth.orgId">
+        <source>Organisation ID</source>
+        <translation>组织 ID</translation>
+    </message>
+    <message id="auth.notSet">
+        <source>Not set</source>
+        <translation>未设置</translation>
+    </message>
+    <message id="auth.no">
+        <source>No</source>
+        <translation>否</translation>
+    </message>
+    <message id="auth.test">
+        <source>Test sign-in</source>
+        <translation>测试登录</translation>
+    </message>
+    <message id="auth.testAbout">
+        <source>Shows what a sign-in would do with the saved settings. The test changes nothing.</source>
+        <translation>显示使用已保存的设置登录会产生什么结果。测试不会更改任何内容。</translation>
+    </message>
+    <message id="auth.token">
+        <source>Token</source>
+        <translation>令牌</translation>
+    </message>
+    <message id="auth.headers">
+        <source>Request headers</source>
+        <translation>请求头</translation>
+    </message>
+    <message id="auth.headersExpected">
+        <source>Enter each header once, on its own line, as Name: value.</source>
+        <translation>每个请求头单独一行且只输入一次，格式为“名称: 值”。</translation>
+    </message>
+    <message id="auth.waiting">
+        <source>Waiting for the provider.</source>
+        <translation>正在等待提供方。</translation>
+    </message>
+    <message id="auth.waitingHelp">
+        <source>Sign in in the other window.</source>
+        <translation>请在另一个窗口中登录。</translation>
+    </message>
+    <message id="auth.openProvider">
+        <source>Open sign-in window</source>
+        <translation>打开登录窗口</translation>
+    </message>
+    <message id="auth.testExpired">
+        <source>The test has expired. Start it again.</source>
+        <translation>测试已过期。请重新开始。</translation>
+    </message>
+    <message id="auth.wouldSucceed">
+        <source>The sign-in would succeed.</source>
+        <translation>登录将会成功。</translation>
+    </message>
+    <message id="auth.wouldFail">
+        <source>The sign-in would be refused.</source>
+        <translation>登录将被拒绝。</translation>
+    </message>
+    <message id="auth.wouldCreate">
+        <source>A new user would be created.</source>
+        <translation>将创建新用户。</translation>
+    </message>
+    <message id="auth.wouldUpdate">
+        <source>An existing user would be signed in.</source>
+        <translation>将登录现有用户。</translation>
+    </message>
+    <message id="auth.subject">
+        <source>Subject ID</source>
+        <translation>主体 ID</translation>
+    </message>
+    <message id="auth.groups">
+        <source>Groups</source>
+        <translation>组</translation>
+    </message>
+    <message id="auth.group">
+        <source>Group</source>
+        <translation>组</translation>
+    </message>
+    <message id="auth.steps">
+        <source>Mapping steps</source>
+        <translation>映射步骤</translation>
+    </message>
+    <message id="auth.setting">
+        <source>Setting</source>
+        <translation>设置</translation>
+    </message>
+    <message id="auth.result">
+        <source>Result</source>
+        <translation>结果</translation>
+    </message>
+    <message id="auth.roles">
+        <source>Roles</source>
+        <translation>角色</translation>
+    </message>
+    <message id="auth.currentRole">
+        <source>Now</source>
+        <translation>当前</translation>
+    </message>
+    <message id="auth.newRole">
+        <source>After sign-in</source>
+        <translation>登录后</translation>
+    </message>
+    <message id="auth.notMember">
+        <source>Not a member</source>
+        <translation>不是成员</translation>
+    </message>
+    <message id="auth.memberBy">
+        <source>Member through %1</source>
+        <translation>通过 %1 成为成员</translation>
+    </message>
+    <message id="auth.connectivity">
+        <source>Connectivity</source>
+        <translation>连通性</translation>
+    </message>
+    <message id="auth.checkAgain">
+        <source>Check again</source>
+        <translation>重新检查</translation>
+    </message>
+    <message id="auth.node">
+        <source>Node</source>
+        <translation>节点</translation>
+    </message>
+    <message id="auth.address">
+        <source>Address</source>
+        <translation>地址</translation>
+    </message>
+    <message id="auth.reachable">
+        <source>Reachable</source>
+        <translation>可访问</translation>
+    </message>
+    <message id="auth.unreachable">
+        <source>Unreachable</source>
+        <translation>无法访问</translation>
+    </message>
+    <message id="auth.noResponse">
+        <source>The node did not respond</source>
+        <translation>节点未响应</translation>
+    </message>
+    <message id="auth.noEndpoints">
+        <source>No address to check</source>
+        <translation>没有需要检查的地址</translation>
+    </message>
+    <message id="auth.conflicts">
+        <source>Identity conflicts</source>
+        <translation>身份冲突</translation>
+    </message>
+    <message id="auth.conflictsAbout">
+        <source>These sign-ins were refused because an existing user has the same login or e-mail address.</source>
+        <translation>这些登录被拒绝，因为现有用户具有相同的登录名或电子邮件地址。</translation>
+    </message>
+    <message id="auth.identity">
+        <source>External identity</source>
+        <translation>外部身份</translation>
+    </message>
+    <message id="auth.existingUser">
+        <source>Existing user</source>
+        <translation>现有用户</translation>
+    </message>
+    <message id="auth.lastAttempt">
+        <source>Last attempt</source>
+        <translation>上次尝试</translation>
+    </message>
+    <message id="auth.link">
+        <source>Link to user</source>
+        <translation>关联到用户</translation>
+    </message>
+    <message id="auth.linkTitle">
+        <source>Link this identity to the user %1?</source>
+        <translation>将此身份关联到用户 %1？</translation>
+    </message>
+    <message id="auth.linkEffect">
+        <source>The identity gets all permissions of this user, and the user&apos;s local password stops working. Link them only if they are the same person.</source>
+        <translation>该身份将获得此用户的所有权限，且此用户的本地密码将失效。仅当两者为同一人时才关联。</translation>
+    </message>
+    <message id="auth.linkAdmin">
+        <source>%1 is a server administrator.</source>
+        <translation>%1 是服务器管理员。</translation>
+    </message>
+    <message id="auth.linked">
+        <source>Linked to %1.</source>
+        <translation>已关联到 %1。</translation>
+    </message>
+    <message id="auth.dismiss">
+        <source>Dismiss</source>
+        <translation>忽略</translation>
+    </message>
+    <message id="auth.dismissed">
+        <source>Conflict dismissed.</source>
+        <translation>已忽略冲突。</translation>
+    </message>
+    <message id="auth.managedProfile">
+        <source>The profile and password are managed by %1 and cannot be changed here.</source>
+        <translation>个人资料和密码由 %1 管理，无法在此更改。</translation>
+    </message>
+    <message id="auth.synced">
+        <source>Synced</source>
+        <translation>已同步</translation>
+    </message>
+    <message id="auth.syncedHelp">
+        <source>The identity provider sets this role at each sign-in.</source>
+        <translation>身份提供方会在每次登录时设置此角色。</translation>
+    </message>
+    <message id="auth.teamGroups">
+        <source>External groups</source>
+        <translation>外部组</translation>
+    </message>
+    <message id="auth.teamGroupsAbout">
+        <source>Members of these groups join the team when they sign in. Members that you added manually stay in the team.</source>
+        <translation>这些组的成员在登录时加入团队。手动添加的成员会保留在团队中。</translation>
+    </message>
+    <message id="auth.addGroup">
+        <source>Add group</source>
+        <translation>添加组</translation>
+    </message>
+    <message id="auth.groupHelp">
+        <source>The name or ID that the provider sends, or the DN of an LDAP group.</source>
+        <translation>提供方发送的名称或 ID，或 LDAP 组的 DN。</translation>
+    </message>
+    <message id="auth.removeGroupEffect">
+        <source>Users who joined only through this group leave the team at their next sign-in.</source>
+        <translation>仅通过此组加入的用户将在下次登录时离开团队。</translation>
+    </message>
+    <message id="auth.passThrough">
+        <source>Forward the user&apos;s OAuth identity</source>
+        <translation>转发用户的 OAuth 身份</translation>
+    </message>
+    <message id="auth.addProvider">
+        <source>Add OAuth provider</source>
+        <translation>添加 OAuth 提供方</translation>
+    </message>
+    <message id="auth.providerId">
+        <source>Identifier</source>
+        <translation>标识符</translation>
+    </message>
+    <message id="auth.providerIdHelp">
+        <source>Lower-case letters and digits. It becomes part of the callback URL and cannot be changed.</source>
+        <translation>小写字母和数字。它将成为回调 URL 的一部分，且无法更改。</translation>
+    </message>
+    <message id="auth.providerExists">
+        <source>The provider %1 already exists.</source>
+        <translation>提供方 %1 已存在。</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -13366,6 +13870,58 @@
         <source>Dry run, nothing was changed: %1</source>
         <translation>试运行，未做任何更改：%1</translation>
     </message>
+    <message>
+        <source>Sign-in settings</source>
+        <translation>登录设置</translation>
+    </message>
+    <message>
+        <source>the sign-in settings of %1</source>
+        <translation>%1 的登录设置</translation>
+    </message>
+    <message>
+        <source>%1 signed in with %7</source>
+        <translation>%1 使用 %7 登录</translation>
+    </message>
+    <message>
+        <source>The provider %7 ended a session of %1</source>
+        <translation>提供方 %7 结束了 %1 的一个会话</translation>
+    </message>
+    <message>
+        <source>The user %2 was synced with %7</source>
+        <translation>用户 %2 已与 %7 同步</translation>
+    </message>
+    <message>
+        <source>%1 synced %6 with LDAP</source>
+        <translation>%1 将%6与 LDAP 同步</translation>
+    </message>
+    <message>
+        <source>%1 reloaded the LDAP configuration</source>
+        <translation>%1 重新加载了 LDAP 配置</translation>
+    </message>
+    <message>
+        <source>%1 dismissed an identity conflict</source>
+        <translation>%1 忽略了一个身份冲突</translation>
+    </message>
+    <message>
+        <source>%1 reverted %6 to the configuration file</source>
+        <translation>%1 将%6恢复为配置文件中的设置</translation>
+    </message>
+    <message>
+        <source>%1 added an external group to the team %2</source>
+        <translation>%1 向团队 %2 添加了一个外部组</translation>
+    </message>
+    <message>
+        <source>%1 removed an external group from the team %2</source>
+        <translation>%1 从团队 %2 移除了一个外部组</translation>
+    </message>
+    <message>
+        <source>%1 tried to sign in with %7</source>
+        <translation>%1 尝试使用 %7 登录</translation>
+    </message>
+    <message>
+        <source>%1 linked an external identity to the user %2</source>
+        <translation>%1 将外部身份关联到了用户 %2</translation>
+    </message>
 </context>
 <context>
     <name>AuditRows</name>
@@ -13448,6 +14004,133 @@
     <message>
         <source>Field</source>
         <translation>字段</translation>
+    </message>
+</context>
+<context>
+    <name>AuthenticationRows</name>
+    <message>
+        <source>Misconfigured</source>
+        <translation>配置有误</translation>
+    </message>
+    <message>
+        <source>Enabled</source>
+        <translation>已启用</translation>
+    </message>
+    <message>
+        <source>Disabled</source>
+        <translation>已禁用</translation>
+    </message>
+    <message>
+        <source>Not a member</source>
+        <translation>不是成员</translation>
+    </message>
+    <message>
+        <source>Method</source>
+        <translation>方式</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>Section</source>
+        <translation>配置节</translation>
+    </message>
+    <message>
+        <source>Settings from</source>
+        <translation>设置来源</translation>
+    </message>
+    <message>
+        <source>Database</source>
+        <translation>数据库</translation>
+    </message>
+    <message>
+        <source>Configuration file</source>
+        <translation>配置文件</translation>
+    </message>
+    <message>
+        <source>Problem</source>
+        <translation>问题</translation>
+    </message>
+    <message>
+        <source>Callback URL</source>
+        <translation>回调 URL</translation>
+    </message>
+    <message>
+        <source>External identity</source>
+        <translation>外部身份</translation>
+    </message>
+    <message>
+        <source>E-mail</source>
+        <translation>电子邮件</translation>
+    </message>
+    <message>
+        <source>Existing user</source>
+        <translation>现有用户</translation>
+    </message>
+    <message>
+        <source>Last attempt</source>
+        <translation>上次尝试</translation>
+    </message>
+    <message>
+        <source>%1, server admin</source>
+        <translation>%1，服务器管理员</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>地址</translation>
+    </message>
+    <message>
+        <source>The node did not respond</source>
+        <translation>节点未响应</translation>
+    </message>
+    <message>
+        <source>No address to check</source>
+        <translation>没有需要检查的地址</translation>
+    </message>
+    <message>
+        <source>Reachable</source>
+        <translation>可访问</translation>
+    </message>
+    <message>
+        <source>Server administrator</source>
+        <translation>服务器管理员</translation>
+    </message>
+    <message>
+        <source>%1: %2 (now: %3)</source>
+        <translation>%1：%2（当前：%3）</translation>
+    </message>
+    <message>
+        <source>Member through %1</source>
+        <translation>通过 %1 成为成员</translation>
+    </message>
+    <message>
+        <source>Subject ID</source>
+        <translation>主体 ID</translation>
+    </message>
+    <message>
+        <source>Login</source>
+        <translation>用户名</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>Groups</source>
+        <translation>组</translation>
+    </message>
+    <message>
+        <source>Roles</source>
+        <translation>角色</translation>
+    </message>
+    <message>
+        <source>Teams</source>
+        <translation>团队</translation>
     </message>
 </context>
 <context>
@@ -15084,6 +15767,10 @@ IP 地址：%2
     <message>
         <source>%1, server admin</source>
         <translation>%1，服务器管理员</translation>
+    </message>
+    <message>
+        <source>Provider</source>
+        <translation>提供方</translation>
     </message>
 </context>
 <context>
@@ -23543,6 +24230,906 @@ IP 地址：%2
         <comment>sql.readOnly</comment>
         <translation>数据库查询错误：数据源为只读（allowWrites 已关闭）：应为 SELECT 等语句，实际为 %1</translation>
     </message>
+    <message>
+        <source>Signing in with a password is disabled. Use single sign-on.</source>
+        <comment>auth.formDisabled</comment>
+        <translation>密码登录已禁用。请使用单点登录。</translation>
+    </message>
+    <message>
+        <source>These security settings have no effect: %1.</source>
+        <comment>cluster.protectionLost</comment>
+        <translation>以下安全设置不会生效：%1。</translation>
+    </message>
+    <message>
+        <source>Run metrics-dashboard-server check-config for details, then correct or remove them.</source>
+        <comment>cluster.protectionLostAdvice</comment>
+        <translation>请运行 metrics-dashboard-server check-config 查看详情，然后更正或删除这些设置。</translation>
+    </message>
+    <message>
+        <source>New users cannot join by invitation while password sign-in is off: use single sign-on</source>
+        <comment>invitations.passwordsDisabled</comment>
+        <translation>密码登录关闭时，新用户无法通过邀请加入：请使用单点登录</translation>
+    </message>
+    <message>
+        <source>the end of the expression</source>
+        <comment>jmespath.end</comment>
+        <translation>表达式结尾</translation>
+    </message>
+    <message>
+        <source>the name of a JMESPath function</source>
+        <comment>jmespath.expectedFunction</comment>
+        <translation>JMESPath 函数名</translation>
+    </message>
+    <message>
+        <source>a 64-bit integer</source>
+        <comment>jmespath.expectedInteger</comment>
+        <translation>64 位整数</translation>
+    </message>
+    <message>
+        <source>valid JSON, or a string in single quotes</source>
+        <comment>jmespath.expectedJson</comment>
+        <translation>有效的 JSON 或用单引号括起的字符串</translation>
+    </message>
+    <message>
+        <source>a field name</source>
+        <comment>jmespath.expectedName</comment>
+        <translation>字段名</translation>
+    </message>
+    <message>
+        <source>a field name, a literal or a function</source>
+        <comment>jmespath.expectedOperand</comment>
+        <translation>字段名、字面量或函数</translation>
+    </message>
+    <message>
+        <source>an operator</source>
+        <comment>jmespath.expectedOperator</comment>
+        <translation>运算符</translation>
+    </message>
+    <message>
+        <source>an index, a slice or *</source>
+        <comment>jmespath.expectedSubscript</comment>
+        <translation>索引、切片或 *</translation>
+    </message>
+    <message>
+        <source>position %1: the expression is nested more than %2 levels deep</source>
+        <comment>jmespath.nested</comment>
+        <translation>位置 %1：表达式嵌套超过 %2 层</translation>
+    </message>
+    <message>
+        <source>position %1: expected %2, got %3</source>
+        <comment>jmespath.syntax</comment>
+        <translation>位置 %1：应为 %2，实际为 %3</translation>
+    </message>
+    <message>
+        <source>the expression produces data with more than %1 levels</source>
+        <comment>jmespath.tooDeep</comment>
+        <translation>表达式生成的数据超过 %1 层</translation>
+    </message>
+    <message>
+        <source>the expression produces more than %1 MiB of data</source>
+        <comment>jmespath.tooLarge</comment>
+        <translation>表达式生成的数据超过 %1 MiB</translation>
+    </message>
+    <message>
+        <source>the expression is longer than %1 characters</source>
+        <comment>jmespath.tooLong</comment>
+        <translation>表达式超过 %1 个字符</translation>
+    </message>
+    <message>
+        <source>the expression needs more than %1 steps</source>
+        <comment>jmespath.tooManySteps</comment>
+        <translation>表达式所需步骤超过 %1 步</translation>
+    </message>
+    <message>
+        <source>argument %1 of %2(): expected %3, got %4</source>
+        <comment>jmespath.type</comment>
+        <translation>%2() 的第 %1 个参数：应为 %3，实际为 %4</translation>
+    </message>
+    <message>
+        <source>the step of a slice cannot be 0</source>
+        <comment>jmespath.zeroStep</comment>
+        <translation>切片的步长不能为 0</translation>
+    </message>
+    <message>
+        <source>%1 is no longer in LDAP or in a mapped group, but stays enabled as the server&apos;s administrator</source>
+        <comment>ldap.administratorKept</comment>
+        <translation>%1 已不在 LDAP 或已映射的组中，但作为服务器管理员仍保持启用</translation>
+    </message>
+    <message>
+        <source>search_filter matches more than one entry: &quot;%1&quot; and &quot;%2&quot;</source>
+        <comment>ldap.ambiguous</comment>
+        <translation>search_filter 匹配到多个条目：“%1”和“%2”</translation>
+    </message>
+    <message>
+        <source>bind as &quot;%1&quot;</source>
+        <comment>ldap.bind</comment>
+        <translation>以“%1”身份绑定</translation>
+    </message>
+    <message>
+        <source>the server closed the connection</source>
+        <comment>ldap.closed</comment>
+        <translation>服务器关闭了连接</translation>
+    </message>
+    <message>
+        <source>LDAP is not enabled</source>
+        <comment>ldap.disabled</comment>
+        <translation>LDAP 未启用</translation>
+    </message>
+    <message>
+        <source>LDAP entry</source>
+        <comment>ldap.entry</comment>
+        <translation>LDAP 条目</translation>
+    </message>
+    <message>
+        <source>at least one DN</source>
+        <comment>ldap.expectedBases</comment>
+        <translation>至少一个 DN</translation>
+    </message>
+    <message>
+        <source>&quot;dn&quot; together with nested_groups</source>
+        <comment>ldap.expectedDnAttribute</comment>
+        <translation>“dn”（使用 nested_groups 时）</translation>
+    </message>
+    <message>
+        <source>a filter in parentheses, such as %1</source>
+        <comment>ldap.expectedFilter</comment>
+        <translation>用括号括起的过滤器，例如 %1</translation>
+    </message>
+    <message>
+        <source>host names or IP addresses, separated by spaces and without a scheme or port</source>
+        <comment>ldap.expectedHosts</comment>
+        <translation>以空格分隔的主机名或 IP 地址，不含协议和端口</translation>
+    </message>
+    <message>
+        <source>an integer from 1 to %1</source>
+        <comment>ldap.expectedRange</comment>
+        <translation>1 到 %1 之间的整数</translation>
+    </message>
+    <message>
+        <source>at least one server</source>
+        <comment>ldap.expectedServers</comment>
+        <translation>至少一台服务器</translation>
+    </message>
+    <message>
+        <source>The LDAP settings are stored in the database, so config_file is not used</source>
+        <comment>ldap.fileNotUsed</comment>
+        <translation>LDAP 设置存储在数据库中，因此不使用 config_file</translation>
+    </message>
+    <message>
+        <source>expected a certificate in PEM format</source>
+        <comment>ldap.invalidCertificate</comment>
+        <translation>应为 PEM 格式的证书</translation>
+    </message>
+    <message>
+        <source>expected a cron schedule such as &quot;0 1 * * *&quot; or &quot;@every 1h&quot;, got &quot;%1&quot;</source>
+        <comment>ldap.invalidCron</comment>
+        <translation>应为 cron 计划，例如“0 1 * * *”或“@every 1h”，实际为“%1”</translation>
+    </message>
+    <message>
+        <source>expected the unencrypted key of the client certificate in PEM format</source>
+        <comment>ldap.invalidKey</comment>
+        <translation>应为客户端证书的未加密密钥（PEM 格式）</translation>
+    </message>
+    <message>
+        <source>the response is not valid LDAP. Check port and use_ssl</source>
+        <comment>ldap.invalidResponse</comment>
+        <translation>响应不是有效的 LDAP。请检查 port 和 use_ssl</translation>
+    </message>
+    <message>
+        <source>invalid TOML in line %1, column %2</source>
+        <comment>ldap.invalidToml</comment>
+        <translation>第 %1 行第 %2 列的 TOML 无效</translation>
+    </message>
+    <message>
+        <source>The LDAP lookup failed. Your administrator can find the reason in the audit log</source>
+        <comment>ldap.lookupFailed</comment>
+        <translation>LDAP 查找失败。管理员可在审计日志中查看原因</translation>
+    </message>
+    <message>
+        <source>the LDAP entry &quot;%1&quot; has no attribute &quot;%2&quot;</source>
+        <comment>ldap.missingAttribute</comment>
+        <translation>LDAP 条目“%1”没有属性“%2”</translation>
+    </message>
+    <message>
+        <source>%1 cannot be searched without the user&apos;s password. Set bind_dn and bind_password to a search account.</source>
+        <comment>ldap.needsSearchAccount</comment>
+        <translation>没有用户密码无法搜索 %1。请将 bind_dn 和 bind_password 设置为搜索账户。</translation>
+    </message>
+    <message>
+        <source>reading the nested groups took longer than the timeout of %1</source>
+        <comment>ldap.nestedTimeout</comment>
+        <translation>读取嵌套组超过了 %1 的超时时间</translation>
+    </message>
+    <message>
+        <source>You are not in an LDAP group that has access. Contact your administrator.</source>
+        <comment>ldap.noMappedGroup</comment>
+        <translation>您不属于任何有访问权限的 LDAP 组。请联系管理员。</translation>
+    </message>
+    <message>
+        <source>There is no LDAP user with the id %1</source>
+        <comment>ldap.notLinked</comment>
+        <translation>不存在 ID 为 %1 的 LDAP 用户</translation>
+    </message>
+    <message>
+        <source>the LDAP entry &quot;%1&quot; belongs to another user</source>
+        <comment>ldap.otherUser</comment>
+        <translation>LDAP 条目“%1”属于另一个用户</translation>
+    </message>
+    <message>
+        <source>too many requests are waiting for the LDAP server</source>
+        <comment>ldap.overloaded</comment>
+        <translation>等待 LDAP 服务器的请求过多</translation>
+    </message>
+    <message>
+        <source>the server returned only some groups of &quot;%1&quot;. Set group_search_filter</source>
+        <comment>ldap.partialGroups</comment>
+        <translation>服务器仅返回了“%1”的部分组。请设置 group_search_filter</translation>
+    </message>
+    <message>
+        <source>the response is larger than %1 MiB</source>
+        <comment>ldap.responseTooLarge</comment>
+        <translation>响应大于 %1 MiB</translation>
+    </message>
+    <message>
+        <source>search for %1 in &quot;%2&quot;</source>
+        <comment>ldap.search</comment>
+        <translation>在“%2”中搜索 %1</translation>
+    </message>
+    <message>
+        <source>servers[%1].%2: enter the value again, because the server&apos;s address, bind_dn or TLS settings have changed</source>
+        <comment>ldap.secretNeededAgain</comment>
+        <translation>servers[%1].%2：服务器的地址、bind_dn 或 TLS 设置已更改，请重新输入该值</translation>
+    </message>
+    <message>
+        <source>Correct or remove these settings.</source>
+        <comment>ldap.settingsAdvice</comment>
+        <translation>请更正或删除这些设置。</translation>
+    </message>
+    <message>
+        <source>Some LDAP settings have no effect: %1</source>
+        <comment>ldap.settingsWarning</comment>
+        <translation>部分 LDAP 设置未生效：%1</translation>
+    </message>
+    <message>
+        <source>also set use_ssl = true, or passwords would be sent unencrypted</source>
+        <comment>ldap.startTlsAlone</comment>
+        <translation>请同时设置 use_ssl = true，否则密码将以明文发送</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; makes the user a server administrator</source>
+        <comment>ldap.stepAdmin</comment>
+        <translation>“%1”使该用户成为服务器管理员</translation>
+    </message>
+    <message>
+        <source>Found &quot;%1&quot; on %2</source>
+        <comment>ldap.stepEntry</comment>
+        <translation>在 %2 上找到“%1”</translation>
+    </message>
+    <message>
+        <source>Groups found: %1</source>
+        <comment>ldap.stepGroups</comment>
+        <translation>找到的组：%1</translation>
+    </message>
+    <message>
+        <source>Roles are not taken from LDAP</source>
+        <comment>ldap.stepNoRoles</comment>
+        <translation>角色不从 LDAP 获取</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; grants the role %2 in organisation %3</source>
+        <comment>ldap.stepRole</comment>
+        <translation>“%1”授予组织 %3 中的 %2 角色</translation>
+    </message>
+    <message>
+        <source>The last LDAP sync failed: %1</source>
+        <comment>ldap.syncFailed</comment>
+        <translation>上次 LDAP 同步失败：%1</translation>
+    </message>
+    <message>
+        <source>Removed users may still have access. Correct the cause, and run the job ldap-sync.</source>
+        <comment>ldap.syncFailedAdvice</comment>
+        <translation>已移除的用户可能仍有访问权限。请排除原因，然后运行 ldap-sync 任务。</translation>
+    </message>
+    <message>
+        <source>background sync is off, because sync_cron is invalid: %1</source>
+        <comment>ldap.syncOff</comment>
+        <translation>sync_cron 无效，后台同步已关闭：%1</translation>
+    </message>
+    <message>
+        <source>the server did not respond within %1</source>
+        <comment>ldap.timeout</comment>
+        <translation>服务器未在 %1 内响应</translation>
+    </message>
+    <message>
+        <source>The LDAP server is unavailable. Try again later, or contact your administrator</source>
+        <comment>ldap.unavailable</comment>
+        <translation>LDAP 服务器不可用。请稍后重试或联系管理员</translation>
+    </message>
+    <message>
+        <source>tls_ciphers: expected the IANA name of a supported cipher suite, got &quot;%1&quot;</source>
+        <comment>ldap.unknownCipher</comment>
+        <translation>tls_ciphers：应为受支持密码套件的 IANA 名称，实际为“%1”</translation>
+    </message>
+    <message>
+        <source>%1: the unknown key &quot;%2&quot; is ignored</source>
+        <comment>ldap.unknownKey</comment>
+        <translation>%1：已忽略未知的键“%2”</translation>
+    </message>
+    <message>
+        <source>the server&apos;s certificate was rejected (%1). Check host and root_ca_cert</source>
+        <comment>ldap.untrustedCertificate</comment>
+        <translation>服务器证书被拒绝（%1）。请检查 host 和 root_ca_cert</translation>
+    </message>
+    <message>
+        <source>%1 is no longer in LDAP or in a mapped group, and was disabled</source>
+        <comment>ldap.userDisabled</comment>
+        <translation>%1 已不在 LDAP 或已映射的组中，已被禁用</translation>
+    </message>
+    <message>
+        <source>No LDAP server has the user &quot;%1&quot;</source>
+        <comment>ldap.userNotFound</comment>
+        <translation>所有 LDAP 服务器上都没有用户“%1”</translation>
+    </message>
+    <message>
+        <source>header &quot;%1&quot; is reserved for [auth.proxy] and cannot be sent: remove or rename it</source>
+        <comment>net.authProxyHeader</comment>
+        <translation>标头“%1”为 [auth.proxy] 保留，无法发送：请将其删除或重命名</translation>
+    </message>
+    <message>
+        <source>The role of %1 is synchronised from %2: change it there</source>
+        <comment>orgs.externalRole</comment>
+        <translation>%1 的角色从 %2 同步：请在该处修改</translation>
+    </message>
+    <message>
+        <source>Passwords cannot be reset while [auth] %1 is on</source>
+        <comment>passwordReset.disabled</comment>
+        <translation>启用 [auth] %1 时无法重置密码</translation>
+    </message>
+    <message>
+        <source>Tokens of version 1.0 are not supported. Set auth_url and token_url to the v2.0 endpoints.</source>
+        <comment>signIn.azureVersion</comment>
+        <translation>不支持 1.0 版令牌。请将 auth_url 和 token_url 设为 v2.0 端点。</translation>
+    </message>
+    <message>
+        <source>The identity provider sent an unexpected response (HTTP %1)</source>
+        <comment>signIn.badResponse</comment>
+        <translation>身份提供商返回了意外的响应（HTTP %1）</translation>
+    </message>
+    <message>
+        <source>The token&apos;s signature is not valid.</source>
+        <comment>signIn.badSignature</comment>
+        <translation>令牌的签名无效。</translation>
+    </message>
+    <message>
+        <source>The server is busy. Try again in a moment.</source>
+        <comment>signIn.busy</comment>
+        <translation>服务器繁忙，请稍后重试。</translation>
+    </message>
+    <message>
+        <source>This conflict no longer exists.</source>
+        <comment>signIn.conflictNotFound</comment>
+        <translation>此冲突已不存在。</translation>
+    </message>
+    <message>
+        <source>Your account does not belong to a domain that may sign in.</source>
+        <comment>signIn.domainNotAllowed</comment>
+        <translation>您的账户不属于允许登录的域。</translation>
+    </message>
+    <message>
+        <source>The token is not valid yet. Check the clocks of the servers.</source>
+        <comment>signIn.earlyToken</comment>
+        <translation>令牌尚未生效。请检查服务器时钟。</translation>
+    </message>
+    <message>
+        <source>Your e-mail address is not verified at the identity provider.</source>
+        <comment>signIn.emailNotVerified</comment>
+        <translation>您的电子邮件地址尚未在身份提供商处验证。</translation>
+    </message>
+    <message>
+        <source>The key set has no RSA, EC or HMAC signing key.</source>
+        <comment>signIn.emptyKeySet</comment>
+        <translation>密钥集中没有 RSA、EC 或 HMAC 签名密钥。</translation>
+    </message>
+    <message>
+        <source>The token has expired.</source>
+        <comment>signIn.expiredToken</comment>
+        <translation>令牌已过期。</translation>
+    </message>
+    <message>
+        <source>You are not a member of a group that may sign in.</source>
+        <comment>signIn.groupNotAllowed</comment>
+        <translation>您不属于允许登录的组。</translation>
+    </message>
+    <message>
+        <source>Your account at the identity provider is not active.</source>
+        <comment>signIn.inactiveAtProvider</comment>
+        <translation>您在身份提供商处的账户未激活。</translation>
+    </message>
+    <message>
+        <source>The sign-in failed because of an internal error. The server log has the details.</source>
+        <comment>signIn.internalError</comment>
+        <translation>登录因内部错误而失败。详情见服务器日志。</translation>
+    </message>
+    <message>
+        <source>expected an RSA or EC key in PEM format</source>
+        <comment>signIn.invalidPem</comment>
+        <translation>应为 PEM 格式的 RSA 或 EC 密钥</translation>
+    </message>
+    <message>
+        <source>The provider sent no user id, or a name with invalid characters.</source>
+        <comment>signIn.invalidUser</comment>
+        <translation>提供商未发送用户 ID，或名称含有无效字符。</translation>
+    </message>
+    <message>
+        <source>A list from the identity provider exceeds 200 pages or 16 MiB.</source>
+        <comment>signIn.listTooLong</comment>
+        <translation>身份提供商返回的列表超过 200 页或 16 MiB。</translation>
+    </message>
+    <message>
+        <source>The token is not a valid signed JWT.</source>
+        <comment>signIn.malformedToken</comment>
+        <translation>令牌不是有效的已签名 JWT。</translation>
+    </message>
+    <message>
+        <source>The header %1 is missing.</source>
+        <comment>signIn.missingHeader</comment>
+        <translation>缺少标头 %1。</translation>
+    </message>
+    <message>
+        <source>This sign-in has expired, or its state cookie is missing. Try again at %1</source>
+        <comment>signIn.missingState</comment>
+        <translation>此次登录已过期，或缺少状态 Cookie。请在 %1 重试</translation>
+    </message>
+    <message>
+        <source>The session cookie needs HTTPS, but the request arrived over HTTP. Check the load balancer&apos;s X-Forwarded-Proto header.</source>
+        <comment>signIn.needsHttps</comment>
+        <translation>会话 Cookie 需要 HTTPS，但请求通过 HTTP 到达。请检查负载均衡器的 X-Forwarded-Proto 标头。</translation>
+    </message>
+    <message>
+        <source>The identity provider sent no e-mail address.</source>
+        <comment>signIn.noEmail</comment>
+        <translation>身份提供商未发送电子邮件地址。</translation>
+    </message>
+    <message>
+        <source>The identity provider sent no ID token. The scopes must include openid.</source>
+        <comment>signIn.noIdToken</comment>
+        <translation>身份提供商未发送 ID 令牌。作用域必须包含 openid。</translation>
+    </message>
+    <message>
+        <source>The token cannot be verified, because neither issuer_url nor jwk_set_url is set.</source>
+        <comment>signIn.noKeys</comment>
+        <translation>无法验证令牌，因为 issuer_url 和 jwk_set_url 均未设置。</translation>
+    </message>
+    <message>
+        <source>The token has no login or e-mail address in the configured claims.</source>
+        <comment>signIn.noLoginClaim</comment>
+        <translation>令牌在所配置的声明中没有登录名或电子邮件地址。</translation>
+    </message>
+    <message>
+        <source>The organisation %1 does not exist.</source>
+        <comment>signIn.noOrganisation</comment>
+        <translation>组织 %1 不存在。</translation>
+    </message>
+    <message>
+        <source>The provider has not given you a role. Ask your administrator for access.</source>
+        <comment>signIn.noRole</comment>
+        <translation>提供商未为您分配角色。请向管理员申请访问权限。</translation>
+    </message>
+    <message>
+        <source>A JWT cannot be exchanged for a session, which would outlive it.</source>
+        <comment>signIn.noSessionForJwt</comment>
+        <translation>JWT 不能换取会话，因为会话的有效期更长。</translation>
+    </message>
+    <message>
+        <source>The identity provider sent no subject (sub). Such a provider needs oauth_allow_insecure_email_lookup.</source>
+        <comment>signIn.noSubject</comment>
+        <translation>身份提供商未发送主体（sub）。此类提供商需要 oauth_allow_insecure_email_lookup。</translation>
+    </message>
+    <message>
+        <source>No LDAP server has the user %1.</source>
+        <comment>signIn.notInDirectory</comment>
+        <translation>所有 LDAP 服务器上都没有用户 %1。</translation>
+    </message>
+    <message>
+        <source>You are not a member of an organisation that may sign in.</source>
+        <comment>signIn.orgNotAllowed</comment>
+        <translation>您不属于允许登录的组织。</translation>
+    </message>
+    <message>
+        <source>This sign-in provider is not enabled, or not configured completely.</source>
+        <comment>signIn.providerDisabled</comment>
+        <translation>此登录提供商未启用或配置不完整。</translation>
+    </message>
+    <message>
+        <source>The identity provider refused the sign-in: %1</source>
+        <comment>signIn.providerRefused</comment>
+        <translation>身份提供商拒绝了登录：%1</translation>
+    </message>
+    <message>
+        <source>The identity provider did not respond in time.</source>
+        <comment>signIn.providerTimeout</comment>
+        <translation>身份提供商未及时响应。</translation>
+    </message>
+    <message>
+        <source>Your access token has expired, and the identity provider has not refreshed it. Try again, or sign in again.</source>
+        <comment>signIn.refreshFailed</comment>
+        <translation>您的访问令牌已过期，且身份提供商未刷新它。请重试或重新登录。</translation>
+    </message>
+    <message>
+        <source>The header %1 occurs more than once. The proxy must replace it.</source>
+        <comment>signIn.repeatedHeader</comment>
+        <translation>标头 %1 出现多次。代理必须替换它。</translation>
+    </message>
+    <message>
+        <source>You have no account here, and sign-up is disabled. Ask your administrator for access.</source>
+        <comment>signIn.signUpDisabled</comment>
+        <translation>您在此没有账户，且注册已禁用。请向管理员申请访问权限。</translation>
+    </message>
+    <message>
+        <source>Access token</source>
+        <comment>signIn.source.accessToken</comment>
+        <translation>访问令牌</translation>
+    </message>
+    <message>
+        <source>Groups</source>
+        <comment>signIn.source.groups</comment>
+        <translation>组</translation>
+    </message>
+    <message>
+        <source>Headers</source>
+        <comment>signIn.source.headers</comment>
+        <translation>标头</translation>
+    </message>
+    <message>
+        <source>ID token</source>
+        <comment>signIn.source.idToken</comment>
+        <translation>ID 令牌</translation>
+    </message>
+    <message>
+        <source>User information</source>
+        <comment>signIn.source.userInfo</comment>
+        <translation>用户信息</translation>
+    </message>
+    <message>
+        <source>This sign-in has already been used. Try again.</source>
+        <comment>signIn.stateReused</comment>
+        <translation>此次登录已被使用。请重试。</translation>
+    </message>
+    <message>
+        <source>%1 matches.</source>
+        <comment>signIn.step.allowed</comment>
+        <translation>%1 匹配。</translation>
+    </message>
+    <message>
+        <source>%1 is ignored: expected group:organisation:role with an existing organisation.</source>
+        <comment>signIn.step.badMapping</comment>
+        <translation>已忽略 %1：应为“组:组织:角色”，且组织必须存在。</translation>
+    </message>
+    <message>
+        <source>The role in the default organisation is %1.</source>
+        <comment>signIn.step.defaultOrg</comment>
+        <translation>在默认组织中的角色为 %1。</translation>
+    </message>
+    <message>
+        <source>The user stays an Admin of %1, because it has no other.</source>
+        <comment>signIn.step.lastOrgAdmin</comment>
+        <translation>该用户仍是 %1 的管理员，因为没有其他管理员。</translation>
+    </message>
+    <message>
+        <source>The user stays a server administrator, because there is no other.</source>
+        <comment>signIn.step.lastServerAdmin</comment>
+        <translation>该用户仍是服务器管理员，因为没有其他服务器管理员。</translation>
+    </message>
+    <message>
+        <source>The subject is linked to the user %1.</source>
+        <comment>signIn.step.linked</comment>
+        <translation>该主体已关联到用户 %1。</translation>
+    </message>
+    <message>
+        <source>All entries are ignored, because role_attribute_strict is set.</source>
+        <comment>signIn.step.mappingDropped</comment>
+        <translation>由于设置了 role_attribute_strict，所有条目均被忽略。</translation>
+    </message>
+    <message>
+        <source>The user %1 is matched by login or e-mail address.</source>
+        <comment>signIn.step.matched</comment>
+        <translation>通过登录名或电子邮件地址匹配到用户 %1。</translation>
+    </message>
+    <message>
+        <source>No user matches, so signing in creates one.</source>
+        <comment>signIn.step.newUser</comment>
+        <translation>没有匹配的用户，登录时将创建一个。</translation>
+    </message>
+    <message>
+        <source>No entry matches.</source>
+        <comment>signIn.step.noMapping</comment>
+        <translation>没有匹配的条目。</translation>
+    </message>
+    <message>
+        <source>The provider issued no refresh token, so the session ends when the access token expires. It may need the scope offline_access.</source>
+        <comment>signIn.step.noRefreshToken</comment>
+        <translation>提供商未签发刷新令牌，因此访问令牌过期时会话即结束。可能需要 offline_access 作用域。</translation>
+    </message>
+    <message>
+        <source>No header gives a valid role, so roles are not synchronised.</source>
+        <comment>signIn.step.noRoleHeader</comment>
+        <translation>没有标头给出有效角色，因此不同步角色。</translation>
+    </message>
+    <message>
+        <source>Roles are not synchronised.</source>
+        <comment>signIn.step.noSync</comment>
+        <translation>不同步角色。</translation>
+    </message>
+    <message>
+        <source>None of these matches: %1</source>
+        <comment>signIn.step.notAllowed</comment>
+        <translation>以下均不匹配：%1</translation>
+    </message>
+    <message>
+        <source>The user information has another subject than the ID token.</source>
+        <comment>signIn.subjectMismatch</comment>
+        <translation>用户信息的主体与 ID 令牌不同。</translation>
+    </message>
+    <message>
+        <source>You are not a member of a team that may sign in.</source>
+        <comment>signIn.teamNotAllowed</comment>
+        <translation>您不属于允许登录的团队。</translation>
+    </message>
+    <message>
+        <source>This test has expired. Start a new one.</source>
+        <comment>signIn.testExpired</comment>
+        <translation>此测试已过期。请开始新的测试。</translation>
+    </message>
+    <message>
+        <source>The identity provider</source>
+        <comment>signIn.theProvider</comment>
+        <translation>身份提供商</translation>
+    </message>
+    <message>
+        <source>The token&apos;s claim %1 is not a number of seconds.</source>
+        <comment>signIn.timeClaim</comment>
+        <translation>令牌的声明 %1 不是秒数。</translation>
+    </message>
+    <message>
+        <source>The identity provider refused to issue a token: %1</source>
+        <comment>signIn.tokenRefused</comment>
+        <translation>身份提供商拒绝签发令牌：%1</translation>
+    </message>
+    <message>
+        <source>The token is signed with the unknown key %1.</source>
+        <comment>signIn.unknownKey</comment>
+        <translation>令牌由未知密钥 %1 签名。</translation>
+    </message>
+    <message>
+        <source>The file in the setting %1 cannot be read</source>
+        <comment>signIn.unreadableFile</comment>
+        <translation>无法读取设置 %1 中的文件</translation>
+    </message>
+    <message>
+        <source>The keys of [auth.jwt] cannot be read</source>
+        <comment>signIn.unreadableKeys</comment>
+        <translation>无法读取 [auth.jwt] 的密钥</translation>
+    </message>
+    <message>
+        <source>The token has no signature (alg: none).</source>
+        <comment>signIn.unsignedToken</comment>
+        <translation>令牌没有签名（alg: none）。</translation>
+    </message>
+    <message>
+        <source>The token&apos;s signature (%1) is not supported. Use RSA, ECDSA or HMAC without critical extensions.</source>
+        <comment>signIn.unsupportedAlgorithm</comment>
+        <translation>不支持令牌的签名（%1）。请使用不带关键扩展的 RSA、ECDSA 或 HMAC。</translation>
+    </message>
+    <message>
+        <source>The auth proxy header is ignored, because %1 is not in [auth.proxy] whitelist.</source>
+        <comment>signIn.untrustedProxy</comment>
+        <translation>已忽略认证代理标头，因为 %1 不在 [auth.proxy] whitelist 中。</translation>
+    </message>
+    <message>
+        <source>Your account is disabled. Ask your administrator to enable it.</source>
+        <comment>signIn.userDisabled</comment>
+        <translation>您的账户已禁用。请联系管理员启用。</translation>
+    </message>
+    <message>
+        <source>Another user with the login or e-mail address %1 already exists. Ask your administrator to link or rename that user.</source>
+        <comment>signIn.userExists</comment>
+        <translation>已存在登录名或电子邮件地址为 %1 的其他用户。请联系管理员关联或重命名该用户。</translation>
+    </message>
+    <message>
+        <source>The token&apos;s claim %1 is %2, but %3 was expected.</source>
+        <comment>signIn.wrongClaim</comment>
+        <translation>令牌的声明 %1 为 %2，但应为 %3。</translation>
+    </message>
+    <message>
+        <source>The provider&apos;s discovery document names the issuer %1, which differs from issuer_url.</source>
+        <comment>signIn.wrongIssuer</comment>
+        <translation>提供商的发现文档中的颁发者为 %1，与 issuer_url 不同。</translation>
+    </message>
+    <message>
+        <source>The ID token&apos;s nonce does not belong to this sign-in. Try again.</source>
+        <comment>signIn.wrongNonce</comment>
+        <translation>ID 令牌的 nonce 不属于此次登录。请重试。</translation>
+    </message>
+    <message>
+        <source>allowAssignGrafanaAdmin has no effect with skipOrgRoleSync: turn one of them off</source>
+        <comment>signInSettings.adminWithoutSync</comment>
+        <translation>启用 skipOrgRoleSync 时 allowAssignGrafanaAdmin 无效：请关闭其中一项</translation>
+    </message>
+    <message>
+        <source>Create it, or correct [auth.anonymous] org_name.</source>
+        <comment>signInSettings.anonymousOrgAdvice</comment>
+        <translation>请创建该组织，或更正 [auth.anonymous] org_name。</translation>
+    </message>
+    <message>
+        <source>Anonymous visitors must sign in, because the organisation &quot;%1&quot; does not exist.</source>
+        <comment>signInSettings.anonymousOrgMissing</comment>
+        <translation>组织“%1”不存在，因此匿名访客必须登录。</translation>
+    </message>
+    <message>
+        <source>a JSON object of claims</source>
+        <comment>signInSettings.claimsObject</comment>
+        <translation>由声明组成的 JSON 对象</translation>
+    </message>
+    <message>
+        <source>set exactly one of %1</source>
+        <comment>signInSettings.exactlyOne</comment>
+        <translation>请设置且仅设置以下一项：%1</translation>
+    </message>
+    <message>
+        <source>this path can be set only in the node&apos;s configuration</source>
+        <comment>signInSettings.fileOnly</comment>
+        <translation>此路径只能在节点的配置中设置</translation>
+    </message>
+    <message>
+        <source>the name of an HTTP header</source>
+        <comment>signInSettings.headerName</comment>
+        <translation>HTTP 标头的名称</translation>
+    </message>
+    <message>
+        <source>a JSON array of strings in double quotes</source>
+        <comment>signInSettings.jsonArray</comment>
+        <translation>由双引号字符串组成的 JSON 数组</translation>
+    </message>
+    <message>
+        <source>enter the password in this URL again</source>
+        <comment>signInSettings.maskedUrl</comment>
+        <translation>请重新输入此 URL 中的密码</translation>
+    </message>
+    <message>
+        <source>%1 also requires %2</source>
+        <comment>signInSettings.needsOther</comment>
+        <translation>%1 还需要 %2</translation>
+    </message>
+    <message>
+        <source>No server administrator is created at the first start.</source>
+        <comment>signInSettings.noAdministrator</comment>
+        <translation>首次启动时不会创建服务器管理员。</translation>
+    </message>
+    <message>
+        <source>To create an administrator, run metrics-dashboard-server admin sign-in-code.</source>
+        <comment>signInSettings.noAdministratorAdvice</comment>
+        <translation>要创建管理员，请运行 metrics-dashboard-server admin sign-in-code。</translation>
+    </message>
+    <message>
+        <source>settings: expected an object</source>
+        <comment>signInSettings.noObject</comment>
+        <translation>settings：应为对象</translation>
+    </message>
+    <message>
+        <source>No one can sign in while the database has no users, because neither the first start nor a sign-in method creates any.</source>
+        <comment>signInSettings.noUsers</comment>
+        <translation>数据库中没有用户时无人能够登录，因为首次启动和各登录方式都不会创建用户。</translation>
+    </message>
+    <message>
+        <source>anyone could send the header %1, so it is ignored. Add this line to [auth.proxy], with the address of your proxy: whitelist = 192.0.2.10</source>
+        <comment>signInSettings.noWhitelist</comment>
+        <translation>任何人都可能发送标头 %1，因此该标头被忽略。请在 [auth.proxy] 中添加此行并填写代理的地址：whitelist = 192.0.2.10</translation>
+    </message>
+    <message>
+        <source>%1 is required, but not set</source>
+        <comment>signInSettings.notSet</comment>
+        <translation>%1 为必填项，但未设置</translation>
+    </message>
+    <message>
+        <source>no settings are stored for %1</source>
+        <comment>signInSettings.notStored</comment>
+        <translation>没有为 %1 存储任何设置</translation>
+    </message>
+    <message>
+        <source>Passwords still work in spite of [auth] %1, because no other way to sign in is usable.</source>
+        <comment>signInSettings.passwordsStayOn</comment>
+        <translation>由于没有其他可用的登录方式，即使设置了 [auth] %1，密码仍然有效。</translation>
+    </message>
+    <message>
+        <source>Configure another sign-in method completely, or remove this setting.</source>
+        <comment>signInSettings.passwordsStayOnAdvice</comment>
+        <translation>请完整配置另一种登录方式，或删除此设置。</translation>
+    </message>
+    <message>
+        <source>a readable file</source>
+        <comment>signInSettings.readableFile</comment>
+        <translation>可读的文件</translation>
+    </message>
+    <message>
+        <source>enter the secret again, because the token URL or the issuer has changed</source>
+        <comment>signInSettings.secretAgain</comment>
+        <translation>令牌 URL 或颁发者已更改，请重新输入密钥</translation>
+    </message>
+    <message>
+        <source>the stored settings cannot be decrypted; save them again, or delete them</source>
+        <comment>signInSettings.undecryptable</comment>
+        <translation>无法解密已存储的设置；请重新保存或将其删除</translation>
+    </message>
+    <message>
+        <source>this provider has no such setting</source>
+        <comment>signInSettings.unknownKey</comment>
+        <translation>此提供方没有该设置</translation>
+    </message>
+    <message>
+        <source>the provider &quot;%1&quot; cannot be configured here: expected one of %2</source>
+        <comment>signInSettings.unknownProvider</comment>
+        <translation>无法在此配置提供方“%1”：应为以下之一：%2</translation>
+    </message>
+    <message>
+        <source>a restriction would not be enforced (%1)</source>
+        <comment>signInSettings.unknownRestriction</comment>
+        <translation>有一项限制不会生效（%1）</translation>
+    </message>
+    <message>
+        <source>No one can sign in with [auth.%1] (%2).</source>
+        <comment>signInSettings.unusable</comment>
+        <translation>无法通过 [auth.%1] 登录（%2）。</translation>
+    </message>
+    <message>
+        <source>Correct its settings, or disable it.</source>
+        <comment>signInSettings.unusableAdvice</comment>
+        <translation>请更正其设置或将其禁用。</translation>
+    </message>
+    <message>
+        <source>the workload identity is sent only to login.microsoftonline.com, or to the token_url in the node&apos;s configuration</source>
+        <comment>signInSettings.workloadTokenUrl</comment>
+        <translation>工作负载标识只会发送到 login.microsoftonline.com 或节点配置中的 token_url</translation>
+    </message>
+    <message>
+        <source>Group is already added to this team</source>
+        <comment>teams.groupExists</comment>
+        <translation>该组已添加到此团队</translation>
+    </message>
+    <message>
+        <source>Group not found</source>
+        <comment>teams.groupNotFound</comment>
+        <translation>未找到该组</translation>
+    </message>
+    <message>
+        <source>groupId: expected 1 to %1 bytes, got %2</source>
+        <comment>teams.invalidGroup</comment>
+        <translation>groupId：应为 1 到 %1 字节，实际为 %2</translation>
+    </message>
+    <message>
+        <source>The server administrator role of %1 is synchronised from %2: change it there</source>
+        <comment>users.externalAdmin</comment>
+        <translation>%1 的服务器管理员角色从 %2 同步：请在该处修改</translation>
+    </message>
+    <message>
+        <source>%1 signs in with %2 and cannot have a local password</source>
+        <comment>users.externalPassword</comment>
+        <translation>%1 通过 %2 登录，不能设置本地密码</translation>
+    </message>
+    <message>
+        <source>The login and e-mail address of %1 come from %2: change them there</source>
+        <comment>users.externalProfile</comment>
+        <translation>%1 的登录名和电子邮件地址来自 %2：请在该处修改</translation>
+    </message>
+    <message>
+        <source>The LDAP file is invalid, so its previous content still applies (%1).</source>
+        <comment>signInSettings.ldapFileKept</comment>
+        <translation>LDAP 文件无效，因此仍使用其先前的内容（%1）。</translation>
+    </message>
+    <message>
+        <source>Correct the file before you restart the node.</source>
+        <comment>signInSettings.ldapFileKeptAdvice</comment>
+        <translation>请在重启节点前更正该文件。</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>
@@ -23615,6 +25202,10 @@ IP 地址：%2
     <message>
         <source>%1 sent an unexpected response.</source>
         <translation>%1 返回了意外的响应。</translation>
+    </message>
+    <message>
+        <source>Password sign-in is disabled on this server. Sign in with a browser instead.</source>
+        <translation>此服务器已禁用密码登录。请改用浏览器登录。</translation>
     </message>
 </context>
 <context>
@@ -23690,6 +25281,10 @@ IP 地址：%2
     <message>
         <source>Time field</source>
         <translation>时间字段</translation>
+    </message>
+    <message>
+        <source>Forward the user&apos;s OAuth identity</source>
+        <translation>转发用户的 OAuth 身份</translation>
     </message>
 </context>
 <context>
@@ -25522,6 +27117,53 @@ IP 地址：%2
     </message>
 </context>
 <context>
+    <name>mdash::console::AuthenticationPage</name>
+    <message>
+        <source>Authentication</source>
+        <translation>身份验证</translation>
+    </message>
+    <message>
+        <source>System</source>
+        <translation>系统</translation>
+    </message>
+    <message>
+        <source>Select a method to test it.</source>
+        <translation>选择一种方式进行测试。</translation>
+    </message>
+    <message>
+        <source>Test sign-in</source>
+        <translation>测试登录</translation>
+    </message>
+    <message>
+        <source>Check connectivity</source>
+        <translation>检查连通性</translation>
+    </message>
+    <message>
+        <source>Edit in browser</source>
+        <translation>在浏览器中编辑</translation>
+    </message>
+    <message>
+        <source>Sign-in methods</source>
+        <translation>登录方式</translation>
+    </message>
+    <message>
+        <source>Connectivity</source>
+        <translation>连通性</translation>
+    </message>
+    <message>
+        <source>Select an enabled method to see which nodes reach its provider.</source>
+        <translation>选择一种已启用的方式，查看哪些节点可以访问其提供方。</translation>
+    </message>
+    <message>
+        <source>No browser was found. Open this link: %1</source>
+        <translation>未找到浏览器。请打开此链接：%1</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+</context>
+<context>
     <name>mdash::console::Banner</name>
     <message>
         <source>Copy details</source>
@@ -25986,6 +27628,10 @@ IP 地址：%2
         <source>%1 contains no password, token or key.</source>
         <translation>%1 不包含密码、令牌或密钥。</translation>
     </message>
+    <message>
+        <source>Sign in with a browser (SSO)</source>
+        <translation>通过浏览器登录（SSO）</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::CommandPalette</name>
@@ -26126,6 +27772,10 @@ IP 地址：%2
     <message>
         <source>Trust certificate</source>
         <translation>信任证书</translation>
+    </message>
+    <message>
+        <source>Sign in with a browser (SSO)</source>
+        <translation>通过浏览器登录（SSO）</translation>
     </message>
 </context>
 <context>
@@ -27401,6 +29051,49 @@ IP 地址：%2
     <message>
         <source>Down: %1.</source>
         <translation>已宕机：%1。</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::IdentityConflictsView</name>
+    <message>
+        <source>Identity conflicts</source>
+        <translation>身份冲突</translation>
+    </message>
+    <message>
+        <source>No conflicts. A sign-in appears here if an existing user has its login or e-mail address.</source>
+        <translation>没有冲突。如果某次登录的登录名或电子邮件地址已被现有用户使用，它会显示在这里。</translation>
+    </message>
+    <message>
+        <source>Link to user…</source>
+        <translation>关联到用户…</translation>
+    </message>
+    <message>
+        <source>Dismiss</source>
+        <translation>忽略</translation>
+    </message>
+    <message>
+        <source>Link an external identity</source>
+        <translation>关联外部身份</translation>
+    </message>
+    <message>
+        <source>The identity gets all permissions of this user, and the user&apos;s local password stops working. Link them only if they are the same person.</source>
+        <translation>该身份将获得此用户的所有权限，且此用户的本地密码将失效。仅当两者为同一人时才关联。</translation>
+    </message>
+    <message>
+        <source>%1 is a server administrator.</source>
+        <translation>%1 是服务器管理员。</translation>
+    </message>
+    <message>
+        <source>Link the identity %1 (%2) to the user %3?</source>
+        <translation>将身份 %1（%2）关联到用户 %3？</translation>
+    </message>
+    <message>
+        <source>Link to user</source>
+        <translation>关联到用户</translation>
+    </message>
+    <message>
+        <source>Dismiss identity conflicts</source>
+        <translation>忽略身份冲突</translation>
     </message>
 </context>
 <context>
@@ -30464,6 +32157,85 @@ IP 地址：%2
     </message>
 </context>
 <context>
+    <name>mdash::console::SignInTestView</name>
+    <message>
+        <source>Login</source>
+        <translation>用户名</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <translation>令牌</translation>
+    </message>
+    <message>
+        <source>Request headers</source>
+        <translation>请求头</translation>
+    </message>
+    <message>
+        <source>Test sign-in</source>
+        <translation>测试登录</translation>
+    </message>
+    <message>
+        <source>Shows what a sign-in would do with the saved settings. The test changes nothing.</source>
+        <translation>显示使用已保存的设置登录会产生什么结果。测试不会更改任何内容。</translation>
+    </message>
+    <message>
+        <source>Data from the provider</source>
+        <translation>来自提供方的数据</translation>
+    </message>
+    <message>
+        <source>Mapping steps</source>
+        <translation>映射步骤</translation>
+    </message>
+    <message>
+        <source>Enter each header once, on its own line, as Name: value.</source>
+        <translation>每个请求头单独一行且只输入一次，格式为“名称: 值”。</translation>
+    </message>
+    <message>
+        <source>Testing…</source>
+        <translation>正在测试…</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Sign in in the browser.</source>
+        <translation>请在浏览器中登录。</translation>
+    </message>
+    <message>
+        <source>No browser was found. Open this link: %1</source>
+        <translation>未找到浏览器。请打开此链接：%1</translation>
+    </message>
+    <message>
+        <source>Waiting for the provider.</source>
+        <translation>正在等待提供方。</translation>
+    </message>
+    <message>
+        <source>The test has expired. Start it again.</source>
+        <translation>测试已过期。请重新开始。</translation>
+    </message>
+    <message>
+        <source>The test did not finish.</source>
+        <translation>测试未完成。</translation>
+    </message>
+    <message>
+        <source>The sign-in would succeed.</source>
+        <translation>登录将会成功。</translation>
+    </message>
+    <message>
+        <source>A new user would be created.</source>
+        <translation>将创建新用户。</translation>
+    </message>
+    <message>
+        <source>An existing user would be signed in.</source>
+        <translation>将登录现有用户。</translation>
+    </message>
+    <message>
+        <source>The sign-in would be refused.</source>
+        <translation>登录将被拒绝。</translation>
+    </message>
+</context>
+<context>
     <name>mdash::console::SilenceForm</name>
     <message>
         <source>Duration</source>
@@ -31520,6 +33292,10 @@ IP 地址：%2
     <message>
         <source>Go to this link</source>
         <translation>转到此链接</translation>
+    </message>
+    <message>
+        <source>Single sign-on (SSO, OAuth, LDAP)</source>
+        <translation>单点登录（SSO、OAuth、LDAP）</translation>
     </message>
 </context>
 <context>

@@ -25,7 +25,8 @@ SignInTestView::SignInTestView(ClusterClient &client, QWidget *parent)
     m_login->setObjectName(u"test-login"_s);
     m_token->setEchoMode(QLineEdit::Password);
     m_token->setMaxLength(1 << 20); // the default would truncate a token with many groups
-    m_headers->setPlaceholderText(u"X-WEBAUTH-USER: kim"_s);
+    m_headers->setPlaceholderText(tr("Enter each header once, on its own line, as Name: value."));
+    m_headers->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     m_headers->setTabChangesFocus(true);
     m_headers->setFixedHeight(5 * fontMetrics().lineSpacing());
     m_form->addRow(tr("Login"), m_login);
