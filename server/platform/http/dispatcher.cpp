@@ -171,7 +171,8 @@ bool Dispatcher::isFromForeignSite(const Request &request, const Authentication 
 {
     if (wantsWebSocket(request))
         return !webSocketOriginAllowed(m_webSocketOrigins, request);
-    return who.principal.sessionId.isSet() && !who.isByHeader && !originAllowed(m_origins, request);
+    const bool isByCookie = who.principal.sessionId.isSet() && !who.isByHeader;
+    return (isByCookie || who.isByProxy) && !originAllowed(m_origins, request);
 }
 
 Result<Reply> Dispatcher::reply(HandlerContext &context, const Job &job, Authentication &who) const
@@ -242,6 +243,8 @@ void Dispatcher::authenticate(Worker &worker, const std::shared_ptr<Job> &job, i
 
 void Dispatcher::serveAs(HandlerContext &context, const std::shared_ptr<Job> &job, Authentication who) const
 {
+    if (routeOf(context, *job).access.kind != Access::Kind::Public) // the sign-in page reads them itself
+        context.authenticator().stripCredentials(job->request);
     const std::vector<std::string> cookies = std::move(who.setCookies);
     const auto staleFor = who.principal.staleFor;
     const auto failed = [this, job, isServerAdmin = who.principal.isServerAdmin](const Error &error) {

@@ -167,7 +167,7 @@ Request HttpSession::makeRequest(const RequestParser::Header &header)
     request.headers.reserve(header.fields.size());
     for (const auto &[name, value] : header.fields) {
         std::string lower = lowered(name);
-        if (m_isPeerTrusted || !isForwardingHeader(lower))
+        if (m_isPeerTrusted || !isForwardingHeader(lower) || std::ranges::count(m_context.options.signInHeaders, lower) > 0)
             request.headers.emplace_back(std::move(lower), value);
         else
             request.isFromStrangeProxy = true;
@@ -175,7 +175,7 @@ Request HttpSession::makeRequest(const RequestParser::Header &header)
     if (m_match)
         request.params = std::move(m_match->params);
     request.isSecure = m_context.options.useTls;
-    request.clientAddress = m_peer;
+    request.clientAddress = request.peerAddress = m_peer;
     if (m_isPeerTrusted) {
         m_client = m_context.proxies.clientOf(m_peer, request.header("x-forwarded-for"));
         request.clientAddress = m_client;
