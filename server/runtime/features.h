@@ -47,11 +47,12 @@ namespace mdash {
 
 /// The node parts of all features. They are thread-safe and outlive the workers. Each is listed after its dependencies.
 struct NodeFeatureParts final
-    : PartList<NodeBase, const NoParts, SecretsNode, QuotasNode, PeopleNode, UsersNode, AccountsNode, SessionsNode, SignInSettingsNode, ContentNode, DashboardsNode,
-               DataSourcesNode, QueriesNode, SelfMetricsNode, NodesNode, EvaluationNode, RenderingNode, AlertImagesNode, AlertRoutingNode,
-               AlertDeliveryNode, IntegrationsNode, BacktestNode, AdministrationNode, HealthNode, ProvisioningNode, PanelsNode, LiveNode,
-               ReceivedAlertsNode, RuleEditorNode, LicenceNode, ReportsNode, FrontendNode, ClusterRpc, SourceReportsNode, ResourcesNode,
-               NodeReportsNode, AlertEventsNode, ClusterReceiverTestsNode, DbMigrationNode, OAuthNode, LdapNode, HeaderSignInNode, SignInAdminNode>
+    : PartList<NodeBase, const NoParts, SecretsNode, QuotasNode, PeopleNode, UsersNode, AccountsNode, SessionsNode, SignInSettingsNode,
+               ContentNode, DashboardsNode, DataSourcesNode, QueriesNode, SelfMetricsNode, NodesNode, EvaluationNode, RenderingNode,
+               AlertImagesNode, AlertRoutingNode, AlertDeliveryNode, IntegrationsNode, BacktestNode, AdministrationNode, HealthNode,
+               ProvisioningNode, PanelsNode, LiveNode, ReceivedAlertsNode, RuleEditorNode, LicenceNode, ReportsNode, FrontendNode,
+               ClusterRpc, SourceReportsNode, ResourcesNode, NodeReportsNode, AlertEventsNode, ClusterReceiverTestsNode, DbMigrationNode,
+               OAuthNode, LdapNode, HeaderSignInNode, SignInAdminNode>
 {
     using PartList::PartList;
 };
@@ -59,15 +60,16 @@ struct NodeFeatureParts final
 /// The worker parts of all features. They live on their worker's thread. Each is listed after its dependencies.
 struct WorkerFeatureParts final
     : PartList<WorkerBase, NodeFeatureParts, SecretsWorker, QuotasWorker, PeopleWorker, OrganisationsWorker, UsersWorker, TeamsWorker,
-               SessionsWorker, SignInSettingsWorker, SsoSettingsWorker, InvitationsWorker, PasswordResetsWorker, PreferencesWorker, PermissionsWorker, ServiceAccountsWorker,
-               ContentWorker, FoldersWorker, DashboardsWorker, AuditWorker, ContentRightsWorker, AnnotationsWorker, LibraryWorker,
-               SearchWorker, TrashWorker, AccessControlWorker, StarsWorker, PlaylistsWorker, ShortUrlsWorker, DataSourcesWorker,
-               CorrelationsWorker, QueriesWorker, GrafanaComWorker, QueryHistoryWorker, SelfMetricsWorker, NodesWorker, EvaluationWorker,
-               AdministrationWorker, HealthWorker, ProvisioningWorker, AlertingWorker, AlertDeliveryWorker, AlertHistoryWorker,
-               BacktestWorker, PanelsWorker, SnapshotsWorker, PublicDashboardsWorker, RenderingWorker, AlertImagesWorker, LiveWorker,
-               RuleEditorWorker, AlertImportWorker, ReceivedAlertsWorker, AlertShadowWorker, IntegrationsWorker, LegacyAlertingWorker,
-               LicenceWorker, ReportsWorker, ResourcesWorker, OAuthWorker, LdapWorker, HeaderSignInWorker, ExternalSignInWorker, SignInAdminWorker, OpenApiWorker, FrontendWorker, SourceReportsWorker, NodeReportsWorker,
-               AlertEventsWorker, ClusterReceiverTestsWorker, SimulationWorker, DbMigrationWorker>
+               SessionsWorker, SignInSettingsWorker, SsoSettingsWorker, InvitationsWorker, PasswordResetsWorker, PreferencesWorker,
+               PermissionsWorker, ServiceAccountsWorker, ContentWorker, FoldersWorker, DashboardsWorker, AuditWorker, ContentRightsWorker,
+               AnnotationsWorker, LibraryWorker, SearchWorker, TrashWorker, AccessControlWorker, StarsWorker, PlaylistsWorker,
+               ShortUrlsWorker, DataSourcesWorker, CorrelationsWorker, QueriesWorker, GrafanaComWorker, QueryHistoryWorker,
+               SelfMetricsWorker, NodesWorker, EvaluationWorker, AdministrationWorker, HealthWorker, ProvisioningWorker, AlertingWorker,
+               AlertDeliveryWorker, AlertHistoryWorker, BacktestWorker, PanelsWorker, SnapshotsWorker, PublicDashboardsWorker,
+               RenderingWorker, AlertImagesWorker, LiveWorker, RuleEditorWorker, AlertImportWorker, ReceivedAlertsWorker, AlertShadowWorker,
+               IntegrationsWorker, LegacyAlertingWorker, LicenceWorker, ReportsWorker, ResourcesWorker, OAuthWorker, LdapWorker,
+               HeaderSignInWorker, ExternalSignInWorker, SignInAdminWorker, OpenApiWorker, FrontendWorker, SourceReportsWorker,
+               NodeReportsWorker, AlertEventsWorker, ClusterReceiverTestsWorker, SimulationWorker, DbMigrationWorker>
 {
     using PartList::PartList;
 };

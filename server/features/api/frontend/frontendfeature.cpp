@@ -55,7 +55,8 @@ FrontendWorker::FrontendWorker(WorkerBase &worker, Dependencies deps)
       pagesRoutes(webFiles(), worker.node.subUrl().toStdString(),
                   worker.node.settings->text(u"users"_s, u"home_page"_s).mid(1).toStdString(),
                   {worker.node.mailer.isOn(), worker.node.settings->text(u"users"_s, u"default_theme"_s).toUtf8(),
-                   QString::fromUtf8(productVersion).toUtf8()}, deps.get<ExternalSignInWorker>())
+                   QString::fromUtf8(productVersion).toUtf8()},
+                  deps.get<ExternalSignInWorker>())
 {}
 
 void FrontendWorker::declare(Router &router)

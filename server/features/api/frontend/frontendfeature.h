@@ -21,8 +21,9 @@ struct FrontendNode final : NodePart, ChecksSettings
 
 struct FrontendWorker final : WorkerPart
 {
-    using Dependencies = Uses<ExternalSignInWorker, PermissionsWorker, PreferencesWorker, DashboardsWorker, DataSourcesWorker, LicenceWorker, QueriesWorker,
-                              SelfMetricsWorker>; // SelfMetricsWorker adds a data source type
+    using Dependencies =
+        Uses<ExternalSignInWorker, PermissionsWorker, PreferencesWorker, DashboardsWorker, DataSourcesWorker, LicenceWorker, QueriesWorker,
+             SelfMetricsWorker>; // SelfMetricsWorker adds a data source type
     FrontendWorker(WorkerBase &worker, Dependencies deps);
     void declare(Router &router) override;
 

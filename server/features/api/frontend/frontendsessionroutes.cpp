@@ -20,7 +20,8 @@ SessionPreferences configuredPreferences(const Settings &settings)
 
 FrontendSessionRoutes::FrontendSessionRoutes(PermissionsService &permissions, PreferencesService &preferences,
                                              DashboardsService &dashboards, const Settings &settings)
-    : m_permissions(permissions), m_preferences(preferences), m_dashboards(dashboards), m_defaults(configuredPreferences(settings)), m_hidesSignOut(settings.boolean(u"auth"_s, u"disable_signout_menu"_s))
+    : m_permissions(permissions), m_preferences(preferences), m_dashboards(dashboards), m_defaults(configuredPreferences(settings)),
+      m_hidesSignOut(settings.boolean(u"auth"_s, u"disable_signout_menu"_s))
 {}
 
 void FrontendSessionRoutes::declare(Router &router)

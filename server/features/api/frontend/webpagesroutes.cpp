@@ -47,7 +47,8 @@ bool isKnownPage(std::string_view path)
     return root.empty() || std::ranges::find(PageRoots, root) != PageRoots.end();
 }
 
-WebPagesRoutes::WebPagesRoutes(std::span<const WebFile> files, const std::string &subUrl, std::string startPage, const PageFacts &facts, ExternalSignIn &external)
+WebPagesRoutes::WebPagesRoutes(std::span<const WebFile> files, const std::string &subUrl, std::string startPage, const PageFacts &facts,
+                               ExternalSignIn &external)
     : m_home(subUrl + "/"), m_startPage(std::move(startPage)), m_page(filled(files, "/index.html", m_home, facts)),
       m_signIn(filled(files, "/login.html", m_home, facts)), m_external(external)
 {

@@ -20,7 +20,8 @@ class WebPagesRoutes
 public:
     /// @p subUrl is the path of root_url without its last slash. / leads to @p startPage, a path without its first slash, if
     /// there is one.
-    WebPagesRoutes(std::span<const WebFile> files, const std::string &subUrl, std::string startPage = {}, const PageFacts &facts = {}, ExternalSignIn &external = ExternalSignIn::none());
+    WebPagesRoutes(std::span<const WebFile> files, const std::string &subUrl, std::string startPage = {}, const PageFacts &facts = {},
+                   ExternalSignIn &external = ExternalSignIn::none());
     void declare(Router &router);
 
 private:

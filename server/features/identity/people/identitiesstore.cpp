@@ -67,13 +67,15 @@ Result<bool> IdentitiesStore::link(const LinkedIdentity &identity)
 
 Result<void> IdentitiesStore::unlink(const LinkedIdentity &identity)
 {
-    TRY(m_database.execute(u"DELETE FROM user_identity WHERE method = ? AND subject_hash = ?"_s, {identity.method, subjectKeyOf(identity)}));
+    TRY(m_database.execute(u"DELETE FROM user_identity WHERE method = ? AND subject_hash = ?"_s,
+                           {identity.method, subjectKeyOf(identity)}));
     return {};
 }
 
 Result<void> IdentitiesStore::setDisabledBySync(UserId userId, const QString &method, bool isDisabled)
 {
-    TRY(m_database.execute(u"UPDATE user_identity SET disabled_by_sync = ? WHERE user_id = ? AND method = ?"_s, {isDisabled, userId, method}));
+    TRY(m_database.execute(u"UPDATE user_identity SET disabled_by_sync = ? WHERE user_id = ? AND method = ?"_s,
+                           {isDisabled, userId, method}));
     return {};
 }
 

@@ -58,8 +58,9 @@ void LoginRoutes::declare(Router &router)
                     [this, keeper = keeper](const Request &request, const Principal &) { return signIn(request, keeper); }});
     }
     router.add({Method::Post, "/api/login/console/end", Access::user(), 1_KiB, handler(this, &LoginRoutes::endSession)});
-    router.add({Method::Post, "/api/login/code", Access::user(), 1_KiB,
-                [this](const Request &, const Principal &caller) -> Reply { return m_codes.create(caller.userId, caller.sessionId).map(answerWithCode); }});
+    router.add({Method::Post, "/api/login/code", Access::user(), 1_KiB, [this](const Request &, const Principal &caller) -> Reply {
+                    return m_codes.create(caller.userId, caller.sessionId).map(answerWithCode);
+                }});
     router.add({Method::Get, "/logout", Access::everyone(), 1_KiB, handler(this, &LoginRoutes::signOut)});
     router.add({Method::Get, "/api/login/ping", Access::signedIn(), 1_KiB, handler(this, &LoginRoutes::ping)});
 }
@@ -83,7 +84,9 @@ Reply LoginRoutes::signIn(const Request &request, Keeper keeper)
         });
     }
     if (!m_external->allowsForm())
-        return fail(ErrorCode::InvalidInput, userText("auth.formDisabled", u"Signing in with a password is disabled. Use single sign-on."_s), u"login.formDisabled"_s);
+        return fail(ErrorCode::InvalidInput,
+                    userText("auth.formDisabled", u"Signing in with a password is disabled. Use single sign-on."_s),
+                    u"login.formDisabled"_s);
     if (user.trimmed().isEmpty() || password.isEmpty())
         return bad;
     auto signIn = std::make_shared<SignIn>(SignIn{user, password, request, keeper});

@@ -161,9 +161,10 @@ SessionsWorker::SessionsWorker(WorkerBase &worker, Dependencies deps)
       service(store, deps.get<SessionsNode>().tokens, deps.get<SessionsNode>().lifetimes, deps.get<SessionsNode>().checked,
               deps.get<SessionsNode>().counters),
       throttle(throttleStore, deps.get<SessionsNode>().throttleKey, deps.get<SessionsNode>().counters),
-      passwords(authenticationStore, throttle, deps.get<SessionsNode>().passwords, deps.get<UsersNode>().hasher,
-                [&delay = deps.get<SessionsNode>().delay](std::chrono::milliseconds time) { return delay.after(time); },
-                deps.get<PeopleWorker>().signInPolicy, deps.get<SessionsNode>().directory),
+      passwords(
+          authenticationStore, throttle, deps.get<SessionsNode>().passwords, deps.get<UsersNode>().hasher,
+          [&delay = deps.get<SessionsNode>().delay](std::chrono::milliseconds time) { return delay.after(time); },
+          deps.get<PeopleWorker>().signInPolicy, deps.get<SessionsNode>().directory),
       sessionAuthenticator(authenticationStore, service, deps.get<UsersWorker>().service, deps.get<SessionsNode>().cookies, passwords,
                            deps.get<SessionsNode>().importedHashes, deps.get<SessionsNode>().authentication),
       loginRoutes(passwords, signInCodes, service, deps.get<PeopleWorker>().users, deps.get<UsersNode>().hasher,

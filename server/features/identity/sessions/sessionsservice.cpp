@@ -46,7 +46,8 @@ SessionCheck revoked()
 
 } // namespace
 
-Result<StoredSession> SessionsService::make(UserId userId, const std::string &sid, qint64 n, const ClientTraits &client, const QString &grantUid)
+Result<StoredSession> SessionsService::make(UserId userId, const std::string &sid, qint64 n, const ClientTraits &client,
+                                            const QString &grantUid)
 {
     const QString hash = SessionTokens::hashOf(sid);
     if (const auto id = m_store.insert(userId, hash, client.address, client.userAgent, n, grantUid); !id)

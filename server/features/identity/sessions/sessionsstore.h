@@ -46,7 +46,8 @@ public:
 
     /// Makes a session with number @p n and notes that the user was seen.
     /// @p grantUid names its OAuth tokens, if it has any. Fails with Unauthenticated if they no longer exist.
-    Result<SessionId> insert(UserId userId, const QString &sidHash, const QString &clientIp, const QString &userAgent, qint64 n = 1, const QString &grantUid = {});
+    Result<SessionId> insert(UserId userId, const QString &sidHash, const QString &clientIp, const QString &userAgent, qint64 n = 1,
+                             const QString &grantUid = {});
     /// Token @p k was carried for the first time; its time until the next rotation begins, so that what was sent with the token
     /// before has come in by then. No effect if somebody noted it before.
     Result<void> markSeen(SessionId id, qint64 k);

@@ -19,7 +19,8 @@ public:
         QString grantUid;
     };
 
-    /// Creates a code for the user and deletes expired codes. The code's session will share the OAuth tokens of @p origin, and end with them.
+    /// Creates a code for the user and deletes expired codes. The code's session will share the OAuth tokens of @p origin, and end with
+    /// them.
     Result<Secret> create(UserId userId, SessionId origin = {});
     /// The id and login of the user that @p code signs in. Empty if the code is unknown, used or expired, or if the user may not sign in.
     Result<std::optional<Owner>> use(const Secret &code);

@@ -242,6 +242,8 @@ void RequestAuditor::end(Write &write, const Result<Response> &response)
         event.before = event.after = std::nullopt;
     if (!response && response.error().code != ErrorCode::Internal)
         event.message = response.error().detail;
+    if (response && write.signsInAs == QString()) // a sign-in by code names its user only in the response
+        write.signsInAs = rootOfState(jsonOfResponse(*response))["user"].text();
     if (write.signsInAs)
         recordSignInActor(event, *write.signsInAs);
     if (const auto written = event.id > 0 ? m_store.complete(event) : m_store.insert(event).map([](qint64) {}); !written)

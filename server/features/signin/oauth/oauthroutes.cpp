@@ -56,7 +56,8 @@ Reply OAuthRoutes::redirectToProvider(const std::shared_ptr<Flow> &flow)
     // The console opens its sign-in page on the node that it is connected to, but the state cookie must belong to the root URL's host.
     const bool isAtRoot = QUrl("//"_L1 + fromUtf8(flow->request.header("host"))).host() == m_worker.node.rootUrl.host();
     if (!isAtRoot && flow->attempt.returnPath.starts_with(m_deps.cookies.home() + "user/console") && !flow->request.query("atRoot"))
-        return Response::redirect(oauthCallbackUrl(m_worker.node, flow->attempt.provider).toStdString() + m_deps.cookies.returnQuery(flow->attempt.returnPath) + "&atRoot=1");
+        return Response::redirect(oauthCallbackUrl(m_worker.node, flow->attempt.provider).toStdString() +
+                                  m_deps.cookies.returnQuery(flow->attempt.returnPath) + "&atRoot=1");
     const auto url = runOrRefuse(m_deps.pool, [this, flow] {
         ProviderClient client(m_deps.connections, flow->provider, flow->deadline);
         return authorizationUrl(client, authorizationOf(*flow));
