@@ -204,7 +204,7 @@ Result<FlushedGroup> GroupFlusher::decideAndWrite(const Group &group)
     const NotificationRoute *route = own ? &*own : findRoute(config->root, group.routeUid);
     if (!route) {
         TRY(m_database.execute(u"UPDATE alert_group SET next_flush_at = ?, last_why = ? WHERE group_id = ?"_s,
-                               {epochMillisOf(group.now + waitsForRoute), u"{\"reason\":\"noRoute\"}"_s, SqlValue::text(group.id)}));
+                               {epochMillisOf(group.now + waitsForRoute), SqlValue::text(noRouteReason), SqlValue::text(group.id)}));
         return FlushedGroup();
     }
     auto members = TRY(readMembers(group));

@@ -68,7 +68,10 @@ Result<void> AlertGrouping::regroup(OrgId orgId, const QString &ruleUid)
         });
     for (auto &[hash, instance] : instances) {
         const auto keys = groupsOf(m_config, instance.labels, m_routes, ruleUid);
+        const bool wasGrouped = !instance.groups.empty();
         for (const AlertGroupKey &key : keys) {
+            if (wasGrouped && !instance.groups.contains(key.groupId))
+                m_arriving[key.groupId].push_back(instanceHashOf(ruleUid, hash));
             if (const auto known = instance.groups.extract(key.groupId); !known || known.mapped().ownRoute != key.route->own) {
                 record({key});
                 m_joining.insert({key.groupId, orgId, ruleUid, hash});
@@ -90,8 +93,10 @@ Result<void> AlertGrouping::wake(const std::string &groupId, const Group &group,
     const auto update = [&] { // grid_from first: MySQL assigns from left to right
         return m_database.execute(
             u"UPDATE alert_group SET grid_from = CASE WHEN next_flush_at = ? THEN ? ELSE grid_from END,"
-            " next_flush_at = CASE WHEN next_flush_at = ? THEN ? ELSE next_flush_at END, own_route = ? WHERE group_id = ?"_s,
-            {epochMillisOf(idle), epochMillisOf(first), epochMillisOf(idle), epochMillisOf(first), SqlValue::text(group.ownRoute), id});
+            " next_flush_at = CASE WHEN next_flush_at = ? OR (last_why = ? AND next_flush_at > ?) THEN ? ELSE next_flush_at END,"
+            " own_route = ? WHERE group_id = ?"_s,
+            {epochMillisOf(idle), epochMillisOf(first), epochMillisOf(idle), SqlValue::text(noRouteReason), epochMillisOf(first),
+             epochMillisOf(first), SqlValue::text(group.ownRoute), id});
     };
     const auto found = update();
     if (!found || *found > 0)
@@ -123,6 +128,8 @@ Result<void> AlertGrouping::touch(TimePoint tick)
 
 Result<void> AlertGrouping::join()
 {
+    for (const auto &[groupId, instances] : m_arriving)
+        TRY(NotificationLogStore(m_database).forget(groupId, instances));
     for (const auto &[groups, instances] : m_moves) {
         const auto &[from, to, skipped] = groups;
         TRY(NotificationLogStore(m_database).move(from, to, instances, skipped));

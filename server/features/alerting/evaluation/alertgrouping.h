@@ -62,6 +62,7 @@ private:
     std::set<Member> m_joining, m_leaving;
     /// Instance hashes, keyed by source group, target group and the integrations to skip.
     std::map<std::tuple<std::string, std::string, QStringList>, std::vector<quint64>> m_moves;
+    std::map<std::string, std::vector<quint64>> m_arriving; // rerouted instances, by the id of their new group
 };
 
 } // namespace mdash

@@ -75,4 +75,20 @@ Result<void> NotificationLogStore::move(const std::string &from, const std::stri
     return {};
 }
 
+Result<void> NotificationLogStore::forget(const std::string &groupId, const std::vector<quint64> &instances)
+{
+    const auto entries = TRY(of(groupId));
+    for (const NotificationLogEntry &entry : entries) {
+        const bool isOpen = entry.last && !entry.isNotified();
+        const NotifiedSet previous = isOpen ? entry.notified : entry.activeAlerts();
+        NotifiedSet notified = previous;
+        for (const quint64 instance : instances)
+            notified.remove(instance);
+        if (notified != previous)
+            TRY(write(groupId, entry.integrationUid, entry.seq, notified, entry.lastNotifiedAt(),
+                      isOpen ? entry.last->idempotencyKey : std::string()));
+    }
+    return {};
+}
+
 } // namespace mdash

@@ -5,6 +5,9 @@
 
 namespace mdash {
 
+/// alert_group.last_why of a group whose route no longer exists.
+inline constexpr std::string_view noRouteReason = R"({"reason":"noRoute"})";
+
 /// Rows of alert_told with the notifications that they refer to. Call in transactions that have locked the groups.
 class NotificationLogStore
 {
@@ -20,6 +23,9 @@ public:
     /// Skips the listed integrations, which a third group notifies of these instances.
     Result<void> move(const std::string &from, const std::string &to, const std::vector<quint64> &instances,
                       const QStringList &skipped = {});
+    /// Drops what a group recorded about instances before they left it. Call it when they return, before move(), because their receivers
+    /// may have got a resolved notification in the meantime.
+    Result<void> forget(const std::string &groupId, const std::vector<quint64> &instances);
 
 private:
     Database &m_database;
