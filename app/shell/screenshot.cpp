@@ -37,6 +37,7 @@ void Screenshot::checkReady()
 
 void Screenshot::save()
 {
+    QCoreApplication::sendPostedEvents(); // on a busy machine, the timer fires before the tables have fitted their columns
     m_isOver = false;
     for (int depth = 0; depth < 10; ++depth) // each changed layout posts a request to its parent
         QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);

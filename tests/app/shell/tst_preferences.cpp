@@ -31,12 +31,12 @@ private Q_SLOTS:
         shownTable(window).columnChoice().addToMenu(columns);
         columns.actions().at(3)->trigger();
         shownTable(window).sortByColumn(1, Qt::DescendingOrder);
+        QCoreApplication::processEvents(); // the columns are fitted in a queued call, which would move the edge
         QHeaderView &header = *shownTable(window).header();
         const QPoint edge(header.sectionSize(0) - 1, 5);
         QTest::mousePress(header.viewport(), Qt::LeftButton, {}, edge);
         QTest::mouseMove(header.viewport(), edge + QPoint(40, 0));
         QTest::mouseRelease(header.viewport(), Qt::LeftButton, {}, edge + QPoint(40, 0));
-        qDebug() << "DBG" << edge << header.sectionSize(0) << header.sectionSize(1) << header.offset() << shownTable(window).columnChoice().state();
         keys(window, "Ctrl+I");
         run(window, u"mdash://lab/settings?filter=smtp"_s);
         for (const QString &typed : {u"compact"_s, u"zone: utc"_s, u"interval: 30"_s, u"save layout"_s})
@@ -56,7 +56,6 @@ private Q_SLOTS:
                               part<QTextEdit>(next, u"Inspector"_s).isVisible());
         };
         QCOMPARE(arrangement(), std::tuple(true, 1, u"smtp"_s, true));
-qDebug() << "DBG" << shownTable(next).columnChoice().state();
         QCOMPARE(shownTable(next).columnWidth(0), edge.x() + 41);
         QCOMPARE(part<QTabBar>(next, u"Tabs"_s).tabText(1), u"Audit log"_s);
         QCOMPARE(next.clock().interval().count(), 30);
