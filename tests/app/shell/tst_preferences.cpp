@@ -31,6 +31,7 @@ private Q_SLOTS:
         shownTable(window).columnChoice().addToMenu(columns);
         columns.actions().at(3)->trigger();
         shownTable(window).sortByColumn(1, Qt::DescendingOrder);
+        QCoreApplication::processEvents(); // the columns are fitted in a queued call, which would move the edge
         QHeaderView &header = *shownTable(window).header();
         const QPoint edge(header.sectionSize(0) - 1, 5);
         QTest::mousePress(header.viewport(), Qt::LeftButton, {}, edge);
