@@ -27,10 +27,22 @@ Result<QHash<QString, RuleCounts>> RuleCountsStore::of(OrgId orgId)
         u"SELECT rule_uid, health, last_error, %1 FROM alert_rule_state WHERE org_id = ? AND health IN ('error', 'nodata')"_s.arg(
             errorReasonColumn),
         {orgId}, noteHealth));
-    TRY(m_database.forEach(u"SELECT uid FROM alert_rule WHERE org_id = ? AND NOT EXISTS (SELECT 1 FROM alert_rule_state s"
-                           " WHERE s.org_id = alert_rule.org_id AND s.rule_uid = alert_rule.uid AND s.version > 0)"_s,
-                           {orgId}, [&](const Row &row) { counts[row.text(0)].isEvaluated = false; }));
     return counts;
+}
+
+Result<QSet<QString>> RuleCountsStore::evaluated(OrgId orgId, const QStringList &ruleUids)
+{
+    constexpr qsizetype batch = 100; // the last batch is padded, so that one prepared statement serves all
+    static const QString sql = u"SELECT rule_uid FROM alert_rule_state WHERE org_id = ? AND version > 0 AND rule_uid IN (%1)"_s.arg(
+        QStringList(batch, u"?"_s).join(u','));
+    QSet<QString> found;
+    for (qsizetype first = 0; first < ruleUids.size(); first += batch) {
+        SqlValues values{orgId};
+        for (qsizetype i = first; i < first + batch; ++i)
+            values.emplace_back(ruleUids.value(i));
+        TRY(m_database.forEach(sql, values, [&](const Row &row) { found.insert(row.text(0)); }));
+    }
+    return found;
 }
 
 } // namespace mdash

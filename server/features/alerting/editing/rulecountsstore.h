@@ -3,6 +3,7 @@
 #include "platform/storage/database.h"
 
 #include <QHash>
+#include <QSet>
 
 namespace mdash {
 
@@ -12,7 +13,6 @@ struct RuleCounts
     qint64 firing = 0, pending = 0;
     QString health; // error or nodata; empty: healthy
     QString lastError, errorReason; // see AlertRuleState
-    bool isEvaluated = true;
 };
 
 /// Counts the stored alert states without loading any instance.
@@ -22,6 +22,8 @@ public:
     explicit RuleCountsStore(Database &database) : m_database(database) {}
     /// By rule uid. Omits the rules whose last evaluation was normal.
     [[nodiscard]] Result<QHash<QString, RuleCounts>> of(OrgId orgId);
+    /// Those of @p ruleUids that have been evaluated at least once.
+    [[nodiscard]] Result<QSet<QString>> evaluated(OrgId orgId, const QStringList &ruleUids);
 
 private:
     Database &m_database;

@@ -56,8 +56,7 @@ RuleListEntry listEntryOf(const CataloguedRule &listed, const RuleCounts &ruleCo
             .provenance = rule.provenance,
             .dashboardUid = rule.dashboardUid,
             .panelId = rule.panelId,
-            .receivers = listed.receivers,
-            .notEvaluated = !ruleCounts.isEvaluated};
+            .receivers = listed.receivers};
 }
 
 } // namespace
@@ -94,7 +93,11 @@ Result<RuleListPage> RuleListService::page(const Principal &caller, const RuleSe
             found.rules.push_back(listEntryOf(*each, ruleCounts));
     }
     const auto durations = found.rules.empty() ? QHash<QString, qint64>() : m_durations(caller.orgId);
+    QStringList uids;
+    std::ranges::transform(found.rules, std::back_inserter(uids), &RuleListEntry::uid);
+    const auto evaluated = TRY(m_counts.evaluated(caller.orgId, uids));
     for (RuleListEntry &entry : found.rules) {
+        entry.notEvaluated = !evaluated.contains(entry.uid);
         if (durations.contains(entry.uid))
             entry.tookMs = durations.value(entry.uid);
     }
