@@ -40,8 +40,14 @@ void ImportedAlerting::record(const ImportLocation &place, const UserText &text)
 
 void ImportedAlerting::skip(const ImportLocation &place, UserText reason)
 {
-    record(place, userText("import.notImported", u"not imported: %1"_s,
-                           reason.remove("invalid object specification: "_L1).remove("invalid alert rule: "_L1)));
+    for (const QLatin1StringView prefix : {"invalid object specification: "_L1, "invalid alert rule: "_L1}) {
+        if (!reason.contains(prefix))
+            continue;
+        const QString rest = QString(reason).remove(prefix);
+        const UserTextList parts = reason.arguments(); // one of them may be the rest, with its translation
+        reason = parts.value(parts.indexOf(rest), rest);
+    }
+    record(place, userText("import.notImported", u"not imported: %1"_s, reason));
 }
 
 void ImportReader::skipUnlessMapping(const YamlValue &yaml) const
