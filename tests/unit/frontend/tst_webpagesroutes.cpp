@@ -35,6 +35,7 @@ class tst_webpagesroutes : public QObject
     {
         Principal principal;
         principal.kind = Principal::Kind::User;
+        principal.sessionId = SessionId{1};
         return principal;
     }
 
