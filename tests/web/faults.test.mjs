@@ -200,7 +200,7 @@ const FAULTS = [
     cells: {
       ...current,
       cluster: BOTH_READY,
-      rules: { shows: /Calm.*could not be reached|Calm.*broke off/, lacks: /Normal Calm/ },
+      rules: { shows: /Calm.*could not be reached|Calm.*closed the connection/, lacks: /Normal Calm/ },
       rule: { shows: /Evaluation failed\./ },
       active: { shows: /Datasource/ },
       history: { shows: /→ Error/ },
