@@ -313,7 +313,7 @@
         <translation>Zum Suchen tippen</translation>
     </message>
     <message id="choice.only">
-        <source>Select only this</source>
+        <source>Only this</source>
         <translation>Nur dies</translation>
     </message>
     <message id="choice.nothing">

@@ -312,7 +312,7 @@
         <translation>输入以搜索</translation>
     </message>
     <message id="choice.only">
-        <source>Select only this</source>
+        <source>Only this</source>
         <translation>仅选此项</translation>
     </message>
     <message id="choice.nothing">

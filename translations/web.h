@@ -191,7 +191,7 @@ qtTrId("help.singleKeys");
 // components
 //% "Type to search"
 qtTrId("choice.search");
-//% "Select only this"
+//% "Only this"
 qtTrId("choice.only");
 //% "No options found."
 qtTrId("choice.nothing");
