@@ -13,6 +13,7 @@ import tempfile
 from changes import ROOT, Change
 
 BUILDS = [ROOT / "build/asan", ROOT / "build/release"]  # the first has all unit tests, the second the console
+PRECOMPILED = BUILDS[0] / "shared/base/CMakeFiles/mdash_base.dir/cmake_pch.hxx"  # the build includes these headers in every file
 BATCH_SIZE = 60
 # Types, and functions and constants up to their ( { [ or =
 DEFINITION = re.compile(r"^(?:(?:struct|class|enum class) (\w+)\b(?!:)|[A-Za-z][^][({=;\n]*[ *&](\w+)(?: =|[({[]))", re.M)
@@ -66,7 +67,7 @@ def findings_in(sources: list[pathlib.Path], flags: dict[pathlib.Path, list[str]
     with tempfile.TemporaryDirectory(dir=ROOT / "build") as folder:  # inside the tree, so that .clang-tidy applies
         batch, options = pathlib.Path(folder, "batch.cpp"), pathlib.Path(folder, "options")
         before = f'#include "{ROOT}/tests/support/testclass.h"\n' if any(path.name.startswith("tst_") for path in sources) else ""
-        batch.write_text(before + "".join(f'#include "{path}"\n' for path in sources))
+        batch.write_text(f'#include "{PRECOMPILED}"\n' + before + "".join(f'#include "{path}"\n' for path in sources))
         options.write_text(f"--quiet '--line-filter={line_filter}'")
         all_flags = {flag.partition("=")[0]: flag for path in sources for flag in flags[path]}.values()
         done = subprocess.run(["clang-tidy-16", f"@{options}", batch, "--", "-w", "-fPIC", *all_flags],

@@ -119,12 +119,12 @@ Result<MembersStore::Change> MembersStore::remove(Transaction &transaction, OrgI
         return tl::unexpected(refused.error());
     if (*refused)
         return **refused;
+    const char16_t *switchOrg = u"UPDATE user_account SET org_id = COALESCE((SELECT MIN(m.org_id) FROM org_user m"
+                                " WHERE m.user_id = user_account.id), 0) WHERE org_id = ? AND id = ?";
     for (const char16_t *sql :
          {u"DELETE FROM org_user WHERE org_id = ? AND user_id = ?", u"DELETE FROM team_member WHERE org_id = ? AND user_id = ?",
           u"DELETE FROM object_grant WHERE org_id = ? AND user_id = ?", u"DELETE FROM star WHERE org_id = ? AND user_id = ?",
-          u"DELETE FROM preference WHERE org_id = ? AND user_id = ?",
-          u"UPDATE user_account SET org_id = COALESCE((SELECT MIN(m.org_id) FROM org_user m"
-          " WHERE m.user_id = user_account.id), 0) WHERE org_id = ? AND id = ?"}) {
+          u"DELETE FROM preference WHERE org_id = ? AND user_id = ?", switchOrg}) {
         if (const auto done = m_database.execute(QString::fromUtf16(sql), {orgId, userId}); !done)
             return tl::unexpected(done.error());
     }
