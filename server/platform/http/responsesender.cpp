@@ -17,7 +17,7 @@ ResponseSender::State ResponseSender::write(std::shared_ptr<TransportClient> cli
     m_isWriting = true;
     m_bodyBytes += body.size();
     switch (m_transport.write(std::move(client), {buffer(m_head), buffer(body), buffer(tail)})) {
-    case Transport::Write::Done: m_isWriting = false; m_head.clear(); return State::Sent;
+    case Transport::Write::Done: releaseWritten(); return State::Sent;
     case Transport::Write::Pending: return State::Pending;
     case Transport::Write::Failed: break;
     }
@@ -93,6 +93,13 @@ ResponseSender::State ResponseSender::pump(std::shared_ptr<TransportClient> clie
     return endOfStream();
 }
 
+void ResponseSender::releaseWritten()
+{
+    m_isWriting = false;
+    m_head.clear();
+    m_body.emplace<std::string>(); // assigning an empty string would keep the buffer while the connection is idle
+}
+
 ResponseSender::State ResponseSender::endOfStream()
 {
     m_stream.reset();
@@ -101,9 +108,7 @@ ResponseSender::State ResponseSender::endOfStream()
 
 ResponseSender::State ResponseSender::onWritten(std::shared_ptr<TransportClient> client)
 {
-    m_isWriting = false;
-    m_head.clear();
-    m_body = std::string();
+    releaseWritten();
     if (!m_stream)
         return State::Sent;
     if (m_streamState != BodyStream::State::Open)

@@ -45,6 +45,7 @@ public:
 private:
     State write(std::shared_ptr<TransportClient> client, std::string_view body, std::string_view tail);
     State pump(std::shared_ptr<TransportClient> client);
+    void releaseWritten();
     State endOfStream();
 
     Transport &m_transport;
