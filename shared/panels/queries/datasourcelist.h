@@ -17,6 +17,7 @@ struct DataSourceEntry
     std::string type;
     bool isDefault = false;
     std::string minInterval{}; // least distance of points that makes sense, "15s"; empty = any
+    std::int64_t id = 0, version = 0; // 0 for a built-in one
     friend bool operator==(const DataSourceEntry &, const DataSourceEntry &) = default;
 };
 

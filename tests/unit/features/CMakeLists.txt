@@ -9,6 +9,7 @@ mdash_add_test(tst_orgcontent LINKS mdash_services)
 mdash_add_test(tst_trashstore LINKS mdash_services mdash_test_database)
 mdash_add_test(tst_queryplanner LINKS mdash_services)
 mdash_add_test(tst_viewrun LINKS mdash_services)
+mdash_add_test(tst_viewcache LINKS mdash_services)
 mdash_add_test(tst_sessionprotocol LINKS mdash_services)
 mdash_add_test(tst_signinaddresses LINKS mdash_services)
 foreach(name IN ITEMS callerrights permissionsservice sessionrules sessiontoken sessionsservice signincodesstore licenceservice sessionauthenticator loginthrottle

@@ -64,7 +64,7 @@ std::string flightKey(OrgId orgId, const DataSourceSettings &source, const DataQ
 {
     std::string key;
     for (const qint64 number :
-         {orgId.value, source.version, source.session.value, static_cast<qint64>(query.range.from.time_since_epoch().count()),
+         {orgId.value, source.id.value, source.version, source.session.value, static_cast<qint64>(query.range.from.time_since_epoch().count()),
           static_cast<qint64>(query.range.to.time_since_epoch().count()), static_cast<qint64>(query.interval.count()), query.maxDataPoints,
           query.panelId})
         key += std::to_string(number) + '|';

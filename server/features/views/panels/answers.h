@@ -19,6 +19,8 @@ using VariableAnswer = Result<std::vector<std::string>>;
 void keepFirstPoints(Frames &frames, std::size_t most);
 void keepFirstRows(Frame &frame, std::size_t most);
 
+/// The longest time for which viewers share a result.
+inline constexpr Millis keptForViewers{10'000};
 /// How long answers serve an editor whose queries stay the same.
 inline constexpr Millis keptForReuse{600'000};
 

@@ -12,6 +12,7 @@
 #include <memory>
 #include <mutex>
 #include <string>
+#include <unordered_map>
 #include <utility>
 #include <vector>
 
@@ -35,24 +36,34 @@ public:
     public:
         Ticket() = default;
         ~Ticket() { leave(); }
-        Ticket(Ticket &&other) noexcept : m_leave(std::exchange(other.m_leave, nullptr)) {}
+        Ticket(Ticket &&other) noexcept : m_leave(std::exchange(other.m_leave, nullptr)), m_expiresAt(other.m_expiresAt) {}
         Ticket &operator=(Ticket &&other) noexcept
         {
             leave();
             m_leave = std::exchange(other.m_leave, nullptr);
+            m_expiresAt = other.m_expiresAt;
             return *this;
         }
+        /// What is computed from the result may be reused until then.
+        [[nodiscard]] TimePoint expiresAt() const { return m_expiresAt; }
 
     private:
         friend class Flights;
-        explicit Ticket(std::function<void()> leave) : m_leave(std::move(leave)) {}
+        Ticket(TimePoint expiresAt, std::function<void()> leave) : m_leave(std::move(leave)), m_expiresAt(expiresAt) {}
         void leave()
         {
             if (const auto leaveOnce = std::exchange(m_leave, nullptr))
                 leaveOnce();
         }
         std::function<void()> m_leave;
+        TimePoint m_expiresAt;
     };
+
+    /// The earliest expiry of @p tickets.
+    [[nodiscard]] static TimePoint expiryOf(const std::vector<Ticket> &tickets)
+    {
+        return tickets.empty() ? TimePoint::max() : std::ranges::min_element(tickets, {}, &Ticket::expiresAt)->expiresAt();
+    }
 
     explicit Flights(const Clock &clock, std::size_t maxBytes = 32u << 20) : m_state(std::make_shared<State>(clock, maxBytes)) {}
 
@@ -66,9 +77,10 @@ public:
         if (flight && flight->answer && m_state->clock.now() < flight->landedAt + keepFor) {
             flight->goodUntil = std::max(flight->goodUntil, flight->landedAt + keepFor);
             const Shared answer = flight->answer;
+            const TimePoint expiresAt = flight->landedAt + keepFor;
             lock.unlock();
             done(answer);
-            return {};
+            return Ticket(expiresAt, nullptr);
         }
         const bool isNew = !flight || flight->answer;
         if (isNew) {
@@ -83,7 +95,7 @@ public:
         lock.unlock();
         if (isNew)
             begin(key, joined, start);
-        return Ticket([state = std::weak_ptr(m_state), key, left = std::weak_ptr(joined), place] {
+        return Ticket(m_state->clock.now() + keepFor, [state = std::weak_ptr(m_state), key, left = std::weak_ptr(joined), place] {
             if (const auto alive = left.lock()) // a ticket must not keep an answer in memory
                 leave(state, key, alive, place);
         });
@@ -132,6 +144,8 @@ private:
         bool makeRoom(std::size_t needed)
         {
             const auto landing = [](const auto &entry) { return entry.second->answer ? entry.second->landedAt : TimePoint::max(); };
+            if (bytes + needed > maxBytes)
+                removeOld();
             while (needed <= maxBytes && bytes + needed > maxBytes) {
                 const auto oldest = std::ranges::min_element(flights, {}, landing);
                 bytes -= oldest->second->bytes;
@@ -143,7 +157,7 @@ private:
         const Clock &clock;
         const std::size_t maxBytes;
         std::mutex mutex; // guards the rest
-        std::map<std::string, std::shared_ptr<Flight>> flights;
+        std::unordered_map<std::string, std::shared_ptr<Flight>> flights;
         std::size_t bytes = 0; // of answers held
     };
 
@@ -160,7 +174,6 @@ private:
         {
             const std::lock_guard lock(state.mutex);
             waiting.swap(flight.waiting);
-            state.removeOld();
             const auto held = state.flights.find(key);
             const std::size_t bytes = key.size() + sizeOf(*answer);
             const bool isKept = held != state.flights.end() && held->second.get() == &flight && flight.keepFor.count() > 0 &&

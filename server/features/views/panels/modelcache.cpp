@@ -5,9 +5,12 @@
 #include "panels/variables/interpolate.h"
 
 #include <algorithm>
+#include <atomic>
 
 namespace mdash {
 namespace {
+
+std::atomic<qint64> lastDashboardSerial;
 
 std::vector<std::string> namesOf(const PanelModel &panel)
 {
@@ -42,7 +45,7 @@ std::vector<std::string> namesOf(const PanelModel &panel)
 } // namespace
 
 LoadedDashboard::LoadedDashboard(DashboardModelPtr upgraded, std::string_view json)
-    : model(std::move(upgraded)), namesOrganisation(json.find("__org.name") != std::string_view::npos), sources(namedSources(*model)),
+    : serial(++lastDashboardSerial), model(std::move(upgraded)), namesOrganisation(json.find("__org.name") != std::string_view::npos), sources(namedSources(*model)),
       libraryUids(libraryUidsIn(model->document.root()))
 {
     const auto add = [this](const PanelModel &panel) {

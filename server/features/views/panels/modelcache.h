@@ -25,6 +25,7 @@ struct LoadedDashboard
 {
     LoadedDashboard(DashboardModelPtr upgraded, std::string_view json);
 
+    qint64 serial; // unique in this process
     DashboardModelPtr model;
     bool namesOrganisation; // `${__org.name}` stands in it
     std::vector<NamedSource> sources;

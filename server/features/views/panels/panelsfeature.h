@@ -13,16 +13,19 @@ namespace mdash {
 
 struct PanelsNode final : NodePart
 {
-    explicit PanelsNode(NodeBase &node) : queries(node.clock), variables(node.clock) {}
+    explicit PanelsNode(NodeBase &node) : clock(node.clock), queries(node.clock), variables(node.clock) {}
     void follow(EventBus &bus) override;
     void forget() override { models.clear(); }
     void tick() override
     {
         queries.removeOld();
         variables.removeOld();
+        views.removeExpired(clock.now());
     }
 
+    const Clock &clock;
     ModelCache models;
+    ViewCache views;
     SeenSources seenSources;
     QueryFlights queries;
     VariableFlights variables;

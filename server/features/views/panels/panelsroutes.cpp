@@ -2,6 +2,7 @@
 
 #include "api/describedjson.h"
 #include "api/missingsourcetypes.h"
+#include "base/try.h"
 #include "features/views/panels/viewresponses.h"
 #include "platform/work/continuation.h"
 
@@ -68,9 +69,10 @@ Result<Response> PanelsRoutes::chooseSources(const Request &request, const Princ
 
 Result<Response> PanelsRoutes::view(const Request &request, const Principal &caller)
 {
-    return viewRequestIn(request)
-        .and_then([&](ViewRequest wanted) { return m_panels.view(caller, request.param("uid"), std::move(wanted)); })
-        .map(viewLinesResponse);
+    ViewRequest wanted = TRY(viewRequestIn(request));
+    PanelsService::Loaded loaded = TRY(m_panels.load(caller, request.param("uid")));
+    const ViewBody body = TRY(m_panels.sharedView(caller, std::move(loaded), std::move(wanted)));
+    return viewResponse(body, request);
 }
 
 Result<Response> PanelsRoutes::preview(const Request &request, const Principal &caller)

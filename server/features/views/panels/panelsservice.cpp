@@ -2,6 +2,7 @@
 
 #include "base/commontexts.h"
 #include "base/queryinterval.h"
+#include "base/try.h"
 #include "base/utf8.h"
 #include "features/views/panels/viewrun.h"
 #include "model/accessdenied.h"
@@ -174,7 +175,18 @@ Result<std::shared_ptr<BodyStream>> PanelsService::view(const Principal &caller,
 
 Result<std::shared_ptr<BodyStream>> PanelsService::view(const Principal &caller, Loaded loaded, ViewRequest request, ViewTerms terms)
 {
-    return begin(caller, std::move(loaded), std::move(request), mayQuery(caller), std::move(terms));
+    Prepared view = TRY(prepare(caller, std::move(loaded), std::move(request), mayQuery(caller), std::move(terms)));
+    return begin(std::move(view));
+}
+
+Result<ViewBody> PanelsService::sharedView(const Principal &caller, Loaded loaded, ViewRequest request, ViewTerms terms)
+{
+    const TimePoint now = m_parts.clock.now(); // before the range is computed, so that nothing expires later than its range
+    Prepared view = TRY(prepare(caller, std::move(loaded), std::move(request), mayQuery(caller), std::move(terms)));
+    ViewCacheAccess cache(m_views, view.subject, view.sources, now);
+    if (auto lines = cache.findView(view.subject, m_parts.sources))
+        return ViewBody(*std::move(lines));
+    return ViewBody(begin(std::move(view), std::move(cache)));
 }
 
 Result<std::shared_ptr<BodyStream>> PanelsService::preview(const Principal &caller, std::string dashboard, ViewRequest request)
@@ -187,10 +199,11 @@ Result<std::shared_ptr<BodyStream>> PanelsService::preview(const Principal &call
     if (const std::string &uid = loaded.dashboard->model->uid; !uid.empty())
         loaded.stored = m_parts.sources.dashboard(caller, fromUtf8(uid)).value_or(StoredDashboard());
     loaded.stored.canEdit = true;
-    return begin(caller, std::move(loaded), std::move(request), true);
+    Prepared view = TRY(prepare(caller, std::move(loaded), std::move(request), true));
+    return begin(std::move(view));
 }
 
-Result<std::shared_ptr<BodyStream>> PanelsService::begin(const Principal &caller, Loaded loaded, ViewRequest request, bool trusted,
+Result<PanelsService::Prepared> PanelsService::prepare(const Principal &caller, Loaded loaded, ViewRequest request, bool trusted,
                                                          ViewTerms terms)
 {
     auto time = timeOf(*loaded.dashboard->model, request, request.now.value_or(m_parts.clock.now()));
@@ -201,7 +214,6 @@ Result<std::shared_ptr<BodyStream>> PanelsService::begin(const Principal &caller
         return tl::unexpected(sources.error());
     const QString orgName = loaded.dashboard->namesOrganisation ? m_parts.sources.organisationName(caller.orgId) : QString();
     auto missing = addStandInsOf(loaded, *sources);
-    auto stream = std::make_shared<BodyStream>();
     ViewSubject subject{caller,
                         std::move(loaded.stored),
                         std::move(loaded.dashboard),
@@ -214,7 +226,13 @@ Result<std::shared_ptr<BodyStream>> PanelsService::begin(const Principal &caller
                         orgName,
                         std::move(missing),
                         std::move(terms)};
-    std::make_shared<ViewRun>(m_parts, std::move(subject), std::move(*sources), stream)->begin();
+    return Prepared{std::move(subject), std::move(*sources)};
+}
+
+std::shared_ptr<BodyStream> PanelsService::begin(Prepared view, ViewCacheAccess cache)
+{
+    auto stream = std::make_shared<BodyStream>();
+    std::make_shared<ViewRun>(m_parts, std::move(view.subject), std::move(view.sources), stream, std::move(cache))->begin();
     return stream;
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "features/views/panels/modelcache.h"
+#include "features/views/panels/viewcache.h"
 #include "features/views/panels/viewoutline.h"
 #include "features/views/panels/viewparts.h"
 #include "features/views/panels/viewsubject.h"
@@ -9,6 +10,7 @@
 #include <QFuture>
 
 #include <memory>
+#include <variant>
 
 namespace mdash {
 
@@ -30,11 +32,14 @@ struct OptionsPage
     std::size_t page = 1;
 };
 
+/// The lines of a view: as they are computed, or all at once from the cache.
+using ViewBody = std::variant<std::shared_ptr<BodyStream>, JoinedText>;
+
 /// Shows dashboards (docs/architecture.md, How a panel travels). One per worker, on its thread.
 class PanelsService
 {
 public:
-    PanelsService(ViewParts parts, ModelCache &models) : m_parts(std::move(parts)), m_models(models) {}
+    PanelsService(ViewParts parts, ModelCache &models, ViewCache &views) : m_parts(std::move(parts)), m_models(models), m_views(views) {}
 
     /// The stream of a stored dashboard's lines, which begins at once. Fails with NotFound or Forbidden as reading the dashboard does,
     /// with InvalidInput for a time or zone that is none, or a dashboard that cannot be read.
@@ -58,6 +63,9 @@ public:
     /// The two halves of view(), for those who show a dashboard on other terms. The second asks for no right.
     [[nodiscard]] Result<Loaded> load(const Principal &caller, const QString &uid);
     [[nodiscard]] Result<std::shared_ptr<BodyStream>> view(const Principal &caller, Loaded loaded, ViewRequest request, ViewTerms terms);
+    /// As view(), but shares what is computed with other viewers. `terms.onAnswers` is not called for cached panels, and must do the
+    /// same for all visitors.
+    [[nodiscard]] Result<ViewBody> sharedView(const Principal &caller, Loaded loaded, ViewRequest request, ViewTerms terms = {});
     /// Calls @p done on this thread when the view that writes @p lines is over.
     void await(const std::shared_ptr<BodyStream> &lines, OnViewOutline done) const
     {
@@ -67,11 +75,17 @@ public:
 private:
     std::vector<MissingSource> addStandInsOf(const Loaded &loaded, DataSourceList &sources);
     Result<LoadedDashboardPtr> modelFor(const Principal &caller, DashboardId id, int version, std::string_view json);
-    Result<std::shared_ptr<BodyStream>> begin(const Principal &caller, Loaded loaded, ViewRequest request, bool trusted,
-                                              ViewTerms terms = {});
+    struct Prepared
+    {
+        ViewSubject subject;
+        DataSourceList sources;
+    };
+    Result<Prepared> prepare(const Principal &caller, Loaded loaded, ViewRequest request, bool trusted, ViewTerms terms = {});
+    std::shared_ptr<BodyStream> begin(Prepared view, ViewCacheAccess cache = {});
 
     const ViewParts m_parts;
     ModelCache &m_models;
+    ViewCache &m_views;
 };
 
 } // namespace mdash

@@ -23,7 +23,6 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-constexpr Millis longestKept{10'000};
 constexpr int deepestReuse = 3; // panels that show the result of one that shows the result of one …
 
 constexpr int mostBorrowed = 50; // by one panel, with those that the others borrow
@@ -49,17 +48,21 @@ TimeRange alignedRange(const TimeRange &range, Millis grain, Millis utcOffset)
     return {to - range.length(), to};
 }
 
+bool hasMinStep(const JsonValue &model)
+{
+    return model["interval"].isNumber() || !model["interval"].string().empty();
+}
+
 /// Whether @p model is a Prometheus query whose step is the panel's interval.
 bool isOnPanelSteps(const JsonValue &model, QueryLanguage language)
 {
-    const bool hasMinStep = model["interval"].isNumber() || !model["interval"].string().empty();
-    return language == QueryLanguage::PromQl && !asBoolean(model["instant"]).value_or(false) && !hasMinStep;
+    return language == QueryLanguage::PromQl && !asBoolean(model["instant"]).value_or(false) && !hasMinStep(model);
 }
 
 /// Series of a Prometheus stand on whole steps anyway. Else a part of the step, at most 10 s, which leaves the steps where they are.
 Millis grainOf(const JsonValue &model, QueryLanguage language, Millis interval)
 {
-    return isOnPanelSteps(model, language) ? interval : Millis(std::gcd(interval.count(), longestKept.count()));
+    return isOnPanelSteps(model, language) ? interval : rangeStepOf(interval);
 }
 
 /// The offset that aligns the steps of a Prometheus query to the days of the dashboard's zone. As in Grafana, an absolute range in the
@@ -342,8 +345,8 @@ private:
         query->panelId = isMadeUp ? panel.id : 0;
         const bool isTable = target.model["format"].string() == "table" && !isSql(spoken);
         m_tables += isTable ? 1 : 0;
-        const Millis keepFor = m_input.reuses && !m_input.isMoving ? keptForReuse : std::min(m_plan.interval, longestKept);
-        m_plan.queries.push_back({*source, std::move(*query), keepFor, isTable});
+        const Millis keepFor = m_input.reuses && !m_input.isMoving ? keptForReuse : std::min(m_plan.interval, keptForViewers);
+        m_plan.queries.push_back({*source, std::move(*query), keepFor, isTable, spoken == QueryLanguage::PromQl && !hasMinStep(target.model)});
     }
 
     /// Each query is asked by itself, so it takes along the text of those that it refers to.
@@ -437,6 +440,11 @@ private:
 };
 
 } // namespace
+
+Millis rangeStepOf(Millis interval)
+{
+    return Millis(std::gcd(interval.count(), keptForViewers.count()));
+}
 
 PanelPlan planPanel(const PlanInput &input)
 {

@@ -42,6 +42,7 @@ struct PlannedQuery
     DataQuery query; // refId as in the panel; the model has none, so that equal questions of several panels are equal
     Millis keepFor{0};    // how long its answer may serve others
     bool isTable = false; // in table format
+    bool ignoresPoints = false; // given its interval, maxDataPoints does not affect the result
 };
 
 struct BorrowedResult;
@@ -70,6 +71,9 @@ struct BorrowedResult
     std::vector<std::string> askedAs; // for each query of `plan` its refId here
     std::vector<JsonValue> transformations;
 };
+
+/// A range that follows the clock ends on a multiple of this, in a query with @p interval.
+[[nodiscard]] Millis rangeStepOf(Millis interval);
 
 /// Plans the queries of a panel: data sources found, variables replaced, step and range from its width. Pure.
 [[nodiscard]] PanelPlan planPanel(const PlanInput &input);

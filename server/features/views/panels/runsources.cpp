@@ -6,6 +6,11 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
+bool RunSources::forwardsIdentity() const
+{
+    return std::ranges::any_of(m_found, [](const auto &found) { return found.second && found.second->settings->forwardsOAuth; });
+}
+
 Result<AskableSource> RunSources::find(const std::string &uid)
 {
     if (const auto known = m_found.find(uid); known != m_found.end())

@@ -21,6 +21,8 @@ public:
 
     /// Fails with NotFound, or with NotImplemented and messageId "panels.unsupportedSource" if nobody can ask its type.
     [[nodiscard]] Result<AskableSource> find(const std::string &uid);
+    /// Whether one of those found so far receives the identity of the caller.
+    [[nodiscard]] bool forwardsIdentity() const;
 
 private:
     PanelSources &m_sources;

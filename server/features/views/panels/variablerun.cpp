@@ -7,7 +7,7 @@
 namespace mdash {
 namespace {
 
-constexpr Millis optionsKept{10'000};
+constexpr Millis optionsKept = keptForViewers;
 
 /// Whole ten seconds, so that viewers who come together ask the same.
 TimeRange alignedRange(const TimeRange &range)
@@ -77,6 +77,7 @@ void VariableRun::onAnswer(std::size_t index, const VariableAnswer &values)
 {
     if (!m_onProgress)
         return;
+    m_hasFailed |= !values;
     m_resolver.answer(index, values.map_error([this](const Error &error) { return withFailureReason(error, m_showsFailureReasons); }));
     advance();
 }

@@ -31,6 +31,8 @@ public:
     /// @p done gets the answer later on this thread, unless cancel() comes before.
     void ask(const VariableQuestion &question, Done done);
     [[nodiscard]] const VariableResolver &resolver() const { return m_resolver; }
+    /// Until when the values so far may be reused; in the past if a query has failed.
+    [[nodiscard]] TimePoint expiresAt() const { return m_hasFailed ? TimePoint() : VariableFlights::expiryOf(m_tickets); }
 
 private:
     void advance();
@@ -43,6 +45,7 @@ private:
     TimeRange m_loadedRange = m_range;
     const DashboardModelPtr m_dashboard;
     bool m_reuses = false;
+    bool m_hasFailed = false;
     bool m_showsFailureReasons = false;
     VariableResolver m_resolver;
     std::function<void()> m_onProgress;

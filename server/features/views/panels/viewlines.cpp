@@ -69,6 +69,20 @@ view::SnapshotFacts snapshotFacts(const DashboardModel &model, TimePoint takenAt
     return facts;
 }
 
+/// As view::PanelLine, with a member that is JSON already.
+std::string panelLineWith(const WantedPanel &wanted, const std::string &etag, std::string_view member, std::string_view value)
+{
+    std::string text;
+    text.reserve(value.size() + 128);
+    JsonWriter json(text);
+    json.beginObject().member("kind", "panel").member("id", wanted.id);
+    if (wanted.repeatIndex)
+        json.member("repeatIndex", *wanted.repeatIndex);
+    json.member("etag", etag).rawMember(member, value).endObject();
+    text += '\n';
+    return text;
+}
+
 } // namespace
 
 std::string dashboardLine(const DashboardModel &model, const DashboardHead &head, const Layout &layout, const std::vector<std::string> &titles)
@@ -136,24 +150,34 @@ std::string variableLine(const VariableModel &variable, const ResolvedVariable &
     return lineOf(line);
 }
 
-std::string panelLine(qint64 id, std::optional<int> repeatIndex, const PanelView &view, std::string_view known)
+std::string rangeMembersOf(const TimeRange &range)
+{
+    return R"("range":{"from":)" + std::to_string(millisOf(range.from)) + R"(,"to":)" + std::to_string(millisOf(range.to));
+}
+
+std::pair<std::string_view, std::string_view> splitAtRange(std::string_view json, const TimeRange &range)
+{
+    const std::string members = rangeMembersOf(range);
+    const std::size_t at = json.find(members);
+    return {json.substr(0, at), at == std::string_view::npos ? std::string_view() : json.substr(at + members.size())};
+}
+
+EncodedPanel encodePanel(const WantedPanel &wanted, const PanelView &view, const TimeRange &range, Millis resolution)
 {
     std::string body;
     JsonWriter writer(body);
     writePanelView(writer, view);
-    const std::string etag = etagOf(body);
-    std::string text; // as view::PanelLine, with the view written once
-    JsonWriter json(text);
-    json.beginObject().member("kind", "panel").member("id", id);
-    if (repeatIndex)
-        json.member("repeatIndex", *repeatIndex);
-    json.member("etag", etag);
-    if (etag == known)
-        json.member("same", true);
-    else
-        json.rawMember("view", body);
-    json.endObject();
-    return text += '\n';
+    const auto [before, after] = splitAtRange(body, range);
+    const auto rounded = [resolution](TimePoint time) { return time - time.time_since_epoch() % resolution; };
+    std::string etag = etagOf(before);
+    if (!after.empty())
+        etag = etagOf(etag + rangeMembersOf({rounded(range.from), rounded(range.to)}) + etagOf(after));
+    return {etag, std::make_shared<const SharedText>(panelLineWith(wanted, etag, "view", body))};
+}
+
+std::string samePanelLine(const WantedPanel &wanted)
+{
+    return panelLineWith(wanted, wanted.etag, "same", "true");
 }
 
 std::string annotationsLine(const std::vector<AnnotationItem> &items, const std::vector<Notice> &notices)

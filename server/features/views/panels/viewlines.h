@@ -1,12 +1,14 @@
 #pragma once
 
 #include "features/views/panels/annotations.h"
+#include "features/views/panels/viewrequest.h"
 #include "panels/dashboardmodel.h"
 #include "panels/layout.h"
 #include "panels/panelview.h"
 #include "panels/queries/missingsources.h"
 #include "panels/variables/builtins.h"
 #include "panels/variables/variableresolver.h"
+#include "platform/work/sharedtext.h"
 
 #include <string>
 #include <vector>
@@ -33,13 +35,27 @@ struct DashboardHead
     std::optional<TimePoint> snapshotTakenAt{};
 };
 
+struct EncodedPanel
+{
+    std::string etag;
+    SharedTextPtr line;
+};
+
+/// In the etag, the ends of @p range count in multiples of @p resolution, so that a time axis that moves by less is no change.
+[[nodiscard]] EncodedPanel encodePanel(const WantedPanel &wanted, const PanelView &view, const TimeRange &range, Millis resolution);
+
+/// `"range":{"from":…,"to":…`, as it stands in the dashboard line and in views. No JSON string can contain it.
+[[nodiscard]] std::string rangeMembersOf(const TimeRange &range);
+/// @p json before and after rangeMembersOf(@p range). All of it is in the first part if it has no such range.
+[[nodiscard]] std::pair<std::string_view, std::string_view> splitAtRange(std::string_view json, const TimeRange &range);
+
 // One line of the stream each, with its newline. shared/api/viewstream.h describes them.
 
 /// @p titles: of the layout's instances, in the same order, variables replaced.
 [[nodiscard]] std::string dashboardLine(const DashboardModel &model, const DashboardHead &head, const Layout &layout, const std::vector<std::string> &titles);
 [[nodiscard]] std::string variableLine(const VariableModel &variable, const ResolvedVariable &resolved);
-/// The view, or only that it is the same if its etag is @p known.
-[[nodiscard]] std::string panelLine(qint64 id, std::optional<int> repeatIndex, const PanelView &view, std::string_view known);
+/// In place of the view whose etag the client has named.
+[[nodiscard]] std::string samePanelLine(const WantedPanel &wanted);
 [[nodiscard]] std::string annotationsLine(const std::vector<AnnotationItem> &items, const std::vector<Notice> &notices);
 [[nodiscard]] std::string movedLine();
 [[nodiscard]] std::string errorLine(const Error &error);

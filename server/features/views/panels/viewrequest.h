@@ -26,7 +26,8 @@ struct WantedPanel
     std::optional<int> frame{}; // that the viewer chose in a table
 };
 
-/// What a page asks for: view::ViewRequest of shared/api/viewstream.h.
+/// What a page asks for: view::ViewRequest of shared/api/viewstream.h. A member that affects the result must be part
+/// of a key in viewcache.cpp.
 struct ViewRequest
 {
     std::string from, to; // empty: the dashboard's own

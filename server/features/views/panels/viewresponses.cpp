@@ -1,5 +1,7 @@
 #include "features/views/panels/viewresponses.h"
 
+#include "platform/http/compression.h"
+
 #include <QPromise>
 
 namespace mdash {
@@ -23,6 +25,20 @@ Response viewLinesResponse(std::shared_ptr<BodyStream> stream)
 {
     // Responses to POST are never cached. With no-store, Chromium reports some fully read streams as aborted.
     return Response::stream(std::move(stream), "application/x-ndjson").header("Cache-Control", "private, no-cache");
+}
+
+Response viewResponse(const ViewBody &body, const Request &request)
+{
+    const auto *lines = std::get_if<JoinedText>(&body);
+    if (!lines)
+        return viewLinesResponse(std::get<std::shared_ptr<BodyStream>>(body));
+    const bool compresses = acceptsCoding(request.header("accept-encoding"), "gzip");
+    Response response = viewLinesResponse(nullptr);
+    response.body = compresses ? lines->gzipped() : lines->plain();
+    response.header("Vary", "Accept-Encoding");
+    if (compresses)
+        response.header("Content-Encoding", "gzip");
+    return response;
 }
 
 Reply responseAfterView(PanelsService &panels, const Result<std::shared_ptr<BodyStream>> &view,

@@ -30,19 +30,23 @@ void setSavedValues(Scope &scope, const DashboardModel &model)
 
 } // namespace
 
-ViewRun::ViewRun(const ViewParts &parts, ViewSubject subject, DataSourceList sources, std::shared_ptr<BodyStream> stream)
+ViewRun::ViewRun(const ViewParts &parts, ViewSubject subject, DataSourceList sources, std::shared_ptr<BodyStream> stream, ViewCacheAccess cache)
     : m_parts(parts), m_subject(std::move(subject)), m_dataSources(std::move(sources)), m_stream(std::move(stream)),
       m_sources(std::make_shared<RunSources>(parts.sources, m_subject.caller)), m_builtInValues(builtInsOf(m_subject)),
-      m_begun(parts.clock.now())
+      m_cache(std::move(cache)), m_begun(parts.clock.now())
 {
     setBuiltIns(m_builtIns, m_builtInValues);
     setSavedValues(m_builtIns, model());
+    m_watchedBuiltIns.setLookup([this](std::string_view name, std::string_view) {
+        m_namesUser |= name.starts_with("__user");
+        return std::nullopt;
+    });
     VariableContext context;
     context.requested = m_subject.request.variables;
     context.sources = m_dataSources;
     context.range = m_subject.range;
     context.mayQuery = m_subject.mayQuery;
-    context.builtIns = &m_builtIns;
+    context.builtIns = &m_watchedBuiltIns;
     m_variables = std::make_shared<VariableRun>(m_parts, m_sources, m_subject.caller.orgId, m_subject.dashboard->model, std::move(context));
     m_variables->setLoadedRange(m_subject.request.loadedRange.value_or(m_subject.range));
 }
@@ -71,6 +75,7 @@ void ViewRun::onVariables()
 {
     if (m_isOver)
         return;
+    m_cache.noteVariables(variables());
     placePanels();
     if (!m_layout.isSettled) // else tabs would come and go
         return;
@@ -116,8 +121,11 @@ void ViewRun::writeVariables()
         return;
     const auto &resolved = variables().variables();
     for (std::size_t i = 0; i < resolved.size(); ++i) {
-        if (resolved[i].isDone() && m_writtenVariables.insert(i).second)
-            m_stream->write(variableLine(model().variables[i], resolved[i]));
+        if (!resolved[i].isDone() || !m_writtenVariables.insert(i).second)
+            continue;
+        std::string line = variableLine(model().variables[i], resolved[i]);
+        m_variableLines += line;
+        m_stream->write(std::move(line));
     }
 }
 
@@ -165,6 +173,8 @@ DashboardHead ViewRun::head()
 
 std::string ViewRun::titleOf(const PanelInstance &instance) const
 {
+    if (instance.panel->title.find_first_of("$[") == std::string::npos)
+        return repairedUtf8(instance.panel->title.substr(0, longestPanelTitle));
     const Scope scope = scopeOfInstance(instance, variables());
     Scope display(&scope);
     setDisplayBuiltIns(display, m_builtInValues, Millis(1'000));
@@ -285,7 +295,7 @@ void ViewRun::start(std::size_t index)
     const PanelInstance *instance = instanceOf(job.wanted);
     if (!instance && variables().isDone())
         job.state = Job::State::Drawn;
-    if (!instance || !isReady(*instance))
+    if (!instance || !isReady(*instance) || (index < mostPanels && writeCached(job)))
         return;
     job.state = Job::State::Asking;
     job.instance = *instance;
@@ -321,7 +331,7 @@ void ViewRun::plan(Job &job)
                           .sources = m_dataSources,
                           .range = m_subject.range,
                           .isRelative = isRelative,
-                          .isMoving = !m_subject.request.now && (isRelative || m_subject.rawTo.starts_with("now")),
+                          .isMoving = m_subject.isMoving(),
                           .calendar = {m_subject.zone, weekStartOf(model(), m_subject.request), model().time.fiscalStart},
                           .now = m_subject.request.now.value_or(m_begun),
                           .width = job.wanted.width,
@@ -353,6 +363,8 @@ void ViewRun::askFor(std::size_t index, const PlannedQuery &planned, const Askab
 {
     ++m_asking;
     DataQuery query = planned.query;
+    if (planned.ignoresPoints) // panels of different widths then share the query
+        query.maxDataPoints = query.range.length() / std::max(query.interval, Millis(1)) + 1;
     query.memory = MemoryCharge(m_jobs[index].budget);
     m_jobs[index].tickets.push_back(
         fly(std::move(query), planned.keepFor, source,
@@ -390,6 +402,7 @@ void ViewRun::askForAnnotations()
     if (!terms.showsAnnotations)
         return;
     m_annotations = terms.asksSources ? m_parts.sources.storedAnnotations(m_subject, variables().scope()) : terms.annotations;
+    m_storedAnnotationCount = std::ssize(m_annotations);
     for (const PlannedAnnotation &asked : planAnnotations(model(), variables().scope(), m_dataSources, m_subject.range)) {
         const auto source = m_sources->find(asked.planned.source.uid);
         if (!source) {
@@ -452,8 +465,12 @@ void ViewRun::draw(std::size_t index)
 {
     Job &job = m_jobs[index];
     m_bytes -= job.bytes;
+    if (!job.answers.empty() && writeCached(job)) // another view that waited for the same results was first
+        return;
     const MemoryCharge drawing(job.budget);
     chargeDrawing(drawing, job.plan, job.answers);
+    const bool hasFailed =
+        !job.plan.errors.empty() || std::ranges::any_of(job.answers, [](const auto &answer) { return isFailure(answer.second); });
     if (m_subject.terms.onAnswers)
         m_subject.terms.onAnswers(job.instance, *job.scope, job.plan, job.answers);
     for (auto &[refId, answer] : job.answers) { // this view's own copies
@@ -466,13 +483,50 @@ void ViewRun::draw(std::size_t index)
         job.wanted.frame};
     if (m_subject.request.stages && m_subject.mayQuery)
         m_stream->write(stagesLine(request, job.plan, job.answers, *job.scope, m_builtInValues, m_begun));
-    write(index, viewOf(request, job.plan, std::move(job.answers), *job.scope, m_builtInValues, m_begun));
+    const PanelView view = viewOf(request, job.plan, std::move(job.answers), *job.scope, m_builtInValues, m_begun);
+    const Millis pixel = std::min<Millis>(job.plan.time.range.length() / job.wanted.width, job.plan.interval);
+    const Millis resolution = m_subject.isMoving() && pixel > Millis(0) ? pixel : Millis(1);
+    const EncodedPanel panel = encodePanel(job.wanted, view, job.plan.time.range, resolution);
+    if (const auto until = sharedUntil(job.tickets); until && !hasFailed && view.state != view::PanelState::Error)
+        m_cache.putPanel(job.wanted, panel, job.plan, *until);
+    write(job, panel);
 }
 
-void ViewRun::write(std::size_t index, const PanelView &view)
+std::optional<TimePoint> ViewRun::sharedUntil(const std::vector<QueryFlights::Ticket> &tickets) const
 {
-    Job &job = m_jobs[index];
-    m_stream->write(panelLine(job.wanted.id, job.wanted.repeatIndex, view, job.wanted.etag));
+    const TimePoint until = std::min(m_variables->expiresAt(), QueryFlights::expiryOf(tickets));
+    return m_namesUser || m_sources->forwardsIdentity() || until <= m_begun ? std::nullopt : std::optional(until);
+}
+
+void ViewRun::shareHead()
+{
+    const auto until = sharedUntil(m_annotationTickets);
+    if (!until || !m_annotationNotices.empty() || m_jobs.size() > mostPanels)
+        return;
+    const auto [before, after] = splitAtRange(m_dashboardLine, m_subject.range);
+    CachedHead shared;
+    shared.beforeRange = before;
+    shared.afterRange = std::make_shared<const SharedText>(std::string(after) + m_variableLines);
+    for (const auto &[name, value] : variables().scope().variables())
+        shared.variables.set(name, value);
+    if (!m_subject.request.panels)
+        std::ranges::transform(m_jobs, std::back_inserter(shared.panels), &Job::wanted);
+    shared.annotations.assign(m_annotations.begin() + m_storedAnnotationCount, m_annotations.end());
+    shared.hasAnnotationQueries = !m_annotationTickets.empty();
+    m_cache.putHead(std::move(shared), *until);
+}
+
+bool ViewRun::writeCached(Job &job)
+{
+    const auto panel = m_cache.findPanel(job.wanted);
+    if (panel)
+        write(job, *panel);
+    return panel != nullptr;
+}
+
+void ViewRun::write(Job &job, const EncodedPanel &panel)
+{
+    m_stream->write(panel.etag == job.wanted.etag ? samePanelLine(job.wanted) : panel.line->text());
     job.state = Job::State::Drawn;
     job.tickets.clear();
     job.questions.clear();
@@ -487,6 +541,7 @@ void ViewRun::finishIfDone()
     const bool allMarked = m_missingAnnotations && *m_missingAnnotations == 0;
     if (m_isOver || !allDrawn || !allMarked || !variables().isDone())
         return;
+    shareHead();
     m_stream->write(endLine(m_parts.clock.now() - m_begun));
     m_stream->finish();
     cancel();

@@ -3,7 +3,7 @@
 #include "features/views/panels/modelcache.h"
 #include "features/views/panels/panelrun.h"
 #include "features/views/panels/variablerun.h"
-#include "features/views/panels/viewlines.h"
+#include "features/views/panels/viewcache.h"
 #include "features/views/panels/viewparts.h"
 #include "features/views/panels/viewsubject.h"
 #include "platform/work/bodystream.h"
@@ -19,7 +19,7 @@ namespace mdash {
 class ViewRun final : public std::enable_shared_from_this<ViewRun>
 {
 public:
-    ViewRun(const ViewParts &parts, ViewSubject subject, DataSourceList sources, std::shared_ptr<BodyStream> stream);
+    ViewRun(const ViewParts &parts, ViewSubject subject, DataSourceList sources, std::shared_ptr<BodyStream> stream, ViewCacheAccess cache);
     /// Writes the first lines and begins to ask. Call once.
     void begin();
 
@@ -67,7 +67,11 @@ private:
     void noteFailure(const AnnotationModel &annotation, const Error &error);
     void onAnswer(std::size_t index, const std::string &refId, const QueryResult &answer);
     void draw(std::size_t index);
-    void write(std::size_t index, const PanelView &view);
+    bool writeCached(Job &job);
+    void write(Job &job, const EncodedPanel &panel);
+    /// Until when others may reuse what is computed from the variables and the results of @p tickets. Empty if they may not.
+    [[nodiscard]] std::optional<TimePoint> sharedUntil(const std::vector<QueryFlights::Ticket> &tickets) const;
+    void shareHead();
     void finishIfDone();
     void cancel();
     [[nodiscard]] const DashboardModel &model() const { return *m_subject.dashboard->model; }
@@ -80,6 +84,10 @@ private:
     const std::shared_ptr<RunSources> m_sources;
     BuiltInValues m_builtInValues;
     Scope m_builtIns;
+    Scope m_watchedBuiltIns{&m_builtIns}; // sets m_namesUser
+    bool m_namesUser = false; // `$__user` has been read
+    ViewCacheAccess m_cache;
+    std::string m_variableLines; // that were written
     std::shared_ptr<VariableRun> m_variables;
     std::set<std::size_t> m_writtenVariables;
     Layout m_layout;
@@ -90,6 +98,7 @@ private:
     std::vector<QueryFlights::Ticket> m_annotationTickets;
     std::optional<std::size_t> m_missingAnnotations; // answers; absent before they are asked for
     std::vector<AnnotationItem> m_annotations;
+    std::ptrdiff_t m_storedAnnotationCount = 0; // they come first
     std::vector<Notice> m_annotationNotices;
     std::size_t m_asking = 0; // queries of panels under way
     std::size_t m_bytes = 0;  // of answers that wait to be drawn

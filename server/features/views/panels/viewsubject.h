@@ -36,6 +36,8 @@ struct ViewSubject
     std::vector<MissingSource> missingSources{};
     ViewTerms terms{};
 
+    /// Whether an end of the range follows the clock.
+    [[nodiscard]] bool isMoving() const { return !request.now && (rawFrom.starts_with("now") || rawTo.starts_with("now")); }
     /// Why a data source could not be reached. Not in views that are published or stored.
     [[nodiscard]] bool showsFailureReasons() const { return caller.isServerAdmin && !terms.isForVisitor && !terms.onAnswers; }
 };

@@ -95,6 +95,32 @@ bool hasPublicPanel(const std::vector<PanelModel> &panels, qint64 id)
                                [id](const PanelModel &panel) { return panel.isRow() ? hasPublicPanel(panel.panels, id) : panel.id == id; });
 }
 
+ViewRequest allowedRequest(const PublicDashboard &shared, ViewRequest wanted)
+{
+    if (!shared.selectsTime) {
+        wanted.from = wanted.to = wanted.timezone = wanted.weekStart = std::string();
+        wanted.loadedRange.reset();
+    }
+    return wanted;
+}
+
+ViewTerms publicViewTerms(const PublicDashboard &shared, const std::shared_ptr<QueryResults> &seen)
+{
+    const auto withoutQueries = [seen](const PanelInstance &instance, const Scope &scope, PanelPlan &plan, QueryResults &results) {
+        const HiddenNames names = hiddenNamesOf(plan, results);
+        const QueryResult data = sharedPanelData(plan, std::exchange(results, {}), scope, names);
+        const std::string first = plan.order.empty() ? "A" : plan.order.front();
+        replacePanelData(plan, results, data);
+        plan.shownAs = panelWithAliases(*instance.panel, scope, names);
+        if (seen) {
+            *seen = std::exchange(results, {});
+            if (seen->empty() || data.error)
+                (*seen)[first].error = data.error;
+        }
+    };
+    return {.isForVisitor = true, .showsAnnotations = shared.showsAnnotations && !seen, .onAnswers = withoutQueries};
+}
+
 } // namespace
 
 void VisitorsRoutes::declare(Router &router)
@@ -119,24 +145,8 @@ Result<VisitorsRoutes::Visit> VisitorsRoutes::open(const Request &request)
 
 Result<std::shared_ptr<BodyStream>> VisitorsRoutes::show(const Visit &visit, ViewRequest wanted, const std::shared_ptr<QueryResults> &seen)
 {
-    if (!visit.shared.selectsTime) {
-        wanted.from = wanted.to = wanted.timezone = wanted.weekStart = std::string();
-        wanted.loadedRange.reset();
-    }
-    const auto withoutQueries = [seen](const PanelInstance &instance, const Scope &scope, PanelPlan &plan, QueryResults &results) {
-        const HiddenNames names = hiddenNamesOf(plan, results);
-        const QueryResult data = sharedPanelData(plan, std::exchange(results, {}), scope, names);
-        const std::string first = plan.order.empty() ? "A" : plan.order.front();
-        replacePanelData(plan, results, data);
-        plan.shownAs = panelWithAliases(*instance.panel, scope, names);
-        if (seen) {
-            *seen = std::exchange(results, {});
-            if (seen->empty() || data.error)
-                (*seen)[first].error = data.error;
-        }
-    };
-    return m_panels.view({.orgId = visit.shared.orgId}, visit.loaded, std::move(wanted),
-                         {.isForVisitor = true, .showsAnnotations = visit.shared.showsAnnotations && !seen, .onAnswers = withoutQueries});
+    return m_panels.view({.orgId = visit.shared.orgId}, visit.loaded, allowedRequest(visit.shared, std::move(wanted)),
+                         publicViewTerms(visit.shared, seen));
 }
 
 Result<Response> VisitorsRoutes::read(const Request &request, const Principal &)
@@ -161,7 +171,10 @@ Result<Response> VisitorsRoutes::read(const Request &request, const Principal &)
 Result<Response> VisitorsRoutes::view(const Request &request, const Principal &)
 {
     const Visit visit = TRY(open(request));
-    return visitorsViewRequestIn(request).and_then([&](const ViewRequest &wanted) { return show(visit, wanted); }).map(viewLinesResponse);
+    const ViewRequest wanted = TRY(visitorsViewRequestIn(request));
+    const ViewBody body = TRY(m_panels.sharedView({.orgId = visit.shared.orgId}, visit.loaded, allowedRequest(visit.shared, wanted),
+                                                  publicViewTerms(visit.shared, nullptr)));
+    return viewResponse(body, request);
 }
 
 Reply VisitorsRoutes::query(const Request &request, const Principal &)
