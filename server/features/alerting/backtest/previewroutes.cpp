@@ -6,6 +6,7 @@
 #include "base/regexbudget.h"
 #include "base/timestamp.h"
 #include "base/try.h"
+#include "base/utf8.h"
 #include "features/alerting/evaluation/alertstateupdate.h"
 #include "features/alerting/history/alerthistoryfeature.h"
 #include "features/alerting/routing/notificationcheck.h"
