@@ -3,7 +3,7 @@
 # To add a part: name it in PARTS and in usage(), and write its function part_NAME.
 set -eu
 cd "$(dirname "$0")/.."
-PARTS="elasticsearch opensearch upgrade clients keycloak"
+PARTS="elasticsearch opensearch upgrade clients keycloak backup galera pods image"
 export MDASH_EXTENDED="${MDASH_EXTENDED:-$PWD/build/extended}"
 
 usage() {
@@ -15,11 +15,16 @@ Runs the named parts, or all of them. Each installs what it needs; Debian packag
   elasticsearch   queries against Elasticsearch 8.17.0, from Maven Central
   opensearch      the same against OpenSearch 2.19.1, from Maven Central
   upgrade         three nodes of schema release 2 upgraded, downgraded and upgraded again while alerts fire; builds that release
+  backup          backs up each kind of database under load, and restores the file into each kind
+  galera          nodes on three Galera servers with a single writer, which fails over
+  pods            the heartbeat for a dead man's switch, replaced nodes and the connection warning, in real time
   clients         Terraform's provider and other clients of Grafana (tests/clients.sh)
   keycloak        sign-in through Keycloak 26.4.7, from Maven Central, and oauth2-proxy 7.15.1; needs micromamba
+  image           builds the container image and runs it in a chroot, alone and as three nodes that are replaced; needs root
 
   MDASH_SERVER      the node to test, as for the HTTP tests; build it first
   MDASH_OLD_SERVER  a node of schema release 2, instead of building one
+  MDASH_CHART       image: directory of Grafana's Helm chart, to configure the nodes as it does; needs helm
   MDASH_EXTENDED    where downloads are kept; build/extended
 END
 }
@@ -39,6 +44,21 @@ part_elasticsearch() { search_server elasticsearch org.elasticsearch 8.17.0; }
 part_opensearch() { search_server opensearch org.opensearch 2.19.1; }
 part_clients() { sh tests/clients.sh; }
 
+part_backup() {
+    install_packages mariadb-server postgresql python3-pytest python3-requests time
+    /usr/bin/python3 -B -m pytest -q -rfP -p no:cacheprovider tests/http/extended/try_backup.py
+}
+
+part_pods() {
+    install_packages postgresql mariadb-server python3-pytest python3-requests
+    /usr/bin/python3 -B -m pytest -q -rf -p no:cacheprovider tests/http/extended/try_pods.py
+}
+
+part_galera() {
+    install_packages galera-4 haproxy mariadb-server python3-pytest python3-requests
+    /usr/bin/python3 -B -m pytest -q -rf -p no:cacheprovider tests/http/extended/try_galera.py
+}
+
 part_keycloak() {
     install_packages maven openjdk-17-jre-headless python3-pytest python3-requests
     version=26.4.7
@@ -51,6 +71,13 @@ part_keycloak() {
         micromamba create -q -y -p "$MDASH_EXTENDED/oauth2-proxy" -c conda-forge oauth2-proxy=7.15.1 || return 1
     MDASH_JAVA_HOME="/usr/lib/jvm/java-17-openjdk-$(dpkg --print-architecture)" \
         /usr/bin/python3 -B -m pytest -q -rf -p no:cacheprovider tests/http/extended/try_keycloak.py
+}
+
+part_image() {
+    install_packages haproxy postgresql python3-pil python3-pytest python3-requests python3-yaml
+    if [ -n "${MDASH_SERVER:-}" ]; then set -- --binaries "$(dirname "$MDASH_SERVER")" --allow-test-key; fi
+    sh resources/build-image.sh --output "$MDASH_EXTENDED/image" "$@" &&
+        /usr/bin/python3 -B -m pytest -q -rfP -p no:cacheprovider tests/image
 }
 
 part_upgrade() {

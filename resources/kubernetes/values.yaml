@@ -1,0 +1,83 @@
+# Values for Grafana's Helm chart: three Metrics Dashboard nodes on PostgreSQL. See docs/operate/kubernetes.md.
+# Change the image, root_url and trusted_proxies.
+image:
+  registry: registry.example.org
+  repository: metrics-dashboard
+  tag: 0.2.0
+
+replicas: 3
+
+# This Secret has GF_DATABASE_URL, GF_SECURITY_SECRET_KEY and the two keys below.
+envFromSecret: metrics-dashboard
+admin:
+  existingSecret: metrics-dashboard
+  userKey: GF_SECURITY_ADMIN_USER
+  passwordKey: GF_SECURITY_ADMIN_PASSWORD
+
+grafana.ini:
+  server:
+    root_url: https://metrics.example.org/
+    # The addresses of your ingress controller. Otherwise all users share one address's limits on connections and sign-ins.
+    # Keep the range narrow, because anything in it can set the client address.
+    trusted_proxies: 10.244.0.0/16
+    # Fixed, so that the number of database connections does not depend on the host's CPUs.
+    worker_threads: 4
+    io_threads: 2
+    # The chart has no value for the pod's terminationGracePeriodSeconds, so the grace period is 30 s. A stopping node
+    # accepts requests for 5 s while the ingress removes it, which leaves 25 s to finish them.
+    drain_delay: 5s
+
+# All durable state is in the database.
+persistence:
+  enabled: false
+
+containerSecurityContext:
+  readOnlyRootFilesystem: true
+
+resources:
+  requests:
+    cpu: 100m
+    memory: 256Mi
+
+readinessProbe:
+  httpGet:
+    path: /readyz
+  periodSeconds: 2
+  timeoutSeconds: 2
+  failureThreshold: 2
+# Unlike the chart's /api/health, /livez does not fail during a database outage, which would restart all pods.
+livenessProbe:
+  httpGet:
+    path: /livez
+  initialDelaySeconds: 5
+  timeoutSeconds: 5
+  failureThreshold: 6
+  terminationGracePeriodSeconds: 45
+
+deploymentStrategy:
+  type: RollingUpdate
+  rollingUpdate:
+    maxSurge: 1
+    maxUnavailable: 0
+podDisruptionBudget:
+  maxUnavailable: 1
+affinity:
+  podAntiAffinity:
+    # Only preferred, so that a rolling update can start a fourth pod on three hosts.
+    preferredDuringSchedulingIgnoredDuringExecution:
+      - weight: 100
+        podAffinityTerm:
+          topologyKey: kubernetes.io/hostname
+          labelSelector:
+            matchLabels:
+              app.kubernetes.io/name: '{{ include "grafana.name" . }}'
+              app.kubernetes.io/instance: "{{ .Release.Name }}"
+
+# Needs the Prometheus Operator. The shipped alert rules expect this job name.
+# A separate kube-prometheus-stack selects the monitor only if you add "labels: {release: ITS-RELEASE}".
+serviceMonitor:
+  enabled: true
+  relabelings:
+    - action: replace
+      targetLabel: job
+      replacement: metrics-dashboard
