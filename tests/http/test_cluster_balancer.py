@@ -56,6 +56,15 @@ def test_one_cookie_is_good_on_every_node(either):
     assert {answer.node for answer in answers} == {"node-1", "node-2", "node-3"}
 
 
+def test_metrics_are_refused_and_similar_paths_are_not(either):
+    person = either.person()
+    assert {person.request("GET", path).status for path in ("/metrics", "/metrics?a=b", "/metrics/", "//metrics")} == {403}
+    for path in ("/metrics/login", "/metrics-team", "/api/cluster/metrics"):
+        answer = person.request("GET", path)
+        assert answer.node and answer.status != 403
+    assert either.nodes[0].status_of("/metrics") == 200
+
+
 def test_plain_http_is_sent_to_https(either):
     moved = requests.get(f"http://127.0.0.1:{either.balancer.plain_port}/login", allow_redirects=False, timeout=10)
     assert moved.status_code == 301 and moved.headers["Location"].startswith("https://127.0.0.1")

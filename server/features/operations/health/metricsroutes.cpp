@@ -44,6 +44,9 @@ bool MetricsRoutes::isAllowed(const Request &request) const
 /// Without a database there are no statistics, but still figures.
 Result<Response> MetricsRoutes::metrics(const Request &request, const Principal &)
 {
+    // Set by the shipped load balancer configurations, which cannot tell "/metrics/" from a sub path of that name.
+    if (request.hasHeader("x-mdash-deny-metrics"))
+        return toResponse({ErrorCode::Forbidden, u"Forbidden"_s, {}, {}}, request.traceId);
     if (!isAllowed(request)) {
         Response refused = toResponse({ErrorCode::Unauthenticated, u"Unauthorized"_s, {}, {}}, request.traceId);
         refused.header("WWW-Authenticate", "Basic realm=\"metrics\"");
