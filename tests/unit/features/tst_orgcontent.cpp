@@ -21,12 +21,13 @@ QStringList titlesOf(const OrgContent &content)
 }
 
 /// Titles that hold @p part, as the text of titles finds them.
-QStringList found(const OrgContent &content, std::string_view part)
+QStringList found(const OrgContent &content, const char *part)
 {
     QStringList titles;
-    const TitleText &text = content.dashboardTitles();
-    for (std::size_t at = text.find(0, part); at < text.size(); at = text.find(at + 1, part))
+    content.dashboardTitles().find(QString::fromUtf8(part), false, [&](std::size_t at) {
         titles += content.dashboards()[at]->title;
+        return true;
+    });
     return titles;
 }
 
@@ -41,6 +42,7 @@ private Q_SLOTS:
     void titles_followEachChange();
     void titles_areFoundOnceEach();
     void titles_ofManyChangesAreThoseOfAWholeReading();
+    void titles_areFoundWhileBlocksSplitAndEmpty();
 };
 
 void TestOrgContent::dashboards_areSortedByTitleWithoutCase()
@@ -71,7 +73,7 @@ void TestOrgContent::titles_areFoundOnceEach()
     content.put(dashboard(1, u"aaa aaa"_s));
     content.put(dashboard(2, u"b\naa"_s)); // one title, whatever it holds
     QCOMPARE(found(content, "a"), QStringList({u"aaa aaa"_s, u"b\naa"_s}));
-    QCOMPARE(found(content, "a\nb"), QStringList(u"aaa aaa"_s)); // spans two; who asks looks at the title itself
+    QCOMPARE(found(content, "a\nb"), QStringList()); // spans two
 }
 
 void TestOrgContent::titles_ofManyChangesAreThoseOfAWholeReading()
@@ -91,6 +93,23 @@ void TestOrgContent::titles_ofManyChangesAreThoseOfAWholeReading()
     QCOMPARE(found(whole, " 6").size(), std::count_if(all.begin(), all.end(), [](const auto &entry) {
         return entry.title.contains(u" 6"_s);
     }));
+}
+
+void TestOrgContent::titles_areFoundWhileBlocksSplitAndEmpty()
+{
+    constexpr qint64 count = 1'000;
+    OrgContent content;
+    for (qint64 step = 0; step < 3 * count; ++step) { // fills, empties and fills again
+        const qint64 id = step * 7919 % count;
+        if (step / count == 1)
+            content.removeDashboard(u"uid-%1"_s.arg(id));
+        else
+            content.put(dashboard(id, u"%1 磁盘 %2"_s.arg(id).arg(step)));
+        if (step % 111 != 0)
+            continue;
+        for (const char *part : {"7", "42", "999", "盘 2", "5 磁盘 1", "absent"})
+            QCOMPARE(found(content, part), titlesOf(content).filter(QString::fromUtf8(part)));
+    }
 }
 
 QTEST_APPLESS_MAIN(TestOrgContent)

@@ -12,8 +12,8 @@ constexpr int deepestFolder = 64; // against a cycle in damaged data
 QString sortKey(const FolderEntry &folder) { return folder.title.toCaseFolded(); }
 QString sortKey(const DashboardEntry &dashboard) { return dashboard.foldedTitle; }
 
-template<class Entry>
-auto placeOf(std::vector<std::shared_ptr<const Entry>> &entries, const Entry &entry)
+template<class Pointer, class Entry>
+auto placeOf(std::vector<Pointer> &entries, const Entry &entry)
 {
     const auto key = std::pair(sortKey(entry), entry.uid);
     return std::lower_bound(entries.begin(), entries.end(), key,
@@ -21,16 +21,16 @@ auto placeOf(std::vector<std::shared_ptr<const Entry>> &entries, const Entry &en
 }
 
 /// Where @p entry stood.
-template<class Entry>
-std::size_t eraseFrom(std::vector<std::shared_ptr<const Entry>> &entries, const std::shared_ptr<const Entry> &entry)
+template<class Pointer>
+std::size_t eraseFrom(std::vector<Pointer> &entries, const Pointer &entry)
 {
     const auto place = placeOf(entries, *entry);
     Q_ASSERT(place != entries.end() && *place == entry);
     return static_cast<std::size_t>(entries.erase(place) - entries.begin());
 }
 
-template<class Entry>
-void sortByTitle(std::vector<std::shared_ptr<const Entry>> &entries)
+template<class Pointer>
+void sortByTitle(std::vector<Pointer> &entries)
 {
     std::sort(entries.begin(), entries.end(), [](const auto &a, const auto &b) {
         return std::pair(sortKey(*a), a->uid) < std::pair(sortKey(*b), b->uid);
@@ -44,17 +44,21 @@ void OrgContent::assign(std::vector<FolderEntry> folders, std::vector<DashboardE
     *this = {};
     for (FolderEntry &folder : folders)
         m_foldersByTitle.push_back(add(std::move(folder)));
-    for (DashboardEntry &dashboard : dashboards)
-        m_dashboardsByTitle.push_back(add(std::move(dashboard)));
+    for (DashboardEntry &dashboard : dashboards) {
+        if (!m_dashboards.contains(dashboard.uid)) // replacing an entry would leave its pointer dangling
+            m_dashboardsByTitle.push_back(add(std::move(dashboard)));
+    }
     sortByTitle(m_foldersByTitle);
     sortByTitle(m_dashboardsByTitle);
+    for (const auto &folder : m_foldersByTitle)
+        m_folderTitles.insert(m_folderTitles.size(), sortKey(*folder));
     for (const auto &dashboard : m_dashboardsByTitle) {
         m_dashboardTitles.insert(m_dashboardTitles.size(), dashboard->foldedTitle);
         shelve(dashboard);
     }
 }
 
-void OrgContent::shelve(const std::shared_ptr<const DashboardEntry> &entry)
+void OrgContent::shelve(const DashboardEntry *entry)
 {
     Shelf &shelf = m_shelves[entry->folderUid];
     shelf.dashboards.insert(placeOf(shelf.dashboards, *entry), entry);
@@ -65,7 +69,7 @@ void OrgContent::shelve(const std::shared_ptr<const DashboardEntry> &entry)
     }
 }
 
-void OrgContent::unshelve(const std::shared_ptr<const DashboardEntry> &entry)
+void OrgContent::unshelve(const DashboardEntry *entry)
 {
     Shelf &shelf = m_shelves[entry->folderUid];
     for (const QString &tag : entry->tags) {
@@ -89,7 +93,7 @@ std::shared_ptr<const FolderEntry> OrgContent::add(FolderEntry folder)
     return entry;
 }
 
-std::shared_ptr<const DashboardEntry> OrgContent::add(DashboardEntry dashboard)
+const DashboardEntry *OrgContent::add(DashboardEntry dashboard)
 {
     dashboard.foldedTitle = dashboard.title.toCaseFolded();
     dashboard.slug = slugOf(dashboard.title);
@@ -97,14 +101,15 @@ std::shared_ptr<const DashboardEntry> OrgContent::add(DashboardEntry dashboard)
     auto entry = std::make_shared<const DashboardEntry>(std::move(dashboard));
     m_dashboardUids.insert(entry->id.value, entry->uid);
     m_dashboards.insert(entry->uid, entry);
-    return entry;
+    return entry.get();
 }
 
 void OrgContent::put(FolderEntry folder)
 {
     removeFolder(folder.uid);
     const auto entry = add(std::move(folder));
-    m_foldersByTitle.insert(placeOf(m_foldersByTitle, *entry), entry);
+    const auto place = m_foldersByTitle.insert(placeOf(m_foldersByTitle, *entry), entry);
+    m_folderTitles.insert(static_cast<std::size_t>(place - m_foldersByTitle.begin()), sortKey(*entry));
 }
 
 void OrgContent::put(DashboardEntry dashboard)
@@ -121,7 +126,7 @@ void OrgContent::removeFolder(const QString &uid)
     const auto entry = m_folders.take(uid);
     if (!entry)
         return;
-    eraseFrom(m_foldersByTitle, entry);
+    m_folderTitles.erase(eraseFrom(m_foldersByTitle, entry));
     m_folderUids.remove(entry->id.value);
 }
 
@@ -130,9 +135,9 @@ void OrgContent::removeDashboard(const QString &uid)
     const auto entry = m_dashboards.take(uid);
     if (!entry)
         return;
-    m_dashboardTitles.erase(eraseFrom(m_dashboardsByTitle, entry));
+    m_dashboardTitles.erase(eraseFrom(m_dashboardsByTitle, entry.get()));
     m_dashboardUids.remove(entry->id.value);
-    unshelve(entry);
+    unshelve(entry.get());
 }
 
 const FolderEntry *OrgContent::folder(const QString &uid) const

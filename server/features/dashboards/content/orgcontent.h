@@ -48,7 +48,7 @@ class OrgContent
 {
 public:
     /// In the order of dashboards().
-    using Dashboards = std::vector<std::shared_ptr<const DashboardEntry>>;
+    using Dashboards = std::vector<const DashboardEntry *>;
     /// What stands in one folder, and not in those below it.
     struct Shelf
     {
@@ -69,9 +69,11 @@ public:
     [[nodiscard]] const DashboardEntry *dashboard(DashboardId id) const;
     /// By title without case, then uid.
     [[nodiscard]] const std::vector<std::shared_ptr<const FolderEntry>> &folders() const { return m_foldersByTitle; }
-    [[nodiscard]] const std::vector<std::shared_ptr<const DashboardEntry>> &dashboards() const { return m_dashboardsByTitle; }
+    [[nodiscard]] const Dashboards &dashboards() const { return m_dashboardsByTitle; }
     /// Of dashboards(), in the same order.
     [[nodiscard]] const TitleText &dashboardTitles() const { return m_dashboardTitles; }
+    /// Of folders(), in the same order.
+    [[nodiscard]] const TitleText &folderTitles() const { return m_folderTitles; }
     /// By the folder's uid; none is empty.
     [[nodiscard]] const QHash<QString, Shelf> &shelves() const { return m_shelves; }
     /// By tag; none is empty.
@@ -81,16 +83,16 @@ public:
 
 private:
     std::shared_ptr<const FolderEntry> add(FolderEntry folder);
-    std::shared_ptr<const DashboardEntry> add(DashboardEntry dashboard);
-    void shelve(const std::shared_ptr<const DashboardEntry> &entry);
-    void unshelve(const std::shared_ptr<const DashboardEntry> &entry);
+    const DashboardEntry *add(DashboardEntry dashboard);
+    void shelve(const DashboardEntry *entry);
+    void unshelve(const DashboardEntry *entry);
 
     QHash<QString, std::shared_ptr<const FolderEntry>> m_folders;
     QHash<QString, std::shared_ptr<const DashboardEntry>> m_dashboards;
     QHash<qint64, QString> m_folderUids, m_dashboardUids;
     std::vector<std::shared_ptr<const FolderEntry>> m_foldersByTitle;
-    std::vector<std::shared_ptr<const DashboardEntry>> m_dashboardsByTitle;
-    TitleText m_dashboardTitles;
+    Dashboards m_dashboardsByTitle;
+    TitleText m_dashboardTitles, m_folderTitles;
     QHash<QString, Shelf> m_shelves;
     QHash<QString, Dashboards> m_tagged;
 };

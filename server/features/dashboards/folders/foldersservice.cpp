@@ -387,8 +387,8 @@ Result<FolderCounts> FoldersService::counts(const Principal &caller, const QStri
                 inside.append(folder->uid);
         }
         all.folders = inside.size() - 1;
-        for (const auto &dashboard : content.dashboards())
-            all.dashboards += isInside(dashboard->folderUid);
+        for (const auto &[folderUid, shelf] : content.shelves().asKeyValueRange())
+            all.dashboards += isInside(folderUid) ? std::ssize(shelf.dashboards) : 0;
         return all;
     });
     for (const QString &folder : counts ? inside : QStringList()) {

@@ -112,7 +112,7 @@ public:
     std::vector<SearchHit> run()
     {
         if (m_query.folders && m_query.tags.isEmpty() && !m_query.onlyStarred && m_query.dashboardIds.empty())
-            each(m_content.folders());
+            findFolders();
         if (m_query.dashboards && !isFull())
             findDashboards();
         return std::move(m_hits);
@@ -122,24 +122,37 @@ private:
     [[nodiscard]] bool isFull() const { return static_cast<qint64>(m_hits.size()) >= m_query.limit; }
 
     using Picked = std::vector<const DashboardEntry *>;
+    using Sorted = std::span<const DashboardEntry *const>;
+    static constexpr std::size_t few = 256; // checking this many costs less than finding a shorter list
+
+    void findFolders()
+    {
+        if (m_folded.isEmpty())
+            each(m_content.folders());
+        else
+            eachOfText(m_content.folderTitles(), m_content.folders());
+    }
 
     /// Looks at as few as it can; matches() judges each.
     void findDashboards()
     {
+        const std::size_t all = m_content.dashboards().size();
         if (m_query.onlyStarred || !m_query.dashboardIds.empty() || !m_query.dashboardUids.isEmpty())
             each(inOrder(named()));
-        else if (const auto &kept = shortestKeptList(); kept.size() < m_content.dashboards().size())
+        else if (const auto &kept = shortestKeptList(); kept.size() <= few)
             eachKept(kept);
-        else if (!m_folded.isEmpty() && !m_query.descending)
-            eachOfText();
-        else if (auto few = ofFewFolders())
-            each(inOrder(std::move(*few)));
+        else if (const auto rare = ofRareText())
+            each(*rare);
+        else if (auto shelves = ofFewFolders(std::min(kept.size() - 1, all / 16)))
+            eachMerged(std::move(*shelves));
+        else if (!m_folded.isEmpty() && kept.size() == all)
+            eachOfText(m_content.dashboardTitles(), m_content.dashboards());
         else
-            eachKept(m_content.dashboards());
+            eachKept(kept);
     }
 
     /// Where all of the list match, the pages before are not looked at.
-    void eachKept(std::span<const std::shared_ptr<const DashboardEntry>> kept)
+    void eachKept(Sorted kept)
     {
         if (m_visible.seesAll() && m_folded.isEmpty() && m_folderUids.size() + m_query.tags.size() <= 1) {
             const std::size_t left = kept.size() - std::min(kept.size(), static_cast<std::size_t>(std::exchange(m_skip, 0)));
@@ -148,12 +161,15 @@ private:
         each(kept);
     }
 
+    static bool isBefore(const DashboardEntry *a, const DashboardEntry *b)
+    {
+        return a->foldedTitle != b->foldedTitle ? a->foldedTitle < b->foldedTitle : a->uid < b->uid;
+    }
+
     static Picked inOrder(Picked picked)
     {
         std::erase(picked, nullptr);
-        std::ranges::sort(picked, [](const DashboardEntry *a, const DashboardEntry *b) {
-            return a->foldedTitle != b->foldedTitle ? a->foldedTitle < b->foldedTitle : a->uid < b->uid;
-        });
+        std::ranges::sort(picked, isBefore);
         picked.erase(std::unique(picked.begin(), picked.end()), picked.end());
         return picked;
     }
@@ -191,22 +207,57 @@ private:
         return *shortest;
     }
 
-    /// What is in wanted and visible folders; nothing if sorting that costs more than passing the others.
-    std::optional<Picked> ofFewFolders()
+    /// The dashboards whose title contains the text, if they are few.
+    [[nodiscard]] std::optional<Picked> ofRareText() const
     {
-        const std::size_t most = m_content.dashboards().size() / 16;
-        Picked picked(m_visible.singledOut().begin(), m_visible.singledOut().end());
-        if (picked.size() > most || (m_visible.seesAll() && m_folderUids.isEmpty()))
+        if (m_folded.isEmpty())
             return std::nullopt;
+        Picked picked;
+        m_content.dashboardTitles().find(m_folded, false, [&](std::size_t at) {
+            picked.push_back(m_content.dashboards()[at]);
+            return picked.size() < few;
+        });
+        return picked.size() < few ? std::optional(std::move(picked)) : std::nullopt;
+    }
+
+    /// Lists of what is singled out or in wanted and visible folders; nothing if that is more than @p most dashboards.
+    std::optional<std::vector<Sorted>> ofFewFolders(std::size_t most)
+    {
+        auto count = static_cast<std::size_t>(m_visible.singledOut().size());
+        if (count > most || (m_visible.seesAll() && m_folderUids.size() <= 1))
+            return std::nullopt;
+        std::vector<Sorted> lists;
         for (const auto &[folderUid, shelf] : m_content.shelves().asKeyValueRange()) {
             if (!isInWantedFolder(folderUid) || !m_visible.seesInside(folderUid))
                 continue;
-            if (picked.size() + shelf.dashboards.size() > most)
+            count += shelf.dashboards.size();
+            if (count > most)
                 return std::nullopt;
-            for (const auto &dashboard : shelf.dashboards)
-                picked.push_back(dashboard.get());
+            lists.emplace_back(shelf.dashboards);
         }
-        return picked;
+        for (const DashboardEntry *const &dashboard : m_visible.singledOut()) {
+            if (!m_visible.seesInside(dashboard->folderUid))
+                lists.emplace_back(&dashboard, 1);
+        }
+        return lists;
+    }
+
+    /// Merges only as far as the page reaches. The lists are disjoint, and none is empty.
+    void eachMerged(std::vector<Sorted> lists)
+    {
+        const bool descending = m_query.descending;
+        const auto isLater = [&](Sorted a, Sorted b) { return descending ? isBefore(a.back(), b.back()) : isBefore(b.front(), a.front()); };
+        std::ranges::make_heap(lists, isLater);
+        while (!lists.empty() && !isFull()) {
+            std::ranges::pop_heap(lists, isLater);
+            Sorted &next = lists.back();
+            each(descending ? next.last(1) : next.first(1));
+            next = next.subspan(descending ? 0 : 1, next.size() - 1);
+            if (next.empty())
+                lists.pop_back();
+            else
+                std::ranges::push_heap(lists, isLater);
+        }
     }
 
     template<class Entries>
@@ -235,14 +286,13 @@ private:
     }
 
     /// Goes from title to title that holds the text.
-    void eachOfText()
+    template<class Entries>
+    void eachOfText(const TitleText &titles, const Entries &entries)
     {
-        const TitleText &titles = m_content.dashboardTitles();
-        const std::string text = m_folded.toStdString();
-        for (std::size_t at = titles.find(0, text); at < titles.size() && !isFull(); at = titles.find(at + 1, text)) {
-            if (const DashboardEntry &dashboard = *m_content.dashboards()[at]; matches(dashboard))
-                take(dashboard);
-        }
+        titles.find(m_folded, m_query.descending, [&](std::size_t at) {
+            each(std::span(entries).subspan(at, 1));
+            return !isFull();
+        });
     }
 
     [[nodiscard]] bool isInWantedFolder(const QString &folderUid) const
