@@ -67,6 +67,7 @@ constexpr Word alertStates[] = {
     {"active"_L1, QT_TRANSLATE_NOOP("Alerting", "Active"), State::Info},
     {"scheduled"_L1, QT_TRANSLATE_NOOP("Alerting", "Scheduled"), State::Planned},
     {"pending"_L1, QT_TRANSLATE_NOOP("Alerting", "Pending"), State::Degraded},
+    {"unknown"_L1, QT_TRANSLATE_NOOP("Alerting", "Not evaluated yet"), State::Unknown},
     {"normal"_L1, QT_TRANSLATE_NOOP("Alerting", "Normal"), State::Ok},
     {"recording"_L1, QT_TRANSLATE_NOOP("Alerting", "Recording"), State::Info},
     {"paused"_L1, QT_TRANSLATE_NOOP("Alerting", "Paused"), State::Disabled},

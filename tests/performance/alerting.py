@@ -13,6 +13,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 from alertscenario import AlertScenario, threshold_rule
 from cluster import Cluster, own_database_server
 from http_requests import cpu_seconds
+from many_rules import MODELS, many_rules
 from metrics import metric
 from node import Node
 from ports import wait_until
@@ -122,9 +123,15 @@ if __name__ == "__main__":
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("database", choices=["sqlite", "postgres", "mysql"], help="sqlite: one node with many rules; else three nodes")
     parser.add_argument("--mode", choices=["all", "shard", "single"], default="shard")
+    parser.add_argument("--rules", type=int, help="evaluate this many rules every 60 s; exits with status 1 if the nodes fall behind")
+    parser.add_argument("--source", choices=MODELS, default="testdata", help="the data source for --rules")
     options = parser.parse_args()
+    if options.rules and options.database != "postgres":
+        parser.error("--rules needs postgres")
     with tempfile.TemporaryDirectory() as scratch:
-        if options.database == "sqlite":
+        if options.rules:
+            sys.exit(0 if many_rules(pathlib.Path(scratch), options.mode, options.source, options.rules) else 1)
+        elif options.database == "sqlite":
             one_node(pathlib.Path(scratch))
         else:
             three_nodes(pathlib.Path(scratch), options.database, options.mode)

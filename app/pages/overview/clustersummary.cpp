@@ -38,8 +38,12 @@ SummaryValue rulesSummary(const RuleListPage &rules)
         parts.append(ClusterSummary::tr("%L1 failing").arg(failing));
     if (pending > 0)
         parts.append(ClusterSummary::tr("%L1 pending").arg(pending));
+    const qint64 unknown = count(u"unknown"_s);
+    if (unknown > 0)
+        parts.append(ClusterSummary::tr("%L1 not evaluated yet").arg(unknown));
     parts.append(ClusterSummary::tr("%L1 normal").arg(count(u"normal"_s)));
-    const State state = firing > 0 ? State::Firing : failing > 0 ? State::Warning : pending > 0 ? State::Degraded : State::Ok;
+    const State quiet = unknown > 0 ? State::Unknown : State::Ok;
+    const State state = firing > 0 ? State::Firing : failing > 0 ? State::Warning : pending > 0 ? State::Degraded : quiet;
     return {state, parts.first(), parts.sliced(1).join(u", "_s)};
 }
 

@@ -16,7 +16,7 @@ std::pair<QString, QString> groupOfRule(const RuleListEntry &rule, const AlertRu
     if (grouping == RuleGrouping::Folder)
         return {rule.folderUid + u'\n' + rule.group, rule.folderTitle + u" › "_s + rule.group};
     if (grouping == RuleGrouping::State)
-        return {rule.state, alertStateCell(rule.state).text};
+        return {listedRuleState(rule), alertStateCell(listedRuleState(rule)).text};
     const auto state = facts.states.find(rule.uid);
     const QStringList uids = state == facts.states.end() ? QStringList() : state->second.sources;
     QStringList names;

@@ -39,13 +39,6 @@ Cell instancesCell(const RuleListEntry &rule, const ListedRuleState &state)
             RuleTexts::tr("%1 firing, %2 pending, %3 in total").arg(rule.firing).arg(rule.pending).arg(all)};
 }
 
-Cell listedRuleStateCell(const RuleListEntry &rule)
-{
-    const Cell cell = alertStateCell(rule.state);
-    const bool isAssumed = rule.notEvaluated && (rule.state == "normal"_L1 || rule.state == "recording"_L1);
-    return isAssumed ? Cell{RuleTexts::tr("Not evaluated yet"), cell.order, State::Unknown} : cell;
-}
-
 Cell tookCell(const RuleListEntry &rule)
 {
     if (!rule.tookMs)
@@ -150,6 +143,11 @@ QString sourceQueryText(const JsonValue &model)
 
 } // namespace
 
+QString listedRuleState(const RuleListEntry &rule)
+{
+    return rule.notEvaluated && (rule.state == "normal"_L1 || rule.state == "recording"_L1) ? u"unknown"_s : rule.state;
+}
+
 QString ruleReadOnlyReason(const QString &provenance)
 {
     if (provenance == "file"_L1)
@@ -181,7 +179,7 @@ std::vector<Row> alertRuleRows(const std::vector<RuleListEntry> &rules, const Al
     for (const RuleListEntry &rule : rules) {
         const ListedRuleState state = knownStateOf(rule, facts);
         const Cell next = nextEvaluationCell(rule, alertingTimeOf(state.lastEvaluation));
-        Cell active = listedRuleStateCell(rule);
+        Cell active = alertStateCell(listedRuleState(rule));
         active.tip = rule.lastError;
         if (active.state == State::Ok && next.state == State::Warning) // the last result is stale
             active = {next.text, active.order, State::Unknown, RuleTexts::tr("The rule was not evaluated on time.")};

@@ -11,6 +11,9 @@ namespace mdash::console {
 /// Returns why a rule is read-only, or an empty string if it has no provenance.
 [[nodiscard]] QString ruleReadOnlyReason(const QString &provenance);
 
+/// The state under which the server counts and filters the rule.
+[[nodiscard]] QString listedRuleState(const RuleListEntry &rule);
+
 /// The firing alerts that are silenced or inhibited, or nullopt if they are unknown.
 using SuppressedAlerts = std::optional<std::vector<ListedAlert>>;
 

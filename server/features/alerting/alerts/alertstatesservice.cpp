@@ -15,7 +15,7 @@ namespace {
 
 void hidePredecessor(AlertRuleState &state, const AlertRule &rule, const HiddenPredecessor &predecessor)
 {
-    if (state.lastTick <= fromEpochMillis(predecessor.deletedAt))
+    if (state.lastTick <= predecessor.deletedAt)
         state.lastError.clear();
     const auto isHidden = [&](const Labels &labels) { return predecessor.ownsCurrent(labels, rule); };
     std::erase_if(state.instances, [&](const AlertInstance &instance) { return isHidden(instance.labels); });
@@ -39,13 +39,13 @@ bool ReadableAlerts::hasFiring(const AlertInstance &instance) const
     return !predecessor->second.ownsCurrent(instance.labels, rule->second);
 }
 
-bool ReadableAlerts::hasNotification(const QString &ruleUid, qint64 groupStartedAt, qint64 decidedAt) const
+bool ReadableAlerts::hasNotification(const QString &ruleUid, TimePoint groupStartedAt, TimePoint decidedAt) const
 {
     const auto predecessor = predecessors.find(ruleUid);
     return has(ruleUid) && (predecessor == predecessors.end() || !predecessor->second.mayBeIn(groupStartedAt, decidedAt));
 }
 
-OwnRoutes ReadableAlerts::routesOf(const QString &ruleUid, std::string_view otherwise, qint64 at) const
+OwnRoutes ReadableAlerts::routesOf(const QString &ruleUid, std::string_view otherwise, TimePoint at) const
 {
     const auto rule = rules.find(ruleUid);
     return rule == rules.end() || rule->second.updatedAt > at ? ownRoutesIn(otherwise)
@@ -78,6 +78,16 @@ Result<ReadableAlerts> AlertStatesService::readable(const Principal &caller, con
     });
 }
 
+Result<ReadableAlerts> AlertStatesService::readableAmong(const Principal &caller, QStringList ruleUids)
+{
+    if (ruleUids.isEmpty())
+        return ReadableAlerts{{}, std::set<QString>()};
+    ruleUids.removeDuplicates();
+    if (caller.role != OrgRole::Admin && std::ranges::any_of(ruleUids, [](const QString &uid) { return uid.startsWith(u"(source"); }))
+        return readable(caller); // any rule may be the one that queries the data source
+    return readable(caller, {}, {.amongUids = std::move(ruleUids)});
+}
+
 Result<std::vector<AlertRuleStatus>> AlertStatesService::rules(const Principal &caller, const AlertRulesStore::Filter &filter)
 {
     auto rules = TRY(m_rules.list(caller, filter));
@@ -105,18 +115,20 @@ Result<std::vector<AlertRuleStatus>> AlertStatesService::rules(const Principal &
         const TimePoint newest =
             status.rule.isPaused ? TimePoint() : schedule.newest(evaluatedTo[static_cast<std::size_t>(schedule.shard)]);
         // an evaluation that changes nothing writes no row
-        status.lastEvaluation = epochMillisOf(std::max(status.state.lastTick, newest));
+        status.lastEvaluation = std::max(status.state.lastTick, newest);
     }
     return statuses;
 }
 
 Result<FiringAlerts> AlertStatesService::firing(const Principal &caller)
 {
-    const auto shown = TRY(readable(caller));
     const auto now = TRY(m_silences.now());
     const auto document = TRY(m_configs.document(caller.orgId));
     const auto silences = TRY(m_silences.list(caller.orgId, now));
     const auto instances = TRY(m_states.firing(caller.orgId));
+    QStringList ruleUids;
+    std::ranges::transform(instances, std::back_inserter(ruleUids), &AlertInstance::ruleUid);
+    const auto shown = TRY(readableAmong(caller, std::move(ruleUids)));
     FiringAlerts firing{std::make_shared<const NotificationConfig>(configOf(caller.orgId, document)), {}, now};
     std::vector<Labels> labels;
     for (const AlertInstance &instance : instances)

@@ -16,7 +16,7 @@ struct AlertRuleStatus
 {
     AlertRule rule;
     AlertRuleState state; // version 0: not evaluated yet
-    qint64 lastEvaluation = 0; // ms; 0: never
+    TimePoint lastEvaluation{}; // zero: never
 };
 
 /// A firing instance and the groups that it is routed to.
@@ -35,7 +35,7 @@ struct FiringAlerts
 {
     NotificationConfigPtr config;
     std::vector<ActiveAlert> alerts;
-    qint64 now = 0; // ms, database time
+    TimePoint now{}; // database time
 };
 
 /// The rules that a caller may read. The caller may also read received alerts, and the alerts of the data sources that these rules query.
@@ -50,10 +50,9 @@ struct ReadableAlerts
     /// For an instance that fires now.
     [[nodiscard]] bool hasFiring(const AlertInstance &instance) const;
     /// For a notification that lists alerts of @p ruleUid. Both times are ms.
-    [[nodiscard]] bool hasNotification(const QString &ruleUid, qint64 groupStartedAt, qint64 decidedAt) const;
+    [[nodiscard]] bool hasNotification(const QString &ruleUid, TimePoint groupStartedAt, TimePoint decidedAt) const;
     /// Returns @p otherwise if the rule is not in this set or was changed after @p at.
-    [[nodiscard]] OwnRoutes routesOf(const QString &ruleUid, std::string_view otherwise,
-                                     qint64 at = std::numeric_limits<qint64>::max()) const;
+    [[nodiscard]] OwnRoutes routesOf(const QString &ruleUid, std::string_view otherwise, TimePoint at = TimePoint::max()) const;
 };
 
 /// Reads alert states from the database, so every node returns the same result. One per worker.
@@ -70,6 +69,8 @@ public:
     /// If @p ruleUid is given, the result may omit all other rules.
     [[nodiscard]] Result<ReadableAlerts> readable(const Principal &caller, const QString &ruleUid = {},
                                                   const AlertRulesStore::Filter &filter = {});
+    /// The result is valid only for @p ruleUids, which are values of AlertInstance::ruleUid.
+    [[nodiscard]] Result<ReadableAlerts> readableAmong(const Principal &caller, QStringList ruleUids);
     [[nodiscard]] Result<FiringAlerts> firing(const Principal &caller);
     /// The values of AlertInstance::ruleUid in @p firing whose alerts the caller may silence and acknowledge.
     [[nodiscard]] Result<std::set<QString>> silenceable(const Principal &caller, const FiringAlerts &firing);

@@ -90,7 +90,8 @@ Result<RuleStatesFilter> RuleStatesFilter::read(const Request &request)
                        .group = single(filter.m_groups),
                        .dashboardUid = text("dashboard_uid"),
                        .panelId = request.queryInteger("panel_id", 0),
-                       .uid = single(filter.m_uids)};
+                       .uid = single(filter.m_uids),
+                       .amongUids = filter.m_uids.size() > 1 ? filter.m_uids : QStringList()};
     if (filter.m_stored.panelId != 0 && filter.m_stored.dashboardUid.isEmpty())
         return fail(ErrorCode::InvalidInput,
                     withLabel(u"panel_id"_s, userText("alerts.dashboardUidRequired", u"requires dashboard_uid"_s)));

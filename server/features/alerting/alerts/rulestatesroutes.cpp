@@ -31,14 +31,14 @@ Error asPrometheusError(Error error)
 
 using Statuses = std::vector<AlertRuleStatus>;
 
-/// Counts rules by state, and unhealthy rules also by health.
+/// Counts rules by state, and those that are unhealthy or not evaluated yet also by health.
 std::map<std::string, qint64> totalsOfRules(const Statuses &statuses)
 {
     std::map<std::string, qint64> totals;
     for (const AlertRuleStatus &each : statuses) {
         ++totals[std::string(stateOf(each))];
-        if (each.state.health != "ok")
-            ++totals[each.state.health];
+        if (const std::string health = healthOf(each); health != "ok")
+            ++totals[health];
     }
     return totals;
 }
@@ -46,7 +46,7 @@ std::map<std::string, qint64> totalsOfRules(const Statuses &statuses)
 /// Writes one group, whose rules are adjacent in the list.
 void writeStateGroup(JsonWriter &json, Statuses::const_iterator first, Statuses::const_iterator end, const RuleStatesFormat &format)
 {
-    qint64 lastEvaluation = 0;
+    TimePoint lastEvaluation{};
     std::map<std::string, qint64> totals;
     json.beginObject()
         .member("name", first->rule.group)

@@ -2,6 +2,7 @@
 
 #include "features/alerting/rules/alertrulesstore.h"
 
+#include <atomic>
 #include <map>
 #include <memory>
 #include <mutex>
@@ -17,6 +18,7 @@ struct CataloguedRule
     QStringList sources, receivers;
     bool isRecording = false;
     QString problem; // for a legacy panel alert
+    mutable std::atomic<bool> isEvaluated{false}; // a stored state has been seen, so the database need not be asked again
 };
 
 /// Caches the rules of each organisation that has been listed on this node. Never stale: each read compares the number of the last change

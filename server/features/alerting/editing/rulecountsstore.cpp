@@ -2,6 +2,7 @@
 
 #include "base/try.h"
 #include "features/alerting/states/alertstatesstore.h"
+#include "features/alerting/states/uidcondition.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -32,16 +33,11 @@ Result<QHash<QString, RuleCounts>> RuleCountsStore::of(OrgId orgId)
 
 Result<QSet<QString>> RuleCountsStore::evaluated(OrgId orgId, const QStringList &ruleUids)
 {
-    constexpr qsizetype batch = 100; // the last batch is padded, so that one prepared statement serves all
-    static const QString sql = u"SELECT rule_uid FROM alert_rule_state WHERE org_id = ? AND version > 0 AND rule_uid IN (%1)"_s.arg(
-        QStringList(batch, u"?"_s).join(u','));
+    SqlValues values{orgId};
+    const QString narrowed = narrowToUids(u"rule_uid"_s, ruleUids, values);
     QSet<QString> found;
-    for (qsizetype first = 0; first < ruleUids.size(); first += batch) {
-        SqlValues values{orgId};
-        for (qsizetype i = first; i < first + batch; ++i)
-            values.emplace_back(ruleUids.value(i));
-        TRY(m_database.forEach(sql, values, [&](const Row &row) { found.insert(row.text(0)); }));
-    }
+    TRY(m_database.forEach(u"SELECT rule_uid FROM alert_rule_state WHERE org_id = ? AND version > 0"_s + narrowed, values,
+                           [&](const Row &row) { found.insert(row.text(0)); }));
     return found;
 }
 

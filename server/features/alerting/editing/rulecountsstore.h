@@ -22,7 +22,7 @@ public:
     explicit RuleCountsStore(Database &database) : m_database(database) {}
     /// By rule uid. Omits the rules whose last evaluation was normal.
     [[nodiscard]] Result<QHash<QString, RuleCounts>> of(OrgId orgId);
-    /// Those of @p ruleUids that have been evaluated at least once.
+    /// Those of @p ruleUids that have been evaluated at least once, and possibly other such rules.
     [[nodiscard]] Result<QSet<QString>> evaluated(OrgId orgId, const QStringList &ruleUids);
 
 private:

@@ -21,7 +21,8 @@ struct RuleEditorWorker::Components
     Components(Database &database, RuleCatalogue &catalogue, EvaluationNode &evaluation, AlertingWorker &alerting,
                DataSourceRegistry &sources)
         : counts(database), versionsStore(database),
-          list(catalogue, alerting.rulesStore, counts, alerting.folders, [&evaluation](OrgId org) { return evaluation.durations(org); }),
+          list(catalogue, alerting.rulesStore, counts, alerting.folders,
+               [&evaluation](OrgId org, const QStringList &uids) { return evaluation.durations(org, uids); }),
           versions(versionsStore, alerting.rules, alerting.folders), routes(list, alerting.rules, versions, alerting.folders, sources)
     {}
 

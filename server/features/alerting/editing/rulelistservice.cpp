@@ -39,6 +39,13 @@ QString listedStateOf(const CataloguedRule &listed, const RuleCounts &ruleCounts
     return ruleCounts.pending > 0 ? u"pending"_s : u"normal"_s;
 }
 
+/// The state for totals and filters. The entry itself keeps the assumed state and is flagged, as older clients expect.
+QString countedStateOf(const CataloguedRule &listed, const RuleCounts &ruleCounts)
+{
+    const QString state = listedStateOf(listed, ruleCounts);
+    return !listed.isEvaluated && (state == "normal"_L1 || state == "recording"_L1) ? u"unknown"_s : state;
+}
+
 RuleListEntry listEntryOf(const CataloguedRule &listed, const RuleCounts &ruleCounts)
 {
     const AlertRule &rule = listed.rule;
@@ -61,16 +68,30 @@ RuleListEntry listEntryOf(const CataloguedRule &listed, const RuleCounts &ruleCo
 
 } // namespace
 
+Result<void> RuleListService::markEvaluated(OrgId orgId, std::vector<const CataloguedRule *> rules)
+{
+    std::erase_if(rules, [](const CataloguedRule *each) { return each->isEvaluated.load(); });
+    if (rules.empty())
+        return {};
+    QStringList uids;
+    std::ranges::transform(rules, std::back_inserter(uids), [](const CataloguedRule *each) { return each->rule.uid; });
+    const auto evaluated = TRY(m_counts.evaluated(orgId, uids));
+    for (const CataloguedRule *each : rules) {
+        if (evaluated.contains(each->rule.uid))
+            each->isEvaluated = true;
+    }
+    return {};
+}
+
 Result<RuleListPage> RuleListService::page(const Principal &caller, const RuleSearch &search)
 {
-    const QStringList states{u"firing"_s, u"pending"_s, u"normal"_s, u"error"_s, u"nodata"_s, u"paused"_s, u"recording"_s};
+    const QStringList states{u"firing"_s, u"pending"_s, u"normal"_s, u"error"_s, u"nodata"_s, u"paused"_s, u"recording"_s, u"unknown"_s};
     for (const QString &state : search.states) {
         if (!states.contains(state))
             return fail(ErrorCode::InvalidInput, withLabel(u"state"_s, userText("validation.notOneOf", u"expected one of %1, got \"%2\""_s,
                                                                                 states.join(u", "_s), state)));
     }
     const auto snapshot = TRY(m_catalogue.read(m_store, caller.orgId));
-    const auto counts = TRY(m_counts.of(caller.orgId));
     std::vector<const CataloguedRule *> searched;
     RegexBudget watch;
     for (const auto &each : snapshot->rules) {
@@ -81,23 +102,25 @@ Result<RuleListPage> RuleListService::page(const Principal &caller, const RuleSe
         return tl::unexpected(watch.result().error());
     const auto seen =
         TRY(m_folders.allowed(caller, std::move(searched), Right::View, [](const CataloguedRule *each) { return &each->rule; }));
+    TRY(markEvaluated(caller.orgId, seen));
+    const auto counts = TRY(m_counts.of(caller.orgId));
     RuleListPage found;
     for (const CataloguedRule *each : seen) {
         RuleCounts ruleCounts = counts.value(each->rule.uid);
-        ruleCounts.lastError = withFailureReason(ruleCounts.lastError, ruleCounts.errorReason, caller.isServerAdmin);
-        const QString state = listedStateOf(*each, ruleCounts);
+        const QString state = countedStateOf(*each, ruleCounts);
         ++found.totals[state];
         if (!search.states.isEmpty() && !search.states.contains(state))
             continue;
-        if (found.total++ >= search.offset && std::ssize(found.rules) < search.limit)
-            found.rules.push_back(listEntryOf(*each, ruleCounts));
+        if (found.total++ < search.offset || std::ssize(found.rules) >= search.limit)
+            continue;
+        ruleCounts.lastError = withFailureReason(ruleCounts.lastError, ruleCounts.errorReason, caller.isServerAdmin);
+        found.rules.push_back(listEntryOf(*each, ruleCounts));
+        found.rules.back().notEvaluated = !each->isEvaluated;
     }
-    const auto durations = found.rules.empty() ? QHash<QString, qint64>() : m_durations(caller.orgId);
     QStringList uids;
     std::ranges::transform(found.rules, std::back_inserter(uids), &RuleListEntry::uid);
-    const auto evaluated = TRY(m_counts.evaluated(caller.orgId, uids));
+    const auto durations = m_durations(caller.orgId, uids);
     for (RuleListEntry &entry : found.rules) {
-        entry.notEvaluated = !evaluated.contains(entry.uid);
         if (durations.contains(entry.uid))
             entry.tookMs = durations.value(entry.uid);
     }

@@ -23,7 +23,7 @@ class RuleListService
 {
 public:
     /// Duration of the latest evaluations on this node, in ms by UID.
-    using Durations = std::function<QHash<QString, qint64>(OrgId)>;
+    using Durations = std::function<QHash<QString, qint64>(OrgId, const QStringList &uids)>;
     RuleListService(RuleCatalogue &catalogue, AlertRulesStore &store, RuleCountsStore &counts, RuleFolders &folders, Durations durations)
         : m_catalogue(catalogue), m_store(store), m_counts(counts), m_folders(folders), m_durations(std::move(durations))
     {}
@@ -32,6 +32,9 @@ public:
     [[nodiscard]] Result<RuleListPage> page(const Principal &caller, const RuleSearch &search);
 
 private:
+    /// Updates CataloguedRule::isEvaluated.
+    Result<void> markEvaluated(OrgId orgId, std::vector<const CataloguedRule *> rules);
+
     RuleCatalogue &m_catalogue;
     AlertRulesStore &m_store;
     RuleCountsStore &m_counts;

@@ -48,7 +48,7 @@ public:
     void forget();
 
     [[nodiscard]] int shardsHeld() const { return m_shards.heldCount(); }
-    [[nodiscard]] std::shared_ptr<const RuleRegistry::Rules> rules() const { return m_ruleRegistry.rules(); }
+    [[nodiscard]] const RuleRegistry &rules() const { return m_ruleRegistry; }
 
 private:
     void post(std::function<void(EvaluationContext &)> job);

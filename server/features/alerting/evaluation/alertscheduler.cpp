@@ -9,6 +9,7 @@ namespace mdash {
 namespace {
 
 constexpr std::size_t maxRulesPerRun = 100; // so that several threads share the work of one evaluation time
+constexpr Millis maxSchedulerPause{10'000}; // what became due longer ago is caught up gradually
 
 } // namespace
 
@@ -35,21 +36,53 @@ void AlertScheduler::run()
     if (!now || std::chrono::floor<std::chrono::seconds>(*now) == std::chrono::floor<std::chrono::seconds>(m_polledAt))
         return; // rules are due at whole seconds
     const TimePoint before = std::exchange(m_polledAt, *now);
-    std::map<TimePoint, std::vector<EvaluationRun::Rule>> due; // by evaluation time
+    std::size_t allowance = catchUpAllowance();
+    for (auto &[tick, rules] : dueRules(*now)) {
+        const bool isNewlyDue = before != TimePoint() && tick > before;
+        if (!isNewlyDue || *now - tick > maxSchedulerPause) {
+            rules.resize(std::min(rules.size(), allowance));
+            allowance -= rules.size();
+        }
+        const TimePoint dueAt = isNewlyDue ? tick : *now; // a new rule could not have started earlier, so it is not late
+        begin(tick, dueAt, claim(rules, tick, dueAt));
+    }
+}
+
+AlertScheduler::DueRules AlertScheduler::dueRules(TimePoint now) const
+{
+    DueRules due;
     const auto known = m_caches.ruleRegistry.rules(); // keeps the list alive, because the coordinator's thread may replace it
     for (const auto &tracked : *known) {
-        PreparedRulePtr rule = tracked->rule();
-        if ((m_mode != EvaluationMode::All || rule->settings.recording) && m_caches.shards.epochOf(rule->schedule.shard) == 0)
+        const bool isOwned = m_caches.shards.epochOf(tracked->shard()) > 0;
+        if (!isOwned && m_mode != EvaluationMode::All)
             continue;
-        const TimePoint tick = rule->schedule.newest(*now);
+        if (const auto tick = tracked->dueTick(now); tick && (isOwned || !tracked->rule()->settings.recording))
+            due[*tick].push_back(tracked);
+    }
+    return due;
+}
+
+/// After a start or a takeover, all rules are due. Starting them together would delay the punctual ones and make queries time out.
+std::size_t AlertScheduler::catchUpAllowance() const
+{
+    constexpr std::size_t atLeast = 100, atMost = 500;
+    std::size_t running = 0;
+    for (const auto &run : m_runs)
+        running += run->ruleCount();
+    return atMost - std::min(running, atMost - atLeast);
+}
+
+std::vector<EvaluationRun::Rule> AlertScheduler::claim(const RuleRegistry::Rules &rules, TimePoint tick, TimePoint dueAt)
+{
+    std::vector<EvaluationRun::Rule> claimed;
+    for (const auto &tracked : rules) {
         const auto started = tracked->begin(tick);
         if (started == TrackedRule::Begin::Now)
-            due[tick].push_back({tracked, std::move(rule)});
+            claimed.push_back({tracked, tracked->rule(), dueAt});
         else if (started == TrackedRule::Begin::Busy)
             m_caches.metrics.countMissed();
     }
-    for (auto &[tick, rules] : due)
-        begin(tick, tick > before ? tick : *now, std::move(rules)); // a new rule could not have started earlier, so it is not late
+    return claimed;
 }
 
 void AlertScheduler::begin(TimePoint tick, TimePoint dueAt, std::vector<EvaluationRun::Rule> rules)
@@ -146,6 +179,7 @@ void AlertScheduler::finish(const EvaluationRun::Rule &rule, AlertOutcome outcom
     m_caches.metrics.countEvaluation(outcome.error && outcome.error->isError);
     rule.tracked->add(rule.rule, std::move(outcome));
     persistResults(*rule.tracked, context);
+    m_caches.metrics.observeLateness(m_caches.time.now().value_or(rule.dueAt) - rule.dueAt);
 }
 
 void AlertScheduler::schedulePersist(std::shared_ptr<TrackedRule> rule)

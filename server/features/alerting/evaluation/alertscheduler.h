@@ -23,6 +23,12 @@ public:
     void schedulePersist(std::shared_ptr<TrackedRule> rule);
 
 private:
+    using DueRules = std::map<TimePoint, RuleRegistry::Rules, std::greater<>>; // by evaluation time, latest first
+    [[nodiscard]] DueRules dueRules(TimePoint now) const;
+    /// How many evaluations of past evaluation times may start in this second.
+    [[nodiscard]] std::size_t catchUpAllowance() const;
+    /// Marks the rules as running, and returns those that were idle.
+    [[nodiscard]] std::vector<EvaluationRun::Rule> claim(const RuleRegistry::Rules &rules, TimePoint tick, TimePoint dueAt);
     void begin(TimePoint tick, TimePoint dueAt, std::vector<EvaluationRun::Rule> rules);
     void scheduleEvaluation(const EvaluationRun::Rule &rule, TimePoint tick, EvaluationRun::Results results);
     /// Defers @p outcome, whose query got no response, until the cause of the failure is known.

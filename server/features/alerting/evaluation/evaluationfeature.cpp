@@ -60,16 +60,16 @@ void EvaluationNode::withEvaluation(const std::function<void(AlertEvaluation &)>
         job(*m_evaluation);
 }
 
-QHash<QString, qint64> EvaluationNode::durations(OrgId orgId)
+QHash<QString, qint64> EvaluationNode::durations(OrgId orgId, const QStringList &uids)
 {
-    auto rules = std::make_shared<const RuleRegistry::Rules>();
-    withEvaluation([&rules](AlertEvaluation &running) { rules = running.rules(); });
     QHash<QString, qint64> all;
-    for (const std::shared_ptr<TrackedRule> &tracked : *rules) {
-        const PreparedRulePtr prepared = tracked->rule();
-        if (prepared->rule.orgId == orgId && !prepared->rule.isPaused && tracked->durationMs() >= 0)
-            all.insert(prepared->rule.uid, tracked->durationMs());
-    }
+    withEvaluation([&](AlertEvaluation &running) {
+        for (const QString &uid : uids) {
+            const auto tracked = running.rules().find(orgId, uid);
+            if (tracked && !tracked->rule()->rule.isPaused && tracked->durationMs() >= 0)
+                all.insert(uid, tracked->durationMs());
+        }
+    });
     return all;
 }
 

@@ -31,8 +31,8 @@ public:
     void tick() override;
     /// Call before start().
     void onRecorded(AlertRecorder::Listener listener) { m_recorded = std::move(listener); }
-    /// TrackedRule::durationMs() by UID, for the rules that this node has evaluated. Callable from any thread.
-    [[nodiscard]] QHash<QString, qint64> durations(OrgId orgId);
+    /// TrackedRule::durationMs() by UID, for those of @p uids that this node has evaluated. Callable from any thread.
+    [[nodiscard]] QHash<QString, qint64> durations(OrgId orgId, const QStringList &uids);
 
 private:
     /// Calls @p job with the evaluation if it is running.

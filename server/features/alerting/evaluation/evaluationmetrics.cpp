@@ -41,7 +41,12 @@ EvaluationMetrics::EvaluationMetrics(prometheus::Registry &registry)
           evaluationGauge(registry, "md_alert_shard_epoch", "Highest epoch of this node's shards; increases when a shard changes owner.")),
       m_grafanaRules(evaluationGauge(registry, "grafana_alerting_schedule_alert_rules", "Alert rules loaded on this node.")),
       m_grafanaHash(evaluationGauge(registry, "grafana_alerting_schedule_alert_rules_hash",
-                                    "Hash of the loaded alert rules; equal on all nodes that have the same rules."))
+                                    "Hash of the loaded alert rules; equal on all nodes that have the same rules.")),
+      m_lateness(prometheus::BuildHistogram()
+                     .Name("md_alert_lateness_seconds")
+                     .Help("Time from when an evaluation was due until it ended, in seconds.")
+                     .Register(registry)
+                     .Add({}, prometheus::Histogram::BucketBoundaries{0.25, 0.5, 1, 2, 5, 10, 30, 60}))
 {}
 
 void EvaluationMetrics::countEvaluation(bool hasFailed)

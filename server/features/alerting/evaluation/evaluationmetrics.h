@@ -2,8 +2,10 @@
 
 #include <prometheus/counter.h>
 #include <prometheus/gauge.h>
+#include <prometheus/histogram.h>
 #include <prometheus/registry.h>
 
+#include <chrono>
 #include <string>
 
 namespace mdash {
@@ -22,6 +24,8 @@ public:
     void countDivergence(const std::string &rule) { m_divergence.Add({{"rule", rule}}).Increment(); }
     /// How late an evaluation started.
     void setBehind(double seconds);
+    /// How long after its due time an evaluation ended.
+    void observeLateness(std::chrono::duration<double> lateness) { m_lateness.Observe(lateness.count()); }
     void setShards(int held, qint64 highestEpoch);
     /// @p hash covers the rules loaded on this node and should be equal on all nodes.
     void setRules(std::size_t count, quint32 hash);
@@ -31,6 +35,7 @@ private:
     prometheus::Counter &m_recordFailures;
     prometheus::Family<prometheus::Counter> &m_divergence;
     prometheus::Gauge &m_behind, &m_grafanaBehind, &m_held, &m_epoch, &m_grafanaRules, &m_grafanaHash;
+    prometheus::Histogram &m_lateness;
 };
 
 } // namespace mdash

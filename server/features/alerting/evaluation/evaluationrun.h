@@ -15,6 +15,7 @@ public:
     {
         std::shared_ptr<TrackedRule> tracked;
         PreparedRulePtr rule; // as of the start of the evaluation
+        TimePoint dueAt{}; // the evaluation time, or later if this node did not have the rule then
     };
     struct Limits
     {
@@ -38,6 +39,7 @@ public:
     [[nodiscard]] bool isOver() const { return m_open == 0; }
     /// Stops all callbacks and cancels the pending queries.
     void close();
+    [[nodiscard]] std::size_t ruleCount() const { return m_rules.size(); }
 
 private:
     struct PendingQuery

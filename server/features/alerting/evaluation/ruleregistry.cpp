@@ -1,8 +1,8 @@
 #include "features/alerting/evaluation/ruleregistry.h"
 
+#include "base/try.h"
+#include "features/alerting/rules/alertrulesstore.h"
 #include "platform/crypto/digest.h"
-
-using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
@@ -15,37 +15,63 @@ bool isSameRule(const AlertRule &a, const AlertRule &b)
 
 } // namespace
 
-void RuleRegistry::update(std::vector<AlertRule> rules)
+Result<QHash<RuleRegistry::Key, PreparedRulePtr>> RuleRegistry::loadChanged(Database &database, const std::vector<RuleStamp> &stamps) const
 {
-    decltype(m_byUid) byUid;
+    std::map<OrgId, QStringList> outdated;
+    for (const RuleStamp &stamp : stamps) {
+        if (const auto known = m_byUid.constFind({stamp.orgId.value, stamp.uid}); known == m_byUid.cend() || known->stamp != stamp)
+            outdated[stamp.orgId].append(stamp.uid);
+    }
+    QHash<Key, PreparedRulePtr> changed;
+    for (const auto &[orgId, uids] : outdated) {
+        auto rules = TRY(AlertRulesStore(database).list(orgId, {.amongUids = uids}));
+        for (AlertRule &rule : rules) {
+            rule.interval = std::max(rule.interval, m_minimum);
+            const Key key(orgId.value, rule.uid);
+            if (const auto tracked = find(orgId, rule.uid); !tracked || !isSameRule(tracked->rule()->rule, rule))
+                changed.insert(key, std::make_shared<const PreparedRule>(std::move(rule)));
+        }
+    }
+    return changed;
+}
+
+/// The stamps are read before the rules, so the next update loads a rule again if it changes in between.
+Result<void> RuleRegistry::update(Database &database)
+{
+    auto stamps = TRY(readRuleStamps(database));
+    const auto changed = TRY(loadChanged(database, stamps));
+    QHash<Key, Entry> byUid;
+    byUid.reserve(std::ssize(stamps));
     Rules all;
     QByteArray versions;
-    for (AlertRule &rule : rules) {
-        rule.interval = std::max(rule.interval, m_minimum);
-        const std::pair key(rule.orgId, rule.uid);
-        versions += u"%1 %2 %3\n"_s.arg(rule.orgId.value).arg(rule.uid).arg(rule.version).toUtf8();
-        const auto known = m_byUid.find(key);
-        std::shared_ptr<TrackedRule> tracked = known == m_byUid.end() ? nullptr : known->second;
-        if (!tracked || !isSameRule(tracked->rule()->rule, rule)) {
-            const auto prepared = std::make_shared<const PreparedRule>(std::move(rule));
+    for (RuleStamp &stamp : stamps) {
+        const Key key(stamp.orgId.value, stamp.uid);
+        std::shared_ptr<TrackedRule> tracked = find(stamp.orgId, stamp.uid);
+        if (const PreparedRulePtr prepared = changed.value(key)) {
             if (tracked && tracked->rule()->schedule.shard == prepared->schedule.shard)
                 tracked->change(prepared);
             else
                 tracked = std::make_shared<TrackedRule>(prepared);
         }
+        if (!tracked)
+            continue; // deleted in between
+        versions.append(QByteArray::number(stamp.orgId.value)).append(' ').append(stamp.uid.toUtf8()).append(' ');
+        versions.append(QByteArray::number(tracked->rule()->rule.version)).append('\n');
         all.push_back(tracked);
-        byUid.emplace(key, std::move(tracked));
+        byUid.emplace(key, Entry{std::move(stamp), std::move(tracked)});
     }
-    m_byUid = std::move(byUid);
     m_hash = crc32(versions);
     const std::lock_guard lock(m_mutex);
+    m_byUid.swap(byUid);
     m_rules = std::make_shared<const Rules>(std::move(all));
+    return {};
 }
 
 std::shared_ptr<TrackedRule> RuleRegistry::find(OrgId orgId, const QString &uid) const
 {
-    const auto found = m_byUid.find({orgId, uid});
-    return found == m_byUid.end() ? nullptr : found->second;
+    const std::lock_guard lock(m_mutex);
+    const auto found = m_byUid.constFind({orgId.value, uid});
+    return found == m_byUid.cend() ? nullptr : found->tracked;
 }
 
 std::shared_ptr<const RuleRegistry::Rules> RuleRegistry::rules() const

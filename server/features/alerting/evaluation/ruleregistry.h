@@ -1,6 +1,9 @@
 #pragma once
 
+#include "features/alerting/evaluation/rulestamps.h"
 #include "features/alerting/evaluation/trackedrule.h"
+
+#include <QHash>
 
 namespace mdash {
 
@@ -13,19 +16,27 @@ public:
     /// Rules with an interval below @p minimum are evaluated at that interval.
     explicit RuleRegistry(std::chrono::seconds minimum = {}) : m_minimum(minimum), m_rules(std::make_shared<const Rules>()) {}
 
-    /// Replaces the rules with those from the database. Changed rules keep their tracked state.
-    void update(std::vector<AlertRule> rules);
+    /// Loads the rules that are new or changed, and drops the deleted ones. Changed rules keep their tracked state.
+    Result<void> update(Database &database);
     [[nodiscard]] std::shared_ptr<const Rules> rules() const;
-    /// Returns null if not found. Call on the updating thread.
+    /// Returns null if not found.
     [[nodiscard]] std::shared_ptr<TrackedRule> find(OrgId orgId, const QString &uid) const;
     /// Equal on nodes that have loaded the same versions of the same rules.
     [[nodiscard]] quint32 hash() const { return m_hash; }
 
 private:
+    using Key = std::pair<qint64, QString>; // organisation and UID
+    struct Entry
+    {
+        RuleStamp stamp;
+        std::shared_ptr<TrackedRule> tracked;
+    };
+    [[nodiscard]] Result<QHash<Key, PreparedRulePtr>> loadChanged(Database &database, const std::vector<RuleStamp> &stamps) const;
+
     const std::chrono::seconds m_minimum;
-    std::map<std::pair<OrgId, QString>, std::shared_ptr<TrackedRule>> m_byUid; // used only by the updating thread
     std::atomic<quint32> m_hash{0};
-    mutable std::mutex m_mutex; // guards m_rules
+    mutable std::mutex m_mutex; // guards the members below; the updating thread reads them without it
+    QHash<Key, Entry> m_byUid;
     std::shared_ptr<const Rules> m_rules;
 };
 

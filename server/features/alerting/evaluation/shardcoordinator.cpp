@@ -1,7 +1,6 @@
 #include "features/alerting/evaluation/shardcoordinator.h"
 
 #include "base/try.h"
-#include "features/alerting/rules/alertrulesstore.h"
 
 #include <QLoggingCategory>
 
@@ -14,7 +13,6 @@ Q_DECLARE_LOGGING_CATEGORY(lcEvaluation)
 namespace {
 
 constexpr Millis deletedCheckInterval{60'000}; // a node that had not seen the deletion may have written the rule's state
-constexpr std::size_t fewRules = 10; // up to this many, states are read one by one
 
 /// The shard that resolves the alerts of a deleted rule, whose group is no longer known.
 int shardOfDeleted(const AlertRuleState &state)
@@ -57,12 +55,10 @@ Result<void> ShardCoordinator::syncRules(EvaluationContext &context, const Alert
     const bool areOld = m_areRulesStale.exchange(false);
     if (!areOld && snapshot.rulesChange == m_rulesChange)
         return {};
-    auto rules = AlertRulesStore(*context.database).all();
-    if (!rules) {
+    if (const auto updated = m_caches.ruleRegistry.update(*context.database); !updated) {
         m_areRulesStale = true;
-        return tl::unexpected(rules.error());
+        return updated;
     }
-    m_caches.ruleRegistry.update(std::move(*rules));
     m_rulesChange = snapshot.rulesChange;
     m_deletedCheckedAt = m_clock.now() - deletedCheckInterval;
     const auto known = m_caches.ruleRegistry.rules();
@@ -76,40 +72,31 @@ Result<void> ShardCoordinator::syncRules(EvaluationContext &context, const Alert
 
 Result<void> ShardCoordinator::syncShards(EvaluationContext &context, const AlertClusterSnapshot &snapshot)
 {
-    std::vector<std::shared_ptr<TrackedRule>> gained;
+    std::map<OrgId, QStringList> gained;
     const auto evaluatedTo = [&snapshot](const TrackedRule &rule) {
-        return snapshot.shards[static_cast<std::size_t>(rule.rule()->schedule.shard)].evaluatedTo;
+        return snapshot.shards[static_cast<std::size_t>(rule.shard())].evaluatedTo;
     };
     const auto rules = m_caches.ruleRegistry.rules();
     for (const auto &rule : *rules) {
-        const bool isMine = m_caches.shards.epochOf(rule->rule()->schedule.shard) > 0;
+        const bool isMine = m_caches.shards.epochOf(rule->shard()) > 0;
         if (isMine && !rule->isHeld()) {
-            gained.push_back(rule);
+            gained[rule->rule()->rule.orgId].append(rule->rule()->rule.uid);
         } else if (!isMine) {
             if (rule->isHeld())
                 rule->release();
             rule->forget(snapshot.now, evaluatedTo(*rule));
         }
     }
-    if (gained.empty())
-        return {};
-    AlertStatesStore store(*context.database);
-    std::map<std::pair<OrgId, QString>, AlertRuleState> states;
-    if (gained.size() > fewRules) {
-        auto all = TRY(store.all());
-        for (AlertRuleState &state : all)
-            states.emplace(std::pair(state.orgId, state.ruleUid), std::move(state));
-    }
-    for (const auto &rule : gained) {
-        const PreparedRulePtr prepared = rule->rule();
-        const AlertRule &known = prepared->rule;
-        std::optional<AlertRuleState> state;
-        if (gained.size() <= fewRules) {
-            state = TRY(store.find(known.orgId, known.uid));
-        } else if (const auto found = states.find({known.orgId, known.uid}); found != states.end()) {
-            state = std::move(found->second);
+    for (const auto &[orgId, uids] : gained) {
+        auto stored = TRY(AlertStatesStore(*context.database).of(orgId, uids));
+        QHash<QString, AlertRuleState *> states;
+        for (AlertRuleState &state : stored)
+            states.insert(state.ruleUid, &state);
+        for (const QString &uid : uids) {
+            const auto rule = m_caches.ruleRegistry.find(orgId, uid);
+            AlertRuleState *state = states.value(uid);
+            TRY(acquire(context, rule, state ? std::optional(std::move(*state)) : std::nullopt, evaluatedTo(*rule)));
         }
-        TRY(acquire(context, rule, std::move(state), evaluatedTo(*rule)));
     }
     return {};
 }
@@ -160,7 +147,7 @@ TimePoint ShardCoordinator::recordedTo(const AlertClusterSnapshot &snapshot) con
     TimePoint to = snapshot.now;
     const auto rules = m_caches.ruleRegistry.rules();
     for (const auto &rule : *rules) {
-        const int shard = rule->rule()->schedule.shard;
+        const int shard = rule->shard();
         if (m_caches.shards.epochOf(shard) > 0)
             to = std::min(to, rule->isHeld() ? rule->recordedTo() : snapshot.shards[static_cast<std::size_t>(shard)].evaluatedTo);
     }
@@ -213,9 +200,9 @@ Result<void> ShardCoordinator::resolveDeleted(EvaluationContext &context, AlertR
         record.routes = ownRoutesIn(routes);
         for (const auto &[hash, one] : update.instances)
             record.instances.push_back(&one);
-        const auto written = context.recorder.record({shard, m_caches.shards.epochOf(shard)}, record, *config);
-        if (!written || !*written)
-            return written.map([](bool) {}); // the next poll retries
+        const auto written = TRY(context.recorder.record({shard, m_caches.shards.epochOf(shard)}, record, *config));
+        if (!written)
+            return {}; // the next poll retries
         ++version;
     }
     return AlertStatesStore(*context.database).remove(state.orgId, state.ruleUid, version);

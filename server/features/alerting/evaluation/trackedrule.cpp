@@ -50,6 +50,13 @@ void TrackedRule::change(PreparedRulePtr rule)
     m_startedTick = TimePoint();
 }
 
+std::optional<TimePoint> TrackedRule::dueTick(TimePoint now) const
+{
+    const std::lock_guard lock(m_mutex);
+    const TimePoint tick = m_rule->schedule.newest(now);
+    return tick <= m_startedTick || m_rule->rule.isPaused ? std::nullopt : std::optional(tick);
+}
+
 TrackedRule::Begin TrackedRule::begin(TimePoint tick)
 {
     const std::lock_guard lock(m_mutex);

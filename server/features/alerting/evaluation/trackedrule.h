@@ -3,7 +3,7 @@
 #include "features/alerting/evaluation/alertrecorder.h"
 
 #include <atomic>
-#include <deque>
+#include <list>
 #include <mutex>
 
 namespace mdash {
@@ -18,12 +18,17 @@ public:
     static constexpr Millis maxBackoff{300'000};
     static constexpr Millis valueWriteInterval{60'000};
 
-    explicit TrackedRule(PreparedRulePtr rule) : m_rule(std::move(rule)), m_sameSemanticsSince(m_rule->rule.version) {}
+    explicit TrackedRule(PreparedRulePtr rule)
+        : m_shard(rule->schedule.shard), m_rule(std::move(rule)), m_sameSemanticsSince(m_rule->rule.version)
+    {}
 
     [[nodiscard]] PreparedRulePtr rule() const;
+    [[nodiscard]] int shard() const { return m_shard; }
     /// Call when the rule was changed but stays in its shard. Results of the older version are discarded.
     void change(PreparedRulePtr rule);
 
+    /// The latest evaluation time up to @p now, unless its evaluation has begun or the rule is paused.
+    [[nodiscard]] std::optional<TimePoint> dueTick(TimePoint now) const;
     /// Now means that the rule must be evaluated for the tick; then call add() or drop(). Done means that it already was. Busy means that
     /// an evaluation is still running, and counts as a missed evaluation.
     enum class Begin { Now, Done, Busy };
@@ -94,11 +99,12 @@ private:
     PersistResult backOff(const PreparedRule &prepared, const ShardLease &lease, AlertRecorder &recorder, const Error &error,
                           TimePoint tick);
 
+    const int m_shard;
     mutable std::mutex m_mutex; // guards the next five members; held only briefly
     PreparedRulePtr m_rule;
     TimePoint m_startedTick{};
     bool m_isRunning = false;
-    std::deque<AlertOutcome> m_results; // not yet recorded by this node, oldest first
+    std::list<AlertOutcome> m_results; // not yet recorded by this node, oldest first
     std::shared_ptr<const WrittenSeries> m_written;
 
     std::mutex m_persistMutex; // guards m_ownedState; held during database calls

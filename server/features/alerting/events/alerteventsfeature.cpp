@@ -87,11 +87,13 @@ void AlertEventsWorker::publish(OrgId orgId, const std::vector<PendingAlertEvent
     const auto clients = m_hub.subscribersOf(channel);
     std::map<std::tuple<UserId, TokenId, OrgRole>, ReadableAlerts> byCaller; // computed once for all tabs of a user
     std::map<const LiveClient *, const ReadableAlerts *> permissions;
+    QStringList ruleUids;
+    std::ranges::transform(events, std::back_inserter(ruleUids), &PendingAlertEvent::ruleUid);
     for (const auto &client : clients) {
         const Principal &caller = client->caller();
         const auto [known, isNew] = byCaller.try_emplace({caller.userId, caller.tokenId, caller.role});
         if (isNew)
-            known->second = readableBy(caller, events.size() == 1 ? events.front().ruleUid : QString());
+            known->second = readableBy(caller, ruleUids);
         permissions.emplace(client.get(), &known->second);
     }
     for (const PendingAlertEvent &one : events) {
@@ -103,14 +105,14 @@ void AlertEventsWorker::publish(OrgId orgId, const std::vector<PendingAlertEvent
 }
 
 /// Returns no rules if the permissions cannot be read.
-ReadableAlerts AlertEventsWorker::readableBy(const Principal &caller, const QString &onlyRule)
+ReadableAlerts AlertEventsWorker::readableBy(const Principal &caller, const QStringList &ruleUids)
 {
     if (caller.role == OrgRole::Admin)
         return {}; // all
     ReadableAlerts nothing{{}, std::set<QString>()};
     if (!m_authorizer.hasAction(caller, "alert.rules:read").value_or(false))
         return nothing;
-    return m_states.readable(caller, onlyRule).value_or(nothing);
+    return m_states.readableAmong(caller, ruleUids).value_or(nothing);
 }
 
 } // namespace mdash

@@ -26,7 +26,7 @@ public:
     void publish(OrgId orgId, const std::vector<PendingAlertEvent> &events);
 
 private:
-    [[nodiscard]] ReadableAlerts readableBy(const Principal &caller, const QString &onlyRule);
+    [[nodiscard]] ReadableAlerts readableBy(const Principal &caller, const QStringList &ruleUids);
 
     LiveHub &m_hub;
     Authorizer &m_authorizer;

@@ -5,6 +5,7 @@
 #include "features/alerting/rules/alertruledefinition.h"
 #include "features/alerting/rules/rulerows.h"
 #include "features/alerting/rules/ruleversionsstore.h"
+#include "features/alerting/states/uidcondition.h"
 #include "features/dashboards/content/foldersstore.h"
 #include "features/operations/compatibility/compatibilitystore.h"
 
@@ -95,6 +96,8 @@ Result<std::vector<AlertRule>> AlertRulesStore::list(OrgId orgId, const Filter &
         conditions += condition;
         values.emplace_back(value);
     }
+    if (!filter.amongUids.isEmpty())
+        conditions += narrowToUids(u"r.uid"_s, filter.amongUids, values);
     if (filter.isOfPanel)
         conditions += u" AND r.dashboard_uid <> '' AND r.panel_id > 0"_s;
     if (filter.mayHaveOwnRoutes)

@@ -26,6 +26,7 @@ public:
         qint64 changedAfter = 0; // a change number
         bool isOfPanel = false;
         bool mayHaveOwnRoutes = false; // selects a superset of the rules that name contact points
+        QStringList amongUids{}; // selects a superset of these rules
     };
     /// Ordered by folder, group and position.
     [[nodiscard]] Result<std::vector<AlertRule>> list(OrgId orgId, const Filter &filter);

@@ -2,7 +2,10 @@
 
 #include "base/json.h"
 #include "base/try.h"
+#include "features/alerting/states/uidcondition.h"
 #include "platform/storage/columns.h"
+
+#include <QSet>
 
 #include <map>
 
@@ -101,10 +104,15 @@ NormalInstances unpackNormal(const QByteArray &packed)
     return normal;
 }
 
-Result<std::vector<AlertRuleState>> AlertStatesStore::read(const QString &where, const SqlValues &values)
+Result<std::vector<AlertRuleState>> AlertStatesStore::read(const QString &where, const SqlValues &values, const QStringList &onlyUids)
 {
-    auto states = TRY(m_database.select(ruleStateColumns.select(u"FROM alert_rule_state%1 ORDER BY org_id, rule_uid"_s).arg(where), values,
-                                        readRuleState));
+    const QSet<QString> wanted(onlyUids.begin(), onlyUids.end());
+    const QString sql = ruleStateColumns.select(u"FROM alert_rule_state%1 ORDER BY org_id, rule_uid"_s).arg(where);
+    std::vector<AlertRuleState> states;
+    TRY(m_database.forEach(sql, values, [&](const Row &row) {
+        if (wanted.isEmpty() || wanted.contains(row.text(ruleStateColumns["rule_uid"])))
+            states.push_back(readRuleState(row));
+    }));
     std::map<std::pair<OrgId, QString>, AlertRuleState *> byRule;
     for (AlertRuleState &state : states)
         byRule.emplace(std::pair(state.orgId, state.ruleUid), &state);
@@ -123,15 +131,11 @@ Result<std::vector<AlertRuleState>> AlertStatesStore::all()
     return read({}, {});
 }
 
-Result<std::vector<AlertRuleState>> AlertStatesStore::of(OrgId orgId, QStringList ruleUids)
+Result<std::vector<AlertRuleState>> AlertStatesStore::of(OrgId orgId, const QStringList &ruleUids)
 {
-    constexpr qsizetype few = 50;
-    if (ruleUids.isEmpty() || ruleUids.size() > few)
-        return read(u" WHERE org_id = ?"_s, {orgId});
-    ruleUids.resize(few); // pads the list, so that only one statement is prepared
     SqlValues values{orgId};
-    values.insert(values.end(), ruleUids.begin(), ruleUids.end());
-    return read(u" WHERE org_id = ? AND rule_uid IN (?%1)"_s.arg(u", ?"_s.repeated(few - 1)), values);
+    const QString narrowed = ruleUids.isEmpty() ? QString() : narrowToUids(u"rule_uid"_s, ruleUids, values);
+    return read(u" WHERE org_id = ?"_s + narrowed, values, ruleUids);
 }
 
 Result<std::optional<AlertRuleState>> AlertStatesStore::find(OrgId orgId, const QString &ruleUid)

@@ -42,8 +42,8 @@ public:
 
     /// For all organisations, ordered by organisation and rule.
     [[nodiscard]] Result<std::vector<AlertRuleState>> all();
-    /// The states of @p ruleUids if these are few, otherwise of all rules.
-    [[nodiscard]] Result<std::vector<AlertRuleState>> of(OrgId orgId, QStringList ruleUids = {});
+    /// The states of @p ruleUids or, if that is empty, of all rules.
+    [[nodiscard]] Result<std::vector<AlertRuleState>> of(OrgId orgId, const QStringList &ruleUids = {});
     /// Nullopt if no state has been written for the rule.
     [[nodiscard]] Result<std::optional<AlertRuleState>> find(OrgId orgId, const QString &ruleUid);
     [[nodiscard]] Result<std::optional<AlertInstance>> instance(OrgId orgId, const QString &ruleUid, const std::string &labelsHash);
@@ -74,7 +74,7 @@ public:
     [[nodiscard]] Result<std::array<TimePoint, 64>> evaluatedTo();
 
 private:
-    [[nodiscard]] Result<std::vector<AlertRuleState>> read(const QString &where, const SqlValues &values);
+    [[nodiscard]] Result<std::vector<AlertRuleState>> read(const QString &where, const SqlValues &values, const QStringList &onlyUids = {});
 
     Database &m_database;
 };

@@ -1,4 +1,5 @@
 #include "alertrules.h"
+#include "base/try.h"
 #include "features/alerting/evaluation/alertscheduler.h"
 #include "features/alerting/rules/alertrulesstore.h"
 #include "features/datasources/queries/testdata/testdatabackend.h"
@@ -105,6 +106,29 @@ private Q_SLOTS:
         m_rule = loadRule();
         m_rule.data[0].datasourceUid = "numbers";
         m_rule.data[0].model = R"({"scenarioId":"csv_metric_values","stringInput":"1,2,3"})";
+    }
+
+    void overdueRules_startGradually()
+    {
+        TEST_DATABASE(database);
+        EvaluatingNode node(database, u"a"_s);
+        node.addSource();
+        m_rule.interval = 24h;
+        write(database, [&](AlertRulesStore &store, qint64 change) -> Result<void> {
+            for (int number = 0; number < 510; ++number) {
+                m_rule.uid = m_rule.title = QString::number(number);
+                TRY(store.insert(m_rule, change, u"me"_s));
+            }
+            return {};
+        });
+        QVERIFY(node.coordinator.run(node.context, false)); // without shards, so that nothing is written
+        const auto evaluated = [&] {
+            return std::ranges::count_if(*node.ruleRegistry.rules(), [](const auto &rule) { return rule->durationMs() >= 0; });
+        };
+        node.pass(0s);
+        QCOMPARE(evaluated(), 500);
+        node.pass(1s);
+        QCOMPARE(evaluated(), 510);
     }
 
     void rule_isTrackedFromItsFirstEvaluationToItsDeletion()

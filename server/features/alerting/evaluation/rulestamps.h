@@ -1,0 +1,25 @@
+#pragma once
+
+#include "base/clock.h"
+#include "features/operations/compatibility/behaviour.h"
+#include "platform/storage/database.h"
+
+namespace mdash {
+
+/// Differs whenever loading a rule again would give another result, and is much cheaper to read than the rule.
+struct RuleStamp
+{
+    OrgId orgId;
+    QString uid;
+    qint64 change = 0;
+    TimePoint updatedAt{}; // a database that has lost commits reuses change numbers
+    QStringList folderTitles; // from the rule's folder upwards
+    Behaviour behaviour = Behaviour::Current;
+
+    friend bool operator==(const RuleStamp &, const RuleStamp &) = default;
+};
+
+/// Of all rules, ordered by organisation, folder, group and position.
+[[nodiscard]] Result<std::vector<RuleStamp>> readRuleStamps(Database &database);
+
+} // namespace mdash

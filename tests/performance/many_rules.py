@@ -1,0 +1,107 @@
+"""The part of alerting.py that evaluates very many rules on three nodes and PostgreSQL."""
+import collections
+import contextlib
+import pathlib
+import re
+import statistics
+import time
+
+import requests
+from alertscenario import AlertScenario, threshold_rule
+from cluster import Cluster, own_database_server
+from http_requests import cpu_seconds
+from metrics import metric
+from ports import wait_until
+from receiver import Receiver
+from scriptedprometheus import empty_prometheus
+
+INTERVAL, GROUP_SIZE, MAX_LATENESS = 60, 20, 2
+MODELS = {"testdata": {"scenarioId": "csv_metric_values", "stringInput": "0,424242"},
+          "prometheus": {"expr": "vector(424242)", "instant": True}}
+LISTS = ["/api/alerting/rules?offset=5000", "/api/alerting/rules?state=firing", "/api/alertmanager/grafana/api/v2/alerts"]
+
+
+def seed(cluster: Cluster, scenario: AlertScenario, source: str, count: int) -> dict:
+    """Copies one rule with SQL, and returns it. Each copy has its own query, and every hundredth fires."""
+    rule = threshold_rule("template", source, isPaused=True)
+    rule["data"][0]["model"] = MODELS[source]
+    scenario.put_rules([rule], interval=INTERVAL)
+    cluster.sql(f"""
+        UPDATE alert_change SET last_no = last_no + 1 WHERE kind = 'rules';
+        INSERT INTO alert_rule (org_id, uid, folder_uid, rule_group, group_index, interval_s, title, is_paused, version, change_no,
+                                provenance, dashboard_uid, panel_id, definition, updated_at, updated_by)
+        SELECT org_id, 'r' || n, folder_uid, 'g' || n / {GROUP_SIZE}, n % {GROUP_SIZE} + 1, interval_s, 'r' || n, 0, 1, last_no, '', '', 0,
+               replace(definition, '424242', (CASE WHEN n % 100 = 0 THEN n + 10 ELSE -n END)::text), updated_at, updated_by
+        FROM alert_rule, alert_change, generate_series(0, {count - 1}) n WHERE kind = 'rules';
+        ANALYZE alert_rule""")
+    return rule
+
+
+def counters(cluster: Cluster) -> collections.Counter:
+    """The alerting metrics and the CPU time, summed over the nodes."""
+    totals = collections.Counter()
+    for node in cluster.nodes:
+        totals["cpu"] += cpu_seconds(node.process.pid)
+        for name, value in re.findall(r"^(md_alert_\S+) (\S+)$", requests.get(node.url + "/metrics", timeout=30).text, re.MULTILINE):
+            totals[name] += float(value)
+    return totals
+
+
+def lateness_bound(counted: collections.Counter, share: float) -> float:
+    """The lowest bucket that holds this share of the evaluations."""
+    return min((float(name.split('"')[1]) for name, count in counted.items()
+                if name.startswith("md_alert_lateness_seconds_bucket") and count >= share * counted["md_alert_lateness_seconds_count"]),
+               default=float("inf"))
+
+
+def measure_interval(cluster: Cluster, count: int) -> bool:
+    before = counters(cluster)
+    time.sleep(INTERVAL)
+    counted = counters(cluster) - before
+    done, missed, failed = (counted[f"md_alert_{name}_total"] for name in ("evaluations", "evaluations_missed", "evaluation_failures"))
+    print(f"in {INTERVAL} s: {done:.0f} evaluations, {missed:.0f} missed, {failed:.0f} failed")
+    for rules, error in cluster.sql("SELECT COUNT(*), last_error FROM alert_rule_state WHERE health = 'error' GROUP BY 2 LIMIT 3"):
+        print(f"{rules} rules: {error}")
+    print(f"CPU of all nodes: {counted['cpu'] / INTERVAL:.2f} cores, {counted['cpu'] / max(done, 1) * 1e6:.0f} µs per evaluation")
+    print(f"from the due time to the stored result: p50 ≤ {lateness_bound(counted, 0.5)} s, p99 ≤ {lateness_bound(counted, 0.99)} s")
+    return lateness_bound(counted, 0.99) <= MAX_LATENESS and done >= 0.98 * count and missed + failed == 0
+
+
+def measure_use(cluster: Cluster, scenario: AlertScenario, rule: dict) -> None:
+    def hashes() -> set[float]:
+        return {metric(node, "grafana_alerting_schedule_alert_rules_hash") for node in cluster.nodes}
+    before = hashes()
+    scenario.put_rules([{**rule, "title": "edited"}], interval=INTERVAL)
+    print(f"an edit is on all nodes after {wait_until(lambda: not hashes() & before, 60, 'the edit', 0.1):.1f} s")
+    for path in LISTS:
+        responses = [scenario.api("GET", path) for _ in range(5)]
+        assert all(responses), path
+        times = [each.elapsed.total_seconds() * 1e3 for each in responses]
+        print(f"{path}: {statistics.median(times):.0f} ms, the first {times[0]:.0f} ms")
+
+
+def print_memory(cluster: Cluster) -> None:
+    statuses = [pathlib.Path(f"/proc/{node.process.pid}/status").read_text() for node in cluster.nodes]
+    print("peak memory by node, MiB:", *(int(re.search(r"VmHWM:\s*(\d+)", each)[1]) // 1024 for each in statuses))
+
+
+def many_rules(folder: pathlib.Path, mode: str, source: str, count: int) -> bool:
+    """Returns whether the cluster kept up."""
+    with own_database_server("postgres") as server, Receiver(folder / "receiver") as receiver, \
+            empty_prometheus(folder) if source == "prometheus" else contextlib.nullcontext("") as url, \
+            Cluster(server, balancer=None, settings={"unified_alerting.evaluation_mode": mode}) as cluster:
+        scenario = AlertScenario(cluster.nodes[0], receiver)
+        scenario.call("POST", "/api/datasources", {"name": source, "uid": source, "type": source, "access": "proxy", "url": url})
+        scenario.configure({"all": [{}]}, [{"group_wait": "1s", "group_interval": "5m"}])
+        rule = seed(cluster, scenario, source, count)
+        seconds = wait_until(lambda: int(cluster.sql("SELECT COUNT(*) FROM alert_rule_state")[0][0]) >= count, 600, "first evaluations", 2)
+        print(f"{count:,} {source} rules: all evaluated once after {seconds:.0f} s")
+        time.sleep(max(10, 75 - seconds))  # until the shards are balanced
+        print("shards by node:", *(int(metric(node, "md_alert_shards_held")) for node in cluster.nodes))
+        has_kept_up = measure_interval(cluster, count)
+        notified, firing = len(receiver.requests()), len(range(0, count, 100))
+        print(f"{notified} notifications for {firing} firing rules")
+        print_memory(cluster)
+        measure_use(cluster, scenario, rule)
+        print_memory(cluster)
+        return has_kept_up and notified == firing
