@@ -10,6 +10,7 @@
 #include "platform/net/outboundproxy.h"
 #include "platform/secrets/changesecretkey.h"
 #include "runtime/administration.h"
+#include "runtime/backupcommands.h"
 #include "runtime/checkconfig.h"
 #include "runtime/importalerts.h"
 #include "runtime/importdatabase.h"
@@ -65,6 +66,8 @@ void raiseDescriptorLimit()
 /// Where a person on this machine reaches the node.
 QString addressOf(const mdash::ServerOptions &server, quint16 port)
 {
+    if (server.socket)
+        return u"unix:"_s + server.socket->path;
     const QString host = server.address.isEmpty() ? u"localhost"_s : server.address;
     return u"%1://%2:%3%4/"_s.arg(server.isHttps ? u"https"_s : u"http"_s, host).arg(port).arg(server.subPath);
 }
@@ -254,8 +257,9 @@ int importDatabase(const mdash::Command &command, const mdash::NodeOptions &opti
     const auto &wanted = command.takeover;
     const auto from = wanted.from == "-"_L1 ? readSecret(u"URL of Grafana's database"_s) : mdash::Secret(wanted.from.toUtf8());
     mdash::GrafanaImportReport report;
-    const auto done =
-        mdash::importDatabase(options, from, wanted.keyFile, {wanted.applies, wanted.activatesRules, wanted.leavesSecrets}, report);
+    const auto done = mdash::importDatabase(
+        options, from, wanted.keyFile,
+        {wanted.applies, wanted.activatesRules, wanted.leavesSecrets, wanted.startsShadow, wanted.isOnlyOnce}, report);
     if (report.applied)
         audit(options, u"import-database"_s, u"other"_s);
     if (done || report.applied)
@@ -263,9 +267,20 @@ int importDatabase(const mdash::Command &command, const mdash::NodeOptions &opti
     return done ? 0 : reportFatal(done.error());
 }
 
+int backUpOrRestore(const mdash::Command &command, const mdash::NodeOptions &options)
+{
+    const bool isBackup = command.kind == mdash::Command::Kind::Backup;
+    if (const auto done = (isBackup ? mdash::backUpDatabase : mdash::restoreDatabase)(options, command.backupFile); !done)
+        return reportFatal(done.error());
+    audit(options, isBackup ? u"backup"_s : u"restore"_s, u"database"_s);
+    return 0;
+}
+
 int run(const mdash::Command &command, mdash::StopSignals &signals)
 {
     using Kind = mdash::Command::Kind;
+    if (command.kind != Kind::Serve)
+        signals.treatAsFailure();
     if (const auto problem = mdash::failPointProblem())
         return reportFatal({mdash::ErrorCode::InvalidInput, *problem, {}, {}});
     if (command.kind == Kind::Help)
@@ -287,6 +302,8 @@ int run(const mdash::Command &command, mdash::StopSignals &signals)
     if (command.kind == Kind::ConfigShow)
         return print(settings->listing());
     auto options = mdash::readNodeOptions(*settings);
+    if (const auto own = options.and_then([](const auto &read) { return mdash::refuseGrafanaFile(read.database); }); !own)
+        return reportFatal(own.error());
     if (command.kind != Kind::Serve && command.kind != Kind::CheckConfig) // a node listens first, and then asks
         options = options.and_then(mdash::followDbMigrations);
     if (!options)
@@ -297,6 +314,8 @@ int run(const mdash::Command &command, mdash::StopSignals &signals)
     case Kind::Move: return move(command, *options);
     case Kind::ImportAlerts: return importAlerts(command, *options);
     case Kind::ImportDatabase: return importDatabase(command, *options);
+    case Kind::Backup:
+    case Kind::Restore: return backUpOrRestore(command, *options);
     case Kind::ResetPassword: return resetPassword(command, *options);
     case Kind::SignInCode: return printSignInCode(command, *options);
     case Kind::ChangeSecretKey: return changeSecretKey(*options);

@@ -1,6 +1,7 @@
 #include "runtime/checkconfig.h"
 
 #include "base/try.h"
+#include "features/api/grafanaimport/grafanaimportfeature.h"
 #include "features/identity/people/organisationsstore.h"
 #include "features/signin/ldap/ldapfeature.h"
 #include "features/signin/oauth/providerclient.h"
@@ -18,6 +19,7 @@
 #include "runtime/httpoptionsof.h"
 #include "runtime/migrateddatabase.h"
 #include "runtime/secretkey.h"
+#include "runtime/sharedsecretkey.h"
 #include <QFile>
 
 using namespace Qt::Literals::StringLiterals;
@@ -37,24 +39,14 @@ bool isMissingDatabaseFile(const DatabaseOptions &database)
     return database.kind == DatabaseKind::Sqlite && !QFile::exists(database.path);
 }
 
-/// Opens the database read-only, because it may still be Grafana's.
-Result<void> refuseGrafanaDatabase(const DatabaseOptions &options)
-{
-    const auto database = TRY(ForeignDatabase::open(options));
-    if (!database->has("schema_step") && (database->has("org") || database->has("dashboard")))
-        return fail(ErrorCode::Conflict, u"the database contains tables of another application; expected an empty database. If it is "
-                                         "Grafana's, configure a new one and run import-database"_s);
-    return {};
-}
-
 Result<void> checkLocalFiles(const NodeOptions &options)
 {
     TRY(HttpServer::check(httpOptionsOf(options)));
     TRY(checkDataFolder(options.dataPath));
     TRY(checkNodeIdentity(options.dataPath));
-    TRY(existingSecretKey(options.security.secretKey, options.dataPath));
+    TRY(checkRequiredKey(options));
     if (options.database.kind == DatabaseKind::Sqlite && !isMissingDatabaseFile(options.database))
-        return refuseGrafanaDatabase(options.database);
+        TRY(ForeignDatabase::open(options.database));
     return {};
 }
 
@@ -71,10 +63,11 @@ Result<void> checkClusterKey(Database &database, const NodeOptions &options)
 
 Result<void> checkConnectedDatabase(const NodeOptions &configured, CheckedDatabase &checked)
 {
-    TRY(refuseGrafanaDatabase(configured.database));
     const NodeOptions options = TRY(followDbMigrations(configured));
     const auto database = TRY(Database::open(options.database));
+    TRY(requireOwnDatabase(*database));
     TRY(pendingMigrations(*database, {}));
+    TRY(requireKeyForNewCluster(options, *database));
     const bool hasSchema = TRY(SchemaStore(*database).exists());
     if (!hasSchema)
         return {};
@@ -161,6 +154,11 @@ Result<ConfigReport> checkConfiguration(const NodeOptions &options, bool connect
     const Settings &settings = *options.settings;
     ConfigReport report{configNoticesOf(settings)};
     addUnknownSettings(report, settings);
+    if (const auto warning = generatedKeyWarning(options))
+        report.notices.push_back({ConfigNotice::Level::Error, {}, warning->text + u' ' + warning->advice});
+    if (const QString file = grafanaFileOf(settings); !file.isEmpty())
+        report.notices.push_back(
+            {ConfigNotice::Level::Note, file, u"nodes do not use Grafana's database; import-database copies its data"_s});
     CheckedDatabase database{{}, SignInAccounts::assumed(settings)};
     if (connects && !isMissingDatabaseFile(options.database)) {
         TRY(checkConnectedDatabase(options, database));

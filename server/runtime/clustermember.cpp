@@ -165,6 +165,8 @@ NodeReport ClusterMember::report() const
     JsonWriter json(detail);
     json.beginObject().member("schema", schemaRelease).member("url", m_node.base.url);
     m_node.features.report(json);
+    if (m_node.base.health.isEnding())
+        json.member("shuttingDown", true);
     if (const QString waitsFor = m_node.base.health.waitingFor(); !waitsFor.isEmpty())
         json.member("waitsFor", waitsFor);
     json.rawMember("findings", writeOwnFindings(m_node.base.warnings.all())).endObject();
@@ -190,6 +192,7 @@ void ClusterMember::followSchema(int neededRelease)
 
 void ClusterMember::watch(Database &database)
 {
+    m_connections.check(database);
     NodesStore store(database);
     const auto seen = watchCluster(store, m_membership.name());
     if (seen)
@@ -227,6 +230,7 @@ void ClusterMember::refreshFigures()
     for (const Lease &lease : m_leases.held())
         own.leaseEpochs[lease.name] = lease.epoch;
     m_figures.setOwn(own);
+    m_connections.refresh();
 }
 
 } // namespace mdash

@@ -3,6 +3,7 @@
 #include "platform/cluster/clusterthread.h"
 #include "platform/cluster/mustmatch.h"
 #include "runtime/clusterfigures.h"
+#include "runtime/connectionmonitor.h"
 #include "runtime/nodefeatures.h"
 #include "runtime/nodeoptions.h"
 
@@ -76,6 +77,7 @@ private:
     const Fingerprints m_fingerprints;
     const std::vector<MustMatch> m_mustMatch; // of the node itself
     ClusterFigures m_figures;
+    ConnectionMonitor m_connections{m_node.base};
     Leases m_leases;
     Jobs m_jobs;
     bool m_isDrainWanted = false; // of the cluster thread

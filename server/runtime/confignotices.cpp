@@ -27,22 +27,33 @@ QStringList pluginsToInstall(const Settings &settings)
     return ids;
 }
 
-void addPluginNotices(ConfigNotices &notices, const Settings &settings)
+/// What takes the place of the plugin @p id.
+ConfigNotice pluginNotice(const QString &id)
 {
-    QStringList missing = pluginsToInstall(settings);
-    missing.removeIf([](const QString &id) {
-        return canQuerySourceType(id) || std::ranges::count(dashboardCapabilities({}).panels, id.toStdString()) > 0;
-    });
-    if (!missing.isEmpty())
-        notices.push_back({ConfigNotice::Level::LostFunction, missing.join(u", "_s),
-                           u"plugins are not installed, so their panels show a table and their data sources cannot be queried"_s});
+    using Level = ConfigNotice::Level;
+    if (isSupportedSourceType(id))
+        return {Level::Note, id, u"the built-in data source type replaces this plugin"_s};
+    if (std::ranges::count(dashboardCapabilities({}).panels, id.toStdString()) > 0)
+        return {Level::Note, id, u"the panels of this plugin are converted to built-in ones"_s};
+    if (id == "grafana-image-renderer"_L1)
+        return {Level::Note, id, u"metrics-dashboard-renderer replaces this plugin"_s};
+    const auto lost = [&](const QString &effect) {
+        return ConfigNotice{Level::LostFunction, id, u"this plugin is not installed, so "_s + effect};
+    };
+    if (id.endsWith("-alertmanager-datasource"_L1))
+        return lost(u"panels cannot query it; the data source type alertmanager shows alerts in the alerting pages"_s);
+    if (id.endsWith("-datasource"_L1))
+        return lost(u"its data sources cannot be queried"_s);
+    if (id.endsWith("-panel"_L1))
+        return lost(u"its panels show a table"_s);
+    return lost(u"its pages, panels and data sources are not available"_s);
 }
 
 void addSourceNotices(ConfigNotices &notices, ConfigNotices &loggedElsewhere, const DataSource &source)
 {
     using Level = ConfigNotice::Level;
     const QString subject = u"provisioned data source \"%1\""_s.arg(source.name);
-    if (!canQuerySourceType(source.type))
+    if (!isSupportedSourceType(source.type))
         notices.push_back({Level::LostFunction, subject, u"panels and rules cannot query the type %1"_s.arg(source.type)});
     for (const UserText &warning : settingWarningsOf(source.type, source.jsonData)) {
         if (warning.arguments().value(0) == "teamHttpHeaders"_L1) // limits the data that each team sees
@@ -80,7 +91,7 @@ void addProvisioningNotices(ConfigNotices &notices, ConfigNotices &loggedElsewhe
 ConfigNotices startupNoticesOf(const Settings &settings, ConfigNotices &loggedElsewhere)
 {
     ConfigNotices notices = unsupportedSettingNotices(settings);
-    addPluginNotices(notices, settings);
+    std::ranges::transform(pluginsToInstall(settings), std::back_inserter(notices), pluginNotice);
     addProvisioningNotices(notices, loggedElsewhere, settings);
     return notices;
 }

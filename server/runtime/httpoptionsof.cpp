@@ -38,6 +38,7 @@ HttpOptions httpOptionsOf(const NodeOptions &node)
     http.nodeName = node.instanceName.toStdString();
     http.address = server.address;
     http.port = server.port;
+    http.socket = server.socket;
     http.ioThreads = server.ioThreads;
     http.useTls = server.isHttps;
     http.tls = {server.certFile, server.certKey, server.certPass, server.needsTls13 ? u"TLS1.3"_s : u"TLS1.2"_s};

@@ -1,7 +1,9 @@
 #include "runtime/nodeoptions.h"
 
+#include "base/try.h"
 #include "platform/storage/databaseurl.h"
 #include "platform/storage/hostaddress.h"
+#include "runtime/databasecredentials.h"
 #include "runtime/nodefeatures.h"
 
 #include <QDir>
@@ -29,7 +31,7 @@ ServerOptions readServer(const Settings &settings)
 {
     const unsigned cores = std::max(1u, std::thread::hardware_concurrency());
     ServerOptions server;
-    server.isHttps = settings.text(u"server"_s, u"protocol"_s) == "https"_L1;
+    server.isHttps = QStringList{u"https"_s, u"h2"_s}.contains(settings.text(u"server"_s, u"protocol"_s));
     server.address = settings.text(u"server"_s, u"http_addr"_s);
     server.port = static_cast<quint16>(settings.integer(u"server"_s, u"http_port"_s));
     server.domain = settings.text(u"server"_s, u"domain"_s);
@@ -57,6 +59,28 @@ ServerOptions readServer(const Settings &settings)
     server.trustedProxies = settings.list(u"server"_s, u"trusted_proxies"_s);
     server.customHeaders = settings.freeSection(u"server.custom_response_headers"_s);
     return server;
+}
+
+/// Octal, but decimal without a leading zero, as in Grafana: YAML turns 0660 into 432. "660" is too large for that, so it is octal.
+Result<unsigned> readSocketMode(const QString &text)
+{
+    for (const int base : {0, 8}) {
+        bool isNumber = false;
+        if (const unsigned mode = text.toUInt(&isNumber, base); isNumber && mode <= 0777)
+            return mode;
+    }
+    return contradiction(u"[server] socket_mode = %1: expected octal permissions such as 0660"_s.arg(text));
+}
+
+Result<UnixSocketOptions> readSocket(const Settings &settings)
+{
+    const unsigned mode = TRY(readSocketMode(settings.text(u"server"_s, u"socket_mode"_s)));
+    const QString groupText = settings.text(u"server"_s, u"socket_gid"_s);
+    bool hasGroup = false;
+    const unsigned group = groupText.toUInt(&hasGroup);
+    if (!hasGroup && groupText != "-1"_L1)
+        return contradiction(u"[server] socket_gid = %1: expected a numeric group ID or -1"_s.arg(groupText));
+    return UnixSocketOptions{settings.path(u"server"_s, u"socket"_s), mode, hasGroup ? std::optional(group) : std::nullopt};
 }
 
 QString strictTransportSecurity(const Settings &settings)
@@ -117,11 +141,12 @@ Result<DatabaseOptions> readDatabase(const Settings &settings, const QString &da
         if (path->isEmpty())
             *path = configured;
     }
+    database.allowsGalera = settings.boolean(u"database"_s, u"galera_single_writer"_s);
     database.pipelines = settings.boolean(u"database"_s, u"pipelining"_s);
     database.statementTimeout = settings.duration(u"database"_s, u"statement_timeout"_s);
     if (database.kind == DatabaseKind::Sqlite && database.path != ":memory:"_L1)
         database.path = QDir::cleanPath(QDir(dataPath).absoluteFilePath(database.path));
-    return database;
+    return readDatabaseCredentials(settings, database).map([&] { return database; });
 }
 
 /// The Redis of `[live]`, else of `[remote_cache]`.
@@ -228,12 +253,17 @@ Result<NodeOptions> readNodeOptions(const Settings &settings)
     options.instanceName = settings.text(u"DEFAULT"_s, u"instance_name"_s);
     options.dataPath = settings.path(u"paths"_s, u"data"_s);
     options.server = readServer(settings);
+    if (settings.text(u"server"_s, u"protocol"_s) == "socket"_L1)
+        options.server.socket = TRY(readSocket(settings));
     auto database = readDatabase(settings, options.dataPath);
     if (!database)
         return tl::unexpected(database.error());
     options.database = std::move(*database);
     if (options.database.kind == DatabaseKind::Sqlite && !settings.isConfigured(u"server"_s, u"drain_delay"_s))
         options.server.drainDelay = Millis(0); // nobody could take over
+    constexpr int maxDefaultWorkers = 12; // so that three nodes and a replacement fit PostgreSQL's default of 100 connections
+    if (options.database.kind != DatabaseKind::Sqlite && settings.integer(u"server"_s, u"worker_threads"_s) == 0)
+        options.server.workerThreads = std::min(options.server.workerThreads, maxDefaultWorkers);
     auto redis = readRedis(settings);
     if (!redis)
         return tl::unexpected(redis.error());

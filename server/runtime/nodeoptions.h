@@ -2,6 +2,7 @@
 
 #include "platform/cluster/redisbell.h"
 #include "platform/config/settings.h"
+#include "platform/http/httpoptions.h"
 #include "platform/net/mailer.h"
 #include "platform/storage/databaseoptions.h"
 #include "runtime/log.h"
@@ -16,6 +17,7 @@ struct ServerOptions
     bool isHttps = false;
     QString address; // empty = all
     quint16 port = 3000;
+    std::optional<UnixSocketOptions> socket; // instead of address and port
     QString domain;
     bool enforceDomain = false;
     QUrl rootUrl;           // path ends with '/'

@@ -1,5 +1,6 @@
 #include "runtime/serverruntime.h"
 
+#include "base/try.h"
 #include "features/operations/dbmigration/dbmigrationstore.h"
 #include "platform/cluster/eventbus.h"
 #include "platform/cluster/nodeidentity.h"
@@ -20,7 +21,7 @@
 #include "runtime/migrateddatabase.h"
 #include "runtime/nodefigures.h"
 #include "runtime/nodeschema.h"
-#include "runtime/secretkey.h"
+#include "runtime/sharedsecretkey.h"
 #include "runtime/workergraph.h"
 
 #include <QHostAddress>
@@ -71,6 +72,7 @@ struct ServerRuntime::Private
     void endPause();
     void startProbe();
     void startWorkers();
+    void warnOfGeneratedKey();
     void tellOwnFindings();
     void tellDatabaseProblem();
     [[nodiscard]] std::shared_ptr<void> makeGraph(Worker &worker);
@@ -207,6 +209,7 @@ Result<std::unique_ptr<Database>> ServerRuntime::Private::migrateSchema()
     isReached = true;
     if (const auto isServable = requireServable(**connection, options); !isServable)
         return tl::unexpected(isServable.error());
+    TRY(requireKeyForNewCluster(options, **connection));
     return prepareSchema(node, *features, identity.nodeId, options.migrationPatience, **connection).map([&] {
         return std::move(*connection);
     });
@@ -215,6 +218,8 @@ Result<std::unique_ptr<Database>> ServerRuntime::Private::migrateSchema()
 /// Where people reach this node itself.
 QString ServerRuntime::Private::address() const
 {
+    if (options.server.socket)
+        return QSysInfo::machineHostName() + u':' + options.server.socket->path;
     const QString &configured = options.server.address;
     return u"%1:%2"_s.arg(configured.isEmpty() ? QSysInfo::machineHostName() : configured).arg(http->port());
 }
@@ -224,7 +229,9 @@ QUrl ServerRuntime::Private::url() const
 {
     const ServerOptions &server = options.server;
     QUrl url = server.advertisedUrl;
-    if (url.isEmpty()) {
+    if (url.isEmpty() && server.socket) {
+        url = server.rootUrl; // only its proxy can reach it
+    } else if (url.isEmpty()) {
         const QHostAddress listened(server.address);
         const bool isEverywhere = server.address.isEmpty() || listened == QHostAddress::AnyIPv4 || listened == QHostAddress::AnyIPv6;
         url.setScheme(server.isHttps ? u"https"_s : u"http"_s);
@@ -316,10 +323,8 @@ void ServerRuntime::Private::makeEventBus()
     node.database = database;
     bus->onResync([this] { features->forget(); }); // before a feature reads anew
     features->follow(*bus);
-    bus->subscribe(u"node"_s, [this](const ReceivedEvent &event) {
-        if (event.payload == node.nodeId)
-            cluster->wake(); // an administrator wants something of this node
-    });
+    // An administrator wants something of this node, or another node has joined: a heartbeat shows that it does not replace this one.
+    bus->subscribe(u"node"_s, [this](const ReceivedEvent &) { cluster->wake(); });
     bus->subscribe(u"schema"_s, [this](const ReceivedEvent &) { cluster->wake(); }); // it may have outgrown this node
 }
 
@@ -389,6 +394,14 @@ void ServerRuntime::Private::startWorkers()
     http->serve(*workers, *router.get(), {canServe, AdmissionPatience, toError(SqlFailure::ConnectionLost)});
 }
 
+void ServerRuntime::Private::warnOfGeneratedKey()
+{
+    if (const auto warning = generatedKeyWarning(options)) {
+        qCritical().noquote() << warning->text << warning->advice;
+        node.warnings.raise(*warning);
+    }
+}
+
 /// What this node sees wrong with its own surroundings.
 void ServerRuntime::Private::tellOwnFindings()
 {
@@ -440,7 +453,7 @@ Result<void> ServerRuntime::start(const std::vector<int> &sockets)
     const NodeOptions &options = d->options;
     if (auto done = d->claimFiles(); !done)
         return done;
-    const auto secretKey = secretKeyOf(options.security.secretKey, options.dataPath);
+    const auto secretKey = startupSecretKey(options);
     if (!secretKey)
         return tl::unexpected(secretKey.error());
     d->node.secretKey = *secretKey;
@@ -457,6 +470,7 @@ Result<void> ServerRuntime::start(const std::vector<int> &sockets)
         if (!connection)
             return tl::unexpected(connection.error());
         d->node.health.onDatabaseAnswered();
+        d->warnOfGeneratedKey();
         d->makeEventBus();
         if (auto done = d->patiently([&] { return d->joinCluster(*this, **connection); }); !done)
             return done;

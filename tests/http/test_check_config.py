@@ -44,8 +44,8 @@ def test_a_configuration_that_loses_nothing_is_valid(make_node, ini, note):
 @on_sqlite
 @pytest.mark.parametrize("ini, reason", [
     ("[auth.basic]\npassword_policy = true", "weak passwords are accepted"),
-    (NO_FORM, "Passwords still work in spite of [auth] disable_login_form"),
-    ("[auth]\ndisable_login = true", "Passwords still work in spite of [auth] disable_login,"),
+    (NO_FORM, "Passwords still work despite [auth] disable_login_form"),
+    ("[auth]\ndisable_login = true", "Passwords still work despite [auth] disable_login,"),
     (NO_ADMIN + GENERIC + "allow_sign_up = false", "No one can sign in while the database has no users"),
     ("[auth.okta]\nenabled = true", "client_id is required"),
     ("[auth.okta]\nenabled = perhaps", "enabled = perhaps: expected true or false"),
@@ -77,7 +77,7 @@ def test_strict_fails_on_a_lost_protection_or_a_sign_in_problem(make_node, ini, 
 
 @on_sqlite
 def test_without_strict_the_status_only_says_whether_the_node_starts(make_node):
-    done = check(make_node(), PROXY, GF_PATHS_CONFIG="/other.ini")
+    done = check(make_node(), PROXY, GF_AUTH_BASIC_PASSWORD_POLICY="true")
     assert done.returncode == 0 and done.stdout.endswith("sign-in problems: 2)\n")
 
 
@@ -94,7 +94,8 @@ def test_lost_functions_are_listed_and_logged_once(make_node):
     for text in (done.stdout, node.start().process.text()):
         lost = ("acme-panel", "always sanitised", "GF_NO_SUCH_KEY", "acmeToggle", "the type tempo", "sigV4Auth")
         assert [text.count(words) for words in lost] == [1] * len(lost), text
-        assert not [words for words in ("piechart", "ANALYTICS", "ngalert", "hunter2") if words in text]
+        assert not [words for words in ("ANALYTICS", "ngalert", "hunter2") if words in text]
+        assert "grafana-piechart-panel: the panels of this plugin are converted" in text
 
 
 @on_sqlite

@@ -16,7 +16,8 @@ AlertingWorker::AlertingWorker(WorkerBase &worker, Dependencies deps)
       attempts(worker.database), states(rules, access, statesStore, silencesStore, configs),
       ruleFiles(worker.database, rulesStore, rules, groups, deps.get<FoldersWorker>().service), notificationFiles(notifications),
       m_compatibility(worker.database),
-      m_alertmanager(worker.database, states, notifications, attempts, worker.node.rootUrl.toString().toStdString())
+      m_alertmanager(worker.database, states, notifications, attempts, worker.node.rootUrl.toString().toStdString(),
+                     VersionVisibility(*worker.node.settings))
 {
     deps.get<FoldersWorker>().service.add(contents);
     deps.get<TrashWorker>().service.add(restorer);

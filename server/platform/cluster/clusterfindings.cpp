@@ -3,6 +3,7 @@
 #include "base/json.h"
 #include "base/usertextjson.h"
 #include "platform/cluster/mustmatch.h"
+#include "platform/cluster/nodeturnover.h"
 
 #include <set>
 
@@ -194,7 +195,7 @@ ClusterHealth healthOf(const ClusterState &state, const std::vector<Finding> &fi
 {
     ClusterHealth health;
     for (const ClusterNode &node : state.nodes) {
-        if (!node.isLive() && !isMissed(node, state))
+        if (node.isLive() ? isShuttingDown(node) : !isMissed(node, state))
             continue;
         ++health.nodes;
         if (node.state == NodeState::Ready)

@@ -2,6 +2,7 @@
 
 #include "base/try.h"
 #include "platform/cluster/clusterfindings.h"
+#include "platform/cluster/nodeturnover.h"
 
 #include <QLoggingCategory>
 
@@ -45,6 +46,7 @@ Result<std::pair<ClusterState, std::vector<Finding>>> watchCluster(NodesStore &s
             qCWarning(lcWatch).noquote() << "node is down: no heartbeat for 15 s"
                                          << "name" << node.name << "id" << node.id;
     }
+    state = TRY(withoutRetiredNodes(std::move(state), store));
     auto warnings = findingsOf(state);
     return recordWarnings(store, state, warnings, self).map([&] { return std::pair(std::move(state), std::move(warnings)); });
 }

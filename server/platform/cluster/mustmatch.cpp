@@ -1,6 +1,7 @@
 #include "platform/cluster/mustmatch.h"
 
 #include "base/json.h"
+#include "platform/cluster/nodeturnover.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -125,13 +126,15 @@ std::vector<Finding> differingSettings(const ClusterState &state)
     QStringList strangers;
     QMap<QString, Groups> byName;
     for (const ClusterNode &node : state.nodes) {
-        const Prints prints = node.isLive() ? readFingerprints(node.fingerprints) : Prints();
+        Prints prints = node.isLive() ? readFingerprints(node.fingerprints) : Prints();
         if (prints.isEmpty())
             continue;
         if (!state.keyCheck.isEmpty() && prints.value(secretKeyName()) != state.keyCheck) {
             strangers.append(node.name);
             continue;
         }
+        if (hasSettlingFiles(node))
+            prints.remove(provisioningFilesName());
         for (auto print = prints.begin(); print != prints.end(); ++print)
             byName[print.key()][print.value()].append(node.name);
     }

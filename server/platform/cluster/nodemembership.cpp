@@ -17,6 +17,11 @@ const QStringList columns{u"node_id"_s,  u"incarnation"_s, u"host_id"_s,    u"na
                           u"release_no"_s, u"version"_s,   u"state"_s,      u"started_at"_s,   u"heartbeat_at"_s,
                           u"clock_offset"_s, u"last_event"_s, u"fingerprints"_s, u"detail"_s};
 
+Result<void> recordFirstStart(Database &database, const QString &nodeId)
+{
+    return database.execute(u"UPDATE cluster_node SET joined_at = started_at WHERE node_id = ?"_s, {nodeId}).map([](qint64) {});
+}
+
 } // namespace
 
 NodeMembership::NodeMembership(NodeIdentity identity, NodeFacts facts) : m_identity(std::move(identity)), m_facts(std::move(facts))
@@ -75,7 +80,7 @@ Result<bool> NodeMembership::enterOnce(Database &database, qint64 own)
     const bool saidNothing = incarnation > 0 && state != "gone"_L1;
     const QString arrival = own > 0 ? u"node-returned"_s : saidNothing ? u"node-restarted"_s : u"node-joined"_s;
     const auto freed = hostId == m_identity.hostId ? freeOldLeases(database) : Result<void>();
-    return freed
+    return freed.and_then([&] { return incarnation == 0 && own == 0 ? recordFirstStart(database, m_identity.nodeId) : Result<void>(); })
         .and_then([&] {
             return database.execute(database.dialect().upsert(u"cluster_node_config"_s, {u"node_id"_s}, {u"settings"_s, u"updated_at"_s}),
                                     {m_identity.nodeId, m_facts.settings, 0});
@@ -139,7 +144,8 @@ Result<void> NodeMembership::leave(Database &database)
     return database.transact([&](Transaction &transaction) {
         transaction.publish(u"node"_s, m_identity.nodeId);
         return database
-            .execute(u"UPDATE cluster_node SET heartbeat_at = DBNOW, state = 'gone', ended = 'left' WHERE node_id = ? AND incarnation = ?"_s,
+            .execute(u"UPDATE cluster_node SET joined_at = CASE state WHEN 'starting' THEN 0 ELSE joined_at END," // it replaced nobody
+                     " heartbeat_at = DBNOW, state = 'gone', ended = 'left' WHERE node_id = ? AND incarnation = ?"_s,
                      {m_identity.nodeId, m_incarnation})
             .and_then([&](qint64 rows) { return rows == 0 ? Result<void>() : recordHistory(database, u"node-left"_s, m_facts.name); });
     });

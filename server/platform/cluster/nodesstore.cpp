@@ -1,7 +1,9 @@
 #include "platform/cluster/nodesstore.h"
 
+#include "base/epochtime.h"
 #include "platform/cluster/clusterhistory.h"
 #include "platform/cluster/nodemembership.h"
+#include "platform/cluster/nodeturnover.h"
 #include "platform/storage/dialect.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -34,7 +36,7 @@ ClusterNode readNode(const Row &row)
     const bool hasServed = node.state != NodeState::Starting && row.text(7) != "starting"_L1;
     if (node.heartbeatAt < row.integer(14) - NodeMembership::goneAfter.count())
         node.state = NodeState::Gone;
-    node.isLost = node.state == NodeState::Gone && hasServed && row.text(7) != "left"_L1;
+    node.isLost = node.state == NodeState::Gone && hasServed && row.text(7) != "left"_L1 && !isShuttingDown(node);
     return node;
 }
 
@@ -65,6 +67,15 @@ Result<std::optional<ClusterNode>> NodesStore::node(const QString &id)
 {
     static const QString sql = nodeColumns + u" FROM cluster_node n WHERE n.node_id = ?"_s;
     return m_database.selectOne(sql, {id}, readNode);
+}
+
+Result<std::vector<NodesStore::Arrival>> NodesStore::arrivals()
+{
+    return m_database.select(
+        u"SELECT name, joined_at FROM cluster_node WHERE joined_at > 0 AND state <> 'starting' AND ended <> 'starting' ORDER BY joined_at"_s,
+        {}, [](const Row &row) {
+            return Arrival{row.text(0), fromEpochMillis(row.integer(1))};
+        });
 }
 
 Result<std::vector<ClusterLease>> NodesStore::leases()

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "base/clock.h"
 #include "platform/cluster/clusterstate.h"
 #include "platform/cluster/jobs.h"
 #include "platform/storage/database.h"
@@ -21,6 +22,14 @@ public:
     [[nodiscard]] Result<std::vector<ClusterJob>> jobs();
     [[nodiscard]] Result<DatabaseFacts> database();
     [[nodiscard]] Result<std::optional<ClusterNode>> node(const QString &id);
+
+    struct Arrival
+    {
+        QString name;
+        TimePoint at;
+    };
+    /// The first start of each node that has got past its startup, oldest first.
+    [[nodiscard]] Result<std::vector<Arrival>> arrivals();
 
     struct Config
     {

@@ -29,7 +29,6 @@ inline constexpr GrafanaSettingGroup grafanaSettingGroups[] = {
     lostProtection("auth.login_maximum_lifetime_days=30 auth.login_maximum_inactive_lifetime_days=7",
                    "sessions do not expire after this time; use the keys that end in _duration"),
     lostProtection("auth.basic.password_policy", "weak passwords are accepted"),
-    lostProtection("auth.anonymous.hide_version", "visitors who are not signed in can see the version"),
     lostProtection("auth.anonymous.device_limit", "the number of anonymous devices is not limited"),
     lostProtection("service_accounts.token_expiration_day_limit=-1", "tokens can last longer; use [auth] api_key_max_seconds_to_live"),
     lostProtection("users.hidden_users", "these users are visible to other users"),
@@ -45,14 +44,13 @@ inline constexpr GrafanaSettingGroup grafanaSettingGroups[] = {
     lostProtection("plugins.disable_plugins", "built-in panels and data source types stay available"),
     lostProtection("feature_toggles.publicDashboards=true", "public dashboards stay available; use [public_dashboards] enabled"),
     lostProtection("unified_alerting.disabled_orgs", "alerting also runs in these organisations"),
-    lostProtection("paths.config", "this file is not read, so none of its settings apply; pass it with --config"),
 
     {"users.allow_sign_up", "visitors cannot create their own local accounts; invite them instead"},
     {"users.editors_can_admin", "editors can create teams, but get no additional permissions on dashboards or folders"},
     {"users.external_manage_*", "the user list has no link to an external user management"},
     {"users.login_default_org_id=-1", "users start in the organisation that they used last"},
     {"sso_settings.configurable_providers", "server administrators can configure every provider through the API"},
-    {"auth.sigv4_auth_enabled", "data source requests are not signed with AWS SigV4"},
+    {"auth.sigv4_auth_enabled"}, // a data source's own sigV4Auth is enough
     {"auth.azure_auth_enabled azure.managed_identity_enabled azure.workload_identity_enabled azure.user_identity_enabled",
      "data sources cannot authenticate with Azure identities"},
     {"auth.id_response_header_enabled", "responses have no header that identifies the user"},
@@ -69,6 +67,7 @@ inline constexpr GrafanaSettingGroup grafanaSettingGroups[] = {
     {"dataproxy.user_agent dataproxy.forward_user_agent", "data sources receive the built-in User-Agent"},
     {"database.max_open_conn", "the number of connections follows from [server] worker_threads instead"},
     {"database.server_cert_name", "the database's certificate is checked against its host name instead"},
+    {"server.serve_on_socket", "the node listens on either a port or a socket; see [server] protocol"},
     {"server.cdn_url server.static_root_path=public", "the node serves its built-in static files"},
     {"snapshots.external_enabled snapshots.public_mode", "snapshots cannot be published to or from another server"},
     {"external_image_storage.provider=local", "alert images are not uploaded; the cluster serves them"},
@@ -88,17 +87,18 @@ inline constexpr GrafanaSettingGroup grafanaSettingGroups[] = {
     {"geomap.default_baselayer_config", "maps use the built-in base layer"},
     {"white_labeling.* navigation.*", "the branding and the menu cannot be changed"},
     {"feature_toggles.*", "these feature toggles have no effect"},
+    {"paths.config", "this file is not read, because --config takes precedence", ConfigNotice::Level::Note},
     {"unified_alerting.ha_*", "these settings have no effect: nodes coordinate through the database and need no extra ports",
      ConfigNotice::Level::Note},
 
     // Details of the features above, which matter only if those are enabled.
     {"auth.saml.* auth.grafana_com.* auth.grafananet.* auth.passwordless.* auth.extended_jwt.* auth.scim.* auth.sigv4_verbose_logging "
      "auth.id_response_header_* aws.* azure.* secretscan.* secure_socks_datasource_proxy.* snapshots.external_* external_image_storage.* "
-     "tracing.* metrics.graphite.* log.frontend.* log.syslog.* security.content_security_policy_report_only_template server.socket* "
+     "tracing.* metrics.graphite.* log.frontend.* log.syslog.* security.content_security_policy_report_only_template "
      "unified_alerting.state_history.* recording_rules.basic_auth_* users.verification_email_max_lifetime_duration"},
     // Connections to Grafana's services, and its plugin system. The plugins to install are checked one by one elsewhere.
     {"analytics.* news.* help.* grafana_net.* grafana_com.api_url security.disable_gravatar security.gravatar_url support_bundles.* "
-     "cloud_migration.* plugins.* plugin.* install_plugins panels.enable_alpha paths.plugins paths.bundled_plugins paths.home"},
+     "cloud_migration.* plugins.* plugin.* install_plugins* panels.enable_alpha paths.plugins paths.bundled_plugins paths.home"},
     // Tuning of components that work differently here.
     {"database.wal database.cache_mode database.max_idle_conn database.conn_max_lifetime database.query_retries database.transaction_retries "
      "database.migration_locking database.instrument_queries database.isolation_level database.high_availability remote_cache.prefix "

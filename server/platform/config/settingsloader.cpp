@@ -21,6 +21,17 @@ namespace {
 /// After the name of a variable: it names a file that holds the value, as containers get their secrets.
 constexpr QLatin1StringView fileSuffix("__FILE");
 
+/// Turns other spellings that Grafana accepts into the one that readers expect.
+QString canonicalValue(const SettingKey &key, QString value)
+{
+    static const QRegularExpression finalSlashes(u"/+$"_s), socketScheme(u"^socket:"_s), h2Scheme(u"^h2:"_s);
+    if (key.type == SettingKey::Type::Host)
+        return value.remove(finalSlashes);
+    if (key.type == SettingKey::Type::Url && key.section == "server"_L1) // the scheme can come from %(protocol)s
+        return value.replace(socketScheme, u"http:"_s).replace(h2Scheme, u"https:"_s);
+    return canonicalChoice(key, value);
+}
+
 } // namespace
 
 /// Builds Settings step by step; each step sees the values of the ones before.
@@ -148,6 +159,14 @@ private:
     {
         if (!m_sources.configFile.isEmpty())
             return m_sources.configFile;
+        for (const QString &variable : {u"MD_PATHS_CONFIG"_s, u"GF_PATHS_CONFIG"_s}) {
+            const QString place = m_sources.environment.value(variable);
+            if (place.isEmpty())
+                continue;
+            if (!QFileInfo(place).isReadable())
+                return fail(ErrorCode::InvalidInput, u"environment %1 = %2: expected a readable file"_s.arg(variable, place));
+            return place;
+        }
         const QString prefix = QFileInfo(u"/proc/self/exe"_s).canonicalFilePath().section(u'/', 0, -3); // that it is installed under
         for (const QString &place :
              {m_result.m_homePath + u"/conf/metrics-dashboard.ini"_s, m_result.m_homePath + u"/metrics-dashboard.ini"_s,
@@ -161,6 +180,8 @@ private:
     Result<void> applyFile()
     {
         const auto place = locateFile();
+        if (!place)
+            return tl::unexpected(place.error());
         if (place->isEmpty())
             return {};
         const auto content = readTextFile(*place, 4, ";#");
@@ -280,8 +301,10 @@ private:
     Result<void> expandAndCheck(Setting &setting)
     {
         ShownSetting expanded{setting.key->section, setting.key->key, setting.value, setting.origin};
+        TRY(interpolate(expanded));
+        setting.unexpanded = expanded.value;
         const QStringList unset = TRY(expand(expanded));
-        setting.value = canonicalChoice(*setting.key, expanded.value); // readers compare exactly
+        setting.value = canonicalValue(*setting.key, expanded.value); // readers compare exactly
         if (const auto expected = problemWith(*setting.key, setting.value))
             return tl::unexpected(wrongValue(setting, *expected, unset));
         if (setting.key->isLenient && isRestrictionKey(setting.key->key) && setting.value.isEmpty() && !unset.isEmpty())

@@ -90,6 +90,8 @@ void addUnsupportedValues(ConfigNotices &notices, const Settings &settings)
         if (!QStringList{u"console"_s, u"file"_s}.contains(mode, Qt::CaseInsensitive))
             notices.push_back({Level::LostFunction, {}, u"[log] mode = %1 has no effect: expected console or file"_s.arg(mode)});
     }
+    if (settings.text(u"server"_s, u"protocol"_s) == "h2"_L1)
+        notices.push_back({Level::Note, u"server.protocol"_s, u"the node serves HTTPS with HTTP/1.1 instead of HTTP/2"_s});
     if (settings.text(u"remote_cache"_s, u"type"_s) == "memcached"_L1)
         notices.push_back({Level::Note, u"remote_cache.type"_s, u"memcached is not used, because shared state is in the database"_s});
 }
@@ -119,7 +121,7 @@ bool isRestrictionKey(const QString &key)
 {
     static const QRegularExpression restriction(
         u"^(allowed_(domains|groups|organizations)|team_ids|hosted_domain|(allow|auto)_sign_up|role_attribute_strict|validate_.*|"
-        "expect_claims|.*whitelist|disable_login.*|disable_initial_admin_creation|login_maximum_.*|cookie_secure)$"_s);
+        "expect_claims|.*whitelist|disable_login.*|disable_initial_admin_creation|login_maximum_.*|cookie_secure|hide_version)$"_s);
     return restriction.match(key).hasMatch();
 }
 

@@ -5,6 +5,7 @@
 #include <QString>
 
 #include <chrono>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -42,6 +43,13 @@ struct TlsOptions
     QString minVersion = QStringLiteral("TLS1.2"); // or TLS1.3
 };
 
+struct UnixSocketOptions
+{
+    QString path;
+    unsigned mode = 0660;
+    std::optional<unsigned> group;
+};
+
 /// How to listen and what to send with each answer; made from `[server]` and `[security]`.
 struct HttpOptions
 {
@@ -49,6 +57,7 @@ struct HttpOptions
     QString address;      // empty: all, IPv6 and IPv4
     quint16 port = 3000;  // 0: any free one
     int ioThreads = 0;    // 0: one per core
+    std::optional<UnixSocketOptions> socket; // instead of address and port
     bool useTls = false;
     TlsOptions tls;
     HttpLimits limits;

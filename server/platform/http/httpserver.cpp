@@ -1,8 +1,12 @@
 #include "platform/http/httpserver.h"
 
+#include "base/try.h"
 #include "platform/http/listener.h"
 #include "platform/http/servercontext.h"
 #include "platform/http/tlscontext.h"
+#include "platform/http/unixsocket.h"
+
+#include <QFile>
 
 #include <algorithm>
 #include <thread>
@@ -20,6 +24,8 @@ using boost::system::error_code;
 /// Where to listen: what is configured, else all addresses of IPv6 and IPv4, else of IPv4 alone.
 Result<tcp::endpoint> endpointOf(const HttpOptions &options)
 {
+    if (options.socket)
+        return tcp::endpoint(); // Asio accepts, reads and writes a Unix socket with the same calls
     if (options.address.isEmpty()) {
         asio::io_context io;
         tcp::socket probe(io);
@@ -67,16 +73,23 @@ struct HttpServer::Private
     {
     }
 
-    Result<void> open(tcp::endpoint endpoint, const std::vector<int> &sockets);
+    Result<void> open(tcp::endpoint endpoint, std::vector<int> sockets);
+    /// Call while the socket still listens: afterwards, the path may belong to another process.
+    void removeSocketFile()
+    {
+        if (ownsSocketFile.exchange(false))
+            QFile::remove(context.options.socket->path);
+    }
 
     ServerContext context;
+    std::atomic<bool> ownsSocketFile{false};
     std::mutex tlsMutex;
     std::shared_ptr<asio::ssl::context> tls;
     std::vector<std::unique_ptr<IoThread>> threads;
     std::vector<std::unique_ptr<Listener>> listeners; // after threads: destroyed first
 };
 
-Result<void> HttpServer::Private::open(tcp::endpoint endpoint, const std::vector<int> &sockets)
+Result<void> HttpServer::Private::open(tcp::endpoint endpoint, std::vector<int> sockets)
 {
     if (endpoint.port() != 0 && sockets.empty()) {
         if (const auto error = probe(endpoint))
@@ -90,6 +103,9 @@ Result<void> HttpServer::Private::open(tcp::endpoint endpoint, const std::vector
         };
     const int wanted = context.options.ioThreads;
     const int count = wanted > 0 ? wanted : std::max(1, static_cast<int>(std::thread::hardware_concurrency()));
+    if (context.options.socket && sockets.empty())
+        sockets = TRY(listenOnUnixSocket(*context.options.socket, count));
+    ownsSocketFile = context.options.socket.has_value();
     for (int index = 0; index < (sockets.empty() ? count : std::ssize(sockets)); ++index) {
         threads.push_back(std::make_unique<IoThread>(context, index));
         Listener &listener = *listeners.emplace_back(std::make_unique<Listener>(*threads.back(), source));
@@ -107,11 +123,14 @@ HttpServer::HttpServer(HttpOptions options, const Clock &clock, DirectRoutes dir
 
 HttpServer::~HttpServer()
 {
+    d->removeSocketFile();
     stop();
 }
 
 Result<void> HttpServer::check(const HttpOptions &options)
 {
+    if (options.socket)
+        return checkUnixSocket(*options.socket);
     const auto endpoint = endpointOf(options).map([](const tcp::endpoint &) {});
     return endpoint && options.useTls ? makeTlsContext(options.tls).map([](const auto &) {}) : endpoint;
 }
@@ -168,6 +187,7 @@ void HttpServer::stopAccepting()
 {
     d->context.isDraining = true;
     d->context.isClosing = true;
+    d->removeSocketFile();
     for (const auto &listener : d->listeners)
         listener->close();
     closeIdle();
@@ -198,6 +218,7 @@ void HttpServer::stop()
 
 std::vector<int> HttpServer::releaseSockets()
 {
+    d->ownsSocketFile = false;
     stop();
     std::vector<int> sockets;
     for (const auto &listener : d->listeners) {

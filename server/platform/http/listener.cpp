@@ -68,7 +68,7 @@ int Listener::release()
 quint16 Listener::port() const
 {
     error_code ignored;
-    return m_acceptor.local_endpoint(ignored).port();
+    return m_thread.context().options.socket ? quint16(0) : m_acceptor.local_endpoint(ignored).port();
 }
 
 void Listener::accept()
@@ -115,12 +115,12 @@ void Listener::acceptAfter(std::chrono::milliseconds time)
 void Listener::onAccepted(TcpSocket socket)
 {
     error_code error;
-    const auto peer = socket.remote_endpoint(error);
+    ServerContext &context = m_thread.context();
+    const bool isUnix = context.options.socket.has_value(); // all clients then share one address
+    std::string address = isUnix ? "127.0.0.1" : addressText(socket.remote_endpoint(error).address());
     if (error)
         return; // gone already
-    ServerContext &context = m_thread.context();
-    std::string address = addressText(peer.address());
-    if (!context.connections.add(address, context.proxies.contains(address))) {
+    if (!context.connections.add(address, isUnix || context.proxies.contains(address))) {
         countRefused(address);
         return;
     }

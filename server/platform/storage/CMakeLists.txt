@@ -16,10 +16,10 @@ pkg_check_modules(libmariadb REQUIRED IMPORTED_TARGET libmariadb)
 set_source_files_properties(schemarelease.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 mdash_add_library(mdash_storage HOT
     SOURCES backoff.cpp connection.cpp connectionsockets.cpp database.cpp databasegate.cpp databaseprivate.cpp databaseurl.cpp dialect.cpp
-            drivers/driver.cpp drivers/mysqldriver.cpp drivers/mysqlstatement.cpp
+            drivers/cleartextpassword.cpp drivers/driver.cpp drivers/mysqldriver.cpp drivers/mysqlstatement.cpp
             drivers/postgresdriver.cpp drivers/postgresstatement.cpp drivers/qtstatement.cpp
             drivers/serverhandle.cpp drivers/sqlitedriver.cpp drivers/sqlitehandle.cpp drivers/sqlitestatement.cpp drivers/statements.cpp
-            backfill.cpp eventstore.cpp hostaddress.cpp migrationfiles.cpp migrationlock.cpp migrationplan.cpp migrator.cpp pooler.cpp
+            backfill.cpp connectionusage.cpp eventstore.cpp hostaddress.cpp migrationfiles.cpp migrationlock.cpp migrationplan.cpp migrator.cpp pooler.cpp
             pipeline.cpp schemarelease.cpp schemastore.cpp sharedreads.cpp sqlfailure.cpp sqlitecopy.cpp transaction.cpp
             writerqueue.cpp writemonitor.cpp foreigndatabase.cpp columns.cpp
             ${CMAKE_CURRENT_BINARY_DIR}/migrations.qrc

@@ -1,6 +1,7 @@
 #include "platform/storage/databaseprivate.h"
 
 #include "platform/storage/connection.h"
+#include "platform/storage/connectionusage.h"
 #include "platform/storage/drivers/serverhandle.h"
 #include "platform/storage/drivers/statements.h"
 
@@ -96,6 +97,8 @@ void Database::Private::logOnce(const QString &failure)
 
 void Database::Private::close()
 {
+    if (connection.isValid())
+        --openDatabaseConnections;
     heldSocket.reset();
     socket = -1;
     for (const auto &statement : std::as_const(statements))
@@ -143,6 +146,7 @@ void Database::Private::use(const QSqlDatabase &opened)
     makeStatement = statementsOf(options, connection);
     isPipelined = takesPipelines(options, connection);
     ++openings;
+    ++openDatabaseConnections;
     socket = socketOf(connection);
     if (options.gate)
         heldSocket = options.gate->sockets.hold(socket);

@@ -1,5 +1,7 @@
+#include "base/epochtime.h"
 #include "platform/cluster/clusterfindings.h"
 #include "platform/cluster/mustmatch.h"
+#include "platform/cluster/nodeturnover.h"
 
 #include <QTest>
 
@@ -42,6 +44,29 @@ ClusterNode lost(ClusterNode node, qint64 ago)
     node.isLost = true;
     node.heartbeatAt = now - ago;
     return node;
+}
+
+ClusterNode stopped(const QString &name, qint64 ago)
+{
+    ClusterNode gone = lost(node(name), ago);
+    gone.isLost = false;
+    gone.detail = uR"({"shuttingDown":true})"_s;
+    return gone;
+}
+
+NodesStore::Arrival arrival(const QString &name, qint64 ago)
+{
+    return {name, fromEpochMillis(now - ago)};
+}
+
+QString listedAfter(std::vector<ClusterNode> nodes, const std::vector<NodesStore::Arrival> &arrivals)
+{
+    ClusterState state = clusterOf(std::move(nodes));
+    removeRetiredNodes(state, arrivals);
+    QString names;
+    for (const ClusterNode &each : state.nodes)
+        names += each.name;
+    return names;
 }
 
 } // namespace
@@ -177,6 +202,34 @@ private Q_SLOTS:
         const ClusterState state = clusterOf({node(u"a"_s), lost(node(u"b"_s), hour), again});
         QVERIFY(findingsOf(state).empty());
         QCOMPARE(healthOf(state, {}).text, u"All 2 nodes are ready."_s);
+    }
+
+    void newNode_replacesOneNodeThatWasLostBefore()
+    {
+        const std::vector nodes{lost(node(u"a"_s), 3 * hour), lost(node(u"b"_s), 2 * hour), node(u"c"_s)};
+        QCOMPARE(listedAfter(nodes, {arrival(u"x"_s, 4 * hour)}), u"abc"_s);
+        QCOMPARE(listedAfter(nodes, {arrival(u"x"_s, hour)}), u"ac"_s);
+        QCOMPARE(listedAfter(nodes, {arrival(u"a"_s, hour)}), u"bc"_s);
+        QCOMPARE(listedAfter(nodes, {arrival(u"x"_s, hour), arrival(u"y"_s, hour)}), u"c"_s);
+    }
+
+    void successorOfAStoppedNode_doesNotHideALostOne()
+    {
+        const std::vector nodes{lost(node(u"a"_s), hour), stopped(u"b"_s, 300'000)};
+        QCOMPARE(listedAfter(nodes, {arrival(u"x"_s, 290'000)}), u"a"_s);
+        QCOMPARE(listedAfter(nodes, {arrival(u"x"_s, 0)}), u"b"_s);
+    }
+
+    void stoppedNodes_areListedForTenMinutes() { QCOMPARE(listedAfter({stopped(u"a"_s, 590'000), stopped(u"b"_s, 610'000)}, {}), u"a"_s); }
+
+    void differingFiles_areReportedOnceTheyHaveSettled()
+    {
+        ClusterNode a = node(u"a"_s), b = node(u"b"_s);
+        for (ClusterNode *each : {&a, &b})
+            each->fingerprints = keyOf("the key of the cluster").of({{provisioningFilesName(), each->name}}, clusterId);
+        QCOMPARE(findingsOf(clusterOf({a, b})).size(), 1U);
+        b.detail = uR"({"filesSettling":true})"_s;
+        QVERIFY(findingsOf(clusterOf({a, b})).empty());
     }
 
     void ownFindings_areReadFromHeartbeats()

@@ -23,18 +23,18 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-constexpr qint64 resolveTimeout = 5 * 60'000; // ms after which an Alertmanager resolves an alert that is not posted again
+constexpr Millis resolveTimeout = std::chrono::minutes(5); // time after which an Alertmanager resolves an alert that is not posted again
 
 /// Writes the fields `cluster` and `uptime`: the live nodes and the start time of the oldest. Only server administrators see the addresses.
 void writeAlertmanagerCluster(JsonWriter &json, const ClusterState &cluster, const Principal &caller)
 {
-    qint64 startedAt = cluster.now;
+    TimePoint startedAt = fromEpochMillis(cluster.now);
     json.key("cluster").beginObject().member("status", "ready").key("peers").beginArray();
     for (const ClusterNode &node : cluster.nodes) {
         if (!node.isLive())
             continue;
         json.beginObject().member("name", node.name).member("address", caller.isServerAdmin ? node.address : QString()).endObject();
-        startedAt = std::min(startedAt, node.startedAt);
+        startedAt = std::min(startedAt, fromEpochMillis(node.startedAt));
     }
     json.endArray().endObject().member("uptime", formatTimestamp(startedAt));
 }
@@ -75,7 +75,7 @@ Result<FiringAlerts> AlertmanagerRoutes::wanted(const Request &request, const Pr
     return watch.result().map([&] { return std::move(firing); });
 }
 
-void AlertmanagerRoutes::write(JsonWriter &json, const ActiveAlert &alert, qint64 now, const std::set<QString> *silenceable) const
+void AlertmanagerRoutes::write(JsonWriter &json, const ActiveAlert &alert, TimePoint now, const std::set<QString> *silenceable) const
 {
     const AlertInstance &instance = alert.instance;
     json.beginObject().key("annotations");
@@ -83,14 +83,14 @@ void AlertmanagerRoutes::write(JsonWriter &json, const ActiveAlert &alert, qint6
     json.member("endsAt", formatTimestamp(now + resolveTimeout)).member("fingerprint", instance.labelsHash).key("receivers").beginArray();
     for (const AlertGroupKey &group : alert.groups)
         json.beginObject().member("name", group.route->receiver).endObject();
-    json.endArray().member("startsAt", formatTimestamp(epochMillisOf(instance.startsAt))).key("status").beginObject();
+    json.endArray().member("startsAt", formatTimestamp(instance.startsAt)).key("status").beginObject();
     json.member("state", alert.isSuppressed() ? "suppressed" : "active").key("silencedBy").beginArray();
     for (const QString &id : alert.silencedBy)
         json.value(id);
     json.endArray().key("inhibitedBy").beginArray();
     for (const std::string &hash : alert.inhibitedBy)
         json.value(hash);
-    json.endArray().endObject().member("updatedAt", formatTimestamp(epochMillisOf(instance.lastTick)));
+    json.endArray().endObject().member("updatedAt", formatTimestamp(instance.lastTick));
     const auto link = instance.annotations.find("__generatorURL__");
     const std::string page =
         instance.ruleUid.startsWith(u'(') ? "alerting" : "alerting/grafana/" + instance.ruleUid.toStdString() + "/view";
@@ -181,8 +181,7 @@ Result<Response> AlertmanagerRoutes::contactPoints(const Request &, const Princi
                 const NewestAttempt attempt = known == attempts.end() ? NewestAttempt{} : known->second;
                 json.beginObject().member("name", each.type).member("sendResolved", each.sendResolved);
                 json.member("lastNotifyAttempt", formatTimestamp(attempt.armedAt));
-                json.member("lastNotifyAttemptDuration",
-                            formatDuration(Millis(attempt.endedAt.value_or(attempt.armedAt) - attempt.armedAt)));
+                json.member("lastNotifyAttemptDuration", formatDuration(attempt.endedAt.value_or(attempt.armedAt) - attempt.armedAt));
                 writeText(json, "lastNotifyAttemptError",
                           attempt.isDelivered ? std::string()
                                               : withFailureReason(attempt.detail, attempt.reason, caller.isServerAdmin).toStdString());
@@ -205,7 +204,8 @@ Result<Response> AlertmanagerRoutes::status(const Request &, const Principal &ca
         return Response::json(jsonBody([&](JsonWriter &json) {
             writeAlertmanagerCluster(json.beginObject(), cluster, caller);
             json.rawMember("config", withMembersOfObject(config, {{"original", original}}));
-            json.key("versionInfo").beginObject().member("version", productVersion).member("revision", productCommit);
+            json.key("versionInfo").beginObject().member("version", m_visibility.shown(productVersion, caller));
+            json.member("revision", m_visibility.shown(productCommit, caller));
             json.member("branch", "").member("buildDate", "").member("buildUser", "").member("goVersion", "").endObject().endObject();
         }));
     });

@@ -18,6 +18,7 @@ FrontendFacts factsOf(const NodeBase &node, const QueryBackends &backends, const
     facts.compatibilityVersion = compatibilityVersion;
     facts.productVersion = productVersion;
     facts.commit = productCommit;
+    facts.visibility = VersionVisibility(settings);
     facts.isProduction = settings.text(u"DEFAULT"_s, u"app_mode"_s) == "production"_L1;
     facts.allowsOrgCreate = settings.boolean(u"users"_s, u"allow_org_create"_s);
     facts.autoAssignsOrg = settings.boolean(u"users"_s, u"auto_assign_org"_s);
@@ -29,7 +30,9 @@ FrontendFacts factsOf(const NodeBase &node, const QueryBackends &backends, const
     facts.featureToggles = featureToggles(settings);
     facts.writeSignIn = [&signIn](JsonWriter &out) { signIn.writeFrontendSettings(out); };
     JsonWriter json(facts.capabilities = {});
-    writeCapabilities(json, dashboardCapabilities(backends.types()));
+    std::vector<std::string> queryable = backends.types();
+    std::erase(queryable, "alertmanager"); // its backend only checks health
+    writeCapabilities(json, dashboardCapabilities(std::move(queryable)));
     return facts;
 }
 
@@ -51,11 +54,11 @@ FrontendWorker::FrontendWorker(WorkerBase &worker, Dependencies deps)
                     *worker.node.settings),
       settingsRoutes(deps.get<DataSourcesWorker>().service, deps.get<LicenceWorker>().service,
                      factsOf(worker.node, deps.get<QueriesWorker>().backends, deps.get<ExternalSignInWorker>())),
-      pluginsRoutes(compatibilityVersion),
+      pluginsRoutes(compatibilityVersion, VersionVisibility(*worker.node.settings)),
       pagesRoutes(webFiles(), worker.node.subUrl().toStdString(),
                   worker.node.settings->text(u"users"_s, u"home_page"_s).mid(1).toStdString(),
                   {worker.node.mailer.isOn(), worker.node.settings->text(u"users"_s, u"default_theme"_s).toUtf8(),
-                   QString::fromUtf8(productVersion).toUtf8()},
+                   QByteArray::fromStdString(VersionVisibility(*worker.node.settings).shown(productVersion))},
                   deps.get<ExternalSignInWorker>())
 {}
 

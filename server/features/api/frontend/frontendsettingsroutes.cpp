@@ -41,10 +41,12 @@ void writeSource(JsonWriter &json, const DataSource &source, const QString &subU
     json.rawMember("jsonData", source.jsonData).endObject();
 }
 
-void writeBuild(JsonWriter &json, const FrontendFacts &facts)
+void writeBuild(JsonWriter &json, const FrontendFacts &facts, const Principal &caller)
 {
-    json.key("buildInfo").beginObject().member("hideVersion", false).member("version", facts.compatibilityVersion);
-    json.member("productVersion", facts.productVersion).member("commit", facts.commit).member("buildstamp", 0).member("edition", "Open Source");
+    const auto shown = [&](const std::string &version) { return facts.visibility.shown(version, caller); };
+    json.key("buildInfo").beginObject().member("hideVersion", facts.visibility.isHiddenFrom(caller));
+    json.member("version", shown(facts.compatibilityVersion)).member("productVersion", shown(facts.productVersion));
+    json.member("commit", shown(facts.commit)).member("buildstamp", 0).member("edition", "Open Source");
     json.member("latestVersion", "").member("hasUpdate", false).member("env", facts.isProduction ? "production" : "development").endObject();
 }
 
@@ -97,7 +99,7 @@ Result<Response> FrontendSettingsRoutes::settings(const Request &, const Princip
             }
             json.endObject().member("defaultDatasource", defaultSource);
             writePanels(json);
-            writeBuild(json, m_facts);
+            writeBuild(json, m_facts, caller);
             writeLicence(json, m_licences.current().value_or(LicenceStatus{})); // what is wrong with it stops nobody
             writeSwitches(json, m_facts);
             json.rawMember("dashboardCapabilities", m_facts.capabilities).endObject();

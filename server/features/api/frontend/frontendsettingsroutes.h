@@ -1,6 +1,7 @@
 #pragma once
 
 #include "features/datasources/datasources/datasourcesservice.h"
+#include "features/identity/people/versionvisibility.h"
 #include "features/operations/licence/licenceservice.h"
 #include "platform/http/router.h"
 
@@ -12,6 +13,7 @@ struct FrontendFacts
     QString appUrl;  // root_url, ends with '/'
     QString subUrl;  // its path without the last '/'
     std::string compatibilityVersion, productVersion, commit;
+    VersionVisibility visibility;
     bool isProduction = true;
     bool allowsOrgCreate = false, autoAssignsOrg = true;
     bool acceptsAnonymous = false, viewersCanEdit = false, editorsCanAdmin = false, hasLive = false;

@@ -52,7 +52,7 @@ void PluginsRoutes::declare(Router &router)
     router.add({Method::Get, "/api/plugins/:id/settings", Access::signedIn(), 0, handler(this, &PluginsRoutes::one)});
 }
 
-Result<Response> PluginsRoutes::list(const Request &request, const Principal &)
+Result<Response> PluginsRoutes::list(const Request &request, const Principal &caller)
 {
     const std::string type = request.query("type").value_or(QString()).toStdString();
     const bool isForeignOnly = request.query("core") == u"0"_s;
@@ -61,21 +61,21 @@ Result<Response> PluginsRoutes::list(const Request &request, const Principal &)
         for (const Plugin &plugin : plugins()) {
             if (isForeignOnly || (!type.empty() && plugin.type != type))
                 continue;
-            beginPlugin(json, plugin, m_version);
+            beginPlugin(json, plugin, m_visibility.shown(m_version, caller));
             json.endObject();
         }
         json.endArray();
     }));
 }
 
-Result<Response> PluginsRoutes::one(const Request &request, const Principal &)
+Result<Response> PluginsRoutes::one(const Request &request, const Principal &caller)
 {
     const std::string id = request.param("id").toStdString();
     const auto found = std::ranges::find(plugins(), id, &Plugin::id);
     if (found == plugins().end())
         return fail(ErrorCode::NotFound, userText("plugins.notFound", u"Plugin not found, no installed plugin with that id"_s));
     return Response::json(jsonBody([&](JsonWriter &json) {
-        beginPlugin(json, *found, m_version);
+        beginPlugin(json, *found, m_visibility.shown(m_version, caller));
         json.member("module", "").member("baseUrl", "public").rawMember("includes", "null").rawMember("jsonData", "{}");
         json.rawMember("secureJsonFields", "{}").endObject();
     }));

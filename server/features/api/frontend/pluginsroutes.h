@@ -1,5 +1,6 @@
 #pragma once
 
+#include "features/identity/people/versionvisibility.h"
 #include "platform/http/router.h"
 
 namespace mdash {
@@ -10,7 +11,8 @@ class PluginsRoutes
 {
 public:
     /// @p version is that of the program, and so of each.
-    explicit PluginsRoutes(std::string version) : m_version(std::move(version)) {}
+    explicit PluginsRoutes(std::string version, VersionVisibility visibility = {}) : m_version(std::move(version)), m_visibility(visibility)
+    {}
     void declare(Router &router);
 
 private:
@@ -18,6 +20,7 @@ private:
     [[nodiscard]] Result<Response> one(const Request &request, const Principal &caller);
 
     std::string m_version;
+    VersionVisibility m_visibility;
 };
 
 } // namespace mdash

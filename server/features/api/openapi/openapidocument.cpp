@@ -3,7 +3,6 @@
 #include "base/asciitext.h"
 #include "base/utf8.h"
 #include "features/operations/administration/routelist.h"
-#include "platform/feature/buildinfo.h"
 #include "platform/http/httpmetrics.h"
 #include "platform/http/resourcestatus.h"
 
@@ -115,12 +114,12 @@ std::map<std::string, std::vector<Route>> documentedRoutesByShape(const Router &
 
 } // namespace
 
-std::string openApiDocument(const Router &router, const ApiDescription &description, const QString &subUrl)
+std::string openApiDocument(const Router &router, const ApiDescription &description, const QString &subUrl, const std::string &version)
 {
     const ApiOperation undescribed{"Other", {}, {}, {}, {}, {{"default", {{"*/*", "{}"}}}}};
     return jsonBody([&](JsonWriter &json) {
         json.beginObject().member("openapi", "3.1.0").key("info").beginObject().member("title", "Metrics Dashboard");
-        json.member("version", productVersion).endObject();
+        json.member("version", version).endObject();
         json.key("servers").beginArray().beginObject().member("url", subUrl.isEmpty() ? u"/"_s : subUrl).endObject().endArray();
         json.rawMember("security", R"([{"token":[]},{"password":[]}])").key("paths").beginObject();
         for (const auto &[shape, routes] : documentedRoutesByShape(router)) {

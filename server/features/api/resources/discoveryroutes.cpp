@@ -96,7 +96,7 @@ Reply rejectResourceMethod(const Router &router, const Request &request)
 
 } // namespace
 
-void declareDiscovery(Router &router)
+void declareDiscovery(Router &router, VersionVisibility visibility)
 {
     const auto get = [&](const char *path, Handler result) { router.add({Method::Get, path, Access::signedIn(), 0, std::move(result)}); };
     const auto always = [](void (*writeMembers)(JsonWriter &)) -> Handler {
@@ -116,12 +116,14 @@ void declareDiscovery(Router &router)
     get("/apis/:group/:version", discoveryOf(writeApiResources));
     get("/openapi/v3", always(writeKubectlDocuments));
     get("/openapi/v3/apis/:group/:version", discoveryOf(writeKubectlDocument));
-    get("/version", always([](JsonWriter &json) { // the Kubernetes version whose conventions apply
+    get("/version", [visibility](const Request &, const Principal &caller) -> Reply {
+        return discoveryResponse([&](JsonWriter &json) { // the Kubernetes version whose conventions apply
             json.member("major", "1")
                 .member("minor", "33")
                 .member("gitVersion", "v1.33.0+metrics-dashboard")
-                .member("gitCommit", productCommit);
-        }));
+                .member("gitCommit", visibility.shown(productCommit, caller));
+        });
+    });
     router.add({Method::Get, "/bootdata", Access::everyone(), 0, [](const Request &, const Principal &caller) -> Reply {
                     return discoveryResponse([&](JsonWriter &json) {
                         json.key("settings").beginObject().member("namespace", namespaceOf(caller.orgId)).endObject();

@@ -71,13 +71,15 @@ struct ResourcesWorker::Parts
     SubresourcesRoutes subresources;
 };
 
-ResourcesWorker::ResourcesWorker(WorkerBase &worker, Dependencies deps) : m_parts(std::make_unique<Parts>(worker, deps)) {}
+ResourcesWorker::ResourcesWorker(WorkerBase &worker, Dependencies deps)
+    : m_parts(std::make_unique<Parts>(worker, deps)), m_visibility(*worker.node.settings)
+{}
 
 ResourcesWorker::~ResourcesWorker() = default;
 
 void ResourcesWorker::declare(Router &router)
 {
-    declareDiscovery(router);
+    declareDiscovery(router, m_visibility);
     m_parts->routes.declare(router);
     m_parts->subresources.declare(router);
 }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "features/api/resources/resourcewatches.h"
+#include "features/identity/people/versionvisibility.h"
 #include "platform/cluster/jobs.h"
 #include "platform/feature/workerbase.h"
 
@@ -48,6 +49,7 @@ struct ResourcesWorker final : WorkerPart
 private:
     struct Parts;
     const std::unique_ptr<Parts> m_parts;
+    const VersionVisibility m_visibility;
 };
 
 } // namespace mdash

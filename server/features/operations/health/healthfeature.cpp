@@ -8,14 +8,15 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 
 HealthNode::HealthNode(NodeBase &node)
-    : m_health(node.health), m_version(node.settings->text(u"server"_s, u"reported_version"_s).toStdString())
+    : m_health(node.health), m_version(node.settings->text(u"server"_s, u"reported_version"_s).toStdString()), m_visibility(*node.settings)
 {
     registerBuildInfo(*node.registry, compatibilityVersion, productCommit);
 }
 
 void HealthNode::declare(DirectRoutes &routes)
 {
-    declareHealth(routes, m_health, {m_version.empty() ? compatibilityVersion : m_version, productCommit});
+    declareHealth(routes, m_health,
+                  {m_visibility.shown(m_version.empty() ? compatibilityVersion : m_version), m_visibility.shown(productCommit)});
 }
 
 HealthWorker::HealthWorker(WorkerBase &worker, Dependencies deps)

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "features/identity/people/versionvisibility.h"
 #include "features/operations/administration/administrationfeature.h"
 #include "features/operations/health/metricsroutes.h"
 
@@ -15,6 +16,7 @@ struct HealthNode final : NodePart
 private:
     const HealthService &m_health;
     const std::string m_version;
+    const VersionVisibility m_visibility;
 };
 
 struct HealthWorker final : WorkerPart

@@ -1,6 +1,7 @@
 #include "features/operations/live/livefeature.h"
 
 #include "api/livereports.h"
+#include "features/identity/people/versionvisibility.h"
 #include "features/operations/live/livenews.h"
 #include "platform/feature/buildinfo.h"
 #include "platform/feature/registeredmetrics.h"
@@ -18,8 +19,8 @@ constexpr auto liveEditorsTopic = "editors";
 LiveOptions liveOptions(const NodeBase &node)
 {
     const qint64 connections = node.settings->integer(u"live"_s, u"max_connections"_s);
-    return {connections < 0 ? std::numeric_limits<int>::max() : static_cast<int>(connections), compatibilityVersion,
-            node.name().toStdString()};
+    return {connections < 0 ? std::numeric_limits<int>::max() : static_cast<int>(connections),
+            VersionVisibility(*node.settings).shown(compatibilityVersion), node.name().toStdString()};
 }
 
 } // namespace

@@ -2,6 +2,7 @@
 
 #include "base/json.h"
 #include "platform/cluster/mustmatch.h"
+#include "platform/cluster/nodeturnover.h"
 
 #include <QLoggingCategory>
 
@@ -49,6 +50,7 @@ Result<ClusterOverview> NodesService::overview()
 {
     ClusterOverview all;
     return m_store.state()
+        .and_then([&](ClusterState state) { return withoutRetiredNodes(std::move(state), m_store); })
         .and_then([&](ClusterState state) {
             all.state = std::move(state);
             return m_store.database();

@@ -44,6 +44,11 @@ Finding provisioningFaultsWarning(const QStringList &faults)
 
 } // namespace
 
+ProvisioningNode::ProvisioningNode(NodeBase &node)
+    : fingerprints(node.secretKey), expectsSidecars(node.settings->boolean(u"provisioning"_s, u"accept_outvoted_reload"_s)), m_node(node),
+      m_filledAt(node.boot.now() + node.settings->duration(u"dashboards"_s, u"missing_file_grace_period"_s))
+{}
+
 Result<void> ProvisioningNode::start()
 {
     using Outcome = ProvisioningTurn::Outcome;
@@ -95,6 +100,12 @@ std::vector<MustMatch> ProvisioningNode::mustMatch() const
     return files.isEmpty() ? std::vector<MustMatch>() : std::vector<MustMatch>{{provisioningFilesName(), files}};
 }
 
+void ProvisioningNode::report(JsonWriter &json) const
+{
+    if (expectsSidecars && hash.hasChangedWithin(std::chrono::minutes(1)))
+        json.member("filesSettling", true);
+}
+
 ProvisioningWorker::ProvisioningWorker(WorkerBase &worker, Dependencies deps)
     : missingFiles(worker.database, deps.get<DashboardsWorker>().service, deps.get<TrashWorker>().service,
                    worker.node.settings->duration(u"dashboards"_s, u"missing_file_grace_period"_s)),
@@ -107,8 +118,9 @@ ProvisioningWorker::ProvisioningWorker(WorkerBase &worker, Dependencies deps)
               return fingerprints.print(provisioningFilesName(), hash);
           },
           deps.get<ProvisioningNode>().hash),
-      routes(turn)
+      routes(turn, deps.get<ProvisioningNode>().expectsSidecars)
 {
+    turn.isFilling = [&node = deps.get<ProvisioningNode>()] { return node.isFilling(); };
     turn.onApplied = [&database = worker.database, node = worker.node.name()] {
         return AuditStore(database).insertWithCommit(localAuditEvent(node, u"provisioning"_s, u"apply the files"_s, u"provisioning"_s));
     };

@@ -15,21 +15,26 @@ struct TrashWorker;
 class ProvisioningNode final : public NodePartWithWorker<ProvisioningWorker>
 {
 public:
-    explicit ProvisioningNode(NodeBase &node) : fingerprints(node.secretKey), m_node(node) {}
+    explicit ProvisioningNode(NodeBase &node);
     void attach(PostTo<Worker> post) override { m_post = std::move(post); }
     /// Waits until the files are applied, so that a ready node has their content. This covers only the set of files that the cluster uses.
     Result<void> start() override;
     void stop() override { m_ticks = 0; }
     void tick() override;
     [[nodiscard]] std::vector<MustMatch> mustMatch() const override;
+    void report(JsonWriter &json) const override;
+    /// Sidecars may still be writing the first files of this node.
+    [[nodiscard]] bool isFilling() const { return expectsSidecars && m_node.boot.now() < m_filledAt; }
 
     ProvisioningHash hash;
     const Fingerprints fingerprints;
+    const bool expectsSidecars;
 
 private:
     Result<ProvisioningTurn::Outcome> poll(Worker &worker, bool areDashboardsDue);
 
     NodeBase &m_node;
+    const Millis m_filledAt; // by the boot clock
     PostTo<Worker> m_post;
     int m_ticks = 0; // ticks since start(), plus 1
     std::atomic<qint64> m_updateSeconds{usualUpdateSeconds};

@@ -5,12 +5,26 @@
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+namespace {
+
+const QString reloadBusy = u"provisioning.busy"_s, reloadOutvoted = u"provisioning.outvoted"_s;
+
+bool isPostponedReload(const Error &error)
+{
+    return error.messageId == reloadBusy || error.messageId == reloadOutvoted;
+}
+
+} // namespace
 
 void ProvisioningRoutes::declare(Router &router)
 {
     for (const QString &kind : {u"Alerting"_s, u"Dashboards"_s, u"Datasources"_s, u"Notifications"_s, u"Plugins"_s}) {
         const auto answer = [this, kind](const Request &, const Principal &) -> Reply {
-            return reload().map([&] {
+            const auto done = reload();
+            if (!done && m_acceptsPostponed && isPostponedReload(done.error()))
+                return Result<Response>(Response::json(messageWithWarnings(
+                    kind.toStdString() + " config will be applied once most nodes have the same files", {done.error().detail})));
+            return done.map([&] {
                 return Response::json(
                     messageWithWarnings(kind.toStdString() + " config reloaded", plainTexts(m_provisioning.faults().texts)));
             });
@@ -30,11 +44,11 @@ Result<void> ProvisioningRoutes::reload()
     case ProvisioningTurn::Outcome::Applied: break;
     case ProvisioningTurn::Outcome::Busy:
         return fail(ErrorCode::Conflict, userText("provisioning.inProgress", u"Another node is applying the provisioning files"_s),
-                    u"provisioning.busy"_s);
+                    reloadBusy);
     case ProvisioningTurn::Outcome::Outvoted:
         return fail(ErrorCode::Conflict,
                     userText("provisioning.filesInMinority", u"The provisioning files of this node differ from those of most nodes"_s),
-                    u"provisioning.outvoted"_s);
+                    reloadOutvoted);
     }
     if (const QString unreadFile = m_provisioning.faults().ofFile; !unreadFile.isEmpty())
         return fail(ErrorCode::InvalidInput, unreadFile);

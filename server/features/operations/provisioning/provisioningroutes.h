@@ -9,13 +9,17 @@ namespace mdash {
 class ProvisioningRoutes
 {
 public:
-    explicit ProvisioningRoutes(ProvisioningTurn &provisioning) : m_provisioning(provisioning) {}
+    /// With @p acceptsPostponed, a reload that must wait for other nodes succeeds. The node's next poll completes it.
+    ProvisioningRoutes(ProvisioningTurn &provisioning, bool acceptsPostponed)
+        : m_provisioning(provisioning), m_acceptsPostponed(acceptsPostponed)
+    {}
     void declare(Router &router);
 
 private:
     Result<void> reload();
 
     ProvisioningTurn &m_provisioning;
+    const bool m_acceptsPostponed;
 };
 
 } // namespace mdash

@@ -7,10 +7,13 @@
 
 #include <QDir>
 #include <QFile>
+#include <QLoggingCategory>
 
 #include <set>
 
 using namespace Qt::Literals::StringLiterals;
+
+Q_DECLARE_LOGGING_CATEGORY(lcProvisioning)
 
 namespace mdash {
 namespace {
@@ -161,6 +164,8 @@ Result<void> ProvisioningService::prune(const SourceFiles &files, bool mayDelete
             present.push_back(each);
         else if (auto done = m_sources.remove(each.orgId, *source, true); !done)
             return done;
+        else
+            qCWarning(lcProvisioning) << "data source" << source->name << "was deleted, because no file provides it any more";
     }
     for (const DataSourcesFile &file : files) {
         for (const ProvisionedSource &each : file.prunes ? file.sources : std::vector<ProvisionedSource>()) {

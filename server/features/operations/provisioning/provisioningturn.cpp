@@ -86,7 +86,7 @@ Result<ProvisioningTurn::Outcome> ProvisioningTurn::resume(bool again)
         return tl::unexpected(votes.error());
     if (votes->mine <= votes->most)
         return Outcome::Outvoted;
-    const bool mayDelete = votes->mine == votes->all;
+    const bool mayDelete = votes->mine == votes->all && !isFilling();
     if (isDone && !mayDelete)
         return Outcome::Applied;
     const auto lease = m_leases.take(m_database, leaseName, leaseTime);

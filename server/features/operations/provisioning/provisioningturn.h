@@ -19,8 +19,10 @@ public:
     void set(const QString &hash)
     {
         const std::lock_guard lock(m_mutex);
-        if (hash != m_hash)
+        if (hash != m_hash) {
             m_told.clear();
+            m_changedAt = std::chrono::steady_clock::now();
+        }
         m_hash = hash;
         if (m_first.isEmpty())
             m_first = hash;
@@ -56,6 +58,11 @@ public:
         const std::lock_guard lock(m_mutex);
         return m_hash != m_first;
     }
+    [[nodiscard]] bool hasChangedWithin(Millis time) const
+    {
+        const std::lock_guard lock(m_mutex);
+        return std::chrono::steady_clock::now() - m_changedAt < time;
+    }
     [[nodiscard]] QString value() const
     {
         const std::lock_guard lock(m_mutex);
@@ -65,6 +72,7 @@ public:
 private:
     mutable std::mutex m_mutex;
     QString m_hash, m_first; // guarded by m_mutex, as all below
+    std::chrono::steady_clock::time_point m_changedAt;
     QSet<QString> m_told;
     Faults m_faults;
 };
@@ -81,6 +89,9 @@ public:
 
     /// Called in the transaction that notes a set of files as applied.
     std::function<Result<void>()> onApplied = [] { return Result<void>(); };
+
+    /// While this is true, files may still arrive, so nothing is removed for a missing one.
+    std::function<bool()> isFilling = [] { return false; };
 
     enum class Outcome {
         Applied,  // by this node, now or before, or by another one
