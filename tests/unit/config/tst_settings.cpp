@@ -329,7 +329,7 @@ private Q_SLOTS:
             for (const SettingKey &key : keys->all()) { // a feature may name its section once, for all its keys
                 if (!unread.contains(key.name()))
                     continue;
-                const bool isOfMethod = key.isLenient && key.section.startsWith("auth."_L1); // read through MethodSettings
+                const bool isOfMethod = isSignInMethodSection(*keys, key.section); // read through MethodSettings
                 if ((isOfMethod ? file.fileName().contains("/signin/"_L1) : text.contains(u'"' + key.section + u'"')) &&
                     text.contains(u'"' + key.key + u'"'))
                     unread.remove(key.name());
