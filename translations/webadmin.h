@@ -252,7 +252,7 @@ qtTrId("admin.yes");
 qtTrId("admin.create");
 //% "Block viewers’ own queries"
 qtTrId("admin.viewersSwitch");
-//% "Viewers still see their dashboards, but cannot send their own queries to data sources. Programs that query with a viewer’s token then need the role Editor."
+//% "Viewers still see their dashboards, but cannot send their own queries to data sources. Programs that query with a viewer’s token then need the Editor role."
 qtTrId("admin.viewersHelp");
 //% "Check a user"
 qtTrId("why.person");
@@ -460,6 +460,14 @@ qtTrId("trash.pausedLinks");
 qtTrId("trash.rules");
 //% "Restored “%1”"
 qtTrId("trash.restored");
+//% "Delete permanently"
+qtTrId("trash.delete");
+//% "Permanently delete “%1”?"
+qtTrId("trash.deleteTitle");
+//% "Versions, annotations, public links and library panels in folders are deleted too. You cannot undo this."
+qtTrId("trash.deleteEffect");
+//% "Also deleted: %1"
+qtTrId("trash.alsoDeleted");
 //% "Make a dashboard public"
 qtTrId("collections.publish");
 //% "Anyone with the link to a public dashboard can view its live data without signing in."
@@ -492,3 +500,33 @@ qtTrId("paged.last");
 qtTrId("uses.others");
 //% "the list may be incomplete"
 qtTrId("uses.unsearched");
+//% "%1 (not supported)"
+qtTrId("source.unsupported");
+//% "Amazon OpenSearch Serverless"
+qtTrId("source.serverless");
+//% "Implementation"
+qtTrId("source.implementation");
+//% "The default is mimir. Mimir and Cortex serve their API below /alertmanager."
+qtTrId("source.implementationHelp");
+//% "Forward alerts to this Alertmanager"
+qtTrId("source.receivesAlerts");
+//% "Alerts and silences of Prometheus, Mimir or Cortex"
+qtTrId("source.alertmanager");
+//% "Sign requests with AWS SigV4"
+qtTrId("sigv4.enable");
+//% "Access key and secret key"
+qtTrId("sigv4.keys");
+//% "Authentication provider"
+qtTrId("sigv4.provider");
+//% "Assume role ARN"
+qtTrId("sigv4.role");
+//% "AWS region"
+qtTrId("sigv4.region");
+//% "Access key ID"
+qtTrId("sigv4.accessKey");
+//% "Secret access key"
+qtTrId("sigv4.secretKey");
+//% "The keys are temporary"
+qtTrId("sigv4.temporary");
+//% "Session token"
+qtTrId("sigv4.sessionToken");

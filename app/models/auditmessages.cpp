@@ -126,6 +126,7 @@ constexpr AuditWording auditWordings[] = {
     // Content
     {"(dashboard|folder)", "POST /api/.*/permissions", QT_TRANSLATE_NOOP("AuditMessages", "%1 changed the permissions for %6")},
     {"(dashboard|folder|alert-rule)", "POST /api/(trash|alerting/bin)/.*", QT_TRANSLATE_NOOP("AuditMessages", "%1 restored %6 from the trash")},
+    {"(dashboard|folder)", "DELETE /api/trash/.*", QT_TRANSLATE_NOOP("AuditMessages", "%1 permanently deleted %6")},
     {"(dashboard|alert-rule)", "POST .*/restore", QT_TRANSLATE_NOOP("AuditMessages", "%1 restored %6 to an earlier version")},
     {"dashboard", "POST .*/import", QT_TRANSLATE_NOOP("AuditMessages", "%1 imported %6")},
     {"dashboard", "PUT .*/uid/[^/]+/datasources", QT_TRANSLATE_NOOP("AuditMessages", "%1 chose data sources for %6")},

@@ -404,6 +404,13 @@ private Q_SLOTS:
         saveScreenshots(console.window, u"bin"_s);
         press(console.page, u"Restore"_s);
         QTRY_VERIFY2_WITH_TIMEOUT(!visibleText(console.page).contains(u"\nDragged|"_s), qPrintable(visibleText(console.page)), 15'000);
+
+        QVERIFY(part<RowsView>(console.page, u"Recently deleted"_s).selectKey(u"dash-db/dropped"_s));
+        press(console.page, u"Delete permanently…"_s);
+        WAIT_TO_SEE(console.page, u"You cannot undo this."_s);
+        saveScreenshots(console.window, u"delete-permanently"_s);
+        press(console.page, u"Delete permanently"_s);
+        QTRY_VERIFY2_WITH_TIMEOUT(!visibleText(console.page).contains(u"\nDropped|"_s), qPrintable(visibleText(console.page)), 15'000);
     }
 
     void productionRequiresTypingTheName()

@@ -238,6 +238,9 @@ def test_a_restored_folder_and_a_rule_group_have_their_own_keys(admin):
     admin("DELETE", "/api/folders/binned")
     admin("POST", f"/api/trash/folders/{folder}/restore", json={})
     assert names(admin, 9, kind="folder", object="binned") == [("Binned", None)] * 3
+    admin("DELETE", "/api/folders/binned")
+    admin("DELETE", f"/api/trash/folders/{folder}")
+    assert names(admin, 9, kind="folder", object="binned") == [("Binned", None)] * 5
 
 
 def test_tokens_permissions_contact_points_and_rejected_writes_have_names(admin):

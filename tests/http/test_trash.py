@@ -181,3 +181,38 @@ def test_a_reference_by_a_user_without_access_does_not_block_deleting_a_library_
     save(editor, f"d-{uid}", panels=[placed, named])
     admin("DELETE", f"/api/library-elements/named-{uid}")
     admin("DELETE", f"/api/library-elements/placed-{uid}", status=403)
+
+
+def test_only_an_administrator_deletes_permanently(admin, editor, uid):
+    save(editor, uid)
+    editor("DELETE", f"/api/dashboards/uid/{uid}")
+    [path] = in_trash(editor, uid)
+    editor("DELETE", path, None, 403)
+    assert admin("DELETE", path) == {"uid": uid, "title": uid}
+    assert in_trash(admin, uid) == []
+    admin("POST", path + "/restore", {}, 404)
+    admin("DELETE", path, None, 404)
+    assert save(editor, uid)["version"] == 1
+
+
+def test_a_permanent_deletion_takes_the_contents_of_a_folder_but_not_its_parent(admin, editor, uid):
+    folder(editor, f"own-{uid}")
+    folder(admin, f"outer-{uid}")
+    folder(admin, uid, parentUid=f"outer-{uid}")
+    save(admin, f"inner-{uid}", uid)
+    admin("DELETE", f"/api/folders/outer-{uid}")
+    admin("DELETE", in_trash(admin, uid)[0])
+    assert in_trash(admin, uid) == in_trash(admin, f"inner-{uid}") == []
+    restore(admin, f"outer-{uid}")
+    admin("GET", f"/api/folders/{uid}", None, 404)
+    # The folder's deleted alert rules would be visible through an older folder with its uid.
+    editor("PUT", f"/api/folders/own-{uid}", {"uid": uid, "title": uid, "overwrite": True}, 400)
+
+
+def test_a_restored_dashboard_cannot_be_deleted_through_the_trash(admin, uid):
+    save(admin, uid)
+    admin("DELETE", f"/api/dashboards/uid/{uid}")
+    [path] = in_trash(admin, uid)
+    restore(admin, uid)
+    admin("DELETE", path, None, 404)
+    admin("GET", f"/api/dashboards/uid/{uid}")

@@ -194,7 +194,7 @@ it('a snapshot shows its variables and its real age, but not the node', async ()
   assert.deepEqual(errors, [])
 })
 
-it('deleting names the dashboard and links to where it can be restored', async () => {
+it('deleting names the dashboard and links to where it can be restored or deleted permanently', async () => {
   await post('dashboards/db', { folderUid: 'ops', dashboard: { title: 'Disks' } })
   await page.goto(`${node.url}/dashboards/f/ops`)
   await page.getByRole('checkbox', { name: /Disks/ }).check()
@@ -202,6 +202,9 @@ it('deleting names the dashboard and links to where it can be restored', async (
   await page.getByRole('dialog', { name: 'Delete dashboard Disks' }).getByRole('button', { name: 'Delete' }).click()
   await button('Recently deleted').click()
   await page.getByRole('row', { name: /^Disks Ops .* 30 days/ }).waitFor()
+  await button('Delete permanently: Disks').click()
+  await page.getByRole('dialog', { name: 'Permanently delete “Disks”?' }).getByRole('button', { name: 'Delete permanently' }).click()
+  await page.getByRole('row', { name: /^Disks Ops/ }).waitFor({ state: 'detached' })
 })
 
 it('a viewer who may edit one folder is offered New folder only there', async () => {

@@ -59,6 +59,8 @@ void readTrashAttachments(const std::shared_ptr<TrashLoad> &reading)
             newest.emplace(each["kind"].text() + each["uid"].text(), each);
         for (TrashItem &item : reading->items) {
             const JsonValue found = newest[(isFolderHit(item.hit) ? u"folder"_s : u"dashboard"_s) + item.hit.uid];
+            if (found.exists())
+                item.path = u"/api/trash/%1s/%2"_s.arg(found["kind"].text(), fromUtf8(found["id"].json()));
             item.hasPublicLink = found["publicLink"].exists();
             for (const JsonValue &title : found["alertRules"].elements())
                 item.alertRules.append(title.text());

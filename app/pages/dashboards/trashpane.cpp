@@ -3,6 +3,7 @@
 #include "models/dashboardfolders.h"
 #include "models/dashboardrows.h"
 #include "widgets/banner.h"
+#include "widgets/buttons.h"
 #include "widgets/card.h"
 #include "widgets/filterbar.h"
 #include "widgets/icons.h"
@@ -17,16 +18,33 @@
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash::console {
+namespace {
+
+std::vector<ContentHit> withoutRepeatedHits(const std::vector<ContentHit> &hits)
+{
+    QSet<QString> known;
+    std::vector<ContentHit> distinct;
+    for (const ContentHit &each : hits) {
+        if (!known.contains(each.type + each.uid))
+            distinct.push_back(each);
+        known.insert(each.type + each.uid);
+    }
+    return distinct;
+}
+
+} // namespace
 
 TrashPane::TrashPane(ClusterClient &client, Jobs &jobs, QWidget *parent)
     : QWidget(parent), m_client(client), m_jobs(jobs),
       m_rows({{u"name"_s, tr("Name")}, {u"deleted"_s, tr("Deleted at")}, {u"folder"_s, tr("Folder")}}), m_view(new RowsView(m_rows, this)),
-      m_prompt(new Banner(this)), m_restore(changesCluster(new QAction(icon(u"archive-restore"_s), tr("Restore…"), this)))
+      m_prompt(new Banner(this)), m_restore(changesCluster(new QAction(icon(u"archive-restore"_s), tr("Restore…"), this))),
+      m_delete(needsPermission(changesCluster(new QAction(icon(u"trash-2"_s), tr("Delete permanently…"), this)), u"orgs:write"_s))
 {
     m_view->setAccessibleName(tr("Recently deleted"));
     m_view->setWideColumn(0);
     m_view->sortByColumn(1, Qt::DescendingOrder);
     m_restore->setEnabled(false);
+    m_delete->setEnabled(false);
     m_view->setEmptyText(tr("Deleted dashboards and folders stay here for 30 days."), u"archive-restore"_s);
     m_view->setDefaultAction(m_restore);
     setFreshness(*m_view, Freshness::Loading);
@@ -36,6 +54,7 @@ TrashPane::TrashPane(ClusterClient &client, Jobs &jobs, QWidget *parent)
     head->addWidget(new Heading(m_view->accessibleName(), this, Heading::Level::Detail), 1);
     auto *bar = new FilterBar(*m_view, tr("Filter by name or folder"), this);
     bar->add(m_restore);
+    bar->add(destructive(m_delete));
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins({});
     layout->addLayout(head);
@@ -44,10 +63,12 @@ TrashPane::TrashPane(ClusterClient &client, Jobs &jobs, QWidget *parent)
     layout->addWidget(m_view, 1);
     connect(m_view, &RowsView::selectionMoved, this, [this] {
         m_prompt->clear();
-        m_restore->setEnabled(m_view->selectionModel()->hasSelection());
+        for (QAction *action : {m_restore, m_delete})
+            action->setEnabled(m_view->selectionModel()->hasSelection());
     });
     connect(m_restore, &QAction::triggered, this, &TrashPane::fetch);
-    connect(m_prompt, &Banner::actionTriggered, this, &TrashPane::restore);
+    connect(m_prompt, &Banner::actionTriggered, this, [this] { (this->*m_confirmed)(); });
+    connect(m_delete, &QAction::triggered, this, &TrashPane::confirmDeletion);
     connect(close, &QPushButton::clicked, this, &TrashPane::closed);
 }
 
@@ -131,18 +152,14 @@ void TrashPane::list(const std::vector<TrashItem> &items)
 void TrashPane::fetch()
 {
     const DashboardFolders folders(m_deleted);
-    QSet<QString> known;
-    m_chosen.clear();
+    std::vector<ContentHit> affected;
     for (const QVariant &value : m_view->selectedValues()) {
         const auto hit = value.value<ContentHit>();
-        for (const auto &part : {folders.chainTo(hit.folderUid.value_or(QString())), withContents({hit}, m_deleted)}) {
-            for (const ContentHit &each : part) {
-                if (!known.contains(each.type + each.uid))
-                    m_chosen.push_back(each);
-                known.insert(each.type + each.uid);
-            }
-        }
+        for (const auto &part : {folders.chainTo(hit.folderUid.value_or(QString())), withContents({hit}, m_deleted)})
+            affected.insert(affected.end(), part.begin(), part.end());
     }
+    m_chosen = withoutRepeatedHits(affected);
+    m_confirmed = &TrashPane::restore;
     m_prompt->confirm(tr("Restore %1?").arg(titlesText(m_chosen)), effectText(), tr("Restore"));
 }
 
@@ -171,10 +188,50 @@ void TrashPane::restore()
 {
     m_prompt->clear();
     restoreFromTrash(m_client, m_jobs, this, m_chosen, m_hits, [this](const BatchResults &results) {
-        if (const auto failed = std::ranges::find_if_not(results, &Result<void>::has_value); failed != results.end())
-            m_prompt->showMessage(State::Down, {}, failed->error().detail);
+        showFailure(results);
         Q_EMIT restored();
     });
+}
+
+void TrashPane::confirmDeletion()
+{
+    std::vector<ContentHit> selected;
+    for (const QVariant &value : m_view->selectedValues())
+        selected.push_back(value.value<ContentHit>());
+    m_chosen = withoutRepeatedHits(withContents(selected, m_deleted));
+    m_confirmed = &TrashPane::deletePermanently;
+    m_prompt->confirmDestructive(
+        tr("Permanently delete %1?").arg(titlesText(m_chosen)),
+        tr("Versions, annotations, public links and library panels in folders are deleted too. You cannot undo this."),
+        tr("Delete permanently"), selected.at(0).title);
+}
+
+void TrashPane::deletePermanently()
+{
+    m_prompt->clear();
+    const DashboardFolders folders(m_deleted);
+    const auto depthOf = [&folders](const ContentHit &hit) { return folders.chainTo(hit.folderUid.value_or(QString())).size(); };
+    std::ranges::sort(m_chosen, std::greater(), depthOf); // contents first, because they would no longer be found after their folder
+    std::vector<WriteRequest> requests;
+    for (const ContentHit &hit : m_chosen) {
+        const auto item = std::ranges::find(m_items, QString(hit.type + hit.uid),
+                                            [](const TrashItem &each) -> QString { return each.hit.type + each.hit.uid; });
+        if (item == m_items.end() || item->path.isEmpty())
+            return m_prompt->showMessage(State::Warning, {}, tr("%1 is not among the recently deleted items.").arg(hit.title));
+        requests.push_back({.subject = hit.title,
+                            .call = ApiCall::submit("DELETE", item->path),
+                            .idempotency = WriteRequest::Idempotency::NotFoundOnRepeat});
+    }
+    runBatch(m_client, m_jobs, this, tr("Permanently delete %1").arg(titlesText(m_chosen)), requests, [this](const BatchResults &results) {
+        showFailure(results);
+        read();
+    });
+}
+
+void TrashPane::showFailure(const BatchResults &results)
+{
+    if (const auto failed = std::ranges::find_if_not(results, &Result<void>::has_value); failed != results.end())
+        m_prompt->showMessage(State::Down, {}, failed->error().detail);
 }
 
 } // namespace mdash::console

@@ -11,7 +11,7 @@ namespace mdash::console {
 class Banner;
 class RowsView;
 
-/// Lists and restores the folders and dashboards that were deleted in the last 30 days.
+/// Lists, restores and permanently deletes the folders and dashboards that were deleted in the last 30 days.
 class TrashPane final : public QWidget
 {
     Q_OBJECT
@@ -39,13 +39,17 @@ private:
     void fetch();
     [[nodiscard]] QString effectText() const;
     void restore();
+    void confirmDeletion();
+    void deletePermanently();
+    void showFailure(const BatchResults &results);
 
     ClusterClient &m_client;
     Jobs &m_jobs;
     KeyedModel m_rows;
     RowsView *m_view;
     Banner *m_prompt;
-    QAction *m_restore;
+    QAction *m_restore, *m_delete;
+    void (TrashPane::*m_confirmed)() = &TrashPane::restore; // what the prompt asks about
     std::vector<ContentHit> m_hits, m_deleted, m_chosen;
     std::vector<TrashItem> m_items;
     QString m_pendingSelection; // uid

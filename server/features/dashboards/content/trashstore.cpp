@@ -122,7 +122,8 @@ Result<std::vector<TrashItem>> TrashStore::list(OrgId orgId, const Filter &filte
 
 Result<void> TrashStore::checkUidChange(const Principal &caller, ContentKind kind, const QString &uid)
 {
-    const SqlConditions where(u"org_id = ? AND kind = ? AND uid = ? AND is_deletion = 1"_s, {caller.orgId, static_cast<int>(kind), uid});
+    const SqlConditions where(u"org_id = ? AND kind IN (?, ?) AND uid = ? AND is_deletion = 1"_s,
+                              {caller.orgId, static_cast<int>(kind), -static_cast<int>(kind), uid});
     const qint64 deletions = TRY(where.count(m_database, u"content_change"_s));
     if (deletions == 0 || caller.role == OrgRole::Admin)
         return {};
@@ -212,26 +213,40 @@ Result<void> TrashStore::forget(ContentKind kind, qint64 id)
     return executeEach({u"DELETE FROM trash_%1 WHERE %2 = ?"_s.arg(moved.table, moved.owner)}, {id});
 }
 
+Result<void> TrashStore::deleteRetained(OrgId orgId, ContentKind kind, qint64 id)
+{
+    TRY(forget(kind, id));
+    TRY(m_database.execute(u"DELETE FROM object_grant WHERE org_id = ? AND kind = ? AND object_id = ?"_s,
+                           {orgId, ContentColumns::of(kind).table, id}));
+    if (kind != ContentKind::Dashboard)
+        return {};
+    for (const char *table : {"dashboard_version", "dashboard_provisioning", "library_connection"})
+        TRY(m_database.execute(u"DELETE FROM %1 WHERE dashboard_id = ?"_s.arg(QLatin1StringView(table)), {id}));
+    for (const char *table : {"annotation", "annotation_tag", "star", "source_choice"})
+        TRY(m_database.execute(u"DELETE FROM %1 WHERE org_id = ? AND dashboard_id = ?"_s.arg(QLatin1StringView(table)), {orgId, id}));
+    return {};
+}
+
+Result<void> TrashStore::remove(OrgId orgId, const TrashItem &item)
+{
+    const SqlValues object{static_cast<int>(item.kind), item.id};
+    const qint64 deletions = TRY(m_database.execute(
+        u"UPDATE content_change SET kind = -kind, title = '', note = '', data = '' WHERE kind = ? AND object_id = ? AND is_deletion = 1"_s,
+        object));
+    if (deletions == 0)
+        return notInTrash();
+    TRY(m_database.execute(u"DELETE FROM content_change WHERE kind = ? AND object_id = ?"_s, object));
+    return deleteRetained(orgId, item.kind, item.id);
+}
+
 Result<qint64> TrashStore::purge(qint64 maxItems)
 {
     const auto expired = TRY(m_database.select(
         u"SELECT t.kind, t.object_id, t.org_id FROM trash_item t WHERE NOT EXISTS (SELECT 1 FROM content_change c"
         " WHERE c.kind = t.kind AND c.object_id = t.object_id AND c.is_deletion = 1) LIMIT ?"_s,
         {maxItems}, [](const Row &row) { return std::tuple(static_cast<ContentKind>(row.integer(0)), row.integer(1), row.id<OrgId>(2)); }));
-    QStringList byId, byOrgAndId;
-    for (const char *table : {"dashboard_version", "dashboard_provisioning", "library_connection"})
-        byId << u"DELETE FROM %1 WHERE dashboard_id = ?"_s.arg(QLatin1StringView(table));
-    for (const char *table : {"annotation", "annotation_tag", "star", "source_choice"})
-        byOrgAndId << u"DELETE FROM %1 WHERE org_id = ? AND dashboard_id = ?"_s.arg(QLatin1StringView(table));
-    for (const auto &[kind, id, orgId] : expired) {
-        TRY(forget(kind, id));
-        TRY(executeEach({u"DELETE FROM object_grant WHERE org_id = ? AND kind = ? AND object_id = ?"_s},
-                        {orgId, ContentColumns::of(kind).table, id}));
-        if (kind == ContentKind::Dashboard) {
-            TRY(executeEach(byId, {id}));
-            TRY(executeEach(byOrgAndId, {orgId, id}));
-        }
-    }
+    for (const auto &[kind, id, orgId] : expired)
+        TRY(deleteRetained(orgId, kind, id));
     return static_cast<qint64>(expired.size());
 }
 

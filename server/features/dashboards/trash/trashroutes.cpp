@@ -38,6 +38,7 @@ void TrashRoutes::declare(Router &router)
         const std::string path = kind == ContentKind::Folder ? "/api/trash/folders/:id" : "/api/trash/dashboards/:id";
         router.add({Method::Get, path, member, 0, std::bind_front(&TrashRoutes::preview, this, kind)});
         router.add({Method::Post, path + "/restore", member, 1_KiB, std::bind_front(&TrashRoutes::restore, this, kind)});
+        router.add({Method::Delete, path, Access::to("orgs:write"), 0, std::bind_front(&TrashRoutes::remove, this, kind)});
     }
 }
 
@@ -79,6 +80,16 @@ Result<Response> TrashRoutes::restore(ContentKind kind, const Request &request, 
             json.endObject();
         }));
     });
+}
+
+Result<Response> TrashRoutes::remove(ContentKind kind, const Request &request, const Principal &caller)
+{
+    const qint64 id = TRY(request.idParam("id"));
+    const TrashItem item = TRY(m_list.find(caller, kind, id));
+    const std::vector<TrashItem> items = TRY(m_list.restoredWith(caller, item, false));
+    TRY(m_trash.remove(caller.orgId, items));
+    return Response::json(
+        jsonBody([&](JsonWriter &json) { json.beginObject().member("uid", item.uid).member("title", item.title).endObject(); }));
 }
 
 } // namespace mdash

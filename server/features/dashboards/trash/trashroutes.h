@@ -16,6 +16,7 @@ private:
     Result<Response> list(const Request &request, const Principal &caller);
     Result<Response> preview(ContentKind kind, const Request &request, const Principal &caller);
     Result<Response> restore(ContentKind kind, const Request &request, const Principal &caller);
+    Result<Response> remove(ContentKind kind, const Request &request, const Principal &caller);
     Result<Response> responseOf(OrgId orgId, const Result<std::vector<TrashItem>> &items);
 
     TrashListService &m_list;

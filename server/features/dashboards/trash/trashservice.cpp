@@ -48,6 +48,16 @@ Result<void> TrashService::restoreProvisioned(const Principal &provisioner, Dash
     return restore(provisioner, {item}, {.folderUid = uid, .isProvisioning = true}).map([](const UserTextList &) {});
 }
 
+Result<void> TrashService::remove(OrgId orgId, const std::vector<TrashItem> &items)
+{
+    return m_database.transact([&](Transaction &) -> Result<void> {
+        TRY(ContentStore(m_database).nextSequence(orgId)); // waits for a concurrent restore
+        for (const TrashItem &item : items)
+            TRY(m_store.remove(orgId, item));
+        return {};
+    });
+}
+
 Result<TrashService::Place> TrashService::placeOf(OrgId orgId, const TrashItem &item, const std::optional<QString> &folderUid)
 {
     auto previous = TRY(item.folderId ? m_folders.find(orgId, *item.folderId) : m_folders.find(orgId, item.folderUid));

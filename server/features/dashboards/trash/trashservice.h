@@ -40,6 +40,8 @@ public:
     /// uses the folder whose uid @p folderOfFile returns. Fails with Conflict if that folder would widen access, and with NotFound if the
     /// dashboard's uid is in use again.
     Result<void> restoreProvisioned(const Principal &provisioner, DashboardId id, const std::function<Result<QString>()> &folderOfFile);
+    /// Permanently deletes all of @p items or none. Their alert rules stay in the trash for rules.
+    Result<void> remove(OrgId orgId, const std::vector<TrashItem> &items);
 
 private:
     struct Place

@@ -44,3 +44,5 @@ export const previewRestore = async (one: TrashItem): Promise<Result<TrashItem[]
 
 export const restoreItem = (one: TrashItem): Promise<Result<{ warnings: string[] }>> =>
   write('POST', `${pathOf(one)}/restore`, {}, object({ warnings: array(string) }))
+
+export const deletePermanently = (one: TrashItem): Promise<Result<unknown>> => write('DELETE', pathOf(one), undefined, object({}))

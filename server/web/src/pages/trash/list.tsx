@@ -1,5 +1,6 @@
 import type { JSX } from 'preact'
-import { listTrash, previewRestore, restoreItem, type TrashItem } from '../../api/trash'
+import { deletePermanently, listTrash, previewRestore, restoreItem, type TrashItem } from '../../api/trash'
+import { may } from '../../app/session'
 import { ask } from '../../ui/ask'
 import { errorSentence } from '../../ui/errors'
 import { t } from '../../ui/i18n'
@@ -42,6 +43,19 @@ async function confirmAndRestore(chosen: TrashItem, onDone: () => void): Promise
   return onDone()
 }
 
+async function confirmAndDelete(chosen: TrashItem, onDone: () => void): Promise<void> {
+  const items = await previewRestore(chosen)
+  if (!items.ok) return toast(errorSentence(items.error), { state: 'warning' })
+  // The parent folders, which stay in the trash, precede the chosen item.
+  const contents = items.value.slice(items.value.findIndex((one) => one.kind === chosen.kind && one.id === chosen.id) + 1)
+  const facts = contents.length > 0 ? [t('trash.alsoDeleted', contents.map((one) => one.title).join(', '))] : []
+  const question = { title: t('trash.deleteTitle', chosen.title), effect: t('trash.deleteEffect'), facts, act: t('trash.delete') }
+  if (!(await ask({ ...question, danger: true }))) return
+  const deleted = await deletePermanently(chosen)
+  if (!deleted.ok) toast(errorSentence(deleted.error), { state: 'warning' })
+  return onDone()
+}
+
 export function TrashList(): JSX.Element {
   const pages = usePages(listTrash)
   const columns: Column<TrashItem>[] = [
@@ -50,7 +64,12 @@ export function TrashList(): JSX.Element {
     timeColumn(t('trash.deletedAt'), (one) => new Date(one.deletedAt).toISOString()),
     { id: 'by', title: t('trash.deletedBy'), hide: 'phone', cell: (one) => one.deletedBy },
     { id: 'left', title: t('trash.keptFor'), number: true, cell: (one) => t('trash.days', daysLeft(one)) },
-    actionsColumn((one) => <RowAction label={t('trash.restore')} of={one.title} run={() => confirmAndRestore(one, pages.again)} />),
+    actionsColumn((one) => (
+      <>
+        <RowAction label={t('trash.restore')} of={one.title} run={() => confirmAndRestore(one, pages.again)} />
+        {may('orgs:write') && <RowAction label={t('trash.delete')} of={one.title} run={() => confirmAndDelete(one, pages.again)} />}
+      </>
+    )),
   ]
   return (
     <PagedList label={t('trash.title')} pages={pages} columns={columns} keyOf={(one) => `${one.kind}/${one.id}`} about={t('trash.about')} />
