@@ -73,6 +73,8 @@ std::vector<UserRow> userRowsOf(const UserLists &lists)
         userRow = {user.id, user.login, user.name, user.email, userRow.role, user.lastSeenAt, user.isAdmin, user.isDisabled};
         userRow.authLabels = user.authLabels;
     }
+    for (const OrgUserReport &member : lists.inside)
+        people[member.userId].isRoleSynced = member.isExternallySynced.value_or(false);
     if (lists.teams)
         addTeams(people, *lists.teams);
     if (lists.sessions)

@@ -16,6 +16,7 @@ struct UserRow
     std::optional<QStringList> teams = {}; // teams in the organisation; unset if unknown
     std::optional<qint64> sessions = {};
     QStringList authLabels = {}; // the user's external sign-in methods
+    bool isRoleSynced = false; // a provider sets the role, so the server rejects changes
     friend bool operator==(const UserRow &, const UserRow &) = default;
 };
 

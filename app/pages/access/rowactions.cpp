@@ -65,7 +65,7 @@ void RowActions::placeRoles(const QString &text, const QString &permission,
     auto *action = writing(new QAction(icon(u"shield-check"_s), text, this), permission);
     action->setMenu(menu);
     action->setEnabled(false);
-    m_tests.emplace_back(action, [](const QVariantList &rows) { return !rows.isEmpty(); });
+    m_tests.emplace_back(action, [menu](const QVariantList &) { return std::ranges::any_of(menu->actions(), &QAction::isEnabled); });
     place(action);
 }
 

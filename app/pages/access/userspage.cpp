@@ -39,7 +39,7 @@ UsersPage::UsersPage(ClusterClient &client, Jobs &jobs, QWidget *parent)
     addInvitationsTab();
     addCreateAction();
     addChangeActions();
-    connect(&list(), &RowsView::selectionMoved, this, &UsersPage::loadProfile);
+    connect(&list(), &RowsView::selectionMoved, this, &UsersPage::followSelectedUsers);
 }
 
 void UsersPage::load()
@@ -80,7 +80,8 @@ void UsersPage::addCreateAction()
 void UsersPage::addChangeActions()
 {
     const auto giveRole = [this](const UserRow &user, const QString &role) {
-        return membershipChange(user, {m_organisation.id, m_organisation.name, user.role}, role);
+        return m_areAllRolesSynced && !role.isEmpty() ? MaybeChange()
+                                                      : membershipChange(user, {m_organisation.id, m_organisation.name, user.role}, role);
     };
     const auto switchTo = [](bool isDisabled) { return [isDisabled](const UserRow &user) { return userSwitch(user, isDisabled); }; };
     const auto signOut = [](const UserRow &user) { return userSignOut(user.id, user.login); };
@@ -147,7 +148,7 @@ void UsersPage::importFrom(const QString &path)
     const auto show = [this](const Result<Import> &read) {
         if (!read)
             return m_fileNote->showMessage(State::Warning, tr("Nothing was imported."), read.error().detail, tr("Close"));
-        QString note = tr("Users in the file: %1. Changes that it requires: %2.").arg(read->file.users.size()).arg(read->changes.size());
+        QString note = tr("Users in the file: %1. Changes to apply: %2.").arg(read->file.users.size()).arg(read->changes.size());
         if (!read->file.ignoredColumns.isEmpty())
             note += u' ' + tr("Ignored columns: %1.").arg(read->file.ignoredColumns.join(u", "_s));
         m_fileNote->showMessage(State::Info, {}, note, tr("Close"));

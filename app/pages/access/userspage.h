@@ -27,6 +27,7 @@ private:
     void addTeamActions();
     void addEditAction();
     void addPasswordAction();
+    void followSelectedUsers();
     void loadProfile();
     void addOrganisationsTab();
     void addTeamsTab();
@@ -37,6 +38,8 @@ private:
     Banner *m_fileNote;
     OrganisationHit m_organisation; // the caller's current organisation
     People m_people;
+    ProfileReport m_profile; // of the selected user, once it has loaded
+    bool m_areAllRolesSynced = false; // of the selected users. In a mixed selection, the server reports each rejected change.
 };
 
 } // namespace mdash::console

@@ -20,14 +20,30 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash::console {
 
+void UsersPage::followSelectedUsers()
+{
+    m_areAllRolesSynced =
+        std::ranges::all_of(list().selectedValues(), [](const QVariant &row) { return row.value<UserRow>().isRoleSynced; });
+    m_profile = {};
+    rowActions().follow();
+    loadProfile();
+}
+
 void UsersPage::loadProfile()
 {
     const qint64 id = selected().id;
     if (id == 0)
         return;
     client().fetch<ProfileReport>({.path = u"/api/users/%1"_s.arg(id)}, this, [this, id](const Result<ProfileReport> &profile) {
-        if (profile && id == selected().id) // only server administrators can read the profile
-            setFurtherFacts({{tr("Created"), momentCell(profile->createdAt)}});
+        if (!profile || id != selected().id) // only server administrators can read the profile
+            return;
+        m_profile = *profile;
+        rowActions().follow();
+        const Cell created = momentCell(profile->createdAt);
+        if (profile->isExternal)
+            setFurtherFacts({{tr("Created"), created}, {tr("Managed by"), Cell{profile->authLabels.join(u", "_s)}}});
+        else
+            setFurtherFacts({{tr("Created"), created}});
     });
 }
 
@@ -46,7 +62,7 @@ void UsersPage::addEditAction()
         wanted.isServerAdmin = isServerAdmin->isChecked();
         perform(*form, userEdit(*before, wanted, conflicts));
     };
-    const auto open = [=](const UserRow &user) {
+    const auto open = [=, this](const UserRow &user) {
         if (!form->open(tr("Profile of %1").arg(user.login), [submit, conflicts = Conflicts()] { submit(conflicts); }))
             return;
         *before = user;
@@ -54,6 +70,9 @@ void UsersPage::addEditAction()
         name->setText(user.name);
         email->setText(user.email);
         isServerAdmin->setChecked(user.isServerAdmin);
+        login->setDisabled(m_profile.isExternal);
+        email->setDisabled(m_profile.isExternal);
+        isServerAdmin->setDisabled(m_profile.isGrafanaAdminExternallySynced.value_or(false));
     };
     addDetailAction(writing(rowActions().ofOne<UserRow>(u"pencil"_s, tr("Edit user…"), open), u"users:write"_s));
 }
@@ -64,11 +83,13 @@ void UsersPage::addPasswordAction()
     QLineEdit *password = form->addPassword(tr("New password")), *again = form->addPassword(tr("Confirm password"));
     form->require(password, tr("Enter a password."));
     form->addCheck([=] { return password->text() == again->text() ? QString() : tr("The passwords do not match."); });
-    const auto open = [=, this](const UserRow &user) {
+    const auto open = [=, this](const QVariantList &rows) {
+        const auto user = rows.value(0).value<UserRow>();
         form->open(tr("New password for %1. Their other sessions end.").arg(user.login),
                    [=, this] { perform(*form, userPasswordChange(user, password->text())); });
     };
-    addDetailAction(writing(rowActions().ofOne<UserRow>(u"key-round"_s, tr("Set password…"), open), u"users.password:write"_s));
+    const auto isLocalUser = [this](const QVariantList &rows) { return rows.size() == 1 && !m_profile.isExternal; };
+    addDetailAction(writing(rowActions().create(u"key-round"_s, tr("Set password…"), isLocalUser, open), u"users.password:write"_s));
 }
 
 void UsersPage::addOrganisationsTab()
@@ -95,7 +116,10 @@ void UsersPage::addOrganisationsTab()
             fetchAllPages(client(), form, u"/api/orgs/search"_s, &OrganisationPage::orgs, fill);
     };
     tab->rowActions().place(writing(rowActions().ofOne<UserRow>(u"plus"_s, tr("Add…"), open), u"users:write"_s));
-    const auto giveRole = [this](const MembershipReport &now, const QString &wanted) { return membershipChange(selected(), now, wanted); };
+    const auto giveRole = [this](const MembershipReport &now, const QString &wanted) {
+        return m_profile.isExternallySynced.value_or(false) && !wanted.isEmpty() ? MaybeChange()
+                                                                                 : membershipChange(selected(), now, wanted);
+    };
     tab->rowActions().forEachWithRole<MembershipReport>(tr("Change role"), u"org.users:write"_s, giveRole);
     destructive(tab->rowActions().forEach<MembershipReport>(u"user-x"_s, tr("Remove…"), u"org.users:remove"_s,
                                                             [giveRole](const MembershipReport &now) { return giveRole(now, {}); }));

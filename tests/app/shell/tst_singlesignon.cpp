@@ -113,6 +113,11 @@ private Q_SLOTS:
 
         window.visit({.page = u"users"_s, .object = u"kim"_s});
         WAIT_TO_SEE(window, u"OAuth|"_s);
+        WAIT_TO_SEE(window, u"Managed by"_s);
+        for (const QString &text : {u"Set password…"_s, u"Set role"_s}) {
+            const auto isOffered = [&text](const QAction *each) { return each->text() == text && each->isEnabled(); };
+            QVERIFY2(std::ranges::none_of(window.page(u"users"_s)->findChildren<QAction *>(), isOffered), qPrintable(text));
+        }
         saveScreenshots(window, u"sso-users"_s);
         window.visit({.page = u"audit"_s});
         WAIT_TO_SEE(window, u"admin linked an external identity"_s);
