@@ -207,7 +207,7 @@ qtTrId("setting.allSame");
 qtTrId("job.job");
 //% "Running"
 qtTrId("job.running");
-//% "Never ran"
+//% "Not run yet"
 qtTrId("job.never");
 //% "Done"
 qtTrId("job.done");

@@ -131,7 +131,7 @@ function health(_, source) {
 function settings({ state }) {
   return {
     body: {
-      buildInfo: { version: '10.4.0', productVersion: '0.1.0', commit: '', edition: '' }, appSubUrl: '', clusterName: 'prod-eu', nodes: state.nodes, defaultDatasource: 'Prometheus EU',
+      buildInfo: { version: '10.4.0', productVersion: '0.1.0', commit: '', edition: '' }, appSubUrl: '', clusterName: 'prod-eu', defaultDatasource: 'Prometheus EU',
       datasources: Object.fromEntries(state.datasources.map((one) => [one.name, { uid: one.uid, type: one.type, name: one.name, isDefault: one.isDefault, meta: {} }])), dashboardCapabilities: CAPABILITIES,
     },
   }

@@ -13,7 +13,6 @@ const settingsDecoder = object({
   clusterName: optional(string),
   liveEnabled: withDefault(boolean, false),
   rendererAvailable: withDefault(boolean, false),
-  nodes: optional(object({ up: number, total: number })),
   datasources: withDefault(record(object({ uid: optional(string), type: string, name: string, isDefault: withDefault(boolean, false), id: optional(number), jsonData: withDefault(record(unknown), {}) })), {}),
   dashboardCapabilities: optional(object({
     panels: array(string), datasources: array(string), variables: array(string), transformations: array(string), mappings: withDefault(array(string), []),

@@ -1,13 +1,12 @@
 import type { JSX } from 'preact'
-import { away } from '../api/connection'
 import { Button } from '../ui/button'
-import { Glyph, Logo, type State } from '../ui/glyph'
+import { Logo } from '../ui/glyph'
 import { Icon } from '../ui/icon'
 import { Menu, type MenuItem } from '../ui/menu'
 import { t } from '../ui/i18n'
 import { openHelp, openPalette } from './overlays'
 import { url, view } from './router'
-import { hidesSignOut, isVisitor, mayOpen, settings, signOut, toSignIn, user } from './session'
+import { hidesSignOut, isVisitor, mayOpen, signOut, toSignIn, user } from './session'
 import { chooseTheme, themeChoice, themeName, THEME_CHOICES } from './theme'
 import menuIcon from 'icon:menu'
 import searchIcon from 'icon:search'
@@ -49,21 +48,11 @@ export function TopBar(): JSX.Element {
       <button type="button" class="find" aria-label={`${t('palette.hint')} Ctrl K`} data-tip={t('palette.open')} data-keys="Ctrl K" onClick={openPalette}>
         <Icon of={searchIcon} /><span class="grow clip">{t('palette.hint')}</span><kbd>Ctrl K</kbd>
       </button>
-      <NodesPill />
       <Menu label={t('theme.menu')} items={themeItems()} trigger={(button) => <Button {...button} kind="ghost" class="hide-phone" icon={sunMoon} name={t('theme.menu')} keys="c t" />} />
       <Menu label={t('account.menu')} items={accountItems()} trigger={(button) => <button type="button" {...button} class="avatar hide-phone" aria-label={`${initials(accountName())}, ${accountName()}`}>{initials(accountName())}</button>} />
       <Menu label={t('nav.menu')} items={phoneItems()} trigger={(button) => <Button {...button} kind="ghost" class="nav-menu" icon={menuIcon} name={t('nav.menu')} />} />
     </header>
   )
-}
-
-/** How many nodes are up, when the cluster has more than one. */
-function NodesPill(): JSX.Element | null {
-  const nodes = settings.value?.nodes
-  if (!nodes || nodes.total < 2 || away.value) return null
-  const state: State = nodes.up === nodes.total ? 'ok' : nodes.up === 0 ? 'down' : 'degraded'
-  const shown = <><Glyph state={state} />{t('cluster.upOf', nodes.up, nodes.total)}</>
-  return mayOpen('cluster') ? <a class="pill hide-phone" href={url('admin/cluster')}>{shown}</a> : <span class="pill hide-phone">{shown}</span>
 }
 
 const themeItems = (): MenuItem[] => THEME_CHOICES.map((choice) => ({ label: themeName(choice), checked: themeChoice.value === choice, run: () => chooseTheme(choice) }))

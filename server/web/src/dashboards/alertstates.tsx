@@ -35,7 +35,7 @@ function panelBadges(dashboardUid: string, rules: RuleRow[], isCurrent = true): 
         data-tip={titles.join(', ')}
         aria-label={`${shown.word}: ${titles.join(', ')}`}
       >
-        <Glyph state={shown.state} />
+        <Glyph {...shown} />
         <span>{shown.word}</span>
       </a>
     )

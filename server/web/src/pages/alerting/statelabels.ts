@@ -1,25 +1,25 @@
 // Labels and status icons for the states of rules, instances and notifications.
 import type { AlertRule, Attempt, LoggedNotification, Silence } from '../../api/alerting'
 import type { RuleRow } from '../../api/alertrules'
-import type { State } from '../../ui/glyph'
+import type { Shape, State } from '../../ui/glyph'
 import { msg, t, type PlainId } from '../../ui/i18n'
 
-export type StateLabel = { state: State; word: string }
-type StateLabels = Record<string, { state: State; word: PlainId }>
+export type StateLabel = { state: State; shape?: Shape; word: string }
+type StateLabels = Record<string, { state: State; shape?: Shape; word: PlainId }>
 
 /** An unknown state from a later release is shown by its raw name. */
 const stateLabel = (labels: StateLabels, name: string): StateLabel => {
   const known = labels[name]
-  return known ? { state: known.state, word: t(known.word) } : { state: 'unknown', word: name }
+  return known ? { ...known, word: t(known.word) } : { state: 'unknown', word: name }
 }
 
 const RULES: StateLabels = {
-  firing: { state: 'down', word: msg('alerting.firing') },
+  firing: { state: 'down', shape: 'firing', word: msg('alerting.firing') },
   pending: { state: 'degraded', word: msg('alerting.pending') },
   error: { state: 'warning', word: msg('alerting.error') },
   nodata: { state: 'unknown', word: msg('alerting.noData') },
   normal: { state: 'ok', word: msg('alerting.normal') },
-  paused: { state: 'unknown', word: msg('alerting.paused') },
+  paused: { state: 'unknown', shape: 'paused', word: msg('alerting.paused') },
   unknown: { state: 'unknown', word: msg('alerting.notYet') },
   recording: { state: 'info', word: msg('alerting.recording') },
 }
@@ -31,17 +31,17 @@ const HEALTH: StateLabels = {
   unknown: { state: 'unknown', word: msg('alerting.notYet') },
 }
 const INSTANCES: StateLabels = {
-  Alerting: { state: 'down', word: msg('alerting.firing') },
-  Recovering: { state: 'down', word: msg('alerting.recovering') },
+  Alerting: { state: 'down', shape: 'firing', word: msg('alerting.firing') },
+  Recovering: { state: 'down', shape: 'firing', word: msg('alerting.recovering') },
   Pending: { state: 'degraded', word: msg('alerting.pending') },
   NoData: { state: 'unknown', word: msg('alerting.noData') },
   Error: { state: 'warning', word: msg('alerting.error') },
   Normal: { state: 'ok', word: msg('alerting.normal') },
 }
 const KINDS: StateLabels = {
-  firing: { state: 'down', word: msg('alerting.firing') },
+  firing: { state: 'down', shape: 'firing', word: msg('alerting.firing') },
   resolved: { state: 'ok', word: msg('alerting.resolved') },
-  repeat: { state: 'down', word: msg('alerting.repeat') },
+  repeat: { state: 'down', shape: 'firing', word: msg('alerting.repeat') },
   test: { state: 'info', word: msg('alerting.test') },
 }
 const RESULTS: StateLabels = {
@@ -51,8 +51,8 @@ const RESULTS: StateLabels = {
   sent: { state: 'ok', word: msg('alerting.sent') },
   unknown: { state: 'warning', word: msg('alerting.unsure') },
   dead: { state: 'down', word: msg('alerting.notDelivered') },
-  withheld: { state: 'info', word: msg('alerting.withheld') },
-  superseded: { state: 'unknown', word: msg('alerting.replaced') },
+  withheld: { state: 'info', word: msg('alerting.shadowed') },
+  superseded: { state: 'unknown', shape: 'ended', word: msg('alerting.replaced') },
 }
 const OUTCOMES: StateLabels = {
   delivered: { state: 'ok', word: msg('alerting.delivered') },
@@ -61,12 +61,12 @@ const OUTCOMES: StateLabels = {
   unsure: { state: 'warning', word: msg('alerting.noAnswer') },
   lost: { state: 'down', word: msg('alerting.nodeLost') },
   abandoned: { state: 'warning', word: msg('alerting.nodeLost') },
-  settled: { state: 'info', word: msg('alerting.settled') },
+  settled: { state: 'info', word: msg('alerting.resolvedManually') },
 }
 const SILENCES: StateLabels = {
   active: { state: 'info', word: msg('alerting.active') },
   pending: { state: 'degraded', word: msg('alerting.begins') },
-  expired: { state: 'unknown', word: msg('alerting.ended') },
+  expired: { state: 'unknown', shape: 'ended', word: msg('alerting.ended') },
 }
 
 /** Most severe first. */
