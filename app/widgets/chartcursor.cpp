@@ -3,6 +3,7 @@
 #include "models/texts.h"
 #include "widgets/chartvalues.h"
 #include "widgets/colours.h"
+#include "widgets/emptystate.h"
 #include "widgets/icons.h"
 
 #include <QKeyEvent>
@@ -89,6 +90,8 @@ void ChartCursor::showTime(std::optional<qint64> time)
 
 void ChartCursor::paintEvent(QPaintEvent *)
 {
+    if (m_content.lines.empty())
+        paintEmptyState(*this, {}, {});
     QPainter painter(this);
     if (hasFocus() && window()->testAttribute(Qt::WA_KeyboardFocusChange)) {
         painter.setPen(QPen(colour(palette(), u"focus"_s), 2));

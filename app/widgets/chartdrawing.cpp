@@ -2,6 +2,7 @@
 
 #include "drawing/seriesparts.h"
 #include "widgets/chartgeometry.h"
+#include "widgets/chartvalues.h"
 #include "widgets/colours.h"
 
 #include <QAreaSeries>
@@ -156,7 +157,10 @@ private:
                 continue;
             axis->setGridLineVisible(scale == m_geometry.scales.begin() && scale->axis.grid);
             axis->setTitleText(QString::fromStdString(scale->axis.label).toHtmlEscaped());
-            setTicks(*axis, *scale);
+            drawing::Scale localised = *scale;
+            for (drawing::Tick &tick : localised.ticks)
+                tick.text = withLocalSeparators(tick.text);
+            setTicks(*axis, localised);
         }
     }
     [[nodiscard]] drawing::Scale timeScale() const { return {static_cast<double>(m_content.from), static_cast<double>(m_content.to)}; }

@@ -7,6 +7,7 @@
 
 #include <QDateTime>
 #include <QLocale>
+#include <QRegularExpression>
 
 #include <algorithm>
 #include <cmath>
@@ -33,10 +34,22 @@ std::optional<QPointF> pointNear(const ChartLine &line, double time)
     return next == line.points.end() || time - (next - 1)->x() < next->x() - time ? *(next - 1) : *next;
 }
 
+QString withLocalSeparators(QString text)
+{
+    static const QRegularExpression number(uR"(^\D*(\d+(?:,\d{3})*(?:\.\d+)?)(?![\d.]))"_s);
+    const QRegularExpressionMatch match = number.match(text);
+    if (!match.hasMatch())
+        return text;
+    QStringList parts = match.captured(1).split(u'.');
+    parts.first().replace(u',', QLocale().groupSeparator());
+    return text.replace(match.capturedStart(1), match.capturedLength(1), parts.join(QLocale().decimalPoint()));
+}
+
 QString chartValueText(const ChartContent &content, const ChartLine &line, double value)
 {
     const Unit &unit = content.axes.empty() ? content.unit : line.style.unit;
-    return std::isfinite(value) ? QString::fromStdString(ValueFormat(unit.id, unit.decimals).format(value).joined()) : u"–"_s;
+    return std::isfinite(value) ? withLocalSeparators(QString::fromStdString(ValueFormat(unit.id, unit.decimals).format(value).joined()))
+                                : u"–"_s;
 }
 
 ChartContent partOfChart(const ChartContent &content, const QSet<QString> &hidden, qint64 from, qint64 to)

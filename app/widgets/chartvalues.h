@@ -10,6 +10,8 @@ namespace mdash::console {
 
 /// The point of @p line nearest to @p time. Empty if the line has no points.
 [[nodiscard]] std::optional<QPointF> pointNear(const ChartLine &line, double time);
+/// Converts the separators in the formatted value @p text to those of the user's locale. Dates such as 24.12.2026 stay unchanged.
+[[nodiscard]] QString withLocalSeparators(QString text);
 /// Formats @p value in the unit of @p line, or else of the chart. Returns `–` for a gap.
 [[nodiscard]] QString chartValueText(const ChartContent &content, const ChartLine &line, double value);
 /// Returns @p content without the @p hidden lines. If @p from is before @p to, keeps only the points in that range, plus one on each side.

@@ -41,6 +41,9 @@ int CellLabel::heightForWidth(int width) const
 
 void CellLabel::paintEvent(QPaintEvent *event)
 {
+    const QPalette::ColorRole role = freshnessOf(*this) == Freshness::Fresh ? QPalette::WindowText : QPalette::PlaceholderText;
+    if (role != foregroundRole())
+        setForegroundRole(role);
     if (m_cell.chips.isEmpty())
         QLabel::paintEvent(event);
     QPainter painter(this);

@@ -169,7 +169,7 @@ void NodeCharts::draw(const Tile &card)
     const NodeMetric &metric = card.metric;
     const NodePoints nodes = pointsOfMetric(m_metrics, metric);
     const bool addsUp = metric.kind == NodeMetric::Kind::Level || metric.kind == NodeMetric::Kind::Counter;
-    ChartContent content{.from = m_respondedAt - chartedMs, .to = m_respondedAt, .lines = {}, .unit = {.id = "short"}, .min = 0};
+    ChartContent content{.from = m_respondedAt - chartedMs, .to = m_respondedAt, .lines = {}, .unit = {.id = "locale"}, .min = 0};
     std::optional<double> newest;
     const auto headline = [&](const std::vector<QPointF> &points) {
         if (!points.empty() && static_cast<double>(m_respondedAt) - points.back().x() < maxGapMs)
@@ -190,7 +190,7 @@ void NodeCharts::draw(const Tile &card)
         headline(total);
     }
     card.chart->show(content);
-    const QString meaning = addsUp ? tr("Latest value, summed over all nodes") : tr("Latest value of the node where it is highest");
+    const QString meaning = addsUp ? tr("Latest value, summed over all nodes") : tr("Highest current value across all nodes");
     card.newest->showMessage(State::None, numberText(newest, 1));
     card.newest->setToolTip(isOfSeveral ? meaning : QString());
 }

@@ -51,7 +51,7 @@ void LicenceUsageView::showUsage(const Result<LicenceUsage> &usage)
         limit = std::max(limit, each.activeUsers);
         before = each.day;
     }
-    m_message->setText(tr("Users active within 30 days: %1 today, at most %2 in the last 90 days. The licence does not limit them.")
+    m_message->setText(tr("Users active in the last 30 days: %1. Peak of the last 90 days: %2. The licence has no user limit.")
                            .arg(numberText(static_cast<double>(today.activeUsers)), numberText(static_cast<double>(limit))));
     constexpr qint64 lowestAxis = 10; // a shorter axis would have fractional ticks
     const auto top = limit < lowestAxis ? std::optional<double>(lowestAxis) : std::nullopt;

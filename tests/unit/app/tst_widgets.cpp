@@ -2,6 +2,7 @@
 #include "models/columnwidths.h"
 #include "widgets/actionbar.h"
 #include "widgets/banner.h"
+#include "widgets/chartvalues.h"
 #include "widgets/colours.h"
 #include "widgets/filterbar.h"
 #include "widgets/page.h"
@@ -14,6 +15,7 @@
 #include <QLineEdit>
 #include <QMenu>
 #include <QRandomGenerator>
+#include <QScopeGuard>
 #include <QSignalSpy>
 #include <QTest>
 
@@ -117,6 +119,15 @@ private Q_SLOTS:
             const std::vector<int> widths = columnWidths(needs, available, 120);
             QCOMPARE(std::accumulate(widths.begin(), widths.end(), 0), available);
         }
+    }
+
+    void chartValuesUseTheSeparatorsOfTheLocale()
+    {
+        const auto restore = qScopeGuard([before = QLocale()] { QLocale::setDefault(before); });
+        QLocale::setDefault(QLocale(QLocale::German));
+        QCOMPARE(withLocalSeparators(u"-2.5 ms"_s), u"-2,5 ms"_s);
+        QCOMPARE(withLocalSeparators(u"$1,234.50"_s), u"$1.234,50"_s);
+        QCOMPARE(withLocalSeparators(u"24.12.2026"_s), u"24.12.2026"_s);
     }
 
     void anOptionalColumnWithALongTitleStaysShownOrHidden()
