@@ -104,6 +104,14 @@ bool changeConcurrently(const Opened &console, const QByteArray &before, const Q
 
 #define WAIT_UNTIL(condition) QTRY_VERIFY2_WITH_TIMEOUT(condition, qPrintable(visibleText(page)), 15'000)
 
+/// Whether the button @p text is disabled, and @p page shows @p reason.
+bool isBlocked(const QWidget &page, const QString &text, const QString &reason)
+{
+    const auto &button =
+        part<QAbstractButton>(page, [&text](const QAbstractButton &each) { return each.isVisible() && each.text() == text; });
+    return !button.isEnabled() && visibleText(page).contains(reason);
+}
+
 } // namespace
 
 class tst_Alerting : public QObject
@@ -167,9 +175,7 @@ private Q_SLOTS:
         press(page, u"Edit"_s);
         WAIT_TO_SEE(page, u"Editing version"_s);
         retype(editor, u"\"Memory\""_s, u"Mine"_s);
-        press(page, u"Save"_s);
-        WAIT_TO_SEE(page, u"is not valid JSON"_s);
-        QVERIFY(editor.textCursor().block().text().contains("Mine"_L1));
+        QVERIFY(isBlocked(page, u"Save"_s, u"is not valid JSON"_s));
         retype(editor, u"Mine"_s, u"\"Mine\""_s);
         QCOMPARE(page.unsavedChanges(), QStringList{u"Alert rule Memory"_s});
         press(page, u"Pause"_s); // a change made after the editor loaded the rule
@@ -243,13 +249,14 @@ private Q_SLOTS:
         WAIT_UNTIL(part<QComboBox>(page, u"Folder"_s).currentText() == "Ops"_L1 && part<QComboBox>(page, u"Data source"_s).count() > 0);
         part<QComboBox>(page, u"Data source"_s).setCurrentText(u"PROM"_s);
         QCOMPARE(keyboardFaultsFrom(field(page, u"Title"_s)), QStringList());
-        press(page, u"Create rule"_s);
-        WAIT_TO_SEE(page, u"Title is empty."_s);
+        QVERIFY(isBlocked(page, u"Create rule"_s, u"Title is required."_s));
         for (const auto &[name, text] : {std::pair("Title", "Lag"), {"Group", "zz"}, {"Query", "memory"}, {"Threshold", "1,000"}})
             fill(page, QString::fromLatin1(name), QString::fromLatin1(text));
-        press(page, u"Create rule"_s);
-        WAIT_TO_SEE(page, u"The threshold is “1,000”, expected a number"_s);
+        QVERIFY(isBlocked(page, u"Create rule"_s, u"The threshold is “1,000”, expected a number"_s));
         fill(page, u"Threshold"_s, u"1.5"_s);
+        fill(page, u"Pending period"_s, u"soon"_s);
+        QVERIFY(isBlocked(page, u"Create rule"_s, u"Pending period is “soon”"_s));
+        fill(page, u"Pending period"_s, u"5m"_s);
         part<QComboBox>(page, u"Condition"_s).setCurrentText(u"Last value is below"_s);
         field(page, u"Label"_s).setText(u"team"_s);
         field(page, u"Value"_s).setText(u"new"_s);
@@ -281,8 +288,7 @@ private Q_SLOTS:
         saveScreenshots(console.window, u"alert-silence"_s);
         field(rules, u"Label"_s).setText(u"alertname"_s);
         onlyRule.click();
-        press(rules, u"Create silence"_s);
-        WAIT_TO_SEE(rules, u"A silence needs a comment."_s);
+        QVERIFY(isBlocked(rules, u"Create silence"_s, u"A silence needs a comment."_s));
         enter(rules, u"Comment"_s, u"<i>Moving</i> it"_s);
         WAIT_TO_SEE(rules, u"Suppressed|host=a, team=db|9|Silence|"_s);
         WAIT_TO_SEE(rules, u"|1/1|Ops › disk|1|"_s);
@@ -305,8 +311,7 @@ private Q_SLOTS:
         part<QComboBox>(page, u"Start"_s).setCurrentText(u"At a later time"_s);
         auto &start = part<QDateTimeEdit>(page, u"Local time"_s);
         start.setDate({2020, 6, 1});
-        press(page, u"Create silence"_s);
-        WAIT_TO_SEE(page, u"is in the past"_s);
+        QVERIFY(isBlocked(page, u"Create silence"_s, u"is in the past"_s));
         start.setDate({2090, 6, 1});
         saveScreenshots(console.window, u"alert-silence-later"_s);
         press(page, u"Create silence"_s);
@@ -355,6 +360,7 @@ private Q_SLOTS:
         part<QLineEdit>(page, u"Name"_s).setFocus();
         QTest::keySequence(page.focusWidget(), QKeySequence::Undo);
         QCOMPARE(page.focusWidget(), &field(page, u"Name"_s, u"ops"_s));
+        QVERIFY(isBlocked(page, u"Save"_s, u"URL is required."_s));
         fill(page, u"URL (required)"_s, qEnvironmentVariable("MDASH_RECEIVER"));
         fill(page, u"Authorization credentials"_s, u"kept-secret"_s);
         fill(page, u"Signing secret"_s, u"removed-secret"_s);
@@ -397,6 +403,7 @@ private Q_SLOTS:
         WAIT_TO_SEE(page, u"so it is read-only here"_s);
         QVERIFY(!action(page, u"Edit the template"_s).isEnabled() && !action(page, u"Delete the template…"_s).isEnabled());
         action(page, u"New template"_s).trigger();
+        QVERIFY(isBlocked(page, u"Save"_s, u"Enter a name."_s));
         fill(page, u"Name"_s, u"mine"_s);
         retype(part<QPlainTextEdit>(page, u"Text"_s), u"{{ end }}"_s, u"{{ end"_s);
         press(page, u"Save"_s);
@@ -563,7 +570,7 @@ private Q_SLOTS:
         WAIT_TO_SEE(policies, u"survivor|always|"_s);
 
         console.window.go(u"alerting/ha"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(visibleText(console.page(u"ha"_s)).contains("Down: node-"_L1), 60'000);
+        QTRY_VERIFY_WITH_TIMEOUT(visibleText(console.page(u"ha"_s)).contains("Nodes that are down: node-"_L1), 60'000);
         saveScreenshots(console.window, u"alert-ha-lost"_s);
     }
 };

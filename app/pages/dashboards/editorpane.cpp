@@ -55,6 +55,7 @@ EditorPane::EditorPane(ClusterClient &client, Jobs &jobs, const QString &draftsF
     connect(m_merge, &MergePane::failed, this, [this](const QString &message) { m_error->showMessage(State::Warning, {}, message); });
     connect(&m_pause, &QTimer::timeout, this, [this] { check(); });
     connect(m_editor, &JsonEditor::textChanged, &m_pause, qOverload<>(&QTimer::start));
+    connect(m_editor, &JsonEditor::textChanged, this, [this] { setInvalid(false); });
     connect(m_editor, &JsonEditor::tooLong, this, [this] {
         m_error->showMessage(
             State::Warning, {},
@@ -193,6 +194,7 @@ void EditorPane::showDraft()
     m_merge->end();
     m_compare->setChecked(false);
     m_editor->edit(m_open ? m_open->document() : nullptr);
+    m_isInvalid = false;
     m_error->clear();
     m_pause.start();
     showPhase();
@@ -206,7 +208,7 @@ void EditorPane::showPhase()
     for (QPushButton *button : {m_compare, m_discard, m_overwrite})
         button->setEnabled(isReady);
     m_overwrite->setVisible(phase == Phase::Outdated);
-    m_save->setEnabled(isReady && phase != Phase::Outdated);
+    m_save->setEnabled(isReady && !m_isInvalid && phase != Phase::Outdated);
     m_compare->setChecked(m_compare->isChecked() && isReady);
     showPart();
     if (const QString message = m_open ? m_open->message() : QString(); message != m_message->text())
@@ -245,12 +247,19 @@ void EditorPane::check(const std::function<void(DashboardDraft &)> &ifGood)
             if (requestId != m_requestId)
                 return;
             m_editor->markLine(problem ? problem->line : 0);
+            setInvalid(problem.has_value());
             if (!problem)
                 return m_error->clear();
             m_error->showMessage(State::Down, tr("Line %1:").arg(problem->line), problem->message, tr("Go to line"));
             if (ifGood)
                 m_editor->goToLine(problem->line);
         });
+}
+
+void EditorPane::setInvalid(bool isInvalid)
+{
+    if (std::exchange(m_isInvalid, isInvalid) != isInvalid)
+        showPhase();
 }
 
 void EditorPane::showPart()

@@ -50,6 +50,7 @@ private:
     void showDraft();
     void showPhase();
     void check(const std::function<void(DashboardDraft &)> &ifGood = {});
+    void setInvalid(bool isInvalid);
     void showPart();
 
     ClusterClient &m_client;
@@ -66,6 +67,7 @@ private:
     QLineEdit *m_message = nullptr;
     QPushButton *m_compare = nullptr, *m_discard = nullptr, *m_overwrite = nullptr, *m_save = nullptr;
     QTimer m_pause;
+    bool m_isInvalid = false; // the text failed its check and has not changed since
     int m_requestId = 0; // id of the latest check; older results are ignored
 };
 

@@ -36,6 +36,7 @@ FolderBar::FolderBar(ClusterClient &client, Jobs &jobs, QWidget *parent)
     layout->addWidget(m_problem);
     connect(m_cancel, &QPushButton::clicked, this, &QWidget::hide);
     connect(m_title, &QLineEdit::returnPressed, m_go, &QPushButton::click);
+    connect(m_title, &QLineEdit::textChanged, this, [this](const QString &text) { m_go->setEnabled(!text.trimmed().isEmpty()); });
     connect(m_go, &QPushButton::clicked, this, &FolderBar::run);
     hide();
 }
@@ -60,7 +61,8 @@ void FolderBar::prompt(const ContentHit &folder, const QString &promptText, cons
     m_title->selectAll();
     m_parent->setVisible(folder.title.isEmpty());
     m_go->setText(actionText);
-    m_go->setEnabled(true);
+    m_go->setEnabled(!folder.title.isEmpty());
+    m_title->setReadOnly(false);
     m_problem->clear();
     show();
     m_title->setFocus();
@@ -74,8 +76,7 @@ void FolderBar::keyPressEvent(QKeyEvent *event)
 void FolderBar::run()
 {
     const QString title = m_title->text().trimmed();
-    if (title.isEmpty())
-        return reject(tr("Enter a name."));
+    m_title->setReadOnly(true);
     m_go->setEnabled(false);
     if (!m_folder.title.isEmpty())
         return rename(title);
@@ -119,6 +120,7 @@ void FolderBar::reject(const QString &message)
 {
     m_problem->showMessage(State::Down, {}, message);
     m_go->setEnabled(true);
+    m_title->setReadOnly(false);
     m_title->setFocus();
 }
 

@@ -5,9 +5,11 @@
 #include "pages/datasources/sourcefields.h"
 #include "widgets/banner.h"
 #include "widgets/buttons.h"
+#include "widgets/formcheck.h"
 #include "widgets/page.h"
 
 #include <QComboBox>
+#include <QLabel>
 #include <QPushButton>
 #include <QScrollArea>
 #include <QUuid>
@@ -38,7 +40,8 @@ WriteRequest sourceRequest(const JsonTree &source)
 SourceForm::SourceForm(ClusterClient &client, Jobs &jobs, QWidget *parent)
     : QWidget(parent), m_client(client), m_jobs(jobs), m_banner(new Banner(this)), m_type(new QComboBox(this)),
       m_area(new QScrollArea(this)), m_cancel(new QPushButton(tr("Cancel"), this)),
-      m_save(changesCluster(new QPushButton(tr("Save and test"), this)))
+      m_save(changesCluster(new QPushButton(tr("Save and test"), this))),
+      m_check(new FormCheck(*m_save, [this] { return m_fields ? problemOf(m_fields->appliedTo(m_base)) : QString(); }))
 {
     m_type->setAccessibleName(tr("Type"));
     m_area->setWidgetResizable(true);
@@ -48,6 +51,7 @@ SourceForm::SourceForm(ClusterClient &client, Jobs &jobs, QWidget *parent)
     layout->addWidget(m_banner);
     layout->addWidget(m_type, 0, Qt::AlignLeft);
     layout->addWidget(m_area, 1);
+    layout->addWidget(m_check->hint());
     layout->addLayout(buttonRow(m_save, m_cancel));
     connect(m_type, &QComboBox::activated, this, [this] {
         m_base.set("type", m_type->currentData().toString().toStdString());
@@ -112,6 +116,8 @@ void SourceForm::showFields()
         fields->inherit(*m_fields);
     m_fields = fields;
     m_area->setWidget(fields);
+    m_check->watch(*fields);
+    m_check->run();
     QWidget *before = m_type;
     for (QWidget *each : fields->findChildren<QWidget *>(Qt::FindDirectChildrenOnly)) {
         if (each->focusPolicy() != Qt::NoFocus)
@@ -147,14 +153,10 @@ QString SourceForm::problemOf(const JsonTree &source) const
 
 void SourceForm::save()
 {
-    if (!m_fields)
+    if (!m_fields || !m_check->run())
         return;
     const JsonTree source = m_fields->appliedTo(m_base);
     const QString name = fromUtf8(source["name"].text()), uid = fromUtf8(source["uid"].text());
-    if (const QString problem = problemOf(source); !problem.isEmpty()) {
-        m_fields->setFocus();
-        return m_banner->showMessage(State::Down, {}, problem);
-    }
     m_banner->showMessage(State::Info, {}, tr("Saving…"));
     setBusy(true);
     const ChangeJob change = startChangeJob(m_client, m_jobs, tr("Save %1").arg(name));

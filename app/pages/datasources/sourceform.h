@@ -13,6 +13,7 @@ class QScrollArea;
 namespace mdash::console {
 
 class Banner;
+class FormCheck;
 class SourceFields;
 
 /// Adds or edits one data source. The input is kept until it is saved or cancelled.
@@ -49,6 +50,7 @@ private:
     QScrollArea *m_area;
     SourceFields *m_fields = nullptr;
     QPushButton *m_cancel, *m_save;
+    FormCheck *m_check;
     JsonTree m_base; // has no version for a new data source
     JsonTree m_theirs; // the version that another user saved in the meantime
     int m_requestId = 0; // id of the latest request; older responses are ignored

@@ -1,7 +1,9 @@
 #include "pages/alerting/common/sideform.h"
 
+#include "pages/alerting/common/matcherfields.h"
 #include "widgets/banner.h"
 #include "widgets/buttons.h"
+#include "widgets/formcheck.h"
 #include "widgets/page.h"
 
 #include <QEvent>
@@ -79,15 +81,24 @@ void SideForm::addButtons()
 {
     auto *cancel = new QPushButton(tr("Cancel"), this);
     m_submit = changesCluster(new QPushButton(m_submitText, this));
+    m_check = new FormCheck(*m_submit, [this] { return problem(); });
+    m_check->watch(*this);
+    for (const MatcherFields *matchers : findChildren<MatcherFields *>())
+        connect(matchers, &MatcherFields::edited, m_check, &FormCheck::run);
+    body().addWidget(m_check->hint());
     body().addLayout(buttonRow(m_submit, cancel));
     connect(cancel, &QPushButton::clicked, this, &QWidget::hide);
-    connect(m_submit, &QPushButton::clicked, this, &SideForm::submit);
+    connect(m_submit, &QPushButton::clicked, this, [this] {
+        if (m_check->run())
+            submit();
+    });
     new QShortcut(QKeySequence::Save, this, m_submit, &QPushButton::click, Qt::WidgetWithChildrenShortcut);
 }
 
 void SideForm::present()
 {
     m_problem->clear();
+    m_check->run();
     show();
 }
 

@@ -8,6 +8,7 @@ class QPushButton;
 namespace mdash::console {
 
 class Banner;
+class FormCheck;
 
 /// A form beside a list, with a title, scrollable fields, an error banner, Cancel and one primary button. Hidden until it is opened.
 class SideForm : public Card
@@ -26,6 +27,9 @@ protected:
     /// Shows the form and clears any previous error.
     void present();
     void reject(const QString &message, QWidget *field);
+    /// Why the input cannot be submitted, or an empty string.
+    [[nodiscard]] virtual QString problem() const = 0;
+    /// Called only if there is no problem().
     virtual void submit() = 0;
 
 private:
@@ -33,6 +37,7 @@ private:
     QString m_submitText;
     Banner *m_problem;
     QPushButton *m_submit = nullptr;
+    FormCheck *m_check = nullptr;
 };
 
 /// Returns a widget that shows the open @p forms, or @p detail if none is open.

@@ -88,6 +88,16 @@ void addSecret(RoutingForm &form, const JsonTree &integration, std::size_t posit
     }
 }
 
+void requireSetting(RoutingForm &form, std::size_t position, const NotifierOption &option)
+{
+    form.addCheck([position, name = option.name, label = serverText(option.label)](JsonTree draft) {
+        const JsonTree &integration = integrationAt(draft, position);
+        const bool isSet = !settingOf(integration["settings"], name).isNull() || integration["secureSettings"][name].truthy() ||
+                           integration["secureFields"][name].truthy();
+        return isSet ? QString() : PointTexts::tr("%1 is required.").arg(label);
+    });
+}
+
 void addSetting(RoutingForm &form, const JsonTree &integration, std::size_t position, const NotifierOption &option,
                 const QStringList &others)
 {
@@ -96,6 +106,8 @@ void addSetting(RoutingForm &form, const JsonTree &integration, std::size_t posi
     const auto store = [position, name = option.name](JsonTree &draft, const QString &typed) {
         putSetting(integrationAt(draft, position).at("settings"), name, typed.isEmpty() ? JsonTree() : JsonTree(typed.toStdString()));
     };
+    if (option.isRequired && option.standard.isEmpty())
+        requireSetting(form, position, option);
     if (option.isSecret) {
         addSecret(form, integration, position, option, label);
     } else if (option.name == "fallbackTo") {

@@ -238,7 +238,7 @@ void HaPage::showTotals(const Result<DeliveryStatus> &totals)
 {
     m_totals = totals ? std::optional(*totals) : std::nullopt;
     const QStringList down = m_statusFeed.cluster() ? goneNodes(*m_statusFeed.cluster()) : QStringList();
-    showDeliverySummary(*m_summary, totals, down.isEmpty() ? QString() : tr("Down: %1.").arg(down.join(u", "_s)));
+    showDeliverySummary(*m_summary, totals, down.isEmpty() ? QString() : tr("Nodes that are down: %1.").arg(down.join(u", "_s)));
     m_history->setTotals(m_totals);
     m_dismissAll->setVisible(totals && totals->failed > 0);
     showNodes();

@@ -2,8 +2,10 @@
 
 #include "pages/alerting/common/matcherfields.h"
 #include "pages/alerting/policies/policyrows.h"
+#include "widgets/formcheck.h"
 
 #include <QCoreApplication>
+#include <QLineEdit>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -65,8 +67,10 @@ void addGrouping(RoutingForm &form, const JsonTree &policy, const PolicyPath &pa
         {"group_wait", PolicyFormTexts::tr("Group wait"), above.groupWait},
         {"group_interval", PolicyFormTexts::tr("Group interval"), above.groupInterval},
         {"repeat_interval", PolicyFormTexts::tr("Repeat interval"), above.repeatInterval}};
-    for (const auto &[key, label, inherited] : spans)
-        form.addLine(label, routingText(policy[key]), unset.arg(inherited), policyTextAt(path, key));
+    for (const auto &[key, label, inherited] : spans) {
+        const QLineEdit *field = form.addLine(label, routingText(policy[key]), unset.arg(inherited), policyTextAt(path, key));
+        form.addCheck([field](const JsonTree &) { return durationProblem(field->accessibleName(), field->text()); });
+    }
     form.addHint(PolicyFormTexts::tr("Durations such as 30s, 5m or 4h."));
 }
 

@@ -78,6 +78,8 @@ QLayout *PolicyTree::createActions(QWidget &page)
     m_down->setShortcut(Qt::ALT | Qt::Key_Down);
     QAction *point = actionText(u"mail"_s, tr("Go to contact point"), tr("Contact point"),
                                 [this] { Q_EMIT contactPointRequested(m_view->selectedValues().value(0).toString()); });
+    point->setEnabled(false);
+    connect(m_view, &RowsView::selectionMoved, point, [this, point] { point->setEnabled(m_view->selectionModel()->hasSelection()); });
     m_view->addRowAction(m_add);
     auto *bar = new ActionBar(this);
     for (QAction *action : {m_edit, m_up, m_down, destructive(m_delete), point}) {

@@ -2,8 +2,8 @@
 
 #include "pages/alerting/common/alertingnotice.h"
 #include "pages/alerting/common/alertingwidgets.h"
-#include "pages/alerting/common/matcherfields.h"
 #include "widgets/buttons.h"
+#include "widgets/formcheck.h"
 #include "widgets/icons.h"
 #include "widgets/page.h"
 
@@ -68,7 +68,9 @@ RoutingEditor::RoutingEditor(ClusterClient &client, Jobs &jobs, QWidget *parent)
     layout->addLayout(createHead());
     layout->addWidget(m_area, 1);
     layout->addWidget(m_notice);
-    layout->addLayout(createButtons());
+    QLayout *buttons = createButtons();
+    layout->addWidget(m_check->hint());
+    layout->addLayout(buttons);
     connect(qApp, &QApplication::focusChanged, this, [this](QWidget *, QWidget *now) {
         if (now && isAncestorOf(now))
             now->installEventFilter(this);
@@ -97,6 +99,10 @@ QLayout *RoutingEditor::createButtons()
 {
     auto *discard = new QPushButton(tr("Cancel"), this);
     auto *store = changesCluster(new QPushButton(tr("Save"), this));
+    m_check = new FormCheck(*store, [this] {
+        const auto *form = qobject_cast<RoutingForm *>(m_area->widget());
+        return form ? form->problem(draft()) : QString();
+    });
     connect(store, &QPushButton::clicked, this, &RoutingEditor::save);
     connect(discard, &QPushButton::clicked, this, &RoutingEditor::leave);
     new QShortcut(QKeySequence::Save, this, store, &QPushButton::click);
@@ -162,7 +168,9 @@ void RoutingEditor::refill()
     m_fill(*form, draft());
     connect(form, &RoutingForm::edited, this, &RoutingEditor::record);
     connect(form, &RoutingForm::reshaped, this, &RoutingEditor::reshape);
+    connect(form, &RoutingForm::edited, m_check, &FormCheck::run);
     m_area->setWidget(form);
+    m_check->run();
     m_area->verticalScrollBar()->setValue(scrolled);
     const QList<QWidget *> all = fields();
     QWidget *before = findChildren<QToolButton *>(Qt::FindDirectChildrenOnly).value(1);
@@ -207,19 +215,9 @@ void RoutingEditor::setSaving(bool isSaving)
 
 void RoutingEditor::save()
 {
-    if (m_isSaving)
+    if (m_isSaving || !m_check->run())
         return;
     const QString name = routingNameOf(draft());
-    if (m_change.kind != RoutingKind::Policies && name.isEmpty()) {
-        focusForm();
-        return m_notice->showMessage(State::Down, tr("Enter a name."));
-    }
-    for (MatcherFields *matchers : m_area->widget()->findChildren<MatcherFields *>()) {
-        if (const QString problem = matchers->problem(); !problem.isEmpty()) {
-            matchers->setFocus();
-            return m_notice->showMessage(State::Down, problem);
-        }
-    }
     m_notice->showMessage(State::Info, tr("Saving…"));
     setSaving(true);
     const QString title = name.isEmpty() ? tr("Save policies") : tr("Save %1").arg(name);

@@ -11,6 +11,7 @@ class QScrollArea;
 namespace mdash::console {
 
 class AlertingNotice;
+class FormCheck;
 
 /// Edits one part of the routing document at a time, with undo and redo. Hidden while there is no draft. The draft is kept until it is
 /// saved or discarded.
@@ -60,6 +61,7 @@ private:
     QLabel *m_title;
     AlertingNotice *m_notice;
     QScrollArea *m_area;
+    FormCheck *m_check = nullptr;
     QUndoStack m_steps;
     RoutingChange m_change;
     Fill m_fill;

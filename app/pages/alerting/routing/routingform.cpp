@@ -2,6 +2,7 @@
 
 #include "models/texts.h"
 #include "pages/alerting/common/alertingwidgets.h"
+#include "pages/alerting/common/matcherfields.h"
 #include "widgets/card.h"
 #include "widgets/icons.h"
 
@@ -96,6 +97,7 @@ QPlainTextEdit *RoutingForm::addLines(const QString &label, const QString &text,
 
 void RoutingForm::addName(const JsonTree &draft)
 {
+    addCheck([](const JsonTree &part) { return routingNameOf(part).isEmpty() ? tr("Enter a name.") : QString(); });
     setFocusProxy(addLine(tr("Name"), routingNameOf(draft), {},
                           [](JsonTree &part, const QString &name) { part.set("name", name.trimmed().toStdString()); }));
 }
@@ -162,6 +164,17 @@ void RoutingForm::addButton(const QString &iconName, const QString &text, const 
     button->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
     addField({}, button);
     connect(button, &QPushButton::clicked, this, [this, edit] { Q_EMIT reshaped(edit); });
+}
+
+QString RoutingForm::problem(const JsonTree &draft) const
+{
+    QStringList problems;
+    for (const MatcherFields *matchers : findChildren<MatcherFields *>())
+        problems.append(matchers->problem());
+    for (const Check &check : m_checks)
+        problems.append(check(draft));
+    problems.removeAll(QString());
+    return problems.value(0);
 }
 
 RoutingForm::Choices choicesAfter(const QString &none, const QStringList &names)

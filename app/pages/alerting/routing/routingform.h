@@ -22,6 +22,7 @@ public:
     using Edit = std::function<void(JsonTree &draft)>;
     template<class Input>
     using Store = std::function<void(JsonTree &draft, const Input &)>;
+    using Check = std::function<QString(const JsonTree &draft)>;
     using Choices = QList<std::pair<QString, QString>>; // value, text
 
     explicit RoutingForm(QWidget *parent = nullptr);
@@ -43,6 +44,10 @@ public:
     void addCheckBoxes(const QString &label, const QStringList &all, const QStringList &ticked, const Store<QStringList> &store);
     /// Adds a button whose @p edit adds or removes fields.
     void addButton(const QString &iconName, const QString &text, const Edit &edit);
+    /// @p check returns why a draft is invalid, or an empty string.
+    void addCheck(Check check) { m_checks.push_back(std::move(check)); }
+    /// The first reason why @p draft cannot be saved, or an empty string.
+    [[nodiscard]] QString problem(const JsonTree &draft) const;
 
 Q_SIGNALS:
     /// Consecutive edits with the same @p typedIn are merged into one undo step.
@@ -52,6 +57,7 @@ Q_SIGNALS:
 
 private:
     QFormLayout *m_layout;
+    std::vector<Check> m_checks;
 };
 
 /// Returns an empty value labelled @p none, followed by each name as both value and label.

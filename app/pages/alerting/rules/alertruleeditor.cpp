@@ -8,6 +8,7 @@
 #include "pages/alerting/common/alertingtexts.h"
 #include "pages/alerting/common/alertingwidgets.h"
 #include "widgets/buttons.h"
+#include "widgets/formcheck.h"
 #include "widgets/page.h"
 
 #include <QFontDatabase>
@@ -31,6 +32,16 @@ bool isSameRule(const std::string &one, const std::string &other)
         return rule;
     };
     return definition(one) == definition(other);
+}
+
+QString ruleSyntaxProblem(const QByteArray &json)
+{
+    QJsonParseError error;
+    if (!QJsonDocument::fromJson(json, &error).isNull())
+        return {};
+    const qsizetype line = json.left(std::max(0, error.offset - 1)).count('\n') + 1;
+    return AlertRuleEditor::tr("Line %1 is not valid JSON: %2").arg(line).arg(error.errorString()) + u'\n' +
+           QString::fromUtf8(json.split('\n').value(line - 1)).trimmed().left(80);
 }
 
 QString changesSince(const RuleVersionList &list, int version)
@@ -64,6 +75,9 @@ AlertRuleEditor::AlertRuleEditor(ClusterClient &client, Jobs &jobs, QWidget *par
     layout->addWidget(m_title);
     layout->addWidget(m_text, 1);
     layout->addWidget(m_notice);
+    auto *check = new FormCheck(*store, [this] { return ruleSyntaxProblem(textAsTyped(*m_text).toUtf8()); });
+    check->watch(*this);
+    layout->addWidget(check->hint());
     layout->addLayout(buttonRow(store, discard));
     connect(store, &QPushButton::clicked, this, &AlertRuleEditor::save);
     connect(discard, &QPushButton::clicked, this, &AlertRuleEditor::leave);
@@ -100,15 +114,8 @@ void AlertRuleEditor::save()
     if (m_job.ticket)
         return;
     const QByteArray typed = textAsTyped(*m_text).toUtf8();
-    QJsonParseError problem;
-    if (QJsonDocument::fromJson(typed, &problem).isNull()) {
-        QTextCursor cursor = m_text->textCursor();
-        cursor.setPosition(static_cast<int>(QString::fromUtf8(typed.left(std::max(0, problem.offset - 1))).size()));
-        m_text->setTextCursor(cursor);
-        m_text->setFocus();
-        return m_notice->showMessage(State::Down,
-                                     tr("Line %1 is not valid JSON: %2").arg(cursor.blockNumber() + 1).arg(problem.errorString()));
-    }
+    if (!ruleSyntaxProblem(typed).isEmpty()) // Overwrite also leads here
+        return;
     m_notice->hide();
     m_text->setReadOnly(true); // input during the save would be lost if it succeeds
     m_job = startChangeJob(m_client, m_jobs, tr("Save rule %1").arg(m_rule.title));

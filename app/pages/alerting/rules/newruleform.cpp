@@ -128,25 +128,29 @@ std::string NewRuleForm::definition(double threshold) const
     return JsonTree::object({{"rule", rule}}).json();
 }
 
-void NewRuleForm::submit()
+QString NewRuleForm::problem() const
 {
-    for (QLineEdit *field : {m_title, m_group, m_query}) {
+    for (const QLineEdit *field : {m_title, m_group, m_query, m_threshold}) {
         if (field->text().trimmed().isEmpty())
-            return reject(tr("%1 is empty.").arg(field->accessibleName()), field);
+            return tr("%1 is required.").arg(field->accessibleName());
     }
     if (m_folder->currentIndex() < 0 || m_source->currentIndex() < 0)
-        return reject(tr("A rule needs a folder and a data source. Create them on their pages first."), m_folder);
-    const auto threshold = typedThreshold(m_threshold->text());
-    if (!threshold)
-        return reject(tr("The threshold is “%1”, expected a number such as 90 or 0.5.").arg(m_threshold->text()), m_threshold);
-    if (const QString problem = m_labels->problem(); !problem.isEmpty())
-        return reject(problem, m_labels);
+        return tr("A rule needs a folder and a data source. Create them on their pages first.");
+    if (!typedThreshold(m_threshold->text()))
+        return tr("The threshold is “%1”, expected a number such as 90 or 0.5.").arg(m_threshold->text());
+    const QString pending = durationProblem(m_pending->accessibleName(), m_pending->text());
+    return pending.isEmpty() ? m_labels->problem() : pending;
+}
+
+void NewRuleForm::submit()
+{
     if (std::exchange(m_isSending, true))
         return;
     present();
-    const WriteRequest request{.subject = m_title->text(),
-                               .call = ApiCall::submit("POST", u"/api/alerting/rules"_s, definition(*threshold)),
-                               .existenceCheck = ExistenceCheck{alertRulePath(m_uid), [](const ApiResponse &) { return true; }}};
+    const WriteRequest request{
+        .subject = m_title->text(),
+        .call = ApiCall::submit("POST", u"/api/alerting/rules"_s, definition(typedThreshold(m_threshold->text()).value())),
+        .existenceCheck = ExistenceCheck{alertRulePath(m_uid), [](const ApiResponse &) { return true; }}};
     runBatch(m_client, m_jobs, this, tr("Create rule %1").arg(m_title->text()), {request}, [this](const BatchResults &results) {
         m_isSending = false;
         if (results.empty() || !results.front())
@@ -160,3 +164,4 @@ void NewRuleForm::submit()
 } // namespace mdash::console
 
 #include "moc_newruleform.cpp"
+#include "widgets/formcheck.h"

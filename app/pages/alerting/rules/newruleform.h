@@ -30,6 +30,7 @@ Q_SIGNALS:
 private:
     void fetchChoices(const QString &folderUid);
     void fillSources(const std::vector<ListedSource> &sources);
+    [[nodiscard]] QString problem() const override;
     void submit() override;
     [[nodiscard]] std::string definition(double threshold) const;
 

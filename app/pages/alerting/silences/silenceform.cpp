@@ -109,7 +109,7 @@ void SilenceForm::refresh()
     for (const ListedMatcher &matcher : matchers())
         filter += (filter.isEmpty() ? u"?filter="_s : u"&filter="_s) + inAlertingPath(listedMatcherText(matcher));
     if (filter.isEmpty())
-        return m_count->showMessage(State::Info, {}, tr("Enter at least one label."));
+        return m_count->clear();
     const QString path = alertmanagerPath + u"/alerts"_s;
     m_client.fetch<Alerts>({.path = path + filter}, this, [this, requestId, path](const Result<Alerts> &matching) {
         if (requestId != m_requestId)
@@ -132,24 +132,29 @@ void SilenceForm::showCount(std::size_t matching, std::size_t all)
                          matching == 1 ? tr("Matches one alert now.") : tr("Matches %1 alerts now.").arg(matching));
 }
 
+QString SilenceForm::problem() const
+{
+    if (QString invalid = m_matchers->problem(); !invalid.isEmpty())
+        return invalid;
+    if (matchers().empty())
+        return tr("Enter at least one label.");
+    if (m_start->currentIndex() > 0 && m_startTime->dateTime() < QDateTime::currentDateTime())
+        return tr("The start time %1 is in the past. Choose a later one, or “Now”.").arg(m_startTime->text());
+    const QString typed = m_duration->currentText().trimmed();
+    const Millis duration = parseDuration(typed.toStdString()).value_or(Millis(0));
+    if (duration <= Millis(0) || duration > std::chrono::days(3650))
+        return tr("The duration is \"%1\", expected one such as 90m, 2h or 3d, of at most ten years.").arg(typed);
+    return m_comment->text().trimmed().isEmpty() ? tr("A silence needs a comment.") : QString();
+}
+
 void SilenceForm::submit()
 {
     constexpr qint64 day = 86'400'000;
     const QString typed = m_duration->currentText().trimmed();
-    const Millis duration = parseDuration(typed.toStdString()).value_or(Millis(0));
+    const Millis duration = parseDuration(typed.toStdString()).value();
     ListedSilence silence{.comment = m_comment->text().trimmed(), .matchers = matchers()};
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
     const qint64 start = m_start->currentIndex() == 0 ? now : m_startTime->dateTime().toMSecsSinceEpoch();
-    if (const QString problem = m_matchers->problem(); !problem.isEmpty())
-        return reject(problem, m_matchers);
-    if (silence.matchers.empty())
-        return reject(tr("Enter at least one label."), m_matchers);
-    if (start < now)
-        return reject(tr("The start time %1 is in the past. Choose a later one, or “Now”.").arg(m_startTime->text()), m_startTime);
-    if (duration <= Millis(0) || duration > Millis(3650 * day))
-        return reject(tr("The duration is \"%1\", expected one such as 90m, 2h or 3d, of at most ten years.").arg(typed), m_duration);
-    if (silence.comment.isEmpty())
-        return reject(tr("A silence needs a comment."), m_comment);
     // To start now, send a past time. The server replaces it with its own time, which also works if the local clock is ahead.
     silence.startsAt = QString::fromStdString(formatTimestamp(start == now ? now - day : start));
     silence.endsAt = QString::fromStdString(formatTimestamp(start + duration.count()));

@@ -35,6 +35,7 @@ Q_SIGNALS:
 private:
     void showCount(std::size_t matching, std::size_t all);
     [[nodiscard]] std::vector<ListedMatcher> matchers() const;
+    [[nodiscard]] QString problem() const override;
     void submit() override;
     void send(const ListedSilence &silence, const QString &title);
 

@@ -1,0 +1,53 @@
+#include "widgets/formcheck.h"
+
+#include "base/duration.h"
+#include "widgets/card.h"
+
+#include <QCheckBox>
+#include <QComboBox>
+#include <QCoreApplication>
+#include <QDateTimeEdit>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPlainTextEdit>
+#include <QPushButton>
+
+namespace mdash::console {
+
+FormCheck::FormCheck(QPushButton &submit, std::function<QString()> problem)
+    : QObject(&submit), m_submit(submit), m_problem(std::move(problem)), m_hint(hintLabel({}, submit.parentWidget()))
+{
+    m_hint->hide();
+}
+
+void FormCheck::watch(const QWidget &form)
+{
+    const auto follow = [&]<class Field, class Signal>(Signal Field::*changed) {
+        for (const Field *field : form.findChildren<Field *>())
+            connect(field, changed, this, &FormCheck::run);
+    };
+    follow(&QLineEdit::textChanged);
+    follow(&QPlainTextEdit::textChanged);
+    follow(&QComboBox::currentIndexChanged);
+    follow(&QDateTimeEdit::dateTimeChanged);
+    follow(&QCheckBox::toggled);
+}
+
+bool FormCheck::run()
+{
+    const QString problem = m_problem();
+    m_hint->setText(problem);
+    m_hint->setVisible(!problem.isEmpty());
+    m_submit.setAccessibleDescription(problem);
+    m_submit.setEnabled(problem.isEmpty());
+    return problem.isEmpty();
+}
+
+QString durationProblem(const QString &label, const QString &text)
+{
+    if (text.trimmed().isEmpty() || parseDuration(text.trimmed().toStdString()))
+        return {};
+    return QCoreApplication::translate("FormCheck", "%1 is “%2”, expected a duration such as 30s, 5m or 4h.").arg(label, text);
+}
+
+} // namespace mdash::console
