@@ -360,7 +360,9 @@ def test_an_earlier_import_is_recognised_with_either_client_library(make_node, t
 def test_release_13_is_imported_with_policy_trees_templates_and_a_renamed_administrator(make_node, tmp_path):
     node, source = make_node().start(), source_at(tmp_path, True)
     source.user("operator", {1: "Admin"}, "their password", email="admin@localhost", is_admin=True)
-    source.add("data_source", org_id=1, uid="prom", name="P", type="prometheus", access="proxy", json_data={"sigV4Auth": True})
+    source.add("data_source", org_id=1, uid="prom", name="P", type="prometheus", access="proxy", json_data={"keepCookies": ["a"]})
+    for name, kind in ("M", "mssql"), ("T", "tempo"):
+        source.add("data_source", org_id=1, uid=kind, name=name, type=kind, access="proxy")
     source.add("secrets", org_id=1, namespace="P", type="datasource", value=source.encrypt("{}"))
     folder(source, "ops")
     receivers = [{"name": name, "grafana_managed_receiver_configs": []} for name in ("all", "pay")]
@@ -370,7 +372,8 @@ def test_release_13_is_imported_with_policy_trees_templates_and_a_renamed_admini
         "alertmanager_config": {"route": {"receiver": "all", "routes": [{"receiver": "all"}]}, "receivers": receivers}})
     source.add("alert_rule", **RULE, uid="cards", title="Cards", namespace_uid="ops", alert_routing_policy="payments")
     report, api = report_of(node, source.commit(), "--apply"), node.api("operator", "their password")
-    assert reasons(report, "P") == "jsonData.sigV4Auth is not supported and has no effect"
+    assert reasons(report, "P") == "jsonData.keepCookies is not supported and has no effect"
+    assert "type mssql cannot be queried" in reasons(report, "M") and "type tempo cannot be queried" in reasons(report, "T")
     assert "payments" in reasons(report, "Cards") and "Alertmanager" in reasons(report, "theirs") and "without an e-mail address" in reasons(report, "operator")
     assert [each["name"] for each in api("GET", "/api/v1/provisioning/templates").json()] == ["mine"]
     assert api("GET", "/api/v1/provisioning/alert-rules/cards").json()["labels"]["policy_tree"] == "payments"

@@ -15,7 +15,8 @@ class Request:
 
 class Handler(http.server.BaseHTTPRequestHandler):
     def respond(self):
-        request = Request(self.command, self.path, self.headers, self.rfile.read(int(self.headers["Content-Length"] or 0)).decode())
+        received = self.rfile.read(int(self.headers["Content-Length"] or 0))
+        request = Request(self.command, self.path, self.headers, received.decode(errors="surrogateescape"))
         self.server.requests.append(request)
         status, body, *headers = self.server.respond(request)
         data = (body if isinstance(body, str) else json.dumps(body)).encode()
@@ -25,7 +26,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
         self.end_headers()
         self.wfile.write(data)
 
-    do_GET = do_POST = do_PUT = do_CONNECT = respond  # noqa: N815, the library's names
+    do_GET = do_POST = do_PUT = do_DELETE = do_CONNECT = respond  # noqa: N815, the library's names
 
 
 class HttpMock(http.server.ThreadingHTTPServer):

@@ -22,6 +22,8 @@ public:
     [[nodiscard]] std::string scheme() const { return part(CURLUPART_SCHEME); }
     [[nodiscard]] bool isHttp() const { return (scheme() == "http" || scheme() == "https") && !host().empty(); }
     [[nodiscard]] std::string host() const { return part(CURLUPART_HOST); }
+    [[nodiscard]] std::string path() const { return part(CURLUPART_PATH); }
+    [[nodiscard]] std::string query() const { return part(CURLUPART_QUERY); }
     /// 0 if neither the URL nor its scheme gives one.
     [[nodiscard]] int port() const { return std::atoi(part(CURLUPART_PORT, CURLU_DEFAULT_PORT).c_str()); }
 

@@ -34,6 +34,8 @@ public:
     virtual void finish(bool isWhole) = 0;
 };
 
+struct AwsCredentials;
+
 struct EgressRequest
 {
     std::string method = "GET";
@@ -66,6 +68,8 @@ struct EgressRequest
     Redirects redirects = Redirects::None;
     /// Names of the only headers that follow a redirect to another origin. Basic authentication and the client certificate do not.
     std::vector<std::string> publicHeaders{};
+    /// If set, the request is signed with AWS SigV4 when it is sent. The signature replaces any other Authorization header.
+    std::shared_ptr<const AwsCredentials> aws{};
 };
 
 struct EgressResponse

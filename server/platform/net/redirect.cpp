@@ -19,6 +19,7 @@ void dropCredentials(EgressRequest &request)
     request.basicUser.clear();
     request.basicPassword = request.tlsClientCert = request.tlsClientKey = Secret();
     request.tlsServerName.clear();
+    request.aws = nullptr;
 }
 
 } // namespace

@@ -4,6 +4,7 @@
 #include "base/commontexts.h"
 #include "base/failpoint.h"
 #include "base/utf8.h"
+#include "platform/net/awssignature.h"
 #include "platform/net/namelookups.h"
 #include "platform/net/redirect.h"
 
@@ -63,7 +64,7 @@ Result<std::string> headerLine(const std::string &name, const std::string &value
 
 Transfer::Transfer(EgressRequest request, QPromise<Result<EgressResponse>> promise, const AddressPolicy &policy,
                    const EgressOptions &options)
-    : m_request(std::move(request)), m_promise(std::move(promise)), m_policy(policy), m_options(options),
+    : m_request(withAwsSignature(std::move(request))), m_promise(std::move(promise)), m_policy(policy), m_options(options),
       m_timeout(m_request.timeout.value_or(options.timeout)), m_easy(curl_easy_init()), m_url(m_request.url),
       m_endsAt(std::chrono::steady_clock::now() + m_timeout)
 {

@@ -78,7 +78,9 @@ Result<EgressRequest> remoteWriteRequest(const DataSourceSettings &target, const
         return fail(ErrorCode::InvalidInput,
                     userText("evaluation.targetNotAllowed", u"allowAsRecordingRulesTarget is disabled for the data source"_s));
     const std::string_view kind = options["prometheusType"].string();
-    auto request = TRY(requestTo(target, kind == "Mimir" || kind == "Cortex" ? "api/v1/push" : "api/v1/write"));
+    const char *path = kind == "Mimir" || kind == "Cortex" ? "api/v1/push" : "api/v1/write";
+    const bool isAmazonWorkspace = target.url.find("/workspaces/ws-") != std::string::npos;
+    auto request = TRY(requestTo(target, isAmazonWorkspace ? "api/v1/remote_write" : path));
     // for these backends, the write path is a sibling of the read path
     if (constexpr std::string_view below = "/prometheus/api/v1/push"; request.url.ends_with(below))
         request.url.replace(request.url.size() - below.size(), below.size(), "/api/v1/push");

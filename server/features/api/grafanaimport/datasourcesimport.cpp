@@ -80,7 +80,7 @@ Result<ImportOutcome> importDataSource(GrafanaImportRun &run, const ForeignRow &
     const auto present = store.findByUid(org.id, source.uid);
     if (!present || *present)
         return present.map([](const auto &) { return ImportOutcome::Present; });
-    if (dataSourceTypeName(source.type) == source.type)
+    if (!isSupportedSourceType(canonicalSourceType(source.type)))
         subject.changes.append(u"is stored, but data sources of type %1 cannot be queried"_s.arg(source.type));
     if (run.grants.restrictsDataSource(org.sourceId, source.uid))
         return skippedBecause(u"Grafana restricts who can query it, and after the import the whole organisation could"_s);

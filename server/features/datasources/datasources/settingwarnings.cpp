@@ -4,6 +4,7 @@
 #include "base/commontexts.h"
 #include "base/queryinterval.h"
 #include "base/utf8.h"
+#include "features/datasources/datasources/sigv4settings.h"
 
 #include <map>
 
@@ -26,8 +27,12 @@ constexpr KnownSettings knownSettings[] = {
     {"*", "timeout", SettingForm::Count},
     {"*", "timeInterval", SettingForm::Interval},
     {"*", "tlsSkipVerify tlsAuth tlsAuthWithCACert allowAsRecordingRulesTarget", SettingForm::Switch},
-    {"prometheus loki influxdb graphite elasticsearch", "serverName", SettingForm::Text},
-    {"prometheus loki influxdb graphite elasticsearch", "oauthPassThru", SettingForm::Switch},
+    {"prometheus loki influxdb graphite elasticsearch alertmanager", "serverName", SettingForm::Text},
+    {"prometheus loki influxdb graphite elasticsearch alertmanager", "oauthPassThru", SettingForm::Switch},
+    {"prometheus elasticsearch alertmanager", "sigV4Auth", SettingForm::Switch},
+    {"prometheus elasticsearch alertmanager", "sigV4AuthType sigV4Region sigV4AssumeRoleArn", SettingForm::Text},
+    {"alertmanager", "implementation", SettingForm::Choice, "prometheus mimir cortex"},
+    {"alertmanager", "handleGrafanaManagedAlerts", SettingForm::Switch},
     {"prometheus", "customQueryParameters prometheusType", SettingForm::Text},
     {"prometheus", "httpMethod", SettingForm::Choice, "GET POST"},
     {"loki", "maxLines", SettingForm::Count},
@@ -36,7 +41,7 @@ constexpr KnownSettings knownSettings[] = {
     {"influxdb", "httpMode", SettingForm::Choice, "GET POST"},
     {"elasticsearch", "index database timeField logMessageField logLevelField", SettingForm::Text},
     {"elasticsearch", "interval", SettingForm::Choice, "Hourly Daily Weekly Monthly Yearly none"},
-    {"elasticsearch", "apiKeyAuth", SettingForm::Switch},
+    {"elasticsearch", "apiKeyAuth serverless", SettingForm::Switch},
     {"postgres mysql", "database", SettingForm::Text},
     {"postgres mysql", "rowLimit maxOpenConns", SettingForm::Count},
     {"postgres mysql", "allowWrites", SettingForm::Switch},
@@ -75,7 +80,7 @@ QString settingsFamilyOf(const QString &type)
                                                     {u"grafana-mysql-datasource"_s, u"mysql"_s}};
     if (const auto alias = aliases.find(type); alias != aliases.end())
         return alias->second;
-    return wordsOfSetting("prometheus loki influxdb graphite elasticsearch postgres mysql").contains(type) ? type : QString();
+    return wordsOfSetting("prometheus loki influxdb graphite elasticsearch postgres mysql alertmanager").contains(type) ? type : QString();
 }
 
 const KnownSettings *knownSetting(const QString &family, const QString &name)
@@ -122,6 +127,10 @@ UserTextList settingWarningsOf(const QString &type, std::string_view jsonData)
     if (family.isEmpty() || !document)
         return {};
     UserTextList warnings;
+    if (!sigV4ServiceOf(type.toStdString(), document->root()).empty()) {
+        if (const UserText problem = sigV4ProblemOf(document->root()); !problem.isEmpty())
+            warnings.append(problem);
+    }
     for (const auto &[key, value] : document->root().members()) {
         if (isSettingOff(value) || key.starts_with("httpHeaderName") || warnings.size() == maxWarnings)
             continue;
@@ -135,7 +144,7 @@ UserTextList settingWarningsOf(const QString &type, std::string_view jsonData)
     return warnings;
 }
 
-bool canQuerySourceType(const QString &type)
+bool isSupportedSourceType(const QString &type)
 {
     return !settingsFamilyOf(type).isEmpty() ||
            wordsOfSetting("testdata grafana-testdata-datasource datasource grafana metrics-dashboard-self").contains(type);

@@ -11,6 +11,6 @@ namespace mdash {
 [[nodiscard]] UserTextList settingWarningsOf(const QString &type, std::string_view jsonData);
 
 /// For code that runs without a node, and so has no QueryBackends.
-[[nodiscard]] bool canQuerySourceType(const QString &type);
+[[nodiscard]] bool isSupportedSourceType(const QString &type);
 
 } // namespace mdash

@@ -1,8 +1,11 @@
 #include "features/datasources/queries/datasourcehttp.h"
 
 #include "base/asciitext.h"
+#include "base/try.h"
 #include "base/utf8.h"
+#include "features/datasources/datasources/sigv4settings.h"
 #include "features/datasources/queries/querymodel.h"
+#include "platform/net/awssignature.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -83,6 +86,25 @@ void addProductCredentials(EgressRequest &request, const DataSourceSettings &sou
     }
 }
 
+Result<void> addAwsCredentials(EgressRequest &request, const DataSourceSettings &source, const JsonValue &json)
+{
+    const std::string_view service = sigV4ServiceOf(source.type, json);
+    if (service.empty())
+        return {};
+    if (const UserText problem = sigV4ProblemOf(json); !problem.isEmpty())
+        return fail(ErrorCode::InvalidInput, problem);
+    // Keys from a Kubernetes secret often end with a line break.
+    const auto key = [&](const std::string &name) { return Secret(secretOf(source, name).reveal().trimmed()); };
+    for (const std::string name : {"sigV4AccessKey", "sigV4SecretKey"}) {
+        if (key(name).isEmpty())
+            return fail(ErrorCode::InvalidInput,
+                        userText("sigv4.keyMissing", u"sigV4Auth needs secureJsonData.%1: only static keys are supported"_s, name));
+    }
+    request.aws = std::make_shared<AwsCredentials>(AwsCredentials{std::string(json["sigV4Region"].string()), std::string(service),
+                                                                  key("sigV4AccessKey"), key("sigV4SecretKey"), key("sigV4SessionToken")});
+    return {};
+}
+
 void addTls(EgressRequest &request, const DataSourceSettings &source, const JsonValue &json)
 {
     request.tlsSkipVerify = isSettingOn(json["tlsSkipVerify"]);
@@ -146,6 +168,7 @@ Result<EgressRequest> requestTo(const DataSourceSettings &source, std::string_vi
     addProductCredentials(request, source, json);
     addForwardedTokens(request, source);
     addTls(request, source, json);
+    TRY(addAwsCredentials(request, source, json));
     return request;
 }
 
