@@ -6,6 +6,7 @@
 #include "features/alerting/editing/ruleeditorfeature.h"
 #include "features/alerting/evaluation/evaluationfeature.h"
 #include "features/alerting/events/alerteventsfeature.h"
+#include "features/alerting/external/externalalertmanagerfeature.h"
 #include "features/alerting/history/alerthistoryfeature.h"
 #include "features/alerting/integrations/clusterreceivertests.h"
 #include "features/alerting/integrations/integrationsfeature.h"
@@ -15,6 +16,7 @@
 #include "features/alerting/simulation/simulationfeature.h"
 #include "features/api/accesscontrol/accesscontrolfeature.h"
 #include "features/api/frontend/frontendfeature.h"
+#include "features/api/grafanaimport/grafanaimportfeature.h"
 #include "features/api/openapi/openapifeature.h"
 #include "features/api/resources/resourcesfeature.h"
 #include "features/dashboards/playlists/playlistsfeature.h"
@@ -52,7 +54,7 @@ struct NodeFeatureParts final
                AlertImagesNode, AlertRoutingNode, AlertDeliveryNode, IntegrationsNode, BacktestNode, AdministrationNode, HealthNode,
                ProvisioningNode, PanelsNode, LiveNode, ReceivedAlertsNode, RuleEditorNode, LicenceNode, ReportsNode, FrontendNode,
                ClusterRpc, SourceReportsNode, ResourcesNode, NodeReportsNode, AlertEventsNode, ClusterReceiverTestsNode, DbMigrationNode,
-               OAuthNode, LdapNode, HeaderSignInNode, SignInAdminNode>
+               OAuthNode, LdapNode, HeaderSignInNode, SignInAdminNode, GrafanaImportNode>
 {
     using PartList::PartList;
 };
@@ -69,7 +71,8 @@ struct WorkerFeatureParts final
                RenderingWorker, AlertImagesWorker, LiveWorker, RuleEditorWorker, AlertImportWorker, ReceivedAlertsWorker, AlertShadowWorker,
                IntegrationsWorker, LegacyAlertingWorker, LicenceWorker, ReportsWorker, ResourcesWorker, OAuthWorker, LdapWorker,
                HeaderSignInWorker, ExternalSignInWorker, SignInAdminWorker, OpenApiWorker, FrontendWorker, SourceReportsWorker,
-               NodeReportsWorker, AlertEventsWorker, ClusterReceiverTestsWorker, SimulationWorker, DbMigrationWorker>
+               NodeReportsWorker, AlertEventsWorker, ClusterReceiverTestsWorker, SimulationWorker, ExternalAlertmanagerWorker,
+               DbMigrationWorker>
 {
     using PartList::PartList;
 };

@@ -86,6 +86,8 @@ bool isReading(std::string_view type, std::string_view method, std::string_view 
         return path.ends_with("_msearch") || path.ends_with("_search") || path.ends_with("/_ppl");
     if (type == "loki")
         return path.starts_with("loki/api/v1/") && isReadByPost(path.substr(std::string_view("loki/").size()));
+    if (type == "alertmanager")
+        return false;
     if (type == "graphite")
         return !path.starts_with("events") && !path.starts_with("dashboard") &&
                !(path.starts_with("tags/") && path.ends_with("Series") && path != "tags/findSeries");

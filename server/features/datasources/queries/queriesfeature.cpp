@@ -1,5 +1,6 @@
 #include "features/datasources/queries/queriesfeature.h"
 
+#include "features/datasources/queries/alertmanager/alertmanagerbackend.h"
 #include "features/datasources/queries/builtinbackend.h"
 #include "features/datasources/queries/countedbackend.h"
 #include "features/datasources/queries/elastic/elasticbackend.h"
@@ -93,6 +94,7 @@ QueryBackends QueriesNode::backendsOn(const Executor &executor)
     add({"graphite"}, forwarding.wrap(std::make_shared<GraphiteBackend>(m_egress, executor)));
     add({"elasticsearch", "opensearch", "grafana-opensearch-datasource"},
         forwarding.wrap(std::make_shared<ElasticBackend>(m_egress, executor)));
+    add({"alertmanager"}, forwarding.wrap(std::make_shared<AlertmanagerBackend>(m_egress, executor)));
     add({"postgres", "grafana-postgresql-datasource"}, std::make_shared<SqlBackend>(SqlDialect::Postgres, *m_sql, executor));
     add({"mysql", "mariadb", "grafana-mysql-datasource"}, std::make_shared<SqlBackend>(SqlDialect::MySql, *m_sql, executor));
     add({"testdata", "grafana-testdata-datasource"}, testData);
