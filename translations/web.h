@@ -307,3 +307,5 @@ qtTrId("status.waits");
 qtTrId("import.notPermitted");
 //% "You need the Admin role to add data sources. An administrator can grant it."
 qtTrId("datasources.notPermitted");
+//% "The Alertmanager is unavailable"
+qtTrId("error.alertmanager");

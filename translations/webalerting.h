@@ -207,15 +207,15 @@ qtTrId("alerting.deliveryTooOld");
 //% "Show all %1 attempts"
 qtTrId("alerting.earlierAttempts");
 //% "Suppressed notifications"
-qtTrId("alerting.untold");
+qtTrId("alerting.unnotified");
 //% "as of each group’s last flush"
-qtTrId("alerting.untoldAbout");
+qtTrId("alerting.unnotifiedAbout");
 //% "Reason"
 qtTrId("alerting.whyNot");
 //% "Next flush"
 qtTrId("alerting.nextLook");
 //% "Silenced alerts are listed under"
-qtTrId("alerting.untoldSilences");
+qtTrId("alerting.unnotifiedSilences");
 
 // why a message was sent
 //% "What happened"
@@ -235,7 +235,7 @@ qtTrId("alerting.noAnswer");
 //% "Interrupted"
 qtTrId("alerting.nodeLost");
 //% "Manual action"
-qtTrId("alerting.settled");
+qtTrId("alerting.resolvedManually");
 //: %1: a length of time
 //% "within %1"
 qtTrId("alerting.within");
@@ -246,9 +246,9 @@ qtTrId("alerting.itArrived");
 //% "Retry"
 qtTrId("alerting.sendAgain");
 //% "Marked as delivered"
-qtTrId("alerting.settledSent");
+qtTrId("alerting.markedDelivered");
 //% "Queued for retry"
-qtTrId("alerting.settledResend");
+qtTrId("alerting.retryQueued");
 //% "%1 firing, %2 resolved"
 qtTrId("alerting.firingResolved");
 //: name of a message that stays the same when it is repeated
@@ -454,7 +454,7 @@ qtTrId("alerting.preview");
 //% "The condition is met for %1 of %2"
 qtTrId("alerting.wouldFire");
 //% "Who would be notified"
-qtTrId("alerting.whoIsTold");
+qtTrId("alerting.whoIsNotified");
 //% "of the first %1 alerts"
 qtTrId("alerting.ofFirst");
 
@@ -696,24 +696,24 @@ qtTrId("alerting.asOf");
 //% "Import"
 qtTrId("alerting.import");
 //% "Shadow mode"
-qtTrId("alerting.trial");
+qtTrId("alerting.shadow");
 //% "Compatibility"
 qtTrId("alerting.compatibility");
-//% "All organisations use the legacy alerting behaviour, so that the upgrade changed no alert."
+//% "All organisations use the legacy alerting behaviour, so the upgrade did not change any alerts."
 qtTrId("alerting.isLegacy");
 //% "All organisations use the current alerting behaviour."
 qtTrId("alerting.isCurrent");
 //% "The current behaviour follows Grafana. It differs from the legacy behaviour in these ways:"
-qtTrId("alerting.currentMeans");
+qtTrId("alerting.currentAbout");
 //% "The label grafana_folder is the path of the folder, such as Prod/Database, instead of its title."
 qtTrId("alerting.currentFolderLabel");
-//% "In labels and annotations, $value is the number of the query if a rule has one instant query."
+//% "In labels and annotations, $value is the query result as a number if a rule has one instant query."
 qtTrId("alerting.currentValue");
 //% "In rule files, a slash in the folder separates subfolders. In their labels, $$ is a dollar sign and environment variables are expanded."
 qtTrId("alerting.currentFiles");
 //% "An e-mail contact point without the setting singleEmail sends one e-mail to each address."
 qtTrId("alerting.currentEmail");
-//% "A series without a value raises an alert DatasourceNoData. Functions such as abs and round return NaN for null."
+//% "A series without a value raises a DatasourceNoData alert. Functions such as abs and round return NaN for null."
 qtTrId("alerting.currentNoData");
 //% "Alerts have no empty labels. In annotations, $labels does not contain the labels of the rule."
 qtTrId("alerting.currentLabels");
@@ -748,11 +748,11 @@ qtTrId("alerting.showMore", n);
 
 // backtest
 //% "Backtest"
-qtTrId("alerting.rehearse");
+qtTrId("alerting.runBacktest");
 //% "Backtest"
-qtTrId("alerting.rehearsal");
+qtTrId("alerting.backtestTitle");
 //% "Runs your changes against past data. Nothing is saved or sent."
-qtTrId("alerting.rehearsalAbout");
+qtTrId("alerting.backtestAbout");
 //% "Time range"
 qtTrId("alerting.lookBack");
 //% "%n notifications with your changes,"
@@ -886,7 +886,7 @@ qtTrId("alerting.testWithProblems");
 //% "Delivery and fallback"
 qtTrId("alerting.deliveryAndFallback");
 //% "Send resolved notifications"
-qtTrId("alerting.tellResolved");
+qtTrId("alerting.sendResolved");
 //% "Retry when the delivery status is unknown"
 qtTrId("alerting.atLeastOnce");
 //% "%1 cannot detect duplicates and would show both notifications."
@@ -1180,11 +1180,11 @@ qtTrId("alerting.whole");
 
 // import/shadowmode
 //% "Run in shadow mode alongside your old system"
-qtTrId("alerting.trialTitle");
+qtTrId("alerting.shadowTitle");
 //% "Shadow mode gets the same alerts, sends nothing, and compares its notifications with those of the old system."
-qtTrId("alerting.trialAbout");
+qtTrId("alerting.shadowAbout");
 //% "Start shadow mode"
-qtTrId("alerting.startTrial");
+qtTrId("alerting.startShadow");
 //% "Notifications since %1"
 qtTrId("alerting.compared");
 //% "Matched"
@@ -1196,11 +1196,11 @@ qtTrId("alerting.onlyOurs");
 //% "Only in the old system"
 qtTrId("alerting.onlyTheirs");
 //% "The imported configuration stays and keeps sending notifications. The comparison is deleted."
-qtTrId("alerting.endRealEffect");
+qtTrId("alerting.endPromotedEffect");
 //% "The imported configuration and the comparison are deleted."
-qtTrId("alerting.endTrialEffect");
+qtTrId("alerting.endShadowEffect");
 //% "End shadow mode"
-qtTrId("alerting.endTrial");
+qtTrId("alerting.endShadow");
 //% "Return to shadow mode"
 qtTrId("alerting.revert");
 //% "Promote"
@@ -1262,7 +1262,7 @@ qtTrId("alerting.undelivered");
 
 // rulenotifications
 //% "Notifications"
-qtTrId("alerting.whoWasTold");
+qtTrId("alerting.whoWasNotified");
 //% "All notifications of this rule"
 qtTrId("alerting.allMessages");
 //% "No alert is pending or firing at this moment."
@@ -1286,9 +1286,9 @@ qtTrId("alerting.alert");
 //% "Active alerts"
 qtTrId("alerting.activeAlerts");
 //% "Notified"
-qtTrId("alerting.told");
+qtTrId("alerting.notified");
 //% "Not notified"
-qtTrId("alerting.notTold");
+qtTrId("alerting.notNotified");
 //% "Acknowledge the alert"
 qtTrId("alerting.acknowledgeTitle");
 //% "No further notifications are sent until the alert resolves or gets worse."
@@ -1302,7 +1302,7 @@ qtTrId("alerting.idleFor");
 //% "Recording"
 qtTrId("alerting.recording");
 //% "Not sent"
-qtTrId("alerting.withheld");
+qtTrId("alerting.shadowed");
 
 // panels/alertlist
 //% "No alerts match the filter"
@@ -1311,3 +1311,11 @@ qtTrId("alerting.noAlertFits");
 //~ one and %n more
 //~ other and %n more
 qtTrId("alerting.andMore", n);
+//% "Alertmanager"
+qtTrId("alerting.alertmanager");
+//% "Built-in"
+qtTrId("alerting.builtInAlertmanager");
+//% "Not grouped"
+qtTrId("alerting.ungrouped");
+//% "There is no Alertmanager data source “%1”. Select another Alertmanager."
+qtTrId("alerting.unknownAlertmanager");

@@ -115,16 +115,23 @@ export type Silence = Decoded<typeof silenceDecoder>
 /** Times are ISO 8601 strings. With an `id`, the draft updates that silence. */
 export type SilenceDraft = { id?: string; matchers: Matcher[]; startsAt: string; endsAt: string; createdBy: string; comment: string }
 
-const SILENCES = 'api/alertmanager/grafana/api/v2'
-export const listSilences = (signal: AbortSignal): Promise<Result<Silence[]>> =>
-  request(`${SILENCES}/silences?ruleMetadata=true&accesscontrol=true`, array(silenceDecoder), { signal, patient: false })
+const firingGroupDecoder = object({ labels, receiver: object({ name: string }), alerts: array(activeDecoder) })
+export type FiringGroup = Decoded<typeof firingGroupDecoder>
+
+export const BUILT_IN_ALERTMANAGER = 'grafana'
+/** Here and below, `alertmanager` is the uid of a data source. */
+const apiOf = (alertmanager = BUILT_IN_ALERTMANAGER): string => `api/alertmanager/${encodeURIComponent(alertmanager)}/api/v2`
+export const listFiringGroups = (signal: AbortSignal, alertmanager: string): Promise<Result<FiringGroup[]>> =>
+  get(`${apiOf(alertmanager)}/alerts/groups`, array(firingGroupDecoder), signal)
+export const listSilences = (signal: AbortSignal, alertmanager?: string): Promise<Result<Silence[]>> =>
+  request(`${apiOf(alertmanager)}/silences?ruleMetadata=true&accesscontrol=true`, array(silenceDecoder), { signal, patient: false })
 /** Lists the firing alerts that match `filter`, including alerts received from external sources. */
-export const listFiring = (signal: AbortSignal, filter: string[] = []) =>
-  get(withQuery(`${SILENCES}/alerts`, { filter, details: true }), array(activeDecoder), signal)
-export const saveSilence = (draft: SilenceDraft): Promise<Result<{ silenceID: string }>> =>
-  request(`${SILENCES}/silences`, object({ silenceID: string }), { method: 'POST', body: draft })
-export const expireSilence = (id: string): Promise<Result<null>> =>
-  request(`${SILENCES}/silence/${encodeURIComponent(id)}`, ignored, { method: 'DELETE' })
+export const listFiring = (signal: AbortSignal, filter: string[] = [], alertmanager?: string) =>
+  get(withQuery(`${apiOf(alertmanager)}/alerts`, { filter, details: true }), array(activeDecoder), signal)
+export const saveSilence = (draft: SilenceDraft, alertmanager?: string): Promise<Result<{ silenceID: string }>> =>
+  request(`${apiOf(alertmanager)}/silences`, object({ silenceID: string }), { method: 'POST', body: draft })
+export const expireSilence = (id: string, alertmanager?: string): Promise<Result<null>> =>
+  request(`${apiOf(alertmanager)}/silence/${encodeURIComponent(id)}`, ignored, { method: 'DELETE' })
 
 export const notificationDecoder = object({
   nkey: string,

@@ -8,6 +8,7 @@ export type ErrorText = { title: string; sentence: string }
 export function errorText(error: ApiError): ErrorText {
   const said = readable(error.message, error.translation)
   if (error.messageId === 'origin.notAllowed') return { title: t('error.refused'), sentence: t('error.otherAddress', location.origin) }
+  if (error.messageId === 'alertmanager.unavailable') return { title: t('error.alertmanager'), sentence: said }
   switch (error.kind) {
     case 'unreachable': return { title: t('error.unreachable'), sentence: t('error.unreachableDo') }
     case 'busy': return { title: t('error.busy'), sentence: t('error.busyDo') }

@@ -1,5 +1,6 @@
 import type { ComponentType, JSX } from 'preact'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { withQuery } from '../../api/client'
 import { Page } from '../../app/page'
 import { match, place, url, type Place } from '../../app/router'
 import { isVisitor, may, sessionKnown } from '../../app/session'
@@ -38,7 +39,7 @@ const TABS: { id: string; name: PlainId; component: Subpage; needs?: string }[] 
   { id: 'routes', name: msg('alerting.policies'), component: Policies },
   { id: 'templates', name: msg('alerting.templates'), component: Templates },
   { id: 'import', name: msg('alerting.import'), component: ImportPage, needs: 'alert.provisioning:write' },
-  { id: 'trial', name: msg('alerting.trial'), component: ShadowMode, needs: 'alert.provisioning:write' },
+  { id: 'trial', name: msg('alerting.shadow'), component: ShadowMode, needs: 'alert.provisioning:write' },
   // Only server administrators have this permission.
   { id: 'compatibility', name: msg('alerting.compatibility'), component: Compatibility, needs: 'orgs:delete' },
 ]
@@ -78,10 +79,11 @@ export default function AlertingPage(): JSX.Element {
   }, [Current, uid])
   const isKnown = sessionKnown.value
   const isDenied = isKnown && (isVisitor.value || !may(needs ?? 'alert.rules:read'))
+  const alertmanager = here.current.query.get('alertmanager') ?? undefined
   const tabs = TABS.filter((one) => !one.needs || may(one.needs)).map(({ id, name }) => ({
     id,
     label: t(name),
-    href: url(`alerting/${id}`),
+    href: url(withQuery(`alerting/${id}`, id === 'groups' || id === 'silences' ? { alertmanager } : {})),
     badge: id === 'notifications' && <DeliveryBadge />,
   }))
   return (

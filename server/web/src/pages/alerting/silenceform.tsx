@@ -11,6 +11,7 @@ import { t } from '../../ui/i18n'
 import { toast } from '../../ui/toast'
 import { useData } from '../../ui/usedata'
 import { useLive } from '../../ui/uselive'
+import { useAlertmanager } from './alertmanagers'
 import { SecondsField } from './forms/fields'
 import { MatcherFields } from './forms/repeated'
 import { FormDialog, validationFailure } from '../../ui/saving'
@@ -28,7 +29,8 @@ type Props = { silence: Silence | undefined; matchers: Matcher[]; onClose: () =>
 
 /** Edits a silence's matchers, duration and comment. The input is kept if the server rejects it. */
 export function SilenceForm({ silence, matchers: start, onClose, onSaved }: Props): JSX.Element {
-  const ofRule = start.find(isRuleMatcher)
+  const alertmanager = useAlertmanager()
+  const ofRule = alertmanager ? undefined : start.find(isRuleMatcher)
   const [matchers, setMatchers] = useState(start.length > 0 ? start.filter((one) => one !== ofRule) : [matcherOf([])])
   const [length, setLength] = useState(silence ? UNCHANGED : String(DEFAULT_DURATION_MS))
   const [comment, setComment] = useState(silence?.comment ?? '')
@@ -44,14 +46,15 @@ export function SilenceForm({ silence, matchers: start, onClose, onSaved }: Prop
   const save = async (): Promise<Result<unknown>> => {
     const problem = problemOf(named, comment)
     if (problem) return validationFailure(problem)
-    return saveSilence({
+    const draft = {
       ...(silence ? { id: silence.id } : {}),
       matchers: named,
       startsAt: silence ? silence.startsAt : new Date(begin).toISOString(),
       endsAt: new Date(end).toISOString(),
       createdBy: silence?.createdBy || user.value?.login || '',
       comment: comment.trim(),
-    })
+    }
+    return saveSilence(draft, alertmanager)
   }
   const lengths = [
     ...DURATIONS.map((one) => ({ value: String(one), text: lengthText(one) })),
@@ -96,8 +99,9 @@ function SilencedRule({ uid }: { uid: string }): JSX.Element {
 
 /** Shows how many alerts the silence would match now, which reveals typos before saving. */
 function AffectedAlerts({ matchers }: { matchers: Matcher[] }): JSX.Element {
+  const alertmanager = useAlertmanager()
   const filter = matchers.map(matcherText)
-  const firing = useLive((signal) => listFiring(signal, filter), 10_000, filter.join())
+  const firing = useLive((signal) => listFiring(signal, filter, alertmanager), 10_000, filter.join())
   const matched = filter.length > 0 && !firing.error ? firing.value : undefined
   return (
     <div>

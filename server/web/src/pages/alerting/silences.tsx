@@ -1,6 +1,7 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { expireSilence, listFiring, listSilences, type Silence } from '../../api/alerting'
+import { withQuery } from '../../api/client'
 import { navigate, place, url } from '../../app/router'
 import { may } from '../../app/session'
 import { ask } from '../../ui/ask'
@@ -13,6 +14,7 @@ import { Icon } from '../../ui/icon'
 import { Blank } from '../../ui/states'
 import { Table, type Column } from '../../ui/table'
 import { reportResult } from '../../ui/saving'
+import { AlertmanagerScope, useAlertmanager } from './alertmanagers'
 import { ruleUrl } from './urls'
 import { usePolled } from './loading'
 import { isRuleMatcher, matcherText, parseMatcher } from './matchers'
@@ -26,33 +28,44 @@ import silenceIcon from 'icon:bell-off'
 const POLL_INTERVAL_MS = 10_000
 const ORDER = ['active', 'pending', 'expired']
 
+const maySilence = (alertmanager: string | undefined): boolean =>
+  may(alertmanager ? 'alert.instances.external:write' : 'alert.instances:create')
+
 /** Lists, creates and expires silences. */
-export function Silences({ onReady }: SubpageProps): JSX.Element {
-  const silences = useList(listSilences, POLL_INTERVAL_MS, onReady)
+export const Silences = ({ onReady }: SubpageProps): JSX.Element => (
+  <AlertmanagerScope path="alerting/silences" onReady={onReady}>
+    <SilenceList onReady={onReady} />
+  </AlertmanagerScope>
+)
+
+function SilenceList({ onReady }: SubpageProps): JSX.Element {
+  const alertmanager = useAlertmanager()
+  const listPath = withQuery('alerting/silences', { alertmanager })
+  const silences = useList((signal) => listSilences(signal, alertmanager), POLL_INTERVAL_MS, onReady)
   const silencedCounts = useSilencedCounts(silences.value?.map((one) => one.id + one.status.state).join() ?? '')
   const [changed, setChanged] = useState<Silence | undefined>(undefined)
   const isNew = place.value.path === 'alerting/silence/new'
   const close = (): void => {
     setChanged(undefined)
-    if (isNew) navigate('alerting/silences')
+    if (isNew) navigate(listPath)
   }
   const linked = place.value.query.getAll('matcher').flatMap((text) => parseMatcher(text) ?? [])
-  const mayCreate = may('alert.instances:create') || (may('alert.rules:write') && linked.some(isRuleMatcher))
+  const mayCreate = maySilence(alertmanager) || (!alertmanager && may('alert.rules:write') && linked.some(isRuleMatcher))
   const ids = place.value.query.getAll('id')
   const sorted = silences.value
     ?.filter((one) => ids.length === 0 || ids.includes(one.id))
     .toSorted((a, b) => ORDER.indexOf(a.status.state) - ORDER.indexOf(b.status.state) || Date.parse(a.endsAt) - Date.parse(b.endsAt))
-  const add = may('alert.instances:create') && (
-    <a class="btn primary" href={url('alerting/silence/new')}>
+  const add = maySilence(alertmanager) && (
+    <a class="btn primary" href={url(withQuery('alerting/silence/new', { alertmanager }))}>
       <Icon of={plus} />
       {t('alerting.newSilence')}
     </a>
   )
   return (
     <div class="stack">
-      <LinkNotices isDenied={isNew && !mayCreate} isFiltered={ids.length > 0} />
+      <LinkNotices listPath={listPath} isDenied={isNew && !mayCreate} isFiltered={ids.length > 0} />
       {sorted && sorted.length > 0 && add && <div class="row">{add}</div>}
-      {!sorted ? (
+      {!sorted || (alertmanager && silences.error && sorted.length === 0) ? (
         <ListPlaceholder list={silences} />
       ) : (
         <section class="card alert-stacked">
@@ -65,7 +78,7 @@ export function Silences({ onReady }: SubpageProps): JSX.Element {
               {(shown) => (
                 <Table
                   label={t('alerting.silences')}
-                  columns={columns(silencedCounts, setChanged, silences.again)}
+                  columns={[...columns(silencedCounts), silenceActionsColumn(alertmanager, setChanged, silences.again)]}
                   rows={shown}
                   keyOf={(silence) => silence.id}
                 />
@@ -87,7 +100,7 @@ export function Silences({ onReady }: SubpageProps): JSX.Element {
   )
 }
 
-const LinkNotices = ({ isDenied, isFiltered }: { isDenied: boolean; isFiltered: boolean }): JSX.Element => (
+const LinkNotices = ({ listPath, isDenied, isFiltered }: { listPath: string; isDenied: boolean; isFiltered: boolean }): JSX.Element => (
   <>
     {isDenied && (
       <Banner state="warning" word={t('alerting.notPermittedWord')}>
@@ -96,13 +109,13 @@ const LinkNotices = ({ isDenied, isFiltered }: { isDenied: boolean; isFiltered: 
     )}
     {isFiltered && (
       <p class="soft">
-        {t('alerting.onlyOfAlert')} <a href={url('alerting/silences')}>{t('alerting.showAll')}</a>
+        {t('alerting.onlyOfAlert')} <a href={url(listPath)}>{t('alerting.showAll')}</a>
       </p>
     )}
   </>
 )
 
-async function expire(silence: Silence, onEnded: () => void): Promise<void> {
+async function expire(silence: Silence, alertmanager: string | undefined, onEnded: () => void): Promise<void> {
   if (
     !(await ask({
       title: t('alerting.endTitle'),
@@ -112,12 +125,13 @@ async function expire(silence: Silence, onEnded: () => void): Promise<void> {
     }))
   )
     return
-  await reportResult(expireSilence(silence.id), t('alerting.endDone'), onEnded)
+  await reportResult(expireSilence(silence.id, alertmanager), t('alerting.endDone'), onEnded)
 }
 
 /** The number of firing alerts that each silence matches, or undefined while it is unknown. */
 function useSilencedCounts(key: string): Map<string, number> | undefined {
-  const firing = usePolled(listFiring, POLL_INTERVAL_MS, key).value
+  const alertmanager = useAlertmanager()
+  const firing = usePolled((signal) => listFiring(signal, [], alertmanager), POLL_INTERVAL_MS, key).value
   const silencedCounts = new Map<string, number>()
   for (const id of firing?.flatMap((alert) => alert.status.silencedBy) ?? []) silencedCounts.set(id, (silencedCounts.get(id) ?? 0) + 1)
   return firing && silencedCounts
@@ -145,24 +159,28 @@ function SilenceMatchers({ silence }: { silence: Silence }): JSX.Element {
   )
 }
 
-const silenceActionsColumn = (onChange: (silence: Silence) => void, onEnded: () => void): Column<Silence> => ({
+const silenceActionsColumn = (
+  alertmanager: string | undefined,
+  onChange: (silence: Silence) => void,
+  onEnded: () => void,
+): Column<Silence> => ({
   id: 'acts',
   title: t('node.acts'),
   quiet: true,
   number: true,
   cell: (silence) =>
-    (silence.accessControl?.write ?? may('alert.instances:create')) &&
+    (silence.accessControl?.write ?? maySilence(alertmanager)) &&
     silence.status.state !== 'expired' && (
       <span class="row tight alert-actions">
         <Button small label={t('alerting.change')} onClick={() => onChange(silence)} />
-        <Button small label={t('alerting.end')} onClick={() => void expire(silence, onEnded)} />
+        <Button small label={t('alerting.end')} onClick={() => void expire(silence, alertmanager, onEnded)} />
       </span>
     ),
 })
 
 type SilenceCounts = Map<string, number> | undefined
 
-const columns = (silencedCounts: SilenceCounts, onChange: (silence: Silence) => void, onEnded: () => void): Column<Silence>[] => [
+const columns = (silencedCounts: SilenceCounts): Column<Silence>[] => [
   {
     id: 'state',
     title: t('alerting.state'),
@@ -214,5 +232,4 @@ const columns = (silencedCounts: SilenceCounts, onChange: (silence: Silence) => 
         </span>
       ),
   },
-  silenceActionsColumn(onChange, onEnded),
 ]

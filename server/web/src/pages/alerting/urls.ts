@@ -15,7 +15,7 @@ export function panelUrl(dashboardUid: string, panelId: string | undefined, vari
 }
 
 /** With a rule uid, the silence covers only that rule's alerts and uses the permissions of the rule's folder. */
-export function silenceUrl(ruleUid: string, labels: LabelSet = {}): string {
+export function silenceUrl(ruleUid: string, labels: LabelSet = {}, alertmanager?: string): string {
   const pairs = hasRule({ ruleUid }) ? [[RULE_UID_LABEL, ruleUid], ...shownLabels(labels)] : shownLabels(labels)
-  return url(withQuery('alerting/silence/new', { matcher: pairs.map((pair) => pair.join('=')) }))
+  return url(withQuery('alerting/silence/new', { alertmanager, matcher: pairs.map((pair) => pair.join('=')) }))
 }

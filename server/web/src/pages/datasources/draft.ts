@@ -2,8 +2,9 @@
 import type { DataSource, SourceDraft } from '../../api/datasources'
 import { accessOf, accessSecrets, HEADER_NAME, isHeaderName, type Access } from './access'
 import { kindOf, settingsOf, type Setting } from './kinds'
+import { canSign, sigV4Of, sigV4Secrets, type SigV4 } from './sigv4'
 
-export type Draft = Access & {
+export type Draft = Access & SigV4 & {
   type: string
   name: string
   url: string
@@ -33,7 +34,7 @@ export type DraftErrors = Partial<Record<keyof Draft, DraftError>> & Record<stri
 export const emptyDraft = (type: string): Draft => ({
   type, name: '', url: '', isDefault: false, basicAuth: false, basicAuthUser: '', basicAuthPassword: '', user: '', password: '', tlsSkipVerify: false,
   settings: Object.fromEntries(settingsOf(type).map(({ key, start }) => [key, start ?? ''])),
-  flux: false, database: '', organization: '', bucket: '', token: '', ...accessOf({}),
+  flux: false, database: '', organization: '', bucket: '', token: '', ...accessOf({}), ...sigV4Of(type),
 })
 
 const text = (value: unknown, fallback = ''): string => (typeof value === 'string' ? value : fallback)
@@ -50,7 +51,7 @@ export const draftOf = (source: DataSource): Draft => ({
   type: source.type, name: source.name, url: source.url, isDefault: source.isDefault, basicAuth: source.basicAuth, basicAuthUser: source.basicAuthUser, basicAuthPassword: '',
   settings: storedSettings(source), user: source.user, password: '', tlsSkipVerify: source.jsonData['tlsSkipVerify'] === true,
   flux: source.jsonData['version'] === 'Flux', database: databaseOf(source), organization: text(source.jsonData['organization']), bucket: text(source.jsonData['defaultBucket']), token: '',
-  ...accessOf(source.jsonData),
+  ...accessOf(source.jsonData), ...sigV4Of(source.type, source.jsonData, source.secureJsonFields),
   // PostgreSQL has no switches for its certificates: those that are stored are used.
   ...(kindOf(source.type)?.sql === 'postgres' ? { withCa: source.secureJsonFields['tlsCACert'] === true, withClient: source.secureJsonFields['tlsClientCert'] === true } : {}),
 })
@@ -58,7 +59,7 @@ export const draftOf = (source: DataSource): Draft => ({
 /** By name, those that are in use; empty where nothing was typed. */
 const secretsOf = (draft: Draft): Record<string, string> =>
   ({ ...(draft.basicAuth ? { basicAuthPassword: draft.basicAuthPassword } : {}), ...(draft.flux ? { token: draft.token } : {}),
-    ...(kindOf(draft.type)?.sql ? { password: draft.password } : {}), ...accessSecrets(draft) })
+    ...(kindOf(draft.type)?.sql ? { password: draft.password } : {}), ...accessSecrets(draft), ...sigV4Secrets(draft) })
 
 function originOf(address: string): string {
   try { return new URL(address.includes('://') ? address : `http://${address}`).origin } catch { return address }
@@ -70,7 +71,7 @@ export const isMoved = (draft: Draft, stored: DataSource | undefined): boolean =
 function secretError(name: string, typed: string, isStored: boolean, moved: boolean): DraftError | undefined {
   if (typed) return name.startsWith('tls') && !typed.includes('-----BEGIN') ? 'pem' : undefined
   if (isStored) return moved ? 'again' : undefined
-  return /^(tls|httpHeader)/.test(name) ? 'missing' : undefined
+  return /^(tls|httpHeader|sigV4)/.test(name) ? 'missing' : undefined
 }
 
 /** What was typed; and empty, which deletes it, what is stored for a field that is gone or for another server. */
@@ -106,6 +107,7 @@ export function errorsOf(draft: Draft, needsUrl: boolean, stored?: DataSource): 
     if (error) errors[setting.key] = error
   }
   if (draft.basicAuth && !draft.basicAuthUser.trim()) errors.basicAuthUser = 'missing'
+  if (draft.sigV4Auth && !draft.sigV4Region.trim()) errors.sigV4Region = 'missing'
   for (const header of draft.headers) if (!isHeaderName(header.name)) errors[`httpHeaderName${header.slot}`] = 'header'
   for (const [name, typed] of Object.entries(secretsOf(draft))) {
     const error = secretError(name, typed, stored?.secureJsonFields[name] === true, isMoved(draft, stored))
@@ -135,6 +137,11 @@ export function toSend(draft: Draft, stored: DataSource | undefined): SourceDraf
     put('version', draft.flux ? 'Flux' : 'InfluxQL', true)
     for (const [key, value] of [['dbName', draft.database], ['organization', draft.organization], ['defaultBucket', draft.bucket]] as const) put(key, value.trim(), value.trim() !== '')
   }
+  if (canSign(draft.type)) {
+    put('sigV4Auth', true, draft.sigV4Auth)
+    for (const key of ['sigV4AuthType', 'sigV4Region', 'sigV4AssumeRoleArn'] as const)
+      put(key, draft[key].trim(), draft.sigV4Auth && draft[key].trim() !== '')
+  }
   put('oauthPassThru', true, draft.forwardsOAuth)
   put('tlsSkipVerify', true, draft.tlsSkipVerify)
   put('tlsAuthWithCACert', true, draft.withCa)
@@ -143,7 +150,7 @@ export function toSend(draft: Draft, stored: DataSource | undefined): SourceDraf
   for (const header of draft.headers) put(`httpHeaderName${header.slot}`, header.name.trim(), true)
   return {
     name: draft.name.trim(), type: draft.type, access: 'proxy', url: draft.url.trim(), user: draft.user.trim(), database: database ?? stored?.database ?? '', basicAuth: draft.basicAuth,
-    basicAuthUser: draft.basicAuth ? draft.basicAuthUser.trim() : '', withCredentials: stored?.withCredentials ?? false, isDefault: draft.isDefault, jsonData,
+    basicAuthUser: draft.basicAuth ? draft.basicAuthUser.trim() : '', withCredentials: stored?.withCredentials ?? false, isDefault: draft.isDefault && draft.type !== 'alertmanager', jsonData,
     secureJsonData: secretsToSend(draft, stored), ...(stored ? { version: stored.version } : {}),
   }
 }

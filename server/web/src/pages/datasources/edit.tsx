@@ -85,7 +85,9 @@ function useActs(stored: DataSource | undefined): Acts {
   return { verdict, busy, test, save, remove }
 }
 
-function NextSteps({ uid }: { uid: string }): JSX.Element {
+function NextSteps({ uid, type }: { uid: string; type: string }): JSX.Element {
+  const alerts = url(`alerting/groups?alertmanager=${encodeURIComponent(uid)}`)
+  if (type === 'alertmanager') return <div class="row"><a class="btn" href={alerts}>{t('alerting.activeAlerts')}</a></div>
   return (
     <div class="row wrap">
       {mayOpen('explore') && <a class="btn" href={url(`explore?source=${encodeURIComponent(uid)}`)}>{t('datasources.explore')}</a>}
@@ -120,7 +122,7 @@ function Editor({ stored, onSaved }: { stored: DataSource | undefined; onSaved: 
       {stored?.warnings.map((warning) => <Banner key={warning} state="warning" word={t('datasources.warningWord')}>{warning}</Banner>)}
       <SourceForm draft={draft} errors={errors} kind={kind} stored={stored} disabled={fixed} onDraft={(change) => setDraft({ ...draft, ...change })} />
       {verdict && Object.keys(errors).length === 0 && <div ref={reveal}><Banner state={verdict.good ? 'ok' : 'down'} word={verdict.good ? t('datasources.worksWord') : t('datasources.failsWord')}>{verdict.sentence}</Banner></div>}
-      {stored && verdict?.good && <NextSteps uid={stored.uid} />}
+      {stored && verdict?.good && <NextSteps uid={stored.uid} type={stored.type} />}
       {stored && verdict?.isTested && may('datasources:write') && <NodeConnectivity uid={stored.uid} />}
       <div class="row wrap">
         {!fixed && <Button type="submit" kind="primary" label={stored ? t('datasources.saveTest') : t('datasources.addTest')} busy={busy === 'save'} />}

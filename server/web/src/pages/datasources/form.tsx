@@ -6,6 +6,8 @@ import { t } from '../../ui/i18n'
 import { CertificateFields, HeaderFields } from './accessform'
 import { isMoved, type Draft, type DraftError, type DraftErrors } from './draft'
 import { KINDS, type Kind, type Setting } from './kinds'
+import { canSign } from './sigv4'
+import { SigV4Fields } from './sigv4form'
 
 /** What kind is added. */
 export function KindChoice({ type, onType }: { type: string; onType: (type: string) => void }): JSX.Element {
@@ -56,7 +58,7 @@ export function SourceForm({ draft, errors, kind, stored, disabled, onDraft }: F
           <TextField {...common} label={t('table.name')} value={draft.name} onValue={(name) => onDraft({ name })} error={sentenceOf(errors.name, t('table.name'))} />
           {(kind?.url ?? true) && <TextField {...common} type={kind?.sql ? 'text' : 'url'} label={kind?.sql ? t('source.host') : t('datasources.url')} value={draft.url} onValue={(address) => onDraft({ url: address })} error={sentenceOf(errors.url, kind?.sql ? t('source.host') : t('datasources.url'))} placeholder={exampleOf(kind?.placeholder)} help={t('datasources.urlHelp')} />}
           {kind?.sql && <TextField {...common} label={t('datasources.database')} value={draft.database} onValue={(database) => onDraft({ database })} />}
-          <Check label={t('datasources.isDefault')} checked={draft.isDefault} disabled={disabled} onChecked={(isDefault) => onDraft({ isDefault })} />
+          {draft.type !== 'alertmanager' && <Check label={t('datasources.isDefault')} checked={draft.isDefault} disabled={disabled} onChecked={(isDefault) => onDraft({ isDefault })} />}
         </div>
       </Card>
       {(kind?.url ?? true) && (
@@ -67,6 +69,7 @@ export function SourceForm({ draft, errors, kind, stored, disabled, onDraft }: F
             {!kind?.sql && <Check label={t('datasources.basicAuth')} checked={draft.basicAuth} disabled={disabled} onChecked={(basicAuth) => onDraft({ basicAuth })} />}
             {draft.basicAuth && <TextField {...common} label={t('login.user')} value={draft.basicAuthUser} onValue={(basicAuthUser) => onDraft({ basicAuthUser })} error={sentenceOf(errors.basicAuthUser, t('login.user'))} />}
             {draft.basicAuth && <TextField {...common} autocomplete="new-password" type="password" label={t('login.password')} value={draft.basicAuthPassword} onValue={(basicAuthPassword) => onDraft({ basicAuthPassword })} {...noteOf('basicAuthPassword', t('datasources.passwordKept'))} />}
+            {canSign(draft.type) && <SigV4Fields {...access} />}
             {!kind?.sql && <HeaderFields {...access} />}
             <CertificateFields {...access} hasServerName={!kind?.sql} />
             {kind?.sql !== 'postgres' && <Check label={t('datasources.skipTls')} checked={draft.tlsSkipVerify} disabled={disabled} onChecked={(tlsSkipVerify) => onDraft({ tlsSkipVerify })} />}

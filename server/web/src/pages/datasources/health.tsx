@@ -17,8 +17,10 @@ const TICK_MS = 5000
 /** Browsers allow only a few connections per host. */
 const MAX_CONCURRENT_TESTS = 3
 
-const isTestable = ({ type }: ListedSource): boolean =>
-  may('datasources:query') && (settings.value?.dashboardCapabilities?.datasources.includes(type) ?? false)
+/** Undefined until the settings are loaded. */
+const isSupported = ({ type }: ListedSource): boolean | undefined =>
+  type === 'alertmanager' || settings.value?.dashboardCapabilities?.datasources.includes(type)
+const isTestable = (source: ListedSource): boolean => may('datasources:query') && isSupported(source) === true
 
 /** Tests each data source once a minute while the page is visible. */
 export function useHealth(sources: ListedSource[]): Record<string, HealthState> {
@@ -68,7 +70,8 @@ export function HealthCell({
 }): JSX.Element {
   const isFresh = last !== undefined && !failure && Date.now() - last.at < FRESH_MS
   const unknown = !isTestable(source) ? t('source.notTested') : last || failure ? t('source.unknown') : t('source.testing')
-  const detail = failure ?? (last && !last.works ? last.message : '')
+  const detail =
+    isSupported(source) === false ? t('source.unsupported', source.type) : (failure ?? (last && !last.works ? last.message : ''))
   return (
     <div class="source-health">
       <span class="row wrap">

@@ -33,6 +33,13 @@ const PROMETHEUS: Setting[] = [
   { key: 'httpMethod', label: msg('datasources.method'), help: msg('datasources.methodHelp'), start: 'POST', form: ['POST', 'GET'] },
   TIMEOUT,
 ]
+const OPENSEARCH: Setting[] = [...SEARCH, { key: 'serverless', label: msg('source.serverless'), form: 'switch' }]
+const ALERTMANAGER: Setting[] = [
+  { key: 'implementation', label: msg('source.implementation'), help: msg('source.implementationHelp'), start: 'prometheus',
+    form: ['prometheus', 'mimir', 'cortex'] },
+  { key: 'handleGrafanaManagedAlerts', label: msg('source.receivesAlerts'), form: 'switch' },
+  TIMEOUT,
+]
 
 export const KINDS: Kind[] = [
   { type: 'prometheus', name: () => 'Prometheus', what: () => t('kind.prometheus'), url: true, placeholder: 'http://localhost:9090', settings: PROMETHEUS },
@@ -42,7 +49,9 @@ export const KINDS: Kind[] = [
   { type: 'mysql', name: () => 'MySQL, MariaDB', what: () => t('source.sql'), url: true, placeholder: 'localhost:3306', sql: 'mysql', settings: MYSQL },
   { type: 'graphite', name: () => 'Graphite', what: () => t('source.graphite'), url: true, placeholder: 'http://localhost:8080', settings: [TIMEOUT] },
   { type: 'elasticsearch', name: () => 'Elasticsearch', what: () => t('source.search'), url: true, placeholder: 'http://localhost:9200', settings: SEARCH },
-  { type: 'grafana-opensearch-datasource', name: () => 'OpenSearch', what: () => t('source.search'), url: true, placeholder: 'http://localhost:9200', settings: SEARCH },
+  { type: 'grafana-opensearch-datasource', name: () => 'OpenSearch', what: () => t('source.search'), url: true, placeholder: 'http://localhost:9200', settings: OPENSEARCH },
+  { type: 'alertmanager', name: () => 'Alertmanager', what: () => t('source.alertmanager'), url: true,
+    placeholder: 'http://localhost:9093', settings: ALERTMANAGER },
   { type: 'testdata', name: () => 'TestData', what: () => t('kind.testdata'), url: false },
 ]
 

@@ -3,8 +3,10 @@ import type { JSX } from 'preact'
 import type { ActiveAlert } from '../../../api/alerting'
 import { withQuery } from '../../../api/client'
 import { url } from '../../../app/router'
+import { may } from '../../../app/session'
 import { Button } from '../../../ui/button'
 import { t } from '../../../ui/i18n'
+import { useAlertmanager } from '../alertmanagers'
 import { silenceUrl } from '../urls'
 
 /** An acknowledgement counts as one of the alert's silences. */
@@ -12,7 +14,7 @@ export const isSilenced = (alert: ActiveAlert): boolean => alert.status.silenced
 export const isInhibited = (alert: ActiveAlert): boolean => alert.status.inhibitedBy.length > 0
 
 export function SuppressionBadges({ alert }: { alert: ActiveAlert }): JSX.Element {
-  const silences = url(withQuery('alerting/silences', { id: alert.status.silencedBy }))
+  const silences = url(withQuery('alerting/silences', { alertmanager: useAlertmanager(), id: alert.status.silencedBy }))
   return (
     <>
       {alert.acknowledged && (
@@ -37,11 +39,12 @@ export function AlertActions({
   alert: ActiveAlert
   onAcknowledge: (alert: ActiveAlert) => void
 }): JSX.Element | null {
-  if (!alert.canSilence) return null
+  const alertmanager = useAlertmanager()
+  if (!(alertmanager ? may('alert.instances.external:write') : alert.canSilence)) return null
   return (
     <>
-      {!alert.acknowledged && <Button small label={t('alerting.acknowledge')} onClick={() => onAcknowledge(alert)} />}
-      <a class="btn small" href={silenceUrl(alert.ruleUid, alert.labels)}>
+      {!alertmanager && !alert.acknowledged && <Button small label={t('alerting.acknowledge')} onClick={() => onAcknowledge(alert)} />}
+      <a class="btn small" href={silenceUrl(alert.ruleUid, alert.labels, alertmanager)}>
         {t('alerting.silence')}
       </a>
     </>

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { listFiring, type ActiveAlert } from '../../../api/alerting'
+import type { ActiveAlert } from '../../../api/alerting'
 import type { Routing } from '../../../api/alertrouting'
 import { navigate, place } from '../../../app/router'
 import { Banner } from '../../../ui/banner'
@@ -9,6 +9,7 @@ import { StateWord } from '../../../ui/glyph'
 import { msg, t, type PlainId } from '../../../ui/i18n'
 import { Blank } from '../../../ui/states'
 import { Table, type Column } from '../../../ui/table'
+import { AlertmanagerScope, useAlertmanager } from '../alertmanagers'
 import { useRouting } from '../forms/choices'
 import { instanceText, RULE_LABELS } from '../labelsets'
 import type { SubpageProps } from '../subpageprops'
@@ -29,6 +30,7 @@ import { ReceiverName } from '../routing/placeholder'
 import { measuredText, ruleState } from '../statelabels'
 import { AcknowledgeForm } from './acknowledge'
 import { AlertActions, isInhibited, isSilenced, SuppressionBadges } from './badges'
+import { FiringGroups, loadFiring } from './groups'
 import bellIcon from 'icon:bell'
 
 const POLL_INTERVAL_MS = 5000
@@ -57,47 +59,59 @@ const byUrgency = (a: ActiveAlert, b: ActiveAlert): number =>
   instanceText(a.labels).localeCompare(instanceText(b.labels))
 
 /** All firing alerts, from rules and from external sources. */
-export function ActiveAlerts({ onReady }: SubpageProps): JSX.Element {
-  const list = useList(listFiring, POLL_INTERVAL_MS, onReady)
+export const ActiveAlerts = ({ onReady }: SubpageProps): JSX.Element => (
+  <AlertmanagerScope path="alerting/groups" onReady={onReady}>
+    <AlertList onReady={onReady} />
+  </AlertmanagerScope>
+)
+
+function AlertList({ onReady }: SubpageProps): JSX.Element {
+  const alertmanager = useAlertmanager()
+  const list = useList((signal) => loadFiring(signal, alertmanager), POLL_INTERVAL_MS, onReady)
   const [routing, filter] = [useRouting(), useFilter<Kind>('all')]
   const [acknowledging, setAcknowledging] = useState<ActiveAlert>()
-  if (!list.value) return <ListPlaceholder list={list} />
-  const found = list.value.filter((alert) => matchesSearch(filter.text, textsOf(alert)))
-  const rows = found.filter(KINDS[filter.choice].fits).toSorted(byUrgency)
-  const choices = (Object.keys(KINDS) as Kind[]).map((id) => ({
-    id,
-    label: `${t(KINDS[id].name)} ${countText(found.filter(KINDS[id].fits).length)}`,
-  }))
+  if (!list.value || (alertmanager && list.error && list.value.alerts.length === 0)) return <ListPlaceholder list={list} />
+  const { alerts, groups } = list.value
+  const found = alerts.filter((alert) => matchesSearch(filter.text, textsOf(alert)))
+  const rows = found.filter(KINDS[filter.choice].fits)
+  const choices = (Object.keys(KINDS) as Kind[])
+    .filter((id) => !groups || id !== 'acknowledged')
+    .map((id) => ({ id, label: `${t(KINDS[id].name)} ${countText(found.filter(KINDS[id].fits).length)}` }))
+  const shownColumns = columns(routing, setAcknowledging).filter(({ id }) => !groups || (id !== 'value' && id !== 'receivers'))
+  const table = (of: ActiveAlert[], label: string): JSX.Element => <AlertTable label={label} columns={shownColumns} alerts={of} />
   return (
     <div class="stack">
-      <LinkedAlert alerts={list.value} onSaved={list.again} />
-      {list.value.length > 0 && <Filter label={t('alerting.searchAlerts')} {...filter} choices={choices} />}
-      <section class="card">
-        {list.value.length === 0 ? (
-          <Blank state="unknown" icon={bellIcon} title={t('alerting.noActive')}>
-            {t('alerting.noActiveAbout')}
-          </Blank>
-        ) : rows.length === 0 ? (
-          <NoMatches title={t('alerting.noAlertFits')} onClear={filter.clear} />
-        ) : (
-          <ShowMore of={rows}>
-            {(shown) => (
-              <div class="alert-stacked">
-                <Table
-                  label={t('alerting.activeAlerts')}
-                  columns={columns(routing, setAcknowledging)}
-                  rows={shown}
-                  keyOf={(alert) => alert.ruleUid + alert.fingerprint}
-                />
-              </div>
-            )}
-          </ShowMore>
-        )}
-      </section>
+      <LinkedAlert alerts={alerts} onSaved={list.again} />
+      {alerts.length > 0 && <Filter label={t('alerting.searchAlerts')} {...filter} choices={choices} />}
+      {groups && rows.length > 0 ? (
+        <FiringGroups groups={groups} only={rows} table={table} />
+      ) : (
+        <section class="card">
+          {alerts.length === 0 ? (
+            <Blank state="unknown" icon={bellIcon} title={t('alerting.noActive')}>
+              {!groups && t('alerting.noActiveAbout')}
+            </Blank>
+          ) : rows.length === 0 ? (
+            <NoMatches title={t('alerting.noAlertFits')} onClear={filter.clear} />
+          ) : (
+            table(rows, t('alerting.activeAlerts'))
+          )}
+        </section>
+      )}
       {acknowledging && <AcknowledgeForm alert={acknowledging} onClose={() => setAcknowledging(undefined)} onSaved={list.again} />}
     </div>
   )
 }
+
+const AlertTable = ({ alerts, ...table }: { label: string; columns: Column<ActiveAlert>[]; alerts: ActiveAlert[] }): JSX.Element => (
+  <ShowMore of={alerts.toSorted(byUrgency)}>
+    {(shown) => (
+      <div class="alert-stacked">
+        <Table {...table} rows={shown} keyOf={(alert) => alert.ruleUid + alert.fingerprint} />
+      </div>
+    )}
+  </ShowMore>
+)
 
 /** The target of the Acknowledge button in an e-mail: the form, or the reason why it is unavailable. */
 function LinkedAlert({ alerts, onSaved }: { alerts: ActiveAlert[]; onSaved: () => void }): JSX.Element | null {
