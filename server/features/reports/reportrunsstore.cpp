@@ -76,14 +76,14 @@ Result<QString> ReportRunsStore::queue(const StoredReport &report, const NewRepo
 Result<void> ReportRunsStore::removeOld(qint64 reportId)
 {
     const QString report = QString::number(reportId);
-    const auto last =
+    const auto last = TRY(
         m_database.selectOne(u"SELECT decided_at FROM report_outbox WHERE integration_uid = ? ORDER BY decided_at DESC LIMIT 1 OFFSET ?"_s,
-                             {report, keptRuns}, [](const Row &row) { return row.integer(0); });
-    if (!last || !*last)
-        return last.map([](const auto &) {});
+                             {report, keptRuns}, [](const Row &row) { return row.integer(0); }));
+    if (!last)
+        return {};
     const QString old = u"FROM report_outbox WHERE integration_uid = ? AND decided_at <= ? AND finished_at IS NOT NULL"_s;
-    TRY(m_database.execute(u"DELETE FROM report_attempt WHERE nkey IN (SELECT nkey %1)"_s.arg(old), {report, **last}));
-    TRY(m_database.execute(u"DELETE "_s + old, {report, **last}));
+    TRY(m_database.execute(u"DELETE FROM report_attempt WHERE nkey IN (SELECT nkey %1)"_s.arg(old), {report, *last}));
+    TRY(m_database.execute(u"DELETE "_s + old, {report, *last}));
     return {};
 }
 

@@ -19,7 +19,8 @@ Result<std::map<QString, NewestAttempt>> AttemptsStore::newest(OrgId orgId, cons
                 " AND outcome <> 'settled')) ORDER BY decided_at DESC LIMIT 1) AS o"
                 " LEFT JOIN alert_attempt a ON a.nkey = o.nkey AND a.outcome <> 'settled' ORDER BY a.fence DESC LIMIT 1"_s,
                 {orgId, integration.uid}, [&](const Row &row) {
-                    const qint64 endedAt = row.integer(1), at = row.integer(0) > 0 ? row.integer(0) : endedAt;
+                    const TimePoint endedAt = fromEpochMillis(row.integer(1)),
+                                    at = row.integer(0) > 0 ? fromEpochMillis(row.integer(0)) : endedAt;
                     found[integration.uid] = {at, std::max(at, endedAt), row.text(2) == "sent"_L1, row.text(3), row.text(4)};
                 }));
         }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "base/epochtime.h"
 #include "features/alerting/routing/notificationdocument.h"
 #include "platform/storage/database.h"
 
@@ -10,8 +11,8 @@ namespace mdash {
 /// The latest delivery attempt of an integration.
 struct NewestAttempt
 {
-    qint64 armedAt = 0; // ms, database time; the end of the attempt if the connection failed
-    std::optional<qint64> endedAt;
+    TimePoint armedAt{}; // database time; the end of the attempt if the connection failed
+    std::optional<TimePoint> endedAt;
     bool isDelivered = false;
     QString detail;
     QString reason; // for server administrators only

@@ -37,8 +37,7 @@ struct SilencedRules
 
 bool HiddenPredecessor::owns(const AlertInstance &instance) const
 {
-    return instance.lastTick <= fromEpochMillis(deletedAt) ||
-           (instance.state == AlertState::Normal && labelsHashes.contains(instance.labelsHash));
+    return instance.lastTick <= deletedAt || (instance.state == AlertState::Normal && labelsHashes.contains(instance.labelsHash));
 }
 
 bool HiddenPredecessor::ownsCurrent(const Labels &labels, const AlertRule &successor) const
@@ -54,9 +53,9 @@ bool HiddenPredecessor::ownsCurrent(const Labels &labels, const AlertRule &succe
     return name == title || labelsHashes.contains(labelsHashOf(labels)); // an instance that was always Normal has no transition
 }
 
-bool HiddenPredecessor::mayBeIn(qint64 groupStartedAt, qint64 decidedAt) const
+bool HiddenPredecessor::mayBeIn(TimePoint groupStartedAt, TimePoint decidedAt) const
 {
-    constexpr qint64 resolvedWithin = 86'400'000; // above any usual group_interval
+    constexpr Millis resolvedWithin = std::chrono::days(1); // above any usual group_interval
     return decidedAt <= deletedAt || (groupStartedAt <= deletedAt && decidedAt <= deletedAt + resolvedWithin);
 }
 
@@ -117,7 +116,7 @@ Result<RuleAccess::PermissionScopes> RuleAccess::scopes(const Principal &caller,
         allowedIds.insert(each.rule.id);
     PermissionScopes found;
     for (const AlertRule &rule : live)
-        found.emplace(rule.uid, PermissionScope{0, allowedIds.contains(rule.id)});
+        found.emplace(rule.uid, PermissionScope{TimePoint(), allowedIds.contains(rule.id)});
     for (const PastRule &each : deleted)
         found.emplace(each.rule.uid, PermissionScope{each.deletedAt, allowedIds.contains(each.rule.id)});
     return found;
@@ -132,9 +131,9 @@ Result<std::vector<Silence>> RuleAccess::allowed(const Principal &caller, std::v
             const SilencedRules rules(silence);
             if (minPermission >= Right::Edit && caller.role < OrgRole::Editor && !all.contains(rules.uid))
                 return true; // the permission on a folder covers the silences of its rules only
-            const qint64 since = silence.id.isEmpty() ? std::numeric_limits<qint64>::max() : std::min(silence.startsAt, silence.updatedAt);
+            const TimePoint since = silence.id.isEmpty() ? TimePoint::max() : std::min(silence.startsAt, silence.updatedAt);
             const auto forbids = [&](const PermissionScopes::value_type &each) {
-                const bool hadUidSince = each.second.deletedAt == 0 || each.second.deletedAt >= since;
+                const bool hadUidSince = each.second.deletedAt == TimePoint() || each.second.deletedAt >= since;
                 return !each.second.isAllowed && hadUidSince &&
                        (!rules.pattern || matches(*rules.pattern, {{rules.pattern->label, each.first.toStdString()}}));
             };

@@ -12,7 +12,7 @@ namespace mdash {
 /// UID.
 struct HiddenPredecessor
 {
-    qint64 deletedAt = 0; // ms
+    TimePoint deletedAt{};
     std::set<std::string> labelsHashes; // of its alerts, which resolve after its deletion
     QString title, folderTitle;
 
@@ -22,7 +22,7 @@ struct HiddenPredecessor
     /// deletion, and the successor's own alerts must never be hidden.
     [[nodiscard]] bool ownsCurrent(const Labels &labels, const AlertRule &successor) const;
     /// Whether a notification may list its alerts. Both times are ms.
-    [[nodiscard]] bool mayBeIn(qint64 groupStartedAt, qint64 decidedAt) const;
+    [[nodiscard]] bool mayBeIn(TimePoint groupStartedAt, TimePoint decidedAt) const;
 };
 using HiddenPredecessors = std::map<QString, HiddenPredecessor>; // by uid
 
@@ -49,7 +49,7 @@ private:
     /// A live or deleted rule.
     struct PermissionScope
     {
-        qint64 deletedAt = 0; // 0: live
+        TimePoint deletedAt{}; // zero: live
         bool isAllowed = false;
     };
     using PermissionScopes = std::multimap<QString, PermissionScope>; // by uid

@@ -63,7 +63,7 @@ Labels measuredValues(const AlertRule &rule, const std::string &values)
     return measured;
 }
 
-void writeAlert(JsonWriter &json, const Labels &labels, const Labels &annotations, const std::string &state, qint64 since,
+void writeAlert(JsonWriter &json, const Labels &labels, const Labels &annotations, const std::string &state, TimePoint since,
                 const std::string &value, const Labels &measured)
 {
     json.beginObject().key("labels");
@@ -142,14 +142,14 @@ void writeAlertsOf(JsonWriter &json, const AlertRuleStatus &status, const RuleSt
             continue;
         --left;
         const std::string state = nameOf(each.state).toStdString() + (each.reason.empty() ? std::string() : " (" + each.reason + ')');
-        writeAlert(json, shownLabels(each.labels, status.rule, format), each.annotations, state, epochMillisOf(each.since),
+        writeAlert(json, shownLabels(each.labels, status.rule, format), each.annotations, state, each.since,
                    shownValue(status.rule, each.value), measuredValues(status.rule, each.value));
     }
     for (const Labels &labels : status.state.normal.labels) {
         if (left == 0 || !format.filter.matches(AlertState::Normal, labels))
             continue;
         --left;
-        writeAlert(json, shownLabels(labels, status.rule, format), {}, "Normal", epochMillisOf(status.state.lastTick), {}, {});
+        writeAlert(json, shownLabels(labels, status.rule, format), {}, "Normal", status.state.lastTick, {}, {});
     }
 }
 

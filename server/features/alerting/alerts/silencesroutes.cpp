@@ -26,7 +26,7 @@ void writeSilenceDetails(JsonWriter &json, const QString &id, const SilencesServ
     }
 }
 
-void writeSilence(JsonWriter &json, const Silence &silence, qint64 now, const std::optional<SilencesService::Details> &details = {})
+void writeSilence(JsonWriter &json, const Silence &silence, TimePoint now, const std::optional<SilencesService::Details> &details = {})
 {
     const std::string_view state = silence.isExpiredAt(now) ? "expired" : silence.isActiveAt(now) ? "active" : "pending";
     json.beginObject().member("id", silence.id).key("status").beginObject().member("state", state).endObject();
@@ -42,12 +42,12 @@ void writeSilence(JsonWriter &json, const Silence &silence, qint64 now, const st
     json.rawMember("matchers", matchersJson(silence.matchers)).endObject();
 }
 
-qint64 readTime(BodyReader &body, std::string_view name)
+TimePoint readTime(BodyReader &body, std::string_view name)
 {
     const QDateTime time = QDateTime::fromString(body.text(name), Qt::ISODateWithMs);
     if (!time.isValid())
         body.refuse(name, userText("expected.futureTimestamp", u"a time such as 2030-01-31T12:00:00Z"_s));
-    return time.toMSecsSinceEpoch();
+    return fromEpochMillis(time.toMSecsSinceEpoch());
 }
 
 Result<Silence> readSilence(const JsonValue &object)

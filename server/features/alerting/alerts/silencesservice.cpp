@@ -12,15 +12,14 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-constexpr qint64 dayMs = 24 * 3'600'000;
-constexpr qint64 listedMs = 5 * dayMs, retentionMs = 30 * dayMs; // counted from the end of a silence
+constexpr std::chrono::days silenceListedFor{5}, silenceRetention{30}; // counted from the end of a silence
 
 tl::unexpected<Error> silenceNotFound()
 {
     return fail(ErrorCode::NotFound, userText("silences.notFound", u"silence not found"_s));
 }
 
-Result<void> checkSilence(const Silence &silence, qint64 now)
+Result<void> checkSilence(const Silence &silence, TimePoint now)
 {
     const auto invalid = [](const UserText &problem) {
         return fail(ErrorCode::InvalidInput, userText("silences.invalid", u"silence failed validation: %1"_s, problem));
@@ -39,12 +38,12 @@ Result<void> checkSilence(const Silence &silence, qint64 now)
 }
 
 /// The API has whole seconds.
-bool isSameSecond(qint64 a, qint64 b)
+bool isSameSecond(TimePoint a, TimePoint b)
 {
-    return a / 1'000 == b / 1'000;
+    return std::chrono::floor<std::chrono::seconds>(a) == std::chrono::floor<std::chrono::seconds>(b);
 }
 
-bool canChange(const Silence &stored, const Silence &wanted, qint64 now)
+bool canChange(const Silence &stored, const Silence &wanted, TimePoint now)
 {
     if (stored.isExpiredAt(now) || stored.matchers != wanted.matchers)
         return false;
@@ -63,7 +62,7 @@ void keepRuleLink(Silence &silence, const Silence &previous)
 Result<SilencesService::Known> SilencesService::list(const Principal &caller)
 {
     const auto now = TRY(m_store.now());
-    std::vector<Silence> all = TRY(m_store.list(caller.orgId, now - listedMs));
+    std::vector<Silence> all = TRY(m_store.list(caller.orgId, now - silenceListedFor));
     return m_access.allowed(caller, std::move(all), Right::View).map([&](std::vector<Silence> silences) {
         return Known{std::move(silences), now};
     });
@@ -127,7 +126,7 @@ Result<QString> SilencesService::put(const Principal &caller, Silence wanted)
         if (stored && !staysItself)
             TRY(expireAt(caller.orgId, *stored, now));
         TRY(m_store.put(caller.orgId, silence));
-        return m_store.removeOld(caller.orgId, now - retentionMs).map([&] { return silence.id; });
+        return m_store.removeOld(caller.orgId, now - silenceRetention).map([&] { return silence.id; });
     });
 }
 
@@ -140,7 +139,7 @@ Result<void> SilencesService::expire(const Principal &caller, const QString &id)
     });
 }
 
-Result<void> SilencesService::expireAt(OrgId orgId, Silence silence, qint64 now)
+Result<void> SilencesService::expireAt(OrgId orgId, Silence silence, TimePoint now)
 {
     if (silence.isExpiredAt(now))
         return {};

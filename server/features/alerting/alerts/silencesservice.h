@@ -16,7 +16,7 @@ public:
     struct Known
     {
         std::vector<Silence> silences; // includes those that ended in the last five days
-        qint64 now = 0;
+        TimePoint now{};
     };
     [[nodiscard]] Result<Known> list(const Principal &caller);
     /// Additional data for a list of silences, by silence id.
@@ -37,7 +37,7 @@ public:
 private:
     Result<Known> read(OrgId orgId, const QString &id);
     Result<void> requireWrite(const Principal &caller, Silence wanted);
-    Result<void> expireAt(OrgId orgId, Silence silence, qint64 now);
+    Result<void> expireAt(OrgId orgId, Silence silence, TimePoint now);
     Database &m_database;
     SilencesStore &m_store;
     RuleAccess &m_access;

@@ -24,9 +24,9 @@ const QString selectSilence = silenceColumns.select(u"FROM alert_silence WHERE o
 Silence readSilence(const Row &row)
 {
     Silence silence{.id = row.text(silenceColumns["id"]),
-                    .startsAt = row.integer(silenceColumns["starts_at"]),
-                    .endsAt = row.integer(silenceColumns["ends_at"]),
-                    .updatedAt = row.integer(silenceColumns["updated_at"]),
+                    .startsAt = fromEpochMillis(row.integer(silenceColumns["starts_at"])),
+                    .endsAt = fromEpochMillis(row.integer(silenceColumns["ends_at"])),
+                    .updatedAt = fromEpochMillis(row.integer(silenceColumns["updated_at"])),
                     .createdBy = row.text(silenceColumns["created_by"]),
                     .comment = row.text(silenceColumns["comment"])};
     const auto document = JsonDocument::parse(row.utf8(silenceColumns["matchers"]));
@@ -46,31 +46,31 @@ bool isWorseThanAcknowledged(const Acknowledgement &acknowledged, const AlertIns
 }
 
 /// Returns true if @p silence was changed.
-bool updateForInstance(Silence &silence, Acknowledgement &acknowledged, const AlertInstance &instance, qint64 now, bool isMissingNormal)
+bool updateForInstance(Silence &silence, Acknowledgement &acknowledged, const AlertInstance &instance, TimePoint now, bool isMissingNormal)
 {
-    const qint64 before = silence.endsAt;
+    const TimePoint before = silence.endsAt;
     if (instance.isFiring()) {
         acknowledged.hasWorsened = isWorseThanAcknowledged(acknowledged, instance);
-        silence.endsAt = acknowledged.hasWorsened ? now : silence.startsAt + Acknowledgement::maxDurationMs;
+        silence.endsAt = acknowledged.hasWorsened ? now : silence.startsAt + Acknowledgement::maxDuration;
     } else {
         const bool isGone = instance.state == AlertState::Pending || instance.reason == "Paused" || instance.reason == "Error" ||
                             (instance.reason == "MissingSeries" && !isMissingNormal);
-        silence.endsAt = std::min(before, now + (isGone ? acknowledged.idleMs : 0));
+        silence.endsAt = std::min(before, now + Millis(isGone ? acknowledged.idleMs : 0));
     }
     return silence.endsAt != before;
 }
 
 } // namespace
 
-Result<qint64> SilencesStore::now()
+Result<TimePoint> SilencesStore::now()
 {
     return m_database.selectOne(u"SELECT DBNOW"_s, {}, [](const Row &row) { return row.integer(0); })
-        .map([](const std::optional<qint64> &time) { return time.value_or(0); });
+        .map([](const std::optional<qint64> &time) { return fromEpochMillis(time.value_or(0)); });
 }
 
-Result<std::vector<Silence>> SilencesStore::list(OrgId orgId, qint64 endingAfter)
+Result<std::vector<Silence>> SilencesStore::list(OrgId orgId, TimePoint endingAfter)
 {
-    return select(u" AND ends_at > ? ORDER BY ends_at DESC, id"_s, {orgId, endingAfter});
+    return select(u" AND ends_at > ? ORDER BY ends_at DESC, id"_s, {orgId, epochMillisOf(endingAfter)});
 }
 
 Result<std::vector<Silence>> SilencesStore::select(const QString &conditions, const SqlValues &values)
@@ -78,11 +78,11 @@ Result<std::vector<Silence>> SilencesStore::select(const QString &conditions, co
     return m_database.select(selectSilence + conditions, values, readSilence);
 }
 
-Result<std::vector<Silence>> SilencesStore::forFlush(OrgId orgId, qint64 now)
+Result<std::vector<Silence>> SilencesStore::forFlush(OrgId orgId, TimePoint now)
 {
-    constexpr qint64 week = 7 * 86'400'000LL;
+    constexpr std::chrono::weeks week{1};
     return select(u" AND ends_at > ? AND starts_at <= ? AND (ends_at > ? OR acknowledged_rule <> '') ORDER BY starts_at, id"_s,
-                  {orgId, now - week, now, now});
+                  {orgId, epochMillisOf(now - week), epochMillisOf(now), epochMillisOf(now)});
 }
 
 Result<void> SilencesStore::updateAcknowledged(OrgId orgId, const QString &ruleUid, const std::vector<const AlertInstance *> &changed,
@@ -90,11 +90,11 @@ Result<void> SilencesStore::updateAcknowledged(OrgId orgId, const QString &ruleU
 {
     if (changed.empty())
         return {};
-    auto silences = select(u" AND ends_at > SCANNOW AND acknowledged_rule = ? {forupdate}"_s, {orgId, ruleUid});
-    if (!silences || silences->empty())
-        return silences.map([](const auto &) {});
+    auto silences = TRY(select(u" AND ends_at > SCANNOW AND acknowledged_rule = ? {forupdate}"_s, {orgId, ruleUid}));
+    if (silences.empty())
+        return {};
     const auto time = TRY(now());
-    for (Silence &silence : *silences) {
+    for (Silence &silence : silences) {
         const auto instance = std::ranges::find_if(changed, [&](const AlertInstance *each) { return silence.covers(*each); });
         if (instance == changed.end() || !silence.acknowledgement ||
             !updateForInstance(silence, *silence.acknowledgement, **instance, time, isMissingNormal))
@@ -130,9 +130,9 @@ Result<void> SilencesStore::put(OrgId orgId, const Silence &silence)
     return {};
 }
 
-Result<void> SilencesStore::removeOld(OrgId orgId, qint64 endedBefore)
+Result<void> SilencesStore::removeOld(OrgId orgId, TimePoint endedBefore)
 {
-    TRY(m_database.execute(u"DELETE FROM alert_silence WHERE org_id = ? AND ends_at < ?"_s, {orgId, endedBefore}));
+    TRY(m_database.execute(u"DELETE FROM alert_silence WHERE org_id = ? AND ends_at < ?"_s, {orgId, epochMillisOf(endedBefore)}));
     return {};
 }
 

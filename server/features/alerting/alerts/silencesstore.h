@@ -12,12 +12,12 @@ public:
     explicit SilencesStore(Database &database) : m_database(database) {}
 
     /// The database time, which determines when silences start and end.
-    [[nodiscard]] Result<qint64> now();
+    [[nodiscard]] Result<TimePoint> now();
     /// Silences that end after @p endingAfter, latest end first.
-    [[nodiscard]] Result<std::vector<Silence>> list(OrgId orgId, qint64 endingAfter);
+    [[nodiscard]] Result<std::vector<Silence>> list(OrgId orgId, TimePoint endingAfter);
     [[nodiscard]] Result<std::optional<Silence>> find(OrgId orgId, const QString &id);
     /// Silences that are active at @p now, and the acknowledgements of the past week, which later notifications mention.
-    [[nodiscard]] Result<std::vector<Silence>> forFlush(OrgId orgId, qint64 now);
+    [[nodiscard]] Result<std::vector<Silence>> forFlush(OrgId orgId, TimePoint now);
     /// Ends the acknowledgements of @p changed instances that have resolved or got worse. Those whose instance is gone are left to expire.
     /// @p isMissingNormal means that a missing series counts as resolved.
     Result<void> updateAcknowledged(OrgId orgId, const QString &ruleUid, const std::vector<const AlertInstance *> &changed,
@@ -25,7 +25,7 @@ public:
     /// Inserts or replaces it; updatedAt is the database's time.
     Result<void> put(OrgId orgId, const Silence &silence);
     /// Deletes silences that ended before @p endedBefore.
-    Result<void> removeOld(OrgId orgId, qint64 endedBefore);
+    Result<void> removeOld(OrgId orgId, TimePoint endedBefore);
 
 private:
     Result<std::vector<Silence>> select(const QString &conditions, const SqlValues &values);

@@ -61,7 +61,8 @@ class Backtest
 {
 public:
     Backtest(const BacktestPlan &plan, const QueryBackends &backends, const std::function<Result<void>()> &shouldContinue)
-        : m_plan(plan), m_backends(backends), m_shouldContinue(shouldContinue), m_report{plan.past.at, plan.to}
+        : m_plan(plan), m_backends(backends), m_shouldContinue(shouldContinue),
+          m_report{epochMillisOf(plan.past.at), epochMillisOf(plan.to)}
     {
         for (const BacktestPlan::EditedRule &each : plan.rules)
             m_edits.emplace(each.edited.uid, &each);
@@ -114,7 +115,7 @@ void Backtest::takeHistory(const PastInstance &past)
         return;
     const auto found = m_edits.find(past.instance.ruleUid);
     const BacktestPlan::EditedRule *edit = found == m_edits.end() ? nullptr : found->second;
-    if (edit && edit->isEvaluated && past.instance.since > fromEpochMillis(m_plan.past.at))
+    if (edit && edit->isEvaluated && past.instance.since > m_plan.past.at)
         return;
     m_before.push_back({past.instance, m_plan.readable.routesOf(past.instance.ruleUid, past.routes)});
     if (!edit)
@@ -132,12 +133,12 @@ void Backtest::addRuleReplay(const AlertRule &rule, Changes &changes)
     const EvaluationSchedule &schedule = prepared->schedule;
     for (const ReplayedChange &each : changes) {
         if (each.instance.ruleUid == rule.uid && each.instance.state != AlertState::Normal)
-            (replay.instances[each.instance.labelsHash] = each.instance).lastTick = schedule.newest(fromEpochMillis(m_plan.past.at));
+            (replay.instances[each.instance.labelsHash] = each.instance).lastTick = schedule.newest(m_plan.past.at);
     }
     for (const PreparedRule::Query &one : prepared->queries) {
         const DataSourceSettings &source = *m_plan.sources.at(one.query.datasourceUid);
-        const TimePoint last = schedule.newest(fromEpochMillis(m_plan.to));
-        const qint64 ticks = isSyntheticSource(source) ? 0 : (last - schedule.newest(fromEpochMillis(m_plan.past.at))) / schedule.interval;
+        const TimePoint last = schedule.newest(m_plan.to);
+        const qint64 ticks = isSyntheticSource(source) ? 0 : (last - schedule.newest(m_plan.past.at)) / schedule.interval;
         const std::string key = one.key + '\n' + std::to_string(schedule.interval.count()) + '\n' + std::to_string(schedule.offset.count());
         replay.results.push_back(
             &m_requested.try_emplace(key, SharedQuery{{one.query, source, schedule, last}, ticks}).first->second.results);
@@ -162,9 +163,9 @@ Result<void> Backtest::shareQueries()
         if (ticks <= BacktestPlan::maxQueries || requested.ticks == 0)
             requested.results.queryEachTick();
         if (!requested.results.isExact())
-            m_report.notes.append(userText(
-                "backtest.longRangesQueried",
-                u"The data source was queried in long time ranges. Results may differ for a query that aggregates over its whole range."_s));
+            m_report.notes.append(userText("backtest.longRangesQueried",
+                                           u"Each query fetched the data for many evaluations at once. "
+                                           "Results may differ for a query that aggregates over its whole range."_s));
     }
     return {};
 }
@@ -220,8 +221,8 @@ Result<void> Backtest::replay()
 {
     std::multimap<TimePoint, RuleReplay *> due;
     for (RuleReplay &replay : m_replays)
-        due.emplace(replay.rule->schedule.newest(fromEpochMillis(m_plan.past.at)) + replay.rule->schedule.interval, &replay);
-    while (!due.empty() && due.begin()->first <= fromEpochMillis(m_plan.to)) {
+        due.emplace(replay.rule->schedule.newest(m_plan.past.at) + replay.rule->schedule.interval, &replay);
+    while (!due.empty() && due.begin()->first <= m_plan.to) {
         const auto [tick, replay] = *due.begin();
         due.erase(due.begin());
         TRY(step(*replay, tick));

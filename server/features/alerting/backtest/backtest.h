@@ -10,7 +10,8 @@ namespace mdash {
 /// Everything that a backtest needs from the database. A plain value.
 struct BacktestPlan
 {
-    static constexpr qint64 maxWindow = 7 * 86'400'000LL, maxQueries = 200, maxChanges = 200'000;
+    static constexpr std::chrono::seconds maxWindow = std::chrono::days(7);
+    static constexpr qint64 maxQueries = 200, maxChanges = 200'000;
 
     struct EditedRule
     {
@@ -20,7 +21,7 @@ struct BacktestPlan
     };
 
     PastAlerting past; // state at the start of the window
-    qint64 to = 0;
+    TimePoint to{};
     std::vector<PastInstance> history; // within the window
     NotificationConfig before, after;
     std::vector<EditedRule> rules; // empty: all rules are affected

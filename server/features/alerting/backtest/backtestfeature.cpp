@@ -88,14 +88,14 @@ void BacktestWorker::declare(Router &router)
 Result<void> BacktestWorker::readWindow(BacktestPlan &plan, const JsonValue &body, OrgId orgId)
 {
     const auto now = TRY(m_alerting.silencesStore.now());
-    const auto timeOf = [&](std::string_view name, qint64 otherwise) {
+    const auto timeOf = [&](std::string_view name, TimePoint otherwise) {
         return alertInstantOf(name, body[name].isNull() || body[name].isString() ? body[name].text() : fromUtf8(body[name].json()), now,
                               otherwise);
     };
-    const auto to = TRY(timeOf("to", now).map([&](qint64 end) { return std::min(end, now); }));
-    const auto from = TRY(timeOf("from", to - 86'400'000));
+    const auto to = TRY(timeOf("to", now).map([&](TimePoint end) { return std::min(end, now); }));
+    const auto from = TRY(timeOf("from", to - std::chrono::days(1)));
     // allows for a week in which the clocks were set back
-    if (from <= 0 || from >= to || to - from > BacktestPlan::maxWindow + 3'600'000) {
+    if (from <= TimePoint() || from >= to || to - from > BacktestPlan::maxWindow + std::chrono::hours(1)) {
         return fail(ErrorCode::InvalidInput,
                     userText("backtest.invalidTimeRange", u"from is %1 and to is %2: expected a time range in the past of at most 7 days"_s,
                              formatTimestamp(from), formatTimestamp(to)));
@@ -124,7 +124,7 @@ Result<void> BacktestWorker::readRule(BacktestPlan &plan, const JsonValue &body,
             rule.interval = other.interval;
     }
     const qint64 seconds = body["intervalSeconds"].isNull() ? rule.interval.count() : body["intervalSeconds"].integer();
-    if (seconds <= 0 || seconds % step != 0 || seconds > BacktestPlan::maxWindow / 1'000)
+    if (seconds <= 0 || seconds % step != 0 || seconds > BacktestPlan::maxWindow.count())
         return fail(ErrorCode::InvalidInput,
                     userText("backtest.invalidInterval", u"intervalSeconds is %1, expected a multiple of 10, up to one week"_s,
                              body["intervalSeconds"].json()));

@@ -18,9 +18,10 @@ namespace {
 constexpr qint64 pointsOfChunk = 10'000; // per series; Prometheus rejects 11,000
 
 /// The rows with a time from @p from to @p to.
-std::vector<std::size_t> rowsBetween(const std::vector<std::int64_t> &times, qint64 from, qint64 to)
+std::vector<std::size_t> rowsBetween(const std::vector<std::int64_t> &times, TimePoint from, TimePoint to)
 {
-    const auto first = std::lower_bound(times.begin(), times.end(), from), end = std::upper_bound(first, times.end(), to);
+    const auto first = std::lower_bound(times.begin(), times.end(), epochMillisOf(from)),
+               end = std::upper_bound(first, times.end(), epochMillisOf(to));
     std::vector<std::size_t> rows(static_cast<std::size_t>(end - first));
     std::iota(rows.begin(), rows.end(), static_cast<std::size_t>(first - times.begin()));
     return rows;
@@ -43,7 +44,7 @@ void sortRowsByTime(Frame &frame)
 
 HistoricalResults::HistoricalResults(DataQuery query, const DataSourceSettings &source, const EvaluationSchedule &schedule,
                                      TimePoint lastTick)
-    : m_query(std::move(query)), m_schedule(schedule), m_lastTick(lastTick), m_chunked(m_query), m_step(m_query.interval.count())
+    : m_query(std::move(query)), m_schedule(schedule), m_lastTick(lastTick), m_chunked(m_query), m_step(m_query.interval)
 {
     if (source.type == "prometheus" || source.type == "victoriametrics-metrics-datasource")
         planPrometheus(source);
@@ -52,10 +53,10 @@ HistoricalResults::HistoricalResults(DataQuery query, const DataSourceSettings &
     if (m_isInstant)
         m_chunked.range.from = m_chunked.range.to;
     m_chunked.maxDataPoints = 10 * pointsOfChunk;
-    qint64 length = m_step * pointsOfChunk;
-    while (length > m_step && safeInterval({TimePoint(), TimePoint(Millis(length))}).count() > m_step) // the step would be increased
-        length -= length / 4 + 1;
-    m_ticksOfChunk = std::max<qint64>(1, (length - m_chunked.range.length().count()) / m_schedule.interval.count());
+    Millis length = m_step * pointsOfChunk;
+    while (length > m_step && safeInterval({TimePoint(), TimePoint(length)}) > m_step) // the step would be increased
+        length -= length / 4 + Millis(1);
+    m_ticksOfChunk = std::max<qint64>(1, (length - m_chunked.range.length()) / m_schedule.interval);
 }
 
 /// Replaces an instant query at each tick with a range query whose steps are the ticks.
@@ -66,14 +67,14 @@ void HistoricalResults::planPrometheus(const DataSourceSettings &source)
         return;
     m_isInstant = !target->range;
     m_isExact = true;
-    m_step = m_isInstant ? m_schedule.interval.count() : target->step.count();
-    const qint64 phase = m_isInstant ? target->instantTime.time_since_epoch().count() % m_step : 0;
+    m_step = m_isInstant ? m_schedule.interval : target->step;
+    const Millis phase = m_isInstant ? target->instantTime.time_since_epoch() % m_step : Millis(0);
     m_chunked.model.clear();
     JsonWriter(m_chunked.model)
         .beginObject()
         .member("expr", target->expr)
-        .member("interval", std::to_string(m_step) + "ms")
-        .member("utcOffsetSec", -phase / 1'000)
+        .member("interval", std::to_string(m_step.count()) + "ms")
+        .member("utcOffsetSec", qint64{-phase / std::chrono::seconds(1)})
         .endObject();
 }
 
@@ -83,13 +84,13 @@ void HistoricalResults::planLoki()
     const JsonValue model = document ? document->root() : JsonValue();
     const Millis step = std::max(parseMinInterval(model["step"].string()).value_or(m_query.interval), safeInterval(m_query.range));
     m_isInstant = m_query.queryType == "instant" || asBoolean(model["instant"]).value_or(false);
-    m_step = m_isInstant ? m_schedule.interval.count() : step.count();
+    m_step = m_isInstant ? m_schedule.interval : step;
     m_chunked.queryType.clear();
     m_chunked.model.clear();
     JsonWriter(m_chunked.model)
         .beginObject()
         .member("expr", replacePromMacros(model["expr"].string(), m_query.range, step, step))
-        .member("step", std::to_string(m_step) + "ms")
+        .member("step", std::to_string(m_step.count()) + "ms")
         .endObject();
 }
 
@@ -102,9 +103,8 @@ DataQuery HistoricalResults::chunkFrom(TimePoint tick) const
 
 Result<Frames> HistoricalResults::cut(TimePoint tick) const
 {
-    const qint64 to = epochMillisOf(tick + m_query.range.to.time_since_epoch()),
-                 begin = epochMillisOf(tick + m_query.range.from.time_since_epoch());
-    const qint64 from = m_isInstant ? to - m_step + 1 : begin / m_step * m_step;
+    const TimePoint to = tick + m_query.range.to.time_since_epoch(), begin = tick + m_query.range.from.time_since_epoch();
+    const TimePoint from = m_isInstant ? to - m_step + Millis(1) : begin - begin.time_since_epoch() % m_step;
     Frames frames;
     for (const Frame &whole : m_held.frames) {
         if (whole.rows() == 0)

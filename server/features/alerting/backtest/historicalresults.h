@@ -34,7 +34,8 @@ private:
     const EvaluationSchedule m_schedule;
     const TimePoint m_lastTick;
     DataQuery m_chunked; // a range query with the same step as m_query
-    qint64 m_step = 1'000, m_ticksOfChunk = 1; // ms
+    Millis m_step{1'000};
+    qint64 m_ticksOfChunk = 1;
     bool m_isInstant = false, m_isExact = false;
     TimePoint m_heldTo{}; // last tick that the current chunk covers
     QueryResult m_held;

@@ -21,7 +21,7 @@ public:
                 continue;
             m_lastOfGroup.try_emplace(message.groupId, &message);
             for (const auto &entry : message.notifiedSet.entries())
-                m_heldSince.try_emplace({entry.first, message.integrationUid}, fromEpochMillis(message.decidedAt));
+                m_heldSince.try_emplace({entry.first, message.integrationUid}, message.decidedAt);
         }
     }
 
@@ -45,7 +45,7 @@ private:
     const NotificationConfig &m_config;
     const PastAlerting &m_past;
     const ReplayListener &m_listener;
-    const TimePoint m_start = fromEpochMillis(m_past.at);
+    const TimePoint m_start = m_past.at;
     std::map<std::string, const PastNotification *> m_lastOfGroup;
     std::map<std::pair<quint64, QString>, TimePoint> m_heldSince; // by instance and integration, before the replay
     std::map<std::string, Group> m_groups;
@@ -61,10 +61,9 @@ void GroupReplay::follow(const ReplayedChange &change)
         if (!isNew || last == m_lastOfGroup.end())
             continue;
         const PastNotification &message = *last->second;
-        group->second.scheduleOrigin = fromEpochMillis(message.scheduleOrigin > 0 ? message.scheduleOrigin : message.decidedAt);
+        group->second.scheduleOrigin = message.scheduleOrigin > TimePoint() ? message.scheduleOrigin : message.decidedAt;
         // the group was not idle
-        if (!message.notifiedSet.isEmpty() ||
-            nextFlushTime(*key.route, group->second.scheduleOrigin, fromEpochMillis(message.decidedAt)) > m_start)
+        if (!message.notifiedSet.isEmpty() || nextFlushTime(*key.route, group->second.scheduleOrigin, message.decidedAt) > m_start)
             schedule(group->second, nextFlushTime(*key.route, group->second.scheduleOrigin, m_start));
     }
 }
@@ -148,8 +147,7 @@ void GroupReplay::flush(Group &group)
     for (const std::size_t position : plan.removable)
         group.members.erase(instanceHashOf(input.instances[position]));
     const bool mayWorsen = std::ranges::any_of(m_past.silences, [&](const Silence &each) {
-        const TimePoint endsAt = fromEpochMillis(each.endsAt);
-        return each.acknowledgement && each.acknowledgement->hasWorsened && endsAt > input.now && endsAt <= quietTo;
+        return each.acknowledgement && each.acknowledgement->hasWorsened && each.endsAt > input.now && each.endsAt <= quietTo;
     });
     schedule(group, std::max(plan.nextFlushAt, mayWorsen ? TimePoint() : nextFlushTime(route, group.scheduleOrigin, quietTo)));
 }
@@ -166,7 +164,7 @@ Result<void> GroupReplay::flushBefore(TimePoint timestamp)
 } // namespace
 
 Result<void> replayNotifications(const NotificationConfig &config, const PastAlerting &past, const std::vector<ReplayedChange> &changes,
-                                 qint64 to, const ReplayListener &listener)
+                                 TimePoint to, const ReplayListener &listener)
 {
     std::multimap<TimePoint, const ReplayedChange *> inOrder;
     GroupReplay replay(config, past, listener);
@@ -179,7 +177,7 @@ Result<void> replayNotifications(const NotificationConfig &config, const PastAle
         TRY(replay.flushBefore(tick));
         replay.apply(*change);
     }
-    return replay.flushBefore(fromEpochMillis(to + 1));
+    return replay.flushBefore(to + Millis(1));
 }
 
 } // namespace mdash

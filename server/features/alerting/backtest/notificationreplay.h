@@ -24,6 +24,6 @@ struct ReplayListener
 /// Groups @p changes and calls decide() at each flush time after `past.at` up to @p to, as the cluster would if every delivery succeeded.
 /// Changes up to `past.at` give the initial states, and `past.messages` gives what had been notified by then.
 Result<void> replayNotifications(const NotificationConfig &config, const PastAlerting &past, const std::vector<ReplayedChange> &changes,
-                                 qint64 to, const ReplayListener &listener);
+                                 TimePoint to, const ReplayListener &listener);
 
 } // namespace mdash

@@ -76,13 +76,15 @@ Result<std::string> previewedStates(RulePreview preview, const MemoryCharge &mem
 }
 
 /// The alerts as they would be posted to an Alertmanager.
-std::string previewedAlerts(const RulePreview &preview, qint64 now)
+std::string previewedAlerts(const RulePreview &preview, TimePoint now)
 {
     return jsonBody([&](JsonWriter &json) {
         json.beginArray();
         for (const PreviewedInstance &each : preview.instances) {
             json.beginObject().rawMember("labels", jsonOf(each.labels)).rawMember("annotations", jsonOf(each.annotations));
-            json.member("startsAt", formatTimestamp(now)).member("endsAt", formatTimestamp(each.state == "Normal" ? now : 0)).endObject();
+            json.member("startsAt", formatTimestamp(now))
+                .member("endsAt", formatTimestamp(each.state == "Normal" ? now : TimePoint()))
+                .endObject();
         }
         json.endArray();
     });
@@ -161,11 +163,11 @@ Reply PreviewRoutes::evaluate(const Request &request, const Principal &caller, F
                            : form == Form::States ? body.root()["grafana_condition"]
                                                   : body.root();
     const auto drafted = TRY(draft(json, caller));
-    const qint64 now = TRY(m_alerting.silencesStore.now());
+    const TimePoint now = TRY(m_alerting.silencesStore.now());
     const auto tick = TRY(alertInstantOf("now", json["now"].text().startsWith(u"0001") ? QString() : json["now"].text(), now, now));
     std::vector<DataQuery> queries;
     for (const AlertQuery &each : drafted.data) {
-        DataQuery query = queryAt(dataQueryOf(each), fromEpochMillis(tick));
+        DataQuery query = queryAt(dataQueryOf(each), tick);
         query.isUnwanted = request.isUnwanted;
         query.isOfLegacyRule = drafted.behaviour == Behaviour::Legacy;
         if (form == Form::Results || !isExpression(query))
@@ -178,12 +180,12 @@ Reply PreviewRoutes::evaluate(const Request &request, const Principal &caller, F
                   });
 }
 
-Result<Response> PreviewRoutes::previewResponse(const AlertRule &rule, Form form, qint64 now, const QueryResults &results,
+Result<Response> PreviewRoutes::previewResponse(const AlertRule &rule, Form form, TimePoint now, const QueryResults &results,
                                                 bool isServerAdmin)
 {
     const PreparedRule prepared(rule, PreparedRule::Purpose::Preview);
     const MemoryCharge memory(budgetAfter(results, MemoryBudget::Owner::Request));
-    auto preview = TRY(rulePreviewOf(prepared, evaluateResults(prepared, fromEpochMillis(now), results), memory, isServerAdmin));
+    auto preview = TRY(rulePreviewOf(prepared, evaluateResults(prepared, now, results), memory, isServerAdmin));
     if (form == Form::Alerts && preview.health == "error")
         return fail(ErrorCode::InvalidInput, preview.error);
     auto body = TRY(form == Form::States    ? previewedStates(std::move(preview), memory)

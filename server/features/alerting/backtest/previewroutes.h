@@ -23,7 +23,8 @@ public:
 private:
     enum class Form { Results, States, Alerts, Preview };
 
-    static Result<Response> previewResponse(const AlertRule &rule, Form form, qint64 now, const QueryResults &results, bool isServerAdmin);
+    static Result<Response> previewResponse(const AlertRule &rule, Form form, TimePoint now, const QueryResults &results,
+                                            bool isServerAdmin);
     Reply evaluate(const Request &request, const Principal &caller, Form form);
     /// The field `labels`, plus the folder label for `folderUid`.
     Result<Labels> labelsToRoute(const JsonValue &body, const Principal &caller);

@@ -209,7 +209,7 @@ Result<FlushedGroup> GroupFlusher::decideAndWrite(const Group &group)
     }
     auto members = TRY(readMembers(group));
     auto logEntries = TRY(m_notificationLog.of(group.id));
-    auto silences = TRY(SilencesStore(m_database).forFlush(group.orgId, epochMillisOf(group.now)));
+    auto silences = TRY(SilencesStore(m_database).forFlush(group.orgId, group.now));
     auto firing = TRY(readFiring(group, *config));
     FlushInput input{.config = *config,
                      .route = *route,

@@ -162,10 +162,10 @@ Result<std::vector<NotificationEntry>> NotificationHistory::list(OrgId orgId, co
         const auto [condition, with] = conditionOfReceiver(filter.receiver, current);
         fetch(true, condition, with);
     }
-    fetch(filter.from > 0, u"o.decided_at >= ?"_s, {filter.from});
-    fetch(filter.to > 0, u"o.decided_at <= ?"_s, {filter.to});
+    fetch(filter.from > TimePoint(), u"o.decided_at >= ?"_s, {epochMillisOf(filter.from)});
+    fetch(filter.to > TimePoint(), u"o.decided_at <= ?"_s, {epochMillisOf(filter.to)});
     fetch(!filter.beforeKey.isEmpty(), u"(o.decided_at < ? OR (o.decided_at = ? AND o.nkey < ?))"_s,
-          {filter.beforeTime, filter.beforeTime, filter.beforeKey});
+          {epochMillisOf(filter.beforeTime), epochMillisOf(filter.beforeTime), filter.beforeKey});
     // Selects the page first, so that attempts are counted only for its rows.
     auto entries = m_database.select(
         u"SELECT %1 FROM %2 JOIN (SELECT o.nkey FROM alert_outbox o WHERE %3 ORDER BY o.decided_at DESC, o.nkey DESC LIMIT %4) AS chosen"
@@ -224,8 +224,8 @@ Result<std::map<QString, NotificationHistory::Rules>> NotificationHistory::rules
         keys, [&](const Row &row) {
             Rules &named = rules[row.text(0)];
             named.uids.append(row.text(1));
-            named.groupStartedAt = row.integer(2);
-            named.decidedAt = row.integer(3);
+            named.groupStartedAt = fromEpochMillis(row.integer(2));
+            named.decidedAt = fromEpochMillis(row.integer(3));
         }));
     return rules;
 }
@@ -294,7 +294,7 @@ Result<std::vector<NotificationHistory::Group>> NotificationHistory::groups(OrgI
                 group.nextFlushAt = row.integer(2);
             readReason(row.utf8(3), group);
             const QString id = group.groupId;
-            found[id] = {std::move(group), {{}, row.integer(4), row.integer(4)}};
+            found[id] = {std::move(group), {{}, fromEpochMillis(row.integer(4)), fromEpochMillis(row.integer(4))}};
         });
     const auto members = read.and_then([&] {
         return m_database.forEach(

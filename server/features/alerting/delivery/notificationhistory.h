@@ -19,9 +19,9 @@ public:
     {
         QString rule, group, integration; // empty: any
         QString state; // also "pending", "overdue", "failed" (see api/deliverystatus.h), or "problem" for either of the last two
-        qint64 from = 0, to = 0; // bounds of the creation time, ms; 0: any
+        TimePoint from{}, to{}; // bounds of the creation time; zero: any
         /// Cursor: the last notification of the previous page.
-        qint64 beforeTime = 0;
+        TimePoint beforeTime{};
         QString beforeKey;
         bool showsReasons = false; // include why connections failed; for server administrators only
         QString receiver{}; // the current name of a contact point
@@ -44,7 +44,7 @@ public:
     struct Rules
     {
         QStringList uids;
-        qint64 groupStartedAt = 0, decidedAt = 0; // ms; for a group, both are its start time
+        TimePoint groupStartedAt{}, decidedAt{}; // for a group, both are its start time
     };
     /// By notification.
     [[nodiscard]] Result<std::map<QString, Rules>> rulesOf(const std::vector<NotificationEntry> &messages);

@@ -45,18 +45,18 @@ Result<NotificationHistory::Filter> NotificationHistoryRoutes::filterOf(const Re
     filter.integration = request.query("integration").value_or(QString());
     filter.receiver = request.query("receiver").value_or(QString());
     filter.state = request.query("state").value_or(QString());
-    const std::tuple<std::string_view, RoundTo, qint64 &> ends[] = {{"from", RoundTo::Start, filter.from}, {"to", RoundTo::End, filter.to}};
+    const std::tuple<std::string_view, RoundTo, TimePoint &> ends[] = {{"from", RoundTo::Start, filter.from},
+                                                                       {"to", RoundTo::End, filter.to}};
     for (const auto &[name, round, end] : ends) {
         const std::string text = request.query(name).value_or(QString()).toStdString();
         if (text.empty())
             continue;
-        const auto time = TRY(parseTime(text, m_clock.now(), QTimeZone::utc(), round));
-        end = time.time_since_epoch().count();
+        end = TRY(parseTime(text, m_clock.now(), QTimeZone::utc(), round));
     }
     const QString cursor = request.query("cursor").value_or(QString());
-    filter.beforeTime = cursor.section(u'.', 0, 0).toLongLong();
+    filter.beforeTime = fromEpochMillis(cursor.section(u'.', 0, 0).toLongLong());
     filter.beforeKey = cursor.section(u'.', 1);
-    if (!cursor.isEmpty() && (filter.beforeTime <= 0 || filter.beforeKey.isEmpty()))
+    if (!cursor.isEmpty() && (filter.beforeTime <= TimePoint() || filter.beforeKey.isEmpty()))
         return fail(ErrorCode::InvalidInput,
                     userText("notifications.invalidCursor", uR"(cursor is "%1", expected the value of "next" from the previous page)"_s,
                              cursor.left(100)));
@@ -79,13 +79,13 @@ Result<Response> NotificationHistoryRoutes::list(const Request &request, const P
         for (const NotificationEntry &entry : found) {
             if (isReadableNotification(rules[entry.idempotencyKey], visible))
                 page.notifications.push_back(entry);
-            filter.beforeTime = entry.decidedAt;
+            filter.beforeTime = fromEpochMillis(entry.decidedAt);
             filter.beforeKey = entry.idempotencyKey;
             if (page.notifications.size() == limit)
                 break;
         }
         if (!found.empty() && (found.size() == limit || page.notifications.size() == limit))
-            page.next = u"%1.%2"_s.arg(filter.beforeTime).arg(filter.beforeKey);
+            page.next = u"%1.%2"_s.arg(epochMillisOf(filter.beforeTime)).arg(filter.beforeKey);
         if (!page.next || page.notifications.size() == limit)
             break;
     }
@@ -170,7 +170,7 @@ Result<Response> NotificationHistoryRoutes::dismissAll(const Request &request, c
         for (const NotificationEntry &entry : page) {
             if (entry.finishedAt <= dismissal.until && isReadableNotification(rules[entry.idempotencyKey], visible))
                 idempotencyKeys.append(entry.idempotencyKey);
-            filter.beforeTime = entry.decidedAt;
+            filter.beforeTime = fromEpochMillis(entry.decidedAt);
             filter.beforeKey = entry.idempotencyKey;
         }
         const auto dismissed = TRY(m_failed.dismiss(caller.orgId, idempotencyKeys, caller.login));

@@ -87,8 +87,7 @@ void RuleEditorRoutes::declare(Router &router)
 
 Result<Response> RuleEditorRoutes::formOf(const Principal &caller, const Result<AlertRule> &rule)
 {
-    if (!rule)
-        return tl::unexpected(rule.error());
+    TRY(rule);
     const bool canEdit = rule->provenance.isEmpty() && m_folders.require(caller, *rule, Right::Edit);
     return Response::json(jsonOf(RuleForm{provisionedFormOf(*rule), rule->interval.count(), rule->version, canEdit}));
 }
@@ -152,7 +151,7 @@ Result<Response> RuleEditorRoutes::versions(const Request &request, const Princi
         RuleVersionList result;
         for (std::size_t i = 0; i < all.size(); ++i) {
             const AlertRule &rule = all[i].rule;
-            result.versions.push_back({rule.version, rule.updatedAt, all[i].updatedBy, provisionedFormOf(rule),
+            result.versions.push_back({rule.version, epochMillisOf(rule.updatedAt), all[i].updatedBy, provisionedFormOf(rule),
                                        i + 1 < all.size() ? changesOfRule(all[i + 1].rule, rule) : std::vector<RuleChange>()});
         }
         return Response::json(jsonOf(result));
@@ -187,7 +186,7 @@ Result<Response> RuleEditorRoutes::trash(const Request &, const Principal &calle
         RuleTrash result;
         for (const PastRule &each : all)
             result.rules.push_back(
-                {each.rule.uid, each.rule.title, each.rule.folderTitle, each.rule.group, each.deletedAt, each.deletedBy});
+                {each.rule.uid, each.rule.title, each.rule.folderTitle, each.rule.group, epochMillisOf(each.deletedAt), each.deletedBy});
         return Response::json(jsonOf(result));
     });
 }

@@ -98,9 +98,9 @@ Result<void> AlertGrouping::wake(const std::string &groupId, const Group &group,
             {epochMillisOf(idle), epochMillisOf(first), epochMillisOf(idle), SqlValue::text(noRouteReason), epochMillisOf(first),
              epochMillisOf(first), SqlValue::text(group.ownRoute), id});
     };
-    const auto found = update();
-    if (!found || *found > 0)
-        return found.map([](qint64) {});
+    const auto found = TRY(update());
+    if (found > 0)
+        return {};
     const ColumnValues row{
         {"group_id", id},
         {"org_id", m_config.orgId},
@@ -112,9 +112,9 @@ Result<void> AlertGrouping::wake(const std::string &groupId, const Group &group,
         {"last_why", QString()},
         {"own_route", SqlValue::text(group.ownRoute)},
     };
-    const auto created = m_database.insertIfAbsent(u"alert_group"_s, row.names(), row.values());
-    if (!created || *created)
-        return created.map([](bool) {});
+    const auto created = TRY(m_database.insertIfAbsent(u"alert_group"_s, row.names(), row.values()));
+    if (created)
+        return {};
     TRY(update());
     return {}; // another transaction created it in the meantime
 }

@@ -131,10 +131,10 @@ Result<void> UnreachableDataSources::write(EvaluationContext &context, const Ale
                                            const NotificationConfig &config)
 {
     Database &database = *context.database;
-    const auto held = database.execute(u"UPDATE alert_shard SET epoch = epoch WHERE shard = ? AND owner = ? AND epoch = ?"_s,
-                                       {sourcesShard, m_shared.owner, m_shards.epochOf(sourcesShard)});
-    if (!held || *held == 0)
-        return held.map([](qint64) {});
+    const auto held = TRY(database.execute(u"UPDATE alert_shard SET epoch = epoch WHERE shard = ? AND owner = ? AND epoch = ?"_s,
+                                           {sourcesShard, m_shared.owner, m_shards.epochOf(sourcesShard)}));
+    if (held == 0)
+        return {};
     const auto previous = TRY(AlertStatesStore(database).instance(alert.orgId, alert.ruleUid, alert.labelsHash));
     const bool wasFiring = previous && previous->isFiring();
     if (wasFiring) { // keeps the identity of the alert that was already notified

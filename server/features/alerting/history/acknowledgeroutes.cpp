@@ -89,7 +89,7 @@ Result<Response> AlertHistoryWorker::acknowledge(const Request &request, const P
 
     const auto rule = readable.rules.find(requested.ruleUid);
     Silence silence{.startsAt = now,
-                    .endsAt = now + Acknowledgement::maxDurationMs,
+                    .endsAt = now + Acknowledgement::maxDuration,
                     .comment = requested.comment,
                     .acknowledgement =
                         acknowledgementOf(requested, *instance, rule == readable.rules.end() ? WatchedValue() : watchedBy(rule->second))};

@@ -13,9 +13,9 @@ namespace mdash {
 
 namespace {
 
-QString formatTimeOfDay(qint64 timestamp)
+QString formatTimeOfDay(TimePoint timestamp)
 {
-    return QDateTime::fromMSecsSinceEpoch(timestamp, Qt::UTC).toString(u"yyyy-MM-dd HH:mm:ss 'UTC'");
+    return QDateTime::fromMSecsSinceEpoch(epochMillisOf(timestamp), Qt::UTC).toString(u"yyyy-MM-dd HH:mm:ss 'UTC'");
 }
 
 /// The text has no final full stop yet.
@@ -43,20 +43,22 @@ ExplainedReceiver deliveryStatusText(const PastNotification &message, const User
     else if (message.state == NotificationState::Unknown)
         deliveryStatus = reasonSuffix(
             "unknown", userText("history.possiblyNotified",
-                                u"Possibly notified %1: the delivery status of the notification of %2 is unknown"_s, what, when));
+                                u"Possibly notified %1: the delivery status of the notification created at %2 is unknown"_s, what, when));
     else if (message.state == NotificationState::Failed)
-        deliveryStatus = reasonSuffix(
-            "dead", userText("history.failed", u"Not notified %1, because the notification of %2 failed: %3"_s, what, when, message.error));
+        deliveryStatus =
+            reasonSuffix("dead", userText("history.failed", u"Not notified %1, because the notification created at %2 failed: %3"_s, what,
+                                          when, message.error));
     else if (!message.error.isEmpty() || message.node.isEmpty())
         deliveryStatus = reasonSuffix(
-            "queued",
-            message.error.isEmpty()
-                ? userText("history.queued", u"Not yet notified %1: the notification of %2 is pending (no attempt yet)"_s, what, when)
-                : userText("history.pending", u"Not yet notified %1: the notification of %2 is pending (%3)"_s, what, when, message.error));
+            "queued", message.error.isEmpty()
+                          ? userText("history.queued", u"Not yet notified %1: the notification created at %2 is pending (no attempt yet)"_s,
+                                     what, when)
+                          : userText("history.pending", u"Not yet notified %1: the notification created at %2 is pending (%3)"_s, what,
+                                     when, message.error));
     else
         deliveryStatus =
-            reasonSuffix("claimed", userText("history.sending", u"Not yet notified %1: node %2 is sending the notification of %3"_s, what,
-                                             message.node, when));
+            reasonSuffix("claimed", userText("history.sending", u"Not yet notified %1: node %2 is sending the notification created at %3"_s,
+                                             what, message.node, when));
     deliveryStatus.isNotified = message.state == NotificationState::Sent;
     deliveryStatus.idempotencyKey = message.idempotencyKey;
     return deliveryStatus;
@@ -99,7 +101,7 @@ struct AlertExplainer::Case
     const Messages &messages; // of its group
 
     /// The last notification that the integration received before the given time, if it listed the instance as firing.
-    [[nodiscard]] const PastNotification *notifiedBefore(qint64 timestamp) const
+    [[nodiscard]] const PastNotification *notifiedBefore(TimePoint timestamp) const
     {
         const auto last =
             std::ranges::find_if(messages, [&](const PastNotification *each) { return each->isNotified() && each->decidedAt < timestamp; });
@@ -124,7 +126,7 @@ AlertExplainer::AlertExplainer(OrgId orgId, const PastAlerting &past, std::funct
 }
 
 /// The explanation is a clause: "silenced by kim until …".
-std::optional<ExplainedReceiver> AlertExplainer::suppressionReason(const Case &which, qint64 timestamp) const
+std::optional<ExplainedReceiver> AlertExplainer::suppressionReason(const Case &which, TimePoint timestamp) const
 {
     for (const Silence &each : m_past.silences) {
         if (!each.isActiveAt(timestamp) || !each.covers(which.instance))
@@ -137,7 +139,7 @@ std::optional<ExplainedReceiver> AlertExplainer::suppressionReason(const Case &w
             "silenced", userText("history.silenced", u"silenced by %1 until %2"_s, each.createdBy, formatTimeOfDay(each.endsAt) + comment));
     }
     for (const std::size_t position : m_inhibitors->of(which.instance)) {
-        if (const AlertInstance &source = *m_firing[position]; epochMillisOf(source.since) <= timestamp)
+        if (const AlertInstance &source = *m_firing[position]; source.since <= timestamp)
             return reasonSuffix("inhibited", m_mayName(source.ruleUid)
                                                  ? userText("history.inhibitedBy", u"inhibited by %1"_s, alertNameOf(source.labels))
                                                  : userText("history.inhibited", u"inhibited by another alert"_s));
@@ -155,7 +157,7 @@ std::optional<ExplainedReceiver> AlertExplainer::suppressionReason(const Case &w
 const PastNotification *AlertExplainer::notifiedInAnotherGroup(const Case &which) const
 {
     for (const PastNotification &each : m_past.messages) {
-        if (each.decidedAt < epochMillisOf(which.instance.since))
+        if (each.decidedAt < which.instance.since)
             break;
         if (each.isNotified() && each.integrationUid == which.recipient.integration.uid && each.notifiedSet.has(which.hash))
             return &each;
@@ -165,7 +167,7 @@ const PastNotification *AlertExplainer::notifiedInAnotherGroup(const Case &which
 
 ExplainedReceiver AlertExplainer::ofFiring(const Case &which) const
 {
-    const PastNotification *notified = which.messages.empty() ? notifiedInAnotherGroup(which) : which.notifiedBefore(m_past.at + 1);
+    const PastNotification *notified = which.messages.empty() ? notifiedInAnotherGroup(which) : which.notifiedBefore(m_past.at + Millis(1));
     auto quiet = suppressionReason(which, m_past.at);
     if (notified) {
         ExplainedReceiver deliveryStatus = deliveryStatusText(*notified, userText("history.thatItFires", u"that it is firing"_s));
@@ -179,7 +181,7 @@ ExplainedReceiver AlertExplainer::ofFiring(const Case &which) const
         return deliveryStatus;
     }
     if (!which.messages.empty() && which.messages.front()->notifiedSet.has(which.hash) &&
-        which.messages.front()->decidedAt >= epochMillisOf(which.instance.since))
+        which.messages.front()->decidedAt >= which.instance.since)
         return deliveryStatusText(*which.messages.front(), userText("history.thatItFires", u"that it is firing"_s));
     if (quiet) {
         quiet->message = userText("history.suppressed", u"Not notified: it is %1"_s, quiet->message);
@@ -193,9 +195,9 @@ ExplainedReceiver AlertExplainer::ofFiring(const Case &which) const
 
 ExplainedReceiver AlertExplainer::ofResolved(const Case &which) const
 {
-    const qint64 resolvedAt = epochMillisOf(which.instance.since);
+    const TimePoint resolvedAt = which.instance.since;
     if (!which.notifiedBefore(resolvedAt)) {
-        const auto quiet = suppressionReason(which, resolvedAt - 1);
+        const auto quiet = suppressionReason(which, resolvedAt - Millis(1));
         ExplainedReceiver reason = quiet.value_or(
             reasonSuffix("resolved", userText("history.resolvedBeforeDelivery", u"over before a notification was delivered"_s)));
         reason.message = userText("history.suppressedUntilResolved", u"Not notified: it was %1, and resolved at %2"_s, reason.message,
@@ -241,10 +243,10 @@ ExplainedAlert AlertExplainer::explain(const PastInstance &alert, const OwnRoute
                 reason = ofFiring(which);
             else if (instance.state == AlertState::Pending)
                 reason = reasonSuffix("pending", userText("history.stillPending", u"Not notified: it has been pending since %1"_s,
-                                                          formatTimeOfDay(epochMillisOf(instance.since))));
+                                                          formatTimeOfDay(instance.since)));
             else if (alert.from == AlertState::Pending)
                 reason = reasonSuffix("pending", userText("history.onlyPending", u"Not notified: it was only pending, until %1"_s,
-                                                          formatTimeOfDay(epochMillisOf(instance.since))));
+                                                          formatTimeOfDay(instance.since)));
             else
                 reason = ofResolved(which);
             reason.message += u'.';

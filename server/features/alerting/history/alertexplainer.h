@@ -22,7 +22,7 @@ private:
 
     [[nodiscard]] ExplainedReceiver ofFiring(const Case &which) const;
     [[nodiscard]] ExplainedReceiver ofResolved(const Case &which) const;
-    [[nodiscard]] std::optional<ExplainedReceiver> suppressionReason(const Case &which, qint64 timestamp) const;
+    [[nodiscard]] std::optional<ExplainedReceiver> suppressionReason(const Case &which, TimePoint timestamp) const;
     [[nodiscard]] const PastNotification *notifiedInAnotherGroup(const Case &which) const;
 
     const PastAlerting &m_past;

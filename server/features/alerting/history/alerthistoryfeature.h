@@ -8,7 +8,7 @@ namespace mdash {
 struct StateChangeList;
 
 /// Parses @p text as `now-1h`, a date or ms. Returns @p otherwise if it is empty. Fails with InvalidInput that starts with @p name.
-[[nodiscard]] Result<qint64> alertInstantOf(std::string_view name, const QString &text, qint64 now, qint64 otherwise);
+[[nodiscard]] Result<TimePoint> alertInstantOf(std::string_view name, const QString &text, TimePoint now, TimePoint otherwise);
 
 /// Routes for alert history, explanations and acknowledgements.
 class AlertHistoryWorker final : public WorkerPart

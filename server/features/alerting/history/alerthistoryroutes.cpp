@@ -40,14 +40,14 @@ std::vector<LabelMatcher> requestedLabels(const Request &request)
 
 } // namespace
 
-Result<qint64> alertInstantOf(std::string_view name, const QString &text, qint64 now, qint64 otherwise)
+Result<TimePoint> alertInstantOf(std::string_view name, const QString &text, TimePoint now, TimePoint otherwise)
 {
     if (text.isEmpty())
         return otherwise;
-    const auto time = parseTime(text.toStdString(), TimePoint(Millis(now)), QTimeZone::utc(), RoundTo::Start);
+    const auto time = parseTime(text.toStdString(), now, QTimeZone::utc(), RoundTo::Start);
     if (!time)
         return fail(ErrorCode::InvalidInput, fromUtf8(name) + u": "_s + time.error().detail);
-    return time->time_since_epoch().count();
+    return *time;
 }
 
 void AlertHistoryWorker::declare(Router &router)
@@ -69,11 +69,11 @@ Result<StateChangeList> AlertHistoryWorker::changes(const Request &request, cons
     const QString dashboardUid = request.query(isOfField ? "dashboardUID" : "dashboardUid").value_or(QString());
     const auto readable = TRY(m_alerting.states.readable(caller, ruleUid, {.dashboardUid = dashboardUid}));
     const auto now = TRY(m_alerting.silencesStore.now());
-    const auto timeOf = [&](std::string_view name, qint64 otherwise) {
+    const auto timeOf = [&](std::string_view name, TimePoint otherwise) {
         const QString text = request.query(name).value_or(QString());
         return alertInstantOf(name, isOfField && text.toLongLong() > 0 ? text + u"000"_s : text, now, otherwise);
     };
-    const auto from = TRY(timeOf("from", 0));
+    const auto from = TRY(timeOf("from", TimePoint()));
     const auto to = TRY(timeOf("to", now));
     QStringList uids = ruleUid.isEmpty() ? QStringList() : QStringList{ruleUid};
     if (!dashboardUid.isEmpty()) {
@@ -85,7 +85,7 @@ Result<StateChangeList> AlertHistoryWorker::changes(const Request &request, cons
     const auto labels = requestedLabels(request);
     const qint64 limit = std::clamp<qint64>(request.queryInteger("limit", defaultValue), 1, maximum);
     const bool isFiltered = !labels.empty() || (uids.isEmpty() && readable.uids);
-    return m_store.transitions(caller.orgId, uids, from - 1, to, isFiltered ? maximum : limit)
+    return m_store.transitions(caller.orgId, uids, from - Millis(1), to, isFiltered ? maximum : limit)
         .map([&](const std::vector<PastInstance> &found) {
             StateChangeList list;
             for (const auto &[one, before, routes] : found) {

@@ -45,10 +45,10 @@ PastInstance readPastInstance(const Row &row)
 
 } // namespace
 
-Result<std::vector<PastInstance>> AlertHistoryStore::transitions(OrgId orgId, const QStringList &ruleUids, qint64 after, qint64 to,
+Result<std::vector<PastInstance>> AlertHistoryStore::transitions(OrgId orgId, const QStringList &ruleUids, TimePoint after, TimePoint to,
                                                                  qint64 limit)
 {
-    SqlValues values{orgId, after, to};
+    SqlValues values{orgId, epochMillisOf(after), epochMillisOf(to)};
     values.insert(values.end(), ruleUids.begin(), ruleUids.end());
     values.emplace_back(limit);
     const QString ofRules =
@@ -63,15 +63,15 @@ Result<void> AlertHistoryStore::readDocument(OrgId orgId, PastAlerting &past)
     Result<NotificationDocument> document = defaultNotifications();
     TRY(m_database.forEach(u"SELECT version, config, updated_at, updated_by FROM alert_config WHERE org_id = ? AND updated_at <= ?"
                            " ORDER BY version DESC LIMIT 1"_s,
-                           {orgId, past.at}, [&](const Row &row) {
+                           {orgId, epochMillisOf(past.at)}, [&](const Row &row) {
                                document = readNotifications(row.utf8(1), row.integer(0));
-                               past.documentUpdatedAt = row.integer(2);
+                               past.documentUpdatedAt = fromEpochMillis(row.integer(2));
                                past.documentUpdatedBy = row.text(3);
                            }));
     return document.map([&](NotificationDocument &found) { past.document = std::move(found); });
 }
 
-Result<std::vector<PastNotification>> AlertHistoryStore::messages(OrgId orgId, qint64 at, const QString &ruleUid)
+Result<std::vector<PastNotification>> AlertHistoryStore::messages(OrgId orgId, TimePoint at, const QString &ruleUid)
 {
     const QString ofRule = u" JOIN alert_message_rule r ON r.nkey = o.nkey WHERE r.org_id = ? AND o.decided_at <= ? AND r.rule_uid = ?"
                            " ORDER BY o.decided_at DESC LIMIT 5000"_s;
@@ -94,16 +94,17 @@ Result<std::vector<PastNotification>> AlertHistoryStore::messages(OrgId orgId, q
     return m_database.select(columns.select(u"FROM alert_outbox o"
                                             " LEFT JOIN cluster_node n ON n.node_id = SUBSTR(o.owner, 1, 36)"_s) +
                                  (ruleUid.isEmpty() ? lastOnes : ofRule),
-                             {orgId, at, ruleUid.isEmpty() ? SqlValue(at) : SqlValue(ruleUid)}, [at](const Row &row) {
-                                 const NotificationState state = row.optionalInteger(columns["finished_at"]) > at
+                             {orgId, epochMillisOf(at), ruleUid.isEmpty() ? SqlValue(epochMillisOf(at)) : SqlValue(ruleUid)},
+                             [at](const Row &row) {
+                                 const NotificationState state = row.optionalInteger(columns["finished_at"]) > epochMillisOf(at)
                                                                      ? NotificationState::Claimed
                                                                      : notificationStateOf(row.text(columns["state"]));
                                  return PastNotification{.idempotencyKey = row.text(columns["nkey"]),
                                                          .groupId = row.utf8(columns["group_id"]),
                                                          .integrationUid = row.text(columns["integration_uid"]),
                                                          .state = state,
-                                                         .decidedAt = row.integer(columns["decided_at"]),
-                                                         .scheduleOrigin = row.integer(columns["grid_from"]),
+                                                         .decidedAt = fromEpochMillis(row.integer(columns["decided_at"])),
+                                                         .scheduleOrigin = fromEpochMillis(row.integer(columns["grid_from"])),
                                                          .notifiedSet = NotifiedSet::fromBytes(row.bytes(columns["tells"])),
                                                          .node = row.text(columns["node"]),
                                                          .error = row.text(columns["last_error"]),
@@ -111,15 +112,15 @@ Result<std::vector<PastNotification>> AlertHistoryStore::messages(OrgId orgId, q
                              });
 }
 
-Result<PastAlerting> AlertHistoryStore::asOf(OrgId orgId, qint64 at, const QString &ruleUid)
+Result<PastAlerting> AlertHistoryStore::asOf(OrgId orgId, TimePoint at, const QString &ruleUid)
 {
-    constexpr qint64 oneDay = 86'400'000;
+    constexpr std::chrono::days oneDay{1};
     auto instances = TRY(m_database.select(
         selectTransition + u" JOIN (SELECT rule_uid, labels_hash, MAX(tick) AS tick FROM alert_transition WHERE org_id = ? AND tick <= ?"
                            " GROUP BY rule_uid, labels_hash) AS l ON l.rule_uid = t.rule_uid AND l.labels_hash = t.labels_hash"
                            " AND l.tick = t.tick WHERE t.org_id = ? AND (t.to_state <> 'Normal' OR t.tick > ? OR t.rule_uid = ?)"
                            " ORDER BY t.tick DESC, t.rule_uid, t.labels_hash"_s,
-        {orgId, at, orgId, at - oneDay, ruleUid}, readPastInstance));
+        {orgId, epochMillisOf(at), orgId, epochMillisOf(at - oneDay), ruleUid}, readPastInstance));
     auto silences = TRY(SilencesStore(m_database).list(orgId, at - oneDay));
     auto notified = TRY(messages(orgId, at, ruleUid));
     PastAlerting past{.at = at, .instances = std::move(instances), .silences = std::move(silences), .messages = std::move(notified)};

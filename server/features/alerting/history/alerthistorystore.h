@@ -21,7 +21,7 @@ struct PastNotification
     std::string groupId;
     QString integrationUid;
     NotificationState state = NotificationState::Queued;
-    qint64 decidedAt = 0, scheduleOrigin = 0;
+    TimePoint decidedAt{}, scheduleOrigin{};
     NotifiedSet notifiedSet;
     QString node, error, fallbackFor;
 
@@ -34,9 +34,9 @@ struct PastNotification
 /// Everything that determined an organisation's notifications at a given time.
 struct PastAlerting
 {
-    qint64 at = 0;
+    TimePoint at{};
     NotificationDocument document;
-    qint64 documentUpdatedAt = 0;
+    TimePoint documentUpdatedAt{};
     QString documentUpdatedBy;
     std::vector<PastInstance> instances; // not Normal, or Normal for less than a day
     std::vector<Silence> silences; // excludes those that ended over a day earlier; includes later ones
@@ -47,20 +47,20 @@ struct PastAlerting
 class AlertHistoryStore
 {
 public:
-    static constexpr qint64 retention = 30 * 86'400'000LL;
+    static constexpr Millis retention = std::chrono::days(30);
 
     explicit AlertHistoryStore(Database &database) : m_database(database) {}
 
     /// Transitions after @p after up to @p to, newest first. An empty @p ruleUids means all rules.
-    [[nodiscard]] Result<std::vector<PastInstance>> transitions(OrgId orgId, const QStringList &ruleUids, qint64 after, qint64 to,
+    [[nodiscard]] Result<std::vector<PastInstance>> transitions(OrgId orgId, const QStringList &ruleUids, TimePoint after, TimePoint to,
                                                                 qint64 limit);
     /// If @p ruleUid is given, the result has all instances that this rule ever had, and its last notifications instead of those of all
     /// groups.
-    [[nodiscard]] Result<PastAlerting> asOf(OrgId orgId, qint64 at, const QString &ruleUid = {});
+    [[nodiscard]] Result<PastAlerting> asOf(OrgId orgId, TimePoint at, const QString &ruleUid = {});
 
 private:
     Result<void> readDocument(OrgId orgId, PastAlerting &past);
-    Result<std::vector<PastNotification>> messages(OrgId orgId, qint64 at, const QString &ruleUid);
+    Result<std::vector<PastNotification>> messages(OrgId orgId, TimePoint at, const QString &ruleUid);
 
     Database &m_database;
 };

@@ -19,7 +19,7 @@ constexpr std::size_t maxExplained = 1'000, maxExported = 100'000;
 
 SilenceAsOf silenceAsOf(const Silence &silence)
 {
-    SilenceAsOf shown{silence.id, {}, silence.createdBy, silence.comment, silence.startsAt, silence.endsAt};
+    SilenceAsOf shown{silence.id, {}, silence.createdBy, silence.comment, epochMillisOf(silence.startsAt), epochMillisOf(silence.endsAt)};
     for (const LabelMatcher &each : silence.matchers)
         shown.matchers.push_back(each.label + std::string(textOf(each.op)) + jsonOf(each.value));
     return shown;
@@ -41,12 +41,12 @@ Result<void> addMessagesOfTheDay(AlertingAsOf &result, NotificationHistory histo
                                  std::size_t limit)
 {
     constexpr qint64 page = 500;
-    NotificationHistory::Filter filter{.from = result.at - 86'400'000, .to = result.at};
+    NotificationHistory::Filter filter{.from = fromEpochMillis(result.at) - std::chrono::days(1), .to = fromEpochMillis(result.at)};
     for (std::size_t read = 0; read < limit; read += page) {
         auto found = TRY(history.list(orgId, filter, page));
         auto rules = TRY(history.rulesOf(found));
         for (NotificationEntry &entry : found) {
-            filter.beforeTime = entry.decidedAt;
+            filter.beforeTime = fromEpochMillis(entry.decidedAt);
             filter.beforeKey = entry.idempotencyKey;
             if (entry.finishedAt > result.at) {
                 entry.state = nameOf(NotificationState::Queued);
@@ -96,7 +96,7 @@ Result<Response> AlertHistoryWorker::explain(const Request &request, const Princ
             nameable[uid] = readable.has(uid) || m_alerting.rules.find(caller, uid);
         return nameable[uid];
     });
-    AlertExplanation result{past.at};
+    AlertExplanation result{epochMillisOf(past.at)};
     for (const PastInstance &each : past.instances) {
         if (each.instance.ruleUid != ruleUid || !readable.has(each.instance) ||
             (!fingerprint.empty() && each.instance.labelsHash != fingerprint))
@@ -117,7 +117,8 @@ Result<Response> AlertHistoryWorker::asOf(const Request &request, const Principa
     const std::size_t limit = isFile ? maxExported : maxExplained;
     const AlertExplainer explainer(caller.orgId, past, [&](const QString &uid) { return readable.has(uid); });
     const std::string policies = jsonBody([&](JsonWriter &json) { writePolicy(json, past.document.policies); });
-    AlertingAsOf result{past.at, {past.document.version, past.documentUpdatedAt, past.documentUpdatedBy, {policies}}};
+    AlertingAsOf result{epochMillisOf(past.at),
+                        {past.document.version, epochMillisOf(past.documentUpdatedAt), past.documentUpdatedBy, {policies}}};
     for (const PastInstance &each : past.instances) {
         if (each.instance.state == AlertState::Normal || !readable.has(each.instance))
             continue;

@@ -10,8 +10,8 @@ namespace mdash {
 
 bool AlertOrigins::wasReceiving() const
 {
-    constexpr qint64 lately = 30 * 86'400'000LL;
-    return postedAt > 0 && postedAt > (hasShadowRun() ? startedAt : now) - lately;
+    constexpr std::chrono::days lately{30};
+    return postedAt > TimePoint() && postedAt > (hasShadowRun() ? startedAt : now) - lately;
 }
 
 QString AlertOrigins::ofShadow() const
@@ -40,11 +40,11 @@ Result<std::optional<AlertOrigins>> AlertOriginStore::read(OrgId orgId, const QS
                             .endedShadowRuns = row.integer(columns["ended_trials"]),
                             .shadowState = row.text(columns["trial_state"]),
                             .tokenHash = row.text(columns["token_hash"]),
-                            .startedAt = row.integer(columns["started_at"]),
-                            .postedAt = row.integer(columns["posted_at"]),
-                            .lastTick = row.integer(columns["last_tick"]),
+                            .startedAt = fromEpochMillis(row.integer(columns["started_at"])),
+                            .postedAt = fromEpochMillis(row.integer(columns["posted_at"])),
+                            .lastTick = fromEpochMillis(row.integer(columns["last_tick"])),
                             .configVersion = row.integer(columns["config_version"]),
-                            .now = row.integer(columns["now"])};
+                            .now = fromEpochMillis(row.integer(columns["now"]))};
     });
 }
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "base/epochtime.h"
 #include "platform/storage/database.h"
 
 #include <set>
@@ -14,10 +15,11 @@ struct AlertOrigins
     qint64 endedShadowRuns = 0;
     QString shadowState = QStringLiteral("none"); // none, running, or real (promoted)
     QString tokenHash;
-    qint64 startedAt = 0;
-    qint64 postedAt = 0; // when the last alert outside the shadow run was received
-    qint64 lastTick = 0, configVersion = 0; // of the last write of received alerts
-    qint64 now = 0; // when the row was read
+    TimePoint startedAt{};
+    TimePoint postedAt{}; // when the last alert outside the shadow run was received
+    TimePoint lastTick{}; // of the last write of received alerts
+    qint64 configVersion = 0; // at that write
+    TimePoint now{}; // when the row was read
 
     [[nodiscard]] bool hasShadowRun() const { return shadowState != u"none"; }
     [[nodiscard]] bool isShadowRunning() const { return shadowState == u"running"; }

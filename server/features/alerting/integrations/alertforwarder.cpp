@@ -23,7 +23,7 @@ namespace {
 constexpr Millis forwardInterval{1'500}, resendInterval{30'000}, forwardRetryDelay{5'000}, forwardingPause{300'000},
     forwardingLease{15'000};
 constexpr Millis postTimeout{10'000};
-constexpr qint64 latestRecording = 60'000; // ms after its tick; a change written later waits for the next full resend
+constexpr Millis latestRecording = std::chrono::minutes(1); // time after its tick; a change written later waits for the next full resend
 
 /// Whether all recipients of @p instance are in shadow mode. Also true if it has none, as when its data source is unreachable.
 bool isOnlyInShadowMode(const NotificationConfig &config, const AlertInstance &instance)
@@ -36,9 +36,9 @@ bool isOnlyInShadowMode(const NotificationConfig &config, const AlertInstance &i
 
 } // namespace
 
-qint64 AlertForwarder::databaseTime() const
+TimePoint AlertForwarder::databaseTime() const
 {
-    return (m_node.clock.now() + m_node.clockOffset()).time_since_epoch().count();
+    return m_node.clock.now() + m_node.clockOffset();
 }
 
 void AlertForwarder::run(const ForwardingDependencies &deps)
@@ -101,23 +101,23 @@ Result<void> AlertForwarder::feed(const ForwardingDependencies &deps, const Aler
         state.fullSyncAt = std::min(state.fullSyncAt, now + forwardRetryDelay);
     }
     const bool isFullSync = now >= state.fullSyncAt;
-    auto alerts = TRY(ForwardingStore(deps.database).instances(source.orgId, isFullSync ? 0 : databaseTime() - latestRecording));
-    auto posted = isFullSync ? std::map<quint64, qint64>() : state.posted;
+    auto alerts = TRY(ForwardingStore(deps.database).instances(source.orgId, isFullSync ? TimePoint() : databaseTime() - latestRecording));
+    auto posted = isFullSync ? std::map<quint64, TimePoint>() : state.posted;
     std::erase_if(alerts, [&](const AlertInstance &each) {
         const auto known = state.posted.find(instanceHashOf(each));
-        posted[instanceHashOf(each)] = epochMillisOf(each.since);
-        const bool isKnown = known != state.posted.end() && known->second == epochMillisOf(each.since);
+        posted[instanceHashOf(each)] = each.since;
+        const bool isKnown = known != state.posted.end() && known->second == each.since;
         return (isKnown && !(isFullSync && each.isFiring())) || (each.ruleUid == receivedRuleUid && !source.receivesAlertsExclusively());
     });
     if (!alerts.empty()) {
-        const auto config = deps.configs.find(source.orgId);
-        const auto settings = config ? deps.sources.find(source.orgId, {.uid = source.uid}) : tl::unexpected(config.error());
-        if (!settings || !*settings)
-            return settings.map([](const auto &) {});
-        auto request = TRY(requestTo(**settings, source.path));
+        const auto config = TRY(deps.configs.find(source.orgId));
+        const auto settings = TRY(deps.sources.find(source.orgId, {.uid = source.uid}));
+        if (!settings)
+            return {};
+        auto request = TRY(requestTo(*settings, source.path));
         request.method = "POST";
         request.headers.emplace_back("Content-Type", "application/json");
-        std::erase_if(alerts, [&](const AlertInstance &each) { return isOnlyInShadowMode(**config, each); });
+        std::erase_if(alerts, [&](const AlertInstance &each) { return isOnlyInShadowMode(*config, each); });
         post(m_toSources, request, alerts, state.line);
     }
     state.posted = std::move(posted);
@@ -130,7 +130,7 @@ Result<void> AlertForwarder::keepAlive(const ForwardingDependencies &deps, OrgId
 {
     ForwardingStore store(deps.database);
     const auto config = TRY(deps.configs.find(orgId));
-    const auto instances = TRY(store.instances(orgId, 0));
+    const auto instances = TRY(store.instances(orgId, TimePoint()));
     for (const ContactPoint &point : config->contactPoints) {
         for (const Integration &integration : point.integrations) {
             if (integration.type != "prometheus-alertmanager" || integration.isShadowed)
@@ -159,9 +159,8 @@ void AlertForwarder::post(Egress &egress, EgressRequest request, const std::vect
         for (std::size_t i = first; i < std::min(alerts.size(), first + batch); ++i) {
             const NotificationAlert alert(alerts[i], alerts[i].isFiring(), alerts[i].orgId, rootUrl);
             const std::string endsAt = alert.isFiring ? std::string() : formatTimestamp(alert.endsAt());
-            writePostableAlert(
-                json, {alert.labels, alert.annotations, formatTimestamp(epochMillisOf(alerts[i].startsAt)), endsAt, alert.generatorUrl},
-                databaseTime());
+            writePostableAlert(json, {alert.labels, alert.annotations, formatTimestamp(alerts[i].startsAt), endsAt, alert.generatorUrl},
+                               databaseTime());
         }
         json.endArray();
         ++line->open;

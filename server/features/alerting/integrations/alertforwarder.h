@@ -45,7 +45,7 @@ private:
     struct Feed
     {
         std::shared_ptr<Line> line = std::make_shared<Line>();
-        std::map<quint64, qint64> posted; // AlertInstance::since, by instanceHashOf()
+        std::map<quint64, TimePoint> posted; // AlertInstance::since, by instanceHashOf()
         Millis fullSyncAt{0}; // when all firing alerts are next resent
     };
 
@@ -53,7 +53,7 @@ private:
     Result<void> feed(const ForwardingDependencies &deps, const AlertmanagerSource &source, Feed &state);
     Result<void> keepAlive(const ForwardingDependencies &deps, OrgId orgId);
     void post(Egress &egress, EgressRequest request, const std::vector<AlertInstance> &alerts, const std::shared_ptr<Line> &line) const;
-    [[nodiscard]] qint64 databaseTime() const;
+    [[nodiscard]] TimePoint databaseTime() const;
 
     NodeBase &m_node;
     Egress &m_toIntegrations, &m_toSources;

@@ -27,9 +27,9 @@ Labels withClassicNames(const Labels &labels)
 
 } // namespace
 
-void writePostableAlert(JsonWriter &json, const PostableAlert &alert, qint64 now)
+void writePostableAlert(JsonWriter &json, const PostableAlert &alert, TimePoint now)
 {
-    constexpr qint64 lifetime = 240'000;
+    constexpr std::chrono::minutes lifetime{4};
     json.beginObject().rawMember("labels", writeLabels(withClassicNames(alert.labels)));
     json.rawMember("annotations", writeLabels(withClassicNames(alert.annotations))).member("startsAt", alert.startsAt);
     json.member("endsAt", std::max(alert.startsAt, alert.endsAt.empty() ? formatTimestamp(now + lifetime) : alert.endsAt));
@@ -64,7 +64,7 @@ ServiceRequests alertmanagerRequests(const OutgoingNotification &message)
             std::string(each["status"].string() == "firing" ? "" : each["endsAt"].string()), std::string(each["generatorURL"].string())};
         if (!notes.empty())
             alert.annotations.emplace("notes", notes);
-        writePostableAlert(json, alert, epochMillisOf(message.claim.claimedAt));
+        writePostableAlert(json, alert, message.claim.claimedAt);
     }
     json.endArray();
     ServiceRequests requests = alertmanagerPosts(message.settings);

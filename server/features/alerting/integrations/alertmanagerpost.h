@@ -1,5 +1,6 @@
 #pragma once
 
+#include "base/epochtime.h"
 #include "features/alerting/integrations/outgoingnotification.h"
 
 namespace mdash {
@@ -13,7 +14,7 @@ struct PostableAlert
 };
 
 /// A firing alert gets an end time four minutes after @p now. The Alertmanager resolves it then, unless it is resent.
-void writePostableAlert(JsonWriter &json, const PostableAlert &alert, qint64 now);
+void writePostableAlert(JsonWriter &json, const PostableAlert &alert, TimePoint now);
 /// One request without a body for each URL of a prometheus-alertmanager integration.
 [[nodiscard]] ServiceRequests alertmanagerPosts(const IntegrationSettings &settings);
 

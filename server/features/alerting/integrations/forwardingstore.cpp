@@ -51,11 +51,11 @@ Result<std::vector<OrgId>> ForwardingStore::organisationsWithIntegration()
                              {u"%\"prometheus-alertmanager\"%"_s}, [](const Row &row) { return row.id<OrgId>(0); });
 }
 
-Result<std::vector<AlertInstance>> ForwardingStore::instances(OrgId orgId, qint64 since)
+Result<std::vector<AlertInstance>> ForwardingStore::instances(OrgId orgId, TimePoint since)
 {
     return m_database.select(u"SELECT %1 FROM alert_instance i WHERE i.org_id = ? AND i.since > ?"
                              " AND (i.state NOT IN ('Normal', 'Pending') OR i.resolved_at IS NOT NULL)"_s.arg(instanceColumns(u"i"_s)),
-                             {orgId, since}, [](const Row &row) { return readInstance(row); });
+                             {orgId, epochMillisOf(since)}, [](const Row &row) { return readInstance(row); });
 }
 
 Result<std::set<quint64>> ForwardingStore::held(OrgId orgId, const QString &integrationUid)

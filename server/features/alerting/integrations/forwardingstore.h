@@ -36,7 +36,7 @@ public:
     [[nodiscard]] Result<std::vector<OrgId>> organisationsWithIntegration();
 
     /// Firing or resolved instances that entered their state after @p since.
-    [[nodiscard]] Result<std::vector<AlertInstance>> instances(OrgId orgId, qint64 since);
+    [[nodiscard]] Result<std::vector<AlertInstance>> instances(OrgId orgId, TimePoint since);
     /// The instances that were notified to an integration as firing, by instanceHashOf().
     [[nodiscard]] Result<std::set<quint64>> held(OrgId orgId, const QString &integrationUid);
     /// Finishes a claimed notification without sending it, because its organisation uses only external Alertmanagers.

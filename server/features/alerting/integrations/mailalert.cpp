@@ -47,10 +47,10 @@ QString mailTime(const QDateTime &time)
     return QLocale::c().toString(time.toUTC(), u"ddd d MMM yyyy, HH:mm 'UTC'"_s);
 }
 
-QString mailDuration(qint64 milliseconds)
+QString mailDuration(Millis duration)
 {
     constexpr qint64 hour = 60, day = 24 * hour;
-    const qint64 minutes = milliseconds / 60'000;
+    const qint64 minutes = duration / std::chrono::minutes(1);
     if (minutes >= day)
         return u"%1 d %2 h"_s.arg(minutes / day).arg(minutes % day / hour);
     if (minutes >= hour)
@@ -58,7 +58,7 @@ QString mailDuration(qint64 milliseconds)
     return minutes > 0 ? userText("duration.minutes", u"%1 min"_s, minutes) : userText("duration.underOneMinute", u"less than a minute"_s);
 }
 
-MailAlert::Pairs mailFacts(const JsonValue &alert, bool isFiring, qint64 decidedAt)
+MailAlert::Pairs mailFacts(const JsonValue &alert, bool isFiring, TimePoint decidedAt)
 {
     MailAlert::Pairs facts;
     if (const QString value = mailValues(alert); !value.isEmpty())
@@ -68,7 +68,8 @@ MailAlert::Pairs mailFacts(const JsonValue &alert, bool isFiring, qint64 decided
     facts.emplace_back(u"Started"_s, mailTime(start));
     if (!isFiring)
         facts.emplace_back(u"Resolved"_s, mailTime(end));
-    facts.emplace_back(u"Duration"_s, mailDuration((isFiring ? decidedAt : end.toMSecsSinceEpoch()) - start.toMSecsSinceEpoch()));
+    facts.emplace_back(u"Duration"_s, mailDuration((isFiring ? decidedAt : fromEpochMillis(end.toMSecsSinceEpoch())) -
+                                                   fromEpochMillis(start.toMSecsSinceEpoch())));
     return facts;
 }
 
@@ -113,7 +114,7 @@ std::vector<MailAlert> toMailAlerts(const OutgoingNotification &message)
         mail.name = alert["labels"]["alertname"].text();
         mail.summary = alert["annotations"]["summary"].text();
         mail.description = alert["annotations"]["description"].text();
-        mail.facts = mailFacts(alert, mail.isFiring, epochMillisOf(message.claim.decidedAt));
+        mail.facts = mailFacts(alert, mail.isFiring, message.claim.decidedAt);
         for (const auto &[name, value] : alert["labels"].members()) {
             if (name != "alertname")
                 mail.labels.emplace_back(fromUtf8(name), value.text());

@@ -64,7 +64,7 @@ tmpl::Value recordOfAlert(const NotificationAlert &alert, OrgId orgId)
         {"Labels", tmpl::mapOf(alert.labels)},
         {"Annotations", tmpl::mapOf(alert.annotations)},
         {"StartsAt", {tmpl::Time{epochMillisOf(alert.instance.startsAt)}}},
-        {"EndsAt", {tmpl::Time{alert.isFiring ? tmpl::Time::unset : alert.endsAt()}}},
+        {"EndsAt", {tmpl::Time{alert.isFiring ? tmpl::Time::unset : epochMillisOf(alert.endsAt())}}},
         {"GeneratorURL", {alert.generatorUrl}},
         {"Fingerprint", {alert.instance.labelsHash}},
         {"SilenceURL", {alert.silenceUrl}},

@@ -12,7 +12,7 @@ struct NotificationAlert
     NotificationAlert(const AlertInstance &of, bool fires, OrgId orgId, const std::string &rootUrl);
 
     /// 0 while it fires.
-    [[nodiscard]] qint64 endsAt() const { return isFiring ? 0 : epochMillisOf(instance.resolvedAt.value_or(instance.since)); }
+    [[nodiscard]] TimePoint endsAt() const { return isFiring ? TimePoint() : instance.resolvedAt.value_or(instance.since); }
 
     const AlertInstance &instance;
     bool isFiring;

@@ -33,7 +33,7 @@ std::string alertJson(const NotificationAlert &alert)
     JsonWriter json(text);
     json.beginObject().member("status", alert.isFiring ? "firing" : "resolved");
     json.rawMember("labels", payloadLabels(alert.labels)).rawMember("annotations", payloadLabels(alert.annotations));
-    json.member("startsAt", formatTimestamp(epochMillisOf(instance.startsAt))).member("endsAt", formatTimestamp(alert.endsAt()));
+    json.member("startsAt", formatTimestamp(instance.startsAt)).member("endsAt", formatTimestamp(alert.endsAt()));
     json.member("generatorURL", alert.generatorUrl).member("fingerprint", instance.labelsHash);
     json.member("silenceURL", alert.silenceUrl.size() > maxPayloadPartLength ? std::string() : alert.silenceUrl);
     if (!instance.ruleUid.startsWith(u'('))

@@ -186,7 +186,7 @@ Result<QFuture<std::vector<ReceiverTest>>> ReceiverTests::run(const Principal &c
 QFuture<Result<double>> ReceiverTests::connect(const Principal &caller, const AlertInstance &alert, const ReceiverTest &test)
 {
     auto stored = m_configs.document(caller.orgId);
-    const auto integration = stored ? integrationOf(caller, test.draft, *stored) : tl::unexpected(stored.error());
+    const auto integration = stored.and_then([&](NotificationDocument &document) { return integrationOf(caller, test.draft, document); });
     if (!integration)
         return readyFuture(Result<double>(tl::unexpected(integration.error())));
     if (const UserText problem = integrationConfigError(*integration, m_node.mailer.isOn()); !problem.isEmpty())

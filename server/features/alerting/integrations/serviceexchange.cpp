@@ -55,13 +55,13 @@ std::optional<qint64> secondsOfHttpDate(QString text)
 }
 
 /// Reads the delay from the header, as seconds or as a date by the receiver's clock, or from the body, as Discord and Telegram send it.
-Millis retryAfterOf(const EgressResponse &response, const JsonValue &body, qint64 now)
+Millis retryAfterOf(const EgressResponse &response, const JsonValue &body, TimePoint now)
 {
     constexpr double maxSeconds = 3'600;
     const QString header = responseHeader(response, "retry-after");
     double seconds = header.toDouble();
     if (const auto until = secondsOfHttpDate(header))
-        seconds = static_cast<double>(*until - secondsOfHttpDate(responseHeader(response, "date")).value_or(now / 1'000));
+        seconds = static_cast<double>(*until - secondsOfHttpDate(responseHeader(response, "date")).value_or(epochMillisOf(now) / 1'000));
     seconds = std::max({0.0, seconds, body["retry_after"].number(), body["parameters"]["retry_after"].number()});
     return Millis(qRound64(std::min(seconds, maxSeconds) * 1'000));
 }
@@ -148,7 +148,7 @@ SendOutcome serviceOutcome(const OutgoingNotification &message, const Result<Egr
     outcome.report.detail =
         text.isEmpty() ? userText("integrations.receiverStatus", u"the receiver returned %1"_s, response->status)
                        : userText("integrations.receiverStatusWithBody", u"the receiver returned %1: %2"_s, response->status, text);
-    outcome.report.retryAfter = std::max(outcome.report.retryAfter, retryAfterOf(*response, json, epochMillisOf(message.claim.claimedAt)));
+    outcome.report.retryAfter = std::max(outcome.report.retryAfter, retryAfterOf(*response, json, message.claim.claimedAt));
     return outcome;
 }
 

@@ -29,8 +29,8 @@ Result<std::vector<AlertChannel>> AlertChannelsStore::of(OrgId orgId, const Noti
         rows[row.text(columns["uid"])] = {.id = row.integer(columns["channel_no"]),
                                           .isDefault = row.truth(columns["is_default"]),
                                           .reminder = Millis(row.integer(columns["reminder_ms"])),
-                                          .createdAt = row.integer(columns["created_at"]),
-                                          .updatedAt = row.integer(columns["updated_at"])};
+                                          .createdAt = fromEpochMillis(row.integer(columns["created_at"])),
+                                          .updatedAt = fromEpochMillis(row.integer(columns["updated_at"]))};
     }));
     const StoredIntegration builtIn = defaultNotifications().contactPoints.at(0).integrations.at(0);
     std::vector<AlertChannel> channels;
@@ -51,10 +51,10 @@ Result<std::vector<AlertChannel>> AlertChannelsStore::of(OrgId orgId, const Noti
 Result<void> AlertChannelsStore::put(OrgId orgId, const AlertChannel &channel)
 {
     SqlValues values{channel.isDefault, static_cast<qint64>(channel.reminder.count()), orgId, channel.integration.uid};
-    const auto found = m_database.execute(
-        u"UPDATE alert_channel SET is_default = ?, reminder_ms = ?, updated_at = DBNOW WHERE org_id = ? AND uid = ?"_s, values);
-    if (!found || *found > 0)
-        return found.map([](qint64) {});
+    const auto found = TRY(m_database.execute(
+        u"UPDATE alert_channel SET is_default = ?, reminder_ms = ?, updated_at = DBNOW WHERE org_id = ? AND uid = ?"_s, values));
+    if (found > 0)
+        return {};
     const auto last = TRY(m_database.selectOne(u"SELECT MAX(channel_no) FROM alert_channel WHERE org_id = ? AND channel_no < ?"_s,
                                                {orgId, firstDerivedChannelId}, [](const Row &row) { return row.integer(0); }));
     values.emplace_back(channel.id != 0 ? channel.id : last.value_or(0) + 1);

@@ -11,7 +11,7 @@ struct AlertChannel
     qint64 id = 0;
     bool isDefault = false; // notified of every panel alert
     Millis reminder{0}; // 0: none
-    qint64 createdAt = 0, updatedAt = 0;
+    TimePoint createdAt{}, updatedAt{};
     QString name{}; // of the contact point
     StoredIntegration integration{};
 };

@@ -37,10 +37,10 @@ void summariseLegacyAlert(LegacyAlert &alert)
         alert.since = rule.updatedAt;
     } else if (worst == state.instances.end()) {
         alert.state = u"ok"_s;
-        alert.since = epochMillisOf(state.lastTick);
+        alert.since = state.lastTick;
     } else {
         alert.state = legacyStateOf(*worst).second;
-        alert.since = epochMillisOf(worst->since);
+        alert.since = worst->since;
         alert.values = worst->state == AlertState::Normal ? std::string() : worst->value;
     }
 }

@@ -14,7 +14,7 @@ struct LegacyAlert
     FolderId folderId; // of the dashboard
     QString name{};
     QString state{}; // ok, pending, alerting, no_data, paused or unknown
-    qint64 since = 0; // ms
+    TimePoint since{};
     std::string values{}; // as AlertInstance::value
 };
 

@@ -147,7 +147,7 @@ private:
     const FlushInput &m_input;
     std::vector<quint64> m_hashes;
     std::vector<QStringList> m_suppressedBy;
-    const std::optional<MutingInterval> m_muteTiming = mutingInterval(m_input.config, m_input.route, epochMillisOf(m_input.now));
+    const std::optional<MutingInterval> m_muteTiming = mutingInterval(m_input.config, m_input.route, m_input.now);
     std::set<quint64> m_active; // held by any integration, now or after this flush
 };
 
@@ -166,7 +166,7 @@ QStringList FlushPlanner::suppressorsOf(const AlertInstance &instance, const Inh
 bool FlushPlanner::hasWorsened(const AlertInstance &instance, TimePoint after) const
 {
     return std::ranges::any_of(m_input.acknowledgements, [&](const Silence &each) {
-        return each.acknowledges(instance) && each.acknowledgement->hasWorsened && fromEpochMillis(each.endsAt) > after;
+        return each.acknowledges(instance) && each.acknowledgement->hasWorsened && each.endsAt > after;
     });
 }
 
@@ -402,9 +402,9 @@ TimePoint nextFlushTime(const NotificationRoute &route, TimePoint scheduleOrigin
 void FlushInput::setSilences(const std::vector<Silence> &all)
 {
     for (const Silence &each : all) {
-        if (each.isActiveAt(epochMillisOf(now)))
+        if (each.isActiveAt(now))
             silences.push_back(each);
-        if (each.acknowledgement && fromEpochMillis(each.startsAt) <= now)
+        if (each.acknowledgement && each.startsAt <= now)
             acknowledgements.push_back(each);
     }
 }

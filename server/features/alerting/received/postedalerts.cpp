@@ -1,5 +1,6 @@
 #include "features/alerting/received/postedalerts.h"
 
+#include "base/epochtime.h"
 #include "features/alerting/rules/alertrulejson.h"
 
 #include <QDateTime>
@@ -10,13 +11,13 @@ namespace mdash {
 namespace {
 
 /// Go writes the year 1 for a time that is not set.
-qint64 readPostedTime(BodyReader &body, std::string_view name)
+TimePoint readPostedTime(BodyReader &body, std::string_view name)
 {
     const QString text = body.text(name);
     const QDateTime time = QDateTime::fromString(text, Qt::ISODateWithMs);
     if (!text.isEmpty() && !time.isValid())
         body.refuse(name, userText("expected.futureTimestamp", u"a time such as 2030-01-31T12:00:00Z"_s));
-    return time.isValid() ? std::max<qint64>(0, time.toMSecsSinceEpoch()) : 0;
+    return time.isValid() ? std::max(TimePoint(), fromEpochMillis(time.toMSecsSinceEpoch())) : TimePoint();
 }
 
 void checkPostedSize(BodyReader &body, std::string_view name, const Labels &texts, std::size_t maxKibibytes)
@@ -39,7 +40,7 @@ ReceivedAlert readPostedAlert(BodyReader &body)
         if ((name + value).find('\0') != std::string::npos)
             body.refuse("labels", userText("expected.stringsWithoutNul", u"strings without NUL characters"_s));
     }
-    if (alert.endsAt > 0 && alert.endsAt < alert.startsAt)
+    if (alert.endsAt > TimePoint() && alert.endsAt < alert.startsAt)
         body.refuse("endsAt", userText("expected.notBeforeStartsAt", u"a time that is not before startsAt"_s));
     alert.annotations.erase("__generatorURL__");
     if (const QString link = body.text("generatorURL"); link.startsWith("http://"_L1) || link.startsWith("https://"_L1))

@@ -15,10 +15,10 @@ void ReceivedAlertsNode::tick()
 /// Alerts that expired while they could not be renewed get a grace period. Prometheus resends within two minutes.
 void ReceivedAlertsNode::check(Worker &worker)
 {
-    constexpr qint64 timeToRenew = 150'000, firstCheckWithin = 3'000;
-    const qint64 now = (m_node.clock.now() + m_node.clockOffset()).time_since_epoch().count();
-    const qint64 upSince = m_upSince == 0 ? m_upSince = now - firstCheckWithin : m_upSince.load();
-    const auto watches = worker.service.check(now < upSince + timeToRenew ? upSince : 0);
+    constexpr std::chrono::seconds timeToRenew{150}, firstCheckWithin{3};
+    const TimePoint now = m_node.clock.now() + m_node.clockOffset();
+    const TimePoint upSince = m_upSince.load() == TimePoint() ? m_upSince = now - firstCheckWithin : m_upSince.load();
+    const auto watches = worker.service.check(now < upSince + timeToRenew ? upSince : TimePoint());
     if (!watches && watches.error().code != ErrorCode::Unavailable) // an unavailable database is logged once elsewhere
         qWarning().noquote() << "received alerts:" << watches.error().detail;
     else if (watches.value_or(true))

@@ -23,7 +23,7 @@ public:
     void tick() override;
     void forget() override
     {
-        m_upSince = 0;
+        m_upSince = TimePoint();
         ++generation;
     }
     /// Callable from any thread.
@@ -39,7 +39,7 @@ private:
     bool m_isStarted = false;
     std::atomic<int> m_ticksLeft{0};
     std::atomic<bool> m_isPolling{false};
-    std::atomic<qint64> m_upSince{0}; // since when this node has been able to receive alerts; 0: unknown
+    std::atomic<TimePoint> m_upSince{}; // since when this node has been able to receive alerts; zero: unknown
 };
 
 struct ReceivedAlertsWorker final : WorkerPart

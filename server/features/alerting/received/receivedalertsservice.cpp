@@ -20,13 +20,13 @@ std::string receivedLabel(const Labels &labels, const char *name)
     return found == labels.end() ? std::string() : found->second;
 }
 
-ReceivedAlerts completedPosts(const std::vector<ReceivedAlert> &posted, const QString &origin, qint64 now, qint64 resolveTimeout)
+ReceivedAlerts completedPosts(const std::vector<ReceivedAlert> &posted, const QString &origin, TimePoint now, Millis resolveTimeout)
 {
     ReceivedAlerts alerts;
     for (ReceivedAlert alert : posted) {
         alert.labels[originLabel] = origin.toStdString();
-        alert.startsAt = alert.startsAt > 0 ? std::min(alert.startsAt, now) : now;
-        alert.endsAt = alert.endsAt > 0 ? alert.endsAt : now + resolveTimeout;
+        alert.startsAt = alert.startsAt > TimePoint() ? std::min(alert.startsAt, now) : now;
+        alert.endsAt = alert.endsAt > TimePoint() ? alert.endsAt : now + resolveTimeout;
         const std::string hash = labelsHashOf(alert.labels);
         alerts[hash] = std::move(alert);
     }
@@ -40,15 +40,15 @@ Result<void> ReceivedAlertsService::readConfig(OrgId orgId)
     if (const int generation = m_generation; std::exchange(m_knownGeneration, generation) != generation)
         m_known.clear();
     Known &known = m_known[orgId];
-    const auto version = m_configs.version(orgId);
-    if (!version || (known.config && known.config->version == *version))
-        return version.map([](qint64) {});
+    const auto version = TRY(m_configs.version(orgId));
+    if (known.config && known.config->version == version)
+        return {};
     const auto config = TRY(m_configs.find(orgId));
     return m_configs.document(orgId).map([&](const NotificationDocument &document) {
         const auto timeout = JsonDocument::parse(document.otherSettings).and_then([](const JsonDocument &others) {
             return parseDuration(others.root()["global"]["resolve_timeout"].string());
         });
-        known.resolveTimeout = timeout && timeout->count() > 0 ? timeout->count() : 300'000;
+        known.resolveTimeout = timeout && timeout->count() > 0 ? *timeout : Millis(std::chrono::minutes(5));
         known.config = config;
     });
 }
@@ -56,39 +56,39 @@ Result<void> ReceivedAlertsService::readConfig(OrgId orgId)
 Result<void> ReceivedAlertsService::readRules(OrgId orgId)
 {
     Known &known = m_known[orgId];
-    const auto change = m_rules.lastChange();
-    if (!change || *change == known.rulesChange)
-        return change.map([](qint64) {});
+    const auto change = TRY(m_rules.lastChange());
+    if (change == known.rulesChange)
+        return {};
     return m_rules.list(orgId, {}).map([&](const std::vector<AlertRule> &rules) {
-        constexpr qint64 takeOver = 20'000; // ms for another node to take over a node's rules
-        known.rulesChange = *change;
+        constexpr std::chrono::seconds failoverTime{20}; // for another node to take over a node's rules
+        known.rulesChange = change;
         known.rules.clear();
         for (const AlertRule &rule : rules) {
             if (rule.isPaused || !rule.labels.contains(originLabel))
                 continue;
             SameNameRules &sameNameRules = known.rules[{rule.labels.at(originLabel), importedAlertName(rule)}];
             sameNameRules.uids.append(rule.uid);
-            sameNameRules.timeout = std::max<qint64>(sameNameRules.timeout, 2 * Millis(rule.interval).count() + takeOver);
+            sameNameRules.timeout = std::max<Millis>(sameNameRules.timeout, 2 * rule.interval + failoverTime);
         }
     });
 }
 
 /// An alert with the name of an imported rule is held back to see whether that rule produces it too. It gets no instance as long as the
 /// rule does.
-Result<void> ReceivedAlertsService::hold(OrgId orgId, const ReceivedAlerts &stored, ReceivedAlerts &alerts, qint64 now)
+Result<void> ReceivedAlertsService::hold(OrgId orgId, const ReceivedAlerts &stored, ReceivedAlerts &alerts, TimePoint now)
 {
     std::map<std::pair<std::string, std::string>, std::vector<ReceivedAlert *>> undecided;
     for (auto &[hash, alert] : alerts) {
         const auto before = stored.find(hash);
-        alert.heldUntil = before == stored.end() ? 0 : before->second.heldUntil;
-        if (alert.endsAt > now && (before == stored.end() || (alert.heldUntil > 0 && alert.heldUntil <= now)))
+        alert.heldUntil = before == stored.end() ? TimePoint() : before->second.heldUntil;
+        if (alert.endsAt > now && (before == stored.end() || (alert.heldUntil > TimePoint() && alert.heldUntil <= now)))
             undecided[{receivedLabel(alert.labels, originLabel), receivedLabel(alert.labels, "alertname")}].push_back(&alert);
     }
     TRY(undecided.empty() ? Result<void>() : readRules(orgId));
     const auto &rules = m_known[orgId].rules;
     for (const auto &[name, named] : undecided) {
         const SameNameRules sameNameRules = rules.contains(name) ? rules.at(name) : SameNameRules();
-        const bool hasWaited = std::ranges::any_of(named, [](const ReceivedAlert *each) { return each->heldUntil > 0; });
+        const bool hasWaited = std::ranges::any_of(named, [](const ReceivedAlert *each) { return each->heldUntil > TimePoint(); });
         DuplicateAlertIndex duplicates;
         for (const QString &uid : hasWaited ? sameNameRules.uids : QStringList()) {
             const auto active = TRY(m_store.activeOfRule(orgId, uid, now - sameNameRules.timeout));
@@ -96,8 +96,8 @@ Result<void> ReceivedAlertsService::hold(OrgId orgId, const ReceivedAlerts &stor
                 duplicates.add(labels);
         }
         for (ReceivedAlert *alert : named) {
-            const bool waits = !sameNameRules.uids.isEmpty() && (alert->heldUntil == 0 || duplicates.of(alert->labels));
-            alert->heldUntil = waits ? now + sameNameRules.timeout : 0;
+            const bool waits = !sameNameRules.uids.isEmpty() && (alert->heldUntil == TimePoint() || duplicates.of(alert->labels));
+            alert->heldUntil = waits ? now + sameNameRules.timeout : TimePoint();
         }
     }
     return {};
@@ -112,7 +112,7 @@ Result<AlertOrigins> ReceivedAlertsService::begin(OrgId orgId)
 Result<void> ReceivedAlertsService::write(OrgId orgId, AlertOrigins &origins, const ReceivedAlerts &stored, ReceivedAlerts alerts)
 {
     TRY(hold(orgId, stored, alerts, origins.now));
-    ReceivedStep step{origins.now, std::max(origins.now, origins.lastTick + 1)}; // the history has one row per timestamp
+    ReceivedStep step{origins.now, std::max(origins.now, origins.lastTick + Millis(1))}; // the history has one row per timestamp
     for (auto &[hash, alert] : alerts) {
         const auto before = stored.find(hash);
         step.follow(hash, before == stored.end() ? nullptr : &before->second, std::move(alert));
@@ -122,7 +122,7 @@ Result<void> ReceivedAlertsService::write(OrgId orgId, AlertOrigins &origins, co
     record.orgId = orgId;
     record.ruleUid = receivedRuleUid;
     origins.lastTick = step.tick;
-    record.tick = fromEpochMillis(step.tick);
+    record.tick = step.tick;
     record.transitions = std::move(step.transitions);
     record.isRegrouped = std::exchange(origins.configVersion, config.version) != config.version;
     for (AlertInstance &instance : step.instances) {
@@ -160,7 +160,7 @@ Result<void> ReceivedAlertsService::receive(OrgId orgId, const std::vector<Recei
     return done;
 }
 
-Result<bool> ReceivedAlertsService::check(qint64 dueFrom)
+Result<bool> ReceivedAlertsService::check(TimePoint dueFrom)
 {
     constexpr qint64 maxConcurrent = 5'000;
     const auto all = TRY(m_store.organisations(dueFrom));
@@ -182,7 +182,7 @@ Result<bool> ReceivedAlertsService::check(qint64 dueFrom)
 Result<void> ReceivedAlertsService::endShadow(OrgId orgId, AlertOrigins &origins)
 {
     TRY(readConfig(orgId));
-    ReceivedAlerts alerts = TRY(m_store.due(orgId, 0, std::numeric_limits<qint64>::max(), 2 * maxReceivedAlerts));
+    ReceivedAlerts alerts = TRY(m_store.due(orgId, TimePoint(), TimePoint::max(), 2 * maxReceivedAlerts));
     std::erase_if(alerts, [&](const auto &each) { return !hasOrigin(each.second.labels, origins.ofShadow()); });
     for (auto &[hash, alert] : alerts)
         alert.endsAt = origins.now;

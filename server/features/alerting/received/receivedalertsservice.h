@@ -24,7 +24,7 @@ public:
     Result<void> receive(OrgId orgId, const std::vector<ReceivedAlert> &posted, Address address);
     /// Resolves alerts that expired at @p dueFrom or later, and regroups alerts whose policies changed. Returns false if there is nothing
     /// to watch.
-    Result<bool> check(qint64 dueFrom);
+    Result<bool> check(TimePoint dueFrom);
     /// Resolves the alerts of the shadow run. Call in a transaction that has locked @p origins.
     Result<void> endShadow(OrgId orgId, AlertOrigins &origins);
 
@@ -33,13 +33,13 @@ private:
     struct SameNameRules
     {
         QStringList uids;
-        qint64 timeout = 0; // ms within which they detect what the old system detects
+        Millis timeout{}; // time within which they detect what the old system detects
     };
     /// Cached data of an organisation, valid while its versions are unchanged.
     struct Known
     {
         NotificationConfigPtr config;
-        qint64 resolveTimeout = 0;
+        Millis resolveTimeout{};
         qint64 rulesChange = -1;
         std::map<std::pair<std::string, std::string>, SameNameRules> rules; // by origin and alertname
     };
@@ -47,7 +47,7 @@ private:
     Result<AlertOrigins> begin(OrgId orgId);
     Result<void> readConfig(OrgId orgId);
     Result<void> readRules(OrgId orgId);
-    Result<void> hold(OrgId orgId, const ReceivedAlerts &stored, ReceivedAlerts &alerts, qint64 now);
+    Result<void> hold(OrgId orgId, const ReceivedAlerts &stored, ReceivedAlerts &alerts, TimePoint now);
     Result<void> write(OrgId orgId, AlertOrigins &origins, const ReceivedAlerts &stored, ReceivedAlerts alerts);
 
     Database &m_database;

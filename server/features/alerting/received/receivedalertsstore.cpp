@@ -36,9 +36,9 @@ Result<void> ReceivedAlertsStore::read(ReceivedAlerts &into, const QString &cond
     return m_database.forEach(select + condition, values, [&](const Row &row) {
         into[row.utf8(columns["labels_hash"])] = {.labels = readLabels(row.utf8(columns["labels"])),
                                                   .annotations = readLabels(row.utf8(columns["annotations"])),
-                                                  .startsAt = row.integer(columns["starts_at"]),
-                                                  .endsAt = row.integer(columns["ends_at"]),
-                                                  .heldUntil = row.integer(columns["held_until"])};
+                                                  .startsAt = fromEpochMillis(row.integer(columns["starts_at"])),
+                                                  .endsAt = fromEpochMillis(row.integer(columns["ends_at"])),
+                                                  .heldUntil = fromEpochMillis(row.integer(columns["held_until"]))};
     });
 }
 
@@ -50,10 +50,11 @@ Result<ReceivedAlerts> ReceivedAlertsStore::find(OrgId orgId, const ReceivedAler
     return found;
 }
 
-Result<ReceivedAlerts> ReceivedAlertsStore::due(OrgId orgId, qint64 from, qint64 to, qint64 limit)
+Result<ReceivedAlerts> ReceivedAlertsStore::due(OrgId orgId, TimePoint from, TimePoint to, qint64 limit)
 {
     ReceivedAlerts found;
-    TRY(read(found, u"org_id = ? AND look_at >= ? AND look_at <= ? ORDER BY look_at LIMIT ?"_s, {orgId, from, to, limit}));
+    TRY(read(found, u"org_id = ? AND look_at >= ? AND look_at <= ? ORDER BY look_at LIMIT ?"_s,
+             {orgId, epochMillisOf(from), epochMillisOf(to), limit}));
     return found;
 }
 
@@ -76,7 +77,7 @@ Result<void> ReceivedAlertsStore::put(OrgId orgId, const ReceivedAlerts &alerts)
             {"starts_at", one.startsAt},
             {"ends_at", one.endsAt},
             {"held_until", one.heldUntil},
-            {"look_at", one.heldUntil > 0 ? std::min(one.heldUntil, one.endsAt) : one.endsAt},
+            {"look_at", one.heldUntil > TimePoint() ? std::min(one.heldUntil, one.endsAt) : one.endsAt},
         });
     }
     return writeRows(m_database, u"alert_received"_s, {.keyColumns = 2, .updatesExisting = true}, rows);
@@ -89,21 +90,21 @@ Result<void> ReceivedAlertsStore::remove(OrgId orgId, const ReceivedAlerts &aler
     });
 }
 
-Result<std::vector<Labels>> ReceivedAlertsStore::activeOfRule(OrgId orgId, const QString &ruleUid, qint64 since)
+Result<std::vector<Labels>> ReceivedAlertsStore::activeOfRule(OrgId orgId, const QString &ruleUid, TimePoint since)
 {
     return m_database.select(
         u"SELECT labels FROM alert_instance WHERE org_id = ? AND rule_uid = ? AND (state <> 'Normal' OR resolved_at > ?)"_s,
-        {orgId, ruleUid, since}, [](const Row &row) { return readLabels(row.utf8(0)); });
+        {orgId, ruleUid, epochMillisOf(since)}, [](const Row &row) { return readLabels(row.utf8(0)); });
 }
 
-Result<std::vector<ReceivedAlertsStore::Receiving>> ReceivedAlertsStore::organisations(qint64 dueFrom)
+Result<std::vector<ReceivedAlertsStore::Receiving>> ReceivedAlertsStore::organisations(TimePoint dueFrom)
 {
     return m_database.select(
         u"SELECT o.org_id, o.config_version, (SELECT MAX(version) FROM alert_config c WHERE c.org_id = o.org_id),"
         " (SELECT MIN(look_at) FROM alert_received r WHERE r.org_id = o.org_id AND r.look_at >= ?), SCANNOW FROM alert_origin o"
         " WHERE EXISTS (SELECT 1 FROM alert_received r WHERE r.org_id = o.org_id)"
         " OR EXISTS (SELECT 1 FROM alert_group_member m WHERE m.org_id = o.org_id AND m.rule_uid = ?)"_s,
-        {dueFrom, QString(receivedRuleUid)}, [](const Row &row) {
+        {epochMillisOf(dueFrom), QString(receivedRuleUid)}, [](const Row &row) {
             return Receiving{row.id<OrgId>(0), row.integer(1) != row.integer(2) || (!row.isNull(3) && row.integer(3) <= row.integer(4))};
         });
 }

@@ -9,8 +9,8 @@ namespace mdash {
 struct ReceivedAlert
 {
     Labels labels, annotations;
-    qint64 startsAt = 0, endsAt = 0;
-    qint64 heldUntil = 0; // 0: it has an instance; otherwise left to an imported rule until this time
+    TimePoint startsAt{}, endsAt{};
+    TimePoint heldUntil{}; // zero: it has an instance; otherwise left to an imported rule until this time
 };
 using ReceivedAlerts = std::map<std::string, ReceivedAlert>; // by hash of the labels
 
@@ -22,12 +22,12 @@ public:
     /// The stored versions of the @p wanted alerts that exist.
     [[nodiscard]] Result<ReceivedAlerts> find(OrgId orgId, const ReceivedAlerts &wanted);
     /// The first alerts, up to the limit, that expire or whose hold expires in the given period.
-    [[nodiscard]] Result<ReceivedAlerts> due(OrgId orgId, qint64 from, qint64 to, qint64 limit);
+    [[nodiscard]] Result<ReceivedAlerts> due(OrgId orgId, TimePoint from, TimePoint to, qint64 limit);
     [[nodiscard]] Result<qint64> count(OrgId orgId);
     Result<void> put(OrgId orgId, const ReceivedAlerts &alerts);
     Result<void> remove(OrgId orgId, const ReceivedAlerts &alerts);
     /// Labels of the rule's instances that are pending or firing, or were after @p since.
-    [[nodiscard]] Result<std::vector<Labels>> activeOfRule(OrgId orgId, const QString &ruleUid, qint64 since);
+    [[nodiscard]] Result<std::vector<Labels>> activeOfRule(OrgId orgId, const QString &ruleUid, TimePoint since);
 
     struct Receiving
     {
@@ -35,7 +35,7 @@ public:
         bool needsCheck = false; // an alert is due, or was grouped by older policies
     };
     /// Organisations that have received alerts, or group members that were received alerts. Ignores what was due before @p dueFrom.
-    [[nodiscard]] Result<std::vector<Receiving>> organisations(qint64 dueFrom);
+    [[nodiscard]] Result<std::vector<Receiving>> organisations(TimePoint dueFrom);
 
 private:
     Result<void> read(ReceivedAlerts &into, const QString &condition, const SqlValues &values);

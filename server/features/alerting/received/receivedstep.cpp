@@ -4,7 +4,8 @@ namespace mdash {
 
 void ReceivedStep::follow(const std::string &hash, const ReceivedAlert *before, ReceivedAlert alert)
 {
-    const bool isOver = alert.endsAt <= now, fired = before && before->heldUntil == 0, fires = !isOver && alert.heldUntil == 0;
+    const bool isOver = alert.endsAt <= now, fired = before && before->heldUntil == TimePoint(),
+               fires = !isOver && alert.heldUntil == TimePoint();
     const bool hasOtherText = !before || before->annotations != alert.annotations;
     if (before)
         alert.startsAt = before->startsAt;
@@ -18,10 +19,10 @@ void ReceivedStep::follow(const std::string &hash, const ReceivedAlert *before, 
         instance.labels = alert.labels;
         instance.annotations = alert.annotations;
         instance.state = stateOf(fires);
-        instance.startsAt = fromEpochMillis(alert.startsAt);
-        instance.since = fromEpochMillis(fires ? alert.startsAt : tick);
-        instance.resolvedAt = fires ? std::nullopt : std::optional(fromEpochMillis(std::max(alert.endsAt, alert.startsAt)));
-        instance.lastTick = fromEpochMillis(tick);
+        instance.startsAt = alert.startsAt;
+        instance.since = fires ? alert.startsAt : tick;
+        instance.resolvedAt = fires ? std::nullopt : std::optional(std::max(alert.endsAt, alert.startsAt));
+        instance.lastTick = tick;
     }
     if (isOver && before)
         ended.emplace(hash, std::move(alert));

@@ -8,7 +8,7 @@ namespace mdash {
 /// The writes needed to bring received alerts to their reported state at one time. A plain value.
 struct ReceivedStep
 {
-    qint64 now = 0, tick = 0;
+    TimePoint now{}, tick{};
     ReceivedAlerts changed{}, ended{};
     std::vector<AlertInstance> instances{};
     std::vector<AlertTransition> transitions{};

@@ -13,7 +13,7 @@ Result<std::vector<ConfigHistoryStore::Entry>> ConfigHistoryStore::list(OrgId or
         u"SELECT config, version, updated_at, updated_by FROM alert_config WHERE org_id = ? AND version <= ? ORDER BY version DESC LIMIT ?"_s,
         {orgId, last, limit}, [&](const Row &row) {
             if (auto document = readNotifications(row.utf8(0), row.integer(1)))
-                entries.push_back({*std::move(document), row.integer(2), row.text(3)});
+                entries.push_back({*std::move(document), fromEpochMillis(row.integer(2)), row.text(3)});
             else // skip a corrupt version; the others are needed for recovery
                 qWarning().noquote() << document.error().detail;
         }));

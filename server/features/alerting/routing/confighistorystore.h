@@ -1,5 +1,6 @@
 #pragma once
 
+#include "base/epochtime.h"
 #include "features/alerting/routing/notificationdocument.h"
 #include "platform/storage/database.h"
 
@@ -14,7 +15,7 @@ public:
     struct Entry
     {
         NotificationDocument document;
-        qint64 updatedAt = 0;
+        TimePoint updatedAt{};
         QString updatedBy;
     };
     /// The versions up to @p last, newest first, limited to the given number.

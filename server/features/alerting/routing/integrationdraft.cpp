@@ -139,12 +139,12 @@ Result<void> keepHiddenValues(StoredIntegration &integration, const IntegrationD
                            leavesOfStored(integration) == settingLeaves(type, shownSettings(*stored, SettingsView::Editor));
     if (isAsShown)
         integration.settings = shownSettings(*stored, SettingsView::Whole);
-    auto restored = restoreRedactedValues(integration, stored);
-    if (!restored || !stored)
-        return restored.map([](const auto &) {});
+    auto restored = TRY(restoreRedactedValues(integration, stored));
+    if (!stored)
+        return {};
     std::set<std::string> kept = addKeptSecrets(integration, draft, *stored);
     if (!permissions.isAdministrator)
-        std::ranges::copy_if(*restored, std::inserter(kept, kept.end()), std::not_fn(isProxySetting));
+        std::ranges::copy_if(restored, std::inserter(kept, kept.end()), std::not_fn(isProxySetting));
     const bool mayKeep =
         usesSameProxyAndTokenUrl(integration, *stored) && (permissions.mayMoveSecrets || hasSameDestination(draft, integration, *stored));
     if (!kept.empty() && !mayKeep)

@@ -14,7 +14,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-constexpr qint64 versionsRetentionMs = qint64{30} * 24 * 3'600'000; // as long as the notification log that refers to them
+constexpr Millis versionsRetention = std::chrono::days(30); // as long as the notification log that refers to them
 
 /// A version is in effect until the next one starts. MySQL needs the inner SELECT.
 const QString outdated =
@@ -141,7 +141,7 @@ Result<void> NotificationConfigStore::change(OrgId orgId, const QString &by,
             return shallow;
         TRY(m_database.execute(u"INSERT INTO alert_config (org_id, version, config, updated_at, updated_by) VALUES (?, ?, ?, DBNOW, ?)"_s,
                                {orgId, number, SqlValue::text(after), by}));
-        TRY(m_database.execute(outdated, {orgId, orgId, versionsRetentionMs}));
+        TRY(m_database.execute(outdated, {orgId, orgId, qint64{versionsRetention.count()}}));
         return {};
     });
 }

@@ -43,7 +43,7 @@ bool Silence::covers(const AlertInstance &instance) const
 
 bool Silence::acknowledges(const AlertInstance &instance) const
 {
-    return acknowledgement && covers(instance) && fromEpochMillis(endsAt) > instance.startsAt;
+    return acknowledgement && covers(instance) && endsAt > instance.startsAt;
 }
 
 Inhibitors::Inhibitors(const std::vector<InhibitRule> &rules, const std::vector<Labels> &firing) : m_rules(rules)
@@ -81,7 +81,7 @@ bool mayInhibit(const NotificationConfig &config, const Labels &labels)
     return std::ranges::any_of(config.inhibitRules, [&](const InhibitRule &rule) { return matchesAll(rule.source, labels); });
 }
 
-std::optional<MutingInterval> mutingInterval(const NotificationConfig &config, const NotificationRoute &route, qint64 timestamp)
+std::optional<MutingInterval> mutingInterval(const NotificationConfig &config, const NotificationRoute &route, TimePoint timestamp)
 {
     const auto isUnreadable = [&](const std::string &name) {
         const auto found = config.unreadableMuteTimings.find(name);
@@ -93,9 +93,8 @@ std::optional<MutingInterval> mutingInterval(const NotificationConfig &config, c
     const bool mayBeActive = std::ranges::any_of(route.activeTimings, isUnreadable);
     const auto isFiring = [&](const std::string &name) {
         const auto muteTiming = config.muteTimings.find(name);
-        return muteTiming != config.muteTimings.end() && std::ranges::any_of(muteTiming->second, [&](const TimeInterval &each) {
-                   return each.contains(TimePoint(Millis(timestamp)));
-               });
+        return muteTiming != config.muteTimings.end() &&
+               std::ranges::any_of(muteTiming->second, [&](const TimeInterval &each) { return each.contains(timestamp); });
     };
     if (const auto mute = std::ranges::find_if(route.muteTimings, isFiring); mute != route.muteTimings.end())
         return MutingInterval{true, QString::fromStdString(*mute)};

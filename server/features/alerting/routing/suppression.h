@@ -1,5 +1,6 @@
 #pragma once
 
+#include "base/epochtime.h"
 #include "features/alerting/routing/notificationconfig.h"
 #include "features/alerting/states/alertinstance.h"
 
@@ -10,7 +11,7 @@ namespace mdash {
 /// Makes a silence end automatically. Applies to one instance.
 struct Acknowledgement
 {
-    static constexpr qint64 maxDurationMs = 365 * 86'400'000LL;
+    static constexpr Millis maxDuration = std::chrono::days(365);
 
     QString ruleUid;
     std::string labelsHash;
@@ -25,14 +26,14 @@ struct Silence
 {
     QString id;
     std::vector<LabelMatcher> matchers;
-    qint64 startsAt = 0, endsAt = 0, updatedAt = 0;
+    TimePoint startsAt{}, endsAt{}, updatedAt{};
     QString createdBy, comment;
     std::optional<Acknowledgement> acknowledgement;
 
     /// Why its stored matchers cannot be applied; empty if they can.
     [[nodiscard]] UserText problem() const;
-    [[nodiscard]] bool isExpiredAt(qint64 now) const { return endsAt <= now; }
-    [[nodiscard]] bool isActiveAt(qint64 now) const { return startsAt <= now && now < endsAt; }
+    [[nodiscard]] bool isExpiredAt(TimePoint now) const { return endsAt <= now; }
+    [[nodiscard]] bool isActiveAt(TimePoint now) const { return startsAt <= now && now < endsAt; }
     /// An instance is matched with its labels plus `__alert_rule_uid__`. A silence without matchers is corrupt and covers nothing.
     [[nodiscard]] bool covers(const AlertInstance &instance) const;
     /// Whether this acknowledges, or did acknowledge, the current or last firing period of @p instance.
@@ -70,6 +71,6 @@ struct MutingInterval
 };
 /// The time interval that mutes @p route at the given time. An unreadable interval mutes nothing and is reported.
 [[nodiscard]] std::optional<MutingInterval> mutingInterval(const NotificationConfig &config, const NotificationRoute &route,
-                                                           qint64 timestamp);
+                                                           TimePoint timestamp);
 
 } // namespace mdash

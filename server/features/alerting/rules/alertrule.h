@@ -50,7 +50,7 @@ struct AlertRule
     QString dashboardUid;
     qint64 panelId = 0;
     int version = 1; // incremented by each change
-    qint64 updatedAt = 0; // ms
+    TimePoint updatedAt{};
     std::string otherSettings = "{}"; // API fields as received; settingsOf() parses them
     // Loaded with the rule, but not stored in it:
     Behaviour behaviour = Behaviour::Current;

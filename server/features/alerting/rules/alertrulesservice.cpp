@@ -60,8 +60,7 @@ Result<void> AlertRulesService::prepare(const Principal &caller, AlertRule &rule
     if (!folder && folder.error().code == ErrorCode::NotFound)
         return fail(ErrorCode::InvalidInput,
                     userText("rules.invalidFolder", u"invalid alert rule: folderUID: %1"_s, folder.error().detail));
-    if (!folder)
-        return tl::unexpected(folder.error());
+    TRY(folder);
     rule.folderUid = folder->uid;
     return {};
 }

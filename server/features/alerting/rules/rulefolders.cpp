@@ -24,8 +24,9 @@ std::optional<SecuredObject> securedDashboardOf(const OrgContent &content, const
 {
     const bool isOfDashboard = rule.provenance == dashboardProvenance || rule.folderUid == generalRuleFolder;
     const DashboardEntry *dashboard = isOfDashboard ? content.dashboard(rule.dashboardUid) : nullptr;
-    const bool isOfPreviousDashboard = dashboard && rule.provenance != dashboardProvenance && rule.updatedAt > 0 &&
-                                       dashboard->createdAt > rule.updatedAt; // the rule belonged to an earlier dashboard with this UID
+    const bool isOfPreviousDashboard =
+        dashboard && rule.provenance != dashboardProvenance && rule.updatedAt > TimePoint() &&
+        fromEpochMillis(dashboard->createdAt) > rule.updatedAt; // the rule belonged to an earlier dashboard with this UID
     if (!dashboard || isOfPreviousDashboard)
         return std::nullopt;
     return SecuredObject::dashboard(dashboard->id, idsDownToFolder(content, dashboard->folderUid));
@@ -99,8 +100,7 @@ Result<RuleFolders::Folder> RuleFolders::find(const Principal &caller, const QSt
             });
         });
     }
-    if (!found)
-        return tl::unexpected(found.error());
+    TRY(found);
     if (!*found && minPermission == Right::View && uidOrTitle.toLower() == generalRuleFolder)
         return Folder{generalRuleFolder, u"General"_s}; // each of its rules has its own permissions
     if (!*found)
@@ -159,9 +159,9 @@ Result<std::vector<PastRule>> RuleFolders::allowedDeleted(const Principal &calle
     std::vector<PastRule> left = TRY(m_catalogue.read(m_content, caller.orgId, [&](const OrgContent &content) {
         std::erase_if(rules, [&](const PastRule &each) {
             if (securedDashboardOf(content, each.rule))
-                return content.dashboard(each.rule.dashboardUid)->createdAt > each.deletedAt;
+                return fromEpochMillis(content.dashboard(each.rule.dashboardUid)->createdAt) > each.deletedAt;
             const FolderEntry *folder = content.folder(each.rule.folderUid);
-            return folder && folder->createdAt > each.deletedAt;
+            return folder && fromEpochMillis(folder->createdAt) > each.deletedAt;
         });
         return std::move(rules);
     }));

@@ -36,7 +36,7 @@ AlertRule readRuleRow(const Row &row)
     rule.provenance = row.text(ruleColumns["provenance"]);
     rule.dashboardUid = row.text(ruleColumns["dashboard_uid"]);
     rule.panelId = row.integer(ruleColumns["panel_id"]);
-    rule.updatedAt = row.integer(ruleColumns["updated_at"]);
+    rule.updatedAt = fromEpochMillis(row.integer(ruleColumns["updated_at"]));
     readDefinition(row.utf8(ruleColumns["definition"]), rule);
     return rule;
 }

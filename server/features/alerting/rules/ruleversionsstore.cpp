@@ -10,7 +10,8 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-constexpr qint64 ruleVersionsKept = 100, ruleTrashMs = qint64{30} * 24 * 3'600'000;
+constexpr qint64 ruleVersionsKept = 100;
+constexpr Millis ruleTrashRetention = std::chrono::days(30);
 
 /// In the order of ruleColumns, followed by three more.
 const QString pastRuleColumns =
@@ -39,7 +40,8 @@ QString copyRuleRows(const QString &select, const QString &column)
 PastRule readPastRule(const Row &row)
 {
     constexpr int updatedByColumn = ruleColumns.size(), deletedAtColumn = updatedByColumn + 1, deletedByColumn = deletedAtColumn + 1;
-    return {readRuleRow(row), row.text(updatedByColumn), std::abs(row.integer(deletedAtColumn)), row.text(deletedByColumn)};
+    return {readRuleRow(row), row.text(updatedByColumn), fromEpochMillis(std::abs(row.integer(deletedAtColumn))),
+            row.text(deletedByColumn)};
 }
 
 } // namespace
@@ -66,7 +68,7 @@ Result<std::vector<PastRule>> RuleVersionsStore::of(qint64 ruleId)
 
 Result<std::vector<PastRule>> RuleVersionsStore::trash(OrgId orgId, const QString &uid)
 {
-    SqlValues values{orgId, ruleTrashMs};
+    SqlValues values{orgId, qint64{ruleTrashRetention.count()}};
     if (!uid.isEmpty())
         values.emplace_back(uid);
     const QString sql = u"SELECT %1 FROM alert_rule_version v WHERE org_id = ? AND deleted_at > SCANNOW - ?%2 AND NOT %3"
@@ -126,7 +128,7 @@ Result<void> RuleVersionsStore::purge(const AlertRule &deleted)
 
 Result<qint64> RuleVersionsStore::removeOld(qint64 limit, Millis historyRetention)
 {
-    const qint64 retention = std::max<qint64>(ruleTrashMs, historyRetention.count());
+    const qint64 retention = std::max(ruleTrashRetention, historyRetention).count();
     std::map<qint64, qint64> lastToGo; // last version to delete, by rule
     TRY(m_database.forEach(
         u"SELECT v.rule_id, v.version FROM alert_rule_version v LEFT JOIN alert_rule r ON r.id = v.rule_id"

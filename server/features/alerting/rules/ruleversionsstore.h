@@ -12,7 +12,7 @@ struct PastRule
 {
     AlertRule rule;
     QString updatedBy;
-    qint64 deletedAt = 0; // ms; 0: not in the trash
+    TimePoint deletedAt{}; // zero: not in the trash
     QString deletedBy;
 };
 

@@ -19,9 +19,9 @@ Result<void> AlertShadowStore::addExternal(OrgId orgId, const ShadowNotification
     });
 }
 
-Result<void> AlertShadowStore::removeExternal(OrgId orgId, qint64 before)
+Result<void> AlertShadowStore::removeExternal(OrgId orgId, TimePoint before)
 {
-    TRY(m_database.execute(u"DELETE FROM alert_trial_told WHERE org_id = ? AND told_at < ?"_s, {orgId, before}));
+    TRY(m_database.execute(u"DELETE FROM alert_trial_told WHERE org_id = ? AND told_at < ?"_s, {orgId, epochMillisOf(before)}));
     return {};
 }
 
@@ -36,19 +36,21 @@ Result<ShadowNotifications> AlertShadowStore::theirs(OrgId orgId)
     return messages;
 }
 
-Result<void> AlertShadowStore::forEachShadowed(OrgId orgId, qint64 from,
-                                               const std::function<void(qint64, const QString &, const std::string &)> &read)
+Result<void> AlertShadowStore::forEachShadowed(OrgId orgId, TimePoint from,
+                                               const std::function<void(TimePoint, const QString &, const std::string &)> &read)
 {
     constexpr qint64 limit = 20'000, page = 200; // drivers buffer a whole result, and a payload can be 1 MiB
-    qint64 lastAt = std::numeric_limits<qint64>::max(), rows = 0;
+    TimePoint lastAt = TimePoint::max();
+    qint64 rows = 0;
     QString lastKey;
     for (qint64 requested = 0; rows == requested && requested < limit; requested += page) {
         TRY(m_database.forEach(u"SELECT decided_at, nkey, receiver, payload FROM alert_outbox WHERE org_id = ? AND decided_at >= ?"
                                " AND decided_at <= ? AND (decided_at < ? OR nkey < ?) AND state = 'withheld' AND kind <> 'repeat'"
                                " ORDER BY decided_at DESC, nkey DESC LIMIT ?"_s,
-                               {orgId, from, lastAt, lastAt, lastKey, page}, [&](const Row &row) {
+                               {orgId, epochMillisOf(from), epochMillisOf(lastAt), epochMillisOf(lastAt), lastKey, page},
+                               [&](const Row &row) {
                                    ++rows;
-                                   lastAt = row.integer(0);
+                                   lastAt = fromEpochMillis(row.integer(0));
                                    lastKey = row.text(1);
                                    read(lastAt, row.text(2), row.utf8(3));
                                }));

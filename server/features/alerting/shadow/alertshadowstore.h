@@ -13,11 +13,12 @@ public:
 
     /// An entry that already exists keeps its time.
     Result<void> addExternal(OrgId orgId, const ShadowNotifications &messages);
-    Result<void> removeExternal(OrgId orgId, qint64 before);
+    Result<void> removeExternal(OrgId orgId, TimePoint before);
     /// The newest 100,000.
     [[nodiscard]] Result<ShadowNotifications> theirs(OrgId orgId);
     /// Calls @p read with the time, receiver and payload of the newest 20,000 notifications since @p from.
-    Result<void> forEachShadowed(OrgId orgId, qint64 from, const std::function<void(qint64, const QString &, const std::string &)> &read);
+    Result<void> forEachShadowed(OrgId orgId, TimePoint from,
+                                 const std::function<void(TimePoint, const QString &, const std::string &)> &read);
 
 private:
     Database &m_database;

@@ -13,10 +13,10 @@ namespace mdash {
 namespace {
 
 /// How much later than one system the other may notify a receiver, because their groups flush at different times.
-void addShadowGracePeriod(std::map<QString, qint64> &byReceiver, const NotificationRoute &route)
+void addShadowGracePeriod(std::map<QString, Millis> &byReceiver, const NotificationRoute &route)
 {
-    qint64 &timeout = byReceiver[route.receiver];
-    timeout = std::max<qint64>(timeout, (route.groupWait + route.groupInterval).count());
+    Millis &timeout = byReceiver[route.receiver];
+    timeout = std::max<Millis>(timeout, route.groupWait + route.groupInterval);
     for (const NotificationRoute &each : route.routes)
         addShadowGracePeriod(byReceiver, each);
 }
@@ -24,14 +24,14 @@ void addShadowGracePeriod(std::map<QString, qint64> &byReceiver, const Notificat
 /// The notifications of both systems about the same event to the same receiver, by time.
 struct ShadowSides
 {
-    std::multimap<qint64, const AlertShadowNotification *> ours, theirs;
+    std::multimap<TimePoint, const AlertShadowNotification *> ours, theirs;
 
     /// Removes the matching pairs and returns their number.
-    qint64 pair(qint64 farthest)
+    qint64 pair(Millis farthest)
     {
         qint64 pairs = 0;
         for (auto our = ours.begin(), their = theirs.begin(); our != ours.end() && their != theirs.end();) {
-            if (std::abs(our->first - their->first) > farthest) {
+            if (std::chrono::abs(our->first - their->first) > farthest) {
                 ++(our->first < their->first ? our : their);
                 continue;
             }
@@ -52,37 +52,37 @@ void keepNewestShadowNotifications(std::vector<AlertShadowNotification> &message
 
 } // namespace
 
-void addShadowNotifications(ShadowNotifications &messages, const JsonValue &body, const QString &receiver, qint64 at)
+void addShadowNotifications(ShadowNotifications &messages, const JsonValue &body, const QString &receiver, TimePoint at)
 {
     for (const JsonValue &alert : body["alerts"].elements()) {
         const QString status = alert["status"].string(body["status"].string()) == "resolved" ? u"resolved"_s : u"firing"_s;
         const Labels labels = readLabels(alert["labels"].json());
         const QString mark = derivedUid({receiver, status, fromUtf8(writeLabels(labels)), alert["startsAt"].text()});
-        qint64 &first = messages.try_emplace(mark, AlertShadowNotification{at, receiver, status, labels}).first->second.at;
-        first = std::min(first, at);
+        qint64 &first = messages.try_emplace(mark, AlertShadowNotification{epochMillisOf(at), receiver, status, labels}).first->second.at;
+        first = std::min(first, epochMillisOf(at));
     }
 }
 
 AlertShadowReport compareShadow(const ShadowNotifications &ours, const ShadowNotifications &theirs, const NotificationConfig &config,
-                                const QString &suffix, qint64 now)
+                                const QString &suffix, TimePoint now)
 {
-    constexpr qint64 delivery = 5'000, evaluation = 900'000; // ms by which one system may be later
+    constexpr std::chrono::seconds delivery{5}, evaluation{900}; // by which one system may be later
     DuplicateAlertIndex duplicates;
     std::map<std::tuple<QString, QString, Labels>, ShadowSides> all;
     for (const auto &[mark, each] : ours)
-        all[{each.receiver, each.status, duplicates.add(each.labels)}].ours.emplace(each.at, &each);
+        all[{each.receiver, each.status, duplicates.add(each.labels)}].ours.emplace(fromEpochMillis(each.at), &each);
     for (const auto &[mark, each] : theirs) {
         const QString name = config.find(each.receiver + suffix) ? each.receiver + suffix : each.receiver;
         const ContactPoint *point = config.find(name);
         // The webhook receives resolved notifications even if the receiver's own integrations do not.
         if (each.status == "firing"_L1 || !point || std::ranges::any_of(point->integrations, &Integration::sendResolved))
-            all[{name, each.status, duplicates.of(each.labels).value_or(each.labels)}].theirs.emplace(each.at, &each);
+            all[{name, each.status, duplicates.of(each.labels).value_or(each.labels)}].theirs.emplace(fromEpochMillis(each.at), &each);
     }
-    std::map<QString, qint64> timeoutOf;
+    std::map<QString, Millis> timeoutOf;
     addShadowGracePeriod(timeoutOf, config.root);
     AlertShadowReport report;
     for (auto &[subject, sides] : all) {
-        const qint64 timeout = timeoutOf[std::get<0>(subject)] + delivery;
+        const Millis timeout = timeoutOf[std::get<0>(subject)] + delivery;
         report.paired += sides.pair(timeout);
         report.paired += sides.pair(timeout + evaluation);
         for (const auto &[left, list] : {std::pair(&sides.ours, &report.onlyOurs), std::pair(&sides.theirs, &report.onlyTheirs)}) {

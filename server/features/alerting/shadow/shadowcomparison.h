@@ -1,6 +1,7 @@
 #pragma once
 
 #include "api/alertimport.h"
+#include "base/epochtime.h"
 #include "base/json.h"
 #include "features/alerting/routing/notificationconfig.h"
 
@@ -10,11 +11,11 @@ namespace mdash {
 using ShadowNotifications = std::map<QString, AlertShadowNotification>;
 
 /// Adds an entry for each alert in the webhook @p body of either system.
-void addShadowNotifications(ShadowNotifications &messages, const JsonValue &body, const QString &receiver, qint64 at);
+void addShadowNotifications(ShadowNotifications &messages, const JsonValue &body, const QString &receiver, TimePoint at);
 
 /// Pairs the notifications of both systems, and fills in the counts and lists of the report. @p suffix was appended to contact point names
 /// that were already in use.
 [[nodiscard]] AlertShadowReport compareShadow(const ShadowNotifications &ours, const ShadowNotifications &theirs,
-                                              const NotificationConfig &config, const QString &suffix, qint64 now);
+                                              const NotificationConfig &config, const QString &suffix, TimePoint now);
 
 } // namespace mdash

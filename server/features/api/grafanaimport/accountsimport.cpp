@@ -233,8 +233,7 @@ Result<ImportOutcome> AccountsImporter::take(const ForeignRow &row, GrafanaImpor
     const bool isImported = id && id->isSet();
     if (id && !isImported)
         id = duplicateOf(user);
-    if (!id)
-        return tl::unexpected(id.error());
+    TRY(id);
     if (id->isSet()) {
         if (!isImported)
             m_run.report.notes.push_back(

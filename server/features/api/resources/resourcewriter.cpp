@@ -114,8 +114,7 @@ Result<Resource> ResourceWriter::restore(const ResourceWrite &write, const Trash
     const auto warnings = m_trash.restore(write.caller, {item}, {.folderUid = body.folder, .last = last});
     if (!warnings && warnings.error() == endOfDryRun().value())
         return restored;
-    if (!warnings)
-        return tl::unexpected(warnings.error());
+    TRY(warnings);
     for (const QString &warning : *warnings)
         qWarning().noquote() << warning;
     body.preconditions = {};

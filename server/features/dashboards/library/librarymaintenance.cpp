@@ -45,9 +45,9 @@ Result<void> LibraryMaintenance::importOne(const Principal &caller, qint64 folde
     const bool isPanel = exported["kind"].integer(LibraryElement::panel) == LibraryElement::panel && draft.model.isObject();
     if (!isPanel || draft.uid.isEmpty() || !applyLibraryDraft(draft, element))
         return {};
-    const auto known = m_store.count(caller.orgId, {.uid = element.uid});
-    if (!known || *known > 0)
-        return known.map([](qint64) {});
+    const auto known = TRY(m_store.count(caller.orgId, {.uid = element.uid}));
+    if (known > 0)
+        return {};
     const qint64 duplicates = TRY(m_store.count(caller.orgId, {.name = element.name, .folderIds = std::set{folderId}}));
     if (duplicates > 0)
         element.name = u"%1 (%2)"_s.arg(element.name.left(200), element.uid);

@@ -1,5 +1,6 @@
 #include "features/datasources/queries/answeredqueries.h"
 
+#include "base/try.h"
 #include "features/datasources/queries/responselimits.h"
 #include "features/datasources/queries/resultmemory.h"
 #include "platform/work/continuation.h"
@@ -38,8 +39,7 @@ Result<Frames> framesOfResponse(Result<EgressResponse> response, const std::func
     }
     auto frames = read(*std::move(response));
     memory.release(body + parsing);
-    if (const auto room = memory.add(frames ? sizeOf(*frames) : 0); !room)
-        return tl::unexpected(room.error());
+    TRY(memory.add(frames ? sizeOf(*frames) : 0));
     if (isCut && !frames)
         return fail(ErrorCode::TooLarge, userText("queries.responseOver64MiB", u"The response exceeds the limit of 64 MiB"_s),
                     QStringLiteral("egress.tooLarge"));

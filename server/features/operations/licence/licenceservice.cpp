@@ -113,8 +113,7 @@ Result<LicenceStatus> LicenceService::statusOf(const StoredLicence &stored)
             moved.validUntil = std::min(moved.validUntil, (now + renameGrace) / 1'000);
             since = m_store.recordRename(moved, now);
         }
-        if (!since)
-            return tl::unexpected(since.error());
+        TRY(since);
         status = validated(*licence, stored, *since);
     } else {
         status.isInstalled = true;
