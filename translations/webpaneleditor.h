@@ -593,7 +593,7 @@ qtTrId("option.minInterval");
 //% "Mode"
 qtTrId("option.mode");
 //% "Max per row"
-qtTrId("option.mostInRow");
+qtTrId("option.maxPerRow");
 //% "Move %1 down"
 qtTrId("option.moveDown");
 //% "Drag to reorder"

@@ -46,7 +46,7 @@ qtTrId("sharing.take");
 qtTrId("sharing.deleteSnapshot");
 //% "Snapshot deleted."
 qtTrId("sharing.snapshotDeleted");
-//% "Anyone with the public link sees this dashboard with live data, without signing in. Visitors run the saved queries with the saved values of variables, and do not see their text."
+//% "Anyone with the public link sees this dashboard with live data, without signing in. Visitors run the saved queries with the saved variable values, and cannot see the query text."
 qtTrId("sharing.publicIs");
 //% "Make public"
 qtTrId("sharing.publish");

@@ -45,7 +45,7 @@ void OrganisationButton::follow()
     m_wanted = 0;
     if (hasLostAccess)
         m_banner->showMessage(State::Down, tr("No access to the organisation."),
-                              tr("You are not a member of it, or it was deleted. Choose another one in the tool bar."));
+                              tr("You are not a member of it, or it was deleted. Choose another one in the toolbar."));
     else
         m_banner->clear();
 }

@@ -34,7 +34,7 @@ ProfileForm::ProfileForm(QWidget *parent)
 {
     m_basic->setContentsMargins({});
     m_basic->setSpacing(10);
-    m_nodes->setToolTip(tr("Separate several addresses with spaces. The console learns the other nodes from the cluster."));
+    m_nodes->setToolTip(tr("Separate several addresses with spaces. The console discovers the other nodes automatically."));
     m_secret->setEchoMode(QLineEdit::Password);
     m_passphrase->setEchoMode(QLineEdit::Password);
     setFocusProxy(m_nodes);

@@ -81,7 +81,7 @@ void WindowSearch::open(const QString &typed)
 {
     m_pageRegistry.createAll();
     auto *palette = new CommandPalette(tr("Search or run…"),
-                                       tr("Only actions: >    users: @    dashboards: #    nodes: !    Ctrl+Enter opens a new tab"),
+                                       tr("Filter by actions: >    users: @    dashboards: #    nodes: !    Ctrl+Enter opens a new tab"),
                                        std::bind_front(&WindowSearch::find, this), *m_tabs.window());
     palette->prompt(typed);
 }

@@ -314,7 +314,7 @@ private Q_SLOTS:
         WAIT_TO_SEE(on.page, u"Users exported to"_s);
         QVERIFY(readSmallFile(file).value_or(QByteArray()).contains("\"uma\",\"'=1+1\",\"\",\"Editor\",\"disabled\",\"false\",\"\"\r\n"));
         on.users().importFrom(file);
-        WAIT_TO_SEE(on.page, u"Changes that it requires: 0."_s);
+        WAIT_TO_SEE(on.page, u"Changes to apply: 0."_s);
 
         QVERIFY(writeAtomically(file, "Login;Role\nwrong;\numa;Admin\n"));
         on.users().importFrom(file);

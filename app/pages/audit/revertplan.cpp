@@ -154,8 +154,11 @@ std::optional<RevertPlan> revertPlanOfDeletion(const AuditEvent &event)
         return RevertPlan{u"/api/alerting/bin"_s, event.orgId, RevertTexts::tr("The rule is restored from the trash and evaluated again."),
                           [uid = event.object](const ApiResponse &trash) { return requestToRestoreRule(uid, trash); }};
     if (event.action.contains(ofContent))
-        return RevertPlan{
-            {}, event.orgId, RevertTexts::tr("The trash opens and lists what would be restored with it."), {}, u"bin/"_s + event.object};
+        return RevertPlan{{},
+                          event.orgId,
+                          RevertTexts::tr("Recently deleted opens and lists everything that would be restored."),
+                          {},
+                          u"bin/"_s + event.object};
     return {};
 }
 

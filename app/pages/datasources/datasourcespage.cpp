@@ -239,8 +239,8 @@ void DataSourcesPage::confirmDelete()
 void DataSourcesPage::showImpact(const ListedSource &source, const Result<SourceUsage> &usage)
 {
     if (!usage)
-        return m_prompt->showMessage(State::Down, {},
-                                     tr("Nothing was deleted, because its use could not be checked: %1").arg(usage.error().detail));
+        return m_prompt->showMessage(
+            State::Down, {}, tr("Nothing was deleted, because its dependencies could not be checked: %1").arg(usage.error().detail));
     const QString users = sourceUsageText(*usage);
     QStringList messages{users.isEmpty() ? tr("Nothing uses it.") : tr("Everything that uses it will show no data (%1).").arg(users)};
     if (source.isDefault)

@@ -38,7 +38,7 @@ LivePage::LivePage(ClusterClient &client, Jobs &jobs, QWidget *parent)
     m_connectionsView->setWideColumn(0);
     m_connectionsView->setAccessibleName(tr("Connections and channels"));
     m_tail->view().setAccessibleName(tr("Activity"));
-    m_tail->view().setEmptyText(tr("Slow queries, alert state changes, dashboard saves and opened editors will appear here."));
+    m_tail->view().setEmptyText(tr("Slow queries, alert state changes, dashboard edits and saves will appear here."));
     addAction(m_queries->cancelAction());
     addActions(m_tail->rowActions());
     auto *splitter = new QSplitter(Qt::Vertical, this);
@@ -98,7 +98,7 @@ void LivePage::onStarted(const QString &node)
     if (rejected.contains(alertStatesChannel))
         m_notice->showMessage(State::Info, {}, tr("Alert state changes are not supported by this node's version."));
     else if (!rejected.isEmpty())
-        m_notice->showMessage(State::Info, {}, tr("Saves and editors are shown to administrators of the organisation only."));
+        m_notice->showMessage(State::Info, {}, tr("Only organisation admins can see who edits and saves dashboards."));
     else
         m_notice->clear();
     refresh();

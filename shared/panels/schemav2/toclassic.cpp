@@ -88,8 +88,9 @@ private:
         for (const JsonTree &variable : parent["variables"].elements()) {
             const bool isFirst = m_variableNames.emplace(variable["spec"]["name"].text()).second;
             if (section != 0)
-                lose(userText("schemaV2.variablesMerged",
-                              u"Variables of rows and tabs become dashboard variables. If names are the same, the first is used."_s));
+                lose(userText(
+                    "schemaV2.variablesMerged",
+                    u"Variables of rows and tabs become dashboard variables. If several have the same name, the first is used."_s));
             if (!variable.isObject() || (section != 0 && (m_reader == Reader::Client || (m_reader == Reader::File && !isFirst))))
                 continue;
             JsonTree classic = classicVariable(variable);

@@ -33,7 +33,7 @@ Result<UserText> FailedNotifications::retryRejection(OrgId orgId, const Notifica
                 return userText("notifications.retryNeedsFailure",
                                 u"only a failed notification can be retried, and this one is in state \"%1\""_s, row.text(0));
             if (row.integer(2) > 0)
-                return userText("notifications.newerDelivered", u"a newer notification of this alert group has been delivered"_s);
+                return userText("notifications.newerDelivered", u"a newer notification for this alert group has been delivered"_s);
             return row.integer(3) > 0
                        ? userText("notifications.superseded", u"a newer notification of this alert group has replaced this one"_s)
                        : UserText();

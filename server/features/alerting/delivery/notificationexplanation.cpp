@@ -104,7 +104,7 @@ UserTextList explain(const NotificationHistory::Found &message, const std::vecto
         messages.append(userText("notifications.failureDismissed", u"%1 dismissed the failure."_s, entry.dismissedBy));
     else if (hasFailed && entry.problem.isEmpty() && entry.kind != "test"_L1)
         messages.append(
-            userText("notifications.newerDeliveredSince", u"A newer notification of this alert group has been delivered since."_s));
+            userText("notifications.newerDeliveredSince", u"A newer notification for this alert group has been delivered since."_s));
     messages.removeAll(QString());
     return messages;
 }

@@ -178,7 +178,8 @@ Result<void> AccountUpdate::syncRoles(UserId userId, const std::vector<Membershi
         const auto change = TRY(role == wanted.end() ? m_members.remove(m_transaction, membership.orgId, userId)
                                                      : m_members.setRole(m_transaction, membership.orgId, userId, role->second));
         if (change == MembersStore::Change::LastAdministrator)
-            note(userText("signIn.step.lastOrgAdmin", u"The user stays an Admin of %1, because it has no other."_s, membership.orgName));
+            note(userText("signIn.step.lastOrgAdmin", u"The user stays an Admin of %1, because it has no other Admin."_s,
+                          membership.orgName));
     }
     return {};
 }

@@ -128,7 +128,7 @@ Result<JsonValue> OAuthUserReader::addUserInfo(const QString &url)
     const JsonValue info = m_claims.add(userText("signIn.source.userInfo", u"User information"_s), document);
     if (m_idToken && m_idToken->claims()["sub"].exists() && info["sub"].exists() &&
         claimId(info["sub"]) != claimId(m_idToken->claims()["sub"]))
-        return refuseSignIn(userText("signIn.subjectMismatch", u"The user information has another subject than the ID token."_s));
+        return refuseSignIn(userText("signIn.subjectMismatch", u"The user information and the ID token have different subjects."_s));
     return info;
 }
 

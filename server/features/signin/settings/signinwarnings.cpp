@@ -29,7 +29,7 @@ Finding passwordsStayOnFinding(const QString &key)
             key,
             {},
             userText("signInSettings.passwordsStayOn",
-                     u"Passwords still work in spite of [auth] %1, because no other way to sign in is usable."_s, key),
+                     u"Passwords still work despite [auth] %1, because no other way to sign in is usable."_s, key),
             userText("signInSettings.passwordsStayOnAdvice", u"Configure another sign-in method completely, or remove this setting."_s)};
 }
 

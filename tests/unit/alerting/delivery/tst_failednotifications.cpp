@@ -113,7 +113,7 @@ private Q_SLOTS:
         QVERIFY(node.rejectionOfRetry(first).contains(u"has replaced this one"_s));
         (void)node.notify(DeliveryResult::Delivered);
         QCOMPARE(node.status().failed, 0);
-        QCOMPARE(node.rejectionOfRetry(first), u"a newer notification of this alert group has been delivered"_s);
+        QCOMPARE(node.rejectionOfRetry(first), u"a newer notification for this alert group has been delivered"_s);
     }
 
     void retry_queuesOnce()

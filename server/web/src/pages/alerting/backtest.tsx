@@ -23,11 +23,11 @@ export function BacktestButton({ edit, isComplete = () => true }: { edit: Backte
   const [span, setSpan] = useState('1d')
   return (
     <>
-      <Button icon={playIcon} label={t('alerting.rehearse')} onClick={() => setOpen(isComplete())} />
+      <Button icon={playIcon} label={t('alerting.runBacktest')} onClick={() => setOpen(isComplete())} />
       {isOpen && (
-        <Dialog wide title={t('alerting.rehearsal')} onClose={() => setOpen(false)}>
+        <Dialog wide title={t('alerting.backtestTitle')} onClose={() => setOpen(false)}>
           <div class="row wrap">
-            <p class="soft grow">{t('alerting.rehearsalAbout')}</p>
+            <p class="soft grow">{t('alerting.backtestAbout')}</p>
             <SegmentedControl
               label={t('alerting.lookBack')}
               choices={spanChoices(['1h', '6h', '1d', '3d', '7d'])}

@@ -25,7 +25,7 @@ export function Compatibility({ onReady }: SubpageProps): JSX.Element {
     <Card title={t('alerting.compatibility')}>
       <div class="card-body stack">
         <p class="strong">{legacyAlerting ? t('alerting.isLegacy') : t('alerting.isCurrent')}</p>
-        <p>{t('alerting.currentMeans')}</p>
+        <p>{t('alerting.currentAbout')}</p>
         <ul>
           <li>{t('alerting.currentFolderLabel')}</li>
           <li>{t('alerting.currentValue')}</li>

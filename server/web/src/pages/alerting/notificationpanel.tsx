@@ -123,13 +123,13 @@ function FailureActions({
           label={t('alerting.sendAgain')}
           busy={busy}
           disabledReason={retryBlockedReason}
-          onClick={() => void run(retryNotification, t('alerting.settledResend'))}
+          onClick={() => void run(retryNotification, t('alerting.retryQueued'))}
         />
         {notification.problem === 'failed' && (
           <Button label={t('alerting.dismiss')} busy={busy} onClick={() => void run(dismissNotification, t('alerting.dismissDone'))} />
         )}
         {isUnknown && (
-          <Button label={t('alerting.itArrived')} busy={busy} onClick={() => void run(markDelivered, t('alerting.settledSent'))} />
+          <Button label={t('alerting.itArrived')} busy={busy} onClick={() => void run(markDelivered, t('alerting.markedDelivered'))} />
         )}
       </p>
       {(retryBlockedReason || isUnknown) && <p class="soft caption">{retryBlockedReason ?? t('alerting.retryMayDuplicate')}</p>}

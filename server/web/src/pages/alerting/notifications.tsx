@@ -199,9 +199,9 @@ function NotNotified(): JSX.Element | null {
   if (rows.length === 0) return null
   const named = ({ labels }: AlertGroup): string => labels['alertname'] ?? ''
   return (
-    <Card title={t('alerting.untold')} aside={<span class="soft caption hide-phone">{t('alerting.untoldAbout')}</span>}>
+    <Card title={t('alerting.unnotified')} aside={<span class="soft caption hide-phone">{t('alerting.unnotifiedAbout')}</span>}>
       <Table
-        label={t('alerting.untold')}
+        label={t('alerting.unnotified')}
         rows={rows}
         keyOf={(row) => `${row.group.groupId} ${row.integration}`}
         columns={[
@@ -225,7 +225,7 @@ function NotNotified(): JSX.Element | null {
         ]}
       />
       <p class="card-body caption muted">
-        {t('alerting.untoldSilences')} <a href={url('alerting/silences')}>{t('alerting.silences')}</a>
+        {t('alerting.unnotifiedSilences')} <a href={url('alerting/silences')}>{t('alerting.silences')}</a>
       </p>
     </Card>
   )

@@ -25,7 +25,7 @@ export function RuleNotifications({
   const alerts = usePolled((signal) => explainRule(uid, at, signal), at ? 0 : POLL_INTERVAL_MS, useDebounced(String(at)))
   return (
     <Card
-      title={t('alerting.whoWasTold')}
+      title={t('alerting.whoWasNotified')}
       aside={<a href={url(withQuery('alerting/notifications', { rule: uid }))}>{t('alerting.allMessages')}</a>}
     >
       <div class="card-body alert-fields alert-filters">
@@ -58,7 +58,7 @@ export function ExplainedAlerts({ alerts, common }: ListProps): JSX.Element {
                 </div>
                 {alert.receivers.map((one, index) => (
                   <p key={index}>
-                    <span class={one.told ? 'badge ok' : 'badge'}>{one.told ? t('alerting.told') : t('alerting.notTold')}</span>{' '}
+                    <span class={one.told ? 'badge ok' : 'badge'}>{one.told ? t('alerting.notified') : t('alerting.notNotified')}</span>{' '}
                     <b class="strong">{[one.receiver, one.integrationName].filter(Boolean).join(' · ')}</b>{' '}
                     <span class="soft">{one.sentence}</span> {one.nkey && <a href={notificationUrl(one.nkey)}>{t('alerting.message')}</a>}
                   </p>

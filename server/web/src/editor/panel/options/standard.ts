@@ -82,7 +82,7 @@ export const PANEL_LINKS = section(msg('option.panelLinks'), [links(msg('option.
 export const REPEAT = section(msg('option.repeat'), [
   choice('repeat', msg('option.repeatByVariable'), [['', msg('query.none')]], { topic: 'variables', wide: true }),
   choice('repeatDirection', msg('option.direction'), { h: msg('option.horizontal'), v: msg('option.vertical') }),
-  numeric('maxPerRow', msg('option.mostInRow'), { defaultValue: 4, bounds: [1, 24], when: ['repeatDirection', undefined, 'h'] }),
+  numeric('maxPerRow', msg('option.maxPerRow'), { defaultValue: 4, bounds: [1, 24], when: ['repeatDirection', undefined, 'h'] }),
 ])
 
 export const QUERY_OPTIONS = [

@@ -81,7 +81,7 @@ export function RulePreview({ rule }: { rule: Rule }): JSX.Element {
       </Card>
       {!rule.record && (
         <Card
-          title={t('alerting.whoIsTold')}
+          title={t('alerting.whoIsNotified')}
           aside={instances.length > MAX_ROUTED && <span class="soft caption">{t('alerting.ofFirst', MAX_ROUTED)}</span>}
         >
           <RequestState to={routeMatches}>

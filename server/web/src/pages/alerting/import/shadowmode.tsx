@@ -39,9 +39,9 @@ export function ShadowMode({ onReady }: SubpageProps): JSX.Element {
   if (state === 'none')
     return (
       <UploadForm
-        title={t('alerting.trialTitle')}
-        about={t('alerting.trialAbout')}
-        submitLabel={t('alerting.startTrial')}
+        title={t('alerting.shadowTitle')}
+        about={t('alerting.shadowAbout')}
+        submitLabel={t('alerting.startShadow')}
         run={startShadowMode}
         onDone={(response) => {
           shadowSetup.value = response
@@ -78,8 +78,8 @@ export function ShadowMode({ onReady }: SubpageProps): JSX.Element {
 
 function ShadowControls({ isPromoted, onChanged }: { isPromoted: boolean; onChanged: () => void }): JSX.Element {
   const end = async (): Promise<void> => {
-    const effect = isPromoted ? t('alerting.endRealEffect') : t('alerting.endTrialEffect')
-    if (await ask({ title: t('alerting.endTrial'), effect, act: t('alerting.endTrial'), danger: true }))
+    const effect = isPromoted ? t('alerting.endPromotedEffect') : t('alerting.endShadowEffect')
+    if (await ask({ title: t('alerting.endShadow'), effect, act: t('alerting.endShadow'), danger: true }))
       await reportResult(endShadowMode(), t('alerting.ended'), () => {
         shadowSetup.value = undefined
         onChanged()
@@ -87,7 +87,7 @@ function ShadowControls({ isPromoted, onChanged }: { isPromoted: boolean; onChan
   }
   const actions = (
     <span class="row wrap alert-actions">
-      <Button label={t('alerting.endTrial')} onClick={() => void end()} />
+      <Button label={t('alerting.endShadow')} onClick={() => void end()} />
       <Button
         kind={isPromoted ? 'plain' : 'primary'}
         label={isPromoted ? t('alerting.revert') : t('alerting.promote')}

@@ -188,7 +188,7 @@ function DeliveryFields({ value, onValue, notifier, others }: Parameters<typeof 
   return (
     <div class="stack">
       <Check
-        label={t('alerting.tellResolved')}
+        label={t('alerting.sendResolved')}
         checked={!value.disableResolveMessage}
         onChecked={(isOn) => onValue({ ...value, disableResolveMessage: !isOn })}
       />
