@@ -32,6 +32,8 @@ const std::vector<Verb> &verbs()
          u"import Prometheus rules, alertmanager.yml, templates and Grafana exports from files, directories or - (standard input)"_s},
         {u"import-database"_s, Kind::ImportDatabase,
          u"import users, data sources, dashboards and alerting from a Grafana database; a dry run unless --apply is given"_s},
+        {u"backup"_s, Kind::Backup, u"write a consistent copy of the database to FILE while the nodes keep serving"_s},
+        {u"restore"_s, Kind::Restore, u"verify the backup FILE and copy it into the configured database, which must be empty"_s},
         {u"admin reset-password"_s, Kind::ResetPassword, u"read a new password from standard input and revoke the user's sessions"_s},
         {u"admin sign-in-code"_s, Kind::SignInCode,
          u"print a one-time sign-in code, valid on any node for 90 seconds, for the console or a browser at /login?code=CODE"_s},
@@ -47,6 +49,11 @@ bool takesDryRun(Command::Kind kind)
     return kind == Command::Kind::Migrate || kind == Command::Kind::Move || kind == Command::Kind::ImportAlerts;
 }
 
+bool takesBackupFile(const QString &verb)
+{
+    return verb == "backup"_L1 || verb == "restore"_L1;
+}
+
 bool takesUser(Command::Kind kind)
 {
     return kind == Command::Kind::ResetPassword || kind == Command::Kind::SignInCode;
@@ -59,7 +66,9 @@ QString helpText(const QString &words)
     const bool isOne = asked != verbs().end();
     const bool isImport = isOne && asked->kind == Command::Kind::ImportAlerts;
     QString text = u"Usage: metrics-dashboard-server %1 [options] [cfg:section.key=value …]%2\n\n"_s.arg(
-        isOne ? words : u"[command]"_s, isImport ? u" FILE …"_s : QString());
+        isOne ? words : u"[command]"_s, isImport                 ? u" FILE …"_s
+                                        : takesBackupFile(words) ? u" FILE"_s
+                                                                 : QString());
     if (isOne) {
         text += u"%1: %2\n"_s.arg(words, asked->sentence);
     } else {
@@ -92,6 +101,8 @@ QString helpText(const QString &words)
                 "  --secret-key-file FILE import-database: file with Grafana's [security] secret_key; default: Grafana's default key\n"
                 "  --without-secrets      import-database: skip the secrets of data sources and contact points\n"
                 "  --activate-rules       import-database: evaluate alert rules and send notifications immediately; default: paused\n"
+                "  --shadow               import-database: evaluate alert rules in shadow mode, which sends no notifications\n"
+                "  --if-empty             import-database: do nothing if an import has already completed\n"
                 "  --apply                import-database: write the changes; default: dry run\n"
                 "  --json                 import-database: print the report as JSON\n"_s;
     if (!isOne || takesUser(asked->kind))
@@ -154,6 +165,8 @@ const QList<QCommandLineOption> takeoverOptions{{u"from"_s, {}, u"PLACE"_s},
                                                 {u"secret-key-file"_s, {}, u"FILE"_s},
                                                 QCommandLineOption(u"without-secrets"_s),
                                                 QCommandLineOption(u"activate-rules"_s),
+                                                QCommandLineOption(u"shadow"_s),
+                                                QCommandLineOption(u"if-empty"_s),
                                                 QCommandLineOption(u"apply"_s),
                                                 QCommandLineOption(u"json"_s)};
 
@@ -165,7 +178,10 @@ Result<void> readTakeoverOptions(Command &command, const QCommandLineParser &par
             return fail(ErrorCode::InvalidInput, u"--%1 is valid only with import-database"_s.arg(option.names().value(0)));
     }
     command.takeover = {parser.value(u"from"_s),           parser.value(u"secret-key-file"_s), parser.isSet(u"apply"_s),
-                        parser.isSet(u"activate-rules"_s), parser.isSet(u"without-secrets"_s), parser.isSet(u"json"_s)};
+                        parser.isSet(u"activate-rules"_s), parser.isSet(u"without-secrets"_s), parser.isSet(u"json"_s),
+                        parser.isSet(u"shadow"_s),         parser.isSet(u"if-empty"_s)};
+    if (command.takeover.startsShadow && command.takeover.activatesRules)
+        return fail(ErrorCode::InvalidInput, u"import-database: expected --shadow or --activate-rules, got both"_s);
     if (isTakeover && command.takeover.from.isEmpty())
         return fail(ErrorCode::InvalidInput, u"import-database: expected --from with a path or URL, got none. See --help."_s);
     return {};
@@ -210,6 +226,11 @@ Result<Command> parseCommandLine(const QStringList &arguments, const QMap<QStrin
         words.first() = u"migrate-database"_s;
     if (words.value(0) == "import-alerts"_L1)
         command.files = std::exchange(words, words.first(1)).mid(1);
+    if (takesBackupFile(words.value(0))) {
+        if (!parser.isSet(help) && (words.size() != 2 || words[1].isEmpty() || words[1] == "-"_L1))
+            return fail(ErrorCode::InvalidInput, u"%1: expected the path of one file, got \"%2\""_s.arg(words[0], words.mid(1).join(u' ')));
+        command.backupFile = std::exchange(words, words.first(1)).value(1);
+    }
     if (parser.isSet(help)) {
         command.kind = Command::Kind::Help;
         command.helpText = helpText(words.join(u' '));

@@ -18,6 +18,8 @@ struct Command
         Move,
         ImportAlerts,
         ImportDatabase,
+        Backup,
+        Restore,
         ResetPassword,
         SignInCode,
         ChangeSecretKey,
@@ -30,6 +32,7 @@ struct Command
     bool isDryRun = false; // migrate, move and import-alerts
     bool isStrict = false, connects = false; // check-config
     Secret moveTo; // an URL, or "-"
+    QString backupFile; // backup and restore
     QStringList files; // import-alerts, as the next three
     QString dataSource, folder, routes;
     qint64 orgId = 1;
@@ -38,6 +41,7 @@ struct Command
     {
         QString from, keyFile;
         bool applies = false, activatesRules = false, leavesSecrets = false, printsJson = false;
+        bool startsShadow = false, isOnlyOnce = false;
     } takeover; // import-database
     QString helpText;
 };

@@ -55,7 +55,7 @@ part_pods() {
 }
 
 part_galera() {
-    install_packages galera-4 haproxy mariadb-server python3-pytest python3-requests
+    install_packages galera-4 haproxy mariadb-server python3-pytest python3-requests rsync
     /usr/bin/python3 -B -m pytest -q -rf -p no:cacheprovider tests/http/extended/try_galera.py
 }
 

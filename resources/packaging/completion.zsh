@@ -7,9 +7,10 @@ _arguments '--config[configuration file]:file:_files' '--homepath[base directory
     '--routes[how routes are added to the policy tree]:mode:(separate merge replace)' \
     '--from[Grafana database]:path or URL:_files' '--secret-key-file[file with the secret_key of Grafana]:file:_files' \
     '--without-secrets[skip secrets]' '--activate-rules[do not pause imported rules]' '--apply[write the changes]' '--json[print the report as JSON]' \
-    '1:command:(serve check-config config migrate migrate-database import-alerts import-database admin version)' '*: :->second' && return
+    '--shadow[evaluate imported rules without notifying]' '--if-empty[do nothing after a completed import]' \
+    '1:command:(serve check-config config migrate migrate-database import-alerts import-database backup restore admin version)' '*: :->second' && return
 case $line[1] in
 config) compadd show defaults docs ;;
-import-alerts) _files ;;
+import-alerts | backup | restore) _files ;;
 admin) compadd reset-password sign-in-code change-secret-key ;;
 esac

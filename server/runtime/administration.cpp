@@ -1,11 +1,13 @@
 #include "runtime/administration.h"
 
 #include "base/try.h"
+#include "features/operations/dbmigration/dbmigrationrequest.h"
 #include "features/signin/settings/signinsettingsfeature.h"
 #include "platform/cluster/schemaupgrade.h"
 #include "platform/storage/dialect.h"
 #include "platform/storage/schemastore.h"
 #include "runtime/datafolder.h"
+#include "runtime/migrateddatabase.h"
 #include "runtime/secretkey.h"
 
 #include <QFile>
@@ -43,6 +45,7 @@ Result<void> migrateNow(const NodeOptions &options)
     auto database = openDatabase(options);
     if (!database)
         return tl::unexpected(database.error());
+    TRY(requireOwnDatabase(**database));
     QTextStream out(stdout);
     MigrationOptions migration = clusterMigration(options.instanceName, {});
     migration.patience = options.migrationPatience;
@@ -80,9 +83,10 @@ Result<std::unique_ptr<Database>> openServedDatabase(const NodeOptions &options)
                  isFile ? options.database.path : options.database.name));
     if (isFile && !QFile::exists(options.database.path))
         return unused;
-    auto database = Database::open(options.database);
+    auto database = openForDbMigration(options.database, options.database.statementTimeout);
     if (!database)
         return database;
+    TRY(requireOwnDatabase(**database));
     const auto hasSchema = SchemaStore(**database).exists();
     if (!hasSchema)
         return tl::unexpected(hasSchema.error());

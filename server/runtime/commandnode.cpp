@@ -1,12 +1,19 @@
 #include "runtime/commandnode.h"
 
 #include "base/try.h"
+#include "features/operations/dbmigration/dbmigrationrequest.h"
+#include "platform/cluster/schemaupgrade.h"
 #include "platform/storage/migrator.h"
 #include "platform/storage/schemastore.h"
 #include "runtime/administration.h"
+#include "runtime/databaserights.h"
+#include "runtime/datafolder.h"
 #include "runtime/nodefeatures.h"
 #include "runtime/secretkey.h"
 #include "runtime/workergraph.h"
+
+#include <QLoggingCategory>
+#include <QTextStream>
 
 #include <future>
 
@@ -43,12 +50,43 @@ Result<void> prepareCommandNode(NodeBase &node, const NodeOptions &options, Data
     return {};
 }
 
-Result<void> runCommandOnWorker(Worker &worker, const NodeOptions &options, OrgId orgId, const CommandWork &work)
+Result<Secret> secretKeyForNewDatabase(const NodeOptions &options)
+{
+    if (options.security.secretKey.isEmpty()) {
+        if (options.database.kind != DatabaseKind::Sqlite) // a generated key would stay behind in an init container
+            return fail(
+                ErrorCode::InvalidInput,
+                u"[security] secret_key is not set; set it, or GF_SECURITY_SECRET_KEY, to the key that all nodes will use. Generate one: openssl rand -base64 36"_s);
+        TRY(makeDataFolder(options.dataPath));
+    }
+    return secretKeyOf(options.security.secretKey, options.dataPath);
+}
+
+Result<std::unique_ptr<Database>> setUpNewDatabase(NodeBase &node, const NodeOptions &options)
+{
+    QLoggingCategory::setFilterRules(u"mdash.migration.info=false"_s);
+    const Secret key = TRY(secretKeyForNewDatabase(options));
+    auto database = TRY(openForDbMigration(options.database, options.database.statementTimeout));
+    if (const auto migrated = migrate(*database, clusterMigration(options.instanceName, {})); !migrated)
+        return tl::unexpected(explainRefusal(migrated.error(), *database));
+    if (options.database.path != ":memory:"_L1)
+        node.notifyOperator = [](const QString &text) { QTextStream(stderr) << text << '\n'; };
+    TRY(UsersNode(node).onSchema(*database));
+    SchemaStore schema(*database);
+    const SchemaState state = TRY(schema.state());
+    TRY(schema.claimKeyCheck(Fingerprints(key).keyCheck(state.clusterId)));
+    return database;
+}
+
+using OpenCommandDatabase = std::function<Result<std::unique_ptr<Database>>(NodeBase &, const NodeOptions &)>;
+
+Result<void> runCommandOnWorker(Worker &worker, const NodeOptions &options, OrgId orgId, const OpenCommandDatabase &open,
+                                const CommandWork &work)
 {
     NodeBase node(options.settings, options.server.rootUrl, options.smtp);
     Leases leases({}, {}, node.boot);
     node.leases = &leases;
-    auto database = TRY(openServedDatabase(options));
+    auto database = TRY(open(node, options));
     Database &opened = *database;
     TRY(prepareCommandNode(node, options, opened, orgId));
     NodeFeatures features(node);
@@ -57,17 +95,28 @@ Result<void> runCommandOnWorker(Worker &worker, const NodeOptions &options, OrgI
     return work(graph.parts(), opened);
 }
 
-} // namespace
-
-Result<void> runOnCommandNode(const NodeOptions &options, OrgId orgId, const CommandWork &work)
+Result<void> runCommandInPool(const NodeOptions &options, OrgId orgId, const OpenCommandDatabase &open, const CommandWork &work)
 {
     std::promise<Result<void>> result;
     auto done = result.get_future();
     const WorkerPool pool(1, 1, [&](Worker &worker) {
-        result.set_value(runCommandOnWorker(worker, options, orgId, work));
+        result.set_value(runCommandOnWorker(worker, options, orgId, open, work));
         return std::shared_ptr<void>();
     });
     return done.get();
+}
+
+} // namespace
+
+Result<void> runOnCommandNode(const NodeOptions &options, OrgId orgId, const CommandWork &work)
+{
+    const auto open = [](NodeBase &, const NodeOptions &served) { return openServedDatabase(served); };
+    return runCommandInPool(options, orgId, open, work);
+}
+
+Result<void> runOnNewCommandNode(const NodeOptions &options, const CommandWork &work)
+{
+    return runCommandInPool(options, {}, setUpNewDatabase, work);
 }
 
 } // namespace mdash

@@ -11,4 +11,7 @@ using CommandWork = std::function<Result<void>(WorkerFeatureParts &, Database &)
 /// schema matches this release, the secret key matches the cluster's, and @p orgId exists (if unset, any organisation).
 [[nodiscard]] Result<void> runOnCommandNode(const NodeOptions &options, OrgId orgId, const CommandWork &work);
 
+/// The same, but first does what the first start of a node does: creates the schema, the main organisation and the administrator.
+[[nodiscard]] Result<void> runOnNewCommandNode(const NodeOptions &options, const CommandWork &work);
+
 } // namespace mdash

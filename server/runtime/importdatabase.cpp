@@ -2,7 +2,13 @@
 
 #include "base/try.h"
 #include "features/api/grafanaimport/grafanaimport.h"
+#include "features/api/grafanaimport/grafanaimportstore.h"
+#include "features/operations/dbmigration/tablecatalogue.h"
+#include "platform/crypto/random.h"
 #include "platform/storage/databaseurl.h"
+#include "platform/storage/schemastore.h"
+#include "runtime/administration.h"
+#include "runtime/commandlock.h"
 #include "runtime/commandnode.h"
 
 #include <QFile>
@@ -34,7 +40,7 @@ Result<Secret> importedSecretKeyIn(const QString &path)
     return key;
 }
 
-GrafanaImportDependencies importDependenciesOf(WorkerFeatureParts &parts, Database &database)
+GrafanaImportDependencies importDependenciesOf(WorkerFeatureParts &parts, Database &database, const QUrl &rootUrl)
 {
     return {database,
             parts.get<FoldersWorker>().service,
@@ -42,7 +48,63 @@ GrafanaImportDependencies importDependenciesOf(WorkerFeatureParts &parts, Databa
             parts.get<PermissionsWorker>().service,
             parts.get<DataSourcesWorker>().service,
             parts.get<AlertImportWorker>().service,
-            parts.get<PeopleWorker>().signInPolicy.get()};
+            parts.get<PeopleWorker>().signInPolicy.get(),
+            parts.get<AlertShadowWorker>().service,
+            rootUrl};
+}
+
+Result<std::unique_ptr<ForeignDatabase>> openImportSource(const Secret &from)
+{
+    auto source = importedDatabaseAt(QString::fromUtf8(from.reveal())).and_then(ForeignDatabase::open);
+    if (!source)
+        return fail(source.error().code, u"--from: "_s + source.error().detail);
+    return source;
+}
+
+enum class ImportTarget { New, InUse, Imported };
+
+/// Works with the schema of any release, because an init container also runs before an upgrade.
+Result<ImportTarget> importTargetOf(const NodeOptions &options)
+{
+    auto opened = openServedDatabase(options);
+    if (!opened && opened.error().code == ErrorCode::NotFound)
+        return ImportTarget::New;
+    const auto database = TRY(std::move(opened));
+    const QString keyCheck = TRY(SchemaStore(*database).keyCheck());
+    if (keyCheck.isEmpty())
+        return ImportTarget::New;
+    const QStringList tables = TRY(readTableNames(*database));
+    const bool isImported = TRY(tables.contains("org_origin"_L1) ? GrafanaImportStore(*database).hasCompletedImport() : false);
+    return isImported ? ImportTarget::Imported : ImportTarget::InUse;
+}
+
+/// A dry run must not create the schema, so it uses a stand-in for a new database.
+NodeOptions withDatabaseInMemory(NodeOptions options)
+{
+    options.database = {.path = u":memory:"_s};
+    options.security.secretKey = Secret(randomBytes(32).toHex());
+    return options;
+}
+
+Result<void> runDatabaseImport(const NodeOptions &options, const Secret &from, const QString &keyFile, const GrafanaImportOptions &wanted,
+                               GrafanaImportReport &report)
+{
+    const ImportTarget target = TRY(importTargetOf(options));
+    if (wanted.isOnlyOnce && target == ImportTarget::Imported) {
+        report.isComplete = report.wasImportedBefore = true;
+        return {};
+    }
+    const Secret key = TRY(importedSecretKeyIn(keyFile));
+    const auto work = [&](WorkerFeatureParts &parts, Database &database) -> Result<void> {
+        const auto source = TRY(openImportSource(from));
+        return importGrafanaDatabase(*source, key, importDependenciesOf(parts, database, options.server.rootUrl), wanted, report);
+    };
+    if (target != ImportTarget::New)
+        return runOnCommandNode(options, {}, work);
+    if (!wanted.applies)
+        return runOnNewCommandNode(withDatabaseInMemory(options), work);
+    TRY(openImportSource(from).and_then([&](const auto &source) { return checkGrafanaDatabase(*source, key, wanted); }));
+    return runOnNewCommandNode(options, work);
 }
 
 } // namespace
@@ -50,13 +112,8 @@ GrafanaImportDependencies importDependenciesOf(WorkerFeatureParts &parts, Databa
 Result<void> importDatabase(const NodeOptions &options, const Secret &from, const QString &keyFile, const GrafanaImportOptions &wanted,
                             GrafanaImportReport &report)
 {
-    const auto key = TRY(importedSecretKeyIn(keyFile));
-    return runOnCommandNode(options, {}, [&](WorkerFeatureParts &parts, Database &database) -> Result<void> {
-        const auto source = importedDatabaseAt(QString::fromUtf8(from.reveal())).and_then(ForeignDatabase::open);
-        if (!source)
-            return fail(source.error().code, u"--from: "_s + source.error().detail);
-        return importGrafanaDatabase(**source, key, importDependenciesOf(parts, database), wanted, report);
-    });
+    const auto run = [&] { return runDatabaseImport(options, from, keyFile, wanted, report); };
+    return wanted.applies ? withCommandLock(options, run) : run();
 }
 
 } // namespace mdash

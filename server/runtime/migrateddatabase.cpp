@@ -2,6 +2,8 @@
 
 #include "base/try.h"
 #include "features/operations/dbmigration/dbmigration.h"
+#include "features/operations/dbmigration/restore.h"
+#include "platform/storage/foreigndatabase.h"
 #include "runtime/administration.h"
 #include "runtime/secretkey.h"
 
@@ -39,7 +41,36 @@ void printMigrated(const DbMigrationReport &report, const NodeOptions &options)
         out << u"additional nodes need the content of %1/secret_key as [security] secret_key\n"_s.arg(options.dataPath);
 }
 
+Result<void> refuseGrafanaTables(const std::function<bool(const char *)> &has)
+{
+    if (has("schema_step") || !(has("org") || has("dashboard")))
+        return {};
+    return fail(ErrorCode::Conflict,
+                u"the database contains tables of another application and was not changed; expected an empty database. If it is "
+                "Grafana's, configure a new one in [database] and run: metrics-dashboard-server import-database --from PATH|URL"_s);
+}
+
 } // namespace
+
+Result<void> refuseGrafanaFile(DatabaseOptions options)
+{
+    if (options.kind != DatabaseKind::Sqlite || !QFile::exists(options.path))
+        return {};
+    options.isProbe = true;
+    const auto file = ForeignDatabase::open(options);
+    if (!file || (*file)->has("restore_in_progress"))
+        return {}; // reported when the database is opened
+    return refuseGrafanaTables([&](const char *table) { return (*file)->has(table); });
+}
+
+Result<void> requireOwnDatabase(Database &database)
+{
+    const bool isRestoring = TRY(hasUnfinishedRestore(database));
+    if (isRestoring)
+        return fail(ErrorCode::PreconditionFailed, u"a restore into this database has not finished; wait for it, or run restore again"_s);
+    const QStringList tables = TRY(readTableNames(database));
+    return refuseGrafanaTables([&](const char *table) { return tables.contains(QLatin1StringView(table)); });
+}
 
 Result<NodeOptions> followDbMigrations(NodeOptions options)
 {
@@ -63,6 +94,7 @@ Result<NodeOptions> followDbMigrations(NodeOptions options)
 
 Result<void> requireServable(Database &database, const NodeOptions &options)
 {
+    TRY(requireOwnDatabase(database));
     DbMigrationStore store(database);
     const StoredDbMigration migration = TRY(store.find());
     if (migration.state == StoredDbMigration::State::MigratedAway)

@@ -12,7 +12,12 @@ inline const QString databaseMigratedAway = QStringLiteral("database.left");
 /// Returns @p options with the target database if the configured one was migrated. An unreachable database counts as not migrated.
 [[nodiscard]] Result<NodeOptions> followDbMigrations(NodeOptions options);
 
-/// Fails if no node may use @p database, because it was migrated to another one or is not fully copied yet. Completes the migration that @p
+/// Fails, naming import-database, if @p options refer to Grafana's SQLite file. Call it before Database::open(), which changes a file.
+[[nodiscard]] Result<void> refuseGrafanaFile(DatabaseOptions options);
+/// Fails if @p database is Grafana's, or holds an unfinished restore. Only reads.
+[[nodiscard]] Result<void> requireOwnDatabase(Database &database);
+
+/// Fails if no node may use @p database, as above or because it was migrated away or is not fully copied. Completes the migration that @p
 /// options followed.
 [[nodiscard]] Result<void> requireServable(Database &database, const NodeOptions &options);
 

@@ -12,7 +12,7 @@ namespace {
 
 // A signal handler can reach nothing else.
 int pipeEnds[2] = {-1, -1};
-enum Phase { Starting, Watching, Told };
+enum Phase { Starting, Watching, Told, RunningCommand };
 volatile std::sig_atomic_t phase = Starting;
 
 void onStopSignal(int signal)
@@ -20,7 +20,7 @@ void onStopSignal(int signal)
     if (phase == Told && signal == SIGHUP)
         return; // the terminal and its shell both send one
     if (phase != Watching)
-        _exit(0);
+        _exit(phase == RunningCommand ? 128 + signal : 0);
     phase = Told;
     const char byte = 0;
     [[maybe_unused]] const auto written = write(pipeEnds[1], &byte, 1);
@@ -72,6 +72,11 @@ bool StopSignals::unwatch()
         return false;
     phase = Starting;
     return true;
+}
+
+void StopSignals::treatAsFailure()
+{
+    phase = RunningCommand;
 }
 
 void StopSignals::watch()

@@ -19,6 +19,8 @@ public:
     void watch();
     /// For another start: a signal ends the process at once again. False, and nothing changes, if one has come.
     [[nodiscard]] bool unwatch();
+    /// For a command: a signal ends the process with 128 plus its number, because the work is incomplete.
+    void treatAsFailure();
 
 Q_SIGNALS:
     void stopRequested();

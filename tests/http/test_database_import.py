@@ -351,7 +351,8 @@ def test_an_earlier_import_is_recognised_with_either_client_library(make_node, t
     source.user("cy", {1: "Viewer"})
     report_of(node, source.commit(), "--apply")
     assert node.api()("GET", "/api/users/lookup?loginOrEmail=cy").json()["uid"] == uid("user", "2022-06-14T10:00:00.000")
-    run_sql(node.settings["database.url"], f"""UPDATE org_origin SET origin = '{uid("org", "")}'; UPDATE org SET name = 'Renamed';
+    run_sql(node.settings["database.url"], f"""DELETE FROM org_origin WHERE org_id = 0;
+        UPDATE org_origin SET origin = '{uid("org", "")}'; UPDATE org SET name = 'Renamed';
         UPDATE user_account SET uid = '{uid("user", "")}', email = 'new@example.org' WHERE login = 'cy'""").check_returncode()
     assert counts(report_of(node, source)) == {"organisation": (0, 1, 0), "user": (0, 1, 0)}
 

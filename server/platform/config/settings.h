@@ -25,6 +25,7 @@ struct Setting
     QString value;
     QString origin; // "default", "/etc/…/metrics-dashboard.ini line 12", "environment GF_SERVER_HTTP_PORT", "command line"
     QString problem; // why the configured value of a lenient key was replaced by the default
+    QString unexpanded; // the value with its $__file{} and $__env{} references
 };
 
 /// A configured key or environment variable that defaults.ini does not declare.

@@ -6,6 +6,7 @@
 #include <QFileInfo>
 #include <QRegularExpression>
 #include <QSqlError>
+#include <QUrl>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -23,12 +24,26 @@ Driver driverOf(DatabaseKind kind)
     return sqliteDriver();
 }
 
+/// To read a file in WAL mode, SQLite creates -wal and -shm files and leaves them behind. Without a -wal file no program has it open, so it
+/// can be read as immutable: for a brief check, or on a read-only volume.
+bool readsAsImmutable(const DatabaseOptions &options)
+{
+    constexpr qsizetype writeVersionOffset = 18;
+    const QFileInfo real(QFileInfo(options.path).canonicalFilePath());
+    if (QFile::exists(real.filePath() + "-wal"_L1))
+        return false;
+    QFile file(real.filePath());
+    return options.isProbe || (!QFileInfo(real.path()).isWritable() && file.open(QIODevice::ReadOnly) && file.seek(writeVersionOffset) &&
+                               file.read(1) == "\2");
+}
+
 SetUpResult describeReadOnlyFile(QSqlDatabase &connection, const DatabaseOptions &options, const HostAddress &)
 {
     if (const QFileInfo file(options.path); !file.isFile() || !file.isReadable())
         return refused(userText("database.fileUnreadable", u"the file does not exist or is not readable by the current user"_s));
-    connection.setDatabaseName(options.path);
-    connection.setConnectOptions(u"QSQLITE_OPEN_READONLY;QSQLITE_BUSY_TIMEOUT=%1"_s.arg(options.statementTimeout.count()));
+    const QString uri = QUrl::fromLocalFile(QFileInfo(options.path).absoluteFilePath()).toString(QUrl::FullyEncoded);
+    connection.setDatabaseName(readsAsImmutable(options) ? uri + "?immutable=1"_L1 : uri);
+    connection.setConnectOptions(u"QSQLITE_OPEN_READONLY;QSQLITE_OPEN_URI;QSQLITE_BUSY_TIMEOUT=%1"_s.arg(options.statementTimeout.count()));
     return {};
 }
 
@@ -47,10 +62,13 @@ SetUpResult setUpReadOnly(QSqlDatabase &connection, const DatabaseOptions &optio
 tl::expected<QSqlDatabase, ConnectFailure> openHost(const Driver &driver, const DatabaseOptions &options, const QString &name,
                                                     const HostAddress &address)
 {
+    const Result<Secret> password = options.currentPassword ? options.currentPassword() : options.password;
+    if (!password) // the file may be back at the next attempt
+        return tl::unexpected(ConnectFailure{SqlFailure::ConnectionLost, password.error().detail});
     QSqlDatabase connection = QSqlDatabase::addDatabase(driver.plugin, name);
     connection.setDatabaseName(options.name);
     connection.setUserName(options.user);
-    connection.setPassword(QString::fromUtf8(options.password.reveal()));
+    connection.setPassword(QString::fromUtf8(password->reveal()));
     ConnectFailure problem;
     QElapsedTimer sinceCall;
     sinceCall.start();

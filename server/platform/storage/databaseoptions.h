@@ -1,5 +1,6 @@
 #pragma once
 
+#include "base/error.h"
 #include "base/secret.h"
 #include "platform/storage/databasegate.h"
 #include "platform/storage/sharedreads.h"
@@ -25,6 +26,10 @@ struct DatabaseOptions
     QString name;
     QString user;
     Secret password;
+    /// If set, each new connection calls it, on any thread, instead of using `password`.
+    std::function<Result<Secret>()> currentPassword;
+    bool allowsCleartextPassword = false; // MySQL: requires TLS or a Unix socket
+    bool allowsGalera = false; // the operator guarantees that all nodes write to the same server
     QString tlsMode; // disable, allow, prefer, require, verify-ca, verify-full; empty: as the database's driver does
     QString caCertPath, clientCertPath, clientKeyPath;
     QString origin; // "node id/incarnation": author of the events that this connection writes, shown by the database

@@ -1,6 +1,7 @@
 #include "platform/storage/databaseurl.h"
 
 #include "base/commontexts.h"
+#include "platform/storage/hostaddress.h"
 
 #include <QHash>
 #include <QUrl>
@@ -64,6 +65,11 @@ Result<void> readParameter(const QString &key, const QString &value, DatabaseOpt
         options.clientKeyPath = value;
     } else if (key == "host"_L1 || key == "socket"_L1) {
         options.hosts += value.split(u',', Qt::SkipEmptyParts);
+    } else if (key == "allowCleartextPasswords"_L1 && options.kind == DatabaseKind::Mysql) {
+        options.allowsCleartextPassword = value == "1"_L1 || value.toLower() == "true"_L1;
+        if (!options.allowsCleartextPassword && value != "0"_L1 && value.toLower() != "false"_L1)
+            return fail(ErrorCode::InvalidInput,
+                        userText("database.invalidUrlBoolean", u"url: expected true or false for %1, got \"%2\""_s, key, value));
     } else if (!isSettledByUs(key)) {
         return fail(
             ErrorCode::InvalidInput,
@@ -147,6 +153,22 @@ Result<DatabaseOptions> parseDatabaseUrl(const QString &url)
     if (options.hosts.isEmpty())
         options.hosts = {u"127.0.0.1"_s};
     return options;
+}
+
+Result<void> checkMysqlOptions(const DatabaseOptions &options)
+{
+    const bool isProtected = options.tlsMode == "require"_L1 || options.tlsMode.startsWith("verify"_L1) ||
+                             std::ranges::all_of(options.hosts, [](const QString &host) { return HostAddress::parse(host, 0).isSocket(); });
+    if (options.allowsCleartextPassword && !isProtected)
+        return fail(
+            ErrorCode::InvalidInput,
+            userText("database.cleartextNeedsTls", u"allowCleartextPasswords requires TLS; add tls=true or tls=skip-verify to the URL"_s));
+    if (options.kind == DatabaseKind::Mysql && options.allowsGalera && options.hosts.size() > 1)
+        return fail(ErrorCode::InvalidInput,
+                    userText("database.galeraNeedsOneHost",
+                             u"galera_single_writer: expected one host, the proxy that selects the writer, got %1"_s,
+                             options.hosts.join(u',')));
+    return {};
 }
 
 } // namespace mdash

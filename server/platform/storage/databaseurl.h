@@ -19,4 +19,7 @@ namespace mdash {
 /// skip-verify (require), false (disable).
 [[nodiscard]] Result<QString> parseTlsMode(const QString &mode);
 
+/// Fails with InvalidInput if the options would send a cleartext password without TLS, or could spread writes over Galera servers.
+[[nodiscard]] Result<void> checkMysqlOptions(const DatabaseOptions &options);
+
 } // namespace mdash

@@ -12,11 +12,11 @@ namespace {
 
 /// MySQL's names are server-wide and of at most 64 characters, so the database's name is part of it, hashed. Here, since MySQL 9.6
 /// has no SHA1().
-Result<QString> mysqlName(Database &database)
+Result<QString> mysqlName(Database &database, MigrationLock::Subject subject)
 {
     return database.selectOne(u"SELECT DATABASE()"_s, {}, [](const Row &row) { return row.text(0); })
-        .map([](const std::optional<QString> &name) {
-            return u"md_migrate_"_s +
+        .map([subject](const std::optional<QString> &name) {
+            return (subject == MigrationLock::Subject::Schema ? u"md_migrate_"_s : u"md_data_"_s) +
                    QString::fromLatin1(QCryptographicHash::hash(name.value_or(QString()).toUtf8(), QCryptographicHash::Sha1).toHex());
         });
 }
@@ -32,10 +32,10 @@ Result<bool> MigrationLock::tryAcquire()
     case DatabaseKind::Sqlite: return true;
     case DatabaseKind::Postgres:
         sql = u"SELECT CASE WHEN pg_try_advisory_xact_lock(?) THEN 1 ELSE 0 END"_s;
-        values = {postgresKey};
+        values = {postgresKey + static_cast<int>(m_subject)};
         break;
     case DatabaseKind::Mysql:
-        const auto name = mysqlName(m_database);
+        const auto name = mysqlName(m_database, m_subject);
         if (!name)
             return tl::unexpected(name.error());
         sql = u"SELECT GET_LOCK(?, 0)"_s;
@@ -51,7 +51,7 @@ void MigrationLock::release()
     // PostgreSQL's ends with the transaction. If this fails the connection is gone, and the lock with it.
     if (m_database.dialect().kind() != DatabaseKind::Mysql)
         return;
-    if (const auto name = mysqlName(m_database))
+    if (const auto name = mysqlName(m_database, m_subject))
         static_cast<void>(m_database.forEach(u"SELECT RELEASE_LOCK(?)"_s, {*name}, [](const Row &) {}));
 }
 
@@ -66,10 +66,10 @@ Result<MigrationLock::Holder> MigrationLock::holder()
               " JOIN pg_stat_activity a ON a.pid = l.pid JOIN pg_database d ON d.oid = l.database"
               " WHERE l.locktype = 'advisory' AND l.granted AND d.datname = current_database()"
               " AND l.classid = ? AND l.objid = ?"_s;
-        values = {postgresKey >> 32, postgresKey & 0xffffffff};
+        values = {postgresKey >> 32, (postgresKey + static_cast<int>(m_subject)) & 0xffffffff};
         break;
     case DatabaseKind::Mysql:
-        const auto name = mysqlName(m_database);
+        const auto name = mysqlName(m_database, m_subject);
         if (!name)
             return tl::unexpected(name.error());
         sql = u"SELECT host, id, CASE WHEN command = 'Sleep' THEN 0 ELSE 1 END FROM information_schema.processlist"

@@ -10,7 +10,8 @@ namespace mdash {
 class MigrationLock
 {
 public:
-    explicit MigrationLock(Database &database) : m_database(database) {}
+    enum class Subject { Schema, Data }; // two independent locks; imports and restores take the second
+    explicit MigrationLock(Database &database, Subject subject = Subject::Schema) : m_database(database), m_subject(subject) {}
 
     /// True if this connection has the lock now. Does not wait.
     Result<bool> tryAcquire();
@@ -25,6 +26,7 @@ public:
 
 private:
     Database &m_database;
+    const Subject m_subject;
 };
 
 } // namespace mdash

@@ -322,6 +322,7 @@ Result<void> migrate(Database &database, const MigrationOptions &options)
     auto steps = readMigrations(options.folder);
     if (!steps)
         return tl::unexpected(steps.error());
+    std::erase_if(*steps, options.omits);
     return Migrator(database, options, *std::move(steps)).run();
 }
 

@@ -32,6 +32,7 @@ struct MigrationOptions
     QString folder{QLatin1StringView(":/migrations")};
     int release = schemaRelease;
     MigrationPhase until = MigrationPhase::Expand; // of the release; all phases of the ones before run
+    std::function<bool(const MigrationStep &)> omits = [](const MigrationStep &) { return false; }; // to rebuild an earlier schema
     QString nodeName;
     std::chrono::seconds patience{300};         // how long to wait for another node while nothing moves
     std::chrono::milliseconds retryPause{1000}; // ± 30 % between two looks at the lock

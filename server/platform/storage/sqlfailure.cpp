@@ -83,6 +83,7 @@ SqlFailure classifyMysql(int code)
     case 1205: // lock wait
     case 1213: // deadlock
         return SqlFailure::Transient;
+    case 1047: // a Galera server outside the primary component
     case 1053: // shutdown
     case 1077:
     case 1079:

@@ -71,7 +71,7 @@ Result<void> AlertImportService::importNotifications(const Principal &caller, Im
     };
     auto merged = TRY(configs.document(caller.orgId));
     auto good = NotificationsMerge(merged, all, origin, isShadowed, encrypt).run().and_then([&] { return checkNotifications(merged); });
-    if (good && isShadowed && std::ranges::count(merged.policies.routes, origin.name(), originOfBranch) == 0) {
+    if (good && isShadowed && !hasShadowRoutes(merged, origin)) {
         const UserText warnings = joinTexts(importWarnings(all.report).mid(0, 20), u"; "_s);
         const UserText problem = withLabel(
             u"files"_s,
@@ -104,7 +104,7 @@ Result<AlertImportReport> AlertImportService::import(const Principal &caller, co
     AlertOriginStore store(m_deps.database);
     const auto origins = TRY(store.find(caller.orgId));
     auto marks = TRY(store.marks(caller.orgId));
-    const bool isNewShadow = purpose == Purpose::NewShadowRun, isShadowed = isNewShadow || origins.isShadowRunning();
+    const bool isNewShadow = purpose != Purpose::Import, isShadowed = isNewShadow || origins.isShadowRunning();
     if (isNewShadow && origins.hasShadowRun())
         return fail(ErrorCode::Conflict,
                     userText("import.shadowAlreadyStarted", u"shadow mode has already been started: import into it, or end it first"_s));
@@ -117,6 +117,8 @@ Result<AlertImportReport> AlertImportService::import(const Principal &caller, co
         all.record({},
                    userText("import.joinsShadow", u"shadow mode is on: this import joins it, and sends nothing until it is promoted"_s));
     ImportOrigin origin(isNewShadow ? origins.ofShadow() : origins.ofImports(), std::move(marks));
+    if (purpose == Purpose::NewShadowOfInstallation)
+        origin.markAsInstallation();
     RulesMerge rules(m_deps, caller, request, all, origin);
     TRY(checkImportSize(all));
     TRY(rules.prepare());

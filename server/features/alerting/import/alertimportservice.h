@@ -21,6 +21,7 @@ public:
     enum class Purpose {
         Import, // joins the shadow run if there is one
         NewShadowRun,
+        NewShadowOfInstallation, // see ImportOrigin::isInstallation()
     };
     /// Errors in the files are listed in the report. An invalid request fails with InvalidInput before anything is written.
     Result<AlertImportReport> import(const Principal &caller, const AlertImportRequest &request, Purpose purpose = Purpose::Import);

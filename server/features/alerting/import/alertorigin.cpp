@@ -5,6 +5,26 @@
 #include <algorithm>
 
 namespace mdash {
+namespace {
+
+QStringList keptUidMark(ImportOrigin::Kind kind, const QString &uid)
+{
+    return {kind == ImportOrigin::Kind::Rule ? QStringLiteral("rule uid") : QStringLiteral("integration uid"), uid};
+}
+
+} // namespace
+
+bool ImportOrigin::keepUid(Kind kind, const QString &uid, bool isFree)
+{
+    if (isFree && isInstallation())
+        writes(keptUidMark(kind, uid));
+    return !isShadow() || wrote(keptUidMark(kind, uid));
+}
+
+bool ImportOrigin::owns(Kind kind, const QString &uid) const
+{
+    return isGeneratedUid(uid) || wrote(keptUidMark(kind, uid));
+}
 
 QString ImportOrigin::uidOf(const QStringList &parts) const
 {

@@ -22,6 +22,16 @@ public:
     [[nodiscard]] QString uidOf(const QStringList &parts) const;
     [[nodiscard]] bool isGeneratedUid(const QString &uid) const { return uid.startsWith(m_name + u'-'); }
 
+    /// A shadow run of a whole Grafana installation keeps Grafana's uids and can use the root policy, so that promotion completes the
+    /// switch.
+    [[nodiscard]] bool isInstallation() const { return wrote({QStringLiteral("installation")}); }
+    void markAsInstallation() { writes({QStringLiteral("installation")}); }
+    enum class Kind { Rule, Integration };
+    /// Whether an object keeps the @p uid that its file gives it. Records the decision for owns().
+    [[nodiscard]] bool keepUid(Kind kind, const QString &uid, bool isFree);
+    /// Whether the object belongs to this shadow run.
+    [[nodiscard]] bool owns(Kind kind, const QString &uid) const;
+
     /// The list holds the object's kind, name and content, or a prefix of these.
     [[nodiscard]] bool wrote(const QStringList &object) const;
     void writes(const QStringList &object);

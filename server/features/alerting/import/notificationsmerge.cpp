@@ -75,7 +75,14 @@ template<class Named>
 bool NotificationsMerge::isOwned(const Named &present) const
 {
     const QStringList object = importedObject(present);
-    return m_origin.wrote(object) || (!m_origin.isShadow() && isUntouchedDefault(object));
+    if (m_origin.wrote(object))
+        return true;
+    if (!isUntouchedDefault(object))
+        return false;
+    // A shadow run may replace the default policy only if that notifies nobody.
+    const auto isPlaceholder = [](const StoredContactPoint &point) { return isUntouchedDefault(importedObject(point)); };
+    return !m_origin.isShadow() || (std::is_same_v<Named, NotificationPolicy> && m_origin.isInstallation() &&
+                                    std::ranges::any_of(m_document.contactPoints, isPlaceholder));
 }
 
 /// The local name of the object that the files call @p name.
@@ -128,7 +135,7 @@ Result<void> NotificationsMerge::addIntegration(StoredContactPoint &point, const
         const StoredContactPoint *owner = m_document.integration(uid).first;
         return (owner && owner->name != name) || std::ranges::count(point.integrations, uid, &StoredIntegration::uid) > 0;
     };
-    if (uid.isEmpty() || m_origin.isShadow())
+    if (uid.isEmpty() || !m_origin.keepUid(ImportOrigin::Kind::Integration, uid, !m_document.integration(uid).first))
         uid = m_origin.uidOf({point.name, type, QString::number(number)});
     while (isTaken())
         uid = m_origin.uidOf({point.name, uid, QString::number(number)});
@@ -399,11 +406,23 @@ Result<void> NotificationsMerge::run()
     return {};
 }
 
+bool hasShadowRoutes(const NotificationDocument &document, const ImportOrigin &origin)
+{
+    const auto receiver = std::ranges::find(document.contactPoints, document.policies.receiver, &StoredContactPoint::name);
+    return std::ranges::count(document.policies.routes, origin.name(), originOfBranch) > 0 ||
+           (origin.isInstallation() && receiver != document.contactPoints.end() && origin.wrote(importedObject(*receiver).first(2)));
+}
+
 void removeImportedNotifications(NotificationDocument &document, ImportOrigin &origin)
 {
+    if (const NotificationPolicy standard = defaultNotifications().policies;
+        origin.wrote(importedObject(document.policies)) && document.contactPoint(standard.receiver))
+        document.policies = withBranchesOf(document.policies, standard);
     std::erase_if(document.policies.routes, [&](const NotificationPolicy &each) { return originOfBranch(each) == origin.name(); });
     for (StoredContactPoint &point : document.contactPoints)
-        std::erase_if(point.integrations, [&](const StoredIntegration &each) { return origin.isGeneratedUid(each.uid); });
+        std::erase_if(point.integrations, [&](const StoredIntegration &each) {
+            return each.provenance != "file"_L1 && origin.owns(ImportOrigin::Kind::Integration, each.uid);
+        });
     std::erase_if(document.contactPoints, [&](const StoredContactPoint &each) {
         return each.integrations.empty() && origin.wrote(importedObject(each)) && !usesContactPoint(document.policies, each.name);
     });

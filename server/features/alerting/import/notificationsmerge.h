@@ -50,4 +50,7 @@ private:
 /// Removes the tree of @p origin from @p document, and the origin's objects that are no longer used.
 void removeImportedNotifications(NotificationDocument &document, ImportOrigin &origin);
 
+/// Whether the shadow run @p origin has a policy tree, as a branch or as the root.
+[[nodiscard]] bool hasShadowRoutes(const NotificationDocument &document, const ImportOrigin &origin);
+
 } // namespace mdash

@@ -200,8 +200,11 @@ void RulesMerge::setUidAndTitle(AlertRule &rule, const ImportedGroup &from)
 {
     const QString name = rule.title;
     const QStringList identity = rule.uid.isEmpty() ? QStringList{u"uid"_s, rule.folderUid, from.name, name} : QStringList{rule.uid};
-    if (const int before = m_counts[identity]++; before > 0 || rule.uid.isEmpty() || m_origin.isShadow())
-        rule.uid = m_origin.uidOf(identity + QStringList(QString::number(before)));
+    const int before = m_counts[identity]++;
+    const QString generated = m_origin.uidOf(identity + QStringList(QString::number(before)));
+    const bool isFree = !m_present.contains(rule.uid) && !m_present.contains(generated);
+    if (before > 0 || rule.uid.isEmpty() || !m_origin.keepUid(ImportOrigin::Kind::Rule, rule.uid, isFree))
+        rule.uid = generated;
     const std::string alertName = importedAlertName(rule);
     // Release 2 numbered rules with the same title. They keep these titles, which appear in the label `rulename`.
     if (const auto present = m_present.find(rule.uid);

@@ -15,7 +15,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-constexpr qint64 shadowComparisonWindow = 30 * 86'400'000LL;
+constexpr std::chrono::days shadowComparisonWindow{30};
 
 QString shadowTokenHash(const QString &token)
 {
@@ -24,9 +24,10 @@ QString shadowTokenHash(const QString &token)
 
 } // namespace
 
-Result<AlertShadowStart> AlertShadowService::start(const Principal &caller, const AlertImportRequest &request)
+Result<AlertShadowStart> AlertShadowService::start(const Principal &caller, const AlertImportRequest &request,
+                                                   AlertImportService::Purpose purpose)
 {
-    auto report = TRY(m_imports.import(caller, request, AlertImportService::Purpose::NewShadowRun));
+    auto report = TRY(m_imports.import(caller, request, purpose));
     AlertShadowStart started{.report = std::move(report)};
     if (request.dryRun)
         return started;
@@ -50,17 +51,17 @@ Result<AlertShadowReport> AlertShadowService::report(OrgId orgId)
         return origins.map([](const AlertOrigins &none) { return AlertShadowReport{.state = none.shadowState}; });
     AlertShadowStore store(m_deps.database);
     ShadowNotifications ours;
-    const auto addOurs = [&](qint64 at, const QString &receiver, const std::string &payload) {
+    const auto addOurs = [&](TimePoint at, const QString &receiver, const std::string &payload) {
         if (const auto body = JsonDocument::parse(payload))
             addShadowNotifications(ours, body->root(), receiver, at);
     };
-    const qint64 from = std::max(origins->startedAt, origins->now - shadowComparisonWindow);
+    const TimePoint from = std::max(origins->startedAt, origins->now - shadowComparisonWindow);
     TRY(store.forEachShadowed(orgId, from, addOurs));
     const auto theirs = TRY(store.theirs(orgId));
     const auto config = TRY(m_deps.configs.find(orgId));
     AlertShadowReport compared = compareShadow(ours, theirs, *config, ImportOrigin(origins->ofShadow(), {}).suffix(), origins->now);
     compared.state = origins->shadowState;
-    compared.startedAt = origins->startedAt;
+    compared.startedAt = epochMillisOf(origins->startedAt);
     return compared;
 }
 
@@ -78,11 +79,12 @@ Result<void> AlertShadowService::change(const Principal &caller, const Edit &edi
 
 Result<void> AlertShadowService::setPromoted(const Principal &caller, bool isPromoted)
 {
+    const auto marks = TRY(m_origins.marks(caller.orgId));
     return change(caller, [&](NotificationDocument &document, AlertOrigins &origins) {
-        const ImportOrigin origin(origins.ofShadow(), {});
+        const ImportOrigin origin(origins.ofShadow(), marks);
         for (StoredContactPoint &point : document.contactPoints) {
             for (StoredIntegration &each : point.integrations)
-                each.isShadowed = !isPromoted && origin.isGeneratedUid(each.uid);
+                each.isShadowed = !isPromoted && origin.owns(ImportOrigin::Kind::Integration, each.uid);
         }
         isolateInhibitRules(document, origin.name(), !isPromoted);
         origins.shadowState = isPromoted ? u"real"_s : u"running"_s;
@@ -95,7 +97,7 @@ Result<void> AlertShadowService::removeRules(const Principal &caller, const Impo
     const std::vector<AlertRule> rules = TRY(m_deps.rules.list(caller, {}));
     Result<void> done;
     for (const AlertRule &rule : rules) {
-        if (done && origin.isGeneratedUid(rule.uid))
+        if (done && rule.provenance != "file"_L1 && origin.owns(ImportOrigin::Kind::Rule, rule.uid))
             done = m_deps.rules.remove(caller, rule.uid, ChangedBy::ApiUnmarked);
     }
     return done;
@@ -121,7 +123,7 @@ Result<void> AlertShadowService::end(const Principal &caller)
         ++origins.endedShadowRuns;
         origins.shadowState = u"none"_s;
         origins.tokenHash.clear();
-        return AlertShadowStore(m_deps.database).removeExternal(caller.orgId, std::numeric_limits<qint64>::max());
+        return AlertShadowStore(m_deps.database).removeExternal(caller.orgId, TimePoint::max());
     });
 }
 

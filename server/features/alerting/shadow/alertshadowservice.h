@@ -19,7 +19,8 @@ public:
     {}
 
     /// Returns the report and the token.
-    Result<AlertShadowStart> start(const Principal &caller, const AlertImportRequest &request);
+    Result<AlertShadowStart> start(const Principal &caller, const AlertImportRequest &request,
+                                   AlertImportService::Purpose purpose = AlertImportService::Purpose::NewShadowRun);
     [[nodiscard]] Result<AlertShadowReport> report(OrgId orgId);
     /// Notifications from shadow mode count as sent, so switching in either direction resends nothing.
     Result<void> setPromoted(const Principal &caller, bool isPromoted);

@@ -4,7 +4,9 @@
 #include "base/try.h"
 #include "base/utf8.h"
 #include "features/alerting/import/alertimportservice.h"
+#include "features/alerting/routing/originbranches.h"
 #include "features/alerting/rules/alertrulesstore.h"
+#include "features/alerting/shadow/alertshadowservice.h"
 #include "features/api/grafanaimport/importsteps.h"
 #include "features/api/grafanaimport/managedalerting.h"
 
@@ -16,6 +18,21 @@ namespace mdash {
 namespace {
 
 const QString importedRuleKind = u"alert rule"_s, importedNotificationsKind = u"notifications"_s;
+
+const QString importedShadowKind = u"shadow mode"_s;
+
+/// Shadow mode needs routes, even if Grafana has only its placeholder.
+constexpr char placeholderRoutes[] = R"({"alertmanager_config": {
+    "route": {"receiver": "grafana-default-email", "group_by": ["grafana_folder", "alertname"]},
+    "receivers": [{"name": "grafana-default-email",
+                   "grafana_managed_receiver_configs": [{"type": "email", "settings": {"addresses": "<example@email.com>"}}]}]}})";
+
+/// Whether this is the webhook through which Grafana reports its notifications in shadow mode.
+bool isShadowWebhook(const JsonValue &integration)
+{
+    const QString url = integration["settings"]["url"].text();
+    return url.contains("/api/alerting/shadow/"_L1) || url.contains("/api/alerting/trial/"_L1);
+}
 
 std::string decryptedIntegrationJson(GrafanaImportRun &run, const ImportedOrganisation &org, const JsonValue &integration)
 {
@@ -33,15 +50,17 @@ std::string decryptedIntegrationJson(GrafanaImportRun &run, const ImportedOrgani
     return withMembersOfObject(integration.json(), {{"secureSettings", secure}});
 }
 
-/// Returns @p object with @p change applied to each object in its array @p name.
+/// Returns @p object with @p change applied to each object in its array @p name. Drops shadow mode's webhooks.
 std::string withEachObjectChanged(const JsonValue &object, const std::string &name,
                                   const std::function<std::string(const JsonValue &)> &change)
 {
     std::string list;
     JsonWriter json(list);
     json.beginArray();
-    for (const JsonValue &each : object[name].elements())
-        json.raw(each.isObject() ? change(each) : each.json());
+    for (const JsonValue &each : object[name].elements()) {
+        if (!isShadowWebhook(each))
+            json.raw(each.isObject() ? change(each) : each.json());
+    }
     json.endArray();
     return withMembersOfObject(object.json(), {{name, list}});
 }
@@ -147,6 +166,7 @@ private:
         AlertImportFile file;
         bool isPresent = false;
     };
+    Result<void> enterShadowMode();
     Result<Rule> ruleOf(const ForeignRow &row);
     Result<void> import(std::vector<AlertImportFile> rules, bool arePresent);
     [[nodiscard]] bool isIrrelevant(const AlertImportNote &note) const;
@@ -154,9 +174,39 @@ private:
 
     GrafanaImportRun &m_run;
     const ImportedOrganisation &m_org;
-    const std::optional<AlertImportFile> m_notifications;
+    std::optional<AlertImportFile> m_notifications;
+    AlertImportService::Purpose m_purpose = AlertImportService::Purpose::Import;
+    QString m_shadowOrigin;
     bool m_hasReportedNotifications = false;
 };
+
+/// Runs before any rule is written, so that an interrupted import cannot send notifications.
+Result<void> AlertingImporter::enterShadowMode()
+{
+    if (!m_notifications)
+        m_notifications = AlertImportFile{{}, placeholderRoutes, {}};
+    const AlertOrigins origins = TRY(AlertOriginStore(m_run.deps.database).find(m_org.id));
+    m_shadowOrigin = origins.ofShadow();
+    if (origins.isShadowRunning())
+        return {};
+    if (origins.hasShadowRun())
+        return skippedBecause(u"shadow mode has been promoted: return to shadow mode, or import with --activate-rules"_s);
+    constexpr auto purpose = AlertImportService::Purpose::NewShadowOfInstallation;
+    if (!m_run.options.applies) {
+        m_purpose = purpose;
+        return {};
+    }
+    const auto started = TRY(m_run.deps.shadow.start(m_org.caller(), {.files = {*m_notifications}}, purpose));
+    const QUrl webhook = m_run.deps.rootUrl.resolved(QUrl(u"api/alerting/shadow/%1/notifications"_s.arg(started.token)));
+    m_run.report.notes.push_back(
+        {m_org.name,
+         importedShadowKind,
+         {},
+         false,
+         u"nothing is sent until you promote it. To compare notifications, add this webhook (shown only once) to Grafana's contact points: "_s +
+             webhook.toString(QUrl::FullyEncoded)});
+    return {};
+}
 
 Result<AlertingImporter::Rule> AlertingImporter::ruleOf(const ForeignRow &row)
 {
@@ -169,7 +219,10 @@ Result<AlertingImporter::Rule> AlertingImporter::ruleOf(const ForeignRow &row)
         m_run.report.notes.push_back(
             {m_org.name, importedRuleKind, row.text("title"), false,
              u"uses the policy tree \"%1\": the label %2 now selects that policy"_s.arg(tree, fromUtf8(policyTreeLabel))});
-    const bool mayRun = m_run.options.activatesRules || (present && !present->isPaused);
+    if (m_run.options.startsShadow && present && !hasOrigin(present->labels, m_shadowOrigin))
+        m_run.report.notes.push_back({m_org.name, importedRuleKind, row.text("title"), false,
+                                      u"already exists outside shadow mode and is not changed: shadow mode evaluates a copy"_s});
+    const bool mayRun = m_run.options.activatesRules || m_run.options.startsShadow || (present && !present->isPaused);
     return ruleFileOf(row, row.boolean("is_paused") || !mayRun).map([&](AlertImportFile file) {
         return Rule{std::move(file), present.has_value()};
     });
@@ -178,7 +231,7 @@ Result<AlertingImporter::Rule> AlertingImporter::ruleOf(const ForeignRow &row)
 /// Whether to omit a note. A dry run creates no data sources, and missing secrets have already been reported.
 bool AlertingImporter::isIrrelevant(const AlertImportNote &note) const
 {
-    return note.text.id() == "import.secretRedacted"_L1 ||
+    return note.text.id() == "import.secretRedacted"_L1 || (m_run.options.startsShadow && note.text.id() == "import.joinsShadow"_L1) ||
            (note.text.id() == "import.dataSourceNotFound"_L1 && m_run.sourceUids.contains({m_org.id, note.text.section(u'"', 1, 1)}));
 }
 
@@ -204,7 +257,7 @@ Result<void> AlertingImporter::import(std::vector<AlertImportFile> rules, bool a
     AlertImportRequest request{std::move(rules), {}, {}, !m_run.options.applies};
     if (m_notifications)
         request.files.push_back(*m_notifications);
-    const auto imported = m_run.deps.alerting.import(m_org.caller(), request);
+    const auto imported = m_run.deps.alerting.import(m_org.caller(), request, m_purpose);
     if (!imported)
         return m_run.recordOutcome({m_org.name, u"alerting"_s, {}}, tl::unexpected(imported.error()));
     for (const AlertImportFileReport &file : std::span(imported->files).first(static_cast<std::size_t>(ruleCount)))
@@ -229,6 +282,10 @@ Result<void> AlertingImporter::importAll()
 {
     constexpr std::size_t batchSize = 4'000; // below the file limit of one import
     auto rows = TRY(m_run.source.all({"alert_rule", {{"org_id", m_org.sourceId}}}));
+    if (m_run.options.startsShadow && (m_notifications || !rows.empty())) {
+        if (const auto entered = enterShadowMode(); !entered)
+            return m_run.recordOutcome({m_org.name, u"alerting"_s, {}}, tl::unexpected(entered.error()));
+    }
     std::ranges::stable_sort(rows, {}, [](const ForeignRow &row) { return row.integer("rule_group_idx"); });
     std::map<bool, std::vector<AlertImportFile>> batches; // key: whether the rules already exist
     for (const ForeignRow &row : rows) {
@@ -254,7 +311,7 @@ Result<void> importAlerting(GrafanaImportRun &run)
     for (const auto &[sourceId, org] : run.organisations)
         TRY(AlertingImporter(run, org, configurations[sourceId]).importAll());
     const auto rules = std::ranges::find(run.report.counts, importedRuleKind, &GrafanaImportCount::kind);
-    if (!run.options.activatesRules && rules != run.report.counts.end() && rules->added > 0) {
+    if (!run.options.activatesRules && !run.options.startsShadow && rules != run.report.counts.end() && rules->added > 0) {
         run.report.notes.push_back(
             {{},
              u"alert rules"_s,

@@ -1,6 +1,7 @@
 #include "features/api/grafanaimport/grafanaimport.h"
 
 #include "base/try.h"
+#include "features/api/grafanaimport/grafanaimportstore.h"
 #include "features/api/grafanaimport/importsteps.h"
 #include "features/api/grafanaimport/unifiedstorage.h"
 
@@ -50,6 +51,12 @@ Result<void> recordSkippedTables(GrafanaImportRun &run)
 
 } // namespace
 
+Result<void> checkGrafanaDatabase(ForeignDatabase &source, const Secret &key, const GrafanaImportOptions &options)
+{
+    TRY(requireGrafanaTables(source));
+    return SourceSecrets(options.skipsSecrets ? std::nullopt : std::optional(key)).read(source);
+}
+
 Result<void> importGrafanaDatabase(ForeignDatabase &source, const Secret &key, const GrafanaImportDependencies &deps,
                                    const GrafanaImportOptions &options, GrafanaImportReport &report)
 {
@@ -60,9 +67,13 @@ Result<void> importGrafanaDatabase(ForeignDatabase &source, const Secret &key, c
                     .and_then([&] { return hasMovedToUnifiedStorage(source); })
                     .map([&](bool hasMoved) { run.isUnified = hasMoved; });
     report.applied = done && options.applies;
+    if (report.applied)
+        TRY(GrafanaImportStore(deps.database).recordStart());
     for (const auto step : {importOrganisations, importAccounts, importTeams, importTeamSync, importDataSources, importFolders,
                             importLibrary, importDashboards, importAlerting, recordSignInSettings, recordSkippedTables})
         done = done.and_then([&] { return step(run); });
+    if (done && options.applies)
+        TRY(GrafanaImportStore(deps.database).recordCompletion());
     report.isComplete = done.has_value();
     return done;
 }

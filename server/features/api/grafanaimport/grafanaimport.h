@@ -3,9 +3,12 @@
 #include "features/api/grafanaimport/grafanaimportreport.h"
 #include "platform/storage/foreigndatabase.h"
 
+#include <QUrl>
+
 namespace mdash {
 
 class AlertImportService;
+class AlertShadowService;
 class DashboardsService;
 class Database;
 class DataSourcesService;
@@ -23,7 +26,12 @@ struct GrafanaImportDependencies
     DataSourcesService &sources;
     AlertImportService &alerting;
     std::shared_ptr<const SignInPolicy> signInPolicy;
+    AlertShadowService &shadow;
+    QUrl rootUrl;
 };
+
+/// Fails if @p source is not a Grafana database, or @p key is not its secret_key.
+Result<void> checkGrafanaDatabase(ForeignDatabase &source, const Secret &key, const GrafanaImportOptions &options);
 
 /// Imports the objects of the Grafana database @p source that do not exist here, each in its own transaction. Problems with single objects
 /// go into @p report. Fails before any write if @p source is not a Grafana database or @p key is not its secret_key. Also fails on a

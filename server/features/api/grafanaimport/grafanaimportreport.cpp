@@ -19,11 +19,15 @@ inline constexpr auto members<GrafanaImportNote> =
                member("name", &GrafanaImportNote::name), member("leftOut", &GrafanaImportNote::isSkipped),
                member("reason", &GrafanaImportNote::reason)};
 template<>
-inline constexpr auto members<GrafanaImportReport> =
-    std::tuple{member("applied", &GrafanaImportReport::applied),     member("complete", &GrafanaImportReport::isComplete),
-               member("counts", &GrafanaImportReport::counts),       member("contactPoints", &GrafanaImportReport::contactPoints),
-               member("policies", &GrafanaImportReport::policies),   member("muteTimings", &GrafanaImportReport::muteTimings),
-               member("templates", &GrafanaImportReport::templates), member("notes", &GrafanaImportReport::notes)};
+inline constexpr auto members<GrafanaImportReport> = std::tuple{member("applied", &GrafanaImportReport::applied),
+                                                                member("complete", &GrafanaImportReport::isComplete),
+                                                                member("counts", &GrafanaImportReport::counts),
+                                                                member("contactPoints", &GrafanaImportReport::contactPoints),
+                                                                member("policies", &GrafanaImportReport::policies),
+                                                                member("muteTimings", &GrafanaImportReport::muteTimings),
+                                                                member("templates", &GrafanaImportReport::templates),
+                                                                member("notes", &GrafanaImportReport::notes),
+                                                                member("alreadyImported", &GrafanaImportReport::wasImportedBefore)};
 
 namespace {
 
@@ -39,6 +43,8 @@ QString grafanaImportNoteLine(const GrafanaImportNote &note)
 
 QString grafanaImportReportText(const GrafanaImportReport &report)
 {
+    if (report.wasImportedBefore)
+        return u"An import has already completed: nothing was changed."_s;
     QStringList lines;
     for (const GrafanaImportNote &note : report.notes)
         lines.append(grafanaImportNoteLine(note));

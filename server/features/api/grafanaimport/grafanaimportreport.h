@@ -11,6 +11,8 @@ struct GrafanaImportOptions
     bool applies = false; // false: dry run
     bool activatesRules = false;
     bool skipsSecrets = false;
+    bool startsShadow = false;
+    bool isOnlyOnce = false; // does nothing if an import has completed
 };
 
 struct GrafanaImportCount
@@ -32,6 +34,7 @@ struct GrafanaImportReport
 {
     bool applied = false; // writing has started
     bool isComplete = false;
+    bool wasImportedBefore = false; // so nothing was done
     std::vector<GrafanaImportCount> counts;
     qint64 contactPoints = 0, policies = 0, muteTimings = 0, templates = 0; // equal to Grafana's, including existing ones
     std::vector<GrafanaImportNote> notes;

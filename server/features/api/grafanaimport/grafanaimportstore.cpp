@@ -14,6 +14,27 @@ Result<qint64> GrafanaImportStore::firstId(const QString &sql, const SqlValues &
     });
 }
 
+/// Earlier releases recorded no progress. Their imports count as completed.
+Result<bool> GrafanaImportStore::hasCompletedImport()
+{
+    return firstId(u"SELECT COUNT(*) FROM org_origin WHERE origin = 'completed'"
+                   " OR NOT EXISTS (SELECT 1 FROM org_origin WHERE origin = 'started')"_s,
+                   {})
+        .map(anyRow);
+}
+
+Result<void> GrafanaImportStore::recordStart()
+{
+    TRY(m_database.execute(u"INSERT INTO org_origin (origin, org_id) VALUES ('started', 0) {ifabsent origin}"_s));
+    return {};
+}
+
+Result<void> GrafanaImportStore::recordCompletion()
+{
+    return m_database.executePublishing({grafanaImportTopic, {}},
+                                        u"INSERT INTO org_origin (origin, org_id) VALUES ('completed', 0) {ifabsent origin}"_s, {});
+}
+
 Result<OrgId> GrafanaImportStore::organisationOf(const QString &origin)
 {
     return firstId(u"SELECT org_id FROM org_origin WHERE origin = ?"_s, {origin}).map([](qint64 id) { return OrgId{id}; });

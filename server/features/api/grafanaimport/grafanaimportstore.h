@@ -7,11 +7,19 @@
 
 namespace mdash {
 
+/// Topic of the event that an import has completed.
+inline const QString grafanaImportTopic = QStringLiteral("grafana-import");
+
 /// Accesses org_origin. Also inserts users and teams with a given uid and all their memberships at once, which their own stores cannot do.
 class GrafanaImportStore
 {
 public:
     explicit GrafanaImportStore(Database &database) : m_database(database) {}
+
+    // Progress is kept in rows of org_origin that belong to no organisation.
+    [[nodiscard]] Result<bool> hasCompletedImport();
+    Result<void> recordStart();
+    Result<void> recordCompletion();
 
     // These return the id 0 if there is no match.
     [[nodiscard]] Result<OrgId> organisationOf(const QString &origin);

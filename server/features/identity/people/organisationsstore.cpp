@@ -1,5 +1,6 @@
 #include "features/identity/people/organisationsstore.h"
 
+#include "base/try.h"
 #include "platform/storage/dialect.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -140,6 +141,14 @@ Result<ListPage<Organisation>> OrganisationsStore::search(const ListFilter &filt
 
 Result<OrgId> OrganisationsStore::insertRow(const QString &name)
 {
+    // Settings and provisioning files expect the first organisation to have the id 1, but Galera's counters start at any offset.
+    const bool mayUseCounter = TRY(m_database.dialect().kind() == DatabaseKind::Mysql ? hasAny() : Result<bool>(true));
+    if (!mayUseCounter) {
+        TRY(m_database.execute(u"INSERT INTO org (id, name, address1, address2, city, zip_code, state, country, created_at, updated_at)"
+                               " VALUES (1, ?, '', '', '', '', '', '', DBNOW, DBNOW)"_s,
+                               {name}));
+        return OrgId{1};
+    }
     return m_database
         .insert(u"INSERT INTO org (name, address1, address2, city, zip_code, state, country, created_at, updated_at)"
                 " VALUES (?, '', '', '', '', '', '', DBNOW, DBNOW)"_s,

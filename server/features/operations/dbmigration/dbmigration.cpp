@@ -4,7 +4,6 @@
 #include "base/try.h"
 #include "features/operations/dbmigration/dbmigrationtarget.h"
 #include "features/operations/dbmigration/tablecopy.h"
-#include "platform/storage/dialect.h"
 
 #include <QElapsedTimer>
 
@@ -23,26 +22,6 @@ constexpr auto fenceTimeout = 400ms; // writers queue up while the migration wai
 constexpr auto quiesceTime = 250ms; // time for nodes to notice the pause and finish their requests
 constexpr auto betweenPauses = 1s;
 constexpr auto targetTimeout = 10s; // per statement
-
-/// Runs @p work on a consistent snapshot of the database, without blocking writers.
-Result<void> inSnapshot(Database &database, const std::function<Result<void>()> &work)
-{
-    Result<void> done;
-    switch (database.dialect().kind()) {
-    case DatabaseKind::Sqlite: done = database.run(u"BEGIN"_s); break;
-    case DatabaseKind::Postgres: done = database.run(u"BEGIN ISOLATION LEVEL REPEATABLE READ"_s); break;
-    case DatabaseKind::Mysql:
-        done = database.run(u"SET TRANSACTION ISOLATION LEVEL REPEATABLE READ"_s).and_then([&] { return database.run(u"BEGIN"_s); });
-    }
-    if (!done)
-        return done;
-    const int openings = database.openings();
-    done = work();
-    const auto ended = database.run(u"ROLLBACK"_s);
-    if (database.openings() != openings)
-        return fail(ErrorCode::Unavailable, userText("dbMigration.sourceConnectionLost", u"the connection to the old database was lost"_s));
-    return done ? ended : done;
-}
 
 struct DbMigrationConnections
 {

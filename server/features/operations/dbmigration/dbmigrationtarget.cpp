@@ -32,22 +32,12 @@ Result<void> migrateSchemaTo(Database &source, Database &target, const std::func
     return migrate(target, options);
 }
 
-Result<void> claimTarget(Database &source, Database &target, const StoredDbMigration &importing)
+Result<void> claimTargetFor(Database &source, Database &target, const StoredDbMigration &importing)
 {
     SchemaStore schema(source);
     const auto state = TRY(schema.state());
     const auto keyCheck = TRY(schema.keyCheck());
-    return target.transact([&](Transaction &) -> Result<void> {
-        DbMigrationStore store(target);
-        const StoredDbMigration before = TRY(store.find());
-        TRY(requireEmptyTarget(target, state.clusterId));
-        const bool isMine = TRY(store.replace(before, importing));
-        if (!isMine)
-            return fail(ErrorCode::PreconditionFailed,
-                        userText("dbMigration.targetClaimed", u"another migration has just started to write to the new database"_s));
-        TRY(target.execute(u"UPDATE schema_state SET cluster_id = ?, key_check = ? WHERE one = 1"_s, {state.clusterId, keyCheck}));
-        return {};
-    });
+    return claimTarget(target, state.clusterId, keyCheck, importing);
 }
 
 } // namespace
@@ -66,12 +56,28 @@ Result<void> requireEmptyTarget(Database &target, const QString &clusterId)
     return isUsed.map([](bool) {});
 }
 
+Result<void> claimTarget(Database &target, const QString &clusterId, const QString &keyCheck, const StoredDbMigration &importing)
+{
+    return target.transact([&](Transaction &) -> Result<void> {
+        DbMigrationStore store(target);
+        const StoredDbMigration before = TRY(store.find());
+        TRY(requireEmptyTarget(target, clusterId));
+        const bool isMine = TRY(store.replace(before, importing));
+        if (!isMine)
+            return fail(ErrorCode::PreconditionFailed,
+                        userText("dbMigration.targetClaimed", u"another migration has just started to write to the new database"_s));
+        TRY(target.execute(u"UPDATE schema_state SET cluster_id = ?, key_check = ? WHERE one = 1"_s, {clusterId, keyCheck}));
+        return {};
+    });
+}
+
 Result<std::vector<TableSchema>> prepareTarget(Database &source, Database &target, const StoredDbMigration &importing,
                                                const std::function<Result<void>()> &proceed)
 {
-    auto tables = migrateSchemaTo(source, target, proceed).and_then([&] { return claimTarget(source, target, importing); }).and_then([&] {
-        return readMigratedTables(target);
-    });
+    auto tables =
+        migrateSchemaTo(source, target, proceed).and_then([&] { return claimTargetFor(source, target, importing); }).and_then([&] {
+            return readMigratedTables(target);
+        });
     if (!tables)
         return tl::unexpected(explainDbMigrationFailure(tables.error(), userText("dbMigration.target", u"the new database"_s), target));
     for (const TableSchema &table : *tables) {

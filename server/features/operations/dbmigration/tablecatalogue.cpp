@@ -45,19 +45,6 @@ TableColumn::Type columnTypeOf(const QString &declared)
     return type.startsWith("char("_L1) || type.startsWith("character("_L1) ? Type::PaddedText : Type::Text;
 }
 
-Result<QSet<QString>> migratedTableNames()
-{
-    static const QRegularExpression creation(u"^CREATE TABLE (?:IF NOT EXISTS )?(\\w+)"_s);
-    return readMigrations(MigrationOptions().folder).map([](const std::vector<MigrationStep> &steps) {
-        QSet<QString> names;
-        for (const MigrationStep &step : steps) {
-            for (const QString &statement : step.statements)
-                names.insert(creation.match(statement).captured(1));
-        }
-        return names.subtract({u"schema_state"_s, u"schema_step"_s, u"database_move"_s, u"move_change"_s, u"move_fence"_s});
-    });
-}
-
 struct DescribedColumn
 {
     TableColumn::Type type{};
@@ -108,9 +95,35 @@ QStringList TableSchema::keyNames() const
     return names;
 }
 
+Result<QSet<QString>> ownTableNames()
+{
+    static const QRegularExpression creation(u"^CREATE TABLE (?:IF NOT EXISTS )?(\\w+)"_s);
+    return readMigrations(MigrationOptions().folder).map([](const std::vector<MigrationStep> &steps) {
+        QSet<QString> names;
+        for (const MigrationStep &step : steps) {
+            for (const QString &statement : step.statements)
+                names.insert(creation.match(statement).captured(1));
+        }
+        return names;
+    });
+}
+
+Result<QStringList> readTableNames(Database &database)
+{
+    const DatabaseKind kind = database.dialect().kind();
+    const QString sql = kind == DatabaseKind::Sqlite ? u"SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite_%'"_s
+                        : kind == DatabaseKind::Postgres
+                            ? u"SELECT tablename FROM pg_tables WHERE schemaname = ANY (current_schemas(false))"_s
+                            : u"SELECT table_name FROM information_schema.tables WHERE table_schema = DATABASE()"_s;
+    QStringList names;
+    TRY(database.forEach(sql, {}, [&](const Row &row) { names.append(row.text(0)); }));
+    return names;
+}
+
 Result<std::vector<TableSchema>> readMigratedTables(Database &database)
 {
-    const auto ours = TRY(migratedTableNames());
+    auto ours = TRY(ownTableNames());
+    ours.subtract({u"schema_state"_s, u"schema_step"_s, u"database_move"_s, u"move_change"_s, u"move_fence"_s});
     std::map<QString, std::map<QString, DescribedColumn>> described;
     TRY(database.forEach(columnsQuery(database.dialect().kind()), {}, [&](const Row &row) {
         if (ours.contains(row.text(0)))
@@ -154,6 +167,11 @@ Result<SerialCounters> readSerialCounters(Database &database)
 
 Result<void> advanceSerialCounter(Database &database, const QString &table, qint64 lastId)
 {
+    if (database.dialect().kind() == DatabaseKind::Sqlite) {
+        TRY(database.execute(u"DELETE FROM sqlite_sequence WHERE name = ?"_s, {table}));
+        TRY(database.execute(u"INSERT INTO sqlite_sequence (name, seq) VALUES (?, ?)"_s, {table, lastId}));
+        return {};
+    }
     if (database.dialect().kind() == DatabaseKind::Mysql)
         return database.run(u"ALTER TABLE %1 AUTO_INCREMENT = %2"_s.arg(table).arg(lastId + 1));
     return database.forEach(u"SELECT setval(pg_get_serial_sequence(?, 'id'), ?)"_s, {table, lastId}, [](const Row &) {});

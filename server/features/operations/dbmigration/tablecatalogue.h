@@ -2,6 +2,8 @@
 
 #include "platform/storage/database.h"
 
+#include <QSet>
+
 #include <map>
 
 namespace mdash {
@@ -24,6 +26,10 @@ struct TableSchema
     [[nodiscard]] QStringList keyNames() const;
 };
 
+/// All tables that the schema migrations create.
+[[nodiscard]] Result<QSet<QString>> ownTableNames();
+/// All tables of @p database, including those of other applications.
+[[nodiscard]] Result<QStringList> readTableNames(Database &database);
 /// The tables to copy, sorted by name: all that the schema migrations created, except those specific to one database.
 [[nodiscard]] Result<std::vector<TableSchema>> readMigratedTables(Database &database);
 /// Fails with PreconditionFailed, naming the first table or column that differs.
@@ -32,7 +38,7 @@ struct TableSchema
 /// The highest id ever assigned, by table. It must not be reused, even if its row was deleted.
 using SerialCounters = std::map<QString, qint64>;
 [[nodiscard]] Result<SerialCounters> readSerialCounters(Database &database);
-/// For PostgreSQL or MySQL. Call outside a transaction.
+/// Call outside a transaction.
 [[nodiscard]] Result<void> advanceSerialCounter(Database &database, const QString &table, qint64 lastId);
 
 } // namespace mdash

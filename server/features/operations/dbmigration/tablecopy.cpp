@@ -37,6 +37,25 @@ Result<void> requireEqual(const TableSchema &table, const RowChecksum &old, cons
 
 } // namespace
 
+Result<void> inSnapshot(Database &database, const std::function<Result<void>()> &work)
+{
+    Result<void> done;
+    switch (database.dialect().kind()) {
+    case DatabaseKind::Sqlite: done = database.run(u"BEGIN"_s); break;
+    case DatabaseKind::Postgres: done = database.run(u"BEGIN ISOLATION LEVEL REPEATABLE READ"_s); break;
+    case DatabaseKind::Mysql:
+        done = database.run(u"SET TRANSACTION ISOLATION LEVEL REPEATABLE READ"_s).and_then([&] { return database.run(u"BEGIN"_s); });
+    }
+    if (!done)
+        return done;
+    const int openings = database.openings();
+    done = work();
+    const auto ended = database.run(u"ROLLBACK"_s);
+    if (database.openings() != openings)
+        return fail(ErrorCode::Unavailable, userText("dbMigration.sourceConnectionLost", u"the connection to the old database was lost"_s));
+    return done ? ended : done;
+}
+
 Error TableCopy::failedAt(const TableSchema &table, const Error &failure) const
 {
     return explainDbMigrationFailure(failure, userText("dbMigration.targetTable", u"table %1 of the new database"_s, table.name), m_target);
@@ -53,25 +72,38 @@ Result<void> TableCopy::write(const std::function<Result<void>()> &work)
     });
 }
 
-Result<void> TableCopy::copyTable(Database &source, const TableSchema &table, const Progress &progress)
+Result<void> TableCopy::fillTable(const TableSchema &table, const NextPage &nextPage, const Progress &progress)
 {
-    TableRows from(source, table), to(m_target, table);
+    TableRows to(m_target, table);
     for (;;) {
-        const auto page = from.nextPage();
-        if (!page || page->empty())
-            return page.map([](const auto &) {});
-        if (const auto done = write([&] { return to.insert(*page); }); !done)
+        const auto page = TRY(nextPage());
+        if (page.empty())
+            break;
+        if (const auto done = write([&] { return to.insert(page); }); !done)
             return tl::unexpected(failedAt(table, done.error()));
-        TRY(progress(std::ssize(*page)));
+        TRY(progress(std::ssize(page)));
+    }
+    if (m_target.dialect().kind() == DatabaseKind::Postgres) // avoids full scans in the first plans; autovacuum makes up for a failure
+        static_cast<void>(m_target.run(u"ANALYZE "_s + table.name));
+    return {};
+}
+
+Result<void> TableCopy::verifyTable(const TableSchema &table, const RowChecksum &expected)
+{
+    TableRows rows(m_target, table);
+    for (RowChecksum copy;;) {
+        const auto page = TRY(rows.nextPage());
+        if (page.empty())
+            return requireEqual(table, expected, copy);
+        copy.add(page);
     }
 }
 
 Result<void> TableCopy::copyAll(Database &source, const Progress &progress)
 {
     for (const TableSchema &table : m_tables) {
-        TRY(copyTable(source, table, progress));
-        if (m_target.dialect().kind() == DatabaseKind::Postgres) // avoids full scans in the first plans; autovacuum makes up for a failure
-            static_cast<void>(m_target.run(u"ANALYZE "_s + table.name));
+        TableRows from(source, table);
+        TRY(fillTable(table, std::bind_front(&TableRows::nextPage, &from), progress));
     }
     return {};
 }

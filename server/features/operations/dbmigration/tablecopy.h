@@ -5,6 +5,9 @@
 
 namespace mdash {
 
+/// Runs @p work on a consistent snapshot of the database, without blocking writers.
+Result<void> inSnapshot(Database &database, const std::function<Result<void>()> &work);
+
 /// Makes the target's tables equal to what a connection to the source sees. That view must not change meanwhile: use a snapshot or a locked
 /// database. Errors name the table. Writes nothing once another migration has claimed the target.
 class TableCopy
@@ -27,9 +30,15 @@ public:
     /// Reads both databases completely. Fails unless their checksums match.
     Result<std::vector<MigratedTable>> compare(Database &source, const Progress &progress);
 
+    // For a source other than a database:
+    using NextPage = std::function<Result<std::vector<TableRow>>()>;
+    /// Inserts pages until one is empty.
+    Result<void> fillTable(const TableSchema &table, const NextPage &nextPage, const Progress &progress);
+    /// Reads the table back. Fails unless it has the checksum @p expected.
+    Result<void> verifyTable(const TableSchema &table, const RowChecksum &expected);
+
 private:
     Result<void> write(const std::function<Result<void>()> &work);
-    Result<void> copyTable(Database &source, const TableSchema &table, const Progress &progress);
     Result<void> copyRows(Database &source, const TableSchema &table, std::span<const RowKey> keys);
     Result<void> copyCounters(Database &source);
     Result<MigratedTable> compareTable(Database &source, const TableSchema &table, const Progress &progress);

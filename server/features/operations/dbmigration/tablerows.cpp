@@ -122,18 +122,37 @@ Result<std::vector<TableRow>> TableRows::select(const Condition &where)
     });
 }
 
+/// Measures the rows first, because large ones can follow small ones. A power of two, so that few distinct statements are prepared.
+Result<std::size_t> TableRows::rowsThatFit(const Condition &ordered)
+{
+    const bool isSqlite = m_database.dialect().kind() == DatabaseKind::Sqlite;
+    QString size = u"0"_s;
+    for (const TableColumn &column : m_table.columns) {
+        if (column.type == TableColumn::Type::Text || column.type == TableColumn::Type::Bytes)
+            size += (isSqlite ? u" + COALESCE(LENGTH(%1), 0)"_s : u" + COALESCE(OCTET_LENGTH(%1), 0)"_s).arg(column.name);
+    }
+    const std::size_t limit = std::min(2 * m_pageRows, maxPageRows);
+    std::size_t bytes = 0, fitting = 0;
+    TRY(m_database.forEach(u"SELECT %1 FROM %2 WHERE %3 LIMIT %4"_s.arg(size, m_table.name, ordered.sql).arg(limit), ordered.values,
+                           [&](const Row &row) {
+                               bytes += static_cast<std::size_t>(row.integer(0));
+                               fitting += bytes <= pageBytes ? 1 : 0;
+                           }));
+    return bytes <= pageBytes ? limit : std::bit_floor(std::max<std::size_t>(fitting, 1));
+}
+
 Result<std::vector<TableRow>> TableRows::nextPage()
 {
     Condition page = afterLast();
-    page.sql += u" ORDER BY %1 LIMIT %2"_s.arg(m_table.keyNames().join(", "_L1)).arg(m_pageRows);
+    page.sql += u" ORDER BY "_s + m_table.keyNames().join(", "_L1);
+    m_pageRows = TRY(rowsThatFit(page));
+    page.sql += u" LIMIT %1"_s.arg(m_pageRows);
     auto rows = select(page);
     if (!rows || rows->empty())
         return rows;
     m_last.clear();
     for (const std::size_t column : m_table.key)
         m_last.push_back(rows->back()[column]);
-    const std::size_t fitting = pageBytes * rows->size() / (sizeOf(*rows) + 1);
-    m_pageRows = std::bit_floor(std::clamp<std::size_t>(fitting, 1, std::min(2 * m_pageRows, maxPageRows)));
     return rows;
 }
 

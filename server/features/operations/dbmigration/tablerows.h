@@ -51,6 +51,7 @@ private:
     };
     [[nodiscard]] Condition among(std::span<const RowKey> keys) const;
     [[nodiscard]] Condition afterLast() const;
+    [[nodiscard]] Result<std::size_t> rowsThatFit(const Condition &ordered);
     [[nodiscard]] Result<std::vector<TableRow>> select(const Condition &where);
 
     Database &m_database;

@@ -1,5 +1,9 @@
 #include "platform/storage/drivers/driver.h"
 
+#include "base/try.h"
+#include "platform/storage/databaseurl.h"
+#include "platform/storage/drivers/cleartextpassword.h"
+
 #include <QSqlError>
 
 #include <map>
@@ -37,6 +41,10 @@ SetUpResult describeTls(const DatabaseOptions &options, QStringList &settings)
 
 SetUpResult describeMysql(QSqlDatabase &connection, const DatabaseOptions &options, const HostAddress &address)
 {
+    if (const auto checked = checkMysqlOptions(options); !checked)
+        return refused(checked.error().detail);
+    if (options.allowsCleartextPassword && !guardCleartextPasswords())
+        return refused(userText("database.cleartextUnguarded", u"the client library cannot restrict cleartext passwords to TLS"_s));
     QStringList settings = {u"CLIENT_FOUND_ROWS=1"_s,
                             u"MYSQL_OPT_CONNECT_TIMEOUT=%1"_s.arg(wholeSeconds(options.connectTimeout))};
     if (options.statementTimeout.count() > 0) { // a server that lets its own limit pass hangs or is cut off
@@ -63,9 +71,6 @@ SetUpResult checkMysql(const std::map<QString, QString> &variables)
         const auto found = variables.find(name);
         return found != variables.end() && found->second == value;
     };
-    if (is(u"wsrep_on"_s, "ON"_L1))
-        return refused(userText("database.galeraUnsupported",
-                                u"it is a Galera cluster (wsrep_on), whose nodes do not share locks; use a single primary"_s));
     if (is(u"group_replication_single_primary_mode"_s, "OFF"_L1))
         return refused(userText("database.multiPrimaryUnsupported",
                                 u"it is a multi-primary group (group_replication_single_primary_mode=OFF); use a single primary"_s));
@@ -78,6 +83,18 @@ SetUpResult checkMysql(const std::map<QString, QString> &variables)
     };
     if (isSet(u"read_only"_s) || isSet(u"super_read_only"_s) || isSet(u"innodb_read_only"_s))
         return tl::unexpected(ConnectFailure{SqlFailure::ReadOnly, userText("database.replica", u"it is a replica or read-only"_s)});
+    return {};
+}
+
+/// After a failover, the new writer may still be applying the old one's commits. The first read waits for them.
+SetUpResult setUpGalera(QSqlDatabase &connection, const DatabaseOptions &options)
+{
+    if (!options.allowsGalera)
+        return refused(userText(
+            "database.galeraNeedsSwitch",
+            u"it is a Galera cluster (wsrep_on), whose servers do not share locks; use a single primary, or set [database] galera_single_writer = true if a proxy sends all connections to one server"_s));
+    for (const QString &sql : {u"SET SESSION wsrep_sync_wait = 1"_s, u"BEGIN"_s, u"COMMIT"_s, u"SET SESSION wsrep_sync_wait = DEFAULT"_s})
+        TRY(ask(connection, DatabaseKind::Mysql, sql));
     return {};
 }
 
@@ -106,6 +123,8 @@ SetUpResult setUpMysql(QSqlDatabase &connection, const DatabaseOptions &options)
     std::map<QString, QString> variables;
     for (const QStringList &row : *rows)
         variables[row.value(0)] = row.value(1);
+    if (variables[u"wsrep_on"_s] == "ON"_L1)
+        TRY(setUpGalera(connection, options));
     if (const auto checked = checkMysql(variables).and_then([&] { return checkClock(connection); }); !checked)
         return checked;
     QString settings = u"SET SESSION autocommit=1, completion_type=0, sql_safe_updates=0, time_zone='+00:00',"

@@ -39,6 +39,13 @@ function clusterProblems(cluster: Cluster): Problem[] {
   return [{ state: health(cluster.health).state, title: t('home.clusterProblem'), sentence: cluster.sentence.text, path: 'admin/cluster' }]
 }
 
+/** Explains why an installation that replaced Grafana is empty. */
+function importProblems({ findings }: Cluster): Problem[] {
+  return findings
+    .filter(({ kind }) => kind === 'grafana-not-imported')
+    .map(({ text, advice }) => ({ state: 'warning', title: text, sentence: advice }))
+}
+
 function deliveryProblems(totals: DeliveryTotals): Problem[] {
   if (problemsIn(totals) === 0) return []
   const title = t('home.undelivered', countText(problemsIn(totals)))
@@ -61,7 +68,7 @@ async function loadStatus(signal: AbortSignal): Promise<Result<HomeStatus>> {
   if (!node.ok) return node
   const failed = [cluster, delivery, firing].find((response) => response?.ok === false)
   const problems = [
-    ...(cluster?.ok ? clusterProblems(cluster.value) : []),
+    ...(cluster?.ok ? [...importProblems(cluster.value), ...clusterProblems(cluster.value)] : []),
     ...(delivery?.ok ? deliveryProblems(delivery.value) : []),
     ...(firing?.ok ? firingProblems(firing.value) : []),
     ...(failed ? [unknownStatus(failed.error)] : []),

@@ -1,0 +1,14 @@
+#pragma once
+
+#include "features/operations/dbmigration/backupfile.h"
+#include "features/operations/dbmigration/tablecopy.h"
+
+namespace mdash {
+
+/// Writes one snapshot of @p database to @p path without blocking its writers. The schema may be of an earlier release.
+[[nodiscard]] Result<void> writeBackup(Database &database, const QString &path, const TableCopy::Progress &progress);
+
+/// Fails with PreconditionFailed, naming @p subject, if the schema has migrations that this program does not have.
+[[nodiscard]] Result<void> requireKnownSchema(const BackupHeader &header, const QString &subject);
+
+} // namespace mdash

@@ -1,0 +1,84 @@
+"""Database passwords that change while a node runs, and those that a server requests in clear text."""
+import pathlib
+import socket
+import ssl
+import struct
+from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
+
+import pytest
+
+from certificates import make_certificates
+from databaseserver import PASSWORD, DatabaseServer
+from node import Node
+from ports import wait_until
+
+MakeNode = Callable[..., Node]
+
+
+def test_a_rotated_password_is_read_from_its_file(database_server: DatabaseServer, make_node: MakeNode, tmp_path: pathlib.Path) -> None:
+    server, name, file = database_server, database_server.make_database(), tmp_path / "password"
+    if server.kind == "postgres":
+        (server.process.folder / "data/pg_hba.conf").write_text(f"host all {name} all scram-sha-256\nhost all all all trust\n")
+        server.sql("SELECT pg_reload_conf()")
+    file.write_text(PASSWORD + "\n")
+    by_url = make_node(**{"database.url": server.url(name).replace(PASSWORD, f"$__file{{{file}}}")})
+    by_variable = make_node(**{"database.url": "", "database.type": server.kind, "database.host": f"127.0.0.1:{server.port}",
+                               "database.name": name, "database.user": name})
+    by_variable.environment = {"GF_DATABASE_PASSWORD__FILE": str(file)}
+    nodes = [by_url.start(), by_variable.start()]
+
+    file.write_text("rotated\n")
+    if server.kind == "postgres":
+        server.sql(f"ALTER ROLE {name} PASSWORD 'rotated'")
+        server.sql(f"SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = '{name}'")
+    else:
+        server.sql(f"ALTER USER {name} IDENTIFIED BY 'rotated'; KILL USER {name}")
+
+    for node in nodes:
+        wait_until(lambda node=node: node.api()("POST", "/api/folders", json={"title": str(node.port)}).ok, 20, "the node writes again")
+
+
+def request_cleartext_password(listener: socket.socket, tls: ssl.SSLContext | None) -> bytes:
+    """Acts as a MySQL server that authenticates with cloud tokens. Returns what the client sends as its password, and rejects it."""
+    client, sequence = listener.accept()[0], 0
+    client.settimeout(30)
+
+    def receive() -> bytes:
+        nonlocal sequence
+        sequence += 1
+        return client.recv(int.from_bytes(client.recv(4)[:3], "little"))
+
+    def send(packet: bytes) -> None:
+        nonlocal sequence
+        client.sendall(len(packet).to_bytes(3, "little") + bytes([sequence]) + packet)
+        sequence += 1
+
+    capabilities = struct.pack("<HBHHB10x", 0x8209 | (0x800 if tls else 0), 45, 2, 0x8, 21)
+    send(b"\x0a8.0.40\0" + bytes(4) + b"scramble\0" + capabilities + b"more-of-that\0mysql_native_password\0")
+    if tls:
+        receive()
+        client = tls.wrap_socket(client, server_side=True)
+    with client:
+        receive()
+        send(b"\xfemysql_clear_password\0")
+        if password := receive():
+            send(b"\xff" + struct.pack("<H", 1045) + b"#28000Access denied")
+        return password
+
+
+@pytest.mark.only_on("mysql")
+def test_a_cleartext_password_is_sent_only_over_tls(make_node: MakeNode, tmp_path: pathlib.Path) -> None:
+    make_certificates(tmp_path)
+    context, token = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER), "token" * 400
+    context.load_cert_chain(tmp_path / "server.pem", tmp_path / "server.key")
+    with socket.create_server(("127.0.0.1", 0)) as listener, ThreadPoolExecutor() as pool:
+        listener.settimeout(30)
+        node = make_node(**{"database.url": f"mysql://me:{token}@127.0.0.1:{listener.getsockname()[1]}/name?allowCleartextPasswords=1"})
+        assert "allowCleartextPasswords requires TLS" in node.run("check-config").stderr
+
+        node.settings["database.ssl_mode"] = "skip-verify"
+        for tls, expected, message in [(context, token.encode() + b"\0", "Access denied"), (None, b"", "without TLS")]:
+            received = pool.submit(request_cleartext_password, listener, tls)
+            assert message in node.run("serve").stderr
+            assert received.result() == expected
