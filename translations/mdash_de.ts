@@ -1040,8 +1040,7 @@
         <translation>Eigene Abfragen von Betrachtern sperren</translation>
     </message>
     <message id="admin.viewersHelp">
-        <source>Viewers still see their dashboards, but cannot send their own queries to data sources. Programs that query with a viewer’s token then need the role Editor.</source>
-        <oldsource>On: viewers see their dashboards as before, and cannot send data sources queries of their own. Programs that query with a viewer&apos;s token then need the role Editor.</oldsource>
+        <source>Viewers still see their dashboards, but cannot send their own queries to data sources. Programs that query with a viewer’s token then need the Editor role.</source>
         <translation>Ein: Betrachter sehen ihre Dashboards wie bisher, können aber keine eigenen Abfragen an Datenquellen senden. Programme, die mit dem Token eines Betrachters abfragen, brauchen dann die Rolle Bearbeiter.</translation>
     </message>
     <message id="why.person">
@@ -1758,16 +1757,6 @@
         <oldsource>Maybe twice</oldsource>
         <translation>Mögliches Duplikat</translation>
     </message>
-    <message id="alerting.untold">
-        <source>Suppressed notifications</source>
-        <oldsource>Not told, and why</oldsource>
-        <translation>Unterdrückte Benachrichtigungen</translation>
-    </message>
-    <message id="alerting.untoldAbout">
-        <source>as of each group’s last flush</source>
-        <oldsource>what the last look at each group decided</oldsource>
-        <translation>Stand der letzten Prüfung jeder Gruppe</translation>
-    </message>
     <message id="alerting.whyNot">
         <source>Reason</source>
         <oldsource>Why not</oldsource>
@@ -1777,11 +1766,6 @@
         <source>Next flush</source>
         <oldsource>Next look</oldsource>
         <translation>Nächste Prüfung</translation>
-    </message>
-    <message id="alerting.untoldSilences">
-        <source>Silenced alerts are listed under</source>
-        <oldsource>What is silenced stands under</oldsource>
-        <translation>Stummgeschaltete Alarme stehen unter</translation>
     </message>
     <message id="alerting.why">
         <source>What happened</source>
@@ -1821,11 +1805,6 @@
         <oldsource>The node was gone before it said what happened</oldsource>
         <translation>Unterbrochen</translation>
     </message>
-    <message id="alerting.settled">
-        <source>Manual action</source>
-        <oldsource>Settled by a person</oldsource>
-        <translation>Manuelle Aktion</translation>
-    </message>
     <message id="alerting.within">
         <source>within %1</source>
         <extracomment>%1: a length of time</extracomment>
@@ -1845,16 +1824,6 @@
         <source>Retry</source>
         <oldsource>Send it again</oldsource>
         <translation>Erneut versuchen</translation>
-    </message>
-    <message id="alerting.settledSent">
-        <source>Marked as delivered</source>
-        <oldsource>Noted as sent</oldsource>
-        <translation>Als zugestellt markiert</translation>
-    </message>
-    <message id="alerting.settledResend">
-        <source>Queued for retry</source>
-        <oldsource>It will be sent again</oldsource>
-        <translation>Zum erneuten Versand eingereiht</translation>
     </message>
     <message id="alerting.firingResolved">
         <source>%1 firing, %2 resolved</source>
@@ -2245,11 +2214,6 @@
         <source>The condition is met for %1 of %2</source>
         <oldsource>The condition holds for %1 of %2</oldsource>
         <translation>Die Bedingung gilt für %1 von %2</translation>
-    </message>
-    <message id="alerting.whoIsTold">
-        <source>Who would be notified</source>
-        <oldsource>Who would be told</oldsource>
-        <translation>Wer benachrichtigt würde</translation>
     </message>
     <message id="alerting.ofFirst">
         <source>of the first %1 alerts</source>
@@ -2707,11 +2671,6 @@
         <source>Import</source>
         <translation>Importieren</translation>
     </message>
-    <message id="alerting.trial">
-        <source>Shadow mode</source>
-        <oldsource>Trial</oldsource>
-        <translation>Schattenmodus</translation>
-    </message>
     <message id="alerting.byFile">
         <source>Provisioned from a file</source>
         <translation>Per Datei provisioniert</translation>
@@ -2736,21 +2695,6 @@
         </translation>
         <extra-one>Show more (%n left)</extra-one>
         <extra-other>Show more (%n left)</extra-other>
-    </message>
-    <message id="alerting.rehearse">
-        <source>Backtest</source>
-        <oldsource>Rehearse</oldsource>
-        <translation>Backtest</translation>
-    </message>
-    <message id="alerting.rehearsal">
-        <source>Backtest</source>
-        <oldsource>Rehearsal</oldsource>
-        <translation>Backtest</translation>
-    </message>
-    <message id="alerting.rehearsalAbout">
-        <source>Runs your changes against past data. Nothing is saved or sent.</source>
-        <oldsource>Your edit, run over the past. Nothing is saved or sent.</oldsource>
-        <translation>Ihre Änderung, auf die Vergangenheit angewendet. Nichts wird gespeichert oder gesendet.</translation>
     </message>
     <message id="alerting.lookBack">
         <source>Time range</source>
@@ -2992,11 +2936,6 @@
     <message id="alerting.deliveryAndFallback">
         <source>Delivery and fallback</source>
         <translation>Zustellung und Fallback</translation>
-    </message>
-    <message id="alerting.tellResolved">
-        <source>Send resolved notifications</source>
-        <oldsource>Tell when alerts resolve</oldsource>
-        <translation>Melden, wenn Alarme behoben sind</translation>
     </message>
     <message id="alerting.atLeastOnce">
         <source>Retry when the delivery status is unknown</source>
@@ -3514,21 +3453,6 @@
         <source>Complete</source>
         <translation>Vollständig</translation>
     </message>
-    <message id="alerting.trialTitle">
-        <source>Run in shadow mode alongside your old system</source>
-        <oldsource>Try it beside your old system</oldsource>
-        <translation>Im Schattenmodus neben dem alten System ausführen</translation>
-    </message>
-    <message id="alerting.trialAbout">
-        <source>Shadow mode gets the same alerts, sends nothing, and compares its notifications with those of the old system.</source>
-        <oldsource>It gets the same alerts, sends nothing, and compares what it would have sent with what the old system did send.</oldsource>
-        <translation>Der Schattenmodus erhält dieselben Alarme, sendet nichts und vergleicht seine Benachrichtigungen mit denen des alten Systems.</translation>
-    </message>
-    <message id="alerting.startTrial">
-        <source>Start shadow mode</source>
-        <oldsource>Start the trial</oldsource>
-        <translation>Schattenmodus starten</translation>
-    </message>
     <message id="alerting.compared">
         <source>Notifications since %1</source>
         <oldsource>Messages since %1</oldsource>
@@ -3551,21 +3475,6 @@
     <message id="alerting.onlyTheirs">
         <source>Only in the old system</source>
         <translation>Nur im alten System</translation>
-    </message>
-    <message id="alerting.endRealEffect">
-        <source>The imported configuration stays and keeps sending notifications. The comparison is deleted.</source>
-        <oldsource>What it brought stays and goes on sending. The comparison is deleted.</oldsource>
-        <translation>Was er mitgebracht hat, bleibt und sendet weiter. Der Vergleich wird gelöscht.</translation>
-    </message>
-    <message id="alerting.endTrialEffect">
-        <source>The imported configuration and the comparison are deleted.</source>
-        <oldsource>What it brought is removed, and the comparison with it.</oldsource>
-        <translation>Was er mitgebracht hat, wird entfernt, der Vergleich ebenfalls.</translation>
-    </message>
-    <message id="alerting.endTrial">
-        <source>End shadow mode</source>
-        <oldsource>End the trial</oldsource>
-        <translation>Schattenmodus beenden</translation>
     </message>
     <message id="alerting.revert">
         <source>Return to shadow mode</source>
@@ -3658,11 +3567,6 @@
         <oldsource>Messages to %1 need a look.</oldsource>
         <translation>Benachrichtigungen an %1 wurden nicht zugestellt.</translation>
     </message>
-    <message id="alerting.whoWasTold">
-        <source>Notifications</source>
-        <oldsource>Who was told, and why</oldsource>
-        <translation>Benachrichtigungen</translation>
-    </message>
     <message id="alerting.allMessages">
         <source>All notifications of this rule</source>
         <oldsource>All its notifications</oldsource>
@@ -3675,16 +3579,6 @@
     <message id="alerting.acknowledge">
         <source>Acknowledge</source>
         <translation>Quittieren</translation>
-    </message>
-    <message id="alerting.told">
-        <source>Notified</source>
-        <oldsource>Told</oldsource>
-        <translation>Gemeldet</translation>
-    </message>
-    <message id="alerting.notTold">
-        <source>Not notified</source>
-        <oldsource>Not told</oldsource>
-        <translation>Nicht gemeldet</translation>
     </message>
     <message id="alerting.acknowledgeTitle">
         <source>Acknowledge the alert</source>
@@ -3708,11 +3602,6 @@
     <message id="alerting.recording">
         <source>Recording</source>
         <translation>Aufzeichnung</translation>
-    </message>
-    <message id="alerting.withheld">
-        <source>Not sent</source>
-        <oldsource>Withheld</oldsource>
-        <translation>Nicht gesendet</translation>
     </message>
     <message id="alerting.noAlertFits">
         <source>No alerts match the filter</source>
@@ -4130,8 +4019,8 @@
         <translation>Läuft</translation>
     </message>
     <message id="job.never">
-        <source>Never ran</source>
-        <translation>Lief nie</translation>
+        <source>Not run yet</source>
+        <translation>Noch nicht gelaufen</translation>
     </message>
     <message id="job.done">
         <source>Done</source>
@@ -8949,11 +8838,6 @@
         <source>Mode</source>
         <translation>Modus</translation>
     </message>
-    <message id="option.mostInRow">
-        <source>Max per row</source>
-        <oldsource>Most in a row</oldsource>
-        <translation>Höchstzahl je Zeile</translation>
-    </message>
     <message id="option.moveDown">
         <source>Move %1 down</source>
         <translation>%1 nach unten</translation>
@@ -10363,7 +10247,7 @@
         <translation>Der Snapshot ist gelöscht.</translation>
     </message>
     <message id="sharing.publicIs">
-        <source>Anyone with the public link sees this dashboard with live data, without signing in. Visitors run the saved queries with the saved values of variables, and do not see their text.</source>
+        <source>Anyone with the public link sees this dashboard with live data, without signing in. Visitors run the saved queries with the saved variable values, and cannot see the query text.</source>
         <translation>Wer den öffentlichen Link hat, sieht dieses Dashboard mit Live-Daten, ohne sich anzumelden. Besucher führen die gespeicherten Abfragen mit den gespeicherten Werten der Variablen aus und sehen deren Text nicht.</translation>
     </message>
     <message id="sharing.publish">
@@ -10626,23 +10510,19 @@
         <translation>Kompatibilität</translation>
     </message>
     <message id="alerting.isLegacy">
-        <source>All organisations use the legacy alerting behaviour, so that the upgrade changed no alert.</source>
+        <source>All organisations use the legacy alerting behaviour, so the upgrade did not change any alerts.</source>
         <translation>Alle Organisationen verwenden das bisherige Alarmverhalten, damit das Upgrade keinen Alarm verändert.</translation>
     </message>
     <message id="alerting.isCurrent">
         <source>All organisations use the current alerting behaviour.</source>
         <translation>Alle Organisationen verwenden das aktuelle Alarmverhalten.</translation>
     </message>
-    <message id="alerting.currentMeans">
-        <source>The current behaviour follows Grafana. It differs from the legacy behaviour in these ways:</source>
-        <translation>Das aktuelle Verhalten folgt Grafana. Es unterscheidet sich so vom bisherigen:</translation>
-    </message>
     <message id="alerting.currentFolderLabel">
         <source>The label grafana_folder is the path of the folder, such as Prod/Database, instead of its title.</source>
         <translation>Das Label grafana_folder ist der Pfad des Ordners, etwa Prod/Database, statt seines Titels.</translation>
     </message>
     <message id="alerting.currentValue">
-        <source>In labels and annotations, $value is the number of the query if a rule has one instant query.</source>
+        <source>In labels and annotations, $value is the query result as a number if a rule has one instant query.</source>
         <translation>In Labels und Annotationen ist $value die Zahl, die die Abfrage liefert, wenn eine Regel genau eine Zeitpunkt-Abfrage hat.</translation>
     </message>
     <message id="alerting.currentFiles">
@@ -10674,7 +10554,7 @@
         <translation>Warnung.</translation>
     </message>
     <message id="alerting.currentNoData">
-        <source>A series without a value raises an alert DatasourceNoData. Functions such as abs and round return NaN for null.</source>
+        <source>A series without a value raises a DatasourceNoData alert. Functions such as abs and round return NaN for null.</source>
         <translation>Eine Serie ohne Wert löst einen Alarm DatasourceNoData aus. Funktionen wie abs und round liefern NaN für null.</translation>
     </message>
     <message id="alerting.currentLabels">
@@ -12464,6 +12344,198 @@
         <source>Yes</source>
         <translation>Ja</translation>
     </message>
+    <message id="error.alertmanager">
+        <source>The Alertmanager is unavailable</source>
+        <translation>Der Alertmanager ist nicht verfügbar</translation>
+    </message>
+    <message id="trash.delete">
+        <source>Delete permanently</source>
+        <translation>Endgültig löschen</translation>
+    </message>
+    <message id="trash.deleteTitle">
+        <source>Permanently delete “%1”?</source>
+        <translation>„%1“ endgültig löschen?</translation>
+    </message>
+    <message id="trash.deleteEffect">
+        <source>Versions, annotations, public links and library panels in folders are deleted too. You cannot undo this.</source>
+        <translation>Versionen, Anmerkungen, öffentliche Links und Bibliothekspanels in Ordnern werden ebenfalls gelöscht. Sie können dies nicht rückgängig machen.</translation>
+    </message>
+    <message id="trash.alsoDeleted">
+        <source>Also deleted: %1</source>
+        <translation>Ebenfalls gelöscht: %1</translation>
+    </message>
+    <message id="source.unsupported">
+        <source>%1 (not supported)</source>
+        <translation>%1 (nicht unterstützt)</translation>
+    </message>
+    <message id="source.serverless">
+        <source>Amazon OpenSearch Serverless</source>
+        <translation>Amazon OpenSearch Serverless</translation>
+    </message>
+    <message id="source.implementation">
+        <source>Implementation</source>
+        <translation>Implementierung</translation>
+    </message>
+    <message id="source.implementationHelp">
+        <source>The default is mimir. Mimir and Cortex serve their API below /alertmanager.</source>
+        <translation>Der Standard ist mimir. Mimir und Cortex stellen ihre API unter /alertmanager bereit.</translation>
+    </message>
+    <message id="source.receivesAlerts">
+        <source>Forward alerts to this Alertmanager</source>
+        <translation>Alarme an diesen Alertmanager weiterleiten</translation>
+    </message>
+    <message id="source.alertmanager">
+        <source>Alerts and silences of Prometheus, Mimir or Cortex</source>
+        <translation>Alarme und Stummschaltungen von Prometheus, Mimir oder Cortex</translation>
+    </message>
+    <message id="sigv4.enable">
+        <source>Sign requests with AWS SigV4</source>
+        <translation>Anfragen mit AWS SigV4 signieren</translation>
+    </message>
+    <message id="sigv4.keys">
+        <source>Access key and secret key</source>
+        <translation>Zugriffsschlüssel und geheimer Schlüssel</translation>
+    </message>
+    <message id="sigv4.provider">
+        <source>Authentication provider</source>
+        <translation>Authentifizierungsanbieter</translation>
+    </message>
+    <message id="sigv4.role">
+        <source>Assume role ARN</source>
+        <translation>ARN der anzunehmenden Rolle</translation>
+    </message>
+    <message id="sigv4.region">
+        <source>AWS region</source>
+        <translation>AWS-Region</translation>
+    </message>
+    <message id="sigv4.accessKey">
+        <source>Access key ID</source>
+        <translation>Zugriffsschlüssel-ID</translation>
+    </message>
+    <message id="sigv4.secretKey">
+        <source>Secret access key</source>
+        <translation>Geheimer Zugriffsschlüssel</translation>
+    </message>
+    <message id="sigv4.temporary">
+        <source>The keys are temporary</source>
+        <translation>Die Schlüssel sind temporär</translation>
+    </message>
+    <message id="sigv4.sessionToken">
+        <source>Session token</source>
+        <translation>Sitzungstoken</translation>
+    </message>
+    <message id="alerting.whoIsNotified">
+        <source>Who would be notified</source>
+        <translation>Wer benachrichtigt würde</translation>
+    </message>
+    <message id="alerting.currentAbout">
+        <source>The current behaviour follows Grafana. It differs from the legacy behaviour in these ways:</source>
+        <translation>Das aktuelle Verhalten folgt Grafana. Es unterscheidet sich so vom bisherigen:</translation>
+    </message>
+    <message id="alerting.runBacktest">
+        <source>Backtest</source>
+        <translation>Backtest</translation>
+    </message>
+    <message id="alerting.backtestTitle">
+        <source>Backtest</source>
+        <translation>Backtest</translation>
+    </message>
+    <message id="alerting.backtestAbout">
+        <source>Runs your changes against past data. Nothing is saved or sent.</source>
+        <translation>Ihre Änderung, auf die Vergangenheit angewendet. Nichts wird gespeichert oder gesendet.</translation>
+    </message>
+    <message id="alerting.sendResolved">
+        <source>Send resolved notifications</source>
+        <translation>Melden, wenn Alarme behoben sind</translation>
+    </message>
+    <message id="alerting.whoWasNotified">
+        <source>Notifications</source>
+        <translation>Benachrichtigungen</translation>
+    </message>
+    <message id="alerting.notified">
+        <source>Notified</source>
+        <translation>Gemeldet</translation>
+    </message>
+    <message id="alerting.notNotified">
+        <source>Not notified</source>
+        <translation>Nicht gemeldet</translation>
+    </message>
+    <message id="alerting.alertmanager">
+        <source>Alertmanager</source>
+        <translation>Alertmanager</translation>
+    </message>
+    <message id="alerting.builtInAlertmanager">
+        <source>Built-in</source>
+        <translation>Integriert</translation>
+    </message>
+    <message id="alerting.ungrouped">
+        <source>Not grouped</source>
+        <translation>Nicht gruppiert</translation>
+    </message>
+    <message id="alerting.unknownAlertmanager">
+        <source>There is no Alertmanager data source “%1”. Select another Alertmanager.</source>
+        <translation>Es gibt keine Alertmanager-Datenquelle „%1“. Wählen Sie einen anderen Alertmanager.</translation>
+    </message>
+    <message id="option.maxPerRow">
+        <source>Max per row</source>
+        <translation>Höchstzahl je Zeile</translation>
+    </message>
+    <message id="alerting.unnotified">
+        <source>Suppressed notifications</source>
+        <translation>Unterdrückte Benachrichtigungen</translation>
+    </message>
+    <message id="alerting.unnotifiedAbout">
+        <source>as of each group’s last flush</source>
+        <translation>Stand der letzten Prüfung jeder Gruppe</translation>
+    </message>
+    <message id="alerting.unnotifiedSilences">
+        <source>Silenced alerts are listed under</source>
+        <translation>Stummgeschaltete Alarme stehen unter</translation>
+    </message>
+    <message id="alerting.resolvedManually">
+        <source>Manual action</source>
+        <translation>Manuelle Aktion</translation>
+    </message>
+    <message id="alerting.markedDelivered">
+        <source>Marked as delivered</source>
+        <translation>Als zugestellt markiert</translation>
+    </message>
+    <message id="alerting.retryQueued">
+        <source>Queued for retry</source>
+        <translation>Zum erneuten Versand eingereiht</translation>
+    </message>
+    <message id="alerting.shadow">
+        <source>Shadow mode</source>
+        <translation>Schattenmodus</translation>
+    </message>
+    <message id="alerting.shadowTitle">
+        <source>Run in shadow mode alongside your old system</source>
+        <translation>Im Schattenmodus neben dem alten System ausführen</translation>
+    </message>
+    <message id="alerting.shadowAbout">
+        <source>Shadow mode gets the same alerts, sends nothing, and compares its notifications with those of the old system.</source>
+        <translation>Der Schattenmodus erhält dieselben Alarme, sendet nichts und vergleicht seine Benachrichtigungen mit denen des alten Systems.</translation>
+    </message>
+    <message id="alerting.startShadow">
+        <source>Start shadow mode</source>
+        <translation>Schattenmodus starten</translation>
+    </message>
+    <message id="alerting.endPromotedEffect">
+        <source>The imported configuration stays and keeps sending notifications. The comparison is deleted.</source>
+        <translation>Was er mitgebracht hat, bleibt und sendet weiter. Der Vergleich wird gelöscht.</translation>
+    </message>
+    <message id="alerting.endShadowEffect">
+        <source>The imported configuration and the comparison are deleted.</source>
+        <translation>Was er mitgebracht hat, wird entfernt, der Vergleich ebenfalls.</translation>
+    </message>
+    <message id="alerting.endShadow">
+        <source>End shadow mode</source>
+        <translation>Schattenmodus beenden</translation>
+    </message>
+    <message id="alerting.shadowed">
+        <source>Not sent</source>
+        <translation>Nicht gesendet</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -13057,10 +13129,6 @@
         <source>Explanation</source>
         <translation>Erklärung</translation>
     </message>
-    <message>
-        <source>Not evaluated yet</source>
-        <translation>Noch nicht ausgewertet</translation>
-    </message>
 </context>
 <context>
     <name>Alerting</name>
@@ -13307,6 +13375,10 @@
     <message>
         <source>%L1 overdue</source>
         <translation>%L1 überfällig</translation>
+    </message>
+    <message>
+        <source>Not evaluated yet</source>
+        <translation>Noch nicht ausgewertet</translation>
     </message>
 </context>
 <context>
@@ -14687,6 +14759,10 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <source>Send resolved notifications</source>
         <translation>Melden, wenn Alarme behoben sind</translation>
     </message>
+    <message>
+        <source>%1 is required.</source>
+        <translation>%1 ist erforderlich.</translation>
+    </message>
 </context>
 <context>
     <name>ContactPoints</name>
@@ -15153,6 +15229,13 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>Console version</source>
         <translation>Version der Konsole</translation>
+    </message>
+</context>
+<context>
+    <name>FormCheck</name>
+    <message>
+        <source>%1 is “%2”, expected a duration such as 30s, 5m or 4h.</source>
+        <translation>%1 ist „%2“, erwartet wird eine Dauer wie 30s, 5m oder 4h.</translation>
     </message>
 </context>
 <context>
@@ -16386,7 +16469,7 @@ Browser: %3</translation>
         <translation>Die Regel wird aus dem Papierkorb wiederhergestellt und wieder ausgewertet.</translation>
     </message>
     <message>
-        <source>The trash opens and lists what would be restored with it.</source>
+        <source>Recently deleted opens and lists everything that would be restored.</source>
         <translation>Der Papierkorb öffnet sich und zeigt, was mit wiederhergestellt würde.</translation>
     </message>
 </context>
@@ -16948,11 +17031,6 @@ Browser: %3</translation>
         <source>from is %1 and to is %2: expected a time range in the past of at most 7 days</source>
         <comment>backtest.invalidTimeRange</comment>
         <translation>from ist %1 und to ist %2: erwartet wird ein vergangener Zeitraum von höchstens 7 Tagen</translation>
-    </message>
-    <message>
-        <source>The data source was queried in long time ranges. Results may differ for a query that aggregates over its whole range.</source>
-        <comment>backtest.longRangesQueried</comment>
-        <translation>Die Datenquelle wurde in langen Abschnitten abgefragt: Eine Abfrage, die ihren ganzen Zeitraum zusammenfasst, kann abweichen.</translation>
     </message>
     <message>
         <source>Only the first %1 notifications are listed. The counts include all of them.</source>
@@ -17538,11 +17616,6 @@ Browser: %3</translation>
         <source>%1; free some space on its disk</source>
         <comment>database.freeSpaceAdvice</comment>
         <translation>%1; schaffen Sie Platz auf ihrer Platte</translation>
-    </message>
-    <message>
-        <source>it is a Galera cluster (wsrep_on), whose nodes do not share locks; use a single primary</source>
-        <comment>database.galeraUnsupported</comment>
-        <translation>es ist ein Galera-Cluster (wsrep_on), dessen Knoten keine Sperren teilen; nutzen Sie einen einzigen Primärserver</translation>
     </message>
     <message>
         <source>no database host is configured</source>
@@ -19075,11 +19148,6 @@ Browser: %3</translation>
         <translation>Nicht einzeln gemeldet: Die Datenquelle ist nicht erreichbar, und ein einziger Alarm gilt für alle ihre Regeln.</translation>
     </message>
     <message>
-        <source>Not notified %1, because the notification of %2 failed: %3</source>
-        <comment>history.failed</comment>
-        <translation>%1 nicht zugestellt, da die Benachrichtigung vom %2 scheiterte: %3</translation>
-    </message>
-    <message>
         <source>Not notified: this is a fallback, and the integration before it has not failed</source>
         <comment>history.fallbackNotNeeded</comment>
         <translation>Nicht gemeldet: Dies ist ein Fallback, und die Integration davor ist nicht gescheitert</translation>
@@ -19150,21 +19218,6 @@ Browser: %3</translation>
         <translation>außerhalb des aktiven Zeitplans „%1“</translation>
     </message>
     <message>
-        <source>Not yet notified %1: the notification of %2 is pending (%3)</source>
-        <comment>history.pending</comment>
-        <translation>%1 noch nicht zugestellt: Die Benachrichtigung vom %2 steht aus (%3)</translation>
-    </message>
-    <message>
-        <source>Possibly notified %1: the delivery status of the notification of %2 is unknown</source>
-        <comment>history.possiblyNotified</comment>
-        <translation>%1 vielleicht zugestellt: Der Zustellstatus der Benachrichtigung vom %2 ist unbekannt</translation>
-    </message>
-    <message>
-        <source>Not yet notified %1: the notification of %2 is pending (no attempt yet)</source>
-        <comment>history.queued</comment>
-        <translation>%1 noch nicht zugestellt: Die Benachrichtigung vom %2 steht aus (noch kein Versuch)</translation>
-    </message>
-    <message>
         <source>over before a notification was delivered</source>
         <comment>history.resolvedBeforeDelivery</comment>
         <translation>vorbei, bevor eine Benachrichtigung zugestellt wurde</translation>
@@ -19188,11 +19241,6 @@ Browser: %3</translation>
         <source>expected the uid of an alert rule, or &quot;(received)&quot;, got none</source>
         <comment>history.ruleUidMissing</comment>
         <translation>erwartet wird die uid einer Alarmregel oder „(received)“; erhalten: nichts</translation>
-    </message>
-    <message>
-        <source>Not yet notified %1: node %2 is sending the notification of %3</source>
-        <comment>history.sending</comment>
-        <translation>%1 noch nicht zugestellt: Knoten %2 sendet die Benachrichtigung vom %3</translation>
     </message>
     <message>
         <source>Would have been notified %1 at %2, but the contact point was in shadow mode</source>
@@ -21370,16 +21418,6 @@ Browser: %3</translation>
         <translation>%1 hat sie als zugestellt markiert</translation>
     </message>
     <message>
-        <source>a newer notification of this alert group has been delivered</source>
-        <comment>notifications.newerDelivered</comment>
-        <translation>eine neuere Benachrichtigung dieser Alarmgruppe wurde zugestellt</translation>
-    </message>
-    <message>
-        <source>A newer notification of this alert group has been delivered since.</source>
-        <comment>notifications.newerDeliveredSince</comment>
-        <translation>Seitdem wurde eine neuere Benachrichtigung dieser Alarmgruppe zugestellt.</translation>
-    </message>
-    <message>
         <source>an alert in this notification is no longer firing</source>
         <comment>notifications.noLongerFiring</comment>
         <translation>ein Alarm dieser Benachrichtigung ist nicht mehr ausgelöst</translation>
@@ -23103,11 +23141,6 @@ Browser: %3</translation>
         <source>The variable &quot;%1&quot; has a type that schema v2 does not support.</source>
         <comment>schemaV2.unsupportedVariable</comment>
         <translation>Die Variable „%1“ hat einen Typ, den Schema v2 nicht kennt.</translation>
-    </message>
-    <message>
-        <source>Variables of rows and tabs become dashboard variables. If names are the same, the first is used.</source>
-        <comment>schemaV2.variablesMerged</comment>
-        <translation>Variablen von Zeilen und Tabs werden zu denen des Dashboards; bei gleichen Namen zählt die erste.</translation>
     </message>
     <message>
         <source>Limit is above maximum allowed (5000), use page parameter to access hits beyond limit</source>
@@ -24875,11 +24908,6 @@ Browser: %3</translation>
         <translation>Die Rolle in der Standardorganisation ist %1.</translation>
     </message>
     <message>
-        <source>The user stays an Admin of %1, because it has no other.</source>
-        <comment>signIn.step.lastOrgAdmin</comment>
-        <translation>Der Benutzer bleibt Admin von %1, weil es dort keinen anderen gibt.</translation>
-    </message>
-    <message>
         <source>The user stays a server administrator, because there is no other.</source>
         <comment>signIn.step.lastServerAdmin</comment>
         <translation>Der Benutzer bleibt Serveradministrator, weil es keinen anderen gibt.</translation>
@@ -24928,11 +24956,6 @@ Browser: %3</translation>
         <source>None of these matches: %1</source>
         <comment>signIn.step.notAllowed</comment>
         <translation>Keiner dieser Werte passt: %1</translation>
-    </message>
-    <message>
-        <source>The user information has another subject than the ID token.</source>
-        <comment>signIn.subjectMismatch</comment>
-        <translation>Die Benutzerinformationen haben ein anderes Subject als das ID-Token.</translation>
     </message>
     <message>
         <source>You are not a member of a team that may sign in.</source>
@@ -25100,11 +25123,6 @@ Browser: %3</translation>
         <translation>für %1 sind keine Einstellungen gespeichert</translation>
     </message>
     <message>
-        <source>Passwords still work in spite of [auth] %1, because no other way to sign in is usable.</source>
-        <comment>signInSettings.passwordsStayOn</comment>
-        <translation>Passwörter funktionieren trotz [auth] %1 weiter, weil keine andere Anmeldemethode nutzbar ist.</translation>
-    </message>
-    <message>
         <source>Configure another sign-in method completely, or remove this setting.</source>
         <comment>signInSettings.passwordsStayOnAdvice</comment>
         <translation>Richten Sie eine andere Anmeldemethode vollständig ein oder entfernen Sie diese Einstellung.</translation>
@@ -25193,6 +25211,191 @@ Browser: %3</translation>
         <source>Correct the file before you restart the node.</source>
         <comment>signInSettings.ldapFileKeptAdvice</comment>
         <translation>Korrigieren Sie die Datei, bevor Sie den Knoten neu starten.</translation>
+    </message>
+    <message>
+        <source>No Alertmanager API was found (HTTP status 404): check the URL and the implementation (prometheus, mimir or cortex; the default is mimir)</source>
+        <comment>alertmanager.apiNotFound</comment>
+        <translation>Keine Alertmanager-API gefunden (HTTP-Status 404): Prüfen Sie die URL und die Implementierung (prometheus, mimir oder cortex; Standard ist mimir)</translation>
+    </message>
+    <message>
+        <source>alertmanager_config: expected an object with route and receivers</source>
+        <comment>alertmanager.configMissing</comment>
+        <translation>alertmanager_config: Objekt mit route und receivers erwartet</translation>
+    </message>
+    <message>
+        <source>The Alertmanager has no configuration for this tenant</source>
+        <comment>alertmanager.configNotFound</comment>
+        <translation>Der Alertmanager hat keine Konfiguration für diesen Mandanten</translation>
+    </message>
+    <message>
+        <source>The Alertmanager is reachable.</source>
+        <comment>alertmanager.healthy</comment>
+        <translation>Der Alertmanager ist erreichbar.</translation>
+    </message>
+    <message>
+        <source>id: expected the UUID of a silence, got &quot;%1&quot;</source>
+        <comment>alertmanager.invalidSilenceId</comment>
+        <translation>id: UUID einer Stummschaltung erwartet, &quot;%1&quot; erhalten</translation>
+    </message>
+    <message>
+        <source>The implementation prometheus has no configuration API: read its configuration from api/v2/status</source>
+        <comment>alertmanager.noConfigApi</comment>
+        <translation>Die Implementierung prometheus hat keine Konfigurations-API: Lesen Sie ihre Konfiguration über api/v2/status</translation>
+    </message>
+    <message>
+        <source>Data sources of type &quot;alertmanager&quot; cannot be queried: select them on the alerting pages</source>
+        <comment>alertmanager.noQueries</comment>
+        <translation>Datenquellen vom Typ &quot;alertmanager&quot; können nicht abgefragt werden: Wählen Sie sie auf den Alarmierungsseiten aus</translation>
+    </message>
+    <message>
+        <source>The Alertmanager has no such silence</source>
+        <comment>alertmanager.silenceNotFound</comment>
+        <translation>Der Alertmanager kennt diese Stummschaltung nicht</translation>
+    </message>
+    <message>
+        <source>jsonData.implementation: expected prometheus, mimir or cortex, got &quot;%1&quot;</source>
+        <comment>alertmanager.unknownImplementation</comment>
+        <translation>jsonData.implementation: prometheus, mimir oder cortex erwartet, &quot;%1&quot; erhalten</translation>
+    </message>
+    <message>
+        <source>expected a data source of type alertmanager, got one of type %1</source>
+        <comment>alertmanager.wrongType</comment>
+        <translation>Datenquelle vom Typ alertmanager erwartet, Typ %1 erhalten</translation>
+    </message>
+    <message>
+        <source>Each query fetched the data for many evaluations at once. Results may differ for a query that aggregates over its whole range.</source>
+        <comment>backtest.longRangesQueried</comment>
+        <translation>Die Datenquelle wurde in langen Abschnitten abgefragt: Eine Abfrage, die ihren ganzen Zeitraum zusammenfasst, kann abweichen.</translation>
+    </message>
+    <message>
+        <source>Run metrics-dashboard-server import-database --from %1 --apply, or move the file away.</source>
+        <comment>cluster.grafanaNotImportedAdvice</comment>
+        <translation>Führen Sie metrics-dashboard-server import-database --from %1 --apply aus, oder verschieben Sie die Datei.</translation>
+    </message>
+    <message>
+        <source>allowCleartextPasswords requires TLS; add tls=true or tls=skip-verify to the URL</source>
+        <comment>database.cleartextNeedsTls</comment>
+        <translation>allowCleartextPasswords erfordert TLS; ergänzen Sie die URL um tls=true oder tls=skip-verify</translation>
+    </message>
+    <message>
+        <source>the client library cannot restrict cleartext passwords to TLS</source>
+        <comment>database.cleartextUnguarded</comment>
+        <translation>die Client-Bibliothek kann Klartextpasswörter nicht auf TLS beschränken</translation>
+    </message>
+    <message>
+        <source>galera_single_writer: expected one host, the proxy that selects the writer, got %1</source>
+        <comment>database.galeraNeedsOneHost</comment>
+        <translation>galera_single_writer: genau ein Host erwartet, der Proxy, der den schreibenden Server wählt; erhalten: %1</translation>
+    </message>
+    <message>
+        <source>it is a Galera cluster (wsrep_on), whose servers do not share locks; use a single primary, or set [database] galera_single_writer = true if a proxy sends all connections to one server</source>
+        <comment>database.galeraNeedsSwitch</comment>
+        <translation>es ist ein Galera-Cluster (wsrep_on), dessen Server keine Sperren teilen; verwenden Sie einen einzelnen Primärserver, oder setzen Sie [database] galera_single_writer = true, wenn ein Proxy alle Verbindungen an einen Server leitet</translation>
+    </message>
+    <message>
+        <source>url: expected true or false for %1, got &quot;%2&quot;</source>
+        <comment>database.invalidUrlBoolean</comment>
+        <translation>url: true oder false für %1 erwartet, „%2“ erhalten</translation>
+    </message>
+    <message>
+        <source>Not notified %1, because the notification created at %2 failed: %3</source>
+        <comment>history.failed</comment>
+        <translation>%1 nicht zugestellt, da die Benachrichtigung vom %2 scheiterte: %3</translation>
+    </message>
+    <message>
+        <source>Not yet notified %1: the notification created at %2 is pending (%3)</source>
+        <comment>history.pending</comment>
+        <translation>%1 noch nicht zugestellt: Die Benachrichtigung vom %2 steht aus (%3)</translation>
+    </message>
+    <message>
+        <source>Possibly notified %1: the delivery status of the notification created at %2 is unknown</source>
+        <comment>history.possiblyNotified</comment>
+        <translation>%1 vielleicht zugestellt: Der Zustellstatus der Benachrichtigung vom %2 ist unbekannt</translation>
+    </message>
+    <message>
+        <source>Not yet notified %1: the notification created at %2 is pending (no attempt yet)</source>
+        <comment>history.queued</comment>
+        <translation>%1 noch nicht zugestellt: Die Benachrichtigung vom %2 steht aus (noch kein Versuch)</translation>
+    </message>
+    <message>
+        <source>Not yet notified %1: node %2 is sending the notification created at %3</source>
+        <comment>history.sending</comment>
+        <translation>%1 noch nicht zugestellt: Knoten %2 sendet die Benachrichtigung vom %3</translation>
+    </message>
+    <message>
+        <source>a newer notification for this alert group has been delivered</source>
+        <comment>notifications.newerDelivered</comment>
+        <translation>eine neuere Benachrichtigung dieser Alarmgruppe wurde zugestellt</translation>
+    </message>
+    <message>
+        <source>A newer notification for this alert group has been delivered since.</source>
+        <comment>notifications.newerDeliveredSince</comment>
+        <translation>Seitdem wurde eine neuere Benachrichtigung dieser Alarmgruppe zugestellt.</translation>
+    </message>
+    <message>
+        <source>Variables of rows and tabs become dashboard variables. If several have the same name, the first is used.</source>
+        <comment>schemaV2.variablesMerged</comment>
+        <translation>Variablen von Zeilen und Tabs werden zu denen des Dashboards; bei gleichen Namen zählt die erste.</translation>
+    </message>
+    <message>
+        <source>The user stays an Admin of %1, because it has no other Admin.</source>
+        <comment>signIn.step.lastOrgAdmin</comment>
+        <translation>Der Benutzer bleibt Admin von %1, weil es dort keinen anderen gibt.</translation>
+    </message>
+    <message>
+        <source>The user information and the ID token have different subjects.</source>
+        <comment>signIn.subjectMismatch</comment>
+        <translation>Die Benutzerinformationen haben ein anderes Subject als das ID-Token.</translation>
+    </message>
+    <message>
+        <source>Passwords still work despite [auth] %1, because no other way to sign in is usable.</source>
+        <comment>signInSettings.passwordsStayOn</comment>
+        <translation>Passwörter funktionieren trotz [auth] %1 weiter, weil keine andere Anmeldemethode nutzbar ist.</translation>
+    </message>
+    <message>
+        <source>sigV4Auth needs a region such as us-east-1 in jsonData.sigV4Region, got &quot;%1&quot;</source>
+        <comment>sigv4.invalidRegion</comment>
+        <translation>sigV4Auth benötigt eine Region wie us-east-1 in jsonData.sigV4Region, erhalten: &quot;%1&quot;</translation>
+    </message>
+    <message>
+        <source>sigV4Auth needs secureJsonData.%1: only static keys are supported</source>
+        <comment>sigv4.keyMissing</comment>
+        <translation>sigV4Auth benötigt secureJsonData.%1: Nur statische Schlüssel werden unterstützt</translation>
+    </message>
+    <message>
+        <source>jsonData.sigV4AuthType %1 is not supported: use &quot;keys&quot; with an access key and a secret key</source>
+        <comment>sigv4.unsupportedAuthType</comment>
+        <translation>jsonData.sigV4AuthType %1 wird nicht unterstützt: Verwenden Sie &quot;keys&quot; mit einem Zugriffsschlüssel und einem geheimen Schlüssel</translation>
+    </message>
+    <message>
+        <source>jsonData.sigV4AssumeRoleArn is not supported: remove it, and use keys that have access themselves</source>
+        <comment>sigv4.unsupportedRole</comment>
+        <translation>jsonData.sigV4AssumeRoleArn wird nicht unterstützt: Entfernen Sie es und verwenden Sie Schlüssel, die selbst Zugriff haben</translation>
+    </message>
+    <message>
+        <source>%1 of the database server&apos;s %2 connections are in use, so another node may fail to start.</source>
+        <comment>cluster.connectionsHigh</comment>
+        <translation>%1 von %2 Verbindungen des Datenbankservers sind belegt. Ein weiterer Knoten kann daher möglicherweise nicht starten.</translation>
+    </message>
+    <message>
+        <source>Raise the database&apos;s max_connections, or lower [server] worker_threads.</source>
+        <comment>cluster.connectionsHighAdvice</comment>
+        <translation>Erhöhen Sie max_connections der Datenbank oder verringern Sie [server] worker_threads.</translation>
+    </message>
+    <message>
+        <source>Grafana&apos;s database %1 has not been imported.</source>
+        <comment>cluster.grafanaNotImported</comment>
+        <translation>Die Grafana-Datenbank %1 wurde nicht importiert.</translation>
+    </message>
+    <message>
+        <source>[security] secret_key is not set, so all stored secrets are lost if the node&apos;s data directory is lost.</source>
+        <comment>cluster.secretKeyGenerated</comment>
+        <translation>[security] secret_key ist nicht gesetzt. Geht das Datenverzeichnis des Knotens verloren, sind alle gespeicherten Geheimnisse verloren.</translation>
+    </message>
+    <message>
+        <source>Set it on all nodes. If the cluster has already run, use the content of the file secret_key in the first node&apos;s data directory.</source>
+        <comment>cluster.secretKeyGeneratedAdvice</comment>
+        <translation>Setzen Sie den Schlüssel auf allen Knoten. Lief der Cluster bereits, verwenden Sie den Inhalt der Datei secret_key im Datenverzeichnis des ersten Knotens.</translation>
     </message>
 </context>
 <context>
@@ -27565,6 +27768,10 @@ Browser: %3</translation>
         <source>Notifications</source>
         <translation>Benachrichtigungen</translation>
     </message>
+    <message>
+        <source>%L1 not evaluated yet</source>
+        <translation>%L1 noch nicht ausgewertet</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::ClustersWindow</name>
@@ -28409,16 +28616,16 @@ Browser: %3</translation>
         <translation>Abhängigkeiten von %1 werden geprüft…</translation>
     </message>
     <message>
-        <source>Nothing was deleted, because its use could not be checked: %1</source>
-        <translation>Nichts wurde gelöscht, weil die Verwendung nicht geprüft werden konnte: %1</translation>
-    </message>
-    <message>
         <source>Everything that uses it will show no data (%1).</source>
         <translation>Alles, was sie verwendet, zeigt keine Daten mehr (%1).</translation>
     </message>
     <message>
         <source>Its secrets are deleted too, so you cannot undo this.</source>
         <translation>Die Geheimnisse werden mitgelöscht, daher lässt sich dies nicht rückgängig machen.</translation>
+    </message>
+    <message>
+        <source>Nothing was deleted, because its dependencies could not be checked: %1</source>
+        <translation>Nichts wurde gelöscht, weil die Verwendung nicht geprüft werden konnte: %1</translation>
     </message>
 </context>
 <context>
@@ -28915,10 +29122,6 @@ Browser: %3</translation>
         <translation>%1 umbenennen in</translation>
     </message>
     <message>
-        <source>Enter a name.</source>
-        <translation>Geben Sie einen Namen ein.</translation>
-    </message>
-    <message>
         <source>Create folder %1</source>
         <translation>Ordner %1 erstellen</translation>
     </message>
@@ -29113,8 +29316,8 @@ Browser: %3</translation>
         <translation>Jeder Knoten wertet die Regeln seiner Shards aus.</translation>
     </message>
     <message>
-        <source>Down: %1.</source>
-        <translation>Ausgefallen: %1.</translation>
+        <source>Nodes that are down: %1.</source>
+        <translation>Ausgefallene Knoten: %1.</translation>
     </message>
 </context>
 <context>
@@ -29630,8 +29833,8 @@ Browser: %3</translation>
         <translation>Aktive Benutzer</translation>
     </message>
     <message>
-        <source>Users active within 30 days: %1 today, at most %2 in the last 90 days. The licence does not limit them.</source>
-        <translation>Innerhalb von 30 Tagen aktive Benutzer: heute %1, höchstens %2 in den letzten 90 Tagen. Die Lizenz begrenzt sie nicht.</translation>
+        <source>Users active in the last 30 days: %1. Peak of the last 90 days: %2. The licence has no user limit.</source>
+        <translation>In den letzten 30 Tagen aktive Benutzer: %1. Höchstwert der letzten 90 Tage: %2. Die Lizenz hat kein Benutzerlimit.</translation>
     </message>
 </context>
 <context>
@@ -29649,20 +29852,12 @@ Browser: %3</translation>
         <translation>Verbindungen und Kanäle</translation>
     </message>
     <message>
-        <source>Saves and editors are shown to administrators of the organisation only.</source>
-        <translation>Gespeicherte Dashboards und Editoren sehen nur Administratoren der Organisation.</translation>
-    </message>
-    <message>
         <source>Filter the activity</source>
         <translation>Aktivität filtern</translation>
     </message>
     <message>
         <source>Activity</source>
         <translation>Aktivität</translation>
-    </message>
-    <message>
-        <source>Slow queries, alert state changes, dashboard saves and opened editors will appear here.</source>
-        <translation>Hier erscheinen langsame Abfragen, Zustandswechsel von Alarmen, gespeicherte Dashboards und geöffnete Editoren.</translation>
     </message>
     <message>
         <source>Running queries</source>
@@ -29695,6 +29890,14 @@ Browser: %3</translation>
     <message>
         <source>Alert state changes are not supported by this node&apos;s version.</source>
         <translation>Die Version dieses Knotens meldet keine Zustandswechsel von Alarmen.</translation>
+    </message>
+    <message>
+        <source>Slow queries, alert state changes, dashboard edits and saves will appear here.</source>
+        <translation>Hier erscheinen langsame Abfragen, Zustandswechsel von Alarmen, gespeicherte Dashboards und geöffnete Editoren.</translation>
+    </message>
+    <message>
+        <source>Only organisation admins can see who edits and saves dashboards.</source>
+        <translation>Gespeicherte Dashboards und Editoren sehen nur Administratoren der Organisation.</translation>
     </message>
 </context>
 <context>
@@ -29988,10 +30191,6 @@ Browser: %3</translation>
         <translation>Schwellenwert</translation>
     </message>
     <message>
-        <source>%1 is empty.</source>
-        <translation>%1 ist leer.</translation>
-    </message>
-    <message>
         <source>The threshold is “%1”, expected a number such as 90 or 0.5.</source>
         <translation>Der Schwellenwert ist „%1“, erwartet wird eine Zahl wie 90 oder 0,5.</translation>
     </message>
@@ -30034,6 +30233,10 @@ Browser: %3</translation>
     <message>
         <source>Create rule %1</source>
         <translation>Regel %1 erstellen</translation>
+    </message>
+    <message>
+        <source>%1 is required.</source>
+        <translation>%1 ist erforderlich.</translation>
     </message>
 </context>
 <context>
@@ -30079,7 +30282,7 @@ Browser: %3</translation>
         <translation>Letzter Wert, summiert über alle Knoten</translation>
     </message>
     <message>
-        <source>Latest value of the node where it is highest</source>
+        <source>Highest current value across all nodes</source>
         <translation>Letzter Wert des Knotens, auf dem er am höchsten ist</translation>
     </message>
 </context>
@@ -30368,10 +30571,6 @@ Browser: %3</translation>
         <translation>Kein Zugriff auf die Organisation.</translation>
     </message>
     <message>
-        <source>You are not a member of it, or it was deleted. Choose another one in the tool bar.</source>
-        <translation>Sie sind dort kein Mitglied, oder sie wurde gelöscht. Wählen Sie in der Werkzeugleiste eine andere.</translation>
-    </message>
-    <message>
         <source>Switch to %1?</source>
         <translation>Zu %1 wechseln?</translation>
     </message>
@@ -30394,6 +30593,10 @@ Browser: %3</translation>
     <message>
         <source>Close</source>
         <translation>Schließen</translation>
+    </message>
+    <message>
+        <source>You are not a member of it, or it was deleted. Choose another one in the toolbar.</source>
+        <translation>Sie sind dort kein Mitglied, oder sie wurde gelöscht. Wählen Sie in der Werkzeugleiste eine andere.</translation>
     </message>
 </context>
 <context>
@@ -31253,16 +31456,16 @@ Browser: %3</translation>
         <translation>Im Infobereich überwa&amp;chen und bei Ausfall benachrichtigen</translation>
     </message>
     <message>
-        <source>Separate several addresses with spaces. The console learns the other nodes from the cluster.</source>
-        <translation>Trennen Sie mehrere Adressen mit Leerzeichen. Die übrigen Knoten erfährt die Konsole vom Cluster.</translation>
-    </message>
-    <message>
         <source>Advanced</source>
         <translation>Erweitert</translation>
     </message>
     <message>
         <source>From the keychain</source>
         <translation>Aus dem Schlüsselbund</translation>
+    </message>
+    <message>
+        <source>Separate several addresses with spaces. The console discovers the other nodes automatically.</source>
+        <translation>Trennen Sie mehrere Adressen mit Leerzeichen. Die übrigen Knoten erfährt die Konsole vom Cluster.</translation>
     </message>
 </context>
 <context>
@@ -31839,10 +32042,6 @@ Browser: %3</translation>
         <translation>Speichern oder verwerfen Sie zuerst den offenen Entwurf.</translation>
     </message>
     <message>
-        <source>Enter a name.</source>
-        <translation>Geben Sie einen Namen ein.</translation>
-    </message>
-    <message>
         <source>Saving…</source>
         <translation>Wird gespeichert…</translation>
     </message>
@@ -31868,6 +32067,10 @@ Browser: %3</translation>
     <message>
         <source>Name</source>
         <translation>Name</translation>
+    </message>
+    <message>
+        <source>Enter a name.</source>
+        <translation>Geben Sie einen Namen ein.</translation>
     </message>
 </context>
 <context>
@@ -32517,12 +32720,12 @@ Browser: %3</translation>
         <translation>Ausgelöste Alarme, für die wieder benachrichtigt wird, sofern nichts anderes sie unterdrückt: %1.</translation>
     </message>
     <message>
-        <source>Notifications for matching alerts resume. It is unknown how many are firing.</source>
-        <translation>Für passende Alarme wird wieder benachrichtigt. Wie viele ausgelöst sind, ist unbekannt.</translation>
-    </message>
-    <message>
         <source>Expire the silence of %1?</source>
         <translation>Die Stummschaltung von %1 beenden?</translation>
+    </message>
+    <message>
+        <source>Notifications for matching alerts resume. The number of firing alerts is unknown.</source>
+        <translation>Für passende Alarme wird wieder benachrichtigt. Wie viele ausgelöst sind, ist unbekannt.</translation>
     </message>
 </context>
 <context>
@@ -32828,6 +33031,26 @@ Browser: %3</translation>
         <source>Alert rules that are restored: %1.</source>
         <translation>Wiederhergestellte Alarmregeln: %1.</translation>
     </message>
+    <message>
+        <source>Delete permanently…</source>
+        <translation>Endgültig löschen…</translation>
+    </message>
+    <message>
+        <source>Permanently delete %1?</source>
+        <translation>%1 endgültig löschen?</translation>
+    </message>
+    <message>
+        <source>Versions, annotations, public links and library panels in folders are deleted too. You cannot undo this.</source>
+        <translation>Versionen, Anmerkungen, öffentliche Links und Bibliothekspanels in Ordnern werden ebenfalls gelöscht. Sie können dies nicht rückgängig machen.</translation>
+    </message>
+    <message>
+        <source>Delete permanently</source>
+        <translation>Endgültig löschen</translation>
+    </message>
+    <message>
+        <source>Permanently delete %1</source>
+        <translation>%1 endgültig löschen</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::Tray</name>
@@ -33102,10 +33325,6 @@ Browser: %3</translation>
         <translation>Es gibt noch keine Teams. Fügen Sie auf der Seite Teams eines hinzu.</translation>
     </message>
     <message>
-        <source>Users in the file: %1. Changes that it requires: %2.</source>
-        <translation>Benutzer in der Datei: %1. Nötige Änderungen: %2.</translation>
-    </message>
-    <message>
         <source>Ignored columns: %1.</source>
         <translation>Ignorierte Spalten: %1.</translation>
     </message>
@@ -33180,6 +33399,14 @@ Browser: %3</translation>
     <message>
         <source>Filter users</source>
         <translation>Benutzer filtern</translation>
+    </message>
+    <message>
+        <source>Users in the file: %1. Changes to apply: %2.</source>
+        <translation>Benutzer in der Datei: %1. Nötige Änderungen: %2.</translation>
+    </message>
+    <message>
+        <source>Managed by</source>
+        <translation>Verwaltet von</translation>
     </message>
 </context>
 <context>
@@ -33346,16 +33573,16 @@ Browser: %3</translation>
         <translation>Die Ergebnisse sind unvollständig: %1</translation>
     </message>
     <message>
-        <source>Only actions: &gt;    users: @    dashboards: #    nodes: !    Ctrl+Enter opens a new tab</source>
-        <translation>Nur Aktionen: &gt;    Benutzer: @    Dashboards: #    Knoten: !    Strg+Eingabe öffnet einen neuen Tab</translation>
-    </message>
-    <message>
         <source>Go to this link</source>
         <translation>Zu diesem Link gehen</translation>
     </message>
     <message>
         <source>Single sign-on (SSO, OAuth, LDAP)</source>
         <translation>Single Sign-on (SSO, OAuth, LDAP)</translation>
+    </message>
+    <message>
+        <source>Filter by actions: &gt;    users: @    dashboards: #    nodes: !    Ctrl+Enter opens a new tab</source>
+        <translation>Nur Aktionen: &gt;    Benutzer: @    Dashboards: #    Knoten: !    Strg+Eingabe öffnet einen neuen Tab</translation>
     </message>
 </context>
 <context>

@@ -1037,8 +1037,7 @@
         <translation>禁止查看者自行查询</translation>
     </message>
     <message id="admin.viewersHelp">
-        <source>Viewers still see their dashboards, but cannot send their own queries to data sources. Programs that query with a viewer’s token then need the role Editor.</source>
-        <oldsource>On: viewers see their dashboards as before, and cannot send data sources queries of their own. Programs that query with a viewer&apos;s token then need the role Editor.</oldsource>
+        <source>Viewers still see their dashboards, but cannot send their own queries to data sources. Programs that query with a viewer’s token then need the Editor role.</source>
         <translation>开启后：查看者照常查看仪表板，但不能自行向数据源发送查询。使用查看者令牌查询的程序届时需要“编辑者”角色。</translation>
     </message>
     <message id="why.person">
@@ -1751,16 +1750,6 @@
         <oldsource>Maybe twice</oldsource>
         <translation>可能重复</translation>
     </message>
-    <message id="alerting.untold">
-        <source>Suppressed notifications</source>
-        <oldsource>Not told, and why</oldsource>
-        <translation>被抑制的通知</translation>
-    </message>
-    <message id="alerting.untoldAbout">
-        <source>as of each group’s last flush</source>
-        <oldsource>what the last look at each group decided</oldsource>
-        <translation>截至各分组最近一次刷新</translation>
-    </message>
     <message id="alerting.whyNot">
         <source>Reason</source>
         <oldsource>Why not</oldsource>
@@ -1770,11 +1759,6 @@
         <source>Next flush</source>
         <oldsource>Next look</oldsource>
         <translation>下次刷新</translation>
-    </message>
-    <message id="alerting.untoldSilences">
-        <source>Silenced alerts are listed under</source>
-        <oldsource>What is silenced stands under</oldsource>
-        <translation>已静默的告警列于</translation>
     </message>
     <message id="alerting.why">
         <source>What happened</source>
@@ -1814,11 +1798,6 @@
         <oldsource>The node was gone before it said what happened</oldsource>
         <translation>已中断</translation>
     </message>
-    <message id="alerting.settled">
-        <source>Manual action</source>
-        <oldsource>Settled by a person</oldsource>
-        <translation>手动操作</translation>
-    </message>
     <message id="alerting.within">
         <source>within %1</source>
         <extracomment>%1: a length of time</extracomment>
@@ -1838,16 +1817,6 @@
         <source>Retry</source>
         <oldsource>Send it again</oldsource>
         <translation>重试</translation>
-    </message>
-    <message id="alerting.settledSent">
-        <source>Marked as delivered</source>
-        <oldsource>Noted as sent</oldsource>
-        <translation>已标记为已送达</translation>
-    </message>
-    <message id="alerting.settledResend">
-        <source>Queued for retry</source>
-        <oldsource>It will be sent again</oldsource>
-        <translation>已加入重试队列</translation>
     </message>
     <message id="alerting.firingResolved">
         <source>%1 firing, %2 resolved</source>
@@ -2237,11 +2206,6 @@
         <source>The condition is met for %1 of %2</source>
         <oldsource>The condition holds for %1 of %2</oldsource>
         <translation>%2 个实例中有 %1 个满足条件</translation>
-    </message>
-    <message id="alerting.whoIsTold">
-        <source>Who would be notified</source>
-        <oldsource>Who would be told</oldsource>
-        <translation>将通知谁</translation>
     </message>
     <message id="alerting.ofFirst">
         <source>of the first %1 alerts</source>
@@ -2699,11 +2663,6 @@
         <source>Import</source>
         <translation>导入</translation>
     </message>
-    <message id="alerting.trial">
-        <source>Shadow mode</source>
-        <oldsource>Trial</oldsource>
-        <translation>影子模式</translation>
-    </message>
     <message id="alerting.byFile">
         <source>Provisioned from a file</source>
         <translation>由文件预配</translation>
@@ -2727,21 +2686,6 @@
         </translation>
         <extra-one>Show more (%n left)</extra-one>
         <extra-other>Show more (%n left)</extra-other>
-    </message>
-    <message id="alerting.rehearse">
-        <source>Backtest</source>
-        <oldsource>Rehearse</oldsource>
-        <translation>回测</translation>
-    </message>
-    <message id="alerting.rehearsal">
-        <source>Backtest</source>
-        <oldsource>Rehearsal</oldsource>
-        <translation>回测</translation>
-    </message>
-    <message id="alerting.rehearsalAbout">
-        <source>Runs your changes against past data. Nothing is saved or sent.</source>
-        <oldsource>Your edit, run over the past. Nothing is saved or sent.</oldsource>
-        <translation>用历史数据试跑您的修改，不会保存或发送任何内容。</translation>
     </message>
     <message id="alerting.lookBack">
         <source>Time range</source>
@@ -2980,11 +2924,6 @@
     <message id="alerting.deliveryAndFallback">
         <source>Delivery and fallback</source>
         <translation>投递与备用</translation>
-    </message>
-    <message id="alerting.tellResolved">
-        <source>Send resolved notifications</source>
-        <oldsource>Tell when alerts resolve</oldsource>
-        <translation>告警恢复时通知</translation>
     </message>
     <message id="alerting.atLeastOnce">
         <source>Retry when the delivery status is unknown</source>
@@ -3495,21 +3434,6 @@
         <source>Complete</source>
         <translation>完整</translation>
     </message>
-    <message id="alerting.trialTitle">
-        <source>Run in shadow mode alongside your old system</source>
-        <oldsource>Try it beside your old system</oldsource>
-        <translation>以影子模式与旧系统并行运行</translation>
-    </message>
-    <message id="alerting.trialAbout">
-        <source>Shadow mode gets the same alerts, sends nothing, and compares its notifications with those of the old system.</source>
-        <oldsource>It gets the same alerts, sends nothing, and compares what it would have sent with what the old system did send.</oldsource>
-        <translation>影子模式接收相同的告警，不发送任何内容，并将其通知与旧系统的通知进行比较。</translation>
-    </message>
-    <message id="alerting.startTrial">
-        <source>Start shadow mode</source>
-        <oldsource>Start the trial</oldsource>
-        <translation>启动影子模式</translation>
-    </message>
     <message id="alerting.compared">
         <source>Notifications since %1</source>
         <oldsource>Messages since %1</oldsource>
@@ -3532,21 +3456,6 @@
     <message id="alerting.onlyTheirs">
         <source>Only in the old system</source>
         <translation>仅旧系统有</translation>
-    </message>
-    <message id="alerting.endRealEffect">
-        <source>The imported configuration stays and keeps sending notifications. The comparison is deleted.</source>
-        <oldsource>What it brought stays and goes on sending. The comparison is deleted.</oldsource>
-        <translation>导入的内容会保留并继续发送消息。比对结果将被删除。</translation>
-    </message>
-    <message id="alerting.endTrialEffect">
-        <source>The imported configuration and the comparison are deleted.</source>
-        <oldsource>What it brought is removed, and the comparison with it.</oldsource>
-        <translation>导入的内容及比对结果都将被移除。</translation>
-    </message>
-    <message id="alerting.endTrial">
-        <source>End shadow mode</source>
-        <oldsource>End the trial</oldsource>
-        <translation>结束影子模式</translation>
     </message>
     <message id="alerting.revert">
         <source>Return to shadow mode</source>
@@ -3639,11 +3548,6 @@
         <oldsource>Messages to %1 need a look.</oldsource>
         <translation>发往 %1 的通知未送达。</translation>
     </message>
-    <message id="alerting.whoWasTold">
-        <source>Notifications</source>
-        <oldsource>Who was told, and why</oldsource>
-        <translation>通知</translation>
-    </message>
     <message id="alerting.allMessages">
         <source>All notifications of this rule</source>
         <oldsource>All its notifications</oldsource>
@@ -3656,16 +3560,6 @@
     <message id="alerting.acknowledge">
         <source>Acknowledge</source>
         <translation>认领</translation>
-    </message>
-    <message id="alerting.told">
-        <source>Notified</source>
-        <oldsource>Told</oldsource>
-        <translation>已通知</translation>
-    </message>
-    <message id="alerting.notTold">
-        <source>Not notified</source>
-        <oldsource>Not told</oldsource>
-        <translation>未通知</translation>
     </message>
     <message id="alerting.acknowledgeTitle">
         <source>Acknowledge the alert</source>
@@ -3689,11 +3583,6 @@
     <message id="alerting.recording">
         <source>Recording</source>
         <translation>记录中</translation>
-    </message>
-    <message id="alerting.withheld">
-        <source>Not sent</source>
-        <oldsource>Withheld</oldsource>
-        <translation>未发送</translation>
     </message>
     <message id="alerting.noAlertFits">
         <source>No alerts match the filter</source>
@@ -4109,8 +3998,8 @@
         <translation>运行中</translation>
     </message>
     <message id="job.never">
-        <source>Never ran</source>
-        <translation>从未运行</translation>
+        <source>Not run yet</source>
+        <translation>尚未运行</translation>
     </message>
     <message id="job.done">
         <source>Done</source>
@@ -8892,11 +8781,6 @@
         <source>Mode</source>
         <translation>模式</translation>
     </message>
-    <message id="option.mostInRow">
-        <source>Max per row</source>
-        <oldsource>Most in a row</oldsource>
-        <translation>每行最多</translation>
-    </message>
     <message id="option.moveDown">
         <source>Move %1 down</source>
         <translation>下移 %1</translation>
@@ -10303,7 +10187,7 @@
         <translation>快照已删除。</translation>
     </message>
     <message id="sharing.publicIs">
-        <source>Anyone with the public link sees this dashboard with live data, without signing in. Visitors run the saved queries with the saved values of variables, and do not see their text.</source>
+        <source>Anyone with the public link sees this dashboard with live data, without signing in. Visitors run the saved queries with the saved variable values, and cannot see the query text.</source>
         <translation>持有公开链接的人无需登录即可查看此仪表板及其实时数据。访客使用已保存的变量值运行已保存的查询，但看不到查询文本。</translation>
     </message>
     <message id="sharing.publish">
@@ -10566,23 +10450,19 @@
         <translation>兼容性</translation>
     </message>
     <message id="alerting.isLegacy">
-        <source>All organisations use the legacy alerting behaviour, so that the upgrade changed no alert.</source>
+        <source>All organisations use the legacy alerting behaviour, so the upgrade did not change any alerts.</source>
         <translation>所有组织都使用旧版告警行为，因此升级没有改变任何告警。</translation>
     </message>
     <message id="alerting.isCurrent">
         <source>All organisations use the current alerting behaviour.</source>
         <translation>所有组织都使用新版告警行为。</translation>
     </message>
-    <message id="alerting.currentMeans">
-        <source>The current behaviour follows Grafana. It differs from the legacy behaviour in these ways:</source>
-        <translation>新版行为与 Grafana 一致。它与旧版行为的区别如下：</translation>
-    </message>
     <message id="alerting.currentFolderLabel">
         <source>The label grafana_folder is the path of the folder, such as Prod/Database, instead of its title.</source>
         <translation>标签 grafana_folder 是文件夹的路径（如 Prod/Database），而不是其标题。</translation>
     </message>
     <message id="alerting.currentValue">
-        <source>In labels and annotations, $value is the number of the query if a rule has one instant query.</source>
+        <source>In labels and annotations, $value is the query result as a number if a rule has one instant query.</source>
         <translation>如果规则只有一个瞬时查询，标签和注解中的 $value 就是该查询返回的数值。</translation>
     </message>
     <message id="alerting.currentFiles">
@@ -10614,7 +10494,7 @@
         <translation>警告。</translation>
     </message>
     <message id="alerting.currentNoData">
-        <source>A series without a value raises an alert DatasourceNoData. Functions such as abs and round return NaN for null.</source>
+        <source>A series without a value raises a DatasourceNoData alert. Functions such as abs and round return NaN for null.</source>
         <translation>没有值的序列会触发 DatasourceNoData 告警。abs、round 等函数对 null 返回 NaN。</translation>
     </message>
     <message id="alerting.currentLabels">
@@ -12403,6 +12283,198 @@
         <source>Yes</source>
         <translation>是</translation>
     </message>
+    <message id="error.alertmanager">
+        <source>The Alertmanager is unavailable</source>
+        <translation>Alertmanager 不可用</translation>
+    </message>
+    <message id="trash.delete">
+        <source>Delete permanently</source>
+        <translation>永久删除</translation>
+    </message>
+    <message id="trash.deleteTitle">
+        <source>Permanently delete “%1”?</source>
+        <translation>永久删除“%1”？</translation>
+    </message>
+    <message id="trash.deleteEffect">
+        <source>Versions, annotations, public links and library panels in folders are deleted too. You cannot undo this.</source>
+        <translation>版本、注释、公开链接以及文件夹中的库面板也会被删除。此操作无法撤销。</translation>
+    </message>
+    <message id="trash.alsoDeleted">
+        <source>Also deleted: %1</source>
+        <translation>同时删除：%1</translation>
+    </message>
+    <message id="source.unsupported">
+        <source>%1 (not supported)</source>
+        <translation>%1（不支持）</translation>
+    </message>
+    <message id="source.serverless">
+        <source>Amazon OpenSearch Serverless</source>
+        <translation>Amazon OpenSearch Serverless</translation>
+    </message>
+    <message id="source.implementation">
+        <source>Implementation</source>
+        <translation>实现</translation>
+    </message>
+    <message id="source.implementationHelp">
+        <source>The default is mimir. Mimir and Cortex serve their API below /alertmanager.</source>
+        <translation>默认为 mimir。Mimir 和 Cortex 的 API 位于 /alertmanager 之下。</translation>
+    </message>
+    <message id="source.receivesAlerts">
+        <source>Forward alerts to this Alertmanager</source>
+        <translation>将告警转发到此 Alertmanager</translation>
+    </message>
+    <message id="source.alertmanager">
+        <source>Alerts and silences of Prometheus, Mimir or Cortex</source>
+        <translation>Prometheus、Mimir 或 Cortex 的告警和静默</translation>
+    </message>
+    <message id="sigv4.enable">
+        <source>Sign requests with AWS SigV4</source>
+        <translation>使用 AWS SigV4 签名请求</translation>
+    </message>
+    <message id="sigv4.keys">
+        <source>Access key and secret key</source>
+        <translation>访问密钥和私有密钥</translation>
+    </message>
+    <message id="sigv4.provider">
+        <source>Authentication provider</source>
+        <translation>身份验证提供方</translation>
+    </message>
+    <message id="sigv4.role">
+        <source>Assume role ARN</source>
+        <translation>代入角色的 ARN</translation>
+    </message>
+    <message id="sigv4.region">
+        <source>AWS region</source>
+        <translation>AWS 区域</translation>
+    </message>
+    <message id="sigv4.accessKey">
+        <source>Access key ID</source>
+        <translation>访问密钥 ID</translation>
+    </message>
+    <message id="sigv4.secretKey">
+        <source>Secret access key</source>
+        <translation>私有访问密钥</translation>
+    </message>
+    <message id="sigv4.temporary">
+        <source>The keys are temporary</source>
+        <translation>密钥是临时的</translation>
+    </message>
+    <message id="sigv4.sessionToken">
+        <source>Session token</source>
+        <translation>会话令牌</translation>
+    </message>
+    <message id="alerting.whoIsNotified">
+        <source>Who would be notified</source>
+        <translation>将通知谁</translation>
+    </message>
+    <message id="alerting.currentAbout">
+        <source>The current behaviour follows Grafana. It differs from the legacy behaviour in these ways:</source>
+        <translation>新版行为与 Grafana 一致。它与旧版行为的区别如下：</translation>
+    </message>
+    <message id="alerting.runBacktest">
+        <source>Backtest</source>
+        <translation>回测</translation>
+    </message>
+    <message id="alerting.backtestTitle">
+        <source>Backtest</source>
+        <translation>回测</translation>
+    </message>
+    <message id="alerting.backtestAbout">
+        <source>Runs your changes against past data. Nothing is saved or sent.</source>
+        <translation>用历史数据试跑您的修改，不会保存或发送任何内容。</translation>
+    </message>
+    <message id="alerting.sendResolved">
+        <source>Send resolved notifications</source>
+        <translation>告警恢复时通知</translation>
+    </message>
+    <message id="alerting.whoWasNotified">
+        <source>Notifications</source>
+        <translation>通知</translation>
+    </message>
+    <message id="alerting.notified">
+        <source>Notified</source>
+        <translation>已通知</translation>
+    </message>
+    <message id="alerting.notNotified">
+        <source>Not notified</source>
+        <translation>未通知</translation>
+    </message>
+    <message id="alerting.alertmanager">
+        <source>Alertmanager</source>
+        <translation>Alertmanager</translation>
+    </message>
+    <message id="alerting.builtInAlertmanager">
+        <source>Built-in</source>
+        <translation>内置</translation>
+    </message>
+    <message id="alerting.ungrouped">
+        <source>Not grouped</source>
+        <translation>未分组</translation>
+    </message>
+    <message id="alerting.unknownAlertmanager">
+        <source>There is no Alertmanager data source “%1”. Select another Alertmanager.</source>
+        <translation>不存在 Alertmanager 数据源“%1”。请选择其他 Alertmanager。</translation>
+    </message>
+    <message id="option.maxPerRow">
+        <source>Max per row</source>
+        <translation>每行最多</translation>
+    </message>
+    <message id="alerting.unnotified">
+        <source>Suppressed notifications</source>
+        <translation>被抑制的通知</translation>
+    </message>
+    <message id="alerting.unnotifiedAbout">
+        <source>as of each group’s last flush</source>
+        <translation>截至各分组最近一次刷新</translation>
+    </message>
+    <message id="alerting.unnotifiedSilences">
+        <source>Silenced alerts are listed under</source>
+        <translation>已静默的告警列于</translation>
+    </message>
+    <message id="alerting.resolvedManually">
+        <source>Manual action</source>
+        <translation>手动操作</translation>
+    </message>
+    <message id="alerting.markedDelivered">
+        <source>Marked as delivered</source>
+        <translation>已标记为已送达</translation>
+    </message>
+    <message id="alerting.retryQueued">
+        <source>Queued for retry</source>
+        <translation>已加入重试队列</translation>
+    </message>
+    <message id="alerting.shadow">
+        <source>Shadow mode</source>
+        <translation>影子模式</translation>
+    </message>
+    <message id="alerting.shadowTitle">
+        <source>Run in shadow mode alongside your old system</source>
+        <translation>以影子模式与旧系统并行运行</translation>
+    </message>
+    <message id="alerting.shadowAbout">
+        <source>Shadow mode gets the same alerts, sends nothing, and compares its notifications with those of the old system.</source>
+        <translation>影子模式接收相同的告警，不发送任何内容，并将其通知与旧系统的通知进行比较。</translation>
+    </message>
+    <message id="alerting.startShadow">
+        <source>Start shadow mode</source>
+        <translation>启动影子模式</translation>
+    </message>
+    <message id="alerting.endPromotedEffect">
+        <source>The imported configuration stays and keeps sending notifications. The comparison is deleted.</source>
+        <translation>导入的内容会保留并继续发送消息。比对结果将被删除。</translation>
+    </message>
+    <message id="alerting.endShadowEffect">
+        <source>The imported configuration and the comparison are deleted.</source>
+        <translation>导入的内容及比对结果都将被移除。</translation>
+    </message>
+    <message id="alerting.endShadow">
+        <source>End shadow mode</source>
+        <translation>结束影子模式</translation>
+    </message>
+    <message id="alerting.shadowed">
+        <source>Not sent</source>
+        <translation>未发送</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -12996,10 +13068,6 @@
         <source>Explanation</source>
         <translation>说明</translation>
     </message>
-    <message>
-        <source>Not evaluated yet</source>
-        <translation>尚未评估</translation>
-    </message>
 </context>
 <context>
     <name>Alerting</name>
@@ -13246,6 +13314,10 @@
     <message>
         <source>%L1 overdue</source>
         <translation>%L1 条超时未送达</translation>
+    </message>
+    <message>
+        <source>Not evaluated yet</source>
+        <translation>尚未评估</translation>
     </message>
 </context>
 <context>
@@ -14626,6 +14698,10 @@ mdash:// 链接可打开已保存的配置，但不会打开生产环境的集�
         <source>Send resolved notifications</source>
         <translation>告警恢复时通知</translation>
     </message>
+    <message>
+        <source>%1 is required.</source>
+        <translation>%1为必填项。</translation>
+    </message>
 </context>
 <context>
     <name>ContactPoints</name>
@@ -15092,6 +15168,13 @@ mdash:// 链接可打开已保存的配置，但不会打开生产环境的集�
     <message>
         <source>Console version</source>
         <translation>控制台版本</translation>
+    </message>
+</context>
+<context>
+    <name>FormCheck</name>
+    <message>
+        <source>%1 is “%2”, expected a duration such as 30s, 5m or 4h.</source>
+        <translation>%1为“%2”，应为 30s、5m 或 4h 这样的时长。</translation>
     </message>
 </context>
 <context>
@@ -16325,7 +16408,7 @@ IP 地址：%2
         <translation>该规则将从回收站恢复并重新评估。</translation>
     </message>
     <message>
-        <source>The trash opens and lists what would be restored with it.</source>
+        <source>Recently deleted opens and lists everything that would be restored.</source>
         <translation>将打开回收站并列出会一并恢复的内容。</translation>
     </message>
 </context>
@@ -16887,11 +16970,6 @@ IP 地址：%2
         <source>from is %1 and to is %2: expected a time range in the past of at most 7 days</source>
         <comment>backtest.invalidTimeRange</comment>
         <translation>from 为 %1，to 为 %2：应为过去最长 7 天的时间范围</translation>
-    </message>
-    <message>
-        <source>The data source was queried in long time ranges. Results may differ for a query that aggregates over its whole range.</source>
-        <comment>backtest.longRangesQueried</comment>
-        <translation>数据源是按较长的时间段查询的：对整个时间范围做汇总的查询，结果可能不同。</translation>
     </message>
     <message>
         <source>Only the first %1 notifications are listed. The counts include all of them.</source>
@@ -17477,11 +17555,6 @@ IP 地址：%2
         <source>%1; free some space on its disk</source>
         <comment>database.freeSpaceAdvice</comment>
         <translation>%1；请释放其磁盘上的一些空间</translation>
-    </message>
-    <message>
-        <source>it is a Galera cluster (wsrep_on), whose nodes do not share locks; use a single primary</source>
-        <comment>database.galeraUnsupported</comment>
-        <translation>这是 Galera 集群（wsrep_on），其节点之间不共享锁；请使用单一主库</translation>
     </message>
     <message>
         <source>no database host is configured</source>
@@ -19014,11 +19087,6 @@ IP 地址：%2
         <translation>未单独通知：数据源不可达，由一个告警代表其所有规则。</translation>
     </message>
     <message>
-        <source>Not notified %1, because the notification of %2 failed: %3</source>
-        <comment>history.failed</comment>
-        <translation>%1未送达，因为 %2 的通知投递失败：%3</translation>
-    </message>
-    <message>
         <source>Not notified: this is a fallback, and the integration before it has not failed</source>
         <comment>history.fallbackNotNeeded</comment>
         <translation>未通知：这是备用集成，而它前面的集成没有失败</translation>
@@ -19089,21 +19157,6 @@ IP 地址：%2
         <translation>不在生效时间表“%1”之内</translation>
     </message>
     <message>
-        <source>Not yet notified %1: the notification of %2 is pending (%3)</source>
-        <comment>history.pending</comment>
-        <translation>%1尚未送达：%2 的通知待发送（%3）</translation>
-    </message>
-    <message>
-        <source>Possibly notified %1: the delivery status of the notification of %2 is unknown</source>
-        <comment>history.possiblyNotified</comment>
-        <translation>%1可能已送达：%2 的通知投递状态未知</translation>
-    </message>
-    <message>
-        <source>Not yet notified %1: the notification of %2 is pending (no attempt yet)</source>
-        <comment>history.queued</comment>
-        <translation>%1尚未送达：%2 的通知待发送（尚未尝试）</translation>
-    </message>
-    <message>
         <source>over before a notification was delivered</source>
         <comment>history.resolvedBeforeDelivery</comment>
         <translation>在通知送达之前就已结束</translation>
@@ -19127,11 +19180,6 @@ IP 地址：%2
         <source>expected the uid of an alert rule, or &quot;(received)&quot;, got none</source>
         <comment>history.ruleUidMissing</comment>
         <translation>应为告警规则的 uid 或“(received)”，但未提供</translation>
-    </message>
-    <message>
-        <source>Not yet notified %1: node %2 is sending the notification of %3</source>
-        <comment>history.sending</comment>
-        <translation>%1尚未送达：节点 %2 正在发送 %3 的通知</translation>
     </message>
     <message>
         <source>Would have been notified %1 at %2, but the contact point was in shadow mode</source>
@@ -21309,16 +21357,6 @@ IP 地址：%2
         <translation>%1 将其标记为已送达</translation>
     </message>
     <message>
-        <source>a newer notification of this alert group has been delivered</source>
-        <comment>notifications.newerDelivered</comment>
-        <translation>此告警分组已有更新的通知送达</translation>
-    </message>
-    <message>
-        <source>A newer notification of this alert group has been delivered since.</source>
-        <comment>notifications.newerDeliveredSince</comment>
-        <translation>此后该告警分组已有更新的通知送达。</translation>
-    </message>
-    <message>
         <source>an alert in this notification is no longer firing</source>
         <comment>notifications.noLongerFiring</comment>
         <translation>此通知中的某个告警已不再触发</translation>
@@ -23042,11 +23080,6 @@ IP 地址：%2
         <source>The variable &quot;%1&quot; has a type that schema v2 does not support.</source>
         <comment>schemaV2.unsupportedVariable</comment>
         <translation>变量“%1”的类型在 v2 结构中不存在。</translation>
-    </message>
-    <message>
-        <source>Variables of rows and tabs become dashboard variables. If names are the same, the first is used.</source>
-        <comment>schemaV2.variablesMerged</comment>
-        <translation>行和选项卡的变量将成为仪表板的变量；同名时以第一个为准。</translation>
     </message>
     <message>
         <source>Limit is above maximum allowed (5000), use page parameter to access hits beyond limit</source>
@@ -24814,11 +24847,6 @@ IP 地址：%2
         <translation>在默认组织中的角色为 %1。</translation>
     </message>
     <message>
-        <source>The user stays an Admin of %1, because it has no other.</source>
-        <comment>signIn.step.lastOrgAdmin</comment>
-        <translation>该用户仍是 %1 的管理员，因为没有其他管理员。</translation>
-    </message>
-    <message>
         <source>The user stays a server administrator, because there is no other.</source>
         <comment>signIn.step.lastServerAdmin</comment>
         <translation>该用户仍是服务器管理员，因为没有其他服务器管理员。</translation>
@@ -24867,11 +24895,6 @@ IP 地址：%2
         <source>None of these matches: %1</source>
         <comment>signIn.step.notAllowed</comment>
         <translation>以下均不匹配：%1</translation>
-    </message>
-    <message>
-        <source>The user information has another subject than the ID token.</source>
-        <comment>signIn.subjectMismatch</comment>
-        <translation>用户信息的主体与 ID 令牌不同。</translation>
     </message>
     <message>
         <source>You are not a member of a team that may sign in.</source>
@@ -25039,11 +25062,6 @@ IP 地址：%2
         <translation>没有为 %1 存储任何设置</translation>
     </message>
     <message>
-        <source>Passwords still work in spite of [auth] %1, because no other way to sign in is usable.</source>
-        <comment>signInSettings.passwordsStayOn</comment>
-        <translation>由于没有其他可用的登录方式，即使设置了 [auth] %1，密码仍然有效。</translation>
-    </message>
-    <message>
         <source>Configure another sign-in method completely, or remove this setting.</source>
         <comment>signInSettings.passwordsStayOnAdvice</comment>
         <translation>请完整配置另一种登录方式，或删除此设置。</translation>
@@ -25132,6 +25150,191 @@ IP 地址：%2
         <source>Correct the file before you restart the node.</source>
         <comment>signInSettings.ldapFileKeptAdvice</comment>
         <translation>请在重启节点前更正该文件。</translation>
+    </message>
+    <message>
+        <source>No Alertmanager API was found (HTTP status 404): check the URL and the implementation (prometheus, mimir or cortex; the default is mimir)</source>
+        <comment>alertmanager.apiNotFound</comment>
+        <translation>未找到 Alertmanager API（HTTP 状态 404）：请检查 URL 和实现（prometheus、mimir 或 cortex；默认为 mimir）</translation>
+    </message>
+    <message>
+        <source>alertmanager_config: expected an object with route and receivers</source>
+        <comment>alertmanager.configMissing</comment>
+        <translation>alertmanager_config：应为包含 route 和 receivers 的对象</translation>
+    </message>
+    <message>
+        <source>The Alertmanager has no configuration for this tenant</source>
+        <comment>alertmanager.configNotFound</comment>
+        <translation>Alertmanager 中没有此租户的配置</translation>
+    </message>
+    <message>
+        <source>The Alertmanager is reachable.</source>
+        <comment>alertmanager.healthy</comment>
+        <translation>Alertmanager 可以访问。</translation>
+    </message>
+    <message>
+        <source>id: expected the UUID of a silence, got &quot;%1&quot;</source>
+        <comment>alertmanager.invalidSilenceId</comment>
+        <translation>id：应为静默的 UUID，实际为 &quot;%1&quot;</translation>
+    </message>
+    <message>
+        <source>The implementation prometheus has no configuration API: read its configuration from api/v2/status</source>
+        <comment>alertmanager.noConfigApi</comment>
+        <translation>prometheus 实现没有配置 API：请从 api/v2/status 读取其配置</translation>
+    </message>
+    <message>
+        <source>Data sources of type &quot;alertmanager&quot; cannot be queried: select them on the alerting pages</source>
+        <comment>alertmanager.noQueries</comment>
+        <translation>无法查询 &quot;alertmanager&quot; 类型的数据源：请在告警页面中选择它们</translation>
+    </message>
+    <message>
+        <source>The Alertmanager has no such silence</source>
+        <comment>alertmanager.silenceNotFound</comment>
+        <translation>Alertmanager 中没有此静默</translation>
+    </message>
+    <message>
+        <source>jsonData.implementation: expected prometheus, mimir or cortex, got &quot;%1&quot;</source>
+        <comment>alertmanager.unknownImplementation</comment>
+        <translation>jsonData.implementation：应为 prometheus、mimir 或 cortex，实际为 &quot;%1&quot;</translation>
+    </message>
+    <message>
+        <source>expected a data source of type alertmanager, got one of type %1</source>
+        <comment>alertmanager.wrongType</comment>
+        <translation>应为 alertmanager 类型的数据源，实际类型为 %1</translation>
+    </message>
+    <message>
+        <source>Each query fetched the data for many evaluations at once. Results may differ for a query that aggregates over its whole range.</source>
+        <comment>backtest.longRangesQueried</comment>
+        <translation>数据源是按较长的时间段查询的：对整个时间范围做汇总的查询，结果可能不同。</translation>
+    </message>
+    <message>
+        <source>Run metrics-dashboard-server import-database --from %1 --apply, or move the file away.</source>
+        <comment>cluster.grafanaNotImportedAdvice</comment>
+        <translation>请运行 metrics-dashboard-server import-database --from %1 --apply，或移走该文件。</translation>
+    </message>
+    <message>
+        <source>allowCleartextPasswords requires TLS; add tls=true or tls=skip-verify to the URL</source>
+        <comment>database.cleartextNeedsTls</comment>
+        <translation>allowCleartextPasswords 需要 TLS；请在 URL 中添加 tls=true 或 tls=skip-verify</translation>
+    </message>
+    <message>
+        <source>the client library cannot restrict cleartext passwords to TLS</source>
+        <comment>database.cleartextUnguarded</comment>
+        <translation>客户端库无法将明文密码限制为仅通过 TLS 发送</translation>
+    </message>
+    <message>
+        <source>galera_single_writer: expected one host, the proxy that selects the writer, got %1</source>
+        <comment>database.galeraNeedsOneHost</comment>
+        <translation>galera_single_writer：应为一个主机，即选择写入服务器的代理，实际为 %1</translation>
+    </message>
+    <message>
+        <source>it is a Galera cluster (wsrep_on), whose servers do not share locks; use a single primary, or set [database] galera_single_writer = true if a proxy sends all connections to one server</source>
+        <comment>database.galeraNeedsSwitch</comment>
+        <translation>这是 Galera 集群（wsrep_on），其服务器之间不共享锁；请使用单个主库，或在代理将所有连接发往同一台服务器时设置 [database] galera_single_writer = true</translation>
+    </message>
+    <message>
+        <source>url: expected true or false for %1, got &quot;%2&quot;</source>
+        <comment>database.invalidUrlBoolean</comment>
+        <translation>url：%1 应为 true 或 false，实际为“%2”</translation>
+    </message>
+    <message>
+        <source>Not notified %1, because the notification created at %2 failed: %3</source>
+        <comment>history.failed</comment>
+        <translation>%1未送达，因为 %2 的通知投递失败：%3</translation>
+    </message>
+    <message>
+        <source>Not yet notified %1: the notification created at %2 is pending (%3)</source>
+        <comment>history.pending</comment>
+        <translation>%1尚未送达：%2 的通知待发送（%3）</translation>
+    </message>
+    <message>
+        <source>Possibly notified %1: the delivery status of the notification created at %2 is unknown</source>
+        <comment>history.possiblyNotified</comment>
+        <translation>%1可能已送达：%2 的通知投递状态未知</translation>
+    </message>
+    <message>
+        <source>Not yet notified %1: the notification created at %2 is pending (no attempt yet)</source>
+        <comment>history.queued</comment>
+        <translation>%1尚未送达：%2 的通知待发送（尚未尝试）</translation>
+    </message>
+    <message>
+        <source>Not yet notified %1: node %2 is sending the notification created at %3</source>
+        <comment>history.sending</comment>
+        <translation>%1尚未送达：节点 %2 正在发送 %3 的通知</translation>
+    </message>
+    <message>
+        <source>a newer notification for this alert group has been delivered</source>
+        <comment>notifications.newerDelivered</comment>
+        <translation>此告警分组已有更新的通知送达</translation>
+    </message>
+    <message>
+        <source>A newer notification for this alert group has been delivered since.</source>
+        <comment>notifications.newerDeliveredSince</comment>
+        <translation>此后该告警分组已有更新的通知送达。</translation>
+    </message>
+    <message>
+        <source>Variables of rows and tabs become dashboard variables. If several have the same name, the first is used.</source>
+        <comment>schemaV2.variablesMerged</comment>
+        <translation>行和选项卡的变量将成为仪表板的变量；同名时以第一个为准。</translation>
+    </message>
+    <message>
+        <source>The user stays an Admin of %1, because it has no other Admin.</source>
+        <comment>signIn.step.lastOrgAdmin</comment>
+        <translation>该用户仍是 %1 的管理员，因为没有其他管理员。</translation>
+    </message>
+    <message>
+        <source>The user information and the ID token have different subjects.</source>
+        <comment>signIn.subjectMismatch</comment>
+        <translation>用户信息的主体与 ID 令牌不同。</translation>
+    </message>
+    <message>
+        <source>Passwords still work despite [auth] %1, because no other way to sign in is usable.</source>
+        <comment>signInSettings.passwordsStayOn</comment>
+        <translation>由于没有其他可用的登录方式，即使设置了 [auth] %1，密码仍然有效。</translation>
+    </message>
+    <message>
+        <source>sigV4Auth needs a region such as us-east-1 in jsonData.sigV4Region, got &quot;%1&quot;</source>
+        <comment>sigv4.invalidRegion</comment>
+        <translation>sigV4Auth 需要在 jsonData.sigV4Region 中指定区域（如 us-east-1），实际为 &quot;%1&quot;</translation>
+    </message>
+    <message>
+        <source>sigV4Auth needs secureJsonData.%1: only static keys are supported</source>
+        <comment>sigv4.keyMissing</comment>
+        <translation>sigV4Auth 需要 secureJsonData.%1：仅支持静态密钥</translation>
+    </message>
+    <message>
+        <source>jsonData.sigV4AuthType %1 is not supported: use &quot;keys&quot; with an access key and a secret key</source>
+        <comment>sigv4.unsupportedAuthType</comment>
+        <translation>不支持 jsonData.sigV4AuthType %1：请使用 &quot;keys&quot; 并提供访问密钥和私有密钥</translation>
+    </message>
+    <message>
+        <source>jsonData.sigV4AssumeRoleArn is not supported: remove it, and use keys that have access themselves</source>
+        <comment>sigv4.unsupportedRole</comment>
+        <translation>不支持 jsonData.sigV4AssumeRoleArn：请将其删除，并使用本身具有访问权限的密钥</translation>
+    </message>
+    <message>
+        <source>%1 of the database server&apos;s %2 connections are in use, so another node may fail to start.</source>
+        <comment>cluster.connectionsHigh</comment>
+        <translation>数据库服务器的 %2 个连接中已使用 %1 个，新节点可能无法启动。</translation>
+    </message>
+    <message>
+        <source>Raise the database&apos;s max_connections, or lower [server] worker_threads.</source>
+        <comment>cluster.connectionsHighAdvice</comment>
+        <translation>请提高数据库的 max_connections，或降低 [server] worker_threads。</translation>
+    </message>
+    <message>
+        <source>Grafana&apos;s database %1 has not been imported.</source>
+        <comment>cluster.grafanaNotImported</comment>
+        <translation>Grafana 数据库 %1 尚未导入。</translation>
+    </message>
+    <message>
+        <source>[security] secret_key is not set, so all stored secrets are lost if the node&apos;s data directory is lost.</source>
+        <comment>cluster.secretKeyGenerated</comment>
+        <translation>未设置 [security] secret_key，节点的数据目录一旦丢失，所有已存储的机密都将丢失。</translation>
+    </message>
+    <message>
+        <source>Set it on all nodes. If the cluster has already run, use the content of the file secret_key in the first node&apos;s data directory.</source>
+        <comment>cluster.secretKeyGeneratedAdvice</comment>
+        <translation>请在所有节点上设置该密钥。如果集群已经运行过，请使用第一个节点数据目录中 secret_key 文件的内容。</translation>
     </message>
 </context>
 <context>
@@ -27504,6 +27707,10 @@ IP 地址：%2
         <source>Notifications</source>
         <translation>通知</translation>
     </message>
+    <message>
+        <source>%L1 not evaluated yet</source>
+        <translation>%L1 条尚未评估</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::ClustersWindow</name>
@@ -28348,16 +28555,16 @@ IP 地址：%2
         <translation>正在检查哪些内容依赖 %1…</translation>
     </message>
     <message>
-        <source>Nothing was deleted, because its use could not be checked: %1</source>
-        <translation>未删除任何内容，因为无法检查其使用情况：%1</translation>
-    </message>
-    <message>
         <source>Everything that uses it will show no data (%1).</source>
         <translation>所有使用它的内容都将没有数据（%1）。</translation>
     </message>
     <message>
         <source>Its secrets are deleted too, so you cannot undo this.</source>
         <translation>其密钥也会被删除，因此无法撤销。</translation>
+    </message>
+    <message>
+        <source>Nothing was deleted, because its dependencies could not be checked: %1</source>
+        <translation>未删除任何内容，因为无法检查其使用情况：%1</translation>
     </message>
 </context>
 <context>
@@ -28854,10 +29061,6 @@ IP 地址：%2
         <translation>将 %1 重命名为</translation>
     </message>
     <message>
-        <source>Enter a name.</source>
-        <translation>请输入名称。</translation>
-    </message>
-    <message>
         <source>Create folder %1</source>
         <translation>创建文件夹 %1</translation>
     </message>
@@ -29052,8 +29255,8 @@ IP 地址：%2
         <translation>每个节点评估其持有的分片中的规则。</translation>
     </message>
     <message>
-        <source>Down: %1.</source>
-        <translation>已宕机：%1。</translation>
+        <source>Nodes that are down: %1.</source>
+        <translation>已宕机的节点：%1。</translation>
     </message>
 </context>
 <context>
@@ -29569,8 +29772,8 @@ IP 地址：%2
         <translation>活跃用户</translation>
     </message>
     <message>
-        <source>Users active within 30 days: %1 today, at most %2 in the last 90 days. The licence does not limit them.</source>
-        <translation>30 天内的活跃用户：今天 %1，最近 90 天最多 %2。许可证不限制其数量。</translation>
+        <source>Users active in the last 30 days: %1. Peak of the last 90 days: %2. The licence has no user limit.</source>
+        <translation>最近 30 天的活跃用户：%1。最近 90 天的峰值：%2。许可证不限制用户数。</translation>
     </message>
 </context>
 <context>
@@ -29588,20 +29791,12 @@ IP 地址：%2
         <translation>连接和频道</translation>
     </message>
     <message>
-        <source>Saves and editors are shown to administrators of the organisation only.</source>
-        <translation>保存和编辑器仅向组织的管理员显示。</translation>
-    </message>
-    <message>
         <source>Filter the activity</source>
         <translation>筛选活动</translation>
     </message>
     <message>
         <source>Activity</source>
         <translation>活动</translation>
-    </message>
-    <message>
-        <source>Slow queries, alert state changes, dashboard saves and opened editors will appear here.</source>
-        <translation>慢查询、告警状态变化、仪表盘保存和打开的编辑器将显示在这里。</translation>
     </message>
     <message>
         <source>Running queries</source>
@@ -29634,6 +29829,14 @@ IP 地址：%2
     <message>
         <source>Alert state changes are not supported by this node&apos;s version.</source>
         <translation>此节点的版本不支持告警状态变化。</translation>
+    </message>
+    <message>
+        <source>Slow queries, alert state changes, dashboard edits and saves will appear here.</source>
+        <translation>慢查询、告警状态变化、仪表盘保存和打开的编辑器将显示在这里。</translation>
+    </message>
+    <message>
+        <source>Only organisation admins can see who edits and saves dashboards.</source>
+        <translation>保存和编辑器仅向组织的管理员显示。</translation>
     </message>
 </context>
 <context>
@@ -29927,10 +30130,6 @@ IP 地址：%2
         <translation>阈值</translation>
     </message>
     <message>
-        <source>%1 is empty.</source>
-        <translation>%1为空。</translation>
-    </message>
-    <message>
         <source>The threshold is “%1”, expected a number such as 90 or 0.5.</source>
         <translation>阈值为“%1”，应为数字，例如 90 或 0.5。</translation>
     </message>
@@ -29973,6 +30172,10 @@ IP 地址：%2
     <message>
         <source>Create rule %1</source>
         <translation>创建规则 %1</translation>
+    </message>
+    <message>
+        <source>%1 is required.</source>
+        <translation>%1为必填项。</translation>
     </message>
 </context>
 <context>
@@ -30018,7 +30221,7 @@ IP 地址：%2
         <translation>所有节点最新值的总和</translation>
     </message>
     <message>
-        <source>Latest value of the node where it is highest</source>
+        <source>Highest current value across all nodes</source>
         <translation>各节点最新值中的最大值</translation>
     </message>
 </context>
@@ -30307,10 +30510,6 @@ IP 地址：%2
         <translation>无权访问该组织。</translation>
     </message>
     <message>
-        <source>You are not a member of it, or it was deleted. Choose another one in the tool bar.</source>
-        <translation>您不是其成员，或它已被删除。请在工具栏中选择其他组织。</translation>
-    </message>
-    <message>
         <source>Switch to %1?</source>
         <translation>切换到 %1？</translation>
     </message>
@@ -30333,6 +30532,10 @@ IP 地址：%2
     <message>
         <source>Close</source>
         <translation>关闭</translation>
+    </message>
+    <message>
+        <source>You are not a member of it, or it was deleted. Choose another one in the toolbar.</source>
+        <translation>您不是其成员，或它已被删除。请在工具栏中选择其他组织。</translation>
     </message>
 </context>
 <context>
@@ -31192,16 +31395,16 @@ IP 地址：%2
         <translation>在托盘中监控并在故障时通知(&amp;H)</translation>
     </message>
     <message>
-        <source>Separate several addresses with spaces. The console learns the other nodes from the cluster.</source>
-        <translation>多个地址请用空格分隔。控制台会从集群获知其他节点。</translation>
-    </message>
-    <message>
         <source>Advanced</source>
         <translation>高级</translation>
     </message>
     <message>
         <source>From the keychain</source>
         <translation>来自钥匙串</translation>
+    </message>
+    <message>
+        <source>Separate several addresses with spaces. The console discovers the other nodes automatically.</source>
+        <translation>多个地址请用空格分隔。控制台会从集群获知其他节点。</translation>
     </message>
 </context>
 <context>
@@ -31778,10 +31981,6 @@ IP 地址：%2
         <translation>请先保存或取消已打开的草稿。</translation>
     </message>
     <message>
-        <source>Enter a name.</source>
-        <translation>请输入名称。</translation>
-    </message>
-    <message>
         <source>Saving…</source>
         <translation>正在保存…</translation>
     </message>
@@ -31807,6 +32006,10 @@ IP 地址：%2
     <message>
         <source>Name</source>
         <translation>名称</translation>
+    </message>
+    <message>
+        <source>Enter a name.</source>
+        <translation>请输入名称。</translation>
     </message>
 </context>
 <context>
@@ -32456,12 +32659,12 @@ IP 地址：%2
         <translation>将恢复通知的告警（除非被其他方式抑制）：%1。</translation>
     </message>
     <message>
-        <source>Notifications for matching alerts resume. It is unknown how many are firing.</source>
-        <translation>匹配的告警将恢复通知。告警中的数量未知。</translation>
-    </message>
-    <message>
         <source>Expire the silence of %1?</source>
         <translation>结束 %1 的静默？</translation>
+    </message>
+    <message>
+        <source>Notifications for matching alerts resume. The number of firing alerts is unknown.</source>
+        <translation>匹配的告警将恢复通知。告警中的数量未知。</translation>
     </message>
 </context>
 <context>
@@ -32767,6 +32970,26 @@ IP 地址：%2
         <source>Alert rules that are restored: %1.</source>
         <translation>将恢复的告警规则：%1。</translation>
     </message>
+    <message>
+        <source>Delete permanently…</source>
+        <translation>永久删除…</translation>
+    </message>
+    <message>
+        <source>Permanently delete %1?</source>
+        <translation>永久删除 %1？</translation>
+    </message>
+    <message>
+        <source>Versions, annotations, public links and library panels in folders are deleted too. You cannot undo this.</source>
+        <translation>版本、注释、公开链接以及文件夹中的库面板也会被删除。此操作无法撤销。</translation>
+    </message>
+    <message>
+        <source>Delete permanently</source>
+        <translation>永久删除</translation>
+    </message>
+    <message>
+        <source>Permanently delete %1</source>
+        <translation>永久删除 %1</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::Tray</name>
@@ -33041,10 +33264,6 @@ IP 地址：%2
         <translation>还没有团队。请在“团队”页面添加。</translation>
     </message>
     <message>
-        <source>Users in the file: %1. Changes that it requires: %2.</source>
-        <translation>文件中的用户：%1。需要的更改：%2。</translation>
-    </message>
-    <message>
         <source>Ignored columns: %1.</source>
         <translation>已忽略的列：%1。</translation>
     </message>
@@ -33119,6 +33338,14 @@ IP 地址：%2
     <message>
         <source>Filter users</source>
         <translation>筛选用户</translation>
+    </message>
+    <message>
+        <source>Users in the file: %1. Changes to apply: %2.</source>
+        <translation>文件中的用户：%1。需要的更改：%2。</translation>
+    </message>
+    <message>
+        <source>Managed by</source>
+        <translation>管理方</translation>
     </message>
 </context>
 <context>
@@ -33285,16 +33512,16 @@ IP 地址：%2
         <translation>结果不完整：%1</translation>
     </message>
     <message>
-        <source>Only actions: &gt;    users: @    dashboards: #    nodes: !    Ctrl+Enter opens a new tab</source>
-        <translation>仅操作：&gt;    用户：@    仪表板：#    节点：!    Ctrl+Enter 打开新标签页</translation>
-    </message>
-    <message>
         <source>Go to this link</source>
         <translation>转到此链接</translation>
     </message>
     <message>
         <source>Single sign-on (SSO, OAuth, LDAP)</source>
         <translation>单点登录（SSO、OAuth、LDAP）</translation>
+    </message>
+    <message>
+        <source>Filter by actions: &gt;    users: @    dashboards: #    nodes: !    Ctrl+Enter opens a new tab</source>
+        <translation>仅操作：&gt;    用户：@    仪表板：#    节点：!    Ctrl+Enter 打开新标签页</translation>
     </message>
 </context>
 <context>
