@@ -14,7 +14,12 @@ after(() => Promise.all([browser.close(), node.stop()]))
 async function openTab(context) {
   const page = await context.newPage()
   const isLive = new Promise((resolve) =>
-    page.on('websocket', (socket) => socket.on('framereceived', () => resolve(true)).on('close', () => resolve(false)).on('socketerror', () => resolve(false))),
+    page.on('websocket', (socket) =>
+      socket
+        .on('framereceived', () => resolve(true))
+        .on('close', () => resolve(false))
+        .on('socketerror', () => resolve(false)),
+    ),
   )
   await page.goto(`${node.url}/d/busy`)
   await ready(page, 'dashboard')

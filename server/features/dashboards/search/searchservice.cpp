@@ -302,8 +302,8 @@ private:
 
     bool matches(const FolderEntry &folder)
     {
-        return isInWantedFolder(folder.parentUid) && (m_query.dashboardUids.isEmpty() || m_query.dashboardUids.contains(folder.uid))
-            && (m_folded.isEmpty() || folder.title.toCaseFolded().contains(m_folded)) && m_visible.sees(folder);
+        return isInWantedFolder(folder.parentUid) && (m_query.dashboardUids.isEmpty() || m_query.dashboardUids.contains(folder.uid)) &&
+               (m_folded.isEmpty() || folder.title.toCaseFolded().contains(m_folded)) && m_visible.sees(folder);
     }
 
     bool matches(const DashboardEntry &dashboard)
@@ -311,10 +311,10 @@ private:
         const auto isWanted = [&](const auto &list, const auto &value) {
             return list.empty() || std::find(list.begin(), list.end(), value) != list.end();
         };
-        return isInWantedFolder(dashboard.folderUid) && isWanted(m_query.dashboardIds, dashboard.id.value)
-            && isWanted(m_query.dashboardUids, dashboard.uid) && (m_folded.isEmpty() || dashboard.foldedTitle.contains(m_folded))
-            && std::all_of(m_query.tags.begin(), m_query.tags.end(), [&](const QString &tag) { return dashboard.tags.contains(tag); })
-            && (!m_query.onlyStarred || m_stars.contains(dashboard.id)) && m_visible.sees(dashboard);
+        return isInWantedFolder(dashboard.folderUid) && isWanted(m_query.dashboardIds, dashboard.id.value) &&
+               isWanted(m_query.dashboardUids, dashboard.uid) && (m_folded.isEmpty() || dashboard.foldedTitle.contains(m_folded)) &&
+               std::all_of(m_query.tags.begin(), m_query.tags.end(), [&](const QString &tag) { return dashboard.tags.contains(tag); }) &&
+               (!m_query.onlyStarred || m_stars.contains(dashboard.id)) && m_visible.sees(dashboard);
     }
 
     [[nodiscard]] SearchHit hit(const FolderEntry &folder) const
@@ -326,7 +326,11 @@ private:
 
     [[nodiscard]] SearchHit hit(const DashboardEntry &dashboard) const
     {
-        SearchHit hit{.id = dashboard.id.value, .uid = dashboard.uid, .title = dashboard.title, .slug = dashboard.slug, .tags = dashboard.tags,
+        SearchHit hit{.id = dashboard.id.value,
+                      .uid = dashboard.uid,
+                      .title = dashboard.title,
+                      .slug = dashboard.slug,
+                      .tags = dashboard.tags,
                       .isStarred = m_stars.contains(dashboard.id)};
         place(hit, dashboard.folderUid);
         return hit;
@@ -366,9 +370,8 @@ Result<std::vector<SearchHit>> SearchService::search(const Principal &caller, co
             return tl::unexpected(starred.error());
         stars.insert(starred->begin(), starred->end());
     }
-    return m_catalogue.read(m_content, caller.orgId, [&](const OrgContent &content) {
-        return Finder(content, query, *rights, std::move(stars)).run();
-    });
+    return m_catalogue.read(m_content, caller.orgId,
+                            [&](const OrgContent &content) { return Finder(content, query, *rights, std::move(stars)).run(); });
 }
 
 Result<std::map<QString, int>> SearchService::tags(const Principal &caller)

@@ -64,9 +64,9 @@ std::string flightKey(OrgId orgId, const DataSourceSettings &source, const DataQ
 {
     std::string key;
     for (const qint64 number :
-         {orgId.value, source.id.value, source.version, source.session.value, static_cast<qint64>(query.range.from.time_since_epoch().count()),
-          static_cast<qint64>(query.range.to.time_since_epoch().count()), static_cast<qint64>(query.interval.count()), query.maxDataPoints,
-          query.panelId})
+         {orgId.value, source.id.value, source.version, source.session.value,
+          static_cast<qint64>(query.range.from.time_since_epoch().count()), static_cast<qint64>(query.range.to.time_since_epoch().count()),
+          static_cast<qint64>(query.interval.count()), query.maxDataPoints, query.panelId})
         key += std::to_string(number) + '|';
     key += query.feedsExpression ? 'x' : '|';
     return key + query.refId + '|' + query.datasourceUid + '|' + query.queryType + '|' + query.model;

@@ -56,7 +56,14 @@ Result<DataSourceList> FeatureSources::dataSources(OrgId orgId)
             entries.push_back(std::move(entry));
         };
         for (const DataSource &source : sources)
-            add({source.uid.toStdString(), source.name.toStdString(), source.type.toStdString(), source.isDefault, {}, source.id.value, source.version}, source.jsonData);
+            add({source.uid.toStdString(),
+                 source.name.toStdString(),
+                 source.type.toStdString(),
+                 source.isDefault,
+                 {},
+                 source.id.value,
+                 source.version},
+                source.jsonData);
         for (const DataSourceSettings &source : builtInDataSources())
             add({source.uid, source.name, source.type, false}, source.jsonData);
         return DataSourceList(std::move(entries));

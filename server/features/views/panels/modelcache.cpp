@@ -45,8 +45,8 @@ std::vector<std::string> namesOf(const PanelModel &panel)
 } // namespace
 
 LoadedDashboard::LoadedDashboard(DashboardModelPtr upgraded, std::string_view json)
-    : serial(++lastDashboardSerial), model(std::move(upgraded)), namesOrganisation(json.find("__org.name") != std::string_view::npos), sources(namedSources(*model)),
-      libraryUids(libraryUidsIn(model->document.root()))
+    : serial(++lastDashboardSerial), model(std::move(upgraded)), namesOrganisation(json.find("__org.name") != std::string_view::npos),
+      sources(namedSources(*model)), libraryUids(libraryUidsIn(model->document.root()))
 {
     const auto add = [this](const PanelModel &panel) {
         std::vector<std::string> &needed = names.emplace(&panel, namesOf(panel)).first->second;

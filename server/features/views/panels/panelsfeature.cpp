@@ -30,7 +30,8 @@ PanelsWorker::PanelsWorker(WorkerBase &worker, Dependencies deps)
               deps.get<DataSourcesWorker>().service, deps.get<OrganisationsWorker>().service, deps.get<PanelsNode>().seenSources,
               deps.get<QueriesWorker>().backends, worker.node.subUrl(), deps.get<DashboardsNode>().home,
               deps.get<AnnotationsWorker>().service, deps.get<LibraryWorker>().service),
-      service(viewParts(worker, deps.get<PanelsNode>(), sources), deps.get<PanelsNode>().models, deps.get<PanelsNode>().views), routes(service)
+      service(viewParts(worker, deps.get<PanelsNode>(), sources), deps.get<PanelsNode>().models, deps.get<PanelsNode>().views),
+      routes(service)
 {}
 
 } // namespace mdash

@@ -204,7 +204,7 @@ Result<std::shared_ptr<BodyStream>> PanelsService::preview(const Principal &call
 }
 
 Result<PanelsService::Prepared> PanelsService::prepare(const Principal &caller, Loaded loaded, ViewRequest request, bool trusted,
-                                                         ViewTerms terms)
+                                                       ViewTerms terms)
 {
     auto time = timeOf(*loaded.dashboard->model, request, request.now.value_or(m_parts.clock.now()));
     if (!time)

@@ -346,7 +346,8 @@ private:
         const bool isTable = target.model["format"].string() == "table" && !isSql(spoken);
         m_tables += isTable ? 1 : 0;
         const Millis keepFor = m_input.reuses && !m_input.isMoving ? keptForReuse : std::min(m_plan.interval, keptForViewers);
-        m_plan.queries.push_back({*source, std::move(*query), keepFor, isTable, spoken == QueryLanguage::PromQl && !hasMinStep(target.model)});
+        m_plan.queries.push_back(
+            {*source, std::move(*query), keepFor, isTable, spoken == QueryLanguage::PromQl && !hasMinStep(target.model)});
     }
 
     /// Each query is asked by itself, so it takes along the text of those that it refers to.

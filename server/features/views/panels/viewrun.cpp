@@ -30,7 +30,8 @@ void setSavedValues(Scope &scope, const DashboardModel &model)
 
 } // namespace
 
-ViewRun::ViewRun(const ViewParts &parts, ViewSubject subject, DataSourceList sources, std::shared_ptr<BodyStream> stream, ViewCacheAccess cache)
+ViewRun::ViewRun(const ViewParts &parts, ViewSubject subject, DataSourceList sources, std::shared_ptr<BodyStream> stream,
+                 ViewCacheAccess cache)
     : m_parts(parts), m_subject(std::move(subject)), m_dataSources(std::move(sources)), m_stream(std::move(stream)),
       m_sources(std::make_shared<RunSources>(parts.sources, m_subject.caller)), m_builtInValues(builtInsOf(m_subject)),
       m_cache(std::move(cache)), m_begun(parts.clock.now())
