@@ -41,8 +41,11 @@ def on_changed_lines(command: list, changed: dict[str, Change]) -> list[str]:
 
 def clang_format(fix: bool) -> list[str]:
     mode = ["-i"] if fix else ["--dry-run", "--Werror"]
-    return complaints(*(["clang-format-16", *mode, *(f"--lines={first}:{last}" for first, last in change.ranges), path]
-                        for path, change in changes(".cpp", ".h").items() if not path.startswith("translations/")))
+    changed = {path: change for path, change in changes(".cpp", ".h").items() if not path.startswith("translations/")}
+    new = [path for path, change in changed.items() if change.is_new]
+    batches = [new[first:first + 200] for first in range(0, len(new), 200)]  # starting the program costs more than formatting a file
+    old = [[*(f"--lines={first}:{last}" for first, last in change.ranges), path] for path, change in changed.items() if not change.is_new]
+    return complaints(*(["clang-format-16", *mode, *arguments] for arguments in batches + old))
 
 
 def prettier(fix: bool) -> list[str]:
