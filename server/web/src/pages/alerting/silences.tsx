@@ -38,6 +38,9 @@ export const Silences = ({ onReady }: SubpageProps): JSX.Element => (
   </AlertmanagerScope>
 )
 
+const byStateAndEnd = (a: Silence, b: Silence): number =>
+  ORDER.indexOf(a.status.state) - ORDER.indexOf(b.status.state) || Date.parse(a.endsAt) - Date.parse(b.endsAt)
+
 function SilenceList({ onReady }: SubpageProps): JSX.Element {
   const alertmanager = useAlertmanager()
   const listPath = withQuery('alerting/silences', { alertmanager })
@@ -52,9 +55,7 @@ function SilenceList({ onReady }: SubpageProps): JSX.Element {
   const linked = place.value.query.getAll('matcher').flatMap((text) => parseMatcher(text) ?? [])
   const mayCreate = maySilence(alertmanager) || (!alertmanager && may('alert.rules:write') && linked.some(isRuleMatcher))
   const ids = place.value.query.getAll('id')
-  const sorted = silences.value
-    ?.filter((one) => ids.length === 0 || ids.includes(one.id))
-    .toSorted((a, b) => ORDER.indexOf(a.status.state) - ORDER.indexOf(b.status.state) || Date.parse(a.endsAt) - Date.parse(b.endsAt))
+  const sorted = silences.value?.filter((one) => ids.length === 0 || ids.includes(one.id)).toSorted(byStateAndEnd)
   const add = maySilence(alertmanager) && (
     <a class="btn primary" href={url(withQuery('alerting/silence/new', { alertmanager }))}>
       <Icon of={plus} />
