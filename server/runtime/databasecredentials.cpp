@@ -38,8 +38,9 @@ Result<void> readDatabaseCredentials(const Settings &settings, DatabaseOptions &
     const QString unexpanded = std::ranges::find(settings.all(), settings.keys().find(u"database"_s, key), &Setting::key)->unexpanded;
     if (database.kind != DatabaseKind::Sqlite && unexpanded.contains(u'$') && !refersToPipe(unexpanded))
         database.currentPassword = std::bind_front(currentDatabasePassword, key, unexpanded, settings.environment());
-    if (database.allowsCleartextPassword && database.tlsMode.isEmpty())
-        database.tlsMode = TRY(parseTlsMode(settings.text(u"database"_s, u"ssl_mode"_s)));
+    const QString tlsMode = TRY(parseTlsMode(settings.text(u"database"_s, u"ssl_mode"_s)));
+    if (database.tlsMode.isEmpty() && tlsMode != "disable"_L1) // the URL names no mode
+        database.tlsMode = tlsMode;
     if (const auto checked = checkMysqlOptions(database); !checked)
         return fail(ErrorCode::InvalidInput, u"[database] "_s + checked.error().detail);
     return {};

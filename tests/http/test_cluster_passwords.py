@@ -39,6 +39,13 @@ def test_a_rotated_password_is_read_from_its_file(database_server: DatabaseServe
         wait_until(lambda node=node: node.api()("POST", "/api/folders", json={"title": str(node.port)}).ok, 20, "the node writes again")
 
 
+def test_ssl_mode_applies_to_a_url_without_a_mode(database_server: DatabaseServer, make_node: MakeNode) -> None:
+    node = make_node(**{"database.url": database_server.url(database_server.make_database()).split("?")[0]})
+    assert node.run("check-config", "--connect").returncode == 0
+    node.settings["database.ssl_mode"] = "require"  # the server has no TLS
+    assert node.run("check-config", "--connect").returncode != 0
+
+
 def request_cleartext_password(listener: socket.socket, tls: ssl.SSLContext | None) -> bytes:
     """Acts as a MySQL server that authenticates with cloud tokens. Returns what the client sends as its password, and rejects it."""
     client, sequence = listener.accept()[0], 0
