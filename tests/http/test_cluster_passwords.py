@@ -42,7 +42,7 @@ def test_a_rotated_password_is_read_from_its_file(database_server: DatabaseServe
 def test_ssl_mode_applies_to_a_url_without_a_mode(database_server: DatabaseServer, make_node: MakeNode) -> None:
     node = make_node(**{"database.url": database_server.url(database_server.make_database()).split("?")[0]})
     assert node.run("check-config", "--connect").returncode == 0
-    node.settings["database.ssl_mode"] = "require"  # the server has no TLS
+    node.settings["database.ssl_mode"] = "verify-ca"  # no trusted authority has signed the certificate
     assert node.run("check-config", "--connect").returncode != 0
 
 
