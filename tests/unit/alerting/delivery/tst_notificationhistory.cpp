@@ -53,13 +53,13 @@ private Q_SLOTS:
                             .group = QString::fromStdString(rows.groupId),
                             .integration = u"hook"_s,
                             .state = u"claimed"_s,
-                            .from = 1},
+                            .from = TimePoint(Millis(1))},
                            10)
                      ->size(),
                  std::size_t(1));
         for (const NotificationHistory::Filter &other :
              {NotificationHistory::Filter{.rule = u"other"_s}, NotificationHistory::Filter{.state = u"sent"_s},
-              NotificationHistory::Filter{.beforeTime = epochMillisOf(message.decidedAt), .beforeKey = all->front().idempotencyKey}})
+              NotificationHistory::Filter{.beforeTime = message.decidedAt, .beforeKey = all->front().idempotencyKey}})
             QVERIFY(history.list(OrgId{1}, other, 10)->empty());
         QVERIFY(history.list(OrgId{2}, {}, 10)->empty());
         QCOMPARE(history.rulesOf(*all)->at(all->front().idempotencyKey).uids, QStringList{u"rule"_s});

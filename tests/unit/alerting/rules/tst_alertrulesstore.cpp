@@ -81,7 +81,7 @@ private Q_SLOTS:
         QVERIFY(all);
         QCOMPARE(all->size(), 1u);
         const AlertRule &found = all->front();
-        QVERIFY(found.id > 0 && found.updatedAt > 1'600'000'000'000);
+        QVERIFY(found.id > 0 && epochMillisOf(found.updatedAt) > 1'600'000'000'000);
         QCOMPARE(found.folderTitle, u"Übersicht"_s);
         QCOMPARE(std::tie(found.uid, found.folderUid, found.group, found.title, found.condition, found.provenance, found.dashboardUid),
                  std::tie(rule.uid, rule.folderUid, rule.group, rule.title, rule.condition, rule.provenance, rule.dashboardUid));
