@@ -1,3 +1,4 @@
+#include "base/epochtime.h"
 #include "features/alerting/legacy/panelalertrules.h"
 #include "features/alerting/rules/alertrulesstore.h"
 #include "features/alerting/rules/ruleversionsstore.h"
