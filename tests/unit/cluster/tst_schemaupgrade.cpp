@@ -23,6 +23,8 @@ struct TestNode
         : migration(clusterMigration(name, name)), membership({name, u"host-"_s + name}, {name, {}, {}, release, u"[]"_s}),
           leases(name + u"/1"_s, name, boot)
     {
+        // The made-up releases start from the real first one, but run today's NodeMembership.
+        folder.write(u"1_900_joined.expand.sql"_s, "ALTER TABLE cluster_node ADD COLUMN joined_at BIGINT NOT NULL DEFAULT 0;\n");
         migration.folder = folder.path();
         migration.release = release;
         migration.patience = 0s;
