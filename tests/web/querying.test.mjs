@@ -46,6 +46,12 @@ async function checkAppearance(name, viewport = WIDE, colorScheme = 'light') {
   await page.setViewportSize(WIDE)
 }
 
+/** Selects by keyboard. fill() can insert its text before the editor has noticed the selection. */
+async function replaceCode(text) {
+  await code().press('Control+a')
+  await page.keyboard.insertText(text)
+}
+
 before(async () => {
   ;[browser, node, prometheus, sources] = await Promise.all([launch(), startNode(), startPrometheus(), startSources()])
   ;({ page, errors } = await open({ browser, mock: node }, '/explore', {
@@ -196,12 +202,12 @@ describe('the builders', () => {
     assert.deepEqual([panes()[0].queries[0].expr, panes()[0].queries[0].editorMode], [expr, 'builder'])
     await checkAppearance('explore-promql-builder')
     await press('Code')
-    await code().fill('sum(up)BY(job)')
+    await replaceCode('sum(up)BY(job)')
     await press('Builder')
     assert.equal(await field('Metric').inputValue(), 'up')
     await press('Code')
     assert.equal(await code().textContent(), 'sum(up)BY(job)')
-    await code().fill('up # why')
+    await replaceCode('up # why')
     await page.getByRole('button', { name: 'Builder', disabled: true }).waitFor()
   })
 
