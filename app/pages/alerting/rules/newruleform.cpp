@@ -5,6 +5,7 @@
 #include "pages/alerting/common/alertingpaths.h"
 #include "pages/alerting/common/matcherfields.h"
 #include "widgets/folderchoice.h"
+#include "widgets/formcheck.h"
 
 #include <QComboBox>
 #include <QLineEdit>
