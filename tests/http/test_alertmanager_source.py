@@ -1,4 +1,4 @@
-"""The data source `alertmanager`, against Debian's Alertmanager. A mock stands in for Mimir and for faults."""
+"""The data source `alertmanager`, against Debian's Alertmanager. A mock simulates Mimir and faults."""
 import socket
 import uuid
 from collections.abc import Callable, Iterator

@@ -11,7 +11,7 @@ namespace mdash {
 /// The node's provisioning files have just changed, so they may differ from those of the other nodes.
 [[nodiscard]] bool hasSettlingFiles(const ClusterNode &node);
 
-/// Removes the nodes that nobody misses: those that were replaced, and those that stopped on request over ten minutes ago.
+/// Removes the nodes that were replaced, and those that stopped on request over ten minutes ago.
 /// Each of @p arrivals, oldest first, replaces at most one node whose last heartbeat came before it.
 void removeRetiredNodes(ClusterState &state, const std::vector<NodesStore::Arrival> &arrivals);
 /// The same, with the arrivals in @p store.

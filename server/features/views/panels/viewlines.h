@@ -44,7 +44,7 @@ struct EncodedPanel
 /// In the etag, the ends of @p range count in multiples of @p resolution, so that a time axis that moves by less is no change.
 [[nodiscard]] EncodedPanel encodePanel(const WantedPanel &wanted, const PanelView &view, const TimeRange &range, Millis resolution);
 
-/// `"range":{"from":…,"to":…`, as it stands in the dashboard line and in views. No JSON string can contain it.
+/// `"range":{"from":…,"to":…`, as written in the dashboard line and in views. No JSON string can contain it.
 [[nodiscard]] std::string rangeMembersOf(const TimeRange &range);
 /// @p json before and after rangeMembersOf(@p range). All of it is in the first part if it has no such range.
 [[nodiscard]] std::pair<std::string_view, std::string_view> splitAtRange(std::string_view json, const TimeRange &range);
