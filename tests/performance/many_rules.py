@@ -67,6 +67,17 @@ def measure_interval(cluster: Cluster, count: int) -> bool:
     return lateness_bound(counted, 0.99) <= MAX_LATENESS and done >= 0.98 * count and missed + failed == 0
 
 
+def check_notifications(receiver: Receiver, firing: set[str]) -> bool:
+    """Whether each firing rule was in exactly one notification, and nothing else was sent."""
+    received = receiver.requests()
+    alerts = [alert for request in received for alert in request["body"]["alerts"]]
+    counts = collections.Counter(alert["labels"]["alertname"] for alert in alerts)
+    print(f"{len(received)} notifications for {len(firing)} firing rules")
+    for alert in [each for each in alerts if counts[name := each["labels"]["alertname"]] > 1 or name not in firing][:10]:
+        print("unexpected:", alert["status"], alert["labels"], alert["annotations"])
+    return len(received) == len(firing) and counts == collections.Counter(firing)
+
+
 def measure_use(cluster: Cluster, scenario: AlertScenario, rule: dict) -> None:
     def hashes() -> set[float]:
         return {metric(node, "grafana_alerting_schedule_alert_rules_hash") for node in cluster.nodes}
@@ -99,9 +110,8 @@ def many_rules(folder: pathlib.Path, mode: str, source: str, count: int) -> bool
         time.sleep(max(10, 75 - seconds))  # until the shards are balanced
         print("shards by node:", *(int(metric(node, "md_alert_shards_held")) for node in cluster.nodes))
         has_kept_up = measure_interval(cluster, count)
-        notified, firing = len(receiver.requests()), len(range(0, count, 100))
-        print(f"{notified} notifications for {firing} firing rules")
+        has_notified_once = check_notifications(receiver, {f"r{n}" for n in range(0, count, 100)})
         print_memory(cluster)
         measure_use(cluster, scenario, rule)
         print_memory(cluster)
-        return has_kept_up and notified == firing
+        return has_kept_up and has_notified_once
