@@ -149,35 +149,30 @@ if wants install; then
     build_preset server-only
     run install count_pytest $PYTHON -m pytest -q -rf -p no:cacheprovider tests/install
 fi
-CONSOLE_BUILD= # process id
 if wants console || wants lint; then
-    step "build of the desktop console (in parallel with the unit tests)"
-    build_preset console-tests metrics-dashboard-console metrics-dashboard-licence unit-app console-steps mdash_web &
-    CONSOLE_BUILD=$!
+    step "build of the desktop console"
+    build_preset console-tests metrics-dashboard-console metrics-dashboard-licence unit-app console-steps mdash_web
 fi
-for part in $WITH_NODES; do wait "$part"; done # unit tests that measure time would suffer beside them
+if wants lint; then
+    step "formatters and linters (in parallel with the remaining tests)"
+    { $PYTHON -m venv build/lint && build/lint/bin/pip install -q -r tests/lint/requirements.txt; } || die "ruff could not be installed."
+    beside lint count_line nice -n 19 sh -c ". tests/web/node.sh && $PYTHON tests/lint/run.py"
+fi
+for part in $WITH_NODES; do wait "$part"; done # tests that measure time would suffer beside them
 if wants unit; then
-    step "unit tests"
-    run unit count_qt with_databases ctest --preset asan -V -LE web -j "$(nproc)"
+    step "unit tests (in parallel with the remaining tests)"
+    beside unit count_qt with_databases ctest --preset asan -V -LE web -j "$(($(nproc) + 1))" # many wait for a timeout
+fi
+if wants console; then
+    step "the desktop console"
+    run console-parts count_qt env QT_QPA_PLATFORM=offscreen ctest --test-dir build/release/tests/unit/app -V --no-tests=error
+    run console count_pytest env QT_QPA_PLATFORM=offscreen $PYTHON -m pytest -q -rf -p no:cacheprovider -n 2 --dist loadfile tests/app
 fi
 if wants threads; then
     step "concurrent code with the thread sanitizer"
     TSAN_OPTIONS="ignore_noninstrumented_modules=1 die_after_fork=0" # Qt is not built for it; its children exec at once
     export TSAN_OPTIONS
     run threads count_qt with_databases ctest --preset tsan -V -L concurrent
-fi
-[ -z "$CONSOLE_BUILD" ] || wait "$CONSOLE_BUILD" || exit 1 # it has said why
-if wants lint; then
-    step "formatters and linters (in parallel with the console tests)"
-    { $PYTHON -m venv build/lint && build/lint/bin/pip install -q -r tests/lint/requirements.txt; } || die "ruff could not be installed."
-    beside lint count_line nice -n 19 sh -c ". tests/web/node.sh && $PYTHON tests/lint/run.py"
-fi
-if wants console; then
-    step "the desktop console"
-    QT_QPA_PLATFORM=offscreen
-    export QT_QPA_PLATFORM
-    run console-parts count_qt ctest --test-dir build/release/tests/unit/app -V --no-tests=error
-    run console count_pytest $PYTHON -m pytest -q -rf -p no:cacheprovider -n 2 --dist loadfile tests/app
 fi
 wait
 

@@ -75,7 +75,8 @@ class Mysql:
         return ["mariadbd", "--no-defaults", f"--datadir={self.data}", f"--port={self.port}", "--bind-address=127.0.0.1",
                 f"--socket={self.data.parent}/socket", f"--ssl-cert={self.data.parent}/server.pem",
                 f"--ssl-key={self.data.parent}/server.key", "--skip-name-resolve", "--skip-log-bin", "--max-connections=200",
-                "--innodb-flush-log-at-trx-commit=2", "--innodb-fast-shutdown=2", "--innodb-doublewrite=OFF"]
+                "--innodb-flush-log-at-trx-commit=2", "--innodb-fast-shutdown=2", "--innodb-doublewrite=OFF",
+                "--innodb-stats-persistent=OFF"]
 
     def is_ready(self):
         return accepts(self.port)
