@@ -19,7 +19,7 @@ inline constexpr auto names<console::Environment> =
     std::array{named(console::Environment::None, "none"), named(console::Environment::Test, "test"),
                named(console::Environment::Production, "production")};
 template<>
-inline constexpr auto members<console::Profile> = std::tuple{sparse("id", &console::Profile::id),
+inline constexpr auto members<console::Profile> = MemberList{sparse("id", &console::Profile::id),
                                                              member("name", &console::Profile::name),
                                                              sparse("environment", &console::Profile::environment),
                                                              sparse("colour", &console::Profile::colour),
@@ -34,7 +34,7 @@ inline constexpr auto members<console::Profile> = std::tuple{sparse("id", &conso
                                                              sparse("isWatched", &console::Profile::isWatched)};
 template<>
 inline constexpr auto members<console::ProfileFile> =
-    std::tuple{member("profiles", &console::ProfileFile::profiles), sparse("lastOpened", &console::ProfileFile::lastOpened)};
+    MemberList{member("profiles", &console::ProfileFile::profiles), sparse("lastOpened", &console::ProfileFile::lastOpened)};
 
 } // namespace mdash
 

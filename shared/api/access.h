@@ -31,7 +31,7 @@ struct GrantedAccess
 };
 
 template<>
-inline constexpr auto members<SessionReport> = std::tuple{member("id", &SessionReport::id),
+inline constexpr auto members<SessionReport> = MemberList{member("id", &SessionReport::id),
                                                           member("userId", &SessionReport::userId),
                                                           member("login", &SessionReport::login),
                                                           member("isActive", &SessionReport::isActive),
@@ -44,10 +44,10 @@ inline constexpr auto members<SessionReport> = std::tuple{member("id", &SessionR
                                                           member("seenAt", &SessionReport::seenAt)};
 template<>
 inline constexpr auto members<SessionPage> =
-    std::tuple{member("totalCount", &SessionPage::totalCount), member("sessions", &SessionPage::sessions)};
+    MemberList{member("totalCount", &SessionPage::totalCount), member("sessions", &SessionPage::sessions)};
 template<>
 inline constexpr auto members<GrantedAccess> =
-    std::tuple{member("permission", &GrantedAccess::permission), member("reasons", &GrantedAccess::reasons),
+    MemberList{member("permission", &GrantedAccess::permission), member("reasons", &GrantedAccess::reasons),
                sparse("isDisabled", &GrantedAccess::isDisabled)};
 
 } // namespace mdash

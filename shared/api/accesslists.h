@@ -13,7 +13,7 @@ struct CountedPage
     qint64 totalCount = 0;
 };
 template<>
-inline constexpr auto members<CountedPage> = std::tuple{member("totalCount", &CountedPage::totalCount)};
+inline constexpr auto members<CountedPage> = MemberList{member("totalCount", &CountedPage::totalCount)};
 
 /// GET /api/org/users/search.
 struct OrgUserPage
@@ -23,7 +23,7 @@ struct OrgUserPage
 };
 template<>
 inline constexpr auto members<OrgUserPage> =
-    std::tuple{member("totalCount", &OrgUserPage::totalCount), member("orgUsers", &OrgUserPage::orgUsers)};
+    MemberList{member("totalCount", &OrgUserPage::totalCount), member("orgUsers", &OrgUserPage::orgUsers)};
 
 /// An element of GET /api/org/users/lookup.
 struct MemberHit
@@ -32,7 +32,7 @@ struct MemberHit
     QString login;
 };
 template<>
-inline constexpr auto members<MemberHit> = std::tuple{member("userId", &MemberHit::userId), member("login", &MemberHit::login)};
+inline constexpr auto members<MemberHit> = MemberList{member("userId", &MemberHit::userId), member("login", &MemberHit::login)};
 
 /// An element of GET /api/users/:id/orgs.
 struct MembershipReport
@@ -43,7 +43,7 @@ struct MembershipReport
 };
 template<>
 inline constexpr auto members<MembershipReport> =
-    std::tuple{member("orgId", &MembershipReport::orgId), member("name", &MembershipReport::name), member("role", &MembershipReport::role)};
+    MemberList{member("orgId", &MembershipReport::orgId), member("name", &MembershipReport::name), member("role", &MembershipReport::role)};
 
 /// An element of GET /api/org/invites.
 struct InvitationReport
@@ -57,7 +57,7 @@ struct InvitationReport
     QString createdOn;
 };
 template<>
-inline constexpr auto members<InvitationReport> = std::tuple{member("code", &InvitationReport::code),
+inline constexpr auto members<InvitationReport> = MemberList{member("code", &InvitationReport::code),
                                                              member("email", &InvitationReport::email),
                                                              member("name", &InvitationReport::name),
                                                              member("role", &InvitationReport::role),
@@ -75,7 +75,7 @@ struct TeamReport
 };
 template<>
 inline constexpr auto members<TeamReport> =
-    std::tuple{member("id", &TeamReport::id), member("name", &TeamReport::name), member("email", &TeamReport::email),
+    MemberList{member("id", &TeamReport::id), member("name", &TeamReport::name), member("email", &TeamReport::email),
                member("memberCount", &TeamReport::memberCount)};
 
 /// GET /api/teams/search.
@@ -85,7 +85,7 @@ struct TeamPage
     std::vector<TeamReport> teams;
 };
 template<>
-inline constexpr auto members<TeamPage> = std::tuple{member("totalCount", &TeamPage::totalCount), member("teams", &TeamPage::teams)};
+inline constexpr auto members<TeamPage> = MemberList{member("totalCount", &TeamPage::totalCount), member("teams", &TeamPage::teams)};
 
 /// An element of GET /api/teams/:id/members. `permission` is 4 for a team administrator.
 struct TeamMemberReport
@@ -99,7 +99,7 @@ struct TeamMemberReport
 };
 template<>
 inline constexpr auto members<TeamMemberReport> =
-    std::tuple{member("teamId", &TeamMemberReport::teamId), member("userId", &TeamMemberReport::userId),
+    MemberList{member("teamId", &TeamMemberReport::teamId), member("userId", &TeamMemberReport::userId),
                member("login", &TeamMemberReport::login),   member("name", &TeamMemberReport::name),
                member("email", &TeamMemberReport::email),   member("permission", &TeamMemberReport::permission)};
 
@@ -116,7 +116,7 @@ struct ServiceAccountReport
     std::optional<QString> firstTokenExpiration;
 };
 template<>
-inline constexpr auto members<ServiceAccountReport> = std::tuple{
+inline constexpr auto members<ServiceAccountReport> = MemberList{
     member("id", &ServiceAccountReport::id),         member("orgId", &ServiceAccountReport::orgId),
     member("name", &ServiceAccountReport::name),     member("login", &ServiceAccountReport::login),
     member("role", &ServiceAccountReport::role),     member("isDisabled", &ServiceAccountReport::isDisabled),
@@ -130,7 +130,7 @@ struct ServiceAccountPage
 };
 template<>
 inline constexpr auto members<ServiceAccountPage> =
-    std::tuple{member("totalCount", &ServiceAccountPage::totalCount), member("serviceAccounts", &ServiceAccountPage::serviceAccounts)};
+    MemberList{member("totalCount", &ServiceAccountPage::totalCount), member("serviceAccounts", &ServiceAccountPage::serviceAccounts)};
 
 /// An element of GET /api/serviceaccounts/:id/tokens.
 struct TokenReport
@@ -143,7 +143,7 @@ struct TokenReport
 };
 template<>
 inline constexpr auto members<TokenReport> =
-    std::tuple{member("id", &TokenReport::id), member("name", &TokenReport::name), member("created", &TokenReport::created),
+    MemberList{member("id", &TokenReport::id), member("name", &TokenReport::name), member("created", &TokenReport::created),
                member("lastUsedAt", &TokenReport::lastUsedAt), member("expiration", &TokenReport::expiration)};
 
 /// Response of POST /api/serviceaccounts/:id/tokens.
@@ -152,6 +152,6 @@ struct CreatedToken
     Secret key;
 };
 template<>
-inline constexpr auto members<CreatedToken> = std::tuple{member("key", &CreatedToken::key)};
+inline constexpr auto members<CreatedToken> = MemberList{member("key", &CreatedToken::key)};
 
 } // namespace mdash

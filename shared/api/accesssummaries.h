@@ -18,7 +18,7 @@ struct TeamRoster
 };
 template<>
 inline constexpr auto members<TeamRoster> =
-    std::tuple{member("teamId", &TeamRoster::teamId), member("name", &TeamRoster::name), member("userIds", &TeamRoster::userIds)};
+    MemberList{member("teamId", &TeamRoster::teamId), member("name", &TeamRoster::name), member("userIds", &TeamRoster::userIds)};
 
 /// An element of GET /api/admin/sessions/counts: a user who is signed in.
 struct SessionCount
@@ -27,7 +27,7 @@ struct SessionCount
     qint64 count = 0;
 };
 template<>
-inline constexpr auto members<SessionCount> = std::tuple{member("userId", &SessionCount::userId), member("count", &SessionCount::count)};
+inline constexpr auto members<SessionCount> = MemberList{member("userId", &SessionCount::userId), member("count", &SessionCount::count)};
 
 /// An element of GET /api/teams/:id/grants: a permission granted to the team.
 struct TeamGrant
@@ -37,7 +37,7 @@ struct TeamGrant
     QString permission; // View, Edit or Admin
 };
 template<>
-inline constexpr auto members<TeamGrant> = std::tuple{member("kind", &TeamGrant::kind), member("uid", &TeamGrant::uid),
+inline constexpr auto members<TeamGrant> = MemberList{member("kind", &TeamGrant::kind), member("uid", &TeamGrant::uid),
                                                       member("title", &TeamGrant::title), member("permission", &TeamGrant::permission)};
 
 } // namespace mdash

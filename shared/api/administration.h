@@ -58,14 +58,14 @@ struct DependantsReport
 };
 
 template<>
-inline constexpr auto members<OrganisationHit> = std::tuple{member("id", &OrganisationHit::id), member("name", &OrganisationHit::name)};
+inline constexpr auto members<OrganisationHit> = MemberList{member("id", &OrganisationHit::id), member("name", &OrganisationHit::name)};
 template<>
 inline constexpr auto members<OrganisationPage> =
-    std::tuple{member("totalCount", &OrganisationPage::totalCount), member("orgs", &OrganisationPage::orgs)};
+    MemberList{member("totalCount", &OrganisationPage::totalCount), member("orgs", &OrganisationPage::orgs)};
 template<>
-inline constexpr auto members<OrganisationAccess> = std::tuple{member("viewersMayQuery", &OrganisationAccess::viewersMayQuery)};
+inline constexpr auto members<OrganisationAccess> = MemberList{member("viewersMayQuery", &OrganisationAccess::viewersMayQuery)};
 template<>
-inline constexpr auto members<AccessReason> = std::tuple{member("permission", &AccessReason::permission),
+inline constexpr auto members<AccessReason> = MemberList{member("permission", &AccessReason::permission),
                                                          sparse("role", &AccessReason::role),
                                                          sparse("team", &AccessReason::team),
                                                          sparse("folderUid", &AccessReason::folderUid),
@@ -73,14 +73,14 @@ inline constexpr auto members<AccessReason> = std::tuple{member("permission", &A
                                                          sparse("isDefault", &AccessReason::isDefault)};
 template<>
 inline constexpr auto members<AccessExplanation> =
-    std::tuple{member("login", &AccessExplanation::login),           member("role", &AccessExplanation::role),
+    MemberList{member("login", &AccessExplanation::login),           member("role", &AccessExplanation::role),
                member("isDisabled", &AccessExplanation::isDisabled), member("isServerAdmin", &AccessExplanation::isServerAdmin),
                member("mayQuery", &AccessExplanation::mayQuery),     member("permission", &AccessExplanation::permission),
                member("reasons", &AccessExplanation::reasons)};
 template<>
 inline constexpr auto members<Dependants> =
-    std::tuple{member("kind", &Dependants::kind), member("count", &Dependants::count), member("titles", &Dependants::titles)};
+    MemberList{member("kind", &Dependants::kind), member("count", &Dependants::count), member("titles", &Dependants::titles)};
 template<>
-inline constexpr auto members<DependantsReport> = std::tuple{member("uses", &DependantsReport::uses)};
+inline constexpr auto members<DependantsReport> = MemberList{member("uses", &DependantsReport::uses)};
 
 } // namespace mdash

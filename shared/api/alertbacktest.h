@@ -18,7 +18,7 @@ struct PreviewedInstance
 };
 template<>
 inline constexpr auto members<PreviewedInstance> =
-    std::tuple{member("labels", &PreviewedInstance::labels), member("annotations", &PreviewedInstance::annotations),
+    MemberList{member("labels", &PreviewedInstance::labels), member("annotations", &PreviewedInstance::annotations),
                member("state", &PreviewedInstance::state), member("value", &PreviewedInstance::value)};
 
 struct RulePreview
@@ -29,7 +29,7 @@ struct RulePreview
 };
 template<>
 inline constexpr auto members<RulePreview> =
-    std::tuple{member("health", &RulePreview::health), sparse("error", &RulePreview::error), member("instances", &RulePreview::instances)};
+    MemberList{member("health", &RulePreview::health), sparse("error", &RulePreview::error), member("instances", &RulePreview::instances)};
 
 struct PreviewedRoute
 {
@@ -41,7 +41,7 @@ struct PreviewedRoute
     std::vector<std::string> muteTimings, activeTimings;
 };
 template<>
-inline constexpr auto members<PreviewedRoute> = std::tuple{member("path", &PreviewedRoute::path),
+inline constexpr auto members<PreviewedRoute> = MemberList{member("path", &PreviewedRoute::path),
                                                            sparse("own", &PreviewedRoute::isOwn),
                                                            member("receiver", &PreviewedRoute::receiver),
                                                            member("groupLabels", &PreviewedRoute::groupLabels),
@@ -56,7 +56,7 @@ struct RoutePreview
     std::vector<PreviewedRoute> routes;
 };
 template<>
-inline constexpr auto members<RoutePreview> = std::tuple{member("routes", &RoutePreview::routes)};
+inline constexpr auto members<RoutePreview> = MemberList{member("routes", &RoutePreview::routes)};
 
 struct SimulatedNotification
 {
@@ -67,7 +67,7 @@ struct SimulatedNotification
     QString integrationName{}; // as in NotificationEntry
 };
 template<>
-inline constexpr auto members<SimulatedNotification> = std::tuple{member("at", &SimulatedNotification::at),
+inline constexpr auto members<SimulatedNotification> = MemberList{member("at", &SimulatedNotification::at),
                                                                   member("receiver", &SimulatedNotification::receiver),
                                                                   member("integration", &SimulatedNotification::integration),
                                                                   member("kind", &SimulatedNotification::kind),
@@ -83,7 +83,7 @@ struct BacktestReceiver
     qint64 before = 0, after = 0; // messages
 };
 template<>
-inline constexpr auto members<BacktestReceiver> = std::tuple{
+inline constexpr auto members<BacktestReceiver> = MemberList{
     member("name", &BacktestReceiver::name), member("before", &BacktestReceiver::before), member("after", &BacktestReceiver::after)};
 
 struct BacktestReport
@@ -95,7 +95,7 @@ struct BacktestReport
 };
 template<>
 inline constexpr auto members<BacktestReport> =
-    std::tuple{member("from", &BacktestReport::from),           member("to", &BacktestReport::to),
+    MemberList{member("from", &BacktestReport::from),           member("to", &BacktestReport::to),
                member("queries", &BacktestReport::queries),     member("notes", &BacktestReport::notes),
                member("receivers", &BacktestReport::receivers), member("before", &BacktestReport::before),
                member("after", &BacktestReport::after)};

@@ -18,7 +18,7 @@ struct StateChange
 };
 template<>
 inline constexpr auto members<StateChange> =
-    std::tuple{member("ruleUid", &StateChange::ruleUid), member("fingerprint", &StateChange::fingerprint),
+    MemberList{member("ruleUid", &StateChange::ruleUid), member("fingerprint", &StateChange::fingerprint),
                member("labels", &StateChange::labels),   member("at", &StateChange::at),
                member("from", &StateChange::from),       member("to", &StateChange::to),
                member("reason", &StateChange::reason),   member("value", &StateChange::value),
@@ -29,7 +29,7 @@ struct StateChangeList
     std::vector<StateChange> transitions; // newest first
 };
 template<>
-inline constexpr auto members<StateChangeList> = std::tuple{member("transitions", &StateChangeList::transitions)};
+inline constexpr auto members<StateChangeList> = MemberList{member("transitions", &StateChangeList::transitions)};
 
 /// Why an integration was or was not notified of an alert.
 struct ExplainedReceiver
@@ -44,7 +44,7 @@ struct ExplainedReceiver
 };
 template<>
 inline constexpr auto members<ExplainedReceiver> =
-    std::tuple{member("receiver", &ExplainedReceiver::receiver),   member("integration", &ExplainedReceiver::integration),
+    MemberList{member("receiver", &ExplainedReceiver::receiver),   member("integration", &ExplainedReceiver::integration),
                member("type", &ExplainedReceiver::type),           member("told", &ExplainedReceiver::isNotified),
                member("reason", &ExplainedReceiver::reason),       member("sentence", &ExplainedReceiver::message),
                member("nkey", &ExplainedReceiver::idempotencyKey), sparse("integrationName", &ExplainedReceiver::integrationName)};
@@ -60,7 +60,7 @@ struct ExplainedAlert
 };
 template<>
 inline constexpr auto members<ExplainedAlert> =
-    std::tuple{member("ruleUid", &ExplainedAlert::ruleUid), member("fingerprint", &ExplainedAlert::fingerprint),
+    MemberList{member("ruleUid", &ExplainedAlert::ruleUid), member("fingerprint", &ExplainedAlert::fingerprint),
                member("labels", &ExplainedAlert::labels),   member("state", &ExplainedAlert::state),
                member("since", &ExplainedAlert::since),     member("receivers", &ExplainedAlert::receivers)};
 
@@ -71,7 +71,7 @@ struct AlertExplanation
     bool isTruncated = false;
 };
 template<>
-inline constexpr auto members<AlertExplanation> = std::tuple{
+inline constexpr auto members<AlertExplanation> = MemberList{
     member("at", &AlertExplanation::at), member("alerts", &AlertExplanation::alerts), sparse("truncated", &AlertExplanation::isTruncated)};
 
 struct PolicyAsOf
@@ -81,7 +81,7 @@ struct PolicyAsOf
     RawJson route;
 };
 template<>
-inline constexpr auto members<PolicyAsOf> = std::tuple{member("version", &PolicyAsOf::version), member("updatedAt", &PolicyAsOf::updatedAt),
+inline constexpr auto members<PolicyAsOf> = MemberList{member("version", &PolicyAsOf::version), member("updatedAt", &PolicyAsOf::updatedAt),
                                                        member("updatedBy", &PolicyAsOf::updatedBy), member("route", &PolicyAsOf::route)};
 
 struct SilenceAsOf
@@ -92,7 +92,7 @@ struct SilenceAsOf
     qint64 startsAt = 0, endsAt = 0;
 };
 template<>
-inline constexpr auto members<SilenceAsOf> = std::tuple{
+inline constexpr auto members<SilenceAsOf> = MemberList{
     member("id", &SilenceAsOf::id),           member("matchers", &SilenceAsOf::matchers), member("createdBy", &SilenceAsOf::createdBy),
     member("comment", &SilenceAsOf::comment), member("startsAt", &SilenceAsOf::startsAt), member("endsAt", &SilenceAsOf::endsAt)};
 
@@ -106,7 +106,7 @@ struct AlertingAsOf
     bool isTruncated = false;
 };
 template<>
-inline constexpr auto members<AlertingAsOf> = std::tuple{member("at", &AlertingAsOf::at),
+inline constexpr auto members<AlertingAsOf> = MemberList{member("at", &AlertingAsOf::at),
                                                          member("policy", &AlertingAsOf::policy),
                                                          member("alerts", &AlertingAsOf::alerts),
                                                          member("silences", &AlertingAsOf::silences),
@@ -123,7 +123,7 @@ struct AcknowledgeRequest
 };
 template<>
 inline constexpr auto members<AcknowledgeRequest> =
-    std::tuple{member("ruleUid", &AcknowledgeRequest::ruleUid), member("fingerprint", &AcknowledgeRequest::fingerprint),
+    MemberList{member("ruleUid", &AcknowledgeRequest::ruleUid), member("fingerprint", &AcknowledgeRequest::fingerprint),
                sparse("comment", &AcknowledgeRequest::comment), sparse("worseByPercent", &AcknowledgeRequest::worseByPercent),
                sparse("idleMinutes", &AcknowledgeRequest::idleMinutes)};
 

@@ -74,22 +74,22 @@ struct AlertShadowReport
 
 template<>
 inline constexpr auto members<AlertImportFile> =
-    std::tuple{member("name", &AlertImportFile::name), sparse("content", &AlertImportFile::content),
+    MemberList{member("name", &AlertImportFile::name), sparse("content", &AlertImportFile::content),
                sparse("contentBase64", &AlertImportFile::contentBase64)};
 template<>
 inline constexpr auto members<AlertImportRequest> =
-    std::tuple{member("files", &AlertImportRequest::files), sparse("datasourceUid", &AlertImportRequest::datasourceUid),
+    MemberList{member("files", &AlertImportRequest::files), sparse("datasourceUid", &AlertImportRequest::datasourceUid),
                sparse("folderUid", &AlertImportRequest::folderUid), sparse("dryRun", &AlertImportRequest::dryRun),
                sparse("routes", &AlertImportRequest::routes)};
 template<>
 inline constexpr auto members<AlertImportNote> =
-    std::tuple{member("place", &AlertImportNote::place), member("text", &AlertImportNote::text)};
+    MemberList{member("place", &AlertImportNote::place), member("text", &AlertImportNote::text)};
 template<>
 inline constexpr auto members<AlertImportFileReport> =
-    std::tuple{member("name", &AlertImportFileReport::name), member("kind", &AlertImportFileReport::kind),
+    MemberList{member("name", &AlertImportFileReport::name), member("kind", &AlertImportFileReport::kind),
                sparse("error", &AlertImportFileReport::error), member("notes", &AlertImportFileReport::notes)};
 template<>
-inline constexpr auto members<AlertImportReport> = std::tuple{member("files", &AlertImportReport::files),
+inline constexpr auto members<AlertImportReport> = MemberList{member("files", &AlertImportReport::files),
                                                               member("rules", &AlertImportReport::rules),
                                                               member("recordingRules", &AlertImportReport::recordingRules),
                                                               member("contactPoints", &AlertImportReport::contactPoints),
@@ -98,7 +98,7 @@ inline constexpr auto members<AlertImportReport> = std::tuple{member("files", &A
                                                               member("templates", &AlertImportReport::templates),
                                                               member("inhibitRules", &AlertImportReport::inhibitRules)};
 template<>
-inline constexpr auto members<AlertShadowStart> = std::tuple{member("report", &AlertShadowStart::report),
+inline constexpr auto members<AlertShadowStart> = MemberList{member("report", &AlertShadowStart::report),
                                                              member("webhookUrl", &AlertShadowStart::webhookUrl),
                                                              member("alertsUrl", &AlertShadowStart::alertsUrl),
                                                              member("token", &AlertShadowStart::token),
@@ -106,10 +106,10 @@ inline constexpr auto members<AlertShadowStart> = std::tuple{member("report", &A
                                                              member("alertmanagerSnippet", &AlertShadowStart::alertmanagerSnippet)};
 template<>
 inline constexpr auto members<AlertShadowNotification> =
-    std::tuple{member("at", &AlertShadowNotification::at), member("receiver", &AlertShadowNotification::receiver),
+    MemberList{member("at", &AlertShadowNotification::at), member("receiver", &AlertShadowNotification::receiver),
                member("status", &AlertShadowNotification::status, "firing|resolved"), member("labels", &AlertShadowNotification::labels)};
 template<>
-inline constexpr auto members<AlertShadowReport> = std::tuple{member("state", &AlertShadowReport::state, "none|running|real"),
+inline constexpr auto members<AlertShadowReport> = MemberList{member("state", &AlertShadowReport::state, "none|running|real"),
                                                               sparse("startedAt", &AlertShadowReport::startedAt),
                                                               member("paired", &AlertShadowReport::paired),
                                                               member("waiting", &AlertShadowReport::waiting),

@@ -38,10 +38,10 @@ struct AlertShardsResponse
 
 template<>
 inline constexpr auto members<AlertEvaluator> =
-    std::tuple{member("id", &AlertEvaluator::id), member("name", &AlertEvaluator::name), member("shards", &AlertEvaluator::shards),
+    MemberList{member("id", &AlertEvaluator::id), member("name", &AlertEvaluator::name), member("shards", &AlertEvaluator::shards),
                member("rules", &AlertEvaluator::rules)};
 template<>
-inline constexpr auto members<AlertGroupOwner> = std::tuple{member("orgId", &AlertGroupOwner::orgId),
+inline constexpr auto members<AlertGroupOwner> = MemberList{member("orgId", &AlertGroupOwner::orgId),
                                                             member("folderUid", &AlertGroupOwner::folderUid),
                                                             member("group", &AlertGroupOwner::group),
                                                             member("rules", &AlertGroupOwner::rules),
@@ -50,7 +50,7 @@ inline constexpr auto members<AlertGroupOwner> = std::tuple{member("orgId", &Ale
                                                             member("evaluatedTo", &AlertGroupOwner::evaluatedTo)};
 template<>
 inline constexpr auto members<AlertShardsResponse> =
-    std::tuple{member("mode", &AlertShardsResponse::mode, "all|shard|single"), member("nodes", &AlertShardsResponse::nodes),
+    MemberList{member("mode", &AlertShardsResponse::mode, "all|shard|single"), member("nodes", &AlertShardsResponse::nodes),
                member("groups", &AlertShardsResponse::groups)};
 
 } // namespace mdash

@@ -18,7 +18,7 @@ struct ListedMatcher
 };
 template<>
 inline constexpr auto members<ListedMatcher> =
-    std::tuple{member("name", &ListedMatcher::name), member("value", &ListedMatcher::value), member("isRegex", &ListedMatcher::isRegex),
+    MemberList{member("name", &ListedMatcher::name), member("value", &ListedMatcher::value), member("isRegex", &ListedMatcher::isRegex),
                sparse("isEqual", &ListedMatcher::isEqual)};
 
 struct ListedStatus
@@ -28,7 +28,7 @@ struct ListedStatus
 };
 template<>
 inline constexpr auto members<ListedStatus> =
-    std::tuple{sparse("state", &ListedStatus::state), sparse("silencedBy", &ListedStatus::silencedBy)};
+    MemberList{sparse("state", &ListedStatus::state), sparse("silencedBy", &ListedStatus::silencedBy)};
 
 /// An element of /api/alertmanager/grafana/api/v2/silences, and the body that is posted there.
 struct ListedSilence
@@ -39,7 +39,7 @@ struct ListedSilence
     bool isAcknowledgement = false;
 };
 template<>
-inline constexpr auto members<ListedSilence> = std::tuple{sparse("id", &ListedSilence::id),
+inline constexpr auto members<ListedSilence> = MemberList{sparse("id", &ListedSilence::id),
                                                           member("comment", &ListedSilence::comment),
                                                           sparse("createdBy", &ListedSilence::createdBy),
                                                           member("startsAt", &ListedSilence::startsAt),
@@ -57,7 +57,7 @@ struct ListedAlert
 };
 template<>
 inline constexpr auto members<ListedAlert> =
-    std::tuple{sparse("ruleUid", &ListedAlert::ruleUid), member("fingerprint", &ListedAlert::fingerprint),
+    MemberList{sparse("ruleUid", &ListedAlert::ruleUid), member("fingerprint", &ListedAlert::fingerprint),
                member("startsAt", &ListedAlert::startsAt), member("labels", &ListedAlert::labels), member("status", &ListedAlert::status)};
 
 struct ListedInstance
@@ -68,7 +68,7 @@ struct ListedInstance
 };
 template<>
 inline constexpr auto members<ListedInstance> =
-    std::tuple{member("labels", &ListedInstance::labels),           member("state", &ListedInstance::state),
+    MemberList{member("labels", &ListedInstance::labels),           member("state", &ListedInstance::state),
                member("activeAt", &ListedInstance::activeAt),       member("value", &ListedInstance::value),
                sparse("annotations", &ListedInstance::annotations), sparse("measured", &ListedInstance::measured)};
 
@@ -81,7 +81,7 @@ struct ListedRuleState
     QStringList sources; // uids
 };
 template<>
-inline constexpr auto members<ListedRuleState> = std::tuple{member("uid", &ListedRuleState::uid),
+inline constexpr auto members<ListedRuleState> = MemberList{member("uid", &ListedRuleState::uid),
                                                             member("name", &ListedRuleState::title),
                                                             member("lastEvaluation", &ListedRuleState::lastEvaluation),
                                                             sparse("duration", &ListedRuleState::pendingSeconds),
@@ -103,11 +103,11 @@ struct ListedRuleStates
     Data data;
 };
 template<>
-inline constexpr auto members<ListedRuleStates::Group> = std::tuple{member("rules", &ListedRuleStates::Group::rules)};
+inline constexpr auto members<ListedRuleStates::Group> = MemberList{member("rules", &ListedRuleStates::Group::rules)};
 template<>
-inline constexpr auto members<ListedRuleStates::Data> = std::tuple{member("groups", &ListedRuleStates::Data::groups)};
+inline constexpr auto members<ListedRuleStates::Data> = MemberList{member("groups", &ListedRuleStates::Data::groups)};
 template<>
-inline constexpr auto members<ListedRuleStates> = std::tuple{member("data", &ListedRuleStates::data)};
+inline constexpr auto members<ListedRuleStates> = MemberList{member("data", &ListedRuleStates::data)};
 
 struct ListedIntegration
 {
@@ -116,7 +116,7 @@ struct ListedIntegration
     RawJson secureFields, secureSettings; // secureFields: which secrets are stored; secureSettings: new secrets, for a test
 };
 template<>
-inline constexpr auto members<ListedIntegration> = std::tuple{member("uid", &ListedIntegration::uid),
+inline constexpr auto members<ListedIntegration> = MemberList{member("uid", &ListedIntegration::uid),
                                                               member("type", &ListedIntegration::type),
                                                               sparse("provenance", &ListedIntegration::provenance),
                                                               member("settings", &ListedIntegration::settings),
@@ -130,7 +130,7 @@ struct ListedContactPoint
 };
 template<>
 inline constexpr auto members<ListedContactPoint> =
-    std::tuple{member("name", &ListedContactPoint::name), sparse("grafana_managed_receiver_configs", &ListedContactPoint::integrations)};
+    MemberList{member("name", &ListedContactPoint::name), sparse("grafana_managed_receiver_configs", &ListedContactPoint::integrations)};
 
 struct ListedPolicy
 {
@@ -141,7 +141,7 @@ struct ListedPolicy
     std::vector<ListedPolicy> routes;
 };
 template<>
-inline constexpr auto members<ListedPolicy> = std::tuple{sparse("receiver", &ListedPolicy::receiver),
+inline constexpr auto members<ListedPolicy> = MemberList{sparse("receiver", &ListedPolicy::receiver),
                                                          sparse("group_wait", &ListedPolicy::groupWait),
                                                          sparse("group_interval", &ListedPolicy::groupInterval),
                                                          sparse("repeat_interval", &ListedPolicy::repeatInterval),
@@ -160,7 +160,7 @@ struct ListedMuteTiming
 };
 template<>
 inline constexpr auto members<ListedMuteTiming> =
-    std::tuple{member("name", &ListedMuteTiming::name), sparse("provenance", &ListedMuteTiming::provenance),
+    MemberList{member("name", &ListedMuteTiming::name), sparse("provenance", &ListedMuteTiming::provenance),
                member("time_intervals", &ListedMuteTiming::intervals)};
 
 /// GET /api/alertmanager/grafana/config/api/v1/alerts
@@ -176,10 +176,10 @@ struct ListedRouting
 };
 template<>
 inline constexpr auto members<ListedRouting::Config> =
-    std::tuple{member("route", &ListedRouting::Config::root), member("receivers", &ListedRouting::Config::contactPoints),
+    MemberList{member("route", &ListedRouting::Config::root), member("receivers", &ListedRouting::Config::contactPoints),
                sparse("mute_time_intervals", &ListedRouting::Config::muteTimings)};
 template<>
-inline constexpr auto members<ListedRouting> = std::tuple{member("alertmanager_config", &ListedRouting::config)};
+inline constexpr auto members<ListedRouting> = MemberList{member("alertmanager_config", &ListedRouting::config)};
 
 /// An element of /api/alertmanager/grafana/config/api/v1/receivers: the latest attempt of each integration, in contact point order.
 struct ListedDeliveries
@@ -193,12 +193,12 @@ struct ListedDeliveries
     std::vector<Attempt> integrations;
 };
 template<>
-inline constexpr auto members<ListedDeliveries::Attempt> = std::tuple{member("lastNotifyAttempt", &ListedDeliveries::Attempt::at),
+inline constexpr auto members<ListedDeliveries::Attempt> = MemberList{member("lastNotifyAttempt", &ListedDeliveries::Attempt::at),
                                                                       member("lastNotifyAttemptDuration", &ListedDeliveries::Attempt::took),
                                                                       sparse("lastNotifyAttemptError", &ListedDeliveries::Attempt::error)};
 template<>
 inline constexpr auto members<ListedDeliveries> =
-    std::tuple{member("name", &ListedDeliveries::name), member("active", &ListedDeliveries::isUsed),
+    MemberList{member("name", &ListedDeliveries::name), member("active", &ListedDeliveries::isUsed),
                member("integrations", &ListedDeliveries::integrations)};
 
 } // namespace mdash

@@ -19,7 +19,7 @@ struct NotifiedRule
     friend bool operator==(const NotifiedRule &, const NotifiedRule &) = default;
 };
 template<>
-inline constexpr auto members<NotifiedRule> = std::tuple{member("uid", &NotifiedRule::uid), member("title", &NotifiedRule::title)};
+inline constexpr auto members<NotifiedRule> = MemberList{member("uid", &NotifiedRule::uid), member("title", &NotifiedRule::title)};
 
 /// A notification about the alerts of one group, sent to one integration.
 struct NotificationEntry
@@ -43,7 +43,7 @@ struct NotificationEntry
     friend bool operator==(const NotificationEntry &, const NotificationEntry &) = default;
 };
 template<>
-inline constexpr auto members<NotificationEntry> = std::tuple{member("nkey", &NotificationEntry::idempotencyKey),
+inline constexpr auto members<NotificationEntry> = MemberList{member("nkey", &NotificationEntry::idempotencyKey),
                                                               member("groupId", &NotificationEntry::groupId),
                                                               member("integration", &NotificationEntry::integration),
                                                               member("receiver", &NotificationEntry::receiver),
@@ -74,7 +74,7 @@ struct NotificationList
 };
 template<>
 inline constexpr auto members<NotificationList> =
-    std::tuple{member("notifications", &NotificationList::notifications), member("next", &NotificationList::next)};
+    MemberList{member("notifications", &NotificationList::notifications), member("next", &NotificationList::next)};
 
 struct NotificationAttempt
 {
@@ -89,7 +89,7 @@ struct NotificationAttempt
 };
 template<>
 inline constexpr auto members<NotificationAttempt> =
-    std::tuple{member("node", &NotificationAttempt::node),       member("fence", &NotificationAttempt::fence),
+    MemberList{member("node", &NotificationAttempt::node),       member("fence", &NotificationAttempt::fence),
                member("attempt", &NotificationAttempt::attempt), member("armedAt", &NotificationAttempt::armedAt),
                member("endedAt", &NotificationAttempt::endedAt), member("outcome", &NotificationAttempt::outcome),
                sparse("detail", &NotificationAttempt::detail)};
@@ -104,7 +104,7 @@ struct NotifiedAlert
 };
 template<>
 inline constexpr auto members<NotifiedAlert> =
-    std::tuple{member("labels", &NotifiedAlert::labels), member("startsAt", &NotifiedAlert::startsAt),
+    MemberList{member("labels", &NotifiedAlert::labels), member("startsAt", &NotifiedAlert::startsAt),
                member("resolvedAt", &NotifiedAlert::resolvedAt)};
 
 /// Everything that is known about one notification.
@@ -120,7 +120,7 @@ struct NotificationDetails
     friend bool operator==(const NotificationDetails &, const NotificationDetails &) = default;
 };
 template<>
-inline constexpr auto members<NotificationDetails> = std::tuple{member("notification", &NotificationDetails::notification),
+inline constexpr auto members<NotificationDetails> = MemberList{member("notification", &NotificationDetails::notification),
                                                                 member("rules", &NotificationDetails::rules),
                                                                 member("attempts", &NotificationDetails::attempts),
                                                                 member("explanation", &NotificationDetails::explanation),
@@ -135,7 +135,7 @@ struct NotificationResolution
     friend bool operator==(const NotificationResolution &, const NotificationResolution &) = default;
 };
 template<>
-inline constexpr auto members<NotificationResolution> = std::tuple{member("as", &NotificationResolution::as, "sent|resend")};
+inline constexpr auto members<NotificationResolution> = MemberList{member("as", &NotificationResolution::as, "sent|resend")};
 
 /// What the last flush of a group decided for an integration.
 struct FlushedIntegration
@@ -152,7 +152,7 @@ struct FlushedIntegration
 };
 template<>
 inline constexpr auto members<FlushedIntegration> =
-    std::tuple{member("integration", &FlushedIntegration::integration), member("reason", &FlushedIntegration::reason),
+    MemberList{member("integration", &FlushedIntegration::integration), member("reason", &FlushedIntegration::reason),
                member("sentence", &FlushedIntegration::message), sparse("detail", &FlushedIntegration::detail),
                member("nkey", &FlushedIntegration::idempotencyKey)};
 
@@ -167,7 +167,7 @@ struct NotificationGroup
 };
 template<>
 inline constexpr auto members<NotificationGroup> =
-    std::tuple{member("groupId", &NotificationGroup::groupId),        member("labels", &NotificationGroup::labels),
+    MemberList{member("groupId", &NotificationGroup::groupId),        member("labels", &NotificationGroup::labels),
                member("alerts", &NotificationGroup::alerts),          member("lookedAt", &NotificationGroup::flushedAt),
                member("nextLookAt", &NotificationGroup::nextFlushAt), member("integrations", &NotificationGroup::integrations)};
 
@@ -177,6 +177,6 @@ struct NotificationGroupList
     friend bool operator==(const NotificationGroupList &, const NotificationGroupList &) = default;
 };
 template<>
-inline constexpr auto members<NotificationGroupList> = std::tuple{member("groups", &NotificationGroupList::groups)};
+inline constexpr auto members<NotificationGroupList> = MemberList{member("groups", &NotificationGroupList::groups)};
 
 } // namespace mdash

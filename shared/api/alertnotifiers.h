@@ -14,7 +14,7 @@ struct NotifierChoice
     QString value;
 };
 template<>
-inline constexpr auto members<NotifierChoice> = std::tuple{member("value", &NotifierChoice::value)};
+inline constexpr auto members<NotifierChoice> = MemberList{member("value", &NotifierChoice::value)};
 
 struct NotifierOption
 {
@@ -27,7 +27,7 @@ struct NotifierOption
 };
 template<>
 inline constexpr auto members<NotifierOption> =
-    std::tuple{member("propertyName", &NotifierOption::name),    member("element", &NotifierOption::element),
+    MemberList{member("propertyName", &NotifierOption::name),    member("element", &NotifierOption::element),
                member("label", &NotifierOption::label),          sparse("description", &NotifierOption::description),
                sparse("placeholder", &NotifierOption::standard), nullable("selectOptions", &NotifierOption::choices),
                sparse("required", &NotifierOption::isRequired),  sparse("secure", &NotifierOption::isSecret)};
@@ -40,7 +40,7 @@ struct ListedNotifier
 };
 template<>
 inline constexpr auto members<ListedNotifier> =
-    std::tuple{member("type", &ListedNotifier::type), member("name", &ListedNotifier::name),
+    MemberList{member("type", &ListedNotifier::type), member("name", &ListedNotifier::name),
                sparse("description", &ListedNotifier::description), member("options", &ListedNotifier::options)};
 
 } // namespace mdash

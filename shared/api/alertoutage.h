@@ -20,7 +20,7 @@ struct NodeInOutage
     qint64 rulesBefore = 0, rulesAfter = 0; // rules whose states the node writes
 };
 template<>
-inline constexpr auto members<NodeInOutage> = std::tuple{member("name", &NodeInOutage::name),
+inline constexpr auto members<NodeInOutage> = MemberList{member("name", &NodeInOutage::name),
                                                          member("down", &NodeInOutage::isDown),
                                                          member("sends", &NodeInOutage::sends),
                                                          member("shardsBefore", &NodeInOutage::shardsBefore),
@@ -37,7 +37,7 @@ struct GroupInOutage
 };
 template<>
 inline constexpr auto members<GroupInOutage> =
-    std::tuple{member("orgId", &GroupInOutage::orgId), member("folderUid", &GroupInOutage::folderUid),
+    MemberList{member("orgId", &GroupInOutage::orgId), member("folderUid", &GroupInOutage::folderUid),
                member("group", &GroupInOutage::group), member("rules", &GroupInOutage::rules),
                member("from", &GroupInOutage::from),   member("to", &GroupInOutage::to)};
 
@@ -49,7 +49,7 @@ struct AlertOutage
     std::vector<GroupInOutage> groups; // groups that get a new owner, or are left without one
 };
 template<>
-inline constexpr auto members<AlertOutage> = std::tuple{member("mode", &AlertOutage::mode), member("takeOverMs", &AlertOutage::failoverMs),
+inline constexpr auto members<AlertOutage> = MemberList{member("mode", &AlertOutage::mode), member("takeOverMs", &AlertOutage::failoverMs),
                                                         member("nodes", &AlertOutage::nodes), member("groups", &AlertOutage::groups)};
 
 } // namespace mdash

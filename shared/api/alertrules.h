@@ -26,7 +26,7 @@ struct RuleListEntry
     bool notEvaluated = false; // no evaluation is stored yet, so the state normal or recording is only assumed
 };
 template<>
-inline constexpr auto members<RuleListEntry> = std::tuple{member("uid", &RuleListEntry::uid),
+inline constexpr auto members<RuleListEntry> = MemberList{member("uid", &RuleListEntry::uid),
                                                           member("title", &RuleListEntry::title),
                                                           member("folderUid", &RuleListEntry::folderUid),
                                                           member("folderTitle", &RuleListEntry::folderTitle),
@@ -52,7 +52,7 @@ struct RuleListPage
 };
 template<>
 inline constexpr auto members<RuleListPage> =
-    std::tuple{member("total", &RuleListPage::total), member("totals", &RuleListPage::totals), member("rules", &RuleListPage::rules)};
+    MemberList{member("total", &RuleListPage::total), member("totals", &RuleListPage::totals), member("rules", &RuleListPage::rules)};
 
 struct RuleForm
 {
@@ -62,7 +62,7 @@ struct RuleForm
     bool canEdit = false;
 };
 template<>
-inline constexpr auto members<RuleForm> = std::tuple{member("rule", &RuleForm::rule), member("intervalSeconds", &RuleForm::intervalSeconds),
+inline constexpr auto members<RuleForm> = MemberList{member("rule", &RuleForm::rule), member("intervalSeconds", &RuleForm::intervalSeconds),
                                                      member("version", &RuleForm::version), member("canEdit", &RuleForm::canEdit)};
 
 struct RuleChange
@@ -72,7 +72,7 @@ struct RuleChange
 };
 template<>
 inline constexpr auto members<RuleChange> =
-    std::tuple{member("path", &RuleChange::path), member("before", &RuleChange::before), member("after", &RuleChange::after)};
+    MemberList{member("path", &RuleChange::path), member("before", &RuleChange::before), member("after", &RuleChange::after)};
 
 struct RuleVersion
 {
@@ -84,7 +84,7 @@ struct RuleVersion
 };
 template<>
 inline constexpr auto members<RuleVersion> =
-    std::tuple{member("version", &RuleVersion::version), member("updatedAt", &RuleVersion::updatedAt),
+    MemberList{member("version", &RuleVersion::version), member("updatedAt", &RuleVersion::updatedAt),
                member("updatedBy", &RuleVersion::updatedBy), member("rule", &RuleVersion::rule), member("changes", &RuleVersion::changes)};
 
 /// Newest first.
@@ -93,7 +93,7 @@ struct RuleVersionList
     std::vector<RuleVersion> versions;
 };
 template<>
-inline constexpr auto members<RuleVersionList> = std::tuple{member("versions", &RuleVersionList::versions)};
+inline constexpr auto members<RuleVersionList> = MemberList{member("versions", &RuleVersionList::versions)};
 
 struct RuleTrashEntry
 {
@@ -102,7 +102,7 @@ struct RuleTrashEntry
     QString deletedBy;
 };
 template<>
-inline constexpr auto members<RuleTrashEntry> = std::tuple{member("uid", &RuleTrashEntry::uid),
+inline constexpr auto members<RuleTrashEntry> = MemberList{member("uid", &RuleTrashEntry::uid),
                                                            member("title", &RuleTrashEntry::title),
                                                            member("folderTitle", &RuleTrashEntry::folderTitle),
                                                            member("group", &RuleTrashEntry::group),
@@ -114,7 +114,7 @@ struct RuleTrash
     std::vector<RuleTrashEntry> rules;
 };
 template<>
-inline constexpr auto members<RuleTrash> = std::tuple{member("rules", &RuleTrash::rules)};
+inline constexpr auto members<RuleTrash> = MemberList{member("rules", &RuleTrash::rules)};
 
 struct BulkEditOutcome
 {
@@ -122,13 +122,13 @@ struct BulkEditOutcome
 };
 template<>
 inline constexpr auto members<BulkEditOutcome> =
-    std::tuple{member("changed", &BulkEditOutcome::changed), member("unchanged", &BulkEditOutcome::unchanged)};
+    MemberList{member("changed", &BulkEditOutcome::changed), member("unchanged", &BulkEditOutcome::unchanged)};
 
 struct LegacyImportOutcome
 {
     QStringList rules; // uids
 };
 template<>
-inline constexpr auto members<LegacyImportOutcome> = std::tuple{member("rules", &LegacyImportOutcome::rules)};
+inline constexpr auto members<LegacyImportOutcome> = MemberList{member("rules", &LegacyImportOutcome::rules)};
 
 } // namespace mdash

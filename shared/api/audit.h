@@ -33,7 +33,7 @@ struct AuditEvent
     QString orgName = {}; // the current name; empty if the organisation was deleted
 };
 template<>
-inline constexpr auto members<AuditEvent> = std::tuple{member("id", &AuditEvent::id),
+inline constexpr auto members<AuditEvent> = MemberList{member("id", &AuditEvent::id),
                                                        member("time", &AuditEvent::time),
                                                        member("actor", &AuditEvent::actor),
                                                        member("actorKind", &AuditEvent::actorKind),
@@ -64,7 +64,7 @@ struct AuditPage
 };
 template<>
 inline constexpr auto members<AuditPage> =
-    std::tuple{member("events", &AuditPage::events), member("next", &AuditPage::next), sparse("query", &AuditPage::query)};
+    MemberList{member("events", &AuditPage::events), member("next", &AuditPage::next), sparse("query", &AuditPage::query)};
 
 /// PUT /api/user/write-window.
 struct WriteWindowOpening
@@ -72,7 +72,7 @@ struct WriteWindowOpening
     QString reason;
 };
 template<>
-inline constexpr auto members<WriteWindowOpening> = std::tuple{member("reason", &WriteWindowOpening::reason)};
+inline constexpr auto members<WriteWindowOpening> = MemberList{member("reason", &WriteWindowOpening::reason)};
 
 /// Response of GET, PUT and DELETE /api/user/write-window.
 struct WriteWindow
@@ -82,7 +82,7 @@ struct WriteWindow
     QString reason;
 };
 template<>
-inline constexpr auto members<WriteWindow> = std::tuple{
+inline constexpr auto members<WriteWindow> = MemberList{
     member("isGuarded", &WriteWindow::isGuarded), member("remainingMs", &WriteWindow::remainingMs), sparse("reason", &WriteWindow::reason)};
 
 } // namespace mdash

@@ -18,7 +18,7 @@ struct LoadReport
     friend bool operator==(const LoadReport &, const LoadReport &) = default;
 };
 template<>
-inline constexpr auto members<LoadReport> = std::tuple{member("requestsPerSecond", &LoadReport::requestsPerSecond),
+inline constexpr auto members<LoadReport> = MemberList{member("requestsPerSecond", &LoadReport::requestsPerSecond),
                                                        member("p50Ms", &LoadReport::p50Ms),
                                                        member("p95Ms", &LoadReport::p95Ms),
                                                        member("queue", &LoadReport::queue),
@@ -44,7 +44,7 @@ struct MemberReport
     friend bool operator==(const MemberReport &, const MemberReport &) = default;
 };
 template<>
-inline constexpr auto members<MemberReport> = std::tuple{member("id", &MemberReport::id),
+inline constexpr auto members<MemberReport> = MemberList{member("id", &MemberReport::id),
                                                          member("name", &MemberReport::name),
                                                          member("incarnation", &MemberReport::incarnation),
                                                          member("address", &MemberReport::address),
@@ -74,7 +74,7 @@ struct ClusterWarningReport
     friend bool operator==(const ClusterWarningReport &, const ClusterWarningReport &) = default;
 };
 template<>
-inline constexpr auto members<ClusterWarningReport> = std::tuple{member("id", &ClusterWarningReport::id),
+inline constexpr auto members<ClusterWarningReport> = MemberList{member("id", &ClusterWarningReport::id),
                                                                  member("level", &ClusterWarningReport::level, "red|yellow"),
                                                                  member("kind", &ClusterWarningReport::kind),
                                                                  member("key", &ClusterWarningReport::key),
@@ -92,7 +92,7 @@ struct LeaseReport
 };
 template<>
 inline constexpr auto members<LeaseReport> =
-    std::tuple{member("name", &LeaseReport::name), member("node", &LeaseReport::node), member("epoch", &LeaseReport::epoch),
+    MemberList{member("name", &LeaseReport::name), member("node", &LeaseReport::node), member("epoch", &LeaseReport::epoch),
                member("takenAt", &LeaseReport::takenAt), member("leaseUntil", &LeaseReport::leaseUntil)};
 
 struct HealthMessage
@@ -104,7 +104,7 @@ struct HealthMessage
 };
 template<>
 inline constexpr auto members<HealthMessage> =
-    std::tuple{member("messageId", &HealthMessage::messageId), member("text", &HealthMessage::text), member("args", &HealthMessage::args)};
+    MemberList{member("messageId", &HealthMessage::messageId), member("text", &HealthMessage::text), member("args", &HealthMessage::args)};
 
 struct DatabaseReport
 {
@@ -115,7 +115,7 @@ struct DatabaseReport
 };
 template<>
 inline constexpr auto members<DatabaseReport> =
-    std::tuple{member("kind", &DatabaseReport::kind), member("version", &DatabaseReport::version), member("role", &DatabaseReport::role),
+    MemberList{member("kind", &DatabaseReport::kind), member("version", &DatabaseReport::version), member("role", &DatabaseReport::role),
                member("latencyMs", &DatabaseReport::latencyMs), member("since", &DatabaseReport::since)};
 
 /// A periodic job that runs on one node of the cluster.
@@ -129,7 +129,7 @@ struct JobReport
     friend bool operator==(const JobReport &, const JobReport &) = default;
 };
 template<>
-inline constexpr auto members<JobReport> = std::tuple{
+inline constexpr auto members<JobReport> = MemberList{
     member("name", &JobReport::name),           member("dueAt", &JobReport::dueAt),           member("owner", &JobReport::owner),
     member("startedAt", &JobReport::startedAt), member("finishedAt", &JobReport::finishedAt), member("result", &JobReport::result),
     member("message", &JobReport::message)};
@@ -148,7 +148,7 @@ struct ClusterReport
     friend bool operator==(const ClusterReport &, const ClusterReport &) = default;
 };
 template<>
-inline constexpr auto members<ClusterReport> = std::tuple{member("clusterId", &ClusterReport::clusterId),
+inline constexpr auto members<ClusterReport> = MemberList{member("clusterId", &ClusterReport::clusterId),
                                                           member("now", &ClusterReport::now),
                                                           member("health", &ClusterReport::health, "ok|degraded|down"),
                                                           member("sentence", &ClusterReport::message),
@@ -170,7 +170,7 @@ struct EventReport
 };
 template<>
 inline constexpr auto members<EventReport> =
-    std::tuple{member("id", &EventReport::id),     member("time", &EventReport::time),       member("kind", &EventReport::kind),
+    MemberList{member("id", &EventReport::id),     member("time", &EventReport::time),       member("kind", &EventReport::kind),
                member("node", &EventReport::node), member("subject", &EventReport::subject), member("messageId", &EventReport::messageId),
                member("text", &EventReport::text), member("args", &EventReport::args)};
 
@@ -180,7 +180,7 @@ struct EventList
     std::vector<EventReport> events;
 };
 template<>
-inline constexpr auto members<EventList> = std::tuple{member("events", &EventList::events)};
+inline constexpr auto members<EventList> = MemberList{member("events", &EventList::events)};
 
 /// GET /api/cluster/metrics: one frame per series (api/framejson.h). Its number field has the labels `__name__` and `node`.
 struct MetricReport
@@ -188,6 +188,6 @@ struct MetricReport
     std::vector<RawJson> frames;
 };
 template<>
-inline constexpr auto members<MetricReport> = std::tuple{member("frames", &MetricReport::frames)};
+inline constexpr auto members<MetricReport> = MemberList{member("frames", &MetricReport::frames)};
 
 } // namespace mdash

@@ -28,7 +28,7 @@ struct ContentHit
     friend bool operator==(const ContentHit &, const ContentHit &) = default;
 };
 template<>
-inline constexpr auto members<ContentHit> = std::tuple{member("id", &ContentHit::id),
+inline constexpr auto members<ContentHit> = MemberList{member("id", &ContentHit::id),
                                                        member("uid", &ContentHit::uid),
                                                        member("title", &ContentHit::title),
                                                        member("uri", &ContentHit::uri),
@@ -51,7 +51,7 @@ struct AnnotationPermissions
 };
 template<>
 inline constexpr auto members<AnnotationPermissions> =
-    std::tuple{member("canAdd", &AnnotationPermissions::canAdd), member("canEdit", &AnnotationPermissions::canEdit),
+    MemberList{member("canAdd", &AnnotationPermissions::canAdd), member("canEdit", &AnnotationPermissions::canEdit),
                member("canDelete", &AnnotationPermissions::canDelete)};
 
 struct AnnotationsPermissions
@@ -61,7 +61,7 @@ struct AnnotationsPermissions
 };
 template<>
 inline constexpr auto members<AnnotationsPermissions> =
-    std::tuple{member("dashboard", &AnnotationsPermissions::dashboard), member("organization", &AnnotationsPermissions::organization)};
+    MemberList{member("dashboard", &AnnotationsPermissions::dashboard), member("organization", &AnnotationsPermissions::organization)};
 
 /// A dashboard's metadata, and what the caller may do with the dashboard.
 struct DashboardMeta
@@ -88,7 +88,7 @@ struct DashboardMeta
     friend bool operator==(const DashboardMeta &, const DashboardMeta &) = default;
 };
 template<>
-inline constexpr auto members<DashboardMeta> = std::tuple{member("type", &DashboardMeta::type),
+inline constexpr auto members<DashboardMeta> = MemberList{member("type", &DashboardMeta::type),
                                                           member("isStarred", &DashboardMeta::isStarred),
                                                           member("canSave", &DashboardMeta::canSave),
                                                           member("canEdit", &DashboardMeta::canEdit),
@@ -127,7 +127,7 @@ struct DashboardReport
 };
 template<>
 inline constexpr auto members<DashboardReport> =
-    std::tuple{member("meta", &DashboardReport::meta), member("dashboard", &DashboardReport::dashboard)};
+    MemberList{member("meta", &DashboardReport::meta), member("dashboard", &DashboardReport::dashboard)};
 
 /// POST /api/dashboards/db.
 struct DashboardToSave
@@ -139,7 +139,7 @@ struct DashboardToSave
 };
 template<>
 inline constexpr auto members<DashboardToSave> =
-    std::tuple{member("dashboard", &DashboardToSave::dashboard), member("folderUid", &DashboardToSave::folderUid),
+    MemberList{member("dashboard", &DashboardToSave::dashboard), member("folderUid", &DashboardToSave::folderUid),
                member("overwrite", &DashboardToSave::overwrite), member("message", &DashboardToSave::message)};
 
 /// An input of an exported dashboard, and its value on this server.
@@ -149,7 +149,7 @@ struct DashboardInput
 };
 template<>
 inline constexpr auto members<DashboardInput> =
-    std::tuple{member("name", &DashboardInput::name), member("type", &DashboardInput::type), member("pluginId", &DashboardInput::pluginId),
+    MemberList{member("name", &DashboardInput::name), member("type", &DashboardInput::type), member("pluginId", &DashboardInput::pluginId),
                member("value", &DashboardInput::value)};
 
 /// POST /api/dashboards/import.
@@ -162,7 +162,7 @@ struct DashboardToImport
 };
 template<>
 inline constexpr auto members<DashboardToImport> =
-    std::tuple{member("dashboard", &DashboardToImport::dashboard), member("folderUid", &DashboardToImport::folderUid),
+    MemberList{member("dashboard", &DashboardToImport::dashboard), member("folderUid", &DashboardToImport::folderUid),
                member("overwrite", &DashboardToImport::overwrite), member("inputs", &DashboardToImport::inputs)};
 
 /// An element of GET /api/datasources.
@@ -173,7 +173,7 @@ struct DataSourceReport
 };
 template<>
 inline constexpr auto members<DataSourceReport> =
-    std::tuple{member("uid", &DataSourceReport::uid), member("name", &DataSourceReport::name), member("type", &DataSourceReport::type),
+    MemberList{member("uid", &DataSourceReport::uid), member("name", &DataSourceReport::name), member("type", &DataSourceReport::type),
                member("isDefault", &DataSourceReport::isDefault)};
 
 } // namespace mdash

@@ -19,7 +19,7 @@ struct DashboardRevision
 };
 template<>
 inline constexpr auto members<DashboardRevision> =
-    std::tuple{member("version", &DashboardRevision::version), member("created", &DashboardRevision::created),
+    MemberList{member("version", &DashboardRevision::version), member("created", &DashboardRevision::created),
                member("createdBy", &DashboardRevision::createdBy), member("message", &DashboardRevision::message),
                member("data", &DashboardRevision::data)};
 
@@ -33,7 +33,7 @@ struct DashboardGrant
 };
 template<>
 inline constexpr auto members<DashboardGrant> =
-    std::tuple{sparse("userLogin", &DashboardGrant::userLogin), sparse("team", &DashboardGrant::team),
+    MemberList{sparse("userLogin", &DashboardGrant::userLogin), sparse("team", &DashboardGrant::team),
                sparse("role", &DashboardGrant::role),           member("permission", &DashboardGrant::permission),
                sparse("inherited", &DashboardGrant::inherited), sparse("userId", &DashboardGrant::userId),
                sparse("teamId", &DashboardGrant::teamId)};
@@ -45,7 +45,7 @@ struct CreateFolderRequest
 };
 template<>
 inline constexpr auto members<CreateFolderRequest> =
-    std::tuple{member("uid", &CreateFolderRequest::uid), member("title", &CreateFolderRequest::title),
+    MemberList{member("uid", &CreateFolderRequest::uid), member("title", &CreateFolderRequest::title),
                sparse("parentUid", &CreateFolderRequest::parentUid)};
 
 /// GET and PUT /api/folders/:uid.
@@ -55,7 +55,7 @@ struct FolderTitle
     int version = 0;
 };
 template<>
-inline constexpr auto members<FolderTitle> = std::tuple{member("title", &FolderTitle::title), member("version", &FolderTitle::version)};
+inline constexpr auto members<FolderTitle> = MemberList{member("title", &FolderTitle::title), member("version", &FolderTitle::version)};
 
 /// GET /api/folders/:uid/counts: the folder's contents, at any depth.
 struct FolderContent
@@ -64,7 +64,7 @@ struct FolderContent
 };
 template<>
 inline constexpr auto members<FolderContent> =
-    std::tuple{member("folder", &FolderContent::folders), member("dashboard", &FolderContent::dashboards),
+    MemberList{member("folder", &FolderContent::folders), member("dashboard", &FolderContent::dashboards),
                member("librarypanel", &FolderContent::libraryPanels), member("alertrule", &FolderContent::alertRules)};
 
 /// An element of GET /api/datasources.
@@ -78,7 +78,7 @@ struct ListedSource
 };
 template<>
 inline constexpr auto members<ListedSource> =
-    std::tuple{member("uid", &ListedSource::uid),           member("name", &ListedSource::name),
+    MemberList{member("uid", &ListedSource::uid),           member("name", &ListedSource::name),
                member("type", &ListedSource::type),         sparse("typeName", &ListedSource::typeName),
                member("url", &ListedSource::url),           member("isDefault", &ListedSource::isDefault),
                member("readOnly", &ListedSource::readOnly), member("jsonData", &ListedSource::jsonData)};

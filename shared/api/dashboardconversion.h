@@ -11,7 +11,7 @@ struct ExportInput
 };
 template<>
 inline constexpr auto members<ExportInput> =
-    std::tuple{member("name", &ExportInput::name), member("label", &ExportInput::label), member("pluginId", &ExportInput::pluginId)};
+    MemberList{member("name", &ExportInput::name), member("label", &ExportInput::label), member("pluginId", &ExportInput::pluginId)};
 
 /// POST /api/dashboards/convert
 struct DashboardConversion
@@ -22,7 +22,7 @@ struct DashboardConversion
 };
 template<>
 inline constexpr auto members<DashboardConversion> =
-    std::tuple{member("dashboard", &DashboardConversion::dashboard), member("lost", &DashboardConversion::lost),
+    MemberList{member("dashboard", &DashboardConversion::dashboard), member("lost", &DashboardConversion::lost),
                sparse("inputs", &DashboardConversion::inputs)};
 
 } // namespace mdash

@@ -18,7 +18,7 @@ struct MigratedTable
 };
 template<>
 inline constexpr auto members<MigratedTable> =
-    std::tuple{member("name", &MigratedTable::name), member("rows", &MigratedTable::rows), member("checksum", &MigratedTable::checksum)};
+    MemberList{member("name", &MigratedTable::name), member("rows", &MigratedTable::rows), member("checksum", &MigratedTable::checksum)};
 
 /// An online database migration. Also the response of POST /api/admin/database/move.
 struct DbMigrationReport
@@ -37,7 +37,7 @@ struct DbMigrationReport
     bool isPausing = false; // the final round is about to start, so nodes hold back new requests
 };
 template<>
-inline constexpr auto members<DbMigrationReport> = std::tuple{member("state", &DbMigrationReport::state, "possible|running|failed|done"),
+inline constexpr auto members<DbMigrationReport> = MemberList{member("state", &DbMigrationReport::state, "possible|running|failed|done"),
                                                               member("step", &DbMigrationReport::step, "prepare|copy|compare|switch"),
                                                               member("from", &DbMigrationReport::from),
                                                               member("to", &DbMigrationReport::to),
@@ -60,7 +60,7 @@ struct DatabaseUsage
     qint64 connections = 0, maxConnections = 0; // open connections to this database, and the server's limit; 0 for SQLite
 };
 template<>
-inline constexpr auto members<DatabaseUsage> = std::tuple{member("kind", &DatabaseUsage::kind),
+inline constexpr auto members<DatabaseUsage> = MemberList{member("kind", &DatabaseUsage::kind),
                                                           member("version", &DatabaseUsage::version),
                                                           member("latencyMs", &DatabaseUsage::latencyMs),
                                                           member("sizeBytes", &DatabaseUsage::sizeBytes),
@@ -77,7 +77,7 @@ struct DatabaseInUse
 };
 template<>
 inline constexpr auto members<DatabaseInUse> =
-    std::tuple{member("name", &DatabaseInUse::name), member("allowsMove", &DatabaseInUse::allowsMigration),
+    MemberList{member("name", &DatabaseInUse::name), member("allowsMove", &DatabaseInUse::allowsMigration),
                member("move", &DatabaseInUse::migration), member("usage", &DatabaseInUse::usage)};
 
 /// POST /api/admin/database/move.
@@ -88,6 +88,6 @@ struct DbMigrationBody
 };
 template<>
 inline constexpr auto members<DbMigrationBody> =
-    std::tuple{member("url", &DbMigrationBody::url), sparse("dryRun", &DbMigrationBody::dryRun)};
+    MemberList{member("url", &DbMigrationBody::url), sparse("dryRun", &DbMigrationBody::dryRun)};
 
 } // namespace mdash

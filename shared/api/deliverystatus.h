@@ -26,7 +26,7 @@ struct ReceiverDeliveryStatus
 };
 template<>
 inline constexpr auto members<ReceiverDeliveryStatus> =
-    std::tuple{member("name", &ReceiverDeliveryStatus::name),           member("pending", &ReceiverDeliveryStatus::pending),
+    MemberList{member("name", &ReceiverDeliveryStatus::name),           member("pending", &ReceiverDeliveryStatus::pending),
                member("overdue", &ReceiverDeliveryStatus::overdue),     member("failed", &ReceiverDeliveryStatus::failed),
                sparse("lastError", &ReceiverDeliveryStatus::lastError), sparse("sent", &ReceiverDeliveryStatus::sent)};
 
@@ -38,7 +38,7 @@ struct NodeDeliveryStatus
 };
 template<>
 inline constexpr auto members<NodeDeliveryStatus> =
-    std::tuple{member("id", &NodeDeliveryStatus::id), member("name", &NodeDeliveryStatus::name), member("sent", &NodeDeliveryStatus::sent),
+    MemberList{member("id", &NodeDeliveryStatus::id), member("name", &NodeDeliveryStatus::name), member("sent", &NodeDeliveryStatus::sent),
                member("sending", &NodeDeliveryStatus::sending), member("possibleDuplicates", &NodeDeliveryStatus::possibleDuplicates)};
 
 struct DeliveryStatus
@@ -56,7 +56,7 @@ struct DeliveryStatus
 };
 template<>
 inline constexpr auto members<DeliveryStatus> =
-    std::tuple{member("pending", &DeliveryStatus::pending),     member("overdue", &DeliveryStatus::overdue),
+    MemberList{member("pending", &DeliveryStatus::pending),     member("overdue", &DeliveryStatus::overdue),
                member("failed", &DeliveryStatus::failed),       member("oldestPendingSeconds", &DeliveryStatus::oldestPendingSeconds),
                member("receivers", &DeliveryStatus::receivers), member("nodes", &DeliveryStatus::nodes),
                member("states", &DeliveryStatus::states),       member("now", &DeliveryStatus::now)};
@@ -70,6 +70,6 @@ struct NotificationDismissal
 };
 template<>
 inline constexpr auto members<NotificationDismissal> =
-    std::tuple{member("until", &NotificationDismissal::until), sparse("receiver", &NotificationDismissal::receiver)};
+    MemberList{member("until", &NotificationDismissal::until), sparse("receiver", &NotificationDismissal::receiver)};
 
 } // namespace mdash

@@ -1,11 +1,11 @@
 #pragma once
 
+#include "api/memberlist.h"
 #include "base/usertext.h"
 
 #include <array>
 #include <string>
 #include <string_view>
-#include <tuple>
 #include <type_traits>
 #include <utility>
 #include <variant>
@@ -17,7 +17,7 @@ namespace mdash {
 /// TypeScript (api/typescript.h) follow from it:
 ///
 ///     struct Attempt { QString node; qint64 fence = 0; std::optional<QString> error; };
-///     template<> inline constexpr auto members<Attempt> = std::tuple{
+///     template<> inline constexpr auto members<Attempt> = MemberList{
 ///         member("node", &Attempt::node), member("fence", &Attempt::fence), member("error", &Attempt::error)};
 ///
 /// Members may be text (QString, std::string, Secret), whole numbers, double, bool, enums with names, RawJson, other described
@@ -76,7 +76,7 @@ constexpr Alternatives<Type, Value, sizeof...(Names)> alternatives(Value Type::*
     return {place, {names...}};
 }
 
-/// A std::tuple of the members of Type, in JSON order.
+/// The MemberList of Type, in JSON order.
 template<class Type>
 inline constexpr auto members = nullptr;
 template<class Type>
@@ -123,7 +123,7 @@ concept HasOtherForm = requires { typename OtherForm<Value>::Form; };
 template<Described Type, class Visit>
 constexpr void forEachMember(Visit &&visit)
 {
-    std::apply([&](const auto &...each) { (visit(each), ...); }, members<Type>);
+    members<Type>.forEach(visit);
 }
 
 template<class Value>

@@ -32,16 +32,16 @@ struct FrontendSession
 };
 
 template<>
-inline constexpr auto members<SessionUser> = std::tuple{member("id", &SessionUser::id), member("login", &SessionUser::login),
+inline constexpr auto members<SessionUser> = MemberList{member("id", &SessionUser::id), member("login", &SessionUser::login),
                                                         member("name", &SessionUser::name), member("email", &SessionUser::email)};
 template<>
 inline constexpr auto members<SessionPreferences> =
-    std::tuple{member("theme", &SessionPreferences::theme), member("language", &SessionPreferences::language),
+    MemberList{member("theme", &SessionPreferences::theme), member("language", &SessionPreferences::language),
                member("timezone", &SessionPreferences::timezone), member("weekStart", &SessionPreferences::weekStart),
                member("homeDashboardUID", &SessionPreferences::homeDashboardUid)};
 template<>
 inline constexpr auto members<FrontendSession> =
-    std::tuple{member("user", &FrontendSession::user), member("orgId", &FrontendSession::orgId),
+    MemberList{member("user", &FrontendSession::user), member("orgId", &FrontendSession::orgId),
                member("actions", &FrontendSession::actions), member("preferences", &FrontendSession::preferences),
                sparse("hidesSignOut", &FrontendSession::hidesSignOut)};
 

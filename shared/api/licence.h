@@ -26,7 +26,7 @@ struct LicenceReport
     std::optional<std::vector<std::string>> trustedKeys{}; // ids of the issuer keys that this node trusts; absent on older nodes
 };
 template<>
-inline constexpr auto members<LicenceReport> = std::tuple{member("state", &LicenceReport::state),
+inline constexpr auto members<LicenceReport> = MemberList{member("state", &LicenceReport::state),
                                                           member("message", &LicenceReport::message),
                                                           sparse("warning", &LicenceReport::warning),
                                                           member("instance", &LicenceReport::instance),
@@ -53,7 +53,7 @@ struct NewLicence
     QString token; // as the vendor sent it
 };
 template<>
-inline constexpr auto members<NewLicence> = std::tuple{member("token", &NewLicence::token)};
+inline constexpr auto members<NewLicence> = MemberList{member("token", &NewLicence::token)};
 
 /// DELETE /api/licensing/token.
 struct LicenceRemoval
@@ -61,7 +61,7 @@ struct LicenceRemoval
     QString instance; // must be root_url, as a confirmation
 };
 template<>
-inline constexpr auto members<LicenceRemoval> = std::tuple{member("instance", &LicenceRemoval::instance)};
+inline constexpr auto members<LicenceRemoval> = MemberList{member("instance", &LicenceRemoval::instance)};
 
 /// POST /api/licensing/token/preview: what installing a genuine licence would do.
 struct LicencePreview
@@ -73,7 +73,7 @@ struct LicencePreview
 };
 template<>
 inline constexpr auto members<LicencePreview> =
-    std::tuple{member("isAccepted", &LicencePreview::isAccepted), sparse("refusal", &LicencePreview::rejection),
+    MemberList{member("isAccepted", &LicencePreview::isAccepted), sparse("refusal", &LicencePreview::rejection),
                member("present", &LicencePreview::present), member("offered", &LicencePreview::offered),
                member("changes", &LicencePreview::changes)};
 
@@ -88,7 +88,7 @@ struct LicenceNodeStatus
     QString agreement{}; // compared with the responding node: "same", "pending" (a change is propagating), "differs" or "unknown"
 };
 template<>
-inline constexpr auto members<LicenceNodeStatus> = std::tuple{
+inline constexpr auto members<LicenceNodeStatus> = MemberList{
     member("nodeId", &LicenceNodeStatus::nodeId),      member("name", &LicenceNodeStatus::name), member("state", &LicenceNodeStatus::state),
     member("version", &LicenceNodeStatus::version),    sparse("jti", &LicenceNodeStatus::jti),   sparse("host", &LicenceNodeStatus::host),
     member("agreement", &LicenceNodeStatus::agreement)};
@@ -99,7 +99,7 @@ struct LicenceNodeStatusList
     std::vector<LicenceNodeStatus> nodes;
 };
 template<>
-inline constexpr auto members<LicenceNodeStatusList> = std::tuple{member("nodes", &LicenceNodeStatusList::nodes)};
+inline constexpr auto members<LicenceNodeStatusList> = MemberList{member("nodes", &LicenceNodeStatusList::nodes)};
 
 struct LicenceEvent
 {
@@ -113,7 +113,7 @@ struct LicenceEvent
 };
 template<>
 inline constexpr auto members<LicenceEvent> =
-    std::tuple{member("id", &LicenceEvent::id),   member("at", &LicenceEvent::at),   member("act", &LicenceEvent::action),
+    MemberList{member("id", &LicenceEvent::id),   member("at", &LicenceEvent::at),   member("act", &LicenceEvent::action),
                member("by", &LicenceEvent::by),   member("jti", &LicenceEvent::jti), member("company", &LicenceEvent::company),
                member("sub", &LicenceEvent::sub), member("exp", &LicenceEvent::exp)};
 
@@ -123,7 +123,7 @@ struct LicenceHistory
     std::vector<LicenceEvent> events;
 };
 template<>
-inline constexpr auto members<LicenceHistory> = std::tuple{member("events", &LicenceHistory::events)};
+inline constexpr auto members<LicenceHistory> = MemberList{member("events", &LicenceHistory::events)};
 
 struct LicenceUsageDay
 {
@@ -132,7 +132,7 @@ struct LicenceUsageDay
 };
 template<>
 inline constexpr auto members<LicenceUsageDay> =
-    std::tuple{member("day", &LicenceUsageDay::day), member("activeUsers", &LicenceUsageDay::activeUsers)};
+    MemberList{member("day", &LicenceUsageDay::day), member("activeUsers", &LicenceUsageDay::activeUsers)};
 
 /// GET /api/licensing/usage: oldest first, ending with today. Days on which no node ran are missing.
 struct LicenceUsage
@@ -140,6 +140,6 @@ struct LicenceUsage
     std::vector<LicenceUsageDay> days;
 };
 template<>
-inline constexpr auto members<LicenceUsage> = std::tuple{member("days", &LicenceUsage::days)};
+inline constexpr auto members<LicenceUsage> = MemberList{member("days", &LicenceUsage::days)};
 
 } // namespace mdash

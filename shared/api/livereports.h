@@ -13,7 +13,7 @@ struct LiveChannelStats
 };
 template<>
 inline constexpr auto members<LiveChannelStats> =
-    std::tuple{member("channel", &LiveChannelStats::channel), member("subscribers", &LiveChannelStats::subscribers),
+    MemberList{member("channel", &LiveChannelStats::channel), member("subscribers", &LiveChannelStats::subscribers),
                member("perMinute", &LiveChannelStats::perMinute)};
 
 /// The statistics of one node.
@@ -25,7 +25,7 @@ struct LiveStats
     std::vector<LiveChannelStats> channels; // the 200 busiest
 };
 template<>
-inline constexpr auto members<LiveStats> = std::tuple{member("sockets", &LiveStats::sockets),
+inline constexpr auto members<LiveStats> = MemberList{member("sockets", &LiveStats::sockets),
                                                       member("mostSockets", &LiveStats::maxSockets),
                                                       member("editors", &LiveStats::editors),
                                                       member("channelCount", &LiveStats::channelCount),
@@ -40,7 +40,7 @@ struct LiveAtNode
 };
 template<>
 inline constexpr auto members<LiveAtNode> =
-    std::tuple{member("id", &LiveAtNode::id), member("name", &LiveAtNode::name), member("answer", &LiveAtNode::result)};
+    MemberList{member("id", &LiveAtNode::id), member("name", &LiveAtNode::name), member("answer", &LiveAtNode::result)};
 
 /// GET /api/cluster/live.
 struct ClusterLive
@@ -48,7 +48,7 @@ struct ClusterLive
     std::vector<LiveAtNode> nodes;
 };
 template<>
-inline constexpr auto members<ClusterLive> = std::tuple{member("nodes", &ClusterLive::nodes)};
+inline constexpr auto members<ClusterLive> = MemberList{member("nodes", &ClusterLive::nodes)};
 
 /// A message on the channel grafana/alerting/states: the state changes from one evaluation of one rule.
 struct AlertStateEvent
@@ -60,7 +60,7 @@ struct AlertStateEvent
 };
 template<>
 inline constexpr auto members<AlertStateEvent> =
-    std::tuple{member("ruleUid", &AlertStateEvent::ruleUid), member("node", &AlertStateEvent::node),
+    MemberList{member("ruleUid", &AlertStateEvent::ruleUid), member("node", &AlertStateEvent::node),
                member("transitions", &AlertStateEvent::transitions), member("more", &AlertStateEvent::more)};
 
 } // namespace mdash

@@ -18,18 +18,18 @@ struct SourceChoiceList
 };
 
 template<>
-inline constexpr auto members<DataSourceEntry> = std::tuple{member("uid", &DataSourceEntry::uid), member("name", &DataSourceEntry::name)};
+inline constexpr auto members<DataSourceEntry> = MemberList{member("uid", &DataSourceEntry::uid), member("name", &DataSourceEntry::name)};
 template<>
 inline constexpr auto members<MissingSource> =
-    std::tuple{member("name", &MissingSource::name),     member("type", &MissingSource::type),
+    MemberList{member("name", &MissingSource::name),     member("type", &MissingSource::type),
                member("panels", &MissingSource::panels), member("candidates", &MissingSource::candidates),
                member("uid", &MissingSource::uid),       member("isChosen", &MissingSource::isChosen)};
 template<>
-inline constexpr auto members<MissingSourceList> = std::tuple{member("missing", &MissingSourceList::missing)};
+inline constexpr auto members<MissingSourceList> = MemberList{member("missing", &MissingSourceList::missing)};
 template<>
 inline constexpr auto members<SourceChoice> =
-    std::tuple{sparse("name", &SourceChoice::name), sparse("type", &SourceChoice::type), member("uid", &SourceChoice::uid)};
+    MemberList{sparse("name", &SourceChoice::name), sparse("type", &SourceChoice::type), member("uid", &SourceChoice::uid)};
 template<>
-inline constexpr auto members<SourceChoiceList> = std::tuple{member("choices", &SourceChoiceList::choices)};
+inline constexpr auto members<SourceChoiceList> = MemberList{member("choices", &SourceChoiceList::choices)};
 
 } // namespace mdash

@@ -17,7 +17,7 @@ struct ReadinessReport
     QString reason = {};
 };
 template<>
-inline constexpr auto members<ReadinessReport> = std::tuple{member("state", &ReadinessReport::state),
+inline constexpr auto members<ReadinessReport> = MemberList{member("state", &ReadinessReport::state),
                                                             member("database", &ReadinessReport::database, "ok|failing"),
                                                             member("schema", &ReadinessReport::schema),
                                                             member("waitingFor", &ReadinessReport::waitingFor),
@@ -31,7 +31,7 @@ struct NodeLogLine
     QString level, logger, message;
 };
 template<>
-inline constexpr auto members<NodeLogLine> = std::tuple{member("number", &NodeLogLine::number), member("time", &NodeLogLine::time),
+inline constexpr auto members<NodeLogLine> = MemberList{member("number", &NodeLogLine::number), member("time", &NodeLogLine::time),
                                                         member("level", &NodeLogLine::level, "debug|info|warn|error"),
                                                         member("logger", &NodeLogLine::logger), member("message", &NodeLogLine::message)};
 
@@ -43,7 +43,7 @@ struct NodeLogReport
 };
 template<>
 inline constexpr auto members<NodeLogReport> =
-    std::tuple{member("lines", &NodeLogReport::lines), member("skipped", &NodeLogReport::skipped)};
+    MemberList{member("lines", &NodeLogReport::lines), member("skipped", &NodeLogReport::skipped)};
 
 struct NodeConnectivity
 {
@@ -53,7 +53,7 @@ struct NodeConnectivity
 };
 template<>
 inline constexpr auto members<NodeConnectivity> =
-    std::tuple{member("databaseMs", &NodeConnectivity::databaseMs), member("redis", &NodeConnectivity::redis, "off|ok|failing"),
+    MemberList{member("databaseMs", &NodeConnectivity::databaseMs), member("redis", &NodeConnectivity::redis, "off|ok|failing"),
                member("hears", &NodeConnectivity::reachablePeers)};
 
 struct ConnectivityAtNode
@@ -62,7 +62,7 @@ struct ConnectivityAtNode
     std::optional<NodeConnectivity> result;
 };
 template<>
-inline constexpr auto members<ConnectivityAtNode> = std::tuple{
+inline constexpr auto members<ConnectivityAtNode> = MemberList{
     member("id", &ConnectivityAtNode::id), member("name", &ConnectivityAtNode::name), member("answer", &ConnectivityAtNode::result)};
 
 /// GET /api/cluster/reach.
@@ -71,7 +71,7 @@ struct ClusterConnectivity
     std::vector<ConnectivityAtNode> nodes;
 };
 template<>
-inline constexpr auto members<ClusterConnectivity> = std::tuple{member("nodes", &ClusterConnectivity::nodes)};
+inline constexpr auto members<ClusterConnectivity> = MemberList{member("nodes", &ClusterConnectivity::nodes)};
 
 struct ValueAtOtherNode
 {
@@ -79,7 +79,7 @@ struct ValueAtOtherNode
 };
 template<>
 inline constexpr auto members<ValueAtOtherNode> =
-    std::tuple{member("node", &ValueAtOtherNode::node), member("value", &ValueAtOtherNode::value)};
+    MemberList{member("node", &ValueAtOtherNode::node), member("value", &ValueAtOtherNode::value)};
 
 struct NodeSettingReport
 {
@@ -89,7 +89,7 @@ struct NodeSettingReport
 };
 template<>
 inline constexpr auto members<NodeSettingReport> =
-    std::tuple{member("section", &NodeSettingReport::section), member("key", &NodeSettingReport::key),
+    MemberList{member("section", &NodeSettingReport::section), member("key", &NodeSettingReport::key),
                member("value", &NodeSettingReport::value),     member("origin", &NodeSettingReport::origin),
                member("differs", &NodeSettingReport::differs), member("others", &NodeSettingReport::others)};
 
@@ -98,7 +98,7 @@ struct NamedNode
     QString id, name;
 };
 template<>
-inline constexpr auto members<NamedNode> = std::tuple{member("id", &NamedNode::id), member("name", &NamedNode::name)};
+inline constexpr auto members<NamedNode> = MemberList{member("id", &NamedNode::id), member("name", &NamedNode::name)};
 
 /// GET /api/cluster/nodes/:id/config.
 struct NodeSettingsReport
@@ -109,7 +109,7 @@ struct NodeSettingsReport
 };
 template<>
 inline constexpr auto members<NodeSettingsReport> =
-    std::tuple{member("node", &NodeSettingsReport::node), member("updatedAt", &NodeSettingsReport::updatedAt),
+    MemberList{member("node", &NodeSettingsReport::node), member("updatedAt", &NodeSettingsReport::updatedAt),
                member("settings", &NodeSettingsReport::settings)};
 
 /// The part of the diagnostics that only the node itself can provide.
@@ -122,7 +122,7 @@ struct NodeInternals
 };
 template<>
 inline constexpr auto members<NodeInternals> =
-    std::tuple{member("readiness", &NodeInternals::readiness), member("reach", &NodeInternals::connectivity),
+    MemberList{member("readiness", &NodeInternals::readiness), member("reach", &NodeInternals::connectivity),
                member("live", &NodeInternals::live), member("log", &NodeInternals::log)};
 
 /// GET /api/cluster/nodes/:id/diagnostics.
@@ -135,7 +135,7 @@ struct NodeDiagnostics
 };
 template<>
 inline constexpr auto members<NodeDiagnostics> =
-    std::tuple{member("config", &NodeDiagnostics::config), member("cluster", &NodeDiagnostics::cluster),
+    MemberList{member("config", &NodeDiagnostics::config), member("cluster", &NodeDiagnostics::cluster),
                member("events", &NodeDiagnostics::events), member("answer", &NodeDiagnostics::result)};
 
 } // namespace mdash

@@ -96,20 +96,20 @@ inline constexpr auto names<view::PanelState> =
                named(view::PanelState::Unsupported, "unsupported")};
 template<>
 inline constexpr auto members<Notice> =
-    std::tuple{member("severity", &Notice::severity, "info|warning|error"), member("text", &Notice::text)};
+    MemberList{member("severity", &Notice::severity, "info|warning|error"), member("text", &Notice::text)};
 template<>
 inline constexpr auto members<Unit> =
-    std::tuple{member("id", &Unit::id),         member("kernel", &Unit::kernel),     sparse("prefix", &Unit::prefix),
+    MemberList{member("id", &Unit::id),         member("kernel", &Unit::kernel),     sparse("prefix", &Unit::prefix),
                sparse("suffix", &Unit::suffix), member("decimals", &Unit::decimals), sparse("scale", &Unit::scale)};
 template<>
 inline constexpr auto members<view::Link> =
-    std::tuple{member("text", &view::Link::text), member("url", &view::Link::url),         sparse("newTab", &view::Link::newTab),
+    MemberList{member("text", &view::Link::text), member("url", &view::Link::url),         sparse("newTab", &view::Link::newTab),
                sparse("icon", &view::Link::icon), sparse("tooltip", &view::Link::tooltip), sparse("menu", &view::Link::menu)};
 template<>
 inline constexpr auto members<view::Legend::LegendColumn> =
-    std::tuple{member("id", &view::Legend::LegendColumn::id), member("title", &view::Legend::LegendColumn::title)};
+    MemberList{member("id", &view::Legend::LegendColumn::id), member("title", &view::Legend::LegendColumn::title)};
 template<>
-inline constexpr auto members<view::Legend> = std::tuple{member("shown", &view::Legend::shown),
+inline constexpr auto members<view::Legend> = MemberList{member("shown", &view::Legend::shown),
                                                          member("placement", &view::Legend::placement, "bottom|right"),
                                                          member("mode", &view::Legend::mode, "list|table"),
                                                          member("columns", &view::Legend::columns),
@@ -117,11 +117,11 @@ inline constexpr auto members<view::Legend> = std::tuple{member("shown", &view::
                                                          sparse("sortDesc", &view::Legend::sortDesc),
                                                          member("width", &view::Legend::width)};
 template<>
-inline constexpr auto members<view::Scale> = std::tuple{member("kind", &view::Scale::kind, "linear|log|symlog"),
+inline constexpr auto members<view::Scale> = MemberList{member("kind", &view::Scale::kind, "linear|log|symlog"),
                                                         member("base", &view::Scale::base), member("linear", &view::Scale::linear)};
 template<>
 inline constexpr auto members<view::Axis> =
-    std::tuple{member("id", &view::Axis::id),           member("side", &view::Axis::side, "left|right|hidden"),
+    MemberList{member("id", &view::Axis::id),           member("side", &view::Axis::side, "left|right|hidden"),
                sparse("label", &view::Axis::label),     member("unit", &view::Axis::unit),
                member("min", &view::Axis::min),         member("max", &view::Axis::max),
                member("softMin", &view::Axis::softMin), member("softMax", &view::Axis::softMax),
@@ -130,23 +130,23 @@ inline constexpr auto members<view::Axis> =
                sparse("words", &view::Axis::words)};
 template<>
 inline constexpr auto members<view::EvenTimes> =
-    std::tuple{member("start", &view::EvenTimes::start), member("step", &view::EvenTimes::step), member("count", &view::EvenTimes::count)};
+    MemberList{member("start", &view::EvenTimes::start), member("step", &view::EvenTimes::step), member("count", &view::EvenTimes::count)};
 template<>
-inline constexpr auto members<view::SingleTimes> = std::tuple{member("t", &view::SingleTimes::t)};
+inline constexpr auto members<view::SingleTimes> = MemberList{member("t", &view::SingleTimes::t)};
 template<>
-inline constexpr auto members<view::Range> = std::tuple{member("from", &view::Range::from), member("to", &view::Range::to)};
+inline constexpr auto members<view::Range> = MemberList{member("from", &view::Range::from), member("to", &view::Range::to)};
 template<>
 inline constexpr auto members<view::Hidden> =
-    std::tuple{sparse("legend", &view::Hidden::legend), sparse("tooltip", &view::Hidden::tooltip), sparse("viz", &view::Hidden::viz)};
+    MemberList{sparse("legend", &view::Hidden::legend), sparse("tooltip", &view::Hidden::tooltip), sparse("viz", &view::Hidden::viz)};
 template<>
 inline constexpr auto members<view::Stack> =
-    std::tuple{member("group", &view::Stack::group), member("mode", &view::Stack::mode, "normal|percent")};
+    MemberList{member("group", &view::Stack::group), member("mode", &view::Stack::mode, "normal|percent")};
 template<>
 inline constexpr auto members<view::ColourStop> =
-    std::tuple{member("from", &view::ColourStop::from), member("colour", &view::ColourStop::colour)};
+    MemberList{member("from", &view::ColourStop::from), member("colour", &view::ColourStop::colour)};
 template<>
 inline constexpr auto members<view::Series> =
-    std::tuple{member("name", &view::Series::name),
+    MemberList{member("name", &view::Series::name),
                member("colour", &view::Series::colour),
                member("axis", &view::Series::axis),
                member("unit", &view::Series::unit),
@@ -169,7 +169,7 @@ inline constexpr auto members<view::Series> =
                drawn(sparse("legendNumbers", &view::Series::legendNumbers)),
                sparse("links", &view::Series::links)};
 template<>
-inline constexpr auto members<view::ThresholdBand> = std::tuple{nullable("value", &view::ThresholdBand::value),
+inline constexpr auto members<view::ThresholdBand> = MemberList{nullable("value", &view::ThresholdBand::value),
                                                                 member("to", &view::ThresholdBand::to),
                                                                 member("colour", &view::ThresholdBand::colour),
                                                                 member("axis", &view::ThresholdBand::axis),
@@ -177,12 +177,12 @@ inline constexpr auto members<view::ThresholdBand> = std::tuple{nullable("value"
                                                                 sparse("dashed", &view::ThresholdBand::dashed)};
 template<>
 inline constexpr auto members<view::TimeRegion> =
-    std::tuple{member("from", &view::TimeRegion::from), member("to", &view::TimeRegion::to), member("colour", &view::TimeRegion::colour)};
+    MemberList{member("from", &view::TimeRegion::from), member("to", &view::TimeRegion::to), member("colour", &view::TimeRegion::colour)};
 template<>
 inline constexpr auto members<view::Tooltip> =
-    std::tuple{member("mode", &view::Tooltip::mode, "single|multi|none"), member("sort", &view::Tooltip::sort, "none|asc|desc")};
+    MemberList{member("mode", &view::Tooltip::mode, "single|multi|none"), member("sort", &view::Tooltip::sort, "none|asc|desc")};
 template<>
-inline constexpr auto members<view::Candles> = std::tuple{member("open", &view::Candles::open),
+inline constexpr auto members<view::Candles> = MemberList{member("open", &view::Candles::open),
                                                           member("high", &view::Candles::high),
                                                           member("low", &view::Candles::low),
                                                           member("close", &view::Candles::close),
@@ -193,7 +193,7 @@ inline constexpr auto members<view::Candles> = std::tuple{member("open", &view::
                                                           sparse("sincePrevious", &view::Candles::sincePrevious)};
 
 template<>
-inline constexpr auto members<view::TimeSeriesBody> = std::tuple{member("x", &view::TimeSeriesBody::x),
+inline constexpr auto members<view::TimeSeriesBody> = MemberList{member("x", &view::TimeSeriesBody::x),
                                                                  member("range", &view::TimeSeriesBody::range),
                                                                  member("series", &view::TimeSeriesBody::series),
                                                                  member("axes", &view::TimeSeriesBody::axes),
@@ -203,12 +203,12 @@ inline constexpr auto members<view::TimeSeriesBody> = std::tuple{member("x", &vi
                                                                  sparse("timeRegions", &view::TimeSeriesBody::timeRegions),
                                                                  member("candles", &view::TimeSeriesBody::candles)};
 template<>
-inline constexpr auto members<view::Spark> = std::tuple{member("x", &view::Spark::x), drawn(member("values", &view::Spark::values))};
+inline constexpr auto members<view::Spark> = MemberList{member("x", &view::Spark::x), drawn(member("values", &view::Spark::values))};
 template<>
 inline constexpr auto members<view::GaugeStep> =
-    std::tuple{member("at", &view::GaugeStep::at), member("colour", &view::GaugeStep::colour), sparse("text", &view::GaugeStep::text)};
+    MemberList{member("at", &view::GaugeStep::at), member("colour", &view::GaugeStep::colour), sparse("text", &view::GaugeStep::text)};
 template<>
-inline constexpr auto members<view::StatItem> = std::tuple{
+inline constexpr auto members<view::StatItem> = MemberList{
     member("name", &view::StatItem::name),     member("text", &view::StatItem::text),       sparse("prefix", &view::StatItem::prefix),
     sparse("suffix", &view::StatItem::suffix), nullable("number", &view::StatItem::number), member("ratio", &view::StatItem::ratio),
     member("min", &view::StatItem::min),       member("max", &view::StatItem::max),         member("colour", &view::StatItem::colour),
@@ -216,7 +216,7 @@ inline constexpr auto members<view::StatItem> = std::tuple{
     sparse("links", &view::StatItem::links)};
 template<>
 inline constexpr auto members<view::StatsBody> =
-    std::tuple{member("kind", &view::StatsBody::kind, "stat|gauge|bargauge"),
+    MemberList{member("kind", &view::StatsBody::kind, "stat|gauge|bargauge"),
                member("items", &view::StatsBody::items),
                member("orientation", &view::StatsBody::orientation, "auto|horizontal|vertical"),
                member("textMode", &view::StatsBody::textMode, "auto|value|value_and_name|name|none"),
@@ -231,7 +231,7 @@ inline constexpr auto members<view::StatsBody> =
                member("valueSize", &view::StatsBody::valueSize)};
 template<>
 inline constexpr auto members<view::TableColumn> =
-    std::tuple{member("name", &view::TableColumn::name),
+    MemberList{member("name", &view::TableColumn::name),
                member("type", &view::TableColumn::type, "time|number|string|boolean"),
                member("width", &view::TableColumn::width),
                member("minWidth", &view::TableColumn::minWidth),
@@ -242,14 +242,14 @@ inline constexpr auto members<view::TableColumn> =
                member("filterable", &view::TableColumn::filterable)};
 template<>
 inline constexpr auto members<view::Cell> =
-    std::tuple{sparse("t", &view::Cell::text),       sparse("v", &view::Cell::value), sparse("c", &view::Cell::colour),
+    MemberList{sparse("t", &view::Cell::text),       sparse("v", &view::Cell::value), sparse("c", &view::Cell::colour),
                sparse("b", &view::Cell::background), member("g", &view::Cell::ratio), drawn(sparse("s", &view::Cell::spark)),
                sparse("l", &view::Cell::links),      member("n", &view::Cell::nested)};
 template<>
 inline constexpr auto members<view::TableSort> =
-    std::tuple{member("column", &view::TableSort::column), member("desc", &view::TableSort::desc)};
+    MemberList{member("column", &view::TableSort::column), member("desc", &view::TableSort::desc)};
 template<>
-inline constexpr auto members<view::TableBody> = std::tuple{member("columns", &view::TableBody::columns),
+inline constexpr auto members<view::TableBody> = MemberList{member("columns", &view::TableBody::columns),
                                                             member("rows", &view::TableBody::rows),
                                                             sparse("footer", &view::TableBody::footer),
                                                             member("sort", &view::TableBody::sort),
@@ -262,22 +262,22 @@ inline constexpr auto members<view::TableBody> = std::tuple{member("columns", &v
                                                             sparse("nested", &view::TableBody::nested)};
 template<>
 inline constexpr auto members<view::Slice> =
-    std::tuple{member("name", &view::Slice::name),   member("number", &view::Slice::number), member("text", &view::Slice::text),
+    MemberList{member("name", &view::Slice::name),   member("number", &view::Slice::number), member("text", &view::Slice::text),
                member("ratio", &view::Slice::ratio), member("colour", &view::Slice::colour), sparse("legend", &view::Slice::legend)};
 template<>
 inline constexpr auto members<view::SlicesBody> =
-    std::tuple{member("items", &view::SlicesBody::items), member("kind", &view::SlicesBody::kind, "pie|donut"),
+    MemberList{member("items", &view::SlicesBody::items), member("kind", &view::SlicesBody::kind, "pie|donut"),
                member("labels", &view::SlicesBody::labels, "name|value|percent"), member("legend", &view::SlicesBody::legend)};
 template<>
 inline constexpr auto members<view::Bucket> =
-    std::tuple{member("text", &view::Bucket::text), member("from", &view::Bucket::from), member("to", &view::Bucket::to)};
+    MemberList{member("text", &view::Bucket::text), member("from", &view::Bucket::from), member("to", &view::Bucket::to)};
 template<>
 inline constexpr auto members<view::HeatmapBody::ColourScale> =
-    std::tuple{member("min", &view::HeatmapBody::ColourScale::min), member("max", &view::HeatmapBody::ColourScale::max),
+    MemberList{member("min", &view::HeatmapBody::ColourScale::min), member("max", &view::HeatmapBody::ColourScale::max),
                member("minText", &view::HeatmapBody::ColourScale::minText), member("maxText", &view::HeatmapBody::ColourScale::maxText),
                member("exponent", &view::HeatmapBody::ColourScale::exponent)};
 template<>
-inline constexpr auto members<view::HeatmapBody> = std::tuple{member("x", &view::HeatmapBody::x),
+inline constexpr auto members<view::HeatmapBody> = MemberList{member("x", &view::HeatmapBody::x),
                                                               member("y", &view::HeatmapBody::y),
                                                               drawn(member("cells", &view::HeatmapBody::cells)),
                                                               member("colours", &view::HeatmapBody::colours),
@@ -285,11 +285,11 @@ inline constexpr auto members<view::HeatmapBody> = std::tuple{member("x", &view:
                                                               member("unit", &view::HeatmapBody::unit)};
 template<>
 inline constexpr auto members<view::BarSeries> =
-    std::tuple{member("name", &view::BarSeries::name), member("colour", &view::BarSeries::colour),
+    MemberList{member("name", &view::BarSeries::name), member("colour", &view::BarSeries::colour),
                drawn(member("values", &view::BarSeries::values)), member("texts", &view::BarSeries::texts),
                sparse("legend", &view::BarSeries::legend)};
 template<>
-inline constexpr auto members<view::BarsBody> = std::tuple{member("categories", &view::BarsBody::categories),
+inline constexpr auto members<view::BarsBody> = MemberList{member("categories", &view::BarsBody::categories),
                                                            member("series", &view::BarsBody::series),
                                                            member("axes", &view::BarsBody::axes),
                                                            member("orientation", &view::BarsBody::orientation, "horizontal|vertical"),
@@ -300,39 +300,38 @@ inline constexpr auto members<view::BarsBody> = std::tuple{member("categories", 
                                                            member("showValue", &view::BarsBody::showValue, "auto|always|never"),
                                                            sparse("edges", &view::BarsBody::edges)};
 template<>
-inline constexpr auto members<view::Span> = std::tuple{member("from", &view::Span::from), member("to", &view::Span::to),
+inline constexpr auto members<view::Span> = MemberList{member("from", &view::Span::from), member("to", &view::Span::to),
                                                        member("text", &view::Span::text), member("colour", &view::Span::colour)};
 template<>
-inline constexpr auto members<view::SpanRow> = std::tuple{member("name", &view::SpanRow::name), member("spans", &view::SpanRow::spans)};
+inline constexpr auto members<view::SpanRow> = MemberList{member("name", &view::SpanRow::name), member("spans", &view::SpanRow::spans)};
 template<>
 inline constexpr auto members<view::LegendItem> =
-    std::tuple{member("name", &view::LegendItem::name), member("colour", &view::LegendItem::colour)};
+    MemberList{member("name", &view::LegendItem::name), member("colour", &view::LegendItem::colour)};
 template<>
-inline constexpr auto members<view::SpansLegend> =
-    std::tuple_cat(members<view::Legend>, std::tuple{member("items", &view::SpansLegend::items)});
+inline constexpr auto members<view::SpansLegend> = MemberList{members<view::Legend>, member("items", &view::SpansLegend::items)};
 template<>
 inline constexpr auto members<view::SpansForm> =
-    std::tuple{member("range", &view::SpansForm::range), member("rows", &view::SpansForm::rows), member("legend", &view::SpansForm::legend),
+    MemberList{member("range", &view::SpansForm::range), member("rows", &view::SpansForm::rows), member("legend", &view::SpansForm::legend),
                member("showValue", &view::SpansForm::showValue, "auto|always|never"), member("rowHeight", &view::SpansForm::rowHeight)};
 template<>
 inline constexpr auto members<view::LogLine> =
-    std::tuple{member("time", &view::LogLine::time), member("level", &view::LogLine::level), member("text", &view::LogLine::text),
+    MemberList{member("time", &view::LogLine::time), member("level", &view::LogLine::level), member("text", &view::LogLine::text),
                member("labels", &view::LogLine::labels), sparse("detail", &view::LogLine::detail)};
 template<>
 inline constexpr auto members<view::LogsBody> =
-    std::tuple{member("lines", &view::LogsBody::lines), member("showTime", &view::LogsBody::showTime),
+    MemberList{member("lines", &view::LogsBody::lines), member("showTime", &view::LogsBody::showTime),
                member("showLabels", &view::LogsBody::showLabels), member("wrap", &view::LogsBody::wrap),
                member("order", &view::LogsBody::order, "newest|oldest")};
 template<>
 inline constexpr auto members<view::TextElement> =
-    std::tuple{member("tag", &view::TextElement::tag), sparse("attrs", &view::TextElement::attributes),
+    MemberList{member("tag", &view::TextElement::tag), sparse("attrs", &view::TextElement::attributes),
                sparse("children", &view::TextElement::children)};
 template<>
 inline constexpr auto members<view::TextBody> =
-    std::tuple{member("nodes", &view::TextBody::nodes), member("plain", &view::TextBody::plain)};
+    MemberList{member("nodes", &view::TextBody::nodes), member("plain", &view::TextBody::plain)};
 template<>
 inline constexpr auto members<view::ListBody> =
-    std::tuple{member("of", &view::ListBody::of, "dashboards|annotations|alerts"),
+    MemberList{member("of", &view::ListBody::of, "dashboards|annotations|alerts"),
                member("limit", &view::ListBody::limit),
                sparse("starred", &view::ListBody::starred),
                sparse("recent", &view::ListBody::recent),
@@ -351,11 +350,11 @@ inline constexpr auto members<view::ListBody> =
                sparse("countOnly", &view::ListBody::countOnly)};
 template<>
 inline constexpr auto members<view::TrendBody> =
-    std::tuple{member("chart", &view::TrendBody::chart), drawn(member("x", &view::TrendBody::x)), member("axis", &view::TrendBody::axis)};
+    MemberList{member("chart", &view::TrendBody::chart), drawn(member("x", &view::TrendBody::x)), member("axis", &view::TrendBody::axis)};
 
 template<>
 inline constexpr auto members<view::MarkLayer> =
-    std::tuple{member("name", &view::MarkLayer::name),
+    MemberList{member("name", &view::MarkLayer::name),
                member("colour", &view::MarkLayer::colour),
                sparse("axis", &view::MarkLayer::axis),
                drawn(member("x", &view::MarkLayer::x)),
@@ -373,21 +372,21 @@ inline constexpr auto members<view::MarkLayer> =
 
 template<>
 inline constexpr auto members<view::XyBody> =
-    std::tuple{member("layers", &view::XyBody::layers), member("x", &view::XyBody::x), member("axes", &view::XyBody::axes),
+    MemberList{member("layers", &view::XyBody::layers), member("x", &view::XyBody::x), member("axes", &view::XyBody::axes),
                member("legend", &view::XyBody::legend), member("data", &view::XyBody::data)};
 
 template<>
 inline constexpr auto members<view::MapBody> =
-    std::tuple{member("layers", &view::MapBody::layers),     member("longitude", &view::MapBody::longitude),
+    MemberList{member("layers", &view::MapBody::layers),     member("longitude", &view::MapBody::longitude),
                member("latitude", &view::MapBody::latitude), member("zoom", &view::MapBody::zoom),
                member("showZoom", &view::MapBody::showZoom), member("data", &view::MapBody::data)};
 
 template<>
 inline constexpr auto members<view::GraphArc> =
-    std::tuple{member("ratio", &view::GraphArc::ratio), member("colour", &view::GraphArc::colour)};
+    MemberList{member("ratio", &view::GraphArc::ratio), member("colour", &view::GraphArc::colour)};
 
 template<>
-inline constexpr auto members<view::GraphNode> = std::tuple{member("x", &view::GraphNode::x),
+inline constexpr auto members<view::GraphNode> = MemberList{member("x", &view::GraphNode::x),
                                                             member("y", &view::GraphNode::y),
                                                             member("radius", &view::GraphNode::radius),
                                                             member("title", &view::GraphNode::title),
@@ -399,25 +398,25 @@ inline constexpr auto members<view::GraphNode> = std::tuple{member("x", &view::G
 
 template<>
 inline constexpr auto members<view::GraphEdge> =
-    std::tuple{member("source", &view::GraphEdge::source), member("target", &view::GraphEdge::target),
+    MemberList{member("source", &view::GraphEdge::source), member("target", &view::GraphEdge::target),
                sparse("text", &view::GraphEdge::text),     sparse("colour", &view::GraphEdge::colour),
                member("width", &view::GraphEdge::width),   sparse("dashed", &view::GraphEdge::dashed)};
 
 template<>
 inline constexpr auto members<view::GraphBody> =
-    std::tuple{member("nodes", &view::GraphBody::nodes), member("edges", &view::GraphBody::edges), member("key", &view::GraphBody::key),
+    MemberList{member("nodes", &view::GraphBody::nodes), member("edges", &view::GraphBody::edges), member("key", &view::GraphBody::key),
                member("data", &view::GraphBody::data)};
 
 template<>
 inline constexpr auto members<view::CanvasLength> =
-    std::tuple{member("pixels", &view::CanvasLength::pixels), member("share", &view::CanvasLength::share)};
+    MemberList{member("pixels", &view::CanvasLength::pixels), member("share", &view::CanvasLength::share)};
 
 template<>
-inline constexpr auto members<view::CanvasPoint> = std::tuple{member("x", &view::CanvasPoint::x), member("y", &view::CanvasPoint::y)};
+inline constexpr auto members<view::CanvasPoint> = MemberList{member("x", &view::CanvasPoint::x), member("y", &view::CanvasPoint::y)};
 
 template<>
 inline constexpr auto members<view::CanvasElement> =
-    std::tuple{member("shape", &view::CanvasElement::shape, "rectangle|ellipse|triangle|parallelogram|cloud|server"),
+    MemberList{member("shape", &view::CanvasElement::shape, "rectangle|ellipse|triangle|parallelogram|cloud|server"),
                member("from", &view::CanvasElement::from),
                member("to", &view::CanvasElement::to),
                sparse("rotation", &view::CanvasElement::rotation),
@@ -433,29 +432,29 @@ inline constexpr auto members<view::CanvasElement> =
 
 template<>
 inline constexpr auto members<view::CanvasConnection> =
-    std::tuple{member("points", &view::CanvasConnection::points), member("colour", &view::CanvasConnection::colour),
+    MemberList{member("points", &view::CanvasConnection::points), member("colour", &view::CanvasConnection::colour),
                member("width", &view::CanvasConnection::width), sparse("dashed", &view::CanvasConnection::dashed),
                member("direction", &view::CanvasConnection::direction, "forward|reverse|both|none")};
 
 template<>
 inline constexpr auto members<view::CanvasBody> =
-    std::tuple{member("elements", &view::CanvasBody::elements), member("connections", &view::CanvasBody::connections),
+    MemberList{member("elements", &view::CanvasBody::elements), member("connections", &view::CanvasBody::connections),
                member("background", &view::CanvasBody::background), member("data", &view::CanvasBody::data)};
 
 template<>
 inline constexpr auto members<view::PanelError> =
-    std::tuple{member("messageId", &view::PanelError::messageId), member("message", &view::PanelError::message),
+    MemberList{member("messageId", &view::PanelError::messageId), member("message", &view::PanelError::message),
                sparse("hint", &view::PanelError::hint), sparse("refId", &view::PanelError::refId),
                sparse("source", &view::PanelError::source)};
 template<>
 inline constexpr auto members<view::QueryInfo> =
-    std::tuple{member("refId", &view::QueryInfo::refId),          member("text", &view::QueryInfo::text),
+    MemberList{member("refId", &view::QueryInfo::refId),          member("text", &view::QueryInfo::text),
                member("source", &view::QueryInfo::source),        member("ms", &view::QueryInfo::milliseconds),
                member("points", &view::QueryInfo::points),        sparse("sourceUid", &view::QueryInfo::sourceUid),
                sparse("expression", &view::QueryInfo::expression)};
 template<>
 inline constexpr auto members<PanelView> =
-    std::tuple{member("type", &PanelView::type),
+    MemberList{member("type", &PanelView::type),
                member("state", &PanelView::state),
                member("title", &PanelView::title),
                sparse("description", &PanelView::description),

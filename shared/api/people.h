@@ -23,7 +23,7 @@ struct OrgUserReport
     friend bool operator==(const OrgUserReport &, const OrgUserReport &) = default;
 };
 template<>
-inline constexpr auto members<OrgUserReport> = std::tuple{member("userId", &OrgUserReport::userId),
+inline constexpr auto members<OrgUserReport> = MemberList{member("userId", &OrgUserReport::userId),
                                                           member("login", &OrgUserReport::login),
                                                           member("name", &OrgUserReport::name),
                                                           member("email", &OrgUserReport::email),
@@ -47,7 +47,7 @@ struct UserReport
     friend bool operator==(const UserReport &, const UserReport &) = default;
 };
 template<>
-inline constexpr auto members<UserReport> = std::tuple{member("id", &UserReport::id),
+inline constexpr auto members<UserReport> = MemberList{member("id", &UserReport::id),
                                                        member("uid", &UserReport::uid),
                                                        member("name", &UserReport::name),
                                                        member("login", &UserReport::login),
@@ -68,7 +68,7 @@ struct UserPage
     friend bool operator==(const UserPage &, const UserPage &) = default;
 };
 template<>
-inline constexpr auto members<UserPage> = std::tuple{member("totalCount", &UserPage::totalCount), member("users", &UserPage::users),
+inline constexpr auto members<UserPage> = MemberList{member("totalCount", &UserPage::totalCount), member("users", &UserPage::users),
                                                      member("page", &UserPage::page), member("perPage", &UserPage::perPage)};
 
 /// GET /api/users/:id, /api/users/lookup and /api/user.
@@ -88,7 +88,7 @@ struct ProfileReport
 };
 template<>
 inline constexpr auto members<ProfileReport> =
-    std::tuple{member("id", &ProfileReport::id),
+    MemberList{member("id", &ProfileReport::id),
                member("uid", &ProfileReport::uid),
                member("email", &ProfileReport::email),
                member("name", &ProfileReport::name),
@@ -112,7 +112,7 @@ struct NewUser
     Secret password;
 };
 template<>
-inline constexpr auto members<NewUser> = std::tuple{member("login", &NewUser::login), member("name", &NewUser::name),
+inline constexpr auto members<NewUser> = MemberList{member("login", &NewUser::login), member("name", &NewUser::name),
                                                     member("email", &NewUser::email), member("password", &NewUser::password)};
 
 /// Response of POST /api/admin/users.
@@ -121,7 +121,7 @@ struct CreatedUser
     qint64 id = 0;
 };
 template<>
-inline constexpr auto members<CreatedUser> = std::tuple{member("id", &CreatedUser::id)};
+inline constexpr auto members<CreatedUser> = MemberList{member("id", &CreatedUser::id)};
 
 /// PATCH /api/org/users/:userId.
 struct RoleChange
@@ -129,6 +129,6 @@ struct RoleChange
     QString role;
 };
 template<>
-inline constexpr auto members<RoleChange> = std::tuple{member("role", &RoleChange::role)};
+inline constexpr auto members<RoleChange> = MemberList{member("role", &RoleChange::role)};
 
 } // namespace mdash

@@ -22,7 +22,7 @@ struct QueryReport
     QString sourceUid{}, sourceName{}, text{}; // only for administrators of the query's organisation
 };
 template<>
-inline constexpr auto members<QueryReport> = std::tuple{member("id", &QueryReport::id),
+inline constexpr auto members<QueryReport> = MemberList{member("id", &QueryReport::id),
                                                         member("orgId", &QueryReport::orgId),
                                                         member("sourceType", &QueryReport::sourceType),
                                                         member("startedAt", &QueryReport::startedAt),
@@ -39,7 +39,7 @@ struct NodeQueries
     std::vector<QueryReport> slow; // the latest 50 finished queries that took at least a second or were cancelled
 };
 template<>
-inline constexpr auto members<NodeQueries> = std::tuple{member("runningCount", &NodeQueries::runningCount),
+inline constexpr auto members<NodeQueries> = MemberList{member("runningCount", &NodeQueries::runningCount),
                                                         member("running", &NodeQueries::running), member("slow", &NodeQueries::slow)};
 
 struct QueriesAtNode
@@ -49,7 +49,7 @@ struct QueriesAtNode
 };
 template<>
 inline constexpr auto members<QueriesAtNode> =
-    std::tuple{member("id", &QueriesAtNode::id), member("name", &QueriesAtNode::name), member("answer", &QueriesAtNode::result)};
+    MemberList{member("id", &QueriesAtNode::id), member("name", &QueriesAtNode::name), member("answer", &QueriesAtNode::result)};
 
 /// GET /api/cluster/queries.
 struct ClusterQueries
@@ -57,6 +57,6 @@ struct ClusterQueries
     std::vector<QueriesAtNode> nodes;
 };
 template<>
-inline constexpr auto members<ClusterQueries> = std::tuple{member("nodes", &ClusterQueries::nodes)};
+inline constexpr auto members<ClusterQueries> = MemberList{member("nodes", &ClusterQueries::nodes)};
 
 } // namespace mdash

@@ -23,7 +23,7 @@ struct ReportSchedule
     friend bool operator==(const ReportSchedule &, const ReportSchedule &) = default;
 };
 template<>
-inline constexpr auto members<ReportSchedule> = std::tuple{sparse("startDate", &ReportSchedule::startDate),
+inline constexpr auto members<ReportSchedule> = MemberList{sparse("startDate", &ReportSchedule::startDate),
                                                            sparse("endDate", &ReportSchedule::endDate),
                                                            member("frequency", &ReportSchedule::frequency),
                                                            sparse("intervalFrequency", &ReportSchedule::intervalFrequency),
@@ -40,7 +40,7 @@ struct ReportOptions
 };
 template<>
 inline constexpr auto members<ReportOptions> =
-    std::tuple{sparse("orientation", &ReportOptions::orientation), sparse("layout", &ReportOptions::layout)};
+    MemberList{sparse("orientation", &ReportOptions::orientation), sparse("layout", &ReportOptions::layout)};
 
 struct ReportDashboardName
 {
@@ -49,7 +49,7 @@ struct ReportDashboardName
     QString name{};
 };
 template<>
-inline constexpr auto members<ReportDashboardName> = std::tuple{
+inline constexpr auto members<ReportDashboardName> = MemberList{
     member("uid", &ReportDashboardName::uid), sparse("id", &ReportDashboardName::id), sparse("name", &ReportDashboardName::name)};
 
 /// If both are empty, the dashboard's time range is used.
@@ -59,7 +59,7 @@ struct ReportTimeRange
     friend bool operator==(const ReportTimeRange &, const ReportTimeRange &) = default;
 };
 template<>
-inline constexpr auto members<ReportTimeRange> = std::tuple{sparse("from", &ReportTimeRange::from), sparse("to", &ReportTimeRange::to)};
+inline constexpr auto members<ReportTimeRange> = MemberList{sparse("from", &ReportTimeRange::from), sparse("to", &ReportTimeRange::to)};
 
 using ReportVariable = std::variant<std::string, std::vector<std::string>>;
 
@@ -77,7 +77,7 @@ struct ReportDashboard
 };
 template<>
 inline constexpr auto members<ReportDashboard> =
-    std::tuple{member("dashboard", &ReportDashboard::dashboard), sparse("timeRange", &ReportDashboard::timeRange),
+    MemberList{member("dashboard", &ReportDashboard::dashboard), sparse("timeRange", &ReportDashboard::timeRange),
                sparse("reportVariables", &ReportDashboard::reportVariables)};
 
 /// POST /api/reports and PUT /api/reports/:id.
@@ -96,7 +96,7 @@ struct ReportDefinition
     qint64 version = 0; // the version that was edited; 0 overwrites any version
 };
 template<>
-inline constexpr auto members<ReportDefinition> = std::tuple{member("name", &ReportDefinition::name),
+inline constexpr auto members<ReportDefinition> = MemberList{member("name", &ReportDefinition::name),
                                                              member("recipients", &ReportDefinition::recipients),
                                                              sparse("replyTo", &ReportDefinition::replyTo),
                                                              sparse("subject", &ReportDefinition::subject),
@@ -125,7 +125,7 @@ struct ReportRun
     QString reason{}; // the mail server's reply or the connection error; for server administrators only
 };
 template<>
-inline constexpr auto members<ReportRun> = std::tuple{member("id", &ReportRun::id),
+inline constexpr auto members<ReportRun> = MemberList{member("id", &ReportRun::id),
                                                       member("scheduledAt", &ReportRun::scheduledAt),
                                                       sparse("requestedBy", &ReportRun::requestedBy),
                                                       member("recipients", &ReportRun::recipients),
@@ -144,7 +144,7 @@ struct ReportRunList
     std::vector<ReportRun> runs;
 };
 template<>
-inline constexpr auto members<ReportRunList> = std::tuple{member("runs", &ReportRunList::runs)};
+inline constexpr auto members<ReportRunList> = MemberList{member("runs", &ReportRunList::runs)};
 
 /// GET /api/reports/:id, and an element of GET /api/reports.
 struct Report : ReportDefinition
@@ -159,11 +159,17 @@ struct Report : ReportDefinition
     std::optional<ReportRun> lastRun{};
 };
 template<>
-inline constexpr auto members<Report> = std::tuple_cat(
-    std::tuple{member("id", &Report::id), member("userId", &Report::userId), member("orgId", &Report::orgId)}, members<ReportDefinition>,
-    std::tuple{member("created", &Report::created), member("updated", &Report::updated), sparse("ownerLogin", &Report::ownerLogin),
-               sparse("nextRunAt", &Report::nextRunAt), sparse("isUnlicensed", &Report::isUnlicensed), sparse("problem", &Report::problem),
-               member("lastRun", &Report::lastRun)});
+inline constexpr auto members<Report> = MemberList{member("id", &Report::id),
+                                                   member("userId", &Report::userId),
+                                                   member("orgId", &Report::orgId),
+                                                   members<ReportDefinition>,
+                                                   member("created", &Report::created),
+                                                   member("updated", &Report::updated),
+                                                   sparse("ownerLogin", &Report::ownerLogin),
+                                                   sparse("nextRunAt", &Report::nextRunAt),
+                                                   sparse("isUnlicensed", &Report::isUnlicensed),
+                                                   sparse("problem", &Report::problem),
+                                                   member("lastRun", &Report::lastRun)};
 
 /// PATCH /api/reports/:id.
 struct ReportStateChange
@@ -171,7 +177,7 @@ struct ReportStateChange
     QString state;
 };
 template<>
-inline constexpr auto members<ReportStateChange> = std::tuple{member("state", &ReportStateChange::state, "scheduled|paused")};
+inline constexpr auto members<ReportStateChange> = MemberList{member("state", &ReportStateChange::state, "scheduled|paused")};
 
 /// POST /api/reports/email.
 struct ReportSending
@@ -181,7 +187,7 @@ struct ReportSending
     bool useEmailsFromReport = false;
 };
 template<>
-inline constexpr auto members<ReportSending> = std::tuple{member("id", &ReportSending::id), sparse("emails", &ReportSending::emails),
+inline constexpr auto members<ReportSending> = MemberList{member("id", &ReportSending::id), sparse("emails", &ReportSending::emails),
                                                           sparse("useEmailsFromReport", &ReportSending::useEmailsFromReport)};
 
 /// GET /api/reports/status. Describes the responding node.
@@ -193,7 +199,7 @@ struct ReportingStatus
 };
 template<>
 inline constexpr auto members<ReportingStatus> =
-    std::tuple{member("isLicensed", &ReportingStatus::isLicensed), member("licenceMessage", &ReportingStatus::licenceMessage),
+    MemberList{member("isLicensed", &ReportingStatus::isLicensed), member("licenceMessage", &ReportingStatus::licenceMessage),
                sparse("problem", &ReportingStatus::problem)};
 
 } // namespace mdash

@@ -16,7 +16,7 @@ struct RouteReport
 };
 template<>
 inline constexpr auto members<RouteReport> =
-    std::tuple{member("method", &RouteReport::method), member("path", &RouteReport::path), member("who", &RouteReport::who),
+    MemberList{member("method", &RouteReport::method), member("path", &RouteReport::path), member("who", &RouteReport::who),
                member("withoutDatabase", &RouteReport::withoutDatabase, "fails|remembers|serves")};
 
 } // namespace mdash

@@ -19,7 +19,7 @@ struct SignInButton
 };
 template<>
 inline constexpr auto members<SignInButton> =
-    std::tuple{member("provider", &SignInButton::provider), member("name", &SignInButton::name), member("icon", &SignInButton::icon)};
+    MemberList{member("provider", &SignInButton::provider), member("name", &SignInButton::name), member("icon", &SignInButton::icon)};
 
 /// GET /api/login/options, which needs no sign-in.
 struct SignInOptions
@@ -32,7 +32,7 @@ struct SignInOptions
     UserText error; // why this browser's last sign-in was refused; returned only once
 };
 template<>
-inline constexpr auto members<SignInOptions> = std::tuple{member("providers", &SignInOptions::providers),
+inline constexpr auto members<SignInOptions> = MemberList{member("providers", &SignInOptions::providers),
                                                           member("showsForm", &SignInOptions::showsForm),
                                                           member("allowsPasswordReset", &SignInOptions::allowsPasswordReset),
                                                           member("loginHint", &SignInOptions::loginHint),
@@ -46,7 +46,7 @@ struct SignInSource
     RawJson content;
 };
 template<>
-inline constexpr auto members<SignInSource> = std::tuple{member("name", &SignInSource::name), member("content", &SignInSource::content)};
+inline constexpr auto members<SignInSource> = MemberList{member("name", &SignInSource::name), member("content", &SignInSource::content)};
 
 /// One step of the mapping from the provider's data to a user.
 struct SignInStep
@@ -55,7 +55,7 @@ struct SignInStep
     UserText result;
 };
 template<>
-inline constexpr auto members<SignInStep> = std::tuple{member("setting", &SignInStep::setting), member("result", &SignInStep::result)};
+inline constexpr auto members<SignInStep> = MemberList{member("setting", &SignInStep::setting), member("result", &SignInStep::result)};
 
 struct SignInRole
 {
@@ -65,7 +65,7 @@ struct SignInRole
     QString currentRole; // empty if the user is not a member now
 };
 template<>
-inline constexpr auto members<SignInRole> = std::tuple{member("orgId", &SignInRole::orgId), member("orgName", &SignInRole::orgName),
+inline constexpr auto members<SignInRole> = MemberList{member("orgId", &SignInRole::orgId), member("orgName", &SignInRole::orgName),
                                                        member("role", &SignInRole::role), member("currentRole", &SignInRole::currentRole)};
 
 struct SignInTeam
@@ -76,7 +76,7 @@ struct SignInTeam
 };
 template<>
 inline constexpr auto members<SignInTeam> =
-    std::tuple{member("orgName", &SignInTeam::orgName), member("name", &SignInTeam::name), member("group", &SignInTeam::group)};
+    MemberList{member("orgName", &SignInTeam::orgName), member("name", &SignInTeam::name), member("group", &SignInTeam::group)};
 
 /// What a sign-in would do.
 struct SignInReport
@@ -96,7 +96,7 @@ struct SignInReport
 };
 template<>
 inline constexpr auto members<SignInReport> =
-    std::tuple{member("refusal", &SignInReport::refusal), member("sources", &SignInReport::sources),
+    MemberList{member("refusal", &SignInReport::refusal), member("sources", &SignInReport::sources),
                member("steps", &SignInReport::steps),     member("subject", &SignInReport::subject),
                member("login", &SignInReport::login),     member("email", &SignInReport::email),
                member("name", &SignInReport::name),       member("groups", &SignInReport::groups),
@@ -111,7 +111,7 @@ struct SignInTestRequest
     std::map<QString, QString> headers; // for proxy
 };
 template<>
-inline constexpr auto members<SignInTestRequest> = std::tuple{
+inline constexpr auto members<SignInTestRequest> = MemberList{
     sparse("login", &SignInTestRequest::login), sparse("token", &SignInTestRequest::token), sparse("headers", &SignInTestRequest::headers)};
 
 /// Its response. For an OAuth provider, open `url` in a browser, and poll GET /api/admin/sign-in/tests/<id> until it has a report.
@@ -123,7 +123,7 @@ struct SignInTest
 };
 template<>
 inline constexpr auto members<SignInTest> =
-    std::tuple{sparse("id", &SignInTest::id), sparse("url", &SignInTest::url), member("report", &SignInTest::report)};
+    MemberList{sparse("id", &SignInTest::id), sparse("url", &SignInTest::url), member("report", &SignInTest::report)};
 
 struct SignInMethod
 {
@@ -137,7 +137,7 @@ struct SignInMethod
 };
 template<>
 inline constexpr auto members<SignInMethod> =
-    std::tuple{member("provider", &SignInMethod::provider),      member("name", &SignInMethod::name),
+    MemberList{member("provider", &SignInMethod::provider),      member("name", &SignInMethod::name),
                member("isEnabled", &SignInMethod::isEnabled),    member("isStored", &SignInMethod::isStored),
                member("isEditable", &SignInMethod::isEditable),  member("problem", &SignInMethod::problem),
                member("callbackUrl", &SignInMethod::callbackUrl)};
@@ -157,7 +157,7 @@ struct IdentityConflict
     qint64 time = 0; // epoch ms
 };
 template<>
-inline constexpr auto members<IdentityConflict> = std::tuple{member("id", &IdentityConflict::id),
+inline constexpr auto members<IdentityConflict> = MemberList{member("id", &IdentityConflict::id),
                                                              member("provider", &IdentityConflict::provider),
                                                              member("subject", &IdentityConflict::subject),
                                                              member("login", &IdentityConflict::login),
@@ -175,7 +175,7 @@ struct SignInOverview
 };
 template<>
 inline constexpr auto members<SignInOverview> =
-    std::tuple{member("methods", &SignInOverview::methods), member("conflicts", &SignInOverview::conflicts)};
+    MemberList{member("methods", &SignInOverview::methods), member("conflicts", &SignInOverview::conflicts)};
 
 struct SignInEndpoint
 {
@@ -184,7 +184,7 @@ struct SignInEndpoint
 };
 template<>
 inline constexpr auto members<SignInEndpoint> =
-    std::tuple{member("address", &SignInEndpoint::address), member("error", &SignInEndpoint::error)};
+    MemberList{member("address", &SignInEndpoint::address), member("error", &SignInEndpoint::error)};
 
 struct SignInNodeConnectivity
 {
@@ -194,7 +194,7 @@ struct SignInNodeConnectivity
 };
 template<>
 inline constexpr auto members<SignInNodeConnectivity> =
-    std::tuple{member("node", &SignInNodeConnectivity::node), member("hasResponded", &SignInNodeConnectivity::hasResponded),
+    MemberList{member("node", &SignInNodeConnectivity::node), member("hasResponded", &SignInNodeConnectivity::hasResponded),
                member("endpoints", &SignInNodeConnectivity::endpoints)};
 
 /// GET /api/admin/sign-in/providers/:provider/connectivity.
@@ -203,6 +203,6 @@ struct SignInConnectivity
     std::vector<SignInNodeConnectivity> nodes;
 };
 template<>
-inline constexpr auto members<SignInConnectivity> = std::tuple{member("nodes", &SignInConnectivity::nodes)};
+inline constexpr auto members<SignInConnectivity> = MemberList{member("nodes", &SignInConnectivity::nodes)};
 
 } // namespace mdash

@@ -32,17 +32,17 @@ struct SourceUsage
 
 template<>
 inline constexpr auto members<SourceHealthAtNode> =
-    std::tuple{member("name", &SourceHealthAtNode::name),       member("status", &SourceHealthAtNode::status, "OK|ERROR|SILENT"),
+    MemberList{member("name", &SourceHealthAtNode::name),       member("status", &SourceHealthAtNode::status, "OK|ERROR|SILENT"),
                member("message", &SourceHealthAtNode::message), member("ms", &SourceHealthAtNode::ms),
                sparse("queries", &SourceHealthAtNode::queries), sparse("errors", &SourceHealthAtNode::errors),
                sparse("p95Ms", &SourceHealthAtNode::p95Ms)};
 template<>
-inline constexpr auto members<SourceHealthReport> = std::tuple{member("nodes", &SourceHealthReport::nodes)};
+inline constexpr auto members<SourceHealthReport> = MemberList{member("nodes", &SourceHealthReport::nodes)};
 template<>
-inline constexpr auto members<SourceUser> = std::tuple{member("uid", &SourceUser::uid), member("title", &SourceUser::title)};
+inline constexpr auto members<SourceUser> = MemberList{member("uid", &SourceUser::uid), member("title", &SourceUser::title)};
 template<>
 inline constexpr auto members<SourceUsage> =
-    std::tuple{member("dashboards", &SourceUsage::dashboards), member("libraryPanels", &SourceUsage::libraryPanels),
+    MemberList{member("dashboards", &SourceUsage::dashboards), member("libraryPanels", &SourceUsage::libraryPanels),
                member("rules", &SourceUsage::rules), member("more", &SourceUsage::more)};
 
 } // namespace mdash

@@ -200,14 +200,14 @@ namespace mdash {
 
 template<>
 inline constexpr auto members<view::WantedPanel> =
-    std::tuple{member("id", &view::WantedPanel::id),       member("repeatIndex", &view::WantedPanel::repeatIndex),
+    MemberList{member("id", &view::WantedPanel::id),       member("repeatIndex", &view::WantedPanel::repeatIndex),
                member("width", &view::WantedPanel::width), member("height", &view::WantedPanel::height),
                sparse("etag", &view::WantedPanel::etag),   member("frame", &view::WantedPanel::frame)};
 template<>
 inline constexpr auto members<view::WindowSize> =
-    std::tuple{member("width", &view::WindowSize::width), member("height", &view::WindowSize::height)};
+    MemberList{member("width", &view::WindowSize::width), member("height", &view::WindowSize::height)};
 template<>
-inline constexpr auto members<view::ViewRequest> = std::tuple{member("from", &view::ViewRequest::from),
+inline constexpr auto members<view::ViewRequest> = MemberList{member("from", &view::ViewRequest::from),
                                                               member("to", &view::ViewRequest::to),
                                                               sparse("timezone", &view::ViewRequest::timezone),
                                                               sparse("browserZone", &view::ViewRequest::browserZone),
@@ -227,25 +227,25 @@ inline constexpr auto members<view::ViewRequest> = std::tuple{member("from", &vi
                                                               sparse("panelsOnly", &view::ViewRequest::panelsOnly),
                                                               member("now", &view::ViewRequest::now)};
 template<>
-inline constexpr auto members<view::RawRange> = std::tuple{member("from", &view::RawRange::from), member("to", &view::RawRange::to)};
+inline constexpr auto members<view::RawRange> = MemberList{member("from", &view::RawRange::from), member("to", &view::RawRange::to)};
 template<>
 inline constexpr auto members<view::QuickRange> =
-    std::tuple{member("display", &view::QuickRange::display), member("from", &view::QuickRange::from), member("to", &view::QuickRange::to)};
+    MemberList{member("display", &view::QuickRange::display), member("from", &view::QuickRange::from), member("to", &view::QuickRange::to)};
 template<>
 inline constexpr auto members<view::ShownRange> =
-    std::tuple{member("from", &view::ShownRange::from), member("to", &view::ShownRange::to), member("raw", &view::ShownRange::raw)};
+    MemberList{member("from", &view::ShownRange::from), member("to", &view::ShownRange::to), member("raw", &view::ShownRange::raw)};
 template<>
 inline constexpr auto members<view::PlacedRow> =
-    std::tuple{member("id", &view::PlacedRow::id), member("repeatIndex", &view::PlacedRow::repeatIndex)};
+    MemberList{member("id", &view::PlacedRow::id), member("repeatIndex", &view::PlacedRow::repeatIndex)};
 template<>
 inline constexpr auto members<view::PlacedTab> =
-    std::tuple{member("parameter", &view::PlacedTab::parameter), member("slug", &view::PlacedTab::slug)};
+    MemberList{member("parameter", &view::PlacedTab::parameter), member("slug", &view::PlacedTab::slug)};
 template<>
 inline constexpr auto members<view::PlacedAutoGrid> =
-    std::tuple{member("columns", &view::PlacedAutoGrid::columns), member("minWidth", &view::PlacedAutoGrid::minWidth),
+    MemberList{member("columns", &view::PlacedAutoGrid::columns), member("minWidth", &view::PlacedAutoGrid::minWidth),
                member("rowHeight", &view::PlacedAutoGrid::rowHeight)};
 template<>
-inline constexpr auto members<view::Placed> = std::tuple{member("id", &view::Placed::id),
+inline constexpr auto members<view::Placed> = MemberList{member("id", &view::Placed::id),
                                                          member("repeatIndex", &view::Placed::repeatIndex),
                                                          member("type", &view::Placed::type),
                                                          member("title", &view::Placed::title),
@@ -263,15 +263,15 @@ inline constexpr auto members<view::Placed> = std::tuple{member("id", &view::Pla
                                                          sparse("transparent", &view::Placed::transparent)};
 template<>
 inline constexpr auto members<view::DashboardFolder> =
-    std::tuple{member("uid", &view::DashboardFolder::uid), member("title", &view::DashboardFolder::title)};
+    MemberList{member("uid", &view::DashboardFolder::uid), member("title", &view::DashboardFolder::title)};
 template<>
 inline constexpr auto members<view::SnapshotVariable> =
-    std::tuple{member("label", &view::SnapshotVariable::label), member("text", &view::SnapshotVariable::text)};
+    MemberList{member("label", &view::SnapshotVariable::label), member("text", &view::SnapshotVariable::text)};
 template<>
 inline constexpr auto members<view::SnapshotFacts> =
-    std::tuple{member("takenAt", &view::SnapshotFacts::takenAt), member("variables", &view::SnapshotFacts::variables)};
+    MemberList{member("takenAt", &view::SnapshotFacts::takenAt), member("variables", &view::SnapshotFacts::variables)};
 template<>
-inline constexpr auto members<view::DashboardLine> = std::tuple{member("kind", &view::DashboardLine::kind, "dashboard"),
+inline constexpr auto members<view::DashboardLine> = MemberList{member("kind", &view::DashboardLine::kind, "dashboard"),
                                                                 member("uid", &view::DashboardLine::uid),
                                                                 member("version", &view::DashboardLine::version),
                                                                 member("title", &view::DashboardLine::title),
@@ -299,13 +299,13 @@ inline constexpr auto members<view::DashboardLine> = std::tuple{member("kind", &
                                                                 member("snapshot", &view::DashboardLine::snapshot)};
 template<>
 inline constexpr auto members<view::VariableChoice> =
-    std::tuple{member("text", &view::VariableChoice::text), member("value", &view::VariableChoice::value)};
+    MemberList{member("text", &view::VariableChoice::text), member("value", &view::VariableChoice::value)};
 template<>
 inline constexpr auto members<view::VariableOption> =
-    std::tuple{member("text", &view::VariableOption::text), member("value", &view::VariableOption::value)};
+    MemberList{member("text", &view::VariableOption::text), member("value", &view::VariableOption::value)};
 template<>
 inline constexpr auto members<view::VariableLine> =
-    std::tuple{member("kind", &view::VariableLine::kind, "variable"),
+    MemberList{member("kind", &view::VariableLine::kind, "variable"),
                member("name", &view::VariableLine::name),
                member("label", &view::VariableLine::label),
                member("type", &view::VariableLine::type, "query|custom|constant|interval|datasource|textbox|adhoc|switch|groupby"),
@@ -319,7 +319,7 @@ inline constexpr auto members<view::VariableLine> =
                member("more", &view::VariableLine::more),
                sparse("error", &view::VariableLine::error)};
 template<>
-inline constexpr auto members<view::PanelLine> = std::tuple{member("kind", &view::PanelLine::kind, "panel"),
+inline constexpr auto members<view::PanelLine> = MemberList{member("kind", &view::PanelLine::kind, "panel"),
                                                             member("id", &view::PanelLine::id),
                                                             member("repeatIndex", &view::PanelLine::repeatIndex),
                                                             member("etag", &view::PanelLine::etag),
@@ -327,21 +327,21 @@ inline constexpr auto members<view::PanelLine> = std::tuple{member("kind", &view
                                                             member("view", &view::PanelLine::view)};
 template<>
 inline constexpr auto members<view::Annotation> =
-    std::tuple{member("time", &view::Annotation::time),     member("timeEnd", &view::Annotation::timeEnd),
+    MemberList{member("time", &view::Annotation::time),     member("timeEnd", &view::Annotation::timeEnd),
                member("title", &view::Annotation::title),   member("text", &view::Annotation::text),
                member("colour", &view::Annotation::colour), sparse("tags", &view::Annotation::tags),
                sparse("panels", &view::Annotation::panels)};
 template<>
 inline constexpr auto members<view::AnnotationsLine> =
-    std::tuple{member("kind", &view::AnnotationsLine::kind, "annotations"), member("items", &view::AnnotationsLine::items),
+    MemberList{member("kind", &view::AnnotationsLine::kind, "annotations"), member("items", &view::AnnotationsLine::items),
                sparse("notices", &view::AnnotationsLine::notices)};
 template<>
-inline constexpr auto members<view::MovedLine> = std::tuple{member("kind", &view::MovedLine::kind, "moved")};
+inline constexpr auto members<view::MovedLine> = MemberList{member("kind", &view::MovedLine::kind, "moved")};
 template<>
 inline constexpr auto members<view::ErrorLine> =
-    std::tuple{member("kind", &view::ErrorLine::kind, "error"), member("messageId", &view::ErrorLine::messageId),
+    MemberList{member("kind", &view::ErrorLine::kind, "error"), member("messageId", &view::ErrorLine::messageId),
                member("message", &view::ErrorLine::message)};
 template<>
-inline constexpr auto members<view::EndLine> = std::tuple{member("kind", &view::EndLine::kind, "end"), member("ms", &view::EndLine::ms)};
+inline constexpr auto members<view::EndLine> = MemberList{member("kind", &view::EndLine::kind, "end"), member("ms", &view::EndLine::ms)};
 
 } // namespace mdash

@@ -14,7 +14,7 @@ namespace mdash {
 using console::SavedDraft;
 
 template<>
-inline constexpr auto members<SavedDraft> = std::tuple{
+inline constexpr auto members<SavedDraft> = MemberList{
     member("uid", &SavedDraft::uid),         member("title", &SavedDraft::title),     member("folderUid", &SavedDraft::folderUid),
     member("id", &SavedDraft::id),           member("version", &SavedDraft::version), member("typedAt", &SavedDraft::typedAt),
     member("message", &SavedDraft::message), member("text", &SavedDraft::text),       member("base", &SavedDraft::base)};

@@ -20,7 +20,7 @@ struct ConnectivityTarget
     QString uid, name, type;
 };
 template<>
-inline constexpr auto members<ConnectivityTarget> = std::tuple{
+inline constexpr auto members<ConnectivityTarget> = MemberList{
     member("uid", &ConnectivityTarget::uid), member("name", &ConnectivityTarget::name), member("type", &ConnectivityTarget::type)};
 
 } // namespace mdash

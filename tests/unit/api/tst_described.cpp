@@ -56,18 +56,18 @@ namespace mdash {
 template<>
 inline constexpr auto names<Colour> = std::array{named(Colour::Red, "red"), named(Colour::Green, "green")};
 template<>
-inline constexpr auto members<Wheel> = std::tuple{member("size", &Wheel::size), member("maker", &Wheel::maker)};
+inline constexpr auto members<Wheel> = MemberList{member("size", &Wheel::size), member("maker", &Wheel::maker)};
 template<>
 inline constexpr auto members<Car> =
-    std::tuple{member("name", &Car::name),     member("plate", &Car::plate),   member("id", &Car::id),
+    MemberList{member("name", &Car::name),     member("plate", &Car::plate),   member("id", &Car::id),
                sparse("seats", &Car::seats),   sparse("isSold", &Car::isSold), member("colour", &Car::colour),
                member("wheels", &Car::wheels), sparse("tags", &Car::tags),     sparse("prices", &Car::prices),
                sparse("speeds", &Car::speeds), member("extra", &Car::extra),   sparse("side", &Car::side, "left|right"),
                member("spare", &Car::spare)};
 template<>
-inline constexpr auto members<SignIn> = std::tuple{member("user", &SignIn::user), member("password", &SignIn::password)};
+inline constexpr auto members<SignIn> = MemberList{member("user", &SignIn::user), member("password", &SignIn::password)};
 template<>
-inline constexpr auto members<Inspection> = std::tuple{member("result", &Inspection::result), sparse("notes", &Inspection::notes)};
+inline constexpr auto members<Inspection> = MemberList{member("result", &Inspection::result), sparse("notes", &Inspection::notes)};
 
 } // namespace mdash
 

@@ -11,7 +11,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 template<>
 inline constexpr auto members<Acknowledgement> =
-    std::tuple{member("ruleUid", &Acknowledgement::ruleUid),     member("labelsHash", &Acknowledgement::labelsHash),
+    MemberList{member("ruleUid", &Acknowledgement::ruleUid),     member("labelsHash", &Acknowledgement::labelsHash),
                member("refId", &Acknowledgement::refId),         member("lowest", &Acknowledgement::lowest),
                member("highest", &Acknowledgement::highest),     member("idleMs", &Acknowledgement::idleMs),
                member("worsened", &Acknowledgement::hasWorsened)};

@@ -11,15 +11,15 @@ namespace mdash {
 
 template<>
 inline constexpr auto members<GrafanaImportCount> =
-    std::tuple{member("kind", &GrafanaImportCount::kind), member("new", &GrafanaImportCount::added),
+    MemberList{member("kind", &GrafanaImportCount::kind), member("new", &GrafanaImportCount::added),
                member("present", &GrafanaImportCount::present), member("leftOut", &GrafanaImportCount::skipped)};
 template<>
 inline constexpr auto members<GrafanaImportNote> =
-    std::tuple{member("organisation", &GrafanaImportNote::organisation), member("kind", &GrafanaImportNote::kind),
+    MemberList{member("organisation", &GrafanaImportNote::organisation), member("kind", &GrafanaImportNote::kind),
                member("name", &GrafanaImportNote::name), member("leftOut", &GrafanaImportNote::isSkipped),
                member("reason", &GrafanaImportNote::reason)};
 template<>
-inline constexpr auto members<GrafanaImportReport> = std::tuple{member("applied", &GrafanaImportReport::applied),
+inline constexpr auto members<GrafanaImportReport> = MemberList{member("applied", &GrafanaImportReport::applied),
                                                                 member("complete", &GrafanaImportReport::isComplete),
                                                                 member("counts", &GrafanaImportReport::counts),
                                                                 member("contactPoints", &GrafanaImportReport::contactPoints),

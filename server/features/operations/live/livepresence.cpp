@@ -11,7 +11,7 @@ namespace mdash {
 
 template<>
 inline constexpr auto members<LiveEditor> =
-    std::tuple{member("orgId", &LiveEditor::orgId),   member("userId", &LiveEditor::userId), member("uid", &LiveEditor::uid),
+    MemberList{member("orgId", &LiveEditor::orgId),   member("userId", &LiveEditor::userId), member("uid", &LiveEditor::uid),
                member("client", &LiveEditor::client), member("title", &LiveEditor::title),   member("login", &LiveEditor::login),
                member("name", &LiveEditor::name),     member("node", &LiveEditor::node)};
 

@@ -52,7 +52,7 @@ template<>
 inline constexpr auto names<LogLevel> = std::array{named(LogLevel::Debug, logLevelNames[0]), named(LogLevel::Info, logLevelNames[1]),
                                                    named(LogLevel::Warn, logLevelNames[2]), named(LogLevel::Error, logLevelNames[3])};
 template<>
-inline constexpr auto members<ClusterRequest> = std::tuple{member("kind", &ClusterRequest::kind),
+inline constexpr auto members<ClusterRequest> = MemberList{member("kind", &ClusterRequest::kind),
                                                            sparse("orgId", &ClusterRequest::orgId),
                                                            sparse("subject", &ClusterRequest::subject),
                                                            member("after", &ClusterRequest::after),

@@ -23,7 +23,7 @@ struct RenderRequest
 
 template<>
 inline constexpr auto members<RenderRequest> =
-    std::tuple{member("pdf", &RenderRequest::isPdf),      member("portrait", &RenderRequest::isPortrait),
+    MemberList{member("pdf", &RenderRequest::isPdf),      member("portrait", &RenderRequest::isPortrait),
                member("head", &RenderRequest::hasHeader), member("panelId", &RenderRequest::panelId),
                member("width", &RenderRequest::width),    member("height", &RenderRequest::height),
                member("scale", &RenderRequest::scale),    member("theme", &RenderRequest::theme),
