@@ -49,6 +49,8 @@ function TableCell({ cell, column, onOpen }: { cell: Cell | undefined; column: C
   )
 }
 
+const headingOf = ({ name }: Column): JSX.Element => <span class="th-name clip" title={name}>{name}</span>
+
 type HeadProps = { body: TableBody; sort: TableSort; onSort: (column: number) => void; filters: Record<number, string>; onFilter: (column: number, text: string) => void }
 
 function Head({ body, sort, onSort, filters, onFilter }: HeadProps): JSX.Element {
@@ -58,8 +60,8 @@ function Head({ body, sort, onSort, filters, onFilter }: HeadProps): JSX.Element
         {body.columns.map((column, i) => (
           <th key={i} scope="col" class={column.align === 'left' ? undefined : column.align} aria-sort={sort?.column === i ? (sort.desc ? 'descending' : 'ascending') : undefined}>
             {column.sortable && body.showHeader
-              ? <button type="button" class="th-sort" onClick={() => onSort(i)}>{column.name}{sort?.column === i && <span aria-hidden="true">{sort.desc ? ' ▾' : ' ▴'}</span>}</button>
-              : column.name}
+              ? <button type="button" class="th-sort" onClick={() => onSort(i)}>{headingOf(column)}{sort?.column === i && <span aria-hidden="true">{sort.desc ? ' ▾' : ' ▴'}</span>}</button>
+              : headingOf(column)}
             {column.filterable && <input type="search" class="th-filter" aria-label={t('table.filter', column.name)} placeholder={t('table.filterShort')} value={filters[i] ?? ''} onInput={(event) => onFilter(i, event.currentTarget.value)} />}
           </th>
         ))}
