@@ -143,8 +143,9 @@ Result<void> NodeMembership::leave(Database &database)
 {
     return database.transact([&](Transaction &transaction) {
         transaction.publish(u"node"_s, m_identity.nodeId);
+        // A node that never became ready must not count as the replacement of a lost one.
         return database
-            .execute(u"UPDATE cluster_node SET joined_at = CASE state WHEN 'starting' THEN 0 ELSE joined_at END," // it replaced nobody
+            .execute(u"UPDATE cluster_node SET joined_at = CASE state WHEN 'starting' THEN 0 ELSE joined_at END,"
                      " heartbeat_at = DBNOW, state = 'gone', ended = 'left' WHERE node_id = ? AND incarnation = ?"_s,
                      {m_identity.nodeId, m_incarnation})
             .and_then([&](qint64 rows) { return rows == 0 ? Result<void>() : recordHistory(database, u"node-left"_s, m_facts.name); });

@@ -4,7 +4,7 @@
 
 namespace mdash {
 
-/// Settings of Grafana that are not implemented, and what their users lose.
+/// Settings of Grafana that have no effect here, and what their users lose.
 struct GrafanaSettingGroup
 {
     /// Separated by spaces. A final * matches any rest. The longest match of all groups applies. Nothing is lost if the value is the one

@@ -58,25 +58,25 @@ struct RecipientRole
 //
 // 3. The result.
 //
-//    | condition                                                              | notification | reason          |
-//    |------------------------------------------------------------------------|--------------|-----------------|
-//    | the last notification is claimed or sending                            | no           | Waits           |
-//    | a mute timing applies, or none of the active timings does              | no           | Muted, Inactive |
-//    | an alert is new                                                        | yes          | Fires           |
-//    | an alert is listed as resolved                                         | yes          | Resolved        |
-//    | an alert is listed as firing, the repeat interval is over (no standby) | yes          | Repeats         |
-//    | the integration is a fallback on standby                               | no           | FallbackIdle        |
-//    | an alert counts as suppressed                                          | no           | Suppressed      |
-//    | a resolved alert was dropped                                           | no           | ResolvedDisabled       |
-//    | otherwise                                                              | no           | Unchanged       |
+//    | condition                                                              | notification | reason           |
+//    |------------------------------------------------------------------------|--------------|------------------|
+//    | the last notification is claimed or sending                            | no           | InFlight         |
+//    | a mute timing applies, or none of the active timings does              | no           | Muted, Inactive  |
+//    | an alert is new                                                        | yes          | Firing           |
+//    | an alert is listed as resolved                                         | yes          | Resolved         |
+//    | an alert is listed as firing, the repeat interval is over (no standby) | yes          | Repeat           |
+//    | the integration is a fallback on standby                               | no           | FallbackIdle     |
+//    | an alert counts as suppressed                                          | no           | Suppressed       |
+//    | a resolved alert was dropped                                           | no           | ResolvedDisabled |
+//    | otherwise                                                              | no           | Unchanged        |
 //
 // 4. If the last notification is still queued, and one of the first two rows of table 3 did not match:
 //
 //    | table 3 says | queued notification          | outcome                                                |
 //    |--------------|------------------------------|--------------------------------------------------------|
-//    | yes          | has the same firing alerts   | it is kept and no new one is written; reason Waits     |
+//    | yes          | has the same firing alerts   | it is kept and no new one is written; reason InFlight  |
 //    | yes          | has other firing alerts      | the new one supersedes it                              |
-//    | no           | had an ambiguous attempt     | it is retried until that is resolved; reason Waits     |
+//    | no           | had an ambiguous attempt     | it is retried until that is resolved; reason InFlight  |
 //    | no           | had none                     | it is superseded without a successor                   |
 //
 // A fallback is on standby until the last notification of the integration that it backs up is dead, is unknown with no successor, or
