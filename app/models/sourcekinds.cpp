@@ -26,6 +26,15 @@ public:
         return own;
     }
 
+    static Fields withSigV4(Fields access)
+    {
+        access.insert(access.end(), {{"jsonData", "sigV4Auth", tr("AWS SigV4 authentication"), Form::Switch},
+                                     {"jsonData", "sigV4Region", tr("AWS region"), Form::Text, {u"us-east-1"_s}},
+                                     {"secureJsonData", "sigV4AccessKey", tr("AWS access key ID")},
+                                     {"secureJsonData", "sigV4SecretKey", tr("AWS secret access key")}});
+        return access;
+    }
+
     static std::vector<SourceKind> all()
     {
         const Fields http{{"", "basicAuth", tr("Basic authentication"), Form::Switch},
@@ -48,16 +57,19 @@ public:
                             {"jsonData", "timeField", tr("Time field"), Form::Text, {u"@timestamp"_s}}};
         const SourceField tls{"jsonData", "sslmode", tr("TLS mode"), Form::Choice,
                               u"disable prefer require verify-ca verify-full"_s.split(u' ')};
+        const SourceField implementation{"jsonData", "implementation", tr("Implementation"), Form::Choice, u"prometheus mimir cortex"_s.split(u' ')};
+        const Fields aws = withSigV4(http);
         return {
-            {u"prometheus"_s, u"Prometheus"_s, "expr", u"up"_s, fieldsAt(u"http://localhost:9090"_s, {step}, http)},
+            {u"prometheus"_s, u"Prometheus"_s, "expr", u"up"_s, fieldsAt(u"http://localhost:9090"_s, {step}, aws)},
             {u"loki"_s, u"Loki"_s, "expr", u"{job=\"node\"}"_s, fieldsAt(u"http://localhost:3100"_s, {}, http)},
             {u"influxdb"_s, u"InfluxDB"_s, "query", u"SHOW MEASUREMENTS"_s, fieldsAt(u"http://localhost:8086"_s, influx, http)},
             {u"postgres"_s, u"PostgreSQL"_s, "rawSql", u"SELECT 1"_s,
              fieldsAt(u"localhost:5432"_s, {database, user, secret, tls, step}, {})},
             {u"mysql"_s, u"MySQL, MariaDB"_s, "rawSql", u"SELECT 1"_s, fieldsAt(u"localhost:3306"_s, {database, user, secret, step}, {})},
             {u"graphite"_s, u"Graphite"_s, "target", u"servers.*.load"_s, fieldsAt(u"http://localhost:8080"_s, {}, http)},
-            {u"elasticsearch"_s, u"Elasticsearch"_s, "query", u"*"_s, fieldsAt(u"http://localhost:9200"_s, search, http)},
-            {u"grafana-opensearch-datasource"_s, u"OpenSearch"_s, "query", u"*"_s, fieldsAt(u"http://localhost:9200"_s, search, http)},
+            {u"elasticsearch"_s, u"Elasticsearch"_s, "query", u"*"_s, fieldsAt(u"http://localhost:9200"_s, search, aws)},
+            {u"grafana-opensearch-datasource"_s, u"OpenSearch"_s, "query", u"*"_s, fieldsAt(u"http://localhost:9200"_s, search, aws)},
+            {u"alertmanager"_s, u"Alertmanager"_s, {}, {}, fieldsAt(u"http://localhost:9093"_s, {implementation}, aws)},
             {u"testdata"_s, u"TestData"_s, "scenarioId", u"random_walk"_s, {}},
         };
     }

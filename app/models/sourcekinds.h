@@ -22,13 +22,15 @@ struct SourceField
     [[nodiscard]] bool isSecret() const { return container == "secureJsonData"; }
 };
 
-/// A data source type that nodes can query.
+/// A data source type that nodes support.
 struct SourceKind
 {
     QString type, name;
     std::string queryMember; // the field that holds the query text
     QString queryExample;
     std::vector<SourceField> fields;
+
+    [[nodiscard]] bool hasQueries() const { return !queryMember.empty(); }
 };
 
 [[nodiscard]] std::vector<SourceKind> sourceKinds();

@@ -153,6 +153,14 @@ def test_data_sources(filled, tmp_path):
     assert (source["jsonData"], source["secureJsonFields"]) == ({"own": 1, "timeout": 7}, {"basicAuthPassword": True})
 
 
+def test_an_alertmanager_with_sigv4(filled, tmp_path):
+    run("anAlertmanagerIsAddedWithSigV4", filled, tmp_path)
+    source = filled.api()("GET", "/api/datasources/name/eu-west-1").json()
+    assert source["type"] == "alertmanager"
+    assert source["jsonData"] == {"implementation": "prometheus", "sigV4Auth": True, "sigV4Region": "eu-west-1"}
+    assert source["secureJsonFields"] == {"sigV4AccessKey": True, "sigV4SecretKey": True}
+
+
 def test_a_save_fails_over_to_another_node_and_is_applied_once(tmp_path):
     with own_database_server("postgres") as server, Cluster(server, balancer=None, start=False) as cluster:
         first, *others = cluster.nodes

@@ -523,6 +523,23 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(!visibleText(console.page).contains(u"Doomed|"_s), 15'000);
     }
 
+    void anAlertmanagerIsAddedWithSigV4()
+    {
+        ContentConsole console(u"data-sources"_s);
+        WAIT_TO_SEE(console.page, u"Made up (default)|"_s);
+        press(console.page, u"Add data source…"_s);
+        console.choose(u"Type"_s, u"Alertmanager"_s);
+        console.choose(u"Implementation"_s, u"prometheus"_s);
+        part<QLineEdit>(console.page, u"Address"_s).setText(qEnvironmentVariable("MDASH_NOBODY"));
+        part<QAbstractButton>(console.page, u"AWS SigV4 authentication"_s).click();
+        for (const QString &field : {u"Name"_s, u"AWS region"_s, u"AWS access key ID"_s, u"AWS secret access key"_s})
+            part<QLineEdit>(console.page, field).setText(u"eu-west-1"_s);
+        saveScreenshots(console.window, u"data-source-alertmanager"_s);
+        press(console.page, u"Save and test"_s);
+        WAIT_TO_SEE(console.page, u"node-a\nFailed: "_s);
+        QVERIFY(!part<QLineEdit>(console.page, u"Query"_s).isEnabled());
+    }
+
     /// The first node dies after it has committed. The second node freezes before it reads the next save.
     void aSaveSurvivesANodeFailure()
     {

@@ -49,10 +49,10 @@ void QueryBox::open(const ListedSource &source)
     const SourceKind kind = sourceKindOf(source.type);
     m_typed.insert(before, m_query->text());
     m_query->setText(m_typed.value(source.uid));
-    m_query->setPlaceholderText(tr("For example: %1").arg(kind.queryExample));
+    m_query->setPlaceholderText(kind.queryExample.isEmpty() ? QString() : tr("For example: %1").arg(kind.queryExample));
     m_form->setCurrentIndex(kind.queryMember == "rawSql" ? 1 : kind.type == "loki"_L1 ? 2 : 0);
-    m_card->showMessage(tr("Type a query and press Enter."), false);
-    setEnabled(!source.uid.isEmpty());
+    m_card->showMessage(kind.hasQueries() ? tr("Type a query and press Enter.") : tr("This type of data source has no queries."), false);
+    setEnabled(!source.uid.isEmpty() && kind.hasQueries());
 }
 
 std::string QueryBox::requestBody() const

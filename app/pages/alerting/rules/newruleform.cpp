@@ -97,8 +97,9 @@ void NewRuleForm::fillSources(const std::vector<ListedSource> &sources)
 {
     const QString chosen = m_source->currentText();
     m_sources = sources;
+    std::erase_if(m_sources, [](const ListedSource &source) { return !sourceKindOf(source.type).hasQueries(); });
     m_source->clear();
-    for (const ListedSource &source : sources) {
+    for (const ListedSource &source : m_sources) {
         m_source->addItem(source.name, source.type);
         if (chosen.isEmpty() ? source.isDefault : source.name == chosen)
             m_source->setCurrentIndex(m_source->count() - 1);
