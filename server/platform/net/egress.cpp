@@ -1,7 +1,7 @@
 #include "platform/net/egress.h"
 
 #include "platform/net/namelookups.h"
-#include "platform/net/transfer.h"
+#include "platform/net/transferqueue.h"
 
 #include <algorithm>
 #include <mutex>
@@ -12,6 +12,22 @@
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+namespace {
+
+bool isAbandoned(const Transfer &transfer)
+{
+    return transfer.isCancelled() || transfer.hasTimedOut();
+}
+
+void finishAbandoned(Transfer &transfer)
+{
+    if (transfer.isCancelled())
+        transfer.finish({ErrorCode::Unavailable, userText("net.requestCancelled", u"The request was cancelled"_s), {}, {}});
+    else
+        transfer.finish(CURLE_OPERATION_TIMEDOUT);
+}
+
+} // namespace
 
 /// The egress thread: takes what was sent, drives curl, answers. Only `incoming` and `isStopping` are shared.
 struct Egress::Private
@@ -21,7 +37,9 @@ struct Egress::Private
     void run();
     void startIncoming();
     void prepare(std::unique_ptr<Transfer> transfer);
-    void startChecked();
+    void queueChecked();
+    void startQueued();
+    void sweepQueue();
     void finishDone();
     void dropCancelled();
     void dropAll();
@@ -33,6 +51,8 @@ struct Egress::Private
     std::vector<std::unique_ptr<Transfer>> active;
     std::vector<std::unique_ptr<Transfer>> prepared; // those with a proxy wait here for the lookup of their target
     NameLookups lookups;
+    TransferQueue queue{options.maxConnectionsPerHost};
+    std::chrono::steady_clock::time_point nextSweep;
 
     std::mutex mutex;
     std::vector<std::unique_ptr<Transfer>> incoming;
@@ -53,13 +73,16 @@ void Egress::Private::run()
                 break;
         }
         startIncoming();
-        startChecked();
+        queueChecked();
+        startQueued();
         for (const auto &transfer : active)
             transfer->resumeIfPossible();
         int running = 0;
         curl_multi_perform(multi, &running);
         finishDone();
         dropCancelled();
+        sweepQueue();
+        startQueued();
         curl_multi_poll(multi, nullptr, 0, !prepared.empty() ? lookupMs : active.empty() ? idleMs : sweepMs, nullptr);
     }
     dropAll();
@@ -84,19 +107,46 @@ void Egress::Private::prepare(std::unique_ptr<Transfer> transfer)
         transfer->finish(ready.error());
 }
 
-void Egress::Private::startChecked()
+void Egress::Private::queueChecked()
 {
     for (auto &transfer : std::exchange(prepared, {})) {
         if (const auto isChecked = transfer->checkTarget(lookups); !isChecked) {
             transfer->finish(isChecked.error());
         } else if (!*isChecked) {
             prepared.push_back(std::move(transfer));
-        } else if (curl_multi_add_handle(multi, transfer->handle()) == CURLM_OK) {
-            active.push_back(std::move(transfer));
         } else {
-            transfer->finish({ErrorCode::Unavailable, userText("net.requestNotStarted", u"The request could not be started"_s), {}, {}});
+            queue.add(std::move(transfer));
         }
     }
+}
+
+void Egress::Private::startQueued()
+{
+    for (auto startable = queue.takeStartable(); !startable.empty(); startable = queue.takeStartable()) {
+        for (auto &transfer : startable) {
+            transfer->applyTimeout();
+            if (isAbandoned(*transfer)) {
+                finishAbandoned(*transfer);
+            } else if (curl_multi_add_handle(multi, transfer->handle()) != CURLM_OK) {
+                transfer->finish(
+                    {ErrorCode::Unavailable, userText("net.requestNotStarted", u"The request could not be started"_s), {}, {}});
+            } else {
+                active.push_back(std::move(transfer));
+                continue;
+            }
+            queue.release(*transfer);
+        }
+    }
+}
+
+void Egress::Private::sweepQueue()
+{
+    const auto now = std::chrono::steady_clock::now();
+    if (now < nextSweep)
+        return;
+    nextSweep = now + std::chrono::milliseconds(200);
+    for (const auto &transfer : queue.takeIf(isAbandoned))
+        finishAbandoned(*transfer);
 }
 
 void Egress::Private::finishDone()
@@ -124,7 +174,7 @@ void Egress::Private::dropCancelled()
 {
     for (std::size_t i = active.size(); i-- > 0;) {
         if (active[i]->isCancelled()) {
-            active[i]->finish({ErrorCode::Unavailable, userText("net.requestCancelled", u"The request was cancelled"_s), {}, {}});
+            finishAbandoned(*active[i]);
             remove(i);
         }
     }
@@ -136,6 +186,8 @@ void Egress::Private::dropAll()
     startIncoming();
     for (const auto &transfer : std::exchange(prepared, {}))
         transfer->finish(stopping);
+    for (const auto &transfer : queue.takeIf([](const Transfer &) { return true; }))
+        transfer->finish(stopping);
     while (!active.empty()) {
         active.back()->finish(stopping);
         remove(active.size() - 1);
@@ -145,6 +197,7 @@ void Egress::Private::dropAll()
 void Egress::Private::remove(std::size_t index)
 {
     curl_multi_remove_handle(multi, active[index]->handle());
+    queue.release(*active[index]);
     std::swap(active[index], active.back());
     active.pop_back();
 }

@@ -144,9 +144,23 @@ Result<bool> Transfer::checkTarget(NameLookups &lookups)
         return false;
     if (!addresses || !std::ranges::all_of(*addresses, [this](const IpAddress &each) { return allows(each, m_port); }))
         return tl::unexpected(unreachable(m_request.server));
+    return true;
+}
+
+std::string Transfer::destination() const
+{
+    return m_host + ' ' + std::to_string(m_port) + ' ' + m_proxyHost;
+}
+
+void Transfer::applyTimeout()
+{
     if (!m_request.sink)
         curl_easy_setopt(handle(), CURLOPT_TIMEOUT_MS, millisecondsLeft());
-    return true;
+}
+
+bool Transfer::hasTimedOut() const
+{
+    return !m_request.sink && std::chrono::steady_clock::now() >= m_endsAt;
 }
 
 /// At least 1, since 0 means no limit to curl.
@@ -213,8 +227,6 @@ void Transfer::setLimits()
     if (m_request.sink) { // a slow reader is no fault of the source: curl does not count while it is paused
         curl_easy_setopt(easy, CURLOPT_LOW_SPEED_LIMIT, 1L);
         curl_easy_setopt(easy, CURLOPT_LOW_SPEED_TIME, std::max(1L, timeout / 1000));
-    } else {
-        curl_easy_setopt(easy, CURLOPT_TIMEOUT_MS, millisecondsLeft());
     }
     curl_easy_setopt(easy, CURLOPT_MAXFILESIZE_LARGE, static_cast<curl_off_t>(m_request.keepsBeginning ? 0 : m_request.maxBody));
     curl_easy_setopt(easy, CURLOPT_CONNECTTIMEOUT_MS, std::min(timeout, static_cast<long>(m_request.connectTimeout.count())));

@@ -29,6 +29,12 @@ public:
     /// After prepare(). False while the target of a proxied request is being looked up; fails if the address policy refuses it.
     [[nodiscard]] Result<bool> checkTarget(NameLookups &lookups);
     [[nodiscard]] CURL *handle() const { return m_easy.get(); }
+    /// After prepare(). Transfers with the same destination share the limit of connections.
+    [[nodiscard]] std::string destination() const;
+    /// Call when curl gets the transfer, so that its timeout includes the time that it has waited.
+    void applyTimeout();
+    /// Never true for a streamed response, which has no total timeout.
+    [[nodiscard]] bool hasTimedOut() const;
     [[nodiscard]] bool isCancelled() const;
     /// Goes on with what waits for the sink or the gate.
     void resumeIfPossible();

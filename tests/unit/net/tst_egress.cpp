@@ -132,6 +132,27 @@ private Q_SLOTS:
         QVERIFY(upstream.connections() <= 8);
     }
 
+    void send_waitingForAConnection_timesOutCancelsAndDelaysNoOtherHost()
+    {
+        SilentUpstream busy;
+        FakeUpstream other;
+        other.answer("/x", "{}");
+        std::optional<Egress> egress(EgressOptions{.maxConnectionsPerHost = 1});
+        EgressRequest request = get(busy.url() + "/x");
+        const auto running = egress->send(request), waiting = egress->send(request);
+        auto cancelled = egress->send(request);
+        request.timeout = std::chrono::milliseconds(50);
+
+        QVERIFY(!egress->send(request).result());
+        QVERIFY(egress->send(get(other.url() + "/x")).result());
+        cancelled.cancel();
+        QTRY_VERIFY(cancelled.isFinished());
+        QVERIFY(!running.isFinished() && !waiting.isFinished());
+
+        egress.reset();
+        QCOMPARE(waiting.result().error().code, ErrorCode::Unavailable);
+    }
+
     void send_followsNoRedirect()
     {
         FakeUpstream upstream;
