@@ -157,9 +157,9 @@
         <translation>Veraltete Daten.</translation>
     </message>
     <message id="connection.old">
-        <source>The database is unavailable. Dashboards are shown as they were at %1. You cannot save until it is back.</source>
+        <source>The database is unavailable. Dashboard definitions are from %1. You cannot save until it is back.</source>
         <extracomment>%1: a date with its time of the day</extracomment>
-        <translation>Die Datenbank ist nicht verfügbar. Dashboards zeigen den Stand vom %1. Bis sie wieder verfügbar ist, können Sie nicht speichern.</translation>
+        <translation>Die Datenbank ist nicht verfügbar. Die Dashboard-Definitionen sind vom %1. Sie können erst wieder speichern, wenn sie erreichbar ist.</translation>
     </message>
     <message id="connection.back">
         <source>Reconnected to %1</source>
@@ -2796,8 +2796,8 @@
         <translation>Nur gespeichert: Sie sendet nichts</translation>
     </message>
     <message id="alerting.lastDelivery">
-        <source>Last delivery</source>
-        <translation>Letzte Zustellung</translation>
+        <source>Last attempt</source>
+        <translation>Letzter Versuch</translation>
     </message>
     <message id="alerting.fallsBackTo">
         <source>Falls back to %2 after %1.</source>
@@ -4189,10 +4189,9 @@
         <translation>Zwischengespeicherte Kopie.</translation>
     </message>
     <message id="notice.oldSince">
-        <source>The database is unavailable. The dashboard is shown as it was at %1.</source>
-        <oldsource>The database does not answer. The dashboard is shown as it was at %1.</oldsource>
+        <source>The database is unavailable. This dashboard&apos;s definition is from %1. Its queries still run.</source>
         <extracomment>%1: date and time</extracomment>
-        <translation>Die Datenbank ist nicht verfügbar. Das Dashboard wird im Stand von %1 angezeigt.</translation>
+        <translation>Die Datenbank ist nicht verfügbar. Die Definition dieses Dashboards ist vom %1. Seine Abfragen laufen weiter.</translation>
     </message>
     <message id="notice.somebody">
         <source>someone</source>
@@ -12535,6 +12534,20 @@
     <message id="alerting.shadowed">
         <source>Not sent</source>
         <translation>Nicht gesendet</translation>
+    </message>
+    <message id="alerting.mutedByTiming">
+        <source>Muted</source>
+        <extracomment>an alert whose notifications a mute timing suppresses</extracomment>
+        <translation>In Stummschaltzeit</translation>
+    </message>
+    <message id="alerting.routedByPolicy">
+        <source>By policy</source>
+        <extracomment>the contact point of a rule that names none</extracomment>
+        <translation>Nach Richtlinie</translation>
+    </message>
+    <message id="login.sessionEnded">
+        <source>Your session has ended. Sign in again to continue.</source>
+        <translation>Ihre Sitzung ist beendet. Melden Sie sich erneut an, um fortzufahren.</translation>
     </message>
 </context>
 <context>
@@ -25553,6 +25566,26 @@ Browser: %3</translation>
         <source>Forward the user&apos;s OAuth identity</source>
         <translation>OAuth-Identität des Benutzers weiterleiten</translation>
     </message>
+    <message>
+        <source>AWS SigV4 authentication</source>
+        <translation>AWS-SigV4-Authentifizierung</translation>
+    </message>
+    <message>
+        <source>AWS region</source>
+        <translation>AWS-Region</translation>
+    </message>
+    <message>
+        <source>AWS access key ID</source>
+        <translation>AWS-Zugriffsschlüssel-ID</translation>
+    </message>
+    <message>
+        <source>AWS secret access key</source>
+        <translation>Geheimer AWS-Zugriffsschlüssel</translation>
+    </message>
+    <message>
+        <source>Implementation</source>
+        <translation>Implementierung</translation>
+    </message>
 </context>
 <context>
     <name>TemplateForm</name>
@@ -27680,6 +27713,10 @@ Browser: %3</translation>
         <source>%1 responded with status %2.</source>
         <translation>%1 hat mit Status %2 geantwortet.</translation>
     </message>
+    <message>
+        <source>The session has ended, and signing in again failed: %1</source>
+        <translation>Die Sitzung ist beendet, und die erneute Anmeldung ist fehlgeschlagen: %1</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::ClusterMap</name>
@@ -28397,6 +28434,10 @@ Browser: %3</translation>
         <source>Loading…</source>
         <translation>Wird geladen…</translation>
     </message>
+    <message>
+        <source>Queried at %1</source>
+        <translation>Abgefragt um %1</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::DashboardsPage</name>
@@ -28411,10 +28452,6 @@ Browser: %3</translation>
     <message>
         <source>Filter, such as tag:linux node</source>
         <translation>Filter, etwa tag:linux node</translation>
-    </message>
-    <message>
-        <source>No dashboards. Import one, or drop its file here.</source>
-        <translation>Keine Dashboards. Importieren Sie eines oder ziehen Sie seine Datei hierher.</translation>
     </message>
     <message>
         <source>Delete…</source>
@@ -28515,6 +28552,10 @@ Browser: %3</translation>
     <message>
         <source>Draft of the dashboard %1</source>
         <translation>Entwurf des Dashboards %1</translation>
+    </message>
+    <message>
+        <source>There are no dashboards that you can view. To import one, drop its file here.</source>
+        <translation>Es gibt keine Dashboards, die Sie sehen dürfen. Legen Sie zum Importieren eine Datei hier ab.</translation>
     </message>
 </context>
 <context>
@@ -29319,6 +29360,10 @@ Browser: %3</translation>
         <source>Nodes that are down: %1.</source>
         <translation>Ausgefallene Knoten: %1.</translation>
     </message>
+    <message>
+        <source>Undelivered notifications at %1: %2.</source>
+        <translation>Nicht zugestellte Benachrichtigungen um %1: %2.</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::IdentityConflictsView</name>
@@ -29786,10 +29831,6 @@ Browser: %3</translation>
         <translation>Lizenz entfernen…</translation>
     </message>
     <message>
-        <source>Licence status per node</source>
-        <translation>Lizenzstatus je Knoten</translation>
-    </message>
-    <message>
         <source>Current licence</source>
         <translation>Aktuelle Lizenz</translation>
     </message>
@@ -29824,6 +29865,10 @@ Browser: %3</translation>
     <message>
         <source>Remove licence</source>
         <translation>Lizenz entfernen</translation>
+    </message>
+    <message>
+        <source>Licence status per running node</source>
+        <translation>Lizenzstatus je laufendem Knoten</translation>
     </message>
 </context>
 <context>
@@ -29898,6 +29943,14 @@ Browser: %3</translation>
     <message>
         <source>Only organisation admins can see who edits and saves dashboards.</source>
         <translation>Gespeicherte Dashboards und Editoren sehen nur Administratoren der Organisation.</translation>
+    </message>
+    <message>
+        <source>Paused</source>
+        <translation>Pausiert</translation>
+    </message>
+    <message>
+        <source>Activity is recorded only while this page is open.</source>
+        <translation>Aktivität wird nur aufgezeichnet, solange diese Seite geöffnet ist.</translation>
     </message>
 </context>
 <context>
@@ -30392,10 +30445,6 @@ Browser: %3</translation>
     <message>
         <source>Applies the provisioning files now. Settings are read only when a node starts.</source>
         <translation>Wendet die Provisionierungsdateien jetzt an. Einstellungen liest ein Knoten nur beim Start.</translation>
-    </message>
-    <message>
-        <source>%1 of %2</source>
-        <translation>%1 von %2</translation>
     </message>
     <message>
         <source>Resume %1</source>
@@ -31529,6 +31578,10 @@ Browser: %3</translation>
         <source>Loading…</source>
         <translation>Wird geladen…</translation>
     </message>
+    <message>
+        <source>This type of data source has no queries.</source>
+        <translation>Dieser Datenquellentyp hat keine Abfragen.</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::ReceiverTestView</name>
@@ -32354,12 +32407,12 @@ Browser: %3</translation>
         <translation>Filter, etwa section:server -origin:standard</translation>
     </message>
     <message>
-        <source>The settings of %1. Settings that differ on other nodes: %2. A node reads its settings from file, environment and command line when it starts.</source>
-        <translation>Die Einstellungen von %1. Auf anderen Knoten abweichend: %2. Ein Knoten liest seine Einstellungen beim Start aus Datei, Umgebung und Befehlszeile.</translation>
-    </message>
-    <message>
         <source>The settings of %1. Their sources and the values of other nodes are not available.</source>
         <translation>Die Einstellungen von %1. Ihre Quellen und die Werte anderer Knoten sind nicht verfügbar.</translation>
+    </message>
+    <message>
+        <source>The settings of %1. Settings that differ on other running nodes: %2. A node reads its settings from file, environment and command line when it starts.</source>
+        <translation>Die Einstellungen von %1. Auf anderen laufenden Knoten abweichende Einstellungen: %2. Ein Knoten liest seine Einstellungen beim Start aus Datei, Umgebung und Befehlszeile.</translation>
     </message>
 </context>
 <context>

@@ -157,9 +157,9 @@
         <translation>数据已过时。</translation>
     </message>
     <message id="connection.old">
-        <source>The database is unavailable. Dashboards are shown as they were at %1. You cannot save until it is back.</source>
+        <source>The database is unavailable. Dashboard definitions are from %1. You cannot save until it is back.</source>
         <extracomment>%1: a date with its time of the day</extracomment>
-        <translation>数据库不可用。仪表板显示的是 %1 时的状态。数据库恢复前无法保存。</translation>
+        <translation>数据库不可用。仪表板定义来自 %1。数据库恢复前无法保存。</translation>
     </message>
     <message id="connection.back">
         <source>Reconnected to %1</source>
@@ -2784,8 +2784,8 @@
         <translation>仅保存，不发送任何消息</translation>
     </message>
     <message id="alerting.lastDelivery">
-        <source>Last delivery</source>
-        <translation>上次投递</translation>
+        <source>Last attempt</source>
+        <translation>上次尝试</translation>
     </message>
     <message id="alerting.fallsBackTo">
         <source>Falls back to %2 after %1.</source>
@@ -4165,10 +4165,9 @@
         <translation>缓存副本。</translation>
     </message>
     <message id="notice.oldSince">
-        <source>The database is unavailable. The dashboard is shown as it was at %1.</source>
-        <oldsource>The database does not answer. The dashboard is shown as it was at %1.</oldsource>
+        <source>The database is unavailable. This dashboard&apos;s definition is from %1. Its queries still run.</source>
         <extracomment>%1: date and time</extracomment>
-        <translation>数据库不可用。仪表板显示的是 %1 时的状态。</translation>
+        <translation>数据库不可用。此仪表板的定义来自 %1。其查询仍在运行。</translation>
     </message>
     <message id="notice.somebody">
         <source>someone</source>
@@ -12474,6 +12473,20 @@
     <message id="alerting.shadowed">
         <source>Not sent</source>
         <translation>未发送</translation>
+    </message>
+    <message id="alerting.mutedByTiming">
+        <source>Muted</source>
+        <extracomment>an alert whose notifications a mute timing suppresses</extracomment>
+        <translation>处于静默时段</translation>
+    </message>
+    <message id="alerting.routedByPolicy">
+        <source>By policy</source>
+        <extracomment>the contact point of a rule that names none</extracomment>
+        <translation>按策略</translation>
+    </message>
+    <message id="login.sessionEnded">
+        <source>Your session has ended. Sign in again to continue.</source>
+        <translation>您的会话已结束。请重新登录以继续。</translation>
     </message>
 </context>
 <context>
@@ -25492,6 +25505,26 @@ IP 地址：%2
         <source>Forward the user&apos;s OAuth identity</source>
         <translation>转发用户的 OAuth 身份</translation>
     </message>
+    <message>
+        <source>AWS SigV4 authentication</source>
+        <translation>AWS SigV4 身份验证</translation>
+    </message>
+    <message>
+        <source>AWS region</source>
+        <translation>AWS 区域</translation>
+    </message>
+    <message>
+        <source>AWS access key ID</source>
+        <translation>AWS 访问密钥 ID</translation>
+    </message>
+    <message>
+        <source>AWS secret access key</source>
+        <translation>AWS 秘密访问密钥</translation>
+    </message>
+    <message>
+        <source>Implementation</source>
+        <translation>实现</translation>
+    </message>
 </context>
 <context>
     <name>TemplateForm</name>
@@ -27619,6 +27652,10 @@ IP 地址：%2
         <source>%1 responded with status %2.</source>
         <translation>%1 返回状态 %2。</translation>
     </message>
+    <message>
+        <source>The session has ended, and signing in again failed: %1</source>
+        <translation>会话已结束，重新登录失败：%1</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::ClusterMap</name>
@@ -28336,6 +28373,10 @@ IP 地址：%2
         <source>Loading…</source>
         <translation>正在加载…</translation>
     </message>
+    <message>
+        <source>Queried at %1</source>
+        <translation>查询于 %1</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::DashboardsPage</name>
@@ -28350,10 +28391,6 @@ IP 地址：%2
     <message>
         <source>Filter, such as tag:linux node</source>
         <translation>筛选，例如 tag:linux node</translation>
-    </message>
-    <message>
-        <source>No dashboards. Import one, or drop its file here.</source>
-        <translation>没有仪表板。请导入，或将文件拖放到此处。</translation>
     </message>
     <message>
         <source>Delete…</source>
@@ -28454,6 +28491,10 @@ IP 地址：%2
     <message>
         <source>Draft of the dashboard %1</source>
         <translation>仪表板 %1 的草稿</translation>
+    </message>
+    <message>
+        <source>There are no dashboards that you can view. To import one, drop its file here.</source>
+        <translation>没有您可以查看的仪表板。要导入，请将文件拖放到此处。</translation>
     </message>
 </context>
 <context>
@@ -29258,6 +29299,10 @@ IP 地址：%2
         <source>Nodes that are down: %1.</source>
         <translation>已宕机的节点：%1。</translation>
     </message>
+    <message>
+        <source>Undelivered notifications at %1: %2.</source>
+        <translation>%1 时未送达的通知：%2。</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::IdentityConflictsView</name>
@@ -29725,10 +29770,6 @@ IP 地址：%2
         <translation>移除许可证…</translation>
     </message>
     <message>
-        <source>Licence status per node</source>
-        <translation>各节点的许可证状态</translation>
-    </message>
-    <message>
         <source>Current licence</source>
         <translation>当前许可证</translation>
     </message>
@@ -29763,6 +29804,10 @@ IP 地址：%2
     <message>
         <source>Remove licence</source>
         <translation>移除许可证</translation>
+    </message>
+    <message>
+        <source>Licence status per running node</source>
+        <translation>各运行中节点的许可证状态</translation>
     </message>
 </context>
 <context>
@@ -29837,6 +29882,14 @@ IP 地址：%2
     <message>
         <source>Only organisation admins can see who edits and saves dashboards.</source>
         <translation>保存和编辑器仅向组织的管理员显示。</translation>
+    </message>
+    <message>
+        <source>Paused</source>
+        <translation>已暂停</translation>
+    </message>
+    <message>
+        <source>Activity is recorded only while this page is open.</source>
+        <translation>仅在此页面打开时记录活动。</translation>
     </message>
 </context>
 <context>
@@ -30331,10 +30384,6 @@ IP 地址：%2
     <message>
         <source>Applies the provisioning files now. Settings are read only when a node starts.</source>
         <translation>立即应用预配文件。设置仅在节点启动时读取。</translation>
-    </message>
-    <message>
-        <source>%1 of %2</source>
-        <translation>%1/%2</translation>
     </message>
     <message>
         <source>Resume %1</source>
@@ -31468,6 +31517,10 @@ IP 地址：%2
         <source>Loading…</source>
         <translation>正在加载…</translation>
     </message>
+    <message>
+        <source>This type of data source has no queries.</source>
+        <translation>此类型的数据源不支持查询。</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::ReceiverTestView</name>
@@ -32293,12 +32346,12 @@ IP 地址：%2
         <translation>筛选，例如 section:server -origin:默认</translation>
     </message>
     <message>
-        <source>The settings of %1. Settings that differ on other nodes: %2. A node reads its settings from file, environment and command line when it starts.</source>
-        <translation>%1 的设置。在其他节点上不同的设置：%2。节点在启动时从文件、环境变量和命令行读取设置。</translation>
-    </message>
-    <message>
         <source>The settings of %1. Their sources and the values of other nodes are not available.</source>
         <translation>%1 的设置。其来源以及其他节点的值不可用。</translation>
+    </message>
+    <message>
+        <source>The settings of %1. Settings that differ on other running nodes: %2. A node reads its settings from file, environment and command line when it starts.</source>
+        <translation>%1 的设置。在其他运行中节点上不同的设置：%2。节点在启动时从文件、环境变量和命令行读取设置。</translation>
     </message>
 </context>
 <context>

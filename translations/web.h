@@ -91,7 +91,7 @@ qtTrId("connection.try");
 //% "Outdated data."
 qtTrId("connection.oldWord");
 //: %1: a date with its time of the day
-//% "The database is unavailable. Dashboards are shown as they were at %1. You cannot save until it is back."
+//% "The database is unavailable. Dashboard definitions are from %1. You cannot save until it is back."
 qtTrId("connection.old");
 //% "Reconnected to %1"
 qtTrId("connection.back");

@@ -801,7 +801,13 @@ qtTrId("alerting.ruleCount", n);
 qtTrId("alerting.asFallback");
 //% "Not supported: sends no notifications"
 qtTrId("alerting.sendsNothing");
-//% "Last delivery"
+//: an alert whose notifications a mute timing suppresses
+//% "Muted"
+qtTrId("alerting.mutedByTiming");
+//: the contact point of a rule that names none
+//% "By policy"
+qtTrId("alerting.routedByPolicy");
+//% "Last attempt"
 qtTrId("alerting.lastDelivery");
 //% "example@email.com is a placeholder, so no e-mail is sent. Set a real address in the contact point."
 qtTrId("alerting.placeholderAbout");

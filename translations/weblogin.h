@@ -19,6 +19,8 @@ qtTrId("login.userMissing");
 qtTrId("login.passwordMissing");
 //% "Sign-in failed."
 qtTrId("login.notSignedIn");
+//% "Your session has ended. Sign in again to continue."
+qtTrId("login.sessionEnded");
 //% "This sign-in link is no longer valid. Sign in with your password, or create a new link."
 qtTrId("login.codeUsed");
 //% "Incorrect user name or password."

@@ -202,7 +202,7 @@ const FAULTS = [
       cluster: BOTH_READY,
       rules: { shows: /Calm.*could not be reached|Calm.*closed the connection/, lacks: /Normal Calm/ },
       rule: { shows: /Evaluation failed\./ },
-      active: { shows: /Datasource/ },
+      active: { shows: /Datasource.*(could not be reached|closed the connection)/ },
       history: { shows: /→ Error/ },
     },
   },
@@ -238,19 +238,21 @@ const FAULTS = [
   {
     fault: 'permission missing',
     begin: () => permit(false),
-    end: async () => {
-      await permit(true)
-      await Promise.all(Object.values(tabs).map((page) => page.reload()))
-    },
+    end: () => permit(true),
     cells: {
       ...alertingPages((content) => ({ shows: /Permission denied/, lacks: content, isGrey: true })),
       cluster: { shows: /Permission denied/, isGrey: true },
+      home: { shows: [], lacks: /Nothing needs attention|Replication lag|status is unknown/, isGrey: true },
     },
   },
+  { fault: 'permission granted again', cells: { ...current, cluster: BOTH_READY } },
   {
     fault: 'session expired',
     begin: () => api('POST', `admin/users/${userId}/logout`),
-    cells: { ...alertingPages((content) => ({ shows: /^\/login .*Sign in/, lacks: content })), cluster: { shows: /^\/login .*Sign in/ } },
+    cells: {
+      ...alertingPages((content) => ({ shows: /^\/login .*session has ended/, lacks: content })),
+      cluster: { shows: /^\/login .*session has ended/ },
+    },
   },
 ]
 

@@ -266,7 +266,7 @@ describe('the frame', () => {
     const { page, context } = await open(set, '/d/payments')
     await ready(page, 'dashboard')
     const banner = page.locator('.docked')
-    await banner.getByText(/^Outdated data\. The database is unavailable\. Dashboards are shown as they were at .*\d\d:\d\d/).waitFor()
+    await banner.getByText(/^Outdated data\. The database is unavailable\. Dashboard definitions are from .*\d\d:\d\d/).waitFor()
     assert.equal(await page.locator('section[data-panel-id="5"]').getAttribute('data-state'), 'done')
     await picture(page, 'old-light')
     assert.deepEqual(await axe(page), [])

@@ -221,7 +221,14 @@ it('a viewer who may edit one folder is offered New folder only there', async ()
 it('a long series name leaves the values of a table in view', async () => {
   isDown = false
   const targets = [{ refId: 'A', expr: 'memory', legendFormat: 'a_long_metric_name '.repeat(12) }]
-  await post('dashboards/db', { dashboard: { uid: 'long', title: 'Long', panels: [panel(1, 'table', 'Samples', [0, 0, 12, 6], { targets })] } })
+  await post('dashboards/db', {
+    dashboard: { uid: 'long', title: 'Long', panels: [panel(1, 'table', 'Samples', [0, 0, 12, 6], { targets })] },
+  })
   await page.goto(`${node.url}/d/long`)
-  assert.equal(await panelOf(1).locator('.table-scroll').evaluate((box) => box.scrollWidth - box.clientWidth), 0)
+  assert.equal(
+    await panelOf(1)
+      .locator('.table-scroll')
+      .evaluate((box) => box.scrollWidth - box.clientWidth),
+    0,
+  )
 })

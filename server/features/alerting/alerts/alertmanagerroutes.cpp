@@ -96,7 +96,8 @@ void AlertmanagerRoutes::write(JsonWriter &json, const ActiveAlert &alert, TimeP
         instance.ruleUid.startsWith(u'(') ? "alerting" : "alerting/grafana/" + instance.ruleUid.toStdString() + "/view";
     json.member("generatorURL", link == instance.annotations.end() ? m_rootUrl + page : link->second);
     if (silenceable) {
-        json.member("acknowledged", alert.isAcknowledged).member("canSilence", silenceable->contains(instance.ruleUid));
+        json.member("acknowledged", alert.isAcknowledged).member("muted", alert.isMuted);
+        json.member("canSilence", silenceable->contains(instance.ruleUid));
         writeMeasuredValues(json, instance.value, alert.condition);
     }
     json.member("ruleUid", instance.ruleUid).key("labels");

@@ -143,6 +143,9 @@ Result<FiringAlerts> AlertStatesService::firing(const Principal &caller)
         ActiveAlert &alert = firing.alerts.emplace_back();
         alert.instance = instance;
         alert.groups = groupsOf(*firing.config, instance.labels, shown.routesOf(instance.ruleUid, stored), instance.ruleUid);
+        alert.isMuted = !alert.groups.empty() && std::ranges::all_of(alert.groups, [&](const AlertGroupKey &group) {
+            return mutingInterval(*firing.config, *group.route, now).has_value();
+        });
         for (const Silence &silence : silences) {
             if (silence.isActiveAt(now) && silence.covers(instance)) {
                 alert.silencedBy.append(silence.id);

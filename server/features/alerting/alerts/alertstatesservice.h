@@ -27,6 +27,7 @@ struct ActiveAlert
     QStringList silencedBy; // silence ids
     std::vector<std::string> inhibitedBy; // instance hashes
     bool isAcknowledged = false; // by one of silencedBy
+    bool isMuted = false; // by a time interval, in all of its groups
     std::string condition; // refId of the rule's condition
 
     [[nodiscard]] bool isSuppressed() const { return !silencedBy.isEmpty() || !inhibitedBy.empty(); }

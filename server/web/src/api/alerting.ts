@@ -107,6 +107,7 @@ const activeDecoder = object({
   receivers: listOf(object({ name: string })),
   status: object({ silencedBy: listOf(string), inhibitedBy: listOf(string) }),
   acknowledged: flagOrFalse,
+  muted: flagOrFalse,
   canSilence: flagOrFalse,
 })
 export type ActiveAlert = Decoded<typeof activeDecoder>

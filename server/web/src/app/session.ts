@@ -75,7 +75,7 @@ export const addedSources = computed(() => Object.values(settings.value?.datasou
 
 /** Goes to the sign-in page, which comes back here. */
 export function toSignIn(): void {
-  location.replace(basePath() + withQuery('login', { redirect: location.pathname + searchWithoutToken() + location.hash }))
+  location.replace(basePath() + withQuery('login', { redirect: location.pathname + searchWithoutToken() + location.hash, ...(user.peek() && { ended: '1' }) }))
 }
 
 export async function loadSession(): Promise<void> {

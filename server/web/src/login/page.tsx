@@ -72,6 +72,7 @@ export function LoginPage(): JSX.Element {
   return (
     <Frame page="login" title={title} health={health}>
       {problem && <Banner state={error?.kind === 'busy' || error?.kind === 'throttled' ? 'degraded' : 'down'} word={t('login.notSignedIn')}>{problem}</Banner>}
+      {!problem && new URLSearchParams(location.search).has('ended') && <p role="status">{t('login.sessionEnded')}</p>}
       {showsForm && <PasswordForm busy={busy} enter={enter} />}
       {(showsForm || !busy) && <ProviderButtons />}
     </Frame>

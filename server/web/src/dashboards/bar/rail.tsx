@@ -19,7 +19,7 @@ const titleLength = 40
 function rulerPath(from: number, to: number, width: number, zone: string): { path: string; labels: { x: number; text: string }[] } {
   const major = timeTicks(from, to, Math.max(2, width / labelPx), zone)
   const minor = timeTicks(from, to, Math.max(10, width / 17), zone)
-  const x = (at: number) => (at - from) / (to - from) * width
+  const x = (at: number) => Math.max(0, at - from) / (to - from) * width
   const path = [...minor.at.map((at) => `M${x(at).toFixed(1)} 0V3`), ...major.at.map((at) => `M${x(at).toFixed(1)} 0V8`)].join('')
   return { path, labels: major.at.map((at) => ({ x: x(at), text: tickText(at, major, zone) })).filter(({ x: place }) => place > 20 && place < width - 20) }
 }
@@ -63,7 +63,7 @@ export function TimeRail(): JSX.Element {
         {inRange.map((one, i) => {
           const colour = environment.palette.value.line(one.colour)
           return (
-            <span key={i} class="ev" style={{ left: `${Math.max(0, place(one.time))}px`, color: colour }} title={one.title || one.text}>
+            <span key={i} class="ev" style={{ left: `${place(one.time)}px`, color: colour }} title={one.title || one.text}>
               {hasRoom[i] && <span class="hide-phone"><Icon of={tagIcon} class="i-s" />{(one.title || one.text).slice(0, titleLength)}</span>}
               {one.timeEnd && one.timeEnd > one.time && <i class="band" style={{ width: `${Math.max(2, place(one.timeEnd) - place(one.time))}px` }} />}
             </span>

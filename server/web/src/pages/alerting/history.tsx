@@ -106,7 +106,7 @@ const columns = (): Column<Transition>[] => [
       <span class="row tight">
         <span class="soft">{instanceState(one.from).word} →</span>
         <StateWord {...instanceState(one.to)} />
-        <span class="muted caption">{one.reason}</span>
+        <span class="muted caption">{one.reason !== one.to && one.reason}</span>
       </span>
     ),
   },

@@ -217,7 +217,7 @@ const columns = (silencedCounts: SilenceCounts): Column<Silence>[] => [
     id: 'begin',
     title: t('alerting.from'),
     number: true,
-    hide: 'narrow',
+    hide: 'phone',
     cell: (silence) => <Timestamp at={Date.parse(silence.startsAt)} />,
   },
   {

@@ -5,7 +5,7 @@ import { getCluster, type Cluster } from '../../api/cluster'
 import { ignored, isRecord } from '../../api/decode'
 import { getDeliveryTotals, problemsIn, type DeliveryTotals } from '../../api/deliverystatus'
 import { ok, type ApiError, type Result } from '../../api/result'
-import { may, mayOpen } from '../../app/session'
+import { loadSession, may, mayOpen } from '../../app/session'
 import { errorText } from '../../ui/errors'
 import { countText } from '../../ui/format'
 import type { State } from '../../ui/glyph'
@@ -67,6 +67,7 @@ async function loadStatus(signal: AbortSignal): Promise<Result<HomeStatus>> {
   ])
   if (!node.ok) return node
   const failed = [cluster, delivery, firing].find((response) => response?.ok === false)
+  if (failed?.error.kind === 'forbidden') void loadSession() // the user's role may have changed
   const problems = [
     ...(cluster?.ok ? [...importProblems(cluster.value), ...clusterProblems(cluster.value)] : []),
     ...(delivery?.ok ? deliveryProblems(delivery.value) : []),

@@ -28,6 +28,7 @@ export function SuppressionBadges({ alert }: { alert: ActiveAlert }): JSX.Elemen
         </a>
       )}
       {isInhibited(alert) && <span class="badge">{t('alerting.inhibited')}</span>}
+      {alert.muted && <span class="badge">{t('alerting.mutedByTiming')}</span>}
     </>
   )
 }

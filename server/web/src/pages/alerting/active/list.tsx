@@ -35,7 +35,7 @@ import bellIcon from 'icon:bell'
 
 const POLL_INTERVAL_MS = 5000
 
-const isUnsuppressed = (alert: ActiveAlert): boolean => alert.status.silencedBy.length === 0 && !isInhibited(alert)
+const isUnsuppressed = (alert: ActiveAlert): boolean => alert.status.silencedBy.length === 0 && !isInhibited(alert) && !alert.muted
 
 const KINDS = {
   all: { name: msg('alerting.all'), fits: () => true },
@@ -145,7 +145,7 @@ const columns = (routing: Routing | undefined, onAcknowledge: (alert: ActiveAler
     cell: (alert) => (
       <span class="alert-why">
         <AlertName of={alert} />
-        <span class="soft alert-brief">{alert.annotations['summary']}</span>
+        <span class="soft alert-brief">{alert.annotations['Error'] ?? alert.annotations['summary']}</span>
         <Labels of={alert.labels} without={RULE_LABELS} />
       </span>
     ),

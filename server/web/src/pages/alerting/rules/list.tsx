@@ -179,7 +179,9 @@ const columns = (): Column<RuleRow>[] => [
     id: 'receivers',
     title: t('alerting.contactPoint'),
     hide: 'phone',
-    cell: (rule) => <span class="soft alert-why">{rule.receivers.join(', ') || '–'}</span>,
+    cell: (rule) => (
+      <span class="soft alert-why">{rule.receivers.join(', ') || (rule.state === 'recording' ? '–' : t('alerting.routedByPolicy'))}</span>
+    ),
   },
   { id: 'firing', title: t('alerting.firing'), number: true, cell: (rule) => countText(rule.firing) },
   { id: 'pending', title: t('alerting.pending'), number: true, hide: 'phone', cell: (rule) => countText(rule.pending) },
