@@ -78,6 +78,14 @@ def test_metrics_of_all_nodes(node):
     assert all(n > 1_000_000 for n in values() if n is not None)
 
 
+def test_metrics_do_not_repeat_the_last_sample_where_the_next_is_missing(node):
+    def values(query):
+        frames = node.api()("GET", f"/api/cluster/metrics?names=md_up&step=1s&{query}").json()["frames"]
+        return [value for frame in frames for column in frame["data"]["values"][1:] for value in column if value is not None]
+    wait_until(lambda: values("from=now&to=now%2B5s"), 20, "a sample")
+    assert values("from=now%2B20s&to=now%2B40s") == []
+
+
 @pytest.mark.parametrize("query, words", [
     ("", ["names", "separated by commas"]),
     ("names=no_such_metric", ["no_such_metric", "md_up"]),

@@ -53,7 +53,7 @@ std::string NodeLoad::json() const
     JsonWriter writer(text);
     writer.beginObject().member("requestsPerSecond", rounded(m_requestsPerSecond, 10)).member("p50Ms", rounded(m_p50Ms, 10));
     writer.member("p95Ms", rounded(m_p95Ms, 10)).member("queue", m_queue).member("rssBytes", m_rssBytes);
-    writer.member("cpu", rounded(m_cpu, 100)).member("sessions", m_sessions).member("sockets", m_sockets).endObject();
+    writer.member("cpu", rounded(m_cpu, 1000)).member("sessions", m_sessions).member("sockets", m_sockets).endObject();
     return text;
 }
 

@@ -64,8 +64,10 @@ DataQuery queryFor(const QString &name, const TimeRange &range, Millis step)
     query.range = range;
     query.interval = step;
     query.maxDataPoints = std::max<qint64>(1, range.length() / step);
+    // Just over the 15 s between samples. A plain selector repeats the last sample for a minute, which hides an outage.
+    const QString expr = u"last_over_time(%1[17s])"_s.arg(name);
     query.model = jsonBody([&](JsonWriter &json) {
-        json.beginObject().member("expr", name).member("range", true).member("interval", std::to_string(step.count()) + "ms").endObject();
+        json.beginObject().member("expr", expr).member("range", true).member("interval", std::to_string(step.count()) + "ms").endObject();
     });
     return query;
 }

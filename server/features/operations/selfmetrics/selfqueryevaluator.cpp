@@ -241,7 +241,8 @@ private:
                 values[i] = windowFunction(node.name, {std::span(one.times).subspan(first, count), std::span(one.values).subspan(first, count),
                                                        m_grid.at(i), argument.windowMs});
             }
-            set.push_back({withoutName(one.labels), std::move(values), false});
+            const bool keepsName = node.name == "last_over_time"; // as in Prometheus
+            set.push_back({keepsName ? one.labels : withoutName(one.labels), std::move(values), false});
         }
         return set;
     }
