@@ -196,9 +196,9 @@ void ClusterClient::startSession()
         set(state);
         return failWaiting({ErrorCode::Unauthenticated, tr("Sign in first."), {}, {}}, false);
     }
-    state.phase = Phase::SigningIn;
+    const bool isRenewal = std::exchange(state.phase, Phase::SigningIn) == Phase::Online;
     set(state);
-    console::signIn(m_http, m_state.node, m_credentials, this, [this](const Result<SignedIn> &session) {
+    console::signIn(m_http, m_state.node, m_credentials, this, [this, isRenewal](const Result<SignedIn> &session) {
         ConnectionState next = m_state;
         if (session) {
             m_authorization = session->authorization;
@@ -221,6 +221,8 @@ void ClusterClient::startSession()
             m_retry.start(pauseAfter(m_failedSearches++));
             return;
         }
+        if (isRenewal)
+            next.problem = tr("The session has ended, and signing in again failed: %1").arg(next.problem);
         m_credentials.secret = {};
         next.phase = Phase::SignInNeeded;
         set(next);

@@ -124,6 +124,16 @@ std::vector<Column> nodeColumns()
             {u"up"_s, ClusterRows::tr("Uptime"), true, true}};
 }
 
+QStringList goneNodes(const ClusterReport &cluster)
+{
+    QStringList names;
+    for (const MemberReport &node : cluster.nodes) {
+        if (node.state == "gone"_L1)
+            names.append(node.name);
+    }
+    return names;
+}
+
 std::vector<Row> nodeRows(const ClusterReport &cluster)
 {
     std::vector<Row> rows;
@@ -161,7 +171,8 @@ std::vector<Row> eventRows(const EventList &events)
     for (const EventReport &event : events.events) {
         const QString text = serverText(event.text);
         const State state = event.kind == "database-outage"_L1 || event.kind == "node-lost"_L1 ? State::Warning : State::None;
-        rows.push_back({QString::number(event.id), {{timeText(event.time), event.id}, {event.node, {}}, {text, {}, state, text}}});
+        const QString node = event.kind.startsWith("finding-"_L1) ? QString() : event.node; // that node only recorded the warning
+        rows.push_back({QString::number(event.id), {{timeText(event.time), event.id}, {node, {}}, {text, {}, state, text}}});
     }
     return rows;
 }

@@ -26,5 +26,6 @@ class ClusterStatusFeed;
 
 [[nodiscard]] std::vector<Column> warningColumns();
 [[nodiscard]] std::vector<Row> warningRows(const ClusterReport &cluster);
+[[nodiscard]] QStringList goneNodes(const ClusterReport &cluster);
 
 } // namespace mdash::console

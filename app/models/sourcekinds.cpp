@@ -57,7 +57,8 @@ public:
                             {"jsonData", "timeField", tr("Time field"), Form::Text, {u"@timestamp"_s}}};
         const SourceField tls{"jsonData", "sslmode", tr("TLS mode"), Form::Choice,
                               u"disable prefer require verify-ca verify-full"_s.split(u' ')};
-        const SourceField implementation{"jsonData", "implementation", tr("Implementation"), Form::Choice, u"prometheus mimir cortex"_s.split(u' ')};
+        const SourceField implementation{"jsonData", "implementation", tr("Implementation"), Form::Choice,
+                                         u"prometheus mimir cortex"_s.split(u' ')};
         const Fields aws = withSigV4(http);
         return {
             {u"prometheus"_s, u"Prometheus"_s, "expr", u"up"_s, fieldsAt(u"http://localhost:9090"_s, {step}, aws)},

@@ -296,11 +296,12 @@ void MainWindow::followConnection()
     if (std::exchange(m_followed, state) == state)
         return;
     m_wasOnline = m_wasOnline || state.phase == Phase::Online;
-    const bool sendsRequest =
+    const bool showsPrompt =
         state.phase == Phase::Closed || state.phase == Phase::SignInNeeded || state.phase == Phase::CertificateNeeded || !m_wasOnline;
-    if (!sendsRequest && m_connect->isAncestorOf(focusWidget()))
+    if (!showsPrompt && m_connect->isAncestorOf(focusWidget()))
         m_navigation->setFocus();
-    m_connect->setVisible(sendsRequest);
+    m_tabs->setMinimumHeight(showsPrompt ? 1 : 0); // 1 overrides the page's minimum, so that the prompt does not enlarge the window
+    m_connect->setVisible(showsPrompt);
     m_tabs->setVisible(m_wasOnline);
     showStatus();
 }

@@ -25,6 +25,8 @@ Badge TrackedBadge::shown(qint64 now, bool isOutdated) const
     Badge badge = m_badge;
     if ((m_isStale || isOutdated || hasNoResponse) && claimsSomething && !isRecentProblem && m_badge.drafts == 0)
         badge.state = State::Unknown;
+    if (badge.state != m_badge.state && m_badge.state != State::None) // without its icon, a count of problems reads as a total
+        badge.text.clear();
     return badge;
 }
 

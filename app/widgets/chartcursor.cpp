@@ -4,6 +4,7 @@
 #include "widgets/chartvalues.h"
 #include "widgets/colours.h"
 #include "widgets/emptystate.h"
+#include "widgets/freshness.h"
 #include "widgets/icons.h"
 
 #include <QKeyEvent>
@@ -93,6 +94,11 @@ void ChartCursor::paintEvent(QPaintEvent *)
     if (m_content.lines.empty())
         paintEmptyState(*this, {}, {});
     QPainter painter(this);
+    if (!m_content.lines.empty() && freshnessOf(*this) == Freshness::Stale) {
+        QColor overlay = palette().color(QPalette::Base);
+        overlay.setAlphaF(0.5F);
+        painter.fillRect(m_plotArea(), overlay);
+    }
     if (hasFocus() && window()->testAttribute(Qt::WA_KeyboardFocusChange)) {
         painter.setPen(QPen(colour(palette(), u"focus"_s), 2));
         painter.drawRect(rect().adjusted(1, 1, -1, -1));

@@ -54,7 +54,8 @@ void drawChipLine(QPainter &painter, const QRect &place, const QStringList &chip
     for (qsizetype i = 0; i < chips.size(); ++i) {
         const int reserved = i + 1 < chips.size() ? sizeOfChip(font, counter(i + 1)).width() + chipGap : 0;
         const int remaining = place.right() + 1 - left - reserved, wanted = sizeOfChip(font, chips[i]).width();
-        if (wanted > remaining && (i > 0 || remaining < 4 * chipPadding))
+        const int minElidedWidth = (i == 0 ? 4 : 20) * chipPadding;
+        if (wanted > remaining && remaining < minElidedWidth)
             return draw(counter(i), sizeOfChip(font, counter(i)).width());
         draw(chips[i], std::min(wanted, remaining));
     }

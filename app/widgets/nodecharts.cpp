@@ -1,5 +1,6 @@
 #include "widgets/nodecharts.h"
 
+#include "models/clusterrows.h"
 #include "models/texts.h"
 #include "widgets/card.h"
 #include "widgets/chart.h"
@@ -141,8 +142,10 @@ void NodeCharts::showNodes(const ClusterReport &cluster, const QString &chosen)
     QStringList order;
     for (const MemberReport &node : cluster.nodes)
         order.append(node.name);
-    if (order == m_order && chosen == m_chosen)
+    const QStringList down = goneNodes(cluster);
+    if (order == m_order && down == m_down && chosen == m_chosen)
         return;
+    m_down = down;
     m_order = order;
     m_chosen = chosen;
     drawIncrementally();
@@ -180,7 +183,7 @@ void NodeCharts::draw(const Tile &card)
         ChartLine &line = content.lines.emplace_back(lineOfNode(name, u"series-%1"_s.arg(number + 1), points, metric.factor));
         if (!m_chosen.isEmpty())
             line.width = name == m_chosen ? 2.5 : 0.75;
-        if (m_chosen.isEmpty() || name == m_chosen)
+        if (!m_down.contains(name) && (m_chosen.isEmpty() || name == m_chosen))
             headline(points);
     }
     const bool isOfSeveral = m_chosen.isEmpty() && nodes.size() > 1;

@@ -65,6 +65,7 @@ private:
     ClusterClient &m_client;
     std::vector<Tile> m_cards;
     QStringList m_order; // node names; the index is the series number
+    QStringList m_down; // their last values are not current
     QString m_chosen;
     MetricReport m_metrics;
     qint64 m_respondedAt = 0; // epoch ms

@@ -72,7 +72,7 @@ public:
     [[nodiscard]] QList<QAction *> pageActions() const;
 
     /// Marks the data as stale and shows its age until the next response. Call it again to update the age.
-    void markStale();
+    virtual void markStale();
     /// While the window reports an outage, the page does not show its own error as well.
     void setOutage(bool isOutage);
 

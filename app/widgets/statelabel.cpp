@@ -41,7 +41,8 @@ void StateLabel::paintEvent(QPaintEvent *)
         place.setLeft(place.left() + mark);
     }
     const bool isNeutral = state == State::None || state == State::Ok;
-    painter.setPen(isNeutral ? palette().color(QPalette::WindowText) : stateColours(palette(), state).text);
+    const auto neutral = freshnessOf(*this) == Freshness::Fresh ? QPalette::WindowText : QPalette::PlaceholderText;
+    painter.setPen(isNeutral ? palette().color(neutral) : stateColours(palette(), state).text);
     painter.drawText(place, Qt::AlignVCenter | Qt::AlignLeft, text());
 }
 

@@ -28,7 +28,7 @@ struct Fault
     QHash<QString, State> badges = {}; // by page title; checked right before the page is visited
     int withinMs = timeoutMs; // timeout for the window's texts
     QString user = u"operator"_s;
-    bool precedesWindow = false; // for conditions that the console checks only every few minutes
+    bool precedesWindow = false; // for conditions that the console checks only once a minute
 };
 
 /// Requests an action from test_faults.py, and returns when it is done.
@@ -125,7 +125,9 @@ private Q_SLOTS:
                                                      .badges = unknown};
         QTest::newRow("session-expired") << Fault{.window = {u"The session has ended."_s, u"Status unknown for "_s, u"Not connected"_s},
                                                   .pages = Shown::Outage,
-                                                  .texts = {{u"overview"_s, u"node-1|Unknown|"_s}},
+                                                  .texts = {{u"overview"_s, u"node-1|Unknown|"_s},
+                                                            {u"nodes"_s, u"node-1|Unknown|"_s},
+                                                            {u"alerting/ha"_s, u"Delivery status unknown."_s}},
                                                   .badges = {{u"Nodes"_s, State::Unknown}, {u"Users"_s, State::Unknown}}};
         QTest::newRow("permission-missing") << Fault{.window = {u"No permission for the node status"_s},
                                                      .denied = {u"overview"_s, u"nodes"_s, u"users"_s, u"teams"_s, u"sessions"_s,
@@ -178,8 +180,7 @@ private Q_SLOTS:
             if (qEnvironmentVariable("MDASH_PICTURE_PAGES").split(u',').contains(id))
                 saveScreenshots(window, name + u'-' + id.section(u'/', -1));
         }
-        if (fault.pages == Shown::Current) // cluster warnings must not enlarge the window
-            QCOMPARE(window.height(), 720);
+        QCOMPARE(window.height(), 720); // warnings and prompts must not enlarge the window
         QCOMPARE(switched.size(), name == "node-killed"_L1 ? 1 : 0);
     }
 

@@ -48,12 +48,14 @@ void fetchViews(ClusterClient &client, QObject *context, const QString &uid, vie
 }
 
 DashboardPreview::DashboardPreview(ClusterClient &client, QWidget *parent)
-    : QWidget(parent), m_client(client), m_bar(new PreviewBar(this)), m_area(new QScrollArea(this))
+    : QWidget(parent), m_client(client), m_bar(new PreviewBar(this)), m_area(new QScrollArea(this)), m_queriedAt(new QLabel(this))
 {
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 8, 0, 0);
     layout->addWidget(m_bar);
     layout->addWidget(m_area, 1);
+    layout->addWidget(m_queriedAt, 0, Qt::AlignRight);
+    m_queriedAt->setForegroundRole(QPalette::PlaceholderText);
     m_area->setWidgetResizable(true);
     m_area->setFrameShape(QFrame::NoFrame);
     m_area->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
@@ -78,7 +80,8 @@ void DashboardPreview::open(const QString &uid)
 
 void DashboardPreview::follow(int version)
 {
-    if (std::exchange(m_version, version) != version)
+    const bool isInUse = underMouse() || isAncestorOf(window()->focusWidget()); // a reload resets the zoom of the charts
+    if (std::exchange(m_version, version) != version || (m_reloadDue.hasExpired() && !isInUse))
         load();
 }
 
@@ -97,10 +100,12 @@ void DashboardPreview::load()
     if (m_uid.isEmpty())
         return;
     ++m_requestId;
+    m_reloadDue.setRemainingTime(std::chrono::minutes(1));
     const view::WindowSize window{static_cast<double>(m_area->viewport()->width()), m_area->viewport()->height() * 2.0};
     fetch({.window = window}, [this](const Result<DashboardContent> &content) {
         if (content) {
             m_bar->showVariables(*content);
+            m_queriedAt->setText(tr("Queried at %1").arg(timeText(QDateTime::currentMSecsSinceEpoch())));
             Q_EMIT loaded(*content);
         }
         if (content && content->problem.isEmpty() && !content->dashboard.layout.empty())
@@ -144,6 +149,7 @@ void DashboardPreview::showMessage(const QString &message)
 {
     ++m_requestId;
     m_version = 0;
+    m_queriedAt->clear();
     m_panels.clear();
     m_toDraw.clear();
     m_canvas = nullptr;

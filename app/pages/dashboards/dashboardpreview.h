@@ -3,8 +3,10 @@
 #include "api/dashboardcontent.h"
 #include "client/clusterclient.h"
 
+#include <QDeadlineTimer>
 #include <QWidget>
 
+class QLabel;
 class QScrollArea;
 
 namespace mdash::console {
@@ -25,7 +27,7 @@ public:
     explicit DashboardPreview(ClusterClient &client, QWidget *parent = nullptr);
 
     void open(const QString &uid);
-    /// Reloads the preview unless it already shows @p version.
+    /// Reloads the preview if it does not show @p version, or if it is a minute old and not in use.
     void follow(int version);
     /// Scrolls to the panel with @p id, or else the one with @p title, once the layout is loaded. Expands collapsed rows to find it.
     void goToPanel(qint64 id, const QString &title);
@@ -70,6 +72,8 @@ private:
     ClusterClient &m_client;
     PreviewBar *m_bar;
     QScrollArea *m_area;
+    QLabel *m_queriedAt;
+    QDeadlineTimer m_reloadDue;
     QString m_uid;
     int m_version = 0; // last requested version
     std::map<std::string, bool> m_openRows;

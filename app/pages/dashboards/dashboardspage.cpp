@@ -40,7 +40,7 @@ DashboardsPage::DashboardsPage(ClusterClient &client, Jobs &jobs, const QString 
     m_view->setRootIsDecorated(true);
     m_view->setWideColumn(0);
     m_view->setAccessibleName(tr("Dashboards"));
-    m_view->setEmptyText(tr("No dashboards. Import one, or drop its file here."), u"layout-dashboard"_s);
+    m_view->setEmptyText(tr("There are no dashboards that you can view. To import one, drop its file here."), u"layout-dashboard"_s);
     m_side->addWidget(m_detail);
     m_side->addWidget(m_folderGrants);
     m_side->addWidget(m_nothing);

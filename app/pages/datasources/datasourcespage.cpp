@@ -170,7 +170,7 @@ void DataSourcesPage::showSources()
     constexpr qint64 minute = 60'000;
     if (const QString first = selected().uid; !first.isEmpty())
         uids.prepend(first);
-    m_health.proceed(uids, isVisible() ? minute : 5 * minute);
+    m_health.proceed(uids, minute);
     if (isVisible())
         m_usage.proceed(uids, 5 * minute);
 }

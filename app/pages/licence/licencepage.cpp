@@ -74,7 +74,7 @@ LicencePage::LicencePage(ClusterClient &client, Jobs &jobs, QWidget *parent)
 
 QWidget *LicencePage::createCards()
 {
-    m_nodeStatusesView->setAccessibleName(tr("Licence status per node"));
+    m_nodeStatusesView->setAccessibleName(tr("Licence status per running node"));
     m_nodeStatusesView->setWideColumn(0);
     m_historyView->setAccessibleName(tr("History"));
     m_historyView->setWideColumn(2);
@@ -89,7 +89,7 @@ QWidget *LicencePage::createCards()
     grid->setContentsMargins({});
     grid->addWidget(createCard(tr("Current licence"), m_facts), 0, 0);
     grid->addWidget(createCard(tr("Install licence"), m_form), 0, 1);
-    grid->addWidget(createCard(tr("Licence status per node"), m_nodeStatusesView), 1, 0);
+    grid->addWidget(createCard(tr("Licence status per running node"), m_nodeStatusesView), 1, 0);
     grid->addWidget(createCard(tr("Active users"), m_usage), 1, 1);
     grid->addWidget(createCard(tr("History"), m_historyView), 2, 0, 1, 2);
     grid->setColumnStretch(0, 1);

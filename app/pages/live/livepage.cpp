@@ -81,8 +81,10 @@ void LivePage::handleResponse()
             m_notice->clear();
     });
     connect(&m_socket, &LiveTail::ended, this, [this] {
-        const Cell what{tr("Disconnected"), {}, isVisible() ? State::Warning : State::Info};
-        m_tail->append(connectionLiveEvent(what, m_node, tr("Activity is not shown until the connection is back.")).cells);
+        const Cell what = isVisible() ? Cell{tr("Disconnected"), {}, State::Warning} : Cell{tr("Paused"), {}, State::Info};
+        const QString why = isVisible() ? tr("Activity is not shown until the connection is back.")
+                                        : tr("Activity is recorded only while this page is open.");
+        m_tail->append(connectionLiveEvent(what, m_node, why).cells);
     });
     connect(&m_socket, &LiveTail::messageReceived, this, [this](const QString &channel, const JsonValue &statusFeed) {
         for (LiveEvent &one : liveEventsIn(channel, statusFeed))

@@ -52,6 +52,8 @@ void RunningQueriesView::refresh()
         showOutcome(*m_view, queries);
         if (queries)
             return showQueries(*queries);
+        if (!m_client.state().databaseFault.isEmpty()) // the window reports the outage
+            return showGaps({});
         const bool isUnknown = queries.error().code == ErrorCode::NotFound;
         showGaps({isUnknown ? UserText(tr("Not supported by this node's version.")) : queries.error().detail});
     });

@@ -39,7 +39,7 @@ Badge nodesBadge(const ClusterReport &cluster)
     if (cluster.health == "ok"_L1 || ready == std::ssize(cluster.nodes))
         return {QString::number(ready)};
     const qsizetype resting = countInState(cluster, u"draining"_s) + countInState(cluster, u"starting"_s);
-    return {NodesPage::tr("%1 of %2").arg(ready).arg(cluster.nodes.size()),
+    return {QString::number(std::ssize(cluster.nodes) - ready),
             ready + resting == std::ssize(cluster.nodes) ? State::Degraded : State::Down, u"state:!"_s};
 }
 
@@ -131,10 +131,11 @@ void NodesPage::follow()
 {
     const auto &cluster = m_statusFeed.cluster();
     refreshBadge();
+    if (cluster && (isVisible() || !m_statusFeed.isCurrent())) // during an outage, nothing refreshes a page when it is opened
+        m_nodes.setRows(nodeRows(*cluster));
     if (!isVisible())
         return;
     if (cluster) {
-        m_nodes.setRows(nodeRows(*cluster));
         selectRequested();
         showSelected(); // even with stale rows: logs and direct requests can work without the database
     }

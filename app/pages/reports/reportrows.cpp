@@ -104,10 +104,12 @@ std::vector<Column> reportColumns()
 
 Row reportRow(const Report &report)
 {
+    Cell lastRun = report.lastRun ? runStateCell(*report.lastRun) : reportCell(u"–"_s);
+    if (report.lastRun)
+        lastRun.text += u" · "_s + reportTimeCell(report.lastRun->scheduledAt).text;
     return {QString::number(report.id),
-            {reportCell(report.name), reportStateCell(report), report.lastRun ? runStateCell(*report.lastRun) : reportCell(u"–"_s),
-             reportTimeCell(report.nextRunAt), reportCell(frequencyText(report.schedule)), reportCell(dashboardText(report)),
-             reportCell(report.ownerLogin)}};
+            {reportCell(report.name), reportStateCell(report), lastRun, reportTimeCell(report.nextRunAt),
+             reportCell(frequencyText(report.schedule)), reportCell(dashboardText(report)), reportCell(report.ownerLogin)}};
 }
 
 QStringList reportVariableLines(const ReportDashboard &shown)

@@ -75,7 +75,7 @@ void SettingsPage::followStatus()
         if (!compared)
             return fetchFromNode();
         const auto differing = std::ranges::count_if(compared->settings, [](const auto &each) { return !each.others.empty(); });
-        list(*compared, tr("The settings of %1. Settings that differ on other nodes: %2. "
+        list(*compared, tr("The settings of %1. Settings that differ on other running nodes: %2. "
                            "A node reads its settings from file, environment and command line when it starts.")
                             .arg(name, QString::number(differing)));
     });
@@ -85,6 +85,8 @@ void SettingsPage::fetchFromNode()
 {
     m_client.fetch<SettingsBySection>({.path = u"/api/admin/settings"_s}, this, [this](const Result<SettingsBySection> &sections) {
         if (!sections && sections.error().code == ErrorCode::Forbidden) { // the other tabs need no permission
+            m_settings.setRows({});
+            m_whose->clear();
             showFailure(*m_view, sections.error());
             return setReady();
         }

@@ -17,8 +17,9 @@ Cell InstanceLabels::cell(const AlertLabels &labels) const
     QStringList differing, common;
     for (const auto &[name, value] : labels) {
         const bool differs = m_differing.contains(name);
+        const bool isRuleTitle = name == "alertname" && !value.starts_with("Datasource"); // long, and it identifies no instance
         if (!name.starts_with("__") && (differs || (name != "alertname" && name != "grafana_folder")))
-            (differs ? differing : common).append(QString::fromStdString(name + '=' + value));
+            (differs && !isRuleTitle ? differing : common).append(QString::fromStdString(name + '=' + value));
     }
     Cell cell = chipCell(differing + common);
     cell.tip = cell.text;

@@ -1,5 +1,7 @@
 #include "pages/alerting/ha/hapage.h"
 
+#include "models/clusterrows.h"
+#include "models/texts.h"
 #include "pages/alerting/common/alertingnotice.h"
 #include "pages/alerting/common/alertingpaths.h"
 #include "pages/alerting/common/alertingwidgets.h"
@@ -25,16 +27,6 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash::console {
 namespace {
-
-QStringList goneNodes(const ClusterReport &cluster)
-{
-    QStringList names;
-    for (const MemberReport &node : cluster.nodes) {
-        if (node.state == "gone"_L1)
-            names.append(node.name);
-    }
-    return names;
-}
 
 Badge haBadgeOf(const Result<DeliveryStatus> &totals)
 {
@@ -234,11 +226,23 @@ void HaPage::showNodes()
                                          : QString());
 }
 
+void HaPage::markStale()
+{
+    if (freshnessOf(*this) == Freshness::Fresh)
+        showDeliverySummary(*m_summary, fail(ErrorCode::Unavailable, {}), m_lastProblems);
+    Page::markStale();
+}
+
 void HaPage::showTotals(const Result<DeliveryStatus> &totals)
 {
     m_totals = totals ? std::optional(*totals) : std::nullopt;
     const QStringList down = m_statusFeed.cluster() ? goneNodes(*m_statusFeed.cluster()) : QStringList();
-    showDeliverySummary(*m_summary, totals, down.isEmpty() ? QString() : tr("Nodes that are down: %1.").arg(down.join(u", "_s)));
+    const QString nodes = down.isEmpty() ? QString() : tr("Nodes that are down: %1.").arg(down.join(u", "_s));
+    if (totals)
+        m_lastProblems = totals->problems() == 0
+                             ? QString()
+                             : tr("Undelivered notifications at %1: %2.").arg(timeText(totals->now)).arg(totals->problems());
+    showDeliverySummary(*m_summary, totals, totals ? nodes : m_lastProblems);
     m_history->setTotals(m_totals);
     m_dismissAll->setVisible(totals && totals->failed > 0);
     showNodes();

@@ -28,6 +28,7 @@ public:
 
     void refresh() override;
     void refreshBadge() override;
+    void markStale() override;
     void showObject(const QString &idempotencyKey) override;
     void showFiltered(const QString &filter) override;
 
@@ -46,6 +47,7 @@ private:
     ClusterStatusFeed &m_statusFeed;
     Jobs &m_jobs;
     Banner *m_summary;
+    QString m_lastProblems; // stays in the summary while the status is unknown
     AlertingNotice *m_notice;
     KeyedModel m_nodes, m_owners;
     RowsView *m_nodesView, *m_ownersView;

@@ -183,12 +183,16 @@ std::vector<Row> alertRuleRows(const std::vector<RuleListEntry> &rules, const Al
         active.tip = rule.lastError;
         if (active.state == State::Ok && next.state == State::Warning) // the last result is stale
             active = {next.text, active.order, State::Unknown, RuleTexts::tr("The rule was not evaluated on time.")};
+        const Cell silenced = silencedCountCell(rule, facts.quiet);
+        Cell title = fullText(rule.title);
+        if (silenced.order.toLongLong() > 0) // a narrow window hides that column
+            title.icon = u"bell-off"_s;
         rows.push_back({rule.uid,
                         {active,
-                         fullText(rule.title),
+                         title,
                          instancesCell(rule, state),
                          fullText(rule.folderTitle + u" › "_s + rule.group),
-                         silencedCountCell(rule, facts.quiet),
+                         silenced,
                          alertTimeCell(alertingTimeOf(state.lastEvaluation)),
                          evaluatorCell(rule, facts),
                          tookCell(rule),

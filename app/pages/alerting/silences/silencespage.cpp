@@ -180,10 +180,11 @@ void SilencesPage::showSilences()
     std::vector<Row> rows;
     for (const ListedSilence &silence : m_silences) {
         const Cell until = alertTimeCell(alertingTimeOf(silence.endsAt));
+        const Cell alerts = m_isQuietKnown ? alertCountCell(counts.value(silence.id)) : Cell{tr("Unknown"), -1, State::Unknown};
         rows.push_back({silence.id,
                         {alertStateCell(silence.status.state == "pending"_L1 ? u"scheduled"_s : silence.status.state),
                          matchersCell(silence),
-                         m_isQuietKnown ? alertCountCell(counts.value(silence.id)) : Cell{tr("Unknown"), -1, State::Unknown},
+                         silence.status.state == "active"_L1 ? alerts : Cell{u"–"_s, -1},
                          alertTimeCell(alertingTimeOf(silence.startsAt)),
                          silence.isAcknowledgement && !isOver(silence) ? Cell{tr("When resolved"), until.order} : until,
                          {silence.comment.simplified(), {}, State::None, silence.comment},
