@@ -4189,9 +4189,9 @@
         <translation>Zwischengespeicherte Kopie.</translation>
     </message>
     <message id="notice.oldSince">
-        <source>The database is unavailable. This dashboard&apos;s definition is from %1. Its queries still run.</source>
+        <source>The database is unavailable. This dashboard&apos;s definition is from %1.</source>
         <extracomment>%1: date and time</extracomment>
-        <translation>Die Datenbank ist nicht verfügbar. Die Definition dieses Dashboards ist vom %1. Seine Abfragen laufen weiter.</translation>
+        <translation>Die Datenbank ist nicht verfügbar. Die Definition dieses Dashboards ist vom %1.</translation>
     </message>
     <message id="notice.somebody">
         <source>someone</source>
@@ -29361,8 +29361,8 @@ Browser: %3</translation>
         <translation>Ausgefallene Knoten: %1.</translation>
     </message>
     <message>
-        <source>Undelivered notifications at %1: %2.</source>
-        <translation>Nicht zugestellte Benachrichtigungen um %1: %2.</translation>
+        <source>Undelivered notifications: %2 (as of %1).</source>
+        <translation>Nicht zugestellte Benachrichtigungen: %2 (Stand: %1).</translation>
     </message>
 </context>
 <context>

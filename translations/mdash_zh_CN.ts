@@ -4165,9 +4165,9 @@
         <translation>缓存副本。</translation>
     </message>
     <message id="notice.oldSince">
-        <source>The database is unavailable. This dashboard&apos;s definition is from %1. Its queries still run.</source>
+        <source>The database is unavailable. This dashboard&apos;s definition is from %1.</source>
         <extracomment>%1: date and time</extracomment>
-        <translation>数据库不可用。此仪表板的定义来自 %1。其查询仍在运行。</translation>
+        <translation>数据库不可用。此仪表板的定义来自 %1。</translation>
     </message>
     <message id="notice.somebody">
         <source>someone</source>
@@ -29300,8 +29300,8 @@ IP 地址：%2
         <translation>已宕机的节点：%1。</translation>
     </message>
     <message>
-        <source>Undelivered notifications at %1: %2.</source>
-        <translation>%1 时未送达的通知：%2。</translation>
+        <source>Undelivered notifications: %2 (as of %1).</source>
+        <translation>未送达的通知：%2（截至 %1）。</translation>
     </message>
 </context>
 <context>

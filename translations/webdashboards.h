@@ -63,7 +63,7 @@ qtTrId("notice.info");
 //% "Cached copy."
 qtTrId("notice.old");
 //: %1: date and time
-//% "The database is unavailable. This dashboard's definition is from %1. Its queries still run."
+//% "The database is unavailable. This dashboard's definition is from %1."
 qtTrId("notice.oldSince");
 //: %1: name of a data source
 //% "Queries to “%1” fail."

@@ -198,7 +198,10 @@ void Navigation::drawBadge(const QString &id)
 void Navigation::setCurrent(const QString &id)
 {
     const QScopedValueRollback following(m_isFollowing, true);
-    if (QTreeWidgetItem *item = find(id))
+    QTreeWidgetItem *item = find(id);
+    if (item && item->isDisabled()) // a link can open a page whose entry cannot be selected
+        clearSelection();
+    else if (item)
         setCurrentItem(item);
 }
 

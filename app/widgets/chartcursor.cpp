@@ -94,7 +94,7 @@ void ChartCursor::paintEvent(QPaintEvent *)
     if (m_content.lines.empty())
         paintEmptyState(*this, {}, {});
     QPainter painter(this);
-    if (!m_content.lines.empty() && freshnessOf(*this) == Freshness::Stale) {
+    if (!m_content.lines.empty() && freshnessOf(*this) != Freshness::Fresh) {
         QColor overlay = palette().color(QPalette::Base);
         overlay.setAlphaF(0.5F);
         painter.fillRect(m_plotArea(), overlay);

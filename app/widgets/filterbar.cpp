@@ -66,6 +66,8 @@ void FilterBar::count()
     const int all = m_view.rows().sourceModel()->rowCount(), shown = m_view.rows().matching();
     m_count->setVisible(!m_view.rootIsDecorated()); // for a tree, only top-level rows would be counted
     m_count->setText(shown == all ? QString::number(all) : tr("%1 of %2").arg(shown).arg(all));
+    if (all == 0) // the table says whether it is empty, loading or forbidden
+        m_count->clear();
 }
 
 bool FilterBar::eventFilter(QObject *watched, QEvent *event)

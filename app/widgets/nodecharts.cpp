@@ -187,10 +187,12 @@ void NodeCharts::draw(const Tile &card)
             headline(points);
     }
     const bool isOfSeveral = m_chosen.isEmpty() && nodes.size() > 1;
-    if (isOfSeveral && addsUp) { // the headline is always a point of a line, so the axis covers it
+    if (isOfSeveral && addsUp) { // the total is a line too, so that the axis covers the headline
         const std::vector<QPointF> total = totalOf(nodes, maxGapMs);
         content.lines.emplace_back(lineOfNode(tr("Total"), u"text"_s, total, metric.factor)).width = 1;
-        headline(total);
+        NodePoints running = nodes;
+        std::erase_if(running, [this](const auto &each) { return m_down.contains(each.first); });
+        headline(totalOf(running, maxGapMs));
     }
     card.chart->show(content);
     const QString meaning = addsUp ? tr("Latest value, summed over all nodes") : tr("Highest current value across all nodes");

@@ -94,6 +94,7 @@ void expectPage(MainWindow &window, Page &page, Shown shown)
         QTRY_VERIFY2_WITH_TIMEOUT(freshnessOf(page) == Freshness::Forbidden, seen(), timeoutMs);
         QVERIFY2(visibleText(page).contains(u"Permission denied."_s) && !hasGreen(page), seen());
         QVERIFY(entryOf(window, page.place().title).toolTip(0).contains(u"You need the permission"_s));
+        QVERIFY(part<QTreeWidget>(window, u"Pages"_s).selectedItems().isEmpty());
     }
 }
 

@@ -80,7 +80,8 @@ void DashboardPreview::open(const QString &uid)
 
 void DashboardPreview::follow(int version)
 {
-    const bool isInUse = underMouse() || isAncestorOf(window()->focusWidget()); // a reload resets the zoom of the charts
+    // A reload resets the zoom of the charts.
+    const bool isInUse = isActiveWindow() && (m_area->underMouse() || m_area->isAncestorOf(window()->focusWidget()));
     if (std::exchange(m_version, version) != version || (m_reloadDue.hasExpired() && !isInUse))
         load();
 }

@@ -241,7 +241,7 @@ void HaPage::showTotals(const Result<DeliveryStatus> &totals)
     if (totals)
         m_lastProblems = totals->problems() == 0
                              ? QString()
-                             : tr("Undelivered notifications at %1: %2.").arg(timeText(totals->now)).arg(totals->problems());
+                             : tr("Undelivered notifications: %2 (as of %1).").arg(timeText(totals->now)).arg(totals->problems());
     showDeliverySummary(*m_summary, totals, totals ? nodes : m_lastProblems);
     m_history->setTotals(m_totals);
     m_dismissAll->setVisible(totals && totals->failed > 0);

@@ -19,7 +19,7 @@ const titleLength = 40
 function rulerPath(from: number, to: number, width: number, zone: string): { path: string; labels: { x: number; text: string }[] } {
   const major = timeTicks(from, to, Math.max(2, width / labelPx), zone)
   const minor = timeTicks(from, to, Math.max(10, width / 17), zone)
-  const x = (at: number) => Math.max(0, at - from) / (to - from) * width
+  const x = (at: number) => (at - from) / (to - from) * width
   const path = [...minor.at.map((at) => `M${x(at).toFixed(1)} 0V3`), ...major.at.map((at) => `M${x(at).toFixed(1)} 0V8`)].join('')
   return { path, labels: major.at.map((at) => ({ x: x(at), text: tickText(at, major, zone) })).filter(({ x: place }) => place > 20 && place < width - 20) }
 }
@@ -34,7 +34,7 @@ export function TimeRail(): JSX.Element {
   const { from, to } = instants.value
   const width = size?.width ?? 0
   const ruler = width > 0 && to > from ? rulerPath(from, to, width, zone.value) : null
-  const place = (at: number) => (at - from) / (to - from) * width
+  const place = (at: number) => Math.max(0, at - from) / (to - from) * width
   const timeAt = (x: number) => from + x / (width || 1) * (to - from)
   useSignalEffect(() => {
     const hover = environment.hover.value
@@ -51,7 +51,7 @@ export function TimeRail(): JSX.Element {
   const onPointerMove = (event: PointerEvent) => { environment.hover.value = { at: timeAt(local(event)), key: 'rail' }; if (drag) setDrag({ ...drag, to: local(event) }) }
   const onPointerUp = () => { if (drag && Math.abs(drag.to - drag.from) > 8) setInstants({ from: timeAt(Math.min(drag.from, drag.to)), to: timeAt(Math.max(drag.from, drag.to)) }); setDrag(null) }
   const inRange = environment.annotations.value.filter((one) => (one.timeEnd ?? one.time) >= from && one.time <= to).slice(0, 60)
-  const taken = isPhone() ? [] : inRange.slice(0, labelled).map((one) => ({ from: place(one.time) - 20, to: place(one.time) + 46 + (one.title || one.text).slice(0, titleLength).length * 6 }))
+  const taken = isPhone() ? [] : inRange.slice(0, labelled).map((one) => ({ from: place(one.time) - 20, to: place(one.time) + 46 + (one.title || one.text).slice(0, titleLength).length * 7 }))
   // Words that would run into those of a later annotation give way.
   const hasRoom = taken.map((one, i) => !taken.some((other, k) => (other.from - one.from || k - i) > 0 && other.from + 20 < one.to))
   return (

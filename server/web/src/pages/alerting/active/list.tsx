@@ -43,6 +43,7 @@ const KINDS = {
   acknowledged: { name: msg('alerting.acknowledged'), fits: (alert) => alert.acknowledged },
   silenced: { name: msg('alerting.silenced'), fits: isSilenced },
   inhibited: { name: msg('alerting.inhibited'), fits: isInhibited },
+  muted: { name: msg('alerting.mutedByTiming'), fits: (alert) => alert.muted },
 } satisfies Record<string, { name: PlainId; fits: (alert: ActiveAlert) => boolean }>
 type Kind = keyof typeof KINDS
 
