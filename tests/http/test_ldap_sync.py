@@ -24,10 +24,14 @@ def job(api, name="ldap-sync"):
     return next((each for each in api("GET", "/api/cluster").json()["jobs"] if each["name"] == name), None)
 
 
+def start_job(api, name="ldap-sync"):
+    wait_until(lambda: api("POST", f"/api/cluster/jobs/{name}/run").status_code == 202, 10, "the job is free")
+
+
 def run_job(api, name="ldap-sync"):
     wait_until(lambda: job(api, name), 10, "the job exists")
     before = job(api, name)["finishedAt"]
-    wait_until(lambda: api("POST", f"/api/cluster/jobs/{name}/run").status_code == 202, 10, "the job is free")
+    start_job(api, name)
     wait_until(lambda: job(api, name)["finishedAt"] != before, 20, "the job has run", 0.1)
     return job(api, name)
 
@@ -80,6 +84,21 @@ def test_the_job_updates_roles_and_teams_and_disables_users_without_access(node,
     assert [each["teamName"] for each in api("GET", "/api/admin/ldap/promoted").json()["teams"]] == ["Authors"]
     status = api("GET", "/api/admin/ldap-sync-status").json()
     assert (status["schedule"], status["nextSync"][10:], status["prevSync"]["result"]) == ("0 1 * * *", "T01:00:00Z", "done")
+
+
+def test_a_running_sync_starts_again_when_the_settings_change(node, api, directory):
+    directory.add_user("dora")
+    dora = sign_in(node, "dora")
+    run_job(api)
+    directory.process.freeze()
+    try:
+        start_job(api)
+        wait_until(lambda: job(api)["result"] == "running", 10, "the sync runs", 0.1)
+        directory.store(node, directory.server(group_mappings=[{"group_dn": "*", "org_role": "Admin"}]))
+    finally:
+        directory.process.thaw()
+    wait_until(lambda: job(api)["result"] != "running", 20, "the sync ends", 0.1)
+    assert (job(api)["result"], dora.roles()) == ("done", {1: "Admin"})
 
 
 def test_no_one_is_disabled_while_a_server_is_unreachable(node, api, directory):

@@ -48,10 +48,16 @@ LdapSyncJob::~LdapSyncJob()
     m_isStopping = true;
 }
 
+std::shared_ptr<const LdapConfig> LdapSyncJob::currentConfig()
+{
+    const auto config = m_directory.current().config.value_or(nullptr);
+    return config && config->syncSchedule ? config : nullptr;
+}
+
 Result<void> LdapSyncJob::poll()
 {
-    m_config = m_directory.current().config.value_or(nullptr);
-    if (!m_config || !m_config->syncSchedule) {
+    m_config = currentConfig();
+    if (!m_config) {
         warnAbout({});
         if (m_database)
             TRY(LdapStore(*m_database).removeJob());
@@ -88,14 +94,24 @@ Result<qint64> LdapSyncJob::run(Database &database, const JobGuard &guard)
     if (std::exchange(m_hasRun, true)) // Jobs asks for another batch after a large one
         return 0;
     LdapAccounts accounts(database, m_options, m_policy);
-    // AccountSync opens its own transactions. A node that freezes just after this check can therefore still write one user.
-    const auto mayWrite = [&]() -> Result<void> {
-        if (m_isStopping || m_directory.current().config.value_or(nullptr) != m_config)
-            return fail(ErrorCode::Conflict, u"the node stopped or the sign-in settings changed during the sync"_s);
+    const auto holdsJob = [&]() -> Result<void> {
+        if (m_isStopping)
+            return fail(ErrorCode::Conflict, u"the node stopped during the sync"_s);
         return database.transact([&](Transaction &) { return guard(); });
     };
+    // AccountSync opens its own transactions. A node that freezes just after this check can therefore still write one user.
+    const auto mayWrite = [&]() -> Result<void> {
+        if (currentConfig() != m_config)
+            return fail(ErrorCode::Conflict, u"the sign-in settings changed during the sync"_s);
+        return holdsJob();
+    };
     Result<qint64> count = syncUsers(accounts, mayWrite);
-    TRY(mayWrite());
+    // Changed settings are not a failure: the sync starts again with them.
+    for (auto config = currentConfig(); config && config != m_config && !m_isStopping; config = currentConfig()) {
+        m_config = config;
+        count = syncUsers(accounts, mayWrite);
+    }
+    TRY(holdsJob());
     const TimePoint time = TRY(accounts.store.now());
     const TimePoint next = m_config->syncSchedule->nextAfter(time);
     const bool mayRecover = !count && count.error().code != ErrorCode::Unprocessable;

@@ -17,6 +17,8 @@ public:
     ~LdapSyncJob();
 
 private:
+    /// Null while the sync is turned off or the settings are invalid.
+    std::shared_ptr<const LdapConfig> currentConfig();
     Result<void> poll();
     Result<qint64> run(Database &database, const JobGuard &guard);
     Result<qint64> syncUsers(LdapAccounts &accounts, const std::function<Result<void>()> &mayWrite);
