@@ -105,6 +105,17 @@ describe('the session', () => {
     expect(ended).toHaveBeenCalledOnce()
   })
 
+  it('ends once for requests that fail together, and again for a user who stayed on the page', async () => {
+    const ended = vi.fn()
+    whenSignedOut(ended)
+    answers.push(json(401, {}), json(401, {}), json(401, {}))
+    await settled(Promise.all([send('api/x'), send('api/y')]))
+    expect(ended).toHaveBeenCalledOnce()
+    vi.advanceTimersByTime(10_000)
+    await settled(send('api/x'))
+    expect(ended).toHaveBeenCalledTimes(2)
+  })
+
   it('does not end by a wrong password at sign-in', async () => {
     const ended = vi.fn()
     whenSignedOut(ended)

@@ -33,9 +33,18 @@ export const urlToken = /[?&]auth_token=([\w.-]+)/.exec(globalThis.location?.sea
 export const searchWithoutToken = (): string => location.search.replace(/([?&])auth_token=[^&]*&?/, '$1')
 
 let onSignedOut: (error: ApiError) => void = () => {}
-/** Called once a request learns that the session has ended. */
+/**
+ * Called once a request learns that the session has ended. Requests that fail together count as one, because each further
+ * navigation would cancel the previous one. Later failures count again, because the user may have chosen to stay on the page.
+ */
 export function whenSignedOut(handler: (error: ApiError) => void): void {
-  onSignedOut = handler
+  const intervalMs = 10_000
+  let calledAt = -Infinity
+  onSignedOut = (error) => {
+    if (performance.now() - calledAt < intervalMs) return
+    calledAt = performance.now()
+    handler(error)
+  }
 }
 
 const aborted: ApiError = { kind: 'aborted', status: 0, message: 'The request was given up.' }

@@ -12,6 +12,8 @@ type FrameProps = { page: string; title: string; health: NodeHealth | undefined;
 /** What all pages have in common that people see before they are signed in. */
 export function Frame({ page, title, health, children }: FrameProps): JSX.Element {
   useLayoutEffect(() => announce(title), [])
+  // The browser applies autofocus only at a later frame, and keys pressed before that would be lost.
+  useLayoutEffect(() => document.querySelector<HTMLElement>('#main [autofocus]')?.focus(), [])
   return (
     <main id="main" class="login" data-page={page} data-state="ready">
       <div class="login-box">
