@@ -21166,11 +21166,6 @@ Browser: %3</translation>
         <translation>%1 über den Proxy %2:%3</translation>
     </message>
     <message>
-        <source>%1 stopped unexpectedly.</source>
-        <comment>nodes.crashed</comment>
-        <translation>Unerwartet beendet: %1.</translation>
-    </message>
-    <message>
         <source>The database was unavailable for %1.</source>
         <comment>nodes.databaseOutage</comment>
         <translation>Die Datenbank war %1 lang nicht verfügbar.</translation>
@@ -25409,6 +25404,11 @@ Browser: %3</translation>
         <source>Set it on all nodes. If the cluster has already run, use the content of the file secret_key in the first node&apos;s data directory.</source>
         <comment>cluster.secretKeyGeneratedAdvice</comment>
         <translation>Setzen Sie den Schlüssel auf allen Knoten. Lief der Cluster bereits, verwenden Sie den Inhalt der Datei secret_key im Datenverzeichnis des ersten Knotens.</translation>
+    </message>
+    <message>
+        <source>%1 stopped responding.</source>
+        <comment>nodes.crashed</comment>
+        <translation>Keine Antwort mehr von %1.</translation>
     </message>
 </context>
 <context>

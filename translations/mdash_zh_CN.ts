@@ -21105,11 +21105,6 @@ IP 地址：%2
         <translation>%1（经代理 %2:%3）</translation>
     </message>
     <message>
-        <source>%1 stopped unexpectedly.</source>
-        <comment>nodes.crashed</comment>
-        <translation>%1 意外停止。</translation>
-    </message>
-    <message>
         <source>The database was unavailable for %1.</source>
         <comment>nodes.databaseOutage</comment>
         <translation>数据库曾不可用 %1。</translation>
@@ -25348,6 +25343,11 @@ IP 地址：%2
         <source>Set it on all nodes. If the cluster has already run, use the content of the file secret_key in the first node&apos;s data directory.</source>
         <comment>cluster.secretKeyGeneratedAdvice</comment>
         <translation>请在所有节点上设置该密钥。如果集群已经运行过，请使用第一个节点数据目录中 secret_key 文件的内容。</translation>
+    </message>
+    <message>
+        <source>%1 stopped responding.</source>
+        <comment>nodes.crashed</comment>
+        <translation>%1 已停止响应。</translation>
     </message>
 </context>
 <context>

@@ -130,7 +130,7 @@ void addLost(std::vector<Finding> &findings, const ClusterState &state)
          FindingLevel::Yellow,
          {},
          nodes,
-         userText("nodes.crashed", u"%1 stopped unexpectedly."_s, nodes.join(u", "_s)),
+         userText("nodes.crashed", u"%1 stopped responding."_s, nodes.join(u", "_s)),
          userText("cluster.nodeDownAdvice", u"Check the log on its machine, and restart the node if it should be running."_s),
          0});
 }

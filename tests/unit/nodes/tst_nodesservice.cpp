@@ -144,7 +144,7 @@ private Q_SLOTS:
         QVERIFY(watchCluster(store, u"a"_s));
         const auto last = service.events(std::nullopt, 1);
         QCOMPARE(kindsOf(last), QStringList{u"finding-went"_s});
-        QCOMPARE(last->front().detail, u"b stopped unexpectedly."_s);
+        QCOMPARE(last->front().detail, u"b stopped responding."_s);
         QVERIFY(service.overview()->findings.empty());
     }
 
