@@ -67,6 +67,12 @@ count_pytest() {
         END { print n["passed"] + 0, n["failed"] + n["error"] + n["errors"] + 0, n["skipped"] + 0 }' >>"$COUNTS"
 }
 
+# show_failures NAME: the failed tests of a part with their messages.
+show_failures() {
+    printf '\nFailures in %s:\n' "$1"
+    grep -E -A 7 '^([0-9]+: )?FAIL!|\bFAILED\b|^ *not ok|\*\*\*(Failed|Exception|Timeout|Not Run)|^(E  |ERROR )|Sanitizer:' "$LOGS/$1.log" | head -n 60
+}
+
 # run NAME COUNTER COMMAND …: runs a part with its output in a log, shows the end of it if it failed.
 run() {
     name=$1 counter=$2
@@ -76,7 +82,6 @@ run() {
     if "$@" >"$log" 2>&1; then verdict=passed; else verdict=FAILED; fi
     if [ "$verdict" = FAILED ]; then
         echo "$name" >>"$FAILED"
-        grep -E '^(FAIL!|.*\bFAILED\b|.*Error|not ok|.*\*\*\*)|Assertion' "$log" | head -n 60
         tail -n 60 "$log"
     fi
     $counter "$log"
@@ -176,6 +181,7 @@ if wants threads; then
 fi
 wait
 
+while read -r part; do show_failures "$part"; done <"$FAILED" # last, because CI services shorten long output
 [ ! -s "$FAILED" ] || printf '\nFailed parts: %s; their logs are in build/logs.\n' "$(paste -s -d ' ' "$FAILED")"
 awk '{ p += $1; f += $2; s += $3 } END { printf "\n%d passed, %d failed, %d skipped\n", p, f, s; exit f > 0 }' "$COUNTS"
 verdict=$?
