@@ -83,6 +83,7 @@ run() {
     if [ "$verdict" = FAILED ]; then
         echo "$name" >>"$FAILED"
         tail -n 60 "$log"
+        show_failures "$name"
     fi
     $counter "$log"
     echo "$name: $verdict after $(($(date +%s) - started)) s; $(tail -n 1 "$COUNTS" | awk '{print $1 " passed, " $2 " failed, " $3 " skipped"}')"
@@ -181,7 +182,7 @@ if wants threads; then
 fi
 wait
 
-while read -r part; do show_failures "$part"; done <"$FAILED" # last, because CI services shorten long output
+while read -r part; do show_failures "$part"; done <"$FAILED" # again, because CI services shorten long output
 [ ! -s "$FAILED" ] || printf '\nFailed parts: %s; their logs are in build/logs.\n' "$(paste -s -d ' ' "$FAILED")"
 awk '{ p += $1; f += $2; s += $3 } END { printf "\n%d passed, %d failed, %d skipped\n", p, f, s; exit f > 0 }' "$COUNTS"
 verdict=$?

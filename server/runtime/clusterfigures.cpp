@@ -26,7 +26,7 @@ constexpr const char *memberCount = "cluster_members", *failedPeers = "cluster_f
 
 constexpr std::array gossipNames{
     GossipName{memberCount, "Nodes that are running."},
-    GossipName{failedPeers, "Nodes that stopped unexpectedly."},
+    GossipName{failedPeers, "Nodes that stopped responding."},
     GossipName{healthScore, "0 if the cluster is healthy; higher values mean more severe problems."},
     GossipName{position, "Position of this node among the running nodes, sorted by name."},
 };

@@ -71,6 +71,26 @@ it('shows its groups, and creates and expires its silences', async () => {
   await shown('No silences')
 })
 
+it('has no count of muted alerts, unlike the built-in Alertmanager', async () => {
+  const send = (method, path, data) => page.request.fetch(`${node.url}/api/${path}`, { method, data, failOnStatusCode: true })
+  const policy = await (await send('GET', 'v1/provisioning/policies')).json()
+  await send('POST', 'v1/provisioning/mute-timings', { name: 'always', time_intervals: [{ weekdays: ['sunday:saturday'] }] })
+  const routes = [{ object_matchers: [['alertname', '=', 'Backup']], mute_time_intervals: ['always'] }]
+  await send('PUT', 'v1/provisioning/policies', { ...policy, routes })
+  await send('POST', 'alertmanager/grafana/api/v2/alerts', [{ labels: { alertname: 'Backup' } }, { labels: { alertname: 'Latency' } }])
+  await page.goto(`${node.url}/alerting/groups?alertmanager=grafana`)
+  await shown('Not suppressed 1')
+  await page.getByText('Muted 1').click()
+  await row('Latency').waitFor({ state: 'detached' })
+  assert.equal(await row('Backup').count(), 1)
+  await picture(page, 'alerts-muted')
+
+  await field(page, 'Alertmanager').selectOption({ label: 'Main' })
+  await shown('alertname=DiskFull → team')
+  await picture(page, 'alertmanager-filters')
+  assert.equal(await page.getByText(/^Muted/).count(), 0)
+})
+
 it('is an error, not an empty list, while it is down or unknown', async () => {
   alertmanager.kill('SIGKILL')
   await once(alertmanager, 'exit')

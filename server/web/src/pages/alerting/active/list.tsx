@@ -46,6 +46,8 @@ const KINDS = {
   muted: { name: msg('alerting.mutedByTiming'), fits: (alert) => alert.muted },
 } satisfies Record<string, { name: PlainId; fits: (alert: ActiveAlert) => boolean }>
 type Kind = keyof typeof KINDS
+/** These are not known for the alerts of an external Alertmanager. */
+const BUILT_IN_KINDS = new Set<Kind>(['acknowledged', 'muted'])
 
 const textsOf = ({ labels, annotations, receivers }: ActiveAlert): string[] => [
   ...Object.entries(labels).map((pair) => pair.join('=')),
@@ -76,7 +78,7 @@ function AlertList({ onReady }: SubpageProps): JSX.Element {
   const found = alerts.filter((alert) => matchesSearch(filter.text, textsOf(alert)))
   const rows = found.filter(KINDS[filter.choice].fits)
   const choices = (Object.keys(KINDS) as Kind[])
-    .filter((id) => !groups || id !== 'acknowledged')
+    .filter((id) => !groups || !BUILT_IN_KINDS.has(id))
     .map((id) => ({ id, label: `${t(KINDS[id].name)} ${countText(found.filter(KINDS[id].fits).length)}` }))
   const shownColumns = columns(routing, setAcknowledging).filter(({ id }) => !groups || (id !== 'value' && id !== 'receivers'))
   const table = (of: ActiveAlert[], label: string): JSX.Element => <AlertTable label={label} columns={shownColumns} alerts={of} />
