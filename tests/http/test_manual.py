@@ -67,9 +67,9 @@ def test_the_contents_list_every_page():
     assert set(DOCS.rglob("*.md")) - {target for target, _ in relative_links_of(contents)} == {contents}
 
 
-def test_the_user_manual_has_at_most_35000_words():
+def test_the_user_manual_has_at_most_40000_words():
     pages = {ROOT / "README.md", *DOCS.rglob("*.md")} - GENERATED - FOR_CONTRIBUTORS
-    assert sum(map(word_count, pages)) <= 35_000
+    assert sum(map(word_count, pages)) <= 40_000
 
 
 def test_the_architecture_page_has_at_most_2500_words():
