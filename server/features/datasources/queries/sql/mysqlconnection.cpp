@@ -1,9 +1,9 @@
 #include "features/datasources/queries/sql/sqlconnection.h"
 
 #include "base/try.h"
-#include "features/datasources/queries/sql/memoryfile.h"
 #include "frames/numbertext.h"
 #include "panels/variables/interpolateformats.h"
+#include "platform/crypto/memoryfile.h"
 
 #include <errmsg.h>
 #include <mysql.h>

@@ -1,9 +1,9 @@
 #include "features/datasources/queries/sql/sqlconnection.h"
 
 #include "base/utf8.h"
-#include "features/datasources/queries/sql/memoryfile.h"
 #include "features/datasources/queries/sql/sqlstatements.h"
 #include "panels/variables/interpolateformats.h"
+#include "platform/crypto/memoryfile.h"
 
 #include <libpq-fe.h>
 
