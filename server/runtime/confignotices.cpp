@@ -4,6 +4,7 @@
 #include "features/operations/provisioning/provisioningfiles.h"
 #include "panels/capabilities.h"
 #include "platform/config/unsupportedsettings.h"
+#include "platform/crypto/truststore.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -92,6 +93,10 @@ ConfigNotices startupNoticesOf(const Settings &settings, ConfigNotices &loggedEl
 {
     ConfigNotices notices = unsupportedSettingNotices(settings);
     std::ranges::transform(pluginsToInstall(settings), std::back_inserter(notices), pluginNotice);
+    for (const QString &variable : ineffectiveTrustVariables()) {
+        const QString path = qEnvironmentVariable(qPrintable(variable));
+        notices.push_back({ConfigNotice::Level::Error, variable, u"expected readable PEM certificates in \"%1\", found none"_s.arg(path)});
+    }
     addProvisioningNotices(notices, loggedElsewhere, settings);
     return notices;
 }

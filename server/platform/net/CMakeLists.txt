@@ -4,4 +4,4 @@ mdash_add_library(mdash_net
     SOURCES addresspolicy.cpp egress.cpp mailer.cpp mailmessage.cpp namelookups.cpp outboundproxy.cpp redirect.cpp smtptransfer.cpp transfer.cpp
         awssignature.cpp transferqueue.cpp
     LINKS mdash_base
-    PRIVATE_LINKS CURL::libcurl)
+    PRIVATE_LINKS mdash_crypto CURL::libcurl)

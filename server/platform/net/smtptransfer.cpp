@@ -1,6 +1,7 @@
 #include "platform/net/smtptransfer.h"
 
 #include "base/utf8.h"
+#include "platform/net/curltrust.h"
 
 #include <cerrno>
 
@@ -170,6 +171,8 @@ void SmtpTransfer::setServer()
     if (!m_server.verifiesServer || isOpportunistic) {
         curl_easy_setopt(easy, CURLOPT_SSL_VERIFYPEER, 0L);
         curl_easy_setopt(easy, CURLOPT_SSL_VERIFYHOST, 0L);
+    } else {
+        useTrustStore(easy);
     }
     if (!m_server.certFile.empty()) {
         curl_easy_setopt(easy, CURLOPT_SSLCERT, m_server.certFile.c_str());

@@ -5,6 +5,7 @@
 #include "base/failpoint.h"
 #include "base/utf8.h"
 #include "platform/net/awssignature.h"
+#include "platform/net/curltrust.h"
 #include "platform/net/namelookups.h"
 #include "platform/net/redirect.h"
 
@@ -116,6 +117,8 @@ Result<void> Transfer::setProxy()
         return fail(
             ErrorCode::BadGateway,
             withLabel(u"proxy"_s, userText("net.invalidProxyUrl", u"expected a URL that starts with http://, https:// or socks5://"_s)));
+    if (url.scheme() == "https")
+        useTrustStoreForProxy(handle());
     m_proxyHost = url.host();
     m_peerPort = url.port() > 0 ? url.port() : socksPort;
     if (m_request.proxy && !m_policy.allowsTarget(m_proxyHost, m_peerPort)) // the operator's own needs no entry in the allow-list
@@ -295,6 +298,8 @@ void Transfer::setTls()
                         CURL_BLOB_COPY};
         curl_easy_setopt(easy, option, &bytes);
     };
+    if (m_url.scheme() == "https" && m_request.tlsCaCert.isEmpty() && !m_request.tlsSkipVerify)
+        useTrustStore(easy);
     blob(CURLOPT_CAINFO_BLOB, m_request.tlsCaCert);
     blob(CURLOPT_SSLCERT_BLOB, m_request.tlsClientCert);
     blob(CURLOPT_SSLKEY_BLOB, m_request.tlsClientKey);

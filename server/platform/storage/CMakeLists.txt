@@ -24,5 +24,5 @@ mdash_add_library(mdash_storage HOT
             writerqueue.cpp writemonitor.cpp foreigndatabase.cpp columns.cpp
             ${CMAKE_CURRENT_BINARY_DIR}/migrations.qrc
     LINKS mdash_base Qt6::Core Qt6::Sql
-    PRIVATE_LINKS SQLite::SQLite3 PostgreSQL::PostgreSQL PkgConfig::libmariadb)
+    PRIVATE_LINKS mdash_crypto SQLite::SQLite3 PostgreSQL::PostgreSQL PkgConfig::libmariadb)
 set_target_properties(mdash_storage PROPERTIES AUTORCC ON)

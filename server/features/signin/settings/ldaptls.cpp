@@ -3,6 +3,7 @@
 #include "base/commontexts.h"
 #include "base/textfile.h"
 #include "base/try.h"
+#include "platform/crypto/truststore.h"
 
 #include <QScopeGuard>
 
@@ -63,7 +64,7 @@ Result<void> setLdapAuthorities(SSL_CTX *context, const LdapTls &tls)
             X509_STORE_add_cert(SSL_CTX_get_cert_store(context), certificate.get());
     }
     if (sources.isEmpty())
-        SSL_CTX_set_default_verify_paths(context);
+        SSL_CTX_load_verify_file(context, trustStorePath());
     // As in Grafana, the trusted certificate can be an intermediate one, or that of the server.
     X509_VERIFY_PARAM_set_flags(SSL_CTX_get0_param(context), X509_V_FLAG_PARTIAL_CHAIN);
     SSL_CTX_set_verify(context, SSL_VERIFY_PEER, nullptr);

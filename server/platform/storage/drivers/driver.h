@@ -43,8 +43,4 @@ struct Driver
 /// Rounded up.
 [[nodiscard]] int wholeSeconds(std::chrono::milliseconds duration);
 
-/// Where Debian and its relatives keep the authorities that the machine trusts.
-inline constexpr QLatin1StringView systemCaFile("/etc/ssl/certs/ca-certificates.crt");
-inline constexpr QLatin1StringView systemCaFolder("/etc/ssl/certs");
-
 } // namespace mdash

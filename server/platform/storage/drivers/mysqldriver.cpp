@@ -1,6 +1,7 @@
 #include "platform/storage/drivers/driver.h"
 
 #include "base/try.h"
+#include "platform/crypto/truststore.h"
 #include "platform/storage/databaseurl.h"
 #include "platform/storage/drivers/cleartextpassword.h"
 
@@ -29,7 +30,7 @@ SetUpResult describeTls(const DatabaseOptions &options, QStringList &settings)
     if (options.tlsMode == "require"_L1 || options.tlsMode == "prefer"_L1)
         add("SSL_CIPHER="_L1, u"DEFAULT"_s);
     else if (options.tlsMode == "verify-ca"_L1 && options.caCertPath.isEmpty())
-        add("SSL_CAPATH="_L1, systemCaFolder);
+        add("SSL_CA="_L1, QString::fromLatin1(trustStorePath()));
     else if (options.tlsMode == "verify-ca"_L1)
         add("SSL_CA="_L1, options.caCertPath);
     else

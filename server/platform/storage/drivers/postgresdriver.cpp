@@ -1,5 +1,7 @@
 #include "platform/storage/drivers/driver.h"
 
+#include "platform/crypto/truststore.h"
+
 #include <QDeadlineTimer>
 #include <QRegularExpression>
 #include <QSqlError>
@@ -33,7 +35,7 @@ SetUpResult describePostgres(QSqlDatabase &connection, const DatabaseOptions &op
     };
     add("sslmode="_L1, options.tlsMode);
     const bool verifies = options.tlsMode.startsWith("verify"_L1);
-    add("sslrootcert="_L1, verifies && options.caCertPath.isEmpty() ? QString(systemCaFile) : options.caCertPath);
+    add("sslrootcert="_L1, verifies && options.caCertPath.isEmpty() ? QString::fromLatin1(trustStorePath()) : options.caCertPath);
     add("sslcert="_L1, options.clientCertPath);
     add("sslkey="_L1, options.clientKeyPath);
     connection.setHostName(address.host);

@@ -4,6 +4,7 @@
 #include "frames/numbertext.h"
 #include "panels/variables/interpolateformats.h"
 #include "platform/crypto/memoryfile.h"
+#include "platform/crypto/truststore.h"
 
 #include <errmsg.h>
 #include <mysql.h>
@@ -152,8 +153,8 @@ OpenedSqlConnection openMySqlConnection(const SqlSource &source, const std::stri
     set(MYSQL_OPT_SSL_ENFORCE, &encrypts);
     set(MYSQL_OPT_SSL_VERIFY_SERVER_CERT, &verifies);
     const MemoryFile authority(source.caCertificate), certificate(source.clientCertificate), key(source.clientKey);
-    if (verifies && !source.caCertificate.isEmpty())
-        set(MYSQL_OPT_SSL_CA, authority.path());
+    if (verifies)
+        set(MYSQL_OPT_SSL_CA, source.caCertificate.isEmpty() ? trustStorePath() : authority.path());
     if (!source.clientCertificate.isEmpty()) {
         set(MYSQL_OPT_SSL_CERT, certificate.path());
         set(MYSQL_OPT_SSL_KEY, key.path());

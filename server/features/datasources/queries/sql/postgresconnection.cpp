@@ -4,6 +4,7 @@
 #include "features/datasources/queries/sql/sqlstatements.h"
 #include "panels/variables/interpolateformats.h"
 #include "platform/crypto/memoryfile.h"
+#include "platform/crypto/truststore.h"
 
 #include <libpq-fe.h>
 
@@ -172,7 +173,7 @@ OpenedSqlConnection openPostgresConnection(const SqlSource &source, const std::s
     set("passfile", nothing.path());
     set("connect_timeout", std::to_string(seconds));
     set("sslmode", source.tlsMode);
-    set("sslrootcert", trustsSystem ? "/etc/ssl/certs/ca-certificates.crt" : authority.path());
+    set("sslrootcert", trustsSystem ? trustStorePath() : authority.path());
     set("sslcert", certificate.path());
     set("sslkey", key.path());
     set("sslcrl", nothing.path());
