@@ -74,7 +74,7 @@ private Q_SLOTS:
     void run_waitsForAllSources()
     {
         Fixture f;
-        const auto future = f.service.run(OrgId{1}, {queryOf("A", "test"), queryOf("B", "held"), queryOf("C", "held")});
+        const auto future = f.service.run(OrgId{1}, {queryOf("A", "test"), queryOf("B", "held"), queryOf("C", "held")}, withoutSession);
         QVERIFY(!future.isFinished());
         QCOMPARE(f.held->asked.size(), std::size_t(2));
         QueryResults results;
@@ -91,7 +91,7 @@ private Q_SLOTS:
     void run_missingSourcesFailAlone()
     {
         Fixture f;
-        const auto all = f.service.run(OrgId{1}, {queryOf("A", "test"), queryOf("B", "gone"), queryOf("C", "odd")}).result();
+        const auto all = f.service.run(OrgId{1}, {queryOf("A", "test"), queryOf("B", "gone"), queryOf("C", "odd")}, withoutSession).result();
         QVERIFY(!all.at("A").error);
         QCOMPARE(all.at("B").error->messageId, u"query.dataSourceNotFound"_s);
         QCOMPARE(all.at("C").error->code, ErrorCode::NotImplemented);
@@ -101,7 +101,7 @@ private Q_SLOTS:
     void run_keepsToTheOrganisation()
     {
         Fixture f;
-        QCOMPARE(f.service.run(OrgId{2}, {queryOf("A", "test")}).result().at("A").error->code, ErrorCode::NotFound);
+        QCOMPARE(f.service.run(OrgId{2}, {queryOf("A", "test")}, withoutSession).result().at("A").error->code, ErrorCode::NotFound);
     }
 
     void run_findsBySourceId()
@@ -109,13 +109,13 @@ private Q_SLOTS:
         Fixture f;
         auto query = queryOf("A", "gone");
         query.datasourceId = DataSourceId{1};
-        QVERIFY(!f.service.run(OrgId{1}, {query}).result().at("A").error);
+        QVERIFY(!f.service.run(OrgId{1}, {query}, withoutSession).result().at("A").error);
     }
 
     void run_looksUpEachSourceOnce()
     {
         Fixture f;
-        f.service.run(OrgId{1}, {queryOf("A", "test"), queryOf("B", "test"), queryOf("C", "test")}).waitForFinished();
+        f.service.run(OrgId{1}, {queryOf("A", "test"), queryOf("B", "test"), queryOf("C", "test")}, withoutSession).waitForFinished();
         QCOMPARE(f.registry.lookups, 1);
     }
 
@@ -124,26 +124,26 @@ private Q_SLOTS:
         Fixture f;
         auto data = queryOf("A", "test", "{'scenarioId':'csv_metric_values','stringInput':'1,2,3'}");
         data.hidden = true;
-        const auto all = f.service.run(OrgId{1}, {queryOf("B", "__expr__", "{'type':'reduce','expression':'A','reducer':'sum'}"), data}).result();
+        const auto all = f.service.run(OrgId{1}, {queryOf("B", "__expr__", "{'type':'reduce','expression':'A','reducer':'sum'}"), data}, withoutSession).result();
         QCOMPARE(all.size(), std::size_t(1));
         QCOMPARE(all.at("B").frames.at(0).fields[0].values.numbers(), std::vector<double>{6});
-        QCOMPARE(f.service.run(OrgId{1}, {queryOf("B", "__expr__", "{'type':'math','expression':'1+1'}")}).result().size(), std::size_t(1));
+        QCOMPARE(f.service.run(OrgId{1}, {queryOf("B", "__expr__", "{'type':'math','expression':'1+1'}")}, withoutSession).result().size(), std::size_t(1));
     }
 
     void run_boundsTheNumberOfQueries()
     {
         Fixture f;
         std::vector<DataQuery> many(QueryService::mostQueries + 1, queryOf("A", "test"));
-        QCOMPARE(f.service.run(OrgId{1}, many).result().at("A").error->code, ErrorCode::TooLarge);
+        QCOMPARE(f.service.run(OrgId{1}, many, withoutSession).result().at("A").error->code, ErrorCode::TooLarge);
     }
 
     void variablesAndHealth_askTheBackend()
     {
         Fixture f;
-        QCOMPARE(*f.service.variableValues(OrgId{1}, {{}, "held"}, "x", {}).result(), std::vector<std::string>{"x"});
-        QCOMPARE(f.service.variableValues(OrgId{1}, {{}, "gone"}, "x", {}).result().error().code, ErrorCode::NotFound);
-        QCOMPARE(f.service.checkHealth(OrgId{1}, {{}, "held"}).result()->toStdString(), std::string("fine"));
-        QCOMPARE(f.service.checkHealth(OrgId{1}, {{}, "odd"}).result().error().code, ErrorCode::NotImplemented);
+        QCOMPARE(*f.service.variableValues(OrgId{1}, {{}, "held"}, "x", {}, withoutSession).result(), std::vector<std::string>{"x"});
+        QCOMPARE(f.service.variableValues(OrgId{1}, {{}, "gone"}, "x", {}, withoutSession).result().error().code, ErrorCode::NotFound);
+        QCOMPARE(f.service.checkHealth(OrgId{1}, {{}, "held"}, withoutSession).result()->toStdString(), std::string("fine"));
+        QCOMPARE(f.service.checkHealth(OrgId{1}, {{}, "odd"}, withoutSession).result().error().code, ErrorCode::NotImplemented);
     }
 };
 

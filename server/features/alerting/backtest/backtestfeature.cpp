@@ -136,13 +136,13 @@ Result<void> BacktestWorker::readRule(BacktestPlan &plan, const JsonValue &body,
     return {};
 }
 
-Result<void> BacktestWorker::findSources(BacktestPlan &plan, OrgId orgId)
+Result<void> BacktestWorker::findSources(BacktestPlan &plan, const Principal &caller)
 {
     const auto find = [&](const AlertRule &rule) -> Result<void> {
         for (const AlertQuery &query : rule.data) {
             if (query.datasourceUid == "__expr__" || plan.sources.contains(query.datasourceUid))
                 continue;
-            const auto source = m_queries.source(orgId, {{}, query.datasourceUid});
+            const auto source = m_queries.source(caller.orgId, {{}, query.datasourceUid}, caller.sessionId);
             if (!source)
                 return fail(source.error().code, userText("backtest.dataSourceFailed", u"query %1 on data source \"%2\": %3"_s, query.refId,
                                                           query.datasourceUid, source.error().detail));
@@ -175,7 +175,7 @@ Reply BacktestWorker::runBacktest(const Request &request, const Principal &calle
     plan->after = TRY(m_previews.configWith(body["policies"], caller));
     TRY(readRule(*plan, body, caller));
     TRY(readBacktestBulk(*plan, body["bulk"]));
-    TRY(findSources(*plan, caller.orgId));
+    TRY(findSources(*plan, caller));
     TRY(readWindow(*plan, body, caller.orgId));
     return m_node.run(plan, request.isUnwanted);
 }

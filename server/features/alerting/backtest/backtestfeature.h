@@ -41,7 +41,7 @@ private:
     Reply runBacktest(const Request &request, const Principal &caller);
     Result<void> readWindow(BacktestPlan &plan, const JsonValue &body, OrgId orgId);
     Result<void> readRule(BacktestPlan &plan, const JsonValue &body, const Principal &caller);
-    Result<void> findSources(BacktestPlan &plan, OrgId orgId);
+    Result<void> findSources(BacktestPlan &plan, const Principal &caller);
 
     Database &m_database;
     const std::string m_rootUrl;

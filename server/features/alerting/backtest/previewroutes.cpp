@@ -173,7 +173,7 @@ Reply PreviewRoutes::evaluate(const Request &request, const Principal &caller, F
         if (form == Form::Results || !isExpression(query))
             queries.push_back(std::move(query));
     }
-    return thenOn(m_executor, m_queries.run(caller.orgId, std::move(queries)),
+    return thenOn(m_executor, m_queries.run(caller.orgId, std::move(queries), caller.sessionId),
                   [rule = drafted, form, now = tick, isServerAdmin = caller.isServerAdmin](const QueryResults &results) {
                       return form == Form::Results ? resultsResponse(results, isServerAdmin)
                                                    : previewResponse(rule, form, now, results, isServerAdmin);

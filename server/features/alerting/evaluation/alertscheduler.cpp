@@ -160,7 +160,7 @@ void AlertScheduler::writeSamples(const EvaluationRun::Rule &rule, AlertOutcome 
         scheduleFinish(rule, std::move(written));
         return true;
     };
-    auto request = context.queries.source(rule.rule->rule.orgId, {{}, target}).and_then([&](const auto &source) {
+    auto request = context.queries.source(rule.rule->rule.orgId, {{}, target}, withoutSession).and_then([&](const auto &source) {
         return remoteWriteRequest(*source, outcome, ended);
     });
     if (!request)

@@ -91,7 +91,7 @@ Result<void> DataSourceMonitor::run(Database &database, QueryService &queries, c
             watched.probedAt = snapshot.now;
             // Only this thread erases entries and touches probes.
             calls.emplace_back([&queries, probe = &watched.probe, requested = source] {
-                *probe = queries.checkHealth(requested.first, {{}, requested.second});
+                *probe = queries.checkHealth(requested.first, {{}, requested.second}, withoutSession);
             });
         }
     }

@@ -72,7 +72,7 @@ void EvaluationRun::runQueries(QueryService &queries)
     finish(std::move(withoutQueries));
     for (Due &one : due) {
         const std::string refId = one.query.refId;
-        whenFinished(queries.run(one.orgId, {std::move(one.query)}),
+        whenFinished(queries.run(one.orgId, {std::move(one.query)}, withoutSession),
                      [self = shared_from_this(), number = one.number, attempt = one.attempt, refId](const QueryResults &results) {
                          const auto found = results.find(refId);
                          self->onResult(number, attempt, found == results.end() ? QueryResult() : found->second);

@@ -106,7 +106,7 @@ Result<void> UnreachableDataSources::report(EvaluationContext &context, const Al
     if (!isOver && (snapshot.now - since < notifyAfter || rules.empty() || m_written[source] == createdFrom))
         return {};
     const auto config = TRY(m_shared.configs.find(source.first, context.configs));
-    const auto settings = context.queries.source(source.first, {{}, source.second});
+    const auto settings = context.queries.source(source.first, {{}, source.second}, withoutSession);
     const std::string name = settings ? (*settings)->name : source.second;
     auto [labels, routes] = replaceErrors(rules, source.second, *config);
     labels["datasource"] = name;

@@ -145,7 +145,7 @@ Reply PanelAlertTest::run(const Request &request, const Principal &caller)
     }
     QElapsedTimer timer;
     timer.start();
-    return thenOn(m_executor, m_queries.run(caller.orgId, std::move(queries)),
+    return thenOn(m_executor, m_queries.run(caller.orgId, std::move(queries), caller.sessionId),
                   [tested = rule, timer, isServerAdmin = caller.isServerAdmin](const QueryResults &results) {
                       return Result<Response>(Response::json(
                           jsonBody([&](JsonWriter &json) { writePanelAlertTest(json, tested, results, timer.elapsed(), isServerAdmin); })));

@@ -131,8 +131,7 @@ QFuture<Result<Response>> sendProxied(Egress &egress, const Executor &executor, 
 DataSourceProxyRoutes::DataSourceProxyRoutes(QueryService &queries, Egress &egress, Executor executor, const Clock &clock,
                                              ForwardedTokenSource tokens)
     : m_queries(queries), m_egress(egress), m_executor(std::move(executor)), m_clock(clock), m_forwarding(std::move(tokens), m_executor)
-{
-}
+{}
 
 void DataSourceProxyRoutes::declare(Router &router)
 {
@@ -215,13 +214,15 @@ Reply DataSourceProxyRoutes::labels(const Request &request, const DataSourceSett
     const auto question = labelQuestion(path, request.query("match[]").value_or(QString()));
     if (!question)
         return Result<Response>(fail(ErrorCode::NotFound, userText("common.notFound", u"Not found"_s)));
-    return whenFinished(m_queries.variableValues(source.orgId, {{}, source.uid}, *question, labelRange(request, m_clock.now())),
+    const TimeRange range = labelRange(request, m_clock.now());
+    return whenFinished(m_queries.variableValues(source.orgId, {{}, source.uid}, *question, range, source.session),
                         [](const Result<std::vector<std::string>> &values) {
                             return values.map([](const std::vector<std::string> &found) { return Response::json(labelsJson(found)); });
                         });
 }
 
-Reply DataSourceProxyRoutes::forward(const Request &request, const Principal &caller, const DataSourceSettings &source, std::string_view path)
+Reply DataSourceProxyRoutes::forward(const Request &request, const Principal &caller, const DataSourceSettings &source,
+                                     std::string_view path)
 {
     const std::string_view method = methodName(request.method);
     if (const auto allowed = checkProxyCall(source.type, method, path, caller.role); !allowed)

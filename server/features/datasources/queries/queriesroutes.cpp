@@ -51,8 +51,7 @@ Result<DataSourceRef> dataSourceRefOf(const Request &request)
 
 QueriesRoutes::QueriesRoutes(QueryService &queries, Executor executor, const Clock &clock, bool answersMultiStatus)
     : m_queries(queries), m_executor(std::move(executor)), m_clock(clock), m_answersMultiStatus(answersMultiStatus)
-{
-}
+{}
 
 void QueriesRoutes::declare(Router &router)
 {
@@ -89,7 +88,7 @@ Reply QueriesRoutes::health(const Request &request, const Principal &caller)
     if (!ref)
         return Result<Response>(tl::unexpected(ref.error()));
     const int statusOfFailure = request.queryBoolean("quiet") ? 200 : 400;
-    const auto source = m_queries.source(caller.orgId, *ref);
+    const auto source = m_queries.source(caller.orgId, *ref, caller.sessionId);
     const UserTextList warnings = source ? settingWarningsOf(fromUtf8((*source)->type), (*source)->jsonData) : UserTextList();
     return thenOn(m_executor, m_queries.checkHealth(caller.orgId, *ref, caller.sessionId),
                   [warnings, statusOfFailure, isServerAdmin = caller.isServerAdmin](const Result<UserText> &health) {

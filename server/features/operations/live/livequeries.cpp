@@ -14,7 +14,9 @@ Result<QFuture<QueryResults>> LiveQueries::run(const Principal &caller, const Js
         return tl::unexpected(mayAsk.error());
     if (!*mayAsk)
         return tl::unexpected(accessDenied(u"datasources:query"_s));
-    return readQueryRequest(body, m_clock.now()).map([&](std::vector<DataQuery> queries) { return m_queries.run(caller.orgId, std::move(queries)); });
+    return readQueryRequest(body, m_clock.now()).map([&](std::vector<DataQuery> queries) {
+        return m_queries.run(caller.orgId, std::move(queries), caller.sessionId);
+    });
 }
 
 } // namespace mdash
