@@ -29,7 +29,7 @@ QString authLabelOf(const QString &method)
 ExternalAccount externalAccountOf(const SignInPolicy &policy, QStringList methods, const QString &login, bool isServerAdmin)
 {
     ExternalAccount account{std::move(methods)};
-    const bool keepsPassword = isServerAdmin && login.compare(policy.administratorLogin, Qt::CaseInsensitive) == 0;
+    const bool keepsPassword = isServerAdmin && policy.isAdministratorLogin(login);
     for (const auto &[name, method] : policy.methods) {
         if (!account.methods.contains(name))
             continue;

@@ -22,6 +22,11 @@ struct SignInPolicy
     bool allowsForm = true, allowsLocalPasswords = true;
     /// `[security] admin_user`. This server administrator keeps a local password even if linked, because scripts and sidecars use it.
     QString administratorLogin;
+
+    [[nodiscard]] bool isAdministratorLogin(const QString &login) const
+    {
+        return login.compare(administratorLogin, Qt::CaseInsensitive) == 0;
+    }
 };
 
 /// The node's current policy, which changes with the settings in the database. Thread-safe.

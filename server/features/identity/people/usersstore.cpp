@@ -27,7 +27,8 @@ User readUser(const Row &row)
 }
 
 /// Ends all sessions of a user but one.
-const QString endSessions = u"UPDATE user_session SET revoked_at = DBNOW, revoked_why = ? WHERE user_id = ? AND id <> ? AND revoked_at IS NULL"_s;
+const QString endSessions =
+    u"UPDATE user_session SET revoked_at = DBNOW, revoked_why = ? WHERE user_id = ? AND id <> ? AND revoked_at IS NULL"_s;
 
 } // namespace
 
@@ -99,9 +100,9 @@ Result<UserId> UsersStore::insertRows(const NewUser &user)
     if (const auto named = insertIdentifiers(UserId{*id}, user.profile); !named)
         return tl::unexpected(named.error());
     if (user.orgId.isSet()) {
-        const auto member = m_database.execute(
-            u"INSERT INTO org_user (org_id, user_id, role, created_at, updated_at) VALUES (?, ?, ?, DBNOW, DBNOW)"_s,
-            {user.orgId, *id, roleName(user.role)});
+        const auto member =
+            m_database.execute(u"INSERT INTO org_user (org_id, user_id, role, created_at, updated_at) VALUES (?, ?, ?, DBNOW, DBNOW)"_s,
+                               {user.orgId, *id, roleName(user.role)});
         if (!member)
             return tl::unexpected(member.error());
     }
@@ -157,28 +158,31 @@ Result<bool> UsersStore::setPassword(UserId id, const QString &hash, SessionId k
 
 Result<bool> UsersStore::setPassword(Transaction &transaction, UserId id, const QString &hash, SessionId kept)
 {
-    const auto changed = m_database.execute(
-        u"UPDATE user_account SET password_hash = ?, updated_at = DBNOW"
-        " WHERE id = ? AND is_service_account = 0"_s,
-        {hash, id});
+    const auto changed = m_database.execute(u"UPDATE user_account SET password_hash = ?, updated_at = DBNOW"
+                                            " WHERE id = ? AND is_service_account = 0"_s,
+                                            {hash, id});
     if (!changed)
         return tl::unexpected(changed.error());
     if (*changed == 0)
         return false;
-    if (const auto ended = m_database.execute(endSessions, {u"password"_s, id, kept}); !ended)
+    return signOut(transaction, id, u"password"_s, kept).map([] { return true; });
+}
+
+Result<void> UsersStore::signOut(Transaction &transaction, UserId id, const QString &reason, SessionId kept)
+{
+    if (const auto ended = m_database.execute(endSessions, {reason, id, kept}); !ended)
         return tl::unexpected(ended.error());
     for (const QString &sql : {u"DELETE FROM password_reset WHERE user_id = ?"_s, u"DELETE FROM sign_in_code WHERE user_id = ?"_s}) {
         if (const auto gone = m_database.execute(sql, {id}); !gone)
             return tl::unexpected(gone.error());
     }
     transaction.publish(u"session"_s, u"user %1"_s.arg(id.value));
-    return true;
+    return {};
 }
 
 Result<void> UsersStore::replacePasswordHash(UserId id, const QString &old, const QString &hash)
 {
-    return m_database
-        .execute(u"UPDATE user_account SET password_hash = ? WHERE id = ? AND password_hash = ?"_s, {hash, id, old})
+    return m_database.execute(u"UPDATE user_account SET password_hash = ? WHERE id = ? AND password_hash = ?"_s, {hash, id, old})
         .map([](qint64) {});
 }
 

@@ -65,6 +65,8 @@ public:
     Result<bool> setProfile(Transaction &transaction, UserId id, const UserProfile &profile);
     Result<Change> setAdmin(Transaction &transaction, UserId id, bool isAdmin);
     Result<Change> setDisabled(Transaction &transaction, UserId id, bool isDisabled);
+    /// Ends the user's sessions except @p kept, and the codes with which one could be started.
+    Result<void> signOut(Transaction &transaction, UserId id, const QString &reason, SessionId kept);
 
 private:
     [[nodiscard]] const QString &selectUsers() const;

@@ -42,6 +42,7 @@ std::optional<QString> PasswordCheck::usableHashOf(const Credentials &stored) co
 {
     const auto policy = m_policy.get();
     const bool isExternal =
+        !policy->isAdministratorLogin(stored.identity.login) && // even after a provider has demoted that user
         externalAccountOf(*policy, stored.linkedMethods, stored.identity.login, stored.identity.isServerAdmin).isExternal;
     return policy->allowsLocalPasswords && !isExternal && stored.passwordHash != QString() ? stored.passwordHash : std::nullopt;
 }

@@ -11,7 +11,7 @@ namespace mdash {
 
 AccountOptions accountOptionsOf(const NodeBase &node)
 {
-    return {node.name(), newUserPolicy(*node.settings), QuotasNode(node).settings};
+    return {node.name(), newUserPolicy(*node.settings), QuotasNode(node).settings, node.settings->text(u"security"_s, u"admin_user"_s)};
 }
 
 std::vector<PeriodicJob> AccountsNode::jobs(NodeBase &)

@@ -13,6 +13,7 @@ struct AccountOptions
     QString nodeName;
     NewUserPolicy newUsers;
     QuotaSettings quotas;
+    QString administratorLogin;
     std::shared_ptr<RefusalLimit> refusals = std::make_shared<RefusalLimit>();
 
     [[nodiscard]] OrgId defaultOrg() const { return newUsers.autoAssignOrg ? newUsers.autoAssignOrgId : OrgId{1}; }

@@ -24,6 +24,19 @@ tl::unexpected<Error> belongsToAnotherUser(const QString &name)
         u"Another user with the login or e-mail address %1 already exists. Ask your administrator to link or rename that user."_s, name));
 }
 
+bool hasSameLogin(const User &account, const ExternalUser &user)
+{
+    return account.login.toLower() == user.login.trimmed().toLower();
+}
+
+/// The proxy's subjects are logins, which ignore the letter case. An OAuth provider that sends no id has the address as its subject.
+bool isSameIdentity(const LinkedIdentity &link, const ExternalUser &user)
+{
+    const auto sensitivity = user.method == "authproxy"_L1 ? Qt::CaseInsensitive : Qt::CaseSensitive;
+    return link.method == user.method && (link.subject.compare(user.subject, sensitivity) == 0 ||
+                                          (user.method.startsWith("oauth_"_L1) && link.subject == "mailto:"_L1 + user.email.toLower()));
+}
+
 } // namespace
 
 Result<void> AccountUpdate::run()
@@ -79,14 +92,20 @@ Result<void> AccountUpdate::findAccount(const UserProfile &profile)
 Result<bool> AccountUpdate::mayLink(const User &candidate, const UserProfile &profile)
 {
     using enum ExternalUser::Lookup;
-    if (m_external.lookup == EmailOrLogin && candidate.login.toLower() == m_external.login.trimmed().toLower())
+    TRY(m_sync.lockUser(candidate.id)); // of two subjects that sign in together, only one may get the account
+    const auto links = TRY(m_identities.ofUser(candidate.id));
+    const bool isHeldByAnother = std::ranges::any_of(links, [this](const LinkedIdentity &each) {
+        return each.method == m_external.method && !each.subject.isEmpty() && !isSameIdentity(each, m_external) &&
+               !m_external.removedSubjects.contains(each.subject);
+    });
+    if (isHeldByAnother || candidate.login.compare(m_options.administratorLogin, Qt::CaseInsensitive) == 0)
+        return false;
+    if (m_external.lookup == EmailOrLogin && hasSameLogin(candidate, m_external))
         return true;
     if (candidate.isAdmin || profile.email.isEmpty() || candidate.email.toLower() != profile.email.toLower())
         return false;
     if (m_external.lookup != None)
         return true;
-    TRY(m_sync.lockUser(candidate.id)); // an imported link without a subject can be used only once
-    const auto links = TRY(m_identities.ofUser(candidate.id));
     return m_external.isEmailVerified && std::ranges::any_of(links, [this](const LinkedIdentity &each) {
                return each.method == m_external.method && (each.subject.isEmpty() || each.subject == m_external.subject);
            });
@@ -141,12 +160,19 @@ Result<UserId> AccountUpdate::updateAccount(const User &account, UserProfile pro
     return account.id;
 }
 
-/// The new link replaces one without a subject, and the previous DN of an LDAP entry that has moved.
+/// The new link replaces one without a subject, and the previous DN of an LDAP entry that has moved. It ends the sessions that
+/// may be another person's.
 Result<void> AccountUpdate::link(UserId userId)
 {
     const auto links = TRY(m_identities.ofUser(userId));
+    const auto isOfSamePerson = [this](const LinkedIdentity &each) {
+        return isSameIdentity(each, m_external) ||
+               (m_external.removedSubjects.contains(each.subject) && hasSameLogin(*m_outcome.before, m_external));
+    };
+    if (m_outcome.before && std::ranges::none_of(links, isOfSamePerson))
+        TRY(m_users.signOut(m_transaction, userId, u"linked"_s, {}));
     for (const LinkedIdentity &each : links) {
-        if (each.method == m_external.method && (each.subject.isEmpty() || each.method == "ldap"_L1))
+        if (each.method == m_external.method && (each.subject.isEmpty() || m_external.removedSubjects.contains(each.subject)))
             TRY(m_identities.unlink(each));
     }
     const bool isNew = TRY(m_identities.link({m_external.method, m_external.subject, userId}));

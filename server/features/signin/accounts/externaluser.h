@@ -18,6 +18,7 @@ struct ExternalUser
     QString login, email, name; // an empty e-mail address or name leaves the stored one as it is
     bool isEmailVerified = false;
     Lookup lookup = Lookup::None;
+    QStringList removedSubjects; // of this method, which the provider has confirmed not to have any more
     bool allowsSignUp = false;
 
     // Each of these is synchronised only if it is set.

@@ -3,6 +3,7 @@
 #include "base/try.h"
 #include "features/identity/people/identitiesstore.h"
 #include "features/identity/people/namesstore.h"
+#include "features/identity/people/usersstore.h"
 #include "platform/storage/columns.h"
 
 #include <QSet>
@@ -107,26 +108,25 @@ Result<std::vector<IdentityConflict>> SyncStore::conflicts()
         });
 }
 
-Result<UserId> SyncStore::resolveConflict(qint64 id, bool links)
+Result<UserId> SyncStore::resolveConflict(Transaction &transaction, qint64 id, bool links, SessionId kept)
 {
-    return m_database.transact([&](Transaction &) -> Result<UserId> {
-        const auto identity = TRY(m_database.selectOne(u"SELECT method, subject, user_id FROM identity_conflict WHERE id = ? {forupdate}"_s,
-                                                       {id}, [](const Row &row) {
-                                                           return LinkedIdentity{row.text(0), row.text(1), row.id<UserId>(2)};
-                                                       }));
-        const auto resolved = fail(ErrorCode::NotFound, userText("signIn.conflictNotFound", u"This conflict no longer exists."_s));
-        if (!identity)
+    const auto identity = TRY(m_database.selectOne(u"SELECT method, subject, user_id FROM identity_conflict WHERE id = ? {forupdate}"_s,
+                                                   {id}, [](const Row &row) {
+                                                       return LinkedIdentity{row.text(0), row.text(1), row.id<UserId>(2)};
+                                                   }));
+    const auto resolved = fail(ErrorCode::NotFound, userText("signIn.conflictNotFound", u"This conflict no longer exists."_s));
+    if (!identity)
+        return resolved;
+    if (links) {
+        IdentitiesStore identities(m_database);
+        const bool isLinked = TRY(identities.link(*identity));
+        if (!isLinked)
             return resolved;
-        if (links) {
-            IdentitiesStore identities(m_database);
-            const bool isLinked = TRY(identities.link(*identity));
-            if (!isLinked)
-                return resolved;
-            TRY(identities.unlink({identity->method, {}, identity->userId}));
-        }
-        TRY(m_database.execute(u"DELETE FROM identity_conflict WHERE id = ?"_s, {id}));
-        return identity->userId;
-    });
+        TRY(identities.unlink({identity->method, {}, identity->userId}));
+        TRY(UsersStore(m_database).signOut(transaction, identity->userId, u"linked"_s, kept));
+    }
+    TRY(m_database.execute(u"DELETE FROM identity_conflict WHERE id = ?"_s, {id}));
+    return identity->userId;
 }
 
 Result<qint64> SyncStore::removeOldConflicts()

@@ -26,7 +26,8 @@ public:
     /// The latest 200 whose subject is still not linked.
     [[nodiscard]] Result<std::vector<IdentityConflict>> conflicts();
     /// Removes the conflict, after linking its subject to its user if @p links is set. Returns that user, or fails with NotFound.
-    Result<UserId> resolveConflict(qint64 id, bool links);
+    /// Linking ends the user's sessions, except @p kept.
+    Result<UserId> resolveConflict(Transaction &transaction, qint64 id, bool links, SessionId kept);
     Result<qint64> removeOldConflicts();
 
 private:

@@ -100,14 +100,16 @@ Reply SignInAdminWorker::test(const Request &request, const Principal &)
 
 Reply SignInAdminWorker::testLdap(const QString &login, const std::optional<ExternalUser> &ifNotFound)
 {
-    return continueOn(m_worker.worker, m_deps.get<LdapNode>().find(login), [=, this](const Result<std::optional<LdapUser>> &found) {
-        if (found && *found)
-            return report((*found)->user, (*found)->mapping);
-        if (ifNotFound && (found || found.error().code == ErrorCode::InvalidInput))
-            return report(*ifNotFound, {});
-        return report({.login = login}, found ? refuseSignIn(userText("signIn.notInDirectory", u"No LDAP server has the user %1."_s, login))
+    return continueOn(m_worker.worker, m_deps.get<LdapNode>().find(login, m_worker),
+                      [=, this](const Result<std::optional<LdapUser>> &found) {
+                          if (found && *found)
+                              return report((*found)->user, (*found)->mapping);
+                          if (ifNotFound && (found || found.error().code == ErrorCode::InvalidInput))
+                              return report(*ifNotFound, {});
+                          return report({.login = login},
+                                        found ? refuseSignIn(userText("signIn.notInDirectory", u"No LDAP server has the user %1."_s, login))
                                               : tl::unexpected(found.error()));
-    });
+                      });
 }
 
 Reply SignInAdminWorker::testProxy(const std::map<QString, QString> &headers)
@@ -151,11 +153,14 @@ Result<Response> SignInAdminWorker::testResult(const Request &request, const Pri
 }
 
 /// The audit log takes the user from the response.
-Result<Response> SignInAdminWorker::resolveConflict(const Request &request, const Principal &)
+Result<Response> SignInAdminWorker::resolveConflict(const Request &request, const Principal &caller)
 {
     const qint64 id = TRY(request.idParam("id"));
     const bool links = request.method == Method::Post;
-    const UserId userId = TRY(SyncStore(m_worker.database).resolveConflict(id, links));
+    const UserId userId = TRY(m_worker.database.transact([&](Transaction &transaction) {
+        transaction.publish(signInSettingsTopic, u"links"_s); // the warnings depend on the links of admin_user
+        return SyncStore(m_worker.database).resolveConflict(transaction, id, links, caller.sessionId);
+    }));
     return Response::json(jsonBody([&](JsonWriter &json) {
         json.beginObject().member("message", links ? "User linked" : "Conflict dismissed").member("userId", userId.value).endObject();
     }));

@@ -112,7 +112,7 @@ Result<HeaderAuthentication> HeaderSignInWorker::authenticateProxy(const Request
     const auto apply = [this, caller](const Result<std::optional<LdapUser>> &found) {
         return syncWithDirectory(caller, found).map_error([&](const Error &error) { return audited(caller, error); });
     };
-    return HeaderAuthentication{.wait = continueOn(m_worker.worker, m_deps.get<LdapNode>().find(caller.user.subject), apply)};
+    return HeaderAuthentication{.wait = continueOn(m_worker.worker, m_deps.get<LdapNode>().find(caller.user.subject, m_worker), apply)};
 }
 
 Result<bool> HeaderSignInWorker::isSynced(Caller &caller, const MethodSettings &settings, Millis ttl)

@@ -24,7 +24,7 @@ Result<bool> LdapAccounts::disable(const LinkedLdapUser &linked)
 {
     if (linked.isDisabled)
         return true;
-    if (linked.login.compare(m_policy.get()->administratorLogin, Qt::CaseInsensitive) == 0)
+    if (m_policy.get()->isAdministratorLogin(linked.login))
         return false;
     return sync.disableMissing(linked.id, ldapMethod);
 }

@@ -29,6 +29,11 @@ QString ldapUserFilter(const LdapServer &server)
     return u"(|%1)"_s.arg(server.searchFilter);
 }
 
+bool isInSearchBases(const QString &dn, const LdapServer &server)
+{
+    return std::ranges::any_of(server.searchBases, [&](const QString &base) { return isInLdapSubtree(dn, base); });
+}
+
 } // namespace
 
 QString LdapHostStatus::address() const
@@ -65,9 +70,9 @@ LdapLookup LdapClient::find(const QString &login)
 
 LdapLookup LdapClient::find(const LinkedLdapUser &linked)
 {
-    const auto found = TRY(withoutPassword([&](LdapConnection &connection, const LdapServer &server) -> LdapLookup {
+    auto found = TRY(withoutPassword([&](LdapConnection &connection, const LdapServer &server) -> LdapLookup {
         for (const QString &dn : linked.dns) {
-            if (std::ranges::none_of(server.searchBases, [&](const QString &base) { return isInLdapSubtree(dn, base); }))
+            if (!isInSearchBases(dn, server))
                 continue;
             const auto entry = TRY(connection.read(dn, wildcardLdapFilter(ldapUserFilter(server)), ldapUserAttributes(server)));
             if (entry)
@@ -75,7 +80,42 @@ LdapLookup LdapClient::find(const LinkedLdapUser &linked)
         }
         return std::nullopt;
     }));
-    return found ? found : find(linked.login);
+    if (!found)
+        found = TRY(find(linked.login));
+    return found && !linked.dns.contains(found->entry.dn) ? withRemovedDns(*found, linked) : found;
+}
+
+LdapLookup LdapClient::withRemovedDns(LdapUser found, const LinkedLdapUser &holder)
+{
+    // Such a server cannot be searched, but there a login binds as exactly one entry.
+    const bool isSameBind = m_config.servers.size() == 1 && m_config.servers.front().bindsAsUser() &&
+                            holder.login.compare(found.user.login, Qt::CaseInsensitive) == 0;
+    for (const QString &dn : holder.dns) {
+        const bool isOtherEntry =
+            TRY(isSameBind || comparableLdapDn(dn) == comparableLdapDn(found.entry.dn) ? Result<bool>(false) : mayExist(dn));
+        if (!isOtherEntry)
+            found.user.removedSubjects.append(dn);
+    }
+    return found;
+}
+
+Result<bool> LdapClient::mayExist(const QString &dn)
+{
+    const Query read = [&](LdapConnection &connection, const LdapServer &server) -> LdapLookup {
+        const auto entry = TRY(
+            connection.read(dn, u"(|(objectClass=*)%1)"_s.arg(wildcardLdapFilter(ldapUserFilter(server))), {server.attributes.username}));
+        return entry ? std::optional(LdapUser{.entry = *entry}) : std::nullopt;
+    };
+    for (const LdapServer &server : m_config.servers) {
+        if (!isInSearchBases(dn, server))
+            continue;
+        if (server.bindsAsUser())
+            return true;
+        const auto found = TRY(onAnyHost(server, read));
+        if (found)
+            return true;
+    }
+    return false;
 }
 
 /// Returns the first user with access. Failing that, an error takes precedence, because that server might have granted access.

@@ -34,12 +34,15 @@ public:
     [[nodiscard]] LdapLookup find(const QString &login);
     /// Looks for the DN first, because the search filter need not match the stored login.
     [[nodiscard]] LdapLookup find(const LinkedLdapUser &linked);
+    /// Adds those DNs of @p holder to `removedSubjects` that no server has, which distinguishes a moved entry from a second one.
+    [[nodiscard]] LdapLookup withRemovedDns(LdapUser found, const LinkedLdapUser &holder);
     /// Checks all hosts in parallel.
     [[nodiscard]] std::vector<LdapHostStatus> status() const;
 
 private:
     using Query = std::function<LdapLookup(LdapConnection &, const LdapServer &)>;
 
+    Result<bool> mayExist(const QString &dn);
     LdapLookup onAllServers(const std::function<LdapLookup(const LdapServer &)> &ask);
     LdapLookup withoutPassword(const Query &query);
     LdapLookup onAnyHost(const LdapServer &server, const Query &query);

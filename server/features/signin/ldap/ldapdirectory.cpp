@@ -18,6 +18,17 @@ Result<std::shared_ptr<const LdapConfig>> usableLdapConfig(const SignInSettings 
     return std::make_shared<const LdapConfig>(std::move(config));
 }
 
+Result<std::optional<LinkedLdapUser>> holderWithOtherDns(LdapStore store, const LdapLookup &lookup)
+{
+    const auto found = TRY(lookup);
+    if (!found)
+        return std::nullopt;
+    auto holder = TRY(store.user(found->user.login.trimmed()));
+    if (!holder)
+        holder = TRY(store.user(found->user.email.trimmed()));
+    return holder && !holder->dns.contains(found->entry.dn) ? holder : std::nullopt;
+}
+
 } // namespace
 
 Result<const MethodSettings *> enabledLdapSettings(const SignInSettings &settings)
@@ -40,6 +51,30 @@ LdapDirectory::Snapshot LdapDirectory::current()
     return m_snapshot;
 }
 
+QFuture<LdapLookup> LdapDirectory::find(const QString &login, Worker &worker, LdapStore store)
+{
+    return withRemovedDns(run([login](LdapClient &client) { return client.find(login); }), worker, store);
+}
+
+QFuture<LdapLookup> LdapDirectory::withRemovedDns(const QFuture<LdapLookup> &pending, Worker &worker, LdapStore store)
+{
+    const auto promise = std::make_shared<QPromise<LdapLookup>>();
+    promise->start();
+    const auto finish = [promise](const LdapLookup &lookup) {
+        promise->addResult(lookup);
+        promise->finish();
+    };
+    const auto check = [this, store, finish](const LdapLookup &lookup) {
+        const auto holder = holderWithOtherDns(store, lookup);
+        if (holder && *holder)
+            whenFinished(run([lookup, holder](LdapClient &client) { return client.withRemovedDns(**lookup, **holder); }), finish);
+        else
+            finish(holder ? lookup : tl::unexpected(holder.error()));
+    };
+    whenFinished(pending, [&worker, check](const LdapLookup &lookup) { worker.post([check, lookup] { check(lookup); }); });
+    return promise->future();
+}
+
 void LdapDirectory::stop()
 {
     m_isStopping = true;
@@ -53,6 +88,8 @@ tl::unexpected<Error> LdapDirectory::overloaded()
 
 Error publicLdapError(const Error &cause)
 {
+    if (cause.code == ErrorCode::Unavailable) // the database, not the directory
+        return cause;
     Error error =
         cause.code == ErrorCode::BadGateway
             ? fail(cause.code,

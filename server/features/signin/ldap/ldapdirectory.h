@@ -1,7 +1,9 @@
 #pragma once
 
 #include "features/signin/ldap/ldapclient.h"
+#include "features/signin/ldap/ldapstore.h"
 #include "platform/work/blockingpool.h"
+#include "platform/work/workers.h"
 
 #include <mutex>
 
@@ -24,6 +26,12 @@ public:
     [[nodiscard]] Snapshot current();
     /// Cancels the calls in progress.
     void stop();
+
+    /// Looks a user up without a password, followed by withRemovedDns().
+    [[nodiscard]] QFuture<LdapLookup> find(const QString &login, Worker &worker, LdapStore store);
+    /// If the entry's login or address belongs to an account with other DNs, asks the servers whether those still exist. @p store is
+    /// used on @p worker.
+    [[nodiscard]] QFuture<LdapLookup> withRemovedDns(const QFuture<LdapLookup> &pending, Worker &worker, LdapStore store);
 
     /// Runs @p task, which takes an LdapClient and returns a Result. Fails with BadGateway if too many calls are waiting.
     template<class Task, class Out = std::invoke_result_t<Task, LdapClient &>>

@@ -61,9 +61,9 @@ LdapNode::LdapNode(NodeBase &node, Dependencies deps)
     };
 }
 
-QFuture<LdapLookup> LdapNode::find(const QString &login)
+QFuture<LdapLookup> LdapNode::find(const QString &login, WorkerBase &worker)
 {
-    return whenFinished(directory.run([login](LdapClient &client) { return client.find(login); }), [](const LdapLookup &lookup) {
+    return whenFinished(directory.find(login, worker.worker, LdapStore(worker.database)), [](const LdapLookup &lookup) {
         return lookup.map_error([](const Error &error) { return error.code == ErrorCode::InvalidInput ? error : publicLdapError(error); });
     });
 }

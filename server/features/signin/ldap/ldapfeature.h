@@ -20,7 +20,7 @@ struct LdapNode final : NodePartWithWorker<LdapWorker>
     LdapNode(NodeBase &node, Dependencies deps);
 
     /// Looks a user up without a password. Fails with InvalidInput if the settings do not allow that, and otherwise as publicLdapError().
-    [[nodiscard]] QFuture<LdapLookup> find(const QString &login);
+    [[nodiscard]] QFuture<LdapLookup> find(const QString &login, WorkerBase &worker);
 
     Result<void> onSchema(Database &database) override;
     void attach(PostTo<LdapWorker> post) override;

@@ -79,7 +79,7 @@ Reply LdapRoutes::status(const Request &, const Principal &)
 Reply LdapRoutes::preview(const Request &request, const Principal &)
 {
     const QString login = request.param("username");
-    const auto pending = m_directory.run([login](LdapClient &client) { return client.find(login); });
+    const auto pending = m_directory.find(login, m_worker, m_accounts.store);
     return continueOn(m_worker, pending, [this, login](const LdapLookup &lookup) -> Result<Response> {
         const auto found = TRY(lookup);
         if (!found)

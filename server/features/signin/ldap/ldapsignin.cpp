@@ -32,8 +32,14 @@ QFuture<DirectoryVerdict> LdapSignIn::verify(const PasswordAttempt &attempt)
         const bool isRemoved = linked && !result.wasPasswordSent && isMissing(result.user) && isMissing(client.find(*linked));
         return Checked{result, isRemoved ? linked : std::nullopt};
     });
-    return continueOn(m_worker, pending, [this, attempt](const Result<Checked> &checked) {
-        return conclude(attempt, checked ? *checked : Checked{{.user = tl::unexpected(checked.error())}});
+    const auto entry = whenFinished(pending, [](const Result<Checked> &checked) {
+        return checked.and_then([](const Checked &each) { return each.authentication.user; });
+    });
+    const auto completed = m_directory.withRemovedDns(entry, m_worker, m_accounts.store);
+    return continueOn(m_worker, completed, [this, attempt, pending](const LdapLookup &lookup) {
+        Checked checked = pending.result().value_or(Checked());
+        checked.authentication.user = lookup;
+        return conclude(attempt, checked);
     });
 }
 

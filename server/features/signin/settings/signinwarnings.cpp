@@ -1,7 +1,9 @@
 #include "features/signin/settings/signinwarnings.h"
 
 #include "base/try.h"
+#include "features/identity/people/identitiesstore.h"
 #include "features/identity/people/organisationsstore.h"
+#include "features/identity/people/usersstore.h"
 #include "features/identity/sessions/administratorsstore.h"
 #include "features/signin/settings/signinconfiguration.h"
 
@@ -60,6 +62,19 @@ Finding anonymousOrgFinding(const QString &name)
             userText("signInSettings.anonymousOrgAdvice", u"Create it, or correct [auth.anonymous] org_name."_s)};
 }
 
+Finding linkedAdministratorFinding(const QString &login, const QString &provider)
+{
+    return {
+        u"admin-user-linked"_s,
+        FindingLevel::Yellow,
+        u"auth."_s + provider,
+        {},
+        userText("signInSettings.adminUserLinked", u"A user of [auth.%2] can sign in as the local administrator %1."_s, login, provider),
+        userText(
+            "signInSettings.adminUserLinkedAdvice",
+            u"Create another local server administrator, name it in [security] admin_user, and review the old account's permissions."_s)};
+}
+
 } // namespace
 
 SignInAccounts SignInAccounts::assumed(const Settings &file)
@@ -81,6 +96,11 @@ Result<SignInAccounts> SignInAccounts::read(const Settings &file, Database &data
         const auto organisation = TRY(OrganisationsStore(database).findByName(file.text(u"auth.anonymous"_s, u"org_name"_s)));
         accounts.hasAnonymousOrg = organisation.has_value();
     }
+    const auto administrator = TRY(UsersStore(database).findByIdentifier(file.text(u"security"_s, u"admin_user"_s)));
+    if (administrator) {
+        const auto links = TRY(IdentitiesStore(database).ofUser(administrator->id));
+        std::ranges::transform(links, std::back_inserter(accounts.administratorMethods), &LinkedIdentity::method);
+    }
     return accounts;
 }
 
@@ -92,6 +112,9 @@ std::vector<SignInWarning> signInWarningsOf(const Settings &file, const SignInSe
     for (const MethodSettings &method : settings.methods) {
         if (method.boolean("enabled") && !method.problem.isEmpty())
             warnings.push_back({Level::Error, unusableMethodFinding(method)});
+        if (method.isUsable() && accounts.administratorMethods.contains(method.method()))
+            warnings.push_back(
+                {Level::LostFunction, linkedAdministratorFinding(file.text(u"security"_s, u"admin_user"_s), method.provider)});
         canAnyoneSignIn |= method.isUsable() && (method.boolean("allow_sign_up") || method.boolean("auto_sign_up"));
     }
     const SignInPolicy policy = signInPolicyOf(file, settings);

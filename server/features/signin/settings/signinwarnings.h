@@ -12,6 +12,7 @@ namespace mdash {
 struct SignInAccounts
 {
     bool hasUsers = true, hasAdministrator = true, hasAnonymousOrg = true;
+    QStringList administratorMethods; // to which admin_user is linked
 
     /// Assumes a new database, into which the organisation of anonymous users will be imported.
     [[nodiscard]] static SignInAccounts assumed(const Settings &file);
