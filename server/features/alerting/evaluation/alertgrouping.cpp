@@ -1,8 +1,8 @@
 #include "features/alerting/evaluation/alertgrouping.h"
 
 #include "base/try.h"
-#include "features/alerting/evaluation/batchwrite.h"
 #include "features/alerting/outbox/notificationlogstore.h"
+#include "platform/storage/batchwrite.h"
 #include "platform/storage/columns.h"
 
 #include <algorithm>

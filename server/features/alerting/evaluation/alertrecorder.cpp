@@ -3,8 +3,8 @@
 #include "base/try.h"
 #include "features/alerting/alerts/silencesstore.h"
 #include "features/alerting/evaluation/alertgrouping.h"
-#include "features/alerting/evaluation/batchwrite.h"
 #include "features/alerting/states/storabletext.h"
+#include "platform/storage/batchwrite.h"
 #include "platform/storage/columns.h"
 
 using namespace Qt::Literals::StringLiterals;

@@ -1,6 +1,6 @@
 #include "features/alerting/evaluation/datasourcemonitor.h"
 
-#include "features/alerting/evaluation/batchwrite.h"
+#include "platform/storage/batchwrite.h"
 #include "platform/storage/dialect.h"
 
 using namespace Qt::StringLiterals;

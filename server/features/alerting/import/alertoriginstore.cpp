@@ -1,7 +1,7 @@
 #include "features/alerting/import/alertoriginstore.h"
 
 #include "base/try.h"
-#include "features/alerting/evaluation/batchwrite.h"
+#include "platform/storage/batchwrite.h"
 #include "platform/storage/columns.h"
 
 using namespace Qt::Literals::StringLiterals;

@@ -1,8 +1,8 @@
 #include "features/alerting/received/receivedalertsstore.h"
 
 #include "base/try.h"
-#include "features/alerting/evaluation/batchwrite.h"
 #include "features/alerting/states/alertinstance.h"
+#include "platform/storage/batchwrite.h"
 #include "platform/storage/columns.h"
 
 #include <bit>

@@ -1,8 +1,8 @@
 #include "features/alerting/shadow/alertshadowstore.h"
 
 #include "base/try.h"
-#include "features/alerting/evaluation/batchwrite.h"
 #include "features/alerting/states/alertinstance.h"
+#include "platform/storage/batchwrite.h"
 
 using namespace Qt::Literals::StringLiterals;
 
