@@ -64,9 +64,9 @@ Result<void> ReceivedAlertsService::readRules(OrgId orgId)
         known.rulesChange = change;
         known.rules.clear();
         for (const AlertRule &rule : rules) {
-            if (rule.isPaused || !rule.labels.contains(originLabel))
+            if (rule.isPaused)
                 continue;
-            SameNameRules &sameNameRules = known.rules[{rule.labels.at(originLabel), importedAlertName(rule)}];
+            SameNameRules &sameNameRules = known.rules[{receivedLabel(rule.labels, originLabel), importedAlertName(rule)}];
             sameNameRules.uids.append(rule.uid);
             sameNameRules.timeout = std::max<Millis>(sameNameRules.timeout, 2 * rule.interval + failoverTime);
         }
@@ -87,16 +87,21 @@ Result<void> ReceivedAlertsService::hold(OrgId orgId, const ReceivedAlerts &stor
     TRY(undecided.empty() ? Result<void>() : readRules(orgId));
     const auto &rules = m_known[orgId].rules;
     for (const auto &[name, named] : undecided) {
-        const SameNameRules sameNameRules = rules.contains(name) ? rules.at(name) : SameNameRules();
+        const bool isImported = rules.contains(name);
+        // A rule that has lost its origin still has it on the alerts that were firing then.
+        const auto found = isImported ? rules.find(name) : rules.find({std::string(), name.second});
+        const SameNameRules sameNameRules = found == rules.end() ? SameNameRules() : found->second;
         const bool hasWaited = std::ranges::any_of(named, [](const ReceivedAlert *each) { return each->heldUntil > TimePoint(); });
         DuplicateAlertIndex duplicates;
         for (const QString &uid : hasWaited ? sameNameRules.uids : QStringList()) {
             const auto active = TRY(m_store.activeOfRule(orgId, uid, now - sameNameRules.timeout));
-            for (const Labels &labels : active)
-                duplicates.add(labels);
+            for (const Labels &labels : active) {
+                if (isImported || receivedLabel(labels, originLabel) == name.first)
+                    duplicates.add(labels);
+            }
         }
         for (ReceivedAlert *alert : named) {
-            const bool waits = !sameNameRules.uids.isEmpty() && (alert->heldUntil == TimePoint() || duplicates.of(alert->labels));
+            const bool waits = alert->heldUntil == TimePoint() ? isImported : duplicates.of(alert->labels).has_value();
             alert->heldUntil = waits ? now + sameNameRules.timeout : TimePoint();
         }
     }

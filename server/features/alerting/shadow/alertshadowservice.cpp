@@ -4,6 +4,7 @@
 #include "features/alerting/import/inhibitionmerge.h"
 #include "features/alerting/import/notificationsmerge.h"
 #include "features/alerting/received/postedalerts.h"
+#include "features/alerting/routing/alertchange.h"
 #include "features/alerting/routing/notificationsservice.h"
 #include "features/alerting/rules/alertrulesservice.h"
 #include "features/alerting/shadow/alertshadowstore.h"
@@ -40,7 +41,10 @@ Result<AlertShadowStart> AlertShadowService::start(const Principal &caller, cons
         origins.startedAt = origins.now;
         return m_origins.write(caller.orgId, origins);
     };
-    TRY(m_deps.database.transact([&](Transaction &) { return m_origins.lock(caller.orgId).and_then(begin); }));
+    TRY(m_deps.database.transact([&](Transaction &) -> Result<void> {
+        TRY(incrementAlertChange(m_deps.database, AlertChange::Config)); // evaluation caches the shadow state with the configuration
+        return m_origins.lock(caller.orgId).and_then(begin);
+    }));
     return started;
 }
 

@@ -1,3 +1,4 @@
+mdash_add_test(tst_originchange LINKS mdash_services)
 mdash_add_test(tst_alertstateupdate LINKS mdash_services)
 mdash_add_test(tst_alertoutcome LINKS mdash_services)
 mdash_add_test(tst_evaluationrun LINKS mdash_services)

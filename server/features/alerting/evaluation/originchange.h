@@ -1,0 +1,16 @@
+#pragma once
+
+#include "features/alerting/evaluation/alertstateupdate.h"
+
+namespace mdash {
+
+struct NotificationConfig;
+
+/// advance(), or advanceChanged() if @p isRuleChanged, for a rule whose origin label may have been added, changed or removed.
+///
+/// A firing alert keeps its origin until it resolves, and with it its fingerprint, groups, incidents and acknowledgement. A pending alert
+/// takes the rule's origin and keeps its timer. So does a firing alert that would otherwise stay in shadow mode after its rule has left it.
+[[nodiscard]] AlertStateUpdate advanceKeepingOrigin(const PreparedRule &rule, AlertInstances before, const AlertOutcome &outcome,
+                                                    const NotificationConfig &config, bool isRuleChanged);
+
+} // namespace mdash
