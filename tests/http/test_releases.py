@@ -12,9 +12,15 @@ from fakeprometheus import fake_prometheus
 from node import ROOT
 from ports import wait_until
 
+RELEASES = ROOT / "tests/releases"
+
 
 def restore(node, release):
-    """Restores the release's database, and returns its recorded responses."""
+    """Restores the release's database or backup file, and returns its recorded responses."""
+    if release.suffix == ".backup":
+        restored = node.run("restore", str(release))
+        assert restored.returncode == 0, restored.stderr
+        return json.loads(release.with_suffix(".json").read_text())
     url = urllib.parse.urlsplit(node.settings.get("database.url", "sqlite:"))
     kind = url.scheme.replace("postgresql", "postgres")
     dump = (release / f"{kind}.sql").read_text()
@@ -48,7 +54,8 @@ def assert_alerts_and_audit_log_are_kept(api, recorded):
     assert in_old_format(api("GET", "/api/audit?limit=1000").json()["events"][-len(events):], events) == events
 
 
-@pytest.mark.parametrize("release", sorted((ROOT / "tests/releases").glob("[0-9]*")), ids=lambda path: path.name)
+@pytest.mark.parametrize("release", [*sorted(RELEASES.glob("[0-9]*")), *sorted(RELEASES.glob("*/*.backup"))],
+                         ids=lambda path: str(path.relative_to(RELEASES)))
 def test_all_responses_are_unchanged(make_node, release):
     node = make_node(**{"quota.enabled": "true", "audit.retention": "3660d", "server.root_url": "http://recorded.example/"})
     recorded = restore(node, release)
@@ -58,7 +65,7 @@ def test_all_responses_are_unchanged(make_node, release):
     for token in recorded["tokens"]:
         assert requests.get(node.url + "/api/search", headers={"Authorization": "Bearer " + token}, timeout=10).status_code == 200
 
-    assert api("GET", "/api/admin/compatibility").json()["legacyAlerting"] == (int(release.name) < 3)
+    assert api("GET", "/api/admin/compatibility").json()["legacyAlerting"] == (release.name in ("1", "2"))
     if "alerts" in recorded:
         assert_alerts_and_audit_log_are_kept(api, recorded)
 

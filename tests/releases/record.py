@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Fills a node of a release through its API on each database, and saves the database and the responses for tests/http/test_releases.py.
 
-Usage: MDASH_SERVER=<program of that release> record.py <directory named after its schema release, 2 or later>"""
+Usage: MDASH_SERVER=<program of that release> record.py <directory named after its schema release, such as 4 or 3-32fee36f>"""
 import json
 import pathlib
 import re
@@ -107,6 +107,7 @@ def main(folder):
     database = sqlite3.connect(node.folder / "data/metrics-dashboard.db")
     database.executescript(";".join(forget_machine))
     (folder / "sqlite.sql").write_text("\n".join(database.iterdump()) + "\n")
+    node.run("backup", str(folder.resolve() / "sqlite.backup")).check_returncode()
     node.remove()
     for kind in ("postgres", "mysql"):
         with own_database_server(kind) as server:

@@ -1,6 +1,7 @@
 """Rolling upgrade of three nodes from the previous release to this one, and rollback, while alerts fire.
 
-Usage: MDASH_OLD_SERVER=<program of 25fff372> [MDASH_SERVER=<this one>] [MD_UPGRADE_DATABASE=mysql] pytest tests/releases/upgrade.py"""
+Usage: MDASH_OLD_SERVER=<program of 32fee36f> [MDASH_SERVER=<this one>] [MD_UPGRADE_DATABASE=mysql] pytest tests/releases/upgrade.py"""
+import json
 import os
 import pathlib
 import sys
@@ -8,7 +9,7 @@ import sys
 import pytest
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "support"))
-from alertscenario import ALERTMANAGER, PROVISIONING, AlertScenario, threshold_rule
+from alertscenario import ALERTMANAGER, AlertScenario, threshold_rule
 from cluster import Cluster, own_database_server
 from node import BINARY, Node
 from ports import wait_until
@@ -16,10 +17,20 @@ from receiver import Receiver
 from scriptedprometheus import ScriptedPrometheus
 
 OLD = os.environ["MDASH_OLD_SERVER"]
-SWITCH = "/api/admin/compatibility"
-LABELS = {"cost": "$$ high", "kind": '{{ if eq (printf "%.1s" $value) "[" }}text{{ else }}number{{ end }}'}
-RULE_FILE = """groups: [{name: files, folder: CI/CD, interval: 10s, rules: [{uid: filed, title: filed, condition: A, labels: {cost: $$ high},
+RULE_FILE = """groups: [{name: files, folder: CI/CD, interval: 10s, rules: [{uid: filed, title: filed, condition: A,
   data: [{refId: A, datasourceUid: prom, relativeTimeRange: {from: 600}, model: {expr: steady, instant: true}}]}]}]"""
+STEADY = ("steady", "filed", "ImportedSteady", "DatasourceNoData")
+PULSES = ("pulse", "ImportedPulse")
+
+
+class NamingPrometheus(ScriptedPrometheus):
+    """Its series have a metric name, which is part of an alert's identity in the previous release."""
+
+    def respond(self, form):
+        data = super().respond(form)
+        for series in data["result"]:
+            series["metric"]["__name__"] = form["query"]
+        return data
 
 
 @pytest.fixture
@@ -38,50 +49,51 @@ def restart(node: Node, binary: str) -> None:
     node.start(90)
 
 
-def notified(receiver: Receiver, name: str) -> list[tuple[str, str, str]]:
-    return [(each["body"]["receiver"], alert["status"], alert["fingerprint"])
+def notified(receiver: Receiver, name: str) -> list[tuple[str, str]]:
+    """The status of each notified alert, and everything by which a receiver recognises it."""
+    return [(alert["status"], json.dumps([each["body"]["groupKey"], alert["fingerprint"], alert["labels"]], sort_keys=True))
             for each in receiver.requests() for alert in each["body"]["alerts"] if alert["labels"]["alertname"] == name]
 
 
+def import_prometheus_files(scenario: AlertScenario) -> None:
+    files = {"rules.yml": {"groups": [{"name": "imported", "interval": "10s", "rules": [
+                 {"alert": "ImportedSteady", "expr": "steady"}, {"alert": "ImportedPulse", "expr": "present"}]}]},
+             "alertmanager.yml": {"route": {"receiver": "pager", "group_by": ["..."], "group_wait": "0s", "group_interval": "2s"},
+                                  "receivers": [{"name": "pager", "webhook_configs": [{"url": scenario.receiver.url}]}]}}
+    scenario.call("POST", "/api/alerting/import",
+                  {"datasourceUid": "prom", "files": [{"name": name, "content": json.dumps(content)} for name, content in files.items()]})
+
+
 def set_up(scenario: AlertScenario, cluster: Cluster) -> None:
-    """A policy and a silence rely on the title of a subfolder. Labels rely on dollar signs and on `$value` being a string."""
-    scenario.call("POST", "/api/folders", {"uid": "db", "title": "Database", "parentUid": "ops"})
-    scenario.configure({"others": [{}], "team": [{}]}, [{"receiver": "team", "object_matchers": [["grafana_folder", "=", "Database"]]}])
+    scenario.configure({"team": [{}]})
     scenario.call("POST", f"{ALERTMANAGER}/api/v2/silences", {
         "startsAt": "2020-01-01T00:00:00Z", "endsAt": "2099-01-01T00:00:00Z", "createdBy": "admin", "comment": "repair",
-        "matchers": [{"name": "grafana_folder", "value": "Database"}, {"name": "alertname", "value": "silenced"}]})
-    rules = [threshold_rule(name, labels=LABELS) for name in ("steady", "silenced", "pulse")]
-    scenario.call("PUT", f"{PROVISIONING}/folder/db/rule-groups/all", {"interval": 10, "rules": rules})
+        "matchers": [{"name": "alertname", "value": "silenced"}]})
+    without_data = threshold_rule("absent", noDataState="NoData", **{"for": "1h"})
+    scenario.put_rules([without_data, *map(threshold_rule, ("steady", "silenced", "pulse"))])
+    import_prometheus_files(scenario)
     for node in cluster.nodes:
         (node.folder / "provisioning/alerting/rules.yaml").write_text(RULE_FILE)
 
 
 def test_an_upgrade_and_a_rollback_send_no_notification_and_lose_none(cluster, tmp_path):
-    with Receiver(tmp_path) as receiver, ScriptedPrometheus() as source:
-        source.set(steady=9, silenced=9, pulse=1)
+    with Receiver(tmp_path) as receiver, NamingPrometheus() as source:
+        source.set(steady=9, silenced=9, pulse=1, present=None)
         scenario = AlertScenario(cluster.nodes[0], receiver, prom=source.url)
         set_up(scenario, cluster)
-        wait_until(lambda: notified(receiver, "steady") and notified(receiver, "filed"), 90, "the alerts fire", 0.2)
-        before = {name: notified(receiver, name) for name in ("steady", "silenced", "filed")}
-        assert [[each[:2] for each in sent] for sent in before.values()] == [[("team", "firing")], [], [("others", "firing")]]
+        wait_until(lambda: all(notified(receiver, name) for name in STEADY), 90, "the alerts fire", 0.2)
 
         steps = [(node, binary) for binary in (BINARY, OLD, BINARY) for node in cluster.nodes]
-        for count, (node, binary) in enumerate(steps, 1):  # `pulse` changes its state during each restart
-            source.set(pulse=9 if count % 2 else 1)
+        for count, (node, binary) in enumerate(steps, 1):  # the pulses change their state during each restart
+            source.set(pulse=9 if count % 2 else 1, present=1 if count % 2 else None)
             restart(node, binary)
-            wait_until(lambda count=count: len(notified(receiver, "pulse")) >= count, 90, f"notification {count} of pulse", 0.2)
-            assert {name: notified(receiver, name) for name in before} == before
-            if count == 1:
-                refused = node.api()("PUT", SWITCH, json={"legacyAlerting": False})
-                assert refused.status_code == 409 and "node-2 (release 2)" in refused.text
-            if count == 3:  # the previous release must tolerate data that only this release stores
-                shared = [threshold_rule(uid, title="Shared title", isPaused=True) for uid in ("one", "two")]
-                scenario.put_rules(shared)
-        pulses = notified(receiver, "pulse")
-        assert [each[1] for each in pulses] == (["firing", "resolved"] * len(steps))[:len(steps)] and len({each[2] for each in pulses}) == 1
+            import_prometheus_files(scenario)
+            wait_until(lambda count=count: all(len(notified(receiver, name)) >= count for name in PULSES), 90, f"pulse {count}", 0.2)
+            assert {name: len(notified(receiver, name)) for name in STEADY} == dict.fromkeys(STEADY, 1), f"step {count}"
+        assert not notified(receiver, "silenced")
 
-        assert not scenario.call("PUT", SWITCH, {"legacyAlerting": False})["legacyAlerting"]
-        [alert] = scenario.notified("steady", 1, 90, grafana_folder="Ops/Database")[0]["alerts"]
-        assert alert["labels"]["kind"] == "number"
-        wait_until(lambda: {each["labels"]["cost"] for body in scenario.notified("filed") for each in body["alerts"]} == {"$$ high", "$ high"},
-                   90, "the file is applied again", 0.2)
+        source.set(steady=None)
+        wait_until(lambda: len(notified(receiver, "ImportedSteady")) == 2, 90, "an alert from before the upgrade resolves", 0.2)
+        for name, count in {**dict.fromkeys(PULSES, len(steps)), "ImportedSteady": 2}.items():
+            statuses, identities = zip(*notified(receiver, name))
+            assert statuses == (("firing", "resolved") * count)[:count] and len(set(identities)) == 1, name
