@@ -3,13 +3,15 @@ import concurrent.futures
 import json
 
 import pytest
-from alertscenario import AlertScenario
+from alertscenario import AlertScenario, threshold_rule
 from httpmock import HttpMock
 from oauthmock import OAuthMock, account
 from ports import wait_until
 from sourceclient import SourceClient
 from test_integrations import send_test
+from test_legacy_alerts import panel
 
+from livesocket import LiveSocket
 from node import PASSWORD
 from person import Person
 
@@ -74,6 +76,10 @@ def preview(source, **parts):
     return "/api/panels/preview", {**source.range, "reuse": True, "dashboard": source.dashboard(**parts)}
 
 
+def draft(source):
+    return threshold_rule("up", source.uid, folderUID="")
+
+
 USES = {
     "query": lambda source: ("/api/ds/query", {**source.range, "queries": [{"datasource": source.ref, "expr": "up"}]}),
     "dashboard": lambda source: (f"/api/dashboards/uid/{source.uid}/view", source.range),
@@ -85,6 +91,11 @@ USES = {
     "rules": lambda source: (f"/api/prometheus/{source.uid}/api/v1/rules", None),
     "health": lambda source: (source.path + "/health", None),
     "health on each node": lambda source: (source.path + "/health/nodes", None),
+    "rule queries": lambda source: ("/api/v1/eval", draft(source)),
+    "rule test": lambda source: ("/api/v1/rule/test/grafana", {"grafana_condition": draft(source)}),
+    "backtest": lambda source: ("/api/alerting/backtest", {"rule": draft(source)}),
+    "panel alert": lambda source: ("/api/alerts/test", {"panelId": 1, "dashboard": {"panels": [
+        panel(1, "Up", source.ref) | {"targets": [{"refId": "A", "expr": "up"}]}]}}),
 }
 
 
@@ -102,6 +113,13 @@ def test_each_caller_reaches_the_data_source_with_their_own_credentials(node, so
     assert received(upstream) == {STORED}
     use(Person(node.url), source, kind, auth=("admin", PASSWORD))
     assert received(upstream) == {STORED}
+
+
+def test_a_query_over_the_live_socket_has_the_tokens_of_its_session(source, upstream, sign_in):
+    visitor, grant = sign_in()
+    with LiveSocket.of_person(visitor) as socket:
+        socket.connect().ask("rpc", method="grafana.query", data=USES["query"](source)[1])
+    assert received(upstream) == {tokens_of(grant)}
 
 
 def test_a_session_reuses_its_own_results(source, upstream, sign_in):
@@ -138,8 +156,10 @@ def test_service_accounts_public_links_and_alert_rules_get_no_tokens(node, sourc
     link = visitor.request("POST", f"/api/dashboards/uid/{source.uid}/public-dashboards", json={"isEnabled": True}).body["accessToken"]
     visitor.request("POST", f"/api/public/dashboards/{link}/view", json={})
     assert received(upstream) == {STORED}
-    step = {"refId": "A", "datasourceUid": source.uid, "relativeTimeRange": {"from": 600, "to": 0}, "model": {"expr": "up"}}
-    visitor.request("POST", "/api/v1/rule/test/grafana", json={"grafana_condition": {"condition": "A", "data": [step]}})
+    visitor.request("POST", "/api/folders", json={"uid": "rules", "title": "Rules"})
+    visitor.request("PUT", "/api/v1/provisioning/folder/rules/rule-groups/all", json={"interval": 10, "rules": [draft(source)]})
+    wait_until(lambda: upstream.requests, 30, "the stored rule is evaluated")
+    visitor.request("DELETE", "/api/v1/provisioning/alert-rules/up")
     assert received(upstream) == {STORED}
 
 

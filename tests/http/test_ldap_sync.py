@@ -1,5 +1,6 @@
 """Accounts follow the directory: at sign-in, on request and in the background."""
 import pytest
+from test_account_linking import link
 
 from node import PASSWORD
 from ports import free_port, wait_until
@@ -62,6 +63,8 @@ def test_the_configured_administrator_keeps_the_account_and_the_local_password(n
     directory.add_user("root", ["admins"])
     dn = directory.add_user("admin", ["admins"])
     sign_in(node, "root")
+    attempt(node, "admin")
+    link(node, dn)
     assert sign_in(node, "admin").user()["id"] == 1
     directory.delete(dn)
     assert "stays enabled" in api("POST", "/api/admin/ldap/sync/1").json()["message"]
