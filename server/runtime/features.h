@@ -3,6 +3,7 @@
 #include "features/alerting/alertingfeature.h"
 #include "features/alerting/backtest/backtestfeature.h"
 #include "features/alerting/delivery/alertdeliveryfeature.h"
+#include "features/alerting/delivery/alertingmonitorfeature.h"
 #include "features/alerting/editing/ruleeditorfeature.h"
 #include "features/alerting/evaluation/evaluationfeature.h"
 #include "features/alerting/events/alerteventsfeature.h"
@@ -51,10 +52,10 @@ namespace mdash {
 struct NodeFeatureParts final
     : PartList<NodeBase, const NoParts, SecretsNode, QuotasNode, PeopleNode, UsersNode, AccountsNode, SessionsNode, SignInSettingsNode,
                ContentNode, DashboardsNode, DataSourcesNode, QueriesNode, SelfMetricsNode, NodesNode, EvaluationNode, RenderingNode,
-               AlertImagesNode, AlertRoutingNode, AlertDeliveryNode, IntegrationsNode, BacktestNode, AdministrationNode, HealthNode,
-               ProvisioningNode, PanelsNode, LiveNode, ReceivedAlertsNode, RuleEditorNode, LicenceNode, ReportsNode, FrontendNode,
-               ClusterRpc, SourceReportsNode, ResourcesNode, NodeReportsNode, AlertEventsNode, ClusterReceiverTestsNode, DbMigrationNode,
-               OAuthNode, LdapNode, HeaderSignInNode, SignInAdminNode, GrafanaImportNode>
+               AlertImagesNode, AlertRoutingNode, AlertDeliveryNode, AlertingMonitorNode, IntegrationsNode, BacktestNode,
+               AdministrationNode, HealthNode, ProvisioningNode, PanelsNode, LiveNode, ReceivedAlertsNode, RuleEditorNode, LicenceNode,
+               ReportsNode, FrontendNode, ClusterRpc, SourceReportsNode, ResourcesNode, NodeReportsNode, AlertEventsNode,
+               ClusterReceiverTestsNode, DbMigrationNode, OAuthNode, LdapNode, HeaderSignInNode, SignInAdminNode, GrafanaImportNode>
 {
     using PartList::PartList;
 };
@@ -67,12 +68,12 @@ struct WorkerFeatureParts final
                AnnotationsWorker, LibraryWorker, SearchWorker, TrashWorker, AccessControlWorker, StarsWorker, PlaylistsWorker,
                ShortUrlsWorker, DataSourcesWorker, CorrelationsWorker, QueriesWorker, GrafanaComWorker, QueryHistoryWorker,
                SelfMetricsWorker, NodesWorker, EvaluationWorker, AdministrationWorker, HealthWorker, ProvisioningWorker, AlertingWorker,
-               AlertDeliveryWorker, AlertHistoryWorker, BacktestWorker, PanelsWorker, SnapshotsWorker, PublicDashboardsWorker,
-               RenderingWorker, AlertImagesWorker, LiveWorker, RuleEditorWorker, AlertImportWorker, ReceivedAlertsWorker, AlertShadowWorker,
-               IntegrationsWorker, LegacyAlertingWorker, LicenceWorker, ReportsWorker, ResourcesWorker, OAuthWorker, LdapWorker,
-               HeaderSignInWorker, ExternalSignInWorker, SignInAdminWorker, OpenApiWorker, FrontendWorker, SourceReportsWorker,
-               NodeReportsWorker, AlertEventsWorker, ClusterReceiverTestsWorker, SimulationWorker, ExternalAlertmanagerWorker,
-               DbMigrationWorker>
+               AlertDeliveryWorker, AlertingMonitorWorker, AlertHistoryWorker, BacktestWorker, PanelsWorker, SnapshotsWorker,
+               PublicDashboardsWorker, RenderingWorker, AlertImagesWorker, LiveWorker, RuleEditorWorker, AlertImportWorker,
+               ReceivedAlertsWorker, AlertShadowWorker, IntegrationsWorker, LegacyAlertingWorker, LicenceWorker, ReportsWorker,
+               ResourcesWorker, OAuthWorker, LdapWorker, HeaderSignInWorker, ExternalSignInWorker, SignInAdminWorker, OpenApiWorker,
+               FrontendWorker, SourceReportsWorker, NodeReportsWorker, AlertEventsWorker, ClusterReceiverTestsWorker, SimulationWorker,
+               ExternalAlertmanagerWorker, DbMigrationWorker>
 {
     using PartList::PartList;
 };

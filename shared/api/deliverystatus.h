@@ -11,6 +11,7 @@
 //   pending  queued or being sent
 //   overdue  the pending ones that had a failed attempt or have waited for more than a minute
 //   failed   in state dead or unknown, not dismissed, and no later one of the same group and integration was delivered
+// An alert group whose flush is overdue has no notification yet. It counts as one pending and overdue one, and in `overdueFlushes`.
 // With `brief=true` the history is not counted: `states` and `nodes` are empty, and `receivers` has only those with undelivered
 // notifications. Badges use that form.
 
@@ -49,17 +50,22 @@ struct DeliveryStatus
     std::vector<NodeDeliveryStatus> nodes;
     std::map<QString, qint64> states; // by NotificationEntry::state
     qint64 now = 0; // epoch ms by the database clock
+    qint64 overdueFlushes = 0;
 
     /// The number of notifications that need attention. Badges show it.
     [[nodiscard]] qint64 problems() const { return overdue + failed; }
     friend bool operator==(const DeliveryStatus &, const DeliveryStatus &) = default;
 };
 template<>
-inline constexpr auto members<DeliveryStatus> =
-    MemberList{member("pending", &DeliveryStatus::pending),     member("overdue", &DeliveryStatus::overdue),
-               member("failed", &DeliveryStatus::failed),       member("oldestPendingSeconds", &DeliveryStatus::oldestPendingSeconds),
-               member("receivers", &DeliveryStatus::receivers), member("nodes", &DeliveryStatus::nodes),
-               member("states", &DeliveryStatus::states),       member("now", &DeliveryStatus::now)};
+inline constexpr auto members<DeliveryStatus> = MemberList{member("pending", &DeliveryStatus::pending),
+                                                           member("overdue", &DeliveryStatus::overdue),
+                                                           member("failed", &DeliveryStatus::failed),
+                                                           member("oldestPendingSeconds", &DeliveryStatus::oldestPendingSeconds),
+                                                           member("receivers", &DeliveryStatus::receivers),
+                                                           member("nodes", &DeliveryStatus::nodes),
+                                                           member("states", &DeliveryStatus::states),
+                                                           member("now", &DeliveryStatus::now),
+                                                           sparse("overdueFlushes", &DeliveryStatus::overdueFlushes)};
 
 /// POST /api/alerting/notifications/dismiss: all failed notifications that the caller may read.
 struct NotificationDismissal

@@ -1,5 +1,8 @@
 #include "platform/cluster/eventlog.h"
 
+#include "base/try.h"
+#include "platform/cluster/lostcommits.h"
+
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
@@ -17,6 +20,14 @@ struct StoredEvent
 StoredEvent readEvent(const Row &row)
 {
     return {row.text(1), {row.integer(0), row.text(2), row.text(3), row.text(4)}};
+}
+
+/// For an event that was read and is gone. Old events are deleted in order, and never the newest, so any other gap means lost commits.
+Result<void> reportUnlessExpired(Database &database, qint64 id)
+{
+    const auto oldest = TRY(
+        database.selectOne(u"SELECT id FROM cluster_event ORDER BY id LIMIT 1"_s, {}, [](const Row &row) { return row.integer(0); }));
+    return oldest > id ? Result<void>() : recordLostCommits(database, u"a cluster event"_s);
 }
 
 } // namespace
@@ -53,7 +64,7 @@ Result<EventBatch> EventLog::read()
         batch.lostPlace = rows->empty() || rows->front().event.id != m_last || rows->front().nonce != m_nonce;
     }
     if (batch.lostPlace)
-        return goToEnd().map([&] { return batch; });
+        return reportUnlessExpired(m_database, m_last).and_then([this] { return goToEnd(); }).map([&] { return batch; });
     batch.hasMore = rows->size() == mostRows;
     for (StoredEvent &stored : *rows) {
         if (stored.event.id == m_last)

@@ -2,43 +2,111 @@
 
 #include "base/clock.h"
 #include "base/error.h"
+#include "features/alerting/outbox/claimednotification.h"
 
+#include <array>
 #include <map>
 #include <mutex>
-#include <string>
+#include <span>
 
 namespace mdash {
 
-/// Records delivered notifications in a file in the data directory before the database is updated, so that a restarted node does not resend
-/// them. Thread-safe.
+/// Records notifications in the data directory before their result is stored in the database. A restarted node then does not resend them,
+/// and Reconciler can write them again if the database loses them. Thread-safe.
+///
+/// Two files take turns: when one is full or older than `retention`, the other is emptied and continues. Damaged lines are skipped.
+/// `notify.journal` repeats the keys in the format of schema release 3, for an upgrade or a rollback.
 class DeliveryJournal
 {
 public:
     static constexpr std::chrono::hours retention{1};
+    static constexpr qint64 defaultFileBytes = 16 << 20;
 
-    /// Reads `notify.journal` in @p folder. The file is created on the first write.
-    DeliveryJournal(const QString &folder, const Clock &clock);
+    /// Reads the files in @p folder. They are created on the first write. A file exceeds @p maxFileBytes by at most one batch.
+    DeliveryJournal(QString folder, const Clock &clock, qint64 maxFileBytes = defaultFileBytes);
 
-    /// The entry is on disk when this returns. Fails with Internal if it cannot be written.
-    Result<void> add(const std::string &idempotencyKey, int fence);
+    struct Delivery
+    {
+        const ClaimedNotification *message = nullptr;
+        TimePoint endedAt{}; // by the database's clock
+        std::string receipt{};
+        bool isConfirmed = true; // false: it may or may not have arrived
+    };
+    /// The entries are on disk when this returns, after one fsync. If it fails with Internal, they are kept in memory.
+    Result<void> add(std::span<const Delivery> deliveries);
+    /// Whether the notification's delivery was confirmed.
     [[nodiscard]] bool has(const std::string &idempotencyKey) const;
+    void clear();
 
     struct Entry
     {
-        int fence = 0; // fencing token of the claim under which it was delivered
-        TimePoint at{};
+        std::string idempotencyKey;
+        int fence = 0; // fencing token of the claim under which it was sent
+        TimePoint addedAt{}; // by this node's clock
+        TimePoint claimedAt{}, endedAt{}; // by the database's clock
+        bool isConfirmed = true;
+        std::string receipt{};
+        qint64 number = 0; // rises with each entry; valid within this process
     };
-    /// By idempotency key.
-    [[nodiscard]] std::map<std::string, Entry> entries() const;
+    /// The last attempt at each notification, if its number is above @p number. Newest first.
+    [[nodiscard]] std::vector<Entry> entriesAfter(qint64 number) const;
+    /// ClaimedNotification::journalRecord. Empty if it has expired or is damaged, or if an earlier release wrote the entry.
+    [[nodiscard]] QByteArray recordOf(const std::string &idempotencyKey) const;
+
+    // For the sender, until it writes batches.
+    Result<void> add(const std::string &idempotencyKey, int fence)
+    {
+        const ClaimedNotification message{.idempotencyKey = idempotencyKey, .fence = fence};
+        return add(std::array{Delivery{&message}});
+    }
+    [[nodiscard]] std::map<std::string, Entry> entries() const
+    {
+        std::map<std::string, Entry> all;
+        for (const Entry &entry : entriesAfter(0))
+            all[entry.idempotencyKey] = entry;
+        return all;
+    }
+
+    /// The last row that this node committed to alert_checkpoint.
+    struct Checkpoint
+    {
+        QString timelineId, nodeId;
+        TimePoint writtenAt{};
+    };
+    /// Empty if none is stored.
+    [[nodiscard]] Checkpoint checkpoint() const;
+    /// Neither waits for the disk nor fails, because an older checkpoint is still true.
+    void setCheckpoint(const Checkpoint &checkpoint);
 
 private:
-    Result<void> rewrite(); // requires m_mutex
+    struct Stored
+    {
+        Entry entry;
+        std::size_t file = 0;
+        qint64 offset = -1; // of its line; -1: it has none
+        QByteArray unwrittenRecord{};
+    };
+    struct File
+    {
+        qint64 bytes = 0; // including those that could not be written
+        TimePoint startedAt{};
+    };
 
-    const QString m_path;
+    [[nodiscard]] QString pathOf(std::size_t file) const;
+    // These require m_mutex:
+    void load(std::size_t file);
+    void loadKeys();
+    void remember(Stored stored);
+    void switchFiles();
+
+    const QString m_folder, m_keysPath, m_checkpointPath;
     const Clock &m_clock;
+    const qint64 m_maxFileBytes;
     mutable std::mutex m_mutex; // guards the members below
-    std::map<std::string, Entry> m_entries;
-    TimePoint m_rewrittenAt{};
+    std::map<std::string, Stored> m_entries; // by idempotency key
+    std::array<File, 2> m_files;
+    std::size_t m_current = 0;
+    qint64 m_lastNumber = 0;
 };
 
 } // namespace mdash

@@ -43,6 +43,8 @@ DeliveryMetrics::DeliveryMetrics(prometheus::Registry &registry, prometheus::Fam
       takeOvers(takeOverFamily.Add({{"armed", "false"}})), armedTakeOvers(takeOverFamily.Add({{"armed", "true"}})),
       journalErrors(notifyCounter(registry, "md_notify_journal_errors_total", "Failed writes to the delivery journal on disk.")),
       flushFailures(notifyCounter(registry, "md_notify_flush_failures_total", "Alert group flushes that failed and were postponed.")),
+      reconciliation(
+          notifyCounter(registry, "md_notify_repaired_total", "Notifications that the database lost and this node's journal restored.")),
       open(notifyGauge(registry, "md_notify_open", "Notifications that this node is currently sending.")),
       oldestPending(notifyGauge(registry, "md_notify_oldest_pending_seconds", "Delay of the most overdue alert group flush, in seconds.")),
       decideToSent(prometheus::BuildHistogram()

@@ -23,6 +23,7 @@ public:
     prometheus::Counter &decided, &superseded, &sent, &failed, &possibleDuplicates, &unknown, &failedPermanently, &fenced;
     prometheus::Counter &takeOvers, &armedTakeOvers; // expired claims taken over, before and after the request body was released
     prometheus::Counter &journalErrors, &flushFailures;
+    prometheus::Counter &reconciliation; // notifications repaired from the journal
     prometheus::Gauge &open, &oldestPending;
     prometheus::Histogram &decideToSent;
 

@@ -2,6 +2,7 @@
 
 #include "base/try.h"
 #include "features/alerting/delivery/deliveryconditions.h"
+#include "features/alerting/delivery/overduework.h"
 #include "platform/storage/columns.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -14,6 +15,7 @@ Result<DeliveryStatus> DeliveryTotals::of(OrgId orgId, bool countsHistory)
     ByIntegration integrations;
     TRY(m_database.forEach(u"SELECT DBNOW"_s, {}, [&](const Row &row) { status.now = row.integer(0); }));
     TRY(countUndelivered(orgId, status, integrations));
+    TRY(countOverdueFlushes(orgId, status, integrations));
     if (countsHistory)
         TRY(countHistory(orgId, status, integrations));
     return sumContactPoints(orgId, status, integrations).map([&] { return std::move(status); });
@@ -47,6 +49,21 @@ Result<void> DeliveryTotals::countUndelivered(std::optional<OrgId> orgId, Delive
         status.overdue += counts.overdue;
         status.failed += counts.failed;
         status.oldestPendingSeconds = std::max(status.oldestPendingSeconds, row.integer(columns["longest_wait"]) / 1'000);
+    });
+}
+
+Result<void> DeliveryTotals::countOverdueFlushes(OrgId orgId, DeliveryStatus &status, ByIntegration &integrations)
+{
+    const QString select = u"SELECT NULL, COUNT(*), SCANNOW - MIN(g.next_flush_at) FROM alert_group g WHERE g.org_id = ? AND %1"
+                           " GROUP BY g.org_id"_s.arg(isFlushOverdueSql());
+    return m_database.forEach(select, {orgId}, [&](const Row &row) {
+        const qint64 groups = row.integer(1);
+        if (!row.isNull(0))
+            integrations[{QString(), row.text(0)}] = {.pending = groups, .overdue = groups};
+        status.pending += groups;
+        status.overdue += groups;
+        status.overdueFlushes += groups;
+        status.oldestPendingSeconds = std::max(status.oldestPendingSeconds, row.integer(2) / 1'000);
     });
 }
 

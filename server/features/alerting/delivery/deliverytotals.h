@@ -13,7 +13,7 @@ public:
 
     /// Omits `lastError`. @p countsHistory adds `states`, `nodes` and the sent totals.
     [[nodiscard]] Result<DeliveryStatus> of(OrgId orgId, bool countsHistory);
-    /// Only the four top-level counts.
+    /// Only the four top-level counts, without overdue flushes, which have their own metrics.
     [[nodiscard]] Result<DeliveryStatus> ofAllOrganisations();
 
 private:
@@ -21,6 +21,7 @@ private:
     using ByIntegration = std::map<std::pair<QString, QString>, ReceiverDeliveryStatus>;
 
     Result<void> countUndelivered(std::optional<OrgId> orgId, DeliveryStatus &status, ByIntegration &integrations);
+    Result<void> countOverdueFlushes(OrgId orgId, DeliveryStatus &status, ByIntegration &integrations);
     Result<void> countHistory(OrgId orgId, DeliveryStatus &status, ByIntegration &integrations);
     Result<void> sumContactPoints(OrgId orgId, DeliveryStatus &status, const ByIntegration &integrations);
 

@@ -82,7 +82,7 @@ UserText duplicateMessage(const std::vector<NotificationAttempt> &attempts)
     const auto doubtful = std::ranges::find_if(
         attempts, [](const NotificationAttempt &each) { return each.outcome == "lost"_L1 || each.outcome == "unsure"_L1; });
     if (doubtful == attempts.end())
-        return {};
+        return userText("notifications.possibleDuplicateAfterLoss", u"It may be a duplicate, because the database had lost commits."_s);
     return userText("notifications.possibleDuplicate",
                     u"The receiver may get a duplicate with the same key, because attempt %1 by node %2 may have arrived: %3."_s,
                     doubtful - attempts.begin() + 1, doubtful->node, doubtful->detail);

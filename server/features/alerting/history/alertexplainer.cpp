@@ -64,8 +64,11 @@ ExplainedReceiver deliveryStatusText(const PastNotification &message, const User
     return deliveryStatus;
 }
 
-ExplainedReceiver waitsForFlush(const NotificationRoute &route)
+ExplainedReceiver waitsForFlush(const NotificationRoute &route, bool isOverdue)
 {
+    if (isOverdue)
+        return reasonSuffix("overdue", userText("history.flushOverdue",
+                                                u"Not yet notified: the flush of its group is overdue (see the cluster warnings)"_s));
     return reasonSuffix("waiting",
                         userText("history.waitingForFlush",
                                  u"Not yet notified: its group is waiting for the next flush (group wait %1, group interval %2)"_s,
@@ -99,6 +102,7 @@ struct AlertExplainer::Case
     const NotificationRoute &route;
     const Recipient &recipient;
     const Messages &messages; // of its group
+    bool isFlushOverdue;
 
     /// The last notification that the integration received before the given time, if it listed the instance as firing.
     [[nodiscard]] const PastNotification *notifiedBefore(TimePoint timestamp) const
@@ -190,7 +194,7 @@ ExplainedReceiver AlertExplainer::ofFiring(const Case &which) const
     if (which.recipient.isFallback)
         return reasonSuffix("standsBy", userText("history.fallbackNotNeeded",
                                                  u"Not notified: this is a fallback, and the integration before it has not failed"_s));
-    return waitsForFlush(which.route);
+    return waitsForFlush(which.route, which.isFlushOverdue);
 }
 
 ExplainedReceiver AlertExplainer::ofResolved(const Case &which) const
@@ -221,7 +225,7 @@ ExplainedReceiver AlertExplainer::ofResolved(const Case &which) const
                             userText("history.resolvedMuted",
                                      u"Not yet notified that it resolved: the time interval \"%1\" suppresses notifications"_s,
                                      muteTiming->name));
-    return waitsForFlush(which.route);
+    return waitsForFlush(which.route, which.isFlushOverdue);
 }
 
 ExplainedAlert AlertExplainer::explain(const PastInstance &alert, const OwnRoutes &routes, const QString &receiver) const
@@ -236,8 +240,12 @@ ExplainedAlert AlertExplainer::explain(const PastInstance &alert, const OwnRoute
             if (!receiver.isEmpty() && recipient.point.name != receiver)
                 continue;
             const auto messages = m_messages.find({recipient.integration.uid, group.groupId});
-            const Case which{instance, instanceHashOf(instance), *group.route, recipient,
-                             messages == m_messages.end() ? none : messages->second};
+            const Case which{instance,
+                             instanceHashOf(instance),
+                             *group.route,
+                             recipient,
+                             messages == m_messages.end() ? none : messages->second,
+                             m_past.overdueGroups.contains(group.groupId)};
             ExplainedReceiver &reason = explained.receivers.emplace_back();
             if (instance.isFiring())
                 reason = ofFiring(which);

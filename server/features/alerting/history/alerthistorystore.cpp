@@ -2,6 +2,7 @@
 
 #include "base/try.h"
 #include "features/alerting/alerts/silencesstore.h"
+#include "features/alerting/delivery/overduework.h"
 #include "platform/storage/columns.h"
 
 using namespace Qt::StringLiterals;
@@ -124,6 +125,11 @@ Result<PastAlerting> AlertHistoryStore::asOf(OrgId orgId, TimePoint at, const QS
     auto silences = TRY(SilencesStore(m_database).list(orgId, at - oneDay));
     auto notified = TRY(messages(orgId, at, ruleUid));
     PastAlerting past{.at = at, .instances = std::move(instances), .silences = std::move(silences), .messages = std::move(notified)};
+    // A flush that keeps failing is scheduled in the future, so it is only known to be overdue at present.
+    TRY(m_database.forEach(u"SELECT g.group_id FROM alert_group g WHERE g.org_id = ? AND (g.next_flush_at < ? OR SCANNOW < ?) AND "_s +
+                               isFlushOverdueSql(),
+                           {orgId, epochMillisOf(at - flushOverdueAfter), epochMillisOf(at + flushRetryDelay)},
+                           [&](const Row &row) { past.overdueGroups.insert(row.utf8(0)); }));
     return readDocument(orgId, past).map([&] { return std::move(past); });
 }
 

@@ -4,6 +4,8 @@
 #include "features/alerting/routing/notificationdocument.h"
 #include "platform/storage/database.h"
 
+#include <set>
+
 namespace mdash {
 
 /// An instance as recorded by a transition, without annotations. `since` is the transition's tick.
@@ -41,6 +43,7 @@ struct PastAlerting
     std::vector<PastInstance> instances; // not Normal, or Normal for less than a day
     std::vector<Silence> silences; // excludes those that ended over a day earlier; includes later ones
     std::vector<PastNotification> messages; // newest first; the last one in each state per group and integration
+    std::set<std::string> overdueGroups{}; // whose flush was overdue then, and still is
 };
 
 /// Reads past transitions, notifications, silences and policies. Times are ms by the database's clock.

@@ -24,6 +24,7 @@ struct ClaimedNotification
     int ambiguousAttempts = 0; // if above 0, the receiver may already have it
     TimePoint decidedAt{}, claimedAt{};
     qint64 configVersion = 0; // the organisation's latest at the time of the claim
+    QByteArray journalRecord{}; // set by prepareForJournal()
 };
 
 } // namespace mdash

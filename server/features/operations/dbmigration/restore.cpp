@@ -3,6 +3,7 @@
 #include "base/failpoint.h"
 #include "base/try.h"
 #include "features/operations/dbmigration/dbmigrationtarget.h"
+#include "platform/cluster/lostcommits.h"
 #include "platform/storage/migrator.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -95,6 +96,7 @@ Result<void> restoreBackup(BackupReader &file, Database &target, const TableCopy
     }
     TRY(failPoint(FailPoint::MoveCopied));
     TRY(releaseNodes(target));
+    TRY(startNewTimeline(target));
     const bool isReleased = TRY(DbMigrationStore(target).replace(restoreClaim(), {}));
     return isReleased ? Result<void>() : fail(ErrorCode::Conflict, u"a database migration has taken over the database"_s);
 }

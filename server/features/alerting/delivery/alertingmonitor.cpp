@@ -1,0 +1,88 @@
+#include "features/alerting/delivery/alertingmonitor.h"
+
+#include "base/try.h"
+#include "features/alerting/delivery/overduework.h"
+#include "platform/cluster/lostcommits.h"
+
+using namespace Qt::Literals::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace mdash {
+namespace {
+
+prometheus::Gauge &monitorGauge(prometheus::Registry &registry, const char *name, const char *help)
+{
+    return prometheus::BuildGauge().Name(name).Help(help).Register(registry).Add({});
+}
+
+void setSeconds(prometheus::Gauge &gauge, Millis duration)
+{
+    gauge.Set(std::chrono::duration<double>(duration).count());
+}
+
+Finding overdueFlushWarning(qint64 groups)
+{
+    return {.kind = u"alert-flush-overdue"_s,
+            .level = FindingLevel::Red,
+            .text = userText("cluster.flushOverdue", u"Notifications are delayed. Alert groups whose flush is overdue: %1."_s, groups),
+            .advice = userText("cluster.flushOverdueAdvice",
+                               u"Search the node logs for \"flush\", and check the database for transactions that hold locks."_s)};
+}
+
+Finding overdueEvaluationWarning(Millis delay)
+{
+    return {.kind = u"alert-evaluation-overdue"_s,
+            .text = userText("cluster.evaluationOverdue", u"The evaluation of alert rules is overdue by up to %1 s."_s,
+                             static_cast<qint64>(delay / 1s)),
+            .advice = userText("cluster.evaluationOverdueAdvice",
+                               u"Check for slow data sources, overloaded nodes, and database transactions that hold locks."_s)};
+}
+
+} // namespace
+
+AlertingMonitor::AlertingMonitor(Options options, OwnFindings &warnings, prometheus::Registry &registry, const BootClock &boot)
+    : m_options(options), m_warnings(warnings), m_boot(boot),
+      m_overdueFlushes(monitorGauge(registry, "md_alert_flushes_overdue",
+                                    "Alert groups in the cluster whose flush is over 30 s late or keeps failing.")),
+      m_flushDelay(monitorGauge(registry, "md_alert_flush_overdue_seconds", "Delay of the cluster's most overdue flush, or 0.")),
+      m_evaluationDelay(
+          monitorGauge(registry, "md_alert_evaluation_overdue_seconds", "Delay of the cluster's most overdue evaluation, or 0.")),
+      m_commitsLostAt(monitorGauge(registry, "md_db_lost_commits_timestamp_seconds",
+                                   "When a node last found that the database had lost commits, or 0."))
+{}
+
+Result<void> AlertingMonitor::check(Database &database)
+{
+    const Millis since = std::exchange(m_connectedSince, std::nullopt).value_or(m_boot.now());
+    TRY(checkLostCommits(database));
+    if (m_options.isAlertingEnabled)
+        TRY(checkOverdueWork(database, m_boot.now() - since >= catchUpTime));
+    m_connectedSince = since;
+    return {};
+}
+
+Result<void> AlertingMonitor::checkLostCommits(Database &database)
+{
+    return database.forEach(u"SELECT commits_lost_at, DBNOW FROM database_timeline"_s, {}, [this](const Row &row) {
+        const TimePoint noticedAt = fromEpochMillis(row.integer(0)), now = fromEpochMillis(row.integer(1));
+        setSeconds(m_commitsLostAt, noticedAt.time_since_epoch());
+        m_warnings.set(lostCommitsWarning(noticedAt), now - noticedAt < lostCommitsPeriod);
+    });
+}
+
+Result<void> AlertingMonitor::checkOverdueWork(Database &database, bool mayWarn)
+{
+    const OverdueFlushes flushes = TRY(findOverdueFlushes(database));
+    // A result may have to wait for the previous evaluation, and then for its own.
+    const Millis evaluationDelay = TRY(findEvaluationDelay(database, std::max<Millis>(1min, 2 * m_options.evaluationTimeout)));
+    m_overdueFlushes.Set(static_cast<double>(flushes.groups));
+    setSeconds(m_flushDelay, flushes.longestDelay);
+    setSeconds(m_evaluationDelay, evaluationDelay);
+    if (mayWarn || flushes.groups == 0)
+        m_warnings.set(overdueFlushWarning(flushes.groups), flushes.groups > 0);
+    if (mayWarn || evaluationDelay == 0ms)
+        m_warnings.set(overdueEvaluationWarning(evaluationDelay), evaluationDelay > 0ms);
+    return {};
+}
+
+} // namespace mdash

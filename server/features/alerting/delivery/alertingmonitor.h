@@ -1,0 +1,42 @@
+#pragma once
+
+#include "platform/cluster/bootclock.h"
+#include "platform/cluster/finding.h"
+#include "platform/storage/database.h"
+
+#include <prometheus/gauge.h>
+#include <prometheus/registry.h>
+
+namespace mdash {
+
+/// Reports overdue flushes, overdue evaluations and lost commits of the whole cluster as warnings and metrics. One call at a time.
+class AlertingMonitor
+{
+public:
+    /// After a start or a database outage, work is overdue until the nodes have caught up. That is no reason for a warning.
+    static constexpr Millis catchUpTime{30'000};
+
+    struct Options
+    {
+        bool isAlertingEnabled = true;
+        Millis evaluationTimeout{30'000};
+    };
+    AlertingMonitor(Options options, OwnFindings &warnings, prometheus::Registry &registry, const BootClock &boot);
+
+    /// After a failure, the warnings and metrics keep their values.
+    Result<void> check(Database &database);
+    /// Call instead of check() while the database is unavailable.
+    void skip() { m_connectedSince.reset(); }
+
+private:
+    Result<void> checkLostCommits(Database &database);
+    Result<void> checkOverdueWork(Database &database, bool mayWarn);
+
+    const Options m_options;
+    OwnFindings &m_warnings;
+    const BootClock &m_boot;
+    prometheus::Gauge &m_overdueFlushes, &m_flushDelay, &m_evaluationDelay, &m_commitsLostAt;
+    std::optional<Millis> m_connectedSince; // by the boot clock
+};
+
+} // namespace mdash

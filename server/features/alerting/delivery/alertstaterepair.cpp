@@ -1,0 +1,173 @@
+#include "features/alerting/delivery/alertstaterepair.h"
+
+#include "features/alerting/states/alertstatesstore.h"
+#include "platform/storage/batchwrite.h"
+
+using namespace Qt::Literals::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace mdash {
+namespace {
+
+/// Raising a counter by one could give the very value that a node remembers from a lost commit.
+constexpr qint64 beyondLostVersions = 1'000'000;
+constexpr Millis restoredReceivedLifetime = 4min; // what Prometheus gives an alert by default
+
+ColumnValues restoredKeyOf(const AlertInstance &alert)
+{
+    return {{"org_id", alert.orgId}, {"rule_uid", alert.ruleUid}, {"labels_hash", SqlValue::text(alert.labelsHash)}};
+}
+
+ColumnValues restoredInstanceOf(const AlertInstance &alert)
+{
+    return restoredKeyOf(alert).with({
+        {"labels", SqlValue::text(writeLabels(alert.labels))},
+        {"annotations", SqlValue::text(writeLabels(alert.annotations))},
+        {"state", nameOf(alert.state)},
+        {"reason", SqlValue::text(alert.reason)},
+        {"value", SqlValue::text(alert.value)},
+        {"starts_at", alert.startsAt},
+        {"since", alert.since},
+        {"resolved_at", alert.resolvedAt ? SqlValue(epochMillisOf(*alert.resolvedAt)) : SqlValue(std::nullopt)},
+        {"last_tick", alert.lastTick},
+    });
+}
+
+ColumnValues restoredTransitionOf(const JournalRecord::Member &member)
+{
+    const AlertInstance &alert = member.instance;
+    return restoredKeyOf(alert).with({
+        {"tick", alert.since},
+        {"from_state", member.previousState},
+        {"to_state", nameOf(alert.state)},
+        {"reason", SqlValue::text(alert.reason)},
+        {"value", SqlValue::text(alert.value)},
+        {"labels", SqlValue::text(writeLabels(alert.labels))},
+        {"routes", SqlValue::text(member.routes)},
+    });
+}
+
+AlertInstance resolvedCopyOf(AlertInstance alert, TimePoint time)
+{
+    if (alert.state != AlertState::Normal) {
+        alert.state = AlertState::Normal;
+        alert.resolvedAt = alert.since = alert.lastTick = time;
+    }
+    return alert;
+}
+
+bool replacesStored(const AlertInstance &journalled, const AlertInstance *stored, JournalPosition position)
+{
+    if (position == JournalPosition::Conflicting || (position == JournalPosition::Earlier && journalled.isFiring()))
+        return false;
+    // A stored alert may be pending only because its state was lost.
+    return !stored || stored->since < journalled.since || (journalled.isFiring() && stored->state == AlertState::Pending);
+}
+
+} // namespace
+
+Result<void> requestStateComparison(Database &database)
+{
+    TRY(database.execute(u"UPDATE alert_change SET last_no = last_no + ? WHERE kind = 'rules'"_s, {beyondLostVersions}));
+    return {};
+}
+
+Result<void> AlertStateRepair::lockRules()
+{
+    TRY(requestStateComparison(m_database));
+    std::map<QString, TimePoint> changedAt;
+    for (const JournalRecord::Member &member : m_record.members) {
+        TimePoint &latest = changedAt[member.instance.ruleUid];
+        latest = std::max(latest, member.instance.since);
+    }
+    for (const auto &[ruleUid, time] : changedAt) {
+        const bool exists = TRY(lockRule(ruleUid, time));
+        if (exists)
+            m_existingRules.insert(ruleUid);
+    }
+    return {};
+}
+
+/// Returns false if there is no such rule. No configuration has the version -1, so the alerts also rejoin their other groups.
+Result<bool> AlertStateRepair::lockRule(const QString &ruleUid, TimePoint changedAt)
+{
+    const OrgId orgId = m_record.message.orgId;
+    if (ruleUid == receivedRuleUid)
+        return m_database.execute(u"UPDATE alert_origin SET config_version = -1 WHERE org_id = ?"_s, {orgId}).map(anyRow);
+    const auto ruleVersion = TRY(m_database.selectOne(u"SELECT version FROM alert_rule WHERE org_id = ? AND uid = ?"_s, {orgId, ruleUid},
+                                                      [](const Row &row) { return row.integer(0); }));
+    if (!ruleVersion)
+        return false;
+    const ColumnValues row{
+        {"org_id", orgId},         {"rule_uid", ruleUid},          {"version", 0},        {"epoch", 0},
+        {"last_tick", 0},          {"rule_version", *ruleVersion}, {"config_version", 0}, {"health", u"ok"_s},
+        {"last_error", QString()}, {"normal", packNormal({})},
+    };
+    TRY(writeRows(m_database, u"alert_rule_state"_s, {.keyColumns = 2}, {row}));
+    TRY(m_database.execute(u"UPDATE alert_rule_state SET version = version + ?, config_version = -1,"
+                           " last_tick = CASE WHEN last_tick < ? THEN ? ELSE last_tick END WHERE org_id = ? AND rule_uid = ?"_s,
+                           {beyondLostVersions, epochMillisOf(changedAt), epochMillisOf(changedAt), orgId, ruleUid}));
+    return true;
+}
+
+Result<std::map<quint64, AlertInstance>> AlertStateRepair::readStoredInstances()
+{
+    std::map<QString, SqlValues> hashesByRule;
+    for (const JournalRecord::Member &member : m_record.members)
+        hashesByRule[member.instance.ruleUid].push_back(SqlValue::text(member.instance.labelsHash));
+    const QString sql =
+        u"SELECT "_s + instanceColumns(u"i"_s) + u" FROM alert_instance i WHERE org_id = ? AND rule_uid = ? AND labels_hash IN %1"_s;
+    std::map<quint64, AlertInstance> instances;
+    for (const auto &[ruleUid, hashes] : hashesByRule) {
+        TRY(selectByKeys(m_database, sql, {m_record.message.orgId, ruleUid}, hashes, [&](const Row &row) {
+            const AlertInstance instance = readInstance(row);
+            instances.emplace(instanceHashOf(instance), instance);
+        }));
+    }
+    return instances;
+}
+
+/// An alert that another program posted is not evaluated. It expires unless it is posted again.
+Result<void> AlertStateRepair::restoreReceived(const AlertInstance &alert)
+{
+    const SqlValue hash = SqlValue::text(alert.labelsHash), lifetime = static_cast<qint64>(restoredReceivedLifetime.count());
+    TRY(m_database.defer(u"DELETE FROM alert_received WHERE org_id = ? AND labels_hash = ?"_s, {alert.orgId, hash}));
+    if (!alert.isFiring())
+        return {};
+    const ColumnValues row{
+        {"org_id", alert.orgId},
+        {"labels_hash", hash},
+        {"labels", SqlValue::text(writeLabels(alert.labels))},
+        {"annotations", SqlValue::text(writeLabels(alert.annotations))},
+        {"starts_at", alert.startsAt},
+        {"ends_at", SqlExpression("DBNOW + ?"), lifetime},
+        {"held_until", 0},
+        {"look_at", SqlExpression("DBNOW + ?"), lifetime},
+    };
+    return m_database.defer(row.insertInto(u"alert_received"_s), row.values());
+}
+
+Result<void> AlertStateRepair::restoreMembers(JournalPosition position)
+{
+    const auto storedInstances = TRY(readStoredInstances());
+    std::vector<ColumnValues> instances, transitions, members;
+    for (const JournalRecord::Member &member : m_record.members) {
+        const AlertInstance &alert = member.instance;
+        const auto found = storedInstances.find(instanceHashOf(alert));
+        const AlertInstance *stored = found == storedInstances.end() ? nullptr : &found->second;
+        const bool isRestored = m_existingRules.contains(alert.ruleUid) && replacesStored(alert, stored, position);
+        if (isRestored || !stored)
+            instances.push_back(restoredInstanceOf(isRestored ? alert : resolvedCopyOf(alert, m_record.message.claimedAt)));
+        if (isRestored && alert.ruleUid == receivedRuleUid)
+            TRY(restoreReceived(alert));
+        if (!member.previousState.isEmpty() && (isRestored || (stored && stored->since > alert.since)))
+            transitions.push_back(restoredTransitionOf(member));
+        if (position != JournalPosition::Earlier)
+            members.push_back(restoredKeyOf(alert).with({{"group_id", SqlValue::text(m_record.message.groupId)}}));
+    }
+    TRY(writeRows(m_database, u"alert_instance"_s, {.keyColumns = 3, .updatesExisting = true}, instances));
+    TRY(writeRows(m_database, u"alert_transition"_s, {.keyColumns = 4}, transitions));
+    return writeRows(m_database, u"alert_group_member"_s, {.keyColumns = 4}, members);
+}
+
+} // namespace mdash

@@ -1,0 +1,40 @@
+#include "platform/cluster/lostcommits.h"
+
+#include "base/timestamp.h"
+#include "base/try.h"
+#include "platform/storage/dialect.h"
+
+#include <QLoggingCategory>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+
+Q_LOGGING_CATEGORY(lcLostCommits, "mdash.cluster")
+
+Result<void> recordLostCommits(Database &database, const QString &missing)
+{
+    TRY(database.execute(u"UPDATE database_timeline SET commits_lost_at = DBNOW WHERE one = 1"_s));
+    qCCritical(lcLostCommits).noquote() << "the database has lost commits, probably in a failover:" << missing << "is missing";
+    return {};
+}
+
+Result<void> startNewTimeline(Database &database)
+{
+    const auto table = TRY(database.selectOne(database.dialect().tableExists(), {u"database_timeline"_s}, [](const Row &) { return 1; }));
+    if (table)
+        TRY(database.execute(u"UPDATE database_timeline SET started_at = DBNOW, commits_lost_at = 0 WHERE one = 1"_s));
+    return {};
+}
+
+Finding lostCommitsWarning(TimePoint noticedAt)
+{
+    return {
+        .kind = u"database-lost-commits"_s,
+        .text =
+            userText("cluster.lostCommits", u"The database lost commits before %1, probably in a failover."_s, formatTimestamp(noticedAt)),
+        .advice = userText("cluster.lostCommitsAdvice",
+                           u"Check the latest changes to dashboards, rules, silences and permissions, and use synchronous replication."_s)};
+}
+
+} // namespace mdash
