@@ -1,6 +1,7 @@
 #include "features/alerting/routing/notificationdocument.h"
 
 #include "features/alerting/routing/policyjson.h"
+#include "features/alerting/routing/timeinterval.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -37,6 +38,22 @@ StoredIntegration readIntegration(const JsonValue &object)
     return integration;
 }
 
+/// Nodes of schema release 3 read only `intervals`, and drop `intervalsAsWritten` when they save.
+void writeStoredMuteTiming(JsonWriter &json, const MuteTiming &muteTiming)
+{
+    const std::string compatible = withSplitWeekdayRanges(muteTiming.intervals);
+    json.beginObject().member("name", muteTiming.name).rawMember("intervals", compatible);
+    if (compatible != muteTiming.intervals)
+        json.rawMember("intervalsAsWritten", muteTiming.intervals);
+    json.member("provenance", muteTiming.provenance).endObject();
+}
+
+MuteTiming readStoredMuteTiming(const JsonValue &object)
+{
+    const JsonValue asWritten = object["intervalsAsWritten"];
+    return {object["name"].text(), (asWritten.exists() ? asWritten : object["intervals"]).json(), object["provenance"].text()};
+}
+
 /// Has no size limit, and allows more depth than any request that earlier releases wrapped and stored.
 Result<JsonDocument> parseStoredNotifications(std::string_view text, std::size_t depth = 256)
 {
@@ -53,7 +70,7 @@ NotificationDocument documentWithoutPolicies(const JsonValue &root, qint64 versi
             added.integrations.push_back(readIntegration(integration));
     }
     for (const JsonValue &muteTiming : root["muteTimings"].elements())
-        document.muteTimings.push_back({muteTiming["name"].text(), muteTiming["intervals"].json(), muteTiming["provenance"].text()});
+        document.muteTimings.push_back(readStoredMuteTiming(muteTiming));
     for (const JsonValue &each : root["templates"].elements())
         document.templates.push_back({each["name"].text(), std::string(each["text"].string()), each["provenance"].text()});
     document.otherSettings = root["other"].json();
@@ -108,11 +125,7 @@ std::string notificationsText(const NotificationDocument &document)
     writeStoredPolicy(json, document.policies);
     json.member("policiesProvenance", document.policiesProvenance).key("muteTimings").beginArray();
     for (const MuteTiming &muteTiming : document.muteTimings)
-        json.beginObject()
-            .member("name", muteTiming.name)
-            .rawMember("intervals", muteTiming.intervals)
-            .member("provenance", muteTiming.provenance)
-            .endObject();
+        writeStoredMuteTiming(json, muteTiming);
     json.endArray().key("templates").beginArray();
     for (const NotificationTemplate &each : document.templates)
         json.beginObject().member("name", each.name).member("text", each.text).member("provenance", each.provenance).endObject();

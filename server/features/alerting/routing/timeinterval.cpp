@@ -109,10 +109,6 @@ std::string timeOfDayText(int minute)
 Result<TimeInterval> TimeInterval::read(JsonValue json)
 {
     auto interval = checkIntervalFields(json).and_then([&] { return readStored(json); });
-    if (interval && std::ranges::any_of(interval->m_weekdays, [](const Range &each) { return each.first > each.last; }))
-        return tl::unexpected(
-            unexpected("weekdays", json["weekdays"].json(),
-                       userText("expected.sundayAlone", u"\"sunday\" as a separate entry, because the week starts on Sunday"_s)));
     if (interval && std::ranges::any_of(interval->m_days, [](const Range &each) { return each.first < 0 && each.last > 0; }))
         return tl::unexpected(unexpected("days_of_month", json["days_of_month"].json(),
                                          userText("expected.negativeLastDay", u"a negative last day after a negative first day"_s)));
@@ -161,7 +157,10 @@ Result<TimeInterval::Ranges> TimeInterval::readRanges(JsonValue json, const char
         const auto first = numberOf(trimmed(text.substr(0, colon)));
         const auto last = colon == std::string_view::npos ? first : numberOf(trimmed(text.substr(colon + 1)));
         const bool isBackwards = first && last && *first > *last && (*first > 0) == (*last > 0);
-        if (!first || !last || isBackwards)
+        if (isBackwards && numberOf != &weekdayOf)
+            return tl::unexpected(
+                unexpected(member, each.json(), userText("expected.ascendingRange", u"a range that does not end before it starts"_s)));
+        if (!first || !last)
             return tl::unexpected(unexpected(member, each.json(), userText("expected.valueOrRange", u"one value or \"first:last\""_s)));
         ranges.push_back({*first, *last});
     }
@@ -183,8 +182,23 @@ bool TimeInterval::contains(TimePoint timestamp) const
         range.first += range.first < 0 ? date.daysInMonth() + 1 : 0;
         range.last += range.last < 0 ? date.daysInMonth() + 1 : 0;
     }
-    return holds(m_minutes, local.time().hour() * 60 + local.time().minute()) && holds(m_weekdays, date.dayOfWeek() % 7) &&
+    const int weekday = date.dayOfWeek() % 7;
+    const bool isInWrappingRange = std::ranges::any_of(m_weekdays, [weekday](const Range &range) {
+        return range.first > range.last && (weekday >= range.first || weekday <= range.last);
+    });
+    return holds(m_minutes, local.time().hour() * 60 + local.time().minute()) && (isInWrappingRange || holds(m_weekdays, weekday)) &&
            holds(days, date.day()) && holds(m_months, date.month()) && holds(m_years, date.year());
+}
+
+bool TimeInterval::splitWeekdayRanges()
+{
+    constexpr int sunday = 0, saturday = 6;
+    const std::size_t count = m_weekdays.size();
+    for (std::size_t i = 0; i < count; ++i) {
+        if (m_weekdays[i].first > m_weekdays[i].last)
+            m_weekdays.push_back({sunday, std::exchange(m_weekdays[i].last, saturday)});
+    }
+    return m_weekdays.size() > count;
 }
 
 void TimeInterval::write(JsonWriter &json) const
@@ -235,6 +249,25 @@ std::string normalizedTimeIntervals(const std::string &intervals)
     }
     json.endArray();
     return text;
+}
+
+std::string withSplitWeekdayRanges(const std::string &intervals)
+{
+    const auto document = JsonDocument::parse(intervals);
+    bool isChanged = false;
+    std::string text;
+    JsonWriter json(text);
+    json.beginArray();
+    for (const JsonValue &each : document ? document->root().elements() : std::vector<JsonValue>()) {
+        if (auto interval = TimeInterval::readStored(each); interval && interval->splitWeekdayRanges()) {
+            interval->write(json);
+            isChanged = true;
+        } else {
+            json.raw(each.json());
+        }
+    }
+    json.endArray();
+    return isChanged ? text : intervals;
 }
 
 } // namespace mdash

@@ -18,11 +18,13 @@ public:
     /// "months":["may:august"],"years":["2026:2027"],"location":"Europe/Berlin"}`. Every field is optional. Fails with InvalidInput that
     /// names the field and the value.
     [[nodiscard]] static Result<TimeInterval> read(JsonValue json);
-    /// Also accepts what only earlier releases accepted: "saturday:sunday", and unknown or mistyped fields, which it ignores.
+    /// Also accepts what only earlier releases accepted: unknown or mistyped fields, which it ignores.
     [[nodiscard]] static Result<TimeInterval> readStored(JsonValue json);
     /// As Grafana returns it: months as numbers, weekdays in lower case, no empty fields.
     void write(JsonWriter &json) const;
     [[nodiscard]] bool contains(TimePoint timestamp) const;
+    /// Replaces "friday:monday" with "friday:saturday" and "sunday:monday". Returns false if there is no such range.
+    bool splitWeekdayRanges();
 
 private:
     struct Range
@@ -36,7 +38,7 @@ private:
     static bool holds(const Ranges &ranges, int value);
 
     Ranges m_minutes; // of the day
-    Ranges m_weekdays; // Sunday is 0
+    Ranges m_weekdays; // Sunday is 0; a range may wrap around the end of the week
     Ranges m_days; // of the month, from 1; negative values count from the end
     Ranges m_months, m_years;
     std::string m_location; // as written; empty if absent
@@ -47,5 +49,8 @@ private:
 [[nodiscard]] Result<void> checkTimeIntervals(const std::string &intervals);
 /// The JSON list @p intervals as the API returns it. An invalid interval stays as it is.
 [[nodiscard]] std::string normalizedTimeIntervals(const std::string &intervals);
+/// The same intervals without weekday ranges that wrap around the end of the week, which nodes of schema release 3 cannot read. Returns
+/// @p intervals unchanged if it has none.
+[[nodiscard]] std::string withSplitWeekdayRanges(const std::string &intervals);
 
 } // namespace mdash

@@ -1,5 +1,7 @@
 #include "features/alerting/routing/timeinterval.h"
 
+#include "features/alerting/routing/notificationdocument.h"
+
 #include <QDateTime>
 #include <QTest>
 
@@ -46,6 +48,31 @@ private Q_SLOTS:
         QVERIFY2(interval, qPrintable(interval ? UserText() : interval.error().detail));
         const TimePoint time{Millis(QDateTime::fromString(instant, Qt::ISODate).toMSecsSinceEpoch())};
         QTEST(interval->contains(time), "expected");
+    }
+
+    void weekdayRanges_wrapAroundTheWeekAlsoWhenSplit()
+    {
+        const std::string names[] = {"sunday", "monday", "tuesday", "wednesday", "thursday", "friday", "saturday"};
+        const TimePoint sunday{std::chrono::days(3)};
+        for (int range = 0; range < 7 * 7; ++range) {
+            const int first = range / 7, length = range % 7;
+            const std::string written = R"([{"weekdays":[")" + names[first] + ':' + names[(first + length) % 7] + R"("]}])";
+            QCOMPARE(withSplitWeekdayRanges(written) == written, first + length < 7);
+            for (const std::string &json : {written, withSplitWeekdayRanges(written)}) {
+                const TimeInterval interval = TimeInterval::read(JsonDocument::parse(json)->root().elements().at(0)).value();
+                for (int day = 0; day < 7; ++day)
+                    QCOMPARE(interval.contains(sunday + std::chrono::days(first + day)), day <= length);
+            }
+        }
+    }
+
+    void weekdayRanges_areStoredReadablyForOlderNodes()
+    {
+        NotificationDocument document = defaultNotifications();
+        document.muteTimings.push_back({QStringLiteral("weekend"), R"([{"weekdays":["friday:monday"]}])", {}});
+        const std::string stored = notificationsText(document);
+        QVERIFY(stored.find(R"("intervals":[{"weekdays":["friday:saturday","sunday:monday"]}])") != std::string::npos);
+        QCOMPARE(readNotifications(stored, 1)->muteTimings.at(0).intervals, document.muteTimings.at(0).intervals);
     }
 
     void read_reportsInvalidInput_data()
