@@ -68,6 +68,7 @@ def test_data_and_functions_match_grafana_and_alertmanager(api, text, expected):
     ('{{ (.CommonLabels.Remove .GroupLabels.Names).SortedPairs.Values | join "+" }}', "1+x"),
     ('{{ template "slack.default.title" . }}', "[FIRING:1, RESOLVED:1] Load (1 x)"),
     ('{{ humanize 1234567 }} {{ humanize "0.012" }} {{ humanize1024 2048 }} {{ humanizePercentage 0.1234 }}', "1.235M 12m 2ki 12.34%"),
+    ('{{ humanizePercentage "+Inf" }} {{ humanizePercentage "NaN" }} {{ humanizeDuration "-Inf" }}', "+Inf% NaN% -Inf"),
     ('{{ humanizeDuration 90061 }}, {{ humanizeDuration 0 }}, {{ parseDuration "90m" | toDuration }}', "1d 1h 1m 1s, 0s, 1h30m0s"),
     ("{{ humanizeTimestamp 1435065584.128 }}", "2015-06-23 13:19:44.128 +0000 UTC"),
     ('{{ stripPort "[::1]:9" }} {{ stripPort "a.b:9" }} {{ stripDomain "a.b:9" }} {{ stripDomain "10.0.0.1" }}', "::1 a.b a:9 10.0.0.1"),

@@ -73,13 +73,15 @@ std::string asInstant(double seconds)
     return printed(timeAt(seconds), {});
 }
 
-/// A value that is not a finite number is returned unchanged.
+/// A value that is not a number is returned unchanged. As in Prometheus, infinity and NaN have a unit only as a percentage.
 template<std::string (*write)(double)>
 Value humanized(const Call &call)
 {
     const auto number = call.at(0).numberInText();
-    if (!number || !std::isfinite(*number))
+    if (!number)
         return {call.text(0)};
+    if (!std::isfinite(*number) && write != inPercent)
+        return {fourDigits(*number)};
     return {write(call.at(0).as<Duration>() ? *number / 1e9 : *number)};
 }
 
