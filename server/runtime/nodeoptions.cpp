@@ -177,6 +177,24 @@ std::string smtpUrl(const HostAddress &server, const QString &greeting)
     return url.isValid() && !url.host().isEmpty() ? url.toString(QUrl::FullyEncoded).toStdString() : std::string();
 }
 
+Result<void> readSmtpOAuth(const Settings &settings, SmtpOptions &smtp)
+{
+    const QString tokenUrl = settings.text(u"smtp"_s, u"oauth2_token_url"_s);
+    smtp.tokenUrl = tokenUrl.toStdString();
+    smtp.clientId = settings.text(u"smtp"_s, u"oauth2_client_id"_s).toStdString();
+    smtp.clientSecret = settings.secret(u"smtp"_s, u"oauth2_client_secret"_s);
+    smtp.scopes = settings.text(u"smtp"_s, u"oauth2_scopes"_s).simplified().toStdString();
+    if (tokenUrl.isEmpty() && smtp.clientId.empty() && smtp.clientSecret.isEmpty())
+        return {};
+    if (const QUrl url(tokenUrl); url.host().isEmpty() || (url.scheme() != "https"_L1 && url.scheme() != "http"_L1))
+        return contradiction(u"[smtp] oauth2_token_url = %1: expected a URL such as https://login.example.org/token"_s.arg(tokenUrl));
+    if (smtp.clientId.empty() || smtp.clientSecret.isEmpty())
+        return contradiction(u"[smtp] oauth2_token_url: expected oauth2_client_id and oauth2_client_secret to be set"_s);
+    if (smtp.user.empty())
+        smtp.user = smtp.from.address.toStdString();
+    return {};
+}
+
 Result<SmtpOptions> readSmtp(const Settings &settings)
 {
     using Encryption = SmtpOptions::Encryption;
@@ -197,6 +215,9 @@ Result<SmtpOptions> readSmtp(const Settings &settings)
     smtp.from = {settings.text(u"smtp"_s, u"from_address"_s), settings.text(u"smtp"_s, u"from_name"_s)};
     if (const auto sender = mailAddressOf(smtp.from.address); !sender)
         return contradiction(u"[smtp] from_address: "_s + sender.error().detail);
+    smtp.timeout = settings.duration(u"smtp"_s, u"timeout"_s);
+    smtp.dataTimeout = settings.duration(u"smtp"_s, u"data_timeout"_s);
+    TRY(readSmtpOAuth(settings, smtp));
     const QString policy = settings.text(u"smtp"_s, u"startTLS_policy"_s).toLower();
     const bool isThisMachine = server.host == "localhost"_L1 || QHostAddress(server.host).isLoopback();
     if (policy == "nostarttls"_L1)

@@ -218,7 +218,7 @@ def test_grafana_settings_take_effect(node, services):
 @pytest.mark.parametrize("kind", ["webhook", "teams", "discord", "googlechat", "victorops"])
 def test_the_url_is_a_template(node, services, kind):
     url = services.url(kind, "tried") + "/{{ .CommonLabels.team }}?n={{ len .Alerts }}"
-    assert sent(node, services, kind, {"labels": {"team": "db ü"}}, url=url).path == "/db%20%C3%BC?n=1"
+    assert sent(node, services, kind, {"labels": {"team": "db ü"}}, url=url).path.removesuffix("&wait=true") == "/db%20%C3%BC?n=1"
 
 
 def test_a_webhook_names_the_rule(incident):
@@ -251,7 +251,8 @@ def test_mail_has_its_own_subject_and_message(node, mailbox):
 
 @pytest.mark.parametrize("kind, reply", [
     ("slack", {"ok": False, "error": f"invalid_auth {KEY}"}), ("teams", "Microsoft Teams endpoint returned HTTP error 413"),
-    ("pushover", {"status": 0}), ("victorops", {"result": "failure"}), ("slack", "channel_not_found")])
+    ("pushover", {"status": 0}), ("victorops", {"result": "failure"}), ("slack", "channel_not_found"),
+    ("slack", {"success": False}), ("teams", "Summary or Text is required.")])
 def test_a_rejection_with_status_200_is_a_failure(node, services, kind, reply):
     name = f"no-{len(services.calls)}"
     services.responses[name, 0] = 200, reply
@@ -282,6 +283,7 @@ def test_a_stored_secret_signs_a_custom_payload_and_is_not_sent_to_another_url(n
 @pytest.mark.parametrize("kind, name, value", [
     ("webhook", "delivery", "twice"), ("webhook", "fallbackAfter", "soon"), ("webhook", "maxAlerts", -1), ("webhook", "maxAlerts", "many"),
     ("webhook", "headers", {"a b": "c"}), ("webhook", "headers", 5), ("webhook", "title", {"a": "b"}), ("webhook", "password", ["a"]),
+    ("slack", "timeout", "long"),
     ("webhook", "hmacConfig", "key"), ("webhook", "url", "http://127.0.0.1:9/{{ end }}"), ("webhook", "http_config", {"oauth2": {"client_id": "a"}}),
     ("pagerduty", "severity", "page"), ("pushover", "priority", "high"), ("opsgenie", "responders", [{"type": "gang", "name": "a"}])])
 def test_an_invalid_setting_is_rejected_with_its_name(node, services, kind, name, value):

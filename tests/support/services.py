@@ -66,7 +66,8 @@ def teams(call):
 def discord(call):
     [embed] = call.body["embeds"]
     assert fits(call.body["content"] or embed["description"], 2000) and fits(embed["title"], 256) and 0 <= embed["color"] <= 0xFFFFFF
-    return 204, ""
+    assert "url" not in embed or "." in urllib.parse.urlsplit(embed["url"]).hostname
+    return (200, {"id": "1"}) if "wait=true" in call.path else (204, "")
 
 
 def telegram(call):
@@ -75,7 +76,8 @@ def telegram(call):
         return 200, {"ok": True}
     text, mode = call.body["text"], call.body.get("parse_mode")
     assert call.path == f"/bot1:{KEY}/sendMessage" and call.body["chat_id"] and mode in (None, "HTML", "Markdown", "MarkdownV2")
-    bare = re.sub(r"<(b|i|code)>(.*?)</\1>", r"\2", text) if mode == "HTML" else re.sub(r"\\.", "x", text) if mode else text
+    text = re.sub(r'<a href="[^"]*">([^<]*)</a>' if mode == "HTML" else r"(?<!\\)\[(\w*)\]\(.*?\)", r"\1", text) if mode else text
+    bare = re.sub(r"(?s)<(b|i|code)>(.*?)</\1>", r"\2", text) if mode == "HTML" else re.sub(r"\\.", "x", text) if mode else text
     if mode and re.search({"HTML": r"[<>]|&(?!#?\w+;)", "Markdown": r"[_\[]", "MarkdownV2": r"[-.!=(){}#+]"}[mode], bare):
         return 400, {"ok": False, "error_code": 400, "description": "Bad Request: can't parse entities"}
     assert fits(html.unescape(bare) if mode == "HTML" else bare, 4096)

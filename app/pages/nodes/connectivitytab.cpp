@@ -159,15 +159,18 @@ void ConnectivityTab::checkNext()
 {
     for (; m_checking < 3 && !m_unchecked.isEmpty(); ++m_checking) {
         const Check check = m_unchecked.takeFirst();
-        m_client.fetch<SourceHealthReport>({.path = check.path}, this, [this, row = check.row](const Result<SourceHealthReport> &health) {
-            m_matrix->setAll(row, health ? silentCell() : Cell{tr("Not checked"), {}, State::Unknown, health.error().detail});
-            for (const SourceHealthAtNode &at : health.value_or(SourceHealthReport()).nodes) {
-                if (const auto node = std::ranges::find(m_matrix->nodes(), at.name, &MemberReport::name); node != m_matrix->nodes().end())
-                    m_matrix->set(row, node->id, outsideCell(at));
-            }
-            --m_checking;
-            checkNext();
-        });
+        m_client.fetch<SourceHealthReport>(
+            {.path = check.path, .deadline = std::chrono::minutes(1)}, this,
+            [this, row = check.row](const Result<SourceHealthReport> &health) {
+                m_matrix->setAll(row, health ? silentCell() : Cell{tr("Not checked"), {}, State::Unknown, health.error().detail});
+                for (const SourceHealthAtNode &at : health.value_or(SourceHealthReport()).nodes) {
+                    if (const auto node = std::ranges::find(m_matrix->nodes(), at.name, &MemberReport::name);
+                        node != m_matrix->nodes().end())
+                        m_matrix->set(row, node->id, outsideCell(at));
+                }
+                --m_checking;
+                checkNext();
+            });
     }
 }
 

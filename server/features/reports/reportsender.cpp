@@ -19,7 +19,7 @@ namespace mdash {
 namespace {
 
 constexpr Millis reportPoll = 50ms, reportRenewal = 2s;
-constexpr Millis reportMailLease = 65s; // Mailer takes at most a minute
+constexpr Millis reportMailLease = 65s; // renewed while the mail server is slow
 constexpr Millis reportExpiry = 24h; // the same as the outbox uses for failed attempts
 
 /// Longer than for notifications, because each attempt renders again: 5 s, doubling to 21 minutes.
@@ -125,10 +125,18 @@ DeliveryReport ReportSender::transmit(const ClaimedNotification &run, Mail mail,
         return failedReportAttempt(reportInterrupted().value());
     std::optional<TimePoint> armedAt;
     const auto mayBegin = [&] {
-        armedAt = m_outbox.arm(run, reportMailLease).value_or(false) ? std::optional(databaseTime()) : std::nullopt;
+        if (!armedAt && m_outbox.arm(run, reportMailLease).value_or(false))
+            armedAt = databaseTime();
         return armedAt.has_value();
     };
-    const auto results = m_node.mailer.transmit(mail, mayBegin, m_isStopping);
+    Millis renewedAt{0};
+    const auto keepsWaiting = [&](Millis elapsed) {
+        if (elapsed - renewedAt < reportRenewal)
+            return true;
+        renewedAt = elapsed;
+        return m_outbox.renew(run, reportMailLease).value_or(true) || armedAt.has_value(); // a message that has left cannot be recalled
+    };
+    const auto results = m_node.mailer.transmit(mail, {mayBegin, keepsWaiting}, m_isStopping);
     DeliveryReport report = results ? reportMailOutcome(addresses, *results, reached) : failedReportAttempt(results.error());
     report.armedAt = armedAt;
     if (report.result == DeliveryResult::Delivered)

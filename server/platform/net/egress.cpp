@@ -4,6 +4,7 @@
 #include "platform/net/transferqueue.h"
 
 #include <algorithm>
+#include <map>
 #include <mutex>
 #include <thread>
 
@@ -29,12 +30,13 @@ void finishAbandoned(Transfer &transfer)
 
 } // namespace
 
-/// The egress thread: takes what was sent, drives curl, answers. Only `incoming` and `isStopping` are shared.
+/// The egress thread: takes what was sent, drives curl, answers. Only `incoming`, `delayed` and `isStopping` are shared.
 struct Egress::Private
 {
     explicit Private(EgressOptions egressOptions) : options(std::move(egressOptions)), policy(options) {}
 
     void run();
+    std::chrono::milliseconds releaseDelayed(std::chrono::steady_clock::time_point now);
     void startIncoming();
     void prepare(std::unique_ptr<Transfer> transfer);
     void queueChecked();
@@ -56,6 +58,7 @@ struct Egress::Private
 
     std::mutex mutex;
     std::vector<std::unique_ptr<Transfer>> incoming;
+    std::multimap<std::chrono::steady_clock::time_point, std::pair<EgressRequest, QPromise<Result<EgressResponse>>>> delayed;
     bool isStopping = false;
     std::thread thread;
 };
@@ -72,6 +75,7 @@ void Egress::Private::run()
             if (isStopping)
                 break;
         }
+        const auto untilDelayed = releaseDelayed(std::chrono::steady_clock::now());
         startIncoming();
         queueChecked();
         startQueued();
@@ -83,9 +87,22 @@ void Egress::Private::run()
         dropCancelled();
         sweepQueue();
         startQueued();
-        curl_multi_poll(multi, nullptr, 0, !prepared.empty() ? lookupMs : active.empty() ? idleMs : sweepMs, nullptr);
+        const int pollMs = !prepared.empty() ? lookupMs : active.empty() ? idleMs : sweepMs;
+        curl_multi_poll(multi, nullptr, 0, static_cast<int>(std::min<qint64>(pollMs, untilDelayed.count())), nullptr);
     }
     dropAll();
+}
+
+/// Moves the requests that are due to `incoming`. Returns the time until the next one is due.
+std::chrono::milliseconds Egress::Private::releaseDelayed(std::chrono::steady_clock::time_point now)
+{
+    using std::chrono::milliseconds;
+    const std::lock_guard lock(mutex);
+    for (; !delayed.empty() && delayed.begin()->first <= now; delayed.erase(delayed.begin())) {
+        auto &[request, promise] = delayed.begin()->second;
+        incoming.push_back(std::make_unique<Transfer>(std::move(request), std::move(promise), policy, options));
+    }
+    return delayed.empty() ? milliseconds::max() : std::chrono::ceil<milliseconds>(delayed.begin()->first - now);
 }
 
 void Egress::Private::startIncoming()
@@ -183,6 +200,7 @@ void Egress::Private::dropCancelled()
 void Egress::Private::dropAll()
 {
     const Error stopping{ErrorCode::Unavailable, userText("net.nodeStopping", u"The node is stopping"_s), {}, {}};
+    releaseDelayed(std::chrono::steady_clock::time_point::max());
     startIncoming();
     for (const auto &transfer : std::exchange(prepared, {}))
         transfer->finish(stopping);
@@ -237,6 +255,19 @@ QFuture<Result<EgressResponse>> Egress::send(EgressRequest request)
     {
         const std::lock_guard lock(d->mutex);
         d->incoming.push_back(std::move(transfer));
+    }
+    curl_multi_wakeup(d->multi);
+    return future;
+}
+
+QFuture<Result<EgressResponse>> Egress::sendAfter(std::chrono::milliseconds delay, EgressRequest request)
+{
+    QPromise<Result<EgressResponse>> promise;
+    promise.start();
+    auto future = promise.future();
+    {
+        const std::lock_guard lock(d->mutex);
+        d->delayed.emplace(std::chrono::steady_clock::now() + delay, std::pair(std::move(request), std::move(promise)));
     }
     curl_multi_wakeup(d->multi);
     return future;

@@ -109,6 +109,8 @@ public:
     Egress &operator=(const Egress &) = delete;
 
     [[nodiscard]] QFuture<Result<EgressResponse>> send(EgressRequest request);
+    /// As send(), but the request and its timeout start after @p delay.
+    [[nodiscard]] QFuture<Result<EgressResponse>> sendAfter(std::chrono::milliseconds delay, EgressRequest request);
     /// A sink has room again, or a gate was opened or refused. Any thread.
     void resume();
 

@@ -48,7 +48,7 @@ std::string withMailLineEnds(const QString &content)
 
 Result<std::string> mailAddressOf(const QString &text)
 {
-    static const QRegularExpression localForm(u"\\A[A-Za-z0-9!#$%&'*+/=?^_`{|}~.-]{1,64}\\z"_s);
+    static const QRegularExpression localForm(u"\\A[\\p{L}\\p{M}\\p{N}!#$%&'*+/=?^_`{|}~.-]{1,64}\\z"_s);
     static const QRegularExpression domainForm(u"\\A[A-Za-z0-9.-]{1,253}\\z"_s);
     const qsizetype at = text.lastIndexOf(u'@');
     const QString local = text.left(std::max<qsizetype>(0, at));

@@ -35,7 +35,7 @@ struct Mail
     QStringList replyTo{}; // addresses
 };
 
-/// A mail as the mail server gets it. Addresses are plain ASCII.
+/// A mail as the mail server gets it. Domains are ASCII; the rest of an address may be UTF-8 (RFC 6531).
 struct MailMessage
 {
     std::string from;

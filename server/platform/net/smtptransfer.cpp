@@ -1,7 +1,12 @@
 #include "platform/net/smtptransfer.h"
 
+#include "base/try.h"
 #include "base/utf8.h"
+#include "platform/net/smtptokens.h"
 #include "platform/net/curltrust.h"
+
+#include <netinet/in.h>
+#include <netinet/tcp.h>
 
 #include <cerrno>
 
@@ -10,9 +15,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-constexpr long connectSeconds = 10;
-constexpr long transferSeconds = 30;
-constexpr long replySeconds = 30;
+constexpr Millis quitTimeout{500};
 constexpr std::size_t longestReply = 300;
 
 Error notYet(const UserText &sentence, const UserText &reason = {})
@@ -44,11 +47,19 @@ Error smtpRefusalOf(std::string_view reply)
             fromUtf8(reply)};
 }
 
+/// Makes curl try the server's next address after about 15 s. Its own connect timeout cannot, because that includes the greeting.
+int limitConnectionAttempts(void *, curl_socket_t socket, curlsocktype)
+{
+    constexpr int retransmissions = 3;
+    setsockopt(socket, IPPROTO_TCP, TCP_SYNCNT, &retransmissions, sizeof retransmissions);
+    return CURL_SOCKOPT_OK;
+}
+
 } // namespace
 
-SmtpTransfer::SmtpTransfer(const SmtpOptions &server, const MailMessage &message, const std::atomic<bool> &isStopping,
-                           const std::function<bool()> &mayBegin)
-    : m_server(server), m_message(message), m_isStopping(isStopping), m_mayBegin(mayBegin), m_easy(curl_easy_init())
+SmtpTransfer::SmtpTransfer(const SmtpOptions &server, SmtpTokens *tokens, const MailMessage &message, const std::atomic<bool> &isStopping,
+                           const MailHooks &hooks)
+    : m_server(server), m_tokens(tokens), m_message(message), m_isStopping(isStopping), m_hooks(hooks), m_easy(curl_easy_init())
 {
     for (const std::string &receiver : message.to)
         append(m_receivers, receiver.c_str());
@@ -105,24 +116,52 @@ ReceiverResults SmtpTransfer::run()
                                                                   : userText("smtp.outOfMemory", u"out of memory"_s))));
     setServer();
     setMessage();
-    const CURLcode code = perform();
-    ReceiverResults results(m_message.to.size(), code == CURLE_OK ? Result<void>() : tl::unexpected(errorOf(code)));
+    ReceiverResults results(m_message.to.size(), perform());
     for (std::size_t i = 0; i < std::min(results.size(), m_receiverReplies.size()); ++i) {
-        if (isSmtpRefusal(m_receiverReplies[i]))
-            results[i] = tl::unexpected(smtpRefusalOf(m_receiverReplies[i]));
+        if (!isSmtpRefusal(m_receiverReplies[i]))
+            continue;
+        Error refusal = smtpRefusalOf(m_receiverReplies[i]);
+        if (!m_usesUtf8 && std::ranges::any_of(m_message.to[i], [](unsigned char byte) { return byte > 0x7f; }))
+            refusal.detail = userText("smtp.utf8Unsupported", u"the mail server does not support non-ASCII addresses (SMTPUTF8)"_s);
+        results[i] = tl::unexpected(refusal);
     }
     return results;
 }
 
-/// Left to itself, curl prefers Kerberos, for which a node has no ticket, and NTLM. Grafana's mechanisms come first.
-CURLcode SmtpTransfer::perform()
+Result<void> SmtpTransfer::perform()
 {
-    curl_easy_setopt(m_easy.get(), CURLOPT_LOGIN_OPTIONS, "AUTH=CRAM-MD5;AUTH=PLAIN;AUTH=LOGIN");
-    const CURLcode code = curl_easy_perform(m_easy.get());
-    if (code != CURLE_LOGIN_DENIED || m_hasSentAuth)
-        return code;
+    const CURLcode code = TRY(m_tokens ? performWithToken() : Result<CURLcode>(performWithPassword()));
+    if (code == CURLE_OK || (m_hasBegun && m_reply.starts_with("250"))) // curl also reports an abort after the confirmation
+        return {};
+    return tl::unexpected(errorOf(m_hasTimedOut ? CURLE_OPERATION_TIMEDOUT : code));
+}
+
+/// Left to itself, curl prefers Kerberos, for which a node has no ticket, and NTLM. Grafana's mechanisms come first.
+CURLcode SmtpTransfer::performWithPassword()
+{
+    const CURLcode code = performWith("AUTH=CRAM-MD5;AUTH=PLAIN;AUTH=LOGIN");
+    return code != CURLE_LOGIN_DENIED || m_hasSentAuth ? code : performWith("AUTH=DIGEST-MD5;AUTH=NTLM");
+}
+
+Result<CURLcode> SmtpTransfer::performWithToken()
+{
+    const auto signInWith = [this](const Secret &token) {
+        curl_easy_setopt(m_easy.get(), CURLOPT_XOAUTH2_BEARER, token.reveal().constData());
+        return performWith("AUTH=XOAUTH2");
+    };
+    if (const auto cached = m_tokens->cached()) { // it may have been revoked
+        if (const CURLcode code = signInWith(*cached); code != CURLE_LOGIN_DENIED || !m_hasSentAuth)
+            return code;
+    }
+    return m_tokens->fetch([this] { return isWanted(); }).map(signInWith);
+}
+
+CURLcode SmtpTransfer::performWith(const char *mechanisms)
+{
     m_stage = Stage::Greeting;
-    curl_easy_setopt(m_easy.get(), CURLOPT_LOGIN_OPTIONS, "AUTH=DIGEST-MD5;AUTH=NTLM");
+    m_reply.clear();
+    m_lastSentAt = std::chrono::steady_clock::now();
+    curl_easy_setopt(m_easy.get(), CURLOPT_LOGIN_OPTIONS, mechanisms);
     return curl_easy_perform(m_easy.get());
 }
 
@@ -135,13 +174,25 @@ Result<double> SmtpTransfer::greet()
     setServer();
     curl_easy_setopt(easy, CURLOPT_CUSTOMREQUEST, "NOOP");
     curl_easy_setopt(easy, CURLOPT_NOBODY, 1L); // or the answer would go to standard output
-    curl_easy_setopt(easy, CURLOPT_TIMEOUT, connectSeconds);
-    curl_easy_setopt(easy, CURLOPT_SERVER_RESPONSE_TIMEOUT, connectSeconds);
-    if (const CURLcode code = perform(); code != CURLE_OK)
-        return tl::unexpected(errorOf(code));
+    TRY(perform());
     double seconds = 0;
     curl_easy_getinfo(easy, CURLINFO_TOTAL_TIME, &seconds);
     return seconds * 1000;
+}
+
+/// onProgress() applies the timeouts, because curl's cannot differ between the steps.
+void SmtpTransfer::setTimeouts()
+{
+    constexpr long oneDay = 86'400;
+    CURL *easy = m_easy.get();
+    curl_easy_setopt(easy, CURLOPT_CONNECTTIMEOUT, oneDay);
+    curl_easy_setopt(easy, CURLOPT_SERVER_RESPONSE_TIMEOUT, oneDay);
+    curl_easy_setopt(easy, CURLOPT_XFERINFOFUNCTION, &SmtpTransfer::onProgress);
+    curl_easy_setopt(easy, CURLOPT_XFERINFODATA, this);
+    curl_easy_setopt(easy, CURLOPT_NOPROGRESS, 0L);
+    curl_easy_setopt(easy, CURLOPT_FORBID_REUSE, 1L); // otherwise QUIT is sent during the cleanup, which does not call onProgress()
+    curl_easy_setopt(easy, CURLOPT_SOCKOPTFUNCTION, &limitConnectionAttempts);
+    curl_easy_setopt(easy, CURLOPT_TCP_KEEPALIVE, 1L); // firewalls drop idle connections
 }
 
 void SmtpTransfer::setServer()
@@ -152,16 +203,11 @@ void SmtpTransfer::setServer()
     curl_easy_setopt(easy, CURLOPT_PROTOCOLS_STR, "smtp,smtps");
     curl_easy_setopt(easy, CURLOPT_PROXY, ""); // none from the environment
     curl_easy_setopt(easy, CURLOPT_NOSIGNAL, 1L);
-    curl_easy_setopt(easy, CURLOPT_CONNECTTIMEOUT, connectSeconds);
-    curl_easy_setopt(easy, CURLOPT_TIMEOUT, transferSeconds);
-    curl_easy_setopt(easy, CURLOPT_SERVER_RESPONSE_TIMEOUT, replySeconds); // also of the goodbye, for which the other one does not count
+    setTimeouts();
     // Only the trace shows to which command a reply belongs. Nothing of it is logged.
     curl_easy_setopt(easy, CURLOPT_DEBUGFUNCTION, &SmtpTransfer::onTrace);
     curl_easy_setopt(easy, CURLOPT_DEBUGDATA, this);
     curl_easy_setopt(easy, CURLOPT_VERBOSE, 1L);
-    curl_easy_setopt(easy, CURLOPT_XFERINFOFUNCTION, &SmtpTransfer::onProgress);
-    curl_easy_setopt(easy, CURLOPT_XFERINFODATA, this);
-    curl_easy_setopt(easy, CURLOPT_NOPROGRESS, 0L);
     const long encryption = m_server.encryption == Encryption::Always  ? CURLUSESSL_ALL
                           : m_server.encryption == Encryption::Never ? CURLUSESSL_NONE
                                                                        : CURLUSESSL_TRY;
@@ -204,7 +250,7 @@ void SmtpTransfer::setMessage()
 std::size_t SmtpTransfer::onRead(char *buffer, std::size_t, std::size_t most, void *self)
 {
     auto &transfer = *static_cast<SmtpTransfer *>(self);
-    if (!transfer.m_hasBegun && transfer.m_mayBegin && !transfer.m_mayBegin())
+    if (transfer.m_hooks.mayBegin && !transfer.m_hooks.mayBegin())
         return CURL_READFUNC_ABORT;
     transfer.m_hasBegun = true;
     const std::size_t count = transfer.m_message.text.copy(buffer, most, transfer.m_taken);
@@ -214,6 +260,8 @@ std::size_t SmtpTransfer::onRead(char *buffer, std::size_t, std::size_t most, vo
 
 int SmtpTransfer::onTrace(CURL *, curl_infotype kind, char *text, std::size_t length, void *self)
 {
+    if (kind == CURLINFO_HEADER_OUT || kind == CURLINFO_DATA_OUT)
+        static_cast<SmtpTransfer *>(self)->m_lastSentAt = std::chrono::steady_clock::now();
     if (kind == CURLINFO_HEADER_OUT)
         static_cast<SmtpTransfer *>(self)->noteCommand({text, length});
     else if (kind == CURLINFO_HEADER_IN)
@@ -229,6 +277,7 @@ void SmtpTransfer::noteCommand(std::string_view line)
     }
     m_reply.clear();
     m_hasSentAuth = m_hasSentAuth || line.starts_with("AUTH ");
+    m_usesUtf8 = m_usesUtf8 || line.ends_with(" SMTPUTF8\r\n");
     if (line.starts_with("RCPT TO:")) {
         m_stage = Stage::Receivers;
         m_receiverReplies.emplace_back();
@@ -253,14 +302,31 @@ void SmtpTransfer::noteReply(std::string_view line)
 
 int SmtpTransfer::onProgress(void *self, curl_off_t, curl_off_t, curl_off_t, curl_off_t)
 {
-    return static_cast<SmtpTransfer *>(self)->m_isStopping ? 1 : 0;
+    auto &transfer = *static_cast<SmtpTransfer *>(self);
+    if (!transfer.isOverdue() && transfer.isWanted())
+        return 0;
+    transfer.m_hasTimedOut |= transfer.m_stage != Stage::Quit && !transfer.m_isStopping;
+    return 1;
+}
+
+bool SmtpTransfer::isWanted() const
+{
+    const auto elapsed = std::chrono::ceil<Millis>(std::chrono::steady_clock::now() - m_startedAt);
+    return !m_isStopping && (!m_hooks.keepsWaiting || m_hooks.keepsWaiting(elapsed));
+}
+
+bool SmtpTransfer::isOverdue() const
+{
+    const Millis limit = m_hasBegun ? m_server.dataTimeout : m_server.timeout;
+    return std::chrono::steady_clock::now() - m_lastSentAt >= (m_stage == Stage::Quit ? quitTimeout : limit);
 }
 
 Error SmtpTransfer::errorOf(CURLcode code) const
 {
     const QString reply = isSmtpRefusal(m_reply) ? fromUtf8(m_reply) : QString();
     if (code == CURLE_LOGIN_DENIED)
-        return notYet(userText("smtp.credentialsRejected", u"the mail server rejected [smtp] user and password"_s),
+        return notYet(m_tokens ? userText("smtp.tokenRejected", u"the mail server rejected the OAuth2 token for [smtp] user"_s)
+                               : userText("smtp.credentialsRejected", u"the mail server rejected [smtp] user and password"_s),
                       m_hasSentAuth ? UserText(reply) : userText("smtp.noAuthMechanism", u"no supported authentication mechanism"_s));
     if (code == CURLE_USE_SSL_FAILED)
         return notYet(

@@ -13,15 +13,15 @@ namespace mdash {
 class SmtpTransfer
 {
 public:
-    /// All outlive this object. @p mayBegin as for Mailer::send().
-    SmtpTransfer(const SmtpOptions &server, const MailMessage &message, const std::atomic<bool> &isStopping,
-                 const std::function<bool()> &mayBegin);
+    /// All outlive this object. @p tokens is null without XOAUTH2.
+    SmtpTransfer(const SmtpOptions &server, SmtpTokens *tokens, const MailMessage &message, const std::atomic<bool> &isStopping,
+                 const MailHooks &hooks);
     SmtpTransfer(const SmtpTransfer &) = delete;
     SmtpTransfer &operator=(const SmtpTransfer &) = delete;
 
     /// Blocks until the server has judged the message. One result for each receiver, as of Mailer::sendToAll().
     [[nodiscard]] ReceiverResults run();
-    /// Instead of run(): ends before the message would be announced. Blocks at most 10 s; gives the ms that it took.
+    /// Instead of run(): ends before the message would be announced. Gives the ms that it took.
     [[nodiscard]] Result<double> greet();
 
 private:
@@ -36,7 +36,13 @@ private:
     void addDocument(curl_mime *bodies);
     void setServer();
     void setMessage();
-    [[nodiscard]] CURLcode perform();
+    void setTimeouts();
+    [[nodiscard]] Result<void> perform();
+    [[nodiscard]] CURLcode performWithPassword();
+    [[nodiscard]] Result<CURLcode> performWithToken();
+    [[nodiscard]] CURLcode performWith(const char *mechanisms);
+    [[nodiscard]] bool isWanted() const;
+    [[nodiscard]] bool isOverdue() const;
     [[nodiscard]] Error errorOf(CURLcode code) const;
     [[nodiscard]] Error connectionErrorOf(CURLcode code) const;
     void noteCommand(std::string_view line);
@@ -47,9 +53,12 @@ private:
     static int onProgress(void *self, curl_off_t, curl_off_t, curl_off_t, curl_off_t);
 
     const SmtpOptions &m_server;
+    SmtpTokens *const m_tokens;
     const MailMessage &m_message;
     const std::atomic<bool> &m_isStopping;
-    const std::function<bool()> &m_mayBegin;
+    const MailHooks &m_hooks;
+    const std::chrono::steady_clock::time_point m_startedAt = std::chrono::steady_clock::now();
+    std::chrono::steady_clock::time_point m_lastSentAt = m_startedAt;
     const std::unique_ptr<CURL, FreeEasy> m_easy;
     const std::unique_ptr<curl_mime, void (*)(curl_mime *)> m_parts{curl_mime_init(m_easy.get()), curl_mime_free};
     List m_receivers, m_head;
@@ -58,6 +67,8 @@ private:
     enum class Stage { Greeting, Receivers, Data, Quit };
     Stage m_stage = Stage::Greeting;
     bool m_hasSentAuth = false;
+    bool m_hasTimedOut = false;
+    bool m_usesUtf8 = false; // curl does so if an address needs it and the server offers it
     std::string m_reply; // to the last command before QUIT; the lines of a long one are joined
     std::vector<std::string> m_receiverReplies; // to each RCPT that was sent; empty while it has none
 };

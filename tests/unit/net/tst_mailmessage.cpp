@@ -66,6 +66,7 @@ private Q_SLOTS:
         QTest::addColumn<QString>("address"); // empty: refused
         QTest::newRow("plain") << u"ada.l+x@example.org"_s << u"ada.l+x@example.org"_s;
         QTest::newRow("this machine") << u"admin@localhost"_s << u"admin@localhost"_s;
+        QTest::newRow("RFC 6531") << u"jörg@example.org"_s << u"jörg@example.org"_s;
         QTest::newRow("foreign domain") << u"ada@bücher.example"_s << u"ada@xn--bcher-kva.example"_s;
         for (const char *bad : {"", "ada", "@example.org", "ada@", "ada@b c", "ada@example.org\n", "a\r\nb@example.org", "a@b@c", "<ada@example.org>",
                                 "ada@example.org, eve@example.org", "ada @example.org"})

@@ -56,6 +56,12 @@ private Q_SLOTS:
         QCOMPARE(smtpOf({u"host=[::1]:465"_s})->url, std::string("smtps://[::1]:465/"));
     }
 
+    void smtp_namesMissingOAuthSettings()
+    {
+        QVERIFY(smtpOf({u"oauth2_client_id=a"_s}).error().detail.contains("oauth2_token_url"_L1));
+        QVERIFY(smtpOf({u"oauth2_token_url=https://example.org"_s}).error().detail.contains("oauth2_client_id"_L1));
+    }
+
     void smtp_sendsNoPasswordInClearText_data()
     {
         QTest::addColumn<QStringList>("settings");
@@ -65,6 +71,9 @@ private Q_SLOTS:
         };
         row("no password", {u"host=mail.example.org"_s}, Encryption::WhereOffered);
         row("to another machine", {u"host=mail.example.org"_s, u"user=md"_s}, Encryption::Always);
+        row("a token",
+            {u"host=mail.example.org"_s, u"oauth2_token_url=https://example.org"_s, u"oauth2_client_id=a"_s, u"oauth2_client_secret=b"_s},
+            Encryption::Always);
         row("to this machine", {u"host=127.0.0.1"_s, u"user=md"_s}, Encryption::WhereOffered);
         row("said so", {u"host=mail.example.org"_s, u"user=md"_s, u"startTLS_policy=NoStartTLS"_s}, Encryption::Never);
         row("always", {u"startTLS_policy=MandatoryStartTLS"_s}, Encryption::Always);

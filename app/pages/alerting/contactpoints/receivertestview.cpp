@@ -133,10 +133,11 @@ WriteRequest ReceiverTestView::requestFor(const QString &point, const ListedInte
             return {};
         return fail(ErrorCode::BadGateway, tr("The test failed on %1.").arg(failed.join(u", "_s)), u"test.notDelivered"_s);
     };
-    const ApiCall call = from == From::EachNode
-                             ? ApiCall::submit("POST", u"/api/alerting/integrations/"_s + inAlertingPath(integration.uid) + u"/test"_s)
-                             : ApiCall::submit("POST", alertRoutingPath + u"/receivers/test"_s,
-                                               R"({"receivers":[)" + jsonOf(ListedContactPoint{point, {integration}}) + "]}");
+    ApiCall call = from == From::EachNode
+                       ? ApiCall::submit("POST", u"/api/alerting/integrations/"_s + inAlertingPath(integration.uid) + u"/test"_s)
+                       : ApiCall::submit("POST", alertRoutingPath + u"/receivers/test"_s,
+                                         R"({"receivers":[)" + jsonOf(ListedContactPoint{point, {integration}}) + "]}");
+    call.deadline = std::chrono::minutes(2); // the node waits almost as long for a slow receiver
     return {about, call, [show, from](const ApiResponse &response) { return outcomesIn(response, from).and_then(show); }};
 }
 

@@ -218,6 +218,8 @@ void NotificationSender::sendMail(const SendingPtr &sending)
         return link->sender != nullptr;
     };
     const auto mayStart = [withSender, sending] {
+        if (sending->isArmed())
+            return true;
         return withSender([&](NotificationSender &sender) {
                    sender.post({sending, std::nullopt});
                }) &&

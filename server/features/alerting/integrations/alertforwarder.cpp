@@ -5,6 +5,7 @@
 #include "base/utf8.h"
 #include "features/alerting/integrations/alertmanagerpost.h"
 #include "features/alerting/integrations/notificationdata.h"
+#include "features/alerting/integrations/receivertimeouts.h"
 #include "features/alerting/routing/policyroutes.h"
 #include "features/datasources/queries/datasourcehttp.h"
 #include "platform/work/continuation.h"
@@ -22,7 +23,6 @@ namespace {
 
 constexpr Millis forwardInterval{1'500}, resendInterval{30'000}, forwardRetryDelay{5'000}, forwardingPause{300'000},
     forwardingLease{15'000};
-constexpr Millis postTimeout{10'000};
 constexpr Millis latestRecording = std::chrono::minutes(1); // time after its tick; a change written later waits for the next full resend
 
 /// Whether all recipients of @p instance are in shadow mode. Also true if it has none, as when its data source is unreachable.
@@ -116,6 +116,7 @@ Result<void> AlertForwarder::feed(const ForwardingDependencies &deps, const Aler
             return {};
         auto request = TRY(requestTo(*settings, source.path));
         request.method = "POST";
+        request.connectTimeout = ReceiverTimeouts::of(*m_node.settings).connect;
         request.headers.emplace_back("Content-Type", "application/json");
         std::erase_if(alerts, [&](const AlertInstance &each) { return isOnlyInShadowMode(*config, each); });
         post(m_toSources, request, alerts, state.line);
@@ -139,8 +140,11 @@ Result<void> AlertForwarder::keepAlive(const ForwardingDependencies &deps, OrgId
             std::vector<AlertInstance> alerts;
             std::ranges::copy_if(instances, std::back_inserter(alerts),
                                  [&](const AlertInstance &each) { return each.isFiring() && held.contains(instanceHashOf(each)); });
-            for (const EgressRequest &request : alertmanagerPosts(IntegrationSettings(integration)))
+            const IntegrationSettings settings(integration);
+            for (EgressRequest &request : alertmanagerPosts(settings)) {
+                ReceiverTimeouts::of(*m_node.settings).applyTo(request, settings);
                 post(m_toIntegrations, request, alerts, std::make_shared<Line>());
+            }
         }
     }
     return {};
@@ -151,7 +155,6 @@ void AlertForwarder::post(Egress &egress, EgressRequest request, const std::vect
 {
     constexpr std::size_t batch = 500;
     const std::string rootUrl = m_node.rootUrl.toString(QUrl::FullyEncoded).toStdString();
-    request.timeout = postTimeout;
     for (std::size_t first = 0; first < alerts.size(); first += batch) {
         request.body.clear();
         JsonWriter json(request.body);

@@ -7,6 +7,8 @@
 
 #include <QDeadlineTimer>
 
+#include <mutex>
+
 using namespace Qt::StringLiterals;
 
 namespace mdash {
@@ -18,7 +20,7 @@ bool hasTemplatedAddresses(const IntegrationSettings &settings)
     return settings.text("addresses").find("{{") != std::string::npos;
 }
 
-/// The e-mails of one attempt. Each is passed to the mailer after the result of the previous one is known.
+/// The e-mails of one attempt. Each is passed to the mailer when the previous one has finished or turns out to be slow.
 struct MailSeries
 {
     Mailer &mailer;
@@ -28,11 +30,13 @@ struct MailSeries
     bool isLastAttempt = false; // for addresses that the server defers after others received the e-mail
     std::function<bool()> mayBegin;
     std::function<void(SendOutcome)> done;
-    std::optional<bool> permission; // the result of mayStart
+    QDeadlineTimer deadline;
+    bool isRefused = false; // by mayBegin
     bool hasSeveralAddresses = false, hasDeferred = false;
     std::optional<DeliveryResult> interruption; // the connection failed, so no further e-mail is attempted
     UserTextList problems, reasons;
-    QDeadlineTimer lastStart{std::chrono::seconds(15)}; // so that the series ends within the notification's lease
+    int open = 0; // e-mails that the mailer has
+    std::unique_ptr<std::mutex> mutex = std::make_unique<std::mutex>(); // guards all that changes while they are sent
 
     void record(const QString &address, const Result<void> &sent)
     {
@@ -75,27 +79,38 @@ struct MailSeries
     }
 };
 
-void sendNextMail(const std::shared_ptr<MailSeries> &series)
+void sendNextMail(const std::shared_ptr<MailSeries> &series, std::unique_lock<std::mutex> lock)
 {
-    if (!series->waiting.isEmpty() && !series->interruption && series->lastStart.hasExpired())
-        series->record({}, fail(ErrorCode::Unavailable, userText("integrations.mailServerSlow",
-                                                                 u"the mail server is slow: the remaining addresses will be retried"_s)));
-    if (series->waiting.isEmpty() || series->interruption)
-        return series->end();
+    constexpr int maxOpenMails = 5;
+    static constexpr Millis slowAddressTime{3'000};
+    if (series->waiting.isEmpty() || series->interruption || series->open == maxOpenMails) {
+        if (series->open == 0)
+            series->end();
+        return;
+    }
     const QStringList addresses = series->isForAll ? std::exchange(series->waiting, {}) : QStringList{series->waiting.takeFirst()};
+    ++series->open;
+    lock.unlock();
     Mail mail = series->mail;
     mail.to.address = addresses.first();
     for (const QString &address : addresses.sliced(1))
         mail.others.push_back({address, {}});
-    const auto mayBegin = [series] {
-        if (!series->permission)
-            series->permission = series->mayBegin();
-        return *series->permission;
+    const auto keepsWaiting = [series, isSlow = false](Millis elapsed) mutable {
+        if (elapsed >= slowAddressTime && !std::exchange(isSlow, true))
+            sendNextMail(series, std::unique_lock(*series->mutex));
+        return !series->deadline.hasExpired();
     };
-    whenFinished(series->mailer.sendToAll(mail, mayBegin), [series, addresses](const Result<ReceiverResults> &results) {
+    const auto mayBegin = [series] {
+        const std::lock_guard asking(*series->mutex);
+        series->isRefused = series->isRefused || !series->mayBegin();
+        return !series->isRefused;
+    };
+    whenFinished(series->mailer.sendToAll(mail, {mayBegin, keepsWaiting}), [series, addresses](const Result<ReceiverResults> &results) {
+        std::unique_lock finishing(*series->mutex);
+        --series->open;
         for (std::size_t i = 0; const QString &address : addresses)
             series->record(address, results ? results->at(i++) : tl::unexpected(results.error()));
-        sendNextMail(series);
+        sendNextMail(series, std::move(finishing));
     });
 }
 
@@ -136,7 +151,7 @@ UserText mailConfigError(const IntegrationSettings &settings, bool hasMailServer
 }
 
 void sendAlertMails(Mailer &mailer, const OutgoingNotification &message, Behaviour behaviour, std::function<bool()> mayBegin,
-                    std::function<void(SendOutcome)> done)
+                    std::function<void(SendOutcome)> done, std::optional<Millis> timeout)
 {
     // Longer than greylisting lasts. While a notification is pending, the other addresses get no reminder.
     constexpr Millis maxDeferral = std::chrono::minutes(30);
@@ -152,10 +167,12 @@ void sendAlertMails(Mailer &mailer, const OutgoingNotification &message, Behavio
                       .isAtMostOnce = message.claim.isAtMostOnce,
                       .isLastAttempt = message.claim.claimedAt - message.claim.decidedAt > maxDeferral,
                       .mayBegin = std::move(mayBegin),
-                      .done = std::move(done)};
+                      .done = std::move(done),
+                      .deadline = timeout ? QDeadlineTimer(*timeout) : QDeadlineTimer(QDeadlineTimer::Forever)};
     const std::string list = hasTemplatedAddresses(settings) ? std::string(message.rendered("addresses")) : settings.text("addresses");
     queueMailAddresses(series, addressesInList(fromUtf8(list)), message.claim.fence);
-    sendNextMail(std::make_shared<MailSeries>(std::move(series)));
+    const auto shared = std::make_shared<MailSeries>(std::move(series));
+    sendNextMail(shared, std::unique_lock(*shared->mutex));
 }
 
 } // namespace mdash

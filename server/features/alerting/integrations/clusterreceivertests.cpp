@@ -57,6 +57,7 @@ Reply ClusterReceiverTestsWorker::testFromEachNode(ClusterRequest::Kind kind, co
 
 void ClusterReceiverTestsWorker::handle(const ClusterRequest &rpcRequest, const RespondCallback &respond)
 {
+    constexpr Millis timeout = std::chrono::seconds(50); // less than the calling node waits
     Principal caller;
     caller.orgId = OrgId{rpcRequest.orgId};
     const AlertInstance alert = sampleAlertOfNode(caller.orgId, m_node);
@@ -64,12 +65,12 @@ void ClusterReceiverTestsWorker::handle(const ClusterRequest &rpcRequest, const 
     if (!test)
         return respond(healthResponseOf(false, test.error().detail));
     if (rpcRequest.kind == ClusterRequest::Kind::ReceiverConnectivity) {
-        return whenFinished(m_integrations.tests.connect(caller, alert, *test), [respond, shows = rpcRequest.showsFailureReasons](
-                                                                                    const Result<double> &ms) {
+        return whenFinished(m_integrations.tests.connect(caller, alert, *test, timeout), [respond, shows = rpcRequest.showsFailureReasons](
+                                                                                             const Result<double> &ms) {
             respond(ms ? healthResponseOf(true, {}, *ms) : healthResponseOf(false, withFailureReason(ms.error(), shows).detail));
         });
     }
-    const auto running = m_integrations.tests.run(caller, alert, {*test});
+    const auto running = m_integrations.tests.run(caller, alert, {*test}, timeout);
     if (!running)
         return respond(healthResponseOf(false, running.error().detail));
     whenFinished(*running, [respond, shows = rpcRequest.showsFailureReasons](const std::vector<ReceiverTest> &done) {

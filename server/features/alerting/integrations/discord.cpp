@@ -4,31 +4,56 @@
 #include "base/utf8.h"
 #include "features/alerting/integrations/servicetext.h"
 
+#include <QUrl>
+
 namespace mdash {
+
+namespace {
+
+/// Without `wait=true`, Discord reports success even if it does not save the message.
+std::string confirmingDiscordUrl(std::string_view url)
+{
+    const QString whole = fromUtf8(url).section(u'#', 0, 0);
+    std::string confirming = whole.section(u'?', 0, 0).toStdString() + '?';
+    for (const QString &parameter : whole.section(u'?', 1).split(u'&', Qt::SkipEmptyParts)) {
+        if (!parameter.startsWith(u"wait="))
+            confirming += parameter.toStdString() + '&';
+    }
+    return confirming + "wait=true";
+}
+
+/// Discord rejects the whole message if a link has a host without a dot. Such a link becomes empty.
+std::string discordLink(std::string_view url)
+{
+    return std::string(QUrl(fromUtf8(url)).host().contains(u'.') ? url : "");
+}
+
+} // namespace
 
 ServiceRequests discordRequests(const OutgoingNotification &message)
 {
-    constexpr qsizetype maxContentLength = 2'000, maxTitleLength = 256;
+    constexpr qsizetype maxTitleLength = 256;
     std::string body;
     JsonWriter json(body);
-    const std::string text = truncateToLength(message.text(), maxContentLength);
+    const std::string text = message.truncatedText();
     const bool isInEmbed = message.settings.isOn("use_embed_description");
     json.beginObject().member("content", isInEmbed ? std::string() : text);
     if (!message.settings.isOn("use_discord_username"))
         json.member("username", senderName);
-    writeText(json, "avatar_url", std::string(message.rendered("avatar_url")));
+    writeText(json, "avatar_url", discordLink(message.rendered("avatar_url")));
     if (message.settings.text("message") == defaultMessageTemplate) // with the default template, an @everyone can only come from a label
         json.rawMember("allowed_mentions", R"({"parse":[]})");
     json.key("embeds").beginArray().beginObject().member("type", "rich").member("title", truncateToLength(message.title(), maxTitleLength));
-    json.member("url", message.link()).member("color", fromUtf8(message.colour().substr(1)).toInt(nullptr, 16));
+    writeText(json, "url", discordLink(message.link()));
+    json.member("color", fromUtf8(message.colour().substr(1)).toInt(nullptr, 16));
     if (isInEmbed)
         json.member("description", text);
     if (!message.image.empty())
         json.rawMember("image", R"({"url":"attachment://panel.png"})");
     json.key("footer").beginObject().member("text", senderName).endObject().endObject().endArray().endObject();
     if (!message.image.empty())
-        return {imagePost(message.url(), {{"payload_json", body}}, "files[0]", message.image)};
-    return {jsonPost(message.url(), std::move(body))};
+        return {imagePost(confirmingDiscordUrl(message.url()), {{"payload_json", body}}, "files[0]", message.image)};
+    return {jsonPost(confirmingDiscordUrl(message.url()), std::move(body))};
 }
 
 } // namespace mdash

@@ -6,7 +6,7 @@ namespace mdash {
 
 ServiceRequests googleChatRequests(const OutgoingNotification &message)
 {
-    constexpr std::size_t bytesOfTitle = 1'000, bytesOfText = 26'000; // the total limit is 32,000 bytes
+    constexpr std::size_t bytesOfTitle = 1'000;
     const std::string title = truncateToBytes(message.title(), bytesOfTitle);
     std::string body;
     JsonWriter json(body);
@@ -16,12 +16,7 @@ ServiceRequests googleChatRequests(const OutgoingNotification &message)
     json.member("header",
                 "<font color=\"" + std::string(message.colour()) + "\">" + (message.isFiring() ? "Firing" : "Resolved") + "</font>");
     json.key("widgets").beginArray();
-    json.beginObject()
-        .key("textParagraph")
-        .beginObject()
-        .member("text", truncateToBytes(message.text(), bytesOfText))
-        .endObject()
-        .endObject();
+    json.beginObject().key("textParagraph").beginObject().member("text", message.truncatedText()).endObject().endObject();
 
     if (const std::string url = message.imageUrl(); url.starts_with("https://")) // Google Chat accepts only https URLs
         json.beginObject().key("image").beginObject().member("imageUrl", url).endObject().endObject();

@@ -11,7 +11,6 @@ namespace mdash {
 IntegrationsNode::IntegrationsNode(NodeBase &node, Dependencies deps)
     : m_node(node), m_isEnabled(node.settings->boolean(u"unified_alerting"_s, u"enabled"_s)),
       m_egress({.ownPorts = {static_cast<int>(node.settings->integer(u"server"_s, u"http_port"_s))},
-                .timeout = std::chrono::seconds(15),
                 .authProxyHeaders = authProxyHeaderNames(*node.settings)}),
       m_forwarder(node, m_egress, deps.get<QueriesNode>().egress())
 {

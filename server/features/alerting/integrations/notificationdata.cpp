@@ -5,6 +5,8 @@
 #include "features/alerting/states/alertvalues.h"
 #include "platform/feature/buildinfo.h"
 
+#include <numeric>
+
 namespace mdash {
 
 namespace {
@@ -26,8 +28,7 @@ std::string variablesInLink(const std::string &query)
     return kept;
 }
 
-/// Indexes of the instances, and whether each fires. Unless @p isAsInAlertmanager, firing ones come first, so that a limit drops resolved
-/// ones.
+/// Indexes of the instances, and whether each fires. Unless @p isAsInAlertmanager, firing ones come first.
 std::vector<std::pair<std::size_t, bool>> alertsInOrder(const std::vector<AlertInstance> &instances, const NotificationContent &content,
                                                         bool isAsInAlertmanager)
 {
@@ -43,13 +44,25 @@ std::vector<std::pair<std::size_t, bool>> alertsInOrder(const std::vector<AlertI
     return order;
 }
 
-Labels commonPairs(std::span<const NotificationAlert> alerts, Labels NotificationAlert::*member)
+std::vector<std::size_t> positionsByPriority(const std::vector<std::pair<std::size_t, bool>> &order, std::vector<std::size_t> newlyFiring)
 {
-    Labels common = alerts.empty() ? Labels() : alerts.front().*member;
-    for (const NotificationAlert &alert : alerts)
+    std::ranges::sort(newlyFiring);
+    std::vector<std::size_t> positions(order.size());
+    std::iota(positions.begin(), positions.end(), 0);
+    const auto others = std::stable_partition(positions.begin(), positions.end(),
+                                              [&](std::size_t i) { return std::ranges::binary_search(newlyFiring, order[i].first); });
+    std::stable_partition(others, positions.end(), [&](std::size_t i) { return !order[i].second; });
+    return positions;
+}
+
+Labels commonPairs(const std::vector<NotificationAlert> &alerts, const std::vector<std::size_t> &compared,
+                   Labels NotificationAlert::*member)
+{
+    Labels common = compared.empty() ? Labels() : alerts[compared.front()].*member;
+    for (const std::size_t i : compared)
         std::erase_if(common, [&](const auto &entry) {
-            const auto found = (alert.*member).find(entry.first);
-            return found == (alert.*member).end() || found->second != entry.second;
+            const auto found = (alerts[i].*member).find(entry.first);
+            return found == (alerts[i].*member).end() || found->second != entry.second;
         });
     return common;
 }
@@ -105,22 +118,33 @@ NotificationData::NotificationData(const NotificationSubject &about, const std::
 {
     alerts.reserve(content.firing.size() + content.resolved.size());
     const bool isAsInAlertmanager = about.integration && hasAlertmanagerFormat(IntegrationSettings(*about.integration));
-    for (const auto &[i, isFiring] : alertsInOrder(instances, content, isAsInAlertmanager))
+    const auto order = alertsInOrder(instances, content, isAsInAlertmanager);
+    byPriority = positionsByPriority(order, content.newlyFiring);
+    changedCount = content.newlyFiring.size() + content.resolved.size();
+    for (const auto &[i, isFiring] : order)
         alerts.emplace_back(instances[i], isFiring, about.orgId, about.rootUrl);
     if (about.imageUrlOf) {
         for (NotificationAlert &alert : alerts)
             alert.imageUrl = about.imageUrlOf(alert.instance);
     }
-    const std::size_t compared = isAsInAlertmanager && about.maxAlerts > 0 ? std::min(about.maxAlerts, alerts.size()) : alerts.size();
-    commonLabels = commonPairs(std::span(alerts).first(compared), &NotificationAlert::labels);
-    commonAnnotations = commonPairs(std::span(alerts).first(compared), &NotificationAlert::annotations);
+    const auto compared = selection(isAsInAlertmanager && about.maxAlerts > 0 ? about.maxAlerts : alerts.size());
+    commonLabels = commonPairs(alerts, compared, &NotificationAlert::labels);
+    commonAnnotations = commonPairs(alerts, compared, &NotificationAlert::annotations);
+}
+
+std::vector<std::size_t> NotificationData::selection(std::size_t count) const
+{
+    std::vector<std::size_t> selected = byPriority;
+    selected.resize(std::min(count, selected.size()));
+    std::ranges::sort(selected);
+    return selected;
 }
 
 tmpl::Value NotificationData::dot(std::size_t count, const Labels &variables) const
 {
     tmpl::Collection all{tmpl::Collection::Kind::Alerts};
     std::vector<tmpl::Value> firing, resolved, notes;
-    for (std::size_t i = 0; i < count; ++i)
+    for (const std::size_t i : selection(count))
         (alerts[i].isFiring ? firing : resolved).push_back(all.items.emplace_back(recordOfAlert(alerts[i], subject.orgId)));
     all.firing = tmpl::listOf(std::move(firing), all.kind);
     all.resolved = tmpl::listOf(std::move(resolved), all.kind);

@@ -25,12 +25,16 @@ struct NotificationData
 {
     NotificationData(const NotificationSubject &about, const std::vector<AlertInstance> &instances, const NotificationContent &content);
 
-    /// The template data (dot) with the first @p count alerts. @p variables become its `.Vars`.
+    /// The indexes of the first @p count alerts of `byPriority`, in sending order.
+    [[nodiscard]] std::vector<std::size_t> selection(std::size_t count) const;
+    /// The template data (dot) with a selection of @p count alerts. @p variables become its `.Vars`.
     [[nodiscard]] tmpl::Value dot(std::size_t count, const Labels &variables = {}) const;
 
     const NotificationSubject &subject;
     std::string status; // "firing" or "resolved"
     std::vector<NotificationAlert> alerts;
+    std::vector<std::size_t> byPriority; // indexes of `alerts` in the order in which a limit keeps them: new, resolved, unchanged
+    std::size_t changedCount = 0; // new and resolved alerts
     Labels groupLabels, commonLabels, commonAnnotations;
 };
 

@@ -47,6 +47,24 @@ std::string alertJson(const NotificationAlert &alert)
     return text;
 }
 
+/// The JSON of the alerts with the highest priority that fit into @p space and the integration's `maxAlerts`.
+std::map<std::size_t, std::string> listedAlerts(const NotificationData &data, std::size_t space)
+{
+    // An e-mail shows only its first alerts in full, and mail clients cut off its end.
+    const bool isByPriority = data.subject.integration && data.subject.integration->type == "email";
+    std::map<std::size_t, std::string> listed; // by position
+    for (const std::size_t i : data.byPriority) {
+        std::string one = alertJson(data.alerts[i]);
+        if (one.size() >= space)
+            break;
+        space -= one.size() + 1;
+        listed.emplace(isByPriority ? listed.size() : i, std::move(one));
+        if (listed.size() == data.subject.maxAlerts)
+            break;
+    }
+    return listed;
+}
+
 void writeNotificationTexts(JsonWriter &json, const NotificationTexts &texts)
 {
     json.member("title", texts.title).member("message", texts.message);
@@ -80,15 +98,10 @@ NotificationPayload notificationPayload(const NotificationSubject &subject, cons
         json.member("incidentKey", subject.incidentKey);
     json.member("externalURL", subject.rootUrl).member("appVersion", compatibilityVersion).member("version", "1");
     json.member("groupKey", truncateToBytes(subject.groupKey, maxPayloadPartLength)).key("alerts").beginArray();
-    std::size_t written = 0;
-    for (const NotificationAlert &alert : data.alerts) {
-        const std::string one = alertJson(alert);
-        if ((subject.maxAlerts > 0 && written == subject.maxAlerts) || text.size() + one.size() + spaceForCount > maxPayloadLength)
-            break;
-        json.raw(one);
-        ++written;
-    }
-    json.endArray().member("truncatedAlerts", data.alerts.size() - written).endObject();
+    const auto listed = listedAlerts(data, maxPayloadLength - std::min(maxPayloadLength, text.size() + spaceForCount));
+    for (const auto &[position, alert] : listed)
+        json.raw(alert);
+    json.endArray().member("truncatedAlerts", data.alerts.size() - listed.size()).endObject();
     return {std::move(text), fromUtf8(texts.title)};
 }
 

@@ -2,6 +2,7 @@
 
 #include "base/utf8.h"
 #include "features/alerting/integrations/servicetext.h"
+#include "features/alerting/integrations/telegramtext.h"
 #include "features/alerting/templates/builtintemplates.h"
 #include "features/alerting/templates/templatefunctions.h"
 #include "features/alerting/templates/templatelibrary.h"
@@ -25,7 +26,7 @@ tmpl::Escape escapeOfService(const IntegrationSettings &settings)
     if (type == "slack" || type == "googlechat")
         return escapedAngles;
     if (type == "discord" || type == "teams")
-        return escapedLinks;
+        return type == "teams" ? escapedForTeams : escapedLinks;
     if (type == "pushover")
         return settings.isOnUnlessSet("html", false) ? tmpl::escapedHtml : nullptr;
     const std::string mode = type == "telegram" ? settings.text("parse_mode") : std::string();
@@ -39,9 +40,8 @@ public:
         : m_data(data), m_settings(settings), m_library(library), m_bounds(messageRunOptions(data, library.definitions())),
           m_steps(budgetsOfMessage * m_bounds.steps)
     {
-        const SettingPairs variables = settings.pairs("payload.vars");
         const std::size_t limit = settings.isSet(customPayload) ? data.subject.maxAlerts : 0;
-        m_dot = data.dot(limit > 0 ? std::min(limit, data.alerts.size()) : data.alerts.size(), {variables.begin(), variables.end()});
+        m_dot = dotWith(limit > 0 ? std::min(limit, data.alerts.size()) : data.alerts.size());
     }
 
     NotificationTexts render()
@@ -53,9 +53,8 @@ public:
         const bool escapesValues = type.type == "telegram" && escape == tmpl::escapedHtml && m_settings.isOnUnlessSet("escapeValues", true);
         const std::string message = textOf({type.messageOption, defaultMessageTemplate, maxMessageTextLength, escape, escapesValues});
         texts.others = otherTexts();
-        texts.notes = m_data.subject.notes + englishOf(m_failures);
-        const std::string notes = texts.notes.isEmpty() ? std::string() : texts.notes.join(u'\n').toStdString() + "\n\n";
-        texts.message = (escape ? escape(notes) : notes) + message;
+        texts.notes = notes();
+        texts.message = withNotes(message, escape);
         return texts;
     }
 
@@ -67,6 +66,20 @@ private:
         tmpl::Escape escape = nullptr; // for the output of built-in templates
         bool escapesValues = false; // also escape values that a user's template inserts
     };
+
+    [[nodiscard]] tmpl::Value dotWith(std::size_t alertCount) const
+    {
+        const SettingPairs variables = m_settings.pairs("payload.vars");
+        return m_data.dot(alertCount, {variables.begin(), variables.end()});
+    }
+
+    [[nodiscard]] QStringList notes() const { return m_data.subject.notes + englishOf(m_failures); }
+
+    [[nodiscard]] std::string withNotes(const std::string &message, tmpl::Escape escape) const
+    {
+        const std::string lead = notes().isEmpty() ? std::string() : notes().join(u'\n').toStdString() + "\n\n";
+        return (escape ? escape(lead) : lead) + message;
+    }
 
     std::string otherTexts()
     {
@@ -143,8 +156,36 @@ private:
         if (run.isCut() && field.name == customPayload)
             return tl::unexpected(
                 tmpl::Failure{userText("templates.outputTooLarge", u"the output is larger than %1 bytes"_s, options.maxOutputLength)});
-        m_remaining -= std::min(m_remaining, text->size());
-        return std::string(trimmed(*text)) + (run.isCut() ? "…" : "");
+        std::string shown = std::string(trimmed(*text)) + (run.isCut() ? "…" : "");
+        const bool mayDropAlerts = field.maxLength > maxLineTextLength && field.name != "addresses" && m_data.changedCount > 0 &&
+                                   m_data.changedCount < m_data.alerts.size();
+        if (mayDropAlerts && (run.isCut() || exceedsServiceLimit(field, shown)))
+            shown = textOfChangedAlerts(source, options).value_or(shown);
+        m_remaining -= std::min(m_remaining, shown.size());
+        return shown;
+    }
+
+    [[nodiscard]] bool exceedsServiceLimit(const Field &field, const std::string &text) const
+    {
+        const IntegrationType &type = m_settings.type();
+        if (field.name != type.messageOption)
+            return false;
+        const std::string message = withNotes(text, field.escape);
+        return type.type == "telegram" ? telegramLength(fromUtf8(message), m_settings.text("parse_mode")) > maxTelegramTextLength
+                                       : truncateMessage(message, type.type) != message;
+    }
+
+    /// Sorting the changed alerts first would not keep them from being cut off, because most templates list resolved alerts last. Returns
+    /// nullopt if the template shows nothing for them.
+    std::optional<std::string> textOfChangedAlerts(const std::string &source, const tmpl::RunOptions &options)
+    {
+        tmpl::Run run(options);
+        const auto text = run.expand(*m_library.read(source), dotWith(m_data.changedCount));
+        m_steps -= run.steps();
+        if (!text || trimmed(*text).empty())
+            return std::nullopt;
+        const std::string omitted = "\n\nOther alerts still firing: " + std::to_string(m_data.alerts.size() - m_data.changedCount);
+        return std::string(trimmed(*text)) + (run.isCut() ? "…" : "") + omitted;
     }
 
     void recordFailure(const Field &field, const tmpl::Failure &failure)

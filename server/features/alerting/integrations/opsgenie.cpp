@@ -2,10 +2,13 @@
 
 #include "api/jsonmembers.h"
 #include "base/asciitext.h"
+#include "base/percentencoding.h"
 #include "base/utf8.h"
 #include "features/alerting/integrations/servicetext.h"
 
 #include <QUrl>
+
+using namespace Qt::StringLiterals;
 
 namespace mdash {
 
@@ -64,31 +67,81 @@ std::string opsgeniePriority(const OutgoingNotification &message)
     return {};
 }
 
-} // namespace
-
-ServiceRequests opsgenieRequests(const OutgoingNotification &message)
+EgressRequest opsgenieAlertsRequest(const OutgoingNotification &message)
 {
-    constexpr qsizetype maxMessageLength = 130, maxDescriptionLength = 15'000;
-    if (!message.isFiring() && !message.settings.isOn("autoClose"))
-        return {};
     EgressRequest request = jsonPost(std::string(trimmed(message.url(), "/")), {});
     if (QUrl(fromUtf8(request.url)).path().isEmpty())
         request.url += "/v2/alerts";
     request.headers.emplace_back("Authorization", "GenieKey " + message.settings.text("apiKey"));
+    return request;
+}
+
+/// If the status cannot be read, for example with a key without read access, the notification stays delivered, with a note.
+DeliveryReport reportOfOpsgenieStatus(const OutgoingNotification &message, const Result<EgressResponse> &response)
+{
+    const auto document = JsonDocument::parse(response && response->status == 200 ? response->body : std::string());
+    const JsonValue data = document ? document->root()["data"] : JsonValue();
+    const JsonValue success = data["isSuccess"].exists() ? data["isSuccess"] : data["success"];
+    if (!success.isBool())
+        return {.result = DeliveryResult::Delivered,
+                .detail = userText("integrations.requestUnconfirmed",
+                                   u"the receiver queued the request, but did not confirm that it was processed"_s)};
+    const QString status = responseExcerpt(message, data["status"].string());
+    const bool wasClosed = !message.isFiring() &&
+                           (status.contains("not exist"_L1) || status.contains("already closed"_L1) || status.contains("no open alert"_L1));
+    if (success.boolean() || wasClosed)
+        return {.result = DeliveryResult::Delivered};
+    return {.result = DeliveryResult::Rejected,
+            .detail = userText("integrations.requestFailed", u"the receiver queued the request, but could not process it: %1"_s, status)};
+}
+
+/// The status is 404 until the request has been processed.
+FollowUpRequest opsgenieStatusRequest(const OutgoingNotification &message, const std::string &requestId, Millis delay)
+{
+    static constexpr Millis maxDelay{3'200}, statusTimeout{10'000};
+    EgressRequest request = opsgenieAlertsRequest(message);
+    request.method = "GET";
+    request.url += "/requests/" + percentEncode(requestId);
+    request.timeout = statusTimeout;
+    const auto outcomeOf = [&message, requestId, delay](const Result<EgressResponse> &response) {
+        SendOutcome outcome{reportOfOpsgenieStatus(message, response)};
+        if (response && response->status == 404 && delay < maxDelay)
+            outcome.followUp = opsgenieStatusRequest(message, requestId, 2 * delay);
+        return outcome;
+    };
+    return {std::move(request), delay, outcomeOf};
+}
+
+} // namespace
+
+ServiceRequests opsgenieRequests(const OutgoingNotification &message)
+{
+    constexpr qsizetype maxMessageLength = 130, maxNoteLength = 15'000;
+    if (!message.isFiring() && !message.settings.isOn("autoClose"))
+        return {};
+    EgressRequest request = opsgenieAlertsRequest(message);
     JsonWriter json(request.body);
     json.beginObject().member("source", senderName);
     if (message.isFiring()) {
         json.member("alias", message.incidentKey()).member("message", truncateToLength(message.title(), maxMessageLength));
-        json.member("description", truncateToLength(message.text(), maxDescriptionLength));
+        json.member("description", message.truncatedText());
         writeText(json, "priority", opsgeniePriority(message));
         writeOpsgenieLabels(json, message);
         writeOpsgenieResponders(json, message);
     } else {
         request.url += '/' + message.incidentKey() + "/close?identifierType=alias";
-        writeText(json, "note", truncateToLength(message.notes(), maxDescriptionLength));
+        writeText(json, "note", truncateToLength(message.notes(), maxNoteLength));
     }
     json.endObject();
     return {std::move(request)};
+}
+
+/// Status 202 only means that the request is queued.
+void readOpsgenieResponse(const ServiceResponse &result, SendOutcome &outcome)
+{
+    constexpr Millis firstDelay{100};
+    if (const std::string requestId(result.json["requestId"].string()); result.status == 202 && !requestId.empty())
+        outcome.followUp = opsgenieStatusRequest(result.message, requestId, firstDelay);
 }
 
 } // namespace mdash

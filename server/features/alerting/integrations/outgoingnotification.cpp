@@ -1,5 +1,6 @@
 #include "features/alerting/integrations/outgoingnotification.h"
 
+#include "features/alerting/integrations/servicetext.h"
 #include "features/alerting/integrations/urltemplate.h"
 #include "platform/crypto/random.h"
 
@@ -17,6 +18,11 @@ OutgoingNotification::OutgoingNotification(ClaimedNotification message, const In
         const std::string source = settings.text(option.name);
         m_url = hasTemplate(source) ? expandedUrl(source, payload(), templates) : source;
     }
+}
+
+std::string OutgoingNotification::truncatedText() const
+{
+    return truncateMessage(text(), settings.type().type);
 }
 
 SettingPairs OutgoingNotification::renderedPairs(std::string_view setting) const

@@ -25,6 +25,8 @@ public:
     [[nodiscard]] bool isFiring() const { return payload()["status"].string() == "firing"; }
     [[nodiscard]] std::string_view title() const { return payload()["title"].string(); }
     [[nodiscard]] std::string_view text() const { return payload()["message"].string(); }
+    /// text() within the limit of the service.
+    [[nodiscard]] std::string truncatedText() const;
     /// The rendered template of a setting.
     [[nodiscard]] std::string_view rendered(std::string_view setting) const { return payload()["rendered"][setting].string(); }
     [[nodiscard]] SettingPairs renderedPairs(std::string_view setting) const;
@@ -49,10 +51,22 @@ private:
     Result<std::string> m_url;
 };
 
+struct SendOutcome;
+
+/// A further request within the same attempt. Its outcome replaces that of the request before it.
+struct FollowUpRequest
+{
+    EgressRequest request;
+    Millis delay{0};
+    std::function<SendOutcome(const Result<EgressResponse> &)> outcomeOf; // may refer to the OutgoingNotification
+};
+
 struct SendOutcome
 {
     DeliveryReport report;
     std::string receipt; // service-specific state for the next attempt or notification, on any node
+    Millis pause{0}; // requested by the service; applies to all notifications with the same rateLimitKey()
+    std::optional<FollowUpRequest> followUp{}; // ServiceClient sends it
 };
 
 /// The response to the first request determines the outcome, and the others are copies. Empty if nothing is to be sent to the service.

@@ -8,7 +8,7 @@ namespace mdash {
 
 ServiceRequests pushoverRequests(const OutgoingNotification &message)
 {
-    constexpr qsizetype maxTitleLength = 250, maxMessageLength = 1'024, maxLinkLength = 512;
+    constexpr qsizetype maxTitleLength = 250, maxLinkLength = 512;
     constexpr int emergency = 2;
     constexpr qint64 minRetry = 30, maxExpiry = 10'800;
     const IntegrationSettings &settings = message.settings;
@@ -16,7 +16,7 @@ ServiceRequests pushoverRequests(const OutgoingNotification &message)
         std::clamp(fromUtf8(message.rendered(message.isFiring() ? "priority" : "okPriority")).toInt(), -emergency, emergency);
     FormText form;
     form.add("token", settings.text("apiToken")).add("user", settings.text("userKey")).add("priority", std::to_string(priority));
-    form.add("title", truncateToLength(message.title(), maxTitleLength)).add("message", truncateToLength(message.text(), maxMessageLength));
+    form.add("title", truncateToLength(message.title(), maxTitleLength)).add("message", message.truncatedText());
     if (std::ssize(message.link()) <= maxLinkLength)
         form.add("url", message.link()).add("url_title", "Show alerts");
     if (priority == emergency) {

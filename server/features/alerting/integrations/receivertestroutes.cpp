@@ -46,6 +46,16 @@ int statusOfTests(const std::vector<ReceiverTest> &tests)
     return std::ranges::all_of(tests, [](const ReceiverTest &each) { return each.error().isEmpty(); }) ? 200 : 207;
 }
 
+UserTextList warningsOfTest(const ReceiverTest &test)
+{
+    if (!test.message)
+        return {};
+    UserTextList warnings = integrationWarnings(test.draft.integration);
+    if (const DeliveryReport &report = test.message->report; report.result == DeliveryResult::Delivered && !report.detail.isEmpty())
+        warnings.append(report.detail);
+    return warnings;
+}
+
 void writeReceiverTests(JsonWriter &json, const AlertInstance &alert, const std::vector<ReceiverTest> &tests, bool isServerAdmin)
 {
     const NotificationAlert shown(alert, true, alert.orgId, {});
@@ -59,7 +69,7 @@ void writeReceiverTests(JsonWriter &json, const AlertInstance &alert, const std:
             json.member("status", test->error().isEmpty() ? "ok" : "failed");
             if (const UserText error = test->error(isServerAdmin); !error.isEmpty())
                 writeUserText(json, "error", error);
-            writeWarnings(json, test->message ? integrationWarnings(test->draft.integration) : UserTextList());
+            writeWarnings(json, warningsOfTest(*test));
             if (test->message)
                 json.member("title", test->title).member("message", test->text);
             if (!test->templateProblems.isEmpty())
@@ -91,7 +101,8 @@ Reply ReceiverTestRoutes::test(const Request &request, const Principal &caller)
     const AlertInstance alert = readSampleAlert(sample, caller.orgId, m_node);
     std::vector<ReceiverTest> tests = readReceiverTests(body);
     const UserText problem = body.problem().isEmpty() && body.value("alert").isObject() ? sample.problem() : body.problem();
-    auto running = TRY(problem.isEmpty() ? m_tests.run(caller, alert, std::move(tests)) : fail(ErrorCode::InvalidInput, problem));
+    const Millis timeout = m_node.settings->duration(u"server"_s, u"request_timeout"_s) * 9 / 10; // leaves time to report the result
+    auto running = TRY(problem.isEmpty() ? m_tests.run(caller, alert, std::move(tests), timeout) : fail(ErrorCode::InvalidInput, problem));
     return whenFinished(running, [alert, isServerAdmin = caller.isServerAdmin](const std::vector<ReceiverTest> &done) -> Result<Response> {
         return Response::json(jsonBody([&](JsonWriter &json) { writeReceiverTests(json, alert, done, isServerAdmin); }),
                               statusOfTests(done));

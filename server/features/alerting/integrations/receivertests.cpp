@@ -126,7 +126,7 @@ Result<Integration> ReceiverTests::integrationOf(const Principal &caller, Integr
 }
 
 void ReceiverTests::send(const ClaimedNotification &claim, const Integration &integration, const TemplateLibrary::Files &templates,
-                         const std::function<void(DeliveryReport)> &done)
+                         Millis timeout, const std::function<void(DeliveryReport)> &done)
 {
     if (const UserText problem = integrationConfigError(integration, m_node.mailer.isOn()); !problem.isEmpty())
         return done({.result = DeliveryResult::Rejected, .detail = problem});
@@ -140,19 +140,19 @@ void ReceiverTests::send(const ClaimedNotification &claim, const Integration &in
                 if (outcome.report.result == DeliveryResult::Delivered && !outcome.report.detail.isEmpty())
                     outcome.report.result = DeliveryResult::Rejected; // a test fails if any address is rejected
                 done(outcome.report);
-            });
-    const ServiceRequests requests = serviceRequests(*message);
+            },
+            timeout);
+    ServiceRequests requests = serviceRequests(*message);
     if (requests.empty())
         return done({.result = DeliveryResult::Delivered});
-    for (std::size_t i = 1; i < requests.size(); ++i)
-        static_cast<void>(m_egress.send(requests[i]));
-    ServiceClient(m_egress).send(
-        requests.front(), message->settings, // a separate client, so that a test also requests a token
-        [message, done](const Result<EgressResponse> &response) { done(serviceOutcome(*message, response, true).report); });
+    requests.front().timeout = timeout;
+    const ServiceClient client(m_egress, ReceiverTimeouts::of(*m_node.settings)); // a separate one, so that a test also requests a token
+    client.deliver(
+        message, std::move(requests), [] { return true; }, [done](const SendOutcome &outcome) { done(outcome.report); });
 }
 
 Result<QFuture<std::vector<ReceiverTest>>> ReceiverTests::run(const Principal &caller, const AlertInstance &alert,
-                                                              std::vector<ReceiverTest> tests)
+                                                              std::vector<ReceiverTest> tests, Millis timeout)
 {
     auto stored = TRY(m_configs.document(caller.orgId));
     const NotificationConfig config{.orgId = caller.orgId, .version = stored.version, .templates = templateFilesOf(stored)};
@@ -174,7 +174,7 @@ Result<QFuture<std::vector<ReceiverTest>>> ReceiverTests::run(const Principal &c
             test.message.emplace(testNotificationOf(sampleSubject(alert, test.receiver, m_node), alert, config, *integration));
         describeRendered(test, *integration, config.templates);
         ++running->open;
-        send(message.claim, *integration, config.templates, [running, &message](DeliveryReport report) {
+        send(message.claim, *integration, config.templates, timeout, [running, &message](DeliveryReport report) {
             message.report = std::move(report);
             running->finishOne();
         });
@@ -183,7 +183,8 @@ Result<QFuture<std::vector<ReceiverTest>>> ReceiverTests::run(const Principal &c
     return future;
 }
 
-QFuture<Result<double>> ReceiverTests::connect(const Principal &caller, const AlertInstance &alert, const ReceiverTest &test)
+QFuture<Result<double>> ReceiverTests::connect(const Principal &caller, const AlertInstance &alert, const ReceiverTest &test,
+                                               Millis timeout)
 {
     auto stored = m_configs.document(caller.orgId);
     const auto integration = stored.and_then([&](NotificationDocument &document) { return integrationOf(caller, test.draft, document); });
@@ -192,7 +193,7 @@ QFuture<Result<double>> ReceiverTests::connect(const Principal &caller, const Al
     if (const UserText problem = integrationConfigError(*integration, m_node.mailer.isOn()); !problem.isEmpty())
         return readyFuture(Result<double>(fail(ErrorCode::InvalidInput, problem)));
     if (integration->type == "email")
-        return m_node.mailer.greet();
+        return m_node.mailer.greet(timeout);
     const TestNotification message =
         testNotificationOf(sampleSubject(alert, test.receiver, m_node), alert, {.orgId = caller.orgId}, *integration);
     std::vector<QFuture<Result<EgressResponse>>> attempts;
@@ -203,6 +204,8 @@ QFuture<Result<double>> ReceiverTests::connect(const Principal &caller, const Al
     const auto started = std::chrono::steady_clock::now();
     for (EgressRequest &request : requests) {
         request.connectsOnly = true;
+        request.timeout = timeout;
+        ReceiverTimeouts::of(*m_node.settings).applyTo(request, outgoing.settings);
         attempts.push_back(m_egress.send(std::move(request)));
     }
     if (attempts.empty())

@@ -35,16 +35,16 @@ public:
     {}
 
     /// A draft with the UID of a stored integration may use its secrets, as when it is saved. The future finishes when all tests are in the
-    /// notification log.
+    /// notification log. @p timeout applies in addition to the configured timeouts.
     [[nodiscard]] Result<QFuture<std::vector<ReceiverTest>>> run(const Principal &caller, const AlertInstance &alert,
-                                                                 std::vector<ReceiverTest> tests);
-    /// Connects to each host that a notification would go to, with TLS where it applies, and sends nothing. Returns the duration in ms. Not
-    /// for e-mail.
-    [[nodiscard]] QFuture<Result<double>> connect(const Principal &caller, const AlertInstance &alert, const ReceiverTest &test);
+                                                                 std::vector<ReceiverTest> tests, Millis timeout);
+    /// Connects to each host that a notification would go to, with TLS where it applies, and sends nothing. Returns the duration in ms.
+    [[nodiscard]] QFuture<Result<double>> connect(const Principal &caller, const AlertInstance &alert, const ReceiverTest &test,
+                                                  Millis timeout);
 
 private:
     Result<Integration> integrationOf(const Principal &caller, IntegrationDraft draft, NotificationDocument &stored);
-    void send(const ClaimedNotification &claim, const Integration &integration, const TemplateLibrary::Files &templates,
+    void send(const ClaimedNotification &claim, const Integration &integration, const TemplateLibrary::Files &templates, Millis timeout,
               const std::function<void(DeliveryReport)> &done);
 
     NotificationConfigStore &m_configs;

@@ -1,11 +1,13 @@
 #include "features/alerting/integrations/serviceexchange.h"
 
+#include "base/urlcredentials.h"
 #include "base/utf8.h"
 #include "features/alerting/integrations/alertmail.h"
 #include "features/alerting/integrations/httpconfig.h"
 #include "features/alerting/integrations/servicerequests.h"
 #include "features/alerting/integrations/servicetext.h"
 #include "features/alerting/routing/integrationcheck.h"
+#include "platform/crypto/digest.h"
 
 #include <QDateTime>
 
@@ -25,7 +27,7 @@ struct HttpService
 constexpr HttpService httpServices[] = {
     {"discord", discordRequests},
     {"googlechat", googleChatRequests},
-    {"opsgenie", opsgenieRequests},
+    {"opsgenie", opsgenieRequests, readOpsgenieResponse},
     {"pagerduty", pagerDutyRequests},
     {"prometheus-alertmanager", alertmanagerRequests},
     {"pushover", pushoverRequests, readPushoverResponse},
@@ -70,7 +72,10 @@ DeliveryResult resultOfStatus(const EgressResponse &response)
 {
     if (response.status >= 200 && response.status < 300)
         return DeliveryResult::Delivered;
-    if (response.status == 429 || (response.status == 503 && !responseHeader(response, "retry-after").isEmpty()))
+    // RFC 9110, 8470 and 6585 allow a client to repeat these requests.
+    constexpr int repeatable[] = {408, 421, 425, 429}, repeatableLater[] = {413, 503};
+    const bool hasRetryAfter = !responseHeader(response, "retry-after").isEmpty();
+    if (std::ranges::count(repeatable, response.status) > 0 || (hasRetryAfter && std::ranges::count(repeatableLater, response.status) > 0))
         return DeliveryResult::NotDelivered;
     return response.status >= 500 ? DeliveryResult::Ambiguous : DeliveryResult::Rejected;
 }
@@ -103,7 +108,45 @@ UserText problemOfOption(const IntegrationSettings &settings, const IntegrationO
                : userText("integrations.invalidUrl", u"expected a URL that starts with http:// or https://"_s);
 }
 
+std::string rateLimitKeyOf(const IntegrationSettings &settings, const std::string &expandedUrl)
+{
+    if (settings.type().type == "email")
+        return {};
+    std::string identity = settings.text("username") + settings.text("basicAuthUser") + '\n';
+    for (const IntegrationOption &option : settings.type().options) {
+        if (option.kind == IntegrationOption::Kind::UrlTemplate) {
+            const std::string url = expandedUrl.empty() ? settings.text(option.name) : expandedUrl;
+            if (hasTemplate(url))
+                return {};
+            identity += url + '\n';
+        } else if (option.isUrl() || option.isSecret || isProxySetting(option.name)) {
+            identity += settings.text(option.name) + '\n';
+        }
+    }
+    for (const auto &[name, value] : settings.pairs("headers")) {
+        if (isCredentialName(name))
+            identity += value + '\n';
+    }
+    return sha256(identity).toHex().toStdString();
+}
+
 } // namespace
+
+std::string rateLimitKey(const OutgoingNotification &message)
+{
+    return rateLimitKeyOf(message.settings, message.url());
+}
+
+std::string rateLimitKey(const Integration &integration)
+{
+    return rateLimitKeyOf(IntegrationSettings(integration), {});
+}
+
+QString responseExcerpt(const OutgoingNotification &message, std::string_view text)
+{
+    constexpr qsizetype maxShown = 200;
+    return message.settings.withoutSecrets(fromUtf8(text), message.url()).remove(QChar()).simplified().left(maxShown);
+}
 
 UserText integrationConfigError(const Integration &integration, bool hasMailServer)
 {
@@ -133,22 +176,22 @@ ServiceRequests serviceRequests(const OutgoingNotification &message)
 
 SendOutcome serviceOutcome(const OutgoingNotification &message, const Result<EgressResponse> &response, bool hasStarted)
 {
-    constexpr qsizetype maxShown = 200;
     if (!response)
         return {reportWithoutResponse(response.error(), hasStarted)};
     const auto document = JsonDocument::parse(response->body);
     const JsonValue json = document ? document->root() : JsonValue();
     SendOutcome outcome{{.result = resultOfStatus(*response)}};
     if (const HttpService *service = httpServiceOf(message); service && service->readResponse)
-        service->readResponse({message, response->body, json}, outcome);
+        service->readResponse({message, response->body, json, response->status}, outcome);
     if (outcome.report.result == DeliveryResult::Delivered)
         return outcome;
-    const QString text =
-        message.settings.withoutSecrets(fromUtf8(response->body), message.url()).remove(QChar()).simplified().left(maxShown);
+    const QString text = responseExcerpt(message, response->body);
     outcome.report.detail =
         text.isEmpty() ? userText("integrations.receiverStatus", u"the receiver returned %1"_s, response->status)
                        : userText("integrations.receiverStatusWithBody", u"the receiver returned %1: %2"_s, response->status, text);
-    outcome.report.retryAfter = std::max(outcome.report.retryAfter, retryAfterOf(*response, json, message.claim.claimedAt));
+    if (outcome.report.result != DeliveryResult::Rejected)
+        outcome.pause = retryAfterOf(*response, json, message.claim.claimedAt);
+    outcome.report.retryAfter = std::max(outcome.report.retryAfter, outcome.pause);
     return outcome;
 }
 

@@ -23,8 +23,13 @@ struct ServiceResponse
     const OutgoingNotification &message;
     std::string_view body;
     JsonValue json; // the parsed body, if it is JSON
+    int status = 0;
 };
 
+/// Part of a response for an error message: short, on one line and without secrets.
+[[nodiscard]] QString responseExcerpt(const OutgoingNotification &message, std::string_view text);
+
+void readOpsgenieResponse(const ServiceResponse &result, SendOutcome &outcome);
 void readPushoverResponse(const ServiceResponse &result, SendOutcome &outcome);
 void readSlackResponse(const ServiceResponse &result, SendOutcome &outcome);
 void readTeamsResponse(const ServiceResponse &result, SendOutcome &outcome);

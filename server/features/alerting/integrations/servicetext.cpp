@@ -38,6 +38,12 @@ std::string escapedLinks(std::string_view text)
     return bytesOfText(text).replace("](", "]\\(").toStdString();
 }
 
+std::string escapedForTeams(std::string_view text)
+{
+    static const QRegularExpression singleBreak(uR"((?<!\n)\n(?!\n| *(?:[-*]|\d+\.) ))"_s);
+    return fromUtf8(escapedLinks(text)).replace(singleBreak, u"\n\n"_s).toStdString();
+}
+
 std::string escapedMarkdown(std::string_view text)
 {
     return withBackslashes(text, "_*`[");
@@ -78,6 +84,23 @@ std::string truncateToBytes(std::string_view text, std::size_t limit)
         bytes += byte == '"' || byte == '\\' || byte == '\n' ? 2 : byte < ' ' ? 6 : 1;
         if (bytes > limit)
             return std::string(text.substr(0, character)).append(ellipsis);
+    }
+    return std::string(text);
+}
+
+std::string truncateMessage(std::string_view text, std::string_view type)
+{
+    constexpr std::pair<std::string_view, qsizetype> lengths[] = {
+        {"discord", 2'000}, {"opsgenie", 15'000}, {"pushover", 1'024}, {"slack", 8'000}, {"victorops", 20'480}};
+    // These limit the whole request: Google Chat to 32,000 bytes, and Teams to 28 KB in UTF-16.
+    constexpr std::pair<std::string_view, std::size_t> sizes[] = {{"googlechat", 26'000}, {"teams", 11'000}};
+    for (const auto &[service, limit] : lengths) {
+        if (service == type)
+            return truncateToLength(text, limit);
+    }
+    for (const auto &[service, limit] : sizes) {
+        if (service == type)
+            return truncateToBytes(text, limit);
     }
     return std::string(text);
 }

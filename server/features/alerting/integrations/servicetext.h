@@ -12,6 +12,8 @@ namespace mdash {
 [[nodiscard]] std::string escapedAngles(std::string_view text);
 /// Prevents `[text](url)` from becoming a link in Discord and Teams.
 [[nodiscard]] std::string escapedLinks(std::string_view text);
+/// Also turns line breaks into empty lines, because Teams ignores single ones outside lists.
+[[nodiscard]] std::string escapedForTeams(std::string_view text);
 /// For Telegram's two kinds of Markdown.
 [[nodiscard]] std::string escapedMarkdown(std::string_view text);
 [[nodiscard]] std::string escapedMarkdownV2(std::string_view text);
@@ -22,6 +24,8 @@ namespace mdash {
 [[nodiscard]] std::string truncateToLength(std::string_view text, qsizetype limit);
 /// The same, with a limit on the bytes of the text as a JSON string.
 [[nodiscard]] std::string truncateToBytes(std::string_view text, std::size_t limit);
+/// Truncates a message to the limit of the integration type @p type, if it has one. For Telegram, see telegramtext.h.
+[[nodiscard]] std::string truncateMessage(std::string_view text, std::string_view type);
 /// Splits at commas, trims the parts and drops empty ones.
 [[nodiscard]] std::vector<std::string> commaSeparated(std::string_view text);
 

@@ -56,12 +56,12 @@ std::string slackTitleLink(const OutgoingNotification &message)
 
 void writeSlackAttachment(JsonWriter &json, const OutgoingNotification &message)
 {
-    constexpr qsizetype maxTitleLength = 1'024, maxTextLength = 8'000, maxFooterLength = 300;
+    constexpr qsizetype maxTitleLength = 1'024, maxFooterLength = 300;
     const std::string title = truncateToLength(escapedAngles(message.title()), maxTitleLength);
     json.beginObject().member("color", message.rendered("color").empty() ? message.colour() : message.rendered("color"));
     writeText(json, "pretext", slackMentions(message));
     json.member("title", title).member("fallback", title).member("title_link", slackTitleLink(message));
-    json.member("text", truncateToLength(message.text(), maxTextLength)).rawMember("mrkdwn_in", R"(["pretext","text"])");
+    json.member("text", message.truncatedText()).rawMember("mrkdwn_in", R"(["pretext","text"])");
     writeText(json, "image_url", message.imageUrl());
     const std::string_view footer = message.rendered("footer");
     json.member("footer", truncateToLength(footer.empty() ? senderName : footer, maxFooterLength))
@@ -105,7 +105,7 @@ void readSlackResponse(const ServiceResponse &result, SendOutcome &outcome)
         return;
     }
     const std::string_view error = result.json["error"].string();
-    if (result.json["ok"].boolean(true)) {
+    if (result.json["ok"].boolean(true) && result.json["success"].boolean(true)) { // Rocket.Chat returns `success`
         if (!message.isFiring() || !message.settings.isOn("editInPlace") || result.json["ts"].string().empty())
             return;
         JsonWriter json(outcome.receipt);

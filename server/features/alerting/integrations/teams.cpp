@@ -1,26 +1,43 @@
 #include "features/alerting/integrations/servicerequests.h"
 
+#include "base/asciitext.h"
+#include "base/utf8.h"
 #include "features/alerting/integrations/servicetext.h"
+#include "features/alerting/routing/integrationcheck.h"
 
 namespace mdash {
 
+namespace {
+
+/// A connector confirms only with `1`, and a workflow with status 202. Behind another URL, there may also be a relay with its own response.
+bool isTeamsConfirmation(const ServiceResponse &result)
+{
+    constexpr std::string_view confirmations[] = {"1", "", "ok", "accepted", "success"};
+    const std::string text = lowered(trimmed(result.body));
+    if (isTeamsConnectorUrl(result.message.url()))
+        return text == "1";
+    return result.status != 200 || std::ranges::count(confirmations, text) > 0 || (result.json.isObject() && result.json["error"].isNull());
+}
+
+} // namespace
+
 ServiceRequests teamsRequests(const OutgoingNotification &message)
 {
-    constexpr std::size_t bytesOfTitle = 600, bytesOfText = 11'000; // the total limit is 28 KB, which Teams counts in UTF-16
+    constexpr std::size_t bytesOfTitle = 600;
     std::string body;
     JsonWriter json(body);
-    const auto block = [&json](std::string_view text, std::size_t limit) -> JsonWriter & {
-        return json.beginObject().member("type", "TextBlock").member("text", truncateToBytes(text, limit)).member("wrap", true);
+    const auto block = [&json](std::string_view text) -> JsonWriter & {
+        return json.beginObject().member("type", "TextBlock").member("text", text).member("wrap", true);
     };
     json.beginObject().member("type", "message").member("summary", truncateToBytes(message.title(), bytesOfTitle));
     json.key("attachments").beginArray().beginObject().member("contentType", "application/vnd.microsoft.card.adaptive");
     json.key("content").beginObject().member("$schema", "http://adaptivecards.io/schemas/adaptive-card.json");
     json.member("type", "AdaptiveCard").member("version", "1.4").rawMember("msteams", R"({"width":"Full"})").key("body").beginArray();
-    block(escapedLinks(message.title()), bytesOfTitle).member("size", "large").member("weight", "bolder");
+    block(truncateToBytes(escapedLinks(message.title()), bytesOfTitle)).member("size", "large").member("weight", "bolder");
     json.member("color", message.isFiring() ? "attention" : "good").endObject();
     if (const std::string_view section = message.rendered("sectiontitle"); !section.empty())
-        block(section, bytesOfTitle).member("weight", "bolder").endObject();
-    block(message.text(), bytesOfText).endObject();
+        block(truncateToBytes(section, bytesOfTitle)).member("weight", "bolder").endObject();
+    block(message.truncatedText()).endObject();
     if (const std::string url = message.imageUrl(); !url.empty())
         json.beginObject().member("type", "Image").member("url", url).endObject();
     json.endArray().key("actions").beginArray();
@@ -34,8 +51,12 @@ void readTeamsResponse(const ServiceResponse &result, SendOutcome &outcome)
 {
     using enum DeliveryResult;
     const auto contains = [&](std::string_view words) { return result.body.find(words) != std::string_view::npos; };
-    if (outcome.report.result == Delivered && (contains("HTTP error") || contains("delivery failed")))
+    if (outcome.report.result != Delivered)
+        return;
+    if (contains("HTTP error") || contains("delivery failed"))
         outcome.report.result = contains("HTTP error 429") ? NotDelivered : contains("HTTP error 4") ? Rejected : Ambiguous;
+    else if (!isTeamsConfirmation(result))
+        outcome.report.result = Rejected;
 }
 
 } // namespace mdash

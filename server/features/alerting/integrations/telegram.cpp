@@ -2,7 +2,11 @@
 
 #include "base/percentencoding.h"
 #include "base/utf8.h"
+#include "features/alerting/integrations/serviceexchange.h"
 #include "features/alerting/integrations/servicetext.h"
+#include "features/alerting/integrations/telegramtext.h"
+
+using namespace Qt::StringLiterals;
 
 namespace mdash {
 
@@ -21,23 +25,31 @@ SettingPairs telegramPhotoFields(const JsonDocument &body)
     return fields;
 }
 
-} // namespace
-
-ServiceRequests telegramRequests(const OutgoingNotification &message)
+/// Returns the length that Telegram counts.
+qsizetype writeTelegramText(JsonWriter &json, const OutgoingNotification &message)
 {
-    constexpr qsizetype maxTextLength = 4'096, maxCaptionLength = 1'024;
-    const IntegrationSettings &settings = message.settings;
-    const std::string mode = settings.text("parse_mode");
+    const std::string mode = message.settings.text("parse_mode");
+    const bool isHtml = mode == "HTML";
     const QString text = fromUtf8(message.text());
+    const qsizetype length = telegramLength(text, mode);
+    const bool isCutMarkdown = !isHtml && length > maxTelegramTextLength; // it would be rejected
+    if (mode == "None" || isCutMarkdown || message.receipt == telegramNeedsPlainText) {
+        const QString plain = mode == "None" ? text : withoutMarkup(text, isHtml);
+        json.member("text", truncateToLength(plain.toStdString(), maxTelegramTextLength));
+        return plain.size();
+    }
+    json.member("text", isHtml ? truncateTelegramHtml(text) : text).member("parse_mode", mode);
+    return length;
+}
+
+EgressRequest telegramRequestTo(const std::string &chatId, const OutgoingNotification &message)
+{
+    constexpr qsizetype maxCaptionLength = 1'024;
+    const IntegrationSettings &settings = message.settings;
     std::string body;
     JsonWriter json(body);
-    json.beginObject().member("chat_id", settings.text("chatid"));
-    if (mode == "None")
-        json.member("text", truncateToLength(message.text(), maxTextLength));
-    else if (text.size() > maxTextLength || message.receipt == telegramNeedsPlainText) // truncated markup would be rejected
-        json.member("text", truncateToLength(withoutMarkup(text, mode == "HTML").toStdString(), maxTextLength));
-    else
-        json.member("text", text).member("parse_mode", mode);
+    json.beginObject().member("chat_id", chatId);
+    const qsizetype length = writeTelegramText(json, message);
     if (const qint64 thread = settings.number("message_thread_id"); thread != 0)
         json.member("message_thread_id", thread);
     if (settings.isOn("disable_web_page_preview"))
@@ -51,15 +63,40 @@ ServiceRequests telegramRequests(const OutgoingNotification &message)
     json.endObject();
     const std::string bot = std::string(trimmed(settings.text("apiUrl"), "/")) + "/bot" + percentEncode(settings.text("bottoken"), ":");
     if (const auto fields = JsonDocument::parse(body).map(telegramPhotoFields);
-        fields && !message.image.empty() && text.size() <= maxCaptionLength)
-        return {imagePost(bot + "/sendPhoto", *fields, "photo", message.image)};
-    return {jsonPost(bot + "/sendMessage", std::move(body))};
+        fields && !message.image.empty() && length <= maxCaptionLength)
+        return imagePost(bot + "/sendPhoto", *fields, "photo", message.image);
+    return jsonPost(bot + "/sendMessage", std::move(body));
+}
+
+/// A group gets a new ID when it becomes a supergroup.
+FollowUpRequest requestToMigratedChat(const std::string &chatId, const OutgoingNotification &message)
+{
+    const auto outcomeOf = [&message, chatId](const Result<EgressResponse> &response) {
+        SendOutcome outcome = serviceOutcome(message, response, true);
+        outcome.followUp.reset(); // a supergroup does not migrate again
+        if (outcome.report.result == DeliveryResult::Delivered)
+            outcome.report.detail =
+                userText("integrations.chatMigrated", u"the group has become a supergroup: change the chat ID to %1"_s, chatId);
+        return outcome;
+    };
+    return {.request = telegramRequestTo(chatId, message), .outcomeOf = outcomeOf};
+}
+
+} // namespace
+
+ServiceRequests telegramRequests(const OutgoingNotification &message)
+{
+    return {telegramRequestTo(message.settings.text("chatid"), message)};
 }
 
 void readTelegramResponse(const ServiceResponse &result, SendOutcome &outcome)
 {
-    const bool isMarkupWrong = result.json["description"].string().find("parse entities") != std::string_view::npos;
-    if (isMarkupWrong && result.message.receipt != telegramNeedsPlainText)
+    const QString description = result.json["description"].text().toLower();
+    const bool isMarkupWrong = description.contains("entities"_L1) || description.contains("too long"_L1);
+    if (const qint64 chatId = result.json["parameters"]["migrate_to_chat_id"].integer(); chatId != 0)
+        outcome = {.report = {.result = DeliveryResult::Rejected},
+                   .followUp = requestToMigratedChat(std::to_string(chatId), result.message)};
+    else if (isMarkupWrong && result.message.receipt != telegramNeedsPlainText)
         outcome = {{.result = DeliveryResult::NotDelivered}, std::string(telegramNeedsPlainText)};
     else if (outcome.report.result == DeliveryResult::Delivered && !result.json["ok"].boolean(true))
         outcome.report.result = result.json["error_code"].integer() == 429 ? DeliveryResult::NotDelivered : DeliveryResult::Rejected;

@@ -7,7 +7,7 @@ namespace mdash {
 
 ServiceRequests victorOpsRequests(const OutgoingNotification &message)
 {
-    constexpr qsizetype maxNameLength = 1'024, maxMessageLength = 20'480;
+    constexpr qsizetype maxNameLength = 1'024;
     constexpr std::string_view messageTypes[] = {"WARNING", "INFO", "ACKNOWLEDGEMENT", "RECOVERY"};
     const std::string wanted = lowered(message.rendered("messageType"));
     const auto *known = std::ranges::find(messageTypes, wanted, lowered);
@@ -16,8 +16,7 @@ ServiceRequests victorOpsRequests(const OutgoingNotification &message)
     JsonWriter json(body);
     json.beginObject().member("message_type", message.isFiring() ? whileFiring : "RECOVERY").member("entity_id", message.incidentKey());
     json.member("entity_display_name", truncateToLength(message.title(), maxNameLength));
-    json.member("state_message", truncateToLength(message.text(), maxMessageLength))
-        .member("timestamp", epochMillisOf(message.claim.decidedAt) / 1'000);
+    json.member("state_message", message.truncatedText()).member("timestamp", epochMillisOf(message.claim.decidedAt) / 1'000);
     if (const std::string url = message.imageUrl(); !url.empty())
         json.member("image_url", url);
     json.member("monitoring_tool", senderName).member("alert_url", message.link()).endObject();

@@ -116,12 +116,12 @@ private:
     {
         NotificationContent content;
         NotifiedSet nextActive; // applies if no notification is created
-        bool hasNew = false, hasUnsentResolved = false;
+        bool hasUnsentResolved = false;
         QStringList suppressors;
 
         [[nodiscard]] FlushReason reasonToNotify() const
         {
-            if (hasNew)
+            if (!content.newlyFiring.empty())
                 return FlushReason::Firing;
             return content.resolved.empty() ? FlushReason::Repeat : FlushReason::Resolved;
         }
@@ -261,8 +261,8 @@ FlushPlanner::GroupDiff FlushPlanner::diffFor(const Integration &integration, co
         } else if (role.receivesFiring || isHeld) {
             diff.content.firing.push_back(i);
             diff.content.notifiedSet.add(hash, true);
-            diff.hasNew |=
-                role.receivesFiring && (!receiverState.compared.isConfirmed(hash) || hasWorsened(instance, receiverState.notifiedAt));
+            if (role.receivesFiring && (!receiverState.compared.isConfirmed(hash) || hasWorsened(instance, receiverState.notifiedAt)))
+                diff.content.newlyFiring.push_back(i);
         }
     }
     return diff;
@@ -289,7 +289,7 @@ IntegrationFlush FlushPlanner::decideFor(const Integration &integration, const N
     GroupDiff diff = diffFor(integration, receiverState, role);
     const bool isDue = role.receivesFiring && !diff.content.firing.empty() &&
                        receiverState.notifiedAt + m_input.route.repeatInterval <= m_input.now + maxFlushDelay;
-    if (diff.hasNew || !diff.content.resolved.empty() || isDue) {
+    if (!diff.content.newlyFiring.empty() || !diff.content.resolved.empty() || isDue) {
         flush.reason = diff.reasonToNotify();
         write(flush, logEntry, std::move(diff.content), receiverState);
         return flush;

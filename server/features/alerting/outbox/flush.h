@@ -89,6 +89,7 @@ struct NotificationContent
 {
     std::vector<std::size_t> firing, resolved;
     NotifiedSet notifiedSet; // what the receiver holds after this notification
+    std::vector<std::size_t> newlyFiring{}; // those of `firing` that the receiver does not hold yet, or that have worsened
     [[nodiscard]] bool isResolved() const { return firing.empty(); }
 };
 

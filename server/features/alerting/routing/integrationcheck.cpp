@@ -175,4 +175,10 @@ Result<void> checkHostIsFixed(const IntegrationSettings &settings)
     return {};
 }
 
+bool isTeamsConnectorUrl(std::string_view url)
+{
+    const QUrl parsed(fromUtf8(url));
+    return parsed.host().endsWith(".office.com"_L1) || parsed.path().contains("/IncomingWebhook/"_L1);
+}
+
 } // namespace mdash

@@ -10,5 +10,7 @@ namespace mdash {
 
 /// Fails with InvalidInput if labels could decide which host gets the integration's credentials.
 [[nodiscard]] Result<void> checkHostIsFixed(const IntegrationSettings &settings);
+/// Whether @p url belongs to an Office 365 connector rather than a workflow.
+[[nodiscard]] bool isTeamsConnectorUrl(std::string_view url);
 
 } // namespace mdash

@@ -53,6 +53,8 @@ const OptionRow ofHttp[] = {
     {"http_config.proxy_connect_header", Pairs, userText("integrationOptions.proxyHeaders", u"Proxy headers"_s), "",
      userText("integrationOptions.headersHelp", u"One name: value per line."_s)},
     {"http_config.follow_redirects", Switch, userText("integrationOptions.followRedirects", u"Follow redirects"_s), "true"},
+    {"timeout", Duration, userText("integrationOptions.timeout", u"Timeout"_s), "",
+     userText("integrationOptions.timeoutHelp", u"For one request, for example 30s. If empty, the server's default applies."_s)},
 };
 const OptionRow alertmanager[] = {
     {"url!", Url, u"URL"_s, "", userText("integrationOptions.alertmanagerUrlHelp", u"For a cluster, separate the URLs with commas."_s)},
@@ -155,7 +157,8 @@ const OptionRow slack[] = {
     {"endpointUrl", Url, userText("integrationOptions.apiUrl", u"API URL"_s), "https://slack.com/api/chat.postMessage"},
 };
 const OptionRow teams[] = {
-    {"url!", UrlTemplate, userText("integrationOptions.webhookUrl", u"Webhook URL"_s)},
+    {"url!", UrlTemplate, userText("integrationOptions.webhookUrl", u"Webhook URL"_s), "",
+     userText("integrationOptions.teamsUrlHelp", u"Create it with the Workflows app in Teams."_s)},
     title,
     {"sectiontitle", Template, userText("integrationOptions.sectionTitle", u"Section title"_s)},
     {"message", LongTemplate, userText("integrationOptions.message", u"Message"_s), R"({{ template "teams.default.message" . }})"},

@@ -2,6 +2,7 @@
 
 #include "base/urlcredentials.h"
 #include "base/utf8.h"
+#include "features/alerting/routing/integrationcheck.h"
 #include "features/alerting/routing/integrationsettings.h"
 #include "features/alerting/routing/integrationtree.h"
 #include "model/principal.h"
@@ -109,6 +110,11 @@ UserTextList integrationWarnings(const StoredIntegration &integration)
     for (const auto &[name, encrypted] : integration.secrets)
         leaves.emplace(name, "true");
     UserTextList warnings;
+    if (type.type == "teams" &&
+        isTeamsConnectorUrl(IntegrationSettings({.type = integration.type, .settings = integration.settings}).text("url")))
+        warnings.append(
+            userText("routing.teamsConnectorRetired",
+                     u"Microsoft has retired Office 365 connectors: replace the URL with one from the Workflows app in Teams"_s));
     for (const auto &[name, json] : leaves) {
         if (!isKnownSetting(type, name) && !isEmptySetting(json) && warnings.size() < maxWarnings)
             warnings.append(userText("routing.unknownIntegrationSetting",

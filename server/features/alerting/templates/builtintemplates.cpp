@@ -22,12 +22,20 @@ constexpr std::string_view builtInTexts = R"go(
   {{- $before := "" }}{{ range $name, $number := .Values }}{{ $before }}{{ $name }}={{ $number }}{{ $before = ", " }}{{ end }}
 {{- end }}
 
-{{ define "__text_pairs" }}{{ range $name, $text := . }} - {{ $name }} = {{ $text }}
+{{/* The line breaks within a list are markup, so that they are not doubled for Teams. */}}
+{{ define "__text_pairs" }}{{ $before := "" }}{{ range $name, $text := . }}{{ safeHtml $before }} - {{ $name }} = {{ $text }}
+  {{- $before = "\n" }}{{ end }}{{ $before }}{{ end }}
+
+{{/* One line for each alert, with the label values that distinguish it from the others. */}}
+{{ define "__text_summaries" }}{{ $common := .CommonLabels.Names }}{{ range .Alerts }}
+  {{- if eq .Status "resolved" }}Resolved: {{ end }}{{ or .Annotations.summary .Labels.alertname "Alert" }}
+  {{- with .Labels.Remove $common }} ({{ join " " .Values }}){{ end }}
 {{ end }}{{ end }}
 
 {{ define "__text_alert_list" }}{{ range . }}{{ if index .Values "prometheus_math" }}Value: {{ .Values.query }}
-{{ else }}{{ with .ValueString }}Value: {{ . }}
-{{ end }}{{ end }}Labels:
+{{ else if eq (len .Values) 1 }}Value: {{ range .Values }}{{ . }}{{ end }}
+{{ else if .Values }}Value: {{ template "__text_values_list" . }}
+{{ end }}Labels:
 {{ template "__text_pairs" .Labels }}{{ with .Annotations }}Annotations:
 {{ template "__text_pairs" . }}{{ end }}{{ with .GeneratorURL }}Source: {{ . }}
 {{ end }}{{ if eq .Status "firing" }}Silence: {{ .SilenceURL }}
@@ -36,7 +44,9 @@ constexpr std::string_view builtInTexts = R"go(
 {{ end }}
 {{ end }}{{ end }}
 
-{{ define "default.message" }}{{ with .Alerts.Firing }}**Firing**
+{{ define "default.message" }}{{ if or .CommonAnnotations.summary .TruncatedAlerts (gt (len .Alerts) 1) }}
+  {{- template "__text_summaries" . }}
+{{ end }}{{ with .Alerts.Firing }}**Firing**
 
 {{ template "__text_alert_list" . }}{{ end }}{{ with .Alerts.Resolved }}**Resolved**
 

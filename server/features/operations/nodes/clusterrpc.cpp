@@ -15,9 +15,9 @@ std::chrono::seconds rpcTimeoutOf(ClusterRequest::Kind kind)
 {
     switch (kind) {
     case ClusterRequest::Kind::SourceHealth:
-    case ClusterRequest::Kind::SignInConnectivity:
-    case ClusterRequest::Kind::ReceiverConnectivity: return std::chrono::seconds(12); // each takes at most 10 s
-    case ClusterRequest::Kind::ReceiverTest: return std::chrono::seconds(20); // a test notification times out after 15 s
+    case ClusterRequest::Kind::SignInConnectivity: return std::chrono::seconds(12); // each takes at most 10 s
+    case ClusterRequest::Kind::ReceiverConnectivity:
+    case ClusterRequest::Kind::ReceiverTest: return std::chrono::seconds(55); // each takes at most 50 s
     default: return std::chrono::seconds(5);
     }
 }
