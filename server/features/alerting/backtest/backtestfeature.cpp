@@ -119,6 +119,7 @@ Result<void> BacktestWorker::readRule(BacktestPlan &plan, const JsonValue &body,
     if (body["rule"].isNull())
         return {};
     auto rule = TRY(m_previews.draft(body["rule"], caller));
+    rule.ignoresPending = TRY(CompatibilityStore(m_database).ignoresPending());
     for (const auto &[uid, other] : plan.readable.rules) {
         if (other.folderUid == rule.folderUid && other.group == rule.group)
             rule.interval = other.interval;

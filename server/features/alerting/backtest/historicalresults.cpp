@@ -5,6 +5,7 @@
 #include "base/queryinterval.h"
 #include "base/try.h"
 #include "base/utf8.h"
+#include "features/alerting/evaluation/nativehistogram.h"
 #include "features/datasources/queries/prometheus/promtarget.h"
 
 #include <numeric>
@@ -120,6 +121,8 @@ Result<Frames> HistoricalResults::cut(TimePoint tick) const
             continue;
         Frame &part = frames.emplace_back();
         part.meta.resultType = m_isInstant ? "vector" : "";
+        if (isNativeHistogram(whole))
+            part.meta = whole.meta;
         for (const Field &field : whole.fields)
             part.fields.push_back({field.name, field.labels, field.values.selected(rows), {}});
     }

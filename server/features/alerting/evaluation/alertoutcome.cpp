@@ -3,10 +3,12 @@
 #include "base/commontexts.h"
 #include "base/try.h"
 #include "base/utf8.h"
+#include "features/alerting/evaluation/nativehistogram.h"
 #include "features/alerting/states/alertinstance.h"
 #include "features/alerting/states/storabletext.h"
 #include "features/datasources/queries/resultmemory.h"
 
+#include <deque>
 #include <set>
 
 using namespace Qt::Literals::StringLiterals;
@@ -37,7 +39,8 @@ EvaluationError evaluationErrorOf(const PreparedRule &rule, const std::string &r
 {
     constexpr qsizetype maxLength = 4'000;
     const UserText text = withLabel(what, keepIdIfUnchanged(error.detail, error.detail.left(maxLength)));
-    return {true, refId, sourceOf(rule, refId), keepIdIfUnchanged(text, fromUtf8(storableText(text.toStdString()))), false, error.reason};
+    return {true,  refId,        sourceOf(rule, refId), keepIdIfUnchanged(text, fromUtf8(storableText(text.toStdString()))),
+            false, error.reason, limitOf(rule, error)};
 }
 
 /// Finds a query whose result is too large to process.
@@ -45,8 +48,13 @@ std::optional<EvaluationError> excess(const PreparedRule &rule, const QueryResul
 {
     for (const auto &[refId, result] : data) {
         if (result.frames.size() > AlertOutcome::maxInstances)
-            return EvaluationError{true, refId, sourceOf(rule, refId),
-                                   userText("evaluation.queryReturned", u"query %1 returned %2"_s, refId, tooMany(result.frames.size()))};
+            return EvaluationError{true,
+                                   refId,
+                                   sourceOf(rule, refId),
+                                   userText("evaluation.queryReturned", u"query %1 returned %2"_s, refId, tooMany(result.frames.size())),
+                                   false,
+                                   {},
+                                   AlertOutcome::Limit::Size};
     }
     return std::nullopt;
 }
@@ -191,7 +199,7 @@ int severityOf(const AlertOutcome::Series &series)
 std::size_t sizeOfInstance(const AlertOutcome::Series &series)
 {
     const auto sizeOfCopies = [](const Labels &labels) { return std::max(sizeOf(labels), 4 * textBytesOf(labels)); };
-    std::size_t bytes = sizeof series + sizeOfCopies(series.labels);
+    std::size_t bytes = sizeof series + series.histogram.size() + sizeOfCopies(series.labels);
     for (const AlertValue &value : series.values)
         bytes += sizeof value + sizeOfCopies(value.labels);
     return bytes;
@@ -203,16 +211,19 @@ class EvaluatedSeries
 public:
     EvaluatedSeries(const PreparedRule &rule, const MemoryBudget &budget) : m_rule(rule), m_memory(budget) {}
 
-    /// @p own are the labels that the query gave the series; they must outlive this object.
+    /// Sets the labels of @p series from @p own, which the query gave it. They must outlive this object.
     Result<void> add(AlertOutcome::Series series, const Labels &own)
     {
+        series.labels = m_rule.labelsFor(own, series.values);
+        series.labelsHash = labelsHashOf(series.labels);
+        series.replaced = m_rule.replacedIn(own);
         TRY(m_memory.add(sizeOfInstance(series)));
         if (const std::size_t bytes = textBytesOf(series.labels); bytes > 2 * maxAlertLabelBytes && !m_rule.settings.recording)
             return fail(ErrorCode::TooLarge,
                         userText("evaluation.labelsTooLarge", u"a series has %1 bytes of labels: at most %2 are accepted"_s, bytes,
                                  2 * maxAlertLabelBytes));
         const auto [it, isNew] = m_known.try_emplace(series.labelsHash, Known{m_all.size(), {}});
-        const bool mayMerge = !m_rule.isOfPrometheus && !m_rule.settings.recording;
+        const bool mayMerge = m_rule.kind == RuleKind::Grafana && !m_rule.settings.recording;
         if (!it->second.sources.insert(&own).second || (!isNew && !mayMerge))
             return fail(ErrorCode::Unprocessable,
                         userText("evaluation.duplicateSeries", u"there are two series with the labels %1"_s, writeLabels(series.labels)));
@@ -256,20 +267,75 @@ Result<std::vector<AlertOutcome::Series>> evaluateSeries(const PreparedRule &rul
             series.isRecovered = lastOf(recovered.values[i]) == 1.0;
         if (!set.customJson.empty())
             addClassicMatches(series, rule, set.customJson);
-        series.labels = rule.labelsFor(labels, series.values);
-        series.labelsHash = labelsHashOf(series.labels);
-        series.replaced = rule.replacedIn(labels);
         TRY(evaluated.add(std::move(series), labels));
     }
     return evaluated.take();
 }
 
-} // namespace
-
-AlertOutcome evaluateResults(const PreparedRule &rule, TimePoint tick, const QueryResults &data)
+/// One alert or recorded sample for each series that the query @p refId returned, whatever its value.
+Result<std::vector<AlertOutcome::Series>> returnedSeries(const PreparedRule &rule, const std::string &refId, const QueryResult &result,
+                                                         const MemoryBudget &budget)
 {
-    if (auto error = excess(rule, data))
-        return {tick, {}, std::move(error)};
+    if (result.error)
+        return tl::unexpected(*result.error);
+    EvaluatedSeries evaluated(rule, budget);
+    std::deque<Labels> returned;
+    const auto add = [&](Labels labels, std::optional<double> value, std::string histogram) {
+        const Labels shown = storableLabels(labels);
+        AlertValues values{{refId, shown, value}};
+        if (!rule.settings.recording)
+            values = {{prometheusMathRefId, shown, 1}, values.front(), {rule.condition(), shown, 1}};
+        return evaluated.add(
+            {.values = std::move(values), .condition = Condition::Alerting, .value = value, .histogram = std::move(histogram)},
+            returned.emplace_back(std::move(labels)));
+    };
+    for (const Frame &frame : result.frames) {
+        if (isNativeHistogram(frame)) {
+            std::string encoded = TRY(rule.settings.recording ? encodeHistogram(frame) : Result<std::string>());
+            TRY(add(labelsOfHistogram(frame), 0, std::move(encoded)));
+            continue;
+        }
+        const ValueSet set = TRY(valuesOf({frame}, refId, budget));
+        for (const MathValue &one : set.values) {
+            if (const std::optional<double> value = lastOf(one))
+                TRY(add(labelsOf(one), value, {}));
+        }
+    }
+    return evaluated.take();
+}
+
+AlertOutcome evaluateQuery(const PreparedRule &rule, TimePoint tick, const QueryResults &data, const std::string &refId)
+{
+    auto series = returnedSeries(rule, refId, data.at(refId), budgetAfter(data, rule.memoryOwner));
+    if (!series)
+        return {tick, {}, evaluationErrorOf(rule, refId, userText("evaluation.query", u"query %1"_s, refId), series.error())};
+    // An empty result is healthy, unless a user has changed the settings with which the rule was imported.
+    const bool mayBeEmpty = rule.settings.recording || (rule.rule.noDataState == NoDataState::Ok && rule.settings.missingEvaluations == 1);
+    if (series->empty() && !mayBeEmpty)
+        return {tick, {}, withoutData(rule, data)};
+    return {tick, *std::move(series), {}};
+}
+
+bool hasNativeHistogram(const QueryResults::value_type &result)
+{
+    return std::ranges::any_of(result.second.frames, isNativeHistogram);
+}
+
+/// Expressions would take the columns of a histogram for series.
+QueryResults withHistogramsRefused(QueryResults data)
+{
+    const UserText text =
+        userText("evaluation.nativeHistogram",
+                 u"the result has a native histogram: expected numbers, for example from histogram_count or histogram_quantile"_s);
+    for (auto &result : data) {
+        if (hasNativeHistogram(result))
+            result.second.error = Error{ErrorCode::Unprocessable, text, {}, {}};
+    }
+    return data;
+}
+
+AlertOutcome evaluateCondition(const PreparedRule &rule, TimePoint tick, const QueryResults &data)
+{
     const std::string &condition = rule.condition();
     const MemoryBudget budget = budgetAfter(data, rule.memoryOwner);
     Values values = rule.expressions.evaluate(data, budget, tick.time_since_epoch());
@@ -296,6 +362,34 @@ AlertOutcome evaluateResults(const PreparedRule &rule, TimePoint tick, const Que
     if (series->empty())
         return {tick, {}, withoutData(rule, data)};
     return {tick, *std::move(series), {}};
+}
+
+} // namespace
+
+AlertOutcome::Limit limitOf(const PreparedRule &rule, const Error &error)
+{
+    if (error.messageId == "query.upstream"_L1)
+        return AlertOutcome::Limit::None;
+    if (error.code == ErrorCode::TooLarge)
+        return AlertOutcome::Limit::Size;
+    // The author of a Grafana rule chooses what a timeout means, with execErrState.
+    const bool isTimeout = error.code == ErrorCode::Timeout && rule.kind == RuleKind::Prometheus;
+    return isTimeout || error.code == ErrorCode::TooManyRequests ? AlertOutcome::Limit::Load : AlertOutcome::Limit::None;
+}
+
+AlertOutcome evaluateResults(const PreparedRule &rule, TimePoint tick, const QueryResults &data)
+{
+    if (auto error = excess(rule, data))
+        return {tick, {}, std::move(error)};
+    if (rule.kind == RuleKind::Prometheus && data.contains(prometheusQueryRefId))
+        return evaluateQuery(rule, tick, data, prometheusQueryRefId);
+    if (std::ranges::none_of(data, hasNativeHistogram))
+        return evaluateCondition(rule, tick, data);
+    const auto recorded = rule.settings.recording ? data.find(rule.condition()) : data.end();
+    const auto isInstant = [](const Frame &frame) { return frame.meta.resultType == "vector"; };
+    if (recorded != data.end() && std::ranges::all_of(recorded->second.frames, isInstant))
+        return evaluateQuery(rule, tick, data, recorded->first);
+    return evaluateCondition(rule, tick, withHistogramsRefused(data));
 }
 
 } // namespace mdash

@@ -20,6 +20,13 @@ struct AlertOutcome
         std::optional<bool> isRecovered; // for a condition with a recovery threshold; decides once the instance is pending or firing
         std::optional<double> value; // of the condition
         Labels replaced{}; // see PreparedRule::replacedIn()
+        std::string histogram{}; // see encodeHistogram(); if set, it is recorded instead of the value
+    };
+    /// Which of this server's own limits an evaluation reached.
+    enum class Limit {
+        None,
+        Size, // of the result or the work
+        Load, // time, or resources that the rule shares; the next evaluation may succeed
     };
     /// Why there are no series.
     struct EvaluationError
@@ -29,12 +36,17 @@ struct AlertOutcome
         UserText text; // error message for users; empty for no data
         bool isUnreachable = false; // the data source is unreachable
         UserText reason{}; // Error::reason: for server administrators only
+        Limit limit = Limit::None;
     };
 
     TimePoint tick{}; // the evaluation time, by the database's clock
     std::vector<Series> series;
     std::optional<EvaluationError> error;
+    std::string warning{}; // shown as the rule's error, without affecting its alerts
 };
+
+/// The limit of this server that @p error reports.
+[[nodiscard]] AlertOutcome::Limit limitOf(const PreparedRule &rule, const Error &error);
 
 /// Evaluates the expressions and the condition of @p rule on @p data, the results of its queries at @p tick. The work counts toward the
 /// memory budget of @p data. Thread-safe.

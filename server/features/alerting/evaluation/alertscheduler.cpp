@@ -1,6 +1,9 @@
 #include "features/alerting/evaluation/alertscheduler.h"
 
+#include "base/commontexts.h"
+#include "features/alerting/evaluation/grouporder.h"
 #include "features/alerting/evaluation/remotewrite.h"
+#include "features/alerting/evaluation/serieswriter.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -11,6 +14,17 @@ namespace {
 constexpr std::size_t maxRulesPerRun = 100; // so that several threads share the work of one evaluation time
 constexpr Millis maxSchedulerPause{10'000}; // what became due longer ago is caught up gradually
 
+bool isInSameGroup(const AlertRule &a, const AlertRule &b)
+{
+    return a.orgId == b.orgId && a.folderUid == b.folderUid && a.group == b.group;
+}
+
+void dropEvaluation(const EvaluationRun::Rule &rule)
+{
+    rule.tracked->drop();
+    rule.onDone();
+}
+
 } // namespace
 
 AlertScheduler::AlertScheduler(ShardCoordinator::Caches caches, EvaluationMode mode, EvaluationRun::Limits limits, const BootClock &clock,
@@ -20,32 +34,50 @@ AlertScheduler::AlertScheduler(ShardCoordinator::Caches caches, EvaluationMode m
 
 void AlertScheduler::close()
 {
+    const std::lock_guard lock(m_mutex);
+    m_isClosed = true;
     for (const auto &run : m_runs)
         run->close();
     m_runs.clear();
 }
 
-void AlertScheduler::run()
+void AlertScheduler::followRuns()
 {
+    const std::lock_guard lock(m_mutex);
     std::erase_if(m_runs, [](const auto &run) { return run->isOver(); });
     for (const auto &run : m_runs) {
         if (run->follow())
             m_post([run](EvaluationContext &context) { run->runQueries(context.queries); });
     }
+}
+
+void AlertScheduler::run()
+{
+    followRuns();
     const auto now = m_caches.time.now();
     if (!now || std::chrono::floor<std::chrono::seconds>(*now) == std::chrono::floor<std::chrono::seconds>(m_polledAt))
         return; // rules are due at whole seconds
     const TimePoint before = std::exchange(m_polledAt, *now);
     std::size_t allowance = catchUpAllowance();
-    for (auto &[tick, rules] : dueRules(*now)) {
+    for (const auto &[tick, groups] : dueRules(*now)) {
         const bool isNewlyDue = before != TimePoint() && tick > before;
-        if (!isNewlyDue || *now - tick > maxSchedulerPause) {
-            rules.resize(std::min(rules.size(), allowance));
-            allowance -= rules.size();
-        }
+        const bool isCatchUp = !isNewlyDue || *now - tick > maxSchedulerPause;
         const TimePoint dueAt = isNewlyDue ? tick : *now; // a new rule could not have started earlier, so it is not late
-        begin(tick, dueAt, claim(rules, tick, dueAt));
+        Rules ready;
+        for (const Rules &group : groups) {
+            if (isCatchUp && allowance == 0)
+                break;
+            const std::size_t claimed = claimGroup(group, tick, dueAt, ready);
+            if (isCatchUp)
+                allowance -= std::min(allowance, claimed);
+        }
+        begin(tick, std::move(ready));
     }
+}
+
+bool AlertScheduler::owns(const TrackedRule &rule) const
+{
+    return m_caches.shards.epochOf(rule.shard()) > 0;
 }
 
 AlertScheduler::DueRules AlertScheduler::dueRules(TimePoint now) const
@@ -53,11 +85,14 @@ AlertScheduler::DueRules AlertScheduler::dueRules(TimePoint now) const
     DueRules due;
     const auto known = m_caches.ruleRegistry.rules(); // keeps the list alive, because the coordinator's thread may replace it
     for (const auto &tracked : *known) {
-        const bool isOwned = m_caches.shards.epochOf(tracked->shard()) > 0;
-        if (!isOwned && m_mode != EvaluationMode::All)
+        const auto tick = m_mode == EvaluationMode::All || owns(*tracked) ? tracked->dueTick(now) : std::nullopt;
+        if (!tick)
             continue;
-        if (const auto tick = tracked->dueTick(now); tick && (isOwned || !tracked->rule()->settings.recording))
-            due[*tick].push_back(tracked);
+        PreparedRulePtr rule = tracked->rule();
+        std::vector<Rules> &groups = due[*tick];
+        if (groups.empty() || !isInSameGroup(groups.back().front().rule->rule, rule->rule))
+            groups.emplace_back();
+        groups.back().push_back({tracked, std::move(rule)});
     }
     return due;
 }
@@ -67,27 +102,62 @@ std::size_t AlertScheduler::catchUpAllowance() const
 {
     constexpr std::size_t atLeast = 100, atMost = 500;
     std::size_t running = 0;
+    const std::lock_guard lock(m_mutex);
     for (const auto &run : m_runs)
         running += run->ruleCount();
     return atMost - std::min(running, atMost - atLeast);
 }
 
-std::vector<EvaluationRun::Rule> AlertScheduler::claim(const RuleRegistry::Rules &rules, TimePoint tick, TimePoint dueAt)
+bool AlertScheduler::claim(TrackedRule &rule, TimePoint tick)
 {
-    std::vector<EvaluationRun::Rule> claimed;
-    for (const auto &tracked : rules) {
-        const auto started = tracked->begin(tick);
-        if (started == TrackedRule::Begin::Now)
-            claimed.push_back({tracked, tracked->rule(), dueAt});
-        else if (started == TrackedRule::Begin::Busy)
-            m_caches.metrics.countMissed();
+    const auto started = rule.begin(tick);
+    if (started == TrackedRule::Begin::Busy)
+        m_caches.metrics.countMissed();
+    return started == TrackedRule::Begin::Now;
+}
+
+/// Only the owner writes series, so only the owner can evaluate the rules that read them in the right order.
+std::size_t AlertScheduler::claimGroup(const Rules &group, TimePoint tick, TimePoint dueAt, Rules &ready)
+{
+    std::vector<PreparedRulePtr> prepared;
+    std::ranges::transform(group, std::back_inserter(prepared), &EvaluationRun::Rule::rule);
+    const std::vector<GroupPosition> positions = orderInGroup(prepared);
+    const bool isOwned = owns(*group.front().tracked);
+    const auto stages = std::make_shared<Stages>();
+    stages->tick = tick;
+    std::size_t claimed = 0;
+    for (std::size_t i = 0; i < group.size(); ++i) {
+        const bool needsOwner = prepared[i]->settings.recording || positions[i].readsGroup;
+        if ((needsOwner && !isOwned) || !claim(*group[i].tracked, tick))
+            continue;
+        ++claimed;
+        const std::optional<std::size_t> stage = positions[i].stage;
+        (stage ? stages->waiting[*stage] : ready).push_back({group[i].tracked, group[i].tracked->rule(), dueAt});
     }
+    std::ranges::move(takeStage(stages), std::back_inserter(ready));
     return claimed;
 }
 
-void AlertScheduler::begin(TimePoint tick, TimePoint dueAt, std::vector<EvaluationRun::Rule> rules)
+AlertScheduler::Rules AlertScheduler::takeStage(const std::shared_ptr<Stages> &stages)
 {
-    for (std::size_t first = 0; first < rules.size(); first += maxRulesPerRun) {
+    if (stages->waiting.empty())
+        return {};
+    Rules rules = std::move(stages->waiting.extract(stages->waiting.begin()).mapped());
+    stages->running = rules.size();
+    for (EvaluationRun::Rule &rule : rules) {
+        rule.onDone = [this, stages] {
+            if (--stages->running == 0)
+                begin(stages->tick, takeStage(stages));
+        };
+    }
+    return rules;
+}
+
+void AlertScheduler::begin(TimePoint tick, Rules rules)
+{
+    const std::lock_guard lock(m_mutex);
+    for (std::size_t first = 0; first < rules.size() && !m_isClosed; first += maxRulesPerRun) {
+        const TimePoint dueAt = rules[first].dueAt;
         const auto from = rules.begin() + static_cast<std::ptrdiff_t>(first);
         const auto to = rules.begin() + static_cast<std::ptrdiff_t>(std::min(rules.size(), first + maxRulesPerRun));
         const auto run = std::make_shared<EvaluationRun>(
@@ -113,11 +183,11 @@ void AlertScheduler::scheduleEvaluation(const EvaluationRun::Rule &rule, TimePoi
         const std::optional<Error> error = cause == results.end() ? std::nullopt : cause->second.error;
         // this server's own database, so not a failure of the rule
         if (error && error->messageId == QLatin1StringView("database.unavailable"))
-            rule.tracked->drop();
+            dropEvaluation(rule);
         else if (error && isConnectivityError(*error))
             diagnose(rule, std::move(outcome));
         else if (rule.rule->settings.recording && !(outcome.error && outcome.error->isError))
-            writeSamples(rule, std::move(outcome), context);
+            writeSamples(rule, outcome, context);
         else
             finish(rule, std::move(outcome), context);
     });
@@ -129,44 +199,18 @@ void AlertScheduler::diagnose(const EvaluationRun::Rule &rule, AlertOutcome outc
                                         [this, rule, outcome](DataSourceMonitor::FailureCause cause) mutable {
                                             outcome.error->isUnreachable = cause == DataSourceMonitor::FailureCause::Source;
                                             if (cause == DataSourceMonitor::FailureCause::Node)
-                                                rule.tracked->drop();
+                                                dropEvaluation(rule);
                                             else
                                                 scheduleFinish(rule, std::move(outcome));
                                         });
 }
 
-void AlertScheduler::writeSamples(const EvaluationRun::Rule &rule, AlertOutcome outcome, EvaluationContext &context)
+void AlertScheduler::writeSamples(const EvaluationRun::Rule &rule, const AlertOutcome &outcome, EvaluationContext &context)
 {
-    const EvaluationSharedState &shared = m_caches.shared;
-    std::string target = rule.rule->settings.recording->targetUid;
-    if (target.empty())
-        target = shared.recordingTarget.empty() && !rule.rule->queries.empty() ? rule.rule->queries.front().query.datasourceUid
-                                                                               : shared.recordingTarget;
-    const auto current = std::make_shared<const WrittenSeries>(writtenSeriesOf(target, outcome));
-    std::vector<std::string> ended;
-    if (const auto previous = rule.tracked->written(); previous && previous->targetUid == target)
-        std::ranges::set_difference(previous->labels, current->labels, std::back_inserter(ended));
-    if (outcome.error && ended.empty())
-        return finish(rule, std::move(outcome), context);
-    const auto end = [this, rule, current, tick = outcome.tick, noData = outcome.error](const Result<EgressResponse> &response) {
-        AlertOutcome written{tick, {}, noData};
-        if (const auto result = remoteWriteResult(response); result) {
-            rule.tracked->setWritten(current);
-        } else {
-            const UserText text =
-                userText("evaluation.writeFailed", u"failed to write to %1: %2"_s, current->targetUid, result.error().detail);
-            written.error = {true, rule.rule->condition(), current->targetUid, text, false, result.error().reason};
-        }
-        scheduleFinish(rule, std::move(written));
-        return true;
+    const auto done = [this, rule, tick = outcome.tick, noData = outcome.error](const std::optional<AlertOutcome::EvaluationError> &error) {
+        scheduleFinish(rule, {tick, {}, error ? error : noData});
     };
-    auto request = context.queries.source(rule.rule->rule.orgId, {{}, target}, withoutSession).and_then([&](const auto &source) {
-        return remoteWriteRequest(*source, outcome, ended);
-    });
-    if (!request)
-        end(tl::unexpected(request.error()));
-    else if (shared.egress)
-        thenOn(shared.executor, shared.egress->send(*std::move(request)), end);
+    SeriesWriter(m_caches.shared, context, rule.tracked, rule.rule).write(outcome, done);
 }
 
 void AlertScheduler::scheduleFinish(const EvaluationRun::Rule &rule, AlertOutcome outcome)
@@ -176,15 +220,36 @@ void AlertScheduler::scheduleFinish(const EvaluationRun::Rule &rule, AlertOutcom
 
 void AlertScheduler::finish(const EvaluationRun::Rule &rule, AlertOutcome outcome, EvaluationContext &context)
 {
-    m_caches.metrics.countEvaluation(outcome.error && outcome.error->isError);
+    const bool hasFailed = outcome.error && outcome.error->isError;
+    const TimePoint tick = outcome.tick;
+    m_caches.metrics.countEvaluation(hasFailed);
+    SeriesWriter writer(m_caches.shared, context, rule.tracked, rule.rule);
+    const bool writesAlerts = !hasFailed && writer.writesAlerts();
+    if (writesAlerts) {
+        writer.adoptAlerts();
+        if (const UserText problem = rule.tracked->written()->problem; !problem.isEmpty())
+            outcome.warning = withLabel(alertsMetric, problem).toStdString();
+    } else {
+        rule.onDone();
+    }
     rule.tracked->add(rule.rule, std::move(outcome));
     persistResults(*rule.tracked, context);
+    if (writesAlerts)
+        writer.writeAlerts(tick, [onDone = rule.onDone](const auto &) { onDone(); });
     m_caches.metrics.observeLateness(m_caches.time.now().value_or(rule.dueAt) - rule.dueAt);
 }
 
 void AlertScheduler::schedulePersist(std::shared_ptr<TrackedRule> rule)
 {
-    m_post([this, rule = std::move(rule)](EvaluationContext &context) { persistResults(*rule, context); });
+    m_post([this, rule = std::move(rule)](EvaluationContext &context) {
+        SeriesWriter writer(m_caches.shared, context, rule, rule->rule());
+        const bool writesAlerts = writer.writesAlerts();
+        if (writesAlerts)
+            writer.adoptAlerts();
+        persistResults(*rule, context);
+        if (const auto now = m_caches.time.now(); now && writesAlerts && rule->rule()->rule.isPaused)
+            writer.writeAlerts(*now, [](const auto &) {});
+    });
 }
 
 void AlertScheduler::persistResults(TrackedRule &rule, EvaluationContext &context)

@@ -23,17 +23,35 @@ public:
     void schedulePersist(std::shared_ptr<TrackedRule> rule);
 
 private:
-    using DueRules = std::map<TimePoint, RuleRegistry::Rules, std::greater<>>; // by evaluation time, latest first
+    using Rules = std::vector<EvaluationRun::Rule>;
+    using DueRules = std::map<TimePoint, std::vector<Rules>, std::greater<>>; // the groups by evaluation time, latest first
+    /// The ordered rules of one evaluation of a group.
+    struct Stages
+    {
+        TimePoint tick;
+        std::map<std::size_t, Rules> waiting{}; // used by the thread that ends a stage
+        std::atomic<std::size_t> running{0};
+    };
+
+    [[nodiscard]] bool owns(const TrackedRule &rule) const;
     [[nodiscard]] DueRules dueRules(TimePoint now) const;
     /// How many evaluations of past evaluation times may start in this second.
     [[nodiscard]] std::size_t catchUpAllowance() const;
-    /// Marks the rules as running, and returns those that were idle.
-    [[nodiscard]] std::vector<EvaluationRun::Rule> claim(const RuleRegistry::Rules &rules, TimePoint tick, TimePoint dueAt);
-    void begin(TimePoint tick, TimePoint dueAt, std::vector<EvaluationRun::Rule> rules);
+    /// Retries and times out the queries of running evaluations.
+    void followRuns();
+    /// Marks @p rule as running. Returns false if it was not idle.
+    [[nodiscard]] bool claim(TrackedRule &rule, TimePoint tick);
+    /// Claims the rules of @p group that this node evaluates, and appends those that can start now to @p ready. Returns how many it
+    /// claimed.
+    std::size_t claimGroup(const Rules &group, TimePoint tick, TimePoint dueAt, Rules &ready);
+    /// The rules of the next stage. The last of them to finish begins the stage after it.
+    [[nodiscard]] Rules takeStage(const std::shared_ptr<Stages> &stages);
+    /// Callable from any thread.
+    void begin(TimePoint tick, Rules rules);
     void scheduleEvaluation(const EvaluationRun::Rule &rule, TimePoint tick, EvaluationRun::Results results);
     /// Defers @p outcome, whose query got no response, until the cause of the failure is known.
     void diagnose(const EvaluationRun::Rule &rule, AlertOutcome outcome);
-    void writeSamples(const EvaluationRun::Rule &rule, AlertOutcome outcome, EvaluationContext &context);
+    void writeSamples(const EvaluationRun::Rule &rule, const AlertOutcome &outcome, EvaluationContext &context);
     void scheduleFinish(const EvaluationRun::Rule &rule, AlertOutcome outcome);
     void finish(const EvaluationRun::Rule &rule, AlertOutcome outcome, EvaluationContext &context);
     void persistResults(TrackedRule &rule, EvaluationContext &context);
@@ -44,7 +62,9 @@ private:
     const BootClock &m_clock;
     const Post m_post;
     TimePoint m_polledAt{}; // by the database's clock
+    mutable std::mutex m_mutex; // guards the members below
     std::vector<std::shared_ptr<EvaluationRun>> m_runs;
+    bool m_isClosed = false;
 };
 
 } // namespace mdash

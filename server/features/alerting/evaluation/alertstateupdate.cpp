@@ -28,10 +28,18 @@ AlertState next(const AlertInstance &instance, bool fires, const AlertRule &rule
     return !fires ? AlertState::Normal : rule.pendingFor > Millis(0) ? AlertState::Pending : AlertState::Alerting;
 }
 
-/// KeepLast: the state stays, but a running timer continues.
-AlertState kept(const AlertInstance &instance, const AlertRule &rule, TimePoint tick)
+/// KeepLast: the state stays, but the timer of a Grafana rule continues. In Prometheus, only a successful evaluation fires an alert.
+AlertState kept(const AlertInstance &instance, const PreparedRule &rule, TimePoint tick)
 {
-    return instance.state == AlertState::Pending ? next(instance, true, rule, tick) : instance.state;
+    return instance.state == AlertState::Pending && rule.kind == RuleKind::Grafana ? next(instance, true, rule.rule, tick) : instance.state;
+}
+
+/// The state of a firing heartbeat whose query fails. Prometheus sends an alert every minute or interval, whichever is longer, and
+/// Alertmanager resolves it when it has missed four. The first of them is the first failure, at which the alert starts to recover.
+AlertState expiring(const AlertInstance &instance, const PreparedRule &rule, TimePoint tick)
+{
+    const Millis validFor = 3 * std::max<Millis>(rule.schedule.interval, std::chrono::minutes(1));
+    return instance.state == AlertState::Recovering && tick - instance.since >= validFor ? AlertState::Normal : AlertState::Recovering;
 }
 
 /// The rule's configured handling of no data or of an error.
@@ -79,15 +87,22 @@ public:
         auto annotations = annotationsOf(outcome.series);
         if (!annotations) {
             m_memory = MemoryCharge(MemoryBudget(m_rule.memoryOwner));
-            return run(
-                {m_tick, {}, EvaluationError{true, m_rule.condition(), "__expr__", withLabel("annotations", annotations.error().detail)}});
+            return run({m_tick,
+                        {},
+                        EvaluationError{true,
+                                        m_rule.condition(),
+                                        "__expr__",
+                                        withLabel("annotations", annotations.error().detail),
+                                        false,
+                                        {},
+                                        limitOf(m_rule, annotations.error())}});
         }
         for (std::size_t i = 0; i < outcome.series.size(); ++i)
             follow(outcome.series[i], {outcome.series[i].values, std::move((*annotations)[i])});
         if (outcome.error)
             follow(*outcome.error);
         else if (m_update.error.empty())
-            m_update.error = m_rule.note;
+            m_update.error = outcome.warning.empty() ? m_rule.note : outcome.warning;
         // After an error, it is unknown which series still exist.
         if (!outcome.error || !outcome.error->isError)
             resolveMissing();
@@ -100,6 +115,12 @@ private:
     {
         const AlertValues &values;
         Labels annotations;
+    };
+
+    struct PendingPeriod
+    {
+        TimePoint since;
+        Millis length;
     };
 
     /// Charged six times, for the copies that states, rows and notifications hold.
@@ -145,81 +166,138 @@ private:
         if (series.condition == Condition::NoData && policy == FailurePolicy::OwnState && m_rule.rule.behaviour != Behaviour::Legacy)
             return reportWithoutData(series, std::move(texts));
         AlertInstance &one = instance(series.labelsHash, series.labels);
-        if (series.condition == Condition::NoData) {
-            enter(one, policy == FailurePolicy::OwnState ? AlertState::NoData : applyFailurePolicy(one, policy), "NoData", &texts);
-        } else {
+        if (series.condition != Condition::NoData) {
             const bool isAbove = one.state == AlertState::Pending || one.state == AlertState::Alerting;
             const bool fires = series.condition == Condition::Alerting || (isAbove && !series.isRecovered.value_or(true));
-            enter(one, next(one, fires, m_rule.rule, m_tick), {}, &texts);
+            if (const auto since = fires && one.state == AlertState::Normal ? pendingWithoutDataSince(series) : std::nullopt)
+                enterAfter(one, AlertState::Alerting, {*since, m_rule.rule.pendingFor}, {}, &texts);
+            else
+                enter(one, next(one, fires, m_rule.rule, m_tick), {}, &texts);
+        } else if (policy == FailurePolicy::OwnState) {
+            enterAfter(one, AlertState::NoData, {activeSince(one), m_rule.failurePendingFor()}, "NoData", &texts);
+        } else {
+            enter(one, applyFailurePolicy(one, policy), "NoData", &texts);
         }
+    }
+
+    /// The start of a pending period that continues that of @p one. It is long over if @p one fires.
+    [[nodiscard]] TimePoint activeSince(const AlertInstance &one) const
+    {
+        if (one.isFiring())
+            return m_tick - m_rule.rule.pendingFor - m_rule.schedule.interval;
+        return one.state == AlertState::Pending ? one.since : m_tick;
+    }
+
+    /// Enters @p firing if @p period is over, and Pending otherwise.
+    void enterAfter(AlertInstance &one, AlertState firing, PendingPeriod period, const std::string &reason, Texts *texts = nullptr)
+    {
+        const TimePoint since = std::min(period.since, activeSince(one));
+        enter(one, m_tick - since >= period.length ? firing : AlertState::Pending, reason, texts);
+        if (one.state == AlertState::Pending)
+            one.since = since;
+    }
+
+    [[nodiscard]] static Labels noDataLabelsOf(Labels labels)
+    {
+        labels["rulename"] = std::exchange(labels["alertname"], noDataAlertName);
+        return labels;
+    }
+
+    /// A series that alternates between no value and a firing one has a single pending period.
+    [[nodiscard]] std::optional<TimePoint> pendingWithoutDataSince(const AlertOutcome::Series &series) const
+    {
+        if (m_rule.failurePendingFor() == Millis(0) || m_rule.rule.noDataState != NoDataState::NoData)
+            return std::nullopt;
+        const auto found = m_update.instances.find(labelsHashOf(noDataLabelsOf(series.labels)));
+        return found != m_update.instances.end() && found->second.state == AlertState::Pending ? std::optional(found->second.since)
+                                                                                               : std::nullopt;
     }
 
     /// Resolves the rule's own alert for the series and replaces it with a DatasourceNoData alert.
     void reportWithoutData(const AlertOutcome::Series &series, Texts texts)
     {
+        TimePoint since = m_tick;
         if (const auto own = m_update.instances.find(series.labelsHash); own != m_update.instances.end()) {
+            since = activeSince(own->second);
             if (own->second.state != AlertState::Normal)
                 own->second.lastTick = m_tick;
             enter(own->second, AlertState::Normal, "NoData");
         }
-        Labels labels = series.labels;
-        labels["rulename"] = std::exchange(labels["alertname"], noDataAlertName);
-        enter(instance(labelsHashOf(labels), labels), AlertState::NoData, "NoData", &texts);
+        const Labels labels = noDataLabelsOf(series.labels);
+        enterAfter(instance(labelsHashOf(labels), labels), AlertState::NoData, {since, m_rule.failurePendingFor()}, "NoData", &texts);
     }
 
     [[nodiscard]] AlertState applyFailurePolicy(const AlertInstance &one, FailurePolicy policy) const
     {
-        return policy == FailurePolicy::KeepLast ? kept(one, m_rule.rule, m_tick)
+        return policy == FailurePolicy::KeepLast ? kept(one, m_rule, m_tick)
                                                  : next(one, policy == FailurePolicy::Alerting, m_rule.rule, m_tick);
     }
 
-    /// Reports the failure either as a separate alert or through all existing instances of the rule.
+    /// Reports the failure as a separate alert or through the existing instances of the rule. A limit of this server is always an alert.
     void follow(const EvaluationError &error)
     {
         m_update.health = error.isError ? "error" : "nodata";
         m_update.error = error.text.toStdString();
         m_update.errorReason = error.reason;
-        if (m_rule.settings.recording)
-            return;
         if (error.isUnreachable) { // a recovered data source gets the usual grace period to return each series again
             for (auto &[hash, one] : m_update.instances)
                 one.lastTick = m_tick;
         }
-        const std::string reason = error.isError ? "Error" : "NoData";
         const FailurePolicy policy = failurePolicyOf(m_rule.rule, error.isError);
-        if (policy != FailurePolicy::OwnState) {
-            for (auto &[hash, one] : m_update.instances) {
-                if (isOfSource(one))
-                    continue;
-                one.lastTick = m_tick;
-                enter(one, applyFailurePolicy(one, policy), reason);
-                m_isNotified = true;
-            }
-            if (m_isNotified)
-                return;
+        std::optional<Millis> pendingFor; // of the separate alert
+        if (!m_rule.settings.recording) {
+            applyToInstances(error, policy);
+            if (policy == FailurePolicy::OwnState)
+                pendingFor = m_rule.failurePendingFor();
         }
-        const std::string_view name = policy != FailurePolicy::OwnState ? std::string_view()
-                                      : error.isError                   ? errorAlertName
-                                                                        : noDataAlertName;
-        Labels labels = m_rule.errorLabels(error.datasourceUid, error.refId, name);
-        if (error.isUnreachable && policy == FailurePolicy::OwnState)
-            labels[unreachableSourceLabel] = "true";
+        if (error.limit == AlertOutcome::Limit::Size)
+            pendingFor = Millis(0);
+        else if (error.limit == AlertOutcome::Limit::Load && !error.isUnreachable)
+            pendingFor = std::min(pendingFor.value_or(Millis::max()), m_rule.schedule.interval);
+        if (pendingFor)
+            reportSeparately(error, *pendingFor);
+    }
+
+    void applyToInstances(const EvaluationError &error, FailurePolicy policy)
+    {
+        const std::string reason = error.isError ? "Error" : "NoData";
+        const bool expires =
+            error.isError && m_rule.isHeartbeat() && (policy == FailurePolicy::OwnState || policy == FailurePolicy::KeepLast);
+        bool hasInstance = false;
+        for (auto &[hash, one] : m_update.instances) {
+            const bool isExpiring = expires && one.isFiring();
+            if (isOfSource(one) || (policy == FailurePolicy::OwnState && !isExpiring))
+                continue;
+            one.lastTick = m_tick;
+            enter(one, isExpiring ? expiring(one, m_rule, m_tick) : applyFailurePolicy(one, policy), reason);
+            hasInstance = true;
+        }
+        if (hasInstance || policy == FailurePolicy::OwnState)
+            return;
+        const Labels labels = m_rule.errorLabels(error.datasourceUid, error.refId, {});
         AlertInstance &one = instance(labelsHashOf(labels), labels);
-        enter(one,
-              policy != FailurePolicy::OwnState ? applyFailurePolicy(one, policy)
-              : error.isError                   ? AlertState::Error
-                                                : AlertState::NoData,
-              reason);
+        enter(one, applyFailurePolicy(one, policy), reason);
         if (error.isError)
             one.annotations["Error"] = error.text.toStdString();
     }
 
-    /// Whether the alert reports a data source problem.
-    [[nodiscard]] static bool isOfSource(const AlertInstance &one)
+    /// Continues the pending period of the other alerts that concern the whole rule, so that alternating failures cannot restart it.
+    void reportSeparately(const EvaluationError &error, Millis pendingFor)
     {
-        const auto name = one.labels.find("alertname");
-        return one.labels.contains("rulename") && name != one.labels.end() &&
-               (name->second == noDataAlertName || name->second == errorAlertName);
+        const Labels ofWholeRule = m_rule.labelsFor({}, {});
+        TimePoint since = m_tick;
+        for (const auto &[hash, other] : m_update.instances) {
+            const bool isOwnPending = other.state == AlertState::Pending && other.labels == ofWholeRule && m_rule.kind == RuleKind::Grafana;
+            if (isOwnPending || (isOfSource(other) && other.labels.contains("ref_id")))
+                since = std::min(since, activeSince(other));
+        }
+        Labels labels = m_rule.errorLabels(error.datasourceUid, error.refId, error.isError ? errorAlertName : noDataAlertName);
+        if (error.isUnreachable)
+            labels[unreachableSourceLabel] = "true";
+        AlertInstance &one = instance(labelsHashOf(labels), labels);
+        enterAfter(one, error.isError ? AlertState::Error : AlertState::NoData, {since, pendingFor}, error.isError ? "Error" : "NoData");
+        if (error.isError)
+            one.annotations["Error"] = error.text.toStdString();
     }
 
     /// Resolves the alerts of missing series, and data source alerts once the data source responds.
@@ -229,7 +307,7 @@ private:
         for (auto it = m_update.instances.begin(); it != m_update.instances.end();) {
             AlertInstance &one = it->second;
             const bool isMissing =
-                one.lastTick < m_tick && (isOfSource(one) || m_tick - one.lastTick >= timeout * m_rule.schedule.interval);
+                one.lastTick < m_tick && (isOfSource(one) || timeout == 1 || m_tick - one.lastTick >= timeout * m_rule.schedule.interval);
             if (isMissing && one.state == AlertState::Normal) {
                 it = m_update.instances.erase(it);
                 m_update.hasOtherNormal = true;
@@ -261,7 +339,7 @@ private:
         const bool isError = reason == "Error";
         if (state == AlertState::NoData || state == AlertState::Error)
             return {};
-        if (m_rule.isOfPrometheus && !isError)
+        if (m_rule.kind == RuleKind::Prometheus && !isError)
             return {}; // a series that the query omits has simply recovered
         return (isError || reason == "NoData") && failurePolicyOf(m_rule.rule, isError) == FailurePolicy::KeepLast ? reason + ", KeepLast"
                                                                                                                    : reason;
@@ -295,10 +373,16 @@ private:
     const TimePoint m_tick;
     MemoryCharge m_memory; // of annotations
     AlertStateUpdate m_update;
-    bool m_isNotified = false;
 };
 
 } // namespace
+
+bool isOfSource(const AlertInstance &one)
+{
+    const auto name = one.labels.find("alertname");
+    return one.labels.contains("rulename") && name != one.labels.end() &&
+           (name->second == noDataAlertName || name->second == errorAlertName);
+}
 
 AlertStateUpdate advance(const PreparedRule &rule, AlertInstances before, const AlertOutcome &outcome)
 {
@@ -326,6 +410,8 @@ AlertStateUpdate resolveAll(AlertInstances before, TimePoint tick, const std::st
 
 AlertStateUpdate advanceChanged(const PreparedRule &rule, AlertInstances before, const AlertOutcome &outcome)
 {
+    if (rule.kind == RuleKind::Prometheus && !rule.settings.recording)
+        return advance(rule, std::move(before), outcome);
     AlertStateUpdate update = advance(rule, {}, outcome);
     AlertInstances ended;
     std::erase_if(update.transitions, [&](AlertTransition &transition) {

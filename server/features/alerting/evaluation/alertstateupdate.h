@@ -12,6 +12,9 @@ namespace mdash {
 /// The alertname label of alerts that report a problem with a query rather than with the monitored system.
 inline constexpr std::string_view noDataAlertName = "DatasourceNoData", errorAlertName = "DatasourceError";
 
+/// Whether @p one is such an alert.
+[[nodiscard]] bool isOfSource(const AlertInstance &one);
+
 /// The annotation that explains a state that did not result from the condition: "MissingSeries", "NoData, KeepLast", …
 inline constexpr const char *stateReasonAnnotation = "grafana_state_reason";
 
@@ -42,6 +45,7 @@ struct AlertStateUpdate
 [[nodiscard]] AlertStateUpdate advance(const PreparedRule &rule, AlertInstances before, const AlertOutcome &outcome);
 /// Like advance(), for the first evaluation after the rule was changed. Timers restart, and instances that no longer fire or do not fire
 /// yet end with the reason "Updated". Instances that keep firing are not notified again.
+/// A Prometheus rule keeps its timers, as when Prometheus reloads it.
 [[nodiscard]] AlertStateUpdate advanceChanged(const PreparedRule &rule, AlertInstances before, const AlertOutcome &outcome);
 /// Resolves all instances at @p tick with @p reason: "Paused" or "RuleDeleted".
 [[nodiscard]] AlertStateUpdate resolveAll(AlertInstances before, TimePoint tick, const std::string &reason);

@@ -2,26 +2,38 @@
 
 namespace mdash {
 
-Result<NotificationConfigPtr> NotificationConfigCache::find(OrgId orgId, NotificationConfigStore &store)
+template<class Value, class Read>
+Result<Value> NotificationConfigCache::cached(std::map<OrgId, Value> &values, OrgId orgId, Read read)
 {
     qint64 forgotten = 0;
     {
         const std::lock_guard lock(m_mutex);
-        if (const auto known = m_configs.find(orgId); known != m_configs.end())
+        if (const auto known = values.find(orgId); known != values.end())
             return known->second;
         forgotten = m_forgotten;
     }
-    auto found = store.find(orgId);
+    auto found = read();
     const std::lock_guard lock(m_mutex);
     if (found && forgotten == m_forgotten)
-        m_configs.insert_or_assign(orgId, *found);
+        values.insert_or_assign(orgId, *found);
     return found;
+}
+
+Result<NotificationConfigPtr> NotificationConfigCache::find(OrgId orgId, NotificationConfigStore &store)
+{
+    return cached(m_configs, orgId, [&] { return store.find(orgId); });
+}
+
+Result<AlertOrigins> NotificationConfigCache::origins(OrgId orgId, Database &database)
+{
+    return cached(m_origins, orgId, [&] { return AlertOriginStore(database).find(orgId); });
 }
 
 void NotificationConfigCache::forget()
 {
     const std::lock_guard lock(m_mutex);
     m_configs.clear();
+    m_origins.clear();
     ++m_forgotten;
 }
 

@@ -3,6 +3,7 @@
 #include "features/alerting/evaluation/alertrecorder.h"
 #include "features/alerting/evaluation/datasourcemonitor.h"
 #include "features/alerting/evaluation/sourcesettingscache.h"
+#include "features/alerting/routing/alertoriginstore.h"
 #include "features/alerting/routing/notificationconfigstore.h"
 #include "features/datasources/datasources/datasourcesservice.h"
 #include "features/datasources/queries/queryservice.h"
@@ -17,12 +18,18 @@ class NotificationConfigCache
 {
 public:
     [[nodiscard]] Result<NotificationConfigPtr> find(OrgId orgId, NotificationConfigStore &store);
+    /// The state of shadow mode, which changes together with the configuration.
+    [[nodiscard]] Result<AlertOrigins> origins(OrgId orgId, Database &database);
     /// Call when a configuration has changed.
     void forget();
 
 private:
+    template<class Value, class Read>
+    Result<Value> cached(std::map<OrgId, Value> &values, OrgId orgId, Read read);
+
     std::mutex m_mutex; // guards the members below
     std::map<OrgId, NotificationConfigPtr> m_configs;
+    std::map<OrgId, AlertOrigins> m_origins;
     qint64 m_forgotten = 0; // invalidation count; keeps an earlier read from being cached
 };
 

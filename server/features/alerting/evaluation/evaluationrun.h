@@ -16,6 +16,7 @@ public:
         std::shared_ptr<TrackedRule> tracked;
         PreparedRulePtr rule; // as of the start of the evaluation
         TimePoint dueAt{}; // the evaluation time, or later if this node did not have the rule then
+        std::function<void()> onDone = [] {}; // call once, when the rules that follow in its group may start
     };
     struct Limits
     {

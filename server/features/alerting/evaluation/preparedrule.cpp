@@ -83,10 +83,11 @@ bool isLabelOfEveryAlert(const std::string &name)
 
 PreparedRule::PreparedRule(AlertRule given, Purpose purpose)
     : rule(std::move(given)), schedule(EvaluationSchedule::of(rule)), settings(settingsOf(rule).value_or(RuleSettings())),
-      expressions(expressionsOf(rule), {.isStored = purpose != Purpose::Preview, .keepsNull = rule.behaviour == Behaviour::Legacy}),
+      kind(kindOf(rule)), hasPrometheusLabels(mdash::hasPrometheusLabels(rule)), selected(selectedMetricsOf(rule)),
+      expressions(kind == RuleKind::Grafana ? expressionsOf(rule) : std::vector<DataQuery>(),
+                  {.isStored = purpose != Purpose::Preview, .keepsNull = rule.behaviour == Behaviour::Legacy}),
       memoryOwner(purpose == Purpose::Evaluation ? MemoryBudget::Owner::Node : MemoryBudget::Owner::Request),
-      isOfPrometheus(std::ranges::count(rule.data, "prometheus_math", &AlertQuery::refId) > 0), note(expressions.warning().toStdString()),
-      m_labels(read(rule.labels, "label")), m_annotations(read(rule.annotations, "annotation"))
+      note(expressions.warning().toStdString()), m_labels(read(rule.labels, "label")), m_annotations(read(rule.annotations, "annotation"))
 {
     for (const AlertQuery &one : rule.data) {
         DataQuery query = dataQueryOf(one);
@@ -96,16 +97,21 @@ PreparedRule::PreparedRule(AlertRule given, Purpose purpose)
     }
 }
 
-std::vector<PreparedRule::Text> PreparedRule::read(const Labels &texts, std::string_view kind)
+std::vector<PreparedRule::Text> PreparedRule::read(const Labels &texts, std::string_view field)
 {
     std::vector<Text> all;
     for (const auto &[name, text] : texts) {
         all.push_back({name, AlertTemplate(text, queriesOfValue(rule))});
         if (const std::string &part = all.back().text.unreadable(); !part.empty() && note.empty())
-            note = userText("evaluation.templateUnparsable", u"%1 %2: %3 cannot be parsed and is left unexpanded"_s, kind, name, part)
+            note = userText("evaluation.templateUnparsable", u"%1 %2: %3 cannot be parsed and is left unexpanded"_s, field, name, part)
                        .toStdString();
     }
     return all;
+}
+
+Millis PreparedRule::queryOffset() const
+{
+    return kind == RuleKind::Prometheus && !queries.empty() ? -queries.front().query.range.to.time_since_epoch() : Millis(0);
 }
 
 Labels PreparedRule::labelsFor(const Labels &series, const AlertValues &values) const
@@ -113,11 +119,14 @@ Labels PreparedRule::labelsFor(const Labels &series, const AlertValues &values) 
     Labels labels;
     if (settings.recording) {
         labels = {{"__name__", settings.recording->metric}};
+        if (hasPrometheusLabels) // they are not templates
+            labels.insert(rule.labels.begin(), rule.labels.end());
     } else {
         labels.emplace("alertname", settings.alertName.empty() ? rule.title.toStdString() : settings.alertName);
-        labels.emplace("grafana_folder", rule.folderName().toStdString());
+        if (!hasPrometheusLabels)
+            labels.emplace("grafana_folder", rule.folderName().toStdString());
     }
-    const bool isLegacy = rule.behaviour == Behaviour::Legacy;
+    const bool isLegacy = rule.behaviour == Behaviour::Legacy && !hasPrometheusLabels;
     Labels templateLabels;
     if (!m_labels.empty()) {
         templateLabels = isLegacy || settings.recording ? Labels() : labels;
@@ -126,6 +135,8 @@ Labels PreparedRule::labelsFor(const Labels &series, const AlertValues &values) 
     for (const Text &label : m_labels)
         labels.emplace(label.name, label.text.expand(templateLabels, values));
     labels.insert(series.begin(), series.end());
+    if (hasPrometheusLabels && !settings.recording)
+        labels.erase("__name__");
     if (!isLegacy)
         std::erase_if(labels, [](const auto &label) { return label.first.empty() || label.second.empty(); });
     return settings.recording ? labels : storableLabels(std::move(labels));
@@ -144,6 +155,8 @@ Labels PreparedRule::replacedIn(const Labels &series) const
 Labels PreparedRule::errorLabels(const std::string &sourceUid, const std::string &refId, std::string_view alertName) const
 {
     Labels labels = labelsFor({}, {});
+    if (settings.recording)
+        labels.erase("__name__");
     labels["datasource_uid"] = sourceUid;
     labels["ref_id"] = refId;
     if (!alertName.empty()) {
@@ -164,7 +177,7 @@ Labels PreparedRule::annotationsFor(const Labels &instance, const AlertValues &v
     }
     Labels annotations;
     for (const Text &annotation : m_annotations) {
-        if (std::string text = annotation.text.expand(templateLabels, values); !text.empty())
+        if (std::string text = annotation.text.expand(templateLabels, values); !text.empty() || hasPrometheusLabels)
             annotations.emplace(annotation.name, storableText(std::move(text)));
     }
     return annotations;

@@ -1,7 +1,9 @@
 #pragma once
 
 #include "features/alerting/rules/evaluationschedule.h"
+#include "features/alerting/rules/prometheusrule.h"
 #include "features/alerting/rules/rulesettings.h"
+#include "features/alerting/rules/selectedmetrics.h"
 #include "features/alerting/templates/alerttemplate.h"
 #include "features/datasources/queries/expressions/expressionengine.h"
 
@@ -31,23 +33,31 @@ public:
     const AlertRule rule;
     const EvaluationSchedule schedule;
     const RuleSettings settings;
+    const RuleKind kind;
+    const bool hasPrometheusLabels;
+    const SelectedMetrics selected;
     std::vector<Query> queries;
     const PreparedExpressions expressions;
     const MemoryBudget::Owner memoryOwner;
-    const bool isOfPrometheus; // imported from Prometheus, and keeps its semantics
     std::string note; // errors in its expressions, labels and annotations; otherwise empty
 
     /// The refId whose result counts.
     [[nodiscard]] const std::string &condition() const { return settings.recording ? settings.recording->from : rule.condition; }
+    /// Whether the rule queries a data source without reading a series, as with `vector(1)`. Its alert shows that the data source is alive.
+    [[nodiscard]] bool isHeartbeat() const { return !settings.recording && !queries.empty() && selected.isEmpty(); }
+    /// How long no data or an error must last before its own alert fires.
+    [[nodiscard]] Millis failurePendingFor() const { return rule.ignoresPending ? Millis(0) : rule.pendingFor; }
+    /// The `query_offset` of a Prometheus rule: it reads and writes samples that long before the evaluation time.
+    [[nodiscard]] Millis queryOffset() const;
     /// The labels of an instance: alertname and grafana_folder, then the rule's labels, then those of its series. Empty labels are omitted,
-    /// except for rules under the compatibility switch.
+    /// except for rules under the compatibility switch. With hasPrometheusLabels, an alert has neither grafana_folder nor `__name__`.
     [[nodiscard]] Labels labelsFor(const Labels &series, const AlertValues &values) const;
     /// The labels of the alert that reports an error or no data for query @p refId. An empty @p alertName means the rule's name.
     [[nodiscard]] Labels errorLabels(const std::string &sourceUid, const std::string &refId, std::string_view alertName) const;
     /// The labels of @p series that a rule label replaces.
     [[nodiscard]] Labels replacedIn(const Labels &series) const;
-    /// Omits empty annotations. `$labels` holds the labels of the series, which are @p instance and @p replaced, plus alertname and
-    /// grafana_folder.
+    /// Omits empty annotations, unless hasPrometheusLabels.
+    /// `$labels` holds the labels of the series, which are @p instance and @p replaced, plus alertname and grafana_folder.
     [[nodiscard]] Labels annotationsFor(const Labels &instance, const AlertValues &values, const Labels &replaced = {}) const;
 
 private:
@@ -56,7 +66,7 @@ private:
         std::string name;
         AlertTemplate text;
     };
-    [[nodiscard]] std::vector<Text> read(const Labels &texts, std::string_view kind);
+    [[nodiscard]] std::vector<Text> read(const Labels &texts, std::string_view field);
 
     std::vector<Text> m_labels, m_annotations;
 };

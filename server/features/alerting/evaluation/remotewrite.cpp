@@ -30,25 +30,26 @@ std::string remoteWriteLabels(const Labels &labels)
     return bytes;
 }
 
-/// `WriteRequest{1: TimeSeries{labels, 2: Sample{1: value, 2: time}}}`.
-std::string remoteWriteBody(const AlertOutcome &outcome, const std::vector<std::string> &ended)
+/// `WriteRequest{1: TimeSeries{labels, 2: Sample{1: value, 2: time} or 4: Histogram{…, 15: time}}}`.
+std::string remoteWriteBody(const std::vector<AlertOutcome::Series> &samples, const std::vector<std::string> &ended, TimePoint time)
 {
     constexpr std::uint64_t staleMarker = 0x7ff0000000000002; // the NaN that marks a series as stale in Prometheus
     std::string bytes, compressed;
-    const auto add = [&](std::string series, std::uint64_t valueBits) {
-        std::string sample;
+    const auto add = [&](std::string series, std::uint64_t valueBits, const std::string &histogram) {
+        std::string sample = histogram;
         protozero::pbf_writer fields(sample);
-        fields.add_fixed64(1, valueBits);
-        fields.add_int64(2, epochMillisOf(outcome.tick));
-        protozero::pbf_writer(series).add_message(2, sample);
+        if (histogram.empty())
+            fields.add_fixed64(1, valueBits);
+        fields.add_int64(histogram.empty() ? 2 : 15, epochMillisOf(time));
+        protozero::pbf_writer(series).add_message(histogram.empty() ? 2 : 4, sample);
         protozero::pbf_writer(bytes).add_message(1, series);
     };
-    for (const AlertOutcome::Series &each : outcome.series) {
+    for (const AlertOutcome::Series &each : samples) {
         if (each.value)
-            add(remoteWriteLabels(each.labels), std::bit_cast<std::uint64_t>(*each.value));
+            add(remoteWriteLabels(each.labels), std::bit_cast<std::uint64_t>(*each.value), each.histogram);
     }
     for (const std::string &labels : ended)
-        add(labels, staleMarker);
+        add(labels, staleMarker, {});
     snappy::Compress(bytes.data(), bytes.size(), &compressed);
     return compressed;
 }
@@ -65,8 +66,8 @@ WrittenSeries writtenSeriesOf(const std::string &targetUid, const AlertOutcome &
     return written;
 }
 
-Result<EgressRequest> remoteWriteRequest(const DataSourceSettings &target, const AlertOutcome &outcome,
-                                         const std::vector<std::string> &ended)
+Result<EgressRequest> remoteWriteRequest(const DataSourceSettings &target, const std::vector<AlertOutcome::Series> &samples,
+                                         const std::vector<std::string> &ended, TimePoint time)
 {
     const auto document = JsonDocument::parse(target.jsonData);
     const JsonValue options = document ? document->root() : JsonValue();
@@ -88,7 +89,7 @@ Result<EgressRequest> remoteWriteRequest(const DataSourceSettings &target, const
     request.headers.insert(
         request.headers.end(),
         {{"Content-Type", "application/x-protobuf"}, {"Content-Encoding", "snappy"}, {"X-Prometheus-Remote-Write-Version", "0.1.0"}});
-    request.body = remoteWriteBody(outcome, ended);
+    request.body = remoteWriteBody(samples, ended, time);
     return request;
 }
 

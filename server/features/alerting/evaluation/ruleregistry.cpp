@@ -10,7 +10,8 @@ namespace {
 bool isSameRule(const AlertRule &a, const AlertRule &b)
 {
     return a.id == b.id && a.version == b.version && a.updatedAt == b.updatedAt && a.folderTitle == b.folderTitle &&
-           a.interval == b.interval && a.isPaused == b.isPaused && a.behaviour == b.behaviour && a.folderPath == b.folderPath;
+           a.interval == b.interval && a.isPaused == b.isPaused && a.behaviour == b.behaviour && a.folderPath == b.folderPath &&
+           a.ignoresPending == b.ignoresPending;
 }
 
 } // namespace

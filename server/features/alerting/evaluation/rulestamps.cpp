@@ -40,10 +40,12 @@ Result<std::map<StampedFolderKey, QStringList>> readFolderTitleChains(Database &
 Result<std::vector<RuleStamp>> readRuleStamps(Database &database)
 {
     const Behaviour behaviour = TRY(CompatibilityStore(database).behaviour());
+    const bool ignoresPending = TRY(CompatibilityStore(database).ignoresPending());
     auto chains = TRY(readFolderTitleChains(database));
     const auto read = [&](const Row &row) {
         const OrgId orgId = row.id<OrgId>(0);
-        return RuleStamp{orgId, row.text(1), row.integer(2), fromEpochMillis(row.integer(3)), chains[{orgId, row.text(4)}], behaviour};
+        return RuleStamp{orgId,     row.text(1),   row.integer(2), fromEpochMillis(row.integer(3)), chains[{orgId, row.text(4)}],
+                         behaviour, ignoresPending};
     };
     return database.select(u"SELECT org_id, uid, change_no, updated_at, folder_uid FROM alert_rule"
                            " ORDER BY org_id, folder_uid, rule_group, group_index, id"_s,

@@ -15,6 +15,7 @@ struct RuleStamp
     TimePoint updatedAt{}; // a database that has lost commits reuses change numbers
     QStringList folderTitles; // from the rule's folder upwards
     Behaviour behaviour = Behaviour::Current;
+    bool ignoresPending = false;
 
     friend bool operator==(const RuleStamp &, const RuleStamp &) = default;
 };

@@ -29,9 +29,18 @@ QString unreachableMessage(const QString &name, const SourceConnectivity &connec
         connectivity.responded.empty() ? u"cannot be evaluated"_s : u"can be evaluated only by the other nodes"_s);
 }
 
-/// The labels that the error alerts of all @p rules would share, and one route to each contact point that any of them would notify.
+/// Whether @p receiver is a contact point of its own for the heartbeat @p rule. Any notification would keep such a dead man's switch alive.
+bool isDeadMansSwitch(const QString &receiver, const PreparedRule &rule, const NotificationConfig &config)
+{
+    return rule.isHeartbeat() && receiver != config.root.receiver &&
+           std::ranges::any_of(groupsOf(config, rule.labelsFor({}, {}), rule.settings.routes, rule.rule.uid),
+                               [&](const AlertGroupKey &group) { return group.route->receiver == receiver; });
+}
+
+/// The labels that the error alerts of all @p rules would share, and one route to each contact point that any of them would notify
+/// after failing for @p lasted.
 std::pair<Labels, OwnRoutes> replaceErrors(const std::vector<PreparedRulePtr> &rules, const std::string &sourceUid,
-                                           const NotificationConfig &config)
+                                           const NotificationConfig &config, Millis lasted)
 {
     Labels shared;
     std::map<QString, NotificationPolicy> byReceiver;
@@ -41,8 +50,12 @@ std::pair<Labels, OwnRoutes> replaceErrors(const std::vector<PreparedRulePtr> &r
         if (rule == rules.front())
             shared = labels;
         std::erase_if(shared, [&](const auto &label) { return !labels.contains(label.first) || labels.at(label.first) != label.second; });
+        if (lasted < rule->failurePendingFor())
+            continue;
         for (const AlertGroupKey &group : groupsOf(config, labels, rule->settings.routes, rule->rule.uid)) {
             const NotificationRoute &route = *group.route;
+            if (isDeadMansSwitch(route.receiver, *rule, config))
+                continue;
             const auto [known, isNew] = byReceiver.try_emplace(route.receiver, NotificationPolicy{.receiver = route.receiver,
                                                                                                   .groupBy = {"datasource_uid"},
                                                                                                   .groupWait = route.groupWait,
@@ -101,14 +114,20 @@ Result<void> UnreachableDataSources::report(EvaluationContext &context, const Al
     for (const auto &[node, time] : connectivity.failing)
         since = std::min(since, time);
     const bool isOver = connectivity.failing.empty() && !connectivity.responded.empty();
-    const std::array<qint64, 5> createdFrom{m_shards.epochOf(sourcesShard), snapshot.configChange, snapshot.rulesChange,
-                                            std::ssize(connectivity.failing), std::ssize(connectivity.responded)};
-    if (!isOver && (snapshot.now - since < notifyAfter || rules.empty() || m_written[source] == createdFrom))
+    const Millis lasted = isOver ? Millis::max() : snapshot.now - since;
+    const qint64 dueRules = std::ranges::count_if(rules, [&](const PreparedRulePtr &rule) { return lasted >= rule->failurePendingFor(); });
+    const std::array<qint64, 6> createdFrom{m_shards.epochOf(sourcesShard),
+                                            snapshot.configChange,
+                                            snapshot.rulesChange,
+                                            std::ssize(connectivity.failing),
+                                            std::ssize(connectivity.responded),
+                                            dueRules};
+    if (!isOver && (lasted < notifyAfter || dueRules == 0 || m_written[source] == createdFrom))
         return {};
     const auto config = TRY(m_shared.configs.find(source.first, context.configs));
     const auto settings = context.queries.source(source.first, {{}, source.second}, withoutSession);
     const std::string name = settings ? (*settings)->name : source.second;
-    auto [labels, routes] = replaceErrors(rules, source.second, *config);
+    auto [labels, routes] = replaceErrors(rules, source.second, *config, lasted);
     labels["datasource"] = name;
     const QString summary = isOver ? u"Data source %1 is reachable again"_s.arg(fromUtf8(name))
                                    : unreachableMessage(fromUtf8(name), connectivity, since, snapshot.evaluators.size(), rules.size());

@@ -30,7 +30,7 @@ private:
     EvaluationSharedState &m_shared;
     RuleRegistry &m_ruleRegistry;
     AlertShards &m_shards;
-    std::map<AlertSource, std::array<qint64, 5>> m_written; // the inputs from which each alert was last written
+    std::map<AlertSource, std::array<qint64, 6>> m_written; // the inputs from which each alert was last written
 };
 
 } // namespace mdash

@@ -1,5 +1,4 @@
 mdash_add_feature(
-    STORE alertoriginstore.cpp
     SERVICE alertimportservice.cpp alertmanagerfile.cpp alertmanagerreceivers.cpp alertorigin.cpp grafanafile.cpp importedalerting.cpp
         importfiles.cpp inhibitionmerge.cpp notificationsmerge.cpp prometheusfile.cpp rulesmerge.cpp
     ROUTES alertimportroutes.cpp)

@@ -2,10 +2,10 @@
 
 #include "base/commontexts.h"
 #include "base/try.h"
-#include "features/alerting/import/alertoriginstore.h"
 #include "features/alerting/import/importfiles.h"
 #include "features/alerting/import/notificationsmerge.h"
 #include "features/alerting/import/rulesmerge.h"
+#include "features/alerting/routing/alertoriginstore.h"
 #include "features/alerting/routing/notificationcheck.h"
 #include "features/operations/compatibility/compatibilitystore.h"
 

@@ -3,6 +3,7 @@
 #include "api/describedjson.h"
 #include "base/commontexts.h"
 #include "base/utf8.h"
+#include "features/alerting/rules/prometheusrule.h"
 #include "features/operations/provisioning/yamlfields.h"
 
 #include <QRegularExpression>
@@ -31,23 +32,6 @@ Labels prometheusLabels(const ImportReader &reader, const YamlValue &yaml)
     return labels;
 }
 
-AlertQuery prometheusStep(const std::string &refId, std::string source, const std::string &members)
-{
-    const std::string model = R"({"refId":")" + refId + R"(","intervalMs":1000,"maxDataPoints":43200,)" + members + '}';
-    return {refId, std::move(source), {}, std::chrono::seconds(0), std::chrono::seconds(0), model};
-}
-
-/// Every series that the query returns is an alert, whatever its value.
-void addPrometheusCondition(AlertRule &rule)
-{
-    rule.data.push_back(prometheusStep("prometheus_math", "__expr__",
-                                       R"json("type":"math","expression":"is_number($query) || is_nan($query) || is_inf($query)")json"));
-    rule.data.push_back(
-        prometheusStep("threshold", "__expr__",
-                       R"("type":"threshold","expression":"prometheus_math","conditions":[{"evaluator":{"type":"gt","params":[0]}}])"));
-    rule.condition = "threshold";
-}
-
 Result<AlertRule> readPrometheusRule(const ImportReader &reader, const YamlValue &yaml, const PrometheusGroupDefaults &group)
 {
     const bool records = yaml["record"].exists();
@@ -63,20 +47,14 @@ Result<AlertRule> readPrometheusRule(const ImportReader &reader, const YamlValue
     rule.labels.insert(group.labels.begin(), group.labels.end());
     rule.noDataState = NoDataState::Ok;
     rule.execErrState = ExecErrState::KeepLast;
-    const std::string expression = jsonOf(fields.required("expr").trimmed());
-    AlertQuery &query = rule.data.emplace_back(prometheusStep("query", {}, R"("instant":true,"range":false,"expr":)" + expression));
-    query.to = group.offset;
-    query.from = group.offset + std::chrono::minutes(10);
-    if (records) {
-        rule.condition = "query";
-        rule.otherSettings = R"({"record":{"metric":)" + jsonOf(rule.title) + R"(,"from":"query"}})";
+    rule.otherSettings =
+        records ? R"({"record":{"metric":)" + jsonOf(rule.title) + R"(,"from":"query"}})" : R"({"missing_series_evals_to_resolve":1})";
+    setPrometheusQuery(rule, fields.required("expr").trimmed(), group.offset);
+    if (records)
         return fields.finish(std::move(rule));
-    }
-    addPrometheusCondition(rule);
     rule.annotations = prometheusLabels(reader, yaml["annotations"]);
     rule.pendingFor = fields.take(readYamlDuration(yaml["for"], Millis(0)), Millis(0));
     rule.keepFiringFor = fields.take(readYamlDuration(yaml["keep_firing_for"], Millis(0)), Millis(0));
-    rule.otherSettings = R"({"missing_series_evals_to_resolve":1})";
     return fields.finish(std::move(rule));
 }
 
@@ -155,7 +133,7 @@ void addExternalLabels(ImportedAlerting &all)
 {
     for (auto &group : all.groups) {
         for (auto &[place, rule] : group.value.rules) {
-            if (!group.value.isOfPrometheus || rule.condition != "threshold")
+            if (!group.value.isOfPrometheus || rule.condition == prometheusQueryRefId)
                 continue;
             bool isKnown = true;
             for (Labels *texts : {&rule.labels, &rule.annotations}) {

@@ -5,13 +5,16 @@
 #include "base/duration.h"
 #include "base/try.h"
 #include "base/utf8.h"
-#include "features/alerting/import/alertoriginstore.h"
+#include "features/alerting/routing/alertoriginstore.h"
 #include "features/alerting/rules/alertrulecheck.h"
 #include "features/alerting/rules/alertruledefinition.h"
+#include "features/alerting/rules/prometheusrule.h"
 #include "features/alerting/rules/rulesettings.h"
+#include "features/alerting/rules/selectedmetrics.h"
 #include "features/alerting/templates/alerttemplate.h"
 #include "features/dashboards/folders/foldersservice.h"
 #include "features/datasources/datasources/datasourcesservice.h"
+#include "platform/cluster/nodemembership.h"
 
 #include <QRegularExpression>
 
@@ -57,6 +60,26 @@ void recordRuleTemplates(ImportedAlerting &all, const Imported<AlertRule> &rule)
                 all.record(place, userText("import.queryFunctionUnsupported",
                                            u"the function query returns nothing, because templates cannot query data sources"_s));
         }
+    }
+}
+
+/// Replaces or adds the rules of @p imported. They get the order of their file, in which a group is evaluated, and other rules stay behind
+/// the rule that they followed.
+void mergeInOrder(std::vector<AlertRule> &rules, std::vector<AlertRule> imported)
+{
+    std::map<QString, std::vector<AlertRule>> followers; // by the uid of an imported rule
+    for (const AlertRule &rule : imported)
+        followers.try_emplace(rule.uid);
+    std::vector<AlertRule> *others = &rules;
+    for (AlertRule &rule : std::exchange(rules, {})) {
+        if (const auto found = followers.find(rule.uid); found != followers.end())
+            others = &found->second;
+        else
+            others->push_back(std::move(rule));
+    }
+    for (AlertRule &rule : imported) {
+        rules.push_back(std::move(rule));
+        std::ranges::move(followers.at(rules.back().uid), std::back_inserter(rules));
     }
 }
 
@@ -110,6 +133,8 @@ Result<void> RulesMerge::prepare()
     m_sources = std::move(sources);
     for (AlertRule &rule : rules)
         m_present.emplace(QString(rule.uid), std::move(rule));
+    constexpr int firstReleaseWithPrometheusLabels = 4;
+    m_olderNodes = TRY(olderNodes(m_deps.database, firstReleaseWithPrometheusLabels, {}));
     return chooseSource();
 }
 
@@ -215,6 +240,38 @@ void RulesMerge::setUidAndTitle(AlertRule &rule, const ImportedGroup &from)
         rule.otherSettings = withMembersOfObject(rule.otherSettings, {{"alert_name", jsonOf(alertName)}});
 }
 
+/// An alert whose labels change resolves and fires again, so a stored rule keeps its labels, and all nodes must agree on them.
+void RulesMerge::chooseLabels(AlertRule &rule, const ImportLocation &place)
+{
+    const auto present = m_present.find(rule.uid);
+    const bool isNew = present == m_present.end();
+    if (isNew ? m_olderNodes.isEmpty() : hasPrometheusLabels(present->second))
+        setPrometheusLabels(rule);
+    else if (isNew && m_counts[{u"older nodes"_s}]++ == 0)
+        m_all.record(place,
+                     userText("import.olderNodesAddFolder",
+                              u"alerts of new rules get the label grafana_folder, unless you upgrade these nodes before the import: %1"_s,
+                              m_olderNodes.join(", "_L1)));
+}
+
+void RulesMerge::recordAlertsReader(const AlertRule &rule, const ImportLocation &place)
+{
+    const SelectedMetrics selected = selectedMetricsOf(rule);
+    if (selected.names.contains("ALERTS_FOR_STATE"))
+        m_all.record(place,
+                     userText("import.readsAlertsForState", u"the rule \"%1\" reads ALERTS_FOR_STATE, which is not written"_s, rule.title));
+    if (!selected.names.contains(alertsMetric))
+        return;
+    const auto source = std::ranges::find(m_sources, fromUtf8(rule.data.front().datasourceUid), &DataSource::uid);
+    if (m_isShadowed || source == m_sources.end() || !writesAlertsSeries(source->jsonData))
+        m_all.record(
+            place,
+            userText(
+                "import.readsAlerts",
+                u"the rule \"%1\" reads ALERTS, which is written only if you turn on writeAlertsSeries for its data source, and never in shadow mode"_s,
+                rule.title));
+}
+
 void RulesMerge::add(AlertRuleGroup &group, const ImportedGroup &from, const Imported<AlertRule> &imported)
 {
     AlertRule rule = imported.value;
@@ -222,6 +279,8 @@ void RulesMerge::add(AlertRuleGroup &group, const ImportedGroup &from, const Imp
     rule.group = group.name;
     setSources(rule, imported.place);
     setUidAndTitle(rule, from);
+    if (from.isOfPrometheus)
+        chooseLabels(rule, imported.place);
     if (!importedRuleRecords(rule)) {
         rule.labels[originLabel] = m_origin.name().toStdString();
     } else if (m_isShadowed) {
@@ -236,6 +295,8 @@ void RulesMerge::add(AlertRuleGroup &group, const ImportedGroup &from, const Imp
         return m_all.skip(imported.place,
                           userText("import.ruleModified", u"the rule \"%1\" was created or edited here"_s, present->second.title));
     recordRuleTemplates(m_all, imported);
+    if (kindOf(rule) == RuleKind::Prometheus)
+        recordAlertsReader(rule, imported.place);
     m_origin.writes(importedRuleObject(rule));
     group.rules.push_back(std::move(rule));
 }
@@ -244,18 +305,14 @@ Result<void> RulesMerge::write(AlertRuleGroup group)
 {
     TRY(createFolder(group.folderUid));
     auto rules = TRY(m_deps.rules.list(m_caller, {.folderUid = group.folderUid, .group = group.name}));
-    for (AlertRule &rule : group.rules) {
-        if (const auto known = std::ranges::find(rules, rule.uid, &AlertRule::uid); known != rules.end())
-            *known = std::move(rule);
-        else
-            rules.push_back(std::move(rule));
-    }
+    const QString firstUid = rules.empty() ? QString() : rules.front().uid;
+    mergeInOrder(rules, std::move(group.rules));
     const auto intervalObject = [&](std::chrono::seconds interval) {
         return QStringList{u"interval"_s, group.folderUid, group.name, QString::number(interval.count())};
     };
-    if (const auto first = m_present.find(rules.at(0).uid); first != m_present.end() && first->second.group == group.name &&
-                                                            first->second.folderUid == group.folderUid &&
-                                                            !m_origin.wrote(intervalObject(first->second.interval)))
+    if (const auto first = m_present.find(firstUid); first != m_present.end() && first->second.group == group.name &&
+                                                     first->second.folderUid == group.folderUid &&
+                                                     !m_origin.wrote(intervalObject(first->second.interval)))
         group.interval = first->second.interval; // a user chose it
     else
         m_origin.writes(intervalObject(group.interval));

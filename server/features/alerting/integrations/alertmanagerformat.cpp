@@ -2,7 +2,7 @@
 
 #include "base/utf8.h"
 #include "features/alerting/routing/originbranches.h"
-#include "features/alerting/states/alertinstance.h"
+#include "features/alerting/states/fingerprint.h"
 #include "features/alerting/templates/scalarformat.h"
 
 #include <algorithm>
@@ -64,18 +64,6 @@ std::string routeInGroupKey(const NotificationRoute &root, const NotificationRou
             key += '/' + matchersInGroupKey(step->matchers, fromMatchRe);
     }
     return key;
-}
-
-/// FNV-1a of the sorted names and values, as in Prometheus.
-std::string alertmanagerFingerprint(const Labels &labels)
-{
-    constexpr quint64 prime = 1'099'511'628'211ULL;
-    quint64 hash = 14'695'981'039'346'656'037ULL;
-    for (const auto &[name, value] : labels) {
-        for (const char byte : name + '\xff' + value + '\xff')
-            hash = (hash ^ static_cast<unsigned char>(byte)) * prime;
-    }
-    return QByteArray::number(hash, 16).rightJustified(16, '0').toStdString();
 }
 
 /// Alertmanager writes the name as a regular expression.

@@ -3,9 +3,9 @@
 #include "base/duration.h"
 #include "base/try.h"
 #include "features/alerting/evaluation/alertrecorder.h"
-#include "features/alerting/import/alertoriginstore.h"
 #include "features/alerting/import/rulesmerge.h"
 #include "features/alerting/received/receivedstep.h"
+#include "features/alerting/routing/alertoriginstore.h"
 
 using namespace Qt::Literals::StringLiterals;
 

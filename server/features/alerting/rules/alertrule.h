@@ -55,6 +55,7 @@ struct AlertRule
     // Loaded with the rule, but not stored in it:
     Behaviour behaviour = Behaviour::Current;
     QStringList folderPath{}; // titles from the top folder down to its own; empty in General
+    bool ignoresPending = false; // no data and errors fire without the pending period
 
     /// The label grafana_folder, and the folder's name in the ruler and Prometheus APIs.
     [[nodiscard]] QString folderName() const

@@ -57,18 +57,17 @@ std::optional<UserText> validateQueries(const AlertRule &rule)
     return std::nullopt;
 }
 
+/// Prometheus 3 accepts any UTF-8, but takes braces for an expression in the wrong field.
 bool isNameOfMetric(std::string_view name)
 {
-    constexpr std::string_view allowed = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ_:0123456789";
-    return !name.empty() && name.find_first_not_of(allowed) == std::string_view::npos && name.front() > '9';
+    return !name.empty() && std::ranges::none_of(name, [](unsigned char c) { return c < ' ' || c == '{' || c == '}'; });
 }
 
 std::optional<UserText> validateRecording(const AlertRule &rule, const RuleRecording &recording)
 {
     if (!isNameOfMetric(recording.metric))
         return withLabel(u"record.metric"_s,
-                         userText("rules.invalidMetricName",
-                                  u"expected a name of letters, digits, _ and : that does not start with a digit, got \"%1\""_s,
+                         userText("rules.invalidMetricName", u"expected a metric name without braces or control characters, got \"%1\""_s,
                                   fromUtf8(recording.metric).left(maxAlertNameLength)));
     if (std::ranges::find(rule.data, recording.from, &AlertQuery::refId) == rule.data.end())
         return withLabel(u"record.from"_s,

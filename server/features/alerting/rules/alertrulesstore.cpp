@@ -41,13 +41,15 @@ ColumnValues valuesOf(const AlertRule &rule, qint64 change, const QString &by)
 
 Result<std::vector<AlertRule>> AlertRulesStore::select(const QString &conditions, const SqlValues &values)
 {
-    static const QString columns = selectRuleRows(u", COALESCE(f.parent_uid, ''), "_s + CompatibilityStore::column);
-    constexpr int parentUidColumn = ruleColumns.size(), behaviourColumn = parentUidColumn + 1;
+    static const QString columns = selectRuleRows(u", COALESCE(f.parent_uid, ''), "_s + CompatibilityStore::column + u", "_s +
+                                                  CompatibilityStore::ignoresPendingColumn);
+    constexpr int parentUidColumn = ruleColumns.size(), behaviourColumn = parentUidColumn + 1, ignoresPendingColumn = behaviourColumn + 1;
     std::map<std::pair<OrgId, QString>, std::vector<std::size_t>> byParent; // indexes of the rules in subfolders
     std::vector<AlertRule> rules;
     TRY(m_database.forEach(columns + conditions + inOrder, values, [&](const Row &row) {
         AlertRule &rule = rules.emplace_back(readRuleRow(row));
         rule.behaviour = CompatibilityStore::behaviourIn(row, behaviourColumn);
+        rule.ignoresPending = row.integer(ignoresPendingColumn) != 0;
         if (rule.folderUid != generalRuleFolder)
             rule.folderPath = {rule.folderTitle};
         if (const QString parentUid = row.text(parentUidColumn); !parentUid.isEmpty())

@@ -12,25 +12,33 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-/// Live nodes that support only the legacy behaviour.
-Result<QStringList> nodesWithoutSwitch(Database &database)
+constexpr char legacySwitch[] = "legacyAlerting", pendingSwitch[] = "ignorePendingForNoDataAndError";
+constexpr int firstReleaseWithSwitch = 3, firstReleaseWithPendingSwitch = 4;
+
+/// Nodes before @p release behave as if the switch @p name were on.
+Result<void> checkSwitchCanBeOff(Database &database, const char *name, int release)
 {
-    constexpr int firstReleaseWithSwitch = 3;
-    return olderNodes(database, firstReleaseWithSwitch, {});
+    const auto older = TRY(olderNodes(database, release, {}));
+    if (older.isEmpty())
+        return {};
+    return fail(ErrorCode::Conflict,
+                withLabel(name, userText("cluster.upgradeNodesFirst", u"upgrade or stop these nodes first: %1"_s, older.join(", "_L1))),
+                u"compatibility.olderNodes"_s);
 }
 
-Result<void> changeBehaviour(Database &database, Behaviour wanted)
+Result<void> changeSwitches(Database &database, std::optional<bool> isLegacy, std::optional<bool> ignoresPending)
 {
-    const auto older = TRY(wanted == Behaviour::Current ? nodesWithoutSwitch(database) : Result<QStringList>());
-    if (!older.isEmpty())
-        return fail(ErrorCode::Conflict,
-                    withLabel(u"legacyAlerting"_s,
-                              userText("cluster.upgradeNodesFirst", u"upgrade or stop these nodes first: %1"_s, older.join(", "_L1))),
-                    u"compatibility.olderNodes"_s);
+    if (isLegacy == false)
+        TRY(checkSwitchCanBeOff(database, legacySwitch, firstReleaseWithSwitch));
+    if (ignoresPending == false)
+        TRY(checkSwitchCanBeOff(database, pendingSwitch, firstReleaseWithPendingSwitch));
     return database.transact([&](Transaction &) -> Result<void> {
         TRY(incrementAlertChange(database, AlertChange::Config));
         TRY(incrementAlertChange(database, AlertChange::Rules));
-        return CompatibilityStore(database).setBehaviour(wanted);
+        CompatibilityStore store(database);
+        if (isLegacy)
+            TRY(store.setBehaviour(*isLegacy ? Behaviour::Legacy : Behaviour::Current));
+        return ignoresPending ? store.setIgnoresPending(*ignoresPending) : Result<void>();
     });
 }
 
@@ -45,9 +53,11 @@ void CompatibilityRoutes::declare(Router &router)
 Result<Response> CompatibilityRoutes::get(const Request &, const Principal &)
 {
     const auto behaviour = TRY(CompatibilityStore(m_database).behaviour());
-    return nodesWithoutSwitch(m_database).map([&](const QStringList &older) {
+    const bool ignoresPending = TRY(CompatibilityStore(m_database).ignoresPending());
+    return olderNodes(m_database, firstReleaseWithSwitch, {}).map([&](const QStringList &older) {
         return Response::json(jsonBody([&](JsonWriter &json) {
-            json.beginObject().member("legacyAlerting", behaviour == Behaviour::Legacy).key("olderNodes").beginArray();
+            json.beginObject().member(legacySwitch, behaviour == Behaviour::Legacy).member(pendingSwitch, ignoresPending);
+            json.key("olderNodes").beginArray();
             for (const QString &node : older)
                 json.value(node);
             json.endArray().endObject();
@@ -59,11 +69,11 @@ Result<Response> CompatibilityRoutes::set(const Request &request, const Principa
 {
     const auto document = TRY(request.json());
     BodyReader body(document.root());
-    const std::optional<bool> isLegacy = body.optionalBoolean("legacyAlerting");
-    if (!isLegacy)
-        body.refuse("legacyAlerting", userText("expected.boolean", u"true or false"_s));
+    const std::optional<bool> isLegacy = body.optionalBoolean(legacySwitch), ignoresPending = body.optionalBoolean(pendingSwitch);
+    if (!isLegacy && !ignoresPending)
+        body.refuse(legacySwitch, userText("expected.boolean", u"true or false"_s));
     TRY(body.done());
-    TRY(changeBehaviour(m_database, isLegacy == true ? Behaviour::Legacy : Behaviour::Current));
+    TRY(changeSwitches(m_database, isLegacy, ignoresPending));
     return get(request, caller);
 }
 

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "features/alerting/import/alertimportservice.h"
-#include "features/alerting/import/alertoriginstore.h"
 #include "features/alerting/received/receivedalertsservice.h"
+#include "features/alerting/routing/alertoriginstore.h"
 
 namespace mdash {
 

@@ -20,6 +20,9 @@ struct AlertValue
 };
 using AlertValues = std::vector<AlertValue>;
 
+/// Every alert of a Prometheus rule has the value 1 under this refId, as in Grafana.
+inline constexpr char prometheusMathRefId[] = "prometheus_math";
+
 /// Formats a value for display: `3`, `0.25`, `1e+21`, `NaN`, or `null` for no value.
 [[nodiscard]] std::string valueText(const std::optional<double> &value);
 /// `[ var='B' labels={host=a} value=3 ], [ var='C' labels={host=a} value=1 ]`: what AlertInstance::value holds.

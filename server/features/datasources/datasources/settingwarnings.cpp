@@ -26,7 +26,7 @@ struct KnownSettings
 constexpr KnownSettings knownSettings[] = {
     {"*", "timeout", SettingForm::Count},
     {"*", "timeInterval", SettingForm::Interval},
-    {"*", "tlsSkipVerify tlsAuth tlsAuthWithCACert allowAsRecordingRulesTarget", SettingForm::Switch},
+    {"*", "tlsSkipVerify tlsAuth tlsAuthWithCACert allowAsRecordingRulesTarget writeAlertsSeries", SettingForm::Switch},
     {"prometheus loki influxdb graphite elasticsearch alertmanager", "serverName", SettingForm::Text},
     {"prometheus loki influxdb graphite elasticsearch alertmanager", "oauthPassThru", SettingForm::Switch},
     {"prometheus elasticsearch alertmanager", "sigV4Auth", SettingForm::Switch},

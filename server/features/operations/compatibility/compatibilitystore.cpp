@@ -25,4 +25,17 @@ Behaviour CompatibilityStore::behaviourIn(const Row &row, int index)
     return row.integer(index) != 0 ? Behaviour::Legacy : Behaviour::Current;
 }
 
+Result<bool> CompatibilityStore::ignoresPending()
+{
+    static const QString sql = u"SELECT "_s + ignoresPendingColumn;
+    const auto found = TRY(m_database.selectOne(sql, {}, [](const Row &row) { return row.integer(0) != 0; }));
+    return found.value_or(false);
+}
+
+Result<void> CompatibilityStore::setIgnoresPending(bool ignores)
+{
+    TRY(m_database.execute(u"UPDATE compatibility SET ignores_pending = ? WHERE one = 1"_s, {ignores}));
+    return {};
+}
+
 } // namespace mdash

@@ -20,6 +20,11 @@ public:
     static constexpr QLatin1StringView column{"(SELECT is_legacy FROM compatibility WHERE one = 1)"};
     [[nodiscard]] static Behaviour behaviourIn(const Row &row, int index);
 
+    /// Whether no data and errors fire without a rule's pending period, as before schema release 4. Independent of behaviour().
+    [[nodiscard]] Result<bool> ignoresPending();
+    Result<void> setIgnoresPending(bool ignores);
+    static constexpr QLatin1StringView ignoresPendingColumn{"(SELECT ignores_pending FROM compatibility WHERE one = 1)"};
+
 private:
     Database &m_database;
 };

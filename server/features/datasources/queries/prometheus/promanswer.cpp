@@ -77,11 +77,15 @@ void readHistogram(ondemand::array pair, PromHistogram &histogram)
     readPair(
         pair, [&](ondemand::value value) { time = toMillis(double(value)); },
         [&](ondemand::value value) {
-            auto buckets = value["buckets"];
-            if (buckets.error() == simdjson::NO_SUCH_FIELD)
-                return; // nothing was observed
-            for (auto bucket : buckets.get_array())
-                histogram.buckets.push_back(readBucket(bucket.get_array(), time));
+            for (auto member : value.get_object()) {
+                const std::string_view key = member.unescaped_key();
+                if (key == "count" || key == "sum") {
+                    (key == "count" ? histogram.count : histogram.sum) = std::string_view(member.value());
+                } else if (key == "buckets") {
+                    for (auto bucket : member.value().get_array())
+                        histogram.buckets.push_back(readBucket(bucket.get_array(), time));
+                }
+            }
         });
 }
 
@@ -140,7 +144,8 @@ private:
                 m_answer.series.push_back(std::move(series));
             if (m_answer.series.size() > m_mostSeries)
                 throw simdjson::simdjson_error(simdjson::CAPACITY);
-            if (!histogram.buckets.empty()) {
+            const bool isOfRule = m_mostSeries != SIZE_MAX; // for a rule, an empty histogram is a series too
+            if (!histogram.buckets.empty() || (isOfRule && !histogram.count.empty())) {
                 histogram.metric = m_metric;
                 m_answer.histograms.push_back(std::move(histogram));
             }
@@ -238,8 +243,8 @@ tl::unexpected<Error> upstreamError(const Envelope &envelope, int status)
 {
     const bool isOurs = envelope.errorType == "bad_data" || envelope.errorType == "execution" || status == 422;
     const ErrorCode code = envelope.errorType == "timeout" || status == 504 ? ErrorCode::Timeout
-                           : isOurs                                          ? ErrorCode::InvalidInput
-                                                                             : ErrorCode::BadGateway;
+                           : isOurs                                         ? ErrorCode::InvalidInput
+                                                                            : ErrorCode::BadGateway;
     const char *separator = envelope.errorType.empty() || envelope.error.empty() ? "" : ": ";
     return fail(code, fromUtf8(envelope.errorType + separator + envelope.error), u"query.upstream"_s);
 }

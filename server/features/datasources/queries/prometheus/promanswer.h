@@ -27,6 +27,7 @@ struct PromHistogram
 {
     Labels metric;
     std::vector<PromBucket> buckets;
+    std::string count{}, sum{}; // of the last sample, as written in the response
 };
 
 /// What Prometheus answered to query, query_range or query_exemplars.

@@ -1,5 +1,6 @@
 #include "features/datasources/queries/prometheus/promframes.h"
 
+#include "base/json.h"
 #include "base/utf8.h"
 
 #include <cmath>
@@ -51,7 +52,10 @@ FrameMeta metaOf(const PromTarget &target, std::string type, std::string resultT
 Frame seriesFrame(PromSeries series, const PromTarget &target, const std::string &resultType)
 {
     const bool isMatrix = resultType == "matrix";
-    Frame frame{.name = promSeriesName(series.metric, target), .refId = target.refId, .meta = metaOf(target, isMatrix ? "timeseries-multi" : "numeric-multi", resultType), .fields = {}};
+    Frame frame{.name = promSeriesName(series.metric, target),
+                .refId = target.refId,
+                .meta = metaOf(target, isMatrix ? "timeseries-multi" : "numeric-multi", resultType),
+                .fields = {}};
     frame.fields = {plainField("Time", Column::times(std::move(series.times))),
                     plainField("Value", Column::numbers(std::move(series.values)))};
     if (isMatrix)
@@ -63,7 +67,10 @@ Frame seriesFrame(PromSeries series, const PromTarget &target, const std::string
 
 Frame histogramFrame(const PromHistogram &histogram, const PromTarget &target, const std::string &resultType)
 {
-    Frame frame{.name = promSeriesName(histogram.metric, target), .refId = target.refId, .meta = metaOf(target, "heatmap-cells", resultType), .fields = {}};
+    Frame frame{.name = promSeriesName(histogram.metric, target),
+                .refId = target.refId,
+                .meta = metaOf(target, "heatmap-cells", resultType),
+                .fields = {}};
     Column time(FieldType::Time), low(FieldType::Number), high(FieldType::Number), count(FieldType::Number), layout(FieldType::Number);
     for (const PromBucket &bucket : histogram.buckets) {
         time.append(bucket.time);
@@ -76,6 +83,8 @@ Frame histogramFrame(const PromHistogram &histogram, const PromTarget &target, c
                     plainField("yLayout", layout)};
     frame.fields[0].config.intervalMs = static_cast<double>(target.step.count());
     frame.fields[3].labels = histogram.metric;
+    if (target.mostSeries != SIZE_MAX) // for recording rules
+        JsonWriter(frame.meta.customJson).beginObject().member("count", histogram.count).member("sum", histogram.sum).endObject();
     return frame;
 }
 

@@ -1,4 +1,4 @@
-#include "features/alerting/import/alertoriginstore.h"
+#include "features/alerting/routing/alertoriginstore.h"
 
 #include "base/try.h"
 #include "platform/storage/batchwrite.h"

@@ -1,0 +1,120 @@
+#include "features/alerting/evaluation/serieswriter.h"
+
+#include "base/utf8.h"
+#include "features/alerting/evaluation/remotewrite.h"
+#include "features/alerting/routing/originbranches.h"
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+constexpr Millis alertsWriteTimeout{3'000}; // short, because the alerting rules below in the group may wait for the write
+
+std::string writeTargetOf(const PreparedRule &rule, const std::string &defaultUid)
+{
+    if (rule.settings.recording && !rule.settings.recording->targetUid.empty())
+        return rule.settings.recording->targetUid;
+    return defaultUid.empty() && !rule.queries.empty() ? rule.queries.front().query.datasourceUid : defaultUid;
+}
+
+AlertOutcome alertsSamplesOf(const PreparedRule &rule, const AlertInstances &instances, TimePoint tick)
+{
+    AlertOutcome samples{tick, {}, {}};
+    for (const auto &[hash, one] : instances) {
+        if (one.state == AlertState::Normal || isOfSource(one))
+            continue;
+        Labels labels = one.labels;
+        if (!rule.hasPrometheusLabels)
+            labels.erase("grafana_folder");
+        labels["__name__"] = alertsMetric;
+        labels["alertstate"] = one.isFiring() ? "firing" : "pending";
+        samples.series.push_back({.labels = std::move(labels), .value = 1});
+    }
+    return samples;
+}
+
+} // namespace
+
+SeriesWriter::SeriesWriter(EvaluationSharedState &shared, EvaluationContext &context, std::shared_ptr<TrackedRule> tracked,
+                           PreparedRulePtr rule)
+    : m_shared(shared), m_context(context), m_tracked(std::move(tracked)), m_rule(std::move(rule)),
+      m_targetUid(writeTargetOf(*m_rule, shared.recordingTarget))
+{}
+
+void SeriesWriter::write(const AlertOutcome &outcome, Done done)
+{
+    const auto current = std::make_shared<WrittenSeries>(writtenSeriesOf(m_targetUid, outcome));
+    std::vector<std::string> ended;
+    if (const auto previous = m_tracked->written(); previous && previous->targetUid == m_targetUid)
+        std::ranges::set_difference(previous->labels, current->labels, std::back_inserter(ended));
+    if (current->labels.empty() && ended.empty()) {
+        m_tracked->setWritten(current);
+        return done(std::nullopt);
+    }
+    auto request = m_context.queries.source(m_rule->rule.orgId, {{}, m_targetUid}, withoutSession).and_then([&](const auto &source) {
+        return remoteWriteRequest(*source, outcome.series, ended, outcome.tick - m_rule->queryOffset());
+    });
+    ended.resize(std::min(ended.size(), AlertOutcome::maxInstances)); // bounds what failed writes accumulate
+    const auto end = [tracked = m_tracked, refId = m_rule->condition(), current, ended = std::move(ended),
+                      done = std::move(done)](const Result<EgressResponse> &response) {
+        std::optional<AlertOutcome::EvaluationError> error;
+        if (const auto result = remoteWriteResult(response); !result) {
+            current->problem =
+                userText("evaluation.writeFailed", u"failed to write to %1: %2"_s, current->targetUid, result.error().detail);
+            error = {true, refId, current->targetUid, current->problem, false, result.error().reason};
+            // A stale marker is rejected each time if another rule has taken over its series.
+            if (!response || response->status != 400)
+                current->labels.insert(ended.begin(), ended.end());
+        }
+        tracked->setWritten(current);
+        done(std::move(error));
+        return true;
+    };
+    if (request && !m_rule->settings.recording)
+        request->timeout = alertsWriteTimeout;
+    if (!request)
+        end(tl::unexpected(request.error()));
+    else if (m_shared.egress)
+        thenOn(m_shared.executor, m_shared.egress->send(*std::move(request)), end);
+}
+
+bool SeriesWriter::writesAlerts()
+{
+    if (m_rule->kind != RuleKind::Prometheus || m_rule->settings.recording || m_rule->queries.empty() || !m_tracked->isHeld())
+        return false;
+    const auto source = m_context.queries.source(m_rule->rule.orgId, {{}, m_rule->queries.front().query.datasourceUid}, withoutSession);
+    return source && writesAlertsSeries((*source)->jsonData) && !isInShadowMode();
+}
+
+/// True if that is unknown. A file or an API client can remove the origin of a rule, so any rule without one may belong to a shadow run.
+bool SeriesWriter::isInShadowMode()
+{
+    const auto origins = m_shared.configs.origins(m_rule->rule.orgId, *m_context.database);
+    const auto origin = m_rule->rule.labels.find(originLabel);
+    if (!origins || origin == m_rule->rule.labels.end())
+        return !origins || origins->isShadowRunning();
+    const bool isPromoted = origins->hasShadowRun() && !origins->isShadowRunning();
+    return fromUtf8(origin->second) == origins->ofShadow() && !isPromoted;
+}
+
+void SeriesWriter::adoptAlerts()
+{
+    WrittenSeries all = writtenSeriesOf(m_targetUid, alertsSamplesOf(*m_rule, m_tracked->instances(), {}));
+    if (const auto previous = m_tracked->written(); previous && previous->targetUid == m_targetUid) {
+        all.labels.insert(previous->labels.begin(), previous->labels.end());
+        all.problem = previous->problem;
+    }
+    m_tracked->setWritten(std::make_shared<const WrittenSeries>(std::move(all)));
+}
+
+void SeriesWriter::writeAlerts(TimePoint tick, Done done)
+{
+    const AlertOutcome samples = alertsSamplesOf(*m_rule, m_tracked->instances(), tick);
+    if (m_tracked->isHeld())
+        write(samples, std::move(done));
+    else
+        done(std::nullopt); // the new owner continues the series
+}
+
+} // namespace mdash

@@ -1,0 +1,37 @@
+#pragma once
+
+#include "features/alerting/evaluation/evaluationcontext.h"
+#include "features/alerting/evaluation/trackedrule.h"
+
+namespace mdash {
+
+/// Writes the series of one rule to a data source: the results of a recording rule, or `ALERTS`. Create it on the thread of the context.
+class SeriesWriter
+{
+public:
+    /// Called once on an evaluation thread, with the error if the write failed.
+    using Done = std::function<void(std::optional<AlertOutcome::EvaluationError>)>;
+
+    SeriesWriter(EvaluationSharedState &shared, EvaluationContext &context, std::shared_ptr<TrackedRule> tracked, PreparedRulePtr rule);
+
+    /// Writes the samples of @p outcome, and a stale marker for each series of the previous write that has ended.
+    void write(const AlertOutcome &outcome, Done done);
+
+    /// True on the owner of a Prometheus alerting rule whose data source has the option, except in shadow mode.
+    [[nodiscard]] bool writesAlerts();
+    /// Counts the rule's current alerts as written, because another node may have written them. Call it before the state changes.
+    void adoptAlerts();
+    /// Writes the rule's current alerts.
+    void writeAlerts(TimePoint tick, Done done);
+
+private:
+    [[nodiscard]] bool isInShadowMode();
+
+    EvaluationSharedState &m_shared;
+    EvaluationContext &m_context;
+    const std::shared_ptr<TrackedRule> m_tracked;
+    const PreparedRulePtr m_rule;
+    const std::string m_targetUid;
+};
+
+} // namespace mdash
