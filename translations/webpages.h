@@ -271,6 +271,10 @@ qtTrId("datasources.intervalExpected");
 qtTrId("datasources.method");
 //% "POST allows longer queries."
 qtTrId("datasources.methodHelp");
+//% "Write the ALERTS series"
+qtTrId("source.writeAlerts");
+//% "Lists the alerts of Prometheus rules, for rules and dashboards that read them. Needs remote write."
+qtTrId("source.writeAlertsHelp");
 //% "Correct the marked fields."
 qtTrId("datasources.mend");
 //% "The data source is working."

@@ -59,9 +59,10 @@ public:
                               u"disable prefer require verify-ca verify-full"_s.split(u' ')};
         const SourceField implementation{"jsonData", "implementation", tr("Implementation"), Form::Choice,
                                          u"prometheus mimir cortex"_s.split(u' ')};
+        const SourceField alerts{"jsonData", "writeAlertsSeries", tr("Write the ALERTS series"), Form::Switch};
         const Fields aws = withSigV4(http);
         return {
-            {u"prometheus"_s, u"Prometheus"_s, "expr", u"up"_s, fieldsAt(u"http://localhost:9090"_s, {step}, aws)},
+            {u"prometheus"_s, u"Prometheus"_s, "expr", u"up"_s, fieldsAt(u"http://localhost:9090"_s, {step, alerts}, aws)},
             {u"loki"_s, u"Loki"_s, "expr", u"{job=\"node\"}"_s, fieldsAt(u"http://localhost:3100"_s, {}, http)},
             {u"influxdb"_s, u"InfluxDB"_s, "query", u"SHOW MEASUREMENTS"_s, fieldsAt(u"http://localhost:8086"_s, influx, http)},
             {u"postgres"_s, u"PostgreSQL"_s, "rawSql", u"SELECT 1"_s,

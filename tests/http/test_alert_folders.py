@@ -9,6 +9,7 @@ from ports import wait_until
 
 PROVISIONING = "/api/v1/provisioning"
 SWITCH = "/api/admin/compatibility"
+PENDING = "ignorePendingForNoDataAndError"
 QUERY = {"refId": "A", "datasourceUid": "numbers", "relativeTimeRange": {"from": 600, "to": 0},
          "model": {"scenarioId": "csv_content", "csvContent": "host,load\na,0.9312"}}
 CONDITION = {"refId": "B", "datasourceUid": "__expr__", "model": {"type": "math", "expression": "$A > 0"}}
@@ -100,7 +101,7 @@ def test_an_export_provisions_the_same_rules_again(site):
 
 
 def test_a_new_database_has_the_current_behaviour(site):
-    assert site("GET", SWITCH) == {"legacyAlerting": False, "olderNodes": []}
+    assert site("GET", SWITCH) == {"legacyAlerting": False, PENDING: False, "olderNodes": []}
     assert site.previewed() == ("Teams/Network", {"value": "0.9312", "percent": "93.12%"})
     assert site.api("PUT", SWITCH, json={}).status_code == 400
 
@@ -126,7 +127,8 @@ def test_a_database_of_release_2_has_the_legacy_behaviour_until_it_is_switched(m
     folder, annotations = site.previewed()
     assert folder == "Network" and annotations["value"].startswith("[ var='A'")
 
-    assert site("PUT", SWITCH, {"legacyAlerting": False}) == {"legacyAlerting": False, "olderNodes": []}
+    assert site("PUT", SWITCH, {"legacyAlerting": False}) == {"legacyAlerting": False, PENDING: True, "olderNodes": []}
+    assert site("PUT", SWITCH, {PENDING: False}) == {"legacyAlerting": False, PENDING: False, "olderNodes": []}
     assert site.previewed() == ("Teams/Network", {"value": "0.9312", "percent": "93.12%"})
     wait_until(lambda: site.path_of("slash") == ["CI", "CD"], 25, "the files are applied again", 0.2)
     assert (site.path_of("titled"), site.rule("slash")["labels"]["stage"]) == (["Network"], "prod-prod")

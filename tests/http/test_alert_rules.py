@@ -75,7 +75,7 @@ def test_rule_lifecycle_through_the_api(api):
     ({"data": []}, ["data"]),
     ({"data": [{"refId": "A"}]}, ["data", "[0].datasourceUid"]),
     ({"folderUID": "nowhere"}, ["folderUID", "nowhere"]),
-    ({"record": {"metric": "9 m", "from": "A"}}, ["record.metric", "9 m"]),
+    ({"record": {"metric": "m{a}", "from": "A"}}, ["record.metric", "m{a}"]),
     ({"uid": "no spaces"}, ["uid"]),
 ])
 def test_an_invalid_rule_is_rejected_with_the_field_name(api, changes, words):

@@ -14,7 +14,7 @@ from processes import Process
 def empty_prometheus(folder):
     """Yields the URL of a real Prometheus that scrapes nothing and accepts remote writes."""
     port = free_port()
-    process = Process(["prometheus", "--config.file=/dev/null", f"--storage.tsdb.path={folder}/data",
+    process = Process(["prometheus", "--config.file=/dev/null", f"--storage.tsdb.path={folder}/data", "--enable-feature=native-histograms",
                        f"--web.listen-address=127.0.0.1:{port}", "--web.enable-remote-write-receiver"], folder / "prometheus.log")
     process.start()
     try:

@@ -11,6 +11,7 @@
 #include "features/alerting/routing/notificationcheck.h"
 #include "features/alerting/routing/originbranches.h"
 #include "features/alerting/rules/alertruledefinition.h"
+#include "features/alerting/states/fingerprint.h"
 #include "model/failurereason.h"
 #include "platform/cluster/nodesstore.h"
 #include "platform/feature/buildinfo.h"
@@ -80,7 +81,10 @@ void AlertmanagerRoutes::write(JsonWriter &json, const ActiveAlert &alert, TimeP
     const AlertInstance &instance = alert.instance;
     json.beginObject().key("annotations");
     writeLabels(json, instance.annotations);
-    json.member("endsAt", formatTimestamp(now + resolveTimeout)).member("fingerprint", instance.labelsHash).key("receivers").beginArray();
+    json.member("endsAt", formatTimestamp(now + resolveTimeout))
+        .member("fingerprint", fingerprintOf(instance))
+        .key("receivers")
+        .beginArray();
     for (const AlertGroupKey &group : alert.groups)
         json.beginObject().member("name", group.route->receiver).endObject();
     json.endArray().member("startsAt", formatTimestamp(instance.startsAt)).key("status").beginObject();

@@ -3,6 +3,7 @@
 #include "base/try.h"
 #include "features/alerting/rules/evaluationschedule.h"
 #include "features/alerting/rules/rulesettings.h"
+#include "features/alerting/states/fingerprint.h"
 #include "model/failurereason.h"
 
 #include <algorithm>
@@ -155,7 +156,7 @@ Result<FiringAlerts> AlertStatesService::firing(const Principal &caller)
         if (const auto rule = shown.rules.find(instance.ruleUid); rule != shown.rules.end())
             alert.condition = rule->second.condition;
         for (const std::size_t position : inhibitors.of(instance))
-            alert.inhibitedBy.push_back(instances[position].labelsHash);
+            alert.inhibitedBy.push_back(fingerprintOf(instances[position]));
     }
     return firing;
 }

@@ -57,7 +57,7 @@ Labels measuredValues(const AlertRule &rule, const std::string &values)
     Labels measured;
     for (const auto &[refId, number] : readAlertValues(values))
         measured.emplace(refId, valueText(number));
-    measured.erase("prometheus_math");
+    measured.erase(prometheusMathRefId);
     if (measured.size() > 1)
         measured.erase(rule.condition);
     return measured;

@@ -77,7 +77,7 @@ void AlertScheduler::run()
 
 bool AlertScheduler::owns(const TrackedRule &rule) const
 {
-    return m_caches.shards.epochOf(rule.shard()) > 0;
+    return m_caches.shards.epochOf(rule.shard()) > 0 || rule.isHeld(); // held rules continue during a database outage
 }
 
 AlertScheduler::DueRules AlertScheduler::dueRules(TimePoint now) const

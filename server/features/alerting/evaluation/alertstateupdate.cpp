@@ -3,6 +3,7 @@
 #include "base/commontexts.h"
 #include "base/try.h"
 #include "features/alerting/routing/policyroutes.h"
+#include "features/alerting/states/fingerprint.h"
 #include "features/alerting/states/storabletext.h"
 #include "features/datasources/queries/resultmemory.h"
 
@@ -103,6 +104,8 @@ public:
             follow(*outcome.error);
         else if (m_update.error.empty())
             m_update.error = outcome.warning.empty() ? m_rule.note : outcome.warning;
+        if (!outcome.error && !outcome.warning.empty())
+            m_update.health = "error";
         // After an error, it is unknown which series still exist.
         if (!outcome.error || !outcome.error->isError)
             resolveMissing();
@@ -323,7 +326,8 @@ private:
     bool updateTexts(AlertInstance &one, Texts *texts)
     {
         const bool hasValues = texts && !texts->values.empty();
-        if (!hasValues && one.annotations.size() > one.annotations.count(stateReasonAnnotation))
+        const bool hasTexts = one.annotations.size() > one.annotations.count(stateReasonAnnotation) || hasPrometheusIdentity(one);
+        if (!hasValues && hasTexts)
             return false;
         Labels annotations = texts ? std::move(texts->annotations) : expanded(one.labels, {}, {}).value_or(Labels());
         if (const auto reason = one.annotations.find(stateReasonAnnotation); reason != one.annotations.end())

@@ -45,6 +45,12 @@ public:
     void acquire(std::optional<AlertRuleState> state, TimePoint evaluatedTo);
     /// Returns false while a write is in progress; try again later.
     bool release();
+    /// A copy of the latest state.
+    [[nodiscard]] AlertInstances instances()
+    {
+        const std::lock_guard lock(m_persistMutex);
+        return m_ownedState ? m_ownedState->instances : AlertInstances();
+    }
 
     enum class PersistResult {
         Done, // nothing is left to record

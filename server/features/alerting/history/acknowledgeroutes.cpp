@@ -4,6 +4,7 @@
 #include "base/utf8.h"
 #include "features/alerting/history/alerthistoryfeature.h"
 #include "features/alerting/states/alertvalues.h"
+#include "features/alerting/states/fingerprint.h"
 
 #include <QRegularExpression>
 
@@ -35,7 +36,7 @@ WatchedValue comparedIn(std::string refId, std::string_view text)
 WatchedValue watchedBy(const AlertRule &rule)
 {
     static const QRegularExpression variable(uR"(\$\{([^}]+)\}|\$(\w+))"_s);
-    const bool isImported = std::ranges::count(rule.data, "prometheus_math", &AlertQuery::refId) > 0;
+    const bool isImported = std::ranges::count(rule.data, prometheusMathRefId, &AlertQuery::refId) > 0;
     const auto step = std::ranges::find(rule.data, isImported ? "query" : rule.condition, &AlertQuery::refId);
     const auto document = JsonDocument::parse(step == rule.data.end() ? "" : step->model);
     if (!document)
@@ -66,6 +67,20 @@ Acknowledgement acknowledgementOf(const AcknowledgeRequest &requested, const Ale
     return created;
 }
 
+/// Accepts the hash of the labels too, which the history and the events call a fingerprint.
+Result<std::optional<AlertInstance>> instanceWithFingerprint(AlertStatesStore &store, OrgId orgId, const QString &ruleUid,
+                                                             const std::string &fingerprint)
+{
+    if (auto found = store.instance(orgId, ruleUid, fingerprint); !found || *found)
+        return found;
+    const auto state = TRY(store.find(orgId, ruleUid));
+    if (!state)
+        return std::nullopt;
+    const auto found = std::ranges::find_if(state->instances,
+                                            [&](const AlertInstance &one) { return one.isFiring() && fingerprintOf(one) == fingerprint; });
+    return found == state->instances.end() ? std::nullopt : std::optional(*found);
+}
+
 } // namespace
 
 Result<Response> AlertHistoryWorker::acknowledge(const Request &request, const Principal &caller)
@@ -75,7 +90,9 @@ Result<Response> AlertHistoryWorker::acknowledge(const Request &request, const P
     const auto requested = TRY(readBody<AcknowledgeRequest>(body.root()));
     const auto readable = TRY(m_alerting.states.readable(caller, requested.ruleUid));
     const auto now = TRY(m_alerting.silencesStore.now());
-    const auto read = [&] { return m_alerting.statesStore.instance(caller.orgId, requested.ruleUid, requested.fingerprint); };
+    const auto read = [&] {
+        return instanceWithFingerprint(m_alerting.statesStore, caller.orgId, requested.ruleUid, requested.fingerprint);
+    };
     const auto instance = TRY(read());
     if (requested.worseByPercent < 0)
         return fail(ErrorCode::InvalidInput,

@@ -8,6 +8,7 @@
 #include "features/alerting/history/alerthistoryfeature.h"
 #include "features/alerting/routing/matchertext.h"
 #include "features/alerting/routing/policyjson.h"
+#include "features/alerting/states/fingerprint.h"
 
 using namespace Qt::StringLiterals;
 
@@ -99,7 +100,7 @@ Result<Response> AlertHistoryWorker::explain(const Request &request, const Princ
     AlertExplanation result{epochMillisOf(past.at)};
     for (const PastInstance &each : past.instances) {
         if (each.instance.ruleUid != ruleUid || !readable.has(each.instance) ||
-            (!fingerprint.empty() && each.instance.labelsHash != fingerprint))
+            (!fingerprint.empty() && each.instance.labelsHash != fingerprint && fingerprintOf(each.instance) != fingerprint))
             continue;
         result.isTruncated = result.alerts.size() == maxExplained;
         if (result.isTruncated)

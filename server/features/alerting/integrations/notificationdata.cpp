@@ -3,6 +3,7 @@
 #include "base/percentencoding.h"
 #include "features/alerting/integrations/alertmanagerformat.h"
 #include "features/alerting/states/alertvalues.h"
+#include "features/alerting/states/fingerprint.h"
 #include "platform/feature/buildinfo.h"
 
 #include <numeric>
@@ -79,7 +80,7 @@ tmpl::Value recordOfAlert(const NotificationAlert &alert, OrgId orgId)
         {"StartsAt", {tmpl::Time{epochMillisOf(alert.instance.startsAt)}}},
         {"EndsAt", {tmpl::Time{alert.isFiring ? tmpl::Time::unset : epochMillisOf(alert.endsAt())}}},
         {"GeneratorURL", {alert.generatorUrl}},
-        {"Fingerprint", {alert.instance.labelsHash}},
+        {"Fingerprint", {fingerprintOf(alert.instance)}},
         {"SilenceURL", {alert.silenceUrl}},
         {"DashboardURL", {alert.dashboardUrl}},
         {"PanelURL", {alert.panelUrl}},

@@ -5,6 +5,7 @@
 #include "features/alerting/integrations/notificationtexts.h"
 #include "features/alerting/integrations/servicetext.h"
 #include "features/alerting/states/alertvalues.h"
+#include "features/alerting/states/fingerprint.h"
 #include "platform/feature/buildinfo.h"
 
 namespace mdash {
@@ -34,7 +35,7 @@ std::string alertJson(const NotificationAlert &alert)
     json.beginObject().member("status", alert.isFiring ? "firing" : "resolved");
     json.rawMember("labels", payloadLabels(alert.labels)).rawMember("annotations", payloadLabels(alert.annotations));
     json.member("startsAt", formatTimestamp(instance.startsAt)).member("endsAt", formatTimestamp(alert.endsAt()));
-    json.member("generatorURL", alert.generatorUrl).member("fingerprint", instance.labelsHash);
+    json.member("generatorURL", alert.generatorUrl).member("fingerprint", fingerprintOf(instance));
     json.member("silenceURL", alert.silenceUrl.size() > maxPayloadPartLength ? std::string() : alert.silenceUrl);
     if (!instance.ruleUid.startsWith(u'('))
         json.member("ruleUID", instance.ruleUid).member("orgId", instance.orgId.value);

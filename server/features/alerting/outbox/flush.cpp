@@ -1,6 +1,7 @@
 #include "features/alerting/outbox/flush.h"
 
 #include "base/duration.h"
+#include "features/alerting/outbox/equalalerts.h"
 
 #include <algorithm>
 #include <array>
@@ -40,7 +41,7 @@ struct RecipientRole
 //    Exception: a notification that was dead from the start (its integration cannot send) counts as sent in the comparisons of
 //    table 2 and for the repeat interval, until the configuration changes. It is thus logged once, not at every flush.
 //
-// 2. Each alert of the group is compared with that set.
+// 2. Each alert of the group is compared with that set. Instances of Prometheus rules with equal labels count as one alert.
 //
 //    | alert                 | condition                                     | effect                                        |
 //    |-----------------------|-----------------------------------------------|-----------------------------------------------|
@@ -97,6 +98,7 @@ public:
             m_hashes.push_back(instanceHashOf(instance));
             m_suppressedBy.push_back(instance.isFiring() ? suppressorsOf(instance, inhibitors) : QStringList());
         }
+        m_equalAlerts = EqualAlerts(input.instances, m_suppressedBy);
     }
 
     [[nodiscard]] IntegrationFlush decideFor(const Integration &integration, const NotificationLogEntry &logEntry,
@@ -147,6 +149,7 @@ private:
     const FlushInput &m_input;
     std::vector<quint64> m_hashes;
     std::vector<QStringList> m_suppressedBy;
+    EqualAlerts m_equalAlerts;
     const std::optional<MutingInterval> m_muteTiming = mutingInterval(m_input.config, m_input.route, m_input.now);
     std::set<quint64> m_active; // held by any integration, now or after this flush
 };
@@ -244,7 +247,9 @@ FlushPlanner::GroupDiff FlushPlanner::diffFor(const Integration &integration, co
     GroupDiff diff;
     for (std::size_t i = 0; i < m_hashes.size(); ++i) {
         const AlertInstance &instance = m_input.instances[i];
-        const quint64 hash = m_hashes[i];
+        if (m_equalAlerts.isHidden(i))
+            continue;
+        const quint64 hash = m_equalAlerts.heldAs(i, receiverState.compared).value_or(m_hashes[i]);
         const bool isHeld = receiverState.active.has(hash);
         if (isHeld && (instance.isFiring() || integration.sendResolved))
             diff.nextActive.add(hash, receiverState.active.isConfirmed(hash));

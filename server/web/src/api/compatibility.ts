@@ -1,10 +1,12 @@
 // The cluster-wide alerting compatibility setting.
 import { get } from './alertcalls'
 import { request } from './client'
-import { array, boolean, object, string } from './decode'
+import { array, boolean, object, optional, string } from './decode'
 
 const PATH = 'api/admin/compatibility'
-const decoder = object({ legacyAlerting: boolean, olderNodes: array(string) })
+const decoder = object({ legacyAlerting: boolean, ignorePendingForNoDataAndError: optional(boolean), olderNodes: array(string) })
 
 export const getCompatibility = (signal: AbortSignal) => get(PATH, decoder, signal)
 export const setCompatibility = (legacyAlerting: boolean) => request(PATH, decoder, { method: 'PUT', body: { legacyAlerting } })
+export const setIgnoresPending = (ignorePendingForNoDataAndError: boolean) =>
+  request(PATH, decoder, { method: 'PUT', body: { ignorePendingForNoDataAndError } })

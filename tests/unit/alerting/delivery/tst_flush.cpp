@@ -110,6 +110,29 @@ class tst_Flush : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void equalAlertsOfPrometheusRules_fireWhileAnyOfThemFires()
+    {
+        for (unsigned seed = 0; seed < 20; ++seed) {
+            std::mt19937 random(seed);
+            Scenario group;
+            for (const QString &rule : {u"a"_s, u"b"_s, u"c"_s})
+                group.instances.push_back({.ruleUid = rule,
+                                           .labelsHash = "x",
+                                           .labels = {{"host", "x"}},
+                                           .value = "[ var='prometheus_math' labels={} value=1 ]"});
+            bool wasFiring = false;
+            for (int step = 0; step < 30; ++step) {
+                for (AlertInstance &one : group.instances)
+                    one.state = random() % 3 == 0 ? AlertState::Alerting : AlertState::Normal;
+                const bool isFiring = std::ranges::any_of(group.instances, &AlertInstance::isFiring);
+                QCOMPARE(group.decisions().first.size(), isFiring && !wasFiring ? 1 : 0);
+                QCOMPARE(group.decisions().second.size(), wasFiring && !isFiring ? 1 : 0);
+                group.notify();
+                wasFiring = isFiring;
+            }
+        }
+    }
+
     void firingAlert_isNotifiedOnce()
     {
         Scenario scenario;

@@ -125,8 +125,6 @@ private Q_SLOTS:
         const AlertOutcome outcome = evaluateResults(PreparedRule(rule), fromEpochMillis(10'000), results);
         QCOMPARE(outcome.series.size(), 1u);
         QCOMPARE(outcome.series[0].condition, AlertOutcome::Condition::Alerting);
-        rule.condition = rule.data[2].refId = "prometheus_math"; // Prometheus fails such a rule
-        QVERIFY(evaluateResults(PreparedRule(rule), fromEpochMillis(10'000), results).error->isError);
     }
 
     void emptyLabelsAndAnnotations_areOmitted()

@@ -166,6 +166,44 @@ private Q_SLOTS:
         QCOMPARE(instanceOf("alertname", "High load")->state, AlertState::NoData);
     }
 
+    void noDataAndErrors_shareThePendingPeriod()
+    {
+        m_rule.pendingFor = 20s;
+        without(foundNoData(fromEpochMillis(10'000)));
+        at(20, {}, {"a"});
+        without(foundError(fromEpochMillis(30'000)));
+        without(foundNoData(fromEpochMillis(40'000)));
+        QVERIFY(std::ranges::none_of(m_instances, [](const auto &each) { return each.second.isFiring() || each.second.resolvedAt; }));
+        without(foundError(fromEpochMillis(50'000)));
+        QCOMPARE(instanceOf("alertname", "DatasourceError")->state, AlertState::Error);
+    }
+
+    void ignoredPendingPeriod_firesAtOnce_andSwitchingResolvesNothing()
+    {
+        m_rule.pendingFor = 1h;
+        m_rule.ignoresPending = true;
+        without(foundNoData(fromEpochMillis(10'000)));
+        QCOMPARE(instanceOf("alertname", "DatasourceNoData")->state, AlertState::NoData);
+        m_rule.ignoresPending = false;
+        QVERIFY(without(foundNoData(fromEpochMillis(20'000))).transitions.empty());
+    }
+
+    void seriesThatLosesItsValue_keepsItsPendingPeriod()
+    {
+        m_rule.pendingFor = 20s;
+        for (const Behaviour behaviour : {Behaviour::Current, Behaviour::Legacy}) {
+            m_rule.behaviour = behaviour;
+            m_instances.clear();
+            at(10, {"a"});
+            AlertOutcome outcome = found(PreparedRule(m_rule), fromEpochMillis(20'000), {"a"});
+            outcome.series[0].condition = AlertOutcome::Condition::NoData;
+            without(outcome);
+            QVERIFY(std::ranges::none_of(m_instances, [](const auto &each) { return each.second.isFiring(); }));
+            at(30, {"a"});
+            QCOMPARE(instanceOf("alertname", "High load")->state, AlertState::Alerting);
+        }
+    }
+
     void stateReason_isAnAnnotationWhileItApplies()
     {
         const auto reasonOf = [this](const std::string &host) {

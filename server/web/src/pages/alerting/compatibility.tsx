@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { getCompatibility, setCompatibility } from '../../api/compatibility'
+import { getCompatibility, setCompatibility, setIgnoresPending } from '../../api/compatibility'
 import { ask } from '../../ui/ask'
 import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
@@ -10,11 +10,25 @@ import { ListPlaceholder, useList } from './parts'
 
 const POLL_INTERVAL_MS = 5000
 
+function PendingSwitch({ isIgnored, onChanged }: { isIgnored: boolean; onChanged: () => void }): JSX.Element {
+  return (
+    <>
+      <p class="strong">{isIgnored ? t('alerting.pendingIgnored') : t('alerting.pendingApplied')}</p>
+      <div class="row">
+        <Button
+          label={isIgnored ? t('alerting.applyPending') : t('alerting.ignorePending')}
+          onClick={() => void reportResult(setIgnoresPending(!isIgnored), t('admin.saved'), onChanged)}
+        />
+      </div>
+    </>
+  )
+}
+
 /** Switches all organisations between the alerting behaviour of earlier releases and the current one. */
 export function Compatibility({ onReady }: SubpageProps): JSX.Element {
   const stored = useList(getCompatibility, POLL_INTERVAL_MS, onReady)
   if (!stored.value) return <ListPlaceholder list={stored} />
-  const { legacyAlerting, olderNodes } = stored.value
+  const { legacyAlerting, olderNodes, ignorePendingForNoDataAndError: isIgnored } = stored.value
   const action = legacyAlerting ? t('alerting.useCurrent') : t('alerting.useLegacy')
   const isBlocked = legacyAlerting && olderNodes.length > 0
   const change = async (): Promise<void> => {
@@ -40,6 +54,7 @@ export function Compatibility({ onReady }: SubpageProps): JSX.Element {
         <div class="row">
           {isBlocked ? <p>{t('alerting.olderNodes', olderNodes.join(', '))}</p> : <Button label={action} onClick={() => void change()} />}
         </div>
+        {isIgnored !== undefined && <PendingSwitch isIgnored={isIgnored} onChanged={stored.again} />}
       </div>
     </Card>
   )

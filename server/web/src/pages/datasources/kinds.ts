@@ -32,6 +32,7 @@ const PROMETHEUS: Setting[] = [
   { ...STEP, label: msg('datasources.interval'), placeholder: '15s' },
   { key: 'httpMethod', label: msg('datasources.method'), help: msg('datasources.methodHelp'), start: 'POST', form: ['POST', 'GET'] },
   TIMEOUT,
+  { key: 'writeAlertsSeries', label: msg('source.writeAlerts'), help: msg('source.writeAlertsHelp'), form: 'switch' },
 ]
 const OPENSEARCH: Setting[] = [...SEARCH, { key: 'serverless', label: msg('source.serverless'), form: 'switch' }]
 const ALERTMANAGER: Setting[] = [

@@ -28,10 +28,11 @@ async function findAllRouteMatches(requests: RouteRequest[], signal: AbortSignal
 }
 
 function routeRequests(rule: Rule, instances: Preview['instances']): RouteRequest[] {
+  const hasFolderLabel = !rule.data.some((step) => step.model['prometheusLabels'])
   const alerts = (instances.length > 0 ? instances.slice(0, MAX_ROUTED) : [rule]).map(({ labels }) => ({
     labels: { alertname: rule.alert_name ?? rule.title, ...labels },
     ruleUid: rule.uid,
-    folderUid: rule.folderUID, // the server adds the folder label, which may be a path
+    folderUid: hasFolderLabel ? rule.folderUID : '', // the server adds the folder label, which may be a path
   }))
   const own = ownRoutes(rule).map((route) => ({ labels: {}, ...alerts[0], notification_settings: route }))
   return own.length > 0 || rule.notification_routes ? own : alerts

@@ -19,7 +19,7 @@ import { SegmentedControl } from '../parts'
 import { GroupingFields } from '../routing/grouping'
 import { AnnotationFields } from './annotationfields'
 import { AdvancedSteps, SimpleSteps } from './stepfields'
-import { ownRoutes, withRecording } from './steps'
+import { fitsSimpleForm, ownRoutes, withRecording } from './steps'
 import type { SectionProps } from './sectionprops'
 
 type Folders = ReturnType<typeof useFolders>
@@ -44,6 +44,7 @@ export function Sections({
   ...mode
 }: ValueProps<RuleDraft> & Pick<SectionProps, 'isAdvanced' | 'showErrors'> & { folders: Folders }): JSX.Element {
   const { rule } = draft
+  const isEditedPrometheusRule = rule.data[0]?.refId === 'query' && !fitsSimpleForm(rule)
   const props: SectionProps = { ...mode, rule, change: (part) => onValue({ ...draft, rule: { ...rule, ...part } }) }
   return (
     <>
@@ -51,7 +52,7 @@ export function Sections({
         <NameFields {...props} />
       </Section>
       <Section title={t('alerting.queryAndCondition')}>
-        {mode.isAdvanced ? <AdvancedSteps {...props} /> : <SimpleSteps {...props} />}
+        {mode.isAdvanced || isEditedPrometheusRule ? <AdvancedSteps {...props} /> : <SimpleSteps {...props} />}
       </Section>
       <Section title={t('alerting.folderAndLabels')}>
         <LocationFields {...props} folders={folders} />

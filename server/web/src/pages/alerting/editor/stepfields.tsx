@@ -12,6 +12,7 @@ import {
   expressionOf,
   isExpression,
   isInstant,
+  isPrometheusRule,
   isQueryEmpty,
   newExpression,
   newQuery,
@@ -46,7 +47,9 @@ export function SimpleSteps({ rule, change, showErrors }: SectionProps): JSX.Ele
           onValue={(next) => change({ data: rule.data.with(0, next) })}
         />
       )}
-      {threshold ? (
+      {isPrometheusRule(rule) ? (
+        !rule.record && <p class="soft">{t('alerting.eachSeriesIsAlert')}</p>
+      ) : threshold ? (
         <ThresholdFields value={threshold} onValue={setModel(2)}>
           {reducer}
         </ThresholdFields>

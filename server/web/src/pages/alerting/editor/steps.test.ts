@@ -6,6 +6,17 @@ const rule = newThresholdRule([newQuery('A', 'prom', 'prometheus')], 5)
 const draft = { rule: { ...rule, uid: 'u', title: 'no', labels: { port: '80' }, metadata: 'kept' }, intervalSeconds: 90, version: 3 }
 
 describe('a rule', () => {
+  it('from Prometheus fits the simple form until its expressions are edited', () => {
+    const math = newExpression('prometheus_math', 'math', '')
+    math.model['expression'] = 'is_number($query) || is_nan($query) || is_inf($query)'
+    const above = (limit: number) => ({
+      ...rule,
+      data: [newQuery('query', 'prom', 'prometheus'), math, newExpression('C', 'threshold', math.refId, limit)],
+    })
+    expect([above(0), above(1)].map(fitsSimpleForm)).toEqual([true, false])
+    expect(withRecording(above(0), true)).toMatchObject({ data: [{ refId: 'query' }], record: { from: 'query' } })
+  })
+
   it('fits the simple form only if no step would be hidden', () => {
     const others = [
       { ...rule, condition: 'B' },

@@ -93,8 +93,26 @@ export function newThresholdRule(steps: Step[], limit = 0): Rule {
   }
 }
 
-/** Whether the simple form can show all steps: one query, a reduce expression and a threshold. */
-export function fitsSimpleForm(rule: Rule): boolean {
+/** Whether the rule is an instant query, followed in an alerting rule by the two fixed expressions that make each series an alert. */
+export function isPrometheusRule(rule: Rule): boolean {
+  const [query, math, threshold, ...more] = rule.data
+  if (query?.refId !== 'query' || !isInstant(query) || more.length > 0) return false
+  if (rule.record) return !math
+  const evaluator = expressionOf(threshold)?.conditions?.[0]?.evaluator
+  return (
+    expressionOf(math)?.expression === 'is_number($query) || is_nan($query) || is_inf($query)' &&
+    inputOf(expressionOf(threshold)) === 'prometheus_math' &&
+    rule.condition === threshold?.refId &&
+    evaluator?.type === 'gt' &&
+    evaluator.params[0] === 0
+  )
+}
+
+/** Whether the simple form can show everything that the rule computes. */
+export const fitsSimpleForm = (rule: Rule): boolean => isPrometheusRule(rule) || isThresholdRule(rule)
+
+/** One query, a reduce expression and a threshold. */
+function isThresholdRule(rule: Rule): boolean {
   const [query, second, third, ...more] = rule.data
   if (!query || isExpression(query) || more.length > 0) return false
   const [reduce, threshold] = [expressionOf(second), expressionOf(third)]
@@ -106,10 +124,10 @@ export function fitsSimpleForm(rule: Rule): boolean {
 /** A recording rule records the value that an alert rule would compare. */
 export function withRecording(rule: Rule, records: boolean): Rule {
   if (records === Boolean(rule.record)) return rule
-  const isShort = fitsSimpleForm(rule)
+  const isShort = isThresholdRule(rule)
   if (records) {
-    const data = isShort ? rule.data.slice(0, 2) : rule.data
-    const from = (isShort && data[1]?.refId) || rule.condition
+    const data = isShort || isPrometheusRule(rule) ? rule.data.slice(0, isShort ? 2 : 1) : rule.data
+    const from = (fitsSimpleForm(rule) && data.at(-1)?.refId) || rule.condition
     return {
       ...rule,
       data,
