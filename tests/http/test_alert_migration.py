@@ -50,7 +50,7 @@ route:
 receivers:
   - name: ops
     slack_configs: [{channel: "#ops", pretext: bye}]
-    opsgenie_configs: [{api_key: not-to-be-shown, api_url: "http://127.0.0.1:9/"}]
+    opsgenie_configs: [{api_key: not-to-be-shown, api_url: "http://127.0.0.1:9/", timeout: 45s}]
     sns_configs: [{topic_arn: topic, http_config: {basic_auth: {password: not-to-be-shown}}}]
 time_intervals: [{name: past, time_intervals: [{years: [2020]}]}]
 inhibit_rules: [{source_match: {on call: "yes"}, target_matchers: ['path =~ "a\\\\.b"'], equal: [host]}]
@@ -141,6 +141,7 @@ def test_an_import_converts_supported_items_and_reports_the_rest(org):
     assert points["slack"]["settings"] == {"recipient": "#ops", "url": "[REDACTED]", "text": '{{ template "slack.default.text" . }}'}
     assert points["slack"]["disableResolveMessage"]
     assert points["opsgenie"]["settings"]["apiUrl"] == "http://127.0.0.1:9/v2/alerts"
+    assert points["opsgenie"]["settings"]["timeout"] == "45s"
     assert "not-to-be-shown" not in json.dumps([report, config])
 
 

@@ -20,7 +20,7 @@ struct ReceiverKind
 };
 
 /// Common to all types that send by HTTP.
-constexpr char receiverHttpSettings[] = "~proxy_url ~no_proxy ~proxy_connect_header ~follow_redirects";
+constexpr char receiverHttpSettings[] = "timeout ~proxy_url ~no_proxy ~proxy_connect_header ~follow_redirects";
 
 // A global setting such as `slack_api_url` applies if a slack receiver has no `api_url`.
 constexpr ReceiverKind receiverKinds[] = {

@@ -26,8 +26,8 @@ class tst_PrometheusRules : public QObject
         rule.title = u"Down"_s;
         rule.noDataState = NoDataState::Ok;
         rule.execErrState = ExecErrState::KeepLast;
-        rule.otherSettings =
-            metric.empty() ? R"({"missing_series_evals_to_resolve":1})" : R"({"record":{"from":"query","metric":")" + metric + "\"}}";
+        rule.otherSettings = metric.empty() ? R"({"missing_series_evals_to_resolve":1})"
+                                            : R"({"record":)" + writeLabels({{"from", "query"}, {"metric", metric}}) + '}';
         setPrometheusQuery(rule, expression, 0s);
         rule.data.front().datasourceUid = "prom";
         return rule;
@@ -174,11 +174,11 @@ private Q_SLOTS:
     {
         const std::pair<const char *, const char *> cases[] = {
             {"vector(1e3) > bool -Inf and on () hour() # up", ""},
-            {R"(label_replace(vector(1), "a", "up{\"", '', ``))", ""},
+            {"label_replace(vector(1), 'a', 'up{\\'', '', ``)", ""},
             {"SUM BY (job) (rate(a:b[5m:1m] offset 1h)) / ignoring (x) group_left c{d='}'}", "a:b c "},
             {R"({"my.rec", "a.b"="c"} or {job="x", __name__="ALERTS"})", "ALERTS my.rec "},
             {R"(a unless {__name__=~"b.*"})", "a *"},
-            {R"({"\)", "*"},
+            {"{a=`", "*"},
         };
         for (const auto &[expression, expected] : cases) {
             const SelectedMetrics selected = selectedMetricsOf(std::string_view(expression));
