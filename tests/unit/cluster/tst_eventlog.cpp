@@ -114,6 +114,23 @@ private Q_SLOTS:
         QCOMPARE(payloadsOf(*log.read()), QStringList(u"after"_s));
     }
 
+    void read_recordsLostCommitsButNotExpiredEvents()
+    {
+        TEST_DATABASE(database);
+        EventLog log(database);
+        publish(database, u"first"_s);
+        QVERIFY(log.read());
+        publish(database, u"second"_s);
+        publish(database, u"third"_s);
+        for (const int deleted : {1, 3}) {
+            QVERIFY(database->execute(u"DELETE FROM cluster_event WHERE id = ?"_s, {deleted}));
+            QVERIFY(log.read()->lostPlace);
+            const auto isRecorded =
+                database->selectOne(u"SELECT commits_lost_at FROM database_timeline"_s, {}, [](const Row &row) { return row.truth(0); });
+            QCOMPARE(**isRecorded, deleted == 3);
+        }
+    }
+
     void read_ofAnEmptyLogSeesThatItWasCut()
     {
         TEST_DATABASE(database);

@@ -1,4 +1,7 @@
 mdash_add_test(tst_serviceexchange LINKS mdash_services)
+foreach(name IN ITEMS alertingmonitor deliveryjournal reconciler)
+    mdash_add_test(tst_${name} LINKS mdash_services mdash_test_database)
+endforeach()
 mdash_add_test(tst_flush LINKS mdash_stores)
 foreach(name IN ITEMS groupflusher outboxstore deliveryfaults)
     mdash_add_test(tst_${name} LINKS mdash_stores mdash_test_database)
