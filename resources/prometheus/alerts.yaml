@@ -61,6 +61,20 @@ groups:
         annotations:
           summary: "Notifications have failed permanently."
           runbook: docs/operate/troubleshooting.md#metricsdashboardnotificationsfailed
+      - alert: MetricsDashboardAlertingOverdue
+        expr: max by (namespace, job) (md_alert_flushes_overdue > 0 or md_alert_evaluation_overdue_seconds > 0)
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: "Alert group flushes or rule evaluations are overdue."
+          runbook: docs/operate/troubleshooting.md#metricsdashboardalertingoverdue
+      - alert: MetricsDashboardCommitsLost
+        expr: time() - max by (namespace, job) (md_db_lost_commits_timestamp_seconds > 0) < 3600
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "The database has lost commits."
+          runbook: docs/operate/troubleshooting.md#metricsdashboardcommitslost
       - alert: MetricsDashboardFlushesLate
         expr: md_notify_oldest_pending_seconds > 60
         for: 5m

@@ -121,6 +121,30 @@ tests:
           - { labels: '{alertname="MetricsDashboardNotificationsOverdue"}', value: 1 }
           - { labels: '{alertname="MetricsDashboardNotificationsFailed"}', value: 1 }
 
+  - name: a flush is blocked, then an evaluation, and then a failover loses commits
+    interval: 1m
+    input_series:
+      - { series: 'up{job="metrics-dashboard", instance="a"}', values: 1x90 }
+      - { series: 'md_alert_flushes_overdue{job="metrics-dashboard", instance="a"}', values: 1x5 0x85 }
+      - { series: 'md_alert_evaluation_overdue_seconds{job="metrics-dashboard", instance="a"}', values: 0x9 70x5 0x75 }
+      - { series: 'md_db_lost_commits_timestamp_seconds{job="metrics-dashboard", instance="a"}', values: 0x19 1200x70 }
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 5m
+        exp_samples:
+          - { labels: '{alertname="MetricsDashboardAlertingOverdue"}', value: 1 }
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 15m
+        exp_samples:
+          - { labels: '{alertname="MetricsDashboardAlertingOverdue"}', value: 1 }
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples:
+          - { labels: '{alertname="MetricsDashboardCommitsLost"}', value: 1 }
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 90m
+        exp_samples: []
+
   - name: a node is too slow
     interval: 1m
     input_series:
