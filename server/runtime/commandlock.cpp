@@ -2,6 +2,7 @@
 
 #include "base/try.h"
 #include "features/operations/dbmigration/dbmigrationrequest.h"
+#include "platform/storage/idletimeout.h"
 #include "platform/storage/migrationlock.h"
 #include "runtime/datafolder.h"
 
@@ -48,8 +49,8 @@ Result<void> withCommandLock(const NodeOptions &options, const std::function<Res
         return withCommandLockFile(options, work);
     const auto connection = TRY(openForDbMigration(options.database, options.database.statementTimeout));
     const Transaction transaction = TRY(Transaction::begin(*connection)); // keeps the server's session behind a pooler
-    TRY(connection->run(options.database.kind == DatabaseKind::Postgres ? u"SET LOCAL idle_in_transaction_session_timeout = 0"_s
-                                                                        : u"SET SESSION wait_timeout = 86400"_s));
+    // The work uses other connections, and could continue after losing the lock. This is nearly the longest timeout that servers accept.
+    TRY(extendIdleTimeout(*connection, std::chrono::days(24)));
     MigrationLock lock(*connection, MigrationLock::Subject::Data);
     TRY(waitForCommandLock([&] { return lock.tryAcquire(); }));
     return work();

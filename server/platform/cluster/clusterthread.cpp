@@ -1,5 +1,7 @@
 #include "platform/cluster/clusterthread.h"
 
+#include "platform/storage/idletimeout.h"
+
 #include <QLoggingCategory>
 
 using namespace Qt::Literals::StringLiterals;
@@ -11,6 +13,7 @@ Q_LOGGING_CATEGORY(lcClusterThread, "mdash.cluster")
 namespace {
 
 constexpr std::chrono::milliseconds roundEvery{750};
+constexpr std::chrono::seconds transactionCheckInterval{4};
 constexpr std::chrono::hours untilWoken{1};
 
 /// Nothing here may take long: a database that hangs must not keep the node from ending.
@@ -42,6 +45,10 @@ Result<bool> ClusterThread::roundWithConnection()
         if (!opened)
             return tl::unexpected(opened.error());
         m_database = std::move(*opened);
+    }
+    if (m_nextTransactionCheck.hasExpired()) {
+        m_nextTransactionCheck.setRemainingTime(transactionCheckInterval);
+        endAbandonedTransactions(*m_database);
     }
     return m_rounds.run(*m_database);
 }

@@ -4,6 +4,8 @@
 #include "platform/cluster/jobs.h"
 #include "platform/cluster/repeatingthread.h"
 
+#include <QDeadlineTimer>
+
 namespace mdash {
 
 /// The cluster thread: a node's rounds, each second, with a connection of their own, so that heartbeats never wait for
@@ -26,6 +28,7 @@ private:
     ClusterRounds &m_rounds;
     std::unique_ptr<Database> m_database;       // of the thread
     bool m_isAway = false, m_isTaken = false;   // of the thread
+    QDeadlineTimer m_nextTransactionCheck{0}; // of the thread
     RepeatingThread m_thread;
 };
 

@@ -1,6 +1,7 @@
 #include "platform/storage/connection.h"
 
 #include "platform/storage/drivers/driver.h"
+#include "platform/storage/drivers/serverhandle.h"
 
 #include <QElapsedTimer>
 #include <QFileInfo>
@@ -77,10 +78,12 @@ tl::expected<QSqlDatabase, ConnectFailure> openHost(const Driver &driver, const 
     } else if (!connection.open()) {
         const bool isSilent = sinceCall.hasExpired(options.connectTimeout.count()); // who says nothing refuses nothing
         problem = {isSilent ? SqlFailure::ConnectionLost : driver.judge(connection), driverText(connection.lastError())};
-    } else if (const auto done = driver.setUp(connection, options); !done) {
-        problem = done.error();
     } else {
-        return connection;
+        enableKeepalive(connection);
+        const auto done = driver.setUp(connection, options);
+        if (done)
+            return connection;
+        problem = done.error();
     }
     connection = {};
     QSqlDatabase::removeDatabase(name);

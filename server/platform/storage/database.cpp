@@ -3,6 +3,7 @@
 #include "platform/storage/connection.h"
 #include "platform/storage/databaseprivate.h"
 #include "platform/storage/drivers/serverhandle.h"
+#include "platform/storage/idletimeout.h"
 
 #include <QRandomGenerator>
 #include <QScopedValueRollback>
@@ -17,6 +18,7 @@ namespace mdash {
 namespace {
 
 constexpr int maxAttempts = 5;
+constexpr int maxLockAttempts = 3; // together, they outlast the locks of a frozen node
 
 /// Of a table without statistics PostgreSQL takes any index that begins with the organisation, reads all its rows for each one that is
 /// asked for, and keeps that plan. Autovacuum ends this only a minute later: too late for a first import.
@@ -81,6 +83,8 @@ Result<bool> Database::insertIfAbsent(const QString &table, const QStringList &c
 {
     // MySQL counts a row that is left alone as one row, so there the unique index itself has to tell.
     const bool isMysql = d->options.kind == DatabaseKind::Mysql;
+    if (const auto sent = isMysql ? d->sendDeferred() : Result<void>(); !sent) // their conflicts are not this row's
+        return tl::unexpected(sent.error());
     const bool wasDoomed = d->doomed;
     const auto done = execute(isMysql ? d->dialect.insert(table, columns) : d->dialect.insertIfAbsent(table, columns, {}), values);
     if (!done && isMysql && d->lastFailure == SqlFailure::Conflict) {
@@ -174,6 +178,11 @@ bool Database::waitBeforeRetry(int attempt)
     const bool transient = d->lastFailure == SqlFailure::Transient;
     const bool lost = d->lastFailure == SqlFailure::ConnectionLost && attempt == 1 && !d->committing && d->backoff.mayTry();
     d->committing = false;
+    d->needsMoreTime = lost && d->options.origin.isEmpty() && d->mayHaveTimedOut();
+    if (d->lastFailure == SqlFailure::LockTimeout && attempt < maxLockAttempts) {
+        endAbandonedTransactions(*this);
+        return true;
+    }
     if (attempt >= maxAttempts || !(transient || lost))
         return false;
     if (transient)

@@ -7,7 +7,6 @@
 
 #include <QLoggingCategory>
 #include <QSqlError>
-#include <QSqlQuery>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -60,7 +59,7 @@ Error Database::Private::failed(const QSqlError &error, const QString &sql)
     doomed = inTransaction;
     if (failure == SqlFailure::Mistake)
         qCWarning(lcStorage) << "statement failed" << "error" << lastDriverText << "sql" << sql.simplified();
-    else if (failure == SqlFailure::Transient)
+    else if (failure == SqlFailure::Transient || failure == SqlFailure::LockTimeout)
         qCInfo(lcStorage) << "statement failed" << "error" << lastDriverText;
     else if (failure != SqlFailure::Conflict && failure != SqlFailure::StalePlan)
         logOnce(failure == SqlFailure::Moved ? toError(failure).detail : lastDriverText);
@@ -106,7 +105,7 @@ void Database::Private::close()
     statements.clear();
     deferred.clear();
     readsAhead.clear();
-    isPipelined = isAutocommitOff = false;
+    isPipelined = isAutocommitOff = needsWaitTimeout = false;
     makeStatement = {};
     connection = {};
     QSqlDatabase::removeDatabase(name);
@@ -145,6 +144,7 @@ void Database::Private::use(const QSqlDatabase &opened)
     connection = opened;
     makeStatement = statementsOf(options, connection);
     isPipelined = takesPipelines(options, connection);
+    needsWaitTimeout = options.kind == DatabaseKind::Mysql && !isMariadb(connection);
     ++openings;
     ++openDatabaseConnections;
     socket = socketOf(connection);
@@ -251,12 +251,8 @@ Result<void> Database::Private::run(const QString &sql)
     if (const auto open = ensureOpen(); !open)
         return open;
     const auto watched = watchCommit(sql);
-    QSqlQuery query(connection);
-    if (query.exec(dialect.expand(sql)))
-        return {};
-    const QSqlError error = query.lastError();
-    query.clear(); // before the connection may be closed
-    return tl::unexpected(failed(error, sql));
+    const auto error = runUnprepared(options, connection, dialect.expand(sql));
+    return error ? tl::unexpected(failed(*error, sql)) : Result<void>();
 }
 
 } // namespace mdash

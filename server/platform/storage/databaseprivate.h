@@ -33,6 +33,7 @@ struct Database::Private
     int openings = 0;
     QMultiHash<QString, std::shared_ptr<Statement>> statements; // by the text as the store wrote it, tokens not expanded
     bool isPipelined = false;
+    bool needsWaitTimeout = false; // MySQL, unlike MariaDB, has no timeout that applies only to transactions
     bool isNotingReads = false; // within Database::readAhead()
     bool isAutocommitOff = false; // MariaDB, to the end of the transaction
     std::list<Queued> deferred, readsAhead; // go before and after the next statement; the reads are all sent, or none
@@ -48,6 +49,8 @@ struct Database::Private
     WriterQueue::Turn turn; // of the open transaction
     Deadline deadline = Deadline::max(); // of the present statement; SQLite has no time-out of its own
     bool inTransaction = false;
+    std::chrono::steady_clock::time_point transactionStart;
+    bool needsMoreTime = false; // a command repeats a transaction that timed out, which shows that it is slow and not frozen
     bool doomed = false; // a statement of the open transaction failed: PostgreSQL would turn COMMIT into ROLLBACK
     bool committing = false; // the fate of a transaction whose COMMIT was sent is unknown
     std::atomic<qint64> statementCount = 0;
@@ -71,6 +74,8 @@ struct Database::Private
 
     Result<void> defer(Queued write);
     Result<void> sendDeferred();
+    /// Whether the last transaction began so long ago that the server may have ended it.
+    [[nodiscard]] bool mayHaveTimedOut() const;
     /// After COMMIT or ROLLBACK.
     void leaveTransaction();
     [[nodiscard]] bool hasReadsToSend() const;
@@ -81,6 +86,8 @@ private:
     std::optional<Running> takeReadAhead(const QString &sql, const SqlValues &values);
     /// One exchange; fails as the first of its statements that does.
     Result<Running> executeWithQueued(const QString &sql, const SqlValues &values);
+    /// MariaDB continues a batch after a failed statement. Adds statements that keep the rest from doing harm.
+    void protectMariadbBatch(std::list<Queued> &batch);
     Result<void> sendBatch(std::list<Queued> &batch);
     Result<void> receiveBatch(const std::list<Queued> &batch);
     void logOnce(const QString &failure);

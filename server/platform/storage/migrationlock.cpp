@@ -1,6 +1,9 @@
 #include "platform/storage/migrationlock.h"
 
+#include "base/try.h"
 #include "platform/storage/dialect.h"
+#include "platform/storage/idletimeout.h"
+#include "platform/storage/sqlfailure.h"
 
 #include <QCryptographicHash>
 
@@ -38,6 +41,9 @@ Result<bool> MigrationLock::tryAcquire()
         const auto name = mysqlName(m_database, m_subject);
         if (!name)
             return tl::unexpected(name.error());
+        if (m_subject == Subject::Schema) // it is held outside transactions too
+            TRY(m_database.run(u"SET SESSION wait_timeout=%1"_s.arg(idleTransactionTimeout.count())));
+        m_opening = m_database.openings();
         sql = u"SELECT GET_LOCK(?, 0)"_s;
         values = {*name};
         break;
@@ -53,6 +59,14 @@ void MigrationLock::release()
         return;
     if (const auto name = mysqlName(m_database, m_subject))
         static_cast<void>(m_database.forEach(u"SELECT RELEASE_LOCK(?)"_s, {*name}, [](const Row &) {}));
+    static_cast<void>(resetIdleTimeout(m_database));
+}
+
+Result<void> MigrationLock::requireHeld() const
+{
+    if (m_database.dialect().kind() != DatabaseKind::Mysql || (m_database.socket() >= 0 && m_database.openings() == m_opening))
+        return {};
+    return tl::unexpected(toError(SqlFailure::ConnectionLost));
 }
 
 Result<MigrationLock::Holder> MigrationLock::holder()

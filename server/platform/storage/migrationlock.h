@@ -16,6 +16,8 @@ public:
     /// True if this connection has the lock now. Does not wait.
     Result<bool> tryAcquire();
     void release();
+    /// Fails if the connection that took the lock was lost. Call before each write that no earlier transaction protects.
+    [[nodiscard]] Result<void> requireHeld() const;
     /// Who has it, as a sentence's subject ("node-a, connection 17"), and whether it is at work. Empty if nobody is seen.
     struct Holder
     {
@@ -27,6 +29,7 @@ public:
 private:
     Database &m_database;
     const Subject m_subject;
+    int m_opening = 0; // of the connection that took the lock
 };
 
 } // namespace mdash

@@ -1,5 +1,6 @@
 #include "platform/storage/migrator.h"
 
+#include "base/try.h"
 #include "platform/storage/backfill.h"
 #include "platform/storage/dialect.h"
 #include "platform/storage/migrationfiles.h"
@@ -160,6 +161,7 @@ Result<Outcome> Migrator::runWithSessionLock()
 /// The next piece of work.
 Result<Outcome> Migrator::advance(const MigrationPlan &now, Transaction &transaction)
 {
+    TRY(m_lock.requireHeld());
     if (now.state.contracted < now.needsContracted)
         return shutOutOlder(now, transaction);
     if (now.pending.empty())
@@ -216,17 +218,20 @@ Result<Outcome> Migrator::changeTables(const MigrationPlan &now)
     qCInfo(lcMigration).noquote() << "migration step" << step.fileName();
     for (qsizetype i = pending.statementsDone; i < step.statements.size(); ++i) {
         if (!m_database.dialect().hasTransactionalDdl() && m_store.exists().value_or(false)) {
+            TRY(m_lock.requireHeld());
             if (const auto recorded = m_store.recordProgress(step, i, false, m_options.nodeName); !recorded)
                 return tl::unexpected(recorded.error());
         }
         if (const auto done = runStatement(pending, i).and_then([&] { return m_options.afterStatement(); }); !done)
             return tl::unexpected(done.error());
     }
+    TRY(m_lock.requireHeld());
     return m_store.recordProgress(step, step.statements.size(), true, m_options.nodeName).map([] { return Outcome::MoreToDo; });
 }
 
 Result<void> Migrator::runStatement(const PendingStep &pending, qsizetype index)
 {
+    TRY(m_lock.requireHeld());
     const auto done = m_database.run(pending.step.statements[index]);
     const bool mayHaveRun = pending.interrupted && index == pending.statementsDone;
     if (done || (mayHaveRun && done.error().code == ErrorCode::Conflict))

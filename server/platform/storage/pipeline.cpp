@@ -14,6 +14,11 @@ bool keepsReadsAhead(const QString &sql)
     return sql.startsWith("SELECT"_L1) || sql == "BEGIN"_L1;
 }
 
+bool mayWaitForRow(const QString &sql)
+{
+    return keepsReadsAhead(sql) ? sql.contains("{forupdate}"_L1) : !sql.startsWith("SET"_L1);
+}
+
 } // namespace
 
 Error Database::Private::outdated()
@@ -39,14 +44,6 @@ Result<void> Database::Private::sendDeferred()
     return deferred.empty() ? Result<void>() : execute(u"SELECT 1"_s, {}, true).map([](const Running &) {});
 }
 
-void Database::Private::leaveTransaction()
-{
-    inTransaction = false;
-    turn = {};
-    if (std::exchange(isAutocommitOff, false))
-        deferred.push_back({u"SET autocommit=1"_s});
-}
-
 std::optional<Database::Private::Running> Database::Private::takeReadAhead(const QString &sql, const SqlValues &values)
 {
     if (!keepsReadsAhead(sql))
@@ -61,14 +58,13 @@ std::optional<Database::Private::Running> Database::Private::takeReadAhead(const
 Result<Database::Private::Running> Database::Private::executeWithQueued(const QString &sql, const SqlValues &values)
 {
     std::list<Queued> batch = std::exchange(deferred, {});
-    // After a deadlock, MariaDB has ended the transaction and would autocommit the rest of the batch.
-    if (options.kind == DatabaseKind::Mysql && inTransaction && !batch.empty() && !std::exchange(isAutocommitOff, true))
-        batch.push_front({u"SET autocommit=0"_s});
     const bool restoresAutocommit = !inTransaction && !batch.empty();
     const auto own = batch.insert(batch.end(), {sql, values});
     if (hasReadsToSend())
         batch.splice(batch.end(), readsAhead);
     statementCount.fetch_add(std::ssize(batch) - 1, std::memory_order_relaxed);
+    if (options.kind == DatabaseKind::Mysql)
+        protectMariadbBatch(batch);
     const auto watched = watchCommit(sql);
     if (const auto done = sendBatch(batch).and_then([&] { return receiveBatch(batch); }); !done) {
         const auto &first = batch.front().running;
@@ -78,6 +74,19 @@ Result<Database::Private::Running> Database::Private::executeWithQueued(const QS
     }
     readsAhead.splice(readsAhead.end(), batch, std::next(own), batch.end());
     return *std::move(own->running);
+}
+
+void Database::Private::protectMariadbBatch(std::list<Queued> &batch)
+{
+    // If each statement waited for its own lock timeout, a frozen node could take a lock long after it froze.
+    bool followsLock = false;
+    for (auto each = batch.begin(); each != batch.end(); ++each) {
+        if (std::exchange(followsLock, mayWaitForRow(each->sql)) && std::ranges::any_of(each, batch.end(), mayWaitForRow, &Queued::sql))
+            batch.insert(each, {u"SET innodb_lock_wait_timeout=IF(@@error_count > 0, 0, @@innodb_lock_wait_timeout)"_s});
+    }
+    // After a deadlock, MariaDB has ended the transaction and would autocommit the rest of the batch.
+    if (inTransaction && !std::exchange(isAutocommitOff, true))
+        batch.push_front({u"SET autocommit=0"_s});
 }
 
 Result<void> Database::Private::sendBatch(std::list<Queued> &batch)

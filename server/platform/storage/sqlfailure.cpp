@@ -52,7 +52,7 @@ SqlFailure classifyPostgres(const QString &state)
     static constexpr std::array codes = {
         Code{"23505"_L1, SqlFailure::Conflict},       Code{"40001"_L1, SqlFailure::Transient},
         Code{"40P01"_L1, SqlFailure::Transient},      Code{"25006"_L1, SqlFailure::ReadOnly},
-        Code{"55P03"_L1, SqlFailure::Timeout},        Code{"57014"_L1, SqlFailure::Timeout},
+        Code{"55P03"_L1, SqlFailure::LockTimeout},    Code{"57014"_L1, SqlFailure::Timeout},
         Code{"25P03"_L1, SqlFailure::ConnectionLost}, Code{"0A000"_L1, SqlFailure::StalePlan},
         Code{"26000"_L1, SqlFailure::StalePlan},      Code{"3D000"_L1, SqlFailure::Refused},
         Code{"42501"_L1, SqlFailure::Refused},        Code{"53100"_L1, SqlFailure::Full},
@@ -80,14 +80,18 @@ SqlFailure classifyMysql(int code)
     case 1091:
         return SqlFailure::Conflict;
     case 1020: // row changed since it was read
-    case 1205: // lock wait
     case 1213: // deadlock
         return SqlFailure::Transient;
+    case 1205: return SqlFailure::LockTimeout;
     case 1047: // a Galera server outside the primary component
     case 1053: // shutdown
     case 1077:
     case 1079:
     case 1152: // aborted
+    case 1158: // the server gave up reading or writing
+    case 1159:
+    case 1160:
+    case 1161:
     case 1927: // killed
     case 2002: // client side: cannot connect, gone, lost
     case 2003:
@@ -151,6 +155,7 @@ Error toError(SqlFailure failure)
     switch (failure) {
     case SqlFailure::Conflict:
         return {ErrorCode::Conflict, userText("database.duplicateEntry", u"An entry with these values already exists"_s), {}, {}};
+    case SqlFailure::LockTimeout:
     case SqlFailure::Transient: return unavailable(userText("database.busy", u"The database is busy"_s));
     case SqlFailure::ConnectionLost: return unavailable(userText("database.notResponding", u"The database is not responding"_s));
     case SqlFailure::ReadOnly: return unavailable(userText("database.readOnly", u"The database is currently read-only"_s));

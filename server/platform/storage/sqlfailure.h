@@ -12,6 +12,7 @@ enum class SqlFailure {
     None,
     Conflict, // a unique index is violated
     Transient, // serialisation failure, deadlock, busy file: a new attempt of the transaction may succeed
+    LockTimeout, // another transaction holds a row or a table
     ConnectionLost, // the connection is of no use any more
     ReadOnly, // the server became a replica: the connection is of no use any more
     Timeout, // the statement was cancelled after its time

@@ -1,8 +1,40 @@
 #include "platform/storage/databaseprivate.h"
 
+#include "base/try.h"
+#include "platform/storage/drivers/driver.h"
+#include "platform/storage/idletimeout.h"
+
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+namespace {
+
+QString beginStatementFor(const DatabaseOptions &options)
+{
+    if (options.kind == DatabaseKind::Sqlite)
+        return u"BEGIN IMMEDIATE"_s;
+    if (options.kind == DatabaseKind::Mysql || options.preparesStatements)
+        return u"BEGIN"_s;
+    // A pooler may run the transaction in a session that has none of our settings.
+    return u"BEGIN ISOLATION LEVEL READ COMMITTED; SELECT "_s + postgresTimeouts(options, SettingScope::Transaction);
+}
+
+} // namespace
+
+bool Database::Private::mayHaveTimedOut() const
+{
+    return options.kind != DatabaseKind::Sqlite && std::chrono::steady_clock::now() - transactionStart >= idleTransactionTimeout;
+}
+
+void Database::Private::leaveTransaction()
+{
+    inTransaction = false;
+    turn = {};
+    if (std::exchange(needsMoreTime, false) || (needsWaitTimeout && !run(u"SET SESSION wait_timeout=@md_wait_timeout"_s)))
+        close(); // a new connection has the normal timeouts
+    if (std::exchange(isAutocommitOff, false))
+        deferred.push_back({u"SET autocommit=1, innodb_lock_wait_timeout=%1"_s.arg(wholeSeconds(options.lockTimeout))});
+}
 
 Result<Transaction> Transaction::begin(Database &database)
 {
@@ -10,12 +42,13 @@ Result<Transaction> Transaction::begin(Database &database)
     if (state.inTransaction)
         return fail(ErrorCode::Internal, u"a transaction is already open on this connection"_s);
     state.committing = false;
+    state.transactionStart = std::chrono::steady_clock::now();
     state.lastFailure = SqlFailure::None;
     auto turn = state.waitForTurn(u"BEGIN"_s);
     if (!turn)
         return tl::unexpected(turn.error());
     state.turn = *std::move(turn);
-    const QString sql = state.options.kind == DatabaseKind::Sqlite ? u"BEGIN IMMEDIATE"_s : u"BEGIN"_s;
+    const QString sql = beginStatementFor(state.options);
     const bool hasCompany = state.hasReadsToSend() || !state.deferred.empty();
     auto begun = hasCompany ? state.execute(sql, {}, false).map([](const auto &) {}) : database.run(sql);
     if (!begun && state.lastFailure == SqlFailure::ConnectionLost)
@@ -28,7 +61,12 @@ Result<Transaction> Transaction::begin(Database &database)
     }
     state.inTransaction = true;
     state.doomed = false;
-    return Transaction(database);
+    Transaction transaction(database);
+    if (state.needsWaitTimeout)
+        TRY(state.run(u"SET @md_wait_timeout=@@session.wait_timeout, SESSION wait_timeout=%1"_s.arg(idleTransactionTimeout.count())));
+    if (state.needsMoreTime)
+        TRY(extendIdleTimeout(database, slowTransactionTimeout));
+    return transaction;
 }
 
 Transaction::Transaction(Transaction &&other) noexcept
@@ -69,6 +107,8 @@ Result<void> Transaction::commit()
         return sent;
     if (state.doomed)
         return fail(ErrorCode::Internal, u"a statement of this transaction failed, so it can only be rolled back"_s);
+    if (state.mayHaveTimedOut()) // a transaction can be repeated only if it fails before COMMIT is sent
+        TRY(state.run(u"SELECT 1"_s));
     state.committing = true;
     if (const auto done = m_database->run(u"COMMIT"_s); !done)
         return done;

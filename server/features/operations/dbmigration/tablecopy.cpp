@@ -3,6 +3,7 @@
 #include "base/try.h"
 #include "features/operations/dbmigration/dbmigrationrequest.h"
 #include "platform/storage/dialect.h"
+#include "platform/storage/idletimeout.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -49,8 +50,8 @@ Result<void> inSnapshot(Database &database, const std::function<Result<void>()> 
     if (!done)
         return done;
     const int openings = database.openings();
-    done = work();
-    const auto ended = database.run(u"ROLLBACK"_s);
+    done = extendIdleTimeout(database, slowTransactionTimeout).and_then(work);
+    const auto ended = database.run(u"ROLLBACK"_s).and_then([&] { return resetIdleTimeout(database); });
     if (database.openings() != openings)
         return fail(ErrorCode::Unavailable, userText("dbMigration.sourceConnectionLost", u"the connection to the old database was lost"_s));
     return done ? ended : done;

@@ -35,6 +35,11 @@ tl::unexpected<ConnectFailure> refused(UserText sentence)
     return tl::unexpected(ConnectFailure{SqlFailure::Refused, std::move(sentence)});
 }
 
+std::chrono::seconds responseTimeoutOf(const DatabaseOptions &options)
+{
+    return std::chrono::seconds(options.statementTimeout.count() > 0 ? wholeSeconds(options.statementTimeout) + 5 : 0);
+}
+
 int wholeSeconds(std::chrono::milliseconds duration)
 {
     return static_cast<int>(std::chrono::ceil<std::chrono::seconds>(duration).count());

@@ -30,6 +30,13 @@ struct Driver
 /// Refuses an open connection without the TLS that @p options demand: Qt's driver goes on without.
 [[nodiscard]] SetUpResult checkMysqlTls(QSqlDatabase &connection, const DatabaseOptions &options);
 
+enum class SettingScope { Session, Transaction };
+/// A select list that sets PostgreSQL's timeouts for locks, statements and idle transactions.
+[[nodiscard]] QString postgresTimeouts(const DatabaseOptions &options, SettingScope scope);
+
+/// How long the client waits for a server that sends nothing; 0: forever. One that lets its own timeout pass hangs or is cut off.
+[[nodiscard]] std::chrono::seconds responseTimeoutOf(const DatabaseOptions &options);
+
 /// By the code that Qt's driver passes on; a code that means nothing here is a connection that was lost.
 [[nodiscard]] SqlFailure judgeByCode(DatabaseKind kind, const QSqlError &error);
 

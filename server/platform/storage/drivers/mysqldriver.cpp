@@ -4,6 +4,7 @@
 #include "platform/crypto/truststore.h"
 #include "platform/storage/databaseurl.h"
 #include "platform/storage/drivers/cleartextpassword.h"
+#include "platform/storage/idletimeout.h"
 
 #include <QSqlError>
 
@@ -48,10 +49,8 @@ SetUpResult describeMysql(QSqlDatabase &connection, const DatabaseOptions &optio
         return refused(userText("database.cleartextUnguarded", u"the client library cannot restrict cleartext passwords to TLS"_s));
     QStringList settings = {u"CLIENT_FOUND_ROWS=1"_s,
                             u"MYSQL_OPT_CONNECT_TIMEOUT=%1"_s.arg(wholeSeconds(options.connectTimeout))};
-    if (options.statementTimeout.count() > 0) { // a server that lets its own limit pass hangs or is cut off
-        const int answerWithin = wholeSeconds(options.statementTimeout) + 5;
-        settings += u"MYSQL_OPT_READ_TIMEOUT=%1;MYSQL_OPT_WRITE_TIMEOUT=%1"_s.arg(answerWithin);
-    }
+    if (const auto timeout = responseTimeoutOf(options); timeout.count() > 0)
+        settings += u"MYSQL_OPT_READ_TIMEOUT=%1;MYSQL_OPT_WRITE_TIMEOUT=%1"_s.arg(timeout.count());
     if (address.isSocket()) {
         settings += "UNIX_SOCKET="_L1 + address.host;
     } else {
@@ -129,13 +128,14 @@ SetUpResult setUpMysql(QSqlDatabase &connection, const DatabaseOptions &options)
     if (const auto checked = checkMysql(variables).and_then([&] { return checkClock(connection); }); !checked)
         return checked;
     QString settings = u"SET SESSION autocommit=1, completion_type=0, sql_safe_updates=0, time_zone='+00:00',"
-                       " innodb_lock_wait_timeout=%1, lock_wait_timeout=30,"
+                       " innodb_lock_wait_timeout=%1, lock_wait_timeout=%1,"
                        " sql_mode='STRICT_ALL_TABLES,NO_ENGINE_SUBSTITUTION,ERROR_FOR_DIVISION_BY_ZERO,ONLY_FULL_GROUP_BY,"
                        "PIPES_AS_CONCAT,ANSI_QUOTES,NO_BACKSLASH_ESCAPES'"_s.arg(wholeSeconds(options.lockTimeout));
     if (variables.contains(u"max_statement_time"_s)) // MariaDB: seconds, every statement
         settings += u", max_statement_time=%1"_s.arg(static_cast<double>(options.statementTimeout.count()) / 1000);
     else if (variables.contains(u"max_execution_time"_s)) // MySQL: milliseconds, SELECT only
         settings += u", max_execution_time=%1"_s.arg(options.statementTimeout.count());
+    settings += u", "_s + mysqlIdleSettings(idleTransactionTimeout);
     for (const QString &sql : {u"SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED"_s, settings}) {
         if (const auto done = ask(connection, DatabaseKind::Mysql, sql); !done)
             return tl::unexpected(done.error());

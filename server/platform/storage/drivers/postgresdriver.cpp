@@ -1,6 +1,7 @@
 #include "platform/storage/drivers/driver.h"
 
 #include "platform/crypto/truststore.h"
+#include "platform/storage/idletimeout.h"
 
 #include <QDeadlineTimer>
 #include <QRegularExpression>
@@ -26,8 +27,7 @@ QString quoted(QString value)
 SetUpResult describePostgres(QSqlDatabase &connection, const DatabaseOptions &options, const HostAddress &address)
 {
     QStringList settings = {u"connect_timeout=%1"_s.arg(qMax(2, wholeSeconds(options.connectTimeout))),
-                            u"tcp_user_timeout=10000 keepalives=1 keepalives_idle=10 keepalives_interval=5"_s,
-                            u"keepalives_count=3 gssencmode=disable"_s,
+                            u"gssencmode=disable"_s,
                             u"application_name="_s + quoted(u"metrics-dashboard "_s + options.origin)};
     const auto add = [&](QLatin1StringView key, const QString &value) {
         if (!value.isEmpty())
@@ -48,14 +48,12 @@ SetUpResult setUpPostgres(QSqlDatabase &connection, const DatabaseOptions &optio
 {
     const auto rows = ask(connection, DatabaseKind::Postgres,
                           u"SELECT current_setting('transaction_read_only'), current_setting('server_encoding'),"
-                          " set_config('default_transaction_isolation', 'read committed', false),"
-                          " set_config('lock_timeout', '%1', false), set_config('statement_timeout', '%2', false),"
-                          " set_config('idle_in_transaction_session_timeout', '30000', false),"
+                          " set_config('default_transaction_isolation', 'read committed', false), %1,"
                           " set_config('client_min_messages', 'warning', false), set_config('TimeZone', 'UTC', false),"
                           // Packs a dashboard several times as fast as the default; where the server has it, and nobody chose.
                           " (SELECT set_config(name, 'lz4', false) FROM pg_settings"
                           " WHERE name = 'default_toast_compression' AND source = 'default' AND 'lz4' = ANY (enumvals))"_s.arg(
-                              QString::number(options.lockTimeout.count()), QString::number(options.statementTimeout.count())));
+                              postgresTimeouts(options, SettingScope::Session)));
     if (!rows)
         return tl::unexpected(rows.error());
     if (rows->front().front() == "on"_L1)
@@ -109,6 +107,14 @@ SqlFailure judgePostgres(const QSqlDatabase &connection)
 }
 
 } // namespace
+
+QString postgresTimeouts(const DatabaseOptions &options, SettingScope scope)
+{
+    return u"set_config('lock_timeout', '%1', %4), set_config('statement_timeout', '%2', %4),"
+           " set_config('idle_in_transaction_session_timeout', '%3s', %4)"_s.arg(
+               QString::number(options.lockTimeout.count()), QString::number(options.statementTimeout.count()),
+               QString::number(idleTransactionTimeout.count()), scope == SettingScope::Transaction ? u"true"_s : u"false"_s);
+}
 
 Driver postgresDriver()
 {

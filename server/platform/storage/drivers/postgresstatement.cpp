@@ -4,6 +4,8 @@
 
 #include <QRandomGenerator>
 #include <libpq-fe.h>
+#include <poll.h>
+#include <sys/socket.h>
 
 #include <array>
 #include <atomic>
@@ -86,7 +88,7 @@ void PostgresStatement::Clear::operator()(PGresult *result) const
 PostgresStatement::~PostgresStatement()
 {
     if (m_connection && !m_name.empty() && PQtransactionStatus(m_connection) != PQTRANS_INERROR)
-        PQclear(PQexec(m_connection, ("DEALLOCATE " + m_name).c_str()));
+        takeAll(PQsendQuery(m_connection, ("DEALLOCATE " + m_name).c_str()));
 }
 
 void PostgresStatement::close()
@@ -110,6 +112,35 @@ bool PostgresStatement::take(PGresult *result)
     return false;
 }
 
+/// Like PQgetResult(), but cuts the connection if the server is silent for too long.
+PGresult *PostgresStatement::nextResult()
+{
+    while (m_timeout.count() > 0 && PQstatus(m_connection) == CONNECTION_OK && PQisBusy(m_connection) == 1) {
+        pollfd socket{PQsocket(m_connection), POLLIN, 0};
+        if (poll(&socket, 1, static_cast<int>(m_timeout.count())) == 0)
+            shutdown(socket.fd, SHUT_RDWR);
+        if (PQconsumeInput(m_connection) == 0)
+            break;
+    }
+    return PQgetResult(m_connection);
+}
+
+/// Keeps the last result of what a PQsend function has sent, as PQexec() does.
+bool PostgresStatement::takeAll(int sendStatus)
+{
+    if (sendStatus != 1)
+        return take(nullptr);
+    bool isDone = take(nextResult());
+    while (PGresult *result = PQstatus(m_connection) == CONNECTION_OK ? nextResult() : nullptr)
+        isDone = take(result);
+    return isDone;
+}
+
+bool PostgresStatement::run(const QString &sql)
+{
+    return takeAll(PQsendQuery(m_connection, sql.toUtf8().constData()));
+}
+
 bool PostgresStatement::prepare(const QString &sql)
 {
     // A pooler may give two processes one connection after the other: no name may mean two statements.
@@ -121,7 +152,7 @@ bool PostgresStatement::prepare(const QString &sql)
     if (!m_isPrepared)
         return true;
     std::string name = prefix + std::to_string(++counter);
-    const bool isKnown = take(PQprepare(m_connection, name.c_str(), m_sql.constData(), 0, nullptr));
+    const bool isKnown = takeAll(PQsendPrepare(m_connection, name.c_str(), m_sql.constData(), 0, nullptr));
     m_result.reset();
     if (isKnown)
         m_name = std::move(name);
@@ -135,10 +166,10 @@ bool PostgresStatement::execute(const SqlValues &values)
         return false;
     const Parameters parameters(values);
     if (!m_isPrepared)
-        return take(PQexecParams(m_connection, m_sql.constData(), parameters.count(), nullptr, parameters.values(), parameters.lengths(),
-                                 parameters.formats(), textFormat));
-    return take(PQexecPrepared(m_connection, m_name.c_str(), parameters.count(), parameters.values(), parameters.lengths(),
-                               parameters.formats(), textFormat));
+        return takeAll(PQsendQueryParams(m_connection, m_sql.constData(), parameters.count(), nullptr, parameters.values(),
+                                         parameters.lengths(), parameters.formats(), textFormat));
+    return takeAll(PQsendQueryPrepared(m_connection, m_name.c_str(), parameters.count(), parameters.values(), parameters.lengths(),
+                                       parameters.formats(), textFormat));
 }
 
 bool PostgresStatement::send(const SqlValues &values, Place place)
@@ -154,15 +185,15 @@ bool PostgresStatement::send(const SqlValues &values, Place place)
 
 bool PostgresStatement::receive(Place place)
 {
-    PGresult *result = PQgetResult(m_connection);
+    PGresult *result = nextResult();
     const bool isSkipped = PQresultStatus(result) == PGRES_PIPELINE_ABORTED, isDone = take(result);
     if (isSkipped)
         m_error = QSqlError({}, userText("database.earlierStatementFailed", u"an earlier statement failed"_s), QSqlError::StatementError,
                             u"25P02"_s);
-    PQclear(PQgetResult(m_connection)); // the end of this statement's results
+    PQclear(nextResult()); // the end of this statement's results
     if (!place.isLast)
         return isDone;
-    const std::unique_ptr<PGresult, Clear> sync(PQgetResult(m_connection));
+    const std::unique_ptr<PGresult, Clear> sync(nextResult());
     return PQresultStatus(sync.get()) == PGRES_PIPELINE_SYNC && PQexitPipelineMode(m_connection) == 1 ? isDone : take(nullptr);
 }
 

@@ -2,6 +2,7 @@
 
 #include "platform/storage/statement.h"
 
+#include <chrono>
 #include <memory>
 #include <vector>
 
@@ -15,9 +16,13 @@ namespace mdash {
 class PostgresStatement final : public Statement
 {
 public:
-    /// Without @p isPrepared the text goes to the server each time.
-    PostgresStatement(PGconn *connection, bool isPrepared) : m_connection(connection), m_isPrepared(isPrepared) {}
+    /// Without @p isPrepared the text goes to the server each time. For @p timeout, see responseTimeoutOf().
+    PostgresStatement(PGconn *connection, bool isPrepared, std::chrono::milliseconds timeout)
+        : m_connection(connection), m_isPrepared(isPrepared), m_timeout(timeout)
+    {}
     ~PostgresStatement() override;
+    /// Runs one or more statements without parameters, instead of prepare() and execute().
+    bool run(const QString &sql);
     bool prepare(const QString &sql) override;
     bool execute(const SqlValues &values) override;
     bool send(const SqlValues &values, Place place) override;
@@ -40,10 +45,13 @@ private:
         void operator()(PGresult *result) const;
     };
     bool take(PGresult *result);
+    bool takeAll(int sendStatus);
+    [[nodiscard]] PGresult *nextResult();
     [[nodiscard]] std::string_view view(int column) const;
 
     PGconn *m_connection; // null once closed
     bool m_isPrepared;
+    std::chrono::milliseconds m_timeout;
     std::string m_name; // at the server
     QByteArray m_sql;   // if it is not prepared
     std::unique_ptr<PGresult, Clear> m_result;

@@ -5,6 +5,8 @@
 
 #include <libpq-fe.h>
 #include <mysql.h>
+#include <netinet/in.h>
+#include <netinet/tcp.h>
 
 #include <cstring>
 
@@ -32,6 +34,25 @@ PGconn *postgresHandleOf(const QSqlDatabase &connection)
 MYSQL *mysqlHandleOf(const QSqlDatabase &connection)
 {
     return handleOf<MYSQL>(connection, "MYSQL*", "st_mysql*");
+}
+
+bool isMariadb(const QSqlDatabase &connection)
+{
+    MYSQL *mysql = mysqlHandleOf(connection);
+    return mysql && mariadb_connection(mysql) != 0;
+}
+
+void enableKeepalive(const QSqlDatabase &connection)
+{
+    const int socket = socketOf(connection);
+    if (socket < 0)
+        return;
+    const auto set = [socket](int level, int option, int value) { setsockopt(socket, level, option, &value, sizeof value); };
+    set(SOL_SOCKET, SO_KEEPALIVE, 1);
+    set(IPPROTO_TCP, TCP_KEEPIDLE, 10); // s
+    set(IPPROTO_TCP, TCP_KEEPINTVL, 5); // s
+    set(IPPROTO_TCP, TCP_KEEPCNT, 3);
+    set(IPPROTO_TCP, TCP_USER_TIMEOUT, 10'000); // ms
 }
 
 int socketOf(const QSqlDatabase &connection)

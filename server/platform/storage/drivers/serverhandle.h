@@ -15,6 +15,10 @@ namespace mdash {
 /// Null if the connection's driver is another one.
 [[nodiscard]] PGconn *postgresHandleOf(const QSqlDatabase &connection);
 [[nodiscard]] MYSQL *mysqlHandleOf(const QSqlDatabase &connection);
+[[nodiscard]] bool isMariadb(const QSqlDatabase &connection);
+
+/// Makes a TCP connection fail when the server's machine has vanished, also during a statement without a timeout.
+void enableKeepalive(const QSqlDatabase &connection);
 
 /// Descriptor of the connection's socket; -1 if it has none, as SQLite.
 [[nodiscard]] int socketOf(const QSqlDatabase &connection);

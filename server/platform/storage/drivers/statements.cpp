@@ -32,17 +32,28 @@ std::function<std::shared_ptr<Statement>()> statementsOf(const DatabaseOptions &
             return [sqlite] { return std::make_shared<SqliteStatement>(sqlite); };
     } else if (options.kind == DatabaseKind::Postgres) {
         if (PGconn *postgres = postgresHandleOf(connection))
-            return [postgres, isPrepared = options.preparesStatements] { return std::make_shared<PostgresStatement>(postgres, isPrepared); };
+            return [postgres, isPrepared = options.preparesStatements, timeout = responseTimeoutOf(options)] {
+                return std::make_shared<PostgresStatement>(postgres, isPrepared, timeout);
+            };
     } else if (MYSQL *mysql = mysqlHandleOf(connection)) {
         return [mysql, largestPacket = largestPacketOf(connection)] { return std::make_shared<MysqlStatement>(mysql, largestPacket); };
     }
     return [connection] { return std::make_shared<QtStatement>(connection); };
 }
 
+std::optional<QSqlError> runUnprepared(const DatabaseOptions &options, const QSqlDatabase &connection, const QString &sql)
+{
+    if (PGconn *postgres = postgresHandleOf(connection)) { // Qt's driver would wait forever
+        PostgresStatement statement(postgres, false, responseTimeoutOf(options));
+        return statement.run(sql) ? std::nullopt : std::optional(statement.error());
+    }
+    QSqlQuery query(connection);
+    return query.exec(sql) ? std::nullopt : std::optional(query.lastError());
+}
+
 bool takesPipelines(const DatabaseOptions &options, const QSqlDatabase &connection)
 {
-    MYSQL *mysql = mysqlHandleOf(connection);
-    return options.pipelines && (mysql ? mariadb_connection(mysql) != 0 : postgresHandleOf(connection) && options.preparesStatements);
+    return options.pipelines && (isMariadb(connection) || (postgresHandleOf(connection) && options.preparesStatements));
 }
 
 } // namespace mdash
