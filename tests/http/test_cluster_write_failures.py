@@ -47,6 +47,9 @@ def test_while_commits_hang_writes_return_503_and_reads_continue(database_server
                 assert {response.body["messageId"] for response in tabs.map(save, [writer] * 8, "abcdefgh")} == {"database.stalled"}
             assert [one["title"] for one in reader.request("GET", "/api/search").body] == ["before"], "also with a session that is due"
             wait_until(lambda: all("standby" in waits_for(node) for node in cluster.nodes), 25, "also an idle node knows", 0.2)
+            warning, *others = reader.request("GET", "/api/cluster").body["findings"]
+            assert (warning["kind"], warning["level"]) == ("database-unwritable", "red")
+            assert "node-lost" not in [other["kind"] for other in others]
         for node in cluster.nodes:
             node.wait_ready()
         assert save(writer, "after").status == reader.request("GET", "/api/user").status == 200

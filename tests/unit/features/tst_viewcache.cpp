@@ -44,6 +44,16 @@ class tst_ViewCache : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void modelCache_chargesASmallDashboardItsMeasuredTwelveKilobytes()
+    {
+        ModelCache cache(120'000);
+        std::vector<std::weak_ptr<const LoadedDashboard>> versions;
+        for (int version = 1; version <= 100; ++version)
+            versions.emplace_back(*cache.load(DashboardId{1}, version, R"({"panels":[{"id":1,"type":"stat"}]})"));
+        const auto kept = std::ranges::count_if(versions, [](const auto &version) { return !version.expired(); });
+        QVERIFY(kept >= 5 && kept <= 10);
+    }
+
     void panelsAreReused_butTheDashboardRangeIsExact()
     {
         SharedGraph graph;

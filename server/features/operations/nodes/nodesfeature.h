@@ -24,7 +24,7 @@ struct NodesWorker final : WorkerPart
 {
     using Dependencies = Uses<SelfMetricsWorker>;
     NodesWorker(WorkerBase &worker, Dependencies deps)
-        : store(worker.database), service(store),
+        : store(worker.database), service(store, worker.node.database.gate.get()),
           routes(service, deps.get<SelfMetricsWorker>().service, worker.node.clock, worker.node.nodeId)
     {}
     void declare(Router &router) override { routes.declare(router); }

@@ -3,6 +3,7 @@
 #include "base/json.h"
 #include "platform/cluster/mustmatch.h"
 #include "platform/cluster/nodeturnover.h"
+#include "platform/storage/sqlfailure.h"
 
 #include <QLoggingCategory>
 
@@ -44,6 +45,23 @@ QMap<QString, Published> publishedBy(const QString &settings)
     return values;
 }
 
+/// This warning cannot travel through the database, and a missing heartbeat says nothing about a node while it applies.
+void addWriteFailure(std::vector<Finding> &findings, WriteMonitor::State writes)
+{
+    if (writes == WriteMonitor::State::Ok)
+        return;
+    std::erase_if(findings, [](const Finding &finding) { return finding.kind == "node-lost"_L1; });
+    const Finding unwritable{
+        u"database-unwritable"_s,
+        FindingLevel::Red,
+        {},
+        {},
+        toError(writes == WriteMonitor::State::Full ? SqlFailure::Full : SqlFailure::Stalled).detail,
+        userText("cluster.databaseUnwritableAdvice",
+                 u"Check the database's free disk space and its standbys. Until it accepts writes, running nodes may be shown as down."_s)};
+    findings.insert(findings.begin(), unwritable);
+}
+
 } // namespace
 
 Result<ClusterOverview> NodesService::overview()
@@ -70,6 +88,8 @@ Result<ClusterOverview> NodesService::overview()
         .map([&](std::vector<ClusterJob> jobs) {
             all.jobs = std::move(jobs);
             all.findings = findingsOf(all.state);
+            if (m_gate)
+                addWriteFailure(all.findings, m_gate->writes.state());
             all.health = healthOf(all.state, all.findings);
             return std::move(all);
         });

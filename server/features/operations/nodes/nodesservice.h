@@ -35,7 +35,8 @@ struct NodeConfig
 class NodesService
 {
 public:
-    explicit NodesService(NodesStore &store) : m_store(store) {}
+    /// @p gate is that of this node, and may be null.
+    explicit NodesService(NodesStore &store, const DatabaseGate *gate = nullptr) : m_store(store), m_gate(gate) {}
 
     [[nodiscard]] Result<ClusterOverview> overview();
     /// Fails with NotFound for an unknown node, or for one that has published nothing.
@@ -54,6 +55,7 @@ private:
     Result<void> order(const Principal &caller, const QString &nodeId, bool drain);
 
     NodesStore &m_store;
+    const DatabaseGate *m_gate;
 };
 
 } // namespace mdash

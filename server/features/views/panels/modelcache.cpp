@@ -21,7 +21,8 @@ std::vector<std::string> namesOf(const PanelModel &panel)
                 names.push_back(name);
         }
     };
-    for (const std::string *text : {&panel.title, &panel.description, &panel.minInterval, &panel.timeFrom, &panel.timeShift, &panel.datasource.uid})
+    for (const std::string *text :
+         {&panel.title, &panel.description, &panel.minInterval, &panel.timeFrom, &panel.timeShift, &panel.datasource.uid})
         add(referencedNames(*text));
     for (const Target &target : panel.targets) {
         add(referencedNames(target.datasource.uid));
@@ -40,6 +41,14 @@ std::vector<std::string> namesOf(const PanelModel &panel)
             add({"__all_variables"});
     }
     return names;
+}
+
+/// The parser reserves 14 times its text. Beyond the first few pages of memory, only the part that it fills is resident.
+std::size_t estimatedBytes(const LoadedDashboard &dashboard, std::size_t jsonBytes)
+{
+    constexpr std::size_t fixedBytes = 12u << 10, fullyResidentText = 4u << 10;
+    return fixedBytes + 4 * jsonBytes + 10 * std::min(jsonBytes, fullyResidentText) + dashboard.names.size() * 2 * sizeof(PanelModel) +
+           dashboard.model->variables.size() * sizeof(VariableModel);
 }
 
 } // namespace
@@ -83,7 +92,7 @@ Result<LoadedDashboardPtr> ModelCache::load(const Key &key, const std::function<
     const std::string json = read->library.empty() ? std::move(read->json) : (*model)->document.root().json();
     auto loaded = std::make_shared<const LoadedDashboard>(std::move(*model), json);
     if (isKept)
-        put(key, loaded, json.size() * 4); // parsed JSON takes about that
+        put(key, loaded, estimatedBytes(*loaded, json.size()));
     return loaded;
 }
 
