@@ -13,5 +13,5 @@ for file; do
     "$(qmake6 -query QT_HOST_BINS)/lupdate" -silent -locations none -no-obsolete -disable-heuristic similartext -disable-heuristic number \
         -source-language en -target-language "${language%.ts}" -extensions cpp,h -I "$root/app" -I "$root/shared" -I "$root/server" \
         "$root/app" "$root/shared" "$root/server/features/identity/invitations" "$root/server/features/identity/passwordresets" \
-        "$root/server/features/identity/sessions" "$root/server/renderer" "$root/translations" -ts "$file"
+        "$root/server/features/identity/sessions" "$root/server/platform/http" "$root/server/renderer" "$root/translations" -ts "$file"
 done

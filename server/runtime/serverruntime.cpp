@@ -18,6 +18,7 @@
 #include "runtime/datafolder.h"
 #include "runtime/dbmigrationwatcher.h"
 #include "runtime/httpoptionsof.h"
+#include "runtime/knowndatabase.h"
 #include "runtime/migrateddatabase.h"
 #include "runtime/nodefigures.h"
 #include "runtime/nodeschema.h"
@@ -98,7 +99,7 @@ struct ServerRuntime::Private
     std::unique_ptr<DatabaseProbe> probe;
     std::unique_ptr<DbMigrationWatcher> moveWatch;
     std::atomic<bool> wasAway{false}; // the database, and those who wait have not been told that it is back
-    bool isReached = false; // the database, at least once
+    bool isReached = false; // the database, in this run or an earlier one
     bool hasBusLooked = false;
     QTimer tick;
     QTimer drainLook;
@@ -171,6 +172,7 @@ Result<void> ServerRuntime::Private::claimFiles()
     if (!claimed)
         return tl::unexpected(claimed.error());
     locks = *std::move(claimed);
+    isReached = isKnownDatabase(folder, database);
     return loadNodeIdentity(folder).map([this](const NodeIdentity &loaded) {
         identity = loaded;
         database.origin = loaded.nodeId;
@@ -207,6 +209,7 @@ Result<std::unique_ptr<Database>> ServerRuntime::Private::migrateSchema()
     if (!connection)
         return connection;
     isReached = true;
+    rememberDatabase(options.dataPath, database);
     if (const auto isServable = requireServable(**connection, options); !isServable)
         return tl::unexpected(isServable.error());
     TRY(requireKeyForNewCluster(options, **connection));
@@ -391,7 +394,8 @@ void ServerRuntime::Private::startWorkers()
     features->attach(*workers);
     node.health.setStallProbe([this] { return workers->stalledForMs(); });
     const auto canServe = [this] { return gate->isOpen() && !cluster->isOutdated() && !cluster->isEmptied(); };
-    http->serve(*workers, *router.get(), {canServe, AdmissionPatience, toError(SqlFailure::ConnectionLost)});
+    const int writers = std::max(1, options.server.workerThreads - 1);
+    http->serve(*workers, *router.get(), {canServe, AdmissionPatience, toError(SqlFailure::ConnectionLost), writers});
 }
 
 void ServerRuntime::Private::warnOfGeneratedKey()

@@ -1,6 +1,7 @@
 """Nodes that start together on an empty database: one makes the tables, the others wait, none gives up."""
 import pytest
 
+from faultproxy import FaultProxy
 from ports import wait_until
 from processes import state_of
 
@@ -101,3 +102,23 @@ def test_a_node_that_dies_at_its_first_heartbeat_leaves_the_others_alone(make_cl
     second.wait_ready()
     del first.environment["MD_FAILPOINT"]
     first.start()
+
+
+@pytest.mark.only_on("postgres")
+def test_a_restarted_node_waits_for_its_database_and_shows_a_page_that_reloads(make_cluster, database_server):
+    with FaultProxy(database_server.port) as proxy:
+        restarted, new = make_cluster(2, balancer=None, database_port=proxy.port, start=False).nodes
+        restarted.start().kill()
+        proxy.down()
+        restarted.launch()
+        wait_until(lambda: restarted.status_of("/livez") == 200, 30, "the node listens")
+        new.launch()
+        wait_until(lambda: not new.is_running, 60, "the node that never connected gives up", 0.2)
+
+        browser = {"Accept": "text/html,*/*;q=0.8", "Accept-Language": "tlh, de-AT;q=0.8, en;q=0.5"}
+        page = restarted.api()("GET", "/d/any", headers=browser)
+        assert page.status_code == 503 and page.headers["Content-Type"].startswith("text/html")
+        assert 'http-equiv="refresh"' in page.text and 'lang="de"' in page.text and "no-store" in page.headers["Cache-Control"]
+        assert restarted.api()("GET", "/api/search", headers=browser).json()["message"] == "the server is starting"
+        proxy.restore()
+        restarted.wait_ready()

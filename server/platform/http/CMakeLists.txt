@@ -7,11 +7,12 @@ find_package(ZLIB REQUIRED)
 set(sources clientaddress.cpp compression.cpp directroutes.cpp dispatcher.cpp headerscanner.cpp httpmetrics.cpp
     httpserver.cpp httpsession.cpp httpsessionserve.cpp httpsessionupgrade.cpp iothread.cpp listener.cpp originpolicy.cpp plaintransport.cpp
     proxymismatch.cpp request.cpp requestparser.cpp resourcestatus.cpp response.cpp responsehead.cpp responsesender.cpp router.cpp servercontext.cpp
-    tlscontext.cpp tlstransport.cpp unixsocket.cpp upgradedstream.cpp uri.cpp websocket.cpp websocketconnection.cpp)
+    tlscontext.cpp tlstransport.cpp unixsocket.cpp upgradedstream.cpp uri.cpp websocket.cpp websocketconnection.cpp
+    startingpage.cpp writelimiter.cpp)
 mdash_add_library(mdash_http HOT
     SOURCES ${sources}
     LINKS mdash_base mdash_model mdash_work Qt6::Core prometheus-cpp::core
-    PRIVATE_LINKS Boost::headers OpenSSL::SSL ZLIB::ZLIB)
+    PRIVATE_LINKS mdash_languages Boost::headers OpenSSL::SSL ZLIB::ZLIB)
 # Optimised builds see null pointers in Asio's own inline code that cannot be there.
 get_target_property(files mdash_http SOURCES)
 set_source_files_properties(${files} PROPERTIES COMPILE_OPTIONS -Wno-null-dereference) # after the options that all share

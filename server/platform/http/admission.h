@@ -4,6 +4,7 @@
 
 #include <chrono>
 #include <functional>
+#include <limits>
 
 namespace mdash {
 
@@ -14,6 +15,7 @@ struct Admission
     std::function<bool()> isOpen = [] { return true; }; // from any thread
     std::chrono::milliseconds patience{0};              // from the header's end
     Error refusal;
+    int maxConcurrentWrites = std::numeric_limits<int>::max(); // see WriteLimiter
 };
 
 } // namespace mdash

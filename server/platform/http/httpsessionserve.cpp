@@ -2,6 +2,7 @@
 #include "platform/http/httpsession.h"
 #include "platform/http/proxymismatch.h"
 #include "platform/http/resourcestatus.h"
+#include "platform/http/startingpage.h"
 
 #include <boost/asio/post.hpp>
 
@@ -134,7 +135,10 @@ bool HttpSession::admit(const RequestParser::Header &header)
 {
     const ServerContext::Backend *backend = m_context.backend();
     if (!backend) {
-        refuse(ErrorCode::Unavailable, userText("http.serverStarting", u"the server is starting"_s));
+        if (m_method == Method::Get && !isApiPath(m_path) && header.field("accept").find("text/html") != std::string_view::npos)
+            send(startingPage(header.field("accept-language")));
+        else
+            refuse(ErrorCode::Unavailable, userText("http.serverStarting", u"the server is starting"_s));
         return false;
     }
     m_match = backend->router.match(m_method, m_path);
@@ -264,9 +268,9 @@ void HttpSession::refuseWaiting()
 void HttpSession::hand(const std::shared_ptr<Job> &job)
 {
     const Dispatcher &dispatcher = m_context.dispatcher;
-    const bool isTaken = m_context.backend()->workers.post([&dispatcher, job](Worker &worker) {
-        dispatcher.serve(worker, job);
-    });
+    const ServerContext::Backend &backend = *m_context.backend();
+    const auto serve = [&dispatcher, job](Worker &worker) { dispatcher.serve(worker, job); };
+    const bool isTaken = job->route && mayWrite(backend.router.at(*job->route)) ? backend.writes->post(serve) : backend.workers.post(serve);
     if (!isTaken)
         job->reply->answer(
             toResponseAt(m_path, {ErrorCode::Unavailable, userText("live.serverBusy", u"the server is too busy"_s), {}, {}}, m_traceId));

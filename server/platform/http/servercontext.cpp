@@ -46,7 +46,8 @@ void ServerContext::serve(WorkerPool &workers, const Router &router, Admission a
     for (std::size_t index = 0; index < router.size(); ++index)
         patterns.push_back(router.at(index).pattern);
     metrics.addHandlers(patterns);
-    m_backend = std::make_unique<const Backend>(Backend{workers, router, std::move(admission)});
+    auto writes = std::make_unique<WriteLimiter>(workers, admission.maxConcurrentWrites);
+    m_backend = std::make_unique<const Backend>(Backend{workers, router, std::move(admission), std::move(writes)});
     m_published.store(m_backend.get(), std::memory_order_release);
 }
 

@@ -8,6 +8,7 @@
 #include "platform/http/httpmetrics.h"
 #include "platform/http/httpoptions.h"
 #include "platform/http/responsehead.h"
+#include "platform/http/writelimiter.h"
 #include "platform/work/workers.h"
 
 #include <atomic>
@@ -55,6 +56,7 @@ struct ServerContext
         WorkerPool &workers;
         const Router &router; // for matching only: handlers run on the worker's own
         Admission admission;
+        std::unique_ptr<WriteLimiter> writes;
     };
     /// Null while the node is starting.
     [[nodiscard]] const Backend *backend() const { return m_published.load(std::memory_order_acquire); }

@@ -1,3 +1,4 @@
+#include "platform/http/writelimiter.h"
 #include "platform/work/workers.h"
 
 #include <QTest>
@@ -29,6 +30,26 @@ private Q_SLOTS:
         }
         QCOMPARE(done.load(), 10'000);
         QCOMPARE(wrongGraphs.load(), 0);
+    }
+
+    void writeLimiter_keepsAWorkerForReadsAndDropsNoWrite()
+    {
+        std::promise<void> lock, read;
+        std::atomic<int> written{0};
+        WorkerPool pool(3, 3, graph);
+        WriteLimiter writes(pool, 2);
+        const auto write = [&written, released = lock.get_future().share()](Worker &) {
+            released.wait();
+            ++written;
+        };
+        for (int i = 0; i < 20; ++i)
+            static_cast<void>(writes.post(write));
+        const bool isRead = pool.post([&read](Worker &) { read.set_value(); }) &&
+                            read.get_future().wait_for(std::chrono::seconds(30)) == std::future_status::ready;
+        lock.set_value();
+        pool.stop();
+        QVERIFY(isRead);
+        QCOMPARE(written.load(), 20);
     }
 
     void post_refusesWhenTheQueueIsFull()

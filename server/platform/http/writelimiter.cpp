@@ -1,0 +1,50 @@
+#include "platform/http/writelimiter.h"
+
+namespace mdash {
+namespace {
+
+constexpr std::size_t maxWaitingWrites = 4096, maxWaitingWritesWhenSlow = 32;
+constexpr std::chrono::seconds slowWriteWait{1};
+
+} // namespace
+
+bool mayWrite(const Route &route)
+{
+    return route.method != Method::Get && route.withoutDatabase == WithoutDatabase::Fails && !route.access.action.ends_with(":query");
+}
+
+bool WriteLimiter::post(WorkerPool::Job job)
+{
+    const std::lock_guard lock(m_mutex);
+    if (m_free > 0) {
+        const bool isTaken = postToPool(job);
+        m_free -= isTaken ? 1 : 0;
+        return isTaken;
+    }
+    const bool isSlow = !m_waiting.empty() && m_waiting.front().due.hasExpired();
+    if (m_waiting.size() >= (isSlow ? maxWaitingWritesWhenSlow : maxWaitingWrites))
+        return false;
+    m_waiting.push_back({std::move(job), QDeadlineTimer(slowWriteWait)});
+    return true;
+}
+
+void WriteLimiter::run(Worker &worker, WorkerPool::Job job)
+{
+    do {
+        job(worker);
+        const std::lock_guard lock(m_mutex);
+        if (m_waiting.empty()) {
+            ++m_free;
+            return;
+        }
+        job = std::move(m_waiting.front().job);
+        m_waiting.pop_front();
+    } while (!postToPool(job)); // it has been accepted, so it runs here if the pool is full or stopping
+}
+
+bool WriteLimiter::postToPool(const WorkerPool::Job &job)
+{
+    return m_workers.post([this, job](Worker &worker) { run(worker, job); });
+}
+
+} // namespace mdash

@@ -1,0 +1,38 @@
+#pragma once
+
+#include "platform/http/router.h"
+#include "platform/work/workers.h"
+
+#include <QDeadlineTimer>
+
+namespace mdash {
+
+/// False for GET, for routes that work without the database, and for data source queries.
+[[nodiscard]] bool mayWrite(const Route &route);
+
+/// Limits how many workers serve writes at a time, so that reads continue while all writes wait for a database lock. Thread-safe.
+class WriteLimiter
+{
+public:
+    /// The pool must be stopped before this object is destroyed.
+    WriteLimiter(WorkerPool &workers, int limit) : m_workers(workers), m_free(limit) {}
+
+    /// Like WorkerPool::post(). Returns false if too many writes are waiting.
+    [[nodiscard]] bool post(WorkerPool::Job job);
+
+private:
+    struct Waiting
+    {
+        WorkerPool::Job job;
+        QDeadlineTimer due;
+    };
+    void run(Worker &worker, WorkerPool::Job job);
+    [[nodiscard]] bool postToPool(const WorkerPool::Job &job);
+
+    WorkerPool &m_workers;
+    std::mutex m_mutex; // guards the members below
+    int m_free;
+    std::deque<Waiting> m_waiting;
+};
+
+} // namespace mdash
