@@ -3,7 +3,7 @@
 # To add a part: name it in PARTS and in usage(), and write its function part_NAME.
 set -eu
 cd "$(dirname "$0")/.."
-PARTS="elasticsearch opensearch upgrade clients keycloak backup galera pods image"
+PARTS="elasticsearch opensearch upgrade clients keycloak backup commits galera outage pods image"
 export MDASH_EXTENDED="${MDASH_EXTENDED:-$PWD/build/extended}"
 
 usage() {
@@ -14,16 +14,18 @@ Runs the named parts, or all of them. Each installs what it needs; Debian packag
 
   elasticsearch   queries against Elasticsearch 8.17.0, from Maven Central
   opensearch      the same against OpenSearch 2.19.1, from Maven Central
-  upgrade         three nodes of schema release 2 upgraded, downgraded and upgraded again while alerts fire; builds that release
+  upgrade         three nodes of schema release 3 upgraded, downgraded and upgraded again while alerts fire; builds that release
   backup          backs up each kind of database under load, and restores the file into each kind
+  commits         a fault at each commit, on Debian's databases and on MySQL 8.4 and PostgreSQL 18; needs micromamba
   galera          nodes on three Galera servers with a single writer, which fails over
+  outage          alerting through a database that is down, read-only or frozen, in real time
   pods            the heartbeat for a dead man's switch, replaced nodes and the connection warning, in real time
   clients         Terraform's provider and other clients of Grafana (tests/clients.sh)
   keycloak        sign-in through Keycloak 26.4.7, from Maven Central, and oauth2-proxy 7.15.1; needs micromamba
   image           builds the container image and runs it in a chroot, alone and as three nodes that are replaced; needs root
 
   MDASH_SERVER      the node to test, as for the HTTP tests; build it first
-  MDASH_OLD_SERVER  a node of schema release 2, instead of building one
+  MDASH_OLD_SERVER  a node of schema release 3, instead of building one
   MDASH_CHART       image: directory of Grafana's Helm chart, to configure the nodes as it does; needs helm
   MDASH_EXTENDED    where downloads are kept; build/extended
 END
@@ -47,6 +49,30 @@ part_clients() { sh tests/clients.sh; }
 part_backup() {
     install_packages mariadb-server postgresql python3-pytest python3-requests time
     /usr/bin/python3 -B -m pytest -q -rfP -p no:cacheprovider tests/http/extended/try_backup.py
+}
+
+# commit_faults DATABASE [VARIABLE=VALUE]
+commit_faults() {
+    database=$1
+    shift
+    env MD_HTTP_TEST_DATABASE="$database" "$@" \
+        /usr/bin/python3 -B -m pytest -q -rfP -p no:cacheprovider tests/http/extended/try_commit_faults.py
+}
+
+part_commits() {
+    install_packages mariadb-server postgresql python3-pytest python3-requests
+    for package in mysql-server=8.4 postgresql=18; do
+        [ -d "$MDASH_EXTENDED/${package%=*}/bin" ] ||
+            micromamba create -q -y -p "$MDASH_EXTENDED/${package%=*}" -c conda-forge "$package" || return 1
+    done
+    commit_faults postgres && commit_faults mysql &&
+        commit_faults postgres MD_TEST_POSTGRES_BIN="$MDASH_EXTENDED/postgresql/bin" &&
+        commit_faults mysql MD_TEST_MYSQL_BIN="$MDASH_EXTENDED/mysql-server/bin"
+}
+
+part_outage() {
+    install_packages postgresql mariadb-server python3-pytest python3-requests
+    /usr/bin/python3 -B -m pytest -q -rf -p no:cacheprovider tests/http/extended/try_outage.py
 }
 
 part_pods() {
@@ -81,10 +107,10 @@ part_image() {
 }
 
 part_upgrade() {
-    old=$MDASH_EXTENDED/release-2
+    old=$MDASH_EXTENDED/release-3
     MDASH_OLD_SERVER=${MDASH_OLD_SERVER:-$old/$NODE}
     if [ ! -x "$MDASH_OLD_SERVER" ]; then
-        mkdir -p "$old" && git archive 25fff372 | tar -x -C "$old" || return 1
+        mkdir -p "$old" && git archive 32fee36f | tar -x -C "$old" || return 1
         (cd "$old" && . resources/install.sh && build_node) || return 1
     fi
     install_packages haproxy mariadb-server postgresql python3-pytest python3-requests

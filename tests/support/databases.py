@@ -10,7 +10,8 @@ A folder in memory (/dev/shm) makes MariaDB's tables 30 times faster to create.
 
 Both speak TLS with a certificate for 127.0.0.1 (and no other name) of an authority in the file that MD_TEST_TLS_CA names.
 They survive kill -9 but no power failure (no fsync), which makes them fast. Started by root, each runs as the user of its
-Debian package. --only postgres or --only mysql starts one of them.
+Debian package. --only postgres or --only mysql starts one of them. MD_TEST_POSTGRES_BIN and MD_TEST_MYSQL_BIN name the
+directory of another PostgreSQL, and of a MySQL to use instead of MariaDB.
 """
 import argparse
 import glob
@@ -36,7 +37,7 @@ class Postgres:
     def __init__(self, folder, port):
         self.data, self.port = folder / "data", port
         self.url = f"postgres://postgres@127.0.0.1:{port}/postgres?sslmode=disable"
-        bins = sorted(glob.glob("/usr/lib/postgresql/*/bin"))
+        bins = sorted(glob.glob(os.environ.get("MD_TEST_POSTGRES_BIN", "/usr/lib/postgresql/*/bin")))
         if not bins:
             sys.exit("databases.py: PostgreSQL is not installed; apt-get install postgresql")
         self.bin = pathlib.Path(bins[-1])
@@ -82,7 +83,16 @@ class Mysql:
         return accepts(self.port)
 
 
-SERVERS = {kind.name: kind for kind in (Postgres, Mysql)}
+class OracleMysql(Mysql):
+    def prepare(self):
+        return [*self.serve()[:3], "--initialize-insecure"]
+
+    def serve(self):
+        options = [option for option in super().serve()[1:] if option != "--skip-name-resolve"]  # its root is root@localhost
+        return [pathlib.Path(os.environ["MD_TEST_MYSQL_BIN"]) / "mysqld", *options, "--mysqlx=OFF"]
+
+
+SERVERS = {kind.name: kind for kind in (Postgres, OracleMysql if "MD_TEST_MYSQL_BIN" in os.environ else Mysql)}
 
 
 def install_certificate(tls, home, account):

@@ -93,7 +93,11 @@ class FaultProxy:
             target_reader, target = await asyncio.open_connection("127.0.0.1", self.target_port)
             self._writers.add(target)
             heard = self._count_exchanges(reader)
-            await asyncio.gather(self._pass_on(reader, target, heard), self._pass_on(target_reader, writer, heard, self._is_spent))
+            try:
+                await asyncio.gather(self._pass_on(reader, target, heard), self._pass_on(target_reader, writer, heard, self._is_spent))
+            except OSError:
+                await self._flows.wait()  # a silent link does not pass on a reset either
+                raise
         except (OSError, asyncio.CancelledError):
             reset(writer)
         finally:
@@ -103,21 +107,30 @@ class FaultProxy:
                     one.close()
             self._tasks.discard(task)
 
+    def _inspector(self):
+        """For subclasses: a function that sees each piece of one connection, and returns "before" or "after" to go silent there."""
+        return lambda piece, is_request: None
+
     def _count_exchanges(self, client):
         place, last = len(self.exchanges), None
         self.exchanges.append(0)
+        inspect = self._inspector()
 
-        def heard(side):
+        def heard(side, piece):
             nonlocal last
             self.exchanges[place] += last is client and side is not client
             last = side
+            return inspect(piece, side is client)
         return heard
 
     async def _pass_on(self, reader, writer, heard, is_spent=lambda passed: 0):
         passed = 0
         while piece := await reader.read(CHUNK):
-            heard(reader)
-            await self._hold_back()
+            moment = heard(reader, piece)
+            if moment:
+                self._flows.clear()
+            if moment != "after":
+                await self._hold_back()
             passed += len(piece)
             surplus = is_spent(passed)
             writer.write(piece[:len(piece) - surplus] if surplus else piece)

@@ -50,12 +50,10 @@ SqlFailure classifySqlite(const QString &code)
 SqlFailure classifyPostgres(const QString &state)
 {
     static constexpr std::array codes = {
-        Code{"23505"_L1, SqlFailure::Conflict},       Code{"40001"_L1, SqlFailure::Transient},
-        Code{"40P01"_L1, SqlFailure::Transient},      Code{"25006"_L1, SqlFailure::ReadOnly},
-        Code{"55P03"_L1, SqlFailure::LockTimeout},    Code{"57014"_L1, SqlFailure::Timeout},
-        Code{"25P03"_L1, SqlFailure::ConnectionLost}, Code{"0A000"_L1, SqlFailure::StalePlan},
-        Code{"26000"_L1, SqlFailure::StalePlan},      Code{"3D000"_L1, SqlFailure::Refused},
-        Code{"42501"_L1, SqlFailure::Refused},        Code{"53100"_L1, SqlFailure::Full},
+        Code{"23505"_L1, SqlFailure::Conflict},       Code{"40001"_L1, SqlFailure::Transient},   Code{"40P01"_L1, SqlFailure::Transient},
+        Code{"25006"_L1, SqlFailure::ReadOnly},       Code{"55P03"_L1, SqlFailure::LockTimeout}, Code{"57014"_L1, SqlFailure::Timeout},
+        Code{"25P03"_L1, SqlFailure::ConnectionLost}, Code{"0A000"_L1, SqlFailure::StalePlan},   Code{"26000"_L1, SqlFailure::StalePlan},
+        Code{"3D000"_L1, SqlFailure::Refused},        Code{"42501"_L1, SqlFailure::Refused},     Code{"53100"_L1, SqlFailure::Full},
     };
     if (state.isEmpty()) // the client library failed, not the server
         return SqlFailure::ConnectionLost;

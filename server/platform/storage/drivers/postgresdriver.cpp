@@ -26,8 +26,7 @@ QString quoted(QString value)
 
 SetUpResult describePostgres(QSqlDatabase &connection, const DatabaseOptions &options, const HostAddress &address)
 {
-    QStringList settings = {u"connect_timeout=%1"_s.arg(qMax(2, wholeSeconds(options.connectTimeout))),
-                            u"gssencmode=disable"_s,
+    QStringList settings = {u"connect_timeout=%1"_s.arg(qMax(2, wholeSeconds(options.connectTimeout))), u"gssencmode=disable"_s,
                             u"application_name="_s + quoted(u"metrics-dashboard "_s + options.origin)};
     const auto add = [&](QLatin1StringView key, const QString &value) {
         if (!value.isEmpty())
