@@ -3,7 +3,7 @@
 # To add a part: name it in PARTS and in usage(), and write its function part_NAME.
 set -eu
 cd "$(dirname "$0")/.."
-PARTS="elasticsearch opensearch upgrade clients keycloak backup commits galera outage pods image"
+PARTS="elasticsearch opensearch upgrade prometheus clients keycloak backup commits galera outage pods image"
 export MDASH_EXTENDED="${MDASH_EXTENDED:-$PWD/build/extended}"
 
 usage() {
@@ -15,6 +15,7 @@ Runs the named parts, or all of them. Each installs what it needs; Debian packag
   elasticsearch   queries against Elasticsearch 8.17.0, from Maven Central
   opensearch      the same against OpenSearch 2.19.1, from Maven Central
   upgrade         three nodes of schema release 3 upgraded, downgraded and upgraded again while alerts fire; builds that release
+  prometheus      three nodes, which are killed and frozen, must notify as Prometheus and Alertmanager do
   backup          backs up each kind of database under load, and restores the file into each kind
   commits         a fault at each commit, on Debian's databases and on MySQL 8.4 and PostgreSQL 18; needs micromamba
   galera          nodes on three Galera servers with a single writer, which fails over
@@ -27,6 +28,9 @@ Runs the named parts, or all of them. Each installs what it needs; Debian packag
   MDASH_SERVER      the node to test, as for the HTTP tests; build it first
   MDASH_OLD_SERVER  a node of schema release 3, instead of building one
   MDASH_CHART       image: directory of Grafana's Helm chart, to configure the nodes as it does; needs helm
+  MDASH_RULES       prometheus: directory of rule files, instead of generated rules
+  MDASH_MINUTES     prometheus: length of the run; 10
+  MD_TEST_SEED      prometheus: seed of the rules, routes, silences, series and failures; 1
   MDASH_EXTENDED    where downloads are kept; build/extended
 END
 }
@@ -73,6 +77,11 @@ part_commits() {
 part_outage() {
     install_packages postgresql mariadb-server python3-pytest python3-requests
     /usr/bin/python3 -B -m pytest -q -rf -p no:cacheprovider tests/http/extended/try_outage.py
+}
+
+part_prometheus() {
+    install_packages postgresql prometheus prometheus-alertmanager python3-pytest python3-requests python3-yaml
+    /usr/bin/python3 -B -m pytest -q -rfP -p no:cacheprovider tests/http/extended/try_reference.py
 }
 
 part_pods() {
