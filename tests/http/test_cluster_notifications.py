@@ -1,6 +1,7 @@
 """Each alert change is notified once, even if nodes fail during delivery. An unknown delivery status is reported as unknown."""
 import pytest
 from ports import wait_until
+from processes import state_of
 from receiver import Receiver
 
 FOLDER = "alerts"
@@ -108,6 +109,22 @@ def test_another_node_takes_over_what_a_dead_one_had_claimed(make_cluster, recei
     assert len(receiver.requests()) == 1
     details = other.api()("GET", "/api/alerting/notifications/" + messages(other)[0]["nkey"]).json()
     assert details["notification"]["repeatPossible"] is False
+
+
+@pytest.mark.only_on("postgres")
+def test_a_sender_that_froze_is_replaced_and_sends_nothing_when_it_resumes(make_cluster, receiver):
+    frozen, other = make_cluster(count=2, balancer=None, start=False).nodes
+    frozen.environment = {"MD_FAILPOINT": "notify.half_body:stop@1"}
+    frozen.start()
+    set_up(frozen, receiver.url)
+    assert frozen.api()("POST", "/api/alertmanager/grafana/api/v2/alerts", json=[{"labels": {"alertname": "Down"}}]).ok
+    wait_until(lambda: state_of(frozen.process.pid) == "T", 40, "the node freezes")
+    other.start()
+    wait_for_states(other, "sent")
+    frozen.thaw()
+    path = "/api/alerting/notifications/" + messages(other)[0]["nkey"]
+    wait_until(lambda: "the node aborted the attempt" in other.api()("GET", path).text, 40, "the abort is recorded", 0.2)
+    assert [each["headers"]["X-MD-Repeat-Possible"] for each in receiver.requests() if isinstance(each["body"], dict)] == ["true"]
 
 
 def test_a_failing_receiver_is_reported_and_delays_no_other(make_cluster, receiver, tmp_path):

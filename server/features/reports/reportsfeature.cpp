@@ -110,7 +110,7 @@ Result<std::vector<PendingNotification>> ReportsWorker::findRuns(bool mayTakeOve
         qCCritical(lcReports).noquote() << "failed to queue a report:" << queued.error().detail;
     OutboxStore outbox(m_database, m_node.leases->owner(), reportQueue);
     auto own = mayTakeOver ? std::vector<PendingNotification>() : outbox.findOfPreviousIncarnations();
-    return own && own->empty() ? outbox.findDue({}, mayTakeOver) : own;
+    return own && own->empty() ? outbox.findDue(mayTakeOver) : own;
 }
 
 void ReportsWorker::compose(const ClaimedNotification &run, std::shared_ptr<const std::atomic<bool>> isUnwanted,

@@ -12,7 +12,7 @@ class ClockJumpGuard
 {
 public:
     static constexpr Millis tolerance{2'000};
-    /// The usual lease for sending a notification: 3 s to connect, 30 s for the response and a margin of 5 s. Shard leases are shorter.
+    /// The usual lease of a release 3 node for sending a notification. Current leases and shard leases are shorter.
     /// After this time, the leases that were granted before the jump have been renewed, released or have really expired.
     static constexpr Millis takeoverPause{38'000};
 

@@ -373,6 +373,8 @@ std::size_t Transfer::giveBody(char *buffer, std::size_t most)
         else if (m_sentBody < half)
             most = std::min(most, half - m_sentBody);
     }
+    if (m_sentBody < m_request.body.size() && !gate.mayWrite())
+        return CURL_READFUNC_ABORT;
     const std::size_t count = m_request.body.copy(buffer, most, m_sentBody);
     m_sentBody += count;
     return count;

@@ -5,7 +5,6 @@
 #include "platform/storage/schemastore.h"
 
 #include <QLoggingCategory>
-#include <QRandomGenerator>
 
 #include <pthread.h>
 
@@ -72,7 +71,10 @@ Result<void> AlertDeliveryNode::start()
                                                                        .clock = m_node.clock,
                                                                        .boot = m_node.boot,
                                                                        .metrics = m_metrics,
-                                                                       .imageAt = std::bind_front(&AlertImagesNode::png, &m_images)});
+                                                                       .imageAt = std::bind_front(&AlertImagesNode::png, &m_images),
+                                                                       .timeouts = ReceiverTimeouts::of(*m_node.settings),
+                                                                       .secretKey = m_node.secretKey,
+                                                                       .onProgress = [this] { wake(); }});
     m_thread = std::thread([this] { run(); });
     return {};
 }
@@ -85,9 +87,16 @@ void AlertDeliveryNode::stop()
         const std::lock_guard lock(m_mutex);
         m_isStopping = true;
     }
-    m_stopped.notify_all();
+    m_changed.notify_all();
     m_thread.join();
     m_sender.reset();
+}
+
+void AlertDeliveryNode::wake()
+{
+    const std::lock_guard lock(m_mutex);
+    m_isWoken = true;
+    m_changed.notify_all();
 }
 
 std::unique_ptr<AlertDeliveryNode::Context> AlertDeliveryNode::connect()
@@ -105,7 +114,7 @@ std::unique_ptr<AlertDeliveryNode::Context> AlertDeliveryNode::connect()
                    .rootUrl = m_node.rootUrl.toString(QUrl::FullyEncoded).toStdString(),
                    .configOf = [&created](OrgId orgId, qint64 version) { return created.configOf(orgId, version); },
                    .unsendableReason = {},
-                   .hasCapacity = {},
+                   .takeSlot = {},
                    .imageUrlOf = std::bind_front(&AlertImagesNode::urlOf, &m_images, std::ref(created.images))};
     context->notifier = std::make_unique<Notifier>(
         *context->database, *m_sender, NotifierDependencies{.node = std::move(node), .boot = m_node.boot, .metrics = m_metrics});
@@ -148,13 +157,14 @@ void AlertDeliveryNode::run()
     std::unique_ptr<Context> context;
     std::unique_lock lock(m_mutex);
     while (!m_isStopping) {
+        m_isWoken = false;
         lock.unlock();
         const bool isMore = poll(context);
         countUndelivered(context.get());
         lock.lock();
-        if (!isMore) // keeps nodes from polling at the same time
-            m_stopped.wait_for(lock, Notifier::interval * QRandomGenerator::global()->bounded(70, 131) / 100,
-                               [this] { return m_isStopping; });
+        if (!isMore)
+            m_changed.wait_for(lock, context ? context->notifier->takeIdleTime() : Notifier::interval,
+                               [this] { return m_isStopping || m_isWoken; });
     }
 }
 

@@ -19,6 +19,8 @@ public:
     ~AlertDeliveryNode() override;
     Result<void> start() override;
     void stop() override;
+    /// Polls without delay. Callable from any thread.
+    void wake();
 
 private:
     struct Context;
@@ -36,8 +38,8 @@ private:
     Millis m_nextCountAt{0}; // by the boot clock
     bool m_wasUnavailable = false; // the database was unavailable at the last poll
     std::mutex m_mutex;
-    std::condition_variable m_stopped;
-    bool m_isStopping = false; // guarded by m_mutex
+    std::condition_variable m_changed;
+    bool m_isStopping = false, m_isWoken = false; // guarded by m_mutex
     std::thread m_thread;
 };
 

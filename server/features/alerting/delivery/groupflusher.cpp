@@ -1,58 +1,22 @@
 #include "features/alerting/delivery/groupflusher.h"
 
 #include "base/failpoint.h"
-#include "base/try.h"
-#include "base/utf8.h"
 #include "features/alerting/alerts/silencesstore.h"
-#include "features/alerting/delivery/incidentkeys.h"
-#include "features/alerting/integrations/alertmanagerformat.h"
-#include "features/alerting/integrations/notificationpayload.h"
-#include "features/alerting/outbox/outboxstore.h"
-#include "features/alerting/routing/integrationname.h"
+#include "features/alerting/outbox/queuesql.h"
 #include "features/alerting/routing/policyroutes.h"
 #include "features/alerting/states/alertstatesstore.h"
-#include "platform/crypto/digest.h"
-#include "platform/storage/columns.h"
-#include "platform/storage/dialect.h"
+#include "platform/storage/batchwrite.h"
 
-#include <map>
+#include <QDeadlineTimer>
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
 
-constexpr qsizetype maxTitleLength = 190;
-constexpr Millis waitsForRoute = std::chrono::minutes(5); // for a group whose route is gone, until evaluation moves its members
-
-QString storableTitle(const QString &title)
-{
-    return title.left(maxTitleLength).replace(QChar(u'\0'), QChar(QChar::ReplacementCharacter));
-}
-
-/// The explanation of the group's last flush that the API and the console show.
-std::string reasonJson(const FlushPlan &plan, const std::vector<std::string> &idempotencyKeys, TimePoint timestamp)
-{
-    std::string text;
-    JsonWriter json(text);
-    json.beginObject().member("at", epochMillisOf(timestamp)).key("integrations").beginArray();
-    for (std::size_t i = 0; i < plan.integrations.size(); ++i) {
-        const IntegrationFlush &flush = plan.integrations[i];
-        json.beginObject().member("uid", flush.integrationUid).member("reason", QString(nameOf(flush.reason)));
-        json.key("detail").beginArray();
-        for (const QString &each : flush.detail)
-            json.value(each);
-        json.endArray().member("nkey", idempotencyKeys[i]).endObject();
-    }
-    json.endArray().endObject();
-    return text;
-}
-
-TimePoint waitingSinceOf(const FlushInput &input, const IntegrationFlush &flush)
-{
-    const auto known = std::ranges::find(input.logEntries, flush.integrationUid, &NotificationLogEntry::integrationUid);
-    return flush.supersedesLast && known != input.logEntries.end() && known->last ? known->last->waitingSince : input.now;
-}
+// A batch ends after the group that reaches one of these limits.
+constexpr qint64 maxBatchMembers = 2'000;
+constexpr Millis maxBatchTime{500};
 
 } // namespace
 
@@ -67,86 +31,95 @@ const NotificationRoute *findRoute(const NotificationRoute &root, std::string_vi
     return nullptr;
 }
 
-std::string messageKey(const QString &clusterId, const QString &integrationUid, const std::string &groupId, qint64 seq,
-                       const std::vector<AlertInstance> &instances, const NotificationContent &content)
-{
-    constexpr std::string_view digits = "abcdefghijklmnopqrstuvwxyz234567";
-    constexpr int digitBits = 5;
-    QByteArray text =
-        clusterId.toUtf8() + '\n' + integrationUid.toUtf8() + '\n' + QByteArray::fromStdString(groupId) + '\n' + QByteArray::number(seq);
-    text += '\n' + content.notifiedSet.bytes();
-    for (const std::size_t i : content.resolved)
-        text += '\n' + QByteArray::number(instanceHashOf(instances[i]));
-    std::string key;
-    unsigned bits = 0;
-    int count = 0;
-    for (const char byte : sha256(text)) {
-        bits = (bits << 8) | static_cast<unsigned char>(byte);
-        for (count += 8; count >= digitBits; count -= digitBits)
-            key += digits[(bits >> (count - digitBits)) & 31u];
-    }
-    key += digits[(bits << (digitBits - count)) & 31u];
-    return key;
-}
-
-Result<GroupFlusher::DueGroups> GroupFlusher::findDue(Millis timeout)
+Result<DueGroups> GroupFlusher::findDue()
 {
     m_inhibiting.clear();
-    DueGroups due;
-    TRY(m_database.forEach(
-        u"SELECT '' AS group_id, 0 AS late, SCANNOW AS now UNION ALL SELECT group_id, late, now FROM (SELECT group_id, SCANNOW - next_flush_at AS late,"
-        " SCANNOW AS now FROM alert_group WHERE next_flush_at <= SCANNOW - ? ORDER BY next_flush_at LIMIT %1) AS due"_s.arg(maxDue),
-        {static_cast<qint64>(timeout.count())}, [&](const Row &row) {
-            due.now = fromEpochMillis(row.integer(2));
-            if (std::string id = row.utf8(0); !trimmed(id).empty())
-                due.groups.push_back({std::move(id), Millis(row.integer(1))});
-        }));
-    return due;
+    return findDueGroups(m_database);
 }
 
-Result<std::optional<GroupFlusher::Group>> GroupFlusher::lock(const std::string &groupId)
+/// Returns the groups in the given order.
+Result<std::vector<LockedGroup>> GroupFlusher::lock(std::span<const std::string> groupIds)
 {
     static constexpr Columns columns(
-        {"org_id",
+        {"group_id",
+         "org_id",
          "route_uid",
+         "own_route",
          "group_labels",
+         "receiver",
          "grid_from",
+         "waits_until",
+         "flushes",
+         "last_why",
+         {"flush_at", "CASE WHEN %1 THEN 0 ELSE slot_at END"},
          {"now", "DBNOW"},
-         {"config_version", "(SELECT MAX(version) FROM alert_config WHERE alert_config.org_id = alert_group.org_id)"},
-         "slot_at",
-         "own_route"});
-    return m_database.selectOne(
-        columns.select(u"FROM alert_group WHERE group_id = ? AND next_flush_at <= DBNOW {forupdate} {skiplocked}"_s),
-        {SqlValue::text(groupId)}, [&](const Row &row) {
-            return Group{.id = groupId,
-                         .orgId = row.id<OrgId>(columns["org_id"]),
-                         .routeUid = row.utf8(columns["route_uid"]),
-                         .labels = readLabels(row.utf8(columns["group_labels"])),
-                         .scheduleOrigin = fromEpochMillis(row.integer(columns["grid_from"])),
-                         .now = fromEpochMillis(row.integer(columns["now"])),
-                         .configVersion = row.integer(columns["config_version"]),
-                         .flushAt = fromEpochMillis(row.integer(columns["slot_at"])),
-                         .ownRoute = row.utf8(columns["own_route"])};
+         {"members", "(SELECT COUNT(*) FROM alert_group_member m WHERE m.group_id = alert_group.group_id)"},
+         {"config_version", "(SELECT MAX(version) FROM alert_config WHERE alert_config.org_id = alert_group.org_id)"}});
+    static const QString sql =
+        columns.select(u"FROM alert_group WHERE %2 AND group_id IN %3 {forupdate} {skiplocked}"_s)
+            .arg(hasFinishedWaitingSql(), queuesql::withoutIndex(u"next_flush_at <= DBNOW OR "_s + hasFinishedWaitingSql()));
+    SqlValues ids;
+    std::ranges::transform(groupIds, std::back_inserter(ids), &SqlValue::text);
+    std::map<std::string, LockedGroup> locked;
+    TRY(selectByKeys(m_database, sql, {}, ids, [&](const Row &row) {
+        const std::string id = row.utf8(columns["group_id"]);
+        locked[id] = {.id = id,
+                      .orgId = row.id<OrgId>(columns["org_id"]),
+                      .routeUid = row.utf8(columns["route_uid"]),
+                      .ownRoute = row.utf8(columns["own_route"]),
+                      .labels = readLabels(row.utf8(columns["group_labels"])),
+                      .receiver = row.text(columns["receiver"]),
+                      .scheduleOrigin = fromEpochMillis(row.integer(columns["grid_from"])),
+                      .now = fromEpochMillis(row.integer(columns["now"])),
+                      .flushAt = fromEpochMillis(row.integer(columns["flush_at"])),
+                      .waitsUntil = fromEpochMillis(row.integer(columns["waits_until"])),
+                      .configVersion = row.integer(columns["config_version"]),
+                      .flushes = row.integer(columns["flushes"]),
+                      .memberCount = row.integer(columns["members"]),
+                      .lastReason = row.utf8(columns["last_why"])};
+    }));
+    std::vector<LockedGroup> groups;
+    for (const std::string &id : groupIds) {
+        if (auto found = locked.extract(id))
+            groups.push_back(std::move(found.mapped()));
+    }
+    return groups;
+}
+
+Result<void> GroupFlusher::readRows(std::vector<LockedGroup> &groups)
+{
+    const SqlValues ids = idsOfGroups(groups);
+    auto logEntries = TRY(NotificationLogStore(m_database).ofGroups(ids));
+    std::map<std::string, LockedGroup *> byId;
+    for (LockedGroup &group : groups) {
+        group.logEntries = std::move(logEntries[group.id]);
+        byId[group.id] = &group;
+    }
+    return selectByKeys(
+        m_database,
+        u"SELECT m.group_id, m.rule_uid, m.labels_hash, i.labels_hash, %1 FROM alert_group_member m LEFT JOIN alert_instance i"
+        " ON i.org_id = m.org_id AND i.rule_uid = m.rule_uid AND i.labels_hash = m.labels_hash WHERE m.group_id IN %2"
+        " ORDER BY i.starts_at, m.rule_uid, m.labels_hash"_s.arg(instanceColumns(u"i"_s)),
+        {}, ids, [&](const Row &row) {
+            constexpr int firstOfInstance = 4;
+            LockedGroup &group = *byId.at(row.utf8(0));
+            if (row.isNull(3))
+                group.orphans.push_back({row.text(1), row.utf8(2)});
+            else
+                group.instances.push_back(readInstance(row, firstOfInstance));
         });
 }
 
-Result<GroupFlusher::Members> GroupFlusher::readMembers(const Group &group)
+Result<GroupFlusher::Organisation> GroupFlusher::readOrganisation(const LockedGroup &group)
 {
-    Members members;
-    TRY(m_database.forEach(u"SELECT m.rule_uid, m.labels_hash, i.labels_hash, %1 FROM alert_group_member m LEFT JOIN alert_instance i"
-                           " ON i.org_id = m.org_id AND i.rule_uid = m.rule_uid AND i.labels_hash = m.labels_hash WHERE m.group_id = ?"
-                           " ORDER BY i.starts_at, m.rule_uid, m.labels_hash"_s.arg(instanceColumns(u"i"_s)),
-                           {SqlValue::text(group.id)}, [&](const Row &row) {
-                               constexpr int firstOfInstance = 3;
-                               if (row.isNull(2))
-                                   members.orphans.push_back({row.text(0), row.utf8(1)});
-                               else
-                                   members.instances.push_back(readInstance(row, firstOfInstance));
-                           }));
-    return members;
+    auto config = m_node.configOf(group.orgId, group.configVersion);
+    if (!config && config.error().code == ErrorCode::Unavailable)
+        return tl::unexpected(config.error());
+    auto silences = TRY(SilencesStore(m_database).forFlush(group.orgId, group.now));
+    return Organisation{std::move(config), std::move(silences)};
 }
 
-Result<std::vector<Labels>> GroupFlusher::readFiring(const Group &group, const NotificationConfig &config)
+Result<std::vector<Labels>> GroupFlusher::readFiring(const LockedGroup &group, const NotificationConfig &config)
 {
     if (config.inhibitRules.empty())
         return std::vector<Labels>();
@@ -162,251 +135,86 @@ Result<std::vector<Labels>> GroupFlusher::readFiring(const Group &group, const N
     return m_inhibiting[key] = std::move(sources);
 }
 
-Result<std::optional<FlushedGroup>> GroupFlusher::flush(const std::string &groupId)
+Result<void> GroupFlusher::decideGroup(LockedGroup &group, const Organisation &organisation, FlushWriter &writer)
 {
-    auto flushed = m_database.transact([&](Transaction &) -> Result<std::optional<FlushedGroup>> {
-        const auto group = TRY(lock(groupId));
-        if (!group)
-            return std::nullopt;
-        auto done = TRY(decideAndWrite(*group));
-        TRY(failPoint(FailPoint::NotifyBeforeDecideCommit));
-        return std::optional(std::move(done));
-    });
-    if (flushed && *flushed && !(*flushed)->messages.empty())
-        static_cast<void>(failPoint(FailPoint::NotifyDecided));
-    return flushed;
-}
-
-Result<Millis> GroupFlusher::postpone(const std::string &groupId, const Error &error)
-{
-    constexpr Millis firstPause = std::chrono::seconds(5), maxPause = std::chrono::minutes(5);
-    constexpr qint64 maxDoublings = 6;
-    const SqlValue id = SqlValue::text(groupId);
-    const auto before = TRY(m_database.selectOne(u"SELECT last_why FROM alert_group WHERE group_id = ?"_s, {id}, [](const Row &row) {
-        const auto reason = JsonDocument::parse(row.utf8(0));
-        return reason ? reason->root()["failures"].integer() : 0;
-    }));
-    const qint64 failures = before.value_or(0);
-    const Millis pause = std::min(maxPause, firstPause * (1 << std::min(failures, maxDoublings)));
-    std::string reason;
-    JsonWriter(reason).beginObject().member("failures", failures + 1).member("error", error.detail).endObject();
-    return m_database
-        .execute(
-            u"UPDATE alert_group SET next_flush_at = DBNOW + ?, slot_at = 0, last_why = ? WHERE group_id = ? AND next_flush_at <= DBNOW"_s,
-            {static_cast<qint64>(pause.count()), SqlValue::text(reason), id})
-        .map([pause](qint64) { return pause; });
-}
-
-Result<FlushedGroup> GroupFlusher::decideAndWrite(const Group &group)
-{
-    const auto config = TRY(m_node.configOf(group.orgId, group.configVersion));
-    const auto own = group.ownRoute.empty() ? std::nullopt : ownRouteOf(*config, group.ownRoute);
-    const NotificationRoute *route = own ? &*own : findRoute(config->root, group.routeUid);
-    if (!route) {
-        TRY(m_database.execute(u"UPDATE alert_group SET next_flush_at = ?, last_why = ? WHERE group_id = ?"_s,
-                               {epochMillisOf(group.now + waitsForRoute), SqlValue::text(noRouteReason), SqlValue::text(group.id)}));
-        return FlushedGroup();
+    if (!organisation.config) {
+        writer.addFailure(group, organisation.config.error());
+        return {};
     }
-    auto members = TRY(readMembers(group));
-    auto logEntries = TRY(m_notificationLog.of(group.id));
-    auto silences = TRY(SilencesStore(m_database).forFlush(group.orgId, group.now));
-    auto firing = TRY(readFiring(group, *config));
-    FlushInput input{.config = *config,
+    const NotificationConfig &config = **organisation.config;
+    const auto own = group.ownRoute.empty() ? std::nullopt : ownRouteOf(config, group.ownRoute);
+    const NotificationRoute *route = own ? &*own : findRoute(config.root, group.routeUid);
+    if (!route) {
+        writer.addWithoutRoute(group);
+        return {};
+    }
+    auto firing = TRY(readFiring(group, config));
+    FlushInput input{.config = config,
                      .route = *route,
-                     .instances = std::move(members.instances),
-                     .logEntries = std::move(logEntries),
+                     .instances = std::move(group.instances),
+                     .logEntries = std::move(group.logEntries),
                      .firingLabels = std::move(firing),
                      .scheduleOrigin = group.scheduleOrigin,
                      .now = group.now,
                      .flushAt = group.flushAt};
-    input.setSilences(silences);
-    return write(group, input, decide(input), members.orphans);
+    input.setSilences(organisation.silences);
+    return writer.add(group, input, decide(input));
 }
 
-Result<FlushedGroup> GroupFlusher::write(const Group &group, const FlushInput &input, const FlushPlan &plan,
-                                         const std::vector<Member> &orphans)
+Result<FlushedGroups> GroupFlusher::flushLocked(std::vector<LockedGroup> groups)
 {
-    FlushedGroup flushed;
-    TimePoint nextFlushAt = plan.nextFlushAt;
-    std::vector<std::string> idempotencyKeys(plan.integrations.size());
-    for (std::size_t i = 0; i < plan.integrations.size(); ++i) {
-        const IntegrationFlush &flush = plan.integrations[i];
-        const auto known = std::ranges::find(input.logEntries, flush.integrationUid, &NotificationLogEntry::integrationUid);
-        if (flush.supersedesLast) {
-            const auto superseded = TRY(supersede(*known));
-            if (!superseded) { // a node is sending it now
-                nextFlushAt = std::min(nextFlushAt, group.now + flushRetryDelay);
-                continue;
-            }
-            ++flushed.superseded;
-        }
-        if (!flush.notified)
-            continue;
-        const qint64 seq = known == input.logEntries.end() ? epochMillisOf(group.scheduleOrigin) : known->seq;
-        auto idempotencyKey = TRY(flush.message ? insert(group, input, flush, seq + 1, flushed) : Result<std::string>());
-        TRY(m_notificationLog.write(group.id, flush.integrationUid, flush.message ? seq + 1 : seq, *flush.notified, flush.notifiedAt,
-                                    idempotencyKey));
-        idempotencyKeys[i] = std::move(idempotencyKey);
+    std::vector<std::string> ids;
+    std::ranges::transform(groups, std::back_inserter(ids), &LockedGroup::id);
+    std::size_t fitting = 0;
+    for (qint64 members = 0; fitting < groups.size() && members < maxBatchMembers; ++fitting)
+        members += groups[fitting].memberCount;
+    groups.resize(fitting);
+    TRY(readRows(groups));
+    FlushWriter writer(m_database, m_node, groups);
+    std::map<OrgId, Organisation> organisations;
+    const QDeadlineTimer deadline(maxBatchTime);
+    for (LockedGroup &group : groups) {
+        if (!organisations.contains(group.orgId))
+            organisations[group.orgId] = TRY(readOrganisation(group));
+        TRY(decideGroup(group, organisations[group.orgId], writer));
+        if (deadline.hasExpired())
+            break;
     }
-    std::vector<Member> left = orphans;
-    for (const std::size_t position : plan.removable)
-        left.push_back({input.instances[position].ruleUid, input.instances[position].labelsHash});
-    TRY(cancelNotificationsOf(plan.removedIntegrations, input.logEntries));
-    TRY(removeMembers(group, left));
-    const TimePoint checkAt =
-        nextFlushAt == neverFlushed ? neverFlushed : std::min(nextFlushAt, plan.fallbackCheckAt.value_or(nextFlushAt));
-    const bool isSilent = group.now < group.flushAt && flushed.decided == 0;
-    TRY(m_database.execute(u"UPDATE alert_group SET next_flush_at = ?, slot_at = ?, flushes = flushes + 1, last_why = COALESCE(?, last_why)"
-                           " WHERE group_id = ?"_s,
-                           {epochMillisOf(checkAt), checkAt < nextFlushAt ? epochMillisOf(nextFlushAt) : 0,
-                            isSilent ? SqlValue(std::nullopt) : SqlValue::text(reasonJson(plan, idempotencyKeys, group.now)),
-                            SqlValue::text(group.id)}));
+    FlushedGroups flushed = TRY(writer.write());
+    flushed.remaining.assign(ids.begin() + flushed.groups, ids.end());
     return flushed;
 }
 
-Result<bool> GroupFlusher::supersede(const NotificationLogEntry &logEntry)
+Result<FlushedGroups> GroupFlusher::flushAll(std::span<const std::string> groupIds)
 {
-    return m_database
-        .execute(u"UPDATE alert_outbox SET state = 'superseded', finished_at = DBNOW WHERE nkey = ? AND state = 'queued' AND fence = ?"_s,
-                 {SqlValue::text(logEntry.last->idempotencyKey), logEntry.last->fence})
-        .map(anyRow);
+    auto flushed = m_database.transact([&](Transaction &) -> Result<FlushedGroups> {
+        auto groups = TRY(lock(groupIds));
+        if (groups.empty())
+            return FlushedGroups();
+        auto done = TRY(flushLocked(std::move(groups)));
+        TRY(failPoint(FailPoint::NotifyBeforeDecideCommit));
+        return done;
+    });
+    if (flushed && !flushed->messages.empty())
+        static_cast<void>(failPoint(FailPoint::NotifyDecided));
+    return flushed;
 }
 
-Result<NotificationSubject> GroupFlusher::subjectOf(const Group &group, const FlushInput &input, const IntegrationFlush &flush)
+Result<std::optional<FlushedGroups>> GroupFlusher::flush(const std::string &groupId)
 {
-    const auto [point, integration] = findIntegration(input.config, flush.integrationUid);
-    const IntegrationSettings settings(*integration);
-    NotificationSubject subject{.orgId = group.orgId,
-                                .receiver = point->name,
-                                .groupKey = group.routeUid + ':' + writeLabels(group.labels),
-                                .groupLabels = group.labels,
-                                .rootUrl = m_node.rootUrl,
-                                .maxAlerts = static_cast<std::size_t>(std::max<qint64>(0, settings.number("maxAlerts"))),
-                                .config = &input.config,
-                                .integration = integration,
-                                .notes = flush.notes,
-                                .imageUrlOf = m_node.imageUrlOf};
-    if (hasAlertmanagerFormat(settings))
-        subject.groupKey = alertmanagerGroupKey(input.config.root, input.route, group.labels, settings);
-    if (!hasIncidents(integration->type))
-        return subject;
-    return incidentKeyOf(m_database, group.id, *integration, alertmanagerGroupKey(input.config.root, input.route, group.labels, settings))
-        .map([&](const std::string &key) {
-            subject.incidentKey = key;
-            return std::move(subject);
-        });
+    auto flushed = TRY(flushAll({&groupId, 1}));
+    return flushed.groups == 0 ? std::nullopt : std::optional(std::move(flushed));
 }
 
-Result<std::string> GroupFlusher::insert(const Group &group, const FlushInput &input, const IntegrationFlush &flush, qint64 seq,
-                                         FlushedGroup &flushed)
+Result<FlushedGroups> GroupFlusher::postpone(const std::string &groupId, const Error &error)
 {
-    const NotificationContent &content = *flush.message;
-    const auto [point, integration] = findIntegration(input.config, flush.integrationUid);
-    const auto subject = TRY(subjectOf(group, input, flush));
-    NotificationPayload payload = notificationPayload(subject, input.instances, content);
-    ClaimedNotification message{.idempotencyKey =
-                                    messageKey(m_node.clusterId, flush.integrationUid, group.id, seq, input.instances, content),
-                                .orgId = group.orgId,
-                                .groupId = group.id,
-                                .integrationUid = flush.integrationUid,
-                                .seq = seq,
-                                .isAtMostOnce = !integration->isAtLeastOnce,
-                                .payload = std::move(payload.json),
-                                .fence = 1,
-                                .decidedAt = group.now,
-                                .claimedAt = group.now,
-                                .configVersion = input.config.version};
-    const QString problem = integration->isShadowed ? QString() : m_node.unsendableReason(*integration);
-    const bool isOpen = problem.isEmpty() && !integration->isShadowed;
-    const bool isOwned = isOpen && m_node.hasCapacity(*integration);
-    const NotificationState state = integration->isShadowed ? NotificationState::Shadowed
-                                    : !problem.isEmpty()    ? NotificationState::Failed
-                                    : isOwned               ? NotificationState::Claimed
-                                                            : NotificationState::Queued;
-    const ColumnValues row{
-        {"nkey", SqlValue::text(message.idempotencyKey)},
-        {"org_id", group.orgId},
-        {"group_id", SqlValue::text(group.id)},
-        {"integration_uid", flush.integrationUid},
-        {"seq", seq},
-        {"kind", flush.kind()},
-        {"delivery", message.isAtMostOnce ? u"amo"_s : u"alo"_s},
-        {"config_version", input.config.version},
-        {"payload", SqlValue::text(message.payload)},
-        {"tells", content.notifiedSet.bytes()},
-        {"state", QString(nameOf(state))},
-        {"owner", isOwned ? m_node.owner : QString()},
-        {"fence", isOwned ? 1 : 0},
-        {"lease_ms", static_cast<qint64>(OutboxStore::claimDuration.count())},
-        {"lease_until", isOwned ? group.now + OutboxStore::claimDuration : TimePoint()},
-        {"attempt", 0},
-        {"amb", 0},
-        {"available_at", group.now},
-        {"decided_at", group.now},
-        {"decided_by", m_node.owner},
-        {"finished_at", isOpen ? SqlValue(std::nullopt) : SqlValue(epochMillisOf(group.now))},
-        {"last_error", problem},
-        {"receiver", point->name.left(maxTitleLength)},
-        {"title", storableTitle(payload.title)},
-        {"firing", static_cast<qint64>(content.firing.size())},
-        {"resolved", static_cast<qint64>(content.resolved.size())},
-        {"waiting_since", waitingSinceOf(input, flush)},
-        {"in_place_of", flush.fallbackFor},
-        {"grid_from", group.scheduleOrigin},
-        {"integration_name", integrationNameOf(*point, *integration).left(maxTitleLength)},
-    };
-    TRY(m_database.execute(row.insertInto(u"alert_outbox"_s), row.values()));
-    TRY(nameRules(message, input, content));
-    ++flushed.decided;
-    flushed.unsendable += problem.isEmpty() ? 0 : 1;
-    const std::string idempotencyKey = message.idempotencyKey;
-    if (isOwned)
-        flushed.messages.push_back(std::move(message));
-    return idempotencyKey;
-}
-
-/// Records the rules of the notification, for permission checks and searches.
-Result<void> GroupFlusher::nameRules(const ClaimedNotification &message, const FlushInput &input, const NotificationContent &content)
-{
-    std::map<QString, const Labels *> rules;
-    for (const auto *places : {&content.firing, &content.resolved}) {
-        for (const std::size_t i : *places)
-            rules.try_emplace(input.instances[i].ruleUid, &input.instances[i].labels);
-    }
-    for (const auto &[rule, labels] : rules) {
-        TRY(m_database.execute(u"INSERT INTO alert_message_rule (nkey, org_id, rule_uid, rule_title) VALUES (?, ?, ?, ?)"_s,
-                               {SqlValue::text(message.idempotencyKey), message.orgId, rule, storableTitle(alertNameOf(*labels))}));
-    }
-    return {};
-}
-
-Result<void> GroupFlusher::cancelNotificationsOf(const QStringList &integrations, const std::vector<NotificationLogEntry> &logEntries)
-{
-    for (const NotificationLogEntry &each : logEntries) {
-        if (!integrations.contains(each.integrationUid))
-            continue;
-        TRY(m_database.execute(
-            u"UPDATE alert_outbox SET state = 'dead', finished_at = DBNOW, last_error = ? WHERE nkey = ? AND state = 'queued'"_s,
-            {userText("notifications.integrationRemoved", u"the integration was removed from its contact point"_s),
-             SqlValue::text(each.last->idempotencyKey)}));
-    }
-    return {};
-}
-
-Result<void> GroupFlusher::removeMembers(const Group &group, const std::vector<Member> &members)
-{
-    constexpr std::size_t batch = 100;
-    for (std::size_t first = 0; first < members.size(); first += batch) {
-        const std::size_t end = std::min(members.size(), first + batch);
-        QStringList each;
-        SqlValues values{SqlValue::text(group.id)};
-        for (std::size_t i = first; i < end; ++i) {
-            each.append(u"(rule_uid = ? AND labels_hash = ?)"_s);
-            values.insert(values.end(), {members[i].ruleUid, SqlValue::text(members[i].labelsHash)});
-        }
-        TRY(m_database.execute(u"DELETE FROM alert_group_member WHERE group_id = ? AND (%1)"_s.arg(each.join(" OR "_L1)), values));
-    }
-    return {};
+    return m_database.transact([&](Transaction &) -> Result<FlushedGroups> {
+        const auto groups = TRY(lock({&groupId, 1}));
+        FlushWriter writer(m_database, m_node, groups);
+        for (const LockedGroup &group : groups)
+            writer.addFailure(group, error);
+        return writer.write();
+    });
 }
 
 } // namespace mdash

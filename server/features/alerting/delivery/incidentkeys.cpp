@@ -2,6 +2,7 @@
 
 #include "base/json.h"
 #include "platform/crypto/digest.h"
+#include "platform/storage/batchwrite.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -12,24 +13,34 @@ bool hasIncidents(std::string_view type)
     return type == "pagerduty" || type == "opsgenie" || type == "victorops";
 }
 
-Result<std::string> incidentKeyOf(Database &database, const std::string &groupId, const Integration &integration,
-                                  const std::string &alertmanagerKey)
+Result<IncidentKeys::OpenIncidents> IncidentKeys::readOpen(const QString &integrationUid)
 {
+    OpenIncidents open;
+    TRY(selectByKeys(
+        m_database,
+        u"SELECT o.kind, o.state, o.payload, o.group_id FROM (SELECT group_id, integration_uid, MAX(seq) AS seq FROM alert_outbox"
+        " WHERE integration_uid = ? AND group_id IN %1 GROUP BY group_id, integration_uid) l"
+        " JOIN alert_outbox o ON o.group_id = l.group_id AND o.integration_uid = l.integration_uid AND o.seq = l.seq"_s,
+        {integrationUid}, m_groupIds, [&](const Row &last) {
+            const bool isShadowed = last.text(1) == "withheld"_L1;
+            if (last.text(0) == "resolved"_L1 && (isShadowed || last.text(1) == "sent"_L1))
+                return;
+            const auto payload = JsonDocument::parse(last.utf8(2));
+            open[last.utf8(3)] = {std::string(payload ? payload->root()["incidentKey"].string() : ""), isShadowed};
+        }));
+    return open;
+}
+
+Result<std::string> IncidentKeys::of(const std::string &groupId, const Integration &integration, const std::string &alertmanagerKey)
+{
+    if (!m_open.contains(integration.uid))
+        m_open[integration.uid] = TRY(readOpen(integration.uid));
     const std::string theirs = sha256Hex(alertmanagerKey).toStdString();
-    const std::string fresh = integration.isShadowed || integration.origin == IntegrationOrigin::Imported ? theirs : groupId;
-    const auto keyAfter = [&](const Row &last) {
-        const QString state = last.text(1);
-        const bool isShadowed = state == "withheld"_L1;
-        if (last.text(0) == "resolved"_L1 && (isShadowed || state == "sent"_L1))
-            return fresh;
-        const auto payload = JsonDocument::parse(last.utf8(2));
-        const std::string key(payload ? payload->root()["incidentKey"].string() : "");
-        return !key.empty() ? key : isShadowed ? theirs : groupId;
-    };
-    return database
-        .selectOne(u"SELECT kind, state, payload FROM alert_outbox WHERE group_id = ? AND integration_uid = ? ORDER BY seq DESC LIMIT 1"_s,
-                   {SqlValue::text(groupId), integration.uid}, keyAfter)
-        .map([&](const std::optional<std::string> &key) { return key.value_or(fresh); });
+    const OpenIncidents &open = m_open[integration.uid];
+    if (!open.contains(groupId))
+        return integration.isShadowed || integration.origin == IntegrationOrigin::Imported ? theirs : groupId;
+    const OpenIncident &incident = open.at(groupId);
+    return !incident.key.empty() ? incident.key : incident.isShadowed ? theirs : groupId;
 }
 
 } // namespace mdash

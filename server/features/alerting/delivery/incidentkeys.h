@@ -9,9 +9,28 @@ namespace mdash {
 [[nodiscard]] bool hasIncidents(std::string_view type);
 
 /// The key that identifies a group's incident at the service. An open incident keeps its key. A new incident of an imported integration
-/// gets the key that Alertmanager and Grafana use, the SHA-256 of @p alertmanagerKey, because the old system may have opened it. All others
-/// get the group id, which is what nodes of release 2 always send. Call in the transaction that has locked the group.
-[[nodiscard]] Result<std::string> incidentKeyOf(Database &database, const std::string &groupId, const Integration &integration,
-                                                const std::string &alertmanagerKey);
+/// gets the key that Alertmanager and Grafana use, the SHA-256 of their group key, because the old system may have opened it. All others
+/// get the group id, which is what nodes of release 2 always send.
+class IncidentKeys
+{
+public:
+    /// Use in the transaction that has locked the groups.
+    IncidentKeys(Database &database, SqlValues groupIds) : m_database(database), m_groupIds(std::move(groupIds)) {}
+
+    [[nodiscard]] Result<std::string> of(const std::string &groupId, const Integration &integration, const std::string &alertmanagerKey);
+
+private:
+    struct OpenIncident
+    {
+        std::string key; // empty if its last notification stored none
+        bool isShadowed = false;
+    };
+    using OpenIncidents = std::map<std::string, OpenIncident>; // by group
+    [[nodiscard]] Result<OpenIncidents> readOpen(const QString &integrationUid);
+
+    Database &m_database;
+    const SqlValues m_groupIds;
+    std::map<QString, OpenIncidents> m_open; // by integration
+};
 
 } // namespace mdash

@@ -1,17 +1,18 @@
 #pragma once
 
+#include "features/alerting/delivery/deliveryattempt.h"
 #include "features/alerting/delivery/deliveryjournal.h"
 #include "features/alerting/delivery/deliverymetrics.h"
+#include "features/alerting/delivery/sendslots.h"
 #include "features/alerting/integrations/serviceclient.h"
 #include "features/alerting/outbox/outboxstore.h"
 #include "features/alerting/templates/templatelibrary.h"
 #include "platform/cluster/bootclock.h"
+#include "platform/crypto/digest.h"
 #include "platform/net/egress.h"
 #include "platform/net/mailer.h"
 
 #include <condition_variable>
-#include <deque>
-#include <future>
 #include <list>
 #include <mutex>
 #include <set>
@@ -19,7 +20,7 @@
 
 namespace mdash {
 
-struct SendOutcome;
+class AttemptRecorder;
 
 /// All dependencies must outlive the sender.
 struct SenderDependencies
@@ -33,6 +34,9 @@ struct SenderDependencies
     const BootClock &boot;
     DeliveryMetrics &metrics;
     std::function<QFuture<Result<std::string>>(const QString &url)> imageAt;
+    ReceiverTimeouts timeouts{};
+    Secret secretKey{QByteArray("-")}; // the cluster's; keeps credentials from being guessed from stored pauses
+    std::function<void()> onProgress = [] {}; // called on the sender's thread when attempts have ended
 };
 
 /// Delivers claimed notifications. A request body is released only after the database has recorded that it may arrive. One thread with its
@@ -48,58 +52,45 @@ public:
 
     /// The reason why @p integration cannot send as configured, or empty if it can.
     [[nodiscard]] UserText unsendableReason(const Integration &integration) const;
-    /// Whether a notification for the integration would be sent immediately.
-    [[nodiscard]] bool hasCapacity(const QString &integrationUid, const std::string &type) const;
-    /// The integrations that have no free capacity.
-    [[nodiscard]] QStringList busyIntegrations() const;
+    [[nodiscard]] SendSlots currentSlots();
+    /// Whether the sender has the notification and has not stored its result yet.
+    [[nodiscard]] bool isSending(const std::string &idempotencyKey) const;
+    [[nodiscard]] DeliveryJournal &journal() { return m_journal; }
 
-    /// @p templates are the organisation's templates.
-    void send(const ClaimedNotification &message, const Integration &integration, const TemplateLibrary::Files &templates = {});
-    /// Fails a claimed notification permanently with @p reason.
-    void failPermanently(const ClaimedNotification &message, const QString &reason);
-    /// Writes deliveries that only the journal contains to the database.
-    Result<void> replayJournal(Database &database);
+    struct Order
+    {
+        ClaimedNotification message;
+        NotificationConfigPtr config; // the current one, so that a corrected URL or credential also applies to queued notifications
+    };
+    void send(const std::vector<Order> &orders);
 
     /// Waits briefly for in-flight notifications, then aborts the rest. Other nodes take them over.
     void stop();
 
 private:
-    struct Sending;
-    using SendingPtr = std::shared_ptr<Sending>;
-    struct Event
+    /// The attempts that wait for the database thread, by the step that they have completed.
+    struct Work
     {
-        SendingPtr sending;
-        std::optional<DeliveryReport> report; // nullopt: the attempt is about to start, or to release its body
-    };
-    /// The state of an integration's receiver.
-    struct Receiver
-    {
-        int open = 0;
-        bool isMail = false;
-        bool isFailing = false; // the last notification was not delivered
-        Millis timeout{30'000};
+        DeliveryAttempts accepted, connected, ended;
+        bool isLast = false;
     };
 
-    [[nodiscard]] int openMails() const; // requires m_mutex
+    [[nodiscard]] DeliveryAttemptPtr accept(const Order &order);
+    void post(DeliveryAttempts Work::*step, const DeliveryAttempts &attempts);
+    void requestArming(const DeliveryAttemptPtr &attempt);
+    void explainAbort(DeliveryAttempt &attempt) const;
+    void end(const DeliveryAttemptPtr &attempt, SendOutcome outcome);
 
-    void begin(const SendingPtr &sending);
-    [[nodiscard]] bool isLeftToOthers(Database &database, OrgId orgId);
-    /// Returns false while the notification waits for its image.
-    bool dispatch(const SendingPtr &sending);
-    void sendRequests(const SendingPtr &sending);
-    void sendMail(const SendingPtr &sending);
-    void post(Event event);
-    void end(const SendingPtr &sending, SendOutcome outcome);
-    [[nodiscard]] bool hasCapacityFor(const Receiver &receiver, bool isMail) const; // requires m_mutex
-
+    // On the database thread:
     void run();
-    void arm(Sending &sending);
-    void resolveGate(Sending &sending, bool mayProceed);
-    void record(const SendingPtr &sending, const DeliveryReport &report);
-    Result<void> store(const Sending &sending, const DeliveryReport &report);
-    void count(const Sending &sending, const DeliveryReport &report, bool isOwned);
-    [[nodiscard]] TimePoint databaseTime(const Sending &sending) const;
-    [[nodiscard]] Database *connection();
+    [[nodiscard]] Work waitForWork(bool isIdle);
+    void begin(AttemptRecorder &recorder, const DeliveryAttempts &attempts);
+    /// Returns false while the notification waits for its image.
+    bool dispatch(const DeliveryAttemptPtr &attempt);
+    void sendRequests(const DeliveryAttemptPtr &attempt);
+    void sendMail(const DeliveryAttemptPtr &attempt);
+    void releaseBodies(AttemptRecorder &recorder, const DeliveryAttempts &attempts);
+    void record(AttemptRecorder &recorder, const DeliveryAttempts &ended);
 
     /// Lets slow e-mail deliveries reach the sender for as long as it exists.
     struct Link
@@ -111,24 +102,17 @@ private:
     const SenderDependencies m_deps;
     const std::shared_ptr<Link> m_link = std::make_shared<Link>();
     DeliveryJournal m_journal;
-
-    // Used only by the database thread:
-    std::unique_ptr<Database> m_database;
-    std::unique_ptr<OutboxStore> m_outbox;
-    std::deque<Event> m_unstored; // results not yet written to the database
-    std::list<SendingPtr> m_started; // started but not yet dispatched
-    std::set<OrgId> m_leftToOthers; // organisations whose alerts go only to external Alertmanagers
-    Millis m_leftToOthersUntil{0};
+    const HmacKey m_targetKey{deriveKey(m_deps.secretKey, "notification pauses")};
+    std::list<DeliveryAttemptPtr> m_started; // not yet dispatched; used only by the database thread
 
     mutable std::mutex m_mutex; // guards the members below
     std::condition_variable m_changed;
-    std::deque<Event> m_events;
-    std::map<QString, Receiver> m_receivers; // by integration
-    int m_openCount = 0;
-    bool m_isOver = false; // nothing is in flight any more
+    Work m_work;
+    SendSlots m_slots;
+    std::multiset<std::string> m_sending; // idempotency keys
     const std::shared_ptr<std::atomic<bool>> m_isStopping = std::make_shared<std::atomic<bool>>(false); // no more bodies are released
     Egress m_egress;
-    const ServiceClient m_client{m_egress};
+    const ServiceClient m_client{m_egress, m_deps.timeouts};
     std::thread m_thread;
 };
 

@@ -1,151 +1,232 @@
 #include "features/alerting/delivery/notifier.h"
 
 #include "base/try.h"
+#include "features/alerting/delivery/journalrecord.h"
 
 #include <QLoggingCategory>
+#include <QRandomGenerator>
 
-using namespace Qt::Literals::StringLiterals;
+using namespace std::chrono_literals;
 
 Q_DECLARE_LOGGING_CATEGORY(lcNotify)
 
 namespace mdash {
 namespace {
 
-/// Flush times often coincide with evaluation times. This delay gets the results of that evaluation into the notification, whichever node
-/// is faster.
-constexpr Millis recordingTime{400};
-
-NotifierDependencies withSender(NotifierDependencies deps, NotificationSender &sender)
+/// When a queue must be read again, so that new work gets its turn. A long queue is slow to read, and is therefore read less often.
+Millis queueStaleAt(Millis readFrom, Millis readUntil)
 {
-    deps.node.unsendableReason = [&sender](const Integration &integration) { return sender.unsendableReason(integration); };
-    deps.node.hasCapacity = [&sender](const Integration &integration) { return sender.hasCapacity(integration.uid, integration.type); };
-    return deps;
+    return readUntil + std::clamp<Millis>(20 * (readUntil - readFrom), 100ms, Notifier::interval);
 }
 
 } // namespace
 
 Notifier::Notifier(Database &database, NotificationSender &sender, NotifierDependencies deps)
-    : m_database(database), m_sender(sender), m_deps(withSender(std::move(deps), sender)), m_flusher(database, m_deps.node),
-      m_outbox(database, m_deps.node.owner)
+    : m_database(database), m_sender(sender), m_deps(std::move(deps)), m_flusher(database, withSender(m_deps.node)),
+      m_outbox(database, m_deps.node.owner),
+      m_reconciler(database,
+                   {.journal = sender.journal(), .owner = m_deps.node.owner, .boot = m_deps.boot, .metrics = m_deps.metrics.reconciliation})
 {}
 
+FlushNode Notifier::withSender(FlushNode node)
+{
+    node.unsendableReason = [this](const Integration &integration) { return m_sender.unsendableReason(integration); };
+    node.takeSlot = std::bind_front(&Notifier::takeSlot, this);
+    return node;
+}
+
+bool Notifier::takeSlot(OrgId orgId, const Integration &integration)
+{
+    const SendSlots::Key key{orgId, integration.uid};
+    const bool isMail = integration.type == "email", isFree = m_slots.isFree(key, isMail, m_deps.boot.now());
+    if (isFree)
+        m_slots.take(key, isMail);
+    return isFree;
+}
+
 Result<bool> Notifier::run()
+{
+    m_pollBy = Millis::max();
+    const auto isMore = processDue();
+    if (!isMore) {
+        m_healthySince.reset();
+        m_groups.clear();
+        m_notifications.clear();
+    }
+    return isMore;
+}
+
+Millis Notifier::takeIdleTime()
+{
+    const Millis longest = interval * QRandomGenerator::global()->bounded(70, 131) / 100; // keeps nodes from polling at the same time
+    return std::clamp<Millis>(std::exchange(m_pollBy, Millis::max()) - m_deps.boot.now(), 10ms, longest);
+}
+
+Result<bool> Notifier::processDue()
 {
     if (m_openings != m_database.openings()) { // the connection was lost in the meantime, perhaps in a failover
         m_openings = m_database.openings();
         m_healthySince.reset();
         m_hasRecovered = false;
+        m_notifications.clear();
     }
-    const auto isMore = processDue();
-    if (!isMore)
-        m_healthySince.reset();
-    return isMore;
-}
-
-Result<bool> Notifier::processDue()
-{
-    TRY(recover());
-    const GroupFlusher::DueGroups due = TRY(m_flusher.findDue(recordingTime));
-    const bool hasMoreGroups = TRY(flushDue(due));
-    const bool hasMoreMessages = TRY(claimDue(due.now));
-    return hasMoreGroups || hasMoreMessages;
-}
-
-/// Runs before anything else: records this node's journalled deliveries and takes over the claims of its previous incarnations.
-Result<void> Notifier::recover()
-{
+    const bool mayProceed = TRY(m_reconciler.run());
     if (!m_healthySince)
         m_healthySince = m_deps.boot.now();
-    if (m_hasRecovered)
+    if (!mayProceed)
+        return false;
+    TRY(findGroups());
+    TRY(findNotifications());
+    if (m_openings != m_database.openings()) // a read has reconnected, so reconciliation must come first
+        return true;
+    const bool hasMoreGroups = TRY(flushBatch()); // first, because it may supersede queued notifications
+    const bool hasMoreNotifications = TRY(claimBatch());
+    return hasMoreGroups || hasMoreNotifications;
+}
+
+Result<void> Notifier::findGroups()
+{
+    const Millis before = m_deps.boot.now();
+    if (!m_groups.empty() && before < m_groupsStaleAt)
         return {};
-    TRY(m_sender.replayJournal(m_database));
-    const auto messages = TRY(m_outbox.findOfPreviousIncarnations());
-    m_hasRecovered = messages.size() < OutboxStore::maxFound;
-    return claim(messages);
-}
-
-Result<bool> Notifier::flushDue(const GroupFlusher::DueGroups &due)
-{
-    m_deps.metrics.oldestPending.Set(due.groups.empty() ? 0 : std::chrono::duration<double>(due.groups.front().lateBy).count());
-    for (const auto &[groupId, lateBy] : due.groups) {
-        const auto flushed = m_flusher.flush(groupId);
-        if (!flushed) {
-            TRY(postpone(groupId, flushed.error()));
-            continue;
-        }
-        if (m_rejected.first == groupId)
-            m_rejected = {};
-        if (!*flushed)
-            continue;
-        m_deps.metrics.decided.Increment((*flushed)->decided);
-        m_deps.metrics.superseded.Increment((*flushed)->superseded);
-        m_deps.metrics.failedPermanently.Increment((*flushed)->unsendable);
-        for (const ClaimedNotification &message : (*flushed)->messages)
-            TRY(send(message));
-    }
-    return due.groups.size() == GroupFlusher::maxDue;
-}
-
-/// Moves a group whose flush failed behind the others. A statement that always times out also looks like an unavailable database, so that
-/// counts as the group's failure from the third time on.
-Result<void> Notifier::postpone(const std::string &groupId, const Error &error)
-{
-    constexpr int maxRejections = 3;
-    if (error.code == ErrorCode::Unavailable) {
-        m_rejected = {groupId, m_rejected.first == groupId ? m_rejected.second + 1 : 1};
-        if (m_rejected.second < maxRejections)
-            return tl::unexpected(error);
-    }
-    return m_flusher.postpone(groupId, error).map([&](Millis pause) {
-        m_deps.metrics.flushFailures.Increment();
-        qCCritical(lcNotify).noquote() << "failed to flush alert group"
-                                       << "group" << QString::fromStdString(groupId) << "retry_seconds" << pause.count() / 1'000 << "reason"
-                                       << error.detail;
-    });
-}
-
-bool Notifier::mayTakeOver(TimePoint databaseTime)
-{
+    DueGroups due = TRY(m_flusher.findDue());
     const Millis now = m_deps.boot.now();
-    return m_clockJumps.allowsTakeover(databaseTime, now) && m_healthySince && now - *m_healthySince >= minHealthyTime;
-}
-
-Result<bool> Notifier::claimDue(TimePoint databaseTime)
-{
-    const auto due = TRY(m_outbox.findDue(m_sender.busyIntegrations(), mayTakeOver(databaseTime)));
-    return claim(due).map([&] { return due.size() == OutboxStore::maxFound; });
-}
-
-Result<void> Notifier::claim(const std::vector<PendingNotification> &messages)
-{
-    for (const PendingNotification &waiting : messages) {
-        if (m_sender.busyIntegrations().contains(waiting.integrationUid))
-            continue;
-        const auto claimed = TRY(m_outbox.claim(waiting));
-        if (!claimed)
-            continue;
-        if (waiting.state != NotificationState::Queued)
-            (waiting.state == NotificationState::Sending ? m_deps.metrics.armedTakeOvers : m_deps.metrics.takeOvers).Increment();
-        const auto sent = send(*claimed);
-        if (!sent && sent.error().code == ErrorCode::Unavailable)
-            return sent;
-        if (!sent) // the claim expires, and the notification is then retried
-            qCCritical(lcNotify).noquote() << "failed to send notification"
-                                           << "nkey" << QString::fromStdString(claimed->idempotencyKey) << "reason" << sent.error().detail;
-    }
+    m_groups = std::move(due.ids);
+    m_groupsStaleAt = queueStaleAt(before, now);
+    m_hasMoreGroups = m_groups.size() > GroupFlusher::batchSize;
+    if (due.nextPostedIn)
+        m_pollBy = now + *due.nextPostedIn;
+    // A slow response would look like a jump.
+    m_isClockSteady = now - before < ClockJumpGuard::tolerance && m_clockJumps.allowsTakeover(due.now, before);
+    m_deps.metrics.oldestPending.Set(std::chrono::duration<double>(due.longestDelay).count());
     return {};
 }
 
-/// Uses the current URL and credentials, so that a correction also applies to queued notifications.
-Result<void> Notifier::send(const ClaimedNotification &message)
+Result<void> Notifier::findNotifications()
 {
-    return m_deps.node.configOf(message.orgId, message.configVersion).map([&](const NotificationConfigPtr &config) {
-        if (const Integration *integration = findIntegration(*config, message.integrationUid).second)
-            m_sender.send(message, *integration, config->templates);
-        else
-            m_sender.failPermanently(message,
-                                     userText("notifications.integrationRemoved", u"the integration was removed from its contact point"_s));
+    const Millis before = m_deps.boot.now();
+    if (!m_notifications.empty() && before < m_notificationsStaleAt) {
+        m_pollBy = std::min(m_pollBy, m_notificationsStaleAt);
+        return {};
+    }
+    m_notifications = TRY(m_outbox.findDue(m_isClockSteady && before - *m_healthySince >= minHealthyTime));
+    if (!m_hasRecovered) {
+        const auto abandoned = TRY(m_outbox.findOfPreviousIncarnations());
+        m_notifications.insert(m_notifications.begin(), abandoned.begin(), abandoned.end());
+        m_hasRecovered = abandoned.empty();
+    }
+    // The sender may only be late with a renewal.
+    std::erase_if(m_notifications, [&](const PendingNotification &each) {
+        return each.state != NotificationState::Queued && m_sender.isSending(each.idempotencyKey);
     });
+    m_notificationsStaleAt = queueStaleAt(before, m_deps.boot.now());
+    return {};
+}
+
+Result<bool> Notifier::flushBatch()
+{
+    if (m_groups.empty())
+        return false;
+    const auto end = m_groups.begin() + static_cast<qsizetype>(std::min(m_groups.size(), GroupFlusher::batchSize));
+    const std::vector<std::string> batch(m_groups.begin(), end);
+    m_groups.erase(m_groups.begin(), end);
+    const int flushed = TRY(flushOrSplit(batch));
+    m_unavailableFlushes = 0;
+    return !m_groups.empty() || (flushed > 0 && m_hasMoreGroups);
+}
+
+/// Halves a batch that fails, until the group at fault is found and postponed. A statement that always times out looks like an unavailable
+/// database, so that counts as a group's failure from the third time on. Returns the number of groups that are no longer due.
+Result<int> Notifier::flushOrSplit(std::span<const std::string> groupIds)
+{
+    constexpr int maxUnavailableFlushes = 3;
+    m_slots = m_sender.currentSlots();
+    for (const PendingNotification &older : m_notifications) // new notifications queue behind them
+        m_slots.pause({older.orgId, older.integrationUid}, Millis::max());
+    auto flushed = m_flusher.flushAll(groupIds);
+    if (flushed)
+        return handOver(*std::move(flushed));
+    if (flushed.error().code == ErrorCode::Unavailable && ++m_unavailableFlushes < maxUnavailableFlushes)
+        return tl::unexpected(flushed.error());
+    if (groupIds.size() == 1)
+        return m_flusher.postpone(groupIds.front(), flushed.error()).and_then(std::bind_front(&Notifier::handOver, this));
+    const int first = TRY(flushOrSplit(groupIds.first(groupIds.size() / 2)));
+    const int second = TRY(flushOrSplit(groupIds.subspan(groupIds.size() / 2)));
+    return first + second;
+}
+
+Result<int> Notifier::handOver(FlushedGroups flushed)
+{
+    m_deps.metrics.decided.Increment(flushed.decided);
+    m_deps.metrics.superseded.Increment(flushed.superseded);
+    m_deps.metrics.failedPermanently.Increment(flushed.unsendable);
+    for (const auto &[groupId, error, retryIn] : flushed.failures) {
+        m_deps.metrics.flushFailures.Increment();
+        qCCritical(lcNotify).noquote() << "failed to flush alert group"
+                                       << "group" << QString::fromStdString(groupId) << "retry_seconds" << retryIn.count() / 1'000
+                                       << "reason" << error.detail;
+    }
+    m_groups.insert(m_groups.begin(), flushed.remaining.begin(), flushed.remaining.end());
+    std::ranges::move(flushed.queued, std::back_inserter(m_notifications));
+    TRY(send(std::move(flushed.messages)));
+    return flushed.groups;
+}
+
+/// Removes the notifications for which the sender has a slot from the queue in memory.
+std::vector<PendingNotification> Notifier::takeSendable()
+{
+    m_slots = m_sender.currentSlots();
+    const Millis now = m_deps.boot.now();
+    std::vector<PendingNotification> sendable, others;
+    std::map<OrgId, NotificationConfigPtr> configs;
+    const auto hasSlot = [&](const PendingNotification &message) {
+        if (!m_slots.isFree({message.orgId, message.integrationUid}, false, now))
+            return false;
+        if (!configs.contains(message.orgId))
+            configs[message.orgId] = m_deps.node.configOf(message.orgId, message.configVersion).value_or(nullptr); // send() reports it
+        const NotificationConfigPtr &config = configs[message.orgId];
+        const Integration *integration = config ? findIntegration(*config, message.integrationUid).second : nullptr;
+        return integration ? takeSlot(message.orgId, *integration) : takeSlot(message.orgId, {.uid = message.integrationUid});
+    };
+    for (PendingNotification &message : m_notifications)
+        (hasSlot(message) ? sendable : others).push_back(std::move(message));
+    m_notifications = std::move(others);
+    return sendable;
+}
+
+Result<bool> Notifier::claimBatch()
+{
+    const auto sendable = takeSendable();
+    if (sendable.empty())
+        return false;
+    auto claimed = TRY(m_outbox.claimAll(sendable));
+    for (const PendingNotification &each : sendable) {
+        if (each.state != NotificationState::Queued &&
+            std::ranges::count(claimed, each.idempotencyKey, &ClaimedNotification::idempotencyKey) > 0)
+            (each.state == NotificationState::Sending ? m_deps.metrics.armedTakeOvers : m_deps.metrics.takeOvers).Increment();
+    }
+    const bool hasSlotsLeft = claimed.size() < sendable.size();
+    TRY(send(std::move(claimed)));
+    return hasSlotsLeft && !m_notifications.empty();
+}
+
+/// A notification that is not sent here is retried when its claim has expired.
+Result<void> Notifier::send(std::vector<ClaimedNotification> messages)
+{
+    TRY(prepareForJournal(m_database, messages));
+    std::vector<NotificationSender::Order> orders;
+    for (ClaimedNotification &message : messages) {
+        auto config = m_deps.node.configOf(message.orgId, message.configVersion);
+        if (config)
+            orders.push_back({std::move(message), *std::move(config)});
+        else if (config.error().code == ErrorCode::Unavailable)
+            return tl::unexpected(config.error());
+        else
+            qCCritical(lcNotify).noquote() << "failed to send notification"
+                                           << "nkey" << QString::fromStdString(message.idempotencyKey) << "reason" << config.error().detail;
+    }
+    m_sender.send(orders);
+    return {};
 }
 
 } // namespace mdash

@@ -2,6 +2,7 @@
 
 #include "features/alerting/delivery/groupflusher.h"
 #include "features/alerting/delivery/notificationsender.h"
+#include "features/alerting/delivery/reconciler.h"
 #include "platform/cluster/clockjumpguard.h"
 
 namespace mdash {
@@ -13,8 +14,8 @@ struct NotifierDependencies
     DeliveryMetrics &metrics;
 };
 
-/// Polls for due work: flushes groups, and claims notifications that are queued or whose claim has expired. Use from one thread, with that
-/// thread's connection.
+/// Polls for due work: flushes groups, and claims notifications that are queued or whose claim has expired. It reads the front of both
+/// queues into memory and takes one batch from each per poll. Use from one thread, with that thread's connection.
 class Notifier
 {
 public:
@@ -25,27 +26,43 @@ public:
 
     /// Polls once. Returns true if more work is due immediately. Fails if the database is unavailable; call again later.
     Result<bool> run();
+    /// How long to wait if no more work is due, unless the sender makes progress.
+    [[nodiscard]] Millis takeIdleTime();
 
 private:
+    [[nodiscard]] FlushNode withSender(FlushNode node);
+    [[nodiscard]] bool takeSlot(OrgId orgId, const Integration &integration);
     Result<bool> processDue();
-    Result<void> recover();
-    Result<bool> flushDue(const GroupFlusher::DueGroups &due);
-    Result<void> postpone(const std::string &groupId, const Error &error);
-    Result<bool> claimDue(TimePoint databaseTime);
-    Result<void> claim(const std::vector<PendingNotification> &messages);
-    Result<void> send(const ClaimedNotification &message);
-    [[nodiscard]] bool mayTakeOver(TimePoint databaseTime);
+    Result<void> findGroups();
+    Result<void> findNotifications();
+    Result<bool> flushBatch();
+    Result<int> flushOrSplit(std::span<const std::string> groupIds);
+    Result<int> handOver(FlushedGroups flushed);
+    [[nodiscard]] std::vector<PendingNotification> takeSendable();
+    Result<bool> claimBatch();
+    Result<void> send(std::vector<ClaimedNotification> messages);
 
     Database &m_database;
     NotificationSender &m_sender;
     const NotifierDependencies m_deps;
     GroupFlusher m_flusher;
     OutboxStore m_outbox;
+    Reconciler m_reconciler;
+    SendSlots m_slots; // the sender's, and those taken for the current batch
+
+    // Times are by the boot clock.
+    std::vector<std::string> m_groups;
+    std::vector<PendingNotification> m_notifications;
+    Millis m_groupsStaleAt{0}, m_notificationsStaleAt{0};
+    Millis m_pollBy = Millis::max(); // if the last poll found a reason not to wait a whole interval
+    bool m_hasMoreGroups = false; // more may be due after those that findGroups() has read
+
     int m_openings = 0; // how often the connection has been opened
-    std::optional<Millis> m_healthySince; // by the boot clock; nullopt before the first poll and after a failure
+    std::optional<Millis> m_healthySince; // nullopt before the first poll and after a failure
     ClockJumpGuard m_clockJumps;
-    bool m_hasRecovered = false;
-    std::pair<std::string, int> m_rejected; // a group, and how many of its flushes in a row found the database unavailable
+    bool m_isClockSteady = false;
+    bool m_hasRecovered = false; // previous incarnations have no claims left
+    int m_unavailableFlushes = 0; // batches in a row that found the database unavailable
 };
 
 } // namespace mdash

@@ -1,6 +1,7 @@
 #include "features/alerting/evaluation/alertgrouping.h"
 
 #include "base/try.h"
+#include "features/alerting/outbox/duegroups.h"
 #include "features/alerting/outbox/notificationlogstore.h"
 #include "platform/storage/batchwrite.h"
 #include "platform/storage/columns.h"
@@ -14,13 +15,14 @@ namespace mdash {
 void AlertGrouping::record(const std::vector<AlertGroupKey> &keys)
 {
     for (const AlertGroupKey &key : keys)
-        m_groups.try_emplace(key.groupId, Group{key.route->uid, key.labels, key.route->groupWait, key.route->own});
+        m_groups.try_emplace(key.groupId, Group{key.route->uid, key.labels, key.route->groupWait, key.route->own, key.route->receiver});
 }
 
 void AlertGrouping::add(const AlertInstance &instance)
 {
     const auto keys = groupsOf(m_config, instance.labels, m_routes, instance.ruleUid);
     record(keys);
+    m_isPosted = instance.ruleUid == receivedRuleUid;
     if (!instance.isFiring())
         return;
     for (const AlertGroupKey &key : keys)
@@ -86,43 +88,52 @@ Result<void> AlertGrouping::regroup(OrgId orgId, const QString &ruleUid)
     return read;
 }
 
-Result<void> AlertGrouping::wake(const std::string &groupId, const Group &group, TimePoint tick)
+/// Creates missing groups as idle ones.
+Result<void> AlertGrouping::lockOrCreate()
 {
-    const TimePoint first = tick + group.wait;
-    const SqlValue id = SqlValue::text(groupId);
-    const auto update = [&] { // grid_from first: MySQL assigns from left to right
-        return m_database.execute(
-            u"UPDATE alert_group SET grid_from = CASE WHEN next_flush_at = ? THEN ? ELSE grid_from END,"
-            " next_flush_at = CASE WHEN next_flush_at = ? OR (last_why = ? AND next_flush_at > ?) THEN ? ELSE next_flush_at END,"
-            " own_route = ? WHERE group_id = ?"_s,
-            {epochMillisOf(idle), epochMillisOf(first), epochMillisOf(idle), SqlValue::text(noRouteReason), epochMillisOf(first),
-             epochMillisOf(first), SqlValue::text(group.ownRoute), id});
-    };
-    const auto found = TRY(update());
-    if (found > 0)
-        return {};
-    const ColumnValues row{
-        {"group_id", id},
-        {"org_id", m_config.orgId},
-        {"route_uid", SqlValue::text(group.routeUid)},
-        {"group_labels", SqlValue::text(writeLabels(group.labels))},
-        {"grid_from", first},
-        {"next_flush_at", first},
-        {"flushes", 0},
-        {"last_why", QString()},
-        {"own_route", SqlValue::text(group.ownRoute)},
-    };
-    const auto created = TRY(m_database.insertIfAbsent(u"alert_group"_s, row.names(), row.values()));
-    if (created)
-        return {};
-    TRY(update());
-    return {}; // another transaction created it in the meantime
+    SqlValues ids;
+    for (const auto &[groupId, group] : m_groups)
+        ids.push_back(SqlValue::text(groupId));
+    std::set<std::string> existing;
+    TRY(selectByKeys(m_database, u"SELECT group_id FROM alert_group WHERE group_id IN %1 ORDER BY group_id {forupdate}"_s, {}, ids,
+                     [&](const Row &row) { existing.insert(row.utf8(0)); }));
+    std::vector<ColumnValues> rows;
+    for (const auto &[groupId, group] : m_groups) {
+        if (existing.contains(groupId))
+            continue;
+        rows.push_back({
+            {"group_id", SqlValue::text(groupId)},
+            {"org_id", m_config.orgId},
+            {"route_uid", SqlValue::text(group.routeUid)},
+            {"group_labels", SqlValue::text(writeLabels(group.labels))},
+            {"grid_from", 0},
+            {"next_flush_at", idle},
+            {"flushes", 0},
+            {"last_why", QString()},
+        });
+    }
+    return writeRows(m_database, u"alert_group"_s, {.keyColumns = 1}, rows);
 }
 
 Result<void> AlertGrouping::touch(TimePoint tick)
 {
+    TRY(lockOrCreate());
+    std::map<std::tuple<Millis, std::string, QString>, SqlValues> alike;
     for (const auto &[groupId, group] : m_groups)
-        TRY(wake(groupId, group, tick));
+        alike[{group.wait, group.ownRoute, group.receiver}].push_back(SqlValue::text(groupId));
+    for (const auto &[settings, ids] : alike) {
+        const auto &[wait, ownRoute, receiver] = settings;
+        const qint64 first = epochMillisOf(tick + wait), never = epochMillisOf(idle);
+        const qint64 dueAt = m_isPosted ? first - recordingTime.count() : first; // there is no evaluation to wait for
+        // grid_from comes first, because MySQL assigns from left to right.
+        TRY(writeByKeys(
+            m_database,
+            u"UPDATE alert_group SET grid_from = CASE WHEN next_flush_at = ? THEN ? ELSE grid_from END,"
+            " next_flush_at = CASE WHEN next_flush_at = ? OR (last_why = ? AND next_flush_at > ?) THEN ? ELSE next_flush_at END,"
+            " own_route = ?, receiver = ? WHERE group_id IN %1"_s,
+            {never, first, never, SqlValue::text(noRouteReason), dueAt, dueAt, SqlValue::text(ownRoute), receiver.left(maxReceiverLength)},
+            ids));
+    }
     return {};
 }
 

@@ -50,14 +50,16 @@ private:
         Labels labels;
         Millis wait{0};
         std::string ownRoute;
+        QString receiver{};
     };
     void record(const std::vector<AlertGroupKey> &keys);
     void move(const Member &member, const std::vector<AlertGroupKey> &keys);
-    Result<void> wake(const std::string &groupId, const Group &group, TimePoint tick);
+    Result<void> lockOrCreate();
 
     Database &m_database;
     const NotificationConfig &m_config;
     const OwnRoutes m_routes;
+    bool m_isPosted = false; // the instances were received from another program
     std::map<std::string, Group> m_groups; // by id
     std::set<Member> m_joining, m_leaving;
     /// Instance hashes, keyed by source group, target group and the integrations to skip.

@@ -76,13 +76,4 @@ Result<std::set<quint64>> ForwardingStore::held(OrgId orgId, const QString &inte
     return all;
 }
 
-Result<void> ForwardingStore::markShadowed(const ClaimedNotification &message)
-{
-    TRY(m_database.execute(u"UPDATE alert_outbox SET state = 'withheld', finished_at = DBNOW, last_error = ?"
-                           " WHERE nkey = ? AND fence = ? AND state = 'claimed'"_s,
-                           {userText("integrations.externalOnly", u"alerts go to external Alertmanagers only"_s),
-                            SqlValue::text(message.idempotencyKey), message.fence}));
-    return {};
-}
-
 } // namespace mdash

@@ -39,8 +39,6 @@ public:
     [[nodiscard]] Result<std::vector<AlertInstance>> instances(OrgId orgId, TimePoint since);
     /// The instances that were notified to an integration as firing, by instanceHashOf().
     [[nodiscard]] Result<std::set<quint64>> held(OrgId orgId, const QString &integrationUid);
-    /// Finishes a claimed notification without sending it, because its organisation uses only external Alertmanagers.
-    Result<void> markShadowed(const ClaimedNotification &message);
 
 private:
     Database &m_database;

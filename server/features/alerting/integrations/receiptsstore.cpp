@@ -1,7 +1,5 @@
 #include "features/alerting/integrations/receiptsstore.h"
 
-#include "base/try.h"
-
 using namespace Qt::StringLiterals;
 
 namespace mdash {
@@ -26,13 +24,6 @@ Result<std::string> ReceiptsStore::find(const ClaimedNotification &message, bool
             return std::string();
         return mayEdit && rows.front().receipt.empty() && !rows.front().isReminder ? rows.back().receipt : rows.front().receipt;
     });
-}
-
-Result<void> ReceiptsStore::write(const ClaimedNotification &message, const std::string &receipt)
-{
-    TRY(m_database.execute(u"UPDATE alert_outbox SET receipt = ? WHERE nkey = ? AND fence = ?"_s,
-                           {SqlValue::text(receipt), SqlValue::text(message.idempotencyKey), message.fence}));
-    return {};
 }
 
 } // namespace mdash

@@ -14,8 +14,6 @@ public:
     /// Returns the notification's own receipt. If it has none, is not a reminder and @p mayEdit is true, returns that of the last delivered
     /// notification. Empty if there is none.
     [[nodiscard]] Result<std::string> find(const ClaimedNotification &message, bool mayEdit);
-    /// Has no effect if the claim has been lost.
-    Result<void> write(const ClaimedNotification &message, const std::string &receipt);
 
 private:
     Database &m_database;

@@ -1,3 +1,3 @@
 # The flush decision, the notification log and the queue of outgoing notifications.
 mdash_add_feature(
-    STORE equalalerts.cpp flush.cpp outboxstore.cpp notifiedset.cpp notificationlogstore.cpp)
+    STORE duegroups.cpp equalalerts.cpp flush.cpp outboxstore.cpp notifiedset.cpp notificationlogstore.cpp pausesstore.cpp)

@@ -1,48 +1,69 @@
 #include "features/alerting/outbox/notificationlogstore.h"
 
 #include "base/try.h"
-#include "platform/storage/columns.h"
-#include "platform/storage/dialect.h"
+#include "platform/storage/batchwrite.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
+Result<NotificationLogStore::ByGroup> NotificationLogStore::ofGroups(const SqlValues &groupIds)
+{
+    static constexpr Columns columns({"t.group_id", "t.integration_uid", "t.seq", "t.told", "t.told_at", "o.nkey", "o.state", "o.fence",
+                                      "o.amb", "o.config_version", "o.decided_at", "o.tells", "o.waiting_since"});
+    ByGroup entries;
+    const auto read = [&](const Row &row) {
+        const auto timeIn = [&](int column) { return fromEpochMillis(row.integer(column)); };
+        NotificationLogEntry logEntry{.integrationUid = row.text(columns["integration_uid"]),
+                                      .seq = row.integer(columns["seq"]),
+                                      .notified = NotifiedSet::fromBytes(row.bytes(columns["told"])),
+                                      .notifiedAt = timeIn(columns["told_at"])};
+        if (!row.isNull(columns["nkey"]))
+            logEntry.last = LastNotification{
+                .idempotencyKey = row.utf8(columns["nkey"]),
+                .state = notificationStateOf(row.text(columns["state"])),
+                .fence = static_cast<int>(row.integer(columns["fence"])),
+                .ambiguousAttempts = static_cast<int>(row.integer(columns["amb"])),
+                .configVersion = row.integer(columns["config_version"]),
+                .decidedAt = timeIn(columns["decided_at"]),
+                .notifiedSet = NotifiedSet::fromBytes(row.bytes(columns["tells"])),
+                .waitingSince = timeIn(row.integer(columns["waiting_since"]) > 0 ? columns["waiting_since"] : columns["decided_at"])};
+        entries[row.utf8(columns["group_id"])].push_back(std::move(logEntry));
+    };
+    TRY(selectByKeys(m_database,
+                     columns.select(u"FROM alert_told t LEFT JOIN alert_outbox o ON o.nkey = t.open_nkey"
+                                    " WHERE t.group_id IN %1 ORDER BY t.integration_uid"_s),
+                     {}, groupIds, read));
+    return entries;
+}
+
 Result<std::vector<NotificationLogEntry>> NotificationLogStore::of(const std::string &groupId)
 {
-    static constexpr Columns columns({"t.integration_uid", "t.seq", "t.told", "t.told_at", "o.nkey", "o.state", "o.fence", "o.amb",
-                                      "o.config_version", "o.decided_at", "o.tells", "o.waiting_since"});
-    return m_database.select(columns.select(u"FROM alert_told t LEFT JOIN alert_outbox o ON o.nkey = t.open_nkey"
-                                            " WHERE t.group_id = ? ORDER BY t.integration_uid"_s),
-                             {SqlValue::text(groupId)}, [](const Row &row) {
-                                 const auto timeIn = [&](int column) { return fromEpochMillis(row.integer(column)); };
-                                 NotificationLogEntry logEntry{.integrationUid = row.text(columns["integration_uid"]),
-                                                               .seq = row.integer(columns["seq"]),
-                                                               .notified = NotifiedSet::fromBytes(row.bytes(columns["told"])),
-                                                               .notifiedAt = timeIn(columns["told_at"])};
-                                 if (!row.isNull(columns["nkey"]))
-                                     logEntry.last = LastNotification{.idempotencyKey = row.utf8(columns["nkey"]),
-                                                                      .state = notificationStateOf(row.text(columns["state"])),
-                                                                      .fence = static_cast<int>(row.integer(columns["fence"])),
-                                                                      .ambiguousAttempts = static_cast<int>(row.integer(columns["amb"])),
-                                                                      .configVersion = row.integer(columns["config_version"]),
-                                                                      .decidedAt = timeIn(columns["decided_at"]),
-                                                                      .notifiedSet = NotifiedSet::fromBytes(row.bytes(columns["tells"])),
-                                                                      .waitingSince = timeIn(row.integer(columns["waiting_since"]) > 0
-                                                                                                 ? columns["waiting_since"]
-                                                                                                 : columns["decided_at"])};
-                                 return logEntry;
-                             });
+    ByGroup entries = TRY(ofGroups({SqlValue::text(groupId)}));
+    return entries.empty() ? std::vector<NotificationLogEntry>() : std::move(entries.begin()->second);
+}
+
+Result<void> NotificationLogStore::writeAll(const std::vector<Change> &changes)
+{
+    std::vector<ColumnValues> rows;
+    rows.reserve(changes.size());
+    for (const Change &change : changes) {
+        rows.push_back({
+            {"group_id", SqlValue::text(change.groupId)},
+            {"integration_uid", change.integrationUid},
+            {"seq", change.seq},
+            {"told", change.notified.bytes()},
+            {"told_at", change.notifiedAt},
+            {"open_nkey", change.idempotencyKey.empty() ? SqlValue(std::nullopt) : SqlValue::text(change.idempotencyKey)},
+        });
+    }
+    return writeRows(m_database, u"alert_told"_s, {.keyColumns = 2, .updatesExisting = true}, rows);
 }
 
 Result<void> NotificationLogStore::write(const std::string &groupId, const QString &integrationUid, qint64 seq, const NotifiedSet &notified,
                                          TimePoint notifiedAt, const std::string &idempotencyKey)
 {
-    TRY(m_database.execute(m_database.dialect().upsert(u"alert_told"_s, {u"group_id"_s, u"integration_uid"_s},
-                                                       {u"seq"_s, u"told"_s, u"told_at"_s, u"open_nkey"_s}),
-                           {SqlValue::text(groupId), integrationUid, seq, notified.bytes(), epochMillisOf(notifiedAt),
-                            idempotencyKey.empty() ? SqlValue(std::nullopt) : SqlValue::text(idempotencyKey)}));
-    return {};
+    return writeAll({{groupId, integrationUid, seq, notified, notifiedAt, idempotencyKey}});
 }
 
 Result<void> NotificationLogStore::move(const std::string &from, const std::string &to, const std::vector<quint64> &instances,

@@ -14,10 +14,22 @@ class NotificationLogStore
 public:
     explicit NotificationLogStore(Database &database) : m_database(database) {}
 
+    using ByGroup = std::map<std::string, std::vector<NotificationLogEntry>>;
+    [[nodiscard]] Result<ByGroup> ofGroups(const SqlValues &groupIds);
     [[nodiscard]] Result<std::vector<NotificationLogEntry>> of(const std::string &groupId);
     /// @p idempotencyKey identifies the notification that follows the given set. It is empty if that set is what the receiver holds now.
     Result<void> write(const std::string &groupId, const QString &integrationUid, qint64 seq, const NotifiedSet &notified,
                        TimePoint notifiedAt, const std::string &idempotencyKey);
+    struct Change // the arguments of write()
+    {
+        std::string groupId;
+        QString integrationUid;
+        qint64 seq = 0;
+        NotifiedSet notified;
+        TimePoint notifiedAt{};
+        std::string idempotencyKey;
+    };
+    Result<void> writeAll(const std::vector<Change> &changes);
 
     /// Carries the log entries of instances along when a policy change moves them to another group, so that they are not notified again.
     /// Skips the listed integrations, which a third group notifies of these instances.

@@ -1,8 +1,8 @@
 #include "features/alerting/outbox/outboxstore.h"
 
 #include "base/try.h"
-#include "platform/storage/columns.h"
-#include "platform/storage/dialect.h"
+#include "features/alerting/outbox/queuesql.h"
+#include "platform/storage/batchwrite.h"
 
 #include <QRandomGenerator>
 
@@ -13,11 +13,7 @@ namespace mdash {
 namespace {
 
 constexpr Millis retryDeadline = 24h;
-
-QString placeholders(qsizetype count)
-{
-    return QStringList(count, u"?"_s).join(u',');
-}
+const QString isInFlightSql = u"state IN ('claimed', 'sending')"_s;
 
 QString nodeOf(const QString &owner)
 {
@@ -35,7 +31,66 @@ QLatin1StringView nameOf(const DeliveryReport &report)
     return "unsure"_L1;
 }
 
+ColumnValues lostAttemptRow(const ClaimedNotification &message, const QString &owner, bool mayHaveArrived)
+{
+    return {
+        {"nkey", SqlValue::text(message.idempotencyKey)},
+        {"fence", message.fence},
+        {"attempt", message.attempt},
+        {"node", owner},
+        {"armed_at", 0},
+        {"ended_at", message.claimedAt},
+        {"outcome", mayHaveArrived ? u"lost"_s : u"abandoned"_s},
+        {"detail", mayHaveArrived ? userText("notifications.nodeLostDuringDelivery",
+                                             u"the node stopped, hung or lost its database connection during delivery"_s)
+                                  : userText("notifications.nodeLostBeforeDelivery",
+                                             u"the node stopped, hung or lost its database connection before delivery"_s)},
+    };
+}
+
+ColumnValues finishedAttemptRow(const FinishedAttempt &attempt, const QString &owner, bool isOwned)
+{
+    const DeliveryReport &report = attempt.report;
+    return {
+        {"nkey", SqlValue::text(attempt.message.idempotencyKey)},
+        {"fence", attempt.message.fence},
+        {"attempt", attempt.message.attempt + (report.armedAt ? 1 : 0)},
+        {"node", owner},
+        {"armed_at", report.armedAt.value_or(TimePoint())},
+        {"ended_at", report.endedAt},
+        {"outcome", QString(nameOf(report))},
+        {"detail", isOwned || report.result != DeliveryResult::Delivered
+                       ? report.detail
+                       : userText("notifications.deliveredAfterTakeover", u"delivered after another node had taken over"_s)},
+        {"reason", report.reason},
+    };
+}
+
+NotificationState stateAfter(const FinishedAttempt &attempt)
+{
+    const DeliveryResult result = attempt.report.result;
+    if (result == DeliveryResult::Delivered)
+        return NotificationState::Sent;
+    if (result == DeliveryResult::Ambiguous && attempt.message.isAtMostOnce)
+        return NotificationState::Unknown;
+    const bool isOver = attempt.message.claimedAt - attempt.message.decidedAt > retryDeadline;
+    return result == DeliveryResult::Rejected || isOver ? NotificationState::Failed : NotificationState::Queued;
+}
+
+bool isAnyOwned(const OutboxStore::Owned &owned)
+{
+    return !owned.empty();
+}
+
 } // namespace
+
+/// A locked row as it was before the claim.
+struct OutboxStore::Claimable
+{
+    ClaimedNotification message;
+    NotificationState state = NotificationState::Queued;
+    QString owner;
+};
 
 Millis deliveryBackoff(int attempts)
 {
@@ -46,185 +101,246 @@ Millis deliveryBackoff(int attempts)
 
 Result<std::vector<PendingNotification>> OutboxStore::find(const QString &where, const SqlValues &values)
 {
-    static constexpr Columns columns({"nkey", "integration_uid", "state", "owner", "fence", "attempt", "delivery"});
-    return m_database.select(columns.select(u"FROM %1 WHERE %2 ORDER BY decided_at LIMIT %3"_s).arg(m_messages, where).arg(maxFound),
-                             values, [](const Row &row) {
-                                 return PendingNotification{.idempotencyKey = row.utf8(columns["nkey"]),
-                                                            .integrationUid = row.text(columns["integration_uid"]),
-                                                            .state = notificationStateOf(row.text(columns["state"])),
-                                                            .owner = row.text(columns["owner"]),
-                                                            .fence = static_cast<int>(row.integer(columns["fence"])),
-                                                            .attempt = static_cast<int>(row.integer(columns["attempt"])),
-                                                            .isAtMostOnce = row.text(columns["delivery"]) == "amo"_L1};
-                             });
+    static constexpr Columns columns({"nkey",
+                                      "org_id",
+                                      "target",
+                                      "state",
+                                      "fence",
+                                      {"config_version", "(SELECT MAX(version) FROM alert_config c WHERE c.org_id = o.org_id)"}});
+    const QString rows =
+        u"SELECT nkey, org_id, integration_uid AS target, state, fence, decided_at AS due_at FROM %1 WHERE %2"_s.arg(m_messages, where);
+    return m_database.select(queuesql::inTurns(columns.list(), rows, maxFound), values, [](const Row &row) {
+        return PendingNotification{.idempotencyKey = row.utf8(columns["nkey"]),
+                                   .orgId = row.id<OrgId>(columns["org_id"]),
+                                   .integrationUid = row.text(columns["target"]),
+                                   .state = notificationStateOf(row.text(columns["state"])),
+                                   .fence = static_cast<int>(row.integer(columns["fence"])),
+                                   .configVersion = row.integer(columns["config_version"])};
+    });
 }
 
-Result<std::vector<PendingNotification>> OutboxStore::findDue(const QStringList &busyIntegrations, bool mayTakeOver)
+Result<std::vector<PendingNotification>> OutboxStore::findDue(bool mayTakeOver)
 {
-    QString where = u"(state = 'queued' AND available_at <= SCANNOW)"_s;
-    if (mayTakeOver)
-        where = u"(%1 OR (state IN ('claimed', 'sending') AND lease_until < SCANNOW))"_s.arg(where);
-    if (!busyIntegrations.isEmpty())
-        where += u" AND integration_uid NOT IN (%1)"_s.arg(placeholders(busyIntegrations.size()));
-    return find(where, {busyIntegrations.begin(), busyIntegrations.end()});
+    const QString isQueued = u"(state = 'queued' AND available_at <= SCANNOW)"_s;
+    return find(mayTakeOver ? u"%1 OR (%2 AND lease_until < SCANNOW)"_s.arg(isQueued, isInFlightSql) : isQueued, {});
 }
 
 Result<std::vector<PendingNotification>> OutboxStore::findOfPreviousIncarnations()
 {
-    return find(u"state IN ('claimed', 'sending') AND owner LIKE ? AND owner <> ?"_s, {nodeOf(m_owner) + u"/%"_s, m_owner});
+    return find(isInFlightSql + u" AND owner LIKE ? AND owner <> ?"_s, {nodeOf(m_owner) + u"/%"_s, m_owner});
 }
 
-Result<void> OutboxStore::writeLostAttempt(const PendingNotification &message)
+Result<std::vector<OutboxStore::Claimable>> OutboxStore::lockClaimable(const std::vector<PendingNotification> &messages)
 {
-    const bool mayHaveArrived = message.state == NotificationState::Sending;
-    const ColumnValues row{
-        {"nkey", SqlValue::text(message.idempotencyKey)},
-        {"fence", message.fence},
-        {"attempt", message.attempt},
-        {"node", message.owner},
-        {"armed_at", 0},
-        {"ended_at", SqlExpression("DBNOW")},
-        {"outcome", mayHaveArrived ? u"lost"_s : u"abandoned"_s},
-        {"detail", mayHaveArrived ? userText("notifications.nodeLostDuringDelivery",
-                                             u"the node stopped, hung or lost its database connection during delivery"_s)
-                                  : userText("notifications.nodeLostBeforeDelivery",
-                                             u"the node stopped, hung or lost its database connection before delivery"_s)},
+    static constexpr Columns columns({"nkey",
+                                      "org_id",
+                                      "group_id",
+                                      "integration_uid",
+                                      "seq",
+                                      "delivery",
+                                      "payload",
+                                      "state",
+                                      "owner",
+                                      "fence",
+                                      "attempt",
+                                      "amb",
+                                      "decided_at",
+                                      {"now", "DBNOW"},
+                                      {"config_version", "(SELECT MAX(version) FROM alert_config c WHERE c.org_id = o.org_id)"}});
+    // A previous incarnation of this node must have stopped, because only one process can lock the data directory.
+    const QString isClaimable = queuesql::withoutIndex(
+        u"(state = 'queued' AND available_at <= DBNOW) OR (%1 AND (lease_until < DBNOW OR (owner LIKE ? AND owner <> ?)))"_s.arg(
+            isInFlightSql));
+    SqlValues keys;
+    std::map<std::string, int> fences;
+    for (const PendingNotification &message : messages) {
+        if (fences.emplace(message.idempotencyKey, message.fence).second)
+            keys.push_back(SqlValue::text(message.idempotencyKey));
+    }
+    std::vector<Claimable> found;
+    const auto read = [&](const Row &row) {
+        ClaimedNotification message{.idempotencyKey = row.utf8(columns["nkey"]),
+                                    .orgId = row.id<OrgId>(columns["org_id"]),
+                                    .groupId = row.utf8(columns["group_id"]),
+                                    .integrationUid = row.text(columns["integration_uid"]),
+                                    .seq = row.integer(columns["seq"]),
+                                    .isAtMostOnce = row.text(columns["delivery"]) == "amo"_L1,
+                                    .payload = row.utf8(columns["payload"]),
+                                    .fence = static_cast<int>(row.integer(columns["fence"])),
+                                    .attempt = static_cast<int>(row.integer(columns["attempt"])),
+                                    .ambiguousAttempts = static_cast<int>(row.integer(columns["amb"])),
+                                    .decidedAt = fromEpochMillis(row.integer(columns["decided_at"])),
+                                    .claimedAt = fromEpochMillis(row.integer(columns["now"])),
+                                    .configVersion = row.integer(columns["config_version"])};
+        if (message.fence == fences[message.idempotencyKey])
+            found.push_back({std::move(message), notificationStateOf(row.text(columns["state"])), row.text(columns["owner"])});
     };
-    TRY(m_database.execute(row.insertInto(m_attempts) + u" {ifabsent nkey}"_s, row.values()));
+    TRY(selectByKeys(m_database,
+                     columns.select(u"FROM %1 o WHERE %2 AND nkey IN %3 {forupdate} {skiplocked}"_s.arg(m_messages, isClaimable)),
+                     {nodeOf(m_owner) + u"/%"_s, m_owner}, keys, read));
+    return found;
+}
+
+Result<std::vector<ClaimedNotification>> OutboxStore::claimAll(const std::vector<PendingNotification> &messages)
+{
+    return m_database.transact([&](Transaction &) -> Result<std::vector<ClaimedNotification>> {
+        std::vector<ClaimedNotification> claimed;
+        SqlValues taken, unknown;
+        std::vector<ColumnValues> lostAttempts;
+        auto rows = TRY(lockClaimable(messages));
+        for (auto &[message, state, owner] : rows) {
+            const bool mayHaveArrived = state == NotificationState::Sending;
+            if (state != NotificationState::Queued)
+                lostAttempts.push_back(lostAttemptRow(message, owner, mayHaveArrived));
+            if (mayHaveArrived && message.isAtMostOnce) {
+                unknown.push_back(SqlValue::text(message.idempotencyKey));
+                continue;
+            }
+            taken.push_back(SqlValue::text(message.idempotencyKey));
+            ++message.fence;
+            message.ambiguousAttempts += mayHaveArrived ? 1 : 0;
+            claimed.push_back(std::move(message));
+        }
+        TRY(writeByKeys(
+            m_database, u"UPDATE %1 SET state = 'unknown', finished_at = DBNOW, last_error = ? WHERE nkey IN %2"_s.arg(m_messages),
+            {userText("notifications.notRetriedAtMostOnce", u"delivery status unknown; not retried (at_most_once)"_s)}, unknown));
+        // amb comes first, because MySQL assigns from left to right.
+        TRY(writeByKeys(m_database,
+                        u"UPDATE %1 SET amb = amb + (CASE WHEN state = 'sending' THEN 1 ELSE 0 END), fence = fence + 1,"
+                        " owner = ?, state = 'claimed', lease_until = DBNOW + ? WHERE nkey IN %2"_s.arg(m_messages),
+                        {m_owner, static_cast<qint64>(claimDuration.count())}, taken));
+        TRY(writeRows(m_database, m_attempts, {.keyColumns = 3}, lostAttempts));
+        return claimed;
+    });
+}
+
+/// Applies @p change in one statement to the rows that still have this owner and the fence of their claim. Returns their number.
+Result<qint64> OutboxStore::updateOwned(const Claims &claims, const QString &change, const SqlValues &values, const QString &condition)
+{
+    if (claims.empty())
+        return 0;
+    Claims padded = claims; // limits the number of prepared statements
+    padded.resize(std::bit_ceil(claims.size()), claims.back());
+    SqlValues bound = values;
+    for (const ClaimedNotification *claim : padded)
+        bound.push_back(SqlValue::text(claim->idempotencyKey));
+    bound.emplace_back(m_owner);
+    for (const ClaimedNotification *claim : padded)
+        bound.insert(bound.end(), {SqlValue::text(claim->idempotencyKey), claim->fence});
+    const QString fences = QStringList(std::ssize(padded), u"(nkey = ? AND fence = ?)"_s).join(" OR "_L1);
+    return m_database.execute(
+        u"UPDATE %1 SET %2 WHERE nkey IN (?%3) AND %4"_s.arg(m_messages, change, u",?"_s.repeated(std::ssize(padded) - 1),
+                                                             queuesql::withoutIndex(u"owner = ? AND %1 AND (%2)"_s.arg(condition, fences))),
+        bound);
+}
+
+Result<OutboxStore::Owned> OutboxStore::findOwned(const Claims &claims, const QString &condition)
+{
+    SqlValues keys;
+    for (const ClaimedNotification *claim : claims)
+        keys.push_back(SqlValue::text(claim->idempotencyKey));
+    std::map<std::string, qint64> fences;
+    TRY(selectByKeys(
+        m_database,
+        u"SELECT nkey, fence FROM %1 WHERE owner = ? AND %2 AND nkey IN %3"_s.arg(m_messages, queuesql::withoutIndex(condition)), {m_owner},
+        keys, [&](const Row &row) { fences[row.utf8(0)] = row.integer(1); }));
+    Owned owned;
+    std::ranges::copy_if(claims, std::inserter(owned, owned.end()),
+                         [&](const ClaimedNotification *claim) { return fences[claim->idempotencyKey] == claim->fence; });
+    return owned;
+}
+
+Result<OutboxStore::Owned> OutboxStore::renewAll(const Claims &claims, Millis lease)
+{
+    const qint64 count = TRY(updateOwned(claims, u"lease_until = DBNOW + ?"_s, {static_cast<qint64>(lease.count())}, isInFlightSql));
+    return count == std::ssize(claims) ? Owned(claims.begin(), claims.end()) : findOwned(claims, isInFlightSql);
+}
+
+Result<OutboxStore::Owned> OutboxStore::armAll(const Claims &claims, Millis lease)
+{
+    const auto time = static_cast<qint64>(lease.count());
+    const qint64 count = TRY(updateOwned(claims, u"state = 'sending', attempt = attempt + 1, lease_ms = ?, lease_until = DBNOW + ?"_s,
+                                         {time, time}, u"state = 'claimed' AND lease_until > DBNOW"_s));
+    return count == std::ssize(claims) ? Owned(claims.begin(), claims.end()) : findOwned(claims, u"state = 'sending'"_s);
+}
+
+Result<void> OutboxStore::requeue(const Claims &claims, Millis delay, const QString &reason)
+{
+    TRY(updateOwned(claims, u"state = 'queued', available_at = DBNOW + ?, last_error = ?"_s, {static_cast<qint64>(delay.count()), reason},
+                    u"state = 'claimed'"_s));
     return {};
+}
+
+Result<void> OutboxStore::markShadowed(const Claims &claims, const QString &reason)
+{
+    TRY(updateOwned(claims, u"state = 'withheld', finished_at = DBNOW, last_error = ?"_s, {reason}, u"state = 'claimed'"_s));
+    return {};
+}
+
+/// Attempts with the same result share a statement.
+Result<OutboxStore::Owned> OutboxStore::writeResults(const std::vector<FinishedAttempt> &attempts)
+{
+    std::map<std::tuple<NotificationState, bool, QString, int, Millis>, Claims> results;
+    for (const FinishedAttempt &each : attempts) {
+        const NotificationState state = stateAfter(each);
+        const bool isAmbiguous = each.report.result == DeliveryResult::Ambiguous && state != NotificationState::Unknown;
+        const int failures = state == NotificationState::Queued ? each.message.fence : 0;
+        results[{state, isAmbiguous, each.report.detail, failures, each.report.retryAfter}].push_back(&each.message);
+    }
+    Owned owned;
+    for (const auto &[result, claims] : results) {
+        const auto &[state, isAmbiguous, detail, failures, retryAfter] = result;
+        const bool isRetried = state == NotificationState::Queued;
+        const QString newState = u"state = '%1'"_s.arg(nameOf(state));
+        const QString change =
+            u"%1, amb = amb + ?, last_error = ?, %2 = DBNOW + ?"_s.arg(newState, isRetried ? "available_at"_L1 : "finished_at"_L1);
+        const qint64 delay = isRetried ? std::max(retryAfter, deliveryBackoff(failures)).count() : 0;
+        const QString condition = state == NotificationState::Sent ? u"state IN ('claimed', 'sending', 'unknown')"_s : isInFlightSql;
+        const qint64 count = TRY(updateOwned(claims, change, {isAmbiguous, detail, delay}, condition));
+        Owned written = TRY(count == std::ssize(claims) ? Owned(claims.begin(), claims.end()) : findOwned(claims, newState));
+        owned.merge(written);
+    }
+    return owned;
+}
+
+Result<OutboxStore::Owned> OutboxStore::finishAll(const std::vector<FinishedAttempt> &attempts)
+{
+    if (attempts.empty())
+        return Owned();
+    return m_database.transact([&](Transaction &) -> Result<Owned> {
+        Owned owned = TRY(writeResults(attempts));
+        std::vector<ColumnValues> rows;
+        for (const FinishedAttempt &each : attempts) {
+            rows.push_back(finishedAttemptRow(each, m_owner, owned.contains(&each.message)));
+            if (!each.receipt.empty())
+                TRY(m_database.defer(u"UPDATE %1 SET receipt = ? WHERE nkey = ? AND fence = ?"_s.arg(m_messages),
+                                     {SqlValue::text(each.receipt), SqlValue::text(each.message.idempotencyKey), each.message.fence}));
+        }
+        // A node that took over the notification has already recorded the attempt as lost.
+        TRY(writeRows(m_database, m_attempts, {.keyColumns = 3, .updatesExisting = true}, rows));
+        return owned;
+    });
 }
 
 Result<std::optional<ClaimedNotification>> OutboxStore::claim(const PendingNotification &message)
 {
-    // Claimed by a previous incarnation of this node, which must have stopped, because only one process can lock the data directory.
-    const bool isOwned = message.owner != m_owner && nodeOf(message.owner) == nodeOf(m_owner);
-    const SqlValue previous = isOwned ? SqlValue(message.owner) : SqlValue(u"-"_s);
-    const SqlValues which{SqlValue::text(message.idempotencyKey), message.fence};
-    if (message.state == NotificationState::Sending && message.isAtMostOnce) {
-        return m_database.transact([&](Transaction &) -> Result<std::optional<ClaimedNotification>> {
-            const auto ended = TRY(m_database.execute(
-                u"UPDATE %1 SET state = 'unknown', finished_at = DBNOW, last_error = ? WHERE nkey = ?"
-                " AND fence = ? AND state = 'sending' AND delivery = 'amo' AND (lease_until < DBNOW OR owner = ?)"_s.arg(m_messages),
-                {userText("notifications.notRetriedAtMostOnce", u"delivery status unknown; not retried (at_most_once)"_s), which[0],
-                 which[1], previous}));
-            if (ended > 0)
-                TRY(writeLostAttempt(message));
-            return std::optional<ClaimedNotification>();
-        });
-    }
-    return m_database.transact([&](Transaction &) -> Result<std::optional<ClaimedNotification>> {
-        // amb comes first, because MySQL assigns from left to right.
-        const auto taken =
-            TRY(m_database.execute(u"UPDATE %1 SET amb = amb + (CASE WHEN state = 'sending' THEN 1 ELSE 0 END), fence = fence + 1,"
-                                   " owner = ?, state = 'claimed', lease_until = DBNOW + ? WHERE nkey = ? AND fence = ?"
-                                   " AND ((state = 'queued' AND available_at <= DBNOW)"
-                                   " OR (state = 'claimed' AND (lease_until < DBNOW OR owner = ?))"
-                                   " OR (state = 'sending' AND delivery = 'alo' AND (lease_until < DBNOW OR owner = ?)))"_s.arg(m_messages),
-                                   {m_owner, static_cast<qint64>(claimDuration.count()), which[0], which[1], previous, previous}));
-        if (taken == 0)
-            return std::nullopt;
-        if (message.state != NotificationState::Queued)
-            TRY(writeLostAttempt(message));
-        static constexpr Columns columns(
-            {"org_id",
-             "group_id",
-             "seq",
-             "payload",
-             "fence",
-             "attempt",
-             "amb",
-             "decided_at",
-             {"now", "DBNOW"},
-             {"config_version", "(SELECT MAX(version) FROM alert_config WHERE alert_config.org_id = %1.org_id)"}});
-        return m_database.selectOne(columns.select(u"FROM %1 WHERE nkey = ?"_s).arg(m_messages), {which[0]}, [&](const Row &row) {
-            return ClaimedNotification{.idempotencyKey = message.idempotencyKey,
-                                       .orgId = row.id<OrgId>(columns["org_id"]),
-                                       .groupId = row.utf8(columns["group_id"]),
-                                       .integrationUid = message.integrationUid,
-                                       .seq = row.integer(columns["seq"]),
-                                       .isAtMostOnce = message.isAtMostOnce,
-                                       .payload = row.utf8(columns["payload"]),
-                                       .fence = static_cast<int>(row.integer(columns["fence"])),
-                                       .attempt = static_cast<int>(row.integer(columns["attempt"])),
-                                       .ambiguousAttempts = static_cast<int>(row.integer(columns["amb"])),
-                                       .decidedAt = fromEpochMillis(row.integer(columns["decided_at"])),
-                                       .claimedAt = fromEpochMillis(row.integer(columns["now"])),
-                                       .configVersion = row.integer(columns["config_version"])};
-        });
-    });
+    auto claimed = TRY(claimAll({message}));
+    return claimed.empty() ? std::nullopt : std::optional(std::move(claimed.front()));
 }
 
 Result<bool> OutboxStore::renew(const ClaimedNotification &message, Millis lease)
 {
-    return m_database
-        .execute(
-            u"UPDATE %1 SET lease_until = DBNOW + ? WHERE nkey = ? AND owner = ? AND fence = ? AND state = 'claimed'"_s.arg(m_messages),
-            {static_cast<qint64>(lease.count()), SqlValue::text(message.idempotencyKey), m_owner, message.fence})
-        .map(anyRow);
+    return renewAll({&message}, lease).map(isAnyOwned);
 }
 
 Result<bool> OutboxStore::arm(const ClaimedNotification &message, Millis lease)
 {
-    const auto time = static_cast<qint64>(lease.count());
-    return m_database
-        .execute(u"UPDATE %1 SET state = 'sending', attempt = attempt + 1, lease_ms = ?, lease_until = DBNOW + ?"
-                 " WHERE nkey = ? AND owner = ? AND fence = ? AND state = 'claimed' AND lease_until > DBNOW"_s.arg(m_messages),
-                 {time, time, SqlValue::text(message.idempotencyKey), m_owner, message.fence})
-        .map(anyRow);
-}
-
-Result<bool> OutboxStore::update(const ClaimedNotification &message, const DeliveryReport &report)
-{
-    const QString ours = u" WHERE nkey = ? AND owner = ? AND fence = ? AND state IN (%1)"_s;
-    SqlValues values{report.detail, SqlValue::text(message.idempotencyKey), m_owner, message.fence};
-    const auto run = [&](const QString &change, const QString &states) {
-        return m_database.execute(u"UPDATE %1 SET "_s.arg(m_messages) + change + ours.arg(states), values).map(anyRow);
-    };
-    const QString underWay = u"'claimed', 'sending'"_s;
-    if (report.result == DeliveryResult::Delivered)
-        return run(u"state = 'sent', finished_at = DBNOW, last_error = ?"_s, underWay + u", 'unknown'"_s);
-    if (report.result == DeliveryResult::Ambiguous && message.isAtMostOnce)
-        return run(u"state = 'unknown', finished_at = DBNOW, last_error = ?"_s, underWay);
-    const bool isOver = message.claimedAt - message.decidedAt > retryDeadline;
-    const QString ambiguousIncrement = report.result == DeliveryResult::Ambiguous ? u"amb = amb + 1, "_s : QString();
-    if (report.result == DeliveryResult::Rejected || isOver)
-        return run(ambiguousIncrement + u"state = 'dead', finished_at = DBNOW, last_error = ?"_s, underWay);
-    values.insert(values.begin() + 1, static_cast<qint64>(std::max(report.retryAfter, deliveryBackoff(message.fence)).count()));
-    return run(ambiguousIncrement + u"state = 'queued', last_error = ?, available_at = DBNOW + ?"_s, underWay);
+    return armAll({&message}, lease).map(isAnyOwned);
 }
 
 Result<bool> OutboxStore::finish(const ClaimedNotification &message, const DeliveryReport &report)
 {
-    return m_database.transact([&](Transaction &) -> Result<bool> {
-        const auto counted = TRY(update(message, report));
-        const int attempt = message.attempt + (report.armedAt ? 1 : 0);
-        const QString detail = counted || report.result != DeliveryResult::Delivered
-                                   ? report.detail
-                                   : userText("notifications.deliveredAfterTakeover", u"delivered after another node had taken over"_s);
-        // A node that took over the notification has already recorded this attempt as lost.
-        const ColumnValues row{
-            {"nkey", SqlValue::text(message.idempotencyKey)},
-            {"fence", message.fence},
-            {"attempt", attempt},
-            {"node", m_owner},
-            {"armed_at", report.armedAt.value_or(TimePoint())},
-            {"ended_at", report.endedAt},
-            {"outcome", QString(nameOf(report))},
-            {"detail", detail},
-            {"reason", report.reason},
-        };
-        TRY(m_database.execute(row.upsertInto(m_database.dialect(), m_attempts, {.keyColumns = 3, .updatesExisting = true}), row.values()));
-        return counted;
-    });
-}
-
-Result<bool> OutboxStore::finishDelivered(const std::string &idempotencyKey, int fence)
-{
-    return m_database
-        .execute(u"UPDATE %1 SET state = 'sent', finished_at = DBNOW, last_error = '' WHERE nkey = ? AND fence = ? AND owner LIKE ?"
-                 " AND state IN ('sending', 'unknown')"_s.arg(m_messages),
-                 {SqlValue::text(idempotencyKey), fence, nodeOf(m_owner) + u"/%"_s})
-        .map(anyRow);
+    return finishAll({{message, report}}).map(isAnyOwned);
 }
 
 } // namespace mdash

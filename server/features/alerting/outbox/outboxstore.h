@@ -4,6 +4,8 @@
 #include "features/alerting/outbox/flush.h"
 #include "platform/storage/database.h"
 
+#include <set>
+
 namespace mdash {
 
 /// The result of a finished delivery attempt.
@@ -29,20 +31,29 @@ struct DeliveryReport
 struct PendingNotification
 {
     std::string idempotencyKey;
+    OrgId orgId;
     QString integrationUid;
     NotificationState state = NotificationState::Queued;
-    QString owner; // of the expired claim
-    int fence = 0, attempt = 0;
-    bool isAtMostOnce = false;
+    int fence = 0;
+    qint64 configVersion = 0; // the organisation's latest
 };
 
-/// The delivery steps on rows of alert_outbox. Each is one statement whose WHERE clause checks that the node may still take the step, so a
-/// node that hung or lost its lease changes nothing.
+struct FinishedAttempt
+{
+    const ClaimedNotification &message;
+    const DeliveryReport &report;
+    std::string_view receipt{}; // stored unless empty
+};
+
+/// The delivery steps on rows of alert_outbox. Each takes any number of rows in one commit, and checks that the node may still take the
+/// step, so a node that hung or lost its lease changes nothing.
 class OutboxStore
 {
 public:
-    static constexpr int maxFound = 50;
-    static constexpr Millis claimDuration{8'000}; // time allowed for connecting
+    static constexpr int maxFound = 1'024;
+    static constexpr Millis claimDuration{10'000};
+    using Claims = std::vector<const ClaimedNotification *>;
+    using Owned = std::set<const ClaimedNotification *>; // those of the given claims that have not been lost
 
     /// @p owner is "node id/incarnation". @p queue names the tables: `alert`, or `report` for report_outbox and report_attempt.
     OutboxStore(Database &database, QString owner, const QString &queue = QStringLiteral("alert"))
@@ -50,27 +61,37 @@ public:
           m_attempts(queue + QStringLiteral("_attempt"))
     {}
 
-    /// Due notifications, oldest first, except those of @p busyIntegrations. Includes those with an expired claim if @p mayTakeOver.
-    [[nodiscard]] Result<std::vector<PendingNotification>> findDue(const QStringList &busyIntegrations, bool mayTakeOver);
+    /// Due notifications. Organisations and integrations take turns. Includes those with an expired claim if @p mayTakeOver.
+    [[nodiscard]] Result<std::vector<PendingNotification>> findDue(bool mayTakeOver);
     /// Notifications claimed by previous incarnations of this node, which have certainly stopped.
     [[nodiscard]] Result<std::vector<PendingNotification>> findOfPreviousIncarnations();
-    /// Returns nullopt if another node was faster. Also returns nullopt, and sets the state to unknown, if the notification may have been
-    /// sent and must not be resent.
+    /// Omits notifications for which another node was faster. Also omits those that may have been sent and must not be resent, and sets
+    /// their state to unknown.
+    [[nodiscard]] Result<std::vector<ClaimedNotification>> claimAll(const std::vector<PendingNotification> &messages);
+    /// Extends the claims to @p lease from now.
+    [[nodiscard]] Result<Owned> renewAll(const Claims &claims, Millis lease);
+    /// Records that the bodies are about to be sent, and allows @p lease for that. No byte may be sent for a lost claim.
+    [[nodiscard]] Result<Owned> armAll(const Claims &claims, Millis lease);
+    /// Writes the results and the attempts. For a lost claim, writes only the attempt.
+    Result<Owned> finishAll(const std::vector<FinishedAttempt> &attempts);
+    /// Gives up the claims without an attempt. The notifications are due again after @p delay.
+    Result<void> requeue(const Claims &claims, Millis delay, const QString &reason);
+    /// Finishes the notifications without an attempt, because another system sends them.
+    Result<void> markShadowed(const Claims &claims, const QString &reason);
+
+    // The steps for one notification. False means that the claim has been lost.
     [[nodiscard]] Result<std::optional<ClaimedNotification>> claim(const PendingNotification &message);
-    /// Extends a claim to @p lease from now while the notification is being prepared. Returns false if the claim has been lost.
     [[nodiscard]] Result<bool> renew(const ClaimedNotification &message, Millis lease);
-    /// Records that the body is about to be sent, and allows @p lease for that. Returns false if the claim has been lost; then no byte may
-    /// be sent.
     [[nodiscard]] Result<bool> arm(const ClaimedNotification &message, Millis lease);
-    /// Writes the result and the attempt. If the claim has been lost, writes only the attempt and returns false.
     Result<bool> finish(const ClaimedNotification &message, const DeliveryReport &report);
-    /// Marks a notification as delivered under claim @p fence by any incarnation of this node.
-    Result<bool> finishDelivered(const std::string &idempotencyKey, int fence);
 
 private:
+    struct Claimable;
     [[nodiscard]] Result<std::vector<PendingNotification>> find(const QString &where, const SqlValues &values);
-    Result<void> writeLostAttempt(const PendingNotification &message);
-    Result<bool> update(const ClaimedNotification &message, const DeliveryReport &report);
+    [[nodiscard]] Result<std::vector<Claimable>> lockClaimable(const std::vector<PendingNotification> &messages);
+    Result<qint64> updateOwned(const Claims &claims, const QString &change, const SqlValues &values, const QString &condition);
+    [[nodiscard]] Result<Owned> findOwned(const Claims &claims, const QString &condition);
+    Result<Owned> writeResults(const std::vector<FinishedAttempt> &attempts);
 
     Database &m_database;
     const QString m_owner;

@@ -1,5 +1,7 @@
 #include "features/alerting/received/receivedalertsfeature.h"
 
+#include "features/alerting/delivery/alertdeliveryfeature.h"
+
 namespace mdash {
 
 void ReceivedAlertsNode::tick()
@@ -29,7 +31,10 @@ void ReceivedAlertsNode::check(Worker &worker)
 ReceivedAlertsWorker::ReceivedAlertsWorker(WorkerBase &worker, Dependencies deps)
     : service(worker.database, deps.get<AlertingWorker>().configs, deps.get<AlertingWorker>().rulesStore,
               deps.get<ReceivedAlertsNode>().generation),
-      routes(service, [&node = deps.get<ReceivedAlertsNode>()] { node.wake(); })
+      routes(service, [&node = deps.get<ReceivedAlertsNode>(), &delivery = deps.get<AlertDeliveryNode>()] {
+          node.wake();
+          delivery.wake();
+      })
 {}
 
 } // namespace mdash

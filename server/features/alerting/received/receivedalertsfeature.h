@@ -5,6 +5,7 @@
 
 namespace mdash {
 
+class AlertDeliveryNode;
 struct ReceivedAlertsWorker;
 
 /// Schedules checks of received alerts on a worker: every second while there are any, otherwise rarely.
@@ -44,7 +45,7 @@ private:
 
 struct ReceivedAlertsWorker final : WorkerPart
 {
-    using Dependencies = Uses<ReceivedAlertsNode, AlertingWorker>;
+    using Dependencies = Uses<ReceivedAlertsNode, AlertDeliveryNode, AlertingWorker>;
     ReceivedAlertsWorker(WorkerBase &worker, Dependencies deps);
     void declare(Router &router) override { routes.declare(router); }
 

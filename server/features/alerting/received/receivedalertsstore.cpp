@@ -5,26 +5,17 @@
 #include "platform/storage/batchwrite.h"
 #include "platform/storage/columns.h"
 
-#include <bit>
-
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
 
-/// Calls @p use with SQL conditions and their values, which together select the rows of @p alerts.
-Result<void> inReceivedBatches(OrgId orgId, const ReceivedAlerts &alerts,
-                               const std::function<Result<void>(const QString &, const SqlValues &)> &use)
+SqlValues receivedHashesOf(const ReceivedAlerts &alerts)
 {
-    constexpr std::size_t batch = 128;
-    for (auto next = alerts.begin(); next != alerts.end();) {
-        SqlValues values{orgId};
-        for (; next != alerts.end() && values.size() <= batch; ++next)
-            values.push_back(SqlValue::text(next->first));
-        values.resize(std::bit_ceil(values.size() - 1) + 1, QString()); // pads to a power of two to limit the number of prepared statements
-        TRY(use(u"org_id = ? AND labels_hash IN (?%1)"_s.arg(u", ?"_s.repeated(std::ssize(values) - 2)), values));
-    }
-    return {};
+    SqlValues hashes;
+    for (const auto &[hash, alert] : alerts)
+        hashes.push_back(SqlValue::text(hash));
+    return hashes;
 }
 
 } // namespace
@@ -45,8 +36,9 @@ Result<void> ReceivedAlertsStore::read(ReceivedAlerts &into, const QString &cond
 Result<ReceivedAlerts> ReceivedAlertsStore::find(OrgId orgId, const ReceivedAlerts &wanted)
 {
     ReceivedAlerts found;
-    TRY(inReceivedBatches(orgId, wanted,
-                          [&](const QString &condition, const SqlValues &values) { return read(found, condition, values); }));
+    TRY(forKeyBatches({orgId}, receivedHashesOf(wanted), [&](const QString &list, const SqlValues &values) {
+        return read(found, u"org_id = ? AND labels_hash IN "_s + list, values);
+    }));
     return found;
 }
 
@@ -85,9 +77,8 @@ Result<void> ReceivedAlertsStore::put(OrgId orgId, const ReceivedAlerts &alerts)
 
 Result<void> ReceivedAlertsStore::remove(OrgId orgId, const ReceivedAlerts &alerts)
 {
-    return inReceivedBatches(orgId, alerts, [&](const QString &condition, const SqlValues &values) {
-        return m_database.execute(u"DELETE FROM alert_received WHERE "_s + condition, values).map([](qint64) {});
-    });
+    return writeByKeys(m_database, u"DELETE FROM alert_received WHERE org_id = ? AND labels_hash IN %1"_s, {orgId},
+                       receivedHashesOf(alerts));
 }
 
 Result<std::vector<Labels>> ReceivedAlertsStore::activeOfRule(OrgId orgId, const QString &ruleUid, TimePoint since)

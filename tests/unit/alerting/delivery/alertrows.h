@@ -86,7 +86,7 @@ public:
                 .rootUrl = "http://localhost:3000/",
                 .configOf = [this](OrgId, qint64) -> Result<NotificationConfigPtr> { return config; },
                 .unsendableReason = [](const Integration &) { return QString(); },
-                .hasCapacity = [](const Integration &) { return true; }};
+                .takeSlot = [](OrgId, const Integration &) { return true; }};
     }
     [[nodiscard]] QStringList states()
     {

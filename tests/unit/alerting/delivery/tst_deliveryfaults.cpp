@@ -96,7 +96,7 @@ private:
         QVERIFY2(flushed, qPrintable(flushed ? UserText() : flushed.error().detail));
         if (*flushed)
             node.claimed.insert(node.claimed.end(), (*flushed)->messages.begin(), (*flushed)->messages.end());
-        const auto due = node.outbox.findDue({}, true);
+        const auto due = node.outbox.findDue(true);
         for (const PendingNotification &waiting : *due) {
             if (const auto claimed = node.outbox.claim(waiting); *claimed)
                 node.claimed.push_back(**claimed);

@@ -18,7 +18,7 @@ private Q_SLOTS:
         AlertRows rows(database);
         GroupFlusher a(database, rows.node(u"a/1"_s)), b(database, rows.node(u"b/1"_s));
         rows.fire("x");
-        QCOMPARE(a.findDue()->groups.size(), std::size_t(1));
+        QCOMPARE(a.findDue()->ids.size(), std::size_t(1));
 
         const auto flushed = a.flush(rows.groupId);
         QVERIFY2(flushed, qPrintable(flushed ? UserText() : flushed.error().detail + database->lastDriverText()));
@@ -31,10 +31,28 @@ private Q_SLOTS:
         QCOMPARE(rows.states(), QStringList{u"claimed"_s});
 
         QVERIFY(!*b.flush(rows.groupId)); // not due any more
-        QVERIFY(b.findDue()->groups.empty());
+        QVERIFY(b.findDue()->ids.empty());
         rows.advanceTime();
         QVERIFY((*b.flush(rows.groupId))->messages.empty()); // the notification is in flight
         QCOMPARE(rows.states().size(), 1);
+    }
+
+    void waitingGroup_isDueWhenItsNotificationFinishes()
+    {
+        TEST_DATABASE(database);
+        AlertRows rows(database);
+        GroupFlusher flusher(database, rows.node(u"a/1"_s));
+        rows.fire("x");
+        QVERIFY(*flusher.flush(rows.groupId));
+        rows.resolve("x");
+        rows.advanceTime();
+        QCOMPARE((*flusher.flush(rows.groupId))->decided, 0);
+        QVERIFY(flusher.findDue()->ids.empty());
+        QVERIFY(database->execute(u"UPDATE alert_outbox SET state = 'sent'"_s));
+        QCOMPARE(flusher.findDue()->ids, std::vector{rows.groupId});
+        QCOMPARE((*flusher.flush(rows.groupId))->decided, 1);
+        QVERIFY(database->execute(u"UPDATE alert_outbox SET state = 'sent'"_s));
+        QVERIFY(flusher.findDue()->ids.empty()); // that flush did not wait
     }
 
     void flush_skipsAGroupThatAnotherNodeFlushes()
@@ -131,7 +149,7 @@ private Q_SLOTS:
         TEST_DATABASE(database);
         AlertRows rows(database);
         FlushNode node = rows.node(u"a/1"_s);
-        node.hasCapacity = [](const Integration &) { return false; };
+        node.takeSlot = [](OrgId, const Integration &) { return false; };
         GroupFlusher flusher(database, node);
         rows.fire("x");
         QVERIFY((*flusher.flush(rows.groupId))->messages.empty());

@@ -29,7 +29,7 @@ class tst_NotificationHistory : public QObject
     static ClaimedNotification claimedBy(OutboxStore &node, AlertRows &rows)
     {
         rows.advanceTime();
-        return **node.claim(node.findDue({}, true)->at(0));
+        return **node.claim(node.findDue(true)->at(0));
     }
 
 private Q_SLOTS:

@@ -1,58 +1,11 @@
-#include "alertrows.h"
 #include "features/alerting/delivery/notificationhistory.h"
-#include "features/alerting/delivery/notificationsender.h"
-#include "features/alerting/delivery/notifier.h"
-#include "support/fakeupstream.h"
-
-#include <QTemporaryDir>
+#include "sendingnode.h"
 
 using namespace Qt::Literals::StringLiterals;
 using namespace mdash;
 using mdash::test::AlertRows;
 using mdash::test::FakeUpstream;
-
-namespace {
-
-/// A node that sends notifications, and the receiver of its webhook.
-struct SendingNode
-{
-    explicit SendingNode(TestDatabase &testDatabase) : database(testDatabase), rows(testDatabase)
-    {
-        rows.setReceiver(receiver.url() + "/hook");
-        receiver.answer("/hook", "{}");
-    }
-    /// Polls until a notification has reached @p state.
-    void pollUntil(const QString &state)
-    {
-        for (int i = 0; i < 500 && !rows.states().contains(state); ++i) {
-            const auto polled = notifier.run();
-            QVERIFY2(polled, qPrintable(polled ? UserText() : polled.error().detail));
-            QTest::qWait(10);
-        }
-        QVERIFY2(rows.states().contains(state), qPrintable(rows.states().join(u' ')));
-    }
-
-    TestDatabase &database;
-    AlertRows rows;
-    FakeUpstream receiver;
-    QTemporaryDir folder;
-    SystemClock clock;
-    SystemBootClock boot;
-    prometheus::Registry registry;
-    DeliveryMetrics metrics{registry};
-    Mailer mailer{{}, clock};
-    NotificationSender sender{{.database = database.options(),
-                               .owner = u"a/1"_s,
-                               .dataFolder = folder.path(),
-                               .egress = {},
-                               .mailer = mailer,
-                               .clock = clock,
-                               .boot = boot,
-                               .metrics = metrics}};
-    Notifier notifier{database, sender, {.node = rows.node(u"a/1"_s), .boot = boot, .metrics = metrics}};
-};
-
-} // namespace
+using mdash::test::SendingNode;
 
 class tst_NotificationSender : public QObject
 {

@@ -27,7 +27,7 @@ class tst_OutboxStore : public QObject
     }
     static std::optional<ClaimedNotification> take(OutboxStore &outbox)
     {
-        const auto due = outbox.findDue({}, true);
+        const auto due = outbox.findDue(true);
         return due && !due->empty() ? outbox.claim(due->front()).value_or(std::nullopt) : std::nullopt;
     }
 
@@ -40,10 +40,10 @@ private Q_SLOTS:
         AlertRows rows(database);
         OutboxStore a(database, u"a/1"_s), b(database, u"b/1"_s), c(database, u"c/1"_s);
         const ClaimedNotification first = claimed(database, rows);
-        QVERIFY(b.findDue({}, true)->empty());
+        QVERIFY(b.findDue(true)->empty());
         rows.advanceTime();
-        QVERIFY(b.findDue({}, false)->empty()); // it belongs to another node
-        const auto due = b.findDue({}, true);
+        QVERIFY(b.findDue(false)->empty()); // it belongs to another node
+        const auto due = b.findDue(true);
         QCOMPARE(due->size(), std::size_t(1));
         const auto second = b.claim(due->front());
         QVERIFY2(second, qPrintable(database->lastDriverText()));
@@ -112,18 +112,6 @@ private Q_SLOTS:
         QCOMPARE((*a.claim(left->front()))->ambiguousAttempts, 1);
     }
 
-    void previousIncarnation_keepsItsRecordedDeliveries()
-    {
-        TEST_DATABASE(database);
-        AlertRows rows(database);
-        OutboxStore previous(database, u"a/1"_s), a(database, u"a/2"_s), b(database, u"b/1"_s);
-        const ClaimedNotification message = claimed(database, rows);
-        QVERIFY(*previous.arm(message, lease));
-        QVERIFY(!*b.finishDelivered(message.idempotencyKey, 1));
-        QVERIFY(*a.finishDelivered(message.idempotencyKey, 1));
-        QVERIFY(a.findOfPreviousIncarnations()->empty());
-    }
-
     void finish_data()
     {
         QTest::addColumn<int>("result");
@@ -151,19 +139,26 @@ private Q_SLOTS:
                                     .endedAt = fromEpochMillis(6)}));
         QTEST(rows.states().front(), "state");
         QTEST(static_cast<int>(rows.number(u"SELECT amb FROM alert_outbox"_s)), "doubts");
-        QVERIFY(a.findDue({}, true)->empty()); // the notification is backing off, or is finished
+        QVERIFY(a.findDue(true)->empty()); // the notification is backing off, or is finished
         QCOMPARE(rows.number(u"SELECT COUNT(*) FROM alert_attempt WHERE detail = 'why' AND attempt = 1"_s), 1);
     }
 
-    void findDue_skipsBusyIntegrations()
+    void batch_omitsLostClaims()
     {
         TEST_DATABASE(database);
         AlertRows rows(database);
         OutboxStore a(database, u"a/1"_s);
-        (void)claimed(database, rows);
+        const ClaimedNotification lost = claimed(database, rows);
         rows.advanceTime();
-        QCOMPARE(a.findDue({u"other"_s}, true)->size(), std::size_t(1));
-        QVERIFY(a.findDue({u"other"_s, u"hook"_s}, true)->empty());
+        QVERIFY(take(a)); // the same owner with a new fence
+        rows.groupId = std::string(32, '0');
+        const ClaimedNotification kept = claimed(database, rows);
+        const OutboxStore::Owned expected{&kept};
+        QVERIFY(a.armAll({&lost, &kept}, lease) == expected);
+        QVERIFY(a.renewAll({&lost, &kept}, lease) == expected);
+        const DeliveryReport report{.result = DeliveryResult::Delivered};
+        QVERIFY(a.finishAll({{lost, report}, {kept, report}}) == expected);
+        QCOMPARE(rows.number(u"SELECT COUNT(*) FROM alert_outbox WHERE state = 'claimed' AND fence = 2"_s), 1);
     }
 };
 

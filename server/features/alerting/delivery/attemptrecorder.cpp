@@ -1,0 +1,242 @@
+#include "features/alerting/delivery/attemptrecorder.h"
+
+#include "base/failpoint.h"
+#include "base/try.h"
+#include "features/alerting/delivery/notificationsender.h"
+#include "features/alerting/delivery/reconciler.h"
+#include "features/alerting/integrations/forwardingstore.h"
+#include "features/alerting/integrations/receiptsstore.h"
+#include "features/alerting/outbox/pausesstore.h"
+#include "features/operations/compatibility/compatibilitystore.h"
+
+#include <QLoggingCategory>
+
+using namespace Qt::Literals::StringLiterals;
+using namespace std::chrono_literals;
+
+Q_DECLARE_LOGGING_CATEGORY(lcNotify)
+
+namespace mdash {
+namespace {
+
+constexpr Millis usableLease = OutboxStore::claimDuration - 1s; // leaves time for the last bytes to arrive
+
+OutboxStore::Claims claimsOfAttempts(const DeliveryAttempts &attempts)
+{
+    OutboxStore::Claims claims;
+    for (const DeliveryAttemptPtr &attempt : attempts)
+        claims.push_back(&attempt->message);
+    return claims;
+}
+
+} // namespace
+
+Result<OutboxStore> AttemptRecorder::connect()
+{
+    if (!m_database) {
+        auto opened = Database::open(m_deps.database);
+        if (!opened)
+            return fail(ErrorCode::Unavailable, userText("notifications.databaseUnavailable", u"the database is unavailable"_s));
+        m_database = *std::move(opened);
+    }
+    return OutboxStore(*m_database, m_deps.owner);
+}
+
+bool AttemptRecorder::isLeftToOthers(OrgId orgId)
+{
+    if (const Millis now = m_deps.boot.now(); now >= m_leftToOthersUntil) {
+        m_leftToOthersUntil = now + 2s;
+        m_leftToOthers.clear();
+        for (const AlertmanagerSource &source : ForwardingStore(*m_database).sources().value_or(std::vector<AlertmanagerSource>())) {
+            if (source.receivesAlertsExclusively())
+                m_leftToOthers.insert(source.orgId);
+        }
+    }
+    return m_leftToOthers.contains(orgId);
+}
+
+Result<void> AttemptRecorder::prepare(const DeliveryAttempts &attempts)
+{
+    if (m_leased.empty())
+        m_renewAt = attempts.front()->startedAt + renewalInterval;
+    m_leased.insert(attempts.begin(), attempts.end());
+    TRY(connect());
+    SqlValues targets;
+    for (const DeliveryAttemptPtr &attempt : attempts) {
+        if (const SqlValue target = SqlValue::text(attempt->target); std::ranges::count(targets, target) == 0)
+            targets.push_back(target);
+    }
+    const auto pauses = TRY(PausesStore(*m_database).remaining(targets));
+    const Behaviour behaviour =
+        TRY(std::ranges::any_of(attempts, &DeliveryAttempt::isMail) ? CompatibilityStore(*m_database).behaviour() : Behaviour::Current);
+    for (const DeliveryAttemptPtr &attempt : attempts) {
+        OutgoingNotification &outgoing = attempt->outgoing;
+        attempt->behaviour = behaviour;
+        if (isLeftToOthers(outgoing.claim.orgId)) {
+            attempt->skipped = DeliveryAttempt::Skipped::LeftToOthers;
+        } else if (pauses.contains(attempt->target)) {
+            attempt->skipped = DeliveryAttempt::Skipped::Paused;
+            attempt->outcome.pause = pauses.at(attempt->target);
+        } else {
+            const bool mayEdit = outgoing.settings.type().type == "slack" && outgoing.settings.isOn("editInPlace");
+            outgoing.receipt = TRY(ReceiptsStore(*m_database).find(outgoing.claim, mayEdit));
+        }
+    }
+    return {};
+}
+
+void AttemptRecorder::arm(const DeliveryAttempts &attempts)
+{
+    for (std::size_t i = 0; i < attempts.size(); ++i)
+        static_cast<void>(failPoint(FailPoint::NotifyConnected));
+    const Millis requestedAt = m_deps.boot.now();
+    const auto armed =
+        connect().and_then([&](OutboxStore outbox) { return outbox.armAll(claimsOfAttempts(attempts), OutboxStore::claimDuration); });
+    for (const DeliveryAttemptPtr &attempt : attempts) {
+        const bool isOwned = armed && armed->contains(&attempt->message);
+        if (isOwned)
+            static_cast<void>(failPoint(FailPoint::NotifyArmed));
+        attempt->leaseEndsAt = isOwned ? requestedAt + usableLease : 0ms;
+        if (const Millis now = m_deps.boot.now(); attempt->mayWrite(now))
+            attempt->armedAt = attempt->databaseTime(now);
+    }
+}
+
+void AttemptRecorder::renew()
+{
+    const Millis requestedAt = m_deps.boot.now();
+    if (m_leased.empty() || requestedAt < m_renewAt)
+        return;
+    const DeliveryAttempts attempts(m_leased.begin(), m_leased.end());
+    const auto renewed =
+        connect().and_then([&](OutboxStore outbox) { return outbox.renewAll(claimsOfAttempts(attempts), OutboxStore::claimDuration); });
+    if (!renewed)
+        return;
+    m_renewAt = requestedAt + renewalInterval;
+    for (const DeliveryAttemptPtr &attempt : attempts)
+        attempt->leaseEndsAt = renewed->contains(&attempt->message) ? requestedAt + usableLease : 0ms;
+}
+
+DeliveryAttempts AttemptRecorder::record(const DeliveryAttempts &ended)
+{
+    for (const DeliveryAttemptPtr &attempt : ended)
+        m_leased.erase(attempt);
+    writeJournal(ended);
+    m_unstored.insert(m_unstored.end(), ended.begin(), ended.end());
+    if (m_unstored.empty() || !storeOrLog(m_unstored))
+        return {};
+    return std::exchange(m_unstored, {});
+}
+
+void AttemptRecorder::writeJournal(const DeliveryAttempts &ended)
+{
+    std::vector<DeliveryJournal::Delivery> deliveries;
+    for (const DeliveryAttemptPtr &attempt : ended) {
+        const DeliveryReport &report = attempt->outcome.report;
+        if (report.result == DeliveryResult::Delivered || report.result == DeliveryResult::Ambiguous)
+            deliveries.push_back({&attempt->message, report.endedAt, attempt->outcome.receipt, report.result == DeliveryResult::Delivered});
+    }
+    if (deliveries.empty())
+        return;
+    if (const auto recorded = m_journal.add(deliveries); !recorded) {
+        m_deps.metrics.journalErrors.Increment();
+        qCWarning(lcNotify).noquote() << "cannot write to the delivery journal; the delivery is recorded in the database only:"
+                                      << recorded.error().detail;
+    }
+    for (const DeliveryJournal::Delivery &delivery : deliveries) {
+        if (delivery.isConfirmed)
+            static_cast<void>(failPoint(FailPoint::NotifyAnswered));
+    }
+}
+
+/// Fails only if a later retry may succeed. A result that the database rejects does not affect the others.
+Result<void> AttemptRecorder::storeOrLog(const DeliveryAttempts &attempts)
+{
+    auto stored = store(attempts);
+    if (stored || stored.error().code == ErrorCode::Unavailable)
+        return stored;
+    if (attempts.size() > 1) {
+        for (const DeliveryAttemptPtr &attempt : attempts)
+            TRY(storeOrLog({attempt}));
+        return {};
+    }
+    qCCritical(lcNotify).noquote() << "the delivery result of notification"
+                                   << QString::fromStdString(attempts.front()->message.idempotencyKey)
+                                   << "could not be stored:" << stored.error().detail;
+    count(*attempts.front(), false);
+    return {};
+}
+
+Result<void> AttemptRecorder::storePauses(const DeliveryAttempts &attempts)
+{
+    std::map<std::string, Millis> pauses;
+    for (const DeliveryAttemptPtr &attempt : attempts) {
+        const Millis left = attempt->outcome.report.endedAt + attempt->outcome.pause - attempt->databaseTime(m_deps.boot.now());
+        if (attempt->skipped == DeliveryAttempt::Skipped::No && !attempt->target.empty() && left > 0ms)
+            pauses[attempt->target] = std::max(pauses[attempt->target], left);
+    }
+    for (const auto &[target, duration] : pauses)
+        TRY(PausesStore(*m_database).extend(target, duration));
+    return {};
+}
+
+Result<void> AttemptRecorder::storeSkipped(OutboxStore &outbox, const DeliveryAttempts &attempts)
+{
+    OutboxStore::Claims leftToOthers;
+    std::map<Millis, OutboxStore::Claims> paused;
+    for (const DeliveryAttemptPtr &attempt : attempts) {
+        if (attempt->skipped == DeliveryAttempt::Skipped::LeftToOthers)
+            leftToOthers.push_back(&attempt->message);
+        else if (attempt->skipped == DeliveryAttempt::Skipped::Paused)
+            paused[std::min(attempt->outcome.pause, pauseCheckInterval)].push_back(&attempt->message);
+    }
+    for (const auto &[delay, claims] : paused)
+        TRY(outbox.requeue(claims, delay, userText("notifications.paused", u"the receiver has asked for a pause (Retry-After)"_s)));
+    return outbox.markShadowed(leftToOthers, userText("integrations.externalOnly", u"alerts go to external Alertmanagers only"_s));
+}
+
+Result<void> AttemptRecorder::store(const DeliveryAttempts &attempts)
+{
+    OutboxStore outbox = TRY(connect());
+    TRY(storePauses(attempts));
+    TRY(storeSkipped(outbox, attempts));
+    std::vector<FinishedAttempt> finished;
+    for (const DeliveryAttemptPtr &attempt : attempts) {
+        if (attempt->skipped == DeliveryAttempt::Skipped::No)
+            finished.push_back({attempt->message, attempt->outcome.report, attempt->outcome.receipt});
+    }
+    const OutboxStore::Owned owned = TRY(outbox.finishAll(finished));
+    for (const FinishedAttempt &each : finished) {
+        if (each.report.result == DeliveryResult::Delivered && each.report.armedAt && !owned.contains(&each.message))
+            TRY(reconcileLateDelivery(*m_database, each.message));
+    }
+    for (const DeliveryAttemptPtr &attempt : attempts) {
+        if (attempt->skipped == DeliveryAttempt::Skipped::No)
+            count(*attempt, owned.contains(&attempt->message));
+    }
+    return {};
+}
+
+void AttemptRecorder::count(const DeliveryAttempt &attempt, bool isOwned)
+{
+    const DeliveryReport &report = attempt.outcome.report;
+    DeliveryMetrics &metrics = m_deps.metrics;
+    if (!isOwned)
+        metrics.fenced.Increment();
+    if (report.result == DeliveryResult::Delivered) {
+        metrics.sent.Increment();
+        metrics.decideToSent.Observe(std::chrono::duration<double>(report.endedAt - attempt.message.decidedAt).count());
+        static_cast<void>(failPoint(FailPoint::NotifyStored));
+        return;
+    }
+    metrics.failed.Increment();
+    if (report.result == DeliveryResult::Rejected)
+        metrics.failedPermanently.Increment();
+    if (report.result == DeliveryResult::Ambiguous)
+        (attempt.message.isAtMostOnce ? metrics.unknown : metrics.possibleDuplicates).Increment();
+    qCWarning(lcNotify).noquote() << "notification not delivered"
+                                  << "integration" << attempt.message.integrationUid << "message"
+                                  << QString::fromStdString(attempt.message.idempotencyKey) << "reason" << report.detail;
+}
+
+} // namespace mdash

@@ -1,0 +1,55 @@
+#pragma once
+
+#include "features/alerting/integrations/outgoingnotification.h"
+#include "features/operations/compatibility/behaviour.h"
+
+#include <future>
+
+namespace mdash {
+
+/// An attempt to deliver a claimed notification. Passed between its network thread and the sender's database thread. Instants of the type
+/// Millis are by the boot clock.
+struct DeliveryAttempt
+{
+    DeliveryAttempt(const ClaimedNotification &claim, const Integration &integration, const TemplateLibrary::Files &templates, Millis now)
+        : outgoing(claim, integration, templates), startedAt(now)
+    {}
+
+    [[nodiscard]] bool isMail() const { return outgoing.settings.type().type == "email"; }
+    /// Whether the request body was released.
+    [[nodiscard]] bool isArmed() const { return armedAt.load() > TimePoint(); }
+    [[nodiscard]] TimePoint databaseTime(Millis now) const { return message.claimedAt + (now - startedAt); }
+    /// Call before each write of the body. Once it has returned false, the attempt counts as aborted.
+    [[nodiscard]] bool mayWrite(Millis now)
+    {
+        if (now >= leaseEndsAt.load())
+            isAborted = true;
+        return !isAborted;
+    }
+
+    OutgoingNotification outgoing;
+    const ClaimedNotification &message = outgoing.claim;
+    const Millis startedAt;
+
+    // Set before the network is used:
+    std::string target; // in PausesStore; empty if the receiver cannot ask for a pause
+    bool hasFixedTarget = false; // all notifications of the integration have that target
+    Behaviour behaviour = Behaviour::Current; // read for e-mail only
+    QFuture<Result<std::string>> image; // finished without a result if no image is wanted
+    std::shared_ptr<BodyGate> gate; // for an HTTP request
+    std::promise<void> armingEnded; // for an e-mail
+
+    std::atomic<TimePoint> connectedAt{TimePoint()}, armedAt{TimePoint()}; // by the database's clock; zero until then
+    std::atomic<Millis> leaseEndsAt{Millis(0)};
+    std::atomic<bool> isAborted{false}; // by this node, through no fault of the receiver
+
+    // Set when it ends:
+    enum class Skipped { No, Paused, LeftToOthers };
+    Skipped skipped = Skipped::No;
+    SendOutcome outcome;
+};
+
+using DeliveryAttemptPtr = std::shared_ptr<DeliveryAttempt>;
+using DeliveryAttempts = std::vector<DeliveryAttemptPtr>;
+
+} // namespace mdash

@@ -1,0 +1,53 @@
+#include "features/alerting/delivery/sendslots.h"
+
+namespace mdash {
+
+bool SendSlots::isFree(const Key &key, bool isMail, Millis now) const
+{
+    const auto organisation = m_organisations.find(key.first);
+    if (m_open >= maxOpen || (isMail && m_openMails >= maxMails) ||
+        (organisation != m_organisations.end() && organisation->second >= maxPerOrganisation))
+        return false;
+    const auto found = m_integrations.find(key);
+    const Usage usage = found == m_integrations.end() ? Usage() : found->second;
+    const int limit = m_open >= shared ? 1 : std::min(usage.limit, isMail ? maxPerMailIntegration : maxPerIntegration);
+    return usage.open < limit && now >= usage.pausedUntil;
+}
+
+void SendSlots::count(const Key &key, bool isMail, int change)
+{
+    m_integrations[key].open += change;
+    m_organisations[key.first] += change;
+    m_open += change;
+    m_openMails += isMail ? change : 0;
+}
+
+void SendSlots::take(const Key &key, bool isMail)
+{
+    count(key, isMail, 1);
+}
+
+void SendSlots::release(const Key &key, bool isMail, Outcome outcome, Millis now)
+{
+    count(key, isMail, -1);
+    Usage &usage = m_integrations[key];
+    usage.releasedAt = now;
+    if (outcome != Outcome::NotAttempted)
+        usage.limit = outcome == Outcome::Delivered ? std::min(usage.limit + 1, maxPerIntegration) : 1;
+}
+
+void SendSlots::pause(const Key &key, Millis until)
+{
+    Usage &usage = m_integrations[key];
+    usage.pausedUntil = std::max(usage.pausedUntil, until);
+    usage.limit = 1;
+}
+
+void SendSlots::removeIdle(Millis now)
+{
+    constexpr std::chrono::minutes idleTime{2}; // longer than the longest delay between attempts
+    std::erase_if(m_integrations, [&](const auto &each) { return each.second.open == 0 && now - each.second.releasedAt > idleTime; });
+    std::erase_if(m_organisations, [](const auto &each) { return each.second == 0; });
+}
+
+} // namespace mdash
