@@ -124,8 +124,11 @@ void GroupReplay::flush(Group &group)
         input.instances.push_back(instance);
     for (const auto &[uid, logEntry] : group.logEntries)
         input.logEntries.push_back(logEntry);
+    std::vector<Labels> firingLabels;
     for (const auto &[hash, labels] : m_inhibiting)
-        input.firingLabels.push_back(labels);
+        firingLabels.push_back(labels);
+    const Inhibitors inhibitors(input.config.inhibitRules, firingLabels);
+    input.inhibitors = &inhibitors;
     input.setSilences(m_past.silences);
     const FlushPlan plan = decide(input);
     TimePoint quietTo = input.now + route.repeatInterval; // skips flushes that cannot produce a notification

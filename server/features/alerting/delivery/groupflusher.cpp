@@ -119,20 +119,22 @@ Result<GroupFlusher::Organisation> GroupFlusher::readOrganisation(const LockedGr
     return Organisation{std::move(config), std::move(silences)};
 }
 
-Result<std::vector<Labels>> GroupFlusher::readFiring(const LockedGroup &group, const NotificationConfig &config)
+Result<const Inhibitors *> GroupFlusher::readInhibitors(OrgId orgId, const NotificationConfigPtr &config)
 {
-    if (config.inhibitRules.empty())
-        return std::vector<Labels>();
-    const std::pair key(group.orgId, config.version);
-    if (const auto known = m_inhibiting.find(key); known != m_inhibiting.end())
-        return known->second;
+    if (config->inhibitRules.empty())
+        return nullptr;
+    Inhibiting &known = m_inhibiting[{orgId, config->version}];
+    if (known.index)
+        return &*known.index;
     std::vector<Labels> sources;
     TRY(m_database.forEach(u"SELECT labels, rule_uid FROM alert_instance WHERE org_id = ? AND state NOT IN ('Normal', 'Pending')"_s,
-                           {group.orgId}, [&](const Row &row) {
-                               if (Labels labels = withRuleUid(readLabels(row.utf8(0)), row.text(1)); mayInhibit(config, labels))
+                           {orgId}, [&](const Row &row) {
+                               if (Labels labels = withRuleUid(readLabels(row.utf8(0)), row.text(1)); mayInhibit(*config, labels))
                                    sources.push_back(std::move(labels));
                            }));
-    return m_inhibiting[key] = std::move(sources);
+    known.config = config;
+    known.sources = std::move(sources);
+    return &known.index.emplace(config->inhibitRules, known.sources);
 }
 
 Result<void> GroupFlusher::decideGroup(LockedGroup &group, const Organisation &organisation, FlushWriter &writer)
@@ -148,12 +150,12 @@ Result<void> GroupFlusher::decideGroup(LockedGroup &group, const Organisation &o
         writer.addWithoutRoute(group);
         return {};
     }
-    auto firing = TRY(readFiring(group, config));
+    const Inhibitors *inhibitors = TRY(readInhibitors(group.orgId, *organisation.config));
     FlushInput input{.config = config,
                      .route = *route,
                      .instances = std::move(group.instances),
                      .logEntries = std::move(group.logEntries),
-                     .firingLabels = std::move(firing),
+                     .inhibitors = inhibitors,
                      .scheduleOrigin = group.scheduleOrigin,
                      .now = group.now,
                      .flushAt = group.flushAt};

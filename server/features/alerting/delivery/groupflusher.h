@@ -29,17 +29,23 @@ private:
         Result<NotificationConfigPtr> config;
         std::vector<Silence> silences;
     };
+    struct Inhibiting
+    {
+        NotificationConfigPtr config;
+        std::vector<Labels> sources;
+        std::optional<Inhibitors> index; // refers to the other two
+    };
     Result<std::vector<LockedGroup>> lock(std::span<const std::string> groupIds);
     Result<void> readRows(std::vector<LockedGroup> &groups);
     Result<Organisation> readOrganisation(const LockedGroup &group);
-    Result<std::vector<Labels>> readFiring(const LockedGroup &group, const NotificationConfig &config);
+    Result<const Inhibitors *> readInhibitors(OrgId orgId, const NotificationConfigPtr &config);
     Result<void> decideGroup(LockedGroup &group, const Organisation &organisation, FlushWriter &writer);
     Result<FlushedGroups> flushLocked(std::vector<LockedGroup> groups);
 
     Database &m_database;
     const FlushNode m_node;
-    /// Labels of firing alerts that may inhibit others, by organisation and configuration version. Read once per findDue().
-    std::map<std::pair<OrgId, qint64>, std::vector<Labels>> m_inhibiting;
+    /// Firing alerts that may inhibit others, by organisation and configuration version. Read once per findDue().
+    std::map<std::pair<OrgId, qint64>, Inhibiting> m_inhibiting;
 };
 
 /// The route with that uid; null if the tree has none.

@@ -93,10 +93,9 @@ class FlushPlanner
 public:
     explicit FlushPlanner(const FlushInput &input) : m_input(input)
     {
-        const Inhibitors inhibitors(input.config.inhibitRules, input.firingLabels);
         for (const AlertInstance &instance : input.instances) {
             m_hashes.push_back(instanceHashOf(instance));
-            m_suppressedBy.push_back(instance.isFiring() ? suppressorsOf(instance, inhibitors) : QStringList());
+            m_suppressedBy.push_back(instance.isFiring() ? suppressorsOf(instance) : QStringList());
         }
         m_equalAlerts = EqualAlerts(input.instances, m_suppressedBy);
     }
@@ -135,7 +134,7 @@ private:
         }
     };
 
-    [[nodiscard]] QStringList suppressorsOf(const AlertInstance &instance, const Inhibitors &inhibitors) const;
+    [[nodiscard]] QStringList suppressorsOf(const AlertInstance &instance) const;
     [[nodiscard]] bool hasWorsened(const AlertInstance &instance, TimePoint after) const;
     [[nodiscard]] QStringList acknowledgementNotes() const;
     [[nodiscard]] GroupDiff diffFor(const Integration &integration, const ReceiverState &receiverState, const RecipientRole &role) const;
@@ -154,14 +153,14 @@ private:
     std::set<quint64> m_active; // held by any integration, now or after this flush
 };
 
-QStringList FlushPlanner::suppressorsOf(const AlertInstance &instance, const Inhibitors &inhibitors) const
+QStringList FlushPlanner::suppressorsOf(const AlertInstance &instance) const
 {
     QStringList names;
     for (const Silence &silence : m_input.silences) {
         if (silence.covers(instance))
             names.append(silence.id);
     }
-    if (!inhibitors.of(instance).empty())
+    if (m_input.inhibitors && !m_input.inhibitors->of(instance).empty())
         names.append(u"inhibited"_s);
     return names;
 }

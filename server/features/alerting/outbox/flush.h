@@ -57,7 +57,7 @@ struct FlushInput
     std::vector<AlertInstance> instances; // of the group
     std::vector<NotificationLogEntry> logEntries;
     std::vector<Silence> silences; // active silences
-    std::vector<Labels> firingLabels; // of the whole organisation; needed only with inhibit rules
+    const Inhibitors *inhibitors = nullptr; // of the whole organisation; needed only with inhibit rules
     TimePoint scheduleOrigin{}; // flushes are at scheduleOrigin + k * group interval
     TimePoint now{};
     TimePoint flushAt{}; // before this time, only fallbacks are decided

@@ -38,12 +38,13 @@ struct Scenario
 
     [[nodiscard]] FlushPlan flush() const
     {
+        const Inhibitors inhibitors(config.inhibitRules, firingLabels);
         return decide({.config = config,
                        .route = config.root,
                        .instances = instances,
                        .logEntries = {logEntry},
                        .silences = silences,
-                       .firingLabels = firingLabels,
+                       .inhibitors = &inhibitors,
                        .scheduleOrigin = begin,
                        .now = now,
                        .flushAt = flushAt});
