@@ -53,20 +53,6 @@ public:
     /// ClaimedNotification::journalRecord. Empty if it has expired or is damaged, or if an earlier release wrote the entry.
     [[nodiscard]] QByteArray recordOf(const std::string &idempotencyKey) const;
 
-    // For the sender, until it writes batches.
-    Result<void> add(const std::string &idempotencyKey, int fence)
-    {
-        const ClaimedNotification message{.idempotencyKey = idempotencyKey, .fence = fence};
-        return add(std::array{Delivery{&message}});
-    }
-    [[nodiscard]] std::map<std::string, Entry> entries() const
-    {
-        std::map<std::string, Entry> all;
-        for (const Entry &entry : entriesAfter(0))
-            all[entry.idempotencyKey] = entry;
-        return all;
-    }
-
     /// The last row that this node committed to alert_checkpoint.
     struct Checkpoint
     {

@@ -128,9 +128,11 @@ private Q_SLOTS:
         QTemporaryDir folder;
         SystemClock clock;
         {
-            const ClaimedNotification message = (*GroupFlusher(database, rows.node(u"a/1"_s)).flush(rows.groupId))->messages.at(0);
+            ClaimedNotification message = (*GroupFlusher(database, rows.node(u"a/1"_s)).flush(rows.groupId))->messages.at(0);
+            QVERIFY(prepareForJournal(database, {&message, 1}));
             QVERIFY(*OutboxStore(database, u"a/1"_s).arm(message, Millis(38'000)));
-            QVERIFY(DeliveryJournal(folder.path(), clock).add(message.idempotencyKey, message.fence)); // the node crashes at this point
+            QVERIFY(DeliveryJournal(folder.path(), clock)
+                        .add(std::array{DeliveryJournal::Delivery{&message}})); // the node crashes at this point
         }
         SystemBootClock boot;
         prometheus::Registry registry;
