@@ -5,7 +5,7 @@ import re
 import statistics
 
 from .recording import AlertId, GroupId, Recording, by_group, id_of, notified_alerts, seconds_of, state_changes
-from .scenario import HEARTBEAT_REPEAT, Labels
+from .scenario import HEARTBEAT_REPEAT, INTERVAL, Labels, uses_query
 from .timing import Timing
 
 
@@ -27,7 +27,7 @@ class Comparison:
         self.ours = {(group, self.timing.counterpart(key), status): change
                      for (group, key, status), change in state_changes(recording.ours).items()}
         self.with_query = {(rule["alert"], name) for group in recording.scenario.groups for rule in group.rules
-                           for name, text in rule.get("annotations", {}).items() if re.search(r"{{((?!}}).)*[ (|]query\b", str(text))}
+                           for name, text in rule.get("annotations", {}).items() if uses_query(text)}
         self.differences: dict[str, list[str]] = collections.defaultdict(list)
         self.tolerated: dict[str, list[str]] = collections.defaultdict(list)
         self.delays: list[float] = []  # of the state changes that both sides notified
@@ -65,7 +65,8 @@ class Comparison:
         shift = self.timing.allowed_shift(alert.labels["alertname"], seconds_of(theirs[field]))
         if later := seconds_of(ours[field]) - seconds_of(theirs[field]):
             self.note(field, f"{name}: {later:g} s later", abs(later) <= shift)
-        self.compare_annotations(key, ours["annotations"], name)
+        if at < alert.end + INTERVAL:  # later, the series may be pending again with other values
+            self.compare_annotations(key, ours["annotations"], name)
         self.delays.append(at - their_time)
         due = self.timing.due_at(alert) if status == "firing" else alert.end + shift
         if due is not None and at - max(due, their_time) > self.timing.allowed_delay(due, at):
@@ -78,8 +79,8 @@ class Comparison:
         alert = self.alerts[key]
         different = min((rounded(ours).items() ^ rounded(each).items() for each in alert.annotations), key=len)
         if different:
-            uses_query = all((alert.labels["alertname"], name) in self.with_query for name, _ in different)
-            self.note("the template function query" if uses_query else "annotations", f"{description}: {sorted(different)}", uses_query)
+            is_known = all((alert.labels["alertname"], name) in self.with_query for name, _ in different)
+            self.note("the template function query" if is_known else "annotations", f"{description}: {sorted(different)}", is_known)
 
     def explain_one_sided(self, group: GroupId, key: AlertId, status: str) -> None:
         is_ours = (group, key, status) in self.ours

@@ -9,7 +9,7 @@ import tempfile
 
 import yaml
 
-from .scenario import INTERVAL, Group, Inhibition, Labels, Matcher, Scenario, Series, matches, random_routes, random_silences
+from .scenario import INTERVAL, Group, Inhibition, Labels, Matcher, Scenario, Series, matches, random_routes, random_silences, uses_query
 from .schedule import during_the_run
 
 STRING = r'''"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|`[^`]*`'''
@@ -27,10 +27,11 @@ INHIBITIONS = [Inhibition([("severity", "=", "critical")], [("severity", "=~", "
 
 
 def shortened(rule: dict) -> dict:
-    """The rule with windows and timers that pass many times in one run."""
+    """The rule with windows and timers that pass many times in one run, and without the labels that are known to differ."""
     expression = re.sub(r"\[(?:\d+[smhdwy])+(:\w*)?]", lambda found: "[45s:10s]" if found[1] else "[45s]", str(rule["expr"]))
     timers = {name: "20s" for name in ("for", "keep_firing_for") if name in rule}
-    kept = {name: rule[name] for name in ("alert", "record", "labels", "annotations") if rule.get(name)}
+    kept = {name: rule[name] for name in ("alert", "record", "annotations") if rule.get(name)}
+    kept["labels"] = {name: text for name, text in (rule.get("labels") or {}).items() if not uses_query(text)}
     return kept | timers | {"expr": re.sub(r"\boffset\s+\w+", "offset 30s", expression)}
 
 
@@ -45,12 +46,12 @@ def read_groups(directory: pathlib.Path) -> list[list[dict]]:
 
 
 def accepted(groups: list[list[dict]]) -> list[list[dict]]:
-    """Without the rules that Debian's Prometheus rejects."""
+    """Without the rules that Debian's Prometheus rejects, and those that return a scalar."""
     with tempfile.NamedTemporaryFile("w") as file:
         yaml.safe_dump({"groups": [{"name": str(i), "rules": [*map(during_the_run, rules)]} for i, rules in enumerate(groups)]}, file)
         errors = subprocess.run(["promtool", "check", "rules", file.name], capture_output=True, text=True, timeout=120).stderr
     rejected = {(int(group), int(rule)) for group, rule in re.findall(r'group "(\d+)", rule (\d+)', errors)}
-    print(f"{sum(map(len, groups))} rules, of which Prometheus rejects {len(rejected)}\n{errors}")
+    print(f"{sum(map(len, groups))} rules, of which {len(rejected)} are left out\n{errors}")
     return [kept for i, rules in enumerate(groups) if (kept := [rule for k, rule in enumerate(rules, 1) if (i, k) not in rejected])]
 
 

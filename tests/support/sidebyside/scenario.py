@@ -17,6 +17,11 @@ def matches(matchers: list[Matcher], labels: Labels) -> bool:
                for name, operator, value in matchers)
 
 
+def uses_query(template: object) -> bool:
+    """Whether it calls the template function `query`, which returns nothing in the cluster."""
+    return bool(re.search(r"{{((?!}}).)*[ (|]query\b", str(template)))
+
+
 def written(matchers: list[Matcher]) -> list[str]:
     return [f'{name}{operator}"{value}"' for name, operator, value in matchers]
 
