@@ -2,6 +2,7 @@
 
 #include "base/failpoint.h"
 #include "features/alerting/alerts/silencesstore.h"
+#include "features/alerting/outbox/missedalertsstore.h"
 #include "features/alerting/outbox/queuesql.h"
 #include "features/alerting/routing/policyroutes.h"
 #include "features/alerting/states/alertstatesstore.h"
@@ -17,6 +18,16 @@ namespace {
 // A batch ends after the group that reaches one of these limits.
 constexpr qint64 maxBatchMembers = 2'000;
 constexpr Millis maxBatchTime{500};
+
+SqlValues idsWithEndedAlerts(const std::vector<LockedGroup> &groups)
+{
+    SqlValues ids;
+    for (const LockedGroup &group : groups) {
+        if (!std::ranges::all_of(group.instances, &AlertInstance::isFiring))
+            ids.push_back(SqlValue::text(group.id));
+    }
+    return ids;
+}
 
 } // namespace
 
@@ -137,7 +148,7 @@ Result<const Inhibitors *> GroupFlusher::readInhibitors(OrgId orgId, const Notif
     return &known.index.emplace(config->inhibitRules, known.sources);
 }
 
-Result<void> GroupFlusher::decideGroup(LockedGroup &group, const Organisation &organisation, FlushWriter &writer)
+Result<void> GroupFlusher::decideGroup(LockedGroup &group, const Organisation &organisation, MissedAlertsStore &missed, FlushWriter &writer)
 {
     if (!organisation.config) {
         writer.addFailure(group, organisation.config.error());
@@ -160,6 +171,7 @@ Result<void> GroupFlusher::decideGroup(LockedGroup &group, const Organisation &o
                      .now = group.now,
                      .flushAt = group.flushAt};
     input.setSilences(organisation.silences);
+    TRY(missed.addTo(input, group.id));
     return writer.add(group, input, decide(input));
 }
 
@@ -172,13 +184,15 @@ Result<FlushedGroups> GroupFlusher::flushLocked(std::vector<LockedGroup> groups)
         members += groups[fitting].memberCount;
     groups.resize(fitting);
     TRY(readRows(groups));
+    MissedAlertsStore missed(m_database);
+    TRY(missed.read(idsWithEndedAlerts(groups)));
     FlushWriter writer(m_database, m_node, groups);
     std::map<OrgId, Organisation> organisations;
     const QDeadlineTimer deadline(maxBatchTime);
     for (LockedGroup &group : groups) {
         if (!organisations.contains(group.orgId))
             organisations[group.orgId] = TRY(readOrganisation(group));
-        TRY(decideGroup(group, organisations[group.orgId], writer));
+        TRY(decideGroup(group, organisations[group.orgId], missed, writer));
         if (deadline.hasExpired())
             break;
     }

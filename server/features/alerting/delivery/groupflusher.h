@@ -5,6 +5,8 @@
 
 namespace mdash {
 
+class MissedAlertsStore;
+
 /// Flushes a batch of groups in one transaction: reads their rows, calls decide(), and writes the notifications and the notification log.
 /// Use from one thread.
 class GroupFlusher
@@ -39,7 +41,7 @@ private:
     Result<void> readRows(std::vector<LockedGroup> &groups);
     Result<Organisation> readOrganisation(const LockedGroup &group);
     Result<const Inhibitors *> readInhibitors(OrgId orgId, const NotificationConfigPtr &config);
-    Result<void> decideGroup(LockedGroup &group, const Organisation &organisation, FlushWriter &writer);
+    Result<void> decideGroup(LockedGroup &group, const Organisation &organisation, MissedAlertsStore &missed, FlushWriter &writer);
     Result<FlushedGroups> flushLocked(std::vector<LockedGroup> groups);
 
     Database &m_database;

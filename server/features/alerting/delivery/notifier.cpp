@@ -2,6 +2,7 @@
 
 #include "base/try.h"
 #include "features/alerting/delivery/journalrecord.h"
+#include "features/alerting/states/outagerecovery.h"
 
 #include <QLoggingCategory>
 #include <QRandomGenerator>
@@ -99,6 +100,13 @@ Result<void> Notifier::findGroups()
     // A slow response would look like a jump.
     m_isClockSteady = now - before < ClockJumpGuard::tolerance && m_clockJumps.allowsTakeover(due.now, before);
     m_deps.metrics.oldestPending.Set(std::chrono::duration<double>(due.longestDelay).count());
+    const bool wasDisconnected = m_checkedOpenings != m_database.openings();
+    if (m_groups.empty() && !wasDisconnected)
+        return {};
+    const bool areStatesStale = TRY(OutageRecovery(m_database).isInProgress(wasDisconnected));
+    m_checkedOpenings = m_database.openings();
+    if (areStatesStale)
+        m_groups.clear();
     return {};
 }
 

@@ -58,6 +58,7 @@ private:
     bool m_hasMoreGroups = false; // more may be due after those that findGroups() has read
 
     int m_openings = 0; // how often the connection has been opened
+    int m_checkedOpenings = m_database.openings(); // when OutageRecovery was last asked
     std::optional<Millis> m_healthySince; // nullopt before the first poll and after a failure
     ClockJumpGuard m_clockJumps;
     bool m_isClockSteady = false;

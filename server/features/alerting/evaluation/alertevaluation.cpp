@@ -5,6 +5,7 @@ namespace {
 
 constexpr Millis scheduleInterval{100};
 constexpr Millis reconnectDelay{500};
+constexpr Millis stateWriteTimeout{10'000}; // a database that hangs blocks evaluation for this long
 constexpr std::size_t maxWaitingJobs = 100'000;
 
 } // namespace
@@ -19,7 +20,7 @@ AlertEvaluation::AlertEvaluation(EvaluationOptions options, EvaluationEnvironmen
       m_coordinator({m_shared, m_ruleRegistry, m_shards, m_time, m_metrics}, m_environment.clock,
                     [this](std::shared_ptr<TrackedRule> rule) { m_scheduler.schedulePersist(std::move(rule)); }),
       m_workers(std::make_unique<WorkerPool>(options.threads, maxWaitingJobs, [this](Worker &worker) -> std::shared_ptr<void> {
-          auto context = connect();
+          auto context = connect(stateWriteTimeout);
           const std::lock_guard lock(m_mutex);
           if (context)
               m_spare.push_back(&worker);
@@ -44,10 +45,12 @@ AlertEvaluation::~AlertEvaluation()
 }
 
 /// Waits while the database is unavailable. Returns null if evaluation stops.
-std::shared_ptr<EvaluationContext> AlertEvaluation::connect()
+std::shared_ptr<EvaluationContext> AlertEvaluation::connect(Millis statementTimeout)
 {
+    DatabaseOptions options = m_environment.database;
+    options.statementTimeout = statementTimeout;
     for (;;) {
-        if (auto connection = Database::open(m_environment.database))
+        if (auto connection = Database::open(options))
             return std::make_shared<EvaluationContext>(m_shared, std::move(*connection));
         if (m_isStopping)
             return nullptr;
@@ -80,7 +83,7 @@ void AlertEvaluation::schedule()
 void AlertEvaluation::keep()
 {
     if (!m_coordinatorContext)
-        m_coordinatorContext = connect();
+        m_coordinatorContext = connect(m_environment.database.statementTimeout);
     if (m_coordinatorContext)
         static_cast<void>(m_coordinator.run(*m_coordinatorContext, mayHold())); // the next poll retries
 }

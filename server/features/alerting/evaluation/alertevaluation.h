@@ -55,7 +55,7 @@ private:
     void schedule();
     void keep();
     void leave();
-    [[nodiscard]] std::shared_ptr<EvaluationContext> connect();
+    [[nodiscard]] std::shared_ptr<EvaluationContext> connect(Millis statementTimeout);
     [[nodiscard]] bool mayHold() const { return m_options.executes && m_environment.isReady(); }
 
     const EvaluationOptions m_options;

@@ -18,15 +18,17 @@ void AlertGrouping::record(const std::vector<AlertGroupKey> &keys)
         m_groups.try_emplace(key.groupId, Group{key.route->uid, key.labels, key.route->groupWait, key.route->own, key.route->receiver});
 }
 
-void AlertGrouping::add(const AlertInstance &instance)
+void AlertGrouping::add(const AlertInstance &instance, TimePoint tick, bool hasStarted)
 {
     const auto keys = groupsOf(m_config, instance.labels, m_routes, instance.ruleUid);
     record(keys);
     m_isPosted = instance.ruleUid == receivedRuleUid;
-    if (!instance.isFiring())
-        return;
-    for (const AlertGroupKey &key : keys)
-        m_joining.insert({key.groupId, instance.orgId, instance.ruleUid, instance.labelsHash});
+    for (const AlertGroupKey &key : keys) {
+        TimePoint &changedAt = m_groups.at(key.groupId).changedAt;
+        changedAt = std::min(changedAt, tick);
+        if (hasStarted)
+            m_joining.insert({key.groupId, instance.orgId, instance.ruleUid, instance.labelsHash});
+    }
 }
 
 /// A group retracts the alerts that were notified to an integration it does not have, unless another group continues with that integration.
@@ -118,12 +120,12 @@ Result<void> AlertGrouping::lockOrCreate()
 Result<void> AlertGrouping::touch(TimePoint tick)
 {
     TRY(lockOrCreate());
-    std::map<std::tuple<Millis, std::string, QString>, SqlValues> alike;
+    std::map<std::tuple<TimePoint, std::string, QString>, SqlValues> alike;
     for (const auto &[groupId, group] : m_groups)
-        alike[{group.wait, group.ownRoute, group.receiver}].push_back(SqlValue::text(groupId));
+        alike[{std::min(tick, group.changedAt) + group.wait, group.ownRoute, group.receiver}].push_back(SqlValue::text(groupId));
     for (const auto &[settings, ids] : alike) {
-        const auto &[wait, ownRoute, receiver] = settings;
-        const qint64 first = epochMillisOf(tick + wait), never = epochMillisOf(idle);
+        const auto &[firstFlush, ownRoute, receiver] = settings;
+        const qint64 first = epochMillisOf(firstFlush), never = epochMillisOf(idle);
         const qint64 dueAt = m_isPosted ? first - recordingTime.count() : first; // there is no evaluation to wait for
         // grid_from comes first, because MySQL assigns from left to right.
         TRY(writeByKeys(

@@ -20,14 +20,14 @@ public:
         : m_database(database), m_config(config), m_routes(std::move(routes))
     {}
 
-    /// @p instance started or stopped firing.
-    void add(const AlertInstance &instance);
+    /// @p instance started or stopped firing, first at @p tick. If it @p hasStarted, it joins its groups even if it has ended since.
+    void add(const AlertInstance &instance, TimePoint tick, bool hasStarted);
     /// Call after the policies or the rule changed. Moves the rule's instances that now belong to other groups, together with their
     /// notification log entries.
     Result<void> regroup(OrgId orgId, const QString &ruleUid);
 
-    /// Locks every group and wakes the idle ones, whose first flush is one group wait after @p tick. Locks in ascending order to avoid
-    /// deadlocks.
+    /// Locks every group and wakes the idle ones, whose first flush is one group wait after their first change or @p tick. Locks in
+    /// ascending order to avoid deadlocks.
     Result<void> touch(TimePoint tick);
     /// Makes firing instances members of their groups.
     Result<void> join();
@@ -51,6 +51,7 @@ private:
         Millis wait{0};
         std::string ownRoute;
         QString receiver{};
+        TimePoint changedAt = TimePoint::max(); // the first change of one of its alerts
     };
     void record(const std::vector<AlertGroupKey> &keys);
     void move(const Member &member, const std::vector<AlertGroupKey> &keys);

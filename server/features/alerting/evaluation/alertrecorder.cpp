@@ -3,6 +3,7 @@
 #include "base/try.h"
 #include "features/alerting/alerts/silencesstore.h"
 #include "features/alerting/evaluation/alertgrouping.h"
+#include "features/alerting/outbox/missedalertsstore.h"
 #include "features/alerting/states/storabletext.h"
 #include "platform/storage/batchwrite.h"
 #include "platform/storage/columns.h"
@@ -14,10 +15,38 @@ namespace {
 
 const QString fenced = u"alerting.fenced"_s;
 
-bool touchesGroups(const AlertTransition &transition)
+/// How an instance started and stopped firing in one record.
+struct FiringChange
 {
-    const auto fires = [](AlertState state) { return state != AlertState::Normal && state != AlertState::Pending; };
-    return fires(transition.from) != fires(transition.to);
+    TimePoint firstAt{};
+    bool wasFiring = false, hasStarted = false, hasEnded = false;
+};
+using FiringChanges = std::map<std::string, FiringChange>; // by label hash
+
+FiringChanges firingChangesOf(const AlertRecord &record)
+{
+    FiringChanges changes;
+    for (const AlertTransition &one : record.transitions) {
+        if (!one.startsFiring() && !one.endsFiring())
+            continue;
+        FiringChange &change = changes.try_emplace(one.labelsHash, FiringChange{record.tickOf(one), one.endsFiring()}).first->second;
+        (one.startsFiring() ? change.hasStarted : change.hasEnded) = true;
+    }
+    return changes;
+}
+
+Result<void> markMissed(Database &database, const AlertRecord &record, const FiringChanges &changes)
+{
+    SqlValues stored, unstored;
+    TimePoint from = record.tick;
+    for (const auto &[hash, change] : changes) {
+        if (change.hasEnded)
+            (change.wasFiring ? stored : unstored).push_back(SqlValue::text(hash));
+        from = std::min(from, change.firstAt);
+    }
+    MissedAlertsStore store(database);
+    TRY(store.markIfOverdue(record.orgId, record.ruleUid, stored, record.tick));
+    return store.markUnstored(record.orgId, record.ruleUid, unstored, {from, record.tick});
 }
 
 } // namespace
@@ -90,7 +119,7 @@ Result<void> AlertRecorder::writeTransitions(const AlertRecord &record)
             {"org_id", record.orgId},
             {"rule_uid", record.ruleUid},
             {"labels_hash", SqlValue::text(one.labelsHash)},
-            {"tick", record.tick},
+            {"tick", record.tickOf(one)},
             {"from_state", nameOf(one.from)},
             {"to_state", nameOf(one.to)},
             {"reason", SqlValue::text(one.reason)},
@@ -105,20 +134,17 @@ Result<void> AlertRecorder::writeTransitions(const AlertRecord &record)
 Result<void> AlertRecorder::write(const AlertRecord &record, const NotificationConfig &config)
 {
     AlertGrouping grouping(m_database, config, record.routes);
-    std::set<std::string_view> concerned;
-    for (const AlertTransition &transition : record.transitions) {
-        if (touchesGroups(transition))
-            concerned.insert(transition.labelsHash);
-    }
+    const FiringChanges changes = firingChangesOf(record);
     for (const AlertInstance *one : record.instances) {
-        if (concerned.contains(one->labelsHash))
-            grouping.add(*one);
+        if (const auto change = changes.find(one->labelsHash); change != changes.end())
+            grouping.add(*one, change->second.firstAt, change->second.hasStarted);
     }
     if (record.isRegrouped)
         TRY(grouping.regroup(record.orgId, record.ruleUid));
     TRY(grouping.touch(record.tick));
     TRY(writeInstances(record));
     TRY(grouping.join());
+    TRY(markMissed(m_database, record, changes));
     TRY(writeTransitions(record));
     return SilencesStore(m_database).updateAcknowledged(record.orgId, record.ruleUid, record.instances, record.isMissingNormal);
 }

@@ -24,11 +24,13 @@ struct AlertRecord
     std::string health, error;
     NormalInstances normal;
     std::vector<const AlertInstance *> instances; // whose rows change
-    std::vector<AlertTransition> transitions;
+    std::vector<AlertTransition> transitions; // those of each instance in order
     bool isRegrouped = false; // the policies or the rule changed since the instances were grouped
     OwnRoutes routes;
     bool isMissingNormal = false; // a missing series counts as resolved, as in Prometheus rules
     QString errorReason{}; // see AlertRuleState
+
+    [[nodiscard]] TimePoint tickOf(const AlertTransition &one) const { return one.tick == TimePoint() ? tick : one.tick; }
 };
 
 /// Writes rule states and wakes the groups that need a flush. One per thread.

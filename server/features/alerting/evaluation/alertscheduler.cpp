@@ -254,16 +254,25 @@ void AlertScheduler::schedulePersist(std::shared_ptr<TrackedRule> rule)
 
 void AlertScheduler::persistResults(TrackedRule &rule, EvaluationContext &context)
 {
-    if (!rule.isHeld())
-        return;
-    const PreparedRulePtr known = rule.rule();
-    const auto config = m_caches.shared.configs.find(known->rule.orgId, context.configs);
+    EvaluationSharedState &shared = m_caches.shared;
+    const OrgId orgId = rule.rule()->rule.orgId;
+    const bool isAvoided = shared.isDatabaseAvoided;
+    const auto config = isAvoided ? shared.configs.lastKnown(orgId) : shared.configs.find(orgId, context.configs);
+    const bool isUnavailable = !config && config.error().code == ErrorCode::Unavailable;
+    if (isUnavailable)
+        shared.isDatabaseAvoided = true;
     const auto now = m_caches.time.now();
-    if (!now || (!config && config.error().code == ErrorCode::Unavailable))
-        return; // the results stay buffered
-    const ShardLease lease{known->schedule.shard, m_caches.shards.epochOf(known->schedule.shard)};
+    const ShardLease lease{rule.shard(), m_caches.shards.epochOf(rule.shard())};
+    if (isAvoided || isUnavailable || !now || !rule.isHeld() || lease.epoch == 0) {
+        rule.applyResults(*shared.configs.lastKnown(orgId));
+        return rule.putOff();
+    }
     const auto persistResult =
         config ? rule.persistResults(lease, context.recorder, **config, *now) : rule.reject(lease, context.recorder, config.error());
+    if (persistResult == TrackedRule::PersistResult::RetryLater) {
+        shared.isDatabaseAvoided = true;
+        rule.putOff();
+    }
     if (persistResult == TrackedRule::PersistResult::Failed)
         m_caches.metrics.countRecordFailure();
     if (persistResult == TrackedRule::PersistResult::Fenced) {

@@ -1,6 +1,7 @@
 #include "features/alerting/evaluation/alertshards.h"
 
 #include "base/try.h"
+#include "features/alerting/states/outagerecovery.h"
 #include "platform/cluster/nodemembership.h"
 #include "platform/crypto/digest.h"
 #include "platform/storage/columns.h"
@@ -11,6 +12,7 @@ namespace mdash {
 namespace {
 
 constexpr Millis othersAfter{2'000}; // how long a free shard is reserved for its preferred owner
+constexpr Millis reconnectionTime{5'000}; // within which all running nodes notice that the database is back
 constexpr int firstRelease = 2; // the first release that evaluates rules
 
 QStringView nodeOf(const QString &owner)
@@ -48,22 +50,53 @@ std::vector<QString> eligibleOwners(int shard, const AlertClusterSnapshot &snaps
     return fit;
 }
 
+/// Whether @p node has evaluated the rules of @p shard since its lease was last renewed, provided that the node is still running.
+bool hasResultsOf(const AlertClusterSnapshot::Shard &shard, const AlertClusterSnapshot::Node &node, EvaluationMode mode)
+{
+    const TimePoint renewedAt = shard.leaseUntil - AlertShards::leaseDuration;
+    const bool wasRunning =
+        node.startedAt <= renewedAt + AlertShards::renewInterval && node.heartbeatAt >= renewedAt - NodeMembership::goneAfter;
+    return node.owner == shard.owner || (mode == EvaluationMode::All && !shard.owner.isEmpty() && wasRunning);
+}
+
+/// How long after connecting @p owner leaves a shard whose lease may have expired in an outage to nodes with better results.
+Millis reservationOf(const AlertClusterSnapshot::Shard &shard, const AlertClusterSnapshot &snapshot, const QString &owner,
+                     EvaluationMode mode, bool isReconnection)
+{
+    Millis reservation{0};
+    for (const AlertClusterSnapshot::Node &node : snapshot.nodes) {
+        if (!hasResultsOf(shard, node, mode))
+            continue;
+        if (node.owner == owner)
+            return isReconnection ? reconnectionTime : Millis(0);
+        reservation = AlertShards::resultsWaitTime;
+    }
+    return reservation;
+}
+
 /// The table that a row of the cluster snapshot comes from. One UNION reads all four, which gives one round trip and a consistent view.
 enum class SnapshotTable { Shard, Node, ChangeCounter, SourceConnectivity };
 
-/// The columns of that UNION, as alert_shard fills them. The other tables put their own values into the first three after "table".
-constexpr Columns snapshotRowColumns(
-    {{"table", "%1"}, {"number", "shard"}, {"text", "owner"}, {"value", "epoch"}, "lease_until", "evaluated_to", {"now", "DBNOW"}});
+/// The columns of that UNION, as alert_shard fills them. The other tables put their own values into the columns after "table".
+constexpr Columns snapshotRowColumns({{"table", "%1"},
+                                      {"number", "shard"},
+                                      {"text", "owner"},
+                                      {"value", "epoch"},
+                                      "lease_until",
+                                      "evaluated_to",
+                                      "resumed_at",
+                                      {"now", "DBNOW"}});
 
 QString clusterSnapshotSql()
 {
     const auto tag = [](SnapshotTable table) { return QString::number(static_cast<int>(table)); };
     return snapshotRowColumns
         .select(u"FROM alert_shard"
-                " UNION ALL SELECT %2, incarnation, node_id, 0, 0, 0, 0 FROM cluster_node"
-                " WHERE state = 'ready' AND heartbeat_at >= SCANNOW - ? AND release_no >= ? AND detail NOT LIKE '%\"evaluates\":false%'"
-                " UNION ALL SELECT %3, last_no, kind, 0, 0, 0, 0 FROM alert_change"
-                " UNION ALL SELECT %4, org_id, owner || ' ' || source_uid, failing_since, 0, 0, 0 FROM alert_source_reach"_s)
+                " UNION ALL SELECT %2, incarnation, node_id, started_at, heartbeat_at,"
+                " CASE WHEN state = 'ready' AND heartbeat_at >= SCANNOW - ? THEN 1 ELSE 0 END, 0, 0 FROM cluster_node"
+                " WHERE (state = 'ready' OR ended = 'lost') AND release_no >= ? AND detail NOT LIKE '%\"evaluates\":false%'"
+                " UNION ALL SELECT %3, last_no, kind, 0, 0, 0, 0, 0 FROM alert_change"
+                " UNION ALL SELECT %4, org_id, owner || ' ' || source_uid, failing_since, 0, 0, 0, 0 FROM alert_source_reach"_s)
         .arg(tag(SnapshotTable::Shard), tag(SnapshotTable::Node), tag(SnapshotTable::ChangeCounter),
              tag(SnapshotTable::SourceConnectivity));
 }
@@ -89,10 +122,16 @@ void readClusterSnapshotRow(AlertClusterSnapshot &snapshot, const Row &row)
             .owner = text,
             .epoch = value,
             .leaseUntil = fromEpochMillis(row.integer(snapshotRowColumns["lease_until"])),
-            .evaluatedTo = fromEpochMillis(row.integer(snapshotRowColumns["evaluated_to"]))};
+            .evaluatedTo = fromEpochMillis(row.integer(snapshotRowColumns["evaluated_to"])),
+            .resumedAt = fromEpochMillis(row.integer(snapshotRowColumns["resumed_at"]))};
         snapshot.now = fromEpochMillis(row.integer(snapshotRowColumns["now"]));
         break;
-    case SnapshotTable::Node: snapshot.evaluators.push_back(u"%1/%2"_s.arg(text).arg(number)); break;
+    case SnapshotTable::Node:
+        snapshot.nodes.push_back(
+            {u"%1/%2"_s.arg(text).arg(number), fromEpochMillis(value), fromEpochMillis(row.integer(snapshotRowColumns["lease_until"]))});
+        if (const bool isReady = row.integer(snapshotRowColumns["evaluated_to"]) > 0; isReady)
+            snapshot.evaluators.push_back(snapshot.nodes.back().owner);
+        break;
     case SnapshotTable::ChangeCounter: (text == "rules"_L1 ? snapshot.rulesChange : snapshot.configChange) = number; break;
     case SnapshotTable::SourceConnectivity: readConnectivity(snapshot, OrgId{number}, text, fromEpochMillis(value)); break;
     }
@@ -130,9 +169,9 @@ AlertShards::AlertShards(QString owner, EvaluationMode mode, const BootClock &cl
     : m_owner(std::move(owner)), m_mode(mode), m_clock(clock), m_changedAt(clock.now()), m_movedAt(clock.now()), m_renewedAt(clock.now())
 {}
 
-/// A node that let a lease expire or released a shard is not that shard's preferred owner.
+/// A node that let a lease expire or released a shard is not that shard's preferred owner, unless the database was away.
 ShardPlan AlertShards::plan(const AlertClusterSnapshot &snapshot, const QString &owner, EvaluationMode mode, bool isStable,
-                            bool mayTakeOver, const ShardsOfSources &shardsOfSources)
+                            bool mayTakeOver, const ShardsOfSources &shardsOfSources, ConnectedSince connected)
 {
     ShardPlan plan;
     for (int number = 0; number < EvaluationSchedule::shards; ++number) {
@@ -150,7 +189,11 @@ ShardPlan AlertShards::plan(const AlertClusterSnapshot &snapshot, const QString 
                 plan.release.push_back(number);
         } else if (isFree) {
             const bool isLate = snapshot.now - shard.leaseUntil >= othersAfter;
-            if (mayTakeOver && (isLate || preferredOwner(number, fit, mode, shard.owner) == owner))
+            const bool maybeInOutage = shard.leaseUntil < connected.time + reconnectionTime;
+            const bool isReserved =
+                maybeInOutage && snapshot.now < connected.time + reservationOf(shard, snapshot, owner, mode, connected.isReconnection);
+            if ((maybeInOutage && shard.owner == owner) ||
+                (mayTakeOver && !isReserved && (isLate || preferredOwner(number, fit, mode, shard.owner) == owner)))
                 plan.acquire.push_back(number);
         } else if (shard.owner == owner && isStable && mode != EvaluationMode::Single && plan.release.size() < maxMoves) {
             const QString wanted = preferredOwner(number, fit, mode, {});
@@ -163,8 +206,26 @@ ShardPlan AlertShards::plan(const AlertClusterSnapshot &snapshot, const QString 
 
 void AlertShards::record(const AlertClusterSnapshot &snapshot)
 {
-    for (std::size_t i = 0; i < snapshot.shards.size(); ++i)
-        m_epochs[i] = snapshot.shards[i].owner == m_owner && snapshot.shards[i].leaseUntil >= snapshot.now ? snapshot.shards[i].epoch : 0;
+    for (std::size_t i = 0; i < snapshot.shards.size(); ++i) {
+        const AlertClusterSnapshot::Shard &shard = snapshot.shards[i];
+        const bool isOwn = shard.owner == m_owner, hasExpired = shard.leaseUntil < snapshot.now;
+        if (m_epochs[i].exchange(isOwn && !hasExpired ? shard.epoch : 0) > 0 && isOwn && hasExpired)
+            m_isDisconnected = true; // or it would have renewed the lease
+    }
+}
+
+/// Must succeed before the node renews or acquires a lease, which would hide the outage from the other nodes.
+Result<void> AlertShards::noticeOutage(Database &database, TimePoint now)
+{
+    const bool isFirst = m_polledAt == TimePoint();
+    if (m_isDisconnected || std::chrono::abs(now - m_polledAt) > leaseDuration) {
+        TRY(OutageRecovery(database).isInProgress(!isFirst));
+        m_connected = {now, !isFirst};
+        m_changedAt = m_clock.now();
+        m_isDisconnected = false;
+    }
+    m_polledAt = now;
+    return {};
 }
 
 Result<AlertClusterSnapshot> AlertShards::run(Database &database, bool mayHold)
@@ -177,9 +238,10 @@ Result<AlertClusterSnapshot> AlertShards::run(Database &database, bool mayHold)
         TRY(releaseAll(database));
         return snapshot;
     }
+    TRY(noticeOutage(database, snapshot.now));
     const bool mayMove = m_clock.now() - m_changedAt >= membershipStableTime && m_clock.now() - m_movedAt >= renewInterval;
     const bool mayTakeOver = m_clockJumps.allowsTakeover(snapshot.now, m_clock.now());
-    const ShardPlan planned = plan(snapshot, m_owner, m_mode, mayMove, mayTakeOver, m_shardsOfSources);
+    const ShardPlan planned = plan(snapshot, m_owner, m_mode, mayMove, mayTakeOver, m_shardsOfSources, m_connected);
     if (!planned.release.empty()) {
         m_movedAt = m_clock.now();
         TRY(release(database, planned.release));
@@ -199,11 +261,12 @@ Result<void> AlertShards::renewDue(Database &database, TimePoint recordedTo)
 {
     if (heldCount() == 0 || m_clock.now() - m_renewedAt < renewInterval)
         return {};
-    m_renewedAt = m_clock.now();
+    const Millis startedAt = m_clock.now();
     TRY(database.execute(
         u"UPDATE alert_shard SET lease_until = DBNOW + ?, evaluated_to = CASE WHEN evaluated_to < ? THEN ? ELSE evaluated_to END"
         " WHERE owner = ? AND lease_until >= DBNOW"_s,
         {static_cast<qint64>(leaseDuration.count()), epochMillisOf(recordedTo), epochMillisOf(recordedTo), m_owner}));
+    m_renewedAt = startedAt;
     return {};
 }
 

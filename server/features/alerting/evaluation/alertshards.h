@@ -35,10 +35,17 @@ struct AlertClusterSnapshot
         QString owner; // "node id/incarnation"; the last owner if the lease has expired
         qint64 epoch = 0;
         TimePoint leaseUntil{}, evaluatedTo{};
+        TimePoint resumedAt{}; // see OutageRecovery
+    };
+    struct Node
+    {
+        QString owner;
+        TimePoint startedAt{}, heartbeatAt{};
     };
     TimePoint now{}; // the database's clock
     std::array<Shard, EvaluationSchedule::shards> shards;
     std::vector<QString> evaluators; // ready nodes that may own shards, as owner strings, sorted
+    std::vector<Node> nodes; // the evaluators, and those that have stopped responding without leaving
     qint64 rulesChange = 0, configChange = 0; // change counters
     std::map<AlertSource, SourceConnectivity> sources; // those that some node cannot reach, or recently could not
 };
@@ -50,6 +57,13 @@ struct ShardPlan
     std::vector<int> acquire, release;
 };
 
+/// Since when a node has been using the database without interruption, by the database's clock.
+struct ConnectedSince
+{
+    TimePoint time{};
+    bool isReconnection = false; // false: since its start
+};
+
 /// Manages a node's shard leases: acquires free shards, renews leases, and releases shards that another node should own. Use from one
 /// thread unless noted otherwise.
 class AlertShards
@@ -57,6 +71,7 @@ class AlertShards
 public:
     static constexpr Millis leaseDuration{15'000}, renewInterval{5'000}, pollInterval{2'000};
     static constexpr Millis membershipStableTime{30'000}; // how long membership must be unchanged before shards move
+    static constexpr Millis resultsWaitTime{20'000}; // after an outage, how long a shard is reserved for nodes that kept evaluating it
     static constexpr std::size_t maxMoves = 8; // per 5 s
 
     AlertShards(QString owner, EvaluationMode mode, const BootClock &clock);
@@ -64,6 +79,10 @@ public:
     /// Runs one round and returns the snapshot, including newly acquired shards. Unless @p mayHold is true, acquires nothing and releases
     /// all shards.
     Result<AlertClusterSnapshot> run(Database &database, bool mayHold);
+    /// Call when a round has failed because the database is unavailable.
+    void markDisconnected() { m_isDisconnected = true; }
+    [[nodiscard]] TimePoint connectedAt() const { return m_connected.time; }
+    [[nodiscard]] EvaluationMode mode() const { return m_mode; }
     /// Renews the leases. All rules of the node's shards are recorded up to @p recordedTo.
     Result<void> renewDue(Database &database, TimePoint recordedTo);
     /// Releases all shards for immediate takeover and notifies the other nodes.
@@ -82,10 +101,11 @@ public:
     [[nodiscard]] qint64 highestEpoch() const; // any thread
 
     [[nodiscard]] static ShardPlan plan(const AlertClusterSnapshot &snapshot, const QString &owner, EvaluationMode mode, bool isStable,
-                                        bool mayTakeOver, const ShardsOfSources &shardsOfSources = {});
+                                        bool mayTakeOver, const ShardsOfSources &shardsOfSources = {}, ConnectedSince connected = {});
 
 private:
     void record(const AlertClusterSnapshot &snapshot);
+    Result<void> noticeOutage(Database &database, TimePoint now);
     Result<void> release(Database &database, const std::vector<int> &shards);
 
     const QString m_owner;
@@ -95,6 +115,9 @@ private:
     std::vector<QString> m_evaluators;
     ShardsOfSources m_shardsOfSources;
     ClockJumpGuard m_clockJumps;
+    ConnectedSince m_connected;
+    TimePoint m_polledAt{};
+    bool m_isDisconnected = false;
     Millis m_changedAt{0}, m_movedAt{0}, m_renewedAt{0};
 };
 

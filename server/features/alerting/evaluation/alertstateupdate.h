@@ -26,6 +26,10 @@ struct AlertTransition
     std::string labelsHash;
     AlertState from = AlertState::Normal, to = AlertState::Normal;
     std::string reason, value;
+    TimePoint tick{}; // set if the transition may be stored together with later ones
+
+    [[nodiscard]] bool startsFiring() const { return !isFiringState(from) && isFiringState(to); }
+    [[nodiscard]] bool endsFiring() const { return isFiringState(from) && !isFiringState(to); }
 };
 
 /// The state after an evaluation.

@@ -22,13 +22,28 @@ void DataSourceMonitor::reportFailure(const AlertSource &source, TimePoint tick,
 {
     std::unique_lock lock(m_mutex);
     Watched &watched = m_watched[source];
-    if (!watched.cause || (watched.failingSince == TimePoint() && tick > watched.failedTo)) {
+    const bool isKnown = watched.cause && (watched.failingSince != TimePoint() || tick <= watched.failedTo);
+    if (!isKnown && !m_isIsolated) {
         watched.waiting.emplace_back(tick, std::move(onCause));
         return;
     }
-    const FailureCause cause = *watched.cause;
+    const FailureCause cause = isKnown ? *watched.cause : FailureCause::Source;
     lock.unlock();
     onCause(cause);
+}
+
+void DataSourceMonitor::setIsolated(bool isIsolated)
+{
+    std::unique_lock lock(m_mutex);
+    m_isIsolated = isIsolated;
+    if (!isIsolated)
+        return;
+    std::vector<std::pair<TimePoint, OnFailureCause>> waiting;
+    for (auto &[source, watched] : m_watched)
+        std::ranges::move(std::exchange(watched.waiting, {}), std::back_inserter(waiting));
+    lock.unlock();
+    for (const auto &[tick, onCause] : waiting)
+        onCause(FailureCause::Source);
 }
 
 void DataSourceMonitor::recordProbe(Watched &watched, bool isAvailable, TimePoint now, Calls &calls)

@@ -24,6 +24,8 @@ public:
 
     /// Reports that a query of @p tick got no response. @p onCause is called once, either immediately or from run().
     void reportFailure(const AlertSource &source, TimePoint tick, OnFailureCause onCause);
+    /// Without the database no other node can be asked, so failures count as the data source's, and no evaluation waits for run().
+    void setIsolated(bool isIsolated);
     /// Runs one round on the coordinator's thread. A data source for which @p isQueried is false is treated as healthy.
     Result<void> run(Database &database, QueryService &queries, const AlertClusterSnapshot &snapshot, const QString &owner,
                      const std::function<bool(const AlertSource &)> &isQueried);
@@ -44,7 +46,8 @@ private:
     static void assignCause(Watched &watched, const SourceConnectivity &connectivity, const AlertClusterSnapshot &snapshot,
                             const QString &owner, Calls &calls);
 
-    std::mutex m_mutex; // guards m_watched
+    std::mutex m_mutex; // guards the members below
+    bool m_isIsolated = false;
     std::map<AlertSource, Watched> m_watched;
 };
 

@@ -32,9 +32,21 @@ Result<AlertOrigins> NotificationConfigCache::origins(OrgId orgId, Database &dat
 void NotificationConfigCache::forget()
 {
     const std::lock_guard lock(m_mutex);
+    m_configs.merge(m_outdated);
+    m_outdated.swap(m_configs);
     m_configs.clear();
     m_origins.clear();
     ++m_forgotten;
+}
+
+NotificationConfigPtr NotificationConfigCache::lastKnown(OrgId orgId)
+{
+    const std::lock_guard lock(m_mutex);
+    for (const auto *configs : {&m_configs, &m_outdated}) {
+        if (const auto known = configs->find(orgId); known != configs->end())
+            return known->second;
+    }
+    return std::make_shared<const NotificationConfig>();
 }
 
 } // namespace mdash

@@ -22,6 +22,8 @@ public:
     [[nodiscard]] Result<AlertOrigins> origins(OrgId orgId, Database &database);
     /// Call when a configuration has changed.
     void forget();
+    /// The last configuration that find() read, which may be out of date, or an empty one.
+    [[nodiscard]] NotificationConfigPtr lastKnown(OrgId orgId);
 
 private:
     template<class Value, class Read>
@@ -31,6 +33,7 @@ private:
     std::map<OrgId, NotificationConfigPtr> m_configs;
     std::map<OrgId, AlertOrigins> m_origins;
     qint64 m_forgotten = 0; // invalidation count; keeps an earlier read from being cached
+    std::map<OrgId, NotificationConfigPtr> m_outdated;
 };
 
 /// State shared by the evaluation threads.
@@ -47,6 +50,8 @@ struct EvaluationSharedState
     DataSourceMonitor watch{};
     SourceSettingsCache sources{};
     NotificationConfigCache configs{};
+    /// From a failure of the database to the coordinator's next successful round, evaluation threads do not wait for the database.
+    std::atomic<bool> isDatabaseAvoided{false};
 };
 
 /// Objects owned by one evaluation thread: its connection and the stores and services that use it.

@@ -1,5 +1,6 @@
 #include "features/alerting/evaluation/evaluationfeature.h"
 
+#include "features/alerting/integrations/integrationsfeature.h"
 #include "platform/cluster/eventbus.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -41,7 +42,13 @@ EvaluationNode::EvaluationNode(NodeBase &node, Dependencies deps)
     : m_node(node), m_keys(deps.get<SecretsNode>().keys), m_sourceSettings(deps.get<DataSourcesNode>().settings),
       m_queries(deps.get<QueriesNode>()), m_shards(deps.get<NodesNode>().shards),
       m_isEnabled(node.settings->boolean(alertingSection, u"enabled"_s)), m_options(evaluationOptions(*node.settings))
-{}
+{
+    deps.get<IntegrationsNode>().setFiringCheck([this](const AlertInstance &alert) {
+        std::shared_ptr<TrackedRule> rule;
+        withEvaluation([&](AlertEvaluation &running) { rule = running.rules().find(alert.orgId, alert.ruleUid); });
+        return rule && rule->isStillFiring(alert.labelsHash);
+    });
+}
 
 std::vector<PeriodicJob> EvaluationNode::jobs(NodeBase &)
 {

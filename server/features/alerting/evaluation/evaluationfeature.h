@@ -10,6 +10,7 @@
 namespace mdash {
 
 class EventBus;
+class IntegrationsNode;
 
 [[nodiscard]] EvaluationMode evaluationModeOf(const Settings &settings);
 [[nodiscard]] QString evaluationModeName(EvaluationMode mode);
@@ -18,7 +19,7 @@ class EventBus;
 class EvaluationNode final : public NodePart, public HasJobs
 {
 public:
-    using Dependencies = Uses<SecretsNode, DataSourcesNode, QueriesNode, NodesNode>;
+    using Dependencies = Uses<SecretsNode, DataSourcesNode, QueriesNode, NodesNode, IntegrationsNode>;
     EvaluationNode(NodeBase &node, Dependencies deps);
 
     [[nodiscard]] static std::vector<PeriodicJob> jobs(NodeBase &node);

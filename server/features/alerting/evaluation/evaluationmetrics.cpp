@@ -46,8 +46,20 @@ EvaluationMetrics::EvaluationMetrics(prometheus::Registry &registry)
                      .Name("md_alert_lateness_seconds")
                      .Help("Time from when an evaluation was due until it ended, in seconds.")
                      .Register(registry)
-                     .Add({}, prometheus::Histogram::BucketBoundaries{0.25, 0.5, 1, 2, 5, 10, 30, 60}))
+                     .Add({}, prometheus::Histogram::BucketBoundaries{0.25, 0.5, 1, 2, 5, 10, 30, 60})),
+      m_backlog(evaluationGauge(registry, "md_alert_unstored_bytes", "Memory of alert state changes that are not stored yet.")),
+      m_droppedTransitions(
+          evaluationCounter(registry, "md_alert_dropped_transitions_total", "Alert state changes dropped before they could be stored.")),
+      m_droppedAlerts(
+          evaluationCounter(registry, "md_alert_dropped_alerts_total", "Ended alerts dropped before they could be stored and notified."))
 {}
+
+void EvaluationMetrics::updateBacklog(qint64 bytes, qint64 droppedTransitions, qint64 droppedAlerts)
+{
+    m_backlog.Set(static_cast<double>(bytes));
+    m_droppedTransitions.Increment(static_cast<double>(droppedTransitions));
+    m_droppedAlerts.Increment(static_cast<double>(droppedAlerts));
+}
 
 void EvaluationMetrics::countEvaluation(bool hasFailed)
 {

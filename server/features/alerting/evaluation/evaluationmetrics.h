@@ -29,6 +29,8 @@ public:
     void setShards(int held, qint64 highestEpoch);
     /// @p hash covers the rules loaded on this node and should be equal on all nodes.
     void setRules(std::size_t count, quint32 hash);
+    /// The memory of unstored state changes, and what was dropped from them since the last call.
+    void updateBacklog(qint64 bytes, qint64 droppedTransitions, qint64 droppedAlerts);
 
 private:
     prometheus::Counter &m_evaluations, &m_grafanaEvaluations, &m_failures, &m_grafanaFailures, &m_missed, &m_grafanaMissed, &m_fenced;
@@ -36,6 +38,8 @@ private:
     prometheus::Family<prometheus::Counter> &m_divergence;
     prometheus::Gauge &m_behind, &m_grafanaBehind, &m_held, &m_epoch, &m_grafanaRules, &m_grafanaHash;
     prometheus::Histogram &m_lateness;
+    prometheus::Gauge &m_backlog;
+    prometheus::Counter &m_droppedTransitions, &m_droppedAlerts;
 };
 
 } // namespace mdash

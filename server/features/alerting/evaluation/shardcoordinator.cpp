@@ -1,6 +1,8 @@
 #include "features/alerting/evaluation/shardcoordinator.h"
 
 #include "base/try.h"
+#include "features/alerting/states/outagerecovery.h"
+#include "platform/cluster/lostcommits.h"
 
 #include <QLoggingCategory>
 
@@ -29,23 +31,39 @@ ShardCoordinator::ShardCoordinator(Caches caches, const BootClock &clock, Schedu
     : m_caches(caches), m_clock(clock), m_schedulePersist(std::move(schedulePersist))
 {}
 
-Result<void> ShardCoordinator::run(EvaluationContext &context, bool mayHold)
+Result<AlertClusterSnapshot> ShardCoordinator::sync(EvaluationContext &context, bool mayHold)
 {
     const Millis requested = m_clock.now();
-    const auto snapshot = TRY(m_caches.shards.run(*context.database, mayHold));
+    auto snapshot = TRY(m_caches.shards.run(*context.database, mayHold));
     m_caches.time.set(snapshot.now, requested);
     if (std::exchange(m_configChange, snapshot.configChange) != snapshot.configChange)
         m_caches.shared.configs.forget();
-    const auto done = syncRules(context, snapshot)
-                          .and_then([&] { return m_caches.shards.renewDue(*context.database, recordedTo(snapshot)); })
-                          .and_then([&] { return syncShards(context, snapshot); })
-                          .and_then([&] { return mayHold ? m_unreachable.run(context, snapshot) : Result<void>(); });
+    TRY(syncRules(context, snapshot));
+    TRY(verifyStates(context, snapshot));
+    TRY(m_caches.shards.renewDue(*context.database, recordedTo(snapshot)));
+    TRY(syncShards(context, snapshot, mayHold));
+    return snapshot;
+}
+
+Result<void> ShardCoordinator::run(EvaluationContext &context, bool mayHold)
+{
+    auto synced = sync(context, mayHold);
     const int held = m_caches.shards.heldCount();
     m_caches.metrics.setShards(held, m_caches.shards.highestEpoch());
-    if (done && held < EvaluationSchedule::shards)
+    reportBacklog();
+    const bool isUnavailable = !synced && synced.error().code == ErrorCode::Unavailable;
+    m_caches.shared.isDatabaseAvoided = isUnavailable;
+    m_caches.shared.watch.setIsolated(isUnavailable);
+    if (isUnavailable)
+        m_caches.shards.markDisconnected();
+    const AlertClusterSnapshot snapshot = TRY(std::move(synced));
+    TRY(catchUp(context, snapshot));
+    if (mayHold)
+        TRY(m_unreachable.run(context, snapshot));
+    if (held < EvaluationSchedule::shards)
         TRY(compare(context, snapshot.now));
-    if (!done || held == 0 || m_clock.now() < m_deletedCheckedAt + deletedCheckInterval)
-        return done;
+    if (held == 0 || m_clock.now() < m_deletedCheckedAt + deletedCheckInterval)
+        return {};
     m_deletedCheckedAt = m_clock.now();
     return resolveDeleted(context, snapshot.now);
 }
@@ -60,6 +78,7 @@ Result<void> ShardCoordinator::syncRules(EvaluationContext &context, const Alert
         return updated;
     }
     m_rulesChange = snapshot.rulesChange;
+    m_areStatesVerified = false; // a repair from the delivery journal announces itself as a change of the rules
     m_deletedCheckedAt = m_clock.now() - deletedCheckInterval;
     const auto known = m_caches.ruleRegistry.rules();
     m_caches.metrics.setRules(known->size(), m_caches.ruleRegistry.hash());
@@ -70,35 +89,108 @@ Result<void> ShardCoordinator::syncRules(EvaluationContext &context, const Alert
     return {};
 }
 
-Result<void> ShardCoordinator::syncShards(EvaluationContext &context, const AlertClusterSnapshot &snapshot)
+Result<void> ShardCoordinator::verifyStates(EvaluationContext &context, const AlertClusterSnapshot &snapshot)
 {
-    std::map<OrgId, QStringList> gained;
-    const auto evaluatedTo = [&snapshot](const TrackedRule &rule) {
-        return snapshot.shards[static_cast<std::size_t>(rule.shard())].evaluatedTo;
-    };
+    bool hasResumed = std::exchange(m_connectedAt, m_caches.shards.connectedAt()) != m_caches.shards.connectedAt();
+    for (std::size_t i = 0; i < m_epochs.size(); ++i) {
+        const AlertClusterSnapshot::Shard &shard = snapshot.shards[i];
+        hasResumed |= std::exchange(m_epochs[i], shard.epoch) != shard.epoch && shard.owner == m_caches.shared.owner;
+    }
+    if (hasResumed) {
+        m_acquiredAt = m_clock.now();
+        m_areStatesVerified = false;
+    }
+    if (m_areStatesVerified)
+        return {};
+    std::vector<std::pair<TrackedRule *, qint64>> held; // with their versions before the read, because writes continue
+    const auto rules = m_caches.ruleRegistry.rules();
+    for (const auto &rule : *rules) {
+        if (rule->isHeld())
+            held.emplace_back(rule.get(), rule->storedVersion());
+    }
+    auto versions = TRY(AlertStatesStore(*context.database).versions());
+    bool hasLostCommits = false;
+    for (const auto &[rule, before] : held) {
+        const qint64 stored = versions[{rule->rule()->rule.orgId, rule->rule()->rule.uid}];
+        // The state of a rule that was deleted, or deleted and created again, is gone for another reason.
+        hasLostCommits |= stored > 0 && stored < before && m_caches.shards.epochOf(rule->shard()) > 0;
+        if (stored < before || stored > rule->storedVersion())
+            rule->release();
+    }
+    m_areStatesVerified = true;
+    return hasLostCommits ? recordLostCommits(*context.database, u"an alert state"_s) : Result<void>();
+}
+
+Result<void> ShardCoordinator::syncShards(EvaluationContext &context, const AlertClusterSnapshot &snapshot, bool mayHold)
+{
+    const bool evaluatesAll = m_caches.shards.mode() == EvaluationMode::All;
+    std::map<OrgId, QStringList> needed;
     const auto rules = m_caches.ruleRegistry.rules();
     for (const auto &rule : *rules) {
         const bool isMine = m_caches.shards.epochOf(rule->shard()) > 0;
-        if (isMine && !rule->isHeld()) {
-            gained[rule->rule()->rule.orgId].append(rule->rule()->rule.uid);
-        } else if (!isMine) {
-            if (rule->isHeld())
-                rule->release();
-            rule->forget(snapshot.now, evaluatedTo(*rule));
-        }
+        rule->setShardEvaluatedTo(snapshot.shards[static_cast<std::size_t>(rule->shard())].evaluatedTo);
+        if (!isMine)
+            rule->release();
+        if (isMine ? !rule->isHeld() : mayHold && evaluatesAll && rule->needsStoredState())
+            needed[rule->rule()->rule.orgId].append(rule->rule()->rule.uid);
+        else if (!isMine && !evaluatesAll)
+            rule->clear();
     }
-    for (const auto &[orgId, uids] : gained) {
-        auto stored = TRY(AlertStatesStore(*context.database).of(orgId, uids));
-        QHash<QString, AlertRuleState *> states;
-        for (AlertRuleState &state : stored)
-            states.insert(state.ruleUid, &state);
-        for (const QString &uid : uids) {
-            const auto rule = m_caches.ruleRegistry.find(orgId, uid);
-            AlertRuleState *state = states.value(uid);
-            TRY(acquire(context, rule, state ? std::optional(std::move(*state)) : std::nullopt, evaluatedTo(*rule)));
-        }
+    for (const auto &[orgId, uids] : needed)
+        TRY(loadStates(context, snapshot, orgId, uids));
+    return {};
+}
+
+Result<void> ShardCoordinator::loadStates(EvaluationContext &context, const AlertClusterSnapshot &snapshot, OrgId orgId,
+                                          const QStringList &uids)
+{
+    auto stored = TRY(AlertStatesStore(*context.database).of(orgId, uids));
+    QHash<QString, AlertRuleState *> states;
+    for (AlertRuleState &state : stored)
+        states.insert(state.ruleUid, &state);
+    for (const QString &uid : uids) {
+        const auto rule = m_caches.ruleRegistry.find(orgId, uid);
+        const TimePoint evaluatedTo = snapshot.shards[static_cast<std::size_t>(rule->shard())].evaluatedTo;
+        auto state = states.contains(uid) ? std::optional(std::move(*states.value(uid))) : std::nullopt;
+        if (m_caches.shards.epochOf(rule->shard()) > 0)
+            TRY(acquire(context, rule, std::move(state), evaluatedTo));
+        else
+            rule->follow(std::move(state), evaluatedTo);
     }
     return {};
+}
+
+Result<void> ShardCoordinator::catchUp(EvaluationContext &context, const AlertClusterSnapshot &snapshot)
+{
+    constexpr Millis firstResultsTime{5'000}; // a slow data source must not delay all notifications
+    TimePoint resumedAt;
+    for (const AlertClusterSnapshot::Shard &shard : snapshot.shards) {
+        if (shard.owner == m_caches.shared.owner && shard.leaseUntil >= snapshot.now)
+            resumedAt = std::max(resumedAt, shard.resumedAt);
+    }
+    const bool waitsForResults = m_clock.now() < m_acquiredAt + firstResultsTime;
+    bool isCurrent = true;
+    const auto rules = m_caches.ruleRegistry.rules();
+    for (const auto &rule : *rules) {
+        if (m_caches.shards.epochOf(rule->shard()) == 0)
+            continue;
+        if (rule->takePutOff())
+            m_schedulePersist(rule);
+        if (rule->recordedTo() < resumedAt && (waitsForResults || rule->hasUnrecordedResults()))
+            isCurrent = false;
+    }
+    return resumedAt > TimePoint() && isCurrent ? OutageRecovery(*context.database).finish(m_caches.shared.owner) : Result<void>();
+}
+
+void ShardCoordinator::reportBacklog()
+{
+    BacklogBudget &budget = BacklogBudget::ofProcess();
+    const qint64 transitions = budget.droppedTransitions.exchange(0), alerts = budget.droppedAlerts.exchange(0);
+    m_caches.metrics.updateBacklog(budget.bytes, transitions, alerts);
+    if (transitions > 0 && !std::exchange(m_hasWarnedOfDrops, true))
+        qCWarning(lcEvaluation) << "dropping alert state changes that could not be stored; the state history will be incomplete";
+    if (budget.bytes == 0)
+        m_hasWarnedOfDrops = false;
 }
 
 Result<void> ShardCoordinator::acquire(EvaluationContext &context, const std::shared_ptr<TrackedRule> &rule,

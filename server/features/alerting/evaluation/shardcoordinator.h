@@ -34,9 +34,17 @@ public:
     void reloadRules() { m_areRulesStale = true; }
 
 private:
+    /// Updates the leases, the rules and their states.
+    Result<AlertClusterSnapshot> sync(EvaluationContext &context, bool mayHold);
     Result<void> syncRules(EvaluationContext &context, const AlertClusterSnapshot &snapshot);
-    /// Loads the rule states of newly acquired shards and drops those of lost shards.
-    Result<void> syncShards(EvaluationContext &context, const AlertClusterSnapshot &snapshot);
+    /// Releases the rules whose stored state is not the one that this node wrote, so that they are loaded again.
+    Result<void> verifyStates(EvaluationContext &context, const AlertClusterSnapshot &snapshot);
+    /// Loads the rule states that this node needs, and releases the rules of lost shards.
+    Result<void> syncShards(EvaluationContext &context, const AlertClusterSnapshot &snapshot, bool mayHold);
+    Result<void> loadStates(EvaluationContext &context, const AlertClusterSnapshot &snapshot, OrgId orgId, const QStringList &uids);
+    /// Schedules the writes that were put off, and ends the recovery from an outage once they are done.
+    Result<void> catchUp(EvaluationContext &context, const AlertClusterSnapshot &snapshot);
+    void reportBacklog();
     Result<void> acquire(EvaluationContext &context, const std::shared_ptr<TrackedRule> &rule, std::optional<AlertRuleState> state,
                          TimePoint evaluatedTo);
     /// Resolves the alerts of deleted rules.
@@ -52,7 +60,10 @@ private:
     UnreachableDataSources m_unreachable{m_caches.shared, m_caches.ruleRegistry, m_caches.shards};
     std::atomic<bool> m_areRulesStale{true};
     qint64 m_rulesChange = 0, m_configChange = 0;
-    Millis m_deletedCheckedAt{0};
+    bool m_areStatesVerified = false, m_hasWarnedOfDrops = false;
+    TimePoint m_connectedAt{};
+    std::array<qint64, EvaluationSchedule::shards> m_epochs{};
+    Millis m_deletedCheckedAt{0}, m_acquiredAt{0};
     TimePoint m_comparedTo{};
 };
 

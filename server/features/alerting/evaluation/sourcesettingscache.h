@@ -23,17 +23,27 @@ public:
     void put(OrgId orgId, const std::string &uid, Settings source)
     {
         const std::lock_guard lock(m_mutex);
-        m_sources.insert_or_assign({orgId, uid}, std::move(source));
+        m_outdated.erase({orgId, uid});
+        if (source)
+            m_sources.insert_or_assign({orgId, uid}, std::move(source));
     }
     void forget()
     {
         const std::lock_guard lock(m_mutex);
-        m_sources.clear();
+        m_sources.merge(m_outdated);
+        m_outdated = std::exchange(m_sources, {});
+    }
+    /// The settings from before forget(), for use while the database is unavailable.
+    [[nodiscard]] Settings findOutdated(OrgId orgId, const std::string &uid) const
+    {
+        const std::lock_guard lock(m_mutex);
+        const auto found = m_outdated.find({orgId, uid});
+        return found == m_outdated.end() ? nullptr : found->second;
     }
 
 private:
-    mutable std::mutex m_mutex; // guards m_sources
-    std::map<std::pair<OrgId, std::string>, Settings> m_sources;
+    mutable std::mutex m_mutex; // guards the members below
+    std::map<std::pair<OrgId, std::string>, Settings> m_sources, m_outdated;
 };
 
 /// A registry that queries another one only on a cache miss.
@@ -47,8 +57,10 @@ public:
         if (auto source = m_known.find(orgId, ref.uid))
             return source;
         auto found = m_inner.find(orgId, ref);
-        if (found && *found)
+        if (found)
             m_known.put(orgId, ref.uid, *found);
+        else if (auto outdated = m_known.findOutdated(orgId, ref.uid); outdated && found.error().code == ErrorCode::Unavailable)
+            return outdated;
         return found;
     }
 

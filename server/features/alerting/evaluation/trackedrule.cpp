@@ -1,5 +1,7 @@
 #include "features/alerting/evaluation/trackedrule.h"
 
+#include "features/alerting/evaluation/originchange.h"
+#include "features/alerting/routing/originbranches.h"
 #include "features/alerting/rules/alertruledefinition.h"
 
 #include <QLoggingCategory>
@@ -12,23 +14,14 @@ Q_LOGGING_CATEGORY(lcEvaluation, "mdash.evaluation")
 
 namespace {
 
-NormalInstances normalOf(const AlertInstances &instances)
-{
-    NormalInstances normal;
-    for (const auto &[hash, one] : instances) {
-        if (one.state == AlertState::Normal)
-            normal.labels.push_back(one.labels);
-    }
-    normal.count = static_cast<qint64>(normal.labels.size());
-    return normal;
-}
-
 /// Everything that determines which instances a rule has and when they fire.
 std::string semanticsOf(const PreparedRule &prepared)
 {
     AlertRule rule = prepared.rule;
     rule.annotations = prepared.labelsFor({}, {});
     rule.otherSettings = std::to_string(rule.id);
+    rule.labels.erase(originLabel);
+    rule.annotations.erase(originLabel);
     return definitionOf(rule);
 }
 
@@ -47,6 +40,8 @@ void TrackedRule::change(PreparedRulePtr rule)
         m_sameSemanticsSince = rule->rule.version;
     m_rule = std::move(rule);
     m_results.clear();
+    m_newestResult = m_computedTo.load();
+    m_mayDiffer = true;
     m_startedTick = TimePoint();
 }
 
@@ -63,15 +58,22 @@ TrackedRule::Begin TrackedRule::begin(TimePoint tick)
     if (tick <= m_startedTick || m_rule->rule.isPaused)
         return Begin::Done;
     m_startedTick = tick;
-    return std::exchange(m_isRunning, true) ? Begin::Busy : Begin::Now;
+    if (std::exchange(m_isRunning, true)) {
+        m_busyTo = tick;
+        return Begin::Busy;
+    }
+    m_busyToAtStart = m_busyTo;
+    return Begin::Now;
 }
 
 void TrackedRule::add(const PreparedRulePtr &rule, AlertOutcome outcome)
 {
     const std::lock_guard lock(m_mutex);
     m_isRunning = false;
-    if (rule == m_rule)
-        m_results.push_back(std::move(outcome));
+    if (rule != m_rule)
+        return;
+    m_newestResult = outcome.tick;
+    m_results.push_back({std::move(outcome), m_busyToAtStart});
 }
 
 void TrackedRule::drop()
@@ -80,41 +82,68 @@ void TrackedRule::drop()
     m_isRunning = false;
 }
 
+void TrackedRule::load(AlertRuleState stored, TimePoint evaluatedTo)
+{
+    const TimePoint storedTo = std::max(stored.lastTick, evaluatedTo);
+    const bool isOfDeletedRule = stored.version > 0 && stored.ruleVersion == 0;
+    if (m_state && m_state->tick() > storedTo && m_state->ruleVersion() >= stored.ruleVersion && !isOfDeletedRule && m_state->hasAdvanced())
+        m_state->rebase(stored, storedTo);
+    else
+        m_state = std::make_unique<LocalRuleState>(stored, storedTo, m_budget);
+    stored.instances = std::vector<AlertInstance>();
+    stored.normal = {};
+    m_stored = std::move(stored);
+    m_storedVersion = m_stored.version;
+    m_retry = {};
+    m_appliedTo = storedTo;
+    m_computedTo = m_state->tick();
+    m_mayDiffer = false;
+}
+
+void TrackedRule::follow(std::optional<AlertRuleState> state, TimePoint evaluatedTo)
+{
+    const PreparedRulePtr known = rule();
+    const std::lock_guard lock(m_persistMutex);
+    load(std::move(state).value_or(AlertRuleState{known->rule.orgId, known->rule.uid}), evaluatedTo);
+}
+
 void TrackedRule::acquire(std::optional<AlertRuleState> state, TimePoint evaluatedTo)
 {
-    OwnedState ownedState;
-    if (state)
-        ownedState.state = std::move(*state);
-    const TimePoint appliedTo = std::max(ownedState.state.lastTick, evaluatedTo);
-    for (AlertInstance &one : ownedState.state.instances) {
-        one.lastTick = std::max(one.lastTick, appliedTo); // evaluations without a change wrote nothing
-        if (one.state != AlertState::Normal)
-            ownedState.instances.emplace(one.labelsHash, std::move(one));
-    }
-    for (const Labels &labels : ownedState.state.normal.labels) {
-        AlertInstance one;
-        one.orgId = ownedState.state.orgId;
-        one.ruleUid = ownedState.state.ruleUid;
-        one.labelsHash = labelsHashOf(labels);
-        one.labels = labels;
-        one.since = one.lastTick = appliedTo;
-        ownedState.instances.emplace(one.labelsHash, std::move(one));
-    }
-    ownedState.state.instances.clear();
-    const std::lock_guard lock(m_persistMutex);
-    m_ownedState = std::move(ownedState);
-    m_appliedTo = appliedTo;
+    follow(std::move(state), evaluatedTo);
     m_isHeld = true;
 }
 
-bool TrackedRule::release()
+void TrackedRule::release()
+{
+    if (m_isHeld.exchange(false))
+        m_mayDiffer = true;
+}
+
+void TrackedRule::clear()
+{
+    const std::unique_lock persisting(m_persistMutex, std::try_to_lock);
+    if (!persisting)
+        return;
+    m_state.reset();
+    const std::lock_guard lock(m_mutex);
+    m_results.clear();
+    m_newestResult = TimePoint();
+}
+
+AlertInstances TrackedRule::instances()
+{
+    const std::lock_guard lock(m_persistMutex);
+    return m_isHeld ? m_state->instances() : AlertInstances();
+}
+
+bool TrackedRule::isStillFiring(const std::string &labelsHash)
 {
     const std::unique_lock lock(m_persistMutex, std::try_to_lock);
-    if (!lock)
+    if (!lock || !m_state || (!m_isHeld && !hasUnrecordedResults()))
         return false;
-    m_ownedState.reset();
-    m_isHeld = false;
-    return true;
+    const auto found = m_state->instances().find(labelsHash);
+    return found != m_state->instances().end() && found->second.isFiring() &&
+           (rule()->rule.keepFiringFor > Millis(0) || isConsistent(m_newestResult, labelsHash, found->second.state).value_or(true));
 }
 
 TimePoint TrackedRule::recordedTo() const
@@ -125,20 +154,13 @@ TimePoint TrackedRule::recordedTo() const
     return m_isHeld ? known->schedule.newest(m_appliedTo) + known->schedule.interval - Millis(1) : TimePoint();
 }
 
-void TrackedRule::forget(TimePoint now, TimePoint evaluatedTo)
-{
-    constexpr Millis comparedFor{30'000}; // how long results are compared with what the owner wrote
-    const std::lock_guard lock(m_mutex);
-    while (!m_results.empty() && (m_results.front().tick < now - resultsRetention || m_results.front().tick < evaluatedTo - comparedFor))
-        m_results.pop_front();
-}
-
 std::optional<bool> TrackedRule::isConsistent(TimePoint tick, const std::string &labelsHash, AlertState written) const
 {
     const std::lock_guard lock(m_mutex);
-    const auto result = std::ranges::find(m_results, tick, &AlertOutcome::tick);
-    if (result == m_results.end() || result->error)
+    const auto buffered = std::ranges::find(m_results, tick, [](const BufferedResult &each) { return each.outcome.tick; });
+    if (buffered == m_results.end() || buffered->outcome.error)
         return std::nullopt;
+    const AlertOutcome *result = &buffered->outcome;
     const auto series = std::ranges::find(result->series, labelsHash, &AlertOutcome::Series::labelsHash);
     if (series != result->series.end() && series->isRecovered)
         return std::nullopt; // depends on the previous state
@@ -146,28 +168,6 @@ std::optional<bool> TrackedRule::isConsistent(TimePoint tick, const std::string 
     if (written == AlertState::Pending || written == AlertState::Alerting)
         return fires;
     return written == AlertState::Normal || written == AlertState::Recovering ? std::optional(!fires) : std::nullopt;
-}
-
-std::optional<AlertOutcome> TrackedRule::takeResult()
-{
-    const std::lock_guard lock(m_mutex);
-    if (m_results.empty())
-        return std::nullopt;
-    AlertOutcome first = std::move(m_results.front());
-    m_results.pop_front();
-    return first;
-}
-
-std::optional<AlertOutcome> TrackedRule::takeDueResult(const AlertRule &rule)
-{
-    while (auto outcome = takeResult()) {
-        if (outcome->tick <= m_appliedTo.load())
-            continue;
-        if (outcome->tick >= m_ownedState->retryAt || rule.version != m_ownedState->failedVersion)
-            return outcome;
-        m_appliedTo = outcome->tick; // the other rules of the shard must not wait for this one
-    }
-    return std::nullopt;
 }
 
 std::shared_ptr<const WrittenSeries> TrackedRule::written() const
@@ -182,120 +182,127 @@ void TrackedRule::setWritten(std::shared_ptr<const WrittenSeries> written)
     m_written = std::move(written);
 }
 
-bool TrackedRule::shouldRecord(const WriteContext &writeContext, const AlertStateUpdate &update, TimePoint tick) const
+std::optional<TrackedRule::BufferedResult> TrackedRule::takeResult(const PreparedRulePtr &rule, Millis age)
 {
-    const AlertRuleState &state = m_ownedState->state;
-    if (state.version == 0 || !update.transitions.empty() || update.health != state.health ||
-        state.ruleVersion != writeContext.rule->rule.version || m_ownedState->failures > 0)
-        return true;
-    const auto isActive = [](const auto &entry) { return entry.second.state != AlertState::Normal; };
-    if (writeContext.config.version > state.configVersion && std::ranges::any_of(update.instances, isActive))
-        return true;
-    const bool hasChanges = m_ownedState->hasChanges || update.hasOtherNormal || !update.changed.empty() ||
-                            update.error != state.lastError || update.errorReason != state.errorReason;
-    return hasChanges && tick - state.lastTick >= valueWriteInterval;
+    const std::lock_guard lock(m_mutex);
+    if (rule != m_rule || m_results.empty() || std::chrono::abs(m_results.back().outcome.tick - m_results.front().outcome.tick) < age)
+        return std::nullopt;
+    BufferedResult first = std::move(m_results.front());
+    m_results.pop_front();
+    return first;
+}
+
+/// As in Prometheus, evaluations that a slow query displaced are not a gap.
+Millis TrackedRule::gapBefore(const BufferedResult &result, const EvaluationSchedule &schedule) const
+{
+    constexpr Millis slowestQuery = std::chrono::minutes(2);
+    const TimePoint observedTo = std::max(
+        {m_state->tick(), std::min(result.busyTo, m_state->tick() + slowestQuery), m_isHeld ? m_shardEvaluatedTo.load() : TimePoint()});
+    return schedule.newest(result.outcome.tick) - schedule.newest(observedTo) - schedule.interval;
+}
+
+std::optional<TrackedRule::BufferedResult> TrackedRule::advanceState(const PreparedRulePtr &rule, const NotificationConfig &config)
+{
+    std::optional<BufferedResult> last;
+    while (auto result = takeResult(rule, m_isHeld ? Millis(0) : resultsRetention)) {
+        if (!m_state || result->outcome.tick <= m_state->tick())
+            continue;
+        const bool isChanged = (m_stored.version > 0 || m_state->hasAdvanced()) && m_state->ruleVersion() < m_sameSemanticsSince;
+        m_state->skip(gapBefore(*result, rule->schedule));
+        m_state->advance(result->outcome.tick, rule->rule.version, [&](AlertInstances before) {
+            return advanceKeepingOrigin(*rule, std::move(before), result->outcome, config, isChanged);
+        });
+        m_computedTo = m_state->tick();
+        if (m_state->hasGap())
+            m_mayDiffer = true;
+        last = std::move(result);
+    }
+    return last;
+}
+
+void TrackedRule::applyResults(const NotificationConfig &config)
+{
+    const std::unique_lock lock(m_persistMutex, std::try_to_lock); // a write may be waiting for the database
+    if (lock && advanceState(rule(), config) && !m_isHeld)
+        m_state->backlog().dropUpTo(m_shardEvaluatedTo);
 }
 
 /// Returns false if the node is fenced.
-Result<bool> TrackedRule::apply(const WriteContext &writeContext, AlertStateUpdate update, TimePoint tick)
+Result<bool> TrackedRule::write(const PreparedRule &prepared, const ShardLease &lease, AlertRecorder &recorder,
+                                const NotificationConfig &config)
 {
-    OwnedState &ownedState = *m_ownedState;
-    const AlertRule &rule = writeContext.rule->rule;
-    const bool isRecorded = shouldRecord(writeContext, update, tick);
-    ownedState.unwritten.insert(update.changed.begin(), update.changed.end());
-    ownedState.hasChanges = ownedState.hasChanges || update.hasOtherNormal || !update.changed.empty();
-    if (isRecorded) {
-        AlertRecord record{rule.orgId,
-                           rule.uid,
-                           rule.version,
-                           tick,
-                           ownedState.state.version,
-                           update.health,
-                           update.error,
-                           normalOf(update.instances),
-                           {},
-                           std::move(update.transitions),
-                           ownedState.state.version > 0 && (writeContext.config.version > ownedState.state.configVersion ||
-                                                            rule.version != ownedState.state.ruleVersion),
-                           writeContext.rule->settings.routes,
-                           writeContext.rule->settings.missingEvaluations == 1,
-                           update.errorReason};
-        for (const std::string &hash : ownedState.unwritten) {
-            if (const auto one = update.instances.find(hash); one != update.instances.end())
-                record.instances.push_back(&one->second);
-        }
-        const auto written = writeContext.recorder.record(writeContext.lease, record, writeContext.config);
-        if (!written || !*written)
-            return written;
-        ownedState.unwritten.clear();
-        ownedState.hasChanges = false;
-        ownedState.rejections = ownedState.failures = 0;
-        ownedState.state = {record.orgId,
-                            record.ruleUid,
-                            record.version + 1,
-                            writeContext.lease.epoch,
-                            tick,
-                            record.ruleVersion,
-                            writeContext.config.version,
-                            std::move(record.health),
-                            std::move(record.error),
-                            {},
-                            {},
-                            std::move(record.errorReason)};
-    }
-    ownedState.instances = std::move(update.instances);
-    m_appliedTo = tick;
+    const bool isRegrouped = config.version > m_stored.configVersion || m_state->ruleVersion() != m_stored.ruleVersion;
+    AlertRecord record{.orgId = prepared.rule.orgId,
+                       .ruleUid = prepared.rule.uid,
+                       .version = m_stored.version,
+                       .isRegrouped = m_stored.version > 0 && isRegrouped,
+                       .routes = prepared.settings.routes,
+                       .isMissingNormal = prepared.settings.missingEvaluations == 1};
+    m_state->fill(record);
+    const auto written = recorder.record(lease, record, config);
+    if (!written || !*written)
+        return written;
+    m_state->markStored();
+    m_retry = {};
+    m_stored = {.orgId = record.orgId,
+                .ruleUid = record.ruleUid,
+                .version = record.version + 1,
+                .epoch = lease.epoch,
+                .lastTick = record.tick,
+                .ruleVersion = record.ruleVersion,
+                .configVersion = config.version,
+                .health = std::move(record.health),
+                .lastError = std::move(record.error),
+                .errorReason = std::move(record.errorReason)};
+    m_storedVersion = m_stored.version;
     return true;
 }
 
-TrackedRule::PersistResult TrackedRule::ended(const Result<bool> &applied)
+TrackedRule::PersistResult TrackedRule::ended(const Result<bool> &written)
 {
-    if (!applied)
+    if (!written)
         return PersistResult::RetryLater;
-    if (*applied)
-        return PersistResult::Done;
-    m_ownedState.reset();
-    m_isHeld = false;
-    return PersistResult::Fenced;
+    if (!*written) {
+        release();
+        return PersistResult::Fenced;
+    }
+    m_appliedTo = m_state->tick();
+    return PersistResult::Done;
 }
 
 /// A statement that always times out also looks like an unavailable database, so that counts as the rule's failure if other writes succeed.
-TrackedRule::PersistResult TrackedRule::ended(const WriteContext &writeContext, const Result<bool> &applied, TimePoint tick)
+bool TrackedRule::isOwnFailure(const AlertRule &rule, AlertRecorder &recorder, const Error &error)
 {
     constexpr int maxRejections = 3;
-    if (applied)
-        return ended(applied);
-    if (applied.error().code == ErrorCode::Unavailable) {
-        const AlertRule &rule = writeContext.rule->rule;
-        m_ownedState->rejections = writeContext.recorder.isWritable(rule.orgId, rule.uid) ? m_ownedState->rejections + 1 : 0;
-        if (m_ownedState->rejections < maxRejections)
-            return PersistResult::RetryLater;
-    }
-    return backOff(*writeContext.rule, writeContext.lease, writeContext.recorder, applied.error(), tick);
+    if (error.code != ErrorCode::Unavailable)
+        return true;
+    if (std::exchange(m_retry.rejectedTick, m_state->tick()) != m_state->tick())
+        m_retry.rejections = recorder.isWritable(rule.orgId, rule.uid) ? m_retry.rejections + 1 : 0;
+    return m_retry.rejections >= maxRejections;
 }
 
 TrackedRule::PersistResult TrackedRule::backOff(const PreparedRule &prepared, const ShardLease &lease, AlertRecorder &recorder,
-                                                const Error &error, TimePoint tick)
+                                                const Error &error)
 {
     constexpr int maxDoublings = 5;
     const AlertRule &rule = prepared.rule;
-    AlertRuleState &state = m_ownedState->state;
+    const TimePoint tick = m_state->tick();
     const std::string text = userText("evaluation.stateNotStored", u"Failed to store the rule's state: %1"_s, error.detail).toStdString();
-    const AlertRecord record{
-        rule.orgId, rule.uid, state.ruleVersion, tick, state.version, "error", text, normalOf(m_ownedState->instances)};
-    const auto written = recorder.recordHealth(lease, record, state.configVersion);
+    const AlertRecord record{rule.orgId, rule.uid, m_stored.ruleVersion, tick, m_stored.version, "error", text, m_state->normal()};
+    const auto written = recorder.recordHealth(lease, record, m_stored.configVersion);
     if (written ? !*written : written.error().code == ErrorCode::Unavailable)
         return ended(written);
     if (written) {
-        ++state.version;
-        state.lastTick = tick;
-        state.health = record.health;
-        state.lastError = text;
-        state.errorReason.clear();
+        m_storedVersion = ++m_stored.version;
+        m_stored.lastTick = tick;
+        m_stored.health = record.health;
+        m_stored.lastError = text;
+        m_stored.errorReason.clear();
     }
-    const Millis pause = std::min(maxBackoff, prepared.schedule.interval * (1 << std::min(m_ownedState->failures++, maxDoublings)));
-    m_ownedState->retryAt = tick + pause;
-    m_ownedState->failedVersion = rule.version;
+    const Millis pause = std::min(maxBackoff, prepared.schedule.interval * (1 << std::min(m_retry.failures++, maxDoublings)));
+    m_retry.at = tick + pause;
+    m_retry.ruleVersion = rule.version;
+    m_retry.isPermanent = error.code != ErrorCode::Unavailable;
     m_appliedTo = tick;
     qCCritical(lcEvaluation).noquote() << "failed to store alert rule state"
                                        << "org" << rule.orgId.value << "rule" << rule.uid << "retry_seconds" << pause.count() / 1'000
@@ -303,37 +310,46 @@ TrackedRule::PersistResult TrackedRule::backOff(const PreparedRule &prepared, co
     return PersistResult::Failed;
 }
 
+bool TrackedRule::startAttempt(const AlertRule &rule, const ShardLease &lease)
+{
+    if (!m_isHeld || lease.epoch == 0 || m_state->tick() <= m_appliedTo.load())
+        return false;
+    if (m_retry.isPermanent) // an alert that cannot be stored must not fail the rule after it has ended
+        m_state->backlog().dropEnded();
+    if (m_state->tick() >= m_retry.at || rule.version != m_retry.ruleVersion)
+        return true;
+    m_appliedTo = m_state->tick(); // the other rules of the shard must not wait for this one
+    return false;
+}
+
 TrackedRule::PersistResult TrackedRule::reject(const ShardLease &lease, AlertRecorder &recorder, const Error &error)
 {
     const std::lock_guard lock(m_persistMutex);
     const PreparedRulePtr known = rule();
-    const auto outcome = m_ownedState && lease.epoch != 0 ? takeDueResult(known->rule) : std::nullopt;
-    return outcome ? backOff(*known, lease, recorder, error, outcome->tick) : PersistResult::Done;
+    advanceState(known, {});
+    return startAttempt(known->rule, lease) ? backOff(*known, lease, recorder, error) : PersistResult::Done;
 }
 
 TrackedRule::PersistResult TrackedRule::persistResults(const ShardLease &lease, AlertRecorder &recorder, const NotificationConfig &config,
                                                        TimePoint now)
 {
     const std::lock_guard lock(m_persistMutex);
-    const WriteContext writeContext{rule(), lease, recorder, config};
-    if (!m_ownedState || lease.epoch == 0)
+    const PreparedRulePtr known = rule();
+    auto last = advanceState(known, config);
+    if (known->rule.isPaused && m_isHeld && m_state->hasActiveInstances()) {
+        const TimePoint tick = std::max(now, m_state->tick() + Millis(1));
+        m_state->advance(tick, known->rule.version, [&](AlertInstances before) { return resolveAll(std::move(before), tick, "Paused"); });
+        m_newestResult = tick;
+    }
+    if (!startAttempt(known->rule, lease))
         return PersistResult::Done;
-    if (writeContext.rule->rule.isPaused) {
-        AlertStateUpdate update = resolveAll(m_ownedState->instances, now, "Paused");
-        return update.transitions.empty() ? PersistResult::Done : ended(writeContext, apply(writeContext, std::move(update), now), now);
-    }
-    const auto isChanged = [&] { return m_ownedState->state.version > 0 && m_ownedState->state.ruleVersion < m_sameSemanticsSince; };
-    while (auto outcome = takeDueResult(writeContext.rule->rule)) {
-        const auto go = isChanged() ? advanceChanged : advance;
-        const auto applied = apply(writeContext, go(*writeContext.rule, m_ownedState->instances, *outcome), outcome->tick);
-        if (const PersistResult persistResult = ended(writeContext, applied, outcome->tick); persistResult != PersistResult::Done) {
-            const std::lock_guard results(m_mutex);
-            if (writeContext.rule == m_rule && persistResult != PersistResult::Failed)
-                m_results.push_front(std::move(*outcome));
-            return persistResult;
-        }
-    }
-    return PersistResult::Done;
+    const bool needsWrite = m_retry.failures > 0 || m_state->needsWrite(m_stored, config.version);
+    const Result<bool> written = needsWrite ? write(*known, lease, recorder, config) : true;
+    if (!written && isOwnFailure(known->rule, recorder, written.error()))
+        return backOff(*known, lease, recorder, written.error());
+    if (const std::lock_guard results(m_mutex); !written.value_or(true) && last && known == m_rule)
+        m_results.push_front(std::move(*last)); // needed again if the stored state replaces this node's
+    return ended(written);
 }
 
 } // namespace mdash

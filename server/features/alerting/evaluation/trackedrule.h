@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/alerting/evaluation/alertrecorder.h"
+#include "features/alerting/evaluation/localrulestate.h"
 
 #include <atomic>
 #include <list>
@@ -10,16 +10,18 @@ namespace mdash {
 
 struct WrittenSeries;
 
-/// One rule on this node: its latest results and, while the node owns its shard, its state. Thread-safe.
+/// One rule on this node: its latest results and its state. Thread-safe.
+///
+/// The shard's owner applies each result at once. Another node that evaluates the rule applies its results only after resultsRetention. In
+/// a takeover it can thus continue exactly from the stored state, and after a database outage it can stand in for the owner.
 class TrackedRule
 {
 public:
-    static constexpr Millis resultsRetention{300'000}; // on a node that does not or cannot record
+    static constexpr Millis resultsRetention{45'000}; // longer than a takeover
     static constexpr Millis maxBackoff{300'000};
-    static constexpr Millis valueWriteInterval{60'000};
 
-    explicit TrackedRule(PreparedRulePtr rule)
-        : m_shard(rule->schedule.shard), m_rule(std::move(rule)), m_sameSemanticsSince(m_rule->rule.version)
+    explicit TrackedRule(PreparedRulePtr rule, BacklogBudget &budget = BacklogBudget::ofProcess())
+        : m_shard(rule->schedule.shard), m_budget(budget), m_rule(std::move(rule)), m_sameSemanticsSince(m_rule->rule.version)
     {}
 
     [[nodiscard]] PreparedRulePtr rule() const;
@@ -39,26 +41,40 @@ public:
     [[nodiscard]] qint64 durationMs() const { return m_durationMs; }
     void setDuration(Millis duration) { m_durationMs = duration.count(); }
 
-    // While this node owns the shard:
+    /// The shard's owner has recorded up to @p evaluatedTo.
+    void setShardEvaluatedTo(TimePoint evaluatedTo) { m_shardEvaluatedTo = evaluatedTo; }
+    /// Applies results in memory only. Call instead of persistResults() if this node does not or cannot record.
+    void applyResults(const NotificationConfig &config);
+    /// Whether the stored state is a better starting point for this node's results than what it has. Then call follow().
+    [[nodiscard]] bool needsStoredState() const { return !m_isHeld && m_mayDiffer && m_computedTo.load() <= m_shardEvaluatedTo.load(); }
+    /// As acquire(), for a rule that another node records.
+    void follow(std::optional<AlertRuleState> state, TimePoint evaluatedTo);
+    /// Whether this node's own evaluations show that the instance still fires. Never waits for the database.
+    [[nodiscard]] bool isStillFiring(const std::string &labelsHash);
+    /// Frees the results and the state of a rule that this node no longer evaluates.
+    void clear();
+
+    // While this node owns the shard, or did so until its lease expired in a database outage:
     [[nodiscard]] bool isHeld() const { return m_isHeld; }
     /// @p state is the stored state, or nullopt if there is none. The rule is recorded up to @p evaluatedTo.
     void acquire(std::optional<AlertRuleState> state, TimePoint evaluatedTo);
-    /// Returns false while a write is in progress; try again later.
-    bool release();
-    /// A copy of the latest state.
-    [[nodiscard]] AlertInstances instances()
-    {
-        const std::lock_guard lock(m_persistMutex);
-        return m_ownedState ? m_ownedState->instances : AlertInstances();
-    }
+    void release();
+    /// The newest state, stored or not. Empty unless the rule is held.
+    [[nodiscard]] AlertInstances instances();
+    /// AlertRuleState::version as this node last read or wrote it.
+    [[nodiscard]] qint64 storedVersion() const { return m_storedVersion; }
+    /// Call when a write was skipped or has failed because of the database. takePutOff() then returns true once.
+    void putOff() { m_isPutOff = true; }
+    [[nodiscard]] bool takePutOff() { return m_isPutOff.exchange(false); }
+    [[nodiscard]] bool hasUnrecordedResults() const { return m_newestResult.load() > m_appliedTo.load(); }
 
     enum class PersistResult {
         Done, // nothing is left to record
         Fenced, // this node's state was stale; acquire() it again
         RetryLater, // the database is unavailable
-        Failed, // the state cannot be stored: the rule shows that error, and its results are dropped until the next attempt
+        Failed, // the state cannot be stored: the rule shows that error, and its changes wait for the next attempt
     };
-    /// Applies the buffered results in order and records the changes.
+    /// Applies the buffered results in order and records all unstored changes in one transaction.
     [[nodiscard]] PersistResult persistResults(const ShardLease &lease, AlertRecorder &recorder, const NotificationConfig &config,
                                                TimePoint now);
     /// Call instead of persistResults() if its inputs cannot be read because of the permanent error @p error.
@@ -68,55 +84,59 @@ public:
     /// Whether the buffered result of @p tick matches the state that the owner wrote for an instance. Nullopt if this node cannot determine
     /// that.
     [[nodiscard]] std::optional<bool> isConsistent(TimePoint tick, const std::string &labelsHash, AlertState written) const;
-    /// Drops results that are no longer needed. The shard's owner has recorded up to @p evaluatedTo.
-    void forget(TimePoint now, TimePoint evaluatedTo);
 
     /// The series that a recording rule last wrote. Null before its first write on this node.
     [[nodiscard]] std::shared_ptr<const WrittenSeries> written() const;
     void setWritten(std::shared_ptr<const WrittenSeries> written);
 
 private:
-    struct OwnedState
+    struct BufferedResult
     {
-        AlertRuleState state; // as stored, without its instances
-        AlertInstances instances;
-        std::set<std::string> unwritten; // instance hashes
-        bool hasChanges = false; // changes whose write can be deferred: values, texts, Normal instances
-        int rejections = 0; // consecutive "unavailable" errors although the database accepted another write
+        AlertOutcome outcome;
+        TimePoint busyTo{}; // the latest earlier tick that was skipped because the rule's query was still running
+    };
+    struct Retry
+    {
+        int rejections = 0; // consecutive evaluations that got "unavailable" although the database accepted another write
+        TimePoint rejectedTick{};
         int failures = 0; // consecutive failures
-        TimePoint retryAt{}; // results of earlier ticks are dropped, unless the rule changes
-        int failedVersion = 0; // the rule version that failed
+        TimePoint at{}; // nothing is written for earlier ticks, unless the rule changes
+        int ruleVersion = 0; // that failed
+        bool isPermanent = false; // the database has refused the data
     };
-    /// The inputs of one persistResults() call.
-    struct WriteContext
-    {
-        PreparedRulePtr rule;
-        const ShardLease &lease;
-        AlertRecorder &recorder;
-        const NotificationConfig &config;
-    };
-    [[nodiscard]] std::optional<AlertOutcome> takeResult();
-    [[nodiscard]] bool shouldRecord(const WriteContext &writeContext, const AlertStateUpdate &update, TimePoint tick) const;
-    Result<bool> apply(const WriteContext &writeContext, AlertStateUpdate update, TimePoint tick);
-    /// The next result that is not recorded yet and does not fall within a backoff.
-    [[nodiscard]] std::optional<AlertOutcome> takeDueResult(const AlertRule &rule);
-    PersistResult ended(const Result<bool> &applied);
-    PersistResult ended(const WriteContext &writeContext, const Result<bool> &applied, TimePoint tick);
-    PersistResult backOff(const PreparedRule &prepared, const ShardLease &lease, AlertRecorder &recorder, const Error &error,
-                          TimePoint tick);
+    /// The oldest result, if it is at least @p age older than the newest.
+    [[nodiscard]] std::optional<BufferedResult> takeResult(const PreparedRulePtr &rule, Millis age);
+    /// Returns the last result that it applied.
+    std::optional<BufferedResult> advanceState(const PreparedRulePtr &rule, const NotificationConfig &config);
+    [[nodiscard]] Millis gapBefore(const BufferedResult &result, const EvaluationSchedule &schedule) const;
+    void load(AlertRuleState stored, TimePoint evaluatedTo);
+    /// Whether the state has advanced since the last attempt to record it, and no backoff applies.
+    [[nodiscard]] bool startAttempt(const AlertRule &rule, const ShardLease &lease);
+    Result<bool> write(const PreparedRule &prepared, const ShardLease &lease, AlertRecorder &recorder, const NotificationConfig &config);
+    PersistResult ended(const Result<bool> &written);
+    [[nodiscard]] bool isOwnFailure(const AlertRule &rule, AlertRecorder &recorder, const Error &error);
+    PersistResult backOff(const PreparedRule &prepared, const ShardLease &lease, AlertRecorder &recorder, const Error &error);
 
     const int m_shard;
-    mutable std::mutex m_mutex; // guards the next five members; held only briefly
+    BacklogBudget &m_budget;
+    mutable std::mutex m_mutex; // guards the members of this block; held only briefly
     PreparedRulePtr m_rule;
     TimePoint m_startedTick{};
+    TimePoint m_busyTo{}, m_busyToAtStart{}; // see BufferedResult
     bool m_isRunning = false;
-    std::list<AlertOutcome> m_results; // not yet recorded by this node, oldest first
+    std::list<BufferedResult> m_results; // not applied yet, oldest first
     std::shared_ptr<const WrittenSeries> m_written;
 
-    std::mutex m_persistMutex; // guards m_ownedState; held during database calls
-    std::optional<OwnedState> m_ownedState;
-    std::atomic<bool> m_isHeld{false};
-    std::atomic<TimePoint> m_appliedTo{TimePoint()};
+    std::mutex m_persistMutex; // guards the members of this block; held during database calls
+    std::unique_ptr<LocalRuleState> m_state;
+    AlertRuleState m_stored; // without its instances
+    Retry m_retry;
+
+    std::atomic<bool> m_isHeld{false}, m_isPutOff{false};
+    std::atomic<bool> m_mayDiffer{true}; // m_state is missing, or was computed from other results than the stored state
+    std::atomic<TimePoint> m_newestResult{TimePoint()}, m_computedTo{TimePoint()}, m_appliedTo{TimePoint()};
+    std::atomic<TimePoint> m_shardEvaluatedTo{TimePoint()};
+    std::atomic<qint64> m_storedVersion{0};
     std::atomic<qint64> m_durationMs{-1};
     std::atomic<int> m_sameSemanticsSince; // since this version only texts and receivers were edited, so timers continue
 };

@@ -24,8 +24,8 @@ AlertStateEvent stateEventOf(const AlertRecord &record, const QString &node)
     }
     AlertStateEvent event{record.ruleUid, node, {}, std::ssize(record.transitions) - std::ssize(notified)};
     for (const AlertTransition &one : notified) {
-        event.transitions.push_back({record.ruleUid, one.labelsHash, labels[one.labelsHash], epochMillisOf(record.tick), nameOf(one.from),
-                                     nameOf(one.to), one.reason, one.value});
+        event.transitions.push_back({record.ruleUid, one.labelsHash, labels[one.labelsHash], epochMillisOf(record.tickOf(one)),
+                                     nameOf(one.from), nameOf(one.to), one.reason, one.value});
     }
     return event;
 }

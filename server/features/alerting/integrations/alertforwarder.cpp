@@ -7,6 +7,8 @@
 #include "features/alerting/integrations/notificationdata.h"
 #include "features/alerting/integrations/receivertimeouts.h"
 #include "features/alerting/routing/policyroutes.h"
+#include "features/alerting/states/alertstatesstore.h"
+#include "features/alerting/states/outagerecovery.h"
 #include "features/datasources/queries/datasourcehttp.h"
 #include "platform/work/continuation.h"
 
@@ -21,8 +23,8 @@ namespace mdash {
 
 namespace {
 
-constexpr Millis forwardInterval{1'500}, resendInterval{30'000}, forwardRetryDelay{5'000}, forwardingPause{300'000},
-    forwardingLease{15'000};
+constexpr Millis forwardInterval{1'500}, resendInterval = ForwardingMemory::resendInterval, forwardRetryDelay{5'000},
+                                         forwardingPause{300'000}, forwardingLease{15'000};
 constexpr Millis latestRecording = std::chrono::minutes(1); // time after its tick; a change written later waits for the next full resend
 
 /// Whether all recipients of @p instance are in shadow mode. Also true if it has none, as when its data source is unreachable.
@@ -52,6 +54,12 @@ void AlertForwarder::run(const ForwardingDependencies &deps)
     m_dueAt = m_node.boot.now() + pause.value_or(forwardRetryDelay);
 }
 
+void AlertForwarder::resendWithoutDatabase(const ForwardingMemory::IsFiring &isFiring)
+{
+    for (const ForwardedAlerts &each : m_memory.takeDue(databaseTime(), isFiring))
+        post(each, std::make_shared<Line>());
+}
+
 /// Returns the delay until the next round.
 Result<Millis> AlertForwarder::round(const ForwardingDependencies &deps)
 {
@@ -62,32 +70,35 @@ Result<Millis> AlertForwarder::round(const ForwardingDependencies &deps)
     const auto organisations = TRY(keepsAlive ? store.organisationsWithIntegration() : m_withIntegration);
     const auto sources = TRY(store.sources());
     m_withIntegration = organisations;
-    if (keepsAlive)
-        m_keepsAliveAt = m_node.boot.now() + resendInterval;
     if (sources.empty() && organisations.empty()) {
+        m_memory.keep({});
+        m_memory.markCurrent(databaseTime(), forwardingPause);
         const auto lease = std::exchange(m_lease, std::nullopt);
         return (lease ? m_node.leases->release(deps.database, *lease) : Result<void>()).map([] { return forwardingPause; });
     }
-    if (!m_lease || !m_node.leases->isHeld(*m_lease)) {
+    const bool areStatesStale = TRY(OutageRecovery(deps.database).isInProgress(false));
+    if (areStatesStale) {
+        if (!m_hasSeenCurrentStates) // a node that ran through the outage knows which alerts were missed
+            m_mayLeadAt = m_node.boot.now() + forwardRetryDelay;
+        return forwardInterval;
+    }
+    m_hasSeenCurrentStates = true;
+    m_memory.markCurrent(databaseTime(), forwardRetryDelay);
+    if ((!m_lease || !m_node.leases->isHeld(*m_lease)) && m_node.boot.now() >= m_mayLeadAt) {
         m_feeds.clear();
         m_lease = m_node.leases->take(deps.database, u"alert-forwarding"_s, forwardingLease).value_or(std::nullopt);
-        if (!m_lease)
-            return forwardRetryDelay;
     }
 
-    Result<Millis> pause = sources.empty() ? forwardRetryDelay : forwardInterval;
+    Result<Millis> pause = sources.empty() || !m_lease ? forwardRetryDelay : forwardInterval;
     const auto note = [&](const Error &error) { pause = tl::unexpected(error); }; // continues with the other targets
     auto previous = std::exchange(m_feeds, {});
     for (const AlertmanagerSource &source : sources) {
         const std::pair key(source.orgId, source.uid);
-        if (source.receivesAlerts())
+        if (m_lease && source.receivesAlerts())
             feed(deps, source, m_feeds[key] = std::move(previous[key])).map_error(note);
     }
-    for (const OrgId orgId : keepsAlive ? organisations : std::vector<OrgId>()) {
-        if (std::ranges::none_of(sources,
-                                 [&](const AlertmanagerSource &each) { return each.orgId == orgId && each.receivesAlertsExclusively(); }))
-            keepAlive(deps, orgId).map_error(note);
-    }
+    if (keepsAlive)
+        keepAlive(deps, sources).map_error(note);
     return pause;
 }
 
@@ -102,6 +113,7 @@ Result<void> AlertForwarder::feed(const ForwardingDependencies &deps, const Aler
     }
     const bool isFullSync = now >= state.fullSyncAt;
     auto alerts = TRY(ForwardingStore(deps.database).instances(source.orgId, isFullSync ? TimePoint() : databaseTime() - latestRecording));
+    m_memory.replayMissed(alerts, databaseTime());
     auto posted = isFullSync ? std::map<quint64, TimePoint>() : state.posted;
     std::erase_if(alerts, [&](const AlertInstance &each) {
         const auto known = state.posted.find(instanceHashOf(each));
@@ -110,16 +122,9 @@ Result<void> AlertForwarder::feed(const ForwardingDependencies &deps, const Aler
         return (isKnown && !(isFullSync && each.isFiring())) || (each.ruleUid == receivedRuleUid && !source.receivesAlertsExclusively());
     });
     if (!alerts.empty()) {
-        const auto config = TRY(deps.configs.find(source.orgId));
-        const auto settings = TRY(deps.sources.find(source.orgId, {.uid = source.uid}));
-        if (!settings)
-            return {};
-        auto request = TRY(requestTo(*settings, source.path));
-        request.method = "POST";
-        request.connectTimeout = ReceiverTimeouts::of(*m_node.settings).connect;
-        request.headers.emplace_back("Content-Type", "application/json");
-        std::erase_if(alerts, [&](const AlertInstance &each) { return isOnlyInShadowMode(*config, each); });
-        post(m_toSources, request, alerts, state.line);
+        ForwardedAlerts forwarded = TRY(forSource(deps, source, std::move(alerts)));
+        post(forwarded, state.line);
+        m_memory.add(std::move(forwarded));
     }
     state.posted = std::move(posted);
     if (isFullSync)
@@ -127,8 +132,50 @@ Result<void> AlertForwarder::feed(const ForwardingDependencies &deps, const Aler
     return {};
 }
 
-Result<void> AlertForwarder::keepAlive(const ForwardingDependencies &deps, OrgId orgId)
+Result<void> AlertForwarder::keepAlive(const ForwardingDependencies &deps, const std::vector<AlertmanagerSource> &sources)
 {
+    m_keepsAliveAt = m_node.boot.now() + resendInterval;
+    Result<void> done;
+    const auto note = [&](const Error &error) { done = tl::unexpected(error); }; // continues with the other targets
+    std::vector<ForwardedAlerts> all;
+    for (const OrgId orgId : m_withIntegration) {
+        if (std::ranges::none_of(sources,
+                                 [&](const AlertmanagerSource &each) { return each.orgId == orgId && each.receivesAlertsExclusively(); }))
+            forIntegrations(deps, orgId).map([&](auto some) { std::ranges::move(some, std::back_inserter(all)); }).map_error(note);
+    }
+    if (m_lease) {
+        for (const ForwardedAlerts &each : all)
+            post(each, std::make_shared<Line>());
+    }
+    for (const AlertmanagerSource &source : sources) {
+        if (!source.receivesAlerts())
+            continue;
+        auto firing = TRY(AlertStatesStore(deps.database).firing(source.orgId));
+        forSource(deps, source, std::move(firing)).map([&](ForwardedAlerts one) { all.push_back(std::move(one)); }).map_error(note);
+    }
+    if (done || done.error().code != ErrorCode::Unavailable)
+        m_memory.keep(std::move(all));
+    return done;
+}
+
+Result<ForwardedAlerts> AlertForwarder::forSource(const ForwardingDependencies &deps, const AlertmanagerSource &source,
+                                                  std::vector<AlertInstance> alerts)
+{
+    const auto config = TRY(deps.configs.find(source.orgId));
+    const auto settings = TRY(deps.sources.find(source.orgId, {.uid = source.uid}));
+    if (!settings)
+        return ForwardedAlerts();
+    auto request = TRY(requestTo(*settings, source.path));
+    request.method = "POST";
+    request.connectTimeout = ReceiverTimeouts::of(*m_node.settings).connect;
+    request.headers.emplace_back("Content-Type", "application/json");
+    std::erase_if(alerts, [&](const AlertInstance &each) { return isOnlyInShadowMode(*config, each); });
+    return ForwardedAlerts{&m_toSources, std::move(request), std::move(alerts)};
+}
+
+Result<std::vector<ForwardedAlerts>> AlertForwarder::forIntegrations(const ForwardingDependencies &deps, OrgId orgId)
+{
+    std::vector<ForwardedAlerts> all;
     ForwardingStore store(deps.database);
     const auto config = TRY(deps.configs.find(orgId));
     const auto instances = TRY(store.instances(orgId, TimePoint()));
@@ -143,16 +190,17 @@ Result<void> AlertForwarder::keepAlive(const ForwardingDependencies &deps, OrgId
             const IntegrationSettings settings(integration);
             for (EgressRequest &request : alertmanagerPosts(settings)) {
                 ReceiverTimeouts::of(*m_node.settings).applyTo(request, settings);
-                post(m_toIntegrations, request, alerts, std::make_shared<Line>());
+                all.push_back({&m_toIntegrations, std::move(request), alerts});
             }
         }
     }
-    return {};
+    return all;
 }
 
-void AlertForwarder::post(Egress &egress, EgressRequest request, const std::vector<AlertInstance> &alerts,
-                          const std::shared_ptr<Line> &line) const
+void AlertForwarder::post(const ForwardedAlerts &forwarded, const std::shared_ptr<Line> &line) const
 {
+    const std::vector<AlertInstance> &alerts = forwarded.alerts;
+    EgressRequest request = forwarded.request;
     constexpr std::size_t batch = 500;
     const std::string rootUrl = m_node.rootUrl.toString(QUrl::FullyEncoded).toStdString();
     for (std::size_t first = 0; first < alerts.size(); first += batch) {
@@ -167,7 +215,8 @@ void AlertForwarder::post(Egress &egress, EgressRequest request, const std::vect
         }
         json.endArray();
         ++line->open;
-        whenFinished(egress.send(request), [line, host = QUrl(fromUtf8(request.url)).host()](const Result<EgressResponse> &response) {
+        whenFinished(forwarded.egress->send(request), [line,
+                                                       host = QUrl(fromUtf8(request.url)).host()](const Result<EgressResponse> &response) {
             const bool hasFailed = !response || response->status / 100 != 2;
             if (!line->isFailing.exchange(hasFailed) && hasFailed)
                 qCWarning(lcNotify).noquote() << "failed to forward alerts to an Alertmanager"

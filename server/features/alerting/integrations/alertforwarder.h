@@ -1,5 +1,6 @@
 #pragma once
 
+#include "features/alerting/integrations/forwardingmemory.h"
 #include "features/alerting/integrations/forwardingstore.h"
 #include "features/alerting/routing/notificationconfigstore.h"
 #include "features/datasources/datasources/datasourceregistry.h"
@@ -34,6 +35,8 @@ public:
     [[nodiscard]] bool isDue() const { return m_isWoken || m_node.boot.now() >= m_dueAt.load(); }
     /// Runs one round, unless another is running. Does not wait for the responses.
     void run(const ForwardingDependencies &deps);
+    /// While rounds fail, each node resends the forwarded alerts that still fire.
+    void resendWithoutDatabase(const ForwardingMemory::IsFiring &isFiring);
 
 private:
     /// Shared with the in-flight requests.
@@ -51,12 +54,17 @@ private:
 
     Result<Millis> round(const ForwardingDependencies &deps);
     Result<void> feed(const ForwardingDependencies &deps, const AlertmanagerSource &source, Feed &state);
-    Result<void> keepAlive(const ForwardingDependencies &deps, OrgId orgId);
-    void post(Egress &egress, EgressRequest request, const std::vector<AlertInstance> &alerts, const std::shared_ptr<Line> &line) const;
+    /// Reads the firing alerts of all targets into m_memory. The lease holder also resends those of contact points.
+    Result<void> keepAlive(const ForwardingDependencies &deps, const std::vector<AlertmanagerSource> &sources);
+    Result<ForwardedAlerts> forSource(const ForwardingDependencies &deps, const AlertmanagerSource &source,
+                                      std::vector<AlertInstance> alerts);
+    Result<std::vector<ForwardedAlerts>> forIntegrations(const ForwardingDependencies &deps, OrgId orgId);
+    void post(const ForwardedAlerts &forwarded, const std::shared_ptr<Line> &line) const;
     [[nodiscard]] TimePoint databaseTime() const;
 
     NodeBase &m_node;
     Egress &m_toIntegrations, &m_toSources;
+    ForwardingMemory m_memory;
     std::atomic<bool> m_isWoken{true};
     std::atomic<Millis> m_dueAt{Millis(0)}; // by the boot clock
 
@@ -65,6 +73,8 @@ private:
     std::map<std::pair<OrgId, std::string>, Feed> m_feeds; // by data source
     std::vector<OrgId> m_withIntegration;
     Millis m_keepsAliveAt{0};
+    bool m_hasSeenCurrentStates = false;
+    Millis m_mayLeadAt{0};
 };
 
 } // namespace mdash

@@ -37,7 +37,10 @@ bool IntegrationsNode::Workers::run(std::function<void(Worker &)> job)
 
 void IntegrationsNode::tick()
 {
-    if (m_isEnabled && m_node.health.state() == NodeState::Ready && m_forwarder.isDue())
+    if (!m_isEnabled || m_node.health.state() != NodeState::Ready)
+        return;
+    m_forwarder.resendWithoutDatabase(m_isFiring);
+    if (m_forwarder.isDue())
         m_workers->run([this](Worker &worker) { m_forwarder.run(worker.deps); });
 }
 

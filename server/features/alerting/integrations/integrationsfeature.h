@@ -25,6 +25,8 @@ public:
     void tick() override;
     void forget() override { m_forwarder.wake(); }
 
+    /// Sets how tick() finds out without the database whether an alert still fires. Call before the node starts.
+    void setFiringCheck(ForwardingMemory::IsFiring isFiring) { m_isFiring = std::move(isFiring); }
     [[nodiscard]] Egress &egress() { return m_egress; }
     /// The result may outlive this object, as e-mail deliveries can.
     [[nodiscard]] ReceiverTests::WithDatabase withDatabase() const;
@@ -43,6 +45,7 @@ private:
     const std::shared_ptr<Workers> m_workers = std::make_shared<Workers>();
     Egress m_egress;
     AlertForwarder m_forwarder;
+    ForwardingMemory::IsFiring m_isFiring;
 };
 
 struct IntegrationsWorker final : WorkerPart

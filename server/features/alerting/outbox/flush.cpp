@@ -1,6 +1,7 @@
 #include "features/alerting/outbox/flush.h"
 
 #include "base/duration.h"
+#include "base/timestamp.h"
 #include "features/alerting/outbox/equalalerts.h"
 
 #include <algorithm>
@@ -45,6 +46,7 @@ struct RecipientRole
 //
 //    | alert                 | condition                                     | effect                                        |
 //    |-----------------------|-----------------------------------------------|-----------------------------------------------|
+//    | missed in an outage   | not notified since it was stored, no standby  | listed as firing; new                         |
 //    | not firing            | held, and resolved notifications are on       | listed as resolved                            |
 //    | not firing            | held, and they are off                        | dropped from the set without a notification   |
 //    | not firing            | not held                                      | none                                          |
@@ -86,6 +88,26 @@ struct RecipientRole
 // An integration that the route no longer uses gets one notification that resolves all it holds (reason Rerouted), if resolved
 // notifications are on. A resolved alert leaves the group once no integration holds it or is about to.
 // clang-format on
+
+/// Explains the alerts that @p content lists as firing although they have ended. Empty if there are none.
+QStringList missedAlertNotes(const std::vector<AlertInstance> &instances, const NotificationContent &content)
+{
+    int count = 0;
+    QString name;
+    TimePoint from = TimePoint::max(), to;
+    for (const std::size_t i : content.newlyFiring) {
+        const AlertInstance &instance = instances[i];
+        if (instance.isFiring())
+            continue;
+        name = ++count == 1 ? alertNameOf(instance.labels) : u"%1 alerts"_s.arg(count);
+        from = std::min(from, instance.startsAt);
+        to = std::max(to, instance.resolvedAt.value_or(to));
+    }
+    if (count == 0)
+        return {};
+    return {u"%1 fired and ended between %2 and %3, while notifications were interrupted."_s.arg(
+        name, QString::fromStdString(formatTimestamp(from)), QString::fromStdString(formatTimestamp(to)))};
+}
 
 /// Decides for each integration in turn. Data that they share is computed once.
 class FlushPlanner
@@ -137,6 +159,8 @@ private:
     [[nodiscard]] QStringList suppressorsOf(const AlertInstance &instance) const;
     [[nodiscard]] bool hasWorsened(const AlertInstance &instance, TimePoint after) const;
     [[nodiscard]] QStringList acknowledgementNotes() const;
+    [[nodiscard]] bool isOwedAsMissed(quint64 hash, const ReceiverState &receiverState) const;
+    void keepMissed();
     [[nodiscard]] GroupDiff diffFor(const Integration &integration, const ReceiverState &receiverState, const RecipientRole &role) const;
     [[nodiscard]] ReceiverState receiverStateOf(const NotificationLogEntry &logEntry) const;
     void keep(const NotifiedSet &active);
@@ -198,6 +222,19 @@ FlushPlanner::ReceiverState FlushPlanner::receiverStateOf(const NotificationLogE
     return {active, active, logEntry.lastNotifiedAt()};
 }
 
+bool FlushPlanner::isOwedAsMissed(quint64 hash, const ReceiverState &receiverState) const
+{
+    const auto missed = m_input.missed.find(hash);
+    return missed != m_input.missed.end() && receiverState.notifiedAt < missed->second && !receiverState.compared.isConfirmed(hash);
+}
+
+/// For an integration that cannot be decided now.
+void FlushPlanner::keepMissed()
+{
+    for (const auto &entry : m_input.missed)
+        m_active.insert(entry.first);
+}
+
 void FlushPlanner::keep(const NotifiedSet &active)
 {
     for (const auto &entry : active.entries())
@@ -218,7 +255,7 @@ void FlushPlanner::write(IntegrationFlush &flush, const NotificationLogEntry &lo
     flush.notified = receiverState.active;
     flush.notifiedAt = receiverState.notifiedAt;
     flush.message = std::move(content);
-    flush.notes = acknowledgementNotes();
+    flush.notes = missedAlertNotes(m_input.instances, *flush.message) + acknowledgementNotes();
 }
 
 /// @p nextActive is the set that the receiver holds, minus alerts that resolved while resolved notifications are off.
@@ -252,7 +289,7 @@ FlushPlanner::GroupDiff FlushPlanner::diffFor(const Integration &integration, co
         const bool isHeld = receiverState.active.has(hash);
         if (isHeld && (instance.isFiring() || integration.sendResolved))
             diff.nextActive.add(hash, receiverState.active.isConfirmed(hash));
-        if (!instance.isFiring()) {
+        if (!instance.isFiring() && !(role.receivesFiring && isOwedAsMissed(hash, receiverState))) {
             const bool isInherited = role.inherited.has(hash) && instance.resolvedAt > receiverState.notifiedAt;
             if ((receiverState.compared.has(hash) || isInherited) && integration.sendResolved)
                 diff.content.resolved.push_back(i);
@@ -275,6 +312,8 @@ FlushPlanner::GroupDiff FlushPlanner::diffFor(const Integration &integration, co
 IntegrationFlush FlushPlanner::decideFor(const Integration &integration, const NotificationLogEntry &logEntry, const RecipientRole &role)
 {
     IntegrationFlush flush{.integrationUid = integration.uid};
+    if (logEntry.isInFlight() || m_muteTiming)
+        keepMissed();
     if (logEntry.isInFlight()) {
         keep(logEntry.notified);
         keep(logEntry.last->notifiedSet);
@@ -395,6 +434,17 @@ void decideForRecipients(FlushPlan &plan, FlushPlanner &decision, const FlushInp
     }
 }
 
+/// Whether the end of a missed alert should follow without waiting for the group interval. An Alertmanager needs that time to notify, and
+/// a receiver that rejects notifications must not get them more often.
+bool resolvesSoon(const FlushInput &input, const IntegrationFlush &flush)
+{
+    if (!flush.message || missedAlertNotes(input.instances, *flush.message).isEmpty())
+        return false;
+    const Integration &integration = *findIntegration(input.config, flush.integrationUid).second;
+    const auto last = logEntryOf(input, integration).last;
+    return integration.sendResolved && integration.type != "prometheus-alertmanager" && (!last || last->state != NotificationState::Failed);
+}
+
 } // namespace
 
 TimePoint nextFlushTime(const NotificationRoute &route, TimePoint scheduleOrigin, TimePoint timestamp)
@@ -467,6 +517,8 @@ FlushPlan decide(const FlushInput &input)
     }
     plan.removable = decision.removable();
     plan.nextFlushAt = nextFlushTime(input.route, input.scheduleOrigin, input.now);
+    if (std::ranges::any_of(plan.integrations, [&](const IntegrationFlush &flush) { return resolvesSoon(input, flush); }))
+        plan.nextFlushAt = std::min(plan.nextFlushAt, input.now + flushRetryDelay);
     if (std::ranges::any_of(input.logEntries, &NotificationLogEntry::isInFlight))
         plan.nextFlushAt = std::min(plan.nextFlushAt, input.now + flushRetryDelay);
     else if (plan.removable.size() == input.instances.size())

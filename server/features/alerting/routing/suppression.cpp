@@ -54,14 +54,24 @@ Inhibitors::Inhibitors(const std::vector<InhibitRule> &rules, const std::vector<
             if (!matchesAll(rule.source, firing[i]))
                 continue;
             Sources &sources = byValues[valuesToBeEqual(rule, firing[i])];
-            sources.any = i;
+            sources.all.push_back(i);
             if (matchOutcome(rule.target, firing[i]) == MatchOutcome::No)
-                sources.noTarget = i;
+                sources.noTargets.push_back(i);
         }
     }
 }
 
 std::vector<std::size_t> Inhibitors::of(const AlertInstance &instance) const
+{
+    return find(instance, 1);
+}
+
+std::vector<std::size_t> Inhibitors::allOf(const AlertInstance &instance) const
+{
+    return find(instance, std::numeric_limits<std::size_t>::max());
+}
+
+std::vector<std::size_t> Inhibitors::find(const AlertInstance &instance, std::size_t limit) const
 {
     std::vector<std::size_t> places;
     const Labels labels = m_rules.empty() ? Labels() : withRuleUid(instance.labels, instance.ruleUid);
@@ -70,8 +80,8 @@ std::vector<std::size_t> Inhibitors::of(const AlertInstance &instance) const
         if (found == m_sources[i].end() || !matchesAll(m_rules[i].target, labels))
             continue;
         const bool maybeSource = matchOutcome(m_rules[i].source, labels) != MatchOutcome::No;
-        if (const auto place = maybeSource ? found->second.noTarget : found->second.any)
-            places.push_back(*place);
+        const std::vector<std::size_t> &sources = maybeSource ? found->second.noTargets : found->second.all;
+        std::copy_n(sources.rbegin(), std::min(limit, sources.size()), std::back_inserter(places));
     }
     return places;
 }

@@ -49,12 +49,17 @@ public:
 
     /// Indexes into the firing alerts, one for each inhibit rule that applies.
     [[nodiscard]] std::vector<std::size_t> of(const AlertInstance &instance) const;
+    /// Indexes of all firing alerts that inhibit @p instance.
+    [[nodiscard]] std::vector<std::size_t> allOf(const AlertInstance &instance) const;
 
 private:
+    /// At most @p limit for each inhibit rule.
+    [[nodiscard]] std::vector<std::size_t> find(const AlertInstance &instance, std::size_t limit) const;
+
     struct Sources
     {
-        std::size_t any = 0;
-        std::optional<std::size_t> noTarget; // two alerts that match both sides do not inhibit each other
+        std::vector<std::size_t> all;
+        std::vector<std::size_t> noTargets; // two alerts that match both sides do not inhibit each other
     };
 
     const std::vector<InhibitRule> &m_rules;

@@ -14,6 +14,12 @@ namespace mdash {
 
 enum class AlertState { Normal, Pending, Alerting, NoData, Error, Recovering };
 
+/// Whether @p state causes notifications: Alerting, NoData, Error and Recovering.
+[[nodiscard]] constexpr bool isFiringState(AlertState state)
+{
+    return state != AlertState::Normal && state != AlertState::Pending;
+}
+
 /// AlertInstance::ruleUid of alerts that another program posted to the Alertmanager API. No rule can have it.
 inline constexpr QLatin1StringView receivedRuleUid("(received)");
 
@@ -32,8 +38,7 @@ struct AlertInstance
     std::optional<TimePoint> resolvedAt;
     TimePoint lastTick{};
 
-    /// Whether the state causes notifications: Alerting, NoData, Error and Recovering.
-    [[nodiscard]] bool isFiring() const { return state != AlertState::Normal && state != AlertState::Pending; }
+    [[nodiscard]] bool isFiring() const { return isFiringState(state); }
 };
 
 [[nodiscard]] QString nameOf(AlertState state); // "Normal", "Alerting", …: as stored and as returned by the API

@@ -152,6 +152,14 @@ Result<std::optional<AlertInstance>> AlertStatesStore::instance(OrgId orgId, con
         {orgId, ruleUid, SqlValue::text(labelsHash)}, [](const Row &row) { return readInstance(row); });
 }
 
+Result<std::map<std::pair<OrgId, QString>, qint64>> AlertStatesStore::versions()
+{
+    std::map<std::pair<OrgId, QString>, qint64> all;
+    TRY(m_database.forEach(u"SELECT org_id, rule_uid, version FROM alert_rule_state"_s, {},
+                           [&](const Row &row) { all.emplace(std::pair(row.id<OrgId>(0), row.text(1)), row.integer(2)); }));
+    return all;
+}
+
 Result<std::vector<AlertInstance>> AlertStatesStore::firing(OrgId orgId)
 {
     return m_database.select(u"SELECT %1 FROM alert_instance i WHERE org_id = ? AND state NOT IN ('Normal', 'Pending')"

@@ -4,6 +4,7 @@
 #include "platform/storage/database.h"
 
 #include <array>
+#include <map>
 #include <vector>
 
 namespace mdash {
@@ -47,6 +48,8 @@ public:
     /// Nullopt if no state has been written for the rule.
     [[nodiscard]] Result<std::optional<AlertRuleState>> find(OrgId orgId, const QString &ruleUid);
     [[nodiscard]] Result<std::optional<AlertInstance>> instance(OrgId orgId, const QString &ruleUid, const std::string &labelsHash);
+    /// AlertRuleState::version of all stored states, by organisation and rule.
+    [[nodiscard]] Result<std::map<std::pair<OrgId, QString>, qint64>> versions();
     /// The firing instances of all rules, and those without a rule.
     [[nodiscard]] Result<std::vector<AlertInstance>> firing(OrgId orgId);
     /// For ownRoutesIn(): the routes that group the instances of a rule that is not available.

@@ -74,6 +74,29 @@ private Q_SLOTS:
         QCOMPARE(AlertShards::plan(snapshot, u"a/2"_s, EvaluationMode::All, false, true).acquire.size(), 64u);
     }
 
+    void afterAnOutage_shardsGoFirstToNodesThatHaveResults()
+    {
+        AlertClusterSnapshot snapshot = snapshotWith({u"restarted/2"_s});
+        snapshot.nodes = {{u"owner/1"_s, now - 10min, now - 5min}, {u"other/1"_s, now - 10min, now - 5min}, {u"restarted/2"_s, now, now}};
+        for (auto &shard : snapshot.shards)
+            shard = {u"owner/1"_s, 1, now - 5min + 12s, {}};
+        const auto secondsWaited = [&](const QString &node, EvaluationMode mode) {
+            int seconds = 0;
+            while (AlertShards::plan(snapshot, node, mode, false, true, {}, {now - seconds * 1s, node.endsWith(u'1')}).acquire.empty())
+                ++seconds;
+            return seconds;
+        };
+        QCOMPARE(secondsWaited(u"owner/1"_s, EvaluationMode::Shard), 0);
+        QCOMPARE(secondsWaited(u"other/1"_s, EvaluationMode::All), 5);
+        QCOMPARE(secondsWaited(u"other/1"_s, EvaluationMode::Shard), 20);
+        QCOMPARE(secondsWaited(u"restarted/2"_s, EvaluationMode::All), 20);
+        snapshot.nodes[0] = {u"owner/2"_s, now, now};
+        QCOMPARE(secondsWaited(u"restarted/2"_s, EvaluationMode::All), 20);
+        QCOMPARE(secondsWaited(u"restarted/2"_s, EvaluationMode::Single), 0);
+        snapshot.nodes[1].heartbeatAt = now - 8min; // it had died before the outage
+        QCOMPARE(secondsWaited(u"restarted/2"_s, EvaluationMode::All), 0);
+    }
+
     void newNode_getsItsShareInSmallSteps()
     {
         AlertClusterSnapshot snapshot = snapshotWith({u"a/1"_s, u"b/1"_s});

@@ -1,0 +1,66 @@
+#include "features/alerting/integrations/forwardingmemory.h"
+
+#include "features/alerting/outbox/notifiedset.h"
+
+namespace mdash {
+
+void ForwardingMemory::markCurrent(TimePoint now, Millis pause)
+{
+    constexpr Millis tolerance{10'000}, storingTime{2'000};
+    const std::lock_guard lock(m_mutex);
+    if (now > m_overdueAt) {
+        m_outageFrom = m_currentAt - storingTime;
+        m_outageTo = now;
+        m_firingBeforeOutage.clear();
+        for (const ForwardedAlerts &each : m_kept) {
+            for (const AlertInstance &alert : each.alerts)
+                m_firingBeforeOutage.insert(instanceHashOf(alert));
+        }
+    }
+    m_currentAt = now;
+    m_overdueAt = now + pause + tolerance;
+}
+
+void ForwardingMemory::keep(std::vector<ForwardedAlerts> all)
+{
+    const std::lock_guard lock(m_mutex);
+    m_kept = std::move(all);
+}
+
+void ForwardingMemory::add(ForwardedAlerts more)
+{
+    std::erase_if(more.alerts, std::not_fn(&AlertInstance::isFiring));
+    const std::lock_guard lock(m_mutex);
+    m_kept.push_back(std::move(more));
+}
+
+std::vector<ForwardedAlerts> ForwardingMemory::takeDue(TimePoint now, const IsFiring &isFiring)
+{
+    std::unique_lock lock(m_mutex);
+    if (now <= m_overdueAt || now < m_resentAt + resendInterval)
+        return {};
+    m_resentAt = now;
+    std::vector<ForwardedAlerts> due = m_kept;
+    lock.unlock();
+    for (ForwardedAlerts &each : due)
+        std::erase_if(each.alerts, std::not_fn(isFiring));
+    return due;
+}
+
+void ForwardingMemory::replayMissed(std::vector<AlertInstance> &alerts, TimePoint now) const
+{
+    constexpr Millis detectionTime{20'000}; // if only writes fail, rounds succeed until the shard leases have expired
+    const std::lock_guard lock(m_mutex);
+    if (now >= m_outageTo + replayTime)
+        return;
+    for (AlertInstance &alert : alerts) {
+        if (alert.isFiring() || alert.resolvedAt < m_outageFrom || alert.startsAt < m_outageFrom - detectionTime ||
+            alert.startsAt > m_outageTo || m_firingBeforeOutage.contains(instanceHashOf(alert)))
+            continue;
+        alert.state = AlertState::Alerting;
+        alert.since = alert.startsAt;
+        alert.resolvedAt.reset();
+    }
+}
+
+} // namespace mdash

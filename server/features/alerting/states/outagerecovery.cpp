@@ -1,0 +1,37 @@
+#include "features/alerting/states/outagerecovery.h"
+
+#include "base/try.h"
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+
+Result<bool> OutageRecovery::isInProgress(bool wasDisconnected)
+{
+    // A lease lasts 15 s, is renewed at least every 7 s, and is taken over within 4 s of its end.
+    constexpr Millis lease{15'000}, renewalTime{7'000}, takeoverTime{4'000};
+    TimePoint now, leaseUntil, resumedAt, unfinishedSince;
+    // Owners of an earlier release do not call finish(), but they advance evaluated_to.
+    TRY(m_database.forEach(u"SELECT DBNOW, MAX(lease_until), MAX(resumed_at),"
+                           " MAX(CASE WHEN evaluated_to < resumed_at THEN resumed_at ELSE 0 END) FROM alert_shard"_s,
+                           {}, [&](const Row &row) {
+                               now = fromEpochMillis(row.integer(0));
+                               leaseUntil = fromEpochMillis(row.integer(1));
+                               resumedAt = fromEpochMillis(row.integer(2));
+                               unfinishedSince = fromEpochMillis(row.integer(3));
+                           }));
+    const TimePoint renewedAt = leaseUntil - lease;
+    const bool isOverdue = leaseUntil > TimePoint() && now - renewedAt > (wasDisconnected ? renewalTime : lease + takeoverTime);
+    if (!isOverdue || (resumedAt > renewedAt && !wasDisconnected))
+        return std::chrono::abs(now - unfinishedSince) < maxDuration;
+    TRY(m_database.execute(u"UPDATE alert_shard SET resumed_at = DBNOW"_s));
+    return true;
+}
+
+Result<void> OutageRecovery::finish(const QString &owner)
+{
+    TRY(m_database.execute(u"UPDATE alert_shard SET resumed_at = 0 WHERE owner = ? AND lease_until >= DBNOW"_s, {owner}));
+    return {};
+}
+
+} // namespace mdash
