@@ -13,6 +13,9 @@ namespace {
 
 /// The group's other notifications may be further on in the journal, or in that of another node.
 constexpr Millis flushDelayAfterRepair = 5s;
+/// An older record, such as after a restore with the database's own tools, may list alerts that have ended. It is not sent again, and its
+/// group waits until they have been evaluated.
+constexpr Millis recordStaleAfter = 2min, flushDelayAfterStaleRepair = 1min;
 
 class NotificationRepair
 {
@@ -30,9 +33,10 @@ private:
     };
 
     Result<qint64> number(const QString &sql, const SqlValues &values);
-    Result<void> lockGroup(Millis flushDelay);
+    Result<void> lockGroup();
+    Result<void> scheduleFlush(Millis delay);
     Result<Placement> findPlacement();
-    Result<void> writeNotification(const DeliveryJournal::Entry &attempt, const Placement &placement);
+    Result<void> writeNotification(const DeliveryJournal::Entry &attempt, qint64 seq, bool mayRetry);
     Result<void> writeAttempt(const DeliveryJournal::Entry &attempt);
     Result<void> writeRules();
     Result<void> updateLog(JournalPosition position);
@@ -50,8 +54,8 @@ Result<qint64> NotificationRepair::number(const QString &sql, const SqlValues &v
     return found.value_or(0);
 }
 
-/// Creates the group if it was lost too, and schedules its next flush.
-Result<void> NotificationRepair::lockGroup(Millis flushDelay)
+/// Creates the group if it was lost too.
+Result<void> NotificationRepair::lockGroup()
 {
     TRY(m_states.lockRules());
     const ColumnValues row{
@@ -66,8 +70,14 @@ Result<void> NotificationRepair::lockGroup(Millis flushDelay)
         {"own_route", SqlValue::text(m_record.ownRoute)},
     };
     TRY(writeRows(m_database, u"alert_group"_s, {}, {row}));
+    TRY(number(u"SELECT 1 FROM alert_group WHERE group_id = ? {forupdate}"_s, {m_groupId}));
+    return {};
+}
+
+Result<void> NotificationRepair::scheduleFlush(Millis delay)
+{
     TRY(m_database.execute(u"UPDATE alert_group SET next_flush_at = DBNOW + ?, slot_at = 0 WHERE group_id = ?"_s,
-                           {static_cast<qint64>(flushDelay.count()), m_groupId}));
+                           {static_cast<qint64>(delay.count()), m_groupId}));
     return {};
 }
 
@@ -92,18 +102,18 @@ Result<NotificationRepair::Placement> NotificationRepair::findPlacement()
     return placement;
 }
 
-Result<void> NotificationRepair::writeNotification(const DeliveryJournal::Entry &attempt, const Placement &placement)
+Result<void> NotificationRepair::writeNotification(const DeliveryJournal::Entry &attempt, qint64 seq, bool mayRetry)
 {
-    const NotificationState state = attempt.isConfirmed                             ? NotificationState::Sent
-                                    : m_message.isAtMostOnce                        ? NotificationState::Unknown
-                                    : placement.position == JournalPosition::Latest ? NotificationState::Queued
-                                                                                    : NotificationState::Superseded;
+    const NotificationState state = attempt.isConfirmed      ? NotificationState::Sent
+                                    : m_message.isAtMostOnce ? NotificationState::Unknown
+                                    : mayRetry               ? NotificationState::Queued
+                                                             : NotificationState::Superseded;
     const ColumnValues row{
         {"nkey", m_key},
         {"org_id", m_message.orgId},
         {"group_id", m_groupId},
         {"integration_uid", m_message.integrationUid},
-        {"seq", placement.seq},
+        {"seq", seq},
         {"kind", m_record.kind},
         {"delivery", m_message.isAtMostOnce ? u"amo"_s : u"alo"_s},
         {"config_version", m_message.configVersion},
@@ -195,13 +205,18 @@ Result<bool> NotificationRepair::restore(const DeliveryJournal::Entry &attempt)
     const qint64 organisations = TRY(number(u"SELECT COUNT(*) FROM org WHERE id = ?"_s, {m_message.orgId}));
     if (organisations == 0)
         return false;
-    TRY(lockGroup(flushDelayAfterRepair));
+    TRY(lockGroup());
     const qint64 present =
         TRY(number(u"SELECT COUNT(*) FROM alert_outbox WHERE nkey = ? AND (state = 'sent' OR fence >= ?)"_s, {m_key, m_message.fence}));
     if (present > 0)
         return false;
     const Placement placement = TRY(findPlacement());
-    TRY(writeNotification(attempt, placement));
+    const qint64 now = TRY(number(u"SELECT DBNOW"_s, {}));
+    const bool isLatest = placement.position == JournalPosition::Latest,
+               isStale = fromEpochMillis(now) - attempt.endedAt > recordStaleAfter;
+    if (placement.position != JournalPosition::Earlier)
+        TRY(scheduleFlush(isLatest && isStale ? flushDelayAfterStaleRepair : flushDelayAfterRepair));
+    TRY(writeNotification(attempt, placement.seq, isLatest && !isStale));
     TRY(writeAttempt(attempt));
     TRY(writeRules());
     TRY(updateLog(placement.position));
@@ -216,7 +231,8 @@ Result<void> NotificationRepair::mergeIfOvertaken()
                                     {m_groupId, m_message.integrationUid, m_message.seq, m_record.notifiedSet.bytes()}));
     if (newer == 0)
         return {};
-    TRY(lockGroup(0ms));
+    TRY(lockGroup());
+    TRY(scheduleFlush(0ms));
     TRY(updateLog(JournalPosition::Conflicting));
     return m_states.restoreMembers(JournalPosition::Conflicting);
 }

@@ -221,6 +221,23 @@ private Q_SLOTS:
         QCOMPARE(cluster.rows.number(u"SELECT amb FROM alert_outbox WHERE state = 'queued'"_s), 1);
     }
 
+    void oldAttempt_isNotSentAgainAndWaitsForEvaluation()
+    {
+        TEST_DATABASE(database);
+        Failover cluster(database);
+        cluster.copyToStandby();
+        cluster.set("x", fires);
+        auto message = cluster.begin(cluster.a).value();
+        message.claimedAt -= 1h;
+        cluster.finish(cluster.a, message, DeliveryResult::Ambiguous);
+        cluster.failOver();
+        cluster.reconcile(cluster.a);
+        QCOMPARE(cluster.rows.states(), QStringList{u"superseded"_s});
+        QVERIFY(cluster.rows.number(u"SELECT next_flush_at - DBNOW FROM alert_group"_s) > 30'000);
+        cluster.change(cluster.a, "x", ends);
+        QCOMPARE(cluster.incidents, Hosts());
+    }
+
     void lostResult_isStoredAgain()
     {
         TEST_DATABASE(database);
