@@ -81,6 +81,7 @@ def test_a_blocked_flush_is_counted_and_explained(make_cluster, tmp_path):
             assert scenario.explain("(received)")[0]["reason"] == "overdue"
             status = scenario.call("GET", "/api/alerting/delivery-status")
             assert (status["pending"], status["overdue"], status["overdueFlushes"]) == (1, 1, 1)
+            assert [(each["name"], each["overdue"]) for each in status["receivers"]] == [("team", 1)]
             wait_until(lambda: metric(scenario.node, "md_alert_flush_overdue_seconds") >= 99, 30, "the metric", 0.2)
         scenario.notified("blocked", 1)
         assert scenario.call("GET", "/api/alerting/delivery-status")["overdue"] == 0

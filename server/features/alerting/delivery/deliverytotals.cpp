@@ -54,11 +54,11 @@ Result<void> DeliveryTotals::countUndelivered(std::optional<OrgId> orgId, Delive
 
 Result<void> DeliveryTotals::countOverdueFlushes(OrgId orgId, DeliveryStatus &status, ByIntegration &integrations)
 {
-    const QString select = u"SELECT NULL, COUNT(*), SCANNOW - MIN(g.next_flush_at) FROM alert_group g WHERE g.org_id = ? AND %1"
-                           " GROUP BY g.org_id"_s.arg(isFlushOverdueSql());
+    const QString select = u"SELECT g.receiver, COUNT(*), SCANNOW - MIN(g.next_flush_at) FROM alert_group g WHERE g.org_id = ? AND %1"
+                           " GROUP BY g.receiver"_s.arg(isFlushOverdueSql());
     return m_database.forEach(select, {orgId}, [&](const Row &row) {
         const qint64 groups = row.integer(1);
-        if (!row.isNull(0))
+        if (!row.isNull(0)) // older nodes do not store the contact point
             integrations[{QString(), row.text(0)}] = {.pending = groups, .overdue = groups};
         status.pending += groups;
         status.overdue += groups;
