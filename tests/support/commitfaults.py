@@ -1,6 +1,7 @@
 """Cuts one of two nodes off from the database at a commit, and checks what docs/operate/high-availability.md promises of the other."""
 import concurrent.futures
 import contextlib
+import subprocess
 import time
 
 from alertscenario import AlertScenario, threshold_rule
@@ -32,6 +33,7 @@ class FaultRun:
         self.pool = stack.enter_context(concurrent.futures.ThreadPoolExecutor(4 * WORKERS))
         self.proxies = [stack.enter_context(CommitProxy(server)) for _ in range(2)]
         self.cluster = stack.enter_context(Cluster(server, 2, None, {"server.worker_threads": WORKERS}, start=False))
+        subprocess.run(self.cluster.nodes[0].command("migrate"), check=True, capture_output=True, timeout=300)  # faster without a proxy
         for node, proxy in zip(self.cluster.nodes, self.proxies, strict=True):
             node.settings["database.url"] = server.url(self.cluster.database, proxy.port) + "?sslmode=disable"
         self.people = [Person(node.url).sign_in("admin", PASSWORD) for node in self.cluster.start().nodes]
@@ -42,6 +44,7 @@ class FaultRun:
         return self._during_requests(lambda: save(self.people[0]), WORKERS)
 
     def during_sign_in(self):
+        self.cluster.sql("UPDATE user_account SET last_seen_at = 1")  # so that reads try to update the row that a sign-in locks
         return self._during_requests(lambda: sign_in(self.cluster.url), 1)
 
     def during_alert(self):

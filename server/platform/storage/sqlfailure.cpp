@@ -122,6 +122,7 @@ SqlFailure classifyMysql(int code)
     case 1129:
     case 1130:
     case 1142:
+    case 1524: // MySQL 8.4, for some unknown users
     case 1698:
     case 2026: // TLS
         return SqlFailure::Refused;

@@ -79,7 +79,7 @@ def test_a_backup_and_a_restore_survive_a_pause(make_cluster, database_server, t
             wait_until(lambda: not proxy.marker, 120, f"{command} reaches the dashboards")
             time.sleep(WRITE_SECONDS)
             proxy.restore()
-            wait_until(lambda: not process.is_running, 120, f"{command} ends")
+            wait_until(lambda process=process: not process.is_running, 120, f"{command} ends")
             assert process.exit_code == 0, process.text()
     assert database_server.sql("SELECT title FROM dashboard WHERE uid = 'shared'", target) == [["shared"]]
 

@@ -52,6 +52,16 @@ StoredToken readStoredToken(const Row &row)
     return token;
 }
 
+/// Reads cause this write, so it must not wait for a row that a frozen node has locked.
+Result<void> touchUnlessLocked(Database &database, const QString &table, const QString &column, qint64 id, std::chrono::milliseconds age)
+{
+    const QString sql = u"UPDATE %1 SET %2 = DBNOW WHERE id = ?"_s.arg(table, column);
+    return database
+        .selectOne(u"SELECT 1 FROM %1 WHERE id = ? AND (%2 IS NULL OR %2 < DBNOW - ?) {forupdate} {skiplocked}"_s.arg(table, column),
+                   {id, static_cast<qint64>(age.count())}, [](const Row &) { return true; })
+        .and_then([&](std::optional<bool> due) { return due ? database.execute(sql, {id}).map([](qint64) {}) : Result<void>(); });
+}
+
 } // namespace
 
 Result<std::optional<Credentials>> AuthenticationStore::findCredentials(const QString &loginOrEmail, OrgId wantedOrg)
@@ -96,17 +106,12 @@ Result<OrgId> AuthenticationStore::organisationByName(const QString &name)
 
 Result<void> AuthenticationStore::touchToken(TokenId id)
 {
-    return m_database
-        .execute(u"UPDATE api_token SET last_used_at = DBNOW WHERE id = ? AND (last_used_at IS NULL OR last_used_at < DBNOW - 60000)"_s, {id})
-        .map([](qint64) {});
+    return touchUnlessLocked(m_database, u"api_token"_s, u"last_used_at"_s, id.value, std::chrono::minutes(1));
 }
 
 Result<void> AuthenticationStore::touchUser(UserId id, std::chrono::milliseconds interval)
 {
-    return m_database
-        .execute(u"UPDATE user_account SET last_seen_at = DBNOW WHERE id = ? AND (last_seen_at IS NULL OR last_seen_at < DBNOW - ?)"_s,
-                 {id, static_cast<qint64>(interval.count())})
-        .map([](qint64) {});
+    return touchUnlessLocked(m_database, u"user_account"_s, u"last_seen_at"_s, id.value, interval);
 }
 
 } // namespace mdash
