@@ -3,6 +3,7 @@ import time
 
 import pytest
 from alertscenario import AlertScenario, threshold_rule
+from cluster import own_database_server
 from metrics import metric
 from ports import wait_until
 from receiver import Receiver
@@ -21,7 +22,12 @@ FAULTS = {
 }
 
 
-@pytest.mark.only_on("postgres")
+@pytest.fixture
+def database_server():
+    with own_database_server("postgres") as server:
+        yield server
+
+
 @pytest.mark.parametrize(("mode", "fault"), [("all", "down"), ("shard", "read-only"), ("single", "frozen")])
 def test_an_outage_loses_no_alert_and_invents_none(make_cluster, database_server, tmp_path, mode, fault):
     cluster = make_cluster(count=2, balancer=None, start=False, settings={"unified_alerting.evaluation_mode": mode})

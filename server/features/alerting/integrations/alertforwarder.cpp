@@ -23,8 +23,8 @@ namespace mdash {
 
 namespace {
 
-constexpr Millis forwardInterval{1'500}, resendInterval = ForwardingMemory::resendInterval, forwardRetryDelay{5'000},
-                                         forwardingPause{300'000}, forwardingLease{15'000};
+constexpr Millis forwardInterval{1'500}, forwardRetryDelay{5'000}, forwardingPause{300'000}, forwardingLease{15'000};
+constexpr Millis resendInterval = ForwardingMemory::resendInterval;
 constexpr Millis latestRecording = std::chrono::minutes(1); // time after its tick; a change written later waits for the next full resend
 
 /// Whether all recipients of @p instance are in shadow mode. Also true if it has none, as when its data source is unreachable.
@@ -201,6 +201,7 @@ void AlertForwarder::post(const ForwardedAlerts &forwarded, const std::shared_pt
 {
     const std::vector<AlertInstance> &alerts = forwarded.alerts;
     EgressRequest request = forwarded.request;
+    const QString host = QUrl(fromUtf8(request.url)).host();
     constexpr std::size_t batch = 500;
     const std::string rootUrl = m_node.rootUrl.toString(QUrl::FullyEncoded).toStdString();
     for (std::size_t first = 0; first < alerts.size(); first += batch) {
@@ -215,8 +216,7 @@ void AlertForwarder::post(const ForwardedAlerts &forwarded, const std::shared_pt
         }
         json.endArray();
         ++line->open;
-        whenFinished(forwarded.egress->send(request), [line,
-                                                       host = QUrl(fromUtf8(request.url)).host()](const Result<EgressResponse> &response) {
+        whenFinished(forwarded.egress->send(request), [line, host](const Result<EgressResponse> &response) {
             const bool hasFailed = !response || response->status / 100 != 2;
             if (!line->isFailing.exchange(hasFailed) && hasFailed)
                 qCWarning(lcNotify).noquote() << "failed to forward alerts to an Alertmanager"

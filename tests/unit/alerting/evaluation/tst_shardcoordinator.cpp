@@ -2,6 +2,7 @@
 #include "base/try.h"
 #include "features/alerting/evaluation/alertscheduler.h"
 #include "features/alerting/rules/alertrulesstore.h"
+#include "features/alerting/states/outagerecovery.h"
 #include "features/datasources/queries/testdata/testdatabackend.h"
 #include "support/testclock.h"
 #include "support/testdatabase.h"
@@ -218,6 +219,27 @@ private Q_SLOTS:
         QCOMPARE(history(database), std::vector{u"Alerting"_s});
         QCOMPARE(database->selectOne(u"SELECT epoch FROM alert_rule_state"_s, {}, [](const Row &row) { return row.integer(0); })->value(),
                  2);
+    }
+
+    void afterAnOutage_theOwnerStoresItsResultsAndEndsTheRecovery()
+    {
+        TEST_DATABASE(database);
+        EvaluatingNode node(database, u"a"_s);
+        node.addSource();
+        m_rule.pendingFor = 20s;
+        insert(database);
+        node.keep();
+        node.pass(0s);
+        node.shared.isDatabaseAvoided = true;
+        const qint64 before = node.context.database->statementCount();
+        for (int i = 0; i < 6; ++i)
+            node.pass(10s);
+        QCOMPARE(node.context.database->statementCount(), before);
+        QVERIFY(database->execute(u"UPDATE alert_shard SET lease_until = DBNOW - 45000"_s));
+        QVERIFY(OutageRecovery(database).isInProgress(false).value());
+        node.keep();
+        QCOMPARE(history(database), (std::vector{u"Pending"_s, u"Alerting"_s}));
+        QVERIFY(!OutageRecovery(database).isInProgress(false).value());
     }
 
     void missingSource_isAnErrorOfTheRule()
