@@ -101,8 +101,7 @@ Reply ReceiverTestRoutes::test(const Request &request, const Principal &caller)
     const AlertInstance alert = readSampleAlert(sample, caller.orgId, m_node);
     std::vector<ReceiverTest> tests = readReceiverTests(body);
     const UserText problem = body.problem().isEmpty() && body.value("alert").isObject() ? sample.problem() : body.problem();
-    const Millis timeout = m_node.settings->duration(u"server"_s, u"request_timeout"_s) * 9 / 10; // leaves time to report the result
-    auto running = TRY(problem.isEmpty() ? m_tests.run(caller, alert, std::move(tests), timeout) : fail(ErrorCode::InvalidInput, problem));
+    auto running = TRY(problem.isEmpty() ? m_tests.run(caller, alert, std::move(tests)) : fail(ErrorCode::InvalidInput, problem));
     return whenFinished(running, [alert, isServerAdmin = caller.isServerAdmin](const std::vector<ReceiverTest> &done) -> Result<Response> {
         return Response::json(jsonBody([&](JsonWriter &json) { writeReceiverTests(json, alert, done, isServerAdmin); }),
                               statusOfTests(done));

@@ -154,6 +154,7 @@ void ReceiverTests::send(const ClaimedNotification &claim, const Integration &in
 Result<QFuture<std::vector<ReceiverTest>>> ReceiverTests::run(const Principal &caller, const AlertInstance &alert,
                                                               std::vector<ReceiverTest> tests, Millis timeout)
 {
+    timeout = std::min(timeout, m_node.settings->duration(u"server"_s, u"request_timeout"_s) * 9 / 10); // leaves time for the response
     auto stored = TRY(m_configs.document(caller.orgId));
     const NotificationConfig config{.orgId = caller.orgId, .version = stored.version, .templates = templateFilesOf(stored)};
 

@@ -37,7 +37,7 @@ public:
     /// A draft with the UID of a stored integration may use its secrets, as when it is saved. The future finishes when all tests are in the
     /// notification log. @p timeout applies in addition to the configured timeouts.
     [[nodiscard]] Result<QFuture<std::vector<ReceiverTest>>> run(const Principal &caller, const AlertInstance &alert,
-                                                                 std::vector<ReceiverTest> tests, Millis timeout);
+                                                                 std::vector<ReceiverTest> tests, Millis timeout = Millis::max());
     /// Connects to each host that a notification would go to, with TLS where it applies, and sends nothing. Returns the duration in ms.
     [[nodiscard]] QFuture<Result<double>> connect(const Principal &caller, const AlertInstance &alert, const ReceiverTest &test,
                                                   Millis timeout);

@@ -12,8 +12,6 @@ class AccessTokenCache;
 class ServiceClient
 {
 public:
-    using Done = std::function<void(const Result<EgressResponse> &)>;
-
     /// @p egress must outlive every request.
     explicit ServiceClient(Egress &egress, const ReceiverTimeouts &timeouts = {});
 
@@ -22,12 +20,13 @@ public:
     void deliver(std::shared_ptr<const OutgoingNotification> message, ServiceRequests requests, std::function<bool()> hasStarted,
                  std::function<void(SendOutcome)> done) const;
 
-    /// Calls @p done once, on any thread. If the token request fails, the error is BadGateway and @p request is not sent.
-    void send(EgressRequest request, const IntegrationSettings &settings, Done done) const;
-
 private:
+    using Done = std::function<void(const Result<EgressResponse> &)>;
     struct Attempt;
     struct Exchange;
+
+    /// Calls @p done once, on any thread. If the token request fails, the error is BadGateway and @p request is not sent.
+    void send(EgressRequest request, const IntegrationSettings &settings, Done done) const;
 
     Egress &m_egress;
     ReceiverTimeouts m_timeouts;

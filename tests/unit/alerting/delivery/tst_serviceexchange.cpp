@@ -22,7 +22,7 @@ struct ChangedGroup
         for (std::size_t i = 0; i < size; ++i) {
             AlertInstance &instance = instances.emplace_back();
             instance.labels = {{"alertname", "Down"}, {"pod", "pod" + std::to_string(i) + "x"}};
-            instance.annotations = {{"summary", "A pod is down"}, {"description", std::string(8'000, 'd')}};
+            instance.annotations = {{"summary", "A pod is down"}, {"description", std::string(8000, 'd')}};
         }
         std::vector<std::size_t> order(size);
         std::iota(order.begin(), order.end(), 0);
@@ -57,12 +57,12 @@ class tst_ServiceExchange : public QObject
 private Q_SLOTS:
     void everyTruncatedNotificationHasTheChangedAlerts()
     {
-        constexpr qsizetype shownByMailClients = 100'000;
+        constexpr qsizetype shownByMailClients = 100000;
         for (unsigned seed = 0; const IntegrationType &type : integrationTypes()) {
             if (!type.isDeliverable)
                 continue;
             const ChangedGroup group(200, ++seed);
-            const auto message = group.notification({.type = std::string(type.type), .settings = R"({"url":"http://localhost/"})"});
+            const auto message = group.notification({.type = std::string(type.type), .settings = R"({"url":"receiver"})"});
             QVERIFY(message.payload()["truncatedAlerts"].integer() > 0 && message.claim.payload.size() <= 1u << 20);
             QVERIFY(group.areChangesIn(message.payload()["alerts"].json()));
             const std::string shown =
@@ -103,6 +103,9 @@ private Q_SLOTS:
         QCOMPARE(outcomeOf("webhook", {429, {{"retry-after", "7"}}}).pause, 7s);
         QCOMPARE(outcomeOf("discord", {429, {}, R"({"retry_after":1.5})"}).pause, 1500ms);
         QCOMPARE(outcomeOf("telegram", {429, {}, R"({"parameters":{"retry_after":3}})"}).pause, 3s);
+        QCOMPARE(outcomeOf("webhook", {429, {{"retry-after", "1e300"}}}).pause, 1h);
+        for (const char *invalid : {"-5", "nan", "soon"})
+            QCOMPARE(outcomeOf("webhook", {429, {{"retry-after", invalid}}}).pause, 0s);
         QCOMPARE(outcomeOf("pushover", {500}).pause, 0s);
         QCOMPARE(outcomeOf("webhook", {408}).report.result, DeliveryResult::NotDelivered);
         QCOMPARE(outcomeOf("webhook", {413}).report.result, DeliveryResult::Rejected);
@@ -110,13 +113,12 @@ private Q_SLOTS:
 
     void rateLimitKeyIdentifiesUrlAndCredential()
     {
-        const auto keyOf = [](const std::string &more) {
-            return rateLimitKey(Integration{.type = "webhook", .settings = R"({"url":"http://localhost/a)" + more + '}'});
-        };
-        QCOMPARE(keyOf(R"(","title":"Other")"), keyOf("\""));
-        for (const char *other :
-             {R"(/b")", R"(","username":"u")", R"(","authorization_credentials":"c")", R"(","headers":{"X-Api-Key":"k"})"})
-            QVERIFY2(keyOf(other) != keyOf("\""), other);
+        const auto keyOf = [](const char *settings) { return rateLimitKey(Integration{.type = "webhook", .settings = settings}); };
+        const std::string key = keyOf(R"({"url":"a"})");
+        QCOMPARE(keyOf(R"({"url":"a","title":"Other"})"), key);
+        for (const char *other : {R"({"url":"a/b"})", R"({"url":"a","username":"u"})", R"({"url":"a","authorization_credentials":"c"})",
+                                  R"({"url":"a","headers":{"X-Api-Key":"k"}})"})
+            QVERIFY2(keyOf(other) != key, other);
     }
 };
 

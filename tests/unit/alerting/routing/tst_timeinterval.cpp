@@ -56,7 +56,7 @@ private Q_SLOTS:
         const TimePoint sunday{std::chrono::days(3)};
         for (int range = 0; range < 7 * 7; ++range) {
             const int first = range / 7, length = range % 7;
-            const std::string written = R"([{"weekdays":[")" + names[first] + ':' + names[(first + length) % 7] + R"("]}])";
+            const std::string written = R"([{"weekdays":[)" + ('"' + names[first] + ':' + names[(first + length) % 7] + '"') + "]}]";
             QCOMPARE(withSplitWeekdayRanges(written) == written, first + length < 7);
             for (const std::string &json : {written, withSplitWeekdayRanges(written)}) {
                 const TimeInterval interval = TimeInterval::read(JsonDocument::parse(json)->root().elements().at(0)).value();
