@@ -25,8 +25,8 @@ StoredEvent readEvent(const Row &row)
 /// For an event that was read and is gone. Old events are deleted in order, and never the newest, so any other gap means lost commits.
 Result<void> reportUnlessExpired(Database &database, qint64 id)
 {
-    const auto oldest = TRY(
-        database.selectOne(u"SELECT id FROM cluster_event ORDER BY id LIMIT 1"_s, {}, [](const Row &row) { return row.integer(0); }));
+    const auto oldest =
+        TRY(database.selectOne(u"SELECT id FROM cluster_event ORDER BY id LIMIT 1"_s, {}, [](const Row &row) { return row.integer(0); }));
     return oldest > id ? Result<void>() : recordLostCommits(database, u"a cluster event"_s);
 }
 

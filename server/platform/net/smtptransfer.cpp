@@ -2,8 +2,8 @@
 
 #include "base/try.h"
 #include "base/utf8.h"
-#include "platform/net/smtptokens.h"
 #include "platform/net/curltrust.h"
+#include "platform/net/smtptokens.h"
 
 #include <netinet/in.h>
 #include <netinet/tcp.h>

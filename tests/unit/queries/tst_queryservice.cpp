@@ -91,7 +91,8 @@ private Q_SLOTS:
     void run_missingSourcesFailAlone()
     {
         Fixture f;
-        const auto all = f.service.run(OrgId{1}, {queryOf("A", "test"), queryOf("B", "gone"), queryOf("C", "odd")}, withoutSession).result();
+        const auto all =
+            f.service.run(OrgId{1}, {queryOf("A", "test"), queryOf("B", "gone"), queryOf("C", "odd")}, withoutSession).result();
         QVERIFY(!all.at("A").error);
         QCOMPARE(all.at("B").error->messageId, u"query.dataSourceNotFound"_s);
         QCOMPARE(all.at("C").error->code, ErrorCode::NotImplemented);
@@ -124,10 +125,13 @@ private Q_SLOTS:
         Fixture f;
         auto data = queryOf("A", "test", "{'scenarioId':'csv_metric_values','stringInput':'1,2,3'}");
         data.hidden = true;
-        const auto all = f.service.run(OrgId{1}, {queryOf("B", "__expr__", "{'type':'reduce','expression':'A','reducer':'sum'}"), data}, withoutSession).result();
+        const auto all =
+            f.service.run(OrgId{1}, {queryOf("B", "__expr__", "{'type':'reduce','expression':'A','reducer':'sum'}"), data}, withoutSession)
+                .result();
         QCOMPARE(all.size(), std::size_t(1));
         QCOMPARE(all.at("B").frames.at(0).fields[0].values.numbers(), std::vector<double>{6});
-        QCOMPARE(f.service.run(OrgId{1}, {queryOf("B", "__expr__", "{'type':'math','expression':'1+1'}")}, withoutSession).result().size(), std::size_t(1));
+        QCOMPARE(f.service.run(OrgId{1}, {queryOf("B", "__expr__", "{'type':'math','expression':'1+1'}")}, withoutSession).result().size(),
+                 std::size_t(1));
     }
 
     void run_boundsTheNumberOfQueries()

@@ -131,7 +131,8 @@ QFuture<Result<Response>> sendProxied(Egress &egress, const Executor &executor, 
 DataSourceProxyRoutes::DataSourceProxyRoutes(QueryService &queries, Egress &egress, Executor executor, const Clock &clock,
                                              ForwardedTokenSource tokens)
     : m_queries(queries), m_egress(egress), m_executor(std::move(executor)), m_clock(clock), m_forwarding(std::move(tokens), m_executor)
-{}
+{
+}
 
 void DataSourceProxyRoutes::declare(Router &router)
 {
@@ -221,8 +222,7 @@ Reply DataSourceProxyRoutes::labels(const Request &request, const DataSourceSett
                         });
 }
 
-Reply DataSourceProxyRoutes::forward(const Request &request, const Principal &caller, const DataSourceSettings &source,
-                                     std::string_view path)
+Reply DataSourceProxyRoutes::forward(const Request &request, const Principal &caller, const DataSourceSettings &source, std::string_view path)
 {
     const std::string_view method = methodName(request.method);
     if (const auto allowed = checkProxyCall(source.type, method, path, caller.role); !allowed)

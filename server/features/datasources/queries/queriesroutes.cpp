@@ -51,7 +51,8 @@ Result<DataSourceRef> dataSourceRefOf(const Request &request)
 
 QueriesRoutes::QueriesRoutes(QueryService &queries, Executor executor, const Clock &clock, bool answersMultiStatus)
     : m_queries(queries), m_executor(std::move(executor)), m_clock(clock), m_answersMultiStatus(answersMultiStatus)
-{}
+{
+}
 
 void QueriesRoutes::declare(Router &router)
 {

@@ -25,7 +25,8 @@ void setError(QueryResults &results, const std::vector<DataQuery> &queries, cons
 
 QueryService::QueryService(DataSourceRegistry &registry, const QueryBackends &backends, Executor executor)
     : m_registry(registry), m_backends(backends), m_executor(std::move(executor))
-{}
+{
+}
 
 Result<DataSourceRegistry::Settings> QueryService::source(OrgId orgId, const DataSourceRef &ref, SessionId session)
 {
@@ -89,8 +90,7 @@ QFuture<QueryResults> QueryService::run(OrgId orgId, std::vector<DataQuery> quer
              {}});
         return readyFuture(std::move(results));
     }
-    const auto firstExpression =
-        std::stable_partition(queries.begin(), queries.end(), [](const DataQuery &query) { return !isExpression(query); });
+    const auto firstExpression = std::stable_partition(queries.begin(), queries.end(), [](const DataQuery &query) { return !isExpression(query); });
     std::vector<DataQuery> expressions(firstExpression, queries.end());
     queries.erase(firstExpression, queries.end());
     std::vector<std::string> hidden;
@@ -112,12 +112,11 @@ QFuture<QueryResults> QueryService::run(OrgId orgId, std::vector<DataQuery> quer
     if (asked.size() == 1 && results.empty() && expressions.empty())
         return std::move(asked.front());
     const auto merged = whenAllAnswered(asked);
-    return thenOn(m_executor, merged,
-                  [results = std::move(results), expressions, hidden](const QList<QFuture<QueryResults>> &answers) mutable {
-                      for (const QFuture<QueryResults> &answer : answers)
-                          results.merge(takeResultOf(answer));
-                      return expressions.empty() ? std::move(results) : evaluateExpressions(expressions, std::move(results), hidden);
-                  });
+    return thenOn(m_executor, merged, [results = std::move(results), expressions, hidden](const QList<QFuture<QueryResults>> &answers) mutable {
+        for (const QFuture<QueryResults> &answer : answers)
+            results.merge(takeResultOf(answer));
+        return expressions.empty() ? std::move(results) : evaluateExpressions(expressions, std::move(results), hidden);
+    });
 }
 
 QFuture<Result<UserText>> QueryService::checkHealth(OrgId orgId, const DataSourceRef &ref, SessionId session)

@@ -243,8 +243,8 @@ tl::unexpected<Error> upstreamError(const Envelope &envelope, int status)
 {
     const bool isOurs = envelope.errorType == "bad_data" || envelope.errorType == "execution" || status == 422;
     const ErrorCode code = envelope.errorType == "timeout" || status == 504 ? ErrorCode::Timeout
-                           : isOurs                                         ? ErrorCode::InvalidInput
-                                                                            : ErrorCode::BadGateway;
+                           : isOurs                                          ? ErrorCode::InvalidInput
+                                                                             : ErrorCode::BadGateway;
     const char *separator = envelope.errorType.empty() || envelope.error.empty() ? "" : ": ";
     return fail(code, fromUtf8(envelope.errorType + separator + envelope.error), u"query.upstream"_s);
 }

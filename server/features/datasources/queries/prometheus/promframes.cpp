@@ -52,10 +52,7 @@ FrameMeta metaOf(const PromTarget &target, std::string type, std::string resultT
 Frame seriesFrame(PromSeries series, const PromTarget &target, const std::string &resultType)
 {
     const bool isMatrix = resultType == "matrix";
-    Frame frame{.name = promSeriesName(series.metric, target),
-                .refId = target.refId,
-                .meta = metaOf(target, isMatrix ? "timeseries-multi" : "numeric-multi", resultType),
-                .fields = {}};
+    Frame frame{.name = promSeriesName(series.metric, target), .refId = target.refId, .meta = metaOf(target, isMatrix ? "timeseries-multi" : "numeric-multi", resultType), .fields = {}};
     frame.fields = {plainField("Time", Column::times(std::move(series.times))),
                     plainField("Value", Column::numbers(std::move(series.values)))};
     if (isMatrix)
@@ -67,10 +64,7 @@ Frame seriesFrame(PromSeries series, const PromTarget &target, const std::string
 
 Frame histogramFrame(const PromHistogram &histogram, const PromTarget &target, const std::string &resultType)
 {
-    Frame frame{.name = promSeriesName(histogram.metric, target),
-                .refId = target.refId,
-                .meta = metaOf(target, "heatmap-cells", resultType),
-                .fields = {}};
+    Frame frame{.name = promSeriesName(histogram.metric, target), .refId = target.refId, .meta = metaOf(target, "heatmap-cells", resultType), .fields = {}};
     Column time(FieldType::Time), low(FieldType::Number), high(FieldType::Number), count(FieldType::Number), layout(FieldType::Number);
     for (const PromBucket &bucket : histogram.buckets) {
         time.append(bucket.time);
