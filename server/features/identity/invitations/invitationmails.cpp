@@ -1,6 +1,7 @@
 #include "features/identity/invitations/invitationmails.h"
 
 #include "platform/mail/letter.h"
+#include "platform/work/continuation.h"
 
 namespace mdash {
 namespace {
@@ -26,12 +27,17 @@ QFuture<Result<void>> InvitationMails::invite(const Invitation &invitation, cons
         inviter.isEmpty()
             ? language.translate("Mail", "You are invited to view the dashboards of %1 at %2.").arg(organisation, m_rootUrl)
             : language.translate("Mail", "%1 invited you to view the dashboards of %2 at %3.").arg(inviter, organisation, m_rootUrl);
-    return m_mailer.send(letter({offer.email, offer.name}, language.translate("Mail", "Invitation to %1").arg(organisation),
-                                {{greeting(language, offer.name)},
-                                 {invites},
-                                 {language.translate("Mail", "Choose a password to accept the invitation"), linkOf(invitation)},
-                                 {language.translate("Mail", "Anyone who has this link can use it, but only once.")}},
-                                language.tag()));
+    const Mail mail = letter({offer.email, offer.name}, language.translate("Mail", "Invitation to %1").arg(organisation),
+                             {{greeting(language, offer.name)},
+                              {invites},
+                              {language.translate("Mail", "Choose a password to accept the invitation"), linkOf(invitation)},
+                              {language.translate("Mail", "Anyone who has this link can use it, but only once.")}},
+                             language.tag());
+    // The inviter gets the reason before the request times out, which it does after 120 s by default.
+    const MailHooks hooks{.keepsWaiting = [](Millis elapsed) { return elapsed < std::chrono::seconds(100); }};
+    return whenFinished(m_mailer.sendToAll(mail, hooks), [](const Result<ReceiverResults> &results) {
+        return results.and_then([](const ReceiverResults &all) { return all.front(); });
+    });
 }
 
 void InvitationMails::tellMember(const User &user, const QString &organisation, const QString &inviter)
