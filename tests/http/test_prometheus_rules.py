@@ -25,10 +25,11 @@ GROUPS = [
         {"alert": "Reader", "expr": 'timestamp(ALERTS{alertname="Waiting"}) == time()'},
         {"alert": "Twice", "expr": "vector(1)"},
         {"alert": "Twice", "expr": "vector(2)"},
+        {"record": "until:stop", "expr": "absent(stop)"},
         {"record": "latency:sum", "expr": "sum(latency)"}]}]
 
 
-def write_histogram(url):
+def write_histogram(url, name=b"latency", age=40):
     """Schema 1, with a zero bucket, a negative bucket and two spans of positive ones."""
     def varint(value):
         return bytes([value]) if value < 128 else bytes([value & 127 | 128]) + varint(value >> 7)
@@ -38,8 +39,8 @@ def write_histogram(url):
                         else varint(tag << 3 | 1) + struct.pack("<d", value) if isinstance(value, float)
                         else varint(tag << 3 | 2) + varint(len(value)) + value for tag, value in fields)
     histogram = message((1, 11), (3, 20.5), (4, 2), (5, 0.001), (6, 2), (8, message((1, 4), (2, 1))), (9, b"\2"),
-                        (11, message((1, 5), (2, 2))), (11, message((1, 8), (2, 1))), (12, b"\2\10\5"), (15, int(time.time() - 40) * 1000))
-    body = message((1, message((1, message((1, b"__name__"), (2, b"latency"))), (4, histogram))))
+                        (11, message((1, 5), (2, 2))), (11, message((1, 8), (2, 1))), (12, b"\2\10\5"), (15, int((time.time() - age) * 1000)))
+    body = message((1, message((1, message((1, b"__name__"), (2, name))), (4, histogram))))
     return requests.post(f"{url}/api/v1/write", data=varint(len(body)) + bytes([0xf0, len(body) - 1]) + body, timeout=30).ok
 
 
@@ -135,3 +136,11 @@ def test_an_exported_rule_keeps_its_kind(scenario):
     rule["data"][0]["model"]["expr"] = 'vector(0) or label_replace(vector(0), "a", "b", "", "")'
     instances = scenario.call("POST", "/api/alerting/preview", {"rule": {**rule, "labels": {}, "folderUID": "ops"}})["instances"]
     assert sorted((each["labels"] for each in instances), key=len) == [{"alertname": "Off"}, {"alertname": "Off", "a": "b"}]
+
+
+def test_a_series_that_ends_during_a_restart_gets_a_stale_marker(scenario, prometheus, node):
+    wait_until(lambda: query(prometheus, "until:stop"), 45, "the recorded series", 0.2)
+    node.stop()
+    assert write_histogram(prometheus, b"stop", 0)
+    node.start()
+    wait_until(lambda: not query(prometheus, "until:stop"), 60, "the stale marker", 0.2)

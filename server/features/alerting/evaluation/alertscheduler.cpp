@@ -187,7 +187,8 @@ void AlertScheduler::scheduleEvaluation(const EvaluationRun::Rule &rule, TimePoi
         else if (error && isConnectivityError(*error))
             diagnose(rule, std::move(outcome));
         else if (rule.rule->settings.recording && !(outcome.error && outcome.error->isError))
-            writeSamples(rule, outcome, context);
+            writeSamples(rule, outcome, SeriesWriter(m_caches.shared, context, rule.tracked, rule.rule).ticksWrittenElsewhere(tick),
+                         context);
         else
             finish(rule, std::move(outcome), context);
     });
@@ -205,12 +206,19 @@ void AlertScheduler::diagnose(const EvaluationRun::Rule &rule, AlertOutcome outc
                                         });
 }
 
-void AlertScheduler::writeSamples(const EvaluationRun::Rule &rule, const AlertOutcome &outcome, EvaluationContext &context)
+void AlertScheduler::writeSamples(const EvaluationRun::Rule &rule, const AlertOutcome &outcome, std::set<TimePoint> past,
+                                  EvaluationContext &context)
 {
+    SeriesWriter writer(m_caches.shared, context, rule.tracked, rule.rule);
+    if (!past.empty()) {
+        const TimePoint first = past.extract(past.begin()).value();
+        return writer.adoptRecorded(
+            first, std::bind_front(m_post, std::bind_front(&AlertScheduler::writeSamples, this, rule, outcome, std::move(past))));
+    }
     const auto done = [this, rule, tick = outcome.tick, noData = outcome.error](const std::optional<AlertOutcome::EvaluationError> &error) {
         scheduleFinish(rule, {tick, {}, error ? error : noData});
     };
-    SeriesWriter(m_caches.shared, context, rule.tracked, rule.rule).write(outcome, done);
+    writer.write(outcome, done);
 }
 
 void AlertScheduler::scheduleFinish(const EvaluationRun::Rule &rule, AlertOutcome outcome)

@@ -51,7 +51,8 @@ private:
     void scheduleEvaluation(const EvaluationRun::Rule &rule, TimePoint tick, EvaluationRun::Results results);
     /// Defers @p outcome, whose query got no response, until the cause of the failure is known.
     void diagnose(const EvaluationRun::Rule &rule, AlertOutcome outcome);
-    void writeSamples(const EvaluationRun::Rule &rule, const AlertOutcome &outcome, EvaluationContext &context);
+    /// First finds out which series were written at the times @p past, so that those that have ended get a stale marker.
+    void writeSamples(const EvaluationRun::Rule &rule, const AlertOutcome &outcome, std::set<TimePoint> past, EvaluationContext &context);
     void scheduleFinish(const EvaluationRun::Rule &rule, AlertOutcome outcome);
     void finish(const EvaluationRun::Rule &rule, AlertOutcome outcome, EvaluationContext &context);
     void persistResults(TrackedRule &rule, EvaluationContext &context);

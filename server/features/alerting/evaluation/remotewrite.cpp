@@ -58,7 +58,7 @@ std::string remoteWriteBody(const std::vector<AlertOutcome::Series> &samples, co
 
 WrittenSeries writtenSeriesOf(const std::string &targetUid, const AlertOutcome &outcome)
 {
-    WrittenSeries written{targetUid, {}};
+    WrittenSeries written{targetUid, {}, outcome.tick};
     for (const AlertOutcome::Series &each : outcome.series) {
         if (each.value)
             written.labels.insert(remoteWriteLabels(each.labels));

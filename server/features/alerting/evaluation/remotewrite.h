@@ -14,6 +14,7 @@ struct WrittenSeries
 {
     std::string targetUid;
     std::set<std::string> labels; // of each series, encoded
+    TimePoint tick{};
     UserText problem{}; // why the write failed
 };
 [[nodiscard]] WrittenSeries writtenSeriesOf(const std::string &targetUid, const AlertOutcome &outcome);

@@ -34,6 +34,15 @@ AlertOutcome alertsSamplesOf(const PreparedRule &rule, const AlertInstances &ins
     return samples;
 }
 
+void addToWritten(TrackedRule &rule, WrittenSeries series)
+{
+    if (const auto previous = rule.written(); previous && previous->targetUid == series.targetUid) {
+        series.labels.insert(previous->labels.begin(), previous->labels.end());
+        series.problem = previous->problem;
+    }
+    rule.setWritten(std::make_shared<const WrittenSeries>(std::move(series)));
+}
+
 } // namespace
 
 SeriesWriter::SeriesWriter(EvaluationSharedState &shared, EvaluationContext &context, std::shared_ptr<TrackedRule> tracked,
@@ -79,6 +88,34 @@ void SeriesWriter::write(const AlertOutcome &outcome, Done done)
         thenOn(m_shared.executor, m_shared.egress->send(*std::move(request)), end);
 }
 
+/// The former owner can have written once more after the last evaluation that it recorded.
+std::set<TimePoint> SeriesWriter::ticksWrittenElsewhere(TimePoint tick) const
+{
+    constexpr Millis lookback = std::chrono::minutes(5); // Prometheus ignores older samples
+    const Millis interval = m_rule->schedule.interval;
+    const TimePoint recorded =
+        m_rule->schedule.newest(std::min(tick - interval, m_tracked->isHeld() ? m_tracked->recordedTo() : tick - 2 * interval));
+    if (const auto own = m_tracked->written(); own && own->tick >= recorded)
+        return {};
+    std::set<TimePoint> ticks{recorded, recorded + interval, tick - interval};
+    std::erase_if(ticks, [&](TimePoint each) { return each >= tick || each <= tick - lookback; });
+    return ticks;
+}
+
+void SeriesWriter::adoptRecorded(TimePoint tick, std::function<void()> done)
+{
+    const MemoryBudget budget(m_rule->memoryOwner);
+    std::vector<DataQuery> queries;
+    for (const PreparedRule::Query &one : m_rule->queries)
+        queries.emplace_back(queryAt(one.query, tick)).memory = MemoryCharge(budget);
+    thenOn(m_shared.executor, m_context.queries.run(m_rule->rule.orgId, std::move(queries), withoutSession),
+           [tracked = m_tracked, rule = m_rule, targetUid = m_targetUid, tick, done = std::move(done)](const QueryResults &results) {
+               addToWritten(*tracked, writtenSeriesOf(targetUid, evaluateResults(*rule, tick, results)));
+               done();
+               return true;
+           });
+}
+
 bool SeriesWriter::writesAlerts()
 {
     if (m_rule->kind != RuleKind::Prometheus || m_rule->settings.recording || m_rule->queries.empty() || !m_tracked->isHeld())
@@ -100,12 +137,7 @@ bool SeriesWriter::isInShadowMode()
 
 void SeriesWriter::adoptAlerts()
 {
-    WrittenSeries all = writtenSeriesOf(m_targetUid, alertsSamplesOf(*m_rule, m_tracked->instances(), {}));
-    if (const auto previous = m_tracked->written(); previous && previous->targetUid == m_targetUid) {
-        all.labels.insert(previous->labels.begin(), previous->labels.end());
-        all.problem = previous->problem;
-    }
-    m_tracked->setWritten(std::make_shared<const WrittenSeries>(std::move(all)));
+    addToWritten(*m_tracked, writtenSeriesOf(m_targetUid, alertsSamplesOf(*m_rule, m_tracked->instances(), {})));
 }
 
 void SeriesWriter::writeAlerts(TimePoint tick, Done done)

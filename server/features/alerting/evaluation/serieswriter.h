@@ -17,6 +17,11 @@ public:
     /// Writes the samples of @p outcome, and a stale marker for each series of the previous write that has ended.
     void write(const AlertOutcome &outcome, Done done);
 
+    /// The evaluation times before @p tick at which another node, or this one before a restart, may have made the last write.
+    [[nodiscard]] std::set<TimePoint> ticksWrittenElsewhere(TimePoint tick) const;
+    /// Evaluates the recording rule at the past time @p tick, and counts the result as written. Calls @p done on an evaluation thread.
+    void adoptRecorded(TimePoint tick, std::function<void()> done);
+
     /// True on the owner of a Prometheus alerting rule whose data source has the option, except in shadow mode.
     [[nodiscard]] bool writesAlerts();
     /// Counts the rule's current alerts as written, because another node may have written them. Call it before the state changes.

@@ -105,6 +105,19 @@ private Q_SLOTS:
         QVERIFY(m_state.changed.empty());
     }
 
+    void kind_followsFromTheSteps()
+    {
+        const JsonDocument cases = readVectorFile("rulekinds");
+        for (const JsonValue &each : cases.root().elements()) {
+            AlertRule rule = m_rule;
+            for (AlertQuery &step : rule.data) {
+                for (const JsonMember &edit : each["edits"][step.refId].members())
+                    step.model = withMembersOfObject(step.model, {{std::string(edit.key), edit.value.json()}});
+            }
+            QVERIFY2((kindOf(rule) == RuleKind::Prometheus) == each["isPrometheus"].boolean(), each.json().c_str());
+        }
+    }
+
     void editedExpression_isEvaluated()
     {
         m_rule.data[1].model = R"({"type":"math","expression":"$query > 5"})";
@@ -223,3 +236,4 @@ private Q_SLOTS:
 
 QTEST_GUILESS_MAIN(tst_PrometheusRules)
 #include "tst_prometheusrules.moc"
+#include "support/vectors.h"

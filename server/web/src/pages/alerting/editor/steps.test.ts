@@ -1,3 +1,5 @@
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { conditionsOn, fitsSimpleForm, newExpression, newQuery, newThresholdRule, withRecording, withResampledRanges } from './steps'
 import { draftOfYaml, yamlOf } from './yamlview'
@@ -5,16 +7,21 @@ import { draftOfYaml, yamlOf } from './yamlview'
 const rule = newThresholdRule([newQuery('A', 'prom', 'prometheus')], 5)
 const draft = { rule: { ...rule, uid: 'u', title: 'no', labels: { port: '80' }, metadata: 'kept' }, intervalSeconds: 90, version: 3 }
 
+type Kind = { name: string; edits: Record<string, object>; isPrometheus: boolean }
+const kinds = JSON.parse(readFileSync(join(import.meta.dirname, '../../../../../../tests/vectors/rulekinds.json'), 'utf8')) as Kind[]
+
 describe('a rule', () => {
   it('from Prometheus fits the simple form until its expressions are edited', () => {
     const math = newExpression('prometheus_math', 'math', '')
     math.model['expression'] = 'is_number($query) || is_nan($query) || is_inf($query)'
-    const above = (limit: number) => ({
-      ...rule,
-      data: [newQuery('query', 'prom', 'prometheus'), math, newExpression('C', 'threshold', math.refId, limit)],
-    })
-    expect([above(0), above(1)].map(fitsSimpleForm)).toEqual([true, false])
-    expect(withRecording(above(0), true)).toMatchObject({ data: [{ refId: 'query' }], record: { from: 'query' } })
+    const steps = [newQuery('query', 'prom', 'prometheus'), math, newExpression('threshold', 'threshold', math.refId)]
+    const imported = { ...rule, data: steps, condition: 'threshold' }
+    for (const { name, edits, isPrometheus } of kinds) {
+      const data = structuredClone(steps)
+      for (const step of data) Object.assign(step.model, edits[step.refId])
+      expect([name, fitsSimpleForm({ ...imported, data })]).toEqual([name, isPrometheus])
+    }
+    expect(withRecording(imported, true)).toMatchObject({ data: [{ refId: 'query' }], record: { from: 'query' } })
   })
 
   it('fits the simple form only if no step would be hidden', () => {
