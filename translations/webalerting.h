@@ -709,8 +709,7 @@ qtTrId("alerting.currentAbout");
 qtTrId("alerting.currentFolderLabel");
 //% "In labels and annotations, $value is the query result as a number if a rule has one instant query."
 qtTrId("alerting.currentValue");
-//% "In rule files, a slash in the folder separates subfolders. In their labels, $$ is a dollar sign and environment variables are
-// expanded."
+//% "In rule files, a slash in the folder separates subfolders. In their labels, $$ is a dollar sign and environment variables are expanded."
 qtTrId("alerting.currentFiles");
 //% "An e-mail contact point without the setting singleEmail sends one e-mail to each address."
 qtTrId("alerting.currentEmail");
@@ -738,8 +737,7 @@ qtTrId("alerting.applyPending");
 qtTrId("alerting.ignorePending");
 //% "This is a Prometheus rule. Each series that the query returns is an alert."
 qtTrId("alerting.eachSeriesIsAlert");
-//% "Alerts whose labels change are resolved and fire again. Check the policies and silences that match those labels first. Provisioning
-// files are applied again."
+//% "Alerts whose labels change are resolved and fire again. Check the policies and silences that match those labels first. Provisioning files are applied again."
 qtTrId("alerting.switchEffect");
 //% "Upgrade or stop these nodes before you change the behaviour: %1"
 qtTrId("alerting.olderNodes");
