@@ -2,6 +2,7 @@
 #include "features/alerting/evaluation/grouporder.h"
 #include "features/alerting/states/fingerprint.h"
 #include "features/datasources/queries/prometheus/promframes.h"
+#include "support/vectors.h"
 
 #include <QTest>
 
@@ -236,4 +237,3 @@ private Q_SLOTS:
 
 QTEST_GUILESS_MAIN(tst_PrometheusRules)
 #include "tst_prometheusrules.moc"
-#include "support/vectors.h"
