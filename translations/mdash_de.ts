@@ -12549,6 +12549,34 @@
         <source>Your session has ended. Sign in again to continue.</source>
         <translation>Ihre Sitzung ist beendet. Melden Sie sich erneut an, um fortzufahren.</translation>
     </message>
+    <message id="alerting.pendingIgnored">
+        <source>No data and errors fire immediately.</source>
+        <translation>Fehlende Daten und Fehler lösen sofort aus.</translation>
+    </message>
+    <message id="alerting.pendingApplied">
+        <source>No data and errors fire after the rule&apos;s pending period.</source>
+        <translation>Fehlende Daten und Fehler lösen nach der Wartezeit der Regel aus.</translation>
+    </message>
+    <message id="alerting.applyPending">
+        <source>Apply the pending period</source>
+        <translation>Wartezeit anwenden</translation>
+    </message>
+    <message id="alerting.ignorePending">
+        <source>Ignore the pending period</source>
+        <translation>Wartezeit ignorieren</translation>
+    </message>
+    <message id="alerting.eachSeriesIsAlert">
+        <source>This is a Prometheus rule. Each series that the query returns is an alert.</source>
+        <translation>Dies ist eine Prometheus-Regel. Jede Serie, die die Abfrage liefert, ist ein Alarm.</translation>
+    </message>
+    <message id="source.writeAlerts">
+        <source>Write the ALERTS series</source>
+        <translation>Serie ALERTS schreiben</translation>
+    </message>
+    <message id="source.writeAlertsHelp">
+        <source>Lists the alerts of Prometheus rules, for rules and dashboards that read them. Needs remote write.</source>
+        <translation>Listet die Alarme von Prometheus-Regeln für Regeln und Dashboards auf, die sie lesen. Erfordert Remote Write.</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -18726,11 +18754,6 @@ Browser: %3</translation>
         <translation>Text ohne NUL</translation>
     </message>
     <message>
-        <source>&quot;sunday&quot; as a separate entry, because the week starts on Sunday</source>
-        <comment>expected.sundayAlone</comment>
-        <translation>„sunday“ für sich allein, da die Woche damit beginnt</translation>
-    </message>
-    <message>
         <source>the text of a template</source>
         <comment>expected.templateText</comment>
         <translation>der Text einer Vorlage</translation>
@@ -20554,11 +20577,6 @@ Browser: %3</translation>
         <source>expected a URL that starts with http:// or https://</source>
         <comment>integrations.invalidUrl</comment>
         <translation>erwartet wird eine URL, die mit http:// oder https:// beginnt</translation>
-    </message>
-    <message>
-        <source>the mail server is slow: the remaining addresses will be retried</source>
-        <comment>integrations.mailServerSlow</comment>
-        <translation>der Mailserver ist langsam: Die übrigen Adressen werden erneut versucht</translation>
     </message>
     <message>
         <source>%1 more not listed</source>
@@ -23016,11 +23034,6 @@ Browser: %3</translation>
         <translation>erwartet wird ein Vielfaches von %1 Sekunden über 0; erhalten: %2</translation>
     </message>
     <message>
-        <source>expected a name of letters, digits, _ and : that does not start with a digit, got &quot;%1&quot;</source>
-        <comment>rules.invalidMetricName</comment>
-        <translation>erwartet wird ein Name aus Buchstaben, Ziffern, _ und :, der nicht mit einer Ziffer beginnt; erhalten: „%1“</translation>
-    </message>
-    <message>
         <source>invalid alert rule: &quot;%1&quot;: notification_settings.%2</source>
         <comment>rules.invalidNotificationSettings</comment>
         <translation>ungültige Alarmregel: „%1“: notification_settings.%2</translation>
@@ -25410,6 +25423,161 @@ Browser: %3</translation>
         <comment>nodes.crashed</comment>
         <translation>Keine Antwort mehr von %1.</translation>
     </message>
+    <message>
+        <source>Check the database&apos;s free disk space and its standbys. Until it accepts writes, running nodes may be shown as down.</source>
+        <comment>cluster.databaseUnwritableAdvice</comment>
+        <translation>Prüfen Sie den freien Speicherplatz der Datenbank und ihre Standby-Server. Bis sie wieder Schreibzugriffe annimmt, können laufende Knoten als ausgefallen erscheinen.</translation>
+    </message>
+    <message>
+        <source>The evaluation of alert rules is overdue by up to %1 s.</source>
+        <comment>cluster.evaluationOverdue</comment>
+        <translation>Die Auswertung der Alarmregeln ist um bis zu %1 s überfällig.</translation>
+    </message>
+    <message>
+        <source>Check for slow data sources, overloaded nodes, and database transactions that hold locks.</source>
+        <comment>cluster.evaluationOverdueAdvice</comment>
+        <translation>Suchen Sie nach langsamen Datenquellen, überlasteten Knoten und Datenbanktransaktionen, die Sperren halten.</translation>
+    </message>
+    <message>
+        <source>Notifications are delayed. Alert groups whose flush is overdue: %1.</source>
+        <comment>cluster.flushOverdue</comment>
+        <translation>Benachrichtigungen verzögern sich. Alarmgruppen mit überfälliger Prüfung: %1.</translation>
+    </message>
+    <message>
+        <source>Search the node logs for &quot;flush&quot;, and check the database for transactions that hold locks.</source>
+        <comment>cluster.flushOverdueAdvice</comment>
+        <translation>Suchen Sie in den Logs der Knoten nach „flush“, und prüfen Sie die Datenbank auf Transaktionen, die Sperren halten.</translation>
+    </message>
+    <message>
+        <source>The database lost commits before %1, probably in a failover.</source>
+        <comment>cluster.lostCommits</comment>
+        <translation>Die Datenbank hat vor %1 Commits verloren, vermutlich bei einem Failover.</translation>
+    </message>
+    <message>
+        <source>Check the latest changes to dashboards, rules, silences and permissions, and use synchronous replication.</source>
+        <comment>cluster.lostCommitsAdvice</comment>
+        <translation>Prüfen Sie die letzten Änderungen an Dashboards, Regeln, Stummschaltungen und Berechtigungen, und verwenden Sie synchrone Replikation.</translation>
+    </message>
+    <message>
+        <source>a native histogram with custom buckets cannot be recorded: expected exponential buckets</source>
+        <comment>evaluation.customBuckets</comment>
+        <translation>ein natives Histogramm mit benutzerdefinierten Buckets kann nicht aufgezeichnet werden: exponentielle Buckets erwartet</translation>
+    </message>
+    <message>
+        <source>the result has a native histogram: expected numbers, for example from histogram_count or histogram_quantile</source>
+        <comment>evaluation.nativeHistogram</comment>
+        <translation>das Ergebnis enthält ein natives Histogramm: Zahlen erwartet, zum Beispiel aus histogram_count oder histogram_quantile</translation>
+    </message>
+    <message>
+        <source>a range that does not end before it starts</source>
+        <comment>expected.ascendingRange</comment>
+        <translation>ein Bereich, der nicht vor seinem Anfang endet</translation>
+    </message>
+    <message>
+        <source>Not yet notified: the flush of its group is overdue (see the cluster warnings)</source>
+        <comment>history.flushOverdue</comment>
+        <translation>Noch nicht gemeldet: Die Prüfung seiner Gruppe ist überfällig (siehe Cluster-Warnungen)</translation>
+    </message>
+    <message>
+        <source>alerts of new rules get the label grafana_folder, unless you upgrade these nodes before the import: %1</source>
+        <comment>import.olderNodesAddFolder</comment>
+        <translation>Alarme neuer Regeln erhalten das Label grafana_folder, sofern Sie diese Knoten nicht vor dem Import aktualisieren: %1</translation>
+    </message>
+    <message>
+        <source>the rule &quot;%1&quot; reads ALERTS, which is written only if you turn on writeAlertsSeries for its data source, and never in shadow mode</source>
+        <comment>import.readsAlerts</comment>
+        <translation>die Regel „%1“ liest ALERTS, das nur geschrieben wird, wenn Sie writeAlertsSeries für ihre Datenquelle einschalten, und nie im Schattenmodus</translation>
+    </message>
+    <message>
+        <source>the rule &quot;%1&quot; reads ALERTS_FOR_STATE, which is not written</source>
+        <comment>import.readsAlertsForState</comment>
+        <translation>die Regel „%1“ liest ALERTS_FOR_STATE, das nicht geschrieben wird</translation>
+    </message>
+    <message>
+        <source>Create it with the Workflows app in Teams.</source>
+        <comment>integrationOptions.teamsUrlHelp</comment>
+        <translation>Erstellen Sie sie mit der App „Workflows“ in Teams.</translation>
+    </message>
+    <message>
+        <source>Timeout</source>
+        <comment>integrationOptions.timeout</comment>
+        <translation>Zeitlimit</translation>
+    </message>
+    <message>
+        <source>For one request, for example 30s. If empty, the server&apos;s default applies.</source>
+        <comment>integrationOptions.timeoutHelp</comment>
+        <translation>Für eine Anfrage, zum Beispiel 30s. Ohne Angabe gilt der Standardwert des Servers.</translation>
+    </message>
+    <message>
+        <source>the group has become a supergroup: change the chat ID to %1</source>
+        <comment>integrations.chatMigrated</comment>
+        <translation>die Gruppe ist jetzt eine Supergruppe: Ändern Sie die Chat-ID in %1</translation>
+    </message>
+    <message>
+        <source>the receiver queued the request, but could not process it: %1</source>
+        <comment>integrations.requestFailed</comment>
+        <translation>der Empfänger hat die Anfrage angenommen, konnte sie aber nicht verarbeiten: %1</translation>
+    </message>
+    <message>
+        <source>the receiver queued the request, but did not confirm that it was processed</source>
+        <comment>integrations.requestUnconfirmed</comment>
+        <translation>der Empfänger hat die Anfrage angenommen, ihre Verarbeitung aber nicht bestätigt</translation>
+    </message>
+    <message>
+        <source>the node aborted the attempt because it was shutting down</source>
+        <comment>notifications.abortedByShutdown</comment>
+        <translation>der Knoten hat den Versuch abgebrochen, weil er heruntergefahren wurde</translation>
+    </message>
+    <message>
+        <source>the node aborted the attempt because it could not renew its lease in the database in time</source>
+        <comment>notifications.abortedWithoutLease</comment>
+        <translation>der Knoten hat den Versuch abgebrochen, weil er seine Lease in der Datenbank nicht rechtzeitig verlängern konnte</translation>
+    </message>
+    <message>
+        <source>the receiver has asked for a pause (Retry-After)</source>
+        <comment>notifications.paused</comment>
+        <translation>der Empfänger hat eine Pause verlangt (Retry-After)</translation>
+    </message>
+    <message>
+        <source>It may be a duplicate, because the database had lost commits.</source>
+        <comment>notifications.possibleDuplicateAfterLoss</comment>
+        <translation>Sie ist möglicherweise ein Duplikat, weil die Datenbank Commits verloren hatte.</translation>
+    </message>
+    <message>
+        <source>restored from the node&apos;s journal after the database lost commits</source>
+        <comment>notifications.restoredFromJournal</comment>
+        <translation>aus dem Journal des Knotens wiederhergestellt, nachdem die Datenbank Commits verloren hatte</translation>
+    </message>
+    <message>
+        <source>Microsoft has retired Office 365 connectors: replace the URL with one from the Workflows app in Teams</source>
+        <comment>routing.teamsConnectorRetired</comment>
+        <translation>Microsoft hat Office-365-Connectors eingestellt: Ersetzen Sie die URL durch eine aus der App „Workflows“ in Teams</translation>
+    </message>
+    <message>
+        <source>expected a metric name without braces or control characters, got &quot;%1&quot;</source>
+        <comment>rules.invalidMetricName</comment>
+        <translation>Metrikname ohne geschweifte Klammern und Steuerzeichen erwartet, „%1“ erhalten</translation>
+    </message>
+    <message>
+        <source>A user of [auth.%2] can sign in as the local administrator %1.</source>
+        <comment>signInSettings.adminUserLinked</comment>
+        <translation>Ein Benutzer von [auth.%2] kann sich als lokaler Administrator %1 anmelden.</translation>
+    </message>
+    <message>
+        <source>Create another local server administrator, name it in [security] admin_user, and review the old account&apos;s permissions.</source>
+        <comment>signInSettings.adminUserLinkedAdvice</comment>
+        <translation>Erstellen Sie einen weiteren lokalen Serveradministrator, tragen Sie ihn in [security] admin_user ein und prüfen Sie die Berechtigungen des alten Kontos.</translation>
+    </message>
+    <message>
+        <source>the mail server rejected the OAuth2 token for [smtp] user</source>
+        <comment>smtp.tokenRejected</comment>
+        <translation>der Mailserver hat das OAuth2-Token für [smtp] user abgelehnt</translation>
+    </message>
+    <message>
+        <source>the mail server does not support non-ASCII addresses (SMTPUTF8)</source>
+        <comment>smtp.utf8Unsupported</comment>
+        <translation>der Mailserver unterstützt keine Adressen mit Nicht-ASCII-Zeichen (SMTPUTF8)</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>
@@ -25585,6 +25753,21 @@ Browser: %3</translation>
     <message>
         <source>Implementation</source>
         <translation>Implementierung</translation>
+    </message>
+    <message>
+        <source>Write the ALERTS series</source>
+        <translation>Serie ALERTS schreiben</translation>
+    </message>
+</context>
+<context>
+    <name>StartingPage</name>
+    <message>
+        <source>Metrics Dashboard is starting</source>
+        <translation>Metrics Dashboard wird gestartet</translation>
+    </message>
+    <message>
+        <source>The server may be waiting for its database. This page reloads automatically.</source>
+        <translation>Der Server wartet möglicherweise auf seine Datenbank. Diese Seite wird automatisch neu geladen.</translation>
     </message>
 </context>
 <context>

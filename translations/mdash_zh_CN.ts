@@ -12488,6 +12488,34 @@
         <source>Your session has ended. Sign in again to continue.</source>
         <translation>您的会话已结束。请重新登录以继续。</translation>
     </message>
+    <message id="alerting.pendingIgnored">
+        <source>No data and errors fire immediately.</source>
+        <translation>无数据和错误会立即触发告警。</translation>
+    </message>
+    <message id="alerting.pendingApplied">
+        <source>No data and errors fire after the rule&apos;s pending period.</source>
+        <translation>无数据和错误在规则的等待期结束后触发告警。</translation>
+    </message>
+    <message id="alerting.applyPending">
+        <source>Apply the pending period</source>
+        <translation>应用等待期</translation>
+    </message>
+    <message id="alerting.ignorePending">
+        <source>Ignore the pending period</source>
+        <translation>忽略等待期</translation>
+    </message>
+    <message id="alerting.eachSeriesIsAlert">
+        <source>This is a Prometheus rule. Each series that the query returns is an alert.</source>
+        <translation>这是一条 Prometheus 规则。查询返回的每个序列都是一条告警。</translation>
+    </message>
+    <message id="source.writeAlerts">
+        <source>Write the ALERTS series</source>
+        <translation>写入 ALERTS 序列</translation>
+    </message>
+    <message id="source.writeAlertsHelp">
+        <source>Lists the alerts of Prometheus rules, for rules and dashboards that read them. Needs remote write.</source>
+        <translation>列出 Prometheus 规则的告警，供读取它们的规则和仪表板使用。需要远程写入。</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -18665,11 +18693,6 @@ IP 地址：%2
         <translation>不含 NUL 的文本</translation>
     </message>
     <message>
-        <source>&quot;sunday&quot; as a separate entry, because the week starts on Sunday</source>
-        <comment>expected.sundayAlone</comment>
-        <translation>单独的“sunday”（因为一周从这天开始）</translation>
-    </message>
-    <message>
         <source>the text of a template</source>
         <comment>expected.templateText</comment>
         <translation>模板的文本</translation>
@@ -20493,11 +20516,6 @@ IP 地址：%2
         <source>expected a URL that starts with http:// or https://</source>
         <comment>integrations.invalidUrl</comment>
         <translation>应为以 http:// 或 https:// 开头的 URL</translation>
-    </message>
-    <message>
-        <source>the mail server is slow: the remaining addresses will be retried</source>
-        <comment>integrations.mailServerSlow</comment>
-        <translation>邮件服务器响应缓慢：将重试其余地址</translation>
     </message>
     <message>
         <source>%1 more not listed</source>
@@ -22955,11 +22973,6 @@ IP 地址：%2
         <translation>应为 %1 秒的正整数倍，实际为 %2</translation>
     </message>
     <message>
-        <source>expected a name of letters, digits, _ and : that does not start with a digit, got &quot;%1&quot;</source>
-        <comment>rules.invalidMetricName</comment>
-        <translation>应为由字母、数字、_ 和 : 组成且不以数字开头的名称，实际为“%1”</translation>
-    </message>
-    <message>
         <source>invalid alert rule: &quot;%1&quot;: notification_settings.%2</source>
         <comment>rules.invalidNotificationSettings</comment>
         <translation>告警规则无效：“%1”：notification_settings.%2</translation>
@@ -25349,6 +25362,161 @@ IP 地址：%2
         <comment>nodes.crashed</comment>
         <translation>%1 已停止响应。</translation>
     </message>
+    <message>
+        <source>Check the database&apos;s free disk space and its standbys. Until it accepts writes, running nodes may be shown as down.</source>
+        <comment>cluster.databaseUnwritableAdvice</comment>
+        <translation>请检查数据库的可用磁盘空间及其备用服务器。在数据库恢复写入之前，运行中的节点可能显示为已宕机。</translation>
+    </message>
+    <message>
+        <source>The evaluation of alert rules is overdue by up to %1 s.</source>
+        <comment>cluster.evaluationOverdue</comment>
+        <translation>告警规则的评估最多已逾期 %1 秒。</translation>
+    </message>
+    <message>
+        <source>Check for slow data sources, overloaded nodes, and database transactions that hold locks.</source>
+        <comment>cluster.evaluationOverdueAdvice</comment>
+        <translation>请检查是否存在缓慢的数据源、过载的节点以及持有锁的数据库事务。</translation>
+    </message>
+    <message>
+        <source>Notifications are delayed. Alert groups whose flush is overdue: %1.</source>
+        <comment>cluster.flushOverdue</comment>
+        <translation>通知已延迟。刷新逾期的告警分组：%1。</translation>
+    </message>
+    <message>
+        <source>Search the node logs for &quot;flush&quot;, and check the database for transactions that hold locks.</source>
+        <comment>cluster.flushOverdueAdvice</comment>
+        <translation>请在节点日志中搜索“flush”，并检查数据库中持有锁的事务。</translation>
+    </message>
+    <message>
+        <source>The database lost commits before %1, probably in a failover.</source>
+        <comment>cluster.lostCommits</comment>
+        <translation>数据库在 %1 之前丢失了已提交的事务，可能是故障转移所致。</translation>
+    </message>
+    <message>
+        <source>Check the latest changes to dashboards, rules, silences and permissions, and use synchronous replication.</source>
+        <comment>cluster.lostCommitsAdvice</comment>
+        <translation>请检查最近对仪表板、规则、静默和权限的更改，并使用同步复制。</translation>
+    </message>
+    <message>
+        <source>a native histogram with custom buckets cannot be recorded: expected exponential buckets</source>
+        <comment>evaluation.customBuckets</comment>
+        <translation>无法记录使用自定义桶的原生直方图：应为指数桶</translation>
+    </message>
+    <message>
+        <source>the result has a native histogram: expected numbers, for example from histogram_count or histogram_quantile</source>
+        <comment>evaluation.nativeHistogram</comment>
+        <translation>结果包含原生直方图：应为数值，例如 histogram_count 或 histogram_quantile 的结果</translation>
+    </message>
+    <message>
+        <source>a range that does not end before it starts</source>
+        <comment>expected.ascendingRange</comment>
+        <translation>结束不早于开始的范围</translation>
+    </message>
+    <message>
+        <source>Not yet notified: the flush of its group is overdue (see the cluster warnings)</source>
+        <comment>history.flushOverdue</comment>
+        <translation>尚未通知：其分组的刷新已逾期（请参阅集群警告）</translation>
+    </message>
+    <message>
+        <source>alerts of new rules get the label grafana_folder, unless you upgrade these nodes before the import: %1</source>
+        <comment>import.olderNodesAddFolder</comment>
+        <translation>除非在导入前升级以下节点，否则新规则的告警会带有 grafana_folder 标签：%1</translation>
+    </message>
+    <message>
+        <source>the rule &quot;%1&quot; reads ALERTS, which is written only if you turn on writeAlertsSeries for its data source, and never in shadow mode</source>
+        <comment>import.readsAlerts</comment>
+        <translation>规则“%1”读取 ALERTS；只有为其数据源开启 writeAlertsSeries 后才会写入该序列，影子模式下从不写入</translation>
+    </message>
+    <message>
+        <source>the rule &quot;%1&quot; reads ALERTS_FOR_STATE, which is not written</source>
+        <comment>import.readsAlertsForState</comment>
+        <translation>规则“%1”读取 ALERTS_FOR_STATE，但该序列不会被写入</translation>
+    </message>
+    <message>
+        <source>Create it with the Workflows app in Teams.</source>
+        <comment>integrationOptions.teamsUrlHelp</comment>
+        <translation>请使用 Teams 中的 Workflows 应用创建。</translation>
+    </message>
+    <message>
+        <source>Timeout</source>
+        <comment>integrationOptions.timeout</comment>
+        <translation>超时</translation>
+    </message>
+    <message>
+        <source>For one request, for example 30s. If empty, the server&apos;s default applies.</source>
+        <comment>integrationOptions.timeoutHelp</comment>
+        <translation>针对单个请求，例如 30s。留空则使用服务器的默认值。</translation>
+    </message>
+    <message>
+        <source>the group has become a supergroup: change the chat ID to %1</source>
+        <comment>integrations.chatMigrated</comment>
+        <translation>该群组已升级为超级群组：请将聊天 ID 改为 %1</translation>
+    </message>
+    <message>
+        <source>the receiver queued the request, but could not process it: %1</source>
+        <comment>integrations.requestFailed</comment>
+        <translation>接收方已将请求加入队列，但无法处理：%1</translation>
+    </message>
+    <message>
+        <source>the receiver queued the request, but did not confirm that it was processed</source>
+        <comment>integrations.requestUnconfirmed</comment>
+        <translation>接收方已将请求加入队列，但未确认已处理</translation>
+    </message>
+    <message>
+        <source>the node aborted the attempt because it was shutting down</source>
+        <comment>notifications.abortedByShutdown</comment>
+        <translation>节点正在关闭，因此中止了此次尝试</translation>
+    </message>
+    <message>
+        <source>the node aborted the attempt because it could not renew its lease in the database in time</source>
+        <comment>notifications.abortedWithoutLease</comment>
+        <translation>节点未能及时在数据库中续订租约，因此中止了此次尝试</translation>
+    </message>
+    <message>
+        <source>the receiver has asked for a pause (Retry-After)</source>
+        <comment>notifications.paused</comment>
+        <translation>接收方要求暂停（Retry-After）</translation>
+    </message>
+    <message>
+        <source>It may be a duplicate, because the database had lost commits.</source>
+        <comment>notifications.possibleDuplicateAfterLoss</comment>
+        <translation>由于数据库丢失了已提交的事务，该通知可能重复。</translation>
+    </message>
+    <message>
+        <source>restored from the node&apos;s journal after the database lost commits</source>
+        <comment>notifications.restoredFromJournal</comment>
+        <translation>数据库丢失已提交的事务后，已从节点的投递日志恢复</translation>
+    </message>
+    <message>
+        <source>Microsoft has retired Office 365 connectors: replace the URL with one from the Workflows app in Teams</source>
+        <comment>routing.teamsConnectorRetired</comment>
+        <translation>Microsoft 已停用 Office 365 连接器：请改用 Teams 中 Workflows 应用生成的 URL</translation>
+    </message>
+    <message>
+        <source>expected a metric name without braces or control characters, got &quot;%1&quot;</source>
+        <comment>rules.invalidMetricName</comment>
+        <translation>应为不含花括号和控制字符的指标名称，实际为“%1”</translation>
+    </message>
+    <message>
+        <source>A user of [auth.%2] can sign in as the local administrator %1.</source>
+        <comment>signInSettings.adminUserLinked</comment>
+        <translation>[auth.%2] 的某个用户可以以本地管理员 %1 的身份登录。</translation>
+    </message>
+    <message>
+        <source>Create another local server administrator, name it in [security] admin_user, and review the old account&apos;s permissions.</source>
+        <comment>signInSettings.adminUserLinkedAdvice</comment>
+        <translation>请创建另一个本地服务器管理员，将其填入 [security] admin_user，并检查旧账户的权限。</translation>
+    </message>
+    <message>
+        <source>the mail server rejected the OAuth2 token for [smtp] user</source>
+        <comment>smtp.tokenRejected</comment>
+        <translation>邮件服务器拒绝了 [smtp] user 的 OAuth2 令牌</translation>
+    </message>
+    <message>
+        <source>the mail server does not support non-ASCII addresses (SMTPUTF8)</source>
+        <comment>smtp.utf8Unsupported</comment>
+        <translation>邮件服务器不支持非 ASCII 地址（SMTPUTF8）</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>
@@ -25524,6 +25692,21 @@ IP 地址：%2
     <message>
         <source>Implementation</source>
         <translation>实现</translation>
+    </message>
+    <message>
+        <source>Write the ALERTS series</source>
+        <translation>写入 ALERTS 序列</translation>
+    </message>
+</context>
+<context>
+    <name>StartingPage</name>
+    <message>
+        <source>Metrics Dashboard is starting</source>
+        <translation>Metrics Dashboard 正在启动</translation>
+    </message>
+    <message>
+        <source>The server may be waiting for its database. This page reloads automatically.</source>
+        <translation>服务器可能正在等待数据库。此页面会自动重新加载。</translation>
     </message>
 </context>
 <context>
