@@ -5,7 +5,7 @@ import time
 
 from faultproxy import FaultProxy
 
-WRITE = re.compile(r"(?:INSERT INTO|DELETE FROM) \w+|UPDATE \w+(?: \w+)? SET \w+(?: = '\w+')?")
+WRITE = re.compile(r"(?:INSERT INTO|DELETE FROM) \w+|UPDATE \w+(?: \w+)? SET .*?(?= WHERE |$)")
 
 
 class PostgresReader:
@@ -49,7 +49,7 @@ class MysqlReader:
 
 class CommitFault:
     """Fires once, "before" or "after" the first commit that `wanted` accepts. Several proxies can share it. A commit is described by
-    its writes, such as "INSERT INTO star, UPDATE org SET name"."""
+    its writes, such as "INSERT INTO star, UPDATE org SET name = ?"."""
 
     def __init__(self, moment, wanted):
         self.moment, self.wanted = moment, wanted
