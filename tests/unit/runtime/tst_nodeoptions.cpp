@@ -56,6 +56,12 @@ private Q_SLOTS:
         QCOMPARE(smtpOf({u"host=[::1]:465"_s})->url, std::string("smtps://[::1]:465/"));
     }
 
+    void smtp_waitsAsLongAsRfc5321Recommends()
+    {
+        QCOMPARE(smtpOf({})->timeout, Millis(std::chrono::minutes(5)));
+        QCOMPARE(smtpOf({})->dataTimeout, Millis(std::chrono::minutes(10)));
+    }
+
     void smtp_namesMissingOAuthSettings()
     {
         QVERIFY(smtpOf({u"oauth2_client_id=a"_s}).error().detail.contains("oauth2_token_url"_L1));
