@@ -81,7 +81,7 @@ part_outage() {
 
 part_prometheus() {
     install_packages postgresql prometheus prometheus-alertmanager python3-pytest python3-requests python3-yaml
-    /usr/bin/python3 -B -m pytest -q -rfP -p no:cacheprovider tests/http/extended/try_reference.py
+    /usr/bin/python3 -B -m pytest -q -rfP -p no:cacheprovider tests/http/extended/try_origin.py tests/http/extended/try_reference.py
 }
 
 part_pods() {

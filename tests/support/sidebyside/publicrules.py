@@ -49,7 +49,7 @@ def accepted(groups: list[list[dict]]) -> list[list[dict]]:
     """Without the rules that Debian's Prometheus rejects, and those that return a scalar."""
     with tempfile.NamedTemporaryFile("w") as file:
         yaml.safe_dump({"groups": [{"name": str(i), "rules": [*map(during_the_run, rules)]} for i, rules in enumerate(groups)]}, file)
-        errors = subprocess.run(["promtool", "check", "rules", file.name], capture_output=True, text=True, timeout=120).stderr
+        errors = subprocess.run(["promtool", "check", "rules", "--lint=none", file.name], capture_output=True, text=True).stderr
     rejected = {(int(group), int(rule)) for group, rule in re.findall(r'group "(\d+)", rule (\d+)', errors)}
     print(f"{sum(map(len, groups))} rules, of which {len(rejected)} are left out\n{errors}")
     return [kept for i, rules in enumerate(groups) if (kept := [rule for k, rule in enumerate(rules, 1) if (i, k) not in rejected])]
