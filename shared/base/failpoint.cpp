@@ -140,7 +140,7 @@ Result<void> FailPoints::reach(FailPoint point) const
             continue;
         switch (rule->action) {
         case Action::Exit: kill(getpid(), SIGKILL); break;
-        case Action::Stop: kill(getpid(), SIGSTOP); break;
+        case Action::Stop: raise(SIGSTOP); break; // kill() could let this thread run on for a moment
         case Action::Error: return fail(ErrorCode::Unavailable, u"error injected by MD_FAILPOINT"_s);
         case Action::Delay: std::this_thread::sleep_for(std::chrono::milliseconds(rule->value)); break;
         case Action::CutDatabase: cutConnectionsTo(rule->value); break;
