@@ -228,7 +228,9 @@ Result<std::string> FlushWriter::addNotification(const LockedGroup &group, const
                                 .decidedAt = group.now,
                                 .claimedAt = group.now,
                                 .configVersion = input.config.version};
-    const QString problem = integration->isShadowed ? QString() : m_node.unsendableReason(*integration);
+    if (!integration->isShadowed && !m_unsendableReasons.contains(integration))
+        m_unsendableReasons[integration] = m_node.unsendableReason(*integration);
+    const QString &problem = m_unsendableReasons[integration];
     const bool isOpen = problem.isEmpty() && !integration->isShadowed;
     const bool isOwned = isOpen && m_node.takeSlot(group.orgId, *integration);
     const NotificationState state = integration->isShadowed ? NotificationState::Shadowed

@@ -96,6 +96,7 @@ private:
     IncidentKeys m_incidentKeys;
     SqlValues m_unlockedQueued; // keys of the groups' queued notifications, until one must be superseded
     std::map<std::string, qint64> m_queuedFences; // from then on, those that are locked
+    std::map<const Integration *, QString> m_unsendableReasons;
     SqlValues m_superseded, m_cancelled;
     std::vector<ColumnValues> m_groupRows, m_outboxRows, m_ruleRows;
     std::vector<NotificationLogStore::Change> m_logChanges;

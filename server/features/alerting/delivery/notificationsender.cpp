@@ -71,15 +71,16 @@ bool NotificationSender::isSending(const std::string &idempotencyKey) const
 void NotificationSender::send(const std::vector<Order> &orders)
 {
     DeliveryAttempts accepted;
+    CheckedIntegrations checked;
     for (const Order &order : orders) {
-        if (DeliveryAttemptPtr attempt = accept(order))
+        if (DeliveryAttemptPtr attempt = accept(order, checked))
             accepted.push_back(std::move(attempt));
     }
     post(&Work::accepted, accepted);
 }
 
 /// Returns null if the attempt has already ended.
-DeliveryAttemptPtr NotificationSender::accept(const Order &order)
+DeliveryAttemptPtr NotificationSender::accept(const Order &order, CheckedIntegrations &checked)
 {
     const ClaimedNotification &message = order.message;
     const Integration *integration = findIntegration(*order.config, message.integrationUid).second;
@@ -101,14 +102,16 @@ DeliveryAttemptPtr NotificationSender::accept(const Order &order)
     if (!integration)
         return endAs(DeliveryResult::Rejected,
                      userText("notifications.integrationRemoved", u"the integration was removed from its contact point"_s));
-    if (const UserText problem = unsendableReason(*integration); !problem.isEmpty())
-        return endAs(DeliveryResult::Rejected, problem);
+    if (!checked.contains(integration))
+        checked[integration] = {unsendableReason(*integration), rateLimitKey(*integration)};
+    const CheckedIntegration &known = checked[integration];
+    if (!known.problem.isEmpty())
+        return endAs(DeliveryResult::Rejected, known.problem);
     if (const QString problem = attempt->outgoing.urlProblem(); !problem.isEmpty())
         return endAs(DeliveryResult::Rejected, problem);
-    if (const std::string key = rateLimitKey(attempt->outgoing); !key.empty()) {
+    attempt->hasFixedTarget = !known.rateLimitKey.empty();
+    if (const std::string key = attempt->hasFixedTarget ? known.rateLimitKey : rateLimitKey(attempt->outgoing); !key.empty())
         attempt->target = m_targetKey.sign(key).toHex().toStdString();
-        attempt->hasFixedTarget = key == rateLimitKey(*integration);
-    }
     return attempt;
 }
 

@@ -74,8 +74,15 @@ private:
         DeliveryAttempts accepted, connected, ended;
         bool isLast = false;
     };
+    /// What is the same for all notifications of an integration.
+    struct CheckedIntegration
+    {
+        UserText problem;
+        std::string rateLimitKey; // empty if it depends on the notification
+    };
+    using CheckedIntegrations = std::map<const Integration *, CheckedIntegration>;
 
-    [[nodiscard]] DeliveryAttemptPtr accept(const Order &order);
+    [[nodiscard]] DeliveryAttemptPtr accept(const Order &order, CheckedIntegrations &checked);
     void post(DeliveryAttempts Work::*step, const DeliveryAttempts &attempts);
     void requestArming(const DeliveryAttemptPtr &attempt);
     void explainAbort(DeliveryAttempt &attempt) const;

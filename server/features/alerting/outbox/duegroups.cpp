@@ -2,10 +2,31 @@
 
 #include "base/try.h"
 #include "features/alerting/outbox/queuesql.h"
+#include "platform/storage/dialect.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+namespace {
+
+/// An alert storm fills tables long before autovacuum notices. With plans made for small tables, PostgreSQL would read all rows for each
+/// batch.
+Result<void> analyseGrownTables(Database &database)
+{
+    const auto tables = TRY(database.select(
+        u"SELECT relname FROM pg_class WHERE relname IN ('alert_group', 'alert_group_member', 'alert_instance', 'alert_transition',"
+        " 'alert_told', 'alert_outbox', 'alert_message_rule') AND pg_table_is_visible(oid) AND pg_has_role(relowner, 'USAGE')"
+        " AND (pg_relation_size(oid) / 8192 > 3.0 * relpages + 8 OR pg_stat_get_live_tuples(oid) > 3 * reltuples + 500)"_s,
+        {}, [](const Row &row) { return row.text(0); }));
+    if (tables.empty())
+        return {};
+    return database.transact([&](Transaction &) -> Result<void> {
+        TRY(database.run(u"SET LOCAL default_statistics_target = 3"_s)); // a sample of 900 rows
+        return database.run(u"ANALYZE (SKIP_LOCKED) "_s + QStringList(tables.begin(), tables.end()).join(u','));
+    });
+}
+
+} // namespace
 
 QString hasFinishedWaitingSql()
 {
@@ -39,6 +60,9 @@ Result<DueGroups> findDueGroups(Database &database)
     }));
     if (due.longestDelay > Millis(0) || isAnyWaiting)
         due.ids = TRY(database.select(queue, {}, [](const Row &row) { return row.utf8(0); }));
+    constexpr std::size_t stormSize = 128;
+    if (due.ids.size() > stormSize && database.dialect().kind() == DatabaseKind::Postgres)
+        static_cast<void>(analyseGrownTables(database)); // a failure only costs time
     return due;
 }
 
