@@ -13,12 +13,14 @@ LABELS = [{"alertname": "Disk", "team": "db", "site": 'Köln "2"', "env": "prod"
     {"instance": "b", "job": "node"}, {"instance": "a", "job": "node"}, {"instance": "c", "job": "api"}, {"instance": "a"},
     {"mount": "/", "disk": "1"}, {"mount": "/var"}, {"disk": "2"})] + [{"alertname": "Other"}]
 GROUPS = 2
+ATTACHED = {"links": [{"href": "https://example.org/{{ .Status }}", "text": "Runbook"}, {"href": "{{ .CommonLabels.absent }}", "text": "None"}],
+            "images": [{"src": "https://example.org/a.png", "alt": "{{ .Status }}", "href": "https://example.org/"}]}
 
 
 def configuration(url):
     nested = {"matchers": ['site=~"K.*"', 'env!="a\\"b"'], "group_by": ["site", "alertname"], "receiver": "db.team"}
     integrations = {"webhook_configs": [{"url": f"{url}/all"}, {"url": f"{url}/few", "max_alerts": 2}],
-                    "pagerduty_configs": [{"routing_key": "k", "url": f"{url}/pagerduty"}],
+                    "pagerduty_configs": [{"routing_key": "k", "url": f"{url}/pagerduty", **ATTACHED}],
                     "opsgenie_configs": [{"api_key": "k", "api_url": f"{url}/opsgenie/"}],
                     "victorops_configs": [{"api_key": "k", "routing_key": "r", "api_url": f"{url}/victorops/"}]}
     return json.dumps({"route": {"receiver": "rest", "group_wait": "1s", "group_interval": "1s",
@@ -80,6 +82,12 @@ def test_a_webhook_gets_the_body_of_alertmanager(sent, path):
     for key, expected in theirs.items():  # the node's body also has Grafana's fields
         body = ours[key] | {"alerts": [{field: alert[field] for field in expected["alerts"][0]} for alert in ours[key]["alerts"]]}
         assert {field: body[field] for field in expected} == expected
+
+
+@pytest.mark.parametrize("field", ATTACHED)
+def test_pagerduty_gets_the_links_and_images_of_alertmanager(sent, field):
+    theirs, ours = ([body[field] for body in bodies(mock, "/pagerduty")] for mock in sent[:2])
+    assert ours == theirs
 
 
 @pytest.mark.parametrize("path, field", [("/pagerduty", "dedup_key"), ("/opsgenie", "alias"), ("/victorops", "entity_id")])

@@ -1,10 +1,14 @@
 """What individual services require of a sender, beyond the format of a request."""
+import json
 import re
+import ssl
 import threading
 
 import pytest
 
+from certificates import make_certificates
 from httpmock import HttpMock
+from ports import wait_until
 from services import KEY, Services
 
 pytestmark = pytest.mark.only_on("sqlite")
@@ -111,3 +115,24 @@ def test_timeouts_can_be_set(node, timeout, has_token, error):
         result = send_test(node, {"type": "webhook", "settings": {"url": mock.url, "timeout": timeout, "http_config": {"oauth2": oauth2}}})
         ended.set()
     assert error in result["error"]
+
+
+def test_imported_receivers_inherit_tls_settings_and_report_what_they_drop(make_node, tmp_path):
+    make_certificates(tmp_path)
+    context = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH, cafile=tmp_path / "ca.pem")
+    context.load_cert_chain(tmp_path / "server.pem", tmp_path / "server.key")
+    context.verify_mode = ssl.CERT_REQUIRED
+    mock = HttpMock()
+    mock.socket, url = context.wrap_socket(mock.socket, server_side=True), mock.url.replace("http:", "https:")
+    tls = {name: (tmp_path / file).read_text() for name, file in (("ca", "ca.pem"), ("cert", "server.pem"), ("key", "server.key"))}
+    kinds = {"webhook": {"url": url}, "slack": {"api_url": url}, "discord": {"webhook_url": url}, "msteams": {"webhook_url": url},
+             "pagerduty": {"url": url, "routing_key": KEY}, "opsgenie": {"api_url": url, "api_key": KEY},
+             "telegram": {"api_url": url, "bot_token": KEY, "chat_id": 1}, "victorops": {"api_url": url, "api_key": KEY, "routing_key": "r"}}
+    config = {"global": {"http_config": {"tls_config": tls, "bearer_token": KEY}}, "route": {"receiver": "all", "group_wait": "0s"},
+              "receivers": [{"name": "all", **{f"{kind}_configs": [each] for kind, each in kinds.items()}}]}
+    with mock:
+        api = make_node().start().api()
+        report = api("POST", "/api/alerting/import", json={"files": [{"name": "alertmanager.yml", "content": json.dumps(config)}]}).text
+        assert set(re.findall(r"no effect on (\w+)_configs", report)) == kinds.keys() - {"webhook"} and "tls_config" not in report
+        api("POST", "/api/alertmanager/grafana/api/v2/alerts", json=[{"labels": {"alertname": "A"}}]).raise_for_status()
+        wait_until(lambda: len(mock.requests) == len(kinds), 30, "all receivers are notified")

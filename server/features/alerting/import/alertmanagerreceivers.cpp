@@ -20,7 +20,10 @@ struct ReceiverKind
 };
 
 /// Common to all types that send by HTTP.
-constexpr char receiverHttpSettings[] = "timeout ~proxy_url ~no_proxy ~proxy_connect_header ~follow_redirects";
+constexpr char receiverHttpSettings[] =
+    "timeout ~proxy_url ~no_proxy ~proxy_connect_header ~follow_redirects"
+    " ~tls_config.insecure_skip_verify:tlsConfig.insecureSkipVerify ~tls_config.ca:tlsConfig.caCertificate"
+    " ~tls_config.cert:tlsConfig.clientCertificate ~tls_config.key:tlsConfig.clientKey";
 
 // A global setting such as `slack_api_url` applies if a slack receiver has no `api_url`.
 constexpr ReceiverKind receiverKinds[] = {
@@ -34,7 +37,7 @@ constexpr ReceiverKind receiverKinds[] = {
     {"opsgenie", "opsgenie", "api_key:apiKey api_url:apiUrl message description priority responders"},
     {"pagerduty", "pagerduty",
      "service_key:integrationKey routing_key:integrationKey url description:summary severity class component group source client"
-     " client_url details"},
+     " client_url details links images"},
     {"pushover", "pushover", "token:apiToken user_key:userKey title message device sound priority retry expire html"},
     {"rocketchat", "rocketchat", "api_url token token_id", false},
     {"slack", "slack",
@@ -49,8 +52,6 @@ constexpr ReceiverKind receiverKinds[] = {
     {"webhook", "webhook",
      "url max_alerts:maxAlerts ~basic_auth.username:username ~basic_auth.password:password ~bearer_token:authorization_credentials"
      " ~authorization.type:authorization_scheme ~authorization.credentials:authorization_credentials"
-     " ~tls_config.insecure_skip_verify:tlsConfig.insecureSkipVerify ~tls_config.ca:tlsConfig.caCertificate"
-     " ~tls_config.cert:tlsConfig.clientCertificate ~tls_config.key:tlsConfig.clientKey"
      " ~oauth2.client_id ~oauth2.client_secret ~oauth2.token_url ~oauth2.scopes ~oauth2.endpoint_params"
      " ~oauth2.tls_config.insecure_skip_verify:~oauth2.tls_config.insecureSkipVerify ~oauth2.tls_config.ca:~oauth2.tls_config.caCertificate"
      " ~oauth2.tls_config.cert:~oauth2.tls_config.clientCertificate ~oauth2.tls_config.key:~oauth2.tls_config.clientKey"
@@ -144,6 +145,25 @@ Result<void> adaptReceiverSettings(std::string_view type, ReceiverSettings &sett
     return {};
 }
 
+/// `[{href: a}, {href: b}]` becomes `{"1.href": "a", "2.href": "b"}`.
+Result<std::string> numberedPairsOf(const YamlValue &list)
+{
+    std::string text;
+    JsonWriter json(text);
+    json.beginObject();
+    for (int number = 0; const YamlValue &item : list.elements()) {
+        if (!item.isMapping())
+            return fail(ErrorCode::InvalidInput, userText("validation.notKeyValueObject", u"expected an object of names and values"_s));
+        const std::string prefix = std::to_string(++number) + '.';
+        for (const auto &[name, value] : item.members()) {
+            const QString field = TRY(value.text());
+            json.member(prefix + name.toStdString(), field);
+        }
+    }
+    json.endObject();
+    return text;
+}
+
 /// The settings collected so far for an integration.
 struct MappedReceiver
 {
@@ -159,6 +179,8 @@ struct MappedReceiver
             return value.boolean(false).map(jsonOf<bool>).map(setJson);
         if (option && name == "html"_L1 && !option->isTemplate())
             return value.boolean(false).map([&](bool isOn) { texts.insert(name, isOn ? u"true"_s : u"false"_s); });
+        if (option && (name == "links"_L1 || name == "images"_L1) && value.isList())
+            return numberedPairsOf(value).map(setJson);
         const bool takesMany = !option || option->kind == IntegrationOption::Kind::TemplatePairs ||
                                option->kind == IntegrationOption::Kind::Pairs || name.endsWith("scopes"_L1);
         if (takesMany && (value.isMapping() || value.isList()))
@@ -166,6 +188,17 @@ struct MappedReceiver
         if (name == "retry"_L1 || name == "expire"_L1)
             return readYamlDuration(value, {}).map([&](Millis time) { setJson(std::to_string(time.count() / 1'000)); });
         return value.text().map([&](const QString &text) { texts.insert(name, text); });
+    }
+
+    /// Alertmanager's paths that take effect. A Slack webhook gets no token.
+    [[nodiscard]] QStringList usedPaths(const ReceiverSettings &names) const
+    {
+        QStringList paths = names.keys() << proxyFromEnvironment;
+        if (texts.contains(u"token"_s))
+            paths << u"http_config.authorization.type"_s;
+        else
+            paths.removeIf([&](const QString &path) { return names.value(path) == "token"_L1; });
+        return paths;
     }
 
     [[nodiscard]] std::string json() const
@@ -214,6 +247,15 @@ AlertmanagerReceivers::AlertmanagerReceivers(const ImportReader &reader, const Y
     }
 }
 
+/// Reports, once for each type, the settings of the global `http_config` that are not among the @p used paths.
+void AlertmanagerReceivers::reportUnusedGlobals(const QString &member, const QStringList &used) const
+{
+    for (const auto &[path, value] : m_global) {
+        if (path.startsWith("http_config."_L1) && !used.contains(path) && m_reportedGlobals.insert(member + path).second)
+            m_reader.skip(value, userText("import.settingUnusedByType", u"this setting has no effect on %1"_s, member));
+    }
+}
+
 Result<IntegrationDraft> AlertmanagerReceivers::read(const QString &member, const YamlValue &config) const
 {
     const auto kind = std::ranges::find_if(
@@ -247,6 +289,8 @@ Result<IntegrationDraft> AlertmanagerReceivers::read(const QString &member, cons
     if (type->type == "email") // Alertmanager sends one e-mail to all addresses
         mapped.others.emplace_back("singleEmail", "true");
     TRY(adaptReceiverSettings(type->type, mapped.texts));
+    if (type->option("http_config.proxy_url") && !config["http_config"].exists())
+        reportUnusedGlobals(member, mapped.usedPaths(names));
     const bool sendResolved = TRY(config["send_resolved"].boolean(kind->sendResolved));
     std::string text;
     JsonWriter json(text);

@@ -13,8 +13,11 @@ public:
     [[nodiscard]] Result<IntegrationDraft> read(const QString &member, const YamlValue &config) const;
 
 private:
+    void reportUnusedGlobals(const QString &member, const QStringList &used) const;
+
     const ImportReader &m_reader;
     std::map<QString, YamlValue> m_global; // by path
+    mutable std::set<QString> m_reportedGlobals;
 };
 
 /// Sets `matchRe` on the integrations that send Alertmanager's group key, because a stored policy does not record how its matchers were

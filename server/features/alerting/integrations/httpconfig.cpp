@@ -26,6 +26,7 @@ void setHttpConfig(EgressRequest &request, const IntegrationSettings &settings)
     using enum EgressRequest::Redirects;
     const bool hasSecretInBody = settings.type().type == "pagerduty" || settings.type().type == "pushover";
     request.redirects = !settings.isOn("http_config.follow_redirects") ? None : hasSecretInBody ? SameOrigin : AnyOrigin;
+    setTlsConfig(request, settings, "tlsConfig.");
     setProxyConfig(request, settings, "http_config.");
 }
 

@@ -10,7 +10,7 @@ namespace mdash {
 void setTlsConfig(EgressRequest &request, const IntegrationSettings &settings, const std::string &prefix);
 /// Leaves the request unchanged unless the settings have a `proxy_url`.
 void setProxyConfig(EgressRequest &request, const IntegrationSettings &settings, const std::string &prefix);
-/// Applies the integration's proxy and redirect settings.
+/// Applies the integration's TLS, proxy and redirect settings.
 void setHttpConfig(EgressRequest &request, const IntegrationSettings &settings);
 
 } // namespace mdash

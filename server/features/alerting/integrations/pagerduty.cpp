@@ -1,6 +1,7 @@
 #include "features/alerting/integrations/servicerequests.h"
 
 #include "base/asciitext.h"
+#include "base/utf8.h"
 #include "features/alerting/integrations/servicetext.h"
 
 namespace mdash {
@@ -24,6 +25,36 @@ void writePagerDutyPayload(JsonWriter &json, const OutgoingNotification &message
     json.endObject().endObject();
 }
 
+using PagerDutyItems = std::vector<std::map<std::string, std::string>>;
+
+/// Groups pairs such as `1.href` and `1.text` by their number. As in Alertmanager, an item whose URL is empty is omitted.
+PagerDutyItems pagerDutyItems(const SettingPairs &pairs, const std::string &urlField)
+{
+    std::map<int, PagerDutyItems::value_type> byNumber;
+    for (const auto &[name, text] : pairs)
+        byNumber[fromUtf8(name).section(u'.', 0, 0).toInt()][lowered(name.substr(name.find('.') + 1))] = text;
+    PagerDutyItems items;
+    for (auto &[number, fields] : byNumber) {
+        if (!fields[urlField].empty())
+            items.push_back(std::move(fields));
+    }
+    return items;
+}
+
+void writePagerDutyItems(JsonWriter &json, std::string_view name, const PagerDutyItems &items)
+{
+    if (items.empty())
+        return;
+    json.key(name).beginArray();
+    for (const auto &fields : items) {
+        json.beginObject();
+        for (const auto &[field, text] : fields)
+            json.member(field, text);
+        json.endObject();
+    }
+    json.endArray();
+}
+
 } // namespace
 
 ServiceRequests pagerDutyRequests(const OutgoingNotification &message)
@@ -33,10 +64,15 @@ ServiceRequests pagerDutyRequests(const OutgoingNotification &message)
     json.beginObject().member("routing_key", message.settings.text("integrationKey")).member("dedup_key", message.incidentKey());
     json.member("event_action", message.isFiring() ? "trigger" : "resolve");
     writePagerDutyPayload(json.key("payload"), message);
+    PagerDutyItems links = pagerDutyItems(message.renderedPairs("links"), "href");
+    PagerDutyItems images = pagerDutyItems(message.renderedPairs("images"), "src");
+    if (links.empty())
+        links.push_back({{"href", message.link()}, {"text", "Show alerts"}});
     if (const std::string url = message.imageUrl(); url.starts_with("https://")) // PagerDuty accepts only https URLs
-        json.key("images").beginArray().beginObject().member("src", url).endObject().endArray();
-    json.member("client", message.rendered("client")).member("client_url", message.rendered("client_url")).key("links").beginArray();
-    json.beginObject().member("href", message.link()).member("text", "Show alerts").endObject().endArray().endObject();
+        images.push_back({{"src", url}});
+    writePagerDutyItems(json, "links", links);
+    writePagerDutyItems(json, "images", images);
+    json.member("client", message.rendered("client")).member("client_url", message.rendered("client_url")).endObject();
     return {jsonPost(message.settings.text("url"), std::move(body))};
 }
 

@@ -2,7 +2,6 @@
 
 #include "base/asciitext.h"
 #include "features/alerting/integrations/alertmanagerformat.h"
-#include "features/alerting/integrations/httpconfig.h"
 #include "platform/crypto/digest.h"
 
 namespace mdash {
@@ -64,7 +63,6 @@ ServiceRequests webhookRequests(const OutgoingNotification &message)
                          settings.text("authorization_scheme") + ' ' + settings.text("authorization_credentials"));
     if (settings.isSet("hmacConfig.secret"))
         signWebhook(request, message);
-    setTlsConfig(request, settings, "tlsConfig.");
     return {std::move(request)};
 }
 

@@ -70,6 +70,8 @@ Result<void> checkSettingPairs(const IntegrationOption &option, const SettingPai
         const QString place = fromUtf8(option.name + '.' + name);
         if (option.kind == IntegrationOption::Kind::TemplatePairs)
             TRY(checkTemplate(place, text));
+        if (option.name == "links" || option.name == "images")
+            TRY(checkSettingWord(option.name, name.substr(name.find('.') + 1), option.name == "links" ? "href text" : "src alt href"));
         const bool isHeader = !name.empty() && std::ranges::all_of(name, [](char c) { return isWord(c) || c == '-' || c == '.'; }) &&
                               text.find_first_of("\r\n") == std::string::npos;
         if ((option.name == "headers" || isProxySetting(option.name)) && !isHeader)

@@ -46,6 +46,10 @@ const OptionRow ofAll[] = {
      userText("integrationOptions.fallbackToHelp", u"A contact point that is notified instead of the next integration."_s)},
 };
 const OptionRow ofHttp[] = {
+    {"tlsConfig.insecureSkipVerify", Switch, userText("integrationOptions.skipTlsVerify", u"Skip TLS verification"_s)},
+    {"tlsConfig.caCertificate*", Lines, userText("integrationOptions.caCertificate", u"CA certificate"_s)},
+    {"tlsConfig.clientCertificate*", Lines, userText("integrationOptions.clientCertificate", u"Client certificate"_s)},
+    {"tlsConfig.clientKey*", Lines, userText("integrationOptions.clientKey", u"Client key"_s)},
     {"http_config.proxy_url", Url, userText("integrationOptions.proxyUrl", u"Proxy URL"_s), "",
      userText("integrationOptions.proxyUrlHelp", u"Only administrators may set a proxy."_s)},
     {"http_config.no_proxy", Text, userText("integrationOptions.noProxy", u"No proxy for"_s), "",
@@ -111,6 +115,10 @@ const OptionRow pagerDuty[] = {
      "firing: {{ template \"__text_alert_list\" .Alerts.Firing }}\nresolved: {{ template \"__text_alert_list\" .Alerts.Resolved }}\n"
      "num_firing: {{ len .Alerts.Firing }}\nnum_resolved: {{ len .Alerts.Resolved }}",
      userText("integrationOptions.headersHelp", u"One name: value per line."_s)},
+    {"links", TemplatePairs, userText("integrationOptions.links", u"Links"_s), "",
+     userText("integrationOptions.linksHelp", u"One name: value per line. The names are 1.href, 1.text, 2.href and so on."_s)},
+    {"images", TemplatePairs, userText("integrationOptions.images", u"Images"_s), "",
+     userText("integrationOptions.imagesHelp", u"One name: value per line. The names are 1.src, 1.alt, 1.href, 2.src and so on."_s)},
     {"url", Url, userText("integrationOptions.apiUrl", u"API URL"_s), "https://events.pagerduty.com/v2/enqueue"},
     matchRe,
 };
@@ -208,10 +216,6 @@ const OptionRow webhook[] = {
     {"hmacConfig.header", Text, userText("integrationOptions.signatureHeader", u"Signature header"_s), "X-Grafana-Alerting-Signature"},
     {"hmacConfig.timestampHeader", Text, userText("integrationOptions.timestampHeader", u"Timestamp header"_s), "",
      userText("integrationOptions.timestampHeaderHelp", u"If set, a timestamp is sent in this header and included in the signature."_s)},
-    {"tlsConfig.insecureSkipVerify", Switch, userText("integrationOptions.skipTlsVerify", u"Skip TLS verification"_s)},
-    {"tlsConfig.caCertificate*", Lines, userText("integrationOptions.caCertificate", u"CA certificate"_s)},
-    {"tlsConfig.clientCertificate*", Lines, userText("integrationOptions.clientCertificate", u"Client certificate"_s)},
-    {"tlsConfig.clientKey*", Lines, userText("integrationOptions.clientKey", u"Client key"_s)},
     {"http_config.oauth2.token_url", Url, userText("integrationOptions.oauthTokenUrl", u"OAuth2 token URL"_s)},
     {"http_config.oauth2.client_id", Text, userText("integrationOptions.oauthClientId", u"OAuth2 client ID"_s)},
     {"http_config.oauth2.client_secret*", Text, userText("integrationOptions.oauthClientSecret", u"OAuth2 client secret"_s)},
