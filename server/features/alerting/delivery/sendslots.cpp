@@ -33,7 +33,7 @@ void SendSlots::release(const Key &key, bool isMail, Outcome outcome, Millis now
     Usage &usage = m_integrations[key];
     usage.releasedAt = now;
     if (outcome != Outcome::NotAttempted)
-        usage.limit = outcome == Outcome::Delivered ? std::min(usage.limit + 1, maxPerIntegration) : 1;
+        usage.limit = outcome == Outcome::Delivered ? std::min(usage.limit + 1, maxPerIntegration) : initialPerIntegration;
 }
 
 void SendSlots::pause(const Key &key, Millis until)

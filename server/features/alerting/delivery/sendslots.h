@@ -14,7 +14,7 @@ namespace mdash {
 class SendSlots
 {
 public:
-    /// An integration gains a slot with each delivery, and has only one after a failure.
+    /// An integration gains a slot with each delivery. It returns to the initial number after a failure, and to one after a pause.
     static constexpr int initialPerIntegration = 8, maxPerIntegration = 32, maxPerMailIntegration = 4;
     /// From this number on, only an integration with nothing in flight gets a slot.
     static constexpr int shared = 128;

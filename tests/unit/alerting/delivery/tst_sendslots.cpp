@@ -30,7 +30,9 @@ private Q_SLOTS:
             while (all.open() > 0)
                 all.release(hook, false, outcome, 0ms);
         }
-        QCOMPARE(limits, (QList{8, 16, 32, 32, 32, 1, 1, 2}));
+        QCOMPARE(limits, (QList{8, 16, 32, 32, 32, 8, 8, 16}));
+        all.pause(hook, 0ms);
+        QCOMPARE(takeAll(all, hook), 1);
         QCOMPARE(takeAll(all, {OrgId{1}, u"mail"_s}, true), 4);
     }
 
