@@ -1,5 +1,6 @@
 #include "platform/cluster/eventbus.h"
 
+#include "platform/cluster/lostcommits.h"
 #include "platform/storage/dialect.h"
 
 #include <QLoggingCategory>
@@ -101,14 +102,20 @@ std::chrono::milliseconds EventBus::interval() const
 
 void EventBus::run()
 {
+    qint64 unread = 0; // the newest event that this node has committed since it last read the log
     while (!m_isStopping) {
         if (m_redis)
             m_redis->keepConnected();
-        if (const qint64 announced = m_announced.exchange(0); announced > 0 && m_redis)
+        const qint64 announced = m_announced.exchange(0);
+        unread = std::max(unread, announced);
+        if (announced > 0 && m_redis)
             m_redis->ring(QByteArray::number(announced));
         m_lookedAt = std::chrono::steady_clock::now();
-        if (look())
+        if (look()) {
             m_caughtUpAt = steadyMs();
+            if (unread <= m_position || recordLostCommits(*m_database, u"a change that this node made"_s))
+                unread = 0;
+        }
         m_isRedisAway = m_redis && !m_redis->isConnected();
         m_isBellSure = isListening() || (m_redis && m_redis->isConnected());
         waitForBell();

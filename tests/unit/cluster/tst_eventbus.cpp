@@ -88,6 +88,22 @@ private Q_SLOTS:
         QCOMPARE(listener.bus.lag(), 0ms);
     }
 
+    void ownEvent_thatIsGoneBeforeItIsReadIsALostCommit()
+    {
+        TEST_DATABASE(database);
+        const auto isLossRecorded = [&] {
+            return **database->selectOne(u"SELECT commits_lost_at FROM database_timeline"_s, {},
+                                         [](const Row &row) { return row.truth(0); });
+        };
+        Listener listener(database.options());
+        publish(database, u"folder"_s, u"f"_s);
+        listener.bus.announce(1);
+        QTRY_COMPARE(listener.bus.position(), 1);
+        QVERIFY(!isLossRecorded());
+        listener.bus.announce(2);
+        QTRY_VERIFY(isLossRecorded());
+    }
+
     void topics_areKeptApart()
     {
         TEST_DATABASE(database);

@@ -158,6 +158,10 @@ Result<void> AlertStateRepair::restoreMembers(JournalPosition position)
         const bool isRestored = m_existingRules.contains(alert.ruleUid) && replacesStored(alert, stored, position);
         if (isRestored || !stored)
             instances.push_back(restoredInstanceOf(isRestored ? alert : resolvedCopyOf(alert, m_record.message.claimedAt)));
+        if (isRestored && stored && stored->since > alert.since) { // the history must not end with the pending state that is replaced
+            TRY(m_database.defer(u"DELETE FROM alert_transition WHERE org_id = ? AND rule_uid = ? AND labels_hash = ? AND tick = ?"_s,
+                                 restoredKeyOf(alert).values({epochMillisOf(stored->since)})));
+        }
         if (isRestored && alert.ruleUid == receivedRuleUid)
             TRY(restoreReceived(alert));
         if (!member.previousState.isEmpty() && (isRestored || (stored && stored->since > alert.since)))

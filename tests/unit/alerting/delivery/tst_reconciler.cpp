@@ -146,11 +146,14 @@ private Q_SLOTS:
         QVERIFY(cluster.reconcile(cluster.a) && !cluster.isLossRecorded());
         cluster.failOver();
         cluster.set("x", AlertState::Pending); // evaluation has started again
+        QVERIFY(database->execute(u"INSERT INTO alert_transition (org_id, rule_uid, labels_hash, tick, from_state, to_state, reason, value)"
+                                  " SELECT org_id, rule_uid, labels_hash, since, 'Normal', state, '', '' FROM alert_instance"_s));
         for (int i = 0; i < 2; ++i) {
             cluster.restart(cluster.a);
             cluster.reconcile(cluster.a);
         }
         QCOMPARE(cluster.repaired.Value(), 1);
+        QCOMPARE(cluster.rows.number(u"SELECT COUNT(*) FROM alert_transition WHERE to_state = 'Pending'"_s), 0);
         QCOMPARE(cluster.rows.states(), QStringList{u"sent"_s});
         QCOMPARE(cluster.rows.number(u"SELECT COUNT(*) FROM alert_message_rule WHERE rule_title = 'Down'"_s), 1);
         QVERIFY(!cluster.notify(cluster.b));
