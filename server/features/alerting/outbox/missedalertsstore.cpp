@@ -22,6 +22,38 @@ void extendPeriods(std::vector<FiringPeriod> &periods, TimePoint tick, QStringVi
         periods.back().end = tick;
 }
 
+struct MissedMark
+{
+    std::string groupId, labelsHash;
+    TimePoint from{}, to{}, storedAt{};
+};
+
+/// The firing periods of the marked instances of one rule that reach into the marked time, by label hash.
+Result<std::map<std::string, std::vector<FiringPeriod>>> readMarkedPeriods(Database &database, OrgId orgId, const QString &ruleUid,
+                                                                           const std::vector<MissedMark> &marks)
+{
+    const TimePoint from = std::ranges::min_element(marks, {}, &MissedMark::from)->from;
+    std::map<std::string, TimePoint> earlierStarts;
+    SqlValues hashes;
+    for (const MissedMark &mark : marks) {
+        if (earlierStarts.emplace(mark.labelsHash, from).second)
+            hashes.push_back(SqlValue::text(mark.labelsHash));
+    }
+    // `+ 0` avoids the index on tick, which covers the history of all rules.
+    const QString rows = u" FROM alert_transition t WHERE org_id = ? AND rule_uid = ? AND "_s + changesFiringSql;
+    const SqlValues values{orgId, ruleUid, epochMillisOf(from)};
+    TRY(selectByKeys(database,
+                     u"SELECT labels_hash, MAX(tick)"_s + rows + u" AND tick + 0 < ? AND labels_hash IN %1 GROUP BY labels_hash"_s, values,
+                     hashes, [&](const Row &row) { earlierStarts[row.utf8(0)] = fromEpochMillis(row.integer(1)); }));
+    std::map<std::string, std::vector<FiringPeriod>> periods;
+    TRY(selectByKeys(database, u"SELECT labels_hash, tick, to_state"_s + rows + u" AND tick + 0 >= ? AND labels_hash IN %1 ORDER BY 1, 2"_s,
+                     values, hashes, [&](const Row &row) {
+                         const std::string hash = row.utf8(0);
+                         extendPeriods(periods[hash], fromEpochMillis(row.integer(1)), row.text(2), earlierStarts[hash]);
+                     }));
+    return periods;
+}
+
 } // namespace
 
 Result<void> MissedAlertsStore::markIfOverdue(OrgId orgId, const QString &ruleUid, const SqlValues &labelsHashes, TimePoint tick)
@@ -46,30 +78,29 @@ Result<void> MissedAlertsStore::markUnstored(OrgId orgId, const QString &ruleUid
 
 Result<void> MissedAlertsStore::read(const SqlValues &groupIds)
 {
-    static constexpr Columns columns(
-        {"m.group_id",
-         "m.rule_uid",
-         "m.labels_hash",
-         "m.missed_from",
-         "m.missed_stored_at",
-         "t.tick",
-         "t.to_state",
-         {"started", "(SELECT MAX(s.tick) FROM alert_transition s WHERE s.org_id = m.org_id AND s.rule_uid = m.rule_uid"
-                     " AND s.labels_hash = m.labels_hash AND s.tick < m.missed_from AND s.from_state IN ('Normal', 'Pending'))"}});
-    static const QString sql = columns.select(
-        u"FROM alert_group_member m JOIN alert_transition t ON t.org_id = m.org_id AND t.rule_uid = m.rule_uid"
-        " AND t.labels_hash = m.labels_hash AND t.tick >= m.missed_from AND t.tick <= m.missed_to WHERE m.missed_to > SCANNOW - ? AND "_s +
-        changesFiringSql + u" AND m.group_id IN %1 ORDER BY t.tick + 0"_s); // + 0: the index on tick would scan the whole history
-    return selectByKeys(m_database, sql, {static_cast<qint64>(MissedAlert::retention.count())}, groupIds, [&](const Row &row) {
-        const quint64 hash = instanceHashOf(row.text(columns["rule_uid"]), row.utf8(columns["labels_hash"]));
-        MissedAlert &missed = m_missed[row.utf8(columns["group_id"])][hash];
-        const qint64 from = row.integer(columns["missed_from"]);
-        missed.from = fromEpochMillis(from);
-        extendPeriods(missed.periods, fromEpochMillis(row.integer(columns["tick"])), row.text(columns["to_state"]),
-                      fromEpochMillis(row.optionalInteger(columns["started"]).value_or(from)));
-        missed.storedAt = std::max(fromEpochMillis(row.integer(columns["missed_stored_at"])), missed.periods.front().start);
-        m_earliest = std::min(m_earliest, missed.from);
-    });
+    static constexpr Columns columns({"group_id", "org_id", "rule_uid", "labels_hash", "missed_from", "missed_to", "missed_stored_at"});
+    std::map<std::pair<OrgId, QString>, std::vector<MissedMark>> byRule;
+    TRY(selectByKeys(m_database, columns.select(u"FROM alert_group_member WHERE missed_to > SCANNOW - ? AND group_id IN %1"_s),
+                     {static_cast<qint64>(MissedAlert::retention.count())}, groupIds, [&](const Row &row) {
+                         byRule[{row.id<OrgId>(columns["org_id"]), row.text(columns["rule_uid"])}].push_back(
+                             {row.utf8(columns["group_id"]), row.utf8(columns["labels_hash"]),
+                              fromEpochMillis(row.integer(columns["missed_from"])), fromEpochMillis(row.integer(columns["missed_to"])),
+                              fromEpochMillis(row.integer(columns["missed_stored_at"]))});
+                     }));
+    for (const auto &[rule, marks] : byRule) {
+        auto periods = TRY(readMarkedPeriods(m_database, rule.first, rule.second, marks));
+        for (const MissedMark &mark : marks) {
+            MissedAlert missed{mark.from, mark.storedAt, periods[mark.labelsHash]};
+            std::erase_if(missed.periods, [&](const FiringPeriod &each) { return each.end < mark.from || each.start > mark.to; });
+            if (missed.periods.empty())
+                continue;
+            missed.periods.back().end = std::min(missed.periods.back().end, mark.to);
+            missed.storedAt = std::max(missed.storedAt, missed.periods.front().start);
+            m_earliest = std::min(m_earliest, mark.from);
+            m_missed[mark.groupId].emplace(instanceHashOf(rule.second, mark.labelsHash), std::move(missed));
+        }
+    }
+    return {};
 }
 
 Result<PastSuppression::Sources> MissedAlertsStore::readSources(const NotificationConfig &config)
@@ -112,12 +143,10 @@ Result<void> MissedAlertsStore::addTo(FlushInput &input, const std::string &grou
         const auto found = group->second.find(instanceHashOf(instance));
         if (found == group->second.end() || instance.isFiring() || !instance.resolvedAt)
             continue;
-        MissedAlert &missed = found->second;
-        FiringPeriod &last = missed.periods.back();
-        const TimePoint markedTo = std::max(missed.storedAt, last.end == TimePoint::max() ? last.start : last.end);
+        const MissedAlert &missed = found->second;
+        const TimePoint markedTo = std::max(missed.storedAt, missed.periods.back().end);
         if (*instance.resolvedAt > markedTo + std::max(input.route.groupWait, input.route.groupInterval))
             continue; // it fired on, so that a flush has seen it
-        last.end = std::min(last.end, *instance.resolvedAt);
         const PastSuppression *suppression = TRY(suppressionOf(input.config));
         if (!suppression->wouldHaveNotified(input.route, instance, missed))
             continue;
