@@ -25578,6 +25578,31 @@ Browser: %3</translation>
         <comment>smtp.utf8Unsupported</comment>
         <translation>der Mailserver unterstützt keine Adressen mit Nicht-ASCII-Zeichen (SMTPUTF8)</translation>
     </message>
+    <message>
+        <source>this setting has no effect on %1</source>
+        <comment>import.settingUnusedByType</comment>
+        <translation>diese Einstellung hat keine Wirkung auf %1</translation>
+    </message>
+    <message>
+        <source>Images</source>
+        <comment>integrationOptions.images</comment>
+        <translation>Bilder</translation>
+    </message>
+    <message>
+        <source>One name: value per line. The names are 1.src, 1.alt, 1.href, 2.src and so on.</source>
+        <comment>integrationOptions.imagesHelp</comment>
+        <translation>Ein Paar Name: Wert pro Zeile. Die Namen sind 1.src, 1.alt, 1.href, 2.src und so weiter.</translation>
+    </message>
+    <message>
+        <source>Links</source>
+        <comment>integrationOptions.links</comment>
+        <translation>Links</translation>
+    </message>
+    <message>
+        <source>One name: value per line. The names are 1.href, 1.text, 2.href and so on.</source>
+        <comment>integrationOptions.linksHelp</comment>
+        <translation>Ein Paar Name: Wert pro Zeile. Die Namen sind 1.href, 1.text, 2.href und so weiter.</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>

@@ -25517,6 +25517,31 @@ IP 地址：%2
         <comment>smtp.utf8Unsupported</comment>
         <translation>邮件服务器不支持非 ASCII 地址（SMTPUTF8）</translation>
     </message>
+    <message>
+        <source>this setting has no effect on %1</source>
+        <comment>import.settingUnusedByType</comment>
+        <translation>此设置对 %1 无效</translation>
+    </message>
+    <message>
+        <source>Images</source>
+        <comment>integrationOptions.images</comment>
+        <translation>图片</translation>
+    </message>
+    <message>
+        <source>One name: value per line. The names are 1.src, 1.alt, 1.href, 2.src and so on.</source>
+        <comment>integrationOptions.imagesHelp</comment>
+        <translation>每行一个“名称: 值”。名称为 1.src、1.alt、1.href、2.src，依此类推。</translation>
+    </message>
+    <message>
+        <source>Links</source>
+        <comment>integrationOptions.links</comment>
+        <translation>链接</translation>
+    </message>
+    <message>
+        <source>One name: value per line. The names are 1.href, 1.text, 2.href and so on.</source>
+        <comment>integrationOptions.linksHelp</comment>
+        <translation>每行一个“名称: 值”。名称为 1.href、1.text、2.href，依此类推。</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>
