@@ -26,7 +26,7 @@ from .schedule import FOLDER, RULE_FILE, RUNNING, offset_in_cluster, offset_in_p
 PROMETHEUS = ["prometheus", "--web.enable-remote-write-receiver", "--web.enable-lifecycle", "--rules.alert.resend-delay=1s",
               "--storage.tsdb.path=data", "--storage.tsdb.min-block-duration=2d"]  # or future samples make the others too old
 ALERTMANAGER = ["prometheus-alertmanager", "--storage.path=data", "--cluster.listen-address="]
-SETTINGS = {"global": {"external_labels": {"site": "main"}}, "rule_files": [RULE_FILE]}
+SETTINGS = {"global": {"external_labels": {"site": "main", "account": "7"}}, "rule_files": [RULE_FILE]}  # one sorts before alertname
 OUR_ALERTMANAGER = "/api/alertmanager/grafana"
 
 

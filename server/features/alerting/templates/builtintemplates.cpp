@@ -13,9 +13,9 @@ constexpr std::string_view builtInTexts = R"go(
 
 {{ define "__subject" -}}
   [{{ with len .Alerts.Firing }}FIRING:{{ . }}{{ with len $.Alerts.Resolved }}, RESOLVED:{{ . }}{{ end }}{{ else }}RESOLVED{{ end }}]
-  {{- range .GroupLabels }} {{ . }}{{ end }}
+  {{- range .GroupLabels.Values }} {{ . }}{{ end }}
   {{- $before := " (" }}
-  {{- with .CommonLabels.Remove .GroupLabels.Names }}{{ range . }}{{ $before }}{{ . }}{{ $before = " " }}{{ end }}){{ end }}
+  {{- with .CommonLabels.Remove .GroupLabels.Names }}{{ range .Values }}{{ $before }}{{ . }}{{ $before = " " }}{{ end }}){{ end }}
 {{- end }}
 
 {{ define "__text_values_list" }}
