@@ -19,7 +19,7 @@ class tst_Notifier : public QObject
     {
         auto config = std::make_shared<NotificationConfig>(*node.rows.config);
         Integration integration{.uid = name, .type = "webhook"};
-        integration.settings = R"({"username":"ada","url":")" + url + "\"}";
+        integration.settings = "{\"username\":\"ada\",\"url\":\"" + url + "\"}";
         integration.secrets["password"] = Secret(QByteArray(password));
         config->contactPoints.push_back({name, {integration}});
         NotificationRoute &route = config->root.routes.emplace_back();
@@ -167,7 +167,7 @@ private Q_SLOTS:
         auto config = std::make_shared<NotificationConfig>(*node.rows.config);
         config->contactPoints[0].integrations[0].fallbackAfter = 1min;
         config->contactPoints[0].integrations.push_back(
-            {.uid = u"fallback"_s, .type = "webhook", .settings = R"({"url":")" + node.receiver.url() + "/other\"}"});
+            {.uid = u"fallback"_s, .type = "webhook", .settings = "{\"url\":\"" + node.receiver.url() + "/other\"}"});
         node.rows.config = config;
         node.rows.fire("x");
         node.pollUntil(state);
