@@ -192,7 +192,7 @@ private Q_SLOTS:
         QTest::newRow("a section that is not here") << "[auth.kerberos]\nenabled = true\n"_ba << QString();
         QTest::newRow("a key that is not here") << "[auth]\ndisable_everything = true\n"_ba << QString();
         QTest::newRow("a short key") << "[database]\nttl = 1\n"_ba << QString();
-        QTest::newRow("a common word") << "[smtp]\ntimeout = 1\n"_ba << QString();
+        QTest::newRow("a common word") << "[emails]\ntimeout = 1\n"_ba << QString();
         QTest::newRow("a key of a similar section") << "[auth.gitlab]\nteam_ids = 1\n"_ba << QString();
     }
     void load_namesWhatIsProbablyMeant()
