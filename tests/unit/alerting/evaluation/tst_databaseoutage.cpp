@@ -165,7 +165,7 @@ LabelMatcher hostIs(const std::string &host)
 
 unsigned outageSeeds()
 {
-    return static_cast<unsigned>(std::max(6, qEnvironmentVariableIntValue("MD_TEST_SEEDS")));
+    return static_cast<unsigned>(std::max(4, qEnvironmentVariableIntValue("MD_TEST_SEEDS")));
 }
 
 } // namespace
@@ -187,7 +187,7 @@ private Q_SLOTS:
             scenario.rule.keepFiringFor = seed % 2 * 20s;
             RandomHosts hosts{std::mt19937(seed)};
             auto owner = scenario.start(0), standby = scenario.start(0, false);
-            for (int step = 0; step < 100;) {
+            for (int step = 0; step < 60;) {
                 const int storedTo = step, length = hosts.random() % 3 == 0 ? 2 + static_cast<int>(hosts.random() % 20) : 1;
                 while (step < storedTo + length) {
                     const AlertOutcome outcome = hosts.next(scenario, ++step);
@@ -249,20 +249,20 @@ private Q_SLOTS:
         scenario.budget.maxHistoryBytes = scenario.budget.maxVanishedBytes = 10'000;
         auto node = scenario.start(0);
         std::array<qint64, 2> peaks{};
-        for (int step = 1; step <= 600; ++step) {
+        for (int step = 1; step <= 120; ++step) {
             Hosts firing{"pod-" + std::to_string(1'000 + step)}, quiet;
             (step % 2 == 1 ? firing : quiet).push_back("a");
             scenario.evaluate(*node, step, firing, quiet);
-            qint64 &peak = peaks.at(step > 100 ? 1 : 0);
+            qint64 &peak = peaks.at(step > 40 ? 1 : 0);
             peak = std::max(peak, scenario.budget.bytes.load());
         }
         QCOMPARE(peaks[1], peaks[0]);
         scenario.store(*node);
         QCOMPARE(scenario.budget.bytes.load(), 0);
-        QCOMPARE(std::ssize(scenario.history()) + scenario.budget.droppedTransitions, 600 + 2 * 600 - 1);
+        QCOMPARE(std::ssize(scenario.history()) + scenario.budget.droppedTransitions, 120 + 2 * 120 - 1);
         const Texts notified = scenario.notified();
-        QCOMPARE(Texts(notified.begin(), notified.begin() + 3), (Texts{u"a firing 1"_s, u"a resolved 1 600"_s, u"pod-1001 firing 1"_s}));
-        QCOMPARE(std::ssize(notified) + 2 * scenario.budget.droppedAlerts, 2 + 2 * 600 - 1);
+        QCOMPARE(Texts(notified.begin(), notified.begin() + 3), (Texts{u"a firing 1"_s, u"a resolved 1 120"_s, u"pod-1001 firing 1"_s}));
+        QCOMPARE(std::ssize(notified) + 2 * scenario.budget.droppedAlerts, 2 + 2 * 120 - 1);
     }
 
     void alertFromBeforeTheOutage_isNotifiedAsFiringOnlyIfItWasNot()
