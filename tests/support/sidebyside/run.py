@@ -6,6 +6,7 @@ import json
 import math
 import pathlib
 import random
+import sys
 import time
 from collections.abc import Iterator
 
@@ -54,6 +55,7 @@ def receiver(log: Log) -> Iterator[str]:
 
     with HttpMock(respond) as mock:
         mock.socket.listen(1024)
+        mock.handle_error = lambda *_: print("incomplete request:", repr(sys.exception()))
         yield mock.url
 
 
