@@ -19,6 +19,11 @@ bool isInSameGroup(const AlertRule &a, const AlertRule &b)
     return a.orgId == b.orgId && a.folderUid == b.folderUid && a.group == b.group;
 }
 
+bool runsInOrder(const EvaluationRun::Rule &rule)
+{
+    return rule.rule->kind == RuleKind::Prometheus;
+}
+
 void dropEvaluation(const EvaluationRun::Rule &rule)
 {
     rule.tracked->drop();
@@ -59,14 +64,16 @@ void AlertScheduler::run()
         return; // rules are due at whole seconds
     const TimePoint before = std::exchange(m_polledAt, *now);
     std::size_t allowance = catchUpAllowance();
-    for (const auto &[tick, groups] : dueRules(*now)) {
+    for (auto &[tick, groups] : dueRules(*now)) {
         const bool isNewlyDue = before != TimePoint() && tick > before;
         const bool isCatchUp = !isNewlyDue || *now - tick > maxSchedulerPause;
         const TimePoint dueAt = isNewlyDue ? tick : *now; // a new rule could not have started earlier, so it is not late
         Rules ready;
-        for (const Rules &group : groups) {
+        for (Rules &group : groups) {
             if (isCatchUp && allowance == 0)
                 break;
+            if (isCatchUp && group.size() > allowance && std::ranges::none_of(group, runsInOrder))
+                group.resize(allowance);
             const std::size_t claimed = claimGroup(group, tick, dueAt, ready);
             if (isCatchUp)
                 allowance -= std::min(allowance, claimed);
