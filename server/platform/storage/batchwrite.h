@@ -7,7 +7,7 @@
 
 #include <bit>
 
-// Statements for many rows. Their sizes are powers of two, because each size is a prepared statement of its own.
+// Statements for many rows. They come in few sizes, because each size is a prepared statement of its own.
 
 namespace mdash {
 
@@ -18,6 +18,7 @@ template<class Statement>
 Result<void> writeRows(Database &database, std::span<const SqlValues> rows, Statement statement)
 {
     constexpr qsizetype enoughBytes = 4 << 20; // well below MariaDB's max_allowed_packet
+    constexpr std::size_t sizeStep = 32;
     while (!rows.empty()) {
         std::size_t count = 0;
         for (qsizetype bytes = 0; count < std::min(maxBatchRows, rows.size()) && bytes < enoughBytes; ++count) {
@@ -26,7 +27,8 @@ Result<void> writeRows(Database &database, std::span<const SqlValues> rows, Stat
                 bytes += text ? text->bytes.size() : 0;
             }
         }
-        count = std::bit_floor(count);
+        if (count > sizeStep)
+            count -= count % sizeStep;
         SqlValues values;
         for (const SqlValues &row : rows.first(count))
             values.insert(values.end(), row.begin(), row.end());
