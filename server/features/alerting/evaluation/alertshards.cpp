@@ -59,6 +59,13 @@ bool hasResultsOf(const AlertClusterSnapshot::Shard &shard, const AlertClusterSn
     return node.owner == shard.owner || (mode == EvaluationMode::All && !shard.owner.isEmpty() && wasRunning);
 }
 
+/// Whether the owner of the free @p shard released it after @p time in order to stop. It has then stored its results.
+bool wasHandedOverSince(TimePoint time, const AlertClusterSnapshot::Shard &shard, const AlertClusterSnapshot &snapshot)
+{
+    const auto isOwner = [&](const AlertClusterSnapshot::Node &node) { return nodeOf(node.owner) == nodeOf(shard.owner); };
+    return shard.leaseUntil >= time && std::ranges::none_of(snapshot.nodes, isOwner);
+}
+
 /// How long after connecting @p owner leaves a shard whose lease may have expired in an outage to nodes with better results.
 Millis reservationOf(const AlertClusterSnapshot::Shard &shard, const AlertClusterSnapshot &snapshot, const QString &owner,
                      EvaluationMode mode, bool isReconnection)
@@ -190,8 +197,8 @@ ShardPlan AlertShards::plan(const AlertClusterSnapshot &snapshot, const QString 
         } else if (isFree) {
             const bool isLate = snapshot.now - shard.leaseUntil >= othersAfter;
             const bool maybeInOutage = shard.leaseUntil < connected.time + reconnectionTime;
-            const bool isReserved =
-                maybeInOutage && snapshot.now < connected.time + reservationOf(shard, snapshot, owner, mode, connected.isReconnection);
+            const bool isReserved = maybeInOutage && !wasHandedOverSince(connected.time, shard, snapshot) &&
+                                    snapshot.now < connected.time + reservationOf(shard, snapshot, owner, mode, connected.isReconnection);
             if ((maybeInOutage && shard.owner == owner) ||
                 (mayTakeOver && !isReserved && (isLate || preferredOwner(number, fit, mode, shard.owner) == owner)))
                 plan.acquire.push_back(number);

@@ -97,6 +97,18 @@ private Q_SLOTS:
         QCOMPARE(secondsWaited(u"restarted/2"_s, EvaluationMode::All), 0);
     }
 
+    void inARollingRestart_theNodeThatJustStartedTakesItsShareImmediately()
+    {
+        AlertClusterSnapshot snapshot = snapshotWith({u"other/1"_s, u"restarted/2"_s});
+        snapshot.nodes = {{u"other/1"_s, now - 10min, now}, {u"restarted/2"_s, now - 2s, now}};
+        for (auto &shard : snapshot.shards)
+            shard = {u"stopping/1"_s, 1, now - 1ms, {}};
+        const auto taken = [&](const AlertClusterSnapshot::Node &node) {
+            return AlertShards::plan(snapshot, node.owner, EvaluationMode::All, false, true, {}, {node.startedAt, false}).acquire.size();
+        };
+        QCOMPARE(taken(snapshot.nodes[0]) + taken(snapshot.nodes[1]), 64u);
+    }
+
     void newNode_getsItsShareInSmallSteps()
     {
         AlertClusterSnapshot snapshot = snapshotWith({u"a/1"_s, u"b/1"_s});
