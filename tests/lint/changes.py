@@ -6,7 +6,7 @@ import subprocess
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 BASE = "d130b21"
-TIDIED = "e7464d3e"  # clang-tidy passed up to this commit; advance it to a later commit that passed
+TIDIED = "3abaa44b"  # clang-tidy passed up to this commit; advance it to a later commit that passed
 
 
 @dataclasses.dataclass
