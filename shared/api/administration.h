@@ -49,9 +49,11 @@ struct Dependants
     QString kind;
     qint64 count = 0;
     std::vector<QString> titles; // the first ten; only for administrators
+    UserText label{}; // of the kind; nodes of release 3 send none
+    bool blocksDeletion = false;
 };
 
-/// GET …/usage of an organisation, member, team or dashboard. Lists what deleting it would affect.
+/// GET …/usage of an organisation, user, member, team, folder or dashboard. Lists what deleting it would affect.
 struct DependantsReport
 {
     std::vector<Dependants> uses;
@@ -79,7 +81,8 @@ inline constexpr auto members<AccessExplanation> =
                member("reasons", &AccessExplanation::reasons)};
 template<>
 inline constexpr auto members<Dependants> =
-    MemberList{member("kind", &Dependants::kind), member("count", &Dependants::count), member("titles", &Dependants::titles)};
+    MemberList{member("kind", &Dependants::kind), member("count", &Dependants::count), member("titles", &Dependants::titles),
+               sparse("label", &Dependants::label), sparse("blocksDeletion", &Dependants::blocksDeletion)};
 template<>
 inline constexpr auto members<DependantsReport> = MemberList{member("uses", &DependantsReport::uses)};
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "api/described.h"
+#include "api/administration.h"
 
 namespace mdash {
 
@@ -28,6 +28,7 @@ struct SourceUsage
 {
     std::vector<SourceUser> dashboards, libraryPanels, rules;
     bool more = false; // the lists may be incomplete
+    std::vector<Dependants> uses{}; // all other kinds
 };
 
 template<>
@@ -43,6 +44,6 @@ inline constexpr auto members<SourceUser> = MemberList{member("uid", &SourceUser
 template<>
 inline constexpr auto members<SourceUsage> =
     MemberList{member("dashboards", &SourceUsage::dashboards), member("libraryPanels", &SourceUsage::libraryPanels),
-               member("rules", &SourceUsage::rules), member("more", &SourceUsage::more)};
+               member("rules", &SourceUsage::rules), member("more", &SourceUsage::more), sparse("uses", &SourceUsage::uses)};
 
 } // namespace mdash

@@ -9,6 +9,7 @@
 #include "api/alertnotifications.h"
 #include "api/alertoutage.h"
 #include "api/alertrules.h"
+#include "api/audience.h"
 #include "api/audit.h"
 #include "api/cluster.h"
 #include "api/content.h"
@@ -18,6 +19,7 @@
 #include "api/frontendsession.h"
 #include "api/licence.h"
 #include "api/nodereports.h"
+#include "api/offboarding.h"
 #include "api/people.h"
 #include "api/queryreports.h"
 #include "api/reports.h"
@@ -39,7 +41,7 @@ int main(int count, char *arguments[])
         qFatal("usage: mdash_write_types FILE");
     TypeScript types;
     types.add<OrganisationPage, OrganisationAccess, AccessExplanation, DependantsReport>();
-    types.add<SessionPage, GrantedAccess>();
+    types.add<SessionPage, GrantedAccess, Audience, Offboarding, OffboardingRequest>();
     types.add<TeamRoster, SessionCount, TeamGrant>();
     types.add<ClusterReport, EventList, UserPage, ProfileReport, ContentHit, DashboardReport>();
     types.add<RuleListPage, RuleForm, RuleVersionList, RuleTrash, BulkEditOutcome, LegacyImportOutcome>();

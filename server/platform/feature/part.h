@@ -11,6 +11,7 @@ class Database;
 class DirectRoutes;
 class EventBus;
 class JsonWriter;
+class References;
 class Router;
 struct NodeLook;
 
@@ -69,6 +70,8 @@ public:
 
     /// Adds the feature's routes. Called once all parts of the worker exist.
     virtual void declare(Router &) {}
+    /// Declares what the feature's objects refer to and whom they give access. Called once all parts of the worker exist.
+    virtual void declareReferences(References &) {}
 };
 
 // Two hooks are static, because they run before any part exists. Their base classes take the place of `override`: the build fails if a
