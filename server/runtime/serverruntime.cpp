@@ -41,7 +41,7 @@ constexpr std::size_t QueueLimit = 4096; // requests that wait for a worker
 constexpr std::chrono::seconds LongestDrain{30};
 constexpr std::chrono::milliseconds DrainLook{50};
 constexpr std::chrono::milliseconds LongestLeave{300}; // of a database that was moved: no write under way can succeed
-constexpr std::chrono::seconds LongestHoldBack{3}; // of new connections, while the database changes
+constexpr std::chrono::seconds LongestHoldBack{10}; // of new connections, while the database changes
 constexpr std::chrono::milliseconds IdleAfter{100}; // in a pause: by then busy clients were told to close
 constexpr std::chrono::seconds Tick{1};
 constexpr std::chrono::milliseconds ReopenAfter{500};

@@ -46,6 +46,7 @@ class Writers:
 
     def __init__(self, nodes, cookies):
         self.versions, self.teams, self.statuses = collections.defaultdict(list), {}, collections.Counter()
+        self.errors = collections.Counter()
         self._is_over = threading.Event()
         self._threads = [threading.Thread(target=self._write, args=(f"w{number}", node, cookies)) for number, node in enumerate(nodes)]
 
@@ -57,7 +58,10 @@ class Writers:
                 self.statuses["no answer"] += 1
                 return None
             self.statuses[got.status_code] += 1
-            return got.json() if got.ok else None
+            if got.ok:
+                return got.json()
+            self.errors[got.json()["message"]] += 1
+            return None
 
         for turn in itertools.takewhile(lambda _: not self._is_over.wait(0.03), itertools.count()):
             if saved := request("POST", "/api/dashboards/db", {"dashboard": {"uid": uid, "title": f"{uid} 监控 {turn}"}, "overwrite": True}):
@@ -84,7 +88,7 @@ class Writers:
     def check(self, api):
         # allowed only for a request that, on a busy machine, is still running when the pause starts
         failed = self.statuses[503] + self.statuses["no answer"]
-        assert set(self.statuses) <= {200, 409, 503, "no answer"} and failed <= len(self._threads), self.statuses
+        assert set(self.statuses) <= {200, 409, 503, "no answer"} and failed <= len(self._threads), (self.statuses, self.errors)
         for uid, saves in self.versions.items():
             assert [version for version, _ in saves] == sorted({version for version, _ in saves})
             stored = api("GET", f"/api/dashboards/uid/{uid}").json()["dashboard"]
