@@ -12,7 +12,8 @@ namespace mdash {
 constexpr Millis lostCommitsPeriod = std::chrono::hours(1);
 
 /// SQL for a text that identifies the database's history. A failover and an online migration keep it, and a restore changes it.
-inline constexpr QLatin1StringView timelineIdSql{"(SELECT s.cluster_id || '/' || d.started_at FROM schema_state s, database_timeline d)"};
+inline constexpr QLatin1StringView timelineIdSql{
+    "(SELECT s.cluster_id || '/' || d.started_at FROM schema_state s, database_timeline d WHERE s.one = 1 AND d.one = 1)"};
 
 /// @p missing names for the log what was committed and is gone, such as "a cluster event".
 Result<void> recordLostCommits(Database &database, const QString &missing);

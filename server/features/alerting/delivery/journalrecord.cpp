@@ -113,7 +113,7 @@ constexpr Columns journalColumns({"o.nkey",
                                   {"is_first_after_loss",
                                    "(SELECT CASE WHEN d.commits_lost_at < SCANNOW - ? THEN 0 WHEN EXISTS (SELECT 1 FROM alert_outbox p"
                                    " WHERE p.group_id = o.group_id AND p.integration_uid = o.integration_uid AND p.state = 'sent'"
-                                   " AND p.decided_at > d.commits_lost_at) THEN 0 ELSE 1 END FROM database_timeline d)"}});
+                                   " AND p.decided_at > d.commits_lost_at) THEN 0 ELSE 1 END FROM database_timeline d WHERE d.one = 1)"}});
 
 JournalRecord readJournalRow(const Row &row)
 {

@@ -49,6 +49,7 @@ SetUpResult setUpPostgres(QSqlDatabase &connection, const DatabaseOptions &optio
                           u"SELECT current_setting('transaction_read_only'), current_setting('server_encoding'),"
                           " set_config('default_transaction_isolation', 'read committed', false), %1,"
                           " set_config('client_min_messages', 'warning', false), set_config('TimeZone', 'UTC', false),"
+                          " set_config('jit', 'off', false)," // compiling takes far longer than any of our statements
                           // Packs a dashboard several times as fast as the default; where the server has it, and nobody chose.
                           " (SELECT set_config(name, 'lz4', false) FROM pg_settings"
                           " WHERE name = 'default_toast_compression' AND source = 'default' AND 'lz4' = ANY (enumvals))"_s.arg(
