@@ -25,17 +25,23 @@ QString IdentitiesStore::hashOf(const QString &subject)
 /// Skips the links of users that a node of an older release has deleted.
 Result<std::vector<LinkedIdentity>> IdentitiesStore::where(const QString &condition, const SqlValues &values)
 {
-    return m_database.select(
-        u"SELECT i.method, i.subject, i.user_id, i.disabled_by_sync FROM user_identity i JOIN user_account u ON u.id = i.user_id WHERE "_s +
-            condition,
-        values, [](const Row &row) {
-            return LinkedIdentity{row.text(0), row.text(1), row.id<UserId>(2), row.truth(3)};
-        });
+    return m_database.select(u"SELECT i.method, i.subject, i.user_id, i.disabled_by_sync, i.stable_id FROM user_identity i"
+                             " JOIN user_account u ON u.id = i.user_id WHERE "_s +
+                                 condition,
+                             values, [](const Row &row) {
+                                 return LinkedIdentity{row.text(0), row.text(1), row.id<UserId>(2), row.truth(3), row.text(4)};
+                             });
 }
 
 Result<std::optional<LinkedIdentity>> IdentitiesStore::find(const QString &method, const QString &subject)
 {
     const auto found = TRY(where(u"i.method = ? AND i.subject_hash = ?"_s, {method, hashOf(subject)}));
+    return found.empty() ? std::nullopt : std::optional(found.front());
+}
+
+Result<std::optional<LinkedIdentity>> IdentitiesStore::findByStableId(const QString &method, const QString &stableId)
+{
+    const auto found = TRY(where(u"i.method = ? AND i.stable_id = ?"_s, {method, stableId}));
     return found.empty() ? std::nullopt : std::optional(found.front());
 }
 
@@ -59,9 +65,9 @@ Result<bool> IdentitiesStore::link(const LinkedIdentity &identity)
         return false;
     if (isOrphan)
         TRY(unlink(identity));
-    TRY(m_database.execute(
-        u"INSERT INTO user_identity (method, subject_hash, subject, user_id, disabled_by_sync, created_at) VALUES (?, ?, ?, ?, ?, DBNOW)"_s,
-        {identity.method, key, identity.subject, identity.userId, identity.isDisabledBySync}));
+    TRY(m_database.execute(u"INSERT INTO user_identity (method, subject_hash, subject, user_id, disabled_by_sync, stable_id, created_at)"
+                           " VALUES (?, ?, ?, ?, ?, ?, DBNOW)"_s,
+                           {identity.method, key, identity.subject, identity.userId, identity.isDisabledBySync, identity.stableId}));
     return true;
 }
 
@@ -69,6 +75,13 @@ Result<void> IdentitiesStore::unlink(const LinkedIdentity &identity)
 {
     TRY(m_database.execute(u"DELETE FROM user_identity WHERE method = ? AND subject_hash = ?"_s,
                            {identity.method, subjectKeyOf(identity)}));
+    return {};
+}
+
+Result<void> IdentitiesStore::setSubject(const LinkedIdentity &identity, const QString &subject, const QString &stableId)
+{
+    TRY(m_database.execute(u"UPDATE user_identity SET subject = ?, subject_hash = ?, stable_id = ? WHERE method = ? AND subject_hash = ?"_s,
+                           {subject, hashOf(subject), stableId, identity.method, subjectKeyOf(identity)}));
     return {};
 }
 

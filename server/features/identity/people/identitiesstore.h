@@ -8,9 +8,10 @@ namespace mdash {
 struct LinkedIdentity
 {
     QString method; // as in Grafana's user_auth: "oauth_<provider>", "ldap", "authproxy" or "jwt"
-    QString subject; // empty in a link that was imported without one
+    QString subject; // empty if it was imported without one, or if another identity now has it
     UserId userId;
     bool isDisabledBySync = false;
+    QString stableId{}; // survives a change of the subject; empty if the method has none
 };
 
 /// Accesses the table user_identity. Opens no transactions.
@@ -22,11 +23,13 @@ public:
     [[nodiscard]] static QString hashOf(const QString &subject);
 
     [[nodiscard]] Result<std::optional<LinkedIdentity>> find(const QString &method, const QString &subject);
+    [[nodiscard]] Result<std::optional<LinkedIdentity>> findByStableId(const QString &method, const QString &stableId);
     [[nodiscard]] Result<std::vector<LinkedIdentity>> ofUser(UserId userId);
     [[nodiscard]] Result<std::vector<LinkedIdentity>> ofMethod(const QString &method);
     /// Returns false if the subject is already linked.
     Result<bool> link(const LinkedIdentity &identity);
     Result<void> unlink(const LinkedIdentity &identity);
+    Result<void> setSubject(const LinkedIdentity &identity, const QString &subject, const QString &stableId);
     Result<void> setDisabledBySync(UserId userId, const QString &method, bool isDisabled);
 
 private:

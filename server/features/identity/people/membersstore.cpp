@@ -99,8 +99,9 @@ Result<MembersStore::Change> MembersStore::setRole(Transaction &transaction, Org
     const bool keepsAdministrator = role == OrgRole::Admin && *refused == Change::LastAdministrator;
     if (*refused && !keepsAdministrator)
         return **refused;
-    const auto changed = m_database.execute(u"UPDATE org_user SET role = ?, updated_at = DBNOW WHERE user_id = ? AND org_id = ?"_s,
-                                            {roleName(role), userId, orgId});
+    const auto changed =
+        m_database.execute(u"UPDATE org_user SET role = ?, sync_method = '', updated_at = DBNOW WHERE user_id = ? AND org_id = ?"_s,
+                           {roleName(role), userId, orgId});
     if (!changed)
         return tl::unexpected(changed.error());
     transaction.publish(u"permission"_s, u"user %1"_s.arg(userId.value));

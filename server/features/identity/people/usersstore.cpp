@@ -259,9 +259,9 @@ Result<UsersStore::Change> UsersStore::remove(UserId id)
             return tl::unexpected(refused.error());
         if (*refused)
             return **refused;
-        for (const QString &table :
-             {u"user_identifier"_s, u"org_user"_s, u"team_member"_s, u"user_session"_s, u"session_notice"_s, u"password_reset"_s,
-              u"object_grant"_s, u"star"_s, u"preference"_s, u"quota"_s, u"query_history"_s, u"user_identity"_s, u"identity_conflict"_s}) {
+        for (const QString &table : {u"user_identifier"_s, u"org_user"_s, u"team_member"_s, u"user_session"_s, u"session_notice"_s,
+                                     u"password_reset"_s, u"object_grant"_s, u"star"_s, u"preference"_s, u"quota"_s, u"query_history"_s,
+                                     u"user_identity"_s, u"identity_conflict"_s, u"identity_group"_s}) {
             if (const auto gone = m_database.execute(u"DELETE FROM %1 WHERE user_id = ?"_s.arg(table), {id}); !gone)
                 return tl::unexpected(gone.error());
         }

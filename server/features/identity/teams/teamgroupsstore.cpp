@@ -1,6 +1,7 @@
 #include "features/identity/teams/teamgroupsstore.h"
 
 #include "base/try.h"
+#include "features/identity/teams/teamsyncstore.h"
 
 #include <algorithm>
 
@@ -27,14 +28,21 @@ Result<std::vector<QString>> TeamGroupsStore::groupsOf(TeamId id)
 
 Result<void> TeamGroupsStore::add(TeamId id, const QString &group)
 {
-    TRY(m_database.execute(u"INSERT INTO team_group (team_id, group_id, org_id) SELECT id, ?, org_id FROM team WHERE id = ?"_s,
-                           {group, id}));
-    return {};
+    return m_database.transact([&](Transaction &transaction) -> Result<void> {
+        TRY(m_database.execute(u"INSERT INTO team_group (team_id, group_id, org_id) SELECT id, ?, org_id FROM team WHERE id = ?"_s,
+                               {group, id}));
+        return TeamSyncStore(m_database, transaction).syncTeam(id);
+    });
 }
 
 Result<bool> TeamGroupsStore::remove(TeamId id, const QString &group)
 {
-    return m_database.execute(u"DELETE FROM team_group WHERE team_id = ? AND group_id = ?"_s, {id, group}).map(anyRow);
+    return m_database.transact([&](Transaction &transaction) -> Result<bool> {
+        const qint64 removed = TRY(m_database.execute(u"DELETE FROM team_group WHERE team_id = ? AND group_id = ?"_s, {id, group}));
+        if (removed > 0)
+            TRY(TeamSyncStore(m_database, transaction).syncTeam(id));
+        return removed > 0;
+    });
 }
 
 } // namespace mdash

@@ -4,7 +4,7 @@
 
 namespace mdash {
 
-/// Accesses the table team_group, which lists the provider's groups whose members join a team when they sign in.
+/// Accesses the table team_group, which lists the provider's groups whose members join a team. Changes apply to the members at once.
 class TeamGroupsStore
 {
 public:

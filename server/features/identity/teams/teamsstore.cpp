@@ -202,8 +202,8 @@ Result<void> TeamsStore::replaceMembers(OrgId orgId, TeamId id, const std::vecto
 {
     return m_database.transact([&](Transaction &transaction) -> Result<void> {
         transaction.publish(teamTopic, QString::number(id.value));
-        const auto synced = TRY(m_database.select(u"SELECT user_id FROM team_member WHERE team_id = ? AND is_external = 1"_s, {id},
-                                                  [](const Row &row) { return row.id<UserId>(0); }));
+        const auto synced = TRY(m_database.select(u"SELECT user_id, sync_method FROM team_member WHERE team_id = ? AND is_external = 1"_s,
+                                                  {id}, [](const Row &row) { return std::pair(row.id<UserId>(0), row.text(1)); }));
         const auto gone = m_database.execute(u"DELETE FROM team_member WHERE org_id = ? AND team_id = ?"_s, {orgId, id});
         if (!gone)
             return tl::unexpected(gone.error());
@@ -211,15 +211,17 @@ Result<void> TeamsStore::replaceMembers(OrgId orgId, TeamId id, const std::vecto
             if (auto added = insertMember(orgId, id, userId, permission); !added)
                 return added;
         }
-        TRY(markSynced(id, synced));
+        for (const auto &[userId, method] : synced)
+            TRY(markSynced(id, {userId}, method));
         return m_names.recordChange();
     });
 }
 
-Result<void> TeamsStore::markSynced(TeamId id, const std::vector<UserId> &users)
+Result<void> TeamsStore::markSynced(TeamId id, const std::vector<UserId> &users, const QString &method)
 {
     for (const UserId userId : users)
-        TRY(m_database.execute(u"UPDATE team_member SET is_external = 1 WHERE team_id = ? AND user_id = ?"_s, {id, userId}));
+        TRY(m_database.execute(u"UPDATE team_member SET is_external = 1, sync_method = ? WHERE team_id = ? AND user_id = ?"_s,
+                               {method, id, userId}));
     return {};
 }
 

@@ -45,7 +45,7 @@ public:
     /// The members become exactly @p members. Synced members who stay remain synced.
     Result<void> replaceMembers(OrgId orgId, TeamId id, const std::vector<std::pair<UserId, TeamPermission>> &members);
     /// Lets team sync remove these members. Ignores users who are not members.
-    Result<void> markSynced(TeamId id, const std::vector<UserId> &users);
+    Result<void> markSynced(TeamId id, const std::vector<UserId> &users, const QString &method = {});
 
 private:
     Result<void> insertMember(OrgId orgId, TeamId id, UserId userId, TeamPermission permission);

@@ -1,4 +1,4 @@
 mdash_add_feature(
     STORE syncstore.cpp
-    SERVICE accountsync.cpp accountupdate.cpp claimreader.cpp orgmapping.cpp
+    SERVICE accountlink.cpp accountsync.cpp accountupdate.cpp claimreader.cpp orgmapping.cpp
     ROUTES accountsfeature.cpp)

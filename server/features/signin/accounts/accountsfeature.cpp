@@ -9,10 +9,9 @@ using namespace std::chrono_literals;
 
 namespace mdash {
 
-AccountOptions accountOptionsOf(const NodeBase &node)
-{
-    return {node.name(), newUserPolicy(*node.settings), QuotasNode(node).settings, node.settings->text(u"security"_s, u"admin_user"_s)};
-}
+AccountsNode::AccountsNode(NodeBase &node, Dependencies deps)
+    : options{node.name(), newUserPolicy(*node.settings), QuotasNode(node).settings, deps.get<PeopleNode>().signInPolicy}
+{}
 
 std::vector<PeriodicJob> AccountsNode::jobs(NodeBase &)
 {

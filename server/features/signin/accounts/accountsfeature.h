@@ -1,16 +1,16 @@
 #pragma once
 
+#include "features/identity/people/peoplefeature.h"
 #include "features/signin/accounts/accountsync.h"
 #include "platform/cluster/jobs.h"
 #include "platform/feature/nodebase.h"
 
 namespace mdash {
 
-[[nodiscard]] AccountOptions accountOptionsOf(const NodeBase &node);
-
 struct AccountsNode final : NodePart, HasJobs
 {
-    explicit AccountsNode(NodeBase &node) : options(accountOptionsOf(node)) {}
+    using Dependencies = Uses<PeopleNode>;
+    AccountsNode(NodeBase &node, Dependencies deps);
     [[nodiscard]] static std::vector<PeriodicJob> jobs(NodeBase &node);
 
     const AccountOptions options;

@@ -72,10 +72,37 @@ tl::unexpected<Error> refuseDisabledUser()
 
 Result<UserId> AccountSync::apply(const ExternalUser &user, const SyncCause &cause)
 {
+    return update(user, cause, {});
+}
+
+Result<bool> AccountSync::resync(UserId userId, const ExternalUser &user, const SyncCause &cause)
+{
+    return update(user, cause, userId).map(&UserId::isSet);
+}
+
+Result<bool> AccountSync::isDecidedBy(UserId userId, const QString &method)
+{
+    const auto policy = m_options.policy.get();
+    QStringList methods = TRY(SyncStore(m_database).methodsByLatestSignIn(userId));
+    methods.removeIf([&](const QString &each) { return !policy->methods.contains(each); });
+    const QString latest = methods.value(0, method);
+    return method == (latest == "authproxy"_L1 && methods.contains("ldap"_L1) ? u"ldap"_s : latest); // the proxy consults the directory
+}
+
+/// Returns no id if another method decides about @p resynced.
+Result<UserId> AccountSync::update(const ExternalUser &user, const SyncCause &cause, UserId resynced)
+{
     UserId conflictsWith;
     const auto attempt = [&](Transaction &transaction) -> Result<UserId> {
+        if (resynced.isSet()) {
+            TRY(SyncStore(m_database).lockUser(resynced));
+            TRY(SyncStore(m_database).setMarkedDisabled(resynced, user.method, false));
+            const bool decides = TRY(isDecidedBy(resynced, user.method));
+            if (!decides)
+                return UserId();
+        }
         AccountUpdate update(m_database, transaction, m_options, user);
-        const auto done = update.run();
+        const auto done = resynced.isSet() ? update.resync(resynced) : update.signIn();
         const AccountUpdate::Outcome &outcome = update.outcome();
         conflictsWith = outcome.conflictsWith;
         TRY(done);
@@ -111,7 +138,7 @@ Result<SignInReport> AccountSync::preview(const ExternalUser &user, const Result
     }
     auto transaction = TRY(Transaction::begin(m_database));
     AccountUpdate update(m_database, transaction, m_options, user);
-    const auto done = update.run();
+    const auto done = update.signIn();
     if (!done && done.error().code != ErrorCode::Unauthenticated && done.error().code != ErrorCode::Conflict)
         return tl::unexpected(done.error());
     const AccountUpdate::Outcome &outcome = update.outcome();
@@ -130,7 +157,8 @@ Result<bool> AccountSync::disableMissing(UserId userId, const QString &method)
         UsersStore users(m_database);
         TRY(SyncStore(m_database).lockUser(userId));
         const auto user = TRY(users.find(userId));
-        if (!user || user->isDisabled)
+        const bool decides = TRY(isDecidedBy(userId, method));
+        if (!user || user->isDisabled || !decides || m_options.policy.get()->isAdministratorLogin(user->login))
             return false;
         const auto change = TRY(users.setDisabled(transaction, userId, true));
         if (change != UsersStore::Change::Done)
@@ -144,6 +172,58 @@ Result<bool> AccountSync::disableMissing(UserId userId, const QString &method)
     });
 }
 
+Result<bool> AccountSync::disableMarked(UserId userId, const QString &method)
+{
+    const bool isDisabled = TRY(disableMissing(userId, method));
+    return m_database.transact([&](Transaction &transaction) -> Result<bool> {
+        SyncStore store(m_database);
+        TRY(store.lockUser(userId));
+        const auto user = TRY(UsersStore(m_database).find(userId));
+        const bool isNew = TRY(store.setMarkedDisabled(userId, method, true));
+        if (!user || user->isDisabled)
+            return isDisabled;
+        // A user who has since signed in with another provider is not signed out again by every sync.
+        const qint64 ended = TRY(store.endSessions(transaction, userId, isNew ? QString() : method));
+        TRY(auditSignOut(*user, method, {}, ended));
+        return false;
+    });
+}
+
+Result<void> AccountSync::applyRefusal(const ExternalUser &user, const QString &address)
+{
+    if (!user.isRefusedByPolicy)
+        return {};
+    const auto link = TRY(AccountLink(m_database, user).find());
+    if (!link)
+        return {};
+    return m_database.transact([&](Transaction &transaction) -> Result<void> {
+        SyncStore store(m_database);
+        TRY(store.lockUser(link->userId));
+        const auto account = TRY(UsersStore(m_database).find(link->userId));
+        if (!account)
+            return {};
+        const bool decides = TRY(isDecidedBy(account->id, user.method));
+        if (decides && !m_options.policy.get()->isAdministratorLogin(account->login)) {
+            AccountUpdate update(m_database, transaction, m_options, user);
+            TRY(update.withdraw(*account));
+            TRY(auditAccountUpdate(m_database, accountEvent(m_options.nodeName, user.method, *account, {address}), update.outcome(),
+                                   false));
+        }
+        const qint64 ended = TRY(store.endSessions(transaction, account->id, decides ? QString() : user.method));
+        return auditSignOut(*account, user.method, address, ended);
+    });
+}
+
+Result<void> AccountSync::auditSignOut(const User &user, const QString &method, const QString &address, qint64 sessions)
+{
+    if (sessions == 0)
+        return {};
+    AuditEvent event = accountEvent(m_options.nodeName, method, user, {address});
+    event.after = RawJson{R"({"endedSessions":)" + std::to_string(sessions) + '}'};
+    TRY(AuditStore(m_database).insert(event));
+    return {};
+}
+
 Result<void> AccountSync::recordSession(const User &user, const QString &method, const QString &address)
 {
     TRY(AuditStore(m_database).insert(accountEvent(m_options.nodeName, method, user, {address, true})));
@@ -152,6 +232,9 @@ Result<void> AccountSync::recordSession(const User &user, const QString &method,
 
 void AccountSync::recordRefusal(const ExternalUser &user, const Error &reason, const QString &address)
 {
+    if (const auto applied = applyRefusal(user, address); !applied)
+        qCWarning(lcSignIn) << "a refused user could not be signed out"
+                            << "login" << user.login << "error" << applied.error().detail;
     const QString login = (user.login.isEmpty() ? user.email : user.login).left(190).remove(QChar::Null);
     AuditEvent event = accountEvent(m_options.nodeName, user.method, {.login = login}, {address, true});
     event.actorKind = login.isEmpty() ? u"anonymous"_s : u"user"_s;

@@ -24,35 +24,65 @@ tl::unexpected<Error> belongsToAnotherUser(const QString &name)
         u"Another user with the login or e-mail address %1 already exists. Ask your administrator to link or rename that user."_s, name));
 }
 
-bool hasSameLogin(const User &account, const ExternalUser &user)
-{
-    return account.login.toLower() == user.login.trimmed().toLower();
-}
-
-/// The proxy's subjects are logins, which ignore the letter case. An OAuth provider that sends no id has the address as its subject.
-bool isSameIdentity(const LinkedIdentity &link, const ExternalUser &user)
-{
-    const auto sensitivity = user.method == "authproxy"_L1 ? Qt::CaseInsensitive : Qt::CaseSensitive;
-    return link.method == user.method && (link.subject.compare(user.subject, sensitivity) == 0 ||
-                                          (user.method.startsWith("oauth_"_L1) && link.subject == "mailto:"_L1 + user.email.toLower()));
-}
-
 } // namespace
 
-Result<void> AccountUpdate::run()
+Result<void> AccountUpdate::signIn()
 {
     const UserProfile profile = TRY(profileOfExternal(m_external));
     TRY(findAccount(profile));
-    const UserId id = TRY(m_outcome.before ? updateAccount(*m_outcome.before, profile) : createAccount(profile));
-    if (m_outcome.isNewLink)
-        TRY(link(id));
-    const auto memberships = TRY(m_members.membershipsOf(id));
-    if (m_external.roles)
-        TRY(syncRoles(id, memberships));
-    if (m_external.groups) {
-        const auto sensitivity = m_external.method == "ldap"_L1 ? Qt::CaseInsensitive : Qt::CaseSensitive;
-        m_outcome.teams = TRY(m_sync.syncTeams(m_transaction, id, *m_external.groups, sensitivity));
+    TRY(write(profile));
+    TRY(m_sync.setMarkedDisabled(m_outcome.after.id, m_external.method, false));
+    return {};
+}
+
+Result<void> AccountUpdate::resync(UserId userId)
+{
+    m_outcome.before = TRY(m_users.find(userId));
+    if (!m_outcome.before)
+        return refuseDisabledUser();
+    m_linked = TRY(m_link.find());
+    const bool isTheirs = TRY(m_linked ? Result<bool>(m_linked->userId == userId) : mayLink(*m_outcome.before));
+    if (!isTheirs)
+        return belongsToAnotherUser(m_outcome.before->login);
+    UserProfile profile = profileOfExternal(m_external).value_or(UserProfile());
+    for (QString *name : {&profile.login, &profile.email}) {
+        const auto owner = TRY(m_users.findByIdentifier(*name));
+        if (!owner || owner->id == userId)
+            continue;
+        qWarning().noquote() << u"The user %1 cannot take the name %2, which another user has"_s.arg(m_outcome.before->login, *name);
+        name->clear();
     }
+    return write(profile);
+}
+
+Result<void> AccountUpdate::withdraw(const User &account)
+{
+    m_outcome.before = account;
+    const auto found = m_policy->methods.find(m_external.method);
+    const SignInPolicy::Method method = found == m_policy->methods.end() ? SignInPolicy::Method() : found->second;
+    if (method.syncsServerAdmin && account.isAdmin)
+        TRY(m_users.setAdmin(m_transaction, account.id, false));
+    const auto memberships = TRY(m_members.membershipsOf(account.id));
+    for (const Membership &each : memberships) {
+        if (method.syncsRoles && each.role != OrgRole::None)
+            TRY(m_members.setRole(m_transaction, each.orgId, account.id, OrgRole::None));
+    }
+    TRY(syncTeams(account.id));
+    return describe(account.id, memberships);
+}
+
+Result<void> AccountUpdate::write(const UserProfile &profile)
+{
+    m_outcome.isNewLink = !m_linked;
+    const UserId id = TRY(m_outcome.before ? updateAccount(*m_outcome.before, profile) : createAccount(profile));
+    TRY(m_linked ? m_link.update(*m_linked) : link(id));
+    TRY(m_sync.setSignInMethod(id, m_external.method));
+    const auto memberships = TRY(m_members.membershipsOf(id));
+    if (m_external.roles) {
+        TRY(syncRoles(id, memberships));
+        TRY(m_sync.setMethodOfRoles(id, m_external.method, *m_external.roles));
+    }
+    TRY(syncTeams(id));
     return describe(id, m_outcome.before ? memberships : std::vector<Membership>());
 }
 
@@ -65,16 +95,15 @@ Result<void> AccountUpdate::findAccount(const UserProfile &profile)
         if (owner)
             owners.emplace_back(name, *owner);
     }
-    const auto linked = TRY(m_identities.find(m_external.method, m_external.subject));
-    m_outcome.isNewLink = !linked;
-    if (!linked && owners.empty())
+    m_linked = TRY(m_link.find());
+    if (!m_linked && owners.empty())
         return {};
-    const UserId id = linked ? linked->userId : owners.front().second.id;
+    const UserId id = m_linked ? m_linked->userId : owners.front().second.id;
     for (const auto &[name, owner] : owners) {
         if (owner.id != id)
             return belongsToAnotherUser(name);
     }
-    const bool isTheirs = TRY(linked ? Result<bool>(true) : mayLink(owners.front().second, profile));
+    const bool isTheirs = TRY(m_linked ? Result<bool>(true) : mayLink(owners.front().second));
     if (!isTheirs) {
         m_outcome.conflictsWith = id;
         return belongsToAnotherUser(owners.front().first);
@@ -83,32 +112,17 @@ Result<void> AccountUpdate::findAccount(const UserProfile &profile)
     m_outcome.before = TRY(m_users.find(id));
     if (!m_outcome.before)
         return fail(ErrorCode::Conflict, u"the user was deleted during the sign-in"_s);
-    note(linked ? userText("signIn.step.linked", u"The subject is linked to the user %1."_s, m_outcome.before->login)
-                : userText("signIn.step.matched", u"The user %1 is matched by login or e-mail address."_s, m_outcome.before->login));
+    note(m_linked ? userText("signIn.step.linked", u"The subject is linked to the user %1."_s, m_outcome.before->login)
+                  : userText("signIn.step.matched", u"The user %1 is matched by login or e-mail address."_s, m_outcome.before->login));
     return {};
 }
 
-/// A login matches only a login, and an address only an address, although the two share one namespace.
-Result<bool> AccountUpdate::mayLink(const User &candidate, const UserProfile &profile)
+Result<bool> AccountUpdate::mayLink(const User &candidate)
 {
-    using enum ExternalUser::Lookup;
+    if (m_policy->isAdministratorLogin(candidate.login))
+        return false;
     TRY(m_sync.lockUser(candidate.id)); // of two subjects that sign in together, only one may get the account
-    const auto links = TRY(m_identities.ofUser(candidate.id));
-    const bool isHeldByAnother = std::ranges::any_of(links, [this](const LinkedIdentity &each) {
-        return each.method == m_external.method && !each.subject.isEmpty() && !isSameIdentity(each, m_external) &&
-               !m_external.removedSubjects.contains(each.subject);
-    });
-    if (isHeldByAnother || candidate.login.compare(m_options.administratorLogin, Qt::CaseInsensitive) == 0)
-        return false;
-    if (m_external.lookup == EmailOrLogin && hasSameLogin(candidate, m_external))
-        return true;
-    if (candidate.isAdmin || profile.email.isEmpty() || candidate.email.toLower() != profile.email.toLower())
-        return false;
-    if (m_external.lookup != None)
-        return true;
-    return m_external.isEmailVerified && std::ranges::any_of(links, [this](const LinkedIdentity &each) {
-               return each.method == m_external.method && (each.subject.isEmpty() || each.subject == m_external.subject);
-           });
+    return m_link.mayTake(candidate);
 }
 
 Result<UserId> AccountUpdate::createAccount(const UserProfile &profile)
@@ -121,7 +135,7 @@ Result<UserId> AccountUpdate::createAccount(const UserProfile &profile)
         return room.error().code == ErrorCode::Forbidden ? refuseSignIn(room.error().detail) : tl::unexpected(room.error());
     UsersStore::NewUser user{
         .profile = profile, .role = m_options.newUsers.autoAssignRole, .isAdmin = m_external.isServerAdmin.value_or(false)};
-    if (!m_external.roles && m_options.newUsers.autoAssignOrg) {
+    if (!m_external.roles && (m_options.newUsers.autoAssignOrg || m_external.areRolesUnknown)) {
         user.orgId = m_options.defaultOrg();
         const auto organisation = TRY(m_organisations.find(user.orgId));
         if (!organisation)
@@ -143,6 +157,9 @@ Result<UserId> AccountUpdate::updateAccount(const User &account, UserProfile pro
             return refuseDisabledUser();
         TRY(m_users.setDisabled(m_transaction, account.id, false));
     }
+    // The login decides who keeps a local password, so no provider can take it from `admin_user` or give it to another account.
+    if (profile.login.isEmpty() || m_policy->isAdministratorLogin(account.login) || m_policy->isAdministratorLogin(profile.login))
+        profile.login = account.login;
     // Grafana stores both in lower case, and queries may compare ${__user.login} exactly, so another letter case is not a change.
     if (m_external.login.isEmpty() || profile.login.toLower() == account.login.toLower())
         profile.login = account.login;
@@ -160,22 +177,13 @@ Result<UserId> AccountUpdate::updateAccount(const User &account, UserProfile pro
     return account.id;
 }
 
-/// The new link replaces one without a subject, and the previous DN of an LDAP entry that has moved. It ends the sessions that
-/// may be another person's.
+/// Ends the sessions that may be another person's.
 Result<void> AccountUpdate::link(UserId userId)
 {
-    const auto links = TRY(m_identities.ofUser(userId));
-    const auto isOfSamePerson = [this](const LinkedIdentity &each) {
-        return isSameIdentity(each, m_external) ||
-               (m_external.removedSubjects.contains(each.subject) && hasSameLogin(*m_outcome.before, m_external));
-    };
-    if (m_outcome.before && std::ranges::none_of(links, isOfSamePerson))
+    const bool keepsSessions = TRY(m_outcome.before ? m_link.isAlreadyTheirs(*m_outcome.before) : Result<bool>(true));
+    if (!keepsSessions)
         TRY(m_users.signOut(m_transaction, userId, u"linked"_s, {}));
-    for (const LinkedIdentity &each : links) {
-        if (each.method == m_external.method && (each.subject.isEmpty() || m_external.removedSubjects.contains(each.subject)))
-            TRY(m_identities.unlink(each));
-    }
-    const bool isNew = TRY(m_identities.link({m_external.method, m_external.subject, userId}));
+    const bool isNew = TRY(m_link.create(userId));
     if (!isNew)
         return fail(ErrorCode::Conflict, u"the user was linked during the sign-in"_s);
     return {};
@@ -199,7 +207,7 @@ Result<void> AccountUpdate::syncRoles(UserId userId, const std::vector<Membershi
     }
     for (const Membership &membership : current) {
         const auto role = wanted.find(membership.orgId);
-        if (role != wanted.end() && role->second == membership.role)
+        if (role == wanted.end() ? m_external.keepsOtherOrgs : role->second == membership.role)
             continue;
         const auto change = TRY(role == wanted.end() ? m_members.remove(m_transaction, membership.orgId, userId)
                                                      : m_members.setRole(m_transaction, membership.orgId, userId, role->second));
@@ -207,6 +215,13 @@ Result<void> AccountUpdate::syncRoles(UserId userId, const std::vector<Membershi
             note(userText("signIn.step.lastOrgAdmin", u"The user stays an Admin of %1, because it has no other Admin."_s,
                           membership.orgName));
     }
+    return {};
+}
+
+Result<void> AccountUpdate::syncTeams(UserId userId)
+{
+    if (m_external.groups)
+        m_outcome.teams = TRY(TeamSyncStore(m_database, m_transaction).syncUser(userId, m_external.method, *m_external.groups));
     return {};
 }
 

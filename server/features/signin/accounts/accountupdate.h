@@ -1,6 +1,7 @@
 #pragma once
 
-#include "features/identity/people/identitiesstore.h"
+#include "features/identity/teams/teamsyncstore.h"
+#include "features/signin/accounts/accountlink.h"
 #include "features/signin/accounts/accountsync.h"
 #include "features/signin/accounts/syncstore.h"
 
@@ -15,14 +16,19 @@ public:
     {}
 
     /// Fails with Unauthenticated if the sign-in is refused, and with Conflict if another transaction wrote the same rows first.
-    Result<void> run();
+    Result<void> signIn();
+    /// As signIn(), but only for this account, which the caller has locked. A name that another user has is ignored.
+    Result<void> resync(UserId userId);
+    /// Takes from a refused user what the method controls. Roles become None, because leaving an organisation would also delete what
+    /// was given by hand. The caller has locked the account.
+    Result<void> withdraw(const User &account);
 
     struct Outcome
     {
         std::optional<User> before; // empty for a new user
         User after;
         std::vector<SignInRole> roles;
-        SyncStore::TeamChanges teams;
+        TeamSyncStore::Changes teams;
         std::vector<SignInStep> steps;
         bool isNewLink = false;
         UserId conflictsWith; // set if the refusal is one that linking would resolve
@@ -31,11 +37,13 @@ public:
 
 private:
     Result<void> findAccount(const UserProfile &profile);
-    Result<bool> mayLink(const User &candidate, const UserProfile &profile);
+    Result<bool> mayLink(const User &candidate);
     Result<UserId> createAccount(const UserProfile &profile);
     Result<UserId> updateAccount(const User &account, UserProfile profile);
+    Result<void> write(const UserProfile &profile);
     Result<void> link(UserId userId);
     Result<void> syncRoles(UserId userId, const std::vector<Membership> &current);
+    Result<void> syncTeams(UserId userId);
     Result<void> describe(UserId userId, const std::vector<Membership> &previous);
     void note(const UserText &result) { m_outcome.steps.push_back({{}, result}); }
 
@@ -48,6 +56,9 @@ private:
     OrganisationsStore m_organisations{m_database};
     IdentitiesStore m_identities{m_database};
     SyncStore m_sync{m_database};
+    AccountLink m_link{m_database, m_external};
+    const std::shared_ptr<const SignInPolicy> m_policy = m_options.policy.get();
+    std::optional<LinkedIdentity> m_linked; // before the update
     Outcome m_outcome;
 };
 

@@ -78,13 +78,19 @@ Result<void> mapOrgRoles(Database &database, const AccountOptions &options, cons
         user.steps.push_back({u"skip_org_role_sync"_s, userText("signIn.step.noSync", u"Roles are not synchronised."_s)});
         return {};
     }
+    if (user.areRolesUnknown) {
+        const UserText unknown = userText("signIn.unknownRole", u"The claims that decide the role could not be read."_s);
+        user.steps.push_back({u"role_attribute_path"_s, unknown});
+        return settings.boolean("role_attribute_strict") ? refuseSignIn(unknown) : Result<void>();
+    }
     if (settings.boolean("allow_assign_grafana_admin"))
         user.isServerAdmin = user.role && user.role->isServerAdmin;
     user.roles = TRY(rolesFromOrgMapping(database, settings, user));
     if (!user.roles->empty())
         return {};
     if (!user.role && settings.boolean("role_attribute_strict"))
-        return refuseSignIn(userText("signIn.noRole", u"The provider has not given you a role. Ask your administrator for access."_s));
+        return refuseByPolicy(user,
+                              userText("signIn.noRole", u"The provider has not given you a role. Ask your administrator for access."_s));
     const OrgRole role = user.role ? user.role->role : options.newUsers.autoAssignRole;
     user.roles = OrgRoles{{options.defaultOrg(), role}};
     user.steps.push_back({user.role ? QString() : u"auto_assign_org_role"_s,

@@ -1,11 +1,12 @@
 #pragma once
 
+#include "features/identity/people/identitiesstore.h"
 #include "features/signin/accounts/externaluser.h"
 #include "platform/storage/database.h"
 
 namespace mdash {
 
-/// The statements that only the account sync needs: team sync and the table identity_conflict.
+/// The statements that only the account sync needs.
 class SyncStore
 {
 public:
@@ -14,20 +15,21 @@ public:
     /// Makes other syncs of this user wait until the transaction ends.
     Result<void> lockUser(UserId userId);
 
-    struct TeamChanges
-    {
-        std::vector<SignInTeam> teams; // those of the groups, and those that were left
-        QStringList joined, left; // names
-    };
-    /// Makes the user a member of the teams of @p groups in the user's organisations. Memberships that were added manually stay.
-    Result<TeamChanges> syncTeams(Transaction &transaction, UserId userId, const QStringList &groups, Qt::CaseSensitivity sensitivity);
+    /// The methods to which the user is linked, starting with that of the latest sign-in.
+    [[nodiscard]] Result<QStringList> methodsByLatestSignIn(UserId userId);
+    Result<void> setSignInMethod(UserId userId, const QString &method);
+    Result<void> setMethodOfRoles(UserId userId, const QString &method, const OrgRoles &roles);
+    /// Returns whether that is a change.
+    Result<bool> setMarkedDisabled(UserId userId, const QString &method, bool isMarked);
+    /// Ends the sessions that @p method may have started, or all if it is empty, and returns their number. The user's next request with
+    /// a JWT or proxy headers is synchronised again.
+    Result<qint64> endSessions(Transaction &transaction, UserId userId, const QString &method);
 
     Result<void> recordConflict(const ExternalUser &user, UserId existing);
     /// The latest 200 whose subject is still not linked.
     [[nodiscard]] Result<std::vector<IdentityConflict>> conflicts();
-    /// Removes the conflict, after linking its subject to its user if @p links is set. Returns that user, or fails with NotFound.
-    /// Linking ends the user's sessions, except @p kept.
-    Result<UserId> resolveConflict(Transaction &transaction, qint64 id, bool links, SessionId kept);
+    /// Removes the conflict. Returns the link that would resolve it, or nothing if there is no such conflict.
+    Result<std::optional<LinkedIdentity>> takeConflict(qint64 id);
     Result<qint64> removeOldConflicts();
 
 private:

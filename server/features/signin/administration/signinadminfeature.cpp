@@ -1,6 +1,7 @@
 #include "features/signin/administration/signinadminfeature.h"
 
 #include "base/try.h"
+#include "features/signin/accounts/accountlink.h"
 #include "features/signin/accounts/orgmapping.h"
 #include "features/signin/accounts/syncstore.h"
 
@@ -159,7 +160,7 @@ Result<Response> SignInAdminWorker::resolveConflict(const Request &request, cons
     const bool links = request.method == Method::Post;
     const UserId userId = TRY(m_worker.database.transact([&](Transaction &transaction) {
         transaction.publish(signInSettingsTopic, u"links"_s); // the warnings depend on the links of admin_user
-        return SyncStore(m_worker.database).resolveConflict(transaction, id, links, caller.sessionId);
+        return resolveIdentityConflict(m_worker.database, transaction, id, links, caller.sessionId);
     }));
     return Response::json(jsonBody([&](JsonWriter &json) {
         json.beginObject().member("message", links ? "User linked" : "Conflict dismissed").member("userId", userId.value).endObject();

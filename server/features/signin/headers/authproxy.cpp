@@ -60,6 +60,7 @@ Result<void> AuthProxy::read(const Request &request, OrgId defaultOrg, ExternalU
     user.email = values.value(u"email"_s, isEmail ? user.subject : QString());
     user.name = values.value(u"name"_s);
     user.lookup = ExternalUser::Lookup::EmailOrLogin;
+    user.keepsOtherOrgs = true;
     user.allowsSignUp = m_settings.boolean("auto_sign_up");
     if (const auto role = ClaimedRole::parse(values.value(u"role"_s)); role && !role->isServerAdmin)
         user.roles = OrgRoles{{defaultOrg, role->role}};
