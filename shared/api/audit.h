@@ -8,6 +8,17 @@
 
 namespace mdash {
 
+/// An object that a write changed along with its own, such as a rule in a deleted folder.
+struct AffectedObject
+{
+    QString kind, object, name; // as in AuditEvent
+    QString change; // "created", "changed", "deleted" or "restored"
+};
+template<>
+inline constexpr auto members<AffectedObject> =
+    MemberList{member("kind", &AffectedObject::kind), member("object", &AffectedObject::object), member("name", &AffectedObject::name),
+               member("change", &AffectedObject::change)};
+
 /// One write or attempted write.
 struct AuditEvent
 {
@@ -31,6 +42,8 @@ struct AuditEvent
     QString objectName = {}; // the name before the write, or the name at creation; may be empty
     QString relatedName = {}; // name of a related member, token, folder or similar; after a rename, the new name
     QString orgName = {}; // the current name; empty if the organisation was deleted
+    std::vector<AffectedObject> affected = {}; // a page has the first 100, starting with those that match its filter
+    qint64 affectedCount = 0;
 };
 template<>
 inline constexpr auto members<AuditEvent> = MemberList{member("id", &AuditEvent::id),
@@ -53,7 +66,9 @@ inline constexpr auto members<AuditEvent> = MemberList{member("id", &AuditEvent:
                                                        member("after", &AuditEvent::after),
                                                        sparse("objectName", &AuditEvent::objectName),
                                                        sparse("relatedName", &AuditEvent::relatedName),
-                                                       sparse("orgName", &AuditEvent::orgName)};
+                                                       sparse("orgName", &AuditEvent::orgName),
+                                                       sparse("affected", &AuditEvent::affected),
+                                                       sparse("affectedCount", &AuditEvent::affectedCount)};
 
 /// GET /api/audit, newest first.
 struct AuditPage

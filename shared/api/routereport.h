@@ -13,10 +13,15 @@ struct RouteReport
     QString path; // `:name` matches one segment, and `*rest` all remaining ones
     QString who; // who may call it: a permission such as users:read, or "signed in"
     QString withoutDatabase;
+    QString effect = {};
+    QString auditKind = {}; // empty if its requests are not recorded
 };
 template<>
-inline constexpr auto members<RouteReport> =
-    MemberList{member("method", &RouteReport::method), member("path", &RouteReport::path), member("who", &RouteReport::who),
-               member("withoutDatabase", &RouteReport::withoutDatabase, "fails|remembers|serves")};
+inline constexpr auto members<RouteReport> = MemberList{member("method", &RouteReport::method),
+                                                        member("path", &RouteReport::path),
+                                                        member("who", &RouteReport::who),
+                                                        member("withoutDatabase", &RouteReport::withoutDatabase, "fails|remembers|serves"),
+                                                        sparse("effect", &RouteReport::effect, "read|write|per-request"),
+                                                        sparse("auditKind", &RouteReport::auditKind)};
 
 } // namespace mdash

@@ -12,17 +12,18 @@ namespace mdash {
 void ReportsRoutes::declare(Router &router)
 {
     const Access reads = Access::to("reports:read"), writes = Access::to("reports:write"), sends = Access::to("reports:send");
+    const Effect changes = Effect::writes({"report", "id", "/api/reports/:id"});
     router.add({Method::Get, "/api/reports", reads, 0, handler(this, &ReportsRoutes::list)});
-    router.add({Method::Post, "/api/reports", Access::to("reports:create"), 256_KiB, handler(this, &ReportsRoutes::create)});
+    router.add({Method::Post, "/api/reports", Access::to("reports:create"), changes, 256_KiB, handler(this, &ReportsRoutes::create)});
     router.add({Method::Get, "/api/reports/status", reads, 0, handler(this, &ReportsRoutes::status)});
-    router.add({Method::Post, "/api/reports/email", sends, 256_KiB, handler(this, &ReportsRoutes::send)});
-    router.add({Method::Post, "/api/reports/test-email", sends, 256_KiB, handler(this, &ReportsRoutes::rejectTestMail)});
+    router.add({Method::Post, "/api/reports/email", sends, Effect::command("report", "id"), 256_KiB, handler(this, &ReportsRoutes::send)});
+    router.add({Method::Post, "/api/reports/test-email", sends, changes, 256_KiB, handler(this, &ReportsRoutes::rejectTestMail)});
     router.add({Method::Get, "/api/reports/settings", reads, 0, handler(this, &ReportsRoutes::rejectBranding)});
-    router.add({Method::Post, "/api/reports/settings", writes, 16_KiB, handler(this, &ReportsRoutes::rejectBranding)});
+    router.add({Method::Post, "/api/reports/settings", writes, changes, 16_KiB, handler(this, &ReportsRoutes::rejectBranding)});
     router.add({Method::Get, "/api/reports/:id", reads, 0, handler(this, &ReportsRoutes::read)});
-    router.add({Method::Put, "/api/reports/:id", writes, 256_KiB, handler(this, &ReportsRoutes::update)});
-    router.add({Method::Patch, "/api/reports/:id", writes, 1_KiB, handler(this, &ReportsRoutes::setState)});
-    router.add({Method::Delete, "/api/reports/:id", Access::to("reports:delete"), 1_KiB, handler(this, &ReportsRoutes::remove)});
+    router.add({Method::Put, "/api/reports/:id", writes, changes, 256_KiB, handler(this, &ReportsRoutes::update)});
+    router.add({Method::Patch, "/api/reports/:id", writes, changes, 1_KiB, handler(this, &ReportsRoutes::setState)});
+    router.add({Method::Delete, "/api/reports/:id", Access::to("reports:delete"), changes, 1_KiB, handler(this, &ReportsRoutes::remove)});
     router.add({Method::Get, "/api/reports/:id/history", reads, 0, handler(this, &ReportsRoutes::history)});
 }
 

@@ -4,7 +4,7 @@ find_package(OpenSSL REQUIRED)
 find_package(prometheus-cpp REQUIRED COMPONENTS core)
 find_package(ZLIB REQUIRED)
 
-set(sources clientaddress.cpp compression.cpp directroutes.cpp dispatcher.cpp headerscanner.cpp httpmetrics.cpp
+set(sources clientaddress.cpp compression.cpp directroutes.cpp dispatcher.cpp effect.cpp headerscanner.cpp httpmetrics.cpp
     httpserver.cpp httpsession.cpp httpsessionserve.cpp httpsessionupgrade.cpp iothread.cpp listener.cpp originpolicy.cpp plaintransport.cpp
     proxymismatch.cpp request.cpp requestparser.cpp resourcestatus.cpp response.cpp responsehead.cpp responsesender.cpp router.cpp servercontext.cpp
     tlscontext.cpp tlstransport.cpp unixsocket.cpp upgradedstream.cpp uri.cpp websocket.cpp websocketconnection.cpp

@@ -160,7 +160,7 @@ std::optional<Error> Dispatcher::refusal(HandlerContext &context, const Route &r
 
 const Route &Dispatcher::routeOf(HandlerContext &context, const Job &job)
 {
-    static const Route Unknown{Method::Other, {}, Access::signedIn(), 0, [](const Request &, const Principal &) -> Reply {
+    static const Route Unknown{Method::Other, {}, Access::signedIn(), Effect::reads(), 0, [](const Request &, const Principal &) -> Reply {
                                    return Reply(fail(ErrorCode::NotFound, userText("common.notFound", u"Not found"_s)));
                                }};
     return job.route ? context.router().at(*job.route) : Unknown;
@@ -190,17 +190,23 @@ Result<Reply> Dispatcher::reply(HandlerContext &context, const Job &job, Authent
         return fail(ErrorCode::Forbidden, userText("http.originNotAllowed", u"origin not allowed"_s), u"origin.notAllowed"_s);
     }
     const Principal caller = std::move(who.principal);
-    const Handler ifAllowed = [&](const Request &request, const Principal &) -> Reply {
+    return guarded([&](const Request &request, const Principal &) { return run(context, route, request, caller); }, job.request, caller);
+}
+
+Reply Dispatcher::run(HandlerContext &context, const Route &route, const Request &request, const Principal &caller) const
+{
+    const bool isWrite = route.effect.isWrite(request, caller);
+    const auto ifAllowed = [&](const Request &, const Principal &) -> Reply {
+        if (isWrite && caller.isReadOnly && !route.effect.isAllowedIfReadOnly())
+            return fail(ErrorCode::Forbidden,
+                        userText("audit.sessionReadOnly", u"This session is read-only: enable write access and give a reason first"_s),
+                        u"session.readOnly"_s);
         if (auto error = refusal(context, route, caller))
             return tl::unexpected(std::move(*error));
         return guarded(route.handler, request, caller);
     };
-    Auditor *const auditor = context.auditor();
-    return guarded(
-        [&](const Request &request, const Principal &) {
-            return auditor ? auditor->serve(route, request, caller, ifAllowed) : ifAllowed(request, caller);
-        },
-        job.request, caller);
+    Auditor *const auditor = isWrite && route.effect.audited() ? context.auditor() : nullptr;
+    return auditor ? auditor->serve(route, request, caller, ifAllowed) : ifAllowed(request, caller);
 }
 
 void Dispatcher::serve(Worker &worker, const std::shared_ptr<Job> &job) const

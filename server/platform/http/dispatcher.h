@@ -46,6 +46,7 @@ private:
     void authenticate(Worker &worker, const std::shared_ptr<Job> &job, int waits) const;
     void serveAs(HandlerContext &context, const std::shared_ptr<Job> &job, Authentication who) const;
     [[nodiscard]] Result<Reply> reply(HandlerContext &context, const Job &job, Authentication &who) const;
+    [[nodiscard]] Reply run(HandlerContext &context, const Route &route, const Request &request, const Principal &caller) const;
     [[nodiscard]] std::optional<Error> refusal(HandlerContext &context, const Route &route, const Principal &caller) const;
     [[nodiscard]] bool isFromForeignSite(const Request &request, const Authentication &who) const;
     [[nodiscard]] Response refused(const Error &error, const Request &request) const;

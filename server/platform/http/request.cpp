@@ -53,6 +53,16 @@ std::string_view Request::header(std::string_view name) const
     return found == headers.end() ? std::string_view() : std::string_view(found->second);
 }
 
+std::string Request::headerList(std::string_view name) const
+{
+    std::string list;
+    for (const auto &[field, value] : headers) {
+        if (field == name && !value.empty())
+            list.append(list.empty() ? "" : name == "cookie" ? "; " : ", ").append(value);
+    }
+    return list;
+}
+
 bool Request::hasHeader(std::string_view name) const
 {
     return std::any_of(headers.begin(), headers.end(), [&](const auto &field) { return field.first == name; });

@@ -38,6 +38,8 @@ struct Request
 
     /// Value of the header @p name (lower case); empty if absent.
     [[nodiscard]] std::string_view header(std::string_view name) const;
+    /// For a header whose value is a list: all of its lines, joined by commas (RFC 9110, section 5.3), or by semicolons for cookies.
+    [[nodiscard]] std::string headerList(std::string_view name) const;
     [[nodiscard]] bool hasHeader(std::string_view name) const;
     [[nodiscard]] std::string_view cookie(std::string_view name) const;
 

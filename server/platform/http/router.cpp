@@ -32,6 +32,19 @@ std::string withPlainSlashes(std::string_view text)
 
 } // namespace
 
+Route::Route(Method verb, std::string path, Access callers, Effect does, std::size_t maxBody, Handler serve, WithoutDatabase inOutage,
+             std::string quotaTarget)
+    : method(verb), pattern(std::move(path)), access(std::move(callers)), effect(std::move(does)), bodyLimit(maxBody),
+      handler(std::move(serve)), withoutDatabase(inOutage), quota(std::move(quotaTarget))
+{}
+
+Route::Route(GetMethod, std::string path, Access callers, std::size_t maxBody, Handler serve, WithoutDatabase inOutage,
+             std::string quotaTarget, ReadAhead likelyReads)
+    : Route(Method::Get, std::move(path), std::move(callers), Effect::reads(), maxBody, std::move(serve), inOutage, std::move(quotaTarget))
+{
+    readAhead = std::move(likelyReads);
+}
+
 /// One place in the tree of path segments; the routes that end here, by method.
 struct Router::Node
 {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "model/principal.h"
+#include "platform/http/effect.h"
 #include "platform/http/request.h"
 #include "platform/http/response.h"
 
@@ -50,18 +51,36 @@ enum class WithoutDatabase {
 /// One line declares a route completely.
 struct Route
 {
+    using ReadAhead = std::function<void(const Request &, const Principal &)>;
+    /// Accepts only Method::Get, so a route of another method does not compile without its effect.
+    struct GetMethod
+    {
+        consteval GetMethod(Method given)
+        {
+            if (given != Method::Get)
+                throw "declare the effect of this route after its access";
+        }
+    };
+
+    Route(Method verb, std::string path, Access callers, Effect does, std::size_t maxBody, Handler serve,
+          WithoutDatabase inOutage = WithoutDatabase::Fails, std::string quotaTarget = {});
+    /// A GET route that reads.
+    Route(GetMethod, std::string path, Access callers, std::size_t maxBody, Handler serve,
+          WithoutDatabase inOutage = WithoutDatabase::Fails, std::string quotaTarget = {}, ReadAhead likelyReads = {});
+
     Method method;
     /// "/api/users/:id"; a last segment "*rest" takes everything that follows. The value of ":code" is a secret, which logs leave out.
     std::string pattern;
     Access access;
-    std::size_t bodyLimit = 1_MiB;
+    Effect effect;
+    std::size_t bodyLimit;
     Handler handler;
-    WithoutDatabase withoutDatabase = WithoutDatabase::Fails;
+    WithoutDatabase withoutDatabase;
     /// What a successful call makes one more of, e.g. "data_source"; refused where the caller's quota of it is reached. Empty: nothing
     /// that is counted.
     std::string quota{};
     /// What the handler will likely read for such a caller; it goes to the database with the question who calls. May be empty.
-    std::function<void(const Request &, const Principal &)> readAhead{};
+    ReadAhead readAhead{};
     /// A second path of the route, set by Router::addAlias(); usually empty. The API description prefers it. Metrics and the audit log
     /// always use `pattern`.
     std::string standardPattern{};

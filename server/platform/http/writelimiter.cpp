@@ -10,7 +10,7 @@ constexpr std::chrono::seconds slowWriteWait{1};
 
 bool mayWrite(const Route &route)
 {
-    return route.method != Method::Get && route.withoutDatabase == WithoutDatabase::Fails && !route.access.action.ends_with(":query");
+    return route.effect.kind() != Effect::Kind::Read && !route.access.action.ends_with(":query");
 }
 
 bool WriteLimiter::post(WorkerPool::Job job)

@@ -7,7 +7,7 @@
 
 namespace mdash {
 
-/// False for GET, for routes that work without the database, and for data source queries.
+/// False for reads, and for the data source proxy, whose writes go to another system.
 [[nodiscard]] bool mayWrite(const Route &route);
 
 /// Limits how many workers serve writes at a time, so that reads continue while all writes wait for a database lock. Thread-safe.

@@ -32,8 +32,8 @@ void declare(Router &router)
     const auto length = answering([](const Request &request, const Principal &) {
         return Response::text(std::to_string(request.body.size()));
     });
-    router.add({Method::Post, "/small", Access::everyone(), 1_KiB, length});
-    router.add({Method::Post, "/large", Access::everyone(), 4_MiB, length});
+    router.add({Method::Post, "/small", Access::everyone(), Effect::writesUnrecorded(), 1_KiB, length});
+    router.add({Method::Post, "/large", Access::everyone(), Effect::writesUnrecorded(), 4_MiB, length});
     router.add({Method::Get, "/never", Access::everyone(), 0, [](const Request &, const Principal &) -> Reply {
         // Keeps the requests waiting, and is never destroyed: what waits refers to a server that is gone by then.
         static auto &forgotten = *new std::vector<QPromise<Result<Response>>>;

@@ -22,16 +22,16 @@ void declare(Router &router)
         return Response::text(text);
     });
     router.add({Method::Get, "/echo/:name", Access::everyone(), 0, echo});
-    router.add({Method::Post, "/echo", Access::everyone(), 100, echo});
+    router.add({Method::Post, "/echo", Access::everyone(), Effect::writesUnrecorded(), 100, echo});
     router.add({Method::Get, "/api/user", Access::user(), 0, answering([](const Request &, const Principal &) {
         return Response::json("{\"login\":\"ada\"}");
     })});
-    router.add({Method::Post, "/api/user", Access::user(), 100, echo});
+    router.add({Method::Post, "/api/user", Access::user(), Effect::writesUnrecorded(), 100, echo});
     router.add({Method::Get, "/api/teams", Access::to("teams:create|teams:read"), 0, echo});
     router.add({Method::Get, "/api/admin", Access::serverAdmin(), 0, echo});
-    router.add({Method::Post, "/api/teams", Access::to("teams:create"), 100, echo});
-    router.add({Method::Post, "/api/full", Access::user(), 100, echo, WithoutDatabase::Fails, "full"});
-    router.add({Method::Post, "/api/roomy", Access::user(), 100, echo, WithoutDatabase::Fails, "roomy"});
+    router.add({Method::Post, "/api/teams", Access::to("teams:create"), Effect::writesUnrecorded(), 100, echo});
+    router.add({Method::Post, "/api/full", Access::user(), Effect::writesUnrecorded(), 100, echo, WithoutDatabase::Fails, "full"});
+    router.add({Method::Post, "/api/roomy", Access::user(), Effect::writesUnrecorded(), 100, echo, WithoutDatabase::Fails, "roomy"});
     router.add({Method::Get, "/throws", Access::everyone(), 0, [](const Request &, const Principal &) -> Reply {
         throw std::runtime_error("secret detail");
     }});

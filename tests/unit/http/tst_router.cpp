@@ -10,7 +10,7 @@ class tst_router : public QObject
 
     static Route route(Method method, std::string pattern)
     {
-        return {method, std::move(pattern), Access::everyone(), 1_KiB, [](const Request &, const Principal &) -> Reply {
+        return {method, std::move(pattern), Access::everyone(), Effect::reads(), 1_KiB, [](const Request &, const Principal &) -> Reply {
                     return Reply(Result<Response>(Response::json("{}")));
                 }};
     }

@@ -125,11 +125,11 @@ void PreviewRoutes::declare(Router &router)
                              {"/api/v1/rule/test/grafana", Form::States},
                              {"/api/alerting/preview", Form::Preview}}) {
         router.add(
-            {Method::Post, each.first, Access::to("datasources:query"), 2_MiB,
+            {Method::Post, each.first, Access::to("datasources:query"), Effect::reads(), 2_MiB,
              [this, form = each.second](const Request &request, const Principal &caller) { return evaluate(request, caller, form); }});
     }
-    router.add(
-        {Method::Post, "/api/alerting/routes", Access::to("alert.notifications:read"), 1_MiB, handler(this, &PreviewRoutes::routes)});
+    router.add({Method::Post, "/api/alerting/routes", Access::to("alert.notifications:read"), Effect::reads(), 1_MiB,
+                handler(this, &PreviewRoutes::routes)});
 }
 
 Result<AlertRule> PreviewRoutes::draft(const JsonValue &json, const Principal &caller)

@@ -26,14 +26,17 @@ bool isReadableNotification(const NotificationHistory::Rules &rules, const Reada
 void NotificationHistoryRoutes::declare(Router &router)
 {
     const Access reads = Access::to("alert.rules:read"), writes = Access::to("alert.notifications:write");
+    const Effect changes = Effect::command("notification", "nkey");
     router.add({Method::Get, "/api/alerting/notifications", reads, 0, handler(this, &NotificationHistoryRoutes::list)});
     router.add({Method::Get, "/api/alerting/notifications/:nkey", reads, 0, handler(this, &NotificationHistoryRoutes::read)});
-    router.add(
-        {Method::Post, "/api/alerting/notifications/:nkey/settle", writes, 1_KiB, handler(this, &NotificationHistoryRoutes::resolve)});
-    router.add({Method::Post, "/api/alerting/notifications/:nkey/retry", writes, 1_KiB, handler(this, &NotificationHistoryRoutes::retry)});
-    router.add(
-        {Method::Post, "/api/alerting/notifications/:nkey/dismiss", writes, 1_KiB, handler(this, &NotificationHistoryRoutes::dismiss)});
-    router.add({Method::Post, "/api/alerting/notifications/dismiss", writes, 1_KiB, handler(this, &NotificationHistoryRoutes::dismissAll)});
+    router.add({Method::Post, "/api/alerting/notifications/:nkey/settle", writes, changes, 1_KiB,
+                handler(this, &NotificationHistoryRoutes::resolve)});
+    router.add({Method::Post, "/api/alerting/notifications/:nkey/retry", writes, changes, 1_KiB,
+                handler(this, &NotificationHistoryRoutes::retry)});
+    router.add({Method::Post, "/api/alerting/notifications/:nkey/dismiss", writes, changes, 1_KiB,
+                handler(this, &NotificationHistoryRoutes::dismiss)});
+    router.add({Method::Post, "/api/alerting/notifications/dismiss", writes, changes, 1_KiB,
+                handler(this, &NotificationHistoryRoutes::dismissAll)});
     router.add({Method::Get, "/api/alerting/groups", reads, 0, handler(this, &NotificationHistoryRoutes::groups)});
 }
 

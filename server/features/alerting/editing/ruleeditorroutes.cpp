@@ -70,19 +70,22 @@ void RuleEditorRoutes::declare(Router &router)
     const auto read = Access::to("alert.rules:read"), write = Access::to("alert.rules:write");
     const auto create = Access::to("alert.rules:create"), erase = Access::to("alert.rules:delete");
     const std::string rules = "/api/alerting/rules", deleted = "/api/alerting/bin";
+    const Effect changes = Effect::writes({"alert-rule", "uid", "/api/v1/provisioning/alert-rules/:uid"});
     router.add({Method::Get, rules, read, 1_KiB, handler(this, &RuleEditorRoutes::list)});
-    router.add({Method::Post, rules, create, 2_MiB, handler(this, &RuleEditorRoutes::save), WithoutDatabase::Fails, "alert_rule"});
+    router.add({Method::Post, rules, create, changes, 2_MiB, handler(this, &RuleEditorRoutes::save), WithoutDatabase::Fails, "alert_rule"});
     router.add({Method::Get, rules + "/:uid", read, 1_KiB, handler(this, &RuleEditorRoutes::get)});
-    router.add({Method::Put, rules + "/:uid", write, 2_MiB, handler(this, &RuleEditorRoutes::save)});
-    router.add({Method::Delete, rules + "/:uid", erase, 1_KiB, handler(this, &RuleEditorRoutes::remove)});
+    router.add({Method::Put, rules + "/:uid", write, changes, 2_MiB, handler(this, &RuleEditorRoutes::save)});
+    router.add({Method::Delete, rules + "/:uid", erase, changes, 1_KiB, handler(this, &RuleEditorRoutes::remove)});
     router.add({Method::Get, rules + "/:uid/versions", read, 1_KiB, handler(this, &RuleEditorRoutes::versions)});
     router.add({Method::Get, "/api/ruler/grafana/api/v1/rule/:uid/versions", read, 1_KiB, handler(this, &RuleEditorRoutes::rulerVersions)});
-    router.add({Method::Post, rules + "/:uid/restore", write, 1_KiB, handler(this, &RuleEditorRoutes::restore)});
-    router.add({Method::Post, "/api/alerting/bulk-edit", write, 1_MiB, handler(this, &RuleEditorRoutes::editMany)});
+    router.add({Method::Post, rules + "/:uid/restore", write, changes, 1_KiB, handler(this, &RuleEditorRoutes::restore)});
+    router.add({Method::Post, "/api/alerting/bulk-edit", write, Effect::command("alert-rule").unless(hasDryRunField), 1_MiB,
+                handler(this, &RuleEditorRoutes::editMany)});
     router.add({Method::Get, deleted, read, 1_KiB, handler(this, &RuleEditorRoutes::trash)});
-    router.add({Method::Post, deleted + "/:uid/restore", create, 1_KiB, handler(this, &RuleEditorRoutes::undelete), WithoutDatabase::Fails,
-                "alert_rule"});
-    router.add({Method::Delete, deleted + "/:uid", erase, 1_KiB, handler(this, &RuleEditorRoutes::purge)});
+    router.add({Method::Post, deleted + "/:uid/restore", create, changes, 1_KiB, handler(this, &RuleEditorRoutes::undelete),
+                WithoutDatabase::Fails, "alert_rule"});
+    router.add(
+        {Method::Delete, deleted + "/:uid", erase, Effect::writes({"alert-rule", "uid"}), 1_KiB, handler(this, &RuleEditorRoutes::purge)});
 }
 
 Result<Response> RuleEditorRoutes::formOf(const Principal &caller, const Result<AlertRule> &rule)

@@ -57,8 +57,8 @@ void AlertHistoryWorker::declare(Router &router)
     router.add({Method::Get, "/api/v1/rules/history", read, 0, handler(this, &AlertHistoryWorker::historyFrame)});
     router.add({Method::Get, "/api/alerting/explain", read, 0, handler(this, &AlertHistoryWorker::explain)});
     router.add({Method::Get, "/api/alerting/as-of", read, 0, handler(this, &AlertHistoryWorker::asOf)});
-    router.add({Method::Post, "/api/alerting/acknowledge", Access::to("alert.instances:write|alert.rules:write"), 16_KiB,
-                handler(this, &AlertHistoryWorker::acknowledge)});
+    router.add({Method::Post, "/api/alerting/acknowledge", Access::to("alert.instances:write|alert.rules:write"),
+                Effect::command("silence"), 16_KiB, handler(this, &AlertHistoryWorker::acknowledge)});
 }
 
 /// In the Grafana-compatible variant, parameters have Grafana's names and times are in seconds.

@@ -8,8 +8,8 @@ namespace mdash {
 
 void AlertImportRoutes::declare(Router &router)
 {
-    router.add(
-        {Method::Post, "/api/alerting/import", Access::to("alert.provisioning:write"), bodyLimit, handler(this, &AlertImportRoutes::post)});
+    router.add({Method::Post, "/api/alerting/import", Access::to("alert.provisioning:write"),
+                Effect::writes({"alerting"}).unless(hasDryRunField), bodyLimit, handler(this, &AlertImportRoutes::post)});
 }
 
 Result<AlertImportRequest> AlertImportRoutes::read(const Request &request)

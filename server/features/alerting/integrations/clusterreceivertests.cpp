@@ -37,7 +37,7 @@ Result<ReceiverTest> testOfStoredIntegration(NotificationConfigStore &configs, O
 void ClusterReceiverTestsWorker::declare(Router &router)
 {
     const Access writes = Access::to("alert.notifications:write");
-    router.add({Method::Post, "/api/alerting/integrations/:uid/test", writes, 1_KiB,
+    router.add({Method::Post, "/api/alerting/integrations/:uid/test", writes, Effect::reads(), 1_KiB,
                 [this](const Request &r, const Principal &c) { return testFromEachNode(ClusterRequest::Kind::ReceiverTest, r, c); }});
     router.add({Method::Get, "/api/alerting/integrations/:uid/reach", writes, 0, [this](const Request &r, const Principal &c) {
                     return testFromEachNode(ClusterRequest::Kind::ReceiverConnectivity, r, c);

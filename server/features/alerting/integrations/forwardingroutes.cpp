@@ -16,11 +16,12 @@ void ForwardingRoutes::declare(Router &router)
 {
     const auto read = Access::to("alert.provisioning:read"), write = Access::to("alert.provisioning:write");
     const std::string config = "/api/v1/ngalert/admin_config";
+    const Effect changes = Effect::writes({"alerting", {}, config});
     router.add({Method::Get, "/api/v1/ngalert", Access::to("alert.instances:read"), 1_KiB, handler(this, &ForwardingRoutes::status)});
     router.add({Method::Get, "/api/v1/ngalert/alertmanagers", read, 1_KiB, handler(this, &ForwardingRoutes::alertmanagers)});
     router.add({Method::Get, config, read, 1_KiB, handler(this, &ForwardingRoutes::getChoice)});
-    router.add({Method::Post, config, write, 16_KiB, handler(this, &ForwardingRoutes::setChoice)});
-    router.add({Method::Delete, config, write, 1_KiB, handler(this, &ForwardingRoutes::removeChoice)});
+    router.add({Method::Post, config, write, changes, 16_KiB, handler(this, &ForwardingRoutes::setChoice)});
+    router.add({Method::Delete, config, write, changes, 1_KiB, handler(this, &ForwardingRoutes::removeChoice)});
 }
 
 Result<std::vector<AlertmanagerSource>> ForwardingRoutes::sourcesOf(OrgId orgId)

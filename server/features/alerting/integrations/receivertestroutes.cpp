@@ -90,8 +90,8 @@ void writeReceiverTests(JsonWriter &json, const AlertInstance &alert, const std:
 
 void ReceiverTestRoutes::declare(Router &router)
 {
-    router.add({Method::Post, "/api/alertmanager/grafana/config/api/v1/receivers/test", Access::to("alert.notifications:write"), 256_KiB,
-                handler(this, &ReceiverTestRoutes::test)});
+    router.add({Method::Post, "/api/alertmanager/grafana/config/api/v1/receivers/test", Access::to("alert.notifications:write"),
+                Effect::reads(), 256_KiB, handler(this, &ReceiverTestRoutes::test)});
 }
 
 Reply ReceiverTestRoutes::test(const Request &request, const Principal &caller)

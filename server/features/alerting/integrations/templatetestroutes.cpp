@@ -89,8 +89,8 @@ Result<std::vector<AlertInstance>> readSampleAlerts(std::vector<JsonValue> sent,
 
 void TemplateTestRoutes::declare(Router &router)
 {
-    router.add({Method::Post, "/api/alertmanager/grafana/config/api/v1/templates/test", Access::to("alert.notifications:write"), 1_MiB,
-                handler(this, &TemplateTestRoutes::test)});
+    router.add({Method::Post, "/api/alertmanager/grafana/config/api/v1/templates/test", Access::to("alert.notifications:write"),
+                Effect::reads(), 1_MiB, handler(this, &TemplateTestRoutes::test)});
 }
 
 Result<Response> TemplateTestRoutes::test(const Request &request, const Principal &caller)

@@ -47,12 +47,14 @@ void AlertChannelsRoutes::declare(Router &router)
     router.add(
         {Method::Get, channels + "/lookup", Access::to("alert.notifications:read"), 1_KiB, handler(this, &AlertChannelsRoutes::list)});
     router.add({Method::Get, channels, edits, 1_KiB, handler(this, &AlertChannelsRoutes::list)});
-    router.add({Method::Post, channels, edits, 1_MiB, handler(this, &AlertChannelsRoutes::create)});
-    router.add({Method::Post, channels + "/test", edits, 256_KiB, handler(this, &AlertChannelsRoutes::test)});
+    router.add({Method::Post, channels, edits, Effect::writes({"contact-point", "uid id", channels + "/uid/:uid"}), 1_MiB,
+                handler(this, &AlertChannelsRoutes::create)});
+    router.add({Method::Post, channels + "/test", edits, Effect::reads(), 256_KiB, handler(this, &AlertChannelsRoutes::test)});
     for (const std::string &one : {channels + "/:id", channels + "/uid/:uid"}) {
+        const Effect changes = Effect::writes({"contact-point", "uid id", one});
         router.add({Method::Get, one, edits, 1_KiB, handler(this, &AlertChannelsRoutes::get)});
-        router.add({Method::Put, one, edits, 1_MiB, handler(this, &AlertChannelsRoutes::update)});
-        router.add({Method::Delete, one, edits, 1_KiB, handler(this, &AlertChannelsRoutes::remove)});
+        router.add({Method::Put, one, edits, changes, 1_MiB, handler(this, &AlertChannelsRoutes::update)});
+        router.add({Method::Delete, one, edits, changes, 1_KiB, handler(this, &AlertChannelsRoutes::remove)});
     }
 }
 

@@ -105,9 +105,12 @@ void LegacyAlertsRoutes::declare(Router &router)
     router.add({Method::Get, "/api/alerts", read, 1_KiB, handler(this, &LegacyAlertsRoutes::list)});
     router.add({Method::Get, "/api/alerts/states-for-dashboard", read, 1_KiB, handler(this, &LegacyAlertsRoutes::states)});
     router.add({Method::Get, "/api/alerts/:alertId", read, 1_KiB, handler(this, &LegacyAlertsRoutes::get)});
-    router.add({Method::Post, "/api/alerts/:alertId/pause", write, 1_KiB, handler(this, &LegacyAlertsRoutes::pause)});
-    router.add({Method::Post, "/api/admin/pause-all-alerts", Access::serverAdmin(), 1_KiB, handler(this, &LegacyAlertsRoutes::pauseAll)});
-    router.add({Method::Post, "/api/alerting/legacy/import", write, 1_KiB, handler(this, &LegacyAlertsRoutes::release)});
+    router.add({Method::Post, "/api/alerts/:alertId/pause", write, Effect::command("alert-rule", "alertId"), 1_KiB,
+                handler(this, &LegacyAlertsRoutes::pause)});
+    router.add({Method::Post, "/api/admin/pause-all-alerts", Access::serverAdmin(), Effect::command("alerting"), 1_KiB,
+                handler(this, &LegacyAlertsRoutes::pauseAll)});
+    router.add({Method::Post, "/api/alerting/legacy/import", write, Effect::writes({"alerting"}), 1_KiB,
+                handler(this, &LegacyAlertsRoutes::release)});
 }
 
 Result<Response> LegacyAlertsRoutes::list(const Request &request, const Principal &caller)

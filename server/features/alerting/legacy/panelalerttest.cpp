@@ -108,7 +108,8 @@ void writePanelAlertTest(JsonWriter &json, const AlertRule &rule, const QueryRes
 
 void PanelAlertTest::declare(Router &router)
 {
-    router.add({Method::Post, "/api/alerts/test", Access::to("datasources:query"), 16_MiB, handler(this, &PanelAlertTest::run)});
+    router.add(
+        {Method::Post, "/api/alerts/test", Access::to("datasources:query"), Effect::reads(), 16_MiB, handler(this, &PanelAlertTest::run)});
 }
 
 Result<AlertRule> PanelAlertTest::ruleOf(const Request &request, const Principal &caller)

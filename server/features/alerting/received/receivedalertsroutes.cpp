@@ -9,8 +9,8 @@ namespace mdash {
 
 void ReceivedAlertsRoutes::declare(Router &router)
 {
-    router.add({Method::Post, "/api/alertmanager/grafana/api/v2/alerts", Access::to("alert.instances:create"), bodyLimit,
-                handler(this, &ReceivedAlertsRoutes::post)});
+    router.add({Method::Post, "/api/alertmanager/grafana/api/v2/alerts", Access::to("alert.instances:create"), Effect::writesUnrecorded(),
+                bodyLimit, handler(this, &ReceivedAlertsRoutes::post)});
 }
 
 Result<Response> ReceivedAlertsRoutes::post(const Request &request, const Principal &caller)

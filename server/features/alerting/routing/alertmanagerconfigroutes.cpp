@@ -14,13 +14,14 @@ void AlertmanagerConfigRoutes::declare(Router &router)
 {
     const auto read = Access::to("alert.notifications:read"), write = Access::to("alert.notifications:write");
     const std::string config = "/api/alertmanager/grafana/config/api/v1/alerts";
+    const Effect changes = Effect::writes({"alerting", {}, config});
     router.add({Method::Get, config, read, 1_KiB, handler(this, &AlertmanagerConfigRoutes::get)});
-    router.add({Method::Post, config, write, 4_MiB, handler(this, &AlertmanagerConfigRoutes::replace)});
-    router.add({Method::Delete, config, write, 1_KiB, handler(this, &AlertmanagerConfigRoutes::reset)});
+    router.add({Method::Post, config, write, changes, 4_MiB, handler(this, &AlertmanagerConfigRoutes::replace)});
+    router.add({Method::Delete, config, write, changes, 1_KiB, handler(this, &AlertmanagerConfigRoutes::reset)});
     const std::string versions = "/api/alertmanager/grafana/config/history";
     router.add({Method::Get, versions, write, 1_KiB, handler(this, &AlertmanagerConfigRoutes::history)});
     for (const char *path : {"/:id/_activate", "/:id/activate"})
-        router.add({Method::Post, versions + path, write, 1_KiB, handler(this, &AlertmanagerConfigRoutes::activate)});
+        router.add({Method::Post, versions + path, write, changes, 1_KiB, handler(this, &AlertmanagerConfigRoutes::activate)});
 }
 
 Result<Response> AlertmanagerConfigRoutes::get(const Request &, const Principal &caller)

@@ -165,24 +165,30 @@ void NotificationsRoutes::declare(Router &router)
 {
     const auto read = Access::to("alert.provisioning:read"), write = Access::to("alert.provisioning:write");
     const std::string points(contactPointsPath), policies(policiesPath), muteTimings(muteTimingsPath), templates(templatesPath);
+    const Effect changesPoint = Effect::writes({"contact-point", "uid", points});
+    const Effect changesPolicies = Effect::writes({"policies", {}, policies});
+    const Effect changesTiming = Effect::writes({"mute-timing", "name", muteTimings + "/:name"});
+    const Effect changesTemplate = Effect::writes({"template", "name", templates + "/:name"});
     router.add(
         {Method::Get, "/api/alert-notifiers", Access::to("alert.notifications:read"), 1_KiB, handler(this, &NotificationsRoutes::types)});
     router.add({Method::Get, points, read, 1_KiB, handler(this, &NotificationsRoutes::listContactPoints)});
-    router.add({Method::Post, points, write, 256_KiB, handler(this, &NotificationsRoutes::addContactPoint)});
-    router.add({Method::Put, points + "/:uid", write, 256_KiB, handler(this, &NotificationsRoutes::replaceContactPoint)});
-    router.add({Method::Delete, points + "/:uid", write, 1_KiB, handler(this, &NotificationsRoutes::removeContactPoint)});
+    router.add({Method::Post, points, write, changesPoint, 256_KiB, handler(this, &NotificationsRoutes::addContactPoint)});
+    router.add({Method::Put, points + "/:uid", write, changesPoint, 256_KiB, handler(this, &NotificationsRoutes::replaceContactPoint)});
+    router.add({Method::Delete, points + "/:uid", write, changesPoint, 1_KiB, handler(this, &NotificationsRoutes::removeContactPoint)});
     router.add({Method::Get, policies, read, 1_KiB, handler(this, &NotificationsRoutes::getPolicies)});
-    router.add({Method::Put, policies, write, 1_MiB, handler(this, &NotificationsRoutes::setPolicies)});
-    router.add({Method::Delete, policies, write, 1_KiB, handler(this, &NotificationsRoutes::resetPolicies)});
+    router.add({Method::Put, policies, write, changesPolicies, 1_MiB, handler(this, &NotificationsRoutes::setPolicies)});
+    router.add({Method::Delete, policies, write, changesPolicies, 1_KiB, handler(this, &NotificationsRoutes::resetPolicies)});
     router.add({Method::Get, muteTimings, read, 1_KiB, handler(this, &NotificationsRoutes::listMuteTimings)});
-    router.add({Method::Post, muteTimings, write, 256_KiB, handler(this, &NotificationsRoutes::addMuteTiming)});
+    router.add({Method::Post, muteTimings, write, changesTiming, 256_KiB, handler(this, &NotificationsRoutes::addMuteTiming)});
     router.add({Method::Get, muteTimings + "/:name", read, 1_KiB, handler(this, &NotificationsRoutes::getMuteTiming)});
-    router.add({Method::Put, muteTimings + "/:name", write, 256_KiB, handler(this, &NotificationsRoutes::replaceMuteTiming)});
-    router.add({Method::Delete, muteTimings + "/:name", write, 1_KiB, handler(this, &NotificationsRoutes::removeMuteTiming)});
+    router.add(
+        {Method::Put, muteTimings + "/:name", write, changesTiming, 256_KiB, handler(this, &NotificationsRoutes::replaceMuteTiming)});
+    router.add(
+        {Method::Delete, muteTimings + "/:name", write, changesTiming, 1_KiB, handler(this, &NotificationsRoutes::removeMuteTiming)});
     router.add({Method::Get, templates, read, 1_KiB, handler(this, &NotificationsRoutes::listTemplates)});
     router.add({Method::Get, templates + "/:name", read, 1_KiB, handler(this, &NotificationsRoutes::getTemplate)});
-    router.add({Method::Put, templates + "/:name", write, 1_MiB, handler(this, &NotificationsRoutes::setTemplate)});
-    router.add({Method::Delete, templates + "/:name", write, 1_KiB, handler(this, &NotificationsRoutes::removeTemplate)});
+    router.add({Method::Put, templates + "/:name", write, changesTemplate, 1_MiB, handler(this, &NotificationsRoutes::setTemplate)});
+    router.add({Method::Delete, templates + "/:name", write, changesTemplate, 1_KiB, handler(this, &NotificationsRoutes::removeTemplate)});
 }
 
 Result<Response> NotificationsRoutes::types(const Request &, const Principal &)

@@ -47,7 +47,8 @@ Result<void> changeSwitches(Database &database, std::optional<bool> isLegacy, st
 void CompatibilityRoutes::declare(Router &router)
 {
     router.add({Method::Get, "/api/admin/compatibility", Access::serverAdmin(), 1_KiB, handler(this, &CompatibilityRoutes::get)});
-    router.add({Method::Put, "/api/admin/compatibility", Access::serverAdmin(), 16_KiB, handler(this, &CompatibilityRoutes::set)});
+    router.add({Method::Put, "/api/admin/compatibility", Access::serverAdmin(),
+                Effect::writes({"alerting", {}, "/api/admin/compatibility"}), 16_KiB, handler(this, &CompatibilityRoutes::set)});
 }
 
 Result<Response> CompatibilityRoutes::get(const Request &, const Principal &)

@@ -51,14 +51,17 @@ void ProvisionedRulesRoutes::declare(Router &router)
 {
     const auto read = Access::to("alert.provisioning:read"), write = Access::to("alert.provisioning:write");
     const std::string rules = "/api/v1/provisioning/alert-rules", group = "/api/v1/provisioning/folder/:folderUid/rule-groups/:group";
+    const Effect changesRule = Effect::writes({"alert-rule", "uid", rules + "/:uid"});
+    const Effect changesGroup = Effect::writes({"rule-group", "folderUid", group});
     router.add({Method::Get, rules, read, 1_KiB, handler(this, &ProvisionedRulesRoutes::list)});
-    router.add({Method::Post, rules, write, 2_MiB, handler(this, &ProvisionedRulesRoutes::create), WithoutDatabase::Fails, "alert_rule"});
+    router.add({Method::Post, rules, write, changesRule, 2_MiB, handler(this, &ProvisionedRulesRoutes::create), WithoutDatabase::Fails,
+                "alert_rule"});
     router.add({Method::Get, rules + "/:uid", read, 1_KiB, handler(this, &ProvisionedRulesRoutes::get)});
-    router.add({Method::Put, rules + "/:uid", write, 2_MiB, handler(this, &ProvisionedRulesRoutes::update)});
-    router.add({Method::Delete, rules + "/:uid", write, 1_KiB, handler(this, &ProvisionedRulesRoutes::remove)});
+    router.add({Method::Put, rules + "/:uid", write, changesRule, 2_MiB, handler(this, &ProvisionedRulesRoutes::update)});
+    router.add({Method::Delete, rules + "/:uid", write, changesRule, 1_KiB, handler(this, &ProvisionedRulesRoutes::remove)});
     router.add({Method::Get, group, read, 1_KiB, handler(this, &ProvisionedRulesRoutes::getGroup)});
-    router.add({Method::Put, group, write, 16_MiB, handler(this, &ProvisionedRulesRoutes::replaceGroup)});
-    router.add({Method::Delete, group, write, 1_KiB, handler(this, &ProvisionedRulesRoutes::removeGroup)});
+    router.add({Method::Put, group, write, changesGroup, 16_MiB, handler(this, &ProvisionedRulesRoutes::replaceGroup)});
+    router.add({Method::Delete, group, write, changesGroup, 1_KiB, handler(this, &ProvisionedRulesRoutes::removeGroup)});
 }
 
 Result<Response> ProvisionedRulesRoutes::list(const Request &, const Principal &caller)

@@ -57,12 +57,13 @@ void RulerRoutes::declare(Router &router)
 {
     const auto read = Access::to("alert.rules:read"), write = Access::to("alert.rules:write");
     const std::string rules = "/api/ruler/grafana/api/v1/rules";
+    const Effect changes = Effect::command("rule-group", "folder");
     router.add({Method::Get, rules, read, 1_KiB, handler(this, &RulerRoutes::list)});
     router.add({Method::Get, rules + "/:folder", read, 1_KiB, handler(this, &RulerRoutes::listFolder)});
     router.add({Method::Get, rules + "/:folder/:group", read, 1_KiB, handler(this, &RulerRoutes::getGroup)});
-    router.add({Method::Post, rules + "/:folder", write, 16_MiB, handler(this, &RulerRoutes::putGroup)});
-    router.add({Method::Delete, rules + "/:folder", write, 1_KiB, handler(this, &RulerRoutes::remove)});
-    router.add({Method::Delete, rules + "/:folder/:group", write, 1_KiB, handler(this, &RulerRoutes::remove)});
+    router.add({Method::Post, rules + "/:folder", write, changes, 16_MiB, handler(this, &RulerRoutes::putGroup)});
+    router.add({Method::Delete, rules + "/:folder", write, changes, 1_KiB, handler(this, &RulerRoutes::remove)});
+    router.add({Method::Delete, rules + "/:folder/:group", write, changes, 1_KiB, handler(this, &RulerRoutes::remove)});
     router.add({Method::Get, "/api/ruler/grafana/api/v1/rule/:uid", read, 1_KiB, handler(this, &RulerRoutes::getRule)});
 }
 

@@ -61,11 +61,15 @@ void AccessControlRoutes::declare(Router &router)
     router.add({Method::Get, root + "/user/permissions", anyone, 0, handler(this, &AccessControlRoutes::ownPermissions)});
     router.add({Method::Get, root + "/:resource/description", anyone, 0, handler(this, &AccessControlRoutes::describe)});
     // Who may is decided on the object: its administrators.
+    const Effect changes = Effect::writes({"permissions", "id", root + "/:resource/:id"});
     router.add({Method::Get, root + "/:resource/:id", anyone, 0, handler(this, &AccessControlRoutes::list)});
-    router.add({Method::Post, root + "/:resource/:id", anyone, 256_KiB, handler(this, &AccessControlRoutes::setMany)});
-    router.add({Method::Post, root + "/:resource/:id/users/:userId", anyone, 16_KiB, handler(this, &AccessControlRoutes::setUser)});
-    router.add({Method::Post, root + "/:resource/:id/teams/:teamId", anyone, 16_KiB, handler(this, &AccessControlRoutes::setTeam)});
-    router.add({Method::Post, root + "/:resource/:id/builtInRoles/:role", anyone, 16_KiB, handler(this, &AccessControlRoutes::setRole)});
+    router.add({Method::Post, root + "/:resource/:id", anyone, changes, 256_KiB, handler(this, &AccessControlRoutes::setMany)});
+    router.add(
+        {Method::Post, root + "/:resource/:id/users/:userId", anyone, changes, 16_KiB, handler(this, &AccessControlRoutes::setUser)});
+    router.add(
+        {Method::Post, root + "/:resource/:id/teams/:teamId", anyone, changes, 16_KiB, handler(this, &AccessControlRoutes::setTeam)});
+    router.add(
+        {Method::Post, root + "/:resource/:id/builtInRoles/:role", anyone, changes, 16_KiB, handler(this, &AccessControlRoutes::setRole)});
 }
 
 Result<Response> AccessControlRoutes::ownActions(const Request &, const Principal &caller)

@@ -56,7 +56,8 @@ void EffectiveAccessRoutes::declare(Router &router)
     router.add({Method::Get, "/api/access-control/:resource/:id/teams/:teamId",
                 Access::to("dashboards.permissions:read|folders.permissions:read"), 0, handler(this, &EffectiveAccessRoutes::explainTeam)});
     router.add({Method::Get, "/api/org/access", Access::to("orgs:read"), 0, handler(this, &EffectiveAccessRoutes::ofViewers)});
-    router.add({Method::Put, "/api/org/access", Access::to("orgs:write"), 1_KiB, handler(this, &EffectiveAccessRoutes::setOfViewers)});
+    router.add({Method::Put, "/api/org/access", Access::to("orgs:write"), Effect::writes({"organisation", {}, "/api/org/access"}), 1_KiB,
+                handler(this, &EffectiveAccessRoutes::setOfViewers)});
 }
 
 Result<EffectiveAccessRoutes::Subject> EffectiveAccessRoutes::subjectOf(const Request &request, const Principal &caller)

@@ -130,7 +130,7 @@ void declareDiscovery(Router &router, VersionVisibility visibility)
                     });
                 }});
     for (const Method method : {Method::Post, Method::Put, Method::Patch, Method::Delete})
-        router.add({method, "/apis/*rest", Access::signedIn(), 1_MiB,
+        router.add({method, "/apis/*rest", Access::signedIn(), Effect::reads(), 1_MiB,
                     [&router](const Request &request, const Principal &) { return rejectResourceMethod(router, request); }});
 }
 

@@ -24,11 +24,37 @@ Result<ResourceBody> resourceBodyOf(const ResourceCall &call, const Result<JsonD
     return document.and_then([&](const JsonDocument &one) { return ResourceBody::read(call.type, call.caller.orgId, call.name, one); });
 }
 
-Result<bool> requestsDryRun(const QStringList &values)
+Result<JsonDocument> deleteOptionsOf(const Request &request)
 {
+    return request.body.empty() ? JsonDocument::parse("{}") : sentResourceDocument(request);
+}
+
+Result<bool> requestsDryRun(const Request &request)
+{
+    QStringList values = request.queryAll("dryRun");
+    if (request.method == Method::Delete) {
+        const JsonDocument sent = TRY(deleteOptionsOf(request));
+        BodyReader options(sent.root());
+        values += options.texts("dryRun");
+        TRY(options.done());
+    }
     if (values.count(u"All"_s) != values.size())
         return fail(ErrorCode::InvalidInput, u"dryRun: expected All, got \"%1\""_s.arg(values.join(u',').left(60)));
     return !values.isEmpty();
+}
+
+bool isResourceDryRun(const Request &request, const Principal &)
+{
+    return requestsDryRun(request).value_or(false);
+}
+
+AuditedObject auditedResourceOf(ContentKind kind)
+{
+    if (kind == ContentKind::Folder)
+        return {"folder", "uid name", "/api/folders/:uid"};
+    if (kind == ContentKind::Playlist)
+        return {"playlist", "uid name", "/api/playlists/:uid"};
+    return {"dashboard", "name"};
 }
 
 /// Decodes a continue token into the content number of the list's first page and a cursor.
@@ -75,12 +101,14 @@ void addResourceRoute(Router &router, ContentKind kind, Method method, const std
         if (const QString space = request.param("namespace"); !space.isEmpty() && organisationOfNamespace(space) != caller.orgId)
             return fail(ErrorCode::Forbidden,
                         u"namespace: expected \"%1\", got \"%2\""_s.arg(fromUtf8(namespaceOf(caller.orgId)), space.left(60)));
-        const bool isDryRun = TRY(requestsDryRun(request.queryAll("dryRun")));
+        const bool isDryRun = TRY(requestsDryRun(request));
         return response({{caller, type, isDryRun}, request, request.param("name")});
     };
     const bool hasObject = method != Method::Get && method != Method::Delete;
     const std::size_t maxBytes = kind == ContentKind::Dashboard ? 16_MiB : 1_MiB;
-    router.add({method, "/apis/" + resourceGroupOf(kind).name + "/:version" + path, std::move(access), hasObject ? maxBytes : 0, serve});
+    const Effect effect = method == Method::Get ? Effect::reads() : Effect::writes(auditedResourceOf(kind)).unless(isResourceDryRun);
+    router.add(
+        {method, "/apis/" + resourceGroupOf(kind).name + "/:version" + path, std::move(access), effect, hasObject ? maxBytes : 0, serve});
 }
 
 void ResourcesRoutes::declare(Router &router)
@@ -198,17 +226,15 @@ Result<Response> ResourcesRoutes::patch(const ResourceCall &call)
 
 Result<Response> ResourcesRoutes::remove(const ResourceCall &call)
 {
-    const auto sent = TRY(call.request.body.empty() ? JsonDocument::parse("{}") : sentResourceDocument(call.request));
+    const auto sent = TRY(deleteOptionsOf(call.request));
     BodyReader options(sent.root());
     const JsonValue given = options.object("preconditions");
     BodyReader conditions(given, u"preconditions"_s);
     const ResourcePreconditions preconditions{conditions.text("uid"), conditions.text("resourceVersion")};
-    const QStringList dryRun = options.texts("dryRun");
     TRY(options.done());
     if (given.isObject())
         TRY(conditions.done());
-    const bool isDryRun = TRY(requestsDryRun(dryRun));
-    return m_writer.remove({call.caller, call.type, call.isDryRun || isDryRun}, call.name, preconditions).map([&](const Resource &gone) {
+    return m_writer.remove(call, call.name, preconditions).map([&](const Resource &gone) {
         return Response::json(jsonBody([&](JsonWriter &json) {
             json.beginObject().member("kind", "Status").member("apiVersion", "v1").rawMember("metadata", "{}").member("status", "Success");
             json.key("details").beginObject().member("name", gone.name).member("group", call.type.group().name);

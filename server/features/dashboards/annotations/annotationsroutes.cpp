@@ -96,15 +96,17 @@ void AnnotationsRoutes::declare(Router &router)
     const Access reads = Access::to("annotations:read"), creates = Access::to("annotations:create");
     const Access writes = Access::to("annotations:write"), deletes = Access::to("annotations:delete");
     const std::string all = "/api/annotations", one = all + "/:annotationId";
+    const Effect changes = Effect::writes({"annotation", "id annotationId", one});
     router.add({Method::Get, all, reads, 0, handler(this, &AnnotationsRoutes::list)});
-    router.add({Method::Post, all, creates, 128_KiB, handler(this, &AnnotationsRoutes::create)});
+    router.add({Method::Post, all, creates, changes, 128_KiB, handler(this, &AnnotationsRoutes::create)});
     router.add({Method::Get, all + "/tags", reads, 0, handler(this, &AnnotationsRoutes::tags)});
-    router.add({Method::Post, all + "/graphite", creates, 128_KiB, handler(this, &AnnotationsRoutes::createAsGraphite)});
-    router.add({Method::Post, all + "/mass-delete", deletes, 4_KiB, handler(this, &AnnotationsRoutes::removeMany)});
+    router.add({Method::Post, all + "/graphite", creates, changes, 128_KiB, handler(this, &AnnotationsRoutes::createAsGraphite)});
+    router.add(
+        {Method::Post, all + "/mass-delete", deletes, Effect::command("annotation"), 4_KiB, handler(this, &AnnotationsRoutes::removeMany)});
     router.add({Method::Get, one, reads, 0, handler(this, &AnnotationsRoutes::read)});
-    router.add({Method::Put, one, writes, 128_KiB, handler(this, &AnnotationsRoutes::change)});
-    router.add({Method::Patch, one, writes, 128_KiB, handler(this, &AnnotationsRoutes::change)});
-    router.add({Method::Delete, one, deletes, 1_KiB, handler(this, &AnnotationsRoutes::remove)});
+    router.add({Method::Put, one, writes, changes, 128_KiB, handler(this, &AnnotationsRoutes::change)});
+    router.add({Method::Patch, one, writes, changes, 128_KiB, handler(this, &AnnotationsRoutes::change)});
+    router.add({Method::Delete, one, deletes, changes, 1_KiB, handler(this, &AnnotationsRoutes::remove)});
 }
 
 Result<Response> AnnotationsRoutes::list(const Request &request, const Principal &caller)

@@ -95,12 +95,15 @@ void DashboardsRoutes::declare(Router &router)
 {
     const Access reads = Access::to("dashboards:read");
     const Access writes = Access::to("dashboards:create|dashboards:write");
-    router.add({Method::Post, "/api/dashboards/db", writes, 16_MiB, handler(this, &DashboardsRoutes::save)});
-    router.add({Method::Post, "/api/dashboards/import", writes, 32_MiB, handler(this, &DashboardsRoutes::import)});
-    router.add({Method::Post, "/api/dashboards/convert", reads, 32_MiB, handler(this, &DashboardsRoutes::convert)});
-    router.add({Method::Post, "/api/dashboards/validate", writes, 16_MiB, validateDashboardText});
-    router.add({Method::Post, "/api/dashboards/trim", Access::signedIn(), 16_MiB, handler(this, &DashboardsRoutes::trim)});
-    router.add({Method::Post, "/api/dashboards/calculate-diff", writes, 16_MiB, handler(this, &DashboardsRoutes::difference)});
+    const Effect saves = Effect::writes({"dashboard", "uid id", {}, AuditedObject::Recording::DashboardSave});
+    const Effect changes = Effect::writes({"dashboard", "uid id"});
+    router.add({Method::Post, "/api/dashboards/db", writes, saves, 16_MiB, handler(this, &DashboardsRoutes::save)});
+    router.add({Method::Post, "/api/dashboards/import", writes, changes, 32_MiB, handler(this, &DashboardsRoutes::import)});
+    router.add({Method::Post, "/api/dashboards/convert", reads, Effect::reads(), 32_MiB, handler(this, &DashboardsRoutes::convert)});
+    router.add({Method::Post, "/api/dashboards/validate", writes, Effect::reads(), 16_MiB, validateDashboardText});
+    router.add({Method::Post, "/api/dashboards/trim", Access::signedIn(), Effect::reads(), 16_MiB, handler(this, &DashboardsRoutes::trim)});
+    router.add(
+        {Method::Post, "/api/dashboards/calculate-diff", writes, Effect::reads(), 16_MiB, handler(this, &DashboardsRoutes::difference)});
     router.add({Method::Get, "/api/dashboards/home", Access::signedIn(), 0, handler(this, &DashboardsRoutes::home)});
     const auto readAhead = [this](const Request &request, const Principal &caller) {
         m_dashboards.readAhead(caller, request.param("uid"));
@@ -113,11 +116,11 @@ void DashboardsRoutes::declare(Router &router)
                 WithoutDatabase::Remembers,
                 {},
                 readAhead});
-    router.add({Method::Delete, "/api/dashboards/uid/:uid", reads, 1_KiB, handler(this, &DashboardsRoutes::remove)});
+    router.add({Method::Delete, "/api/dashboards/uid/:uid", reads, changes, 1_KiB, handler(this, &DashboardsRoutes::remove)});
     for (const std::string place : {"/api/dashboards/uid/:uid", "/api/dashboards/id/:id"}) {
         router.add({Method::Get, place + "/versions", reads, 0, handler(this, &DashboardsRoutes::versions)});
         router.add({Method::Get, place + "/versions/:version", reads, 0, handler(this, &DashboardsRoutes::version)});
-        router.add({Method::Post, place + "/restore", reads, 16_KiB, handler(this, &DashboardsRoutes::restore)});
+        router.add({Method::Post, place + "/restore", reads, changes, 16_KiB, handler(this, &DashboardsRoutes::restore)});
     }
 }
 

@@ -27,13 +27,14 @@ void writeParents(JsonWriter &json, const std::vector<FolderEntry> &parents, con
 void FoldersRoutes::declare(Router &router)
 {
     const Access reads = Access::to("folders:read");
+    const Effect changes = Effect::writes({"folder", "uid", "/api/folders/:uid"});
     router.add({Method::Get, "/api/folders", reads, 0, handler(this, &FoldersRoutes::list)});
-    router.add({Method::Post, "/api/folders", Access::to("folders:create"), 64_KiB, handler(this, &FoldersRoutes::create)});
+    router.add({Method::Post, "/api/folders", Access::to("folders:create"), changes, 64_KiB, handler(this, &FoldersRoutes::create)});
     router.add({Method::Get, "/api/folders/id/:id", reads, 0, handler(this, &FoldersRoutes::readById)});
     router.add({Method::Get, "/api/folders/:uid", reads, 0, handler(this, &FoldersRoutes::read)});
-    router.add({Method::Put, "/api/folders/:uid", reads, 64_KiB, handler(this, &FoldersRoutes::update)});
-    router.add({Method::Delete, "/api/folders/:uid", reads, 1_KiB, handler(this, &FoldersRoutes::remove)});
-    router.add({Method::Post, "/api/folders/:uid/move", reads, 16_KiB, handler(this, &FoldersRoutes::move)});
+    router.add({Method::Put, "/api/folders/:uid", reads, changes, 64_KiB, handler(this, &FoldersRoutes::update)});
+    router.add({Method::Delete, "/api/folders/:uid", reads, changes, 1_KiB, handler(this, &FoldersRoutes::remove)});
+    router.add({Method::Post, "/api/folders/:uid/move", reads, changes, 16_KiB, handler(this, &FoldersRoutes::move)});
     router.add({Method::Get, "/api/folders/:uid/counts", reads, 0, handler(this, &FoldersRoutes::counts)});
 }
 

@@ -71,12 +71,13 @@ void LibraryRoutes::declare(Router &router)
 {
     const Access reads = Access::to("library.panels:read");
     const std::string all = "/api/library-elements", one = all + "/:uid";
+    const Effect changes = Effect::writes({"library-element", "uid", one});
     router.add({Method::Get, all, reads, 0, handler(this, &LibraryRoutes::search)});
-    router.add({Method::Post, all, Access::to("library.panels:create"), 2_MiB, handler(this, &LibraryRoutes::save)});
+    router.add({Method::Post, all, Access::to("library.panels:create"), changes, 2_MiB, handler(this, &LibraryRoutes::save)});
     router.add({Method::Get, all + "/name/:name", reads, 0, handler(this, &LibraryRoutes::named)});
     router.add({Method::Get, one, reads, 0, handler(this, &LibraryRoutes::read)});
-    router.add({Method::Patch, one, Access::to("library.panels:write"), 2_MiB, handler(this, &LibraryRoutes::save)});
-    router.add({Method::Delete, one, Access::to("library.panels:delete"), 1_KiB, handler(this, &LibraryRoutes::remove)});
+    router.add({Method::Patch, one, Access::to("library.panels:write"), changes, 2_MiB, handler(this, &LibraryRoutes::save)});
+    router.add({Method::Delete, one, Access::to("library.panels:delete"), changes, 1_KiB, handler(this, &LibraryRoutes::remove)});
     router.add({Method::Get, one + "/connections", reads, 0, handler(this, &LibraryRoutes::connections)});
 }
 

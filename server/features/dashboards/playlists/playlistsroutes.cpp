@@ -85,11 +85,12 @@ std::vector<const SearchHit *> playedDashboards(const Playlist &playlist, const 
 void PlaylistsRoutes::declare(Router &router)
 {
     const Access reads = Access::to("playlists:read"), writes = Access::to("playlists:write");
+    const Effect changes = Effect::writes({"playlist", "uid", "/api/playlists/:uid"});
     router.add({Method::Get, "/api/playlists", reads, 0, handler(this, &PlaylistsRoutes::list)});
-    router.add({Method::Post, "/api/playlists", writes, 1_MiB, handler(this, &PlaylistsRoutes::create)});
+    router.add({Method::Post, "/api/playlists", writes, changes, 1_MiB, handler(this, &PlaylistsRoutes::create)});
     router.add({Method::Get, "/api/playlists/:uid", reads, 0, handler(this, &PlaylistsRoutes::read)});
-    router.add({Method::Put, "/api/playlists/:uid", writes, 1_MiB, handler(this, &PlaylistsRoutes::update)});
-    router.add({Method::Delete, "/api/playlists/:uid", writes, 1_KiB, handler(this, &PlaylistsRoutes::remove)});
+    router.add({Method::Put, "/api/playlists/:uid", writes, changes, 1_MiB, handler(this, &PlaylistsRoutes::update)});
+    router.add({Method::Delete, "/api/playlists/:uid", writes, changes, 1_KiB, handler(this, &PlaylistsRoutes::remove)});
     router.add({Method::Get, "/api/playlists/:uid/items", reads, 0, handler(this, &PlaylistsRoutes::items)});
     router.add({Method::Get, "/api/playlists/:uid/dashboards", reads, 0, handler(this, &PlaylistsRoutes::dashboards)});
 }

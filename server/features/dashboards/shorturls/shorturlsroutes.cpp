@@ -30,7 +30,8 @@ Result<void> check(const QString &path)
 
 void ShortUrlsRoutes::declare(Router &router)
 {
-    router.add({Method::Post, "/api/short-urls", Access::member(), 16_KiB, handler(this, &ShortUrlsRoutes::create)});
+    router.add(
+        {Method::Post, "/api/short-urls", Access::member(), Effect::writesUnrecorded(), 16_KiB, handler(this, &ShortUrlsRoutes::create)});
     router.add({Method::Get, "/goto/:uid", Access::member(), 0, handler(this, &ShortUrlsRoutes::follow)});
 }
 

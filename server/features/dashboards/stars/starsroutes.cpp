@@ -10,8 +10,8 @@ void StarsRoutes::declare(Router &router)
 {
     router.add({Method::Get, "/api/user/stars", Access::signedIn(), 0, handler(this, &StarsRoutes::list)});
     for (const std::string path : {"/api/user/stars/dashboard/:id", "/api/user/stars/dashboard/uid/:uid"}) {
-        router.add({Method::Post, path, Access::signedIn(), 1_KiB, handler(this, &StarsRoutes::star)});
-        router.add({Method::Delete, path, Access::signedIn(), 1_KiB, handler(this, &StarsRoutes::unstar)});
+        router.add({Method::Post, path, Access::signedIn(), Effect::writesUnrecorded(), 1_KiB, handler(this, &StarsRoutes::star)});
+        router.add({Method::Delete, path, Access::signedIn(), Effect::writesUnrecorded(), 1_KiB, handler(this, &StarsRoutes::unstar)});
     }
 }
 

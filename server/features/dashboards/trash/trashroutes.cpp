@@ -36,9 +36,11 @@ void TrashRoutes::declare(Router &router)
     router.add({Method::Get, "/api/trash", member, 0, handler(this, &TrashRoutes::list)});
     for (const ContentKind kind : {ContentKind::Folder, ContentKind::Dashboard}) {
         const std::string path = kind == ContentKind::Folder ? "/api/trash/folders/:id" : "/api/trash/dashboards/:id";
+        const Effect changes =
+            Effect::writes({kind == ContentKind::Folder ? "folder" : "dashboard", "uid id", {}, AuditedObject::Recording::TrashItem});
         router.add({Method::Get, path, member, 0, std::bind_front(&TrashRoutes::preview, this, kind)});
-        router.add({Method::Post, path + "/restore", member, 1_KiB, std::bind_front(&TrashRoutes::restore, this, kind)});
-        router.add({Method::Delete, path, Access::to("orgs:write"), 0, std::bind_front(&TrashRoutes::remove, this, kind)});
+        router.add({Method::Post, path + "/restore", member, changes, 1_KiB, std::bind_front(&TrashRoutes::restore, this, kind)});
+        router.add({Method::Delete, path, Access::to("orgs:write"), changes, 0, std::bind_front(&TrashRoutes::remove, this, kind)});
     }
 }
 

@@ -67,12 +67,13 @@ void CorrelationsRoutes::declare(Router &router)
 {
     const Access reads = Access::to("datasources:read"), writes = Access::to("datasources:write");
     const std::string ofSource = "/api/datasources/uid/:uid/correlations", one = ofSource + "/:correlation";
+    const Effect changes = Effect::writes({"data-source", "uid", ofSource});
     router.add({Method::Get, "/api/datasources/correlations", reads, 0, handler(this, &CorrelationsRoutes::listAll)});
     router.add({Method::Get, ofSource, reads, 0, handler(this, &CorrelationsRoutes::list)});
-    router.add({Method::Post, ofSource, writes, 64_KiB, handler(this, &CorrelationsRoutes::create)});
+    router.add({Method::Post, ofSource, writes, changes, 64_KiB, handler(this, &CorrelationsRoutes::create)});
     router.add({Method::Get, one, reads, 0, handler(this, &CorrelationsRoutes::read)});
-    router.add({Method::Patch, one, writes, 64_KiB, handler(this, &CorrelationsRoutes::change)});
-    router.add({Method::Delete, one, writes, 1_KiB, handler(this, &CorrelationsRoutes::remove)});
+    router.add({Method::Patch, one, writes, changes, 64_KiB, handler(this, &CorrelationsRoutes::change)});
+    router.add({Method::Delete, one, writes, changes, 1_KiB, handler(this, &CorrelationsRoutes::remove)});
 }
 
 Result<Response> CorrelationsRoutes::listAll(const Request &, const Principal &caller)

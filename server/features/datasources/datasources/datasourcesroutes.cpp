@@ -114,16 +114,19 @@ void DataSourcesRoutes::declare(Router &router)
     const Access reads = Access::to("datasources:read");
     const Access writes = Access::to("datasources:write");
     const Access deletes = Access::to("datasources:delete");
+    const auto changes = [](const std::string &place) { return Effect::writes({"data-source", "uid id name", place}); };
     router.add({Method::Get, "/api/datasources", reads, 0, handler(this, &DataSourcesRoutes::list)});
-    router.add({Method::Post, "/api/datasources", Access::to("datasources:create"), 1_MiB, handler(this, &DataSourcesRoutes::create),
-                WithoutDatabase::Fails, "data_source"});
+    router.add({Method::Post, "/api/datasources", Access::to("datasources:create"), changes("/api/datasources/:id"), 1_MiB,
+                handler(this, &DataSourcesRoutes::create), WithoutDatabase::Fails, "data_source"});
     router.add({Method::Get, "/api/datasources/id/:name", reads, 0, handler(this, &DataSourcesRoutes::idByName)});
     for (const std::string place : {"/api/datasources/uid/:uid", "/api/datasources/name/:name", "/api/datasources/:id"}) {
         router.add({Method::Get, place, reads, 0, handler(this, &DataSourcesRoutes::read)});
-        router.add({Method::Delete, place, deletes, 1_KiB, handler(this, &DataSourcesRoutes::remove)});
+        router.add({Method::Delete, place, deletes, changes(place), 1_KiB, handler(this, &DataSourcesRoutes::remove)});
     }
-    router.add({Method::Put, "/api/datasources/uid/:uid", writes, 1_MiB, handler(this, &DataSourcesRoutes::update)});
-    router.add({Method::Put, "/api/datasources/:id", writes, 1_MiB, handler(this, &DataSourcesRoutes::update)});
+    router.add({Method::Put, "/api/datasources/uid/:uid", writes, changes("/api/datasources/uid/:uid"), 1_MiB,
+                handler(this, &DataSourcesRoutes::update)});
+    router.add(
+        {Method::Put, "/api/datasources/:id", writes, changes("/api/datasources/:id"), 1_MiB, handler(this, &DataSourcesRoutes::update)});
 }
 
 Result<DataSource> DataSourcesRoutes::named(const Request &request, const Principal &caller)

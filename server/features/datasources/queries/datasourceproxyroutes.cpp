@@ -35,6 +35,16 @@ std::string_view encodedRest(std::string_view rawPath, std::string_view marker, 
     return rest;
 }
 
+std::string_view proxiedPathOf(const Request &request)
+{
+    return encodedRest(request.rawPath, request.param("id").isEmpty() ? "/datasources/proxy/uid/" : "/datasources/proxy/", 1);
+}
+
+std::string_view resourceNameOf(const Request &request)
+{
+    return encodedRest(request.rawPath, "/resources/", 0);
+}
+
 /// Hands on the source's bytes at the client's pace.
 class ClientSink final : public EgressSink
 {
@@ -141,17 +151,31 @@ void DataSourceProxyRoutes::declare(Router &router)
     const Handler resources = [this](const Request &r, const Principal &c) { return resource(r, c); };
     for (const char *path : {"/api/prometheus/:uid/api/v1/rules", "/api/prometheus/:uid/api/v1/alerts"})
         router.add({Method::Get, path, Access::to("alert.rules.external:read"), 1_KiB, handler(this, &DataSourceProxyRoutes::ownAlerting)});
+    const Effect changes = Effect::writes({"data-source", "uid id"});
+    const Effect ofProxy = changes.unless(std::bind_front(&DataSourceProxyRoutes::onlyReads, this, false));
+    const Effect ofResource = changes.unless(std::bind_front(&DataSourceProxyRoutes::onlyReads, this, true));
     constexpr std::array methods{Method::Get, Method::Post, Method::Put, Method::Patch, Method::Delete};
     for (const Method method : methods) {
         for (const char *prefix : {"/api/datasources/proxy/uid/:uid", "/api/datasources/proxy/:id"}) {
-            router.add({method, prefix, asks, 4_MiB, proxies});
-            router.add({method, std::string(prefix) + "/*rest", asks, 4_MiB, proxies});
+            router.add({method, prefix, asks, ofProxy, 4_MiB, proxies});
+            router.add({method, std::string(prefix) + "/*rest", asks, ofProxy, 4_MiB, proxies});
         }
         for (const char *prefix : {"/api/datasources/uid/:uid/resources", "/api/datasources/:id/resources"}) {
-            router.add({method, prefix, asks, 4_MiB, resources});
-            router.add({method, std::string(prefix) + "/*rest", asks, 4_MiB, resources});
+            router.add({method, prefix, asks, ofResource, 4_MiB, resources});
+            router.add({method, std::string(prefix) + "/*rest", asks, ofResource, 4_MiB, resources});
         }
     }
+}
+
+bool DataSourceProxyRoutes::onlyReads(bool isResource, const Request &request, const Principal &caller)
+{
+    const auto source =
+        dataSourceRefOf(request).and_then([&](const auto &ref) { return m_queries.source(caller.orgId, ref, caller.sessionId); });
+    if (!source) // the handler will not find it either, unless the database has recovered by then
+        return source.error().code != ErrorCode::Unavailable && request.method != Method::Put && request.method != Method::Patch &&
+               request.method != Method::Delete;
+    const std::string &type = (*source)->type;
+    return isProxiedRead(type, request, isResource ? resourcePath(type, resourceNameOf(request)) : std::string(proxiedPathOf(request)));
 }
 
 Reply DataSourceProxyRoutes::proxy(const Request &request, const Principal &caller)
@@ -166,8 +190,7 @@ Reply DataSourceProxyRoutes::proxy(const Request &request, const Principal &call
             error.detail = userText("queries.dataSourceNotFound", u"Unable to find datasource"_s);
         return Result<Response>(tl::unexpected(error));
     }
-    const bool isByUid = !ref->id.isSet();
-    return forward(request, caller, **source, encodedRest(request.rawPath, isByUid ? "/datasources/proxy/uid/" : "/datasources/proxy/", 1));
+    return forward(request, caller, **source, proxiedPathOf(request));
 }
 
 Reply DataSourceProxyRoutes::resource(const Request &request, const Principal &caller)
@@ -178,7 +201,7 @@ Reply DataSourceProxyRoutes::resource(const Request &request, const Principal &c
     const auto source = m_queries.source(caller.orgId, *ref, caller.sessionId);
     if (!source)
         return Result<Response>(tl::unexpected(source.error()));
-    const std::string_view rest = encodedRest(request.rawPath, "/resources/", 0);
+    const std::string_view rest = resourceNameOf(request);
     const std::string &type = (*source)->type;
     const bool isTestData = type == "testdata" || type == "grafana-testdata-datasource";
     if (isTestData && rest == "scenarios")

@@ -17,6 +17,7 @@ public:
     void declare(Router &router);
 
 private:
+    [[nodiscard]] bool onlyReads(bool isResource, const Request &request, const Principal &caller);
     Reply proxy(const Request &request, const Principal &caller);
     Reply resource(const Request &request, const Principal &caller);
     Reply ownAlerting(const Request &request, const Principal &caller);

@@ -3,6 +3,8 @@
 #include "base/commontexts.h"
 #include "features/datasources/queries/datasourcehttp.h"
 #include "panels/queries/datasourcelist.h"
+#include "platform/http/httpmetrics.h"
+#include "platform/http/request.h"
 
 #include <array>
 #include <set>
@@ -116,6 +118,11 @@ Result<void> checkProxyCall(std::string_view type, std::string_view method, std:
         return fail(ErrorCode::Forbidden,
                     userText("queries.proxyWriteNeedsEditor", u"Requests that modify a data source require the Editor role"_s));
     return {};
+}
+
+bool isProxiedRead(std::string_view type, const Request &request, std::string_view encodedPath)
+{
+    return isReading(type, methodName(request.method), decoded(encodedPath));
 }
 
 Headers forwardedHeaders(const Headers &fromClient)

@@ -57,10 +57,12 @@ QueriesRoutes::QueriesRoutes(QueryService &queries, Executor executor, const Clo
 void QueriesRoutes::declare(Router &router)
 {
     const Access asks = Access::to("datasources:query");
-    router.add({Method::Post, "/api/ds/query", asks, 4_MiB, [this](const Request &r, const Principal &c) { return query(r, c); }});
+    router.add({Method::Post, "/api/ds/query", asks, Effect::reads(), 4_MiB,
+                [this](const Request &r, const Principal &c) { return query(r, c); }});
     for (const Method method : {Method::Get, Method::Post}) {
         for (const char *pattern : {"/api/datasources/uid/:uid/health", "/api/datasources/:id/health"})
-            router.add({method, pattern, asks, 64_KiB, [this](const Request &r, const Principal &c) { return health(r, c); }});
+            router.add(
+                {method, pattern, asks, Effect::reads(), 64_KiB, [this](const Request &r, const Principal &c) { return health(r, c); }});
     }
 }
 

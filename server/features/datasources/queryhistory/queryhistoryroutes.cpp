@@ -57,13 +57,14 @@ void QueryHistoryRoutes::declare(Router &router)
 {
     const std::string all = "/api/query-history";
     const Access anyone = Access::member();
+    const Effect changes = Effect::writesUnrecorded();
     router.add({Method::Get, all, anyone, 0, handler(this, &QueryHistoryRoutes::list)});
-    router.add({Method::Post, all, anyone, 256_KiB, handler(this, &QueryHistoryRoutes::create)});
-    router.add({Method::Post, all + "/migrate", anyone, 1_MiB, handler(this, &QueryHistoryRoutes::migrate)});
-    router.add({Method::Post, all + "/star/:uid", anyone, 1_KiB, handler(this, &QueryHistoryRoutes::star)});
-    router.add({Method::Delete, all + "/star/:uid", anyone, 1_KiB, handler(this, &QueryHistoryRoutes::star)});
-    router.add({Method::Patch, all + "/:uid", anyone, 16_KiB, handler(this, &QueryHistoryRoutes::comment)});
-    router.add({Method::Delete, all + "/:uid", anyone, 1_KiB, handler(this, &QueryHistoryRoutes::remove)});
+    router.add({Method::Post, all, anyone, changes, 256_KiB, handler(this, &QueryHistoryRoutes::create)});
+    router.add({Method::Post, all + "/migrate", anyone, changes, 1_MiB, handler(this, &QueryHistoryRoutes::migrate)});
+    router.add({Method::Post, all + "/star/:uid", anyone, changes, 1_KiB, handler(this, &QueryHistoryRoutes::star)});
+    router.add({Method::Delete, all + "/star/:uid", anyone, changes, 1_KiB, handler(this, &QueryHistoryRoutes::star)});
+    router.add({Method::Patch, all + "/:uid", anyone, changes, 16_KiB, handler(this, &QueryHistoryRoutes::comment)});
+    router.add({Method::Delete, all + "/:uid", anyone, changes, 1_KiB, handler(this, &QueryHistoryRoutes::remove)});
 }
 
 Result<QueryHistoryStore::Filter> QueryHistoryRoutes::filterOf(const Request &request)

@@ -26,20 +26,22 @@ Result<OrgId> organisationOf(const Request &request, const Principal &caller)
 void OrganisationsRoutes::declare(Router &router)
 {
     const auto read = Access::to("orgs:read"), write = Access::to("orgs:write");
+    const Effect changesOwn = Effect::writes({"organisation", "id", "/api/org"});
     router.add({Method::Get, "/api/org", read, 1_KiB, handler(this, &OrganisationsRoutes::get)});
-    router.add({Method::Put, "/api/org", write, 16_KiB, handler(this, &OrganisationsRoutes::rename)});
-    router.add({Method::Put, "/api/org/address", write, 16_KiB, handler(this, &OrganisationsRoutes::setAddress)});
+    router.add({Method::Put, "/api/org", write, changesOwn, 16_KiB, handler(this, &OrganisationsRoutes::rename)});
+    router.add({Method::Put, "/api/org/address", write, changesOwn, 16_KiB, handler(this, &OrganisationsRoutes::setAddress)});
 
     const auto server = Access::serverAdmin();
+    const Effect changes = Effect::writes({"organisation", "orgId", "/api/orgs/:orgId"});
     router.add({Method::Get, "/api/orgs", server, 1_KiB, handler(this, &OrganisationsRoutes::list)});
     router.add({Method::Get, "/api/orgs/search", server, 1_KiB, handler(this, &OrganisationsRoutes::search)});
-    router.add({Method::Post, "/api/orgs", m_usersMayCreate ? Access::user() : Access::to("orgs:create"), 16_KiB,
+    router.add({Method::Post, "/api/orgs", m_usersMayCreate ? Access::user() : Access::to("orgs:create"), changes, 16_KiB,
                 handler(this, &OrganisationsRoutes::create), WithoutDatabase::Fails, "org"});
     router.add({Method::Get, "/api/orgs/:orgId", read, 1_KiB, handler(this, &OrganisationsRoutes::get)});
     router.add({Method::Get, "/api/orgs/name/:name", server, 1_KiB, handler(this, &OrganisationsRoutes::getByName)});
-    router.add({Method::Put, "/api/orgs/:orgId", write, 16_KiB, handler(this, &OrganisationsRoutes::rename)});
-    router.add({Method::Put, "/api/orgs/:orgId/address", write, 16_KiB, handler(this, &OrganisationsRoutes::setAddress)});
-    router.add({Method::Delete, "/api/orgs/:orgId", server, 1_KiB, handler(this, &OrganisationsRoutes::remove)});
+    router.add({Method::Put, "/api/orgs/:orgId", write, changes, 16_KiB, handler(this, &OrganisationsRoutes::rename)});
+    router.add({Method::Put, "/api/orgs/:orgId/address", write, changes, 16_KiB, handler(this, &OrganisationsRoutes::setAddress)});
+    router.add({Method::Delete, "/api/orgs/:orgId", server, changes, 1_KiB, handler(this, &OrganisationsRoutes::remove)});
 }
 
 Result<Response> OrganisationsRoutes::list(const Request &request, const Principal &)

@@ -8,10 +8,10 @@ namespace mdash {
 
 void PasswordResetsRoutes::declare(Router &router)
 {
-    router.add({Method::Post, "/api/user/password/send-reset-email", Access::everyone(), 16_KiB, handler(this, &PasswordResetsRoutes::send)});
-    router.add({Method::Post, "/api/user/password/reset", Access::everyone(), 16_KiB, [this](const Request &request, const Principal &caller) {
-                    return reset(request, caller);
-                }});
+    router.add({Method::Post, "/api/user/password/send-reset-email", Access::everyone(), Effect::writesUnrecorded(), 16_KiB,
+                handler(this, &PasswordResetsRoutes::send)});
+    router.add({Method::Post, "/api/user/password/reset", Access::everyone(), Effect::writes({"user", "id"}), 16_KiB,
+                [this](const Request &request, const Principal &caller) { return reset(request, caller); }});
 }
 
 /// The same for everybody: whether there is such a user is looked up behind the answer.

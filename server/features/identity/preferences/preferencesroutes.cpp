@@ -47,25 +47,28 @@ Result<PreferencesChange> decode(const Request &request)
 void PreferencesRoutes::declare(Router &router)
 {
     const auto anyone = Access::signedIn();
-    declareAt(router, "/api/user/preferences", anyone, anyone, &PreferencesRoutes::caller, &PreferencesRoutes::caller);
-    declareAt(router, "/api/org/preferences", Access::to("orgs.preferences:read"), Access::to("orgs.preferences:write"),
-              &PreferencesRoutes::organisation, &PreferencesRoutes::organisation);
-    declareAt(router, "/api/teams/:id/preferences", Access::to("teams:read"), Access::to("teams:write"), &PreferencesRoutes::seenTeam,
-              &PreferencesRoutes::managedTeam);
-    router.add({Method::Post, "/api/preferences/set-home-dash", anyone, largestBody, handler(this, &PreferencesRoutes::setHome)});
+    declareAt(router, {"preferences", {}, "/api/user/preferences"}, anyone, anyone, &PreferencesRoutes::caller, &PreferencesRoutes::caller);
+    declareAt(router, {"organisation", {}, "/api/org/preferences"}, Access::to("orgs.preferences:read"),
+              Access::to("orgs.preferences:write"), &PreferencesRoutes::organisation, &PreferencesRoutes::organisation);
+    declareAt(router, {"team", "id", "/api/teams/:id/preferences"}, Access::to("teams:read"), Access::to("teams:write"),
+              &PreferencesRoutes::seenTeam, &PreferencesRoutes::managedTeam);
+    router.add({Method::Post, "/api/preferences/set-home-dash", anyone, Effect::writes({"preferences", {}, "/api/user/preferences"}),
+                largestBody, handler(this, &PreferencesRoutes::setHome)});
 }
 
-void PreferencesRoutes::declareAt(Router &router, const std::string &path, const Access &read, const Access &write, OwnerOf reader, OwnerOf writer)
+void PreferencesRoutes::declareAt(Router &router, const AuditedObject &object, const Access &read, const Access &write, OwnerOf reader,
+                                  OwnerOf writer)
 {
+    const std::string &path = object.shownAt;
     router.add({Method::Get, path, read, 0, [this, reader](const Request &request, const Principal &who) -> Reply {
                     return get((this->*reader)(request, who));
                 }});
-    router.add({Method::Put, path, write, largestBody, [this, writer](const Request &request, const Principal &who) -> Reply {
-                    return put((this->*writer)(request, who), request);
-                }});
-    router.add({Method::Patch, path, write, largestBody, [this, writer](const Request &request, const Principal &who) -> Reply {
-                    return patch((this->*writer)(request, who), request);
-                }});
+    router.add(
+        {Method::Put, path, write, Effect::writes(object), largestBody,
+         [this, writer](const Request &request, const Principal &who) -> Reply { return put((this->*writer)(request, who), request); }});
+    router.add(
+        {Method::Patch, path, write, Effect::writes(object), largestBody,
+         [this, writer](const Request &request, const Principal &who) -> Reply { return patch((this->*writer)(request, who), request); }});
 }
 
 Result<PreferenceOwner> PreferencesRoutes::caller(const Request &, const Principal &caller)

@@ -24,7 +24,7 @@ private:
     Result<Response> put(const Result<PreferenceOwner> &owner, const Request &request);
     Result<Response> patch(const Result<PreferenceOwner> &owner, const Request &request);
     Result<Response> setHome(const Request &request, const Principal &caller);
-    void declareAt(Router &router, const std::string &path, const Access &read, const Access &write, OwnerOf reader, OwnerOf writer);
+    void declareAt(Router &router, const AuditedObject &object, const Access &read, const Access &write, OwnerOf reader, OwnerOf writer);
 
     PreferencesService &m_preferences;
     TeamsService &m_teams;

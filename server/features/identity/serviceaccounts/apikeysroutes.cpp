@@ -9,10 +9,11 @@ namespace mdash {
 
 void ApiKeysRoutes::declare(Router &router)
 {
+    const Effect changes = Effect::writes({"api-key", "id"});
     router.add({Method::Get, "/api/auth/keys", Access::to("apikeys:read"), 1_KiB, handler(this, &ApiKeysRoutes::list)});
-    router.add({Method::Post, "/api/auth/keys", Access::to("apikeys:create"), 16_KiB, handler(this, &ApiKeysRoutes::issue),
+    router.add({Method::Post, "/api/auth/keys", Access::to("apikeys:create"), changes, 16_KiB, handler(this, &ApiKeysRoutes::issue),
                 WithoutDatabase::Fails, "api_key"});
-    router.add({Method::Delete, "/api/auth/keys/:id", Access::to("apikeys:delete"), 1_KiB, handler(this, &ApiKeysRoutes::remove)});
+    router.add({Method::Delete, "/api/auth/keys/:id", Access::to("apikeys:delete"), changes, 1_KiB, handler(this, &ApiKeysRoutes::remove)});
 }
 
 Result<Response> ApiKeysRoutes::list(const Request &request, const Principal &caller)

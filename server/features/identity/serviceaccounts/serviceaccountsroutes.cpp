@@ -25,11 +25,15 @@ Result<std::optional<OrgRole>> roleIn(BodyReader &body)
 void ServiceAccountsRoutes::declare(Router &router)
 {
     const std::string accounts = "/api/serviceaccounts";
+    const Effect changes = Effect::writes({"service-account", "id", accounts + "/:id"});
     router.add({Method::Get, accounts + "/search", Access::to("serviceaccounts:read"), 1_KiB, handler(this, &ServiceAccountsRoutes::search)});
-    router.add({Method::Post, accounts, Access::to("serviceaccounts:create"), 16_KiB, handler(this, &ServiceAccountsRoutes::create)});
+    router.add(
+        {Method::Post, accounts, Access::to("serviceaccounts:create"), changes, 16_KiB, handler(this, &ServiceAccountsRoutes::create)});
     router.add({Method::Get, accounts + "/:id", Access::to("serviceaccounts:read"), 1_KiB, handler(this, &ServiceAccountsRoutes::get)});
-    router.add({Method::Patch, accounts + "/:id", Access::to("serviceaccounts:write"), 16_KiB, handler(this, &ServiceAccountsRoutes::change)});
-    router.add({Method::Delete, accounts + "/:id", Access::to("serviceaccounts:delete"), 1_KiB, handler(this, &ServiceAccountsRoutes::remove)});
+    router.add({Method::Patch, accounts + "/:id", Access::to("serviceaccounts:write"), changes, 16_KiB,
+                handler(this, &ServiceAccountsRoutes::change)});
+    router.add({Method::Delete, accounts + "/:id", Access::to("serviceaccounts:delete"), changes, 1_KiB,
+                handler(this, &ServiceAccountsRoutes::remove)});
 }
 
 Result<Response> ServiceAccountsRoutes::search(const Request &request, const Principal &caller)

@@ -11,9 +11,11 @@ void ServiceAccountTokensRoutes::declare(Router &router)
 {
     const std::string tokens = "/api/serviceaccounts/:id/tokens";
     const auto write = Access::to("serviceaccounts:write");
+    const Effect changes = Effect::writes({"service-account", "id", tokens});
     router.add({Method::Get, tokens, Access::to("serviceaccounts:read"), 1_KiB, handler(this, &ServiceAccountTokensRoutes::list)});
-    router.add({Method::Post, tokens, write, 16_KiB, handler(this, &ServiceAccountTokensRoutes::issue), WithoutDatabase::Fails, "api_key"});
-    router.add({Method::Delete, tokens + "/:tokenId", write, 1_KiB, handler(this, &ServiceAccountTokensRoutes::remove)});
+    router.add({Method::Post, tokens, write, changes, 16_KiB, handler(this, &ServiceAccountTokensRoutes::issue), WithoutDatabase::Fails,
+                "api_key"});
+    router.add({Method::Delete, tokens + "/:tokenId", write, changes, 1_KiB, handler(this, &ServiceAccountTokensRoutes::remove)});
 }
 
 Result<UserId> ServiceAccountTokensRoutes::accountOf(const Request &request, const Principal &caller, const QString &action)

@@ -53,15 +53,18 @@ struct LoginRoutes::SignIn
 
 void LoginRoutes::declare(Router &router)
 {
+    const Effect signsIn = Effect::writes({.kind = "session", .recording = AuditedObject::Recording::SignIn}).evenIfReadOnly();
+    const Effect signsOut = Effect::writes({.kind = "session", .recording = AuditedObject::Recording::SignOut}).evenIfReadOnly();
     for (const auto &[path, keeper] : {std::pair("/login", Keeper::Cookie), std::pair("/api/login/console", Keeper::Program)}) {
-        router.add({Method::Post, path, Access::everyone(), 16_KiB,
+        router.add({Method::Post, path, Access::everyone(), signsIn, 16_KiB,
                     [this, keeper = keeper](const Request &request, const Principal &) { return signIn(request, keeper); }});
     }
-    router.add({Method::Post, "/api/login/console/end", Access::user(), 1_KiB, handler(this, &LoginRoutes::endSession)});
-    router.add({Method::Post, "/api/login/code", Access::user(), 1_KiB, [this](const Request &, const Principal &caller) -> Reply {
+    router.add({Method::Post, "/api/login/console/end", Access::user(), signsOut, 1_KiB, handler(this, &LoginRoutes::endSession)});
+    router.add({Method::Post, "/api/login/code", Access::user(), Effect::writes({"session"}), 1_KiB,
+                [this](const Request &, const Principal &caller) -> Reply {
                     return m_codes.create(caller.userId, caller.sessionId).map(answerWithCode);
                 }});
-    router.add({Method::Get, "/logout", Access::everyone(), 1_KiB, handler(this, &LoginRoutes::signOut)});
+    router.add({Method::Get, "/logout", Access::everyone(), signsOut, 1_KiB, handler(this, &LoginRoutes::signOut)});
     router.add({Method::Get, "/api/login/ping", Access::signedIn(), 1_KiB, handler(this, &LoginRoutes::ping)});
 }
 

@@ -46,18 +46,22 @@ SessionPage sessionPageOf(const ListPage<OwnedSession> &found, SessionId active)
 void SessionsRoutes::declare(Router &router)
 {
     const auto person = Access::user();
+    const Effect rotates = Effect::writesUnrecorded().evenIfReadOnly();
     router.add({Method::Get, "/api/user/auth-tokens", person, 1_KiB, handler(this, &SessionsRoutes::listOwn)});
-    router.add({Method::Post, "/api/user/revoke-auth-token", person, 4_KiB, handler(this, &SessionsRoutes::revokeOwn)});
-    router.add({Method::Post, "/api/user/auth-tokens/rotate", person, 4_KiB, handler(this, &SessionsRoutes::rotate)});
-    router.add({Method::Get, "/api/user/auth-tokens/rotate", person, 1_KiB, handler(this, &SessionsRoutes::rotateAndReturn)});
+    router.add({Method::Post, "/api/user/revoke-auth-token", person, Effect::writes({"session"}), 4_KiB,
+                handler(this, &SessionsRoutes::revokeOwn)});
+    router.add({Method::Post, "/api/user/auth-tokens/rotate", person, rotates, 4_KiB, handler(this, &SessionsRoutes::rotate)});
+    router.add({Method::Get, "/api/user/auth-tokens/rotate", person, rotates, 1_KiB, handler(this, &SessionsRoutes::rotateAndReturn)});
 
     router.add({Method::Get, "/api/admin/sessions", Access::to("users.authtoken:read"), 1_KiB, handler(this, &SessionsRoutes::listAll)});
     router.add(
         {Method::Get, "/api/admin/sessions/counts", Access::to("users.authtoken:read"), 0, handler(this, &SessionsRoutes::countAll)});
     const std::string user = "/api/admin/users/:id";
+    const Effect changesUser = Effect::writes({"user", "id", "/api/users/:id"});
     router.add({Method::Get, user + "/auth-tokens", Access::to("users.authtoken:read"), 1_KiB, handler(this, &SessionsRoutes::listOf)});
-    router.add({Method::Post, user + "/revoke-auth-token", Access::to("users.authtoken:write"), 4_KiB, handler(this, &SessionsRoutes::revokeOf)});
-    router.add({Method::Post, user + "/logout", Access::to("users:logout"), 1_KiB, handler(this, &SessionsRoutes::endAllOf)});
+    router.add({Method::Post, user + "/revoke-auth-token", Access::to("users.authtoken:write"), changesUser, 4_KiB,
+                handler(this, &SessionsRoutes::revokeOf)});
+    router.add({Method::Post, user + "/logout", Access::to("users:logout"), changesUser, 1_KiB, handler(this, &SessionsRoutes::endAllOf)});
 }
 
 Result<Response> SessionsRoutes::listOwn(const Request &, const Principal &caller)

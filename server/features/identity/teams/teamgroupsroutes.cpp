@@ -25,11 +25,12 @@ void TeamGroupsRoutes::declare(Router &router)
 {
     const auto read = Access::to("teams.permissions:read"), write = Access::to("teams.permissions:write");
     const std::string groups = "/api/teams/:id/groups";
+    const Effect changes = Effect::writes({"team", "id", groups});
     router.add({Method::Get, groups, read, 1_KiB, handler(this, &TeamGroupsRoutes::list)});
     router.add({Method::Get, groups + "/search", read, 1_KiB, handler(this, &TeamGroupsRoutes::search)});
-    router.add({Method::Post, groups, write, 16_KiB, handler(this, &TeamGroupsRoutes::add)});
-    router.add({Method::Delete, groups, write, 1_KiB, handler(this, &TeamGroupsRoutes::remove)});
-    router.add({Method::Delete, groups + "/:groupId", write, 1_KiB, handler(this, &TeamGroupsRoutes::remove)});
+    router.add({Method::Post, groups, write, changes, 16_KiB, handler(this, &TeamGroupsRoutes::add)});
+    router.add({Method::Delete, groups, write, changes, 1_KiB, handler(this, &TeamGroupsRoutes::remove)});
+    router.add({Method::Delete, groups + "/:groupId", write, changes, 1_KiB, handler(this, &TeamGroupsRoutes::remove)});
 }
 
 Result<TeamId> TeamGroupsRoutes::managedTeam(const Request &request, const Principal &caller)

@@ -12,11 +12,12 @@ void TeamMembersRoutes::declare(Router &router)
 {
     const auto write = Access::to("teams.permissions:write");
     const std::string members = "/api/teams/:id/members";
+    const Effect changes = Effect::command("team", "id");
     router.add({Method::Get, members, Access::to("teams:read"), 1_KiB, handler(this, &TeamMembersRoutes::list)});
-    router.add({Method::Post, members, write, 16_KiB, handler(this, &TeamMembersRoutes::add)});
-    router.add({Method::Put, members, write, 256_KiB, handler(this, &TeamMembersRoutes::replace)});
-    router.add({Method::Put, members + "/:userId", write, 16_KiB, handler(this, &TeamMembersRoutes::setPermission)});
-    router.add({Method::Delete, members + "/:userId", write, 1_KiB, handler(this, &TeamMembersRoutes::remove)});
+    router.add({Method::Post, members, write, changes, 16_KiB, handler(this, &TeamMembersRoutes::add)});
+    router.add({Method::Put, members, write, changes, 256_KiB, handler(this, &TeamMembersRoutes::replace)});
+    router.add({Method::Put, members + "/:userId", write, changes, 16_KiB, handler(this, &TeamMembersRoutes::setPermission)});
+    router.add({Method::Delete, members + "/:userId", write, changes, 1_KiB, handler(this, &TeamMembersRoutes::remove)});
 }
 
 Result<Response> TeamMembersRoutes::list(const Request &request, const Principal &caller)

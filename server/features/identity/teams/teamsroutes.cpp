@@ -8,11 +8,12 @@ namespace mdash {
 
 void TeamsRoutes::declare(Router &router)
 {
+    const Effect changes = Effect::writes({"team", "id teamId", "/api/teams/:id"});
     router.add({Method::Get, "/api/teams/search", Access::to("teams:read"), 1_KiB, handler(this, &TeamsRoutes::search)});
-    router.add({Method::Post, "/api/teams", Access::to("teams:create"), 16_KiB, handler(this, &TeamsRoutes::create)});
+    router.add({Method::Post, "/api/teams", Access::to("teams:create"), changes, 16_KiB, handler(this, &TeamsRoutes::create)});
     router.add({Method::Get, "/api/teams/:id", Access::to("teams:read"), 1_KiB, handler(this, &TeamsRoutes::get)});
-    router.add({Method::Put, "/api/teams/:id", Access::to("teams:write"), 16_KiB, handler(this, &TeamsRoutes::update)});
-    router.add({Method::Delete, "/api/teams/:id", Access::to("teams:delete"), 1_KiB, handler(this, &TeamsRoutes::remove)});
+    router.add({Method::Put, "/api/teams/:id", Access::to("teams:write"), changes, 16_KiB, handler(this, &TeamsRoutes::update)});
+    router.add({Method::Delete, "/api/teams/:id", Access::to("teams:delete"), changes, 1_KiB, handler(this, &TeamsRoutes::remove)});
     router.add({Method::Get, "/api/user/teams", Access::signedIn(), 1_KiB, handler(this, &TeamsRoutes::listOwn)});
     router.add({Method::Get, "/api/users/:id/teams", Access::to("users:read"), 1_KiB, handler(this, &TeamsRoutes::listOf)});
 }

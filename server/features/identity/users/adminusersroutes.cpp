@@ -21,12 +21,17 @@ void AdminUsersRoutes::declare(Router &router)
         return [this, call](const Request &request, const Principal &caller) { return (this->*call)(request, caller); };
     };
     const std::string users = "/api/admin/users";
-    router.add({Method::Post, users, Access::to("users:create"), 16_KiB, later(&AdminUsersRoutes::create), WithoutDatabase::Fails, "user"});
-    router.add({Method::Put, users + "/:id/password", Access::to("users.password:write"), 16_KiB, later(&AdminUsersRoutes::setPassword)});
-    router.add({Method::Put, users + "/:id/permissions", Access::to("users.permissions:write"), 16_KiB, handler(this, &AdminUsersRoutes::setAdmin)});
-    router.add({Method::Post, users + "/:id/disable", Access::to("users:disable"), 1_KiB, handler(this, &AdminUsersRoutes::disable)});
-    router.add({Method::Post, users + "/:id/enable", Access::to("users:enable"), 1_KiB, handler(this, &AdminUsersRoutes::enable)});
-    router.add({Method::Delete, users + "/:id", Access::to("users:delete"), 1_KiB, handler(this, &AdminUsersRoutes::remove)});
+    const Effect changes = Effect::writes({"user", "id", "/api/users/:id"});
+    router.add({Method::Post, users, Access::to("users:create"), changes, 16_KiB, later(&AdminUsersRoutes::create), WithoutDatabase::Fails,
+                "user"});
+    router.add(
+        {Method::Put, users + "/:id/password", Access::to("users.password:write"), changes, 16_KiB, later(&AdminUsersRoutes::setPassword)});
+    router.add({Method::Put, users + "/:id/permissions", Access::to("users.permissions:write"), changes, 16_KiB,
+                handler(this, &AdminUsersRoutes::setAdmin)});
+    router.add(
+        {Method::Post, users + "/:id/disable", Access::to("users:disable"), changes, 1_KiB, handler(this, &AdminUsersRoutes::disable)});
+    router.add({Method::Post, users + "/:id/enable", Access::to("users:enable"), changes, 1_KiB, handler(this, &AdminUsersRoutes::enable)});
+    router.add({Method::Delete, users + "/:id", Access::to("users:delete"), changes, 1_KiB, handler(this, &AdminUsersRoutes::remove)});
 }
 
 Reply AdminUsersRoutes::create(const Request &request, const Principal &)

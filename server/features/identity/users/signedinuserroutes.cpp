@@ -36,13 +36,16 @@ void SignedInUserRoutes::declare(Router &router)
     router.add({Method::Get, "/api/user", Access::signedIn(), 1_KiB, handler(this, &SignedInUserRoutes::get)});
     router.add({Method::Get, "/api/user/orgs", Access::signedIn(), 1_KiB, handler(this, &SignedInUserRoutes::organisations)});
     const auto person = Access::user();
-    router.add({Method::Put, "/api/user", person, 16_KiB, handler(this, &SignedInUserRoutes::update)});
-    router.add({Method::Put, "/api/user/password", person, 16_KiB, [this](const Request &request, const Principal &caller) {
-                    return changePassword(request, caller);
-                }});
-    router.add({Method::Post, "/api/user/using/:orgId", person, 1_KiB, handler(this, &SignedInUserRoutes::setActiveOrg)});
-    router.add({Method::Put, "/api/user/helpflags/:flag", person, 1_KiB, handler(this, &SignedInUserRoutes::setHelpFlag)});
-    router.add({Method::Get, "/api/user/helpflags/clear", person, 1_KiB, handler(this, &SignedInUserRoutes::clearHelpFlags)});
+    const Effect changes = Effect::writes({"user", "id", "/api/user"});
+    router.add({Method::Put, "/api/user", person, changes, 16_KiB, handler(this, &SignedInUserRoutes::update)});
+    router.add({Method::Put, "/api/user/password", person, changes, 16_KiB,
+                [this](const Request &request, const Principal &caller) { return changePassword(request, caller); }});
+    router.add({Method::Post, "/api/user/using/:orgId", person, Effect::writesUnrecorded().evenIfReadOnly(), 1_KiB,
+                handler(this, &SignedInUserRoutes::setActiveOrg)});
+    router.add({Method::Put, "/api/user/helpflags/:flag", person, Effect::writesUnrecorded(), 1_KiB,
+                handler(this, &SignedInUserRoutes::setHelpFlag)});
+    router.add({Method::Get, "/api/user/helpflags/clear", person, Effect::writesUnrecorded(), 1_KiB,
+                handler(this, &SignedInUserRoutes::clearHelpFlags)});
 }
 
 Result<Response> SignedInUserRoutes::get(const Request &, const Principal &caller)

@@ -10,13 +10,14 @@ namespace mdash {
 void UsersRoutes::declare(Router &router)
 {
     const auto read = Access::to("users:read"), write = Access::to("users:write");
+    const Effect changes = Effect::writes({"user", "id", "/api/users/:id"});
     router.add({Method::Get, "/api/users", read, 1_KiB, handler(this, &UsersRoutes::list)});
     router.add({Method::Get, "/api/users/search", read, 1_KiB, handler(this, &UsersRoutes::search)});
     router.add({Method::Get, "/api/users/lookup", read, 1_KiB, handler(this, &UsersRoutes::lookup)});
     router.add({Method::Get, "/api/users/:id", read, 1_KiB, handler(this, &UsersRoutes::get)});
-    router.add({Method::Put, "/api/users/:id", write, 16_KiB, handler(this, &UsersRoutes::update)});
+    router.add({Method::Put, "/api/users/:id", write, changes, 16_KiB, handler(this, &UsersRoutes::update)});
     router.add({Method::Get, "/api/users/:id/orgs", read, 1_KiB, handler(this, &UsersRoutes::organisations)});
-    router.add({Method::Post, "/api/users/:id/using/:orgId", write, 1_KiB, handler(this, &UsersRoutes::setActiveOrg)});
+    router.add({Method::Post, "/api/users/:id/using/:orgId", write, changes, 1_KiB, handler(this, &UsersRoutes::setActiveOrg)});
 }
 
 Result<UserProfile> profileOf(const Request &request)

@@ -33,6 +33,16 @@ QString withoutDatabase(WithoutDatabase what)
     return u"fails"_s;
 }
 
+QString effectName(const Effect &effect)
+{
+    switch (effect.kind()) {
+    case Effect::Kind::Read: return u"read"_s;
+    case Effect::Kind::Write: return u"write"_s;
+    case Effect::Kind::PerRequest: break;
+    }
+    return u"per-request"_s;
+}
+
 } // namespace
 
 void declareRouteList(Router &router)
@@ -45,7 +55,9 @@ void declareRouteList(Router &router)
                         const std::string_view method = methodName(route.method);
                         routes.push_back({QString::fromLatin1(method.data(), static_cast<qsizetype>(method.size())),
                                           QString::fromStdString(route.pattern), requiredAccess(route.access),
-                                          withoutDatabase(route.withoutDatabase)});
+                                          withoutDatabase(route.withoutDatabase), effectName(route.effect)});
+                        if (const AuditedObject *object = route.effect.audited())
+                            routes.back().auditKind = QString::fromStdString(object->kind);
                         if (!route.standardPattern.empty()) {
                             RouteReport alias = routes.back();
                             alias.path = QString::fromStdString(route.standardPattern);

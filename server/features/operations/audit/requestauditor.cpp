@@ -2,7 +2,6 @@
 
 #include "base/try.h"
 #include "base/utf8.h"
-#include "features/operations/audit/auditedobjects.h"
 #include "features/operations/audit/auditnaming.h"
 #include "features/operations/audit/statediff.h"
 #include "platform/http/httpmetrics.h"
@@ -34,6 +33,8 @@ struct RequestAuditor::Write
 
 namespace {
 
+using AuditRecording = AuditedObject::Recording;
+
 QString actorKindOf(const Principal &caller)
 {
     switch (caller.kind) {
@@ -49,13 +50,6 @@ QString actorKindOf(const Principal &caller)
 bool isAnonymous(const Principal &caller)
 {
     return !caller.isSignedIn() || caller.kind == Principal::Kind::Anonymous;
-}
-
-/// Without these routes, a guarded session could neither open its write window nor sign out.
-bool isOpenToGuardedSessions(const Route &route)
-{
-    constexpr std::string_view patterns[] = {"/api/user/write-window", "/api/login/console", "/api/login/console/end", "/login", "/logout"};
-    return std::ranges::find(patterns, route.pattern) != std::end(patterns);
 }
 
 /// The first non-empty result of @p valueOf for @p keys.
@@ -113,15 +107,14 @@ QString auditedPathOf(const Route &route, const Request &request)
 
 AuditEvent auditEventOf(const Route &route, const Request &request, const Principal &caller, const QString &node)
 {
-    const AuditedObject &object = auditedObjectOf(route);
+    const AuditedObject &object = *route.effect.audited();
     return {.actor = caller.login.isEmpty() ? caller.name : caller.login,
             .actorKind = actorKindOf(caller),
             .userId = caller.userId.value,
             .orgId = caller.orgId.value,
             .node = node,
             .address = fromUtf8(request.clientAddress),
-            .action = fromUtf8(methodName(route.method)).toUpper() + u' ' + auditedPathOf(route, request) +
-                      (request.query("dryRun") ? u"?dryRun"_s : QString()),
+            .action = fromUtf8(methodName(route.method)).toUpper() + u' ' + auditedPathOf(route, request),
             .kind = fromUtf8(object.kind),
             .object = firstOfKeys(object.keys, [&](std::string_view key) { return request.param(key); }),
             .reason = caller.writeReason,
@@ -130,7 +123,7 @@ AuditEvent auditEventOf(const Route &route, const Request &request, const Princi
 
 std::optional<QString> submittedLogin(const Route &route, const Request &request)
 {
-    if (route.pattern != "/login" && route.pattern != "/api/login/console")
+    if (route.effect.audited()->recording != AuditRecording::SignIn)
         return std::nullopt;
     return request.json().map([](const JsonDocument &body) { return body.root().member("user").text(); }).value_or(QString());
 }
@@ -152,21 +145,18 @@ void describeSave(AuditEvent &event, const DashboardEntry &dashboard)
 
 Reply RequestAuditor::serve(const Route &route, const Request &request, const Principal &caller, const Handler &response)
 {
-    if (!isAuditedRoute(route) || (route.pattern == "/logout" && isAnonymous(caller)))
+    const AuditedObject &object = *route.effect.audited();
+    if (object.recording == AuditRecording::SignOut && isAnonymous(caller))
         return response(request, caller);
     using enum Write::Recorded;
     const auto recorded = isAnonymous(caller) || route.access.kind == Access::Kind::Public ? Afterwards
-                          : route.pattern == "/api/dashboards/db"                          ? WithItsCommit
+                          : object.recording == AuditRecording::DashboardSave              ? WithItsCommit
                                                                                            : Ahead;
-    const auto write = std::make_shared<Write>(Write{auditedObjectOf(route), recorded, caller, request.params,
-                                                     auditEventOf(route, request, caller, m_node), submittedLogin(route, request)});
+    const auto write = std::make_shared<Write>(
+        Write{object, recorded, caller, request.params, auditEventOf(route, request, caller, m_node), submittedLogin(route, request)});
     TRY(begin(*write, request));
     const QScopedValueRollback current(m_current, write.get());
-    Reply reply = caller.isReadOnly && !isOpenToGuardedSessions(route)
-                      ? fail(ErrorCode::Forbidden,
-                             userText("audit.sessionReadOnly", u"This session is read-only: enable write access and give a reason first"_s),
-                             u"session.readOnly"_s)
-                      : response(request, caller);
+    Reply reply = response(request, caller);
     if (const auto *ready = std::get_if<Result<Response>>(&reply)) {
         if (recorded == WithItsCommit && !*ready)
             write->event.objectName = auditNameIn(rootOfState(jsonOfRequest(request)), write->event.kind);
@@ -201,12 +191,13 @@ Result<void> RequestAuditor::begin(Write &write, const Request &request)
     if (write.recorded != Write::Recorded::Ahead)
         return {};
     constexpr std::size_t maxNamingBodySize = 1u << 20;
-    const auto body = write.object.keepsBody || request.body.size() <= maxNamingBodySize ? jsonOfRequest(request) : std::nullopt;
+    const bool keepsBody = write.object.recording == AuditRecording::Body;
+    const auto body = keepsBody || request.body.size() <= maxNamingBodySize ? jsonOfRequest(request) : std::nullopt;
     write.before = stateOf(write);
     nameBeforeWrite(m_names, write.event, request, rootOfState(body), rootOfState(write.before));
     return m_store.insert(write.event).map([&](qint64 id) {
         write.event.id = id;
-        if (write.object.keepsBody)
+        if (keepsBody)
             write.event.after = stateDiff(rootOfState(body), {});
     });
 }
@@ -255,7 +246,7 @@ void RequestAuditor::end(Write &write, const Result<Response> &response)
 void RequestAuditor::describeOutcome(Write &write, const Response &response)
 {
     AuditEvent &event = write.event;
-    const bool isInTrash = write.object.pattern.starts_with("/api/trash"); // the trash routes have only an id
+    const bool isInTrash = write.object.recording == AuditRecording::TrashItem;
     if ((event.object.isEmpty() || isInTrash) && !write.object.keys.empty())
         event.object = keyIn(rootOfState(jsonOfResponse(response)), write.object.keys);
     if (write.object.shownAt.empty() || write.recorded != Write::Recorded::Ahead) {

@@ -39,9 +39,10 @@ Result<QString> writeReasonOf(const Request &request)
 void WriteWindowRoutes::declare(Router &router)
 {
     const std::string path = "/api/user/write-window";
+    const Effect changes = Effect::writes({"write-window", {}, path}).evenIfReadOnly();
     router.add({Method::Get, path, Access::user(), 0, handler(this, &WriteWindowRoutes::show)});
-    router.add({Method::Put, path, Access::user(), 16_KiB, handler(this, &WriteWindowRoutes::open)});
-    router.add({Method::Delete, path, Access::user(), 0, handler(this, &WriteWindowRoutes::close)});
+    router.add({Method::Put, path, Access::user(), changes, 16_KiB, handler(this, &WriteWindowRoutes::open)});
+    router.add({Method::Delete, path, Access::user(), changes, 0, handler(this, &WriteWindowRoutes::close)});
 }
 
 Result<Response> WriteWindowRoutes::show(const Request &, const Principal &caller)

@@ -5,7 +5,7 @@
 
 namespace mdash {
 
-/// Lets a session protect itself against accidental writes, and allow writes for a limited time with a reason. RequestAuditor enforces
+/// Lets a session protect itself against accidental writes, and allow writes for a limited time with a reason. The Dispatcher enforces
 /// this.
 class WriteWindowRoutes
 {

@@ -10,9 +10,12 @@ namespace mdash {
 
 void DbMigrationRoutes::declare(Router &router)
 {
+    const Effect changes = Effect::writes({"database", {}, "/api/admin/database"});
     router.add({Method::Get, "/api/admin/database", Access::serverAdmin(), 0, handler(this, &DbMigrationRoutes::show)});
-    router.add({Method::Post, "/api/admin/database/move", Access::serverAdmin(), 4_KiB, handler(this, &DbMigrationRoutes::begin)});
-    router.add({Method::Delete, "/api/admin/database/move", Access::serverAdmin(), 4_KiB, handler(this, &DbMigrationRoutes::cancel)});
+    router.add({Method::Post, "/api/admin/database/move", Access::serverAdmin(), changes.unless(hasDryRunField), 4_KiB,
+                handler(this, &DbMigrationRoutes::begin)});
+    router.add(
+        {Method::Delete, "/api/admin/database/move", Access::serverAdmin(), changes, 4_KiB, handler(this, &DbMigrationRoutes::cancel)});
 }
 
 bool DbMigrationRoutes::allowsMigration() const

@@ -32,11 +32,13 @@ std::vector<QString> licenceChanges(const LicenceReport &a, const LicenceReport 
 void LicenceRoutes::declare(Router &router)
 {
     const std::string token = "/api/licensing/token";
+    const Effect changes = Effect::writes({"licence", {}, token});
     router.add({Method::Get, "/api/licensing/check", Access::to("licensing:read"), 0, handler(this, &LicenceRoutes::check)});
     router.add({Method::Get, token, Access::to("licensing:read"), 0, handler(this, &LicenceRoutes::show)});
-    router.add({Method::Post, token, Access::to("licensing:write"), 16_KiB, handler(this, &LicenceRoutes::install)});
-    router.add({Method::Delete, token, Access::to("licensing:delete"), 4_KiB, handler(this, &LicenceRoutes::remove)});
-    router.add({Method::Post, token + "/preview", Access::to("licensing:read"), 16_KiB, handler(this, &LicenceRoutes::preview)});
+    router.add({Method::Post, token, Access::to("licensing:write"), changes, 16_KiB, handler(this, &LicenceRoutes::install)});
+    router.add({Method::Delete, token, Access::to("licensing:delete"), changes, 4_KiB, handler(this, &LicenceRoutes::remove)});
+    router.add(
+        {Method::Post, token + "/preview", Access::to("licensing:read"), Effect::reads(), 16_KiB, handler(this, &LicenceRoutes::preview)});
     router.add({Method::Get, "/api/licensing/nodes", Access::to("licensing:read"), 0, handler(this, &LicenceRoutes::nodeStatuses)});
     router.add({Method::Get, "/api/licensing/history", Access::to("licensing:read"), 0, handler(this, &LicenceRoutes::history)});
     router.add({Method::Get, "/api/licensing/request", Access::to("licensing:read"), 0, handler(this, &LicenceRoutes::requestFile)});

@@ -33,8 +33,8 @@ void NodeReportsWorker::declare(Router &router)
     router.add({Method::Get, "/api/cluster/live", reads, 0,
                 [this](const Request &, const Principal &) { return m_replies.reportOfAll<ClusterLive>({ClusterRequest::Kind::Live}); }});
     router.add({Method::Get, "/api/cluster/queries", reads, 0, handler(this, &NodeReportsWorker::queries)});
-    router.add({Method::Post, "/api/cluster/nodes/:id/queries/:query/cancel", Access::to("cluster:write"), 1_KiB,
-                handler(this, &NodeReportsWorker::cancelQuery)});
+    router.add({Method::Post, "/api/cluster/nodes/:id/queries/:query/cancel", Access::to("cluster:write"), Effect::writes({"node", "id"}),
+                1_KiB, handler(this, &NodeReportsWorker::cancelQuery)});
     router.add({Method::Get, "/api/cluster/nodes/:id/log", reads, 0, handler(this, &NodeReportsWorker::log), WithoutDatabase::Remembers});
     router.add({Method::Get, "/api/cluster/nodes/:id/diagnostics", reads, 0, handler(this, &NodeReportsWorker::diagnostics)});
 }

@@ -29,8 +29,8 @@ void ProvisioningRoutes::declare(Router &router)
                     messageWithWarnings(kind.toStdString() + " config reloaded", plainTexts(m_provisioning.faults().texts)));
             });
         };
-        router.add(
-            {Method::Post, u"/api/admin/provisioning/%1/reload"_s.arg(kind.toLower()).toStdString(), Access::serverAdmin(), 1_KiB, answer});
+        router.add({Method::Post, u"/api/admin/provisioning/%1/reload"_s.arg(kind.toLower()).toStdString(), Access::serverAdmin(),
+                    Effect::writes({"provisioning"}), 1_KiB, answer});
     }
 }
 

@@ -11,15 +11,16 @@ namespace mdash {
 
 void SignInAdminWorker::declare(Router &router)
 {
-    const auto add = [&](Method method, const char *path, auto function) {
-        router.add({method, std::string("/api/admin/sign-in") + path, Access::serverAdmin(), 256_KiB, handler(this, function)});
+    const auto add = [&](Method method, const char *path, const Effect &effect, auto function) {
+        router.add({method, std::string("/api/admin/sign-in") + path, Access::serverAdmin(), effect, 256_KiB, handler(this, function)});
     };
-    add(Method::Get, "", &SignInAdminWorker::overview);
-    add(Method::Get, "/providers/:provider/connectivity", &SignInAdminWorker::connectivity);
-    add(Method::Post, "/providers/:provider/test", &SignInAdminWorker::test);
-    add(Method::Get, "/tests/:code", &SignInAdminWorker::testResult);
-    add(Method::Post, "/conflicts/:id/link", &SignInAdminWorker::resolveConflict);
-    add(Method::Delete, "/conflicts/:id", &SignInAdminWorker::resolveConflict);
+    const Effect changesUser = Effect::writes({"user", "userId"});
+    add(Method::Get, "", Effect::reads(), &SignInAdminWorker::overview);
+    add(Method::Get, "/providers/:provider/connectivity", Effect::reads(), &SignInAdminWorker::connectivity);
+    add(Method::Post, "/providers/:provider/test", Effect::reads(), &SignInAdminWorker::test);
+    add(Method::Get, "/tests/:code", Effect::reads(), &SignInAdminWorker::testResult);
+    add(Method::Post, "/conflicts/:id/link", changesUser, &SignInAdminWorker::resolveConflict);
+    add(Method::Delete, "/conflicts/:id", changesUser, &SignInAdminWorker::resolveConflict);
 }
 
 /// The administrator may have just saved them through another node.

@@ -11,10 +11,11 @@ namespace mdash {
 void SsoSettingsWorker::declare(Router &router)
 {
     const std::string one = "/api/v1/sso-settings/:provider";
+    const Effect changes = Effect::writes({"sso-settings", "provider", one});
     router.add({Method::Get, "/api/v1/sso-settings", Access::to("settings:read"), 0, handler(this, &SsoSettingsWorker::list)});
     router.add({Method::Get, one, Access::to("settings:read"), 0, handler(this, &SsoSettingsWorker::get)});
-    router.add({Method::Put, one, Access::to("settings:write"), 1_MiB, handler(this, &SsoSettingsWorker::put)});
-    router.add({Method::Delete, one, Access::to("settings:write"), 1_KiB, handler(this, &SsoSettingsWorker::remove)});
+    router.add({Method::Put, one, Access::to("settings:write"), changes, 1_MiB, handler(this, &SsoSettingsWorker::put)});
+    router.add({Method::Delete, one, Access::to("settings:write"), changes, 1_KiB, handler(this, &SsoSettingsWorker::remove)});
 }
 
 Result<QString> SsoSettingsWorker::editable(const QString &provider) const

@@ -57,8 +57,10 @@ void LdapRoutes::declare(Router &router)
 {
     router.add({Method::Get, "/api/admin/ldap/status", Access::serverAdmin(), 0, handler(this, &LdapRoutes::status)});
     router.add({Method::Get, "/api/admin/ldap/:username", Access::serverAdmin(), 0, handler(this, &LdapRoutes::preview)});
-    router.add({Method::Post, "/api/admin/ldap/sync/:id", Access::serverAdmin(), 1_KiB, handler(this, &LdapRoutes::sync)});
-    router.add({Method::Post, "/api/admin/ldap/reload", Access::serverAdmin(), 1_KiB, handler(this, &LdapRoutes::reload)});
+    router.add({Method::Post, "/api/admin/ldap/sync/:id", Access::serverAdmin(), Effect::writes({"user", "id"}), 1_KiB,
+                handler(this, &LdapRoutes::sync)});
+    router.add({Method::Post, "/api/admin/ldap/reload", Access::serverAdmin(), Effect::writes({"sso-settings"}), 1_KiB,
+                handler(this, &LdapRoutes::reload)});
     router.add({Method::Get, "/api/admin/ldap-sync-status", Access::serverAdmin(), 0, handler(this, &LdapRoutes::syncStatus)});
 }
 

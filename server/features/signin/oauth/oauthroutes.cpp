@@ -33,9 +33,10 @@ QString oauthCallbackUrl(const NodeBase &node, const QString &provider)
 
 void OAuthRoutes::declare(Router &router)
 {
-    router.add({Method::Get, "/login/:provider", Access::everyone(), 1_KiB, handler(this, &OAuthRoutes::signIn)});
-    router.add(
-        {Method::Post, "/login/:provider/backchannel-logout", Access::everyone(), 64_KiB, handler(this, &OAuthRoutes::logOutByProvider)});
+    const Effect signsIn = Effect::writesUnrecorded().evenIfReadOnly(); // AccountSync records the outcome
+    router.add({Method::Get, "/login/:provider", Access::everyone(), signsIn, 1_KiB, handler(this, &OAuthRoutes::signIn)});
+    router.add({Method::Post, "/login/:provider/backchannel-logout", Access::everyone(), Effect::writes({"session"}), 64_KiB,
+                handler(this, &OAuthRoutes::logOutByProvider)});
 }
 
 Reply OAuthRoutes::signIn(const Request &request, const Principal &)

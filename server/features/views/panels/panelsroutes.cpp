@@ -43,13 +43,16 @@ std::string writeOptions(const OptionsPage &page)
 void PanelsRoutes::declare(Router &router)
 {
     const Access reads = Access::to("dashboards:read");
-    router.add({Method::Post, "/api/dashboards/uid/:uid/view", reads, 256_KiB, handler(this, &PanelsRoutes::view), WithoutDatabase::Remembers});
-    router.add({Method::Post, "/api/panels/preview", Access::to("datasources:explore|dashboards:write"), 16_MiB, handler(this, &PanelsRoutes::preview)});
+    router.add({Method::Post, "/api/dashboards/uid/:uid/view", reads, Effect::reads(), 256_KiB, handler(this, &PanelsRoutes::view),
+                WithoutDatabase::Remembers});
+    router.add({Method::Post, "/api/panels/preview", Access::to("datasources:explore|dashboards:write"), Effect::reads(), 16_MiB,
+                handler(this, &PanelsRoutes::preview)});
     router.add({Method::Get, "/api/dashboards/uid/:uid/variables/:name/options", reads, 0, handler(this, &PanelsRoutes::options)});
     const Access writes = Access::to("dashboards:create|dashboards:write");
-    router.add({Method::Post, "/api/dashboards/missing-datasources", writes, 16_MiB, handler(this, &PanelsRoutes::missingSources)});
-    router.add({Method::Put, "/api/dashboards/uid/:uid/datasources", Access::to("dashboards:write"), 16_KiB,
-                handler(this, &PanelsRoutes::chooseSources)});
+    router.add({Method::Post, "/api/dashboards/missing-datasources", writes, Effect::reads(), 16_MiB,
+                handler(this, &PanelsRoutes::missingSources)});
+    router.add({Method::Put, "/api/dashboards/uid/:uid/datasources", Access::to("dashboards:write"), Effect::writes({"dashboard", "uid"}),
+                16_KiB, handler(this, &PanelsRoutes::chooseSources)});
 }
 
 Result<Response> PanelsRoutes::missingSources(const Request &request, const Principal &caller)

@@ -46,12 +46,13 @@ void PublicDashboardsRoutes::declare(Router &router)
 {
     const Access reads = Access::to("dashboards:read"), writes = Access::to("dashboards.public:write");
     const std::string ofDashboard = "/api/dashboards/uid/:uid/public-dashboards", one = ofDashboard + "/:publicUid";
+    const Effect changes = Effect::writes({"public-dashboard", "dashboardUid uid", ofDashboard});
     router.add({Method::Get, "/api/dashboards/public-dashboards", reads, 0, handler(this, &PublicDashboardsRoutes::list)});
     router.add({Method::Get, ofDashboard, reads, 0, handler(this, &PublicDashboardsRoutes::read)});
-    router.add({Method::Post, ofDashboard, writes, 16_KiB, handler(this, &PublicDashboardsRoutes::create)});
-    router.add({Method::Put, one, writes, 16_KiB, handler(this, &PublicDashboardsRoutes::change)});
-    router.add({Method::Patch, one, writes, 16_KiB, handler(this, &PublicDashboardsRoutes::change)});
-    router.add({Method::Delete, one, writes, 1_KiB, handler(this, &PublicDashboardsRoutes::remove)});
+    router.add({Method::Post, ofDashboard, writes, changes, 16_KiB, handler(this, &PublicDashboardsRoutes::create)});
+    router.add({Method::Put, one, writes, changes, 16_KiB, handler(this, &PublicDashboardsRoutes::change)});
+    router.add({Method::Patch, one, writes, changes, 16_KiB, handler(this, &PublicDashboardsRoutes::change)});
+    router.add({Method::Delete, one, writes, changes, 1_KiB, handler(this, &PublicDashboardsRoutes::remove)});
 }
 
 Result<Response> PublicDashboardsRoutes::list(const Request &request, const Principal &caller)

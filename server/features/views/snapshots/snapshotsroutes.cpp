@@ -53,15 +53,17 @@ void fixSnapshotRange(ViewRequest &request, const TimeSettings &time, qint64 cre
 void SnapshotsRoutes::declare(Router &router)
 {
     const Access members = Access::to("snapshots:read");
+    const Effect changes = Effect::writes({"snapshot", "id"});
     router.add({Method::Get, "/api/snapshot/shared-options", Access::signedIn(), 0, handler(this, &SnapshotsRoutes::options)});
     router.add({Method::Get, "/api/dashboard/snapshots", members, 0, handler(this, &SnapshotsRoutes::list)});
-    router.add({Method::Post, "/api/snapshots", members, SnapshotsService::maxBytes, handler(this, &SnapshotsRoutes::post)});
-    router.add({Method::Post, "/api/dashboards/uid/:uid/snapshots", Access::to("snapshots:create"), 256_KiB,
+    router.add({Method::Post, "/api/snapshots", members, changes, SnapshotsService::maxBytes, handler(this, &SnapshotsRoutes::post)});
+    router.add({Method::Post, "/api/dashboards/uid/:uid/snapshots", Access::to("snapshots:create"), changes, 256_KiB,
                 handler(this, &SnapshotsRoutes::takeSnapshot)});
     router.add({Method::Get, "/api/snapshots/:code", Access::everyone(), 0, handler(this, &SnapshotsRoutes::read)});
-    router.add({Method::Post, "/api/snapshots/:code/view", Access::everyone(), 256_KiB, handler(this, &SnapshotsRoutes::view)});
-    router.add({Method::Delete, "/api/snapshots/:code", Access::signedIn(), 1_KiB, handler(this, &SnapshotsRoutes::remove)});
-    router.add({Method::Get, "/api/snapshots-delete/:code", Access::signedIn(), 0, handler(this, &SnapshotsRoutes::remove)});
+    router.add(
+        {Method::Post, "/api/snapshots/:code/view", Access::everyone(), Effect::reads(), 256_KiB, handler(this, &SnapshotsRoutes::view)});
+    router.add({Method::Delete, "/api/snapshots/:code", Access::signedIn(), changes, 1_KiB, handler(this, &SnapshotsRoutes::remove)});
+    router.add({Method::Get, "/api/snapshots-delete/:code", Access::signedIn(), changes, 0, handler(this, &SnapshotsRoutes::remove)});
 }
 
 Result<Response> SnapshotsRoutes::options(const Request &, const Principal &)
