@@ -198,3 +198,24 @@ def test_an_empty_group_by_is_one_group_only_in_alertmanager(api, document, grou
     accepted(api("POST", "/api/alerting/import", json={"files": [{"name": "file.yml", "content": json.dumps(document(tree))}]}))
     [route] = accepted(api("POST", "/api/alerting/routes", json={"labels": {"alertname": "A", "a": "b"}}))["routes"]
     assert route["receiver"] == "r" and set(route["groupLabels"]) == grouped_by
+
+
+def test_a_silence_may_cover_everything_except_some_alerts(api):
+    for matcher in ({"value": "prod"}, {"value": "prod.*", "isRegex": True}):
+        created = accepted(api("POST", V2 + "/silences", json=silence({"name": "env", "isEqual": False, **matcher})))
+        accepted(api("DELETE", f"{V2}/silence/{created['silenceID']}"))
+    assert api("POST", V2 + "/silences", json=silence({"name": "env", "value": ".*", "isRegex": True})).status_code == 400
+
+
+def test_a_filter_may_have_a_comma_in_an_unquoted_value(api):
+    created = accepted(api("POST", V2 + "/silences", json=silence({"name": "disks", "value": "a,b"})))
+    assert [each["id"] for each in accepted(api("GET", V2 + "/silences?filter=disks=a,b"))] == [created["silenceID"]]
+    assert api("GET", V2 + "/silences?filter=disks=a,host=~(").status_code == 400
+
+
+def test_the_import_names_routes_that_alertmanager_would_merge(api):
+    route = {"match": {"team": "db"}, "continue": True}
+    config = {"receivers": [{"name": "a"}, {"name": "b"}],
+              "route": {"receiver": "a", "routes": [route, route | {"receiver": "b"}, route | {"group_wait": "1h"}]}}
+    report = accepted(api("POST", "/api/alerting/import", json={"files": [{"name": "am.yml", "content": json.dumps(config)}]}))
+    assert [note["place"] for note in report["files"][0]["notes"] if "both notify" in note["text"]] == ["route.routes[2]"]

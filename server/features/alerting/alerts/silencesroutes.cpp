@@ -90,7 +90,7 @@ Result<std::vector<LabelMatcher>> filterOf(const Request &request)
 {
     std::vector<LabelMatcher> filter;
     for (const QString &text : request.queryAll("filter")) {
-        const auto matchers = TRY(parseMatchers(text.toStdString()));
+        const auto matchers = TRY(parseFilterMatchers(text.toStdString()));
         filter.insert(filter.end(), matchers.begin(), matchers.end());
     }
     return filter;

@@ -26,7 +26,10 @@ Result<void> checkSilence(const Silence &silence, TimePoint now)
     };
     if (silence.matchers.empty())
         return invalid(withLabel(u"matchers"_s, userText("validation.atLeastOne", u"expected at least one"_s)));
-    if (std::ranges::all_of(silence.matchers, [](const LabelMatcher &each) { return matches(each, {}); }))
+    const auto acceptsEmpty = [](const LabelMatcher &each) { // negative matchers express "everything except", which Alertmanager allows
+        return (each.op == LabelMatcher::Operator::Equal || each.op == LabelMatcher::Operator::Matches) && matches(each, {});
+    };
+    if (std::ranges::all_of(silence.matchers, acceptsEmpty))
         return invalid(withLabel(
             u"matchers"_s,
             userText("silences.matchesEverything",

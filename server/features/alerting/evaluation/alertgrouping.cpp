@@ -24,8 +24,10 @@ void AlertGrouping::add(const AlertInstance &instance, TimePoint tick, bool hasS
     record(keys);
     m_isPosted = instance.ruleUid == receivedRuleUid;
     for (const AlertGroupKey &key : keys) {
-        TimePoint &changedAt = m_groups.at(key.groupId).changedAt;
-        changedAt = std::min(changedAt, tick);
+        Group &group = m_groups.at(key.groupId);
+        group.changedAt = std::min(group.changedAt, tick);
+        if (m_isPosted && hasStarted && instance.startsAt + group.wait < tick) // as in Alertmanager, it has waited long enough
+            group.wait = Millis(0);
         if (hasStarted)
             m_joining.insert({key.groupId, instance.orgId, instance.ruleUid, instance.labelsHash});
     }

@@ -236,8 +236,20 @@ void NotificationsMerge::link(NotificationPolicy &policy, const ImportLocation &
                                     muteTiming));
         }
     }
-    for (int i = 0; NotificationPolicy & each : policy.routes)
-        link(each, {place.file, place.field + u".routes[%1]"_s.arg(i++)});
+    std::set<std::string> continuing;
+    for (int i = 0; NotificationPolicy & each : policy.routes) {
+        const ImportLocation childPlace{place.file, place.field + u".routes[%1]"_s.arg(i++)};
+        link(each, childPlace);
+        const std::string identity = policyText(
+            {.receiver = each.receiver.isEmpty() ? policy.receiver : each.receiver, .groupBy = each.groupBy, .matchers = each.matchers});
+        if (continuing.contains(identity))
+            m_all.record(
+                childPlace,
+                userText("import.equalRoutes",
+                         u"an earlier route has the same matchers and receiver: both notify, where Alertmanager sends one notification"_s));
+        if (each.continues)
+            continuing.insert(identity);
+    }
 }
 
 void NotificationsMerge::linkRule(Imported<AlertRule> &rule)

@@ -42,7 +42,9 @@ std::string_view withoutMatcherBraces(std::string_view text)
 class MatcherReader
 {
 public:
-    explicit MatcherReader(std::string_view text) : m_rest(text) { skipSpace(); }
+    enum class Comma { Separates, IsText };
+
+    MatcherReader(std::string_view text, Comma comma) : m_rest(text), m_comma(comma) { skipSpace(); }
 
     [[nodiscard]] bool isAtEnd() const { return m_rest.empty(); }
     /// Also consumes the following comma.
@@ -73,7 +75,7 @@ private:
     [[nodiscard]] std::size_t endOfBareValue() const
     {
         constexpr std::string_view digits = "0123456789";
-        std::size_t comma = m_rest.find(',');
+        std::size_t comma = m_comma == Comma::Separates ? m_rest.find(',') : std::string_view::npos;
         for (; comma != std::string_view::npos && comma > 0; comma = m_rest.find(',', comma + 1)) {
             const std::size_t open = m_rest.find_last_not_of(digits, comma - 1), close = m_rest.find_first_not_of(digits, comma + 1);
             if (open >= comma - 1 || close == std::string_view::npos || m_rest[open] != '{' || m_rest[close] != '}')
@@ -92,6 +94,7 @@ private:
     }
 
     std::string_view m_rest;
+    const Comma m_comma;
 };
 
 } // namespace
@@ -110,7 +113,7 @@ std::optional<Operator> matcherOperatorOf(std::string_view text)
 Result<std::vector<LabelMatcher>> parseMatchers(std::string_view text, ReadFrom source)
 {
     std::vector<LabelMatcher> matchers;
-    for (MatcherReader reader(withoutMatcherBraces(text)); !reader.isAtEnd();) {
+    for (MatcherReader reader(withoutMatcherBraces(text), MatcherReader::Comma::Separates); !reader.isAtEnd();) {
         auto matcher = reader.next();
         if (!matcher)
             return fail(ErrorCode::InvalidInput,
@@ -121,6 +124,19 @@ Result<std::vector<LabelMatcher>> parseMatchers(std::string_view text, ReadFrom 
         matchers.push_back(*std::move(matcher));
     }
     return matchers;
+}
+
+Result<std::vector<LabelMatcher>> parseFilterMatchers(std::string_view text)
+{
+    auto matchers = parseMatchers(text);
+    if (matchers)
+        return matchers;
+    MatcherReader reader(text, MatcherReader::Comma::IsText);
+    const auto single = reader.next();
+    // With a second operator, the text is more likely a list with a mistake.
+    if (!single || !reader.isAtEnd() || single->value.find_first_of("=~") != std::string::npos)
+        return matchers;
+    return checkMatcher(*single).map([&] { return std::vector{*single}; });
 }
 
 } // namespace mdash

@@ -14,5 +14,7 @@ namespace mdash {
 /// Parses `severity="high"`, `team=~a|b` or `{a="b", c!="d"}` as Alertmanager does. `{}` has no matchers. Fails with InvalidInput that
 /// quotes the text. The browser has the same parser, and both pass tests/vectors/matchers.json.
 [[nodiscard]] Result<std::vector<LabelMatcher>> parseMatchers(std::string_view text, ReadFrom source = ReadFrom::Input);
+/// For a filter in a URL. Alertmanager reads each as one matcher, so `disks=a,b` needs no quotes there.
+[[nodiscard]] Result<std::vector<LabelMatcher>> parseFilterMatchers(std::string_view text);
 
 } // namespace mdash

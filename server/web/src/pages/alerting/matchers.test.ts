@@ -26,7 +26,7 @@ describe('isTooWide', () => {
   it.each([
     [['team=core'], false],
     [['team=~.*'], true],
-    [['team!=core'], true],
+    [['team!=core'], false],
     [[], true],
     [['team=~.*', 'zone=eu'], false],
   ])('%j', (texts, expected) => expect(matchesEverything(texts.map(matcher))).toBe(expected))

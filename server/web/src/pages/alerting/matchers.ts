@@ -23,11 +23,11 @@ export function parseMatcher(text: string): Matcher | undefined {
 }
 
 /**
- * Whether a silence would match all alerts, because every matcher accepts an alert without labels. The server checks other regular
- * expressions.
+ * Whether a silence would match all alerts, because every matcher is positive and accepts an alert without labels. The server checks
+ * other regular expressions.
  */
 export const matchesEverything = (matchers: Matcher[]): boolean =>
-  matchers.every(({ value, isRegex, isEqual }) => (isRegex ? isEqual && value === '.*' : (value === '') === isEqual))
+  matchers.every(({ value, isRegex, isEqual }) => isEqual && value === (isRegex ? '.*' : ''))
 
 export const matcherOf = ([name = '', operator = '=', value = '']: string[]): Matcher =>
   withOperator({ name, value, isRegex: false, isEqual: true }, operator)
