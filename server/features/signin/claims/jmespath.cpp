@@ -12,10 +12,12 @@ namespace {
 class Search
 {
 public:
+    explicit Search(std::set<std::string> *absent) : m_absent(absent) {}
+
     Result<Value> run(const Expression &expression, const JsonValue &data)
     {
-        const Value root = TRY(m_budget.read(data));
-        return evaluate(expression, root);
+        m_root = TRY(m_budget.read(data));
+        return evaluate(expression, m_root);
     }
 
 private:
@@ -25,7 +27,7 @@ private:
         switch (node.operation) {
         case Operation::Current: return current;
         case Operation::Literal: return node.constants[0];
-        case Operation::Field: TRY(m_budget.visit(node.constants[0])); return fieldOf(current, node.constants[0]->text);
+        case Operation::Field: return field(current, node.constants[0]);
         case Operation::Pipe:
         case Operation::Or:
         case Operation::And: return chain(node, current);
@@ -42,6 +44,21 @@ private:
         case Operation::Call: return call(node, current);
         default: return compare(node, current);
         }
+    }
+
+    void noteAbsent(const std::string &name)
+    {
+        if (m_absent)
+            m_absent->insert(name);
+    }
+
+    Result<Value> field(const Value &object, const Value &name)
+    {
+        TRY(m_budget.visit(name));
+        const Value value = fieldOf(object, name->text);
+        if (value->type == Type::Null)
+            noteAbsent(name->text);
+        return value;
     }
 
     Result<Value> chain(const Expression &node, const Value &current)
@@ -82,6 +99,8 @@ private:
         if (!operand && hidesErrors && operand.error().code == ErrorCode::InvalidInput)
             return nullValue();
         const Value container = TRY(operand);
+        if (container == m_root)
+            noteAbsent("*");
         if (container->type != (operation == Operation::FieldValues ? Type::Object : Type::Array))
             return nullValue();
         switch (operation) {
@@ -160,10 +179,19 @@ private:
             else
                 invocation.arguments[i] = TRY(evaluate(node.operands[i], current));
         }
-        return node.function->invoke(invocation);
+        if (!isCallOf(node, "keys") && std::ranges::count(invocation.arguments, m_root) > 0)
+            noteAbsent("*");
+        const Value result = TRY(node.function->invoke(invocation));
+        if (isCallOf(node, "contains") && isCallOf(node.operands[0], "keys") && !isTrue(result))
+            noteAbsent(invocation.arguments[1]->text);
+        return result;
     }
 
+    static bool isCallOf(const Expression &node, std::string_view name) { return node.function && node.function->name == name; }
+
     Budget m_budget;
+    Value m_root;
+    std::set<std::string> *m_absent;
 };
 
 } // namespace
@@ -175,9 +203,9 @@ Result<JmesPath> JmesPath::parse(const QString &expression)
     return JmesPath(std::make_shared<const jmespath::Expression>(std::move(root)));
 }
 
-Result<JsonDocument> JmesPath::search(const JsonValue &data) const
+Result<JsonDocument> JmesPath::search(const JsonValue &data, std::set<std::string> *absent) const
 {
-    const jmespath::Value result = TRY(jmespath::Search().run(*m_root, data));
+    const jmespath::Value result = TRY(jmespath::Search(absent).run(*m_root, data));
     return JsonDocument::parse(jmespath::serialise(result));
 }
 

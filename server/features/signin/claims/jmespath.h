@@ -2,6 +2,8 @@
 
 #include "base/json.h"
 
+#include <set>
+
 namespace mdash {
 namespace jmespath {
 struct Expression;
@@ -17,7 +19,8 @@ public:
     /// Fails with InvalidInput, which gives the position and what was expected.
     [[nodiscard]] static Result<JmesPath> parse(const QString &expression);
     /// Fails with InvalidInput for a type error, and with TooLarge if the evaluation exceeds a limit.
-    [[nodiscard]] Result<JsonDocument> search(const JsonValue &data) const;
+    /// @p absent receives the fields that the expression looked for in vain, and `*` if it used all fields of @p data.
+    [[nodiscard]] Result<JsonDocument> search(const JsonValue &data, std::set<std::string> *absent = nullptr) const;
 
 private:
     explicit JmesPath(std::shared_ptr<const jmespath::Expression> root) : m_root(std::move(root)) {}

@@ -141,6 +141,12 @@ Result<KeySet> KeySet::fromPem(std::string_view pem, const QString &keyId)
     return fromJwks(R"({"keys":[)" + key + "]}");
 }
 
+Result<KeySet> KeySet::fromSecret(const QByteArray &secret)
+{
+    const QByteArray encoded = secret.toBase64(QByteArray::Base64UrlEncoding | QByteArray::OmitTrailingEquals);
+    return fromJwks(R"({"keys":[{"kty":"oct","k":")" + encoded.toStdString() + R"("}]})");
+}
+
 Result<void> KeySet::verify(const Jwt &token) const
 {
     TRY(token.checkIsSigned());

@@ -43,6 +43,8 @@ public:
     [[nodiscard]] static Result<KeySet> fromJwks(std::string_view json);
     /// Reads one RSA or EC key, or a certificate.
     [[nodiscard]] static Result<KeySet> fromPem(std::string_view pem, const QString &keyId);
+    /// One HMAC key.
+    [[nodiscard]] static Result<KeySet> fromSecret(const QByteArray &secret);
 
     /// Fails with Unauthenticated and the reason.
     [[nodiscard]] Result<void> verify(const Jwt &token) const;

@@ -1,10 +1,12 @@
 #include "features/signin/oauth/grantsstore.h"
 
+#include "api/describedjson.h"
 #include "base/epochtime.h"
 #include "base/json.h"
 #include "base/try.h"
 #include "features/identity/people/identitiesstore.h"
 #include "features/operations/audit/auditstore.h"
+#include "features/signin/claims/jwt.h"
 #include "platform/crypto/random.h"
 #include "platform/storage/columns.h"
 
@@ -42,7 +44,8 @@ Result<QByteArray> GrantsStore::encrypt(const QString &uid, const OAuthTokens &t
     std::string text;
     JsonWriter json(text);
     json.beginObject().member("access", tokens.access.reveal().toStdString()).member("refresh", tokens.refresh.reveal().toStdString());
-    json.member("id", tokens.id.reveal().toStdString()).member("basic", tokens.usedBasicAuth).endObject();
+    json.member("id", tokens.id.reveal().toStdString()).member("basic", tokens.usedBasicAuth);
+    json.rawMember("claims", jsonOf(tokens.signInClaims)).endObject();
     return m_secrets.seal(grantPlace(uid), Secret(QByteArray::fromStdString(text)));
 }
 
@@ -61,7 +64,7 @@ Result<QString> GrantsStore::insert(const Origin &origin, const OAuthTokens &tok
 Result<std::optional<OAuthGrant>> GrantsStore::ofSession(SessionId id)
 {
     static constexpr Columns columns(
-        {"g.uid", "g.provider", "g.tokens", "g.claim", "g.expires_at", "g.refresh_at", "g.failing_since", {"now", "DBNOW"}});
+        {"g.uid", "g.provider", "s.user_id", "g.tokens", "g.claim", "g.expires_at", "g.refresh_at", "g.failing_since", {"now", "DBNOW"}});
     QByteArray encrypted;
     auto grant = TRY(m_database.selectOne(
         columns.select(u"FROM user_session s JOIN oauth_grant g ON g.uid = s.grant_uid WHERE s.id = ?"_s), {id}, [&](const Row &row) {
@@ -71,6 +74,8 @@ Result<std::optional<OAuthGrant>> GrantsStore::ofSession(SessionId id)
             encrypted = row.bytes(columns["tokens"]);
             return OAuthGrant{.uid = row.text(columns["uid"]),
                               .provider = row.text(columns["provider"]),
+                              .session = id,
+                              .userId = row.id<UserId>(columns["user_id"]),
                               .claim = row.integer(columns["claim"]),
                               .expiresAt = time(columns["expires_at"]),
                               .refreshAt = time(columns["refresh_at"]),
@@ -82,8 +87,32 @@ Result<std::optional<OAuthGrant>> GrantsStore::ofSession(SessionId id)
     const Secret text = TRY(m_secrets.open(grantPlace(grant->uid), encrypted));
     const JsonDocument document = TRY(JsonDocument::parse(text.reveal().toStdString()));
     const auto token = [&](const char *name) { return Secret(document.root()[name].text().toUtf8()); };
-    grant->tokens = {token("access"), token("refresh"), token("id"), document.root()["basic"].boolean()};
+    grant->tokens = {token("access"), token("refresh"), token("id"), document.root()["basic"].boolean(),
+                     claimStrings(document.root()["claims"])};
     return grant;
+}
+
+Result<bool> GrantsStore::isWithoutOAuth(SessionId id)
+{
+    const auto found =
+        TRY(m_database.selectOne(u"SELECT grant_uid FROM user_session WHERE id = ?"_s, {id}, [](const Row &row) { return row.isNull(0); }));
+    return found.value_or(false);
+}
+
+Result<bool> GrantsStore::isOutdated(const OAuthGrant &grant)
+{
+    const auto current = TRY(m_database.selectOne(
+        u"SELECT uid FROM oauth_grant WHERE uid = ? AND NOT (%1) AND NOT EXISTS (SELECT 1 FROM oauth_grant n"
+        " WHERE n.subject_hash = oauth_grant.subject_hash AND n.provider = oauth_grant.provider AND n.created_at > ?)"_s.arg(grantIsUnused),
+        {grant.uid, epochMillisOf(grant.now)}, [](const Row &row) { return row.text(0); }));
+    return !current;
+}
+
+Result<bool> GrantsStore::isWorking(const QString &uid)
+{
+    const auto found = TRY(m_database.selectOne(u"SELECT failing_since FROM oauth_grant WHERE uid = ?"_s, {uid},
+                                                [](const Row &row) { return row.isNull(0); }));
+    return found.value_or(false);
 }
 
 Result<void> GrantsStore::copyRefreshTime(const QString &uid)
@@ -93,14 +122,14 @@ Result<void> GrantsStore::copyRefreshTime(const QString &uid)
     return {};
 }
 
-Result<bool> GrantsStore::postpone(OAuthGrant &grant, std::optional<Millis> delay)
+Result<bool> GrantsStore::postpone(OAuthGrant &grant, std::optional<Millis> delay, bool sessionsStayDue)
 {
     const auto failingSince = grant.failingSince ? std::optional(epochMillisOf(*grant.failingSince)) : std::nullopt;
     const bool isOwner = TRY(m_database.transact([&](Transaction &) -> Result<bool> {
         const qint64 changed = TRY(m_database.execute(
             u"UPDATE oauth_grant SET claim = claim + 1, refresh_at = DBNOW + ?, failing_since = ? WHERE uid = ? AND claim = ?"_s,
             {millisOrNull(delay), failingSince, grant.uid, grant.claim}));
-        if (changed > 0)
+        if (changed > 0 && !sessionsStayDue)
             TRY(copyRefreshTime(grant.uid));
         return changed > 0;
     }));
@@ -108,8 +137,10 @@ Result<bool> GrantsStore::postpone(OAuthGrant &grant, std::optional<Millis> dela
     return isOwner;
 }
 
-Result<void> GrantsStore::storeRefreshed(const QString &uid, const OAuthTokens &tokens)
+Result<void> GrantsStore::storeRefreshed(const OAuthGrant &grant, OAuthTokens tokens)
 {
+    const QString &uid = grant.uid;
+    tokens.id = tokens.id.isEmpty() ? grant.tokens.id : tokens.id;
     const QByteArray encrypted = TRY(encrypt(uid, tokens));
     return m_database.transact([&](Transaction &) -> Result<void> {
         TRY(m_database.execute(u"UPDATE oauth_grant SET tokens = ?, expires_at = DBNOW + ?, refresh_at = DBNOW + ?, claim = claim + 1,"
@@ -164,6 +195,11 @@ Result<void> GrantsStore::end(const OAuthGrant &grant, const QString &reason)
     return m_database.transact([&](Transaction &transaction) {
         return endWhere(transaction, u"uid = ? AND claim = ?"_s, {grant.uid, grant.claim}, reason);
     });
+}
+
+Result<void> GrantsStore::end(const QString &uid, const QString &reason)
+{
+    return m_database.transact([&](Transaction &transaction) { return endWhere(transaction, u"uid = ?"_s, {uid}, reason); });
 }
 
 Result<void> GrantsStore::endAll(Transaction &transaction, const Origin &origin)

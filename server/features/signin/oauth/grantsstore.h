@@ -10,6 +10,8 @@ namespace mdash {
 struct OAuthGrant
 {
     QString uid, provider;
+    SessionId session; // through which it was read
+    UserId userId;
     OAuthTokens tokens;
     qint64 claim = 0; // incremented by each claim and each refresh
     std::optional<TimePoint> expiresAt, refreshAt, failingSince;
@@ -17,6 +19,7 @@ struct OAuthGrant
 
     [[nodiscard]] bool isDue() const { return refreshAt && *refreshAt <= now; }
     [[nodiscard]] bool hasExpired() const { return expiresAt && *expiresAt <= now; }
+    [[nodiscard]] bool hasFailedFor(Millis span) const { return refreshAt && failingSince && now - *failingSince >= span; }
 };
 
 /// Accesses the table oauth_grant, and keeps the sessions of a grant in step with it.
@@ -27,6 +30,8 @@ public:
         : m_database(database), m_secrets(secrets), m_nodeName(std::move(nodeName))
     {}
 
+    [[nodiscard]] Database &database() const { return m_database; }
+
     /// What a logout token can name.
     struct Origin
     {
@@ -35,14 +40,23 @@ public:
     /// Returns the uid.
     Result<QString> insert(const Origin &origin, const OAuthTokens &tokens, bool refreshes);
     [[nodiscard]] Result<std::optional<OAuthGrant>> ofSession(SessionId id);
+    /// True if the session exists and never had a grant.
+    [[nodiscard]] Result<bool> isWithoutOAuth(SessionId id);
+    /// True if its sessions have ended, or its subject has signed in again, since @p grant was read.
+    [[nodiscard]] Result<bool> isOutdated(const OAuthGrant &grant);
+    /// True if the grant exists and its last refresh did not fail.
+    [[nodiscard]] Result<bool> isWorking(const QString &uid);
 
     /// Increments `claim` and postpones the next attempt by @p delay, or for ever. Returns false if `claim` has changed since @p grant was
-    /// read.
-    Result<bool> postpone(OAuthGrant &grant, std::optional<Millis> delay);
+    /// read. With @p sessionsStayDue, their requests still look at the grant.
+    Result<bool> postpone(OAuthGrant &grant, std::optional<Millis> delay, bool sessionsStayDue = false);
     /// Succeeds even if the claim has expired, because the previous refresh token may no longer work.
-    Result<void> storeRefreshed(const QString &uid, const OAuthTokens &tokens);
+    /// Keeps the ID token of @p grant if @p tokens has none.
+    Result<void> storeRefreshed(const OAuthGrant &grant, OAuthTokens tokens);
     /// Deletes the grant and ends its sessions, unless `claim` has changed. The audit log gets @p reason.
     Result<void> end(const OAuthGrant &grant, const QString &reason);
+    /// The same, whatever `claim` is.
+    Result<void> end(const QString &uid, const QString &reason);
     /// The same for all grants of @p origin, of which the subject or the sid may be empty.
     Result<void> endAll(Transaction &transaction, const Origin &origin);
 

@@ -12,7 +12,7 @@ OAuthNode::OAuthNode(NodeBase &node, Dependencies deps)
               std::chrono::seconds(node.settings->integer(u"auth"_s, u"oauth_state_cookie_max_age"_s))),
       refresher(
           connections, [&settings = deps.get<SignInSettingsNode>()] { return settings.current(); }, deps.get<SessionsNode>().delay,
-          node.settings->duration(u"auth"_s, u"oauth_refresh_grace_period"_s))
+          node.settings->duration(u"auth"_s, u"oauth_refresh_grace_period"_s), deps.get<AccountsNode>().options, node.warnings)
 {
     deps.get<PeopleNode>().forwardedTokens = [this](SessionId session) { return refresher.tokensOf(session); };
 }

@@ -13,11 +13,12 @@ struct OAuthWorker;
 
 struct OAuthNode final : NodePartWithWorker<OAuthWorker>, HasJobs
 {
-    using Dependencies = Uses<PeopleNode, SessionsNode, SignInSettingsNode>;
+    using Dependencies = Uses<AccountsNode, PeopleNode, SessionsNode, SignInSettingsNode>;
     OAuthNode(NodeBase &node, Dependencies deps);
     [[nodiscard]] static std::vector<PeriodicJob> jobs(NodeBase &node);
     void attach(PostTo<OAuthWorker> post) override;
     void stop() override;
+    void tick() override { refresher.reviewWarnings(); }
     [[nodiscard]] bool isBusy() const override { return refresher.isBusy(); }
 
     const SignInCookies cookies;

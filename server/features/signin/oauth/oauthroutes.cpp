@@ -140,7 +140,7 @@ Result<void> OAuthRoutes::identifyUser(Flow &flow) const
              userText(
                  "signIn.step.noRefreshToken",
                  u"The provider issued no refresh token, so the session ends when the access token expires. It may need the scope offline_access."_s)});
-    TRY(OAuthUserReader(client, flow.tokens.access, idToken, flow.user).read());
+    TRY(OAuthUserReader(client, flow.tokens, idToken, flow.user).readAtSignIn());
     const JsonValue claims = idToken ? idToken->claims() : JsonValue();
     flow.origin = {flow.attempt.provider, claims["sub"].text(flow.user.subject), claims["sid"].text()};
     return {};

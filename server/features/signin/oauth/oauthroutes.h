@@ -3,11 +3,11 @@
 #include "features/signin/accounts/accountsync.h"
 #include "features/signin/oauth/attemptsstore.h"
 #include "features/signin/oauth/grantsstore.h"
+#include "features/signin/oauth/runorrefuse.h"
 #include "features/signin/oauth/signincookies.h"
 #include "features/signin/settings/signinsettingsfeature.h"
 #include "platform/feature/workerbase.h"
 #include "platform/http/router.h"
-#include "platform/work/blockingpool.h"
 
 namespace mdash {
 
@@ -57,16 +57,6 @@ private:
 [[nodiscard]] inline TimePoint estimatedDatabaseTime(const NodeBase &node)
 {
     return node.clock.now() + node.clockOffset();
-}
-
-/// Runs @p task, which returns a Result, on @p pool. Fails with Unavailable if the pool is full.
-template<class Task>
-[[nodiscard]] auto runOrRefuse(BlockingPool &pool, Task task)
-{
-    const auto started = pool.run(std::move(task));
-    return started ? *started
-                   : readyFuture<std::invoke_result_t<Task>>(fail(
-                         ErrorCode::Unavailable, userText("signIn.busy", QStringLiteral("The server is busy. Try again in a moment."))));
 }
 
 } // namespace mdash

@@ -25,7 +25,7 @@ Result<Jwt> parseProviderToken(const QByteArray &text, TimePoint now)
 Result<void> checkTokenParties(const Jwt &token, const ProviderEndpoints &endpoints, const QString &clientId)
 {
     if (!endpoints.issuer.isEmpty())
-        TRY(token.checkClaim("iss", endpoints.issuer));
+        TRY(token.checkClaim("iss", endpoints.issuerFor(token)));
     if (token.claims()["aud"].size() > 1 && token.claims()["azp"].exists())
         TRY(token.checkClaim("azp", clientId));
     return token.checkClaim("aud", clientId);
@@ -67,7 +67,8 @@ Result<QString> authorizationUrl(ProviderClient &client, const AuthorizationRequ
                                                      {"domain_hint", settings.text("domain_hint")}});
 }
 
-Result<std::optional<Jwt>> validateIdToken(ProviderClient &client, const OAuthTokens &tokens, const QString &nonce, TimePoint now)
+Result<std::optional<Jwt>> validateIdToken(ProviderClient &client, const OAuthTokens &tokens, const std::optional<QString> &nonce,
+                                           TimePoint now)
 {
     const MethodSettings &settings = client.settings();
     const ProviderEndpoints endpoints = TRY(client.endpoints());
@@ -84,14 +85,14 @@ Result<std::optional<Jwt>> validateIdToken(ProviderClient &client, const OAuthTo
         TRY(checkTokenParties(*token, endpoints, settings.text("client_id")));
         if (!token->claims()["exp"].isNumber())
             return refuseSignIn(userText("signIn.timeClaim", u"The token's claim %1 is not a number of seconds."_s, "exp"));
-        if (isOpenId && token->claims()["nonce"].text() != nonce)
+        if (isOpenId && nonce && token->claims()["nonce"].text() != *nonce)
             return refuseSignIn(userText("signIn.wrongNonce", u"The ID token's nonce does not belong to this sign-in. Try again."_s));
     }
     if (!tokens.claims.isEmpty()) // usually an access token, which has another audience and no nonce
         token = TRY(read(tokens.claims));
     const bool isRequired = mustVerify || (isOpenId && !endpoints.issuer.isEmpty()) || settings.kind == MethodKind::AzureAd ||
                             settings.kind == MethodKind::Okta;
-    if (!token && isRequired)
+    if (!token && isRequired && nonce)
         return refuseSignIn(userText("signIn.noIdToken", u"The identity provider sent no ID token. The scopes must include openid."_s));
     return token;
 }

@@ -17,8 +17,9 @@ struct AuthorizationRequest
 
 /// Validates the ID token, and returns the token to read claims from. Empty if the provider sent none and none is required.
 /// The signature is checked if the provider's keys are known. Otherwise the token endpoint is trusted (OpenID Connect Core 3.1.3.7).
-[[nodiscard]] Result<std::optional<Jwt>> validateIdToken(ProviderClient &client, const OAuthTokens &tokens, const QString &nonce,
-                                                         TimePoint now);
+/// A refresh has no @p nonce, and need not return an ID token (12.2).
+[[nodiscard]] Result<std::optional<Jwt>> validateIdToken(ProviderClient &client, const OAuthTokens &tokens,
+                                                         const std::optional<QString> &nonce, TimePoint now);
 
 /// A logout token is accepted for this long after it was issued.
 inline constexpr std::chrono::minutes logoutTokenLifetime{10};

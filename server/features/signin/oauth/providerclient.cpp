@@ -10,6 +10,7 @@
 #include <QRegularExpression>
 #include <QUrl>
 #include <QUrlQuery>
+#include <QUuid>
 
 using namespace Qt::Literals::StringLiterals;
 using namespace std::chrono_literals;
@@ -18,6 +19,7 @@ namespace mdash {
 namespace {
 
 constexpr std::size_t maxProviderBytes = 16u << 20;
+constexpr auto tenantPlaceholder = "{tenantid}"_L1;
 
 QString shownProviderUrl(const QString &url)
 {
@@ -54,7 +56,21 @@ QString withoutTrailingSlash(const QString &url)
     return url.endsWith(u'/') ? url.chopped(1) : url;
 }
 
+/// Entra ID's documents have a placeholder or the tenant's id where the URL has `organizations`, `common` or a domain.
+bool isConfiguredIssuer(const QString &discovered, const QString &configured, MethodKind kind)
+{
+    return std::ranges::equal(discovered.split(u'/'), configured.split(u'/'), [kind](const QString &found, const QString &expected) {
+        return found == expected || found == tenantPlaceholder ||
+               (kind == MethodKind::AzureAd && !QUuid::fromString(found).isNull() && QUuid::fromString(expected).isNull());
+    });
+}
+
 } // namespace
+
+QString ProviderEndpoints::issuerFor(const Jwt &token) const
+{
+    return QString(issuer).replace(tenantPlaceholder, token.claims()["tid"].text());
+}
 
 Result<Secret> readProviderFile(const MethodSettings &settings, const char *key)
 {
@@ -177,6 +193,25 @@ Result<JsonDocument> ProviderClient::fetch(const QString &url, const Secret &bea
     return parse(url, response);
 }
 
+Result<JsonDocument> ProviderClient::fetchUserInfo(const QString &url, const Secret &bearer)
+{
+    const EgressResponse response = TRY(send(providerApiRequest(url, bearer)));
+    const auto token = Jwt::parse(QByteArray::fromStdString(response.body).trimmed().toStdString());
+    if (!token || response.status / 100 != 2) {
+        const JsonDocument info = TRY(parse(url, response));
+        if (info.root().size() == 0 || (!info.root()["error"].string().empty() && !info.root()["sub"].exists()))
+            return badResponse(url, response.status);
+        return info;
+    }
+    const ProviderEndpoints urls = TRY(endpoints());
+    TRY(urls.keys.isEmpty() ? token->checkIsSigned() : verify(*token, urls.keys, 0ms));
+    if (!urls.issuer.isEmpty() && token->claims()["iss"].exists())
+        TRY(token->checkClaim("iss", urls.issuerFor(*token)));
+    if (token->claims()["aud"].exists())
+        TRY(token->checkClaim("aud", m_settings.text("client_id")));
+    return token->claimsDocument();
+}
+
 Result<JsonDocument> ProviderClient::fetchList(const QString &url, const Secret &bearer)
 {
     constexpr int maxPages = 200;
@@ -224,7 +259,7 @@ Result<ProviderEndpoints> ProviderClient::endpoints()
         }
         if (urls.authorization.isEmpty() || urls.token.isEmpty() || urls.keys.first().isEmpty())
             return badResponse(url, 200);
-        if (withoutTrailingSlash(urls.issuer) != issuer)
+        if (!isConfiguredIssuer(withoutTrailingSlash(urls.issuer), issuer, m_settings.kind))
             return fail(ErrorCode::Unprocessable,
                         userText("signIn.wrongIssuer",
                                  u"The provider's discovery document names the issuer %1, which differs from issuer_url."_s,
@@ -248,6 +283,10 @@ Result<JsonDocument> ProviderClient::fetchKeys(const QString &url, Millis maxAge
 
 Result<void> ProviderClient::verify(const Jwt &token, const QStringList &keyUrls, Millis refetchAfter)
 {
+    const auto verifyWith = [&](const KeySet &keys) { return keys.verify(token); };
+    if (const Secret secret = m_settings.secret("client_secret");
+        !secret.isEmpty() && KeySet::fromSecret(secret.reveal()).and_then(verifyWith))
+        return {};
     Result<void> result =
         fail(ErrorCode::Unauthenticated,
              userText("signIn.noKeys", u"The token cannot be verified, because neither issuer_url nor jwk_set_url is set."_s));
@@ -255,7 +294,7 @@ Result<void> ProviderClient::verify(const Jwt &token, const QStringList &keyUrls
         for (const QString &url : keyUrls) {
             result = fetchKeys(url, maxAge)
                          .and_then([](const JsonDocument &keys) { return KeySet::fromJwks(keys.root().json()); })
-                         .and_then([&](const KeySet &keys) { return keys.verify(token); });
+                         .and_then(verifyWith);
             if (result)
                 return result;
         }

@@ -45,6 +45,9 @@ struct ProviderEndpoints
 {
     QString issuer, authorization, token, api;
     QStringList keys;
+
+    /// The `iss` that @p token must have. Entra ID's issuer for several tenants has a placeholder for the claim `tid`.
+    [[nodiscard]] QString issuerFor(const Jwt &token) const;
 };
 
 /// The requests of one operation, such as a sign-in, to one provider. They block, so use it only on a BlockingPool.
@@ -65,10 +68,13 @@ public:
     [[nodiscard]] Result<EgressResponse> send(EgressRequest request);
     /// A GET request, or a POST request if there is a JSON @p body.
     [[nodiscard]] Result<JsonDocument> fetch(const QString &url, const Secret &bearer = {}, const std::string &body = {});
+    /// Like fetch(), but also reads a signed response (OpenID Connect Core 5.3.2).
+    [[nodiscard]] Result<JsonDocument> fetchUserInfo(const QString &url, const Secret &bearer);
     /// All pages of a list as one array. Follows `Link: rel="next"` and `X-Next-Page`.
     [[nodiscard]] Result<JsonDocument> fetchList(const QString &url, const Secret &bearer);
     [[nodiscard]] Result<JsonDocument> fetchKeys(const QString &url, Millis maxAge);
     /// Checks the signature. If the cached keys do not match and are older than @p refetchAfter, it fetches them again.
+    /// The client secret is a key for HMAC (OpenID Connect Core 10.1).
     [[nodiscard]] Result<void> verify(const Jwt &token, const QStringList &keyUrls, Millis refetchAfter);
 
     [[nodiscard]] tl::unexpected<Error> badResponse(const QString &url, int status) const;

@@ -4,6 +4,7 @@
 #include "base/try.h"
 #include "base/utf8.h"
 
+#include <QRegularExpression>
 #include <QUrlQuery>
 
 using namespace Qt::Literals::StringLiterals;
@@ -56,6 +57,29 @@ Result<EgressRequest> tokenRequest(const MethodSettings &settings, const QString
     return request;
 }
 
+/// Whether an error is about the code or refresh token. Other errors, such as an expired client secret, affect all users alike.
+bool rejectsGrant(int status, const QString &error, const QString &description)
+{
+    static const QStringList aboutGrant{u"invalid_grant"_s,  u"bad_refresh_token"_s, u"bad_verification_code"_s, u"invalid_refresh_token"_s,
+                                        u"invalid_token"_s,  u"expired_token"_s,     u"token_inactive"_s,        u"interaction_required"_s,
+                                        u"login_required"_s, u"consent_required"_s};
+    // Dex reports a revoked or expired token as invalid_request. Status 401 is for a client that failed to authenticate (RFC 6749, 5.2).
+    static const QStringList aboutEither{u"invalid_request"_s, u"access_denied"_s};
+    static const QRegularExpression namesClient(u"client.?(secret|credential|assertion|authentication)|client_id|invalid.client"_s,
+                                                QRegularExpression::CaseInsensitiveOption);
+    return aboutGrant.contains(error) || (aboutEither.contains(error) && status != 401 && !description.contains(namesClient));
+}
+
+QStringList claimNamesOf(const OAuthTokens &tokens)
+{
+    QStringList names;
+    if (const auto token = Jwt::parse((tokens.claims.isEmpty() ? tokens.id : tokens.claims).reveal().toStdString())) {
+        for (const JsonMember &claim : token->claims().members())
+            names.append(fromUtf8(claim.key));
+    }
+    return names;
+}
+
 Result<OAuthTokens> requestTokens(ProviderClient &client, const FormFields &form, bool usesBasicAuth)
 {
     const ProviderEndpoints endpoints = TRY(client.endpoints());
@@ -64,7 +88,7 @@ Result<OAuthTokens> requestTokens(ProviderClient &client, const FormFields &form
     const auto fields = tokenResponseFields(response.body);
     // GitHub reports errors with status 200 and names of its own. The description is not shown, because it may quote the request.
     if (const QString error = fields[u"error"_s]; !error.isEmpty() && response.status < 500 && response.status != 429) {
-        const bool isInvalid = error == "invalid_grant"_L1 || error == "bad_refresh_token"_L1 || error == "bad_verification_code"_L1;
+        const bool isInvalid = rejectsGrant(response.status, error, fields[u"error_description"_s]);
         return fail(isInvalid ? ErrorCode::Unauthenticated : ErrorCode::Unprocessable,
                     userText("signIn.tokenRefused", u"The identity provider refused to issue a token: %1"_s, error.left(60)));
     }
@@ -74,6 +98,7 @@ Result<OAuthTokens> requestTokens(ProviderClient &client, const FormFields &form
         return client.badResponse(endpoints.token, response.status);
     if (const QString name = client.settings().text("id_token_attribute_name"); !name.isEmpty() && name != "id_token"_L1)
         tokens.claims = field(name);
+    tokens.signInClaims = claimNamesOf(tokens);
     tokens.lifetime = tokenLifetime(fields[u"expires_in"_s].toDouble(), tokens.id);
     return tokens;
 }
@@ -111,7 +136,7 @@ Result<OAuthTokens> refreshTokens(ProviderClient &client, const OAuthTokens &cur
     OAuthTokens tokens = TRY(requestTokens(client, form, configuredBasicAuth(client.settings()).value_or(current.usedBasicAuth)));
     tokens.refresh = tokens.refresh.isEmpty() ? current.refresh : tokens.refresh;
     tokens.lifetime = tokens.lifetime.value_or(std::chrono::hours(1)); // keep checking that the provider still accepts the user
-    tokens.id = tokens.id.isEmpty() ? current.id : tokens.id;
+    tokens.signInClaims = current.signInClaims.isEmpty() ? claimNamesOf(current) : current.signInClaims; // release 3 stores none
     return tokens;
 }
 

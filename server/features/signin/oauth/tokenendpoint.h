@@ -9,7 +9,7 @@ namespace mdash {
 
 [[nodiscard]] Result<OAuthTokens> exchangeCode(ProviderClient &client, const QString &code, const QString &verifier,
                                                const QString &redirectUri);
-/// Keeps the refresh token and the ID token of @p current if the provider returns no new ones.
+/// Keeps the refresh token of @p current if the provider returns no new one.
 [[nodiscard]] Result<OAuthTokens> refreshTokens(ProviderClient &client, const OAuthTokens &current);
 
 } // namespace mdash

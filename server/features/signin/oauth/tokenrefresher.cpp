@@ -28,6 +28,7 @@ struct TokenRefresher::Refresh
     OAuthGrant grant;
     std::optional<MethodSettings> provider; // empty if it is no longer usable
     QDeadlineTimer deadline; // starts before the claim, so a node that was frozen does not call the provider after losing it
+    QDeadlineTimer claimsDeadline{1min}; // later, the claims of the new tokens may be outdated
     QPromise<Result<void>> promise;
     std::atomic<bool> isReleased = false;
 };
@@ -42,42 +43,54 @@ struct TokenRefresher::TokenWait
 
     SessionId session;
     QDeadlineTimer deadline{25s}; // outlasts the claim of a node that has died
-    std::optional<qint64> firstClaim;
+    QDeadlineTimer retryDeadline{2s}; // applies once a refresh has failed; enough for a retry that is under way
     QPromise<Result<ForwardedTokens>> promise;
 };
 
-std::optional<QFuture<Result<void>>> TokenRefresher::refreshIfDue(GrantsStore &store, OAuthGrant grant)
+std::optional<QFuture<Result<void>>> TokenRefresher::refreshIfDue(GrantsStore &store, const OAuthGrant &grant)
+{
+    const auto refresh = startIfDue(store, grant);
+    if (grant.hasFailedFor(m_gracePeriod)) {
+        if (refresh)
+            return refresh->promise.future();
+        return whenFinished(tokensOf(grant.session), [](const Result<ForwardedTokens> &tokens) {
+            const bool isDecided = tokens || tokens.error().code == ErrorCode::Forbidden; // the request is then authenticated again
+            return isDecided ? Result<void>() : tl::unexpected(tokens.error());
+        });
+    }
+    if (!refresh || !grant.hasExpired() || grant.failingSince)
+        return std::nullopt;
+    whenFinished(m_delay.after(1s), [refresh](const Result<void> &) { refresh->release(); });
+    return refresh->promise.future();
+}
+
+std::shared_ptr<TokenRefresher::Refresh> TokenRefresher::startIfDue(GrantsStore &store, OAuthGrant grant)
 {
     if (!grant.isDue() || m_running >= maxRefreshes)
-        return std::nullopt;
+        return nullptr;
     const auto settings = m_settings();
     const MethodSettings *provider = settings->usable(grant.provider);
     // If the database rejects a write here, the request continues and a later one tries again.
     if (provider && !provider->boolean("use_refresh_token")) {
         static_cast<void>(store.postpone(grant, std::nullopt));
-        return std::nullopt;
+        return nullptr;
     }
-    if (provider && grant.now - *grant.refreshAt > std::max<Millis>(m_gracePeriod, 1h))
-        grant.failingSince.reset(); // the session was idle, so the last failure belongs to another outage
     const Millis timeout = provider ? providerTimeout(*provider) : 0ms;
     const auto refresh = std::make_shared<Refresh>();
     refresh->deadline = QDeadlineTimer(timeout);
-    if (!store.postpone(grant, timeout + 3s).value_or(false))
-        return std::nullopt;
+    if (!store.postpone(grant, timeout + 3s, grant.hasFailedFor(m_gracePeriod)).value_or(false))
+        return nullptr;
     refresh->grant = grant;
     refresh->provider = provider ? std::optional(*provider) : std::nullopt;
     refresh->promise.start();
     const auto called = m_pool.run([this, refresh] { return callProvider(*refresh); });
     if (!called)
-        return std::nullopt;
+        return nullptr;
     ++m_running;
     constexpr int maxStoreAttempts = 2'400; // ten minutes
     whenFinished(*called,
                  [this, refresh](const Result<OAuthTokens> &result) { storeWithRetries(refresh, result, result ? maxStoreAttempts : 1); });
-    if (!grant.hasExpired() || grant.failingSince)
-        return std::nullopt;
-    whenFinished(m_delay.after(1s), [refresh](const Result<void> &) { refresh->release(); });
-    return refresh->promise.future();
+    return refresh;
 }
 
 Result<OAuthTokens> TokenRefresher::callProvider(const Refresh &refresh)
@@ -98,26 +111,38 @@ void TokenRefresher::storeWithRetries(const std::shared_ptr<Refresh> &refresh, c
         if (!isStored && attemptsLeft > 1)
             return whenFinished(m_delay.after(250ms),
                                 [=, this](const Result<void> &) { storeWithRetries(refresh, result, attemptsLeft - 1); });
+        if (isStored && result && !refresh->claimsDeadline.hasExpired()) {
+            OAuthGrant refreshed = refresh->grant;
+            refreshed.tokens = *result;
+            m_access.start(*refresh->provider, refreshed, [refresh] { refresh->release(); });
+        } else {
+            refresh->release();
+        }
         --m_running;
-        refresh->release();
     };
     if (!m_post([=, this](GrantsStore &grants) { finish(store(grants, refresh->grant, result).has_value()); }))
         finish(false);
 }
 
-Result<void> TokenRefresher::store(GrantsStore &grants, OAuthGrant grant, const Result<OAuthTokens> &result) const
+Result<void> TokenRefresher::store(GrantsStore &grants, OAuthGrant grant, const Result<OAuthTokens> &result)
 {
-    if (result)
-        return grants.storeRefreshed(grant.uid, *result);
+    if (result) {
+        m_warnings.record(RefreshWarnings::Step::Tokens, grant, {});
+        return grants.storeRefreshed(grant, *result);
+    }
     grant.failingSince = grant.failingSince.value_or(grant.now);
     const Millis failingFor = grant.now - *grant.failingSince;
-    const bool ends = result.error().code == ErrorCode::Unauthenticated || failingFor >= m_gracePeriod;
+    const bool isRejected = result.error().code == ErrorCode::Unauthenticated;
+    const bool ends = isRejected || failingFor >= m_gracePeriod;
     qCWarning(lcSignIn) << (ends ? "session ended, because its OAuth token cannot be refreshed"
                                  : "OAuth token refresh failed and will be retried")
                         << "provider" << grant.provider << "error" << withFailureReason(result.error(), true).detail;
     if (ends)
-        return grants.end(grant, result.error().detail);
-    TRY(grants.postpone(grant, std::clamp<Millis>(failingFor / 4, 2s, 20s)));
+        TRY(grants.end(grant, result.error().detail));
+    else
+        TRY(grants.postpone(grant, std::min(std::clamp<Millis>(failingFor / 4, 2s, 20s), m_gracePeriod - failingFor)));
+    if (!isRejected)
+        m_warnings.record(RefreshWarnings::Step::Tokens, grant, tl::unexpected(result.error()));
     return {};
 }
 
@@ -140,25 +165,28 @@ void TokenRefresher::poll(const std::shared_ptr<TokenWait> &wait)
             wait->finish(tokens.map([](const std::optional<ForwardedTokens> &found) { return *found; }));
     });
     if (!isPosted)
-        wait->finish(fail(ErrorCode::Unavailable, userText("signIn.busy", u"The server is busy. Try again in a moment."_s)));
+        wait->finish(tooBusyForSignIn());
 }
 
 /// Empty while the caller has to wait for a refresh.
-Result<std::optional<ForwardedTokens>> TokenRefresher::validTokens(GrantsStore &grants, TokenWait &wait)
+Result<std::optional<ForwardedTokens>> TokenRefresher::validTokens(GrantsStore &grants, const TokenWait &wait)
 {
     const auto grant = TRY(grants.ofSession(wait.session));
-    if (!grant && !wait.firstClaim)
+    if (!grant) {
+        const bool isWithoutOAuth = TRY(grants.isWithoutOAuth(wait.session));
+        if (!isWithoutOAuth) // a query that outlasts its session must not get the stored credentials
+            return fail(ErrorCode::Forbidden, userText("signIn.sessionEnded", u"Your session has ended. Sign in again."_s));
         return ForwardedTokens();
-    if (grant && (!grant->hasExpired() || !grant->refreshAt))
+    }
+    startIfDue(grants, *grant);
+    const bool isLastAttempt = grant->hasFailedFor(m_gracePeriod);
+    if (!isLastAttempt && (!grant->hasExpired() || !grant->refreshAt))
         return ForwardedTokens{grant->tokens.access, grant->tokens.id};
-    // A claim and its failure each increment the counter, so after three steps an attempt has failed during this wait.
-    if (!grant || wait.deadline.hasExpired() || grant->claim >= wait.firstClaim.value_or(grant->claim) + 3)
+    if ((grant->failingSince && !isLastAttempt ? wait.retryDeadline : wait.deadline).hasExpired())
         return fail(
             ErrorCode::BadGateway,
             userText("signIn.refreshFailed",
                      u"Your access token has expired, and the identity provider has not refreshed it. Try again, or sign in again."_s));
-    wait.firstClaim = wait.firstClaim.value_or(grant->claim);
-    refreshIfDue(grants, *grant);
     return std::nullopt;
 }
 

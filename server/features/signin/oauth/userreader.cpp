@@ -20,37 +20,56 @@ bool isTrueClaim(const JsonValue &claim)
     return claim.boolean() || claim.string() == "true";
 }
 
+bool isFalseClaim(const JsonValue &claim)
+{
+    return !claim.boolean(true) || claim.string() == "false";
+}
+
+Error noRefreshedIdToken()
+{
+    return {ErrorCode::Unprocessable, userText("signIn.noRefreshedIdToken", u"The identity provider sent no ID token with the refresh."_s)};
+}
+
 } // namespace
 
-Result<void> OAuthUserReader::read()
+Result<void> OAuthUserReader::readAtSignIn()
 {
-    m_endpoints = TRY(m_client.endpoints());
-    TRY(readProfile());
-    m_user.orgGroups = m_user.groups.value_or(QStringList());
-    TRY(m_claims.readGroups());
-    if (m_settings.kind != MethodKind::AzureAd)
-        TRY(m_claims.readRole());
-    if (m_userInfoOutage && (m_claims.isIncomplete() || m_user.email.isEmpty()))
-        return tl::unexpected(*m_userInfoOutage);
+    TRY(readClaims());
     if (m_user.email.isEmpty())
-        return refuseSignIn(userText("signIn.noEmail", u"The identity provider sent no e-mail address."_s));
-    if (!m_userInfoOutage) // otherwise an existing user keeps their login
+        return tl::unexpected(missingEmail());
+    if (!m_userInfoFailure) // otherwise an existing user keeps their login
         m_user.login = firstNonEmptyClaim({m_user.login, m_user.email});
     if (m_user.subject.isEmpty() && m_user.lookup == ExternalUser::Lookup::None)
         return refuseSignIn(
             userText("signIn.noSubject",
                      u"The identity provider sent no subject (sub). Such a provider needs oauth_allow_insecure_email_lookup."_s));
     m_user.subject = firstNonEmptyClaim({m_user.subject, "mailto:"_L1 + m_user.email.toLower()});
-    TRY(requireDomain(m_user.email.contains(u'@') ? m_user.email.section(u'@', -1) : QString()));
-    return m_claims.requireAny("allowed_groups", m_user.groups.value_or(QStringList()),
-                               userText("signIn.groupNotAllowed", u"You are not a member of a group that may sign in."_s));
+    TRY(checkRestrictions());
+    TRY(requireVerifiedEmail());
+    return completeness();
+}
+
+Result<void> OAuthUserReader::readAtRefresh()
+{
+    TRY(readClaims());
+    if (m_user.subject.isEmpty() && !m_user.email.isEmpty())
+        m_user.subject = "mailto:"_L1 + m_user.email.toLower();
+    return m_user.subject.isEmpty() ? Result<void>() : checkRestrictions();
+}
+
+Result<void> OAuthUserReader::readClaims()
+{
+    m_endpoints = TRY(m_client.endpoints());
+    TRY(readProfile());
+    TRY(m_claims.readGroups());
+    return m_settings.kind == MethodKind::AzureAd ? Result<void>() : m_claims.readRole();
 }
 
 Result<void> OAuthUserReader::readProfile()
 {
     switch (m_settings.kind) {
     case MethodKind::GitHub: return readGitHub();
-    case MethodKind::GitLab: return m_idToken ? readGitLab() : readGitLabApi();
+    case MethodKind::GitLab: return m_signInClaims.isEmpty() ? readGitLabApi() : readGitLab();
     case MethodKind::Google: return readGoogle();
     case MethodKind::AzureAd: return readAzureAd();
     case MethodKind::Okta: return readOkta();
@@ -60,26 +79,21 @@ Result<void> OAuthUserReader::readProfile()
 
 Result<void> OAuthUserReader::readGeneric()
 {
-    if (m_idToken)
-        addIdToken();
     // Many configurations name an `api_url` that does not work, and take all claims from the tokens.
-    if (const auto info = m_endpoints.api.isEmpty() ? JsonValue() : addUserInfo(m_endpoints.api); !info) {
-        m_user.steps.push_back({u"api_url"_s, withFailureReason(info.error(), true).detail});
-        if (info.error().code == ErrorCode::Unauthenticated)
-            return tl::unexpected(info.error());
-        if (info.error().code != ErrorCode::Unprocessable)
-            m_userInfoOutage = info.error();
-    }
+    if (!m_endpoints.api.isEmpty())
+        TRY(fetchUserInfo(m_endpoints.api));
+    TRY(addIdToken());
+    addUserInfo();
     if (const auto token = Jwt::parse(m_accessToken.reveal().toStdString()))
         m_claims.add(userText("signIn.source.accessToken", u"Access token"_s), token->claimsDocument());
     for (const ClaimReader::Source &source : m_claims.sources())
         TRY(readGenericNames(source));
-    if (m_user.email.isEmpty() && !m_endpoints.api.isEmpty() && !m_userInfoOutage) {
-        if (const auto fetched = fetchPrimaryEmail(); !fetched)
-            m_user.steps.push_back({u"api_url"_s, withFailureReason(fetched.error(), true).detail});
-    }
-    TRY(checkGenericTeams());
-    return checkOrganisations(u"/orgs"_s);
+    if (m_user.email.isEmpty() && !m_endpoints.api.isEmpty())
+        fetchPrimaryEmail();
+    if (!m_settings.list("team_ids").isEmpty())
+        m_teamIds = fetchGenericTeams();
+    fetchOrganisations(u"/orgs"_s);
+    return {};
 }
 
 Result<void> OAuthUserReader::readGenericNames(const ClaimReader::Source &source)
@@ -100,36 +114,88 @@ Result<void> OAuthUserReader::readGenericNames(const ClaimReader::Source &source
         const QString upn = claims.member("upn").text();
         m_user.email = firstNonEmptyClaim({claims.member("email").text(), found, attribute, upn.contains(u'@') ? upn : QString()});
     }
-    m_user.isEmailVerified |= !m_user.email.isEmpty() && claims["email"].text() == m_user.email && isTrueClaim(claims["email_verified"]);
+    if (!m_user.email.isEmpty() && claims.member("email").text().compare(m_user.email, Qt::CaseInsensitive) == 0) {
+        m_user.isEmailVerified |= isTrueClaim(claims["email_verified"]);
+        m_isEmailUnverified |= isFalseClaim(claims["email_verified"]);
+    }
     return {};
 }
 
-Result<void> OAuthUserReader::checkGenericTeams()
+Result<QStringList> OAuthUserReader::fetchGenericTeams()
 {
-    if (m_settings.list("team_ids").isEmpty())
-        return {};
-    if (m_settings.text("teams_url").isEmpty()) {
-        const QStringList ids = TRY(fetchField(u"/teams"_s, "id"));
-        return requireTeam(ids);
-    }
+    if (m_settings.text("teams_url").isEmpty())
+        return fetchField(u"/teams"_s, "id");
     const JsonDocument teams = TRY(m_client.fetch(m_settings.text("teams_url"), m_accessToken));
-    const QStringList ids = TRY(m_claims.list("team_ids_attribute_path", {u"teams_url"_s, teams}));
-    return requireTeam(ids);
+    return m_claims.list("team_ids_attribute_path", {u"teams_url"_s, teams});
 }
 
-JsonValue OAuthUserReader::addIdToken()
+Result<void> OAuthUserReader::fetchUserInfo(const QString &url)
 {
-    return m_claims.add(userText("signIn.source.idToken", u"ID token"_s), m_idToken.value().claimsDocument());
-}
-
-Result<JsonValue> OAuthUserReader::addUserInfo(const QString &url)
-{
-    const JsonDocument document = TRY(m_client.fetch(url, m_accessToken));
-    const JsonValue info = m_claims.add(userText("signIn.source.userInfo", u"User information"_s), document);
-    if (m_idToken && m_idToken->claims()["sub"].exists() && info["sub"].exists() &&
-        claimId(info["sub"]) != claimId(m_idToken->claims()["sub"]))
+    const auto info = m_client.fetchUserInfo(url, m_accessToken);
+    if (!info) {
+        m_userInfoFailure = info.error();
+        m_user.steps.push_back({u"api_url"_s, withFailureReason(info.error(), true).detail});
+        return {};
+    }
+    const JsonValue subject = info->root()["sub"];
+    if (m_idToken && m_idToken->claims()["sub"].exists() && subject.exists() && claimId(subject) != claimId(m_idToken->claims()["sub"]))
         return refuseSignIn(userText("signIn.subjectMismatch", u"The user information and the ID token have different subjects."_s));
-    return info;
+    m_userInfo = *info;
+    return {};
+}
+
+Result<JsonValue> OAuthUserReader::addIdToken()
+{
+    const UserText name = userText("signIn.source.idToken", u"ID token"_s);
+    if (!m_idToken) {
+        if (!m_signInClaims.isEmpty())
+            m_claims.addUnread(name, noRefreshedIdToken());
+        return JsonValue();
+    }
+    // A refreshed ID token may leave claims to the user information. An expression's default must not hide them.
+    std::string text;
+    JsonWriter json(text);
+    json.beginObject();
+    for (const JsonMember &claim : m_idToken->claims().members())
+        json.rawMember(claim.key, claim.value.json());
+    for (const QString &each : m_signInClaims) {
+        const std::string claim = each.toStdString();
+        if (m_idToken->claims()[claim].exists())
+            continue;
+        if (m_userInfoFailure)
+            m_claims.setUnknown(claim, *m_userInfoFailure);
+        else if (m_userInfo && m_userInfo->root()[claim].exists())
+            json.rawMember(claim, m_userInfo->root()[claim].json());
+    }
+    json.endObject();
+    const JsonDocument claims = TRY(JsonDocument::parse(text));
+    return m_claims.add(name, claims);
+}
+
+JsonValue OAuthUserReader::addUserInfo()
+{
+    const UserText name = userText("signIn.source.userInfo", u"User information"_s);
+    if (m_userInfoFailure)
+        m_claims.addUnread(name, *m_userInfoFailure);
+    return m_userInfo ? m_claims.add(name, *m_userInfo) : JsonValue();
+}
+
+Result<JsonValue> OAuthUserReader::requireUserInfo(const QString &url)
+{
+    TRY(fetchUserInfo(url));
+    if (m_userInfoFailure)
+        return tl::unexpected(*m_userInfoFailure);
+    return addUserInfo();
+}
+
+Result<QStringList> OAuthUserReader::listClaim(const JsonValue &claims, const std::string &name) const
+{
+    if (!claims.exists())
+        return tl::unexpected(m_userInfoFailure.value_or(noRefreshedIdToken()));
+    const QStringList values = claimStrings(claims[name]);
+    if (values.isEmpty())
+        TRY(m_claims.checkKnown(name));
+    return values;
 }
 
 /// `id` and `verified_email` are the names in the APIs that predate OpenID Connect.
@@ -139,6 +205,7 @@ void OAuthUserReader::readStandardClaims(const JsonValue &claims)
     m_user.name = claims["name"].text();
     m_user.email = claims["email"].text();
     m_user.isEmailVerified = !m_user.email.isEmpty() && (isTrueClaim(claims["email_verified"]) || isTrueClaim(claims["verified_email"]));
+    m_isEmailUnverified = !m_user.email.isEmpty() && isFalseClaim(claims["email_verified"]);
     if (m_settings.kind == MethodKind::AzureAd || m_settings.kind == MethodKind::Okta)
         m_user.email = firstNonEmptyClaim({m_user.email, claims["preferred_username"].text()});
 }
@@ -152,50 +219,63 @@ Result<QStringList> OAuthUserReader::fetchField(const QString &path, std::string
     return values;
 }
 
-Result<void> OAuthUserReader::fetchPrimaryEmail()
+void OAuthUserReader::fetchPrimaryEmail()
 {
-    const JsonDocument list = TRY(m_client.fetchList(m_endpoints.api + "/emails"_L1, m_accessToken));
-    for (const JsonValue &entry : list.root().elements()) {
+    const auto list = m_client.fetchList(m_endpoints.api + "/emails"_L1, m_accessToken);
+    if (!list) {
+        m_user.steps.push_back({u"api_url"_s, withFailureReason(list.error(), true).detail});
+        if (m_settings.kind == MethodKind::GitHub) // most other providers have no such list
+            m_emailFailure = list.error();
+        return;
+    }
+    for (const JsonValue &entry : list->root().elements()) {
         if (entry["primary"].boolean() || entry["is_primary"].boolean()) {
             m_user.email = entry["email"].text();
             m_user.isEmailVerified = entry["verified"].boolean() || entry["is_confirmed"].boolean();
+            m_isEmailUnverified = isFalseClaim(entry["verified"]) || isFalseClaim(entry["is_confirmed"]);
         }
     }
-    return {};
+}
+
+void OAuthUserReader::fetchOrganisations(const QString &path)
+{
+    if (!m_settings.list("allowed_organizations").isEmpty())
+        m_organisations = fetchField(path, "login");
 }
 
 Result<void> OAuthUserReader::requireVerifiedEmail() const
 {
-    if (!m_user.isEmailVerified)
+    const bool isRequired =
+        m_settings.kind == MethodKind::GitLab || m_settings.kind == MethodKind::Google ||
+        (m_isEmailUnverified && !m_settings.list("allowed_domains").isEmpty() && !m_settings.boolean("allow_unverified_email"));
+    if (isRequired && !m_user.isEmailVerified)
         return refuseSignIn(userText("signIn.emailNotVerified", u"Your e-mail address is not verified at the identity provider."_s));
     return {};
 }
 
-Result<void> OAuthUserReader::requireTeam(const QStringList &ids)
+Result<void> OAuthUserReader::checkRestrictions()
 {
-    return m_claims.requireAny("team_ids", ids, userText("signIn.teamNotAllowed", u"You are not a member of a team that may sign in."_s));
+    if (m_teamIds)
+        TRY(m_claims.requireAny("team_ids", *m_teamIds,
+                                userText("signIn.teamNotAllowed", u"You are not a member of a team that may sign in."_s)));
+    if (m_organisations)
+        TRY(m_claims.requireAny("allowed_organizations", *m_organisations,
+                                userText("signIn.orgNotAllowed", u"You are not a member of an organisation that may sign in."_s),
+                                m_settings.kind == MethodKind::GitHub ? Qt::CaseInsensitive : Qt::CaseSensitive));
+    const UserText wrongDomain = userText("signIn.domainNotAllowed", u"Your account does not belong to a domain that may sign in."_s);
+    if (m_hostedDomains)
+        TRY(m_claims.requireAny("allowed_domains", *m_hostedDomains, wrongDomain, Qt::CaseInsensitive));
+    const Result<QStringList> domains = QStringList{m_user.email.contains(u'@') ? m_user.email.section(u'@', -1) : QString()};
+    TRY(m_claims.requireAny("allowed_domains", m_user.email.isEmpty() ? tl::unexpected(missingEmail()) : domains, wrongDomain,
+                            Qt::CaseInsensitive));
+    return m_claims.requireAny("allowed_groups", m_claims.groups(),
+                               userText("signIn.groupNotAllowed", u"You are not a member of a group that may sign in."_s));
 }
 
-Result<void> OAuthUserReader::requireOrganisation(const QStringList &names)
+Error OAuthUserReader::missingEmail() const
 {
-    return m_claims.requireAny("allowed_organizations", names,
-                               userText("signIn.orgNotAllowed", u"You are not a member of an organisation that may sign in."_s),
-                               m_settings.kind == MethodKind::GitHub ? Qt::CaseInsensitive : Qt::CaseSensitive);
-}
-
-Result<void> OAuthUserReader::requireDomain(const QString &domain)
-{
-    return m_claims.requireAny("allowed_domains", {domain},
-                               userText("signIn.domainNotAllowed", u"Your account does not belong to a domain that may sign in."_s),
-                               Qt::CaseInsensitive);
-}
-
-Result<void> OAuthUserReader::checkOrganisations(const QString &path)
-{
-    if (m_settings.list("allowed_organizations").isEmpty())
-        return {};
-    const QStringList names = TRY(fetchField(path, "login"));
-    return requireOrganisation(names);
+    const auto notSent = refuseSignIn(userText("signIn.noEmail", u"The identity provider sent no e-mail address."_s));
+    return m_userInfoFailure.value_or(m_emailFailure.value_or(notSent.value()));
 }
 
 } // namespace mdash
