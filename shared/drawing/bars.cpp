@@ -11,7 +11,7 @@ void drawBody(const Canvas &canvas, QRectF area, const view::BarsBody &body)
     std::vector<LegendEntry> entries;
     std::vector<view::Series> series;
     for (const view::BarSeries &each : body.series) {
-        entries.push_back({each.name, canvas.theme.fill(each.colour), each.legend});
+        entries.push_back({each.name, canvas.theme.fill(each.colour), each.legend, magnitudeOf(each.values)});
         series.push_back({.values = each.values, .stack = isStacked ? std::optional(view::Stack{{}, body.stacking}) : std::nullopt});
     }
     drawLegend(canvas, area, body.legend, entries);

@@ -1,5 +1,7 @@
 #include "drawing/legend.h"
 
+#include <cmath>
+
 namespace mdash::drawing {
 namespace {
 
@@ -17,12 +19,20 @@ void drawSkipped(const Canvas &canvas, const QRectF &box, std::size_t count)
         canvas.text(box, Canvas::tr("%1 more").arg(count).toStdString(), {12, canvas.theme.token("text3"), alignedRight});
 }
 
-void drawLegendTable(const Canvas &canvas, QRectF box, const view::Legend &legend, const std::vector<LegendEntry> &entries)
+void putLargestFirst(const view::Legend &legend, std::vector<LegendEntry> &entries)
+{
+    if (std::ranges::count(legend.columns, legend.sortBy, &view::Legend::LegendColumn::id) == 0)
+        std::ranges::stable_sort(entries, std::greater(), &LegendEntry::magnitude);
+}
+
+void drawLegendTable(const Canvas &canvas, QRectF box, const view::Legend &legend, std::vector<LegendEntry> entries)
 {
     const double width = std::min(legendColumn, box.width() / static_cast<double>(legend.columns.size() + 1));
     QRectF head = cut(box, Qt::TopEdge, legend.columns.empty() ? 0 : legendLine);
     for (std::size_t i = legend.columns.size(); i-- > 0;)
         canvas.text(cut(head, Qt::RightEdge, width), legend.columns[i].title, {11, canvas.theme.token("text3"), alignedRight});
+    if (box.height() < legendLine * static_cast<double>(entries.size()) - 1)
+        putLargestFirst(legend, entries);
     for (std::size_t left = entries.size(); const LegendEntry &entry : entries) {
         QRectF row = cut(box, Qt::TopEdge, legendLine);
         if (left > 1 && box.height() < legendLine - 1)
@@ -34,7 +44,9 @@ void drawLegendTable(const Canvas &canvas, QRectF box, const view::Legend &legen
     }
 }
 
-void drawLegendList(const Canvas &canvas, QRectF &area, const view::Legend &legend, const std::vector<LegendEntry> &entries)
+/// The box and text of each entry that fits. The first always does.
+std::vector<std::pair<QRectF, std::string>> layOutLegendList(const QRectF &area, const view::Legend &legend,
+                                                             const std::vector<LegendEntry> &entries)
 {
     std::vector<std::pair<QRectF, std::string>> placed;
     QPointF at;
@@ -53,13 +65,33 @@ void drawLegendList(const Canvas &canvas, QRectF &area, const view::Legend &lege
         placed.emplace_back(QRectF(at, QSizeF(width, legendLine)), std::move(text));
         at.rx() += width + 14;
     }
-    QRectF box = cut(area, Qt::BottomEdge, at.y() + legendLine);
+    return placed;
+}
+
+void drawLegendList(const Canvas &canvas, QRectF &area, const view::Legend &legend, std::vector<LegendEntry> entries)
+{
+    auto placed = layOutLegendList(area, legend, entries);
+    if (placed.size() < entries.size()) {
+        putLargestFirst(legend, entries);
+        placed = layOutLegendList(area, legend, entries);
+    }
+    QRectF box = cut(area, Qt::BottomEdge, placed.back().first.bottom());
     for (std::size_t i = 0; i < placed.size(); ++i)
         drawEntry(canvas, placed[i].first.translated(box.topLeft()), entries[i].colour, placed[i].second);
     drawSkipped(canvas, cut(box, Qt::BottomEdge, legendLine), entries.size() - placed.size());
 }
 
 } // namespace
+
+double magnitudeOf(const view::Numbers &values)
+{
+    double largest = 0;
+    for (const double value : values) {
+        if (std::isfinite(value))
+            largest = std::max(largest, std::abs(value));
+    }
+    return largest;
+}
 
 void drawLegend(const Canvas &canvas, QRectF &area, const view::Legend &legend, const std::vector<LegendEntry> &entries)
 {

@@ -62,7 +62,7 @@ void drawBody(const Canvas &canvas, QRectF area, const view::XyBody &body)
         across.add(layer.x);
         up[layer.axis].add(layer.y);
         if (!layer.hidden.legend)
-            entries.push_back({layer.name, canvas.theme.ink(layer.colour), layer.legend});
+            entries.push_back({layer.name, canvas.theme.ink(layer.colour), layer.legend, magnitudeOf(layer.y)});
     }
     drawLegend(canvas, area, body.legend, entries);
     const Scale x = valueScale(canvas.zone, body.x, across, area.width() / 90);

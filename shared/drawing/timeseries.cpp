@@ -100,7 +100,8 @@ std::vector<LegendEntry> seriesLegend(const Canvas &canvas, const view::TimeSeri
         const auto &candles = body.candles;
         const bool isOfCandles = candles && (position == candles->open || position == candles->high || position == candles->low ||
                                              position == candles->close || position == candles->volume);
-        entries.push_back({series->name, canvas.theme.ink(isOfCandles ? candles->up : series->colour), series->legend});
+        entries.push_back(
+            {series->name, canvas.theme.ink(isOfCandles ? candles->up : series->colour), series->legend, magnitudeOf(series->values)});
     }
     return entries;
 }
