@@ -118,8 +118,13 @@ Result<SavedDashboard> DashboardImport::import(const Principal &caller, const Im
     const JsonValue elements = filled->root()["__elements"];
     SaveDashboard save;
     save.model = elements.exists() ? withLibraryPanels(filled->root()) : std::move(*model);
-    if (elements.exists() && keepElements)
-        save.beforeCommit = [&](Transaction &, const DashboardEntry &saved) { return keepElements(caller, saved, elements); };
+    const bool keepsElements = elements.exists() && keepElements;
+    if (keepsElements || command.beforeCommit) {
+        save.beforeCommit = [&](Transaction &, const DashboardEntry &saved) {
+            const auto kept = keepsElements ? keepElements(caller, saved, elements) : Result<void>();
+            return kept && command.beforeCommit ? command.beforeCommit(saved) : kept;
+        };
+    }
     save.folderUid = command.folderUid;
     save.folderId = command.folderId;
     save.overwrite = command.overwrite;

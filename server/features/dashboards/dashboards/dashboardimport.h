@@ -17,6 +17,7 @@ struct ImportDashboard
     std::optional<QString> folderUid;
     std::optional<FolderId> folderId;
     bool overwrite = false;
+    std::function<Result<void>(const DashboardEntry &)> beforeCommit{}; // as in SaveDashboard
 };
 
 /// Fills in a shared dashboard and saves it. Errors as a save, and InvalidInput that names
