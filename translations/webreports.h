@@ -84,6 +84,8 @@ qtTrId("reports.retrying");
 qtTrId("reports.sent");
 //% "Partly sent"
 qtTrId("reports.partial");
+//% "Sent with failed panels"
+qtTrId("reports.incomplete");
 //% "Failed"
 qtTrId("reports.failed");
 //% "Next attempt: %1"

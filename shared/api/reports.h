@@ -116,7 +116,8 @@ struct ReportRun
     qint64 scheduledAt = 0; // the value of "now" in the report's time range
     QString requestedBy{}; // empty for a scheduled run
     QString recipients{};
-    QString state{}; // pending, sending, retrying, sent, partial (some addresses were refused) or failed
+    QString
+        state{}; // pending, sending, retrying, sent, incomplete (sent with failed panels), partial (some addresses were refused) or failed
     int attempts = 0;
     bool mayBeDuplicate = false;
     QString node{}; // node of the last attempt

@@ -44,6 +44,7 @@ Cell runStateCell(const ReportRun &run)
                                         {u"sending"_s, reportCell(ReportRows::tr("Sending"), State::Info)},
                                         {u"retrying"_s, reportCell(ReportRows::tr("Retrying"), State::Warning)},
                                         {u"sent"_s, reportCell(ReportRows::tr("Sent"), State::Ok)},
+                                        {u"incomplete"_s, reportCell(ReportRows::tr("Sent with failed panels"), State::Warning)},
                                         {u"partial"_s, reportCell(ReportRows::tr("Partly sent"), State::Warning)},
                                         {u"failed"_s, reportCell(ReportRows::tr("Failed"), State::Down)}};
     Cell cell = cells.contains(run.state) ? cells.at(run.state) : reportCell(run.state, State::Unknown);
@@ -88,7 +89,8 @@ bool isPaused(const Report &report)
 
 bool needsAttention(const Report &report)
 {
-    return !isPaused(report) && (!report.problem.isEmpty() || (report.lastRun && !report.lastRun->error.isEmpty()));
+    return !isPaused(report) && (!report.problem.isEmpty() ||
+                                 (report.lastRun && (!report.lastRun->error.isEmpty() || report.lastRun->state == "incomplete"_L1)));
 }
 
 std::vector<Column> reportColumns()

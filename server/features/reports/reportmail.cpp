@@ -28,7 +28,8 @@ QString reportDashboardUrl(const StoredReport &report, const QUrl &rootUrl)
 
 } // namespace
 
-Mail reportMail(const StoredReport &report, const ClaimedNotification &run, const QUrl &rootUrl, const Language &language)
+Mail reportMail(const StoredReport &report, const ClaimedNotification &run, const QUrl &rootUrl, const Language &language,
+                const FailedPanels &failed)
 {
     static const QRegularExpression notInFileNames(uR"([^\p{L}\p{N} _.-]+)"_s);
     constexpr qsizetype maxFileNameLength = 60;
@@ -36,13 +37,19 @@ Mail reportMail(const StoredReport &report, const ClaimedNotification &run, cons
     const QTimeZone zone = parseDashboardZone(definition.schedule.timeZone.toStdString()).value_or(QTimeZone::utc());
     const QDateTime time = QDateTime::fromMSecsSinceEpoch(run.seq, zone);
     std::vector<Paragraph> paragraphs;
+    QString subject = definition.subject.isEmpty() ? definition.name : definition.subject;
+    if (!failed.isEmpty()) {
+        subject = language.translate("Mail", "[Incomplete] %1").arg(subject);
+        paragraphs.push_back(
+            {language.translate("Mail", "This report is incomplete. Data could not be loaded for: %1.").arg(failed.shortList())});
+    }
     if (!definition.message.trimmed().isEmpty())
         paragraphs.push_back({definition.message.trimmed()});
     paragraphs.push_back({language.translate("Mail", "The report \"%1\" of %2 (%3) is attached as a PDF.")
                               .arg(definition.name, time.toString(u"yyyy-MM-dd HH:mm"), definition.schedule.timeZone)});
     if (definition.enableDashboardUrl)
         paragraphs.push_back({language.translate("Mail", "Open the dashboard"), reportDashboardUrl(report, rootUrl)});
-    Mail mail = letter({}, definition.subject.isEmpty() ? definition.name : definition.subject, paragraphs, language.tag());
+    Mail mail = letter({}, subject, paragraphs, language.tag());
     mail.id = fromUtf8(run.idempotencyKey);
     mail.replyTo = addressesInList(definition.replyTo);
     const QString fileName =

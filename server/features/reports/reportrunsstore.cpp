@@ -10,8 +10,10 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-QString reportRunState(const QString &state, bool hasError)
+QString reportRunState(const QString &state, bool hasError, bool isIncomplete)
 {
+    if (state == "sent"_L1 && isIncomplete)
+        return u"incomplete"_s;
     if (state == "sent"_L1)
         return hasError ? u"partial"_s : u"sent"_s;
     if (state == "queued"_L1)
@@ -28,6 +30,7 @@ constexpr Columns
                       "o.last_error",
                       "o.fence",
                       "o.amb",
+                      "o.incomplete",
                       {"node", "(SELECT n.name FROM cluster_node n WHERE n.node_id = SUBSTR(o.owner, 1, %1))"},
                       "o.finished_at",
                       "o.available_at",
@@ -35,7 +38,8 @@ constexpr Columns
 
 ReportRun readReportRun(const Row &row)
 {
-    const QString state = reportRunState(row.text(reportRunColumns["state"]), !row.text(reportRunColumns["last_error"]).isEmpty());
+    const QString state = reportRunState(row.text(reportRunColumns["state"]), !row.text(reportRunColumns["last_error"]).isEmpty(),
+                                         row.truth(reportRunColumns["incomplete"]));
     return {.id = row.text(reportRunColumns["nkey"]),
             .scheduledAt = row.integer(reportRunColumns["seq"]),
             .requestedBy = row.text(reportRunColumns["decided_by"]),
@@ -114,6 +118,14 @@ Result<QStringList> ReportRunsStore::reached(const std::string &runId)
 Result<void> ReportRunsStore::setReached(const std::string &runId, const QStringList &addresses)
 {
     TRY(m_database.execute(u"UPDATE report_outbox SET receipt = ? WHERE nkey = ?"_s, {addresses.join(u' '), SqlValue::text(runId)}));
+    return {};
+}
+
+Result<void> ReportRunsStore::setIncomplete(const std::string &runId, int fence, bool isIncomplete)
+{
+    const QString update = u"UPDATE report_outbox SET incomplete = ? WHERE nkey = ? AND fence = ?"_s;
+    TRY(m_database.execute(isIncomplete ? update : update + u" AND receipt IS NULL AND amb = 0"_s,
+                           {isIncomplete, SqlValue::text(runId), fence}));
     return {};
 }
 

@@ -29,6 +29,8 @@ public:
     /// The addresses that received the e-mail in an earlier attempt.
     [[nodiscard]] Result<QStringList> reached(const std::string &runId);
     Result<void> setReached(const std::string &runId, const QStringList &addresses);
+    /// Call before the attempt @p fence sends its e-mail. The mark stays if an earlier attempt may have reached a recipient.
+    Result<void> setIncomplete(const std::string &runId, int fence, bool isIncomplete);
 
 private:
     Result<void> removeOld(qint64 reportId);

@@ -78,7 +78,7 @@ Result<void> ReportSender::send(const std::vector<PendingNotification> &runs)
         report.endedAt = databaseTime();
         report.retryAfter = reportBackoff(run.fence);
         if (!report.detail.isEmpty())
-            qCWarning(lcReports).noquote() << "report not sent"
+            qCWarning(lcReports).noquote() << (report.result == DeliveryResult::Delivered ? "report sent in part" : "report not sent")
                                            << "report" << run.integrationUid << "reason" << report.detail;
         TRY(record(run, report, reached));
     }
@@ -92,14 +92,22 @@ DeliveryReport ReportSender::attempt(const ClaimedNotification &run, QStringList
                 .detail = userText("reports.expired", u"No node could send the report within 24 hours."_s)};
     if (const UserText problem = reportingUnavailableReason(m_node); !problem.isEmpty())
         return {.detail = problem};
-    auto mail = compose(run);
-    return mail ? transmit(run, *std::move(mail), reached) : failedReportAttempt(mail.error());
+    auto composed = compose(run);
+    if (!composed)
+        return failedReportAttempt(composed.error());
+    const bool isIncomplete = !composed->failed.isEmpty();
+    if (const auto marked = m_runs.setIncomplete(run.idempotencyKey, run.fence, isIncomplete); !marked)
+        return failedReportAttempt(marked.error());
+    DeliveryReport report = transmit(run, std::move(composed->mail), reached);
+    if (isIncomplete)
+        report.detail = (report.detail.isEmpty() ? QString() : QString(report.detail + u"; "_s)) + composed->failed.summary();
+    return report;
 }
 
-Result<Mail> ReportSender::compose(const ClaimedNotification &run)
+Result<ComposedReport> ReportSender::compose(const ClaimedNotification &run)
 {
     const auto isUnwanted = std::make_shared<std::atomic<bool>>(false);
-    const QFuture<Result<Mail>> mail = m_compose(run, isUnwanted);
+    const QFuture<Result<ComposedReport>> mail = m_compose(run, isUnwanted);
     for (Millis renewedAt = m_node.boot.now(); !mail.isFinished() && !*isUnwanted; std::this_thread::sleep_for(reportPoll)) {
         *isUnwanted = m_isStopping.load();
         if (m_node.boot.now() - renewedAt >= reportRenewal) {

@@ -1,5 +1,6 @@
 #include "features/reports/reportsfeature.h"
 
+#include "base/try.h"
 #include "features/reports/reportmail.h"
 #include "platform/work/continuation.h"
 
@@ -17,12 +18,14 @@ namespace {
 
 constexpr int ticksBetweenReportPolls = 2;
 constexpr int pollsBeforeTakeOver = 5; // after a database outage, lets the other nodes record their deliveries first
+constexpr int attemptsWithFailedPanels = 3; // the last of them sends the report as it is
 
 ViewRequest reportView(const StoredReport &report, const ClaimedNotification &run)
 {
     const ReportDashboard &shown = report.shown();
     ViewRequest view{.from = shown.timeRange.from.toStdString(), .to = shown.timeRange.to.toStdString()};
     view.now = TimePoint(Millis(run.seq));
+    view.isForRecipients = true;
     for (const auto &[name, variable] : shown.reportVariables)
         view.variables[name] = reportVariableValues(variable);
     return view;
@@ -73,11 +76,11 @@ void ReportsNode::send(const std::vector<PendingNotification> &runs)
         qCWarning(lcReports).noquote() << "sending reports is postponed:" << sent.error().detail;
 }
 
-QFuture<Result<Mail>> ReportsNode::compose(const ClaimedNotification &run, std::shared_ptr<const std::atomic<bool>> isUnwanted)
+QFuture<Result<ComposedReport>> ReportsNode::compose(const ClaimedNotification &run, std::shared_ptr<const std::atomic<bool>> isUnwanted)
 {
-    const auto promise = std::make_shared<QPromise<Result<Mail>>>();
+    const auto promise = std::make_shared<QPromise<Result<ComposedReport>>>();
     promise->start();
-    const auto finish = [promise](Result<Mail> mail) {
+    const auto finish = [promise](Result<ComposedReport> mail) {
         promise->addResult(std::move(mail));
         promise->finish();
     };
@@ -114,20 +117,27 @@ Result<std::vector<PendingNotification>> ReportsWorker::findRuns(bool mayTakeOve
 }
 
 void ReportsWorker::compose(const ClaimedNotification &run, std::shared_ptr<const std::atomic<bool>> isUnwanted,
-                            const std::function<void(Result<Mail>)> &done)
+                            const std::function<void(Result<ComposedReport>)> &done)
 {
     const auto report = ReportsStore(m_database).get(run.orgId, run.integrationUid.toLongLong());
     const auto viewer = report.and_then([this](const StoredReport &stored) { return m_service.viewerOf(stored); });
     if (!viewer)
         return done(tl::unexpected(viewer.error()));
     const Language language = m_rendering.languages.of(viewer->orgId, viewer->userId);
-    const RenderJob job{reportRenderRequest(report->definition, language), std::chrono::minutes(5), std::move(isUnwanted)};
+    const auto failed = std::make_shared<FailedPanels>();
+    const auto checkView = [failed, mayRetry = run.fence < attemptsWithFailedPanels](std::string_view lines) -> Result<void> {
+        *failed = TRY(failedPanelsIn(lines));
+        if (mayRetry && failed->mayRecover)
+            return fail(ErrorCode::BadGateway, failed->summary());
+        return {};
+    };
+    const RenderJob job{reportRenderRequest(report->definition, language), std::chrono::minutes(5), std::move(isUnwanted), checkView};
     whenFinished(m_rendering.routes.draw(*viewer, report->shown().dashboard.uid, job, reportView(*report, run)),
-                 [done, letter = reportMail(*report, run, m_node.rootUrl, language)](const Result<std::string> &pdf) {
+                 [done, failed, run, stored = *report, rootUrl = m_node.rootUrl, tag = language.tag()](const Result<std::string> &pdf) {
                      done(pdf.map([&](const std::string &bytes) {
-                         Mail mail = letter;
+                         Mail mail = reportMail(stored, run, rootUrl, Language({tag}), *failed);
                          mail.document.bytes = bytes;
-                         return mail;
+                         return ComposedReport{std::move(mail), *failed};
                      }));
                  });
 }

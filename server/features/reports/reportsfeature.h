@@ -29,7 +29,8 @@ public:
 private:
     void poll(Worker &worker); // on the worker's thread
     void send(const std::vector<PendingNotification> &runs); // on the sending thread
-    [[nodiscard]] QFuture<Result<Mail>> compose(const ClaimedNotification &run, std::shared_ptr<const std::atomic<bool>> isUnwanted);
+    [[nodiscard]] QFuture<Result<ComposedReport>> compose(const ClaimedNotification &run,
+                                                          std::shared_ptr<const std::atomic<bool>> isUnwanted);
 
     NodeBase &m_node;
     const LicenceCache &m_licence;
@@ -52,7 +53,7 @@ public:
     [[nodiscard]] Result<std::vector<PendingNotification>> findRuns(bool mayTakeOver);
     /// Calls @p done once, on any thread, with the e-mail for @p run. The dashboard is rendered with its owner's current permissions.
     void compose(const ClaimedNotification &run, std::shared_ptr<const std::atomic<bool>> isUnwanted,
-                 const std::function<void(Result<Mail>)> &done);
+                 const std::function<void(Result<ComposedReport>)> &done);
 
 private:
     const NodeBase &m_node;

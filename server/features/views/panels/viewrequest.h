@@ -43,6 +43,7 @@ struct ViewRequest
     std::optional<int> revealedClone;
     bool everyTab = false;
     bool everyRow = false; // collapsed rows are open; not part of the HTTP API
+    bool isForRecipients = false; // errors read as for a Viewer, whoever the caller is; not part of the HTTP API
     bool inspect = false;
     bool panelsOnly = false;
     bool reuse = false;

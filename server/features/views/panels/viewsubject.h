@@ -38,8 +38,11 @@ struct ViewSubject
 
     /// Whether an end of the range follows the clock.
     [[nodiscard]] bool isMoving() const { return !request.now && (rawFrom.starts_with("now") || rawTo.starts_with("now")); }
-    /// Why a data source could not be reached. Not in views that are published or stored.
-    [[nodiscard]] bool showsFailureReasons() const { return caller.isServerAdmin && !terms.isForVisitor && !terms.onAnswers; }
+    /// Why a data source could not be reached. Not in views that are published, stored or mailed.
+    [[nodiscard]] bool showsFailureReasons() const
+    {
+        return caller.isServerAdmin && !terms.isForVisitor && !terms.onAnswers && !request.isForRecipients;
+    }
 };
 
 /// First day of the week of the dashboard, else of its reader, else Monday.

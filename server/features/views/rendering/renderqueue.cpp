@@ -1,5 +1,6 @@
 #include "features/views/rendering/renderqueue.h"
 
+#include "base/try.h"
 #include "features/views/rendering/rendererprogram.h"
 
 #include <QPromise>
@@ -77,6 +78,8 @@ Result<std::string> RenderQueue::run(const RenderJob &job, BodyStream &view)
     const auto shouldContinue = [&] { return !m_isStopping && !(job.isUnwanted && *job.isUnwanted) && m_clock.now() < deadline; };
     const auto lines = wholeView(view, shouldContinue);
     view.cancel();
+    if (lines && job.checkView)
+        TRY(job.checkView(*lines));
     auto file = lines.and_then([&](const std::string &text) { return draw(job.renderRequest, text, shouldContinue); });
     if (!file && m_clock.now() >= deadline) {
         const UserText what = lines ? userText("rendering.notFinished", u"rendering did not finish"_s)

@@ -18,6 +18,8 @@ struct RenderJob
     RenderRequest renderRequest;
     Millis timeout{60'000}; // total for querying, queueing and rendering
     std::shared_ptr<const std::atomic<bool>> isUnwanted{}; // may be null
+    /// Optional. Gets the lines of the view on the job's thread before they are drawn. An error ends the job.
+    std::function<Result<void>(std::string_view)> checkView{};
 };
 
 /// The render jobs in progress on this node. Each has its own thread, which waits for the data and then for one of two renderers.

@@ -35,6 +35,7 @@ const RUN_STATES: Record<string, [State, PlainId]> = {
   sending: ['info', msg('reports.sending')],
   retrying: ['warning', msg('reports.retrying')],
   sent: ['ok', msg('reports.sent')],
+  incomplete: ['warning', msg('reports.incomplete')],
   partial: ['warning', msg('reports.partial')],
   failed: ['down', msg('reports.failed')],
 }
