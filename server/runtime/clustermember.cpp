@@ -5,6 +5,7 @@
 #include "platform/cluster/clusterhistory.h"
 #include "platform/cluster/clusterkey.h"
 #include "platform/cluster/clusterwatch.h"
+#include "platform/cluster/nodesettings.h"
 #include "platform/cluster/schemaupgrade.h"
 #include "platform/feature/buildinfo.h"
 #include "platform/storage/schemastore.h"
@@ -105,8 +106,8 @@ Result<std::unique_ptr<ClusterMember>> ClusterMember::join(const Node &node, con
 ClusterMember::ClusterMember(const Node &node, const DatabaseOptions &options, NodeMembership membership, Found found, Callbacks callbacks)
     : m_node(node), m_callbacks(std::move(callbacks)), m_membership(std::move(membership)),
       m_options(withOrigin(options, m_membership.owner())), m_clusterId(std::move(found.clusterId)), m_fingerprints(node.base.secretKey),
-      m_mustMatch(mustMatchValues(node.options)), m_figures(*node.base.registry),
-      m_leases(m_membership.owner(), m_membership.name(), node.base.boot),
+      m_timeZoneData(timeZoneData()), m_settingsPrint(settingsFingerprint(publishedSettings(node.options, m_fingerprints), m_fingerprints)),
+      m_figures(*node.base.registry), m_leases(m_membership.owner(), m_membership.name(), node.base.boot),
       m_jobs(m_leases, std::move(found.jobs), [this](Database &database, const Jobs::Run &run) { onJobRun(database, run); }),
       m_rounds(m_membership, m_leases, node.base.clock, node.base.boot, hooks()),
       m_thread(std::make_unique<ClusterThread>(m_options, m_rounds))
@@ -163,16 +164,15 @@ NodeReport ClusterMember::report() const
 {
     std::string detail;
     JsonWriter json(detail);
-    json.beginObject().member("schema", schemaRelease).member("url", m_node.base.url);
+    json.beginObject().member("schema", schemaRelease).member("url", m_node.base.url).member("settings", m_settingsPrint);
     m_node.features.report(json);
     if (m_node.base.health.isEnding())
         json.member("shuttingDown", true);
     if (const QString waitsFor = m_node.base.health.waitingFor(); !waitsFor.isEmpty())
         json.member("waitsFor", waitsFor);
     json.rawMember("findings", writeOwnFindings(m_node.base.warnings.all())).endObject();
-    auto mustMatch = m_mustMatch;
-    for (MustMatch &value : m_node.features.mustMatch())
-        mustMatch.push_back(std::move(value));
+    auto mustMatch = m_node.features.mustMatch();
+    mustMatch.push_back(m_timeZoneData);
     return {NodeState::Starting, 0, m_callbacks.eventPosition(), m_fingerprints.of(mustMatch, m_clusterId), QString::fromStdString(detail)};
 }
 

@@ -75,7 +75,8 @@ private:
     const DatabaseOptions m_options; // with the node as origin
     const QString m_clusterId;
     const Fingerprints m_fingerprints;
-    const std::vector<MustMatch> m_mustMatch; // of the node itself
+    const MustMatch m_timeZoneData;
+    const QString m_settingsPrint;
     ClusterFigures m_figures;
     ConnectionMonitor m_connections{m_node.base};
     Leases m_leases;

@@ -181,6 +181,17 @@ def test_another_root_url_is_named(make_cluster):
     assert root_url["others"] == [{"node": "node-1", "value": one.settings["server.root_url"]}, {"node": "node-2", "value": one.settings["server.root_url"]}]
 
 
+def test_any_other_setting_that_differs_is_a_warning_unless_it_is_per_node(make_cluster):
+    cluster = make_cluster(2, None, {"metrics.basic_auth_password": "same secret", "smtp.password": "first secret"}, start=False)
+    one, odd = cluster.nodes
+    odd.settings |= {"auth.anonymous.org_role": "Admin", "snapshots.enabled": "false", "smtp.password": "second secret",
+                     "audit.retention": "2160h", "log.level": "warn", "server.worker_threads": "3"}
+    cluster.start()
+    expected = {"org_role": "yellow", "snapshots.enabled": "yellow", "smtp.password": "yellow"}
+    wait_until(lambda: {each["key"]: each["level"] for each in findings(one) if each["kind"] == "setting-differs"} == expected, 30, "them")
+    assert "second secret" not in str(cluster.sql("SELECT settings FROM cluster_node_config"))
+
+
 def test_a_frozen_node_goes_on_and_a_replaced_one_ends_with_5(make_cluster):
     cluster = make_cluster(count=2, balancer=None)
     one, frozen = cluster.nodes

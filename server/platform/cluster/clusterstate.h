@@ -36,6 +36,7 @@ struct ClusterState
     QMap<QString, qint64> openFindings; // id -> since
     int schemaSteps = 0;                // migrations that are done
     qint64 schemaMovedAt = 0;           // the last progress of the one that runs; 0 if none does
+    QMap<QString, QString> settings = {}; // node id -> published JSON; see withSettingsToCompare()
 };
 
 struct ClusterLease

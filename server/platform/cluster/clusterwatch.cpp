@@ -2,6 +2,7 @@
 
 #include "base/try.h"
 #include "platform/cluster/clusterfindings.h"
+#include "platform/cluster/nodesettings.h"
 #include "platform/cluster/nodeturnover.h"
 
 #include <QLoggingCategory>
@@ -14,10 +15,12 @@ namespace {
 
 Result<void> recordWarnings(NodesStore &store, const ClusterState &state, const std::vector<Finding> &warnings, const QString &self)
 {
+    // Such a node does not see these differences, and would record them as resolved after each heartbeat.
+    const bool hasRelease3 = std::ranges::any_of(state.nodes, [](const ClusterNode &node) { return node.isLive() && node.release == 3; });
     QStringList present;
     for (const Finding &warning : warnings) {
         present.append(warning.id());
-        if (state.openFindings.contains(warning.id()))
+        if (state.openFindings.contains(warning.id()) || (hasRelease3 && warning.kind == u"setting-differs"))
             continue;
         const auto isNew = TRY(store.openFinding(warning.id(), self, warning.text));
         if (isNew)
@@ -47,6 +50,7 @@ Result<std::pair<ClusterState, std::vector<Finding>>> watchCluster(NodesStore &s
                                          << "name" << node.name << "id" << node.id;
     }
     state = TRY(withoutRetiredNodes(std::move(state), store));
+    state = TRY(withSettingsToCompare(std::move(state), store));
     auto warnings = findingsOf(state);
     return recordWarnings(store, state, warnings, self).map([&] { return std::pair(std::move(state), std::move(warnings)); });
 }

@@ -2,6 +2,9 @@
 
 #include "base/json.h"
 #include "platform/cluster/nodeturnover.h"
+#include "platform/config/comparedsettings.h"
+
+#include <QFile>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -9,12 +12,31 @@ namespace mdash {
 namespace {
 
 constexpr qsizetype printSize = 8; // bytes
-
-/// Differences that only make nodes look different or slower; all others break log-ins, links or notifications.
-const QStringList yellowNames{u"feature_toggles"_s, u"live.ha_engine"_s, u"enterprise.license_public_keys"_s, provisioningFilesName()};
+constexpr auto timeZoneDataName = "time_zone_data"_L1;
 
 using Prints = QMap<QString, QString>; // of one node, by setting
 using Groups = QMap<QString, QStringList>; // names of nodes by what they have
+
+/// One setting on all nodes whose release has it.
+struct SettingOfNodes
+{
+    ComparedSetting setting;
+    Groups groups;
+    bool isDefaultEverywhere = true; // then only the releases differ
+};
+
+/// Ignores the fingerprints of single settings that nodes of schema release 3 send.
+ComparedSettings comparedValuesOf(const ClusterNode &node, const Prints &prints, const QString &published)
+{
+    ComparedSettings values = comparedSettings(published);
+    for (const QString &name : {secretKeyName(), QString(timeZoneDataName), provisioningFilesName()}) {
+        if (prints.contains(name))
+            values.insert(name, {prints.value(name), name.section(u'.', -1), true});
+    }
+    if (hasSettlingFiles(node))
+        values.remove(provisioningFilesName());
+    return values;
+}
 
 Finding secretKeyFinding(const QStringList &nodes)
 {
@@ -32,14 +54,16 @@ Finding secretKeyFinding(const QStringList &nodes)
 }
 
 /// Names the few that differ from the many, or all where there are no many.
-Finding differenceFinding(const QString &name, const Groups &groups)
+Finding differenceFinding(const QString &name, const ComparedSetting &setting, const Groups &groups)
 {
     const bool hasKey = name.contains(u'.') && !name.startsWith(u'['); // "[auth.github]" stands for a whole section
     const QString section = hasKey ? name.section(u'.', 0, -2) : QString();
     const QString key = hasKey ? name.section(u'.', -1) : name;
     const QString subject = section.isEmpty() ? key : u"[%1] %2"_s.arg(section, key);
-    const auto most = std::max_element(groups.begin(), groups.end(), [](const QStringList &a, const QStringList &b) { return a.size() < b.size(); });
-    const bool hasMany = std::count_if(groups.begin(), groups.end(), [&](const QStringList &nodes) { return nodes.size() == most->size(); }) == 1;
+    const auto most =
+        std::max_element(groups.begin(), groups.end(), [](const QStringList &a, const QStringList &b) { return a.size() < b.size(); });
+    const bool hasMany =
+        std::count_if(groups.begin(), groups.end(), [&](const QStringList &nodes) { return nodes.size() == most->size(); }) == 1;
     QStringList named, others;
     for (const QStringList &nodes : groups)
         (hasMany && nodes == *most ? others : named) += nodes;
@@ -65,15 +89,15 @@ Finding differenceFinding(const QString &name, const Groups &groups)
             ? userText("cluster.settingsAdvice", u"Set the same value on all nodes, and restart the nodes that you changed."_s)
             : userText("cluster.settingAdvice", u"Set %1 to the same value on all nodes, and restart the nodes that you changed."_s,
                        subject);
-    return {u"setting-differs"_s, yellowNames.contains(name) ? FindingLevel::Yellow : FindingLevel::Red, key, named, text, advice, 0};
+    return {
+        u"setting-differs"_s, setting.isCritical ? FindingLevel::Red : FindingLevel::Yellow, setting.warningKey, named, text, advice, 0};
 }
 
 } // namespace
 
 Fingerprints::Fingerprints(const Secret &secretKey)
     : m_printKey(deriveKey(secretKey, "fingerprint")), m_checkKey(deriveKey(secretKey, "key-check"))
-{
-}
+{}
 
 QString Fingerprints::keyCheck(const QString &clusterId) const
 {
@@ -116,6 +140,12 @@ QString provisioningFilesName()
     return u"provisioning_files"_s;
 }
 
+MustMatch timeZoneData()
+{
+    QFile file(u"/usr/share/zoneinfo/tzdata.zi"_s); // starts with "# version 2024a"
+    return {timeZoneDataName, file.open(QIODevice::ReadOnly) ? QString::fromLatin1(file.readLine(100)).trimmed() : QString()};
+}
+
 QString secretKeyCheckOf(const ClusterNode &node)
 {
     return readFingerprints(node.fingerprints).value(secretKeyName());
@@ -124,28 +154,32 @@ QString secretKeyCheckOf(const ClusterNode &node)
 std::vector<Finding> differingSettings(const ClusterState &state)
 {
     QStringList strangers;
-    QMap<QString, Groups> byName;
+    QMap<QString, SettingOfNodes> byName;
     for (const ClusterNode &node : state.nodes) {
-        Prints prints = node.isLive() ? readFingerprints(node.fingerprints) : Prints();
+        const Prints prints = node.isLive() ? readFingerprints(node.fingerprints) : Prints();
         if (prints.isEmpty())
             continue;
         if (!state.keyCheck.isEmpty() && prints.value(secretKeyName()) != state.keyCheck) {
             strangers.append(node.name);
             continue;
         }
-        if (hasSettlingFiles(node))
-            prints.remove(provisioningFilesName());
-        for (auto print = prints.begin(); print != prints.end(); ++print)
-            byName[print.key()][print.value()].append(node.name);
+        const ComparedSettings values = comparedValuesOf(node, prints, state.settings.value(node.id));
+        for (auto value = values.begin(); value != values.end(); ++value) {
+            SettingOfNodes &all = byName[value.key()];
+            all.setting = *value;
+            all.groups[value->value].append(node.name);
+            all.isDefaultEverywhere &= value->isFixedDefault;
+        }
     }
-    if (const Groups keys = byName.value(secretKeyName()); keys.size() > 1)
+    if (const SettingOfNodes keys = byName.value(secretKeyName()); keys.groups.size() > 1)
         byName = {{secretKeyName(), keys}}; // before the cluster has one: fingerprints under two keys cannot be compared
     std::vector<Finding> findings;
     if (!strangers.isEmpty())
         findings.push_back(secretKeyFinding(strangers));
-    for (auto groups = byName.begin(); groups != byName.end(); ++groups) {
-        if (groups->size() > 1)
-            findings.push_back(differenceFinding(groups.key(), *groups));
+    for (auto all = byName.cbegin(); all != byName.cend(); ++all) {
+        if (all->groups.size() > 1 && !all->isDefaultEverywhere &&
+            std::ranges::count(findings, all->setting.warningKey, &Finding::key) == 0)
+            findings.push_back(differenceFinding(all.key(), all->setting, all->groups));
     }
     return findings;
 }

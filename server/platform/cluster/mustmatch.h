@@ -6,10 +6,10 @@
 
 namespace mdash {
 
-/// A setting that must have one value on all nodes, as one node has it.
+/// Something other than a setting that must be equal on all nodes, as one node has it.
 struct MustMatch
 {
-    QString name;  // "server.root_url"; without a section what is no setting: "time_zone_data"
+    QString name; // "time_zone_data"
     QString value; // in one form, however it was written
 };
 
@@ -42,6 +42,9 @@ private:
 
 /// Under which a node tells its provisioning files.
 [[nodiscard]] QString provisioningFilesName();
+
+/// The version of this machine's time zone data. Nodes with other versions can show other days.
+[[nodiscard]] MustMatch timeZoneData();
 
 /// What @p state says about settings that differ between live nodes. One with another secret key is named for that only,
 /// since nothing else of it can be compared.

@@ -126,6 +126,15 @@ Result<std::vector<NodesStore::Config>> NodesStore::configs()
                              [](const Row &row) { return Config{row.text(0), row.text(1), row.integer(2)}; });
 }
 
+Result<std::vector<NodesStore::Config>> NodesStore::configsOfLiveNodes()
+{
+    return m_database.select(u"SELECT c.node_id, c.settings FROM cluster_node_config c JOIN cluster_node n ON n.node_id = c.node_id"
+                             " WHERE n.state <> 'gone'"_s,
+                             {}, [](const Row &row) {
+                                 return Config{row.text(0), row.text(1)};
+                             });
+}
+
 Result<std::vector<ClusterEventRow>> NodesStore::events(std::optional<qint64> after, qint64 limit)
 {
     const auto read = [](const Row &row) {

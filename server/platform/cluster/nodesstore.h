@@ -38,6 +38,7 @@ public:
     };
     /// Of all nodes, also of those that are gone.
     [[nodiscard]] Result<std::vector<Config>> configs();
+    [[nodiscard]] Result<std::vector<Config>> configsOfLiveNodes();
     /// After @p after, oldest first, at most @p limit; without it the last ones.
     [[nodiscard]] Result<std::vector<ClusterEventRow>> events(std::optional<qint64> after, qint64 limit);
 

@@ -71,6 +71,17 @@ Result<void> readType(SettingKey &key, const QString &annotation)
     return {};
 }
 
+Result<void> readComparison(SettingKey &key, const QString &mark)
+{
+    if (mark == "per node"_L1)
+        key.comparison = SettingKey::Comparison::PerNode;
+    else if (mark == "critical"_L1)
+        key.comparison = SettingKey::Comparison::Critical;
+    else if (!mark.isEmpty())
+        return fail(ErrorCode::Internal, u"defaults.ini: unknown mark \"%1\" of %2"_s.arg(mark, key.key));
+    return {};
+}
+
 /// An alias has the type and the default of its standard key, which is declared before it.
 Result<void> readAlias(SettingKey &key, const SettingKey *standard)
 {
@@ -139,23 +150,27 @@ public:
                 m_lenientFrom.insert(section, number);
             else if (line.startsWith(";@ own"_L1))
                 m_ownFrom.insert(section, number);
+            if (line.startsWith(";@ lenient, critical"_L1))
+                m_criticalFrom.insert(section, number);
         }
     }
 
     [[nodiscard]] SettingKey keyOf(const IniEntry &entry) const
     {
+        const bool isCritical = m_criticalFrom.value(parents.value(entry.section, entry.section), entry.line) < entry.line;
         return {.section = entry.section,
                 .key = entry.key,
                 .defaultValue = entry.value,
                 .isLenient = m_lenientFrom.value(parents.value(entry.section, entry.section), entry.line) < entry.line,
-                .isInheritable = m_ownFrom.value(entry.section, entry.line) >= entry.line};
+                .isInheritable = m_ownFrom.value(entry.section, entry.line) >= entry.line,
+                .comparison = isCritical ? SettingKey::Comparison::Critical : SettingKey::Comparison::Warning};
     }
 
     QStringList freeSections;
     QHash<QString, QString> parents;
 
 private:
-    QHash<QString, int> m_lenientFrom, m_ownFrom; // line numbers
+    QHash<QString, int> m_lenientFrom, m_ownFrom, m_criticalFrom; // line numbers
 };
 
 } // namespace
@@ -279,7 +294,8 @@ Result<SettingKeys> SettingKeys::parse(const QString &defaultsIni)
         if (entry.comments.isEmpty() || !entry.comments.last().startsWith(u'@'))
             return fail(ErrorCode::Internal, u"defaults.ini line %1: %2 has no type"_s.arg(entry.line).arg(entry.key));
         key.sentence = entry.comments.mid(0, entry.comments.size() - 1).join(u' ');
-        const QString annotation = entry.comments.last().mid(1).trimmed();
+        const QString annotation = entry.comments.last().mid(1).section(u',', 0, 0).trimmed();
+        TRY(readComparison(key, entry.comments.last().section(u',', 1).trimmed()));
         const bool isAlias = annotation.startsWith("alias "_L1);
         TRY(isAlias ? readAlias(key, keys.find(key.section, annotation.section(u' ', 1))) : readType(key, annotation));
         keys.m_keys.push_back(std::move(key));
@@ -419,7 +435,8 @@ QString SettingKeys::markdown() const
         }
         const auto cell = [](QString content) { return content.replace(u'|', u"\\|"_s); };
         const QString shown = key.defaultValue.isEmpty() ? u"empty"_s : u"`%1`"_s.arg(key.defaultValue);
-        text += u"| `%1` | %2 | %3 | %4 |\n"_s.arg(key.key, cell(shown), cell(key.sentence), cell(key.expectation()));
+        const QString sentence = key.sentence + (key.comparison == SettingKey::Comparison::PerNode ? u" Per node."_s : QString());
+        text += u"| `%1` | %2 | %3 | %4 |\n"_s.arg(key.key, cell(shown), cell(sentence), cell(key.expectation()));
     }
     return text;
 }

@@ -22,6 +22,8 @@ namespace mdash {
 struct SettingKey
 {
     enum class Type { Text, Secret, Path, Host, Url, Boolean, Integer, Duration, Enum, List, Networks };
+    /// What it means if nodes have different values.
+    enum class Comparison { Warning, Critical, PerNode };
 
     QString section; // "DEFAULT" for keys before the first section
     QString key;
@@ -34,6 +36,7 @@ struct SettingKey
     bool isLenient = false; // an invalid value does not stop the node, because earlier releases ignored the key
     bool isInheritable = true;
     QString inheritedFrom; // the section that declares the key, if that is another one
+    Comparison comparison = Comparison::Warning;
 
     [[nodiscard]] QString name() const { return settingName(section, key); }
     /// The environment variable that sets it, without its prefix: "SERVER_HTTP_PORT".
@@ -59,6 +62,7 @@ public:
     void addProvider(const QString &section);
     /// A section whose keys are free, such as server.custom_response_headers.
     [[nodiscard]] bool isFreeSection(const QString &section) const { return m_freeSections.contains(section); }
+    [[nodiscard]] const QStringList &freeSections() const { return m_freeSections; }
     /// The known key that is probably meant by this one; null if none is near.
     [[nodiscard]] const SettingKey *nearest(const QString &section, const QString &key) const;
     /// The same for an environment variable without its prefix.

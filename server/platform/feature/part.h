@@ -42,7 +42,7 @@ public:
     virtual void onPoll(const NodeLook &) {}
     /// Adds fields to the node's heartbeat. Cluster thread.
     virtual void report(JsonWriter &) const {}
-    /// The values that must be equal on all nodes. Cluster thread.
+    /// What must be equal on all nodes, apart from settings, which are all compared. Cluster thread.
     [[nodiscard]] virtual std::vector<MustMatch> mustMatch() const { return {}; }
     /// True while the part still serves a client. A node that shuts down waits for that, for at most 30 s.
     [[nodiscard]] virtual bool isBusy() const { return false; }

@@ -19,7 +19,7 @@ Fingerprints keyOf(const char *secret)
     return Fingerprints(Secret(secret));
 }
 
-ClusterNode node(const QString &name, const QString &rootUrl = u"https://a/"_s, const char *secret = "the key of the cluster")
+ClusterNode node(const QString &name, const char *secret = "the key of the cluster")
 {
     ClusterNode node;
     node.id = name;
@@ -28,7 +28,7 @@ ClusterNode node(const QString &name, const QString &rootUrl = u"https://a/"_s, 
     node.state = NodeState::Ready;
     node.startedAt = now - 100 * hour;
     node.heartbeatAt = now;
-    node.fingerprints = keyOf(secret).of({{u"server.root_url"_s, rootUrl}, {u"feature_toggles"_s, u""_s}}, clusterId);
+    node.fingerprints = keyOf(secret).of({timeZoneData()}, clusterId);
     node.detail = u"{}"_s;
     return node;
 }
@@ -36,6 +36,27 @@ ClusterNode node(const QString &name, const QString &rootUrl = u"https://a/"_s, 
 ClusterState clusterOf(std::vector<ClusterNode> nodes)
 {
     return {now, clusterId, keyOf("the key of the cluster").keyCheck(clusterId), std::move(nodes), {}};
+}
+
+/// As a node publishes the lines "section.key=value". A value that ends with " (default)" has that origin.
+QString published(const QString &lines)
+{
+    QStringList entries;
+    for (QString line : lines.split(u'\n', Qt::SkipEmptyParts)) {
+        const QString origin = line.endsWith(u" (default)") ? u"default"_s : u"command line"_s;
+        const QString name = line.remove(u" (default)"_s).section(u'=', 0, 0);
+        entries += u"{'section':'%1','key':'%2','value':'%3','origin':'%4'}"_s.arg(name.section(u'.', 0, -2), name.section(u'.', -1),
+                                                                                   line.section(u'=', 1), origin);
+    }
+    return u"[%1]"_s.arg(entries.join(u',')).replace(u'\'', u'"');
+}
+
+ClusterState withOtherRootUrl(std::vector<ClusterNode> nodes, const QString &odd)
+{
+    ClusterState state = clusterOf(std::move(nodes));
+    for (const ClusterNode &each : state.nodes)
+        state.settings[each.id] = published(each.name == odd ? u"server.root_url=https://elsewhere/"_s : u"server.root_url=https://a/"_s);
+    return state;
 }
 
 ClusterNode lost(ClusterNode node, qint64 ago)
@@ -87,7 +108,7 @@ private Q_SLOTS:
 
     void otherRootUrl_namesTheFew()
     {
-        const auto findings = findingsOf(clusterOf({node(u"a"_s), node(u"b"_s), node(u"c"_s, u"https://elsewhere/"_s)}));
+        const auto findings = findingsOf(withOtherRootUrl({node(u"a"_s), node(u"b"_s), node(u"c"_s)}, u"c"_s));
         QCOMPARE(findings.size(), 1U);
         QCOMPARE(findings[0].kind, u"setting-differs"_s);
         QCOMPARE(findings[0].level, FindingLevel::Red);
@@ -100,14 +121,55 @@ private Q_SLOTS:
 
     void otherRootUrl_namesAllWhereThereAreNoMany()
     {
-        const auto findings = findingsOf(clusterOf({node(u"a"_s), node(u"b"_s, u"https://elsewhere/"_s)}));
+        const auto findings = findingsOf(withOtherRootUrl({node(u"a"_s), node(u"b"_s)}, u"b"_s));
         QCOMPARE(findings[0].nodes, QStringList({u"a"_s, u"b"_s}));
         QCOMPARE(findings[0].text, u"[server] root_url differs between a, b."_s);
     }
 
+    void settings_areComparedByMeaning_data()
+    {
+        QTest::addColumn<QString>("one");
+        QTest::addColumn<QString>("other");
+        QTest::addColumn<QString>("keys"); // with "!" if critical
+        const auto row = [](const char *name, const char *one, const char *other, const char *keys) {
+            QTest::newRow(name) << QString::fromUtf8(one) << QString::fromUtf8(other) << QString::fromUtf8(keys);
+        };
+        row("any setting", "auth.anonymous.org_role=Viewer", "auth.anonymous.org_role=Admin", "org_role");
+        row("a key of many sections", "snapshots.enabled=true\nquota.enabled=true", "snapshots.enabled=false\nquota.enabled=false",
+            "quota.enabled snapshots.enabled");
+        row("critical", "smtp.enabled=true", "smtp.enabled=false (default)", "enabled!");
+        row("per node", "server.http_port=1", "server.http_port=2", "");
+        row("boolean", "snapshots.enabled=On", "snapshots.enabled=true", "");
+        row("duration", "audit.retention=1d", "audit.retention=24h", "");
+        row("URL", "server.root_url=https://A", "server.root_url=https://a/", "");
+        row("list", "live.allowed_origins=a, b", "live.allowed_origins=b a", "");
+        row("only one release has it", "smtp.timeout=1m\nsmtp.future=1", "smtp.future=2", "");
+        row("changed default", "audit.retention=90d (default)", "audit.retention=30d (default)", "");
+        row("derived default", "server.root_url=http://a:1/ (default)", "server.root_url=http://a:2/ (default)", "root_url!");
+        row("method is off", "auth.okta.enabled=false\nauth.okta.name=a", "auth.okta.enabled=false\nauth.okta.name=b", "");
+        row("method is on", "auth.okta.enabled=true\nauth.okta.name=a", "auth.okta.enabled=true\nauth.okta.name=b", "[auth.okta]!");
+        row("missing provider", "auth.generic_oauth_a.enabled=true", "", "[auth.generic_oauth_*]!");
+        row("missing header", "server.custom_response_headers.A=1", "", "server.custom_response_headers");
+        row("same toggle", "feature_toggles.enable=a", "feature_toggles.a=true", "");
+        row("same mode", "unified_alerting.evaluation_mode=single",
+            "unified_alerting.evaluation_mode=all\nunified_alerting.ha_single_node_evaluation=true", "");
+    }
+
+    void settings_areComparedByMeaning()
+    {
+        QFETCH(QString, one);
+        QFETCH(QString, other);
+        ClusterState state = clusterOf({node(u"a"_s), node(u"b"_s)});
+        state.settings = {{u"a"_s, published(one)}, {u"b"_s, published(other)}};
+        QStringList keys;
+        for (const Finding &finding : findingsOf(state))
+            keys += finding.key + (finding.level == FindingLevel::Red ? u"!"_s : QString());
+        QTEST(keys.join(u' '), "keys");
+    }
+
     void otherSecretKey_isTheOnlyThingSaidOfANode()
     {
-        const auto findings = findingsOf(clusterOf({node(u"a"_s), node(u"b"_s), node(u"c"_s, u"https://elsewhere/"_s, "another key altogether")}));
+        const auto findings = findingsOf(withOtherRootUrl({node(u"a"_s), node(u"b"_s), node(u"c"_s, "another key altogether")}, u"c"_s));
         QCOMPARE(findings.size(), 1U);
         QCOMPARE(findings[0].kind, u"secret-key-differs"_s);
         QCOMPARE(findings[0].key, u"secret_key"_s);
@@ -117,7 +179,7 @@ private Q_SLOTS:
 
     void twoSecretKeys_areTheOnlyDifferenceBeforeTheClusterHasOne()
     {
-        ClusterState state = clusterOf({node(u"a"_s), node(u"b"_s, u"https://a/"_s, "another key altogether")});
+        ClusterState state = clusterOf({node(u"a"_s), node(u"b"_s, "another key altogether")});
         state.keyCheck.clear();
         const auto findings = findingsOf(state);
         QCOMPARE(findings.size(), 1U);
@@ -129,9 +191,9 @@ private Q_SLOTS:
     {
         ClusterNode starting = node(u"c"_s);
         starting.fingerprints = u"{}"_s;
-        ClusterNode left = node(u"b"_s, u"https://elsewhere/"_s);
+        ClusterNode left = node(u"b"_s);
         left.state = NodeState::Gone;
-        const ClusterState state = clusterOf({node(u"a"_s), left, starting});
+        const ClusterState state = withOtherRootUrl({node(u"a"_s), left, starting}, u"b"_s);
         QVERIFY(findingsOf(state).empty());
         QCOMPARE(healthOf(state, {}).nodes, 2);
     }
@@ -247,9 +309,9 @@ private Q_SLOTS:
 
     void red_comesFirstAndKnowsItsTime()
     {
-        ClusterNode odd = node(u"c"_s, u"https://elsewhere/"_s);
+        ClusterNode odd = node(u"c"_s);
         odd.clockOffset = 700;
-        ClusterState state = clusterOf({node(u"a"_s), node(u"b"_s), odd});
+        ClusterState state = withOtherRootUrl({node(u"a"_s), node(u"b"_s), odd}, u"c"_s);
         state.openFindings = {{u"setting-differs:root_url"_s, 42}};
         const auto findings = findingsOf(state);
         QCOMPARE(findings.size(), 2U);

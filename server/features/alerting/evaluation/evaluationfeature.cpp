@@ -55,11 +55,6 @@ std::vector<PeriodicJob> EvaluationNode::jobs(NodeBase &)
     return {guardedJob(u"alert-states"_s, 5min, [](Database &database) { return AlertStatesStore(database).removeOld(Jobs::batchRows); })};
 }
 
-std::vector<MustMatch> EvaluationNode::mustMatch() const
-{
-    return {{u"unified_alerting.evaluation_mode"_s, evaluationModeName(m_options.mode)}};
-}
-
 void EvaluationNode::withEvaluation(const std::function<void(AlertEvaluation &)> &job)
 {
     const std::lock_guard lock(m_mutex);

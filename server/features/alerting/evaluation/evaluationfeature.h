@@ -5,7 +5,6 @@
 #include "features/datasources/queries/queriesfeature.h"
 #include "features/operations/nodes/nodesfeature.h"
 #include "platform/cluster/jobs.h"
-#include "platform/cluster/mustmatch.h"
 
 namespace mdash {
 
@@ -23,7 +22,6 @@ public:
     EvaluationNode(NodeBase &node, Dependencies deps);
 
     [[nodiscard]] static std::vector<PeriodicJob> jobs(NodeBase &node);
-    [[nodiscard]] std::vector<MustMatch> mustMatch() const override;
     void follow(EventBus &bus) override;
     void report(JsonWriter &heartbeat) const override;
     Result<void> start() override;

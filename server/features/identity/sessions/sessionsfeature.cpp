@@ -62,8 +62,7 @@ SessionsNode::SessionsNode(NodeBase &node, Dependencies deps)
       passwords(deps.get<UsersNode>().hasher, node.clock), importedHashes(node.clock),
       throttleKey(deriveKey(node.secretKey, "login-throttle")),
       checked(node.clock, node.settings->boolean(u"database"_s, u"serve_stale"_s)), authentication(authenticationOptions(node)),
-      m_cookieName(node.settings->text(u"auth"_s, u"login_cookie_name"_s)), m_warnings(node.warnings),
-      m_hasher(deps.get<UsersNode>().hasher),
+      m_warnings(node.warnings), m_hasher(deps.get<UsersNode>().hasher),
       m_hashQueue(registeredGauge(*node.registry, "md_login_hash_queue", "Password hash computations that are running or queued.")),
       m_active(registeredGauge(*node.registry, "md_sessions_active", "Sessions in the cluster that were active in the last 15 minutes."))
 {
@@ -127,15 +126,6 @@ void SessionsNode::tick()
     for (const auto &[metric, count] : m_counts)
         moveTo(*metric, static_cast<double>(*count));
     warnAboutUnknownProxy();
-}
-
-std::vector<MustMatch> SessionsNode::mustMatch() const
-{
-    const auto text = [](Millis time) { return QString::number(time.count()); };
-    return {{u"auth.login_cookie_name"_s, m_cookieName},
-            {u"auth.login_maximum_inactive_lifetime_duration"_s, text(lifetimes.idle)},
-            {u"auth.login_maximum_lifetime_duration"_s, text(lifetimes.absolute)},
-            {u"auth.token_rotation_interval_minutes"_s, text(lifetimes.rotation)}};
 }
 
 void SessionsNode::warnAboutUnknownProxy()

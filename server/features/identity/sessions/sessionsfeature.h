@@ -6,7 +6,6 @@
 #include "features/identity/sessions/sessionsroutes.h"
 #include "features/identity/users/usersfeature.h"
 #include "platform/cluster/jobs.h"
-#include "platform/cluster/mustmatch.h"
 
 namespace mdash {
 
@@ -21,7 +20,6 @@ struct SessionsNode final : NodePart, ChecksSettings, HasJobs
     [[nodiscard]] static std::vector<PeriodicJob> jobs(NodeBase &node);
     void follow(EventBus &bus) override;
     void tick() override;
-    [[nodiscard]] std::vector<MustMatch> mustMatch() const override;
 
     const SessionTokens tokens;
     const SessionLifetimes lifetimes;
@@ -38,7 +36,6 @@ struct SessionsNode final : NodePart, ChecksSettings, HasJobs
 private:
     void warnAboutUnknownProxy();
 
-    const QString m_cookieName;
     OwnFindings &m_warnings;
     PasswordHasher &m_hasher;
     prometheus::Gauge &m_hashQueue, &m_active;

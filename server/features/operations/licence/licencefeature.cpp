@@ -55,14 +55,6 @@ void LicenceNode::report(JsonWriter &heartbeat) const
         writeLicenceNodeStatus(heartbeat, *status, m_rootUrl);
 }
 
-std::vector<MustMatch> LicenceNode::mustMatch() const
-{
-    std::string ids;
-    for (const VerifyingKey &key : m_trusted)
-        ids += keyIdOf(key);
-    return {{u"enterprise.license_public_keys"_s, QString::fromStdString(ids)}};
-}
-
 void LicenceNode::tick()
 {
     const QFileInfo file(m_path);

@@ -2,7 +2,6 @@
 
 #include "features/operations/licence/licenceroutes.h"
 #include "platform/cluster/eventbus.h"
-#include "platform/cluster/mustmatch.h"
 #include "platform/feature/partlist.h"
 #include "platform/feature/workerbase.h"
 
@@ -33,7 +32,6 @@ public:
     /// due.
     void tick() override;
     void report(JsonWriter &heartbeat) const override;
-    [[nodiscard]] std::vector<MustMatch> mustMatch() const override;
 
     [[nodiscard]] const std::vector<VerifyingKey> &trustedKeys() const { return m_trusted; }
     [[nodiscard]] LicenceCache &cache() { return m_cache; }

@@ -1,7 +1,7 @@
 #include "features/operations/nodes/nodesservice.h"
 
 #include "base/json.h"
-#include "platform/cluster/mustmatch.h"
+#include "platform/cluster/nodesettings.h"
 #include "platform/cluster/nodeturnover.h"
 #include "platform/storage/sqlfailure.h"
 
@@ -69,6 +69,7 @@ Result<ClusterOverview> NodesService::overview()
     ClusterOverview all;
     return m_store.state()
         .and_then([&](ClusterState state) { return withoutRetiredNodes(std::move(state), m_store); })
+        .and_then([&](ClusterState state) { return withSettingsToCompare(std::move(state), m_store); })
         .and_then([&](ClusterState state) {
             all.state = std::move(state);
             return m_store.database();

@@ -89,18 +89,6 @@ SignInPolicy::Method policyOfSignInMethod(const MethodSettings &method)
     return {syncs, syncs && method.boolean("allow_assign_grafana_admin")};
 }
 
-QString comparableSignInValue(const Settings &file, const SettingKey &key)
-{
-    switch (key.type) {
-    case SettingKey::Type::Boolean: return QString::number(file.boolean(key.section, key.key));
-    case SettingKey::Type::Duration: return QString::number(file.duration(key.section, key.key).count());
-    case SettingKey::Type::List:
-    case SettingKey::Type::Networks: return file.list(key.section, key.key).join(u',');
-    case SettingKey::Type::Path: return {};
-    default: return file.text(key.section, key.key);
-    }
-}
-
 } // namespace
 
 std::vector<SettingKey> signInKeysOf(const Settings &file, const QString &provider)
@@ -179,25 +167,6 @@ SignInPolicy signInPolicyOf(const Settings &file, const SignInSettings &settings
     policy.allowsLocalPasswords =
         !file.boolean(u"auth"_s, u"disable_login"_s) || std::ranges::none_of(settings.methods, &MethodSettings::isUsable);
     return policy;
-}
-
-std::vector<MustMatch> signInMustMatch(const Settings &file)
-{
-    const QString additional = u"auth.generic_oauth_"_s; // these share a value, so that a node which lacks one differs
-    std::map<QString, QStringList> sections{{additional + u'*', {}}};
-    for (const SettingKey &key : file.keys().all()) {
-        if (!key.isLenient || !key.section.startsWith("auth"_L1))
-            continue;
-        QStringList &lines = sections[key.section.startsWith(additional) ? QString(additional + u'*') : key.section];
-        if (key.section == "auth"_L1 || file.boolean(key.section, u"enabled"_s))
-            lines.append(key.name() + u'=' + comparableSignInValue(file, key));
-    }
-    std::vector<MustMatch> values;
-    for (auto &[section, lines] : sections) {
-        lines.sort();
-        values.push_back({u"[%1]"_s.arg(section), lines.join(u'\n')});
-    }
-    return values;
 }
 
 } // namespace mdash

@@ -3,7 +3,6 @@
 #include "features/identity/people/signinpolicy.h"
 #include "features/signin/settings/methodsettings.h"
 #include "features/signin/settings/signinsettingsstore.h"
-#include "platform/cluster/mustmatch.h"
 #include "platform/config/settings.h"
 
 namespace mdash {
@@ -24,8 +23,5 @@ namespace mdash {
 [[nodiscard]] SignInSettings signInSettingsOf(const Settings &file, const StoredMethods &stored);
 
 [[nodiscard]] SignInPolicy signInPolicyOf(const Settings &file, const SignInSettings &settings);
-
-/// One value for each section, because they are part of every heartbeat. Paths may differ between nodes.
-[[nodiscard]] std::vector<MustMatch> signInMustMatch(const Settings &file);
 
 } // namespace mdash

@@ -36,8 +36,7 @@ Result<StoredMethods> readStoredMethods(Database &database, KeyRing &keys)
 }
 
 SignInSettingsNode::SignInSettingsNode(NodeBase &node, Dependencies deps)
-    : m_node(node), m_keys(deps.get<SecretsNode>().keys), m_policy(deps.get<PeopleNode>().signInPolicy),
-      m_mustMatch(signInMustMatch(*node.settings))
+    : m_node(node), m_keys(deps.get<SecretsNode>().keys), m_policy(deps.get<PeopleNode>().signInPolicy)
 {
     apply({}, {});
 }

@@ -35,7 +35,6 @@ struct SignInSettingsNode final : NodePartWithWorker<SignInSettingsWorker>
     void stop() override { m_isRunning = false; }
     void tick() override;
     void forget() override { m_isStale = true; }
-    [[nodiscard]] std::vector<MustMatch> mustMatch() const override { return m_mustMatch; }
 
 private:
     void apply(const StoredMethods &stored, const SignInAccounts &accounts);
@@ -45,7 +44,6 @@ private:
     NodeBase &m_node;
     KeyRing &m_keys;
     CurrentSignInPolicy &m_policy;
-    const std::vector<MustMatch> m_mustMatch;
     PostTo<Worker> m_post;
     std::atomic<bool> m_isRunning{false}, m_isStale{false}, m_isReloadPosted{false};
     std::mutex m_reloading; // so that an older read never replaces a newer one
