@@ -1,5 +1,7 @@
 """OAuth on three nodes behind HAProxy: any node continues a sign-in, and exactly one refreshes a token."""
 import contextlib
+import os
+import random
 import urllib.parse
 
 import pytest
@@ -213,3 +215,50 @@ def test_a_node_that_stalls_before_its_call_does_not_use_the_old_token(cluster, 
         wait_until_refreshed(cluster, visitor)
         wait_until(lambda: "did not respond in time" in node.text(), 15, "the end of the delay")
     assert len(provider.refreshes()) == 1 and visitor.user()
+
+
+def expire_tokens(cluster, failing_since="failing_since"):
+    cluster.sql(f"UPDATE oauth_grant SET expires_at = 1, refresh_at = 1, failing_since = {failing_since}")
+    cluster.sql("UPDATE user_session SET refresh_at = 1 WHERE grant_uid IS NOT NULL")
+
+
+def test_every_node_follows_the_last_claims_that_were_known(cluster, provider):
+    configure(cluster, provider, use_refresh_token=True, role_attribute_path="role", role_attribute_strict=True)
+    choose, claims, known = random.Random(int(os.environ.get("MD_TEST_SEED", 1))).choice, {"role": "Admin"}, "Admin"
+    visitor = provider.sign_in(cluster, account(userinfo=claims))
+    for _ in range(10):
+        claims["role"], provider.overrides["/userinfo"] = choose(["Viewer", "Editor", "Admin"]), choose([None, None, (403, ""), (503, "")])
+        known = known if provider.overrides["/userinfo"] else claims["role"]
+        expire_tokens(cluster, failing_since=1)  # the next request waits for the whole refresh
+        assert [visitor.at(node).roles() for node in (choose(cluster.nodes), *cluster.nodes)] == [{1: known}] * 4
+    claims["role"], provider.overrides = None, {}
+    with LiveSocket.of_person(visitor, cluster.nodes[0].url) as socket:
+        socket.connect()
+        expire_tokens(cluster)
+        wait_until(lambda: not visitor.at(cluster.nodes[1]).is_signed_in(), 30, "the end of the session")
+        assert socket.wait_closed().code
+
+
+@pytest.mark.parametrize("response, status", [((503, ""), 401), (None, 200)])
+def test_after_the_grace_period_no_request_passes_before_the_last_attempt(cluster, provider, response, status):
+    configure(cluster, provider, use_refresh_token=True)
+    visitor = provider.sign_in(cluster, account())
+    provider.overrides["/token"] = response
+    expire_tokens(cluster, failing_since=1)
+    assert statuses_of_50_parallel_requests(visitor, cluster.nodes) == {status} and len(provider.refreshes()) == 1
+
+
+@on_postgres
+def test_failing_refreshes_are_a_warning_until_any_node_succeeds(cluster, provider):
+    def warnings():
+        return str([each for each in Admin(cluster.nodes[2])("GET", "/api/cluster")["findings"] if each["key"] == "auth.generic_oauth_own"])
+
+    provider.provider = "generic_oauth_own"
+    configure(cluster, provider, use_refresh_token=True)
+    visitor = provider.sign_in(cluster, account())
+    provider.overrides["/token"] = 401, {"error": "invalid_client"}
+    expire_tokens(cluster)
+    wait_until(lambda: visitor.at(cluster.nodes[0]).user() and "invalid_client" in warnings(), 30, "the warning")
+    assert "oauth-refresh-failing" in warnings()
+    provider.overrides = {}
+    wait_until(lambda: visitor.at(cluster.nodes[1]).user() and warnings() == "[]", 60, "the end of the warning")

@@ -213,6 +213,20 @@ def test_a_failed_refresh_does_not_fall_back_to_the_stored_credentials(provider,
     assert STORED not in received(upstream)
 
 
+def test_a_query_that_outlasts_its_session_does_not_get_the_stored_credentials(source, upstream, sign_in):
+    visitor, grant = sign_in()
+
+    def after_signing_out(request):
+        visitor.get("/logout")
+        return prometheus(request)
+
+    upstream.respond = after_signing_out
+    variable = {"name": "v", "type": "query", "query": "label_values(job)", "refresh": 1}
+    path, body = preview(source, targets=[{"expr": 'up{job="$v"}'}], variables=[variable])
+    response = visitor.request("POST", path, json=body)
+    assert received(upstream) == {tokens_of(grant)} and "session has ended" in str(response.body)
+
+
 @pytest.mark.parametrize("header", ["X-WEBAUTH-USER", "x_webauth_user ", "X-Role"])
 def test_auth_proxy_headers_are_refused_for_data_sources_and_test_notifications(node, upstream, sign_in, header):
     source, visitor = source_with_header(node, upstream, header), sign_in()[0]

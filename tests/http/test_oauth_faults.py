@@ -2,9 +2,10 @@
 import concurrent.futures
 import time
 
+import jwt
 import pytest
 from node import PASSWORD
-from oauthmock import CLIENT_ID, OAuthMock, account, form_of
+from oauthmock import CLIENT_ID, CLIENT_SECRET, OAuthMock, account, form_of
 from ports import free_port, wait_until
 from signinadmin import Admin
 from signingkey import BAD_SIGNATURES, SigningKey
@@ -109,6 +110,16 @@ def test_a_bad_signature_is_refused(node, provider, kind):
     for keys in ({"issuer_url": provider.url}, {"validate_id_token": True, "jwk_set_url": provider.url + "/keys"}):
         provider.store(node, **keys)
         assert "token" in refusal_of(node, provider)
+
+
+@pytest.mark.parametrize("algorithm", ["HS256", "HS512"])
+def test_the_client_secret_is_the_key_for_hmac(node, provider, algorithm):
+    """OpenID Connect Core, section 10.1"""
+    provider.store(node, issuer_url=provider.url)
+    provider.sign = lambda claims: jwt.encode(claims, CLIENT_SECRET, algorithm)
+    assert provider.sign_in(node, account()).user()
+    provider.sign = lambda claims: jwt.encode(claims, "another secret", algorithm)
+    assert "signature" in refusal_of(node, provider)
 
 
 def test_alg_none_is_refused_even_without_keys(node, provider):

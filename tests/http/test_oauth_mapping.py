@@ -121,6 +121,17 @@ def test_allowed_domains(node, provider, email, is_allowed):
     assert provider.sign_in(node, account(email=email)).is_signed_in() == is_allowed
 
 
+@pytest.mark.parametrize("verified", [False, "false"])
+def test_an_unverified_address_does_not_satisfy_allowed_domains(node, provider, verified):
+    provider.store(node, allowed_domains="example.org")
+    person = account(email_verified=None)
+    visitor = provider.sign_in(node, person)
+    assert "verified" in provider.sign_in(node, person | {"email_verified": verified}).refusal() and visitor.user()
+    for keys in ({}, {"allowed_domains": "example.org", "allow_unverified_email": True}):
+        provider.store(node, **keys)
+        assert provider.sign_in(node, account(email_verified=verified)).user()
+
+
 @pytest.mark.parametrize("groups, is_allowed", [(["a", "Site Ops"], True), (["site ops"], False), (["Site"], False), (None, False)])
 def test_allowed_groups(node, provider, groups, is_allowed):
     provider.store(node, groups_attribute_path="groups", allowed_groups='["Site Ops", "dev"]')

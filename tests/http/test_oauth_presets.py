@@ -91,7 +91,14 @@ class TestGitHub:
         provider.store(node, client_secret="outdated")
         assert "incorrect_client_credentials" in sign_in().refusal()
 
-    def test_a_broken_list_of_teams_refuses_the_sign_in(self, provider, sign_in):
+    def test_a_broken_list_of_teams_refuses_the_sign_in_only_if_it_is_needed(self, node, provider, sign_in):
+        """Grafana issue 27845"""
+        provider.overrides["/user/teams"] = 404, {}
+        provider.store(node, role_attribute_path="login == 'chief' && 'Admin' || 'Viewer'", org_mapping="*:1:Viewer")
+        assert sign_in("chief").roles() == {1: "Admin"}
+        for keys in ({"team_ids": "1"}, {"allowed_groups": "a"}, {"org_mapping": "a:1:Admin"}, {"role_attribute_path": editor_if("a")}):
+            provider.store(node, **keys)
+            assert "404" in sign_in().refusal()
         with HttpMock() as other:
             endless, elsewhere = ((200, [], ("Link", f'<{url}/user/teams>; rel="next"')) for url in (provider.url, other.url))
             for response in ((403, {}), (200, {}), endless, elsewhere):
@@ -138,6 +145,11 @@ class TestGoogle:
     @pytest.mark.parametrize("verified", [False, None, "false"])
     def test_the_address_must_be_verified(self, sign_in, verified):
         assert "verified" in sign_in(email_verified=verified).refusal()
+
+    def test_only_a_refresh_token_needs_the_consent_page(self, node, provider, sign_in):
+        assert sign_in().user() and provider.grants[-1].request["prompt"] == "consent"
+        provider.store(node, use_refresh_token=False)
+        assert sign_in().user() and "prompt" not in provider.grants[-1].request
 
     def test_a_private_account_with_a_company_address_is_refused(self, node, provider, sign_in):
         provider.store(node, hosted_domain="example.org", allowed_domains="example.org")
@@ -194,6 +206,19 @@ class TestEntraId:
         provider.allows_graph = False
         assert sign_in(groups=groups).is_signed_in() != needs_graph
 
+    def test_groups_that_no_setting_uses_need_no_graph_permission(self, provider, sign_in):
+        """Grafana issue 49339"""
+        provider.allows_graph = False
+        assert sign_in(groups=[str(number) for number in range(201)], roles=["Editor"]).roles() == {1: "Editor"}
+
+    @pytest.mark.parametrize("configured, discovered", [("organizations", "{tenantid}"), ("example.org", TENANT)])
+    def test_the_issuer_names_the_tenant_of_the_token(self, node, provider, sign_in, configured, discovered):
+        document = provider.discovery() | {"issuer": f"{provider.url}/{discovered}/v2.0"}
+        provider.discovery = lambda: document
+        provider.store(node, issuer_url=f"{provider.url}/{configured}/v2.0")
+        assert sign_in().user()
+        assert all("iss" in sign_in(iss=f"{provider.url}/{tenant}/v2.0").refusal() for tenant in ("other", "{tenantid}"))
+
     def test_workload_identity_reads_its_file_for_each_request(self, make_node, provider, tmp_path):
         file = tmp_path / "token"
         file.write_text("first\n")
@@ -220,6 +245,8 @@ class TestOkta:
         assert sign_in(groups=["dev"], userinfo={"level": "high"}).roles() == {1: "Admin"}
         assert "group" in sign_in(groups=["Everyone"]).refusal()
 
-    def test_the_user_information_is_required(self, provider, sign_in):
+    def test_the_user_information_is_required_if_a_setting_needs_it(self, node, provider, sign_in):
         provider.overrides[provider.api_path] = 503, ""
+        assert sign_in().user()
+        provider.store(node, role_attribute_path="level == 'high' && 'Admin' || 'Viewer'")
         assert sign_in().refusal()
