@@ -95,7 +95,7 @@ part_galera() {
 }
 
 part_keycloak() {
-    install_packages maven openjdk-17-jre-headless python3-pytest python3-requests
+    install_packages maven openjdk-17-jre-headless postgresql python3-pytest python3-requests
     version=26.4.7
     if [ ! -d "$MDASH_EXTENDED/keycloak" ]; then
         mvn -q -B dependency:copy -Dartifact="org.keycloak:keycloak-quarkus-dist:$version:tar.gz" -DoutputDirectory="$MDASH_EXTENDED" &&
