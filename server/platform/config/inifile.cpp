@@ -77,7 +77,9 @@ Result<void> readValue(IniEntry &entry, QString raw, IniLines &lines)
         raw = raw.chopped(1) + lines.take().trimmed().toString();
     const qsizetype end = commentIn(raw);
     entry.endsInWord = end > 0 && end < raw.size() && !raw[end - 1].isSpace();
-    entry.value = withoutQuotes(raw.left(end).replace(u"\\#"_s, u"#"_s).replace(u"\\;"_s, u";"_s).trimmed());
+    const QString written = raw.left(end).replace(u"\\#"_s, u"#"_s).replace(u"\\;"_s, u";"_s).trimmed();
+    entry.value = withoutQuotes(written);
+    entry.wasQuoted = entry.value != written;
     return {};
 }
 

@@ -17,6 +17,7 @@ struct IniEntry
     int line = 0;
     QStringList comments; // the comment lines right above, without their mark
     bool endsInWord = false; // a `#` or `;` right after a character ended the value, which its author may not have meant
+    bool wasQuoted = false; // a pair of quotes around the whole value was removed
 };
 
 /// Reads an ini file: `;` and `#` begin comments, a value with one of them stands in triple

@@ -1,5 +1,6 @@
 #include "platform/config/settings.h"
 
+#include "platform/config/settinglist.h"
 #include "platform/config/urlpasswords.h"
 
 #include "base/duration.h"
@@ -75,7 +76,7 @@ Millis Settings::duration(const QString &section, const QString &key) const
 
 QStringList Settings::list(const QString &section, const QString &key) const
 {
-    return text(section, key).replace(u',', u' ').simplified().split(u' ', Qt::SkipEmptyParts);
+    return splitSettingList(text(section, key));
 }
 
 std::vector<ShownSetting> Settings::shown() const

@@ -2,6 +2,7 @@
 #include "base/try.h"
 #include "platform/config/expander.h"
 #include "platform/config/inifile.h"
+#include "platform/config/settinglist.h"
 #include "platform/config/settings.h"
 #include "platform/config/unsupportedsettings.h"
 #include "platform/config/urlpasswords.h"
@@ -194,7 +195,7 @@ private:
         for (const IniEntry &entry : *entries) {
             const QString origin = u"%1 line %2"_s.arg(*place).arg(entry.line);
             if (!entry.value.isEmpty())
-                set(entry.section, entry.key, entry.value, origin);
+                set(entry.section, entry.key, valueWithQuotedGroup(entry), origin);
             if (entry.endsInWord)
                 m_result.m_warnings.append(u"%1: the value of %2 is cut off at # or ;, which starts a comment; enclose it in triple "
                                            "quotes (\"\"\"a#b\"\"\") to keep it whole"_s.arg(origin, entry.key));

@@ -35,7 +35,12 @@ Result<void> checkSignInSyntax(const SettingKey &key, const QString &value)
         if (const auto path = JmesPath::parse(value); !path)
             return invalidSignInSetting(key.key, path.error().detail);
     }
-    if (key.type == SettingKey::Type::List && value.trimmed().startsWith(u'[') && !JsonDocument::parse(value.toStdString()))
+    if (key.type != SettingKey::Type::List)
+        return {};
+    const bool isArray = value.trimmed().startsWith(u'[');
+    if (!isArray && value.count(u'"') % 2 != 0)
+        return unexpectedSignInValue(key.key, userText("signInSettings.closingQuote", u"a closing quotation mark"_s), value);
+    if (isArray && !JsonDocument::parse(value.toStdString()))
         return unexpectedSignInValue(key.key, userText("signInSettings.jsonArray", u"a JSON array of strings in double quotes"_s), value);
     return {};
 }
@@ -96,7 +101,7 @@ Result<void> checkProxyMethod(const MethodSettings &method)
                 "signInSettings.noWhitelist",
                 u"anyone could send the header %1, so it is ignored. Add this line to [auth.proxy], with the address of your proxy: whitelist = 192.0.2.10"_s,
                 method.text("header_name")));
-    static const QRegularExpression entry(u"^(Name|Email|Login|Role|Groups):[\\w.-]+$"_s);
+    static const QRegularExpression entry(u"^[\\w-]+:[\\w.-]+$"_s);
     for (const QString &each : method.list("headers")) {
         if (!entry.match(each).hasMatch())
             return unexpectedSignInValue(u"headers"_s, joinWithOr(u"Name:… Email:… Login:… Role:… Groups:…"_s.split(u' ')), each);

@@ -4,6 +4,7 @@
 #include "base/json.h"
 #include "base/utf8.h"
 #include "platform/config/settingkeys.h"
+#include "platform/config/settinglist.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -50,9 +51,9 @@ Millis MethodSettings::duration(const char *key) const
 
 QStringList MethodSettings::list(const char *key) const
 {
-    QString value = text(key).trimmed();
+    const QString value = text(key).trimmed();
     if (!value.startsWith(u'['))
-        return value.replace(u',', u' ').simplified().split(u' ', Qt::SkipEmptyParts);
+        return splitSettingList(value);
     const auto array = JsonDocument::parse(value.toStdString());
     if (!array)
         return {value}; // an empty list would lift a restriction

@@ -35,7 +35,7 @@ struct MethodSettings
     [[nodiscard]] bool boolean(const char *key) const;
     [[nodiscard]] qint64 integer(const char *key) const;
     [[nodiscard]] Millis duration(const char *key) const;
-    /// Split at commas and spaces, or read as a JSON array.
+    /// Split at commas and spaces outside quotes, or read as a JSON array.
     [[nodiscard]] QStringList list(const char *key) const;
 };
 
