@@ -29,6 +29,8 @@ struct Principal
     std::optional<std::chrono::milliseconds> staleFor{};
     bool isReadOnly = false; // the session is guarded, and no window for writing is open
     QString writeReason{}; // of the window that is
+    /// For a JWT or an auth proxy: how long an open connection may rely on this authentication.
+    std::optional<std::chrono::milliseconds> validFor{};
 
     [[nodiscard]] bool isSignedIn() const { return kind != Kind::Nobody; }
     /// A person: not anonymous, no token.

@@ -1,5 +1,7 @@
 #pragma once
 
+#include <QStringList>
+
 #include <string>
 #include <vector>
 
@@ -12,5 +14,8 @@ class Settings;
 [[nodiscard]] std::vector<std::string> authProxyHeaderNames(const Settings &settings);
 /// The same plus the header of `[auth.jwt]`, in lower case.
 [[nodiscard]] std::vector<std::string> signInHeaderNames(const Settings &settings);
+
+/// The fields of `[auth.proxy] headers`. Others are ignored, as in Grafana.
+[[nodiscard]] QStringList authProxyFields();
 
 } // namespace mdash

@@ -40,9 +40,11 @@ Result<TokenId> ApiTokensStore::insert(OrgId orgId, UserId owner, const QString 
 
 Result<bool> ApiTokensStore::remove(OrgId orgId, UserId owner, TokenId id)
 {
-    return m_database
-        .execute(u"DELETE FROM api_token WHERE org_id = ? AND service_account_id = ? AND id = ?"_s, {orgId, owner, id})
-        .map([](qint64 rows) { return rows > 0; });
+    return m_database.transact([&](Transaction &transaction) {
+        transaction.publish(u"session"_s, u"token %1"_s.arg(id.value));
+        return m_database.execute(u"DELETE FROM api_token WHERE org_id = ? AND service_account_id = ? AND id = ?"_s, {orgId, owner, id})
+            .map(anyRow);
+    });
 }
 
 } // namespace mdash

@@ -12,6 +12,7 @@ struct HeaderAuthentication
     qint64 now = 0; // epoch ms by the database's clock
     std::optional<QFuture<Result<void>>> wait; // ask again when it has finished; its error ends the request
     std::optional<Error> ignoredBecause; // the request continues as if it had no header
+    std::optional<std::chrono::milliseconds> validFor; // as in Principal
 };
 
 /// What sessions need from the external sign-in methods. One per worker. This base class behaves as if none were configured, and

@@ -100,6 +100,7 @@ std::optional<Authentication> SessionAuthenticator::byHeaders(const Result<Heade
     if (!found->identity)
         return std::nullopt;
     Authentication result = signedIn(*found->identity, Principal::Kind::User, found->now);
+    result.principal.validFor = found->validFor;
     result.isByProxy = true;
     if (!request.rawQuery.empty() && isPageLoad(request))
         switchOrganisation(result, request, *found->identity);

@@ -38,6 +38,7 @@ public:
     [[nodiscard]] Authentication authenticate(const Request &request) override;
     void stripCredentials(Request &request) override { m_external->stripCredentials(request); }
     void use(ExternalSignIn &external) { m_external = &external; }
+    [[nodiscard]] ExternalSignIn &external() const { return *m_external; }
 
 private:
     std::optional<Authentication> byAuthorization(const Request &request);

@@ -1,6 +1,7 @@
 #include "features/identity/sessions/sessionsfeature.h"
 
 #include "features/identity/sessions/sessionnotices.h"
+#include "features/identity/sessions/signedoutuser.h"
 #include "platform/cluster/eventbus.h"
 #include "platform/feature/registeredmetrics.h"
 
@@ -115,6 +116,10 @@ void SessionsNode::follow(EventBus &bus)
 {
     for (const QString &topic : {u"session"_s, u"team"_s, u"org"_s, u"permission"_s, u"folder"_s})
         bus.subscribe(topic, [this](const ReceivedEvent &) { checked.clear(); });
+    bus.subscribe(u"session"_s, [this](const ReceivedEvent &event) {
+        if (const UserId user = signedOutUser(event.payload); user.isSet())
+            passwords.forgetDirectoryVerdicts(user);
+    });
     bus.onResync([this] { checked.clear(); });
     authentication.ageOfMemory = [&bus] { return Millis(bus.age()); };
 }

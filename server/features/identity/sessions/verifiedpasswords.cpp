@@ -75,6 +75,14 @@ void VerifiedPasswords::abandon(const QByteArray &key, const Error &why)
     settle(*m_state, key.toStdString(), tl::unexpected(why), m_clock.now());
 }
 
+void VerifiedPasswords::forgetDirectoryVerdicts(UserId userId)
+{
+    const std::scoped_lock lock(m_state->mutex);
+    std::erase_if(m_state->held, [userId](const auto &entry) { // a request is still waiting for a fresh one
+        return entry.second.verdict.directory.userId == userId && !entry.second.verdict.isFresh;
+    });
+}
+
 void VerifiedPasswords::settle(State &state, const std::string &key, const Result<Verdict> &verdict, TimePoint now)
 {
     Waiting waiting;

@@ -51,6 +51,8 @@ public:
     /// For a password that must not be looked at: says no when @p delay is over, and for a moment after.
     [[nodiscard]] QFuture<Result<void>> refuse(const QByteArray &key, const QFuture<Result<void>> &delay);
     void abandon(const QByteArray &key, const Error &why);
+    /// The directory is asked again about this user's password.
+    void forgetDirectoryVerdicts(UserId userId);
 
 private:
     struct Held

@@ -39,6 +39,13 @@ std::vector<qint64> idsOf(const std::map<UserId, LiveCallers::Standing> &users)
     return ids;
 }
 
+void addLiveSession(LiveCallers &callers, const Row &row)
+{
+    callers.sessions.insert(row.id<SessionId>(0));
+    if (row.truth(1))
+        callers.dueForRefresh.push_back(row.id<SessionId>(0));
+}
+
 void addMembership(LiveCallers &callers, const Row &row)
 {
     LiveCallers::Standing &standing = callers.users[row.id<UserId>(0)];
@@ -51,15 +58,20 @@ void addMembership(LiveCallers &callers, const Row &row)
 
 Result<LiveCallers> LiveCallersStore::living(const LiveCallers &callers, Millis absoluteLife, Millis idleLife)
 {
-    const QString sessions = u"SELECT id FROM user_session WHERE revoked_at IS NULL AND created_at > DBNOW - ? AND rotated_at > DBNOW - ? AND id IN (%1)"_s;
+    const QString sessions = u"SELECT id, CASE WHEN refresh_at <= DBNOW THEN 1 ELSE 0 END FROM user_session"
+                             " WHERE revoked_at IS NULL AND created_at > DBNOW - ? AND rotated_at > DBNOW - ? AND id IN (%1)"_s;
     const QString tokens = u"SELECT id FROM api_token WHERE revoked_at IS NULL AND (expires_at IS NULL OR expires_at > DBNOW) AND id IN (%1)"_s;
     const QString users = u"SELECT u.id, u.is_admin, m.org_id, m.role FROM user_account u LEFT JOIN org_user m ON m.user_id = u.id"
                           " WHERE u.is_disabled = 0 AND u.id IN (%1)"_s;
     LiveCallers living;
     const SqlValues lives{static_cast<qint64>(absoluteLife.count()), static_cast<qint64>(idleLife.count())};
-    return forEachOf(m_database, sessions, lives, idsOf(callers.sessions), [&](const Row &row) { living.sessions.insert(row.id<SessionId>(0)); })
-        .and_then([&] { return forEachOf(m_database, tokens, {}, idsOf(callers.tokens), [&](const Row &row) { living.tokens.insert(row.id<TokenId>(0)); }); })
-        .and_then([&] { return forEachOf(m_database, users, {}, idsOf(callers.users), [&](const Row &row) { addMembership(living, row); }); })
+    return forEachOf(m_database, sessions, lives, idsOf(callers.sessions), [&](const Row &row) { addLiveSession(living, row); })
+        .and_then([&] {
+            return forEachOf(m_database, tokens, {}, idsOf(callers.tokens),
+                             [&](const Row &row) { living.tokens.insert(row.id<TokenId>(0)); });
+        })
+        .and_then(
+            [&] { return forEachOf(m_database, users, {}, idsOf(callers.users), [&](const Row &row) { addMembership(living, row); }); })
         .map([&] { return living; });
 }
 

@@ -26,6 +26,7 @@ struct LiveCallers
         }
     };
     std::set<SessionId> sessions;
+    std::vector<SessionId> dueForRefresh; // of their OAuth tokens
     std::set<TokenId> tokens;
     std::map<UserId, Standing> users;
 

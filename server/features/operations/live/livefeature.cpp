@@ -93,8 +93,9 @@ void LiveNode::tick()
         hub.moveSome();
     const bool isUnavailable = m_node.database.gate && !m_node.database.gate->isOpen();
     const bool isBack = std::exchange(m_wasUnavailable, isUnavailable) && !isUnavailable;
-    if (++m_ticks % ticksBetweenRevalidations == 0 || isBack)
-        reviewClients(hub);
+    const bool isDue = !isUnavailable && hub.isReviewDue.exchange(false);
+    if (++m_ticks % ticksBetweenRevalidations == 0 || isBack || isDue)
+        reviewClients(hub, isDue);
     m_clients.Set(hub.clientCount());
     if (m_relay)
         moveTo(m_lost, static_cast<double>(m_relay->lostCount()));

@@ -50,11 +50,13 @@ private:
 
 struct LiveWorker final : WorkerPart
 {
-    using Dependencies = Uses<SessionsNode, LiveNode, PeopleWorker, ContentWorker, PermissionsWorker, DashboardsWorker, QueriesWorker>;
+    using Dependencies =
+        Uses<SessionsNode, LiveNode, PeopleWorker, SessionsWorker, ContentWorker, PermissionsWorker, DashboardsWorker, QueriesWorker>;
     LiveWorker(WorkerBase &worker, Dependencies deps)
         : callers(worker.database),
           service(deps.get<LiveNode>().hub, deps.get<LiveNode>().presence, deps.get<DashboardsWorker>().service,
                   deps.get<ContentWorker>().dashboards, deps.get<PeopleWorker>().users, callers, deps.get<SessionsNode>().lifetimes,
+                  deps.get<SessionsWorker>().sessionAuthenticator,
                   {deps.get<QueriesWorker>().service, deps.get<PermissionsWorker>().authorizer(), worker.node.clock}),
           routes(deps.get<LiveNode>().hub, service)
     {}

@@ -128,15 +128,6 @@ std::vector<LiveChannel> LiveHub::dashboards(std::string_view uid) const
     return found;
 }
 
-std::vector<std::string> LiveHub::channelsOf(const LiveClient &client) const
-{
-    const std::lock_guard lock(m_mutex);
-    const auto member = m_members.find(&client);
-    if (member == m_members.end())
-        return {};
-    return {member->second.channels.begin(), member->second.channels.end()};
-}
-
 bool LiveHub::isSubscribed(const LiveClient &client, const std::string &channel) const
 {
     const std::lock_guard lock(m_mutex);
@@ -259,9 +250,11 @@ void LiveHub::tick()
             send(audience, livePublication(name, m_randomStream.nextJson(m_clock.now())));
     }
     for (const auto &[key, member] : m_members) {
+        const qint64 age = m_ticks - member.since;
+        if (const auto validFor = member.client->caller().validFor; validFor && std::chrono::seconds(age) > *validFor)
+            member.client->close(LiveEnd::reconnect, "the authentication has expired");
         if (member.client->isPushing())
             continue; // does not speak the protocol
-        const qint64 age = m_ticks - member.since;
         if (!member.client->isIntroduced() && age > longestSilence)
             member.client->close(LiveEnd::stale, "expected connect");
         else if (member.client->isIntroduced() && age % pingEvery == 0)

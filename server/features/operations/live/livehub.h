@@ -5,6 +5,7 @@
 #include "features/operations/live/liveprotocol.h"
 #include "features/operations/live/randomstream.h"
 
+#include <atomic>
 #include <functional>
 #include <memory>
 #include <mutex>
@@ -57,7 +58,6 @@ public:
     void expel(LiveClient &client, const std::string &channel);
     /// Channels of dashboards that somebody here has subscribed; with @p uid only of dashboards with that uid.
     [[nodiscard]] std::vector<LiveChannel> dashboards(std::string_view uid = {}) const;
-    [[nodiscard]] std::vector<std::string> channelsOf(const LiveClient &client) const;
     [[nodiscard]] bool isSubscribed(const LiveClient &client, const std::string &channel) const;
     [[nodiscard]] bool hasSubscribers(const std::string &channel) const;
     [[nodiscard]] std::vector<std::shared_ptr<LiveClient>> subscribersOf(const std::string &channel) const;
@@ -79,6 +79,8 @@ public:
     void tick();
     /// Sends a fifth of the clients to other nodes, and tells them to come there at different times; call each second.
     void moveSome();
+
+    std::atomic<bool> isReviewDue = false; // the access of all clients is checked at the next tick
 
 private:
     struct Member

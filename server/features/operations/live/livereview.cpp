@@ -1,4 +1,6 @@
+#include "base/try.h"
 #include "base/utf8.h"
+#include "features/identity/sessions/sessionauthenticator.h"
 #include "features/operations/live/liveclient.h"
 #include "features/operations/live/liveservice.h"
 
@@ -27,22 +29,34 @@ Result<void> LiveService::review(bool checksDashboards)
             client->close(LiveEnd::sessionEnded, "the session has ended");
         else if (!living->hasRoleOf(caller))
             client->close(LiveEnd::reconnect, "the role has changed");
-        else if (checksDashboards)
-            reviewDashboards(*client);
+    }
+    // Otherwise only a request would make the node ask the provider. If that ends the session, its event closes the socket.
+    for (const SessionId session : living->dueForRefresh)
+        static_cast<void>(m_authenticator.external().refreshTokens(session));
+    if (checksDashboards) {
+        for (const LiveChannel &channel : m_hub.dashboards())
+            TRY(reviewSubscribers(channel));
     }
     return {};
 }
 
-void LiveService::reviewDashboards(LiveClient &client)
+Result<void> LiveService::reviewSubscribers(const LiveChannel &channel)
 {
-    for (const std::string &name : m_hub.channelsOf(client)) {
-        const auto channel = LiveChannel::parseName(name);
-        if (!channel || channel->dashboardUid().empty())
+    std::set<std::tuple<UserId, OrgRole, bool>> allowed;
+    for (const auto &client : m_hub.subscribersOf(channel.name())) {
+        const Principal &caller = client->caller();
+        const std::tuple key(caller.userId, caller.role, caller.isServerAdmin);
+        if (allowed.contains(key))
             continue;
-        const auto view = m_dashboards.get(client.caller(), fromUtf8(channel->dashboardUid()));
-        if (!view && view.error().code == ErrorCode::Forbidden)
-            m_hub.expel(client, name);
+        const auto view = m_dashboards.get(caller, fromUtf8(channel.dashboardUid()));
+        if (view)
+            allowed.insert(key);
+        else if (view.error().code == ErrorCode::Forbidden)
+            m_hub.expel(*client, channel.name());
+        else if (view.error().code == ErrorCode::Unavailable)
+            return tl::unexpected(view.error());
     }
+    return {};
 }
 
 } // namespace mdash

@@ -10,14 +10,17 @@
 
 namespace mdash {
 
+class SessionAuthenticator;
+
 /// What live clients ask for and needs the database: who may see and send what. One per worker; the clients are the node's.
 class LiveService
 {
 public:
     LiveService(LiveHub &hub, LivePresence &presence, DashboardsService &dashboards, DashboardsStore &versions, UsersStore &users,
-                LiveCallersStore &callers, const SessionLifetimes &lifetimes, LiveQueries queries)
+                LiveCallersStore &callers, const SessionLifetimes &lifetimes, const SessionAuthenticator &authenticator,
+                LiveQueries queries)
         : m_hub(hub), m_presence(presence), m_dashboards(dashboards), m_versions(versions), m_users(users), m_callers(callers),
-          m_lifetimes(lifetimes), m_queries(std::move(queries))
+          m_lifetimes(lifetimes), m_authenticator(authenticator), m_queries(std::move(queries))
     {
     }
 
@@ -34,6 +37,8 @@ public:
     /// Ends the sockets of those whose session, token or account has ended, and sends those away to come anew whose role has
     /// changed. With @p checksDashboards also ends subscriptions of dashboards that their subscribers may not see any more.
     Result<void> review(bool checksDashboards); // livereview.cpp
+    /// The latter for one dashboard.
+    Result<void> reviewSubscribers(const LiveChannel &channel);
 
 private:
     using Turn = std::shared_ptr<void>; // the client's next message waits for its end
@@ -46,7 +51,6 @@ private:
     Result<void> lookUp(LiveClient &client, const LiveCommand &command); // livelookups.cpp
     Result<std::string> history(const DashboardEntry &dashboard, const JsonValue &question); // livelookups.cpp
     Result<std::string> editingStarted(const Principal &caller, const LiveChannel &channel, const JsonValue &data);
-    void reviewDashboards(LiveClient &client);
 
     LiveHub &m_hub;
     LivePresence &m_presence;
@@ -55,6 +59,7 @@ private:
     UsersStore &m_users;
     LiveCallersStore &m_callers;
     const SessionLifetimes m_lifetimes;
+    const SessionAuthenticator &m_authenticator;
     LiveQueries m_queries;
 };
 

@@ -34,7 +34,14 @@ Result<QStringList> SyncStore::methodsByLatestSignIn(UserId userId)
 
 Result<void> SyncStore::setSignInMethod(UserId userId, const QString &method)
 {
-    return m_database.defer(u"UPDATE user_account SET sign_in_method = ? WHERE id = ? AND sign_in_method <> ?"_s, {method, userId, method});
+    const qint64 changed = TRY(
+        m_database.execute(u"UPDATE user_account SET sign_in_method = ? WHERE id = ? AND sign_in_method <> ?"_s, {method, userId, method}));
+    return changed > 0 ? forgetAppliedHeaders(userId) : Result<void>();
+}
+
+Result<void> SyncStore::forgetAppliedHeaders(UserId userId)
+{
+    return m_database.defer(u"UPDATE user_identity SET sync_hash = '' WHERE user_id = ? AND sync_hash <> ''"_s, {userId});
 }
 
 Result<void> SyncStore::setMethodOfRoles(UserId userId, const QString &method, const OrgRoles &roles)
@@ -56,7 +63,8 @@ Result<bool> SyncStore::setMarkedDisabled(UserId userId, const QString &method, 
 
 Result<qint64> SyncStore::endSessions(Transaction &transaction, UserId userId, const QString &method)
 {
-    TRY(m_database.execute(u"UPDATE user_identity SET sync_hash = '' WHERE user_id = ? AND sync_hash <> ''"_s, {userId}));
+    TRY(forgetAppliedHeaders(userId));
+    transaction.publish(u"session"_s, u"user %1"_s.arg(userId.value));
     if (method == "jwt"_L1)
         return 0;
     QString condition = u"user_id = ?"_s;
@@ -68,7 +76,6 @@ Result<qint64> SyncStore::endSessions(Transaction &transaction, UserId userId, c
         condition += " AND COALESCE(grant_uid, '') = ''"_L1;
     }
     TRY(m_database.execute(u"DELETE FROM sign_in_code WHERE "_s + condition, values));
-    transaction.publish(u"session"_s, u"user %1"_s.arg(userId.value));
     return m_database.execute(
         u"UPDATE user_session SET revoked_at = DBNOW, revoked_why = 'provider' WHERE revoked_at IS NULL AND "_s + condition, values);
 }

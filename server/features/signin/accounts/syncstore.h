@@ -21,8 +21,7 @@ public:
     Result<void> setMethodOfRoles(UserId userId, const QString &method, const OrgRoles &roles);
     /// Returns whether that is a change.
     Result<bool> setMarkedDisabled(UserId userId, const QString &method, bool isMarked);
-    /// Ends the sessions that @p method may have started, or all if it is empty, and returns their number. The user's next request with
-    /// a JWT or proxy headers is synchronised again.
+    /// Ends the sessions that @p method may have started, or all if it is empty, and returns their number.
     Result<qint64> endSessions(Transaction &transaction, UserId userId, const QString &method);
 
     Result<void> recordConflict(const ExternalUser &user, UserId existing);
@@ -33,6 +32,9 @@ public:
     Result<qint64> removeOldConflicts();
 
 private:
+    /// The user's next request with a JWT or proxy headers is synchronised again.
+    Result<void> forgetAppliedHeaders(UserId userId);
+
     Database &m_database;
 };
 

@@ -15,6 +15,8 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
+constexpr double skewSeconds = 60;
+
 tl::unexpected<Error> invalidToken(const UserText &reason)
 {
     return fail(ErrorCode::Unauthenticated, reason, u"jwt.invalid"_s);
@@ -89,9 +91,15 @@ Result<void> Jwt::checkIsSigned() const
     return {};
 }
 
+Millis Jwt::validFor(TimePoint now) const
+{
+    constexpr double year = Millis(std::chrono::years(1)).count();
+    const double expiry = claims()["exp"].number(std::numeric_limits<double>::infinity()) + skewSeconds;
+    return Millis(static_cast<qint64>(std::clamp(expiry * 1'000 - static_cast<double>(epochMillisOf(now)), 0.0, year)));
+}
+
 Result<void> Jwt::checkTimes(TimePoint now) const
 {
-    constexpr double skewSeconds = 60;
     const double seconds = static_cast<double>(epochMillisOf(now)) / 1'000;
     for (const char *name : {"exp", "nbf", "iat"}) {
         if (!claims()[name].isNull() && !claims()[name].isNumber())

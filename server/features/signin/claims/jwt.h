@@ -23,6 +23,8 @@ public:
     [[nodiscard]] Result<void> checkIsSigned() const;
     /// Checks `exp`, `nbf` and `iat` if they are present, and tolerates a minute of clock skew.
     [[nodiscard]] Result<void> checkTimes(TimePoint now) const;
+    /// How much longer checkTimes() accepts the token, up to a year.
+    [[nodiscard]] Millis validFor(TimePoint now) const;
     /// The claim must be @p expected, or a list that contains it.
     [[nodiscard]] Result<void> checkClaim(std::string_view name, const QString &expected) const;
 

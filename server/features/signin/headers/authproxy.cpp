@@ -3,6 +3,7 @@
 #include "api/describedjson.h"
 #include "base/try.h"
 #include "base/utf8.h"
+#include "features/identity/people/authproxyheaders.h"
 #include "features/signin/accounts/accountsync.h"
 
 #include <QRegularExpression>
@@ -11,10 +12,16 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
-AuthProxy::AuthProxy(MethodSettings settings) : m_settings(std::move(settings))
+AuthProxy::AuthProxy(MethodSettings settings, OwnFindings &warnings) : m_settings(std::move(settings)), m_groups(m_settings, warnings)
 {
-    for (const QString &entry : m_settings.list("headers"))
-        m_headers[entry.section(u':', 0, 0).toLower()] = entry.section(u':', 1).toLower().toStdString();
+    const QStringList fields = authProxyFields();
+    for (const QString &entry : m_settings.list("headers")) {
+        if (const QString field = entry.section(u':', 0, 0); fields.contains(field))
+            m_headers[field.toLower()] = entry.section(u':', 1).toLower().toStdString();
+        else if (m_isUsable)
+            qWarning().noquote() << u"[auth.proxy] headers: %1 is ignored; expected one of the fields %2"_s.arg(entry,
+                                                                                                                fields.join(u", "_s));
+    }
     m_headers[u"user"_s] = m_userHeader;
     for (const QString &entry : m_settings.list("whitelist")) {
         if (const auto network = Network::parse(entry.toStdString()))
@@ -44,7 +51,7 @@ Result<QString> AuthProxy::valueOf(const Request &request, const std::string &he
     return (value.isValidUtf8() ? QString::fromUtf8(value) : QString::fromLatin1(value)).trimmed();
 }
 
-Result<void> AuthProxy::read(const Request &request, OrgId defaultOrg, ExternalUser &user) const
+Result<void> AuthProxy::read(const Request &request, Database &database, OrgId defaultOrg, ExternalUser &user) const
 {
     QMap<QString, QString> values;
     std::map<QString, QString> shown;
@@ -67,8 +74,8 @@ Result<void> AuthProxy::read(const Request &request, OrgId defaultOrg, ExternalU
     else
         user.steps.push_back(
             {u"headers"_s, userText("signIn.step.noRoleHeader", u"No header gives a valid role, so roles are not synchronised."_s)});
-    if (m_headers.contains(u"groups"_s)) // it has the syntax of a list in the settings
-        user.groups = MethodSettings{.values = values}.list("groups");
+    if (m_headers.contains(u"groups"_s))
+        user.groups = TRY(m_groups.split(values.value(u"groups"_s), database));
     return {};
 }
 

@@ -13,17 +13,25 @@ using namespace std::chrono_literals;
 namespace mdash {
 namespace {
 
-/// Covers everything that decides the result of a sync.
+/// Covers everything that decides the result of a sync. Release 3 must get the same hash, or a mixed cluster would sync on every request.
 QString syncHashOf(const ClaimedUser &user, const MethodSettings &settings)
 {
-    const QStringList fields{user.login,
-                             user.email,
-                             user.name,
-                             user.role ? roleName(user.role->role) : QString(),
-                             QString::number(user.role && user.role->isServerAdmin),
-                             user.roles ? roleName(user.roles->begin()->second) : QString()};
-    return IdentitiesStore::hashOf(
-        fromUtf8(jsonOf(std::vector{fields, user.groups.value_or(QStringList()), user.orgGroups, settings.values.values()})));
+    QStringList fields{user.login,
+                       user.email,
+                       user.name,
+                       user.role ? roleName(user.role->role) : QString(),
+                       QString::number(user.role && user.role->isServerAdmin),
+                       user.roles ? roleName(user.roles->begin()->second) : QString()};
+    if (user.areRolesUnknown)
+        fields.append(u"unknown roles"_s);
+    if (!user.groups && !settings.text("groups_attribute_path").isEmpty())
+        fields.append(u"unknown groups"_s);
+    QStringList values;
+    for (const auto &[key, value] : settings.values.asKeyValueRange()) {
+        if (key != "groups_separator"_L1) // the groups already show its effect
+            values.append(value);
+    }
+    return IdentitiesStore::hashOf(fromUtf8(jsonOf(std::vector{fields, user.groups.value_or(QStringList()), user.orgGroups, values})));
 }
 
 } // namespace
@@ -31,23 +39,29 @@ QString syncHashOf(const ClaimedUser &user, const MethodSettings &settings)
 struct HeaderSignInWorker::Caller
 {
     [[nodiscard]] bool isUnchanged() const { return linked && linked->syncHash == hash; }
+    /// A refusal repeats with each request. Applying it clears the hash, after which it is applied only once a minute.
+    [[nodiscard]] bool isRefusalDue(RefusalLimit &limit) const
+    {
+        return limit.admit(user.method + user.subject, true) || (linked && !linked->syncHash.isEmpty());
+    }
     [[nodiscard]] Result<HeaderAuthentication> accept() const
     {
         if (!linked || linked->identity.isDisabled)
             return refuseDisabledUser();
-        return HeaderAuthentication{linked->identity, epochMillisOf(linked->now)};
+        return HeaderAuthentication{.identity = linked->identity, .now = epochMillisOf(linked->now), .validFor = validFor};
     }
 
     ClaimedUser user;
     QString address;
     OrgId wantedOrg;
+    std::optional<Millis> validFor;
     // Set by isSynced():
     QString hash;
     std::optional<HeaderUsersStore::Linked> linked;
 };
 
-HeaderSignInNode::HeaderSignInNode(NodeBase &, Dependencies deps)
-    : proxy(*deps.get<SignInSettingsNode>().current()->find(u"proxy"_s)),
+HeaderSignInNode::HeaderSignInNode(NodeBase &node, Dependencies deps)
+    : proxy(*deps.get<SignInSettingsNode>().current()->find(u"proxy"_s), node.warnings),
       jwt(*deps.get<SignInSettingsNode>().current()->find(u"jwt"_s), deps.get<OAuthNode>().connections)
 {}
 
@@ -77,11 +91,15 @@ Result<HeaderAuthentication> HeaderSignInWorker::authenticateJwt(const Jwt &toke
                                         return loaded;
                                     })};
     }
-    TRY(m_node.jwt.read(token, estimatedDatabaseTime(m_worker.node), caller.user));
+    const TimePoint now = estimatedDatabaseTime(m_worker.node);
+    TRY(m_node.jwt.read(token, now, caller.user));
+    caller.validFor = token.validFor(now);
     const bool isCurrent = TRY(isSynced(caller, settings, 1min));
     if (isCurrent)
         return caller.accept();
-    TRY(mapOrgRoles(m_worker.database, m_options, settings, caller.user));
+    const auto mapped = mapOrgRoles(m_worker.database, m_options, settings, caller.user);
+    caller.user.isRefusedByPolicy = caller.user.isRefusedByPolicy && caller.isRefusalDue(*m_options.refusals);
+    TRY(mapped);
     return syncAndAccept(caller);
 }
 
@@ -98,12 +116,13 @@ Result<HeaderAuthentication> HeaderSignInWorker::byProxy(const Request &request,
 Result<HeaderAuthentication> HeaderSignInWorker::authenticateProxy(const Request &request, Caller &caller)
 {
     const MethodSettings &settings = m_node.proxy.settings();
-    TRY(m_node.proxy.read(request, m_options.defaultOrg(), caller.user));
+    TRY(m_node.proxy.read(request, m_worker.database, m_options.defaultOrg(), caller.user));
     if (caller.user.subject.isEmpty())
         return {};
     const bool usesLdap = m_deps.get<SignInSettingsNode>().current()->usable(u"ldap"_s) != nullptr;
     // After an LDAP lookup, the request is authenticated again and must find its result.
     const Millis ttl = std::max<Millis>(std::chrono::minutes(settings.integer("sync_ttl")), usesLdap ? 2s : 0s);
+    caller.validFor = std::max<Millis>(ttl, 1min);
     const bool isCurrent = TRY(isSynced(caller, settings, ttl));
     if (isCurrent)
         return caller.accept();
@@ -147,6 +166,8 @@ Result<void> HeaderSignInWorker::syncWithDirectory(const Caller &caller, const R
     if (cannotSearch || (found && !*found))
         return sync(caller);
     if (found) {
+        if (!(*found)->mapping && caller.isRefusalDue(*m_options.refusals))
+            TRY(m_accounts.applyRefusal((*found)->user, caller.address));
         TRY((*found)->mapping);
         const UserId userId = TRY(m_accounts.apply((*found)->user, {caller.address}));
         IdentitiesStore identities(m_worker.database);

@@ -1,7 +1,6 @@
 #include "features/signin/settings/signinwarnings.h"
 
 #include "base/try.h"
-#include "features/identity/people/identitiesstore.h"
 #include "features/identity/people/organisationsstore.h"
 #include "features/identity/people/usersstore.h"
 #include "features/identity/sessions/administratorsstore.h"
@@ -96,11 +95,10 @@ Result<SignInAccounts> SignInAccounts::read(const Settings &file, Database &data
         const auto organisation = TRY(OrganisationsStore(database).findByName(file.text(u"auth.anonymous"_s, u"org_name"_s)));
         accounts.hasAnonymousOrg = organisation.has_value();
     }
-    const auto administrator = TRY(UsersStore(database).findByIdentifier(file.text(u"security"_s, u"admin_user"_s)));
-    if (administrator) {
-        const auto links = TRY(IdentitiesStore(database).ofUser(administrator->id));
-        std::ranges::transform(links, std::back_inserter(accounts.administratorMethods), &LinkedIdentity::method);
-    }
+    const CurrentSignInPolicy policy; // makes the store read the links, with the columns that check-config finds before an upgrade
+    const auto administrator = TRY(UsersStore(database, nullptr, &policy).findByIdentifier(file.text(u"security"_s, u"admin_user"_s)));
+    if (administrator)
+        accounts.administratorMethods = administrator->external.methods;
     return accounts;
 }
 
