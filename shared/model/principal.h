@@ -35,6 +35,8 @@ struct Principal
     [[nodiscard]] bool isSignedIn() const { return kind != Kind::Nobody; }
     /// A person: not anonymous, no token.
     [[nodiscard]] bool isUser() const { return kind == Kind::User; }
+    [[nodiscard]] bool isWithoutSession(UserId user) const { return isUser() && userId == user && !sessionId.isSet(); }
+    [[nodiscard]] bool hasExpiredAfter(std::chrono::milliseconds age) const { return validFor && age > *validFor; }
 };
 
 } // namespace mdash

@@ -11,6 +11,7 @@
 #include "features/dashboards/search/searchfeature.h"
 #include "features/dashboards/trash/trashfeature.h"
 #include "features/identity/sessions/sessionsfeature.h"
+#include "features/identity/sessions/signedoutuser.h"
 #include "features/operations/live/livecallersstore.h"
 #include "platform/cluster/eventbus.h"
 
@@ -31,8 +32,9 @@ std::vector<PeriodicJob> ResourcesNode::jobs(NodeBase &)
 
 void ResourcesNode::follow(EventBus &bus)
 {
-    for (const QString &topic : {u"dashboard"_s, u"folder"_s, u"playlist"_s, u"resource"_s})
+    for (const QString &topic : {u"dashboard"_s, u"folder"_s, u"playlist"_s, u"resource"_s, u"session"_s, u"permission"_s})
         bus.subscribe(topic, [this](const ReceivedEvent &) { watches.wake(); });
+    bus.subscribe(u"session"_s, [this](const ReceivedEvent &event) { watches.endWithoutSession(signedOutUser(event.payload)); });
 }
 
 void ResourcesNode::attach(PostTo<Worker> post)
@@ -53,6 +55,7 @@ struct ResourcesWorker::Parts
 {
     Parts(WorkerBase &worker, Dependencies deps)
         : callers(worker.database), lifetimes(deps.get<SessionsNode>().lifetimes),
+          authenticator(deps.get<SessionsWorker>().sessionAuthenticator),
           reader(worker.database, deps.get<ContentWorker>().tree, deps.get<ContentNode>().catalogue, deps.get<PermissionsWorker>().service),
           writer(worker.database, deps.get<ContentWorker>().tree, reader,
                  {deps.get<DashboardsWorker>().service, deps.get<FoldersWorker>().service, deps.get<PlaylistsWorker>().service,
@@ -65,6 +68,7 @@ struct ResourcesWorker::Parts
 
     LiveCallersStore callers;
     SessionLifetimes lifetimes;
+    const SessionAuthenticator &authenticator;
     ResourceReader reader;
     ResourceWriter writer;
     ResourcesRoutes routes;
@@ -92,6 +96,8 @@ Result<bool> ResourcesWorker::advance(ResourceWatch &watch)
     const auto live = TRY(m_parts->callers.living(requested, m_parts->lifetimes.absolute, m_parts->lifetimes.idle));
     if (!live.has(caller) || !live.hasRoleOf(caller))
         return fail(ErrorCode::Unauthenticated, u"the session, token or role is no longer valid"_s);
+    if (!live.dueForRefresh.empty())
+        static_cast<void>(m_parts->authenticator.external().refreshTokens(caller.sessionId));
     return watch.advance(m_parts->reader);
 }
 

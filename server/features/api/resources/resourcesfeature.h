@@ -18,6 +18,7 @@ struct PlaylistsWorker;
 struct ResourcesWorker;
 struct SearchWorker;
 struct SessionsNode;
+struct SessionsWorker;
 struct TrashWorker;
 
 struct ResourcesNode final : NodePartWithWorker<ResourcesWorker>, HasJobs
@@ -38,8 +39,8 @@ private:
 
 struct ResourcesWorker final : WorkerPart
 {
-    using Dependencies = Uses<ResourcesNode, SessionsNode, ContentNode, ContentWorker, PermissionsWorker, FoldersWorker, DashboardsWorker,
-                              SearchWorker, PlaylistsWorker, TrashWorker>;
+    using Dependencies = Uses<ResourcesNode, SessionsNode, SessionsWorker, ContentNode, ContentWorker, PermissionsWorker, FoldersWorker,
+                              DashboardsWorker, SearchWorker, PlaylistsWorker, TrashWorker>;
     ResourcesWorker(WorkerBase &worker, Dependencies deps);
     ~ResourcesWorker() override;
     void declare(Router &router) override;

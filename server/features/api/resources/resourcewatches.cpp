@@ -95,6 +95,8 @@ void ResourceWatches::tick()
     for (const auto &open : all()) {
         if (++open->age % maxIdleTicks == 0)
             open->wantsHeartbeat = true;
+        if (open->watch->request.caller.hasExpiredAfter(std::chrono::seconds(open->age.load())))
+            open->end();
         if (open->wantsHeartbeat || open->age > open->watch->request.seconds)
             open->isDue = true;
         schedule(open);
@@ -105,6 +107,14 @@ void ResourceWatches::endAll()
 {
     for (const auto &open : all())
         open->end();
+}
+
+void ResourceWatches::endWithoutSession(UserId user)
+{
+    for (const auto &open : all()) {
+        if (open->watch->request.caller.isWithoutSession(user))
+            open->end();
+    }
 }
 
 void ResourceWatches::expireAll()

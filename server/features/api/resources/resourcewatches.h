@@ -1,6 +1,7 @@
 #pragma once
 
 #include "base/error.h"
+#include "base/id.h"
 
 #include <functional>
 #include <memory>
@@ -28,6 +29,8 @@ public:
     void tick();
     /// Closes all watches. Their clients reconnect to another node.
     void endAll();
+    /// Closes the watches that a user opened without a session, so that their clients authenticate again.
+    void endWithoutSession(UserId user);
     /// Call when the database may have lost changes that were already sent. The clients then list again.
     void expireAll();
 

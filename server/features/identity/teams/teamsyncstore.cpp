@@ -3,6 +3,7 @@
 #include "features/identity/people/identitiesstore.h"
 #include "features/identity/people/namesstore.h"
 #include "features/identity/teams/teamgroupsstore.h"
+#include "platform/storage/affectedobjects.h"
 #include "platform/storage/batchwrite.h"
 
 #include <set>
@@ -16,6 +17,11 @@ namespace {
 QString groupHashOf(const QString &method, const QString &group)
 {
     return IdentitiesStore::hashOf(method == "ldap"_L1 ? u"i:"_s + group.toCaseFolded() : u"s:"_s + group);
+}
+
+ColumnValues syncedMemberRow(OrgId orgId, TeamId team, UserId user, const QString &method)
+{
+    return {{"org_id", orgId}, {"team_id", team}, {"user_id", user}, {"permission", 0}, {"is_external", true}, {"sync_method", method}};
 }
 
 /// A team that has groups, or of which the user is a synchronised member.
@@ -98,11 +104,11 @@ Result<TeamSyncStore::Changes> TeamSyncStore::syncUser(UserId userId, const QStr
             TRY(m_database.execute(u"UPDATE team_member SET sync_method = ? WHERE team_id = ? AND user_id = ?"_s, {method, id, userId}));
             continue;
         } else {
-            TRY(m_database.execute(u"INSERT INTO team_member (org_id, team_id, user_id, permission, is_external, sync_method, created_at)"
-                                   " VALUES (?, ?, ?, 0, 1, ?, DBNOW)"_s,
-                                   {synced.orgId, id, userId, method}));
+            const ColumnValues row = syncedMemberRow(synced.orgId, id, userId, method).with({{"created_at", SqlExpression{"DBNOW"}}});
+            TRY(m_database.execute(row.insertInto(u"team_member"_s), row.values()));
             changes.joined.append(synced.team.name);
         }
+        TRY(noteAffectedObject(m_database, "team", ObjectChange::Changed, QString::number(id.value), synced.team.name));
         m_transaction.publish(u"team"_s, QString::number(id.value));
     }
     return changes;
@@ -116,24 +122,38 @@ Result<void> TeamSyncStore::syncTeam(TeamId id)
     for (const QString &group : groups)
         hashes.insert(hashes.end(), {groupHashOf({}, group), groupHashOf(u"ldap"_s, group)});
     std::set<std::pair<UserId, QString>> entitled;
-    TRY(selectByKeys(m_database, u"SELECT user_id, method FROM identity_group WHERE group_hash IN %1"_s, {}, hashes,
-                     [&](const Row &row) { entitled.emplace(row.id<UserId>(0), row.text(1)); }));
-    SqlValues leaving;
-    TRY(m_database.forEach(u"SELECT user_id, sync_method FROM team_member WHERE team_id = ? AND sync_method <> ''"_s, {id},
-                           [&](const Row &row) {
-                               if (!entitled.contains({row.id<UserId>(0), row.text(1)}))
-                                   leaving.emplace_back(row.id<UserId>(0));
-                           }));
-    TRY(writeByKeys(m_database, u"DELETE FROM team_member WHERE team_id = ? AND user_id IN %1"_s, {id}, leaving));
+    std::map<UserId, ColumnValues> joining;
+    static constexpr Columns columns({"g.user_id", "g.method", "u.sign_in_method", "t.org_id", {"now", "DBNOW"}});
+    const QString sql = columns.select(u"FROM identity_group g JOIN user_account u ON u.id = g.user_id JOIN org_user o ON o.user_id = u.id"
+                                       " JOIN team t ON t.org_id = o.org_id WHERE t.id = ? AND g.group_hash IN %1"_s);
+    TRY(selectByKeys(m_database, sql, {id}, hashes, [&](const Row &row) {
+        const auto user = row.id<UserId>(columns["user_id"]);
+        const QString method = row.text(columns["method"]);
+        entitled.emplace(user, method);
+        if (method == row.text(columns["sign_in_method"])) // the groups of other methods are no longer kept up to date
+            joining.emplace(
+                user,
+                syncedMemberRow(row.id<OrgId>(columns["org_id"]), id, user, method).with({{"created_at", row.integer(columns["now"])}}));
+    }));
+    SqlValues changed;
+    TRY(m_database.forEach(u"SELECT user_id, sync_method FROM team_member WHERE team_id = ?"_s, {id}, [&](const Row &row) {
+        const auto user = row.id<UserId>(0);
+        if (row.text(1).isEmpty() || entitled.contains({user, row.text(1)}))
+            joining.erase(user);
+        else
+            changed.emplace_back(user);
+    }));
+    TRY(writeByKeys(m_database, u"DELETE FROM team_member WHERE team_id = ? AND user_id IN %1"_s, {id}, changed));
+    std::vector<ColumnValues> rows;
+    for (const auto &[user, row] : joining) {
+        rows.push_back(row);
+        changed.emplace_back(user);
+    }
+    TRY(insertRows(m_database, u"team_member"_s, rows));
     m_transaction.publish(u"team"_s, QString::number(id.value));
-    // The groups of other methods than the latest are no longer kept up to date, so they give no new membership.
-    return writeByKeys(m_database,
-                       u"INSERT INTO team_member (org_id, team_id, user_id, permission, is_external, sync_method, created_at)"
-                       " SELECT t.org_id, t.id, u.id, 0, 1, u.sign_in_method, DBNOW FROM team t JOIN org_user o ON o.org_id = t.org_id"
-                       " JOIN user_account u ON u.id = o.user_id WHERE t.id = ?"
-                       " AND NOT EXISTS (SELECT 1 FROM team_member m WHERE m.team_id = t.id AND m.user_id = u.id) AND EXISTS"
-                       " (SELECT 1 FROM identity_group g WHERE g.user_id = u.id AND g.method = u.sign_in_method AND g.group_hash IN %1)"_s,
-                       {id}, hashes);
+    return forKeyBatches({}, changed, [this](const QString &list, const SqlValues &users) {
+        return noteAffected(m_database, "user", ObjectChange::Changed, u"id IN "_s + list, users);
+    });
 }
 
 } // namespace mdash

@@ -251,7 +251,7 @@ void LiveHub::tick()
     }
     for (const auto &[key, member] : m_members) {
         const qint64 age = m_ticks - member.since;
-        if (const auto validFor = member.client->caller().validFor; validFor && std::chrono::seconds(age) > *validFor)
+        if (member.client->caller().hasExpiredAfter(std::chrono::seconds(age)))
             member.client->close(LiveEnd::reconnect, "the authentication has expired");
         if (member.client->isPushing())
             continue; // does not speak the protocol

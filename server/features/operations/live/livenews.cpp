@@ -68,7 +68,7 @@ void review(LiveHub &hub, bool checksDashboards)
 void reconnectWithoutSession(const LiveHub &hub, UserId user)
 {
     for (const auto &client : hub.clients()) {
-        if (const Principal &caller = client->caller(); caller.isUser() && caller.userId == user && !caller.sessionId.isSet())
+        if (client->caller().isWithoutSession(user))
             client->close(LiveEnd::reconnect, "the user was signed out");
     }
 }
