@@ -1,6 +1,5 @@
 #pragma once
 
-#include "features/identity/people/signinpolicy.h"
 #include "features/signin/accounts/accountsync.h"
 #include "features/signin/ldap/ldapstore.h"
 
@@ -10,20 +9,22 @@ namespace mdash {
 class LdapAccounts
 {
 public:
-    LdapAccounts(Database &database, const AccountOptions &options, const CurrentSignInPolicy &policy)
-        : store(database), sync(database, options), m_policy(policy)
-    {}
+    enum class Outcome {
+        Updated,
+        SignedOut, // the directory marks the account as disabled
+        OtherMethod, // nothing has changed, because the user's latest sign-in was not with LDAP
+        NoAccess, // nothing has changed yet; the caller decides whether to disable()
+    };
+
+    LdapAccounts(Database &database, const AccountOptions &options) : store(database), sync(database, options) {}
 
     /// Never creates a user, and leaves alone one whom an administrator has disabled.
-    Result<void> update(const LinkedLdapUser &linked, ExternalUser found, const SyncCause &cause);
+    Result<Outcome> update(const LinkedLdapUser &linked, const std::optional<LdapUser> &found, const SyncCause &cause);
     /// Returns whether the user is now disabled. The configured administrator and the last server administrator never are.
     Result<bool> disable(const LinkedLdapUser &linked);
 
     LdapStore store;
     AccountSync sync;
-
-private:
-    const CurrentSignInPolicy &m_policy;
 };
 
 } // namespace mdash

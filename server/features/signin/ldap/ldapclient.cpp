@@ -2,7 +2,6 @@
 
 #include "base/commontexts.h"
 #include "base/try.h"
-#include "features/signin/ldap/ldapgroups.h"
 
 #include <QLoggingCategory>
 
@@ -16,22 +15,33 @@ namespace {
 
 Q_LOGGING_CATEGORY(lcLdapClient, "mdash.ldap")
 
-QStringList ldapUserAttributes(const LdapServer &server)
+/// In ascending precedence. An error outranks an entry without access, because the failed server might have granted access.
+enum class LdapOutcome { Missing, Unmapped, Failed, Unreachable, Disabled, Admitted };
+
+LdapOutcome outcomeOfLookup(const LdapLookup &lookup)
 {
-    const LdapAttributes &wanted = server.attributes;
-    return {wanted.username, wanted.name, wanted.surname, wanted.email,
-            server.groupFilter.isEmpty() ? wanted.memberOf : server.groupFilterAttribute};
+    using enum LdapOutcome;
+    if (!lookup)
+        return lookup.error().code == ErrorCode::BadGateway ? Unreachable : Failed;
+    if (!*lookup)
+        return Missing;
+    if ((*lookup)->mapping)
+        return Admitted;
+    return (*lookup)->isMarkedDisabled ? Disabled : Unmapped;
 }
 
-/// Grafana accepts several filters in a row as alternatives.
-QString ldapUserFilter(const LdapServer &server)
+/// Asks for each of @p candidates until one has access.
+template<class Range, class Ask>
+LdapLookup bestLdapLookup(const Range &candidates, const Ask &ask)
 {
-    return u"(|%1)"_s.arg(server.searchFilter);
-}
-
-bool isInSearchBases(const QString &dn, const LdapServer &server)
-{
-    return std::ranges::any_of(server.searchBases, [&](const QString &base) { return isInLdapSubtree(dn, base); });
+    LdapLookup best;
+    for (const auto &candidate : candidates) {
+        if (LdapLookup found = ask(candidate); outcomeOfLookup(found) > outcomeOfLookup(best))
+            best = std::move(found);
+        if (outcomeOfLookup(best) == LdapOutcome::Admitted)
+            break;
+    }
+    return best;
 }
 
 } // namespace
@@ -44,97 +54,76 @@ QString LdapHostStatus::address() const
 LdapAuthentication LdapClient::authenticate(const QString &login, const Secret &password)
 {
     LdapAuthentication result;
-    const Query query = [&](LdapConnection &connection, const LdapServer &server) -> LdapLookup {
+    const Query query = [&](const LdapUserSearch &search) -> LdapLookup {
+        const LdapServer &server = search.server;
         std::optional<LdapUser> found;
         if (!server.bindsAsUser()) {
-            found = TRY(searchByLogin(connection, server, login));
+            found = TRY(search.byLogin(login));
             if (!found)
                 return std::nullopt;
+            result.hasDisabledEntry |= found->isMarkedDisabled;
         }
         result.wasPasswordSent = true;
-        const bool isAccepted = TRY(connection.bind(found ? found->entry.dn : fillLdapDn(server.bindDn, login), password));
+        const bool isAccepted = TRY(search.connection.bind(found ? found->entry.dn : fillLdapDn(server.bindDn, login), password));
         if (isAccepted)
-            return found ? found : searchByLogin(connection, server, login);
+            return found ? found : search.byLogin(login);
         result.wasPasswordRejected = true;
         return std::nullopt;
     };
-    result.user = onAllServers([&](const LdapServer &server) { return onAnyHost(server, query); });
+    result.user = bestLdapLookup(m_config.servers, [&](const LdapServer &server) { return onAnyHost(server, query); });
     m_connections.clear(); // they may no longer be bound as the search account
     return result;
 }
 
 LdapLookup LdapClient::find(const QString &login)
 {
-    return withoutPassword([&](LdapConnection &connection, const LdapServer &server) { return searchByLogin(connection, server, login); });
+    return withoutPassword([&](const LdapUserSearch &search) { return search.byLogin(login); });
 }
 
 LdapLookup LdapClient::find(const LinkedLdapUser &linked)
 {
-    auto found = TRY(withoutPassword([&](LdapConnection &connection, const LdapServer &server) -> LdapLookup {
-        for (const QString &dn : linked.dns) {
-            if (!isInSearchBases(dn, server))
-                continue;
-            const auto entry = TRY(connection.read(dn, wildcardLdapFilter(ldapUserFilter(server)), ldapUserAttributes(server)));
-            if (entry)
-                return withGroups(connection, server, *entry);
-        }
-        return std::nullopt;
-    }));
+    // All servers are asked for the DN first, because a search for an id may have to read the whole directory.
+    const auto findLinks = [&](auto how) {
+        return bestLdapLookup(linked.links, [&](const LdapLink &link) {
+            return withoutPassword([&](const LdapUserSearch &search) { return (search.*how)(link); });
+        });
+    };
+    auto found = TRY(bestLdapLookup(std::array{&LdapUserSearch::byDn, &LdapUserSearch::anywhere}, findLinks));
     if (!found)
-        found = TRY(find(linked.login));
-    return found && !linked.dns.contains(found->entry.dn) ? withRemovedDns(*found, linked) : found;
+        found = TRY(withoutPassword([&](const LdapUserSearch &search) { return search.byLogin(linked.login, linked.links); }));
+    return found && found->mapping && !linked.hasExactLinkTo(found->user) ? withRemovedLinks(*found, linked) : found;
 }
 
-LdapLookup LdapClient::withRemovedDns(LdapUser found, const LinkedLdapUser &holder)
+LdapLookup LdapClient::withRemovedLinks(LdapUser found, const LinkedLdapUser &holder)
 {
     // Such a server cannot be searched, but there a login binds as exactly one entry.
     const bool isSameBind = m_config.servers.size() == 1 && m_config.servers.front().bindsAsUser() &&
                             holder.login.compare(found.user.login, Qt::CaseInsensitive) == 0;
-    for (const QString &dn : holder.dns) {
-        const bool isOtherEntry =
-            TRY(isSameBind || comparableLdapDn(dn) == comparableLdapDn(found.entry.dn) ? Result<bool>(false) : mayExist(dn));
+    for (const LdapLink &link : holder.links) {
+        const bool isOtherEntry = TRY(isSameBind || link.refersTo(found.entry) ? Result<bool>(false) : mayExist(link));
         if (!isOtherEntry)
-            found.user.removedSubjects.append(dn);
+            found.user.removedSubjects.append(link.stableId.isEmpty() ? link.dn : link.stableId);
     }
     return found;
 }
 
-Result<bool> LdapClient::mayExist(const QString &dn)
+Result<bool> LdapClient::mayExist(const LdapLink &link)
 {
-    const Query read = [&](LdapConnection &connection, const LdapServer &server) -> LdapLookup {
-        const auto entry = TRY(
-            connection.read(dn, u"(|(objectClass=*)%1)"_s.arg(wildcardLdapFilter(ldapUserFilter(server))), {server.attributes.username}));
-        return entry ? std::optional(LdapUser{.entry = *entry}) : std::nullopt;
-    };
     for (const LdapServer &server : m_config.servers) {
-        if (!isInSearchBases(dn, server))
+        if (!isInLdapSubtrees(link.dn, server.searchBases) && (server.bindsAsUser() || link.stableId.isEmpty()))
             continue;
         if (server.bindsAsUser())
             return true;
-        const auto found = TRY(onAnyHost(server, read));
+        const auto found = TRY(onAnyHost(server, [&](const LdapUserSearch &search) { return search.locate(link); }));
         if (found)
             return true;
     }
     return false;
 }
 
-/// Returns the first user with access. Failing that, an error takes precedence, because that server might have granted access.
-LdapLookup LdapClient::onAllServers(const std::function<LdapLookup(const LdapServer &)> &ask)
-{
-    LdapLookup result;
-    for (const LdapServer &server : m_config.servers) {
-        LdapLookup found = ask(server);
-        if (found && *found && (*found)->mapping)
-            return found;
-        if (!found ? result || found.error().code == ErrorCode::BadGateway : result && !*result)
-            result = std::move(found);
-    }
-    return result;
-}
-
 LdapLookup LdapClient::withoutPassword(const Query &query)
 {
-    return onAllServers([&](const LdapServer &server) -> LdapLookup {
+    return bestLdapLookup(m_config.servers, [&](const LdapServer &server) -> LdapLookup {
         if (server.bindsAsUser())
             return fail(ErrorCode::InvalidInput,
                         userText("ldap.needsSearchAccount",
@@ -146,13 +135,15 @@ LdapLookup LdapClient::withoutPassword(const Query &query)
 
 LdapLookup LdapClient::onAnyHost(const LdapServer &server, const Query &query)
 {
+    if (m_unreachable.contains(&server))
+        return tl::unexpected(m_unreachable.at(&server));
     auto &connection = m_connections[&server];
     LdapLookup found;
-    if (connection && (found = query(*connection, server)))
+    if (connection && (found = query({m_config, server, *connection})))
         return found;
     for (const QString &host : server.hosts) {
         connection = std::make_unique<LdapConnection>(server, m_isCancelled);
-        found = connection->open(host).and_then([&] { return query(*connection, server); });
+        found = connection->open(host).and_then([&] { return query({m_config, server, *connection}); });
         if (found)
             break;
         connection.reset();
@@ -161,30 +152,8 @@ LdapLookup LdapClient::onAnyHost(const LdapServer &server, const Query &query)
         if (found.error().code != ErrorCode::BadGateway)
             break;
     }
-    return found;
-}
-
-LdapLookup LdapClient::searchByLogin(LdapConnection &connection, const LdapServer &server, const QString &login)
-{
-    for (const QString &base : server.searchBases) {
-        const auto entries = TRY(connection.search(base, fillLdapFilter(ldapUserFilter(server), login), ldapUserAttributes(server)));
-        if (entries.size() > 1)
-            return fail(ErrorCode::Unprocessable,
-                        userText("ldap.ambiguous", u"search_filter matches more than one entry: \"%1\" and \"%2\""_s, entries[0].dn,
-                                 entries[1].dn));
-        if (!entries.empty())
-            return withGroups(connection, server, entries.front());
-    }
-    return std::nullopt;
-}
-
-LdapLookup LdapClient::withGroups(LdapConnection &connection, const LdapServer &server, const LdapEntry &entry)
-{
-    const QStringList groups = TRY(findLdapGroups(connection, server, entry));
-    LdapUser found = mapLdapUser(m_config, server, entry, groups);
-    if (found.user.login.isEmpty())
-        return fail(ErrorCode::Unprocessable, userText("ldap.missingAttribute", u"the LDAP entry \"%1\" has no attribute \"%2\""_s,
-                                                       entry.dn, server.attributes.username));
+    if (outcomeOfLookup(found) == LdapOutcome::Unreachable)
+        m_unreachable.emplace(&server, found.error());
     return found;
 }
 

@@ -1,18 +1,14 @@
 #pragma once
 
-#include "features/signin/ldap/ldapconnection.h"
-#include "features/signin/ldap/ldapuser.h"
+#include "features/signin/ldap/ldapusersearch.h"
 
 namespace mdash {
-
-/// Nothing means that every server responded, and none has the user. An error is BadGateway if a server is unreachable, InvalidInput if it
-/// cannot be searched without the user's password, and otherwise Unprocessable.
-using LdapLookup = Result<std::optional<LdapUser>>;
 
 struct LdapAuthentication
 {
     LdapLookup user; // the user whose password was accepted
     bool wasPasswordSent = false, wasPasswordRejected = false;
+    bool hasDisabledEntry = false; // whatever the password
 };
 
 struct LdapHostStatus
@@ -24,7 +20,8 @@ struct LdapHostStatus
     [[nodiscard]] QString address() const;
 };
 
-/// Queries the servers in order, and keeps its connections for further lookups. Blocking, for one thread.
+/// Queries the servers in order, and keeps its connections for further lookups. It does not try an unreachable server again.
+/// Blocking, for one thread.
 class LdapClient
 {
 public:
@@ -32,26 +29,24 @@ public:
 
     [[nodiscard]] LdapAuthentication authenticate(const QString &login, const Secret &password);
     [[nodiscard]] LdapLookup find(const QString &login);
-    /// Looks for the DN first, because the search filter need not match the stored login.
+    /// Looks for the DN, then for the stable id, and last for the login, which may lead to another person's entry.
     [[nodiscard]] LdapLookup find(const LinkedLdapUser &linked);
-    /// Adds those DNs of @p holder to `removedSubjects` that no server has, which distinguishes a moved entry from a second one.
-    [[nodiscard]] LdapLookup withRemovedDns(LdapUser found, const LinkedLdapUser &holder);
+    /// Adds those links of @p holder to `removedSubjects` that no server has, which distinguishes a moved entry from a second one.
+    [[nodiscard]] LdapLookup withRemovedLinks(LdapUser found, const LinkedLdapUser &holder);
     /// Checks all hosts in parallel.
     [[nodiscard]] std::vector<LdapHostStatus> status() const;
 
 private:
-    using Query = std::function<LdapLookup(LdapConnection &, const LdapServer &)>;
+    using Query = std::function<LdapLookup(const LdapUserSearch &)>;
 
-    Result<bool> mayExist(const QString &dn);
-    LdapLookup onAllServers(const std::function<LdapLookup(const LdapServer &)> &ask);
+    Result<bool> mayExist(const LdapLink &link);
     LdapLookup withoutPassword(const Query &query);
     LdapLookup onAnyHost(const LdapServer &server, const Query &query);
-    LdapLookup searchByLogin(LdapConnection &connection, const LdapServer &server, const QString &login);
-    LdapLookup withGroups(LdapConnection &connection, const LdapServer &server, const LdapEntry &entry);
 
     const LdapConfig &m_config;
     const std::atomic<bool> &m_isCancelled;
     std::map<const LdapServer *, std::unique_ptr<LdapConnection>> m_connections;
+    std::map<const LdapServer *, Error> m_unreachable;
 };
 
 } // namespace mdash

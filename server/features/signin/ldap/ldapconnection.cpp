@@ -2,6 +2,7 @@
 
 #include "base/commontexts.h"
 #include "base/try.h"
+#include "features/signin/ldap/ldapidentifiers.h"
 
 #include <QScopeGuard>
 
@@ -12,6 +13,8 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
+
+constexpr auto missingLdapBaseId = "ldap.noSuchObject"_L1;
 
 QByteArray bytesOfBerval(const berval &value)
 {
@@ -32,8 +35,9 @@ int decodeLdapEntry(LDAP *handle, LDAPMessage *message, LdapEntry &entry)
     while (code == LDAP_SUCCESS && name.bv_val) {
         berval *values = nullptr;
         code = ldap_get_attribute_ber(handle, message, cursor, &name, &values);
+        const QString attribute = QString::fromUtf8(bytesOfBerval(name));
         for (const berval *value = values; value && value->bv_val; ++value)
-            entry.attributes[QString::fromUtf8(bytesOfBerval(name))].append(QString::fromUtf8(bytesOfBerval(*value)));
+            entry.attributes[attribute].append(ldapValueText(attribute, bytesOfBerval(*value)));
         ber_memfree(values);
     }
     ber_free(cursor, 0);
@@ -192,6 +196,28 @@ int LdapConnection::fetchPage(Query &query)
     return code == LDAP_SUCCESS ? decodeLdapPageCookie(m_handle, response, query.cookie) : code;
 }
 
+/// Active Directory returns a long attribute in parts, from "memberOf;range=0-1499" to a name that ends with "-*".
+Result<void> LdapConnection::fetchRemainingValues(LdapEntry &entry)
+{
+    for (QString part : entry.attributes.keys().filter(u";range="_s, Qt::CaseInsensitive)) {
+        const QString name = part.section(u';', 0, 0);
+        QStringList values = entry.attributes.take(part);
+        while (!part.endsWith(u'*')) {
+            const QString next = u"%1;range=%2-"_s.arg(name, QString::number(part.section(u'-', -1).toUInt() + 1ULL));
+            Query query{entry.dn, LDAP_SCOPE_BASE, u"(objectClass=*)"_s, {next + u'*'}};
+            TRY(check(fetchPage(query), query.description()));
+            part = query.entries.empty() ? QString() : query.entries.front().attributes.keys().filter(next, Qt::CaseInsensitive).value(0);
+            if (part.isEmpty())
+                return fail(
+                    ErrorCode::Unprocessable,
+                    userText("ldap.partialGroups", u"the server returned only some groups of \"%1\". Set group_search_filter"_s, entry.dn));
+            values += query.entries.front().attributes.value(part);
+        }
+        entry.attributes[name] += values;
+    }
+    return {};
+}
+
 Result<std::vector<LdapEntry>> LdapConnection::search(const QString &base, const QString &filter, const QStringList &attributes)
 {
     m_socket.beginOperation();
@@ -199,6 +225,8 @@ Result<std::vector<LdapEntry>> LdapConnection::search(const QString &base, const
     do {
         TRY(check(fetchPage(query), query.description()));
     } while (!query.cookie.isEmpty());
+    for (LdapEntry &entry : query.entries)
+        TRY(fetchRemainingValues(entry));
     return std::move(query.entries);
 }
 
@@ -209,6 +237,8 @@ Result<std::optional<LdapEntry>> LdapConnection::read(const QString &dn, const Q
     const int code = fetchPage(query);
     if (code != LDAP_NO_SUCH_OBJECT && code != LDAP_REFERRAL && code != LDAP_INVALID_DN_SYNTAX)
         TRY(check(code, query.description()));
+    for (LdapEntry &entry : query.entries)
+        TRY(fetchRemainingValues(entry));
     return query.entries.empty() ? std::nullopt : std::optional(query.entries.front());
 }
 
@@ -221,8 +251,13 @@ Result<void> LdapConnection::check(int code, const UserText &operation) const
     if (code == LDAP_SERVER_DOWN || code == LDAP_DECODING_ERROR)
         return fail(ErrorCode::BadGateway, userText("ldap.invalidResponse", u"the response is not valid LDAP. Check port and use_ssl"_s));
     const bool isOfHost = code == LDAP_BUSY || code == LDAP_UNAVAILABLE || code == LDAP_PROTOCOL_ERROR;
-    return fail(isOfHost ? ErrorCode::BadGateway : ErrorCode::Unprocessable,
-                withLabel(operation, QString::fromUtf8(ldap_err2string(code))));
+    return fail(isOfHost ? ErrorCode::BadGateway : ErrorCode::Unprocessable, withLabel(operation, QString::fromUtf8(ldap_err2string(code))),
+                code == LDAP_NO_SUCH_OBJECT ? missingLdapBaseId : QString());
+}
+
+bool isMissingLdapBase(const Error &error)
+{
+    return error.messageId == missingLdapBaseId;
 }
 
 } // namespace mdash

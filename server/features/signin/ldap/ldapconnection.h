@@ -33,6 +33,7 @@ private:
     Result<void> attach();
     [[nodiscard]] int sendBind(const QString &dn, const Secret &password);
     [[nodiscard]] int fetchPage(Query &query);
+    Result<void> fetchRemainingValues(LdapEntry &entry);
     Result<void> check(int code, const UserText &operation) const;
 
     const LdapServer &m_server;
@@ -40,5 +41,8 @@ private:
     UserText m_socketError;
     ::ldap *m_handle = nullptr;
 };
+
+/// Whether a search failed because its base does not exist.
+[[nodiscard]] bool isMissingLdapBase(const Error &error);
 
 } // namespace mdash

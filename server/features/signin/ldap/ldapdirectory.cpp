@@ -18,7 +18,7 @@ Result<std::shared_ptr<const LdapConfig>> usableLdapConfig(const SignInSettings 
     return std::make_shared<const LdapConfig>(std::move(config));
 }
 
-Result<std::optional<LinkedLdapUser>> holderWithOtherDns(LdapStore store, const LdapLookup &lookup)
+Result<std::optional<LinkedLdapUser>> holderWithOtherLinks(LdapStore store, const LdapLookup &lookup)
 {
     const auto found = TRY(lookup);
     if (!found)
@@ -26,7 +26,7 @@ Result<std::optional<LinkedLdapUser>> holderWithOtherDns(LdapStore store, const 
     auto holder = TRY(store.user(found->user.login.trimmed()));
     if (!holder)
         holder = TRY(store.user(found->user.email.trimmed()));
-    return holder && !holder->dns.contains(found->entry.dn) ? holder : std::nullopt;
+    return holder && !holder->hasExactLinkTo(found->user) ? holder : std::nullopt;
 }
 
 } // namespace
@@ -53,10 +53,10 @@ LdapDirectory::Snapshot LdapDirectory::current()
 
 QFuture<LdapLookup> LdapDirectory::find(const QString &login, Worker &worker, LdapStore store)
 {
-    return withRemovedDns(run([login](LdapClient &client) { return client.find(login); }), worker, store);
+    return withRemovedLinks(run([login](LdapClient &client) { return client.find(login); }), worker, store);
 }
 
-QFuture<LdapLookup> LdapDirectory::withRemovedDns(const QFuture<LdapLookup> &pending, Worker &worker, LdapStore store)
+QFuture<LdapLookup> LdapDirectory::withRemovedLinks(const QFuture<LdapLookup> &pending, Worker &worker, LdapStore store)
 {
     const auto promise = std::make_shared<QPromise<LdapLookup>>();
     promise->start();
@@ -65,9 +65,9 @@ QFuture<LdapLookup> LdapDirectory::withRemovedDns(const QFuture<LdapLookup> &pen
         promise->finish();
     };
     const auto check = [this, store, finish](const LdapLookup &lookup) {
-        const auto holder = holderWithOtherDns(store, lookup);
+        const auto holder = holderWithOtherLinks(store, lookup);
         if (holder && *holder)
-            whenFinished(run([lookup, holder](LdapClient &client) { return client.withRemovedDns(**lookup, **holder); }), finish);
+            whenFinished(run([lookup, holder](LdapClient &client) { return client.withRemovedLinks(**lookup, **holder); }), finish);
         else
             finish(holder ? lookup : tl::unexpected(holder.error()));
     };

@@ -27,11 +27,11 @@ public:
     /// Cancels the calls in progress.
     void stop();
 
-    /// Looks a user up without a password, followed by withRemovedDns().
+    /// Looks a user up without a password, followed by withRemovedLinks().
     [[nodiscard]] QFuture<LdapLookup> find(const QString &login, Worker &worker, LdapStore store);
-    /// If the entry's login or address belongs to an account with other DNs, asks the servers whether those still exist. @p store is
+    /// If the entry's login or address belongs to an account with other links, asks the servers whether those still exist. @p store is
     /// used on @p worker.
-    [[nodiscard]] QFuture<LdapLookup> withRemovedDns(const QFuture<LdapLookup> &pending, Worker &worker, LdapStore store);
+    [[nodiscard]] QFuture<LdapLookup> withRemovedLinks(const QFuture<LdapLookup> &pending, Worker &worker, LdapStore store);
 
     /// Runs @p task, which takes an LdapClient and returns a Result. Fails with BadGateway if too many calls are waiting.
     template<class Task, class Out = std::invoke_result_t<Task, LdapClient &>>

@@ -54,10 +54,20 @@ QString comparableLdapDn(const QString &dn)
     return (normal && !dn.contains(QChar()) ? QString::fromUtf8(normal) : dn).toLower();
 }
 
-bool isInLdapSubtree(const QString &dn, const QString &base)
+bool isInLdapSubtrees(const QString &dn, const QStringList &bases)
 {
     // The comparable form has "\2c" for a comma within a value.
-    return base.isEmpty() || comparableLdapDn(dn).prepend(u',').endsWith(comparableLdapDn(base).prepend(u','));
+    return !dn.isEmpty() && std::ranges::any_of(bases, [&](const QString &base) {
+        return base.isEmpty() || comparableLdapDn(dn).prepend(u',').endsWith(comparableLdapDn(base).prepend(u','));
+    });
+}
+
+QString ldapDomainOf(const QString &dn)
+{
+    QStringList components = comparableLdapDn(dn).split(u',');
+    while (components.size() > 1 && !components.front().startsWith("dc="_L1))
+        components.removeFirst();
+    return components.join(u',');
 }
 
 } // namespace mdash

@@ -23,6 +23,8 @@ struct LdapEntry
 [[nodiscard]] QString fillLdapDn(QString pattern, const QString &value);
 /// A form that is equal for different spellings of one DN. Other text is only converted to lower case.
 [[nodiscard]] QString comparableLdapDn(const QString &dn);
-[[nodiscard]] bool isInLdapSubtree(const QString &dn, const QString &base);
+[[nodiscard]] bool isInLdapSubtrees(const QString &dn, const QStringList &bases);
+/// The end of @p dn from its first `dc=`, or else its last component.
+[[nodiscard]] QString ldapDomainOf(const QString &dn);
 
 } // namespace mdash

@@ -50,8 +50,7 @@ private:
 };
 
 LdapNode::LdapNode(NodeBase &node, Dependencies deps)
-    : directory(deps.get<SignInSettingsNode>()), m_node(node), m_options(deps.get<AccountsNode>().options),
-      m_policy(deps.get<PeopleNode>().signInPolicy), m_gate(std::make_shared<Gate>())
+    : directory(deps.get<SignInSettingsNode>()), m_node(node), m_options(deps.get<AccountsNode>().options), m_gate(std::make_shared<Gate>())
 {
     deps.get<SessionsNode>().directory = [this]() -> std::optional<PasswordDirectory> {
         const auto snapshot = directory.current();
@@ -101,7 +100,7 @@ void LdapNode::tick()
         return;
     const auto config = directory.current().config.value_or(nullptr);
     if (config && config->syncSchedule && !m_syncJob)
-        m_syncJob = std::make_unique<LdapSyncJob>(m_node, directory, m_options, m_policy);
+        m_syncJob = std::make_unique<LdapSyncJob>(m_node, directory, m_options);
     const UserText warning = config ? joinTexts(config->warnings, u"; "_s) : UserText();
     if (std::exchange(m_warning, warning) == warning)
         return;
@@ -114,8 +113,7 @@ void LdapNode::tick()
 }
 
 LdapWorker::LdapWorker(WorkerBase &worker, Dependencies deps)
-    : accounts(worker.database, deps.get<AccountsNode>().options, deps.get<PeopleNode>().signInPolicy),
-      signIn(deps.get<LdapNode>().directory, accounts, worker.worker),
+    : accounts(worker.database, deps.get<AccountsNode>().options), signIn(deps.get<LdapNode>().directory, accounts, worker.worker),
       routes(worker, deps.get<LdapNode>().directory, accounts, deps.get<SignInSettingsNode>())
 {}
 

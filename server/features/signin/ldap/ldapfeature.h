@@ -16,7 +16,7 @@ struct LdapWorker;
 
 struct LdapNode final : NodePartWithWorker<LdapWorker>
 {
-    using Dependencies = Uses<PeopleNode, SessionsNode, SignInSettingsNode, AccountsNode>;
+    using Dependencies = Uses<SessionsNode, SignInSettingsNode, AccountsNode>;
     LdapNode(NodeBase &node, Dependencies deps);
 
     /// Looks a user up without a password. Fails with InvalidInput if the settings do not allow that, and otherwise as publicLdapError().
@@ -36,7 +36,6 @@ private:
 
     NodeBase &m_node;
     const AccountOptions &m_options;
-    const CurrentSignInPolicy &m_policy;
     const std::shared_ptr<Gate> m_gate;
 
     // Main thread:
@@ -47,7 +46,7 @@ private:
 
 struct LdapWorker final : WorkerPart
 {
-    using Dependencies = Uses<PeopleNode, SignInSettingsNode, AccountsNode, LdapNode>;
+    using Dependencies = Uses<SignInSettingsNode, AccountsNode, LdapNode>;
     LdapWorker(WorkerBase &worker, Dependencies deps);
     void declare(Router &router) override { routes.declare(router); }
 

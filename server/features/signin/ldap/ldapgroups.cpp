@@ -2,6 +2,7 @@
 
 #include "base/duration.h"
 #include "base/try.h"
+#include "features/signin/ldap/ldapidentifiers.h"
 
 #include <QSet>
 
@@ -22,6 +23,7 @@ public:
             return fail(ErrorCode::Unprocessable,
                         userText("ldap.missingAttribute", u"the LDAP entry \"%1\" has no attribute \"%2\""_s, user.dn, key));
         TRY(m_server.groupFilter.isEmpty() ? addListedIn(user) : addSearchResults(user.value(key)));
+        TRY(addPrimaryGroup(user));
         const QDeadlineTimer deadline(m_server.timeout);
         while (m_server.hasNestedGroups && !m_unvisited.isEmpty()) {
             if (deadline.hasExpired())
@@ -54,20 +56,40 @@ private:
 
     Result<void> addListedIn(const LdapEntry &entry)
     {
-        // Active Directory renames an attribute of which it returns only the first values.
-        if (!entry.attributes.keys().filter(u";range="_s, Qt::CaseInsensitive).isEmpty())
-            return fail(
-                ErrorCode::Unprocessable,
-                userText("ldap.partialGroups", u"the server returned only some groups of \"%1\". Set group_search_filter"_s, entry.dn));
         for (const QString &group : entry.values(m_server.attributes.memberOf))
             add(group, group);
         return {};
     }
 
-    Result<void> addSearchResults(const QString &memberValue)
+    Result<void> addPrimaryGroup(const LdapEntry &user)
+    {
+        const QString filter = primaryLdapGroupFilter(user);
+        const bool searchesGroups = !m_server.groupFilter.isEmpty();
+        if (filter.isEmpty() || (!searchesGroups && m_server.attributes.memberOf.isEmpty()))
+            return {};
+        const QString name = searchesGroups ? nameAttribute() : u"dn"_s;
+        auto found = m_connection.search(ldapDomainOf(user.dn), filter, {name});
+        if (!found && isMissingLdapBase(found.error())) // the search account may not see the whole domain
+            return {};
+        const auto groups = TRY(std::move(found));
+        for (const LdapEntry &group : groups) {
+            add(group.dn, !searchesGroups || isInLdapSubtrees(group.dn, m_server.groupBases) ? group.value(name) : QString());
+            if (m_server.groupFilter.contains(":1.2.840.113556.1.4.1941:"_L1)) // the matching rule for nested groups
+                TRY(addSearchResults(group.dn));
+        }
+        return {};
+    }
+
+    /// The attribute that names a group in the results of group_search_filter.
+    [[nodiscard]] QString nameAttribute() const
     {
         const QString &configured = m_server.attributes.memberOf;
-        const QString name = configured.isEmpty() || configured.compare("memberOf"_L1, Qt::CaseInsensitive) == 0 ? u"dn"_s : configured;
+        return configured.isEmpty() || configured.compare("memberOf"_L1, Qt::CaseInsensitive) == 0 ? u"dn"_s : configured;
+    }
+
+    Result<void> addSearchResults(const QString &memberValue)
+    {
+        const QString name = nameAttribute();
         for (const QString &base : m_server.groupBases) {
             const auto groups = TRY(m_connection.search(base, fillLdapFilter(m_server.groupFilter, memberValue), {name}));
             for (const LdapEntry &group : groups)

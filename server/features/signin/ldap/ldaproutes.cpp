@@ -115,9 +115,16 @@ Reply LdapRoutes::sync(const Request &request, const Principal &)
 Result<Response> LdapRoutes::applyLookup(const LinkedLdapUser &linked, const LdapLookup &lookup, const SyncCause &cause)
 {
     const auto found = TRY(lookup);
-    if (found && found->mapping) {
-        TRY(m_accounts.update(linked, found->user, cause));
-        return Response::message("User synced successfully");
+    const auto outcome = TRY(m_accounts.update(linked, found, cause));
+    switch (outcome) {
+    case LdapAccounts::Outcome::Updated: return Response::message("User synced successfully");
+    case LdapAccounts::Outcome::SignedOut:
+        return fail(ErrorCode::InvalidInput,
+                    userText("ldap.userSignedOut", u"%1 is disabled or has expired in LDAP, and was signed out"_s, linked.login));
+    case LdapAccounts::Outcome::OtherMethod:
+        return fail(ErrorCode::InvalidInput,
+                    userText("ldap.otherMethod", u"%1 last signed in with another method, and was not changed"_s, linked.login));
+    case LdapAccounts::Outcome::NoAccess: break;
     }
     const bool isDisabled = TRY(m_accounts.disable(linked));
     return fail(ErrorCode::InvalidInput,

@@ -29,18 +29,33 @@ QFuture<DirectoryVerdict> LdapSignIn::verify(const PasswordAttempt &attempt)
     const auto pending = m_directory.run([login, password = attempt.password, linked = *stored](LdapClient &client) -> Result<Checked> {
         const auto isMissing = [](const LdapLookup &lookup) { return lookup && !*lookup; };
         const LdapAuthentication result = client.authenticate(login, password);
-        const bool isRemoved = linked && !result.wasPasswordSent && isMissing(result.user) && isMissing(client.find(*linked));
-        return Checked{result, isRemoved ? linked : std::nullopt};
+        if (linked && (result.hasDisabledEntry || (!result.wasPasswordSent && isMissing(result.user)))) {
+            if (const LdapLookup own = client.find(*linked); isMissing(own) || (own && (*own)->isMarkedDisabled))
+                return Checked{result, linked, *own};
+        }
+        return Checked{result};
     });
     const auto entry = whenFinished(pending, [](const Result<Checked> &checked) {
         return checked.and_then([](const Checked &each) { return each.authentication.user; });
     });
-    const auto completed = m_directory.withRemovedDns(entry, m_worker, m_accounts.store);
+    const auto completed = m_directory.withRemovedLinks(entry, m_worker, m_accounts.store);
     return continueOn(m_worker, completed, [this, attempt, pending](const LdapLookup &lookup) {
         Checked checked = pending.result().value_or(Checked());
         checked.authentication.user = lookup;
         return conclude(attempt, checked);
     });
+}
+
+Result<void> LdapSignIn::endAccess(const Checked &checked, const SyncCause &cause)
+{
+    if (!checked.removed) {
+        const LdapLookup &accepted = checked.authentication.user;
+        return accepted && *accepted ? m_accounts.sync.applyRefusal((*accepted)->user, cause.address) : Result<void>();
+    }
+    const auto outcome = TRY(m_accounts.update(*checked.removed, checked.disabledEntry, cause));
+    if (outcome == LdapAccounts::Outcome::NoAccess)
+        TRY(m_accounts.disable(*checked.removed));
+    return {};
 }
 
 DirectoryVerdict LdapSignIn::conclude(const PasswordAttempt &attempt, const Checked &checked)
@@ -51,20 +66,19 @@ DirectoryVerdict LdapSignIn::conclude(const PasswordAttempt &attempt, const Chec
         verdict.isOutage = lookup.error().code == ErrorCode::BadGateway && !checked.authentication.wasPasswordSent;
         return verdict;
     }
-    if (checked.removed) {
-        if (const auto disabled = m_accounts.disable(*checked.removed); !disabled)
-            return {.refusal = disabled.error()};
-    }
+    const SyncCause cause{QString::fromStdString(attempt.address), attempt.startsSession};
+    if (const auto ended = endAccess(checked, cause); !ended)
+        return {.refusal = ended.error()};
     if (!lookup || !*lookup)
         return {};
     const LdapUser &found = **lookup;
-    const SyncCause cause{QString::fromStdString(attempt.address), attempt.startsSession};
     const Result<UserId> userId = found.mapping.and_then([&] { return m_accounts.sync.apply(found.user, cause); });
     return userId ? DirectoryVerdict{.userId = *userId} : refuse(attempt, found.user, userId.error());
 }
 
-DirectoryVerdict LdapSignIn::refuse(const PasswordAttempt &attempt, const ExternalUser &user, const Error &reason)
+DirectoryVerdict LdapSignIn::refuse(const PasswordAttempt &attempt, ExternalUser user, const Error &reason)
 {
+    user.isRefusedByPolicy = false; // already applied; the record is written later, perhaps after a successful sign-in
     const auto record = [this, user, reason, address = QString::fromStdString(attempt.address)] {
         m_accounts.sync.recordRefusal(user, reason, address);
     };

@@ -21,10 +21,12 @@ private:
     struct Checked
     {
         LdapAuthentication authentication;
-        std::optional<LinkedLdapUser> removed; // a known user whom no server has
+        std::optional<LinkedLdapUser> removed; // a known user whom no server has, or whose entry is disabled
+        std::optional<LdapUser> disabledEntry;
     };
+    Result<void> endAccess(const Checked &checked, const SyncCause &cause);
     [[nodiscard]] DirectoryVerdict conclude(const PasswordAttempt &attempt, const Checked &checked);
-    [[nodiscard]] DirectoryVerdict refuse(const PasswordAttempt &attempt, const ExternalUser &user, const Error &reason);
+    [[nodiscard]] DirectoryVerdict refuse(const PasswordAttempt &attempt, ExternalUser user, const Error &reason);
 
     LdapDirectory &m_directory;
     LdapAccounts &m_accounts;

@@ -10,14 +10,14 @@ namespace mdash {
 
 Result<std::vector<LinkedLdapUser>> LdapStore::usersWhere(const QString &condition, const SqlValues &values)
 {
-    const QString sql = u"SELECT u.id, u.login, u.is_disabled, i.disabled_by_sync, i.subject FROM user_identity i"
+    const QString sql = u"SELECT u.id, u.login, u.is_disabled, i.disabled_by_sync, i.subject, i.stable_id FROM user_identity i"
                         " JOIN user_account u ON u.id = i.user_id WHERE i.method = 'ldap' %1 ORDER BY u.id"_s;
     std::vector<LinkedLdapUser> found;
     TRY(m_database.forEach(sql.arg(condition), values, [&](const Row &row) {
         if (found.empty() || found.back().id != row.id<UserId>(0))
             found.push_back({row.id<UserId>(0), row.text(1), {}, row.truth(2), row.truth(3)});
-        if (!row.text(4).isEmpty())
-            found.back().dns.append(row.text(4));
+        if (!row.text(4).isEmpty() || !row.text(5).isEmpty())
+            found.back().links.push_back({row.text(4), row.text(5)});
     }));
     return found;
 }

@@ -27,10 +27,23 @@ Result<void> refuseMassDisabling(qint64 missing, qint64 enabled)
             .arg(enabled));
 }
 
+Result<void> disableMissingLdapUsers(LdapAccounts &accounts, const std::vector<LinkedLdapUser> &missing, qint64 enabled,
+                                     const std::function<Result<void>()> &mayWrite)
+{
+    for (const LinkedLdapUser &user : missing)
+        qCInfo(lcLdapSync).noquote() << "user has no access in LDAP:" << user.login;
+    TRY(refuseMassDisabling(std::ssize(missing), enabled));
+    for (const LinkedLdapUser &user : missing) {
+        TRY(mayWrite());
+        TRY(accounts.disable(user));
+    }
+    return {};
+}
+
 } // namespace
 
-LdapSyncJob::LdapSyncJob(NodeBase &node, LdapDirectory &directory, const AccountOptions &options, const CurrentSignInPolicy &policy)
-    : m_node(node), m_directory(directory), m_options(options), m_policy(policy),
+LdapSyncJob::LdapSyncJob(NodeBase &node, LdapDirectory &directory, const AccountOptions &options)
+    : m_node(node), m_directory(directory), m_options(options),
       m_jobs(*node.leases, {PeriodicJob{ldapSyncJobName, ldapSyncRetry, std::bind_front(&LdapSyncJob::run, this)}},
              [](Database &, const Jobs::Run &) {}),
       m_thread(
@@ -93,7 +106,7 @@ Result<qint64> LdapSyncJob::run(Database &database, const JobGuard &guard)
 {
     if (std::exchange(m_hasRun, true)) // Jobs asks for another batch after a large one
         return 0;
-    LdapAccounts accounts(database, m_options, m_policy);
+    LdapAccounts accounts(database, m_options);
     const auto holdsJob = [&]() -> Result<void> {
         if (m_isStopping)
             return fail(ErrorCode::Conflict, u"the node stopped during the sync"_s);
@@ -119,35 +132,35 @@ Result<qint64> LdapSyncJob::run(Database &database, const JobGuard &guard)
     return count;
 }
 
-/// Disables users only at the end, so that an unreachable server prevents all of it.
+/// Disables missing users only at the end, so that an unreachable server prevents all of it. Users who are marked as disabled do not wait.
 Result<qint64> LdapSyncJob::syncUsers(LdapAccounts &accounts, const std::function<Result<void>()> &mayWrite)
 {
     const auto users = TRY(accounts.store.users());
     LdapClient client(*m_config, m_isStopping);
     std::vector<LinkedLdapUser> missing;
     QStringList failures;
+    Result<void> reachable;
+    auto enabled = std::ranges::count(users, false, &LinkedLdapUser::isDisabled);
     for (const LinkedLdapUser &user : users) {
-        const auto synced = client.find(user).and_then([&](const std::optional<LdapUser> &found) -> Result<void> {
-            if (found && found->mapping)
-                return mayWrite().and_then([&] { return accounts.update(user, found->user, {}); });
-            if (!user.isDisabled)
-                missing.push_back(user);
-            return {};
-        });
+        const auto synced = client.find(user).and_then(
+            [&](const std::optional<LdapUser> &found) { return mayWrite().and_then([&] { return accounts.update(user, found, {}); }); });
+        if (!user.isDisabled && synced == LdapAccounts::Outcome::NoAccess)
+            missing.push_back(user);
+        if (!user.isDisabled && synced == LdapAccounts::Outcome::OtherMethod)
+            --enabled;
         if (synced)
             continue;
+        if (synced.error().code == ErrorCode::BadGateway) {
+            reachable = tl::unexpected(synced.error());
+            continue;
+        }
         if (synced.error().code != ErrorCode::InvalidInput && synced.error().code != ErrorCode::Unprocessable)
             return tl::unexpected(synced.error());
         failures.append(u"%1: %2"_s.arg(user.login, synced.error().detail.english()));
         qCWarning(lcLdapSync).noquote() << "failed to synchronise" << failures.back();
     }
-    for (const LinkedLdapUser &user : missing)
-        qCInfo(lcLdapSync).noquote() << "user has no access in LDAP:" << user.login;
-    TRY(refuseMassDisabling(std::ssize(missing), std::ranges::count(users, false, &LinkedLdapUser::isDisabled)));
-    for (const LinkedLdapUser &user : missing) {
-        TRY(mayWrite());
-        TRY(accounts.disable(user));
-    }
+    TRY(reachable);
+    TRY(disableMissingLdapUsers(accounts, missing, enabled, mayWrite));
     if (!failures.isEmpty())
         return fail(ErrorCode::Unprocessable,
                     u"%1 of %2 users were not synchronised, such as %3"_s.arg(failures.size()).arg(users.size()).arg(failures.front()));

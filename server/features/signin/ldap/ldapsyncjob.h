@@ -12,7 +12,7 @@ namespace mdash {
 class LdapSyncJob
 {
 public:
-    LdapSyncJob(NodeBase &node, LdapDirectory &directory, const AccountOptions &options, const CurrentSignInPolicy &policy);
+    LdapSyncJob(NodeBase &node, LdapDirectory &directory, const AccountOptions &options);
     /// A run in progress stays due, for another node.
     ~LdapSyncJob();
 
@@ -27,7 +27,6 @@ private:
     NodeBase &m_node;
     LdapDirectory &m_directory;
     const AccountOptions &m_options;
-    const CurrentSignInPolicy &m_policy;
     std::atomic<bool> m_isStopping = false;
     Jobs m_jobs;
 

@@ -2,6 +2,8 @@
 
 #include "base/json.h"
 #include "features/signin/accounts/accountsync.h"
+#include "features/signin/ldap/ldapaccountstate.h"
+#include "features/signin/ldap/ldapidentifiers.h"
 
 #include <QSet>
 
@@ -52,30 +54,70 @@ Result<void> applyLdapMappings(const std::vector<LdapGroupMapping> &mappings, Ld
     if (!roles.empty())
         user.roles = roles;
     else if (!*user.isServerAdmin)
-        return refuseSignIn(userText("ldap.noMappedGroup", u"You are not in an LDAP group that has access. Contact your administrator."_s));
+        return refuseByPolicy(
+            user, userText("ldap.noMappedGroup", u"You are not in an LDAP group that has access. Contact your administrator."_s));
     return {};
 }
 
-} // namespace
-
-LdapUser mapLdapUser(const LdapConfig &config, const LdapServer &server, const LdapEntry &entry, const QStringList &groups)
+LdapUser unmappedLdapUser(const LdapConfig &config, const LdapServer &server, const LdapEntry &entry)
 {
     const LdapAttributes &attributes = server.attributes;
     LdapUser found{.entry = entry, .attributes = attributes};
     ExternalUser &user = found.user;
     user.method = ldapMethod;
     user.subject = entry.dn;
+    user.stableId = stableLdapId(entry);
     user.email = entry.value(attributes.email);
     user.login = entry.values(attributes.username).value(0, user.email);
     user.name = u"%1 %2"_s.arg(entry.value(attributes.name), entry.value(attributes.surname)).trimmed();
     user.isEmailVerified = true;
     user.lookup = ExternalUser::Lookup::EmailOrLogin;
     user.allowsSignUp = config.allowsSignUp;
-    user.groups = groups;
     user.sources = {{userText("ldap.entry", u"LDAP entry"_s), ldapEntryToJson(entry)}};
-    user.steps = {{u"search_filter"_s, userText("ldap.stepEntry", u"Found \"%1\" on %2"_s, entry.dn, server.hosts.join(u' '))},
-                  {server.groupFilter.isEmpty() ? u"member_of"_s : u"group_search_filter"_s,
-                   userText("ldap.stepGroups", u"Groups found: %1"_s, groups.size())}};
+    user.steps = {{u"search_filter"_s, userText("ldap.stepEntry", u"Found \"%1\" on %2"_s, entry.dn, server.hosts.join(u' '))}};
+    return found;
+}
+
+} // namespace
+
+bool LdapLink::refersTo(const LdapEntry &entry) const
+{
+    const QString id = stableLdapId(entry);
+    return id.isEmpty() || stableId.isEmpty() ? comparableLdapDn(dn) == comparableLdapDn(entry.dn) : id == stableId;
+}
+
+bool LinkedLdapUser::isLinkedTo(const LdapEntry &entry) const
+{
+    return std::ranges::any_of(links, [&](const LdapLink &link) { return link.refersTo(entry); });
+}
+
+bool LinkedLdapUser::hasExactLinkTo(const ExternalUser &user) const
+{
+    return std::ranges::any_of(links, [&](const LdapLink &link) {
+        return link.dn == user.subject && (link.stableId.isEmpty() || link.stableId == user.stableId);
+    });
+}
+
+std::optional<LdapUser> disabledLdapUser(const LdapConfig &config, const LdapServer &server, const LdapEntry &entry)
+{
+    const QString attribute = disablingLdapAttribute(entry, std::chrono::floor<Millis>(std::chrono::system_clock::now()));
+    if (attribute.isEmpty())
+        return std::nullopt;
+    LdapUser found = unmappedLdapUser(config, server, entry);
+    found.isMarkedDisabled = true;
+    found.user.steps.push_back({attribute, userText("ldap.stepDisabled", u"The account is disabled or has expired"_s)});
+    found.mapping = refuseByPolicy(
+        found.user, userText("ldap.accountDisabled", u"Your LDAP account is disabled or has expired. Contact your administrator."_s));
+    return found;
+}
+
+LdapUser mapLdapUser(const LdapConfig &config, const LdapServer &server, const LdapEntry &entry, const QStringList &groups)
+{
+    LdapUser found = unmappedLdapUser(config, server, entry);
+    ExternalUser &user = found.user;
+    user.groups = groups;
+    user.steps.push_back({server.groupFilter.isEmpty() ? u"member_of"_s : u"group_search_filter"_s,
+                          userText("ldap.stepGroups", u"Groups found: %1"_s, groups.size())});
     if (config.skipsRoleSync || server.mappings.empty())
         user.steps.push_back({config.skipsRoleSync ? u"skip_org_role_sync"_s : u"group_mappings"_s,
                               userText("ldap.stepNoRoles", u"Roles are not taken from LDAP"_s)});
