@@ -20,6 +20,7 @@
 #include "features/api/grafanaimport/grafanaimportfeature.h"
 #include "features/api/openapi/openapifeature.h"
 #include "features/api/resources/resourcesfeature.h"
+#include "features/api/transfer/transferfeature.h"
 #include "features/dashboards/playlists/playlistsfeature.h"
 #include "features/dashboards/shorturls/shorturlsfeature.h"
 #include "features/dashboards/stars/starsfeature.h"
@@ -73,7 +74,7 @@ struct WorkerFeatureParts final
                ReceivedAlertsWorker, AlertShadowWorker, IntegrationsWorker, LegacyAlertingWorker, LicenceWorker, ReportsWorker,
                ResourcesWorker, OAuthWorker, LdapWorker, HeaderSignInWorker, ExternalSignInWorker, SignInAdminWorker, OpenApiWorker,
                FrontendWorker, SourceReportsWorker, NodeReportsWorker, AlertEventsWorker, ClusterReceiverTestsWorker, SimulationWorker,
-               ExternalAlertmanagerWorker, DbMigrationWorker>
+               ExternalAlertmanagerWorker, DbMigrationWorker, TransferWorker>
 {
     using PartList::PartList;
 };

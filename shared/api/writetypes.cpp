@@ -13,6 +13,7 @@
 #include "api/audit.h"
 #include "api/cluster.h"
 #include "api/content.h"
+#include "api/contenttransfer.h"
 #include "api/dashboardconversion.h"
 #include "api/dbmigration.h"
 #include "api/deliverystatus.h"
@@ -54,6 +55,7 @@ int main(int count, char *arguments[])
     types.add<ClusterQueries>();
     types.add<AlertShardsResponse, MetricReport, LicenceReport, NewLicence, LicenceRemoval, OrgUserReport, RouteReport>();
     types.add<LicencePreview, LicenceNodeStatusList, LicenceHistory, LicenceUsage>();
+    types.add<ContentExport, ContentImport, ContentImportResult>();
     types.add<ReportDefinition, Report, ReportRunList, ReportStateChange, ReportSending, ReportingStatus>();
     types.add<AlertImportRequest, AlertShadowStart, AlertShadowReport, AlertOutage>();
     types.add<FrontendSession, MissingSourceList, SourceChoiceList, DashboardConversion>();
