@@ -3,7 +3,7 @@
 # To add a part: name it in PARTS and in usage(), and write its function part_NAME.
 set -eu
 cd "$(dirname "$0")/.."
-PARTS="elasticsearch opensearch upgrade prometheus clients keycloak backup commits galera outage pods image"
+PARTS="elasticsearch opensearch upgrade prometheus clients keycloak samba backup commits galera outage pods image"
 export MDASH_EXTENDED="${MDASH_EXTENDED:-$PWD/build/extended}"
 
 usage() {
@@ -23,6 +23,7 @@ Runs the named parts, or all of them. Each installs what it needs; Debian packag
   pods            the heartbeat for a dead man's switch, replaced nodes and the connection warning, in real time
   clients         Terraform's provider and other clients of Grafana (tests/clients.sh)
   keycloak        sign-in through Keycloak 26.4.7, from Maven Central, and oauth2-proxy 7.15.1; needs micromamba
+  samba           users of Samba as Active Directory, on two nodes; needs root, and the ports 389 and 3268 of 127.0.0.1
   image           builds the container image and runs it in a chroot, alone and as three nodes that are replaced; needs root
 
   MDASH_SERVER      the node to test, as for the HTTP tests; build it first
@@ -108,6 +109,11 @@ part_keycloak() {
         /usr/bin/python3 -B -m pytest -q -rf -p no:cacheprovider tests/http/extended/try_keycloak.py
 }
 
+part_samba() {
+    install_packages postgresql python3-pytest python3-requests samba samba-ad-provision samba-dsdb-modules samba-vfs-modules
+    /usr/bin/python3 -B -m pytest -q -rf -p no:cacheprovider tests/http/extended/try_samba.py
+}
+
 part_image() {
     install_packages haproxy postgresql python3-pil python3-pytest python3-requests python3-yaml
     if [ -n "${MDASH_SERVER:-}" ]; then set -- --binaries "$(dirname "$MDASH_SERVER")" --allow-test-key; fi
@@ -122,10 +128,11 @@ part_upgrade() {
         mkdir -p "$old" && git archive 32fee36f | tar -x -C "$old" || return 1
         (cd "$old" && . resources/install.sh && build_node) || return 1
     fi
-    install_packages haproxy mariadb-server postgresql python3-pytest python3-requests
+    install_packages haproxy ldap-utils mariadb-server postgresql python3-cryptography python3-pytest python3-requests slapd
     for database in postgres mysql; do
         MDASH_OLD_SERVER=$MDASH_OLD_SERVER MD_UPGRADE_DATABASE=$database \
-            /usr/bin/python3 -B -m pytest -q -rf -p no:cacheprovider tests/releases/upgrade.py || return 1
+            /usr/bin/python3 -B -m pytest -q -rf -p no:cacheprovider tests/releases/upgrade.py \
+            tests/http/extended/try_sign_in_upgrade.py || return 1
     done
 }
 

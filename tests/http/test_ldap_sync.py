@@ -78,9 +78,9 @@ def test_the_job_updates_roles_and_teams_and_disables_users_without_access(node,
     api("POST", f"/api/teams/{team}/groups", json={"groupId": group_dn("editors").upper()})
     directory.join(dns["promoted"], "editors")
     directory.leave(dns["unmapped"], "viewers")
-    directory.delete(dns["removed"], dns["moved"])
+    directory.delete(dns["removed"])
     directory.change(ldif(f"ou=abroad,{PEOPLE}", objectClass="organizationalUnit"))
-    directory.add_user("moved", base=f"ou=abroad,{PEOPLE}", sn="Abroad")
+    directory.modify(directory.move(dns["moved"], "moved", f"ou=abroad,{PEOPLE}"), "replace", "sn", "Abroad")
     assert run_job(api)["result"] == "done"
     assert (promoted.roles(), promoted.teams(), moved.user()["name"]) == ({1: "Editor"}, ["Authors"], "Moved Abroad")
     assert not removed.is_signed_in() and not unmapped.is_signed_in()

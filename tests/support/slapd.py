@@ -18,12 +18,18 @@ from visitor import Visitor
 SUFFIX = "dc=example,dc=org"
 PEOPLE, GROUPS, MANAGER, READER = (f"{name},{SUFFIX}" for name in ("ou=people", "ou=groups", "cn=manager", "cn=reader"))
 READER_PASSWORD = "secret-of-the-reader"
-# Like Active Directory, it accepts a bind with an empty password, and returns long results only in pages.
+# Like Active Directory, it accepts a bind with an empty password, and returns long results only in pages. It has some of its
+# attributes too.
 CONFIGURATION = """
 include /etc/ldap/schema/core.schema
 include /etc/ldap/schema/cosine.schema
 include /etc/ldap/schema/nis.schema
 include /etc/ldap/schema/inetorgperson.schema
+attributetype ( 1.2.840.113556.1.4.2 NAME 'objectGUID' EQUALITY octetStringMatch SYNTAX 1.3.6.1.4.1.1466.115.121.1.40 )
+attributetype ( 1.2.840.113556.1.4.8 NAME 'userAccountControl' EQUALITY integerMatch SYNTAX 1.3.6.1.4.1.1466.115.121.1.27 )
+attributetype ( 1.2.840.113556.1.4.98 NAME 'primaryGroupID' EQUALITY integerMatch SYNTAX 1.3.6.1.4.1.1466.115.121.1.27 )
+attributetype ( 1.2.840.113556.1.4.146 NAME 'objectSid' EQUALITY octetStringMatch SYNTAX 1.3.6.1.4.1.1466.115.121.1.40 )
+attributetype ( 1.2.840.113556.1.4.159 NAME 'accountExpires' EQUALITY integerMatch SYNTAX 1.3.6.1.4.1.1466.115.121.1.27 )
 modulepath /usr/lib/ldap
 moduleload back_mdb
 moduleload memberof
@@ -68,8 +74,9 @@ def group_dn(name):
 
 
 def ldif(dn, **attributes):
-    return "".join(f"{name}:: {base64.b64encode(value.encode()).decode()}\n" for name, values in {"dn": dn, **attributes}.items()
-                   for value in ([values] if isinstance(values, str) else values))
+    return "".join(f"{name}:: {base64.b64encode(value if isinstance(value, bytes) else value.encode()).decode()}\n"
+                   for name, values in {"dn": dn, **attributes}.items()
+                   for value in ([values] if isinstance(values, str | bytes) else values))
 
 
 def toml(servers):
@@ -124,10 +131,15 @@ class Slapd:
     def delete(self, *dns):
         self.change(*(ldif(dn) + "changetype: delete\n" for dn in dns))
 
+    def move(self, dn, login, base=PEOPLE):
+        """Returns the new DN."""
+        self.change(ldif(dn) + f"changetype: modrdn\nnewrdn: uid={login}\ndeleteoldrdn: 1\nnewsuperior: {base}\n")
+        return user_dn(login, base)
+
     def add_user(self, login, groups=("viewers",), base=PEOPLE, **attributes):
         """Returns the DN."""
         dn = user_dn(login, base)
-        defaults = {"objectClass": "inetOrgPerson", "cn": login, "givenName": login.title(), "sn": "Example",
+        defaults = {"objectClass": ["inetOrgPerson", "extensibleObject"], "cn": login, "givenName": login.title(), "sn": "Example",
                     "mail": f"{login}@example.org", "userPassword": password_of(login)}
         self.change(ldif(dn, **defaults | attributes))
         for group in groups:
