@@ -83,7 +83,7 @@ void compress(Response &response, const Request &request)
     if (!isCandidate(response, request))
         return;
     response.header("Vary", "Accept-Encoding");
-    if (!acceptsCoding(request.header("accept-encoding"), "gzip"))
+    if (!acceptsCoding(request.headerList("accept-encoding"), "gzip"))
         return;
     if (auto packed = gzipped(*bytesOf(response))) {
         response.body = *std::move(packed);

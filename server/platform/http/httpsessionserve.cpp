@@ -22,13 +22,13 @@ constexpr std::size_t UnknownRouteBody = 1u << 20;
 constexpr std::size_t UnreadBody = 4u << 10; // some clients send "{}" with every request
 
 /// Of "10.0.0.1, 10.0.0.2" the right-most: the one that our own proxy wrote.
-std::string_view lastOf(std::string_view list)
+std::string lastOf(std::string_view list)
 {
     const std::size_t comma = list.rfind(',');
     std::string_view last = comma == std::string_view::npos ? list : list.substr(comma + 1);
     while (last.starts_with(' '))
         last.remove_prefix(1);
-    return last;
+    return std::string(last);
 }
 
 bool isForwardingHeader(std::string_view lower)
@@ -124,8 +124,8 @@ bool HttpSession::isForeignHost(const RequestParser::Header &header) const
 {
     if (!m_context.options.enforceDomain || m_path == "/metrics" || m_path == m_context.subUrl + "/metrics")
         return false;
-    const std::string_view forwarded = m_isPeerTrusted ? lastOf(header.field("x-forwarded-host")) : std::string_view();
-    const std::string host = lowered(forwarded.empty() ? header.host : forwarded);
+    const std::string forwarded = m_isPeerTrusted ? lastOf(header.list("x-forwarded-host")) : std::string();
+    const std::string host = lowered(forwarded.empty() ? header.host : std::string_view(forwarded));
     const std::size_t port = host.ends_with(']') ? std::string::npos : host.rfind(':');
     return host.substr(0, port) != lowered(m_context.options.domain);
 }
@@ -135,8 +135,8 @@ bool HttpSession::admit(const RequestParser::Header &header)
 {
     const ServerContext::Backend *backend = m_context.backend();
     if (!backend) {
-        if (m_method == Method::Get && !isApiPath(m_path) && header.field("accept").find("text/html") != std::string_view::npos)
-            send(startingPage(header.field("accept-language")));
+        if (m_method == Method::Get && !isApiPath(m_path) && header.list("accept").find("text/html") != std::string_view::npos)
+            send(startingPage(header.list("accept-language")));
         else
             refuse(ErrorCode::Unavailable, userText("http.serverStarting", u"the server is starting"_s));
         return false;
@@ -152,7 +152,7 @@ bool HttpSession::admit(const RequestParser::Header &header)
         refuseLargeBody();
         return false;
     }
-    const std::string_view coding = header.field("content-encoding");
+    const std::string coding = header.list("content-encoding");
     if (!coding.empty() && coding != "identity") {
         refuse(ErrorCode::UnsupportedMedia, userText("http.compressedBody", u"request bodies must not be compressed"_s));
         return false;
@@ -181,11 +181,11 @@ Request HttpSession::makeRequest(const RequestParser::Header &header)
     request.isSecure = m_context.options.useTls;
     request.clientAddress = request.peerAddress = m_peer;
     if (m_isPeerTrusted) {
-        m_client = m_context.proxies.clientOf(m_peer, request.header("x-forwarded-for"));
+        m_client = m_context.proxies.clientOf(m_peer, request.headerList("x-forwarded-for"));
         request.clientAddress = m_client;
-        if (const auto scheme = lastOf(request.header("x-forwarded-proto")); !scheme.empty())
+        if (const auto scheme = lastOf(request.headerList("x-forwarded-proto")); !scheme.empty())
             request.isSecure = scheme == "https";
-        const std::string forwardedHost(lastOf(request.header("x-forwarded-host")));
+        const std::string forwardedHost(lastOf(request.headerList("x-forwarded-host")));
         for (auto &[name, value] : request.headers) {
             if (name == "host" && !forwardedHost.empty())
                 value = forwardedHost;

@@ -76,12 +76,14 @@ bool isHost(std::string_view host)
 
 } // namespace
 
-std::string_view RequestParser::Header::field(std::string_view name) const
+std::string RequestParser::Header::list(std::string_view name) const
 {
-    const auto found = std::find_if(fields.begin(), fields.end(), [&](const Field &one) {
-        return beast::iequals({one.name.data(), one.name.size()}, {name.data(), name.size()});
-    });
-    return found == fields.end() ? std::string_view() : found->value;
+    std::string joined;
+    for (const Field &one : fields) {
+        if (!one.value.empty() && beast::iequals({one.name.data(), one.name.size()}, {name.data(), name.size()}))
+            joined.append(joined.empty() ? "" : ", ").append(one.value);
+    }
+    return joined;
 }
 
 /// Beast's tokenizer without its containers: nothing is copied before a route has been found. One per request.

@@ -34,8 +34,8 @@ public:
         quint64 contentLength = 0; // unless chunked
         std::vector<Field> fields;
 
-        /// First value of the field @p name (lower case); empty if absent.
-        [[nodiscard]] std::string_view field(std::string_view name) const;
+        /// All lines of the list field @p name (lower case), joined by commas; empty if absent.
+        [[nodiscard]] std::string list(std::string_view name) const;
     };
     enum class Body { NeedMore, Complete, Malformed, TooLarge };
 

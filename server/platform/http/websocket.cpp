@@ -21,14 +21,14 @@ bool isKey(std::string_view text)
 
 bool wantsWebSocket(const Request &request)
 {
-    return request.method == Method::Get && hasToken(request.header("upgrade"), "websocket");
+    return request.method == Method::Get && hasToken(request.headerList("upgrade"), "websocket");
 }
 
 Response upgradeToWebSocket(const Request &request, std::shared_ptr<WebSocketHandler> handler)
 {
     const std::string_view key = request.header("sec-websocket-key");
-    if (wantsWebSocket(request) && hasToken(request.header("connection"), "upgrade") && request.header("sec-websocket-version") == "13"
-        && isKey(key)) {
+    if (wantsWebSocket(request) && hasToken(request.headerList("connection"), "upgrade") &&
+        request.header("sec-websocket-version") == "13" && isKey(key)) {
         Response response;
         response.status = 101;
         response.upgrade = std::make_shared<const WebSocketUpgrade>(WebSocketUpgrade{std::string(key), std::move(handler)});

@@ -24,7 +24,7 @@ class ExportedFile
 public:
     ExportedFile(const Request &request, std::string_view member)
         : m_request(request),
-          m_format(request.query("format").value_or(request.header("accept").starts_with("application/json") ? u"json"_s : u"yaml"_s))
+          m_format(request.query("format").value_or(request.headerList("accept").starts_with("application/json") ? u"json"_s : u"yaml"_s))
     {
         m_json.beginObject().member("apiVersion", 1).key(member).beginArray();
     }

@@ -63,12 +63,12 @@ std::vector<Form> formsOf(const WebFile &file)
 
 void answer(const WebFile &file, const std::vector<Form> &forms, const RequestParser::Header &header, DirectAnswer &out)
 {
-    const std::string_view accepted = header.field("accept-encoding");
+    const std::string accepted = header.list("accept-encoding");
     const auto form = std::ranges::find_if(forms, [&](const Form &one) { return one.encoding.empty() || acceptsCoding(accepted, one.encoding); });
     out.contentType = file.contentType;
     out.headers = form->headers;
     out.isCacheable = true;
-    if (isKnown(header.field("if-none-match"), form->etag))
+    if (isKnown(header.list("if-none-match"), form->etag))
         out.status = 304;
     else
         out.body = form->body;

@@ -61,7 +61,7 @@ Result<Response> MetricsRoutes::metrics(const Request &request, const Principal 
     });
     if (statistics)
         appendStatistics(families, *statistics);
-    const std::string type = metricsType(request.header("accept"));
+    const std::string type = metricsType(request.headerList("accept"));
     Response response = Response::text(type.starts_with("text/") ? prometheus::TextSerializer().Serialize(families) : openMetricsText(families));
     response.contentType = type;
     return response;

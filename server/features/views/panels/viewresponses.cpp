@@ -32,7 +32,7 @@ Response viewResponse(const ViewBody &body, const Request &request)
     const auto *lines = std::get_if<JoinedText>(&body);
     if (!lines)
         return viewLinesResponse(std::get<std::shared_ptr<BodyStream>>(body));
-    const bool compresses = acceptsCoding(request.header("accept-encoding"), "gzip");
+    const bool compresses = acceptsCoding(request.headerList("accept-encoding"), "gzip");
     Response response = viewLinesResponse(nullptr);
     response.body = compresses ? lines->gzipped() : lines->plain();
     response.header("Vary", "Accept-Encoding");
