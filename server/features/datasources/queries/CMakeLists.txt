@@ -23,4 +23,4 @@ mdash_add_library(mdash_queries HOT
         runningqueries.cpp sourceloads.cpp tokenforwarding.cpp
     LINKS mdash_api mdash_frames mdash_model mdash_net
     PRIVATE_LINKS PostgreSQL::PostgreSQL PkgConfig::libmariadb)
-mdash_add_feature(SERVICE queryjson.cpp ROUTES datasourceproxyroutes.cpp queriesfeature.cpp queriesroutes.cpp)
+mdash_add_feature(SERVICE queryjson.cpp ROUTES datasourceproxyroutes.cpp influxreads.cpp queriesfeature.cpp queriesroutes.cpp)

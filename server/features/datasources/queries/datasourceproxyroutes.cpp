@@ -2,6 +2,7 @@
 
 #include "features/datasources/queries/datasourcehttp.h"
 #include "features/datasources/queries/elastic/elasticoptions.h"
+#include "features/datasources/queries/influxreads.h"
 #include "features/datasources/queries/proxyrules.h"
 #include "features/datasources/queries/queriesroutes.h"
 #include "features/datasources/queries/testdata/testdatabackend.h"
@@ -175,7 +176,8 @@ bool DataSourceProxyRoutes::onlyReads(bool isResource, const Request &request, c
         return source.error().code != ErrorCode::Unavailable && request.method != Method::Put && request.method != Method::Patch &&
                request.method != Method::Delete;
     const std::string &type = (*source)->type;
-    return isProxiedRead(type, request, isResource ? resourcePath(type, resourceNameOf(request)) : std::string(proxiedPathOf(request)));
+    const std::string path = isResource ? resourcePath(type, resourceNameOf(request)) : std::string(proxiedPathOf(request));
+    return isProxiedRead(type, methodName(request.method), path) && (type != "influxdb" || isInfluxRead(request));
 }
 
 Reply DataSourceProxyRoutes::proxy(const Request &request, const Principal &caller)

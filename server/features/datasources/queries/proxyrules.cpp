@@ -3,8 +3,8 @@
 #include "base/commontexts.h"
 #include "features/datasources/queries/datasourcehttp.h"
 #include "panels/queries/datasourcelist.h"
-#include "platform/http/httpmetrics.h"
-#include "platform/http/request.h"
+
+#include <QRegularExpression>
 
 #include <array>
 #include <set>
@@ -75,17 +75,43 @@ bool isPrometheusLike(std::string_view type)
     return type == "prometheus" || type.find("prometheus") != std::string_view::npos || type.find("victoriametrics-metrics") != std::string_view::npos;
 }
 
-/// Calls that look at data. What other kinds of source read by POST is not known, so that passes.
-bool isReading(std::string_view type, std::string_view method, std::string_view path)
+/// The endpoint may follow an index and a type. After another endpoint, as in `logs/_doc/_search`, it would be the id of a document.
+bool isLuceneRead(std::string_view path)
 {
-    if (path.starts_with("ingester/"))
-        return false; // Loki and Mimir shut down by GET
+    static const QRegularExpression read(
+        uR"(\A((_all/|[^_/][^/]*/){0,2}_(m?search(/template|/scroll)?|count|field_caps|mget)|_(plugins|opendistro)/_ppl)\z)"_s);
+    return QString::fromUtf8(path).contains(read);
+}
+
+/// Loki, Mimir, VictoriaMetrics and Graphite accept these by GET too.
+bool writesByAnyMethod(std::string_view path)
+{
+    constexpr std::string_view starts[] = {"ingester/",       "api/v1/admin/",  "snapshot/create", "snapshot/delete",
+                                           "internal/force_", "internal/reset", "dashboard/delete"};
+    return path == "flush" || path == "-/reload" ||
+           std::ranges::any_of(starts, [&](std::string_view start) { return path.starts_with(start); });
+}
+
+/// As requestTo() joins it.
+std::string withoutOuterSlashes(std::string path)
+{
+    while (path.ends_with('/'))
+        path.pop_back();
+    path.erase(0, path.find_first_not_of('/'));
+    return path;
+}
+
+/// Calls that look at data. Empty for a POST to a kind of source whose API is not known.
+std::optional<bool> isReading(std::string_view type, std::string_view method, std::string_view path)
+{
+    if (writesByAnyMethod(path))
+        return false;
     if (method != "POST")
         return method == "GET" || method == "HEAD";
     if (isPrometheusLike(type))
         return isReadByPost(path);
     if (queryLanguageOf(type) == QueryLanguage::Lucene)
-        return path.ends_with("_msearch") || path.ends_with("_search") || path.ends_with("/_ppl");
+        return isLuceneRead(path);
     if (type == "loki")
         return path.starts_with("loki/api/v1/") && isReadByPost(path.substr(std::string_view("loki/").size()));
     if (type == "alertmanager")
@@ -93,36 +119,33 @@ bool isReading(std::string_view type, std::string_view method, std::string_view 
     if (type == "graphite")
         return !path.starts_with("events") && !path.starts_with("dashboard") &&
                !(path.starts_with("tags/") && path.ends_with("Series") && path != "tags/findSeries");
-    return type != "influxdb" || path == "query" || path == "api/v2/query";
+    return type == "influxdb" ? std::optional(path == "query" || path == "api/v2/query") : std::nullopt;
 }
 
 } // namespace
 
 Result<void> checkProxyCall(std::string_view type, std::string_view method, std::string_view encodedPath, OrgRole role)
 {
-    std::string path = decoded(encodedPath);
+    const std::string path = withoutOuterSlashes(decoded(encodedPath));
     if (leavesBase(path) || leavesBase(decoded(path)) || path.find('\0') != std::string::npos)
         return fail(ErrorCode::InvalidInput,
                     withLabel(u"path"_s, userText("queries.invalidProxyPath", u"expected a path without . and .. segments"_s)));
-    while (path.ends_with('/'))
-        path.pop_back();
-    path.erase(0, path.find_first_not_of('/')); // as requestTo() joins it
     const bool isWrite = method == "POST" || method == "PUT" || method == "DELETE" || method == "PATCH";
     if (isPrometheusLike(type) && isWrite && !(method == "POST" && isReadByPost(path)) && !isRulesApi(path))
         return refuseWrite(method, u"Prometheus");
     if (type == "loki" && (method == "DELETE" || method == "PUT" || method == "PATCH"))
         return refuseWrite(method, u"Loki");
-    if (type == "elasticsearch" && isWrite && !(method == "POST" && path.ends_with("_msearch")))
+    if (type == "elasticsearch" && isWrite && !(method == "POST" && path.ends_with("_msearch") && isLuceneRead(path)))
         return refuseWrite(method, u"Elasticsearch");
-    if (role < OrgRole::Editor && !isReading(type, method, path))
+    if (role < OrgRole::Editor && !isReading(type, method, path).value_or(true))
         return fail(ErrorCode::Forbidden,
                     userText("queries.proxyWriteNeedsEditor", u"Requests that modify a data source require the Editor role"_s));
     return {};
 }
 
-bool isProxiedRead(std::string_view type, const Request &request, std::string_view encodedPath)
+bool isProxiedRead(std::string_view type, std::string_view method, std::string_view encodedPath)
 {
-    return isReading(type, methodName(request.method), decoded(encodedPath));
+    return isReading(type, method, withoutOuterSlashes(decoded(encodedPath))).value_or(false);
 }
 
 Headers forwardedHeaders(const Headers &fromClient)

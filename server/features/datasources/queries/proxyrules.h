@@ -8,15 +8,14 @@ namespace mdash {
 
 // What may pass through the data source proxy: pure functions.
 
-struct Request;
 using Headers = std::vector<std::pair<std::string, std::string>>;
 
 /// Refuses paths that leave the data source's base (`..`, also encoded) with InvalidInput, and writes that a kind of
 /// source does not take through us, or not from @p role, with Forbidden.
 [[nodiscard]] Result<void> checkProxyCall(std::string_view type, std::string_view method, std::string_view encodedPath, OrgRole role);
 
-/// Whether @p request to a source of @p type is known to change nothing there.
-[[nodiscard]] bool isProxiedRead(std::string_view type, const Request &request, std::string_view encodedPath);
+/// Whether a source of @p type is known to only read at this method and path.
+[[nodiscard]] bool isProxiedRead(std::string_view type, std::string_view method, std::string_view encodedPath);
 
 /// The client's headers that go on: what the content is and what is accepted. Never cookies, credentials, where it came
 /// from, or what a proxy before us said.
