@@ -1,6 +1,7 @@
 #include "client/requestinfo.h"
 
 #include "base/json.h"
+#include "base/urlcredentials.h"
 
 #include <QRegularExpression>
 
@@ -16,9 +17,13 @@ QString endpointOf(const QByteArray &method, const QString &path)
 
 QString withoutSecrets(QString text)
 {
-    static const QRegularExpression secret(uR"((?<=://)[^/\s"]+(?=@)|(?<=glsa_)\w+|(?<=Bearer |Basic )[\w+/=.-]{16,})"
-                                           uR"(|(?<=password=|token=|secret=|key=)[^&\s"]+)"_s,
+    static const QRegularExpression secret(uR"((?<=://)[^/\s"]+(?=@)|(?<=glsa_)\w+|(?<=Bearer |Basic )[\w+/=.-]{16,})"_s,
                                            QRegularExpression::CaseInsensitiveOption);
+    static const QRegularExpression parameter(uR"((?<![\w-])([\w-]++)=(?=([^&\s"]+)))"_s);
+    for (auto found = parameter.match(text); found.hasMatch(); found = parameter.match(text, found.capturedEnd())) {
+        if (isCredentialName(found.captured(1).toStdString()))
+            text.replace(found.capturedStart(2), found.capturedLength(2), u"…"_s);
+    }
     return text.replace(secret, u"…"_s);
 }
 

@@ -1,6 +1,7 @@
 #include "api/bodyreader.h"
 
 #include "base/commontexts.h"
+#include "base/urlcredentials.h"
 
 #include <cmath>
 #include <limits>
@@ -26,7 +27,7 @@ UserText shownValue(std::string_view name, const JsonValue &value)
         return userText("expected.object", u"an object"_s);
     if (value.isArray())
         return userText("expected.list", u"a list"_s);
-    if (toText(name).contains("password"_L1, Qt::CaseInsensitive))
+    if (isCredentialName(name))
         return userText("expected.somethingElse", u"something else"_s);
     const QString text = toText(value.json());
     return text.size() > longest ? text.left(longest) + u'…' : text;

@@ -43,8 +43,9 @@ std::string withoutCredentialParameters(std::string_view text, std::string_view 
 
 bool isCredentialName(std::string_view name)
 {
-    constexpr std::string_view parts[] = {"token", "secret", "password", "passwd", "apikey", "accesskey", "signature", "credential"};
-    constexpr std::string_view endings[] = {"key", "auth", "authorization"};
+    constexpr std::string_view parts[] = {"token",     "secret",     "password",   "passwd",        "apikey",         "accesskey",
+                                          "signature", "credential", "passphrase", "authorization", "httpheadervalue"};
+    constexpr std::string_view endings[] = {"key", "auth"};
     constexpr std::string_view wholeNames[] = {"sig", "sign", "code", "pass", "pwd", "jwt", "hmac", "bearer", "cookie"};
     std::string word = lowered(name);
     std::erase_if(word, [](char c) { return c == '_' || c == '-'; });
