@@ -171,13 +171,16 @@ QString operatorName()
 }
 
 /// The command has done its work, so it succeeds without this: the schema may be older than the audit log.
-void audit(const mdash::NodeOptions &options, const QString &command, const QString &kind, const QString &object = {})
+void audit(const mdash::NodeOptions &options, const QString &command, const QString &kind, const QString &object = {},
+           std::optional<mdash::PendingEvent> pending = {})
 {
     mdash::AuditEvent event = mdash::localAuditEvent(options.instanceName, u"command-line"_s, command, kind);
     event.actor = operatorName();
     event.object = object;
-    const auto written =
-        mdash::openServedDatabase(options).and_then([&](const auto &database) { return mdash::AuditStore(*database).insert(event); });
+    const auto written = mdash::openServedDatabase(options).and_then([&](const auto &database) {
+        mdash::AuditStore store(*database);
+        return pending ? store.insertFor(*pending, event) : store.insert(event).map([](qint64) {});
+    });
     if (!written)
         QTextStream(stderr) << "metrics-dashboard-server: failed to write to the audit log: " << written.error().detail << '\n';
 }
@@ -237,7 +240,7 @@ int importAlerts(const mdash::Command &command, const mdash::NodeOptions &option
     if (!report)
         return reportFatal(report.error());
     if (!command.isDryRun)
-        audit(options, u"import-alerts"_s, u"alerting"_s);
+        audit(options, u"import-alerts"_s, u"alerting"_s, {}, mdash::PendingEvent::AlertImport);
     print(mdash::importReportText(*report, command.isDryRun));
     return std::ranges::all_of(report->files, &QString::isEmpty, &mdash::AlertImportFileReport::error) ? 0 : 1;
 }

@@ -246,6 +246,9 @@ QString generalAuditText(const AuditEvent &event, const AuditWording *wording)
     const bool deletes = event.action.startsWith("DELETE"_L1) && !wording;
     const bool isNew = (!event.before || event.before->text == "[]") && !event.action.contains(u'/' + event.object + u'/');
     const bool creates = hasName && isNew && !wording && event.action.startsWith("POST"_L1) && event.kind != "permissions"_L1;
+    const auto isRestored = [&](const AffectedObject &each) { return each.object == event.object && each.change == "restored"_L1; };
+    if (std::ranges::any_of(event.affected, isRestored))
+        return AuditMessages::tr("%1 restored %6 from the trash");
     if (event.result == "ok"_L1)
         return deletes   ? AuditMessages::tr("%1 deleted %6")
                : creates ? AuditMessages::tr("%1 created %6")

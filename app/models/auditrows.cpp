@@ -63,6 +63,27 @@ QString auditActorKindText(const QString &kind)
                                      : auditKindText(kind);
 }
 
+/// The server lists the objects that match the search first.
+Cell affectedCell(const AuditEvent &event)
+{
+    QStringList lines;
+    for (const AffectedObject &each : event.affected) {
+        const QString text = each.change == "created"_L1    ? AuditRows::tr("Created: %1")
+                             : each.change == "deleted"_L1  ? AuditRows::tr("Deleted: %1")
+                             : each.change == "restored"_L1 ? AuditRows::tr("Restored: %1")
+                                                            : AuditRows::tr("Changed: %1");
+        const QString kind = auditKindText(each.kind);
+        lines.append(text.arg(each.name.isEmpty() ? kind : u"%1 (%2)"_s.arg(each.name.simplified(), kind)));
+    }
+    const auto first = [&](qsizetype count) {
+        QStringList shown = lines.mid(0, count);
+        if (event.affectedCount > shown.size())
+            shown.append(AuditRows::tr("%1 in total. The export lists them all.").arg(event.affectedCount));
+        return shown.join(u'\n');
+    };
+    return {first(6), {}, State::None, first(40)};
+}
+
 } // namespace
 
 QString auditResultText(const QString &result)
@@ -124,6 +145,7 @@ std::vector<std::pair<QString, Cell>> auditFacts(const AuditEvent &event)
         {AuditRows::tr("Time"), plain(QDateTime::fromMSecsSinceEpoch(event.time).toString(u"yyyy-MM-dd HH:mm:ss.zzz t"_s))},
         {AuditRows::tr("By"), named(event.actor, auditActorKindText(event.actorKind))},
         {AuditRows::tr("Object"), named(auditObjectName(event), auditKindText(event.kind))},
+        {AuditRows::tr("Affected"), affectedCell(event)},
         {AuditRows::tr("Organisation"), plain(organisation)},
         {AuditRows::tr("Reason"), plain(event.reason)},
         {AuditRows::tr("Node"), plain(event.address.isEmpty() ? event.node : AuditRows::tr("%1, from %2").arg(event.node, event.address))},

@@ -1,6 +1,7 @@
 #include "runtime/importalerts.h"
 
 #include "base/try.h"
+#include "platform/storage/affectedobjects.h"
 #include "runtime/commandnode.h"
 
 #include <QDirIterator>
@@ -42,6 +43,7 @@ Result<AlertImportReport> importAlerts(const NodeOptions &options, qint64 orgId,
 {
     AlertImportReport report;
     const auto work = [&](WorkerFeatureParts &parts, Database &) {
+        const AuditScope audit(PendingEvent::AlertImport);
         Principal caller = provisioner(OrgId{orgId});
         caller.login = u"import-alerts"_s;
         return parts.get<AlertImportWorker>().service.import(caller, request).map([&](const AlertImportReport &created) {

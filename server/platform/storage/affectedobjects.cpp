@@ -2,6 +2,7 @@
 
 #include "base/json.h"
 #include "base/try.h"
+#include "platform/storage/batchwrite.h"
 
 #include <algorithm>
 
@@ -41,6 +42,17 @@ QString objectChangeName(ObjectChange change)
     return u"changed"_s;
 }
 
+ColumnValues affectedRowOf(const char *kind, ObjectChange change, const QString &key, const QString &name)
+{
+    return {
+        {"event_id", auditedEventId},
+        {"object_kind", QString::fromLatin1(kind)},
+        {"object_key", fittedToColumn(key, 190)},
+        {"object_name", fittedToColumn(name, 255)},
+        {"change_kind", objectChangeName(change)},
+    };
+}
+
 } // namespace
 
 std::span<const AuditedTable> AuditedTable::all()
@@ -73,9 +85,7 @@ Result<void> noteAffectedObject(Database &database, const char *kind, ObjectChan
 {
     if (!AuditScope::isOpen())
         return {};
-    return database.defer(
-        u"INSERT INTO audit_object (event_id, object_kind, object_key, object_name, change_kind) VALUES (?, ?, ?, ?, ?)"_s,
-        {auditedEventId, QString::fromLatin1(kind), fittedToColumn(key, 190), fittedToColumn(name, 255), objectChangeName(change)});
+    return insertRows(database, u"audit_object"_s, {affectedRowOf(kind, change, key, name)});
 }
 
 Result<void> noteAffected(Database &database, const char *kind, ObjectChange change, const QString &condition, const SqlValues &values)
@@ -86,14 +96,12 @@ Result<void> noteAffected(Database &database, const char *kind, ObjectChange cha
     if (!AuditScope::isOpen())
         return {};
     const QString keyColumn = place->key == "code"_L1 ? u"''"_s : QString(place->key); // a code is a credential
-    const auto read = [place](const Row &row) {
-        return std::pair(place->key == "id"_L1 ? QString::number(row.integer(0)) : row.text(0), place->nameAt(row, 1));
+    const auto read = [&](const Row &row) {
+        return affectedRowOf(kind, change, place->key == "id"_L1 ? QString::number(row.integer(0)) : row.text(0), place->nameAt(row, 1));
     };
-    const auto objects =
+    const auto rows =
         TRY(database.select(u"SELECT %1, %2 FROM %3 WHERE "_s.arg(keyColumn, place->name, place->table) + condition, values, read));
-    for (const auto &[key, name] : objects)
-        TRY(noteAffectedObject(database, kind, change, key, name));
-    return {};
+    return insertRows(database, u"audit_object"_s, rows);
 }
 
 QString fittedToColumn(const QString &text, qsizetype length)

@@ -3,6 +3,7 @@
 #include "api/describedjson.h"
 #include "base/try.h"
 #include "features/alerting/states/alertvalues.h"
+#include "platform/storage/affectedobjects.h"
 #include "platform/storage/columns.h"
 #include "platform/storage/dialect.h"
 
@@ -123,6 +124,8 @@ Result<void> SilencesStore::put(OrgId orgId, const Silence &silence)
     };
     const qint64 updated =
         TRY(m_database.execute(changes.update(u"alert_silence"_s, u"id = ? AND org_id = ?"_s), changes.values({silence.id, orgId})));
+    TRY(noteAffectedObject(m_database, "silence", updated > 0 ? ObjectChange::Changed : ObjectChange::Created, silence.id,
+                           silence.comment));
     if (updated > 0)
         return {};
     const ColumnValues row = changes.with({{"id", silence.id}, {"org_id", orgId}});

@@ -4,6 +4,7 @@
 #include "base/duration.h"
 #include "base/json.h"
 #include "base/try.h"
+#include "features/alerting/routing/affectedrouting.h"
 #include "features/alerting/routing/alertchange.h"
 #include "features/alerting/routing/policyjson.h"
 #include "features/alerting/routing/policyroutes.h"
@@ -142,7 +143,7 @@ Result<void> NotificationConfigStore::change(OrgId orgId, const QString &by,
         TRY(m_database.execute(u"INSERT INTO alert_config (org_id, version, config, updated_at, updated_by) VALUES (?, ?, ?, DBNOW, ?)"_s,
                                {orgId, number, SqlValue::text(after), by}));
         TRY(m_database.execute(outdated, {orgId, orgId, qint64{versionsRetention.count()}}));
-        return {};
+        return noteAffectedRouting(m_database, before, after);
     });
 }
 

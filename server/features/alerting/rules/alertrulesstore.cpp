@@ -8,6 +8,7 @@
 #include "features/alerting/states/uidcondition.h"
 #include "features/dashboards/content/foldersstore.h"
 #include "features/operations/compatibility/compatibilitystore.h"
+#include "platform/storage/affectedobjects.h"
 
 #include <map>
 
@@ -141,6 +142,7 @@ Result<qint64> AlertRulesStore::nextChange(Transaction &transaction, OrgId orgId
 
 Result<qint64> AlertRulesStore::insert(const AlertRule &rule, qint64 change, const QString &by)
 {
+    TRY(noteAffectedObject(m_database, "alert-rule", ObjectChange::Created, rule.uid, rule.title));
     const ColumnValues row = valuesOf(rule, change, by)
                                  .with({{"org_id", rule.orgId}, {"uid", rule.uid}, {"version", 1}, {"updated_at", SqlExpression("DBNOW")}});
     return m_database.insert(row.insertInto(u"alert_rule"_s), row.values());
@@ -148,6 +150,7 @@ Result<qint64> AlertRulesStore::insert(const AlertRule &rule, qint64 change, con
 
 Result<bool> AlertRulesStore::update(const AlertRule &rule, qint64 change, const QString &by)
 {
+    TRY(noteAffectedObject(m_database, "alert-rule", ObjectChange::Changed, rule.uid, rule.title));
     TRY(RuleVersionsStore(m_database).keep(rule.orgId, rule.uid));
     const ColumnValues row =
         valuesOf(rule, change, by).with({{"version", SqlExpression("version + 1")}, {"updated_at", SqlExpression("DBNOW")}});
@@ -156,6 +159,7 @@ Result<bool> AlertRulesStore::update(const AlertRule &rule, qint64 change, const
 
 Result<bool> AlertRulesStore::remove(OrgId orgId, const QString &uid, const QString &by)
 {
+    TRY(noteAffected(m_database, "alert-rule", ObjectChange::Deleted, u"org_id = ? AND uid = ?"_s, {orgId, uid}));
     TRY(RuleVersionsStore(m_database).moveToTrash(orgId, u"uid"_s, uid, by));
     return m_database.execute(u"DELETE FROM alert_rule WHERE org_id = ? AND uid = ?"_s, {orgId, uid}).map(anyRow);
 }
@@ -179,6 +183,7 @@ Result<bool> AlertRulesStore::hasSubfolders(OrgId orgId, const QString &folderUi
 
 Result<void> AlertRulesStore::removeIn(OrgId orgId, const QString &folderUid, const QString &by)
 {
+    TRY(noteAffected(m_database, "alert-rule", ObjectChange::Deleted, u"org_id = ? AND folder_uid = ?"_s, {orgId, folderUid}));
     TRY(RuleVersionsStore(m_database).moveToTrash(orgId, u"folder_uid"_s, folderUid, by));
     TRY(m_database.execute(u"DELETE FROM alert_rule WHERE org_id = ? AND folder_uid = ?"_s, {orgId, folderUid}));
     return {};
@@ -186,6 +191,7 @@ Result<void> AlertRulesStore::removeIn(OrgId orgId, const QString &folderUid, co
 
 Result<void> AlertRulesStore::moveFolder(OrgId orgId, const QString &previousUid, const QString &uid, qint64 change)
 {
+    TRY(noteAffected(m_database, "alert-rule", ObjectChange::Changed, u"org_id = ? AND folder_uid = ?"_s, {orgId, previousUid}));
     TRY(m_database.execute(u"UPDATE alert_rule SET folder_uid = ?, change_no = ? WHERE org_id = ? AND folder_uid = ?"_s,
                            {uid, change, orgId, previousUid}));
     return {};
@@ -199,6 +205,7 @@ Result<std::vector<std::pair<OrgId, QString>>> AlertRulesStore::fromFiles()
 
 Result<void> AlertRulesStore::release(OrgId orgId, const QString &uid, qint64 change)
 {
+    TRY(noteAffected(m_database, "alert-rule", ObjectChange::Changed, u"org_id = ? AND uid = ?"_s, {orgId, uid}));
     TRY(m_database.execute(u"UPDATE alert_rule SET provenance = '', change_no = ? WHERE org_id = ? AND uid = ?"_s, {change, orgId, uid}));
     return {};
 }

@@ -2,6 +2,7 @@
 
 #include "base/try.h"
 #include "features/alerting/rules/rulerows.h"
+#include "platform/storage/affectedobjects.h"
 
 #include <algorithm>
 
@@ -109,6 +110,7 @@ Result<std::multimap<qint64, std::string>> RuleVersionsStore::alertsOfDeleted(Or
 
 Result<void> RuleVersionsStore::resume(const AlertRule &deleted, qint64 ruleId)
 {
+    TRY(noteAffected(m_database, "alert-rule", ObjectChange::Restored, u"id = ?"_s, {ruleId}));
     TRY(m_database.execute(u"UPDATE alert_rule_version SET rule_id = ?, deleted_at = 0 WHERE rule_id = ?"_s, {ruleId, deleted.id}));
     TRY(m_database.execute(u"UPDATE alert_rule SET version = ? WHERE id = ?"_s, {deleted.version + 1, ruleId}));
     return {};

@@ -1,6 +1,8 @@
 #include "features/dashboards/content/dashboardsstore.h"
 
+#include "base/try.h"
 #include "features/dashboards/content/contentrows.h"
+#include "platform/storage/affectedobjects.h"
 #include "platform/storage/dialect.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -132,6 +134,7 @@ Result<void> DashboardsStore::markChanged(OrgId orgId, DashboardId id)
 
 Result<void> DashboardsStore::renameFolder(OrgId orgId, const QString &formerUid, const QString &uid, qint64 seq)
 {
+    TRY(noteAffected(m_database, "dashboard", ObjectChange::Changed, u"org_id = ? AND folder_uid = ?"_s, {orgId, formerUid}));
     return m_database
         .execute(u"UPDATE dashboard SET folder_uid = ?, changed_seq = ? WHERE org_id = ? AND folder_uid = ?"_s, {uid, seq, orgId, formerUid})
         .map([](qint64) {});
@@ -139,6 +142,7 @@ Result<void> DashboardsStore::renameFolder(OrgId orgId, const QString &formerUid
 
 Result<void> DashboardsStore::remove(OrgId orgId, DashboardId id)
 {
+    TRY(noteAffected(m_database, "dashboard", ObjectChange::Deleted, u"org_id = ? AND id = ?"_s, {orgId, id}));
     return m_database.execute(u"DELETE FROM public_dashboard WHERE org_id = ? AND dashboard_id = ?"_s, {orgId, id})
         .and_then([&](qint64) {
             return m_database.execute(u"DELETE FROM dashboard WHERE org_id = ? AND id = ?"_s, {orgId, id});

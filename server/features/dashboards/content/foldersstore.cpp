@@ -1,6 +1,8 @@
 #include "features/dashboards/content/foldersstore.h"
 
+#include "base/try.h"
 #include "features/dashboards/content/contentrows.h"
+#include "platform/storage/affectedobjects.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -57,6 +59,7 @@ Result<std::vector<FolderEntry>> FoldersStore::descendants(OrgId orgId, const QS
 
 Result<FolderId> FoldersStore::insert(OrgId orgId, const FolderEntry &folder, qint64 seq)
 {
+    TRY(noteAffectedObject(m_database, "folder", ObjectChange::Created, folder.uid, folder.title));
     return m_database
         .insert(u"INSERT INTO folder (org_id, uid, parent_uid, title, description, version, changed_seq, created_at, created_by,"
                 " updated_at, updated_by) VALUES (?, ?, ?, ?, ?, 1, ?, DBNOW, ?, DBNOW, ?)"_s,
@@ -66,6 +69,7 @@ Result<FolderId> FoldersStore::insert(OrgId orgId, const FolderEntry &folder, qi
 
 Result<bool> FoldersStore::update(OrgId orgId, const FolderEntry &folder, int expectedVersion, qint64 seq)
 {
+    TRY(noteAffectedObject(m_database, "folder", ObjectChange::Changed, folder.uid, folder.title));
     return m_database
         .execute(u"UPDATE folder SET uid = ?, parent_uid = ?, title = ?, description = ?, version = version + 1, changed_seq = ?,"
                  " updated_at = DBNOW, updated_by = ? WHERE org_id = ? AND id = ? AND version = ?"_s,
@@ -75,6 +79,7 @@ Result<bool> FoldersStore::update(OrgId orgId, const FolderEntry &folder, int ex
 
 Result<void> FoldersStore::renameParent(OrgId orgId, const QString &formerUid, const QString &uid, qint64 seq)
 {
+    TRY(noteAffected(m_database, "folder", ObjectChange::Changed, u"org_id = ? AND parent_uid = ?"_s, {orgId, formerUid}));
     return m_database
         .execute(u"UPDATE folder SET parent_uid = ?, changed_seq = ? WHERE org_id = ? AND parent_uid = ?"_s, {uid, seq, orgId, formerUid})
         .map([](qint64) {});
@@ -82,6 +87,7 @@ Result<void> FoldersStore::renameParent(OrgId orgId, const QString &formerUid, c
 
 Result<void> FoldersStore::remove(OrgId orgId, FolderId id)
 {
+    TRY(noteAffected(m_database, "folder", ObjectChange::Deleted, u"org_id = ? AND id = ?"_s, {orgId, id}));
     return m_database.execute(u"DELETE FROM folder WHERE org_id = ? AND id = ?"_s, {orgId, id}).map([](qint64) {});
 }
 

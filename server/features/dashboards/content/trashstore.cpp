@@ -3,6 +3,7 @@
 #include "base/try.h"
 #include "features/dashboards/content/contentrows.h"
 #include "features/dashboards/content/contentstore.h"
+#include "platform/storage/affectedobjects.h"
 #include "platform/storage/columns.h"
 #include "platform/storage/conditions.h"
 
@@ -198,6 +199,9 @@ Result<bool> TrashStore::restore(const TrashItem &item, const QString &folderUid
         m_database.execute(u"INSERT INTO %1 (%2) {ownid} SELECT %2 FROM trash_%1 t WHERE t.%3 = ?"
                            " AND NOT EXISTS (SELECT 1 FROM %1 l WHERE %4)"_s.arg(moved.table, moved.columns, moved.owner, moved.conflict),
                            {item.id}));
+    TRY(noteAffectedObject(m_database, item.isFolder() ? "folder" : "dashboard", ObjectChange::Restored, item.uid, item.title));
+    if (item.isFolder())
+        TRY(noteAffected(m_database, "library-element", ObjectChange::Restored, u"folder_id = ?"_s, {item.id}));
     // Lagging watches still find the deletion in content_deleted.
     TRY(executeEach({u"DELETE FROM content_change WHERE kind = ? AND object_id = ? AND (is_deletion = 1 OR kind = 2)"_s},
                     {static_cast<int>(item.kind), item.id}));
@@ -229,6 +233,7 @@ Result<void> TrashStore::deleteRetained(OrgId orgId, ContentKind kind, qint64 id
 
 Result<void> TrashStore::remove(OrgId orgId, const TrashItem &item)
 {
+    TRY(noteAffectedObject(m_database, item.isFolder() ? "folder" : "dashboard", ObjectChange::Deleted, item.uid, item.title));
     const SqlValues object{static_cast<int>(item.kind), item.id};
     const qint64 deletions = TRY(m_database.execute(
         u"UPDATE content_change SET kind = -kind, title = '', note = '', data = '' WHERE kind = ? AND object_id = ? AND is_deletion = 1"_s,

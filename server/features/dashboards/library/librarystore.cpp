@@ -1,6 +1,7 @@
 #include "features/dashboards/library/librarystore.h"
 
 #include "base/try.h"
+#include "platform/storage/affectedobjects.h"
 #include "platform/storage/columns.h"
 #include "platform/storage/dialect.h"
 
@@ -136,6 +137,7 @@ Result<std::map<std::string, std::string, std::less<>>> LibraryStore::models(Org
 
 Result<void> LibraryStore::insert(OrgId orgId, const LibraryElement &element, UserId by)
 {
+    TRY(noteAffectedObject(m_database, "library-element", ObjectChange::Created, element.uid, element.name));
     const ColumnValues row = libraryRowValues(element, by)
                                  .with({
                                      {"created_by", by},
@@ -151,6 +153,7 @@ Result<void> LibraryStore::insert(OrgId orgId, const LibraryElement &element, Us
 
 Result<bool> LibraryStore::update(const LibraryElement &element, UserId by)
 {
+    TRY(noteAffectedObject(m_database, "library-element", ObjectChange::Changed, element.uid, element.name));
     const ColumnValues row =
         libraryRowValues(element, by).with({{"updated_at", SqlExpression("DBNOW")}, {"version", SqlExpression("version + 1")}});
     return m_database.execute(row.update(u"library_element"_s, u"id = ? AND version = ?"_s), row.values({element.id, element.version}))
@@ -178,6 +181,8 @@ Result<std::vector<QString>> LibraryStore::usedInFolder(OrgId orgId, const QStri
 
 Result<void> LibraryStore::removeInFolder(OrgId orgId, const QString &folderUid)
 {
+    TRY(noteAffected(m_database, "library-element", ObjectChange::Deleted,
+                     u"folder_id IN (SELECT id FROM folder WHERE org_id = ? AND uid = ?)"_s, {orgId, folderUid}));
     const SqlConditions where = elementsInFolder(orgId, folderUid);
     TRY(m_database.execute(u"DELETE FROM library_element"_s + where.sql, where.values));
     return {};

@@ -1,5 +1,7 @@
 #include "features/datasources/datasources/datasourcesstore.h"
 
+#include "base/try.h"
+#include "platform/storage/affectedobjects.h"
 #include "platform/storage/dialect.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -89,6 +91,7 @@ Result<QMap<QString, QByteArray>> DataSourcesStore::sealedSecrets(DataSourceId i
 
 Result<DataSourceId> DataSourcesStore::insert(OrgId orgId, const DataSource &source)
 {
+    TRY(noteAffectedObject(m_database, "data-source", ObjectChange::Created, source.uid, source.name));
     SqlValues values = valuesOf(source);
     values.insert(values.end(), {orgId, source.uid});
     return m_database
@@ -100,6 +103,7 @@ Result<DataSourceId> DataSourcesStore::insert(OrgId orgId, const DataSource &sou
 
 Result<bool> DataSourcesStore::update(OrgId orgId, const DataSource &source, int expectedVersion)
 {
+    TRY(noteAffectedObject(m_database, "data-source", ObjectChange::Changed, source.uid, source.name));
     SqlValues values = valuesOf(source);
     values.insert(values.end(), {source.uid, orgId, source.id, expectedVersion});
     return m_database
@@ -111,6 +115,7 @@ Result<bool> DataSourcesStore::update(OrgId orgId, const DataSource &source, int
 
 Result<void> DataSourcesStore::remove(OrgId orgId, DataSourceId id)
 {
+    TRY(noteAffected(m_database, "data-source", ObjectChange::Deleted, u"org_id = ? AND id = ?"_s, {orgId, id}));
     return m_database.execute(u"DELETE FROM data_source_secret WHERE data_source_id = ?"_s, {id})
         .and_then([&](qint64) { return m_database.execute(u"DELETE FROM correlation WHERE source_id = ? OR target_id = ?"_s, {id, id}); })
         .and_then([&](qint64) { return m_database.execute(u"DELETE FROM data_source WHERE org_id = ? AND id = ?"_s, {orgId, id}); })
@@ -121,7 +126,10 @@ Result<void> DataSourcesStore::clearDefault(OrgId orgId)
 {
     // Two transactions at a time would not see each other's new default.
     return m_database.forEach(u"SELECT id FROM org WHERE id = ? {forupdate}"_s, {orgId}, [](const Row &) {})
-        .and_then([&] { return m_database.execute(u"UPDATE data_source SET is_default = 0 WHERE org_id = ? AND is_default = 1"_s, {orgId}); })
+        .and_then(
+            [&] { return noteAffected(m_database, "data-source", ObjectChange::Changed, u"org_id = ? AND is_default = 1"_s, {orgId}); })
+        .and_then(
+            [&] { return m_database.execute(u"UPDATE data_source SET is_default = 0 WHERE org_id = ? AND is_default = 1"_s, {orgId}); })
         .map([](qint64) {});
 }
 

@@ -1,5 +1,8 @@
 #include "features/identity/people/membersstore.h"
 
+#include "base/try.h"
+#include "platform/storage/affectedobjects.h"
+
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
@@ -120,6 +123,8 @@ Result<MembersStore::Change> MembersStore::remove(Transaction &transaction, OrgI
         return tl::unexpected(refused.error());
     if (*refused)
         return **refused;
+    TRY(noteAffected(m_database, "team", ObjectChange::Changed,
+                     u"org_id = ? AND id IN (SELECT team_id FROM team_member WHERE user_id = ?)"_s, {orgId, userId}));
     const char16_t *switchOrg = u"UPDATE user_account SET org_id = COALESCE((SELECT MIN(m.org_id) FROM org_user m"
                                 " WHERE m.user_id = user_account.id), 0) WHERE org_id = ? AND id = ?";
     for (const char16_t *sql :

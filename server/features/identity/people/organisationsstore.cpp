@@ -1,6 +1,7 @@
 #include "features/identity/people/organisationsstore.h"
 
 #include "base/try.h"
+#include "platform/storage/affectedobjects.h"
 #include "platform/storage/dialect.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -97,6 +98,19 @@ const QStringList contentTables{
     u"alert_outbox"_s,
     u"alert_message_rule"_s,
 };
+
+Result<void> noteDeletedWithOrganisation(Database &database, OrgId id)
+{
+    const QString members = u"is_service_account = ? AND id IN (SELECT user_id FROM org_user WHERE org_id = ?)"_s;
+    TRY(noteAffected(database, "user", ObjectChange::Changed, members, {false, id}));
+    TRY(noteAffected(database, "service-account", ObjectChange::Deleted, members, {true, id}));
+    QStringList tables = contentTables; // a second kind of a table only borrows its names
+    for (const AuditedTable &place : AuditedTable::all()) {
+        if (tables.removeOne(place.table))
+            TRY(noteAffected(database, place.kind.data(), ObjectChange::Deleted, u"org_id = ?"_s, {id}));
+    }
+    return {};
+}
 
 } // namespace
 
@@ -201,6 +215,7 @@ Result<bool> OrganisationsStore::remove(OrgId id)
         if (*gone == 0)
             return false;
         TRY(m_database.execute(u"INSERT INTO deleted_org (id) VALUES (?)"_s, {id}));
+        TRY(noteDeletedWithOrganisation(m_database, id));
         if (const auto done = removeContent(id); !done)
             return tl::unexpected(done.error());
         const auto moved = m_database.execute(

@@ -2,6 +2,7 @@
 
 #include "base/try.h"
 #include "platform/crypto/random.h"
+#include "platform/storage/affectedobjects.h"
 
 #include <QSet>
 
@@ -259,6 +260,7 @@ Result<UsersStore::Change> UsersStore::remove(UserId id)
             return tl::unexpected(refused.error());
         if (*refused)
             return **refused;
+        TRY(noteAffected(m_database, "team", ObjectChange::Changed, u"id IN (SELECT team_id FROM team_member WHERE user_id = ?)"_s, {id}));
         for (const QString &table : {u"user_identifier"_s, u"org_user"_s, u"team_member"_s, u"user_session"_s, u"session_notice"_s,
                                      u"password_reset"_s, u"object_grant"_s, u"star"_s, u"preference"_s, u"quota"_s, u"query_history"_s,
                                      u"user_identity"_s, u"identity_conflict"_s, u"identity_group"_s}) {

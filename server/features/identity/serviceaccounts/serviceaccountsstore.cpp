@@ -1,6 +1,8 @@
 #include "features/identity/serviceaccounts/serviceaccountsstore.h"
 
+#include "base/try.h"
 #include "platform/crypto/random.h"
+#include "platform/storage/affectedobjects.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -122,6 +124,8 @@ Result<void> ServiceAccountsStore::update(const ServiceAccount &account)
 Result<void> ServiceAccountsStore::remove(OrgId orgId, UserId id)
 {
     return m_database.transact([&](Transaction &transaction) -> Result<void> {
+        TRY(noteAffected(m_database, "api-key", ObjectChange::Deleted, u"service_account_id = ?"_s, {id}));
+        TRY(noteAffected(m_database, "team", ObjectChange::Changed, u"id IN (SELECT team_id FROM team_member WHERE user_id = ?)"_s, {id}));
         const auto forgotten = m_database.execute(u"DELETE FROM object_grant WHERE org_id = ? AND kind = 'account' AND object_id = ?"_s, {orgId, id});
         if (!forgotten)
             return tl::unexpected(forgotten.error());

@@ -1,7 +1,11 @@
 #include "features/identity/teams/teamsstore.h"
 
+#include "base/try.h"
 #include "features/identity/people/externalaccount.h"
 #include "platform/crypto/random.h"
+#include "platform/storage/affectedobjects.h"
+
+#include <set>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -43,6 +47,18 @@ NamedList namedTeams(OrgId orgId, const TeamsStore::Filter &filter)
 
 /// Tells the nodes in which team something has changed.
 const QString teamTopic = u"team"_s;
+
+Result<void> noteReplacedMembers(Database &database, TeamId id, const std::vector<std::pair<UserId, TeamPermission>> &members)
+{
+    std::set<std::pair<UserId, TeamPermission>> different(members.begin(), members.end());
+    TRY(database.forEach(u"SELECT user_id, permission FROM team_member WHERE team_id = ?"_s, {id}, [&](const Row &row) {
+        if (const auto [member, isNew] = different.emplace(row.id<UserId>(0), permissionAt(row, 1)); !isNew)
+            different.erase(member);
+    }));
+    for (const auto &[userId, permission] : different)
+        TRY(noteAffected(database, "user", ObjectChange::Changed, u"id = ?"_s, {userId}));
+    return {};
+}
 
 } // namespace
 
@@ -94,6 +110,7 @@ Result<bool> TeamsStore::remove(OrgId orgId, TeamId id)
             return tl::unexpected(gone.error());
         if (*gone == 0)
             return false;
+        TRY(noteAffected(m_database, "user", ObjectChange::Changed, u"id IN (SELECT user_id FROM team_member WHERE team_id = ?)"_s, {id}));
         for (const QString &table : {u"team_member"_s, u"team_group"_s, u"object_grant"_s, u"preference"_s}) {
             const auto done = m_database.execute(u"DELETE FROM %1 WHERE org_id = ? AND team_id = ?"_s.arg(table), {orgId, id});
             if (!done)
@@ -186,6 +203,7 @@ Result<void> TeamsStore::changeMembers(OrgId orgId, TeamId id, const MemberChang
     return m_database.transact([&](Transaction &transaction) -> Result<void> {
         transaction.publish(teamTopic, QString::number(id.value));
         for (const auto &[userId, permission] : changes) {
+            TRY(noteAffected(m_database, "user", ObjectChange::Changed, u"id = ?"_s, {userId}));
             const auto changed = permission ? updateMember(orgId, id, userId, *permission) : deleteMember(orgId, id, userId);
             if (!changed)
                 return tl::unexpected(changed.error());
@@ -204,6 +222,7 @@ Result<void> TeamsStore::replaceMembers(OrgId orgId, TeamId id, const std::vecto
         transaction.publish(teamTopic, QString::number(id.value));
         const auto synced = TRY(m_database.select(u"SELECT user_id, sync_method FROM team_member WHERE team_id = ? AND is_external = 1"_s,
                                                   {id}, [](const Row &row) { return std::pair(row.id<UserId>(0), row.text(1)); }));
+        TRY(noteReplacedMembers(m_database, id, members));
         const auto gone = m_database.execute(u"DELETE FROM team_member WHERE org_id = ? AND team_id = ?"_s, {orgId, id});
         if (!gone)
             return tl::unexpected(gone.error());

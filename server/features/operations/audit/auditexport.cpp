@@ -15,7 +15,7 @@ namespace {
 constexpr qint64 auditExportPage = 500;
 constexpr std::string_view auditCsvHead =
     "\xEF\xBB\xBFid,time,actor,actorKind,userId,orgId,node,address,action,kind,object,result,status,message,reason,traceId,before,after,"
-    "objectName,relatedName\r\n";
+    "objectName,relatedName,affected\r\n";
 
 std::string auditCsvLine(const AuditEvent &event)
 {
@@ -39,7 +39,8 @@ std::string auditCsvLine(const AuditEvent &event)
                       state(event.before),
                       state(event.after),
                       event.objectName,
-                      event.relatedName};
+                      event.relatedName,
+                      event.affected.empty() ? QString() : QString::fromStdString(jsonOf(event.affected))};
     return csvRowText(std::move(cells)).toStdString();
 }
 
@@ -75,6 +76,7 @@ Result<Response> auditExport(AuditStore &store, Worker &worker, const AuditFilte
     const auto file = std::make_shared<AuditFile>(AuditFile{store, filter, format});
     const auto stream = std::make_shared<BodyStream>();
     file->filter.below = 0;
+    file->filter.listsAllAffected = true;
     TRY(file->writePage(*stream));
     stream->onDrained([&worker, file, weak = std::weak_ptr(stream)] {
         worker.post([file, weak] {

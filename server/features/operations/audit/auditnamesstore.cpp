@@ -1,5 +1,6 @@
 #include "features/operations/audit/auditnamesstore.h"
 
+#include "platform/storage/affectedobjects.h"
 #include "platform/storage/dialect.h"
 
 #include <algorithm>
@@ -9,34 +10,6 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
-
-/// Where the objects of a kind are stored. A key called "uid" is unique only within an organisation.
-struct AuditedTable
-{
-    QLatin1StringView kind, table, key, name;
-};
-
-constexpr AuditedTable auditedTables[] = {{"alert-rule"_L1, "alert_rule"_L1, "uid"_L1, "title"_L1},
-                                          {"api-key"_L1, "api_token"_L1, "id"_L1, "name"_L1},
-                                          {"dashboard"_L1, "dashboard"_L1, "uid"_L1, "title"_L1},
-                                          {"data-source"_L1, "data_source"_L1, "uid"_L1, "name"_L1},
-                                          {"folder"_L1, "folder"_L1, "uid"_L1, "title"_L1},
-                                          {"invitation"_L1, "invitation"_L1, "code"_L1, "email"_L1},
-                                          {"library-element"_L1, "library_element"_L1, "uid"_L1, "name"_L1},
-                                          {"node"_L1, "cluster_node"_L1, "node_id"_L1, "name"_L1},
-                                          {"organisation"_L1, "org"_L1, "id"_L1, "name"_L1},
-                                          {"playlist"_L1, "playlist"_L1, "uid"_L1, "name"_L1},
-                                          {"public-dashboard"_L1, "dashboard"_L1, "uid"_L1, "title"_L1},
-                                          {"service-account"_L1, "user_account"_L1, "id"_L1, "name"_L1},
-                                          {"snapshot"_L1, "dashboard_snapshot"_L1, "id"_L1, "name"_L1},
-                                          {"team"_L1, "team"_L1, "id"_L1, "name"_L1},
-                                          {"user"_L1, "user_account"_L1, "id"_L1, "login"_L1}};
-
-const AuditedTable *auditedTableOf(const QString &kind)
-{
-    const auto *found = std::ranges::find_if(auditedTables, [&](const AuditedTable &each) { return each.kind == kind; });
-    return found == std::end(auditedTables) ? nullptr : found;
-}
 
 /// PostgreSQL rejects a parameter that contains NUL. MariaDB would compare a key that is longer than any column can hold.
 bool isUsableAuditKey(const QString &key)
@@ -53,18 +26,20 @@ QString AuditNamesStore::firstText(const QString &sql, const SqlValues &values)
 
 QString AuditNamesStore::current(const QString &kind, qint64 orgId, const QString &key)
 {
-    const AuditedTable *place = auditedTableOf(kind);
+    const AuditedTable *place = AuditedTable::of(kind);
     if (!place || !isUsableAuditKey(key))
         return {};
-    const QString sql = u"SELECT %1 FROM %2 WHERE %3 = ?"_s.arg(place->name, place->table, place->key);
+    SqlConditions where(place->key + u" = ?"_s, {place->key == "id"_L1 ? SqlValue(key.toLongLong()) : SqlValue(key)});
     if (place->key == "uid"_L1)
-        return firstText(sql + u" AND org_id = ?"_s, {key, orgId});
-    return place->key == "id"_L1 ? firstText(sql, {key.toLongLong()}) : firstText(sql, {key});
+        where.add(u"org_id = ?"_s, {orgId});
+    const auto name = m_database.selectOne(u"SELECT %1 FROM %2"_s.arg(place->name, place->table) + where.sql, where.values,
+                                           [place](const Row &row) { return place->nameAt(row, 0); });
+    return name.value_or(std::nullopt).value_or(QString());
 }
 
 QString AuditNamesStore::uidOf(const QString &kind, qint64 orgId, const QString &id)
 {
-    const AuditedTable *place = auditedTableOf(kind);
+    const AuditedTable *place = AuditedTable::of(kind);
     if (!place || place->key != "uid"_L1)
         return {};
     return firstText(u"SELECT uid FROM %1 WHERE id = ? AND org_id = ?"_s.arg(place->table), {id.toLongLong(), orgId});
@@ -75,9 +50,11 @@ QString AuditNamesStore::lastKnown(const QString &kind, qint64 orgId, const QStr
     const QString name = current(kind, orgId, key);
     if (!name.isEmpty() || !isUsableAuditKey(key))
         return name;
-    return firstText(u"SELECT object_name FROM audit_event WHERE object_key = ? AND object_kind = ? AND org_id = ? AND object_name <> ''"
-                     " ORDER BY id DESC LIMIT 1"_s,
-                     {key, kind, orgId});
+    return firstText(
+        u"SELECT object_name, id FROM audit_event WHERE object_key = ? AND object_kind = ? AND org_id = ? AND object_name <> ''"
+        " UNION ALL SELECT o.object_name, e.id FROM audit_object o JOIN audit_event e ON e.id = o.event_id"
+        " WHERE o.object_key = ? AND o.object_kind = ? AND e.org_id = ? ORDER BY 2 DESC LIMIT 1"_s,
+        {key, kind, orgId, key, kind, orgId});
 }
 
 void AuditNamesStore::complete(std::vector<AuditEvent> &events)
@@ -105,7 +82,7 @@ void AuditNamesStore::requireWord(SqlConditions &where, const QString &word) con
 {
     const auto has = [this](const QString &column) { return m_database.dialect().containsIgnoringCase(column); };
     QStringList unnamed{has(u"old_state"_s), has(u"new_state"_s)};
-    for (const AuditedTable &place : auditedTables) {
+    for (const AuditedTable &place : AuditedTable::all()) {
         unnamed.append(u"(object_kind = '%1' AND object_key IN (SELECT %2 FROM %3 WHERE %4))"_s.arg(
             place.kind, place.key == "id"_L1 ? "CAST(id AS CHAR(20))"_L1 : place.key, place.table, has(place.name)));
     }
@@ -114,8 +91,9 @@ void AuditNamesStore::requireWord(SqlConditions &where, const QString &word) con
     SqlValues values;
     for (qsizetype count = any.size() - 1 + unnamed.size(); count > 0; --count)
         values.emplace_back(Dialect::likePattern(word));
-    values.emplace_back(word);
-    where.add(any.join(u" OR "_s) + u" OR object_key = ?"_s, values);
+    values.insert(values.end(), {word, word, Dialect::likePattern(word)});
+    const QString affected = u"id IN (SELECT o.event_id FROM audit_object o WHERE o.object_key = ? OR %1)"_s.arg(has(u"o.object_name"_s));
+    where.add(any.join(u" OR "_s) + u" OR object_key = ? OR "_s + affected, values);
 }
 
 QString auditNameIn(const JsonValue &state, const QString &kind)

@@ -21,7 +21,7 @@ public:
     [[nodiscard]] QString lastKnown(const QString &kind, qint64 orgId, const QString &key);
     /// Adds the organisation names, and the object names that an older node did not record.
     void complete(std::vector<AuditEvent> &events);
-    /// Restricts to events whose actor, names, key or reason contain @p word, ignoring case.
+    /// Restricts to events whose actor, names, key, reason or affected objects contain @p word, ignoring case.
     void requireWord(SqlConditions &where, const QString &word) const;
 
 private:

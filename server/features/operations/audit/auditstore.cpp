@@ -1,19 +1,17 @@
 #include "features/operations/audit/auditstore.h"
 
+#include "api/describedjson.h"
 #include "base/try.h"
+#include "base/urlcredentials.h"
+#include "features/operations/audit/affectedstore.h"
 #include "features/operations/audit/auditnamesstore.h"
+#include "features/operations/audit/statecredentials.h"
 #include "platform/storage/columns.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
-
-/// Client input must never prevent a write from being recorded.
-QString fittedToColumn(const QString &text, qsizetype length)
-{
-    return text.left(length).replace(QChar::Null, QChar::ReplacementCharacter);
-}
 
 SqlValue auditStateValue(const std::optional<RawJson> &state)
 {
@@ -54,6 +52,13 @@ constexpr Columns auditEventColumns({"id", "created_at", "actor", "actor_kind", 
                                      "object_kind", "object_key", "status", "message", "reason", "trace_id", "old_state", "new_state",
                                      "object_name", "related_name"});
 
+/// Earlier releases marked every request that had this parameter, although only the resource API heeds it.
+QString withoutFalseDryRun(const QString &action)
+{
+    constexpr auto mark = "?dryRun"_L1;
+    return action.endsWith(mark) && !action.section(u' ', 1).startsWith("/apis/"_L1) ? action.chopped(mark.size()) : action;
+}
+
 AuditEvent readAuditEvent(const Row &row)
 {
     const auto state = [&](int column) { return row.isNull(column) ? std::nullopt : std::optional(RawJson{row.utf8(column)}); };
@@ -66,7 +71,7 @@ AuditEvent readAuditEvent(const Row &row)
             .orgId = row.integer(auditEventColumns["org_id"]),
             .node = row.text(auditEventColumns["node"]),
             .address = row.text(auditEventColumns["address"]),
-            .action = row.text(auditEventColumns["operation"]),
+            .action = withoutFalseDryRun(row.text(auditEventColumns["operation"])),
             .kind = row.text(auditEventColumns["object_kind"]),
             .object = row.text(auditEventColumns["object_key"]),
             .result = status == 0 ? u"unknown"_s : (status < 400 ? u"ok"_s : u"failed"_s),
@@ -80,14 +85,51 @@ AuditEvent readAuditEvent(const Row &row)
             .relatedName = row.text(auditEventColumns["related_name"])};
 }
 
+/// Returns whether there were any.
+bool hideStoredCredentials(AuditEvent &event)
+{
+    event.message = QString::fromStdString(withoutUrlCredentials(event.message.toStdString(), hiddenInAudit));
+    bool hasAny = false;
+    for (std::optional<RawJson> *state : {&event.before, &event.after}) {
+        if (!*state)
+            continue;
+        const std::string stored = std::exchange((*state)->text, withoutStateCredentials((*state)->text));
+        hasAny = hasAny || stored != (*state)->text;
+    }
+    return hasAny;
+}
+
+bool showsAllWords(const AuditEvent &event, const QStringList &words)
+{
+    const QString shown = QString::fromStdString(jsonOf(event));
+    return std::ranges::all_of(words, [&](const QString &word) { return shown.contains(word, Qt::CaseInsensitive); });
+}
+
+void requireAuditedObject(SqlConditions &where, const AuditFilter &filter)
+{
+    if (!filter.object.isEmpty()) {
+        SqlConditions object(u"object_key = ?"_s, {filter.object});
+        if (!filter.kind.isEmpty())
+            object.add(u"object_kind = ?"_s, {filter.kind});
+        SqlValues twice = object.values;
+        twice.insert(twice.end(), object.values.begin(), object.values.end());
+        where.add(
+            u"id IN (SELECT id FROM (SELECT id FROM audit_event%1 UNION SELECT event_id FROM audit_object%1) AS about)"_s.arg(object.sql),
+            twice);
+    } else if (!filter.kind.isEmpty() && filter.words.isEmpty()) {
+        where.add(u"object_kind = ?"_s, {filter.kind});
+    } else if (!filter.kind.isEmpty()) {
+        where.add(u"object_kind = ? OR id IN (SELECT o.event_id FROM audit_object o WHERE o.object_kind = ?)"_s,
+                  {filter.kind, filter.kind});
+    }
+}
+
 SqlConditions auditConditions(const AuditFilter &filter)
 {
     SqlConditions where(u"1 = 1"_s, {});
-    for (const auto &[condition, text] :
-         {std::pair(u"actor = ?"_s, filter.actor), {u"object_kind = ?"_s, filter.kind}, {u"object_key = ?"_s, filter.object}}) {
-        if (!text.isEmpty())
-            where.add(condition, {text});
-    }
+    if (!filter.actor.isEmpty())
+        where.add(u"actor = ?"_s, {filter.actor});
+    requireAuditedObject(where, filter);
     for (const auto &[condition, number] :
          {std::pair(u"created_at >= ?"_s, filter.from), {u"created_at <= ?"_s, filter.to}, {u"id < ?"_s, filter.below}}) {
         if (number > 0)
@@ -114,6 +156,12 @@ Result<void> AuditStore::insertWithCommit(const AuditEvent &event)
     return m_database.defer(row.insertInto(u"audit_event"_s), row.values());
 }
 
+Result<void> AuditStore::insertFor(PendingEvent pending, const AuditEvent &event)
+{
+    const qint64 id = TRY(insert(event));
+    return m_database.defer(u"UPDATE audit_object SET event_id = ? WHERE event_id = ?"_s, {id, static_cast<qint64>(pending)});
+}
+
 Result<void> AuditStore::complete(const AuditEvent &event)
 {
     const ColumnValues row = auditOutcomeValues(event);
@@ -121,28 +169,49 @@ Result<void> AuditStore::complete(const AuditEvent &event)
     return {};
 }
 
-Result<AuditPage> AuditStore::page(const AuditFilter &filter, qint64 limit)
+Result<std::vector<AuditEvent>> AuditStore::newest(const AuditFilter &filter, qint64 limit)
 {
     AuditNamesStore names(m_database);
     SqlConditions where = auditConditions(filter);
     for (const QString &word : filter.words)
         names.requireWord(where, word);
     const QString sql = auditEventColumns.select(u"FROM audit_event%1 ORDER BY id DESC LIMIT ? OFFSET ?"_s);
-    return m_database.select(sql.arg(where.sql), where.paged(limit + 1, 0), readAuditEvent).map([&](std::vector<AuditEvent> events) {
-        const bool hasMore = std::ssize(events) > limit;
-        if (hasMore)
-            events.pop_back();
-        const qint64 next = hasMore ? events.back().id : 0;
-        names.complete(events);
-        return AuditPage{std::move(events), next, filter.words.join(u' ')};
-    });
+    auto events = TRY(m_database.select(sql.arg(where.sql), where.paged(limit, 0), readAuditEvent));
+    names.complete(events);
+    TRY(readAffectedObjects(m_database, events, filter));
+    return events;
+}
+
+Result<AuditPage> AuditStore::page(const AuditFilter &filter, qint64 limit)
+{
+    AuditPage page{.query = filter.words.join(u' ')};
+    for (AuditFilter rest = filter;;) {
+        auto events = TRY(newest(rest, limit + 1));
+        for (AuditEvent &event : events) {
+            rest.below = event.id;
+            if (hideStoredCredentials(event) && !showsAllWords(event, filter.words))
+                continue; // the search would confirm a guessed credential
+            if (std::ssize(page.events) == limit) {
+                page.next = page.events.back().id;
+                return page;
+            }
+            page.events.push_back(std::move(event));
+        }
+        if (std::ssize(events) <= limit)
+            return page;
+    }
 }
 
 Result<qint64> AuditStore::prune(std::chrono::milliseconds kept, qint64 limit)
 {
-    return m_database.execute(u"DELETE FROM audit_event WHERE id IN (SELECT id FROM"
-                              " (SELECT id FROM audit_event WHERE created_at < SCANNOW - ? LIMIT ?) AS aged)"_s,
-                              {static_cast<qint64>(kept.count()), limit});
+    const qint64 events = TRY(m_database.execute(u"DELETE FROM audit_event WHERE id IN (SELECT id FROM"
+                                                 " (SELECT id FROM audit_event WHERE created_at < SCANNOW - ? LIMIT ?) AS aged)"_s,
+                                                 {static_cast<qint64>(kept.count()), limit}));
+    const qint64 objects =
+        TRY(m_database.execute(u"DELETE FROM audit_object WHERE id IN (SELECT id FROM (SELECT id FROM audit_object WHERE event_id > 0"
+                               " AND event_id < (SELECT COALESCE(MIN(e.id), ?) FROM audit_event e) LIMIT ?) AS aged)"_s,
+                               {std::numeric_limits<qint64>::max(), limit}));
+    return events + objects;
 }
 
 AuditEvent localAuditEvent(const QString &node, const QString &actorKind, const QString &action, const QString &kind)

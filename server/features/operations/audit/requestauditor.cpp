@@ -1,8 +1,10 @@
 #include "features/operations/audit/requestauditor.h"
 
 #include "base/try.h"
+#include "base/urlcredentials.h"
 #include "base/utf8.h"
 #include "features/operations/audit/auditnaming.h"
+#include "features/operations/audit/statecredentials.h"
 #include "features/operations/audit/statediff.h"
 #include "platform/http/httpmetrics.h"
 #include "platform/http/takeuntil.h"
@@ -156,6 +158,7 @@ Reply RequestAuditor::serve(const Route &route, const Request &request, const Pr
         Write{object, recorded, caller, request.params, auditEventOf(route, request, caller, m_node), submittedLogin(route, request)});
     TRY(begin(*write, request));
     const QScopedValueRollback current(m_current, write.get());
+    const AuditScope scope(write->event.id);
     Reply reply = response(request, caller);
     if (const auto *ready = std::get_if<Result<Response>>(&reply)) {
         if (recorded == WithItsCommit && !*ready)
@@ -232,7 +235,7 @@ void RequestAuditor::end(Write &write, const Result<Response> &response)
     else
         event.before = event.after = std::nullopt;
     if (!response && response.error().code != ErrorCode::Internal)
-        event.message = response.error().detail;
+        event.message = fromUtf8(withoutUrlCredentials(response.error().detail.toStdString(), hiddenInAudit));
     if (response && write.signsInAs == QString()) // a sign-in by code names its user only in the response
         write.signsInAs = rootOfState(jsonOfResponse(*response))["user"].text();
     if (write.signsInAs)

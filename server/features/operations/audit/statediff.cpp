@@ -1,7 +1,6 @@
 #include "features/operations/audit/statediff.h"
 
-#include "base/asciitext.h"
-#include "base/urlcredentials.h"
+#include "features/operations/audit/statecredentials.h"
 
 #include <algorithm>
 #include <unordered_map>
@@ -11,16 +10,6 @@ namespace mdash {
 namespace {
 
 constexpr std::size_t maxAuditStateSize = 32u << 10;
-
-/// Routes do not return secrets. This catches links that grant access, and secrets that users put into free-form fields.
-bool namesSecret(std::string_view key)
-{
-    const std::string name = lowered(key);
-    constexpr std::string_view words[] = {"password", "secret", "token", "apikey", "api_key", "authorization"};
-    return std::ranges::any_of(words, [&](std::string_view word) { return name.find(word) != std::string::npos; });
-}
-
-constexpr std::string_view hiddenInAudit = "[hidden]";
 
 void writeDiff(JsonWriter &json, const JsonValue &state, const JsonValue &other);
 
@@ -32,29 +21,48 @@ void writeFieldsDiff(JsonWriter &json, const JsonValue &state, const JsonValue &
     json.beginObject();
     for (const auto &[key, value] : state.members()) {
         const JsonValue theirs = others[key];
-        if (theirs.exists() && theirs.json() == value.json())
-            continue;
-        json.key(key);
-        if (!value.string().empty() && namesSecret(key))
-            json.value(hiddenInAudit);
-        else if (key == "customQueryParameters" && value.isString()) // a query string without its URL
-            json.value(withoutUrlCredentials('?' + std::string(value.string()), hiddenInAudit).substr(1));
-        else
-            writeDiff(json, value, theirs);
+        if (!theirs.exists() || theirs.json() != value.json())
+            writeDiff(json.key(key), value, theirs);
     }
     json.endObject();
 }
 
-void writeElementsDiff(JsonWriter &json, const JsonValue &state, const JsonValue &other)
+using JsonTexts = std::vector<std::string>;
+
+JsonTexts elementTextsOf(const JsonValue &array)
 {
-    std::unordered_set<std::string> others;
-    for (const JsonValue &element : other.elements())
-        others.insert(element.json());
-    json.beginArray();
-    for (const JsonValue &element : state.elements()) {
-        if (!others.contains(element.json()))
-            writeDiff(json, element, {});
+    JsonTexts texts;
+    for (const JsonValue &element : array.elements())
+        texts.push_back(element.json());
+    return texts;
+}
+
+/// The elements of @p own that @p others has too, or those that it lacks.
+JsonTexts elementsShared(JsonTexts own, const JsonTexts &others, bool isShared)
+{
+    const std::unordered_set<std::string_view> known(others.begin(), others.end());
+    std::erase_if(own, [&](const std::string &each) { return known.contains(each) != isShared; });
+    return own;
+}
+
+/// The order counts: it decides, for example, which notification policy matches first.
+JsonTexts changedElements(const JsonTexts &own, const JsonTexts &others)
+{
+    if (own.size() != others.size())
+        return elementsShared(own, others, true) == elementsShared(others, own, true) ? elementsShared(own, others, false) : own;
+    JsonTexts changed;
+    for (std::size_t i = 0; i < own.size(); ++i) {
+        if (own[i] != others[i])
+            changed.push_back(own[i]);
     }
+    return changed;
+}
+
+void writeElementTexts(JsonWriter &json, const JsonTexts &elements)
+{
+    json.beginArray();
+    for (const std::string &element : elements)
+        json.raw(element);
     json.endArray();
 }
 
@@ -63,9 +71,7 @@ void writeDiff(JsonWriter &json, const JsonValue &state, const JsonValue &other)
     if (state.isObject())
         writeFieldsDiff(json, state, other);
     else if (state.isArray())
-        writeElementsDiff(json, state, other);
-    else if (state.isString())
-        json.value(withoutUrlCredentials(state.string(), hiddenInAudit));
+        writeElementTexts(json, changedElements(elementTextsOf(state), elementTextsOf(other)));
     else
         json.raw(state.json());
 }
@@ -78,10 +84,13 @@ std::optional<RawJson> stateDiff(const JsonValue &state, const JsonValue &other)
         return std::nullopt;
     std::string text;
     JsonWriter json(text);
-    writeDiff(json, state, other);
+    if (state.isArray()) // a listing, which the server sorts
+        writeElementTexts(json, elementsShared(elementTextsOf(state), elementTextsOf(other), false));
+    else
+        writeDiff(json, state, other);
     if (text.size() > maxAuditStateSize)
         return RawJson{R"({"omitted":")" + std::to_string(text.size()) + R"( bytes: at most 32 KiB are kept"})"};
-    return RawJson{std::move(text)};
+    return RawJson{withoutStateCredentials(text)};
 }
 
 } // namespace mdash

@@ -122,7 +122,8 @@ ProvisioningWorker::ProvisioningWorker(WorkerBase &worker, Dependencies deps)
 {
     turn.isFilling = [&node = deps.get<ProvisioningNode>()] { return node.isFilling(); };
     turn.onApplied = [&database = worker.database, node = worker.node.name()] {
-        return AuditStore(database).insertWithCommit(localAuditEvent(node, u"provisioning"_s, u"apply the files"_s, u"provisioning"_s));
+        return AuditStore(database).insertFor(PendingEvent::Provisioning,
+                                              localAuditEvent(node, u"provisioning"_s, u"apply the files"_s, u"provisioning"_s));
     };
 }
 

@@ -3,6 +3,7 @@
 #include "features/operations/compatibility/compatibilitystore.h"
 #include "platform/cluster/mustmatch.h"
 #include "platform/crypto/digest.h"
+#include "platform/storage/affectedobjects.h"
 
 #include <QLoggingCategory>
 
@@ -100,6 +101,7 @@ Result<ProvisioningTurn::Outcome> ProvisioningTurn::resume(bool again)
 /// What could not be saved is tried again; what could not be read waits for other files.
 Result<ProvisioningTurn::Outcome> ProvisioningTurn::apply(const ProvisioningStore::Applied &wanted, const Lease &lease)
 {
+    const AuditScope audit(PendingEvent::Provisioning);
     ProvisioningHash::Faults faults;
     const auto tell = [&](const QString &sentence) {
         if (m_hash.isNews(sentence))
