@@ -51,15 +51,27 @@ def test_a_second_entry_with_the_same_login_is_a_conflict(node, directory):
     directory.store(node)
 
 
-@pytest.mark.parametrize("old, new, keeps_session", [("mover", "mover", True), ("before", "after", False)], ids=["moved", "renamed"])
-def test_an_entry_replaces_one_that_no_longer_exists(node, directory, old, new, keeps_session):
+@pytest.mark.parametrize("old, new", [("again", "again"), ("before", "after")], ids=["login", "address"])
+def test_an_entry_replaces_one_that_no_longer_exists(node, directory, old, new):
     dn = directory.add_user(old)
     session = sign_in(node, old)
     user = session.user()
     directory.delete(dn)
     directory.add_user(new, base=ABROAD, mail=user["email"])
     assert sign_in(node, new).user()["id"] == user["id"]
-    assert session.is_signed_in() == keeps_session
+    assert not session.is_signed_in()
+
+
+def test_an_entry_does_not_get_an_account_by_taking_over_a_dn(node, directory):
+    dn = directory.add_user("post")
+    first = sign_in(node, "post")
+    directory.change(ldif(dn) + "changetype: modrdn\nnewrdn: uid=former\ndeleteoldrdn: 1\n")
+    directory.add_user("post", ["editors"], mail="successor@example.org")
+    assert attempt(node, "post")[0] == 401 and Admin(node).conflicts(dn)
+    directory.modify(f"uid=former,{PEOPLE}", "replace", "userPassword", "password of former")
+    directory.join(f"uid=former,{PEOPLE}", "admins")
+    assert sign_in(node, "former").user()["id"] == first.user()["id"] != sign_in(node, "post").user()["id"]
+    assert not Admin(node).conflicts(dn)
 
 
 def test_of_several_subjects_only_one_gets_a_local_account_and_its_sessions_end(node):
@@ -79,4 +91,7 @@ def test_admin_user_is_linked_only_on_request_and_keeps_the_password(make_node, 
     directory.add_user("root", ["admins"])
     sign_in(node, "root")
     assert not sign_in(node, "admin").user()["isGrafanaAdmin"]
+    directory.change(ldif(dn) + "changetype: modrdn\nnewrdn: uid=renamed\ndeleteoldrdn: 1\n")
+    directory.join(f"uid=renamed,{PEOPLE}", "editors")
+    assert Visitor(node).sign_in("renamed", "password of admin").user()["login"] == "admin"
     assert attempt(node, "admin", PASSWORD)[0] == 200

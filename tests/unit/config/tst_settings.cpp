@@ -40,6 +40,21 @@ private Q_SLOTS:
         QCOMPARE(load(ini, {{u"GF_SERVER_HTTP_PORT"_s, u"3002"_s}}, {u"cfg:server.http_port=3004"_s})->integer(u"server"_s, u"http_port"_s), 3004);
     }
 
+    void list_keepsQuotedNamesTogether()
+    {
+        const auto items = [this](const QString &key, const QByteArray &value) {
+            return load("[auth.generic_oauth]\n" + key.toUtf8() + " = " + value)->list(u"auth.generic_oauth"_s, key).join(u'|');
+        };
+        QCOMPARE(items(u"allowed_groups"_s, "a b,c ,\td"), u"a|b|c|d"_s);
+        QCOMPARE(items(u"allowed_groups"_s, "ops, \"Team Leads\" \"cn=a,ou=b\""), u"ops|Team Leads|cn=a,ou=b"_s);
+        QCOMPARE(items(u"allowed_groups"_s, "\"Team Leads\""), u"Team Leads"_s);
+        QCOMPARE(items(u"allowed_groups"_s, "\"a, b\""), u"a|b"_s);
+        QCOMPARE(items(u"org_mapping"_s, "\"a:Main Org.:Editor\""), u"a:Main Org.:Editor"_s);
+        QCOMPARE(items(u"org_mapping"_s, "a:\"Main Org.\":Editor b:2"), u"a:Main Org.:Editor|b:2"_s);
+        QCOMPARE(items(u"org_mapping"_s, "\"a:1:Editor b:2:Viewer\""), u"a:1:Editor|b:2:Viewer"_s);
+        QCOMPARE(items(u"scopes"_s, "\"openid email\""), u"openid|email"_s);
+    }
+
     void load_sectionsWithDotsAndKeysWithoutSectionFromEnvironment()
     {
         const auto settings = load("", {{u"GF_AUTH_ANONYMOUS_ENABLED"_s, u"true"_s}, {u"GF_DEFAULT_INSTANCE_NAME"_s, u"node-x"_s}});
