@@ -3,7 +3,7 @@
 # To add a part: name it in PARTS and in usage(), and write its function part_NAME.
 set -eu
 cd "$(dirname "$0")/.."
-PARTS="elasticsearch opensearch upgrade prometheus clients keycloak samba backup commits galera outage pods image"
+PARTS="elasticsearch opensearch upgrade prometheus clients keycloak samba backup commits galera outage pods sockets image"
 export MDASH_EXTENDED="${MDASH_EXTENDED:-$PWD/build/extended}"
 
 usage() {
@@ -21,6 +21,7 @@ Runs the named parts, or all of them. Each installs what it needs; Debian packag
   galera          nodes on three Galera servers with a single writer, which fails over
   outage          alerting through a database that is down, read-only or frozen, in real time
   pods            the heartbeat for a dead man's switch, replaced nodes and the connection warning, in real time
+  sockets         idle WebSockets lose the access that an auth proxy or OAuth gave them, in real time
   clients         Terraform's provider and other clients of Grafana (tests/clients.sh)
   keycloak        sign-in through Keycloak 26.4.7, from Maven Central, and oauth2-proxy 7.15.1; needs micromamba
   samba           users of Samba as Active Directory, on two nodes; needs root, and the ports 389 and 3268 of 127.0.0.1
@@ -88,6 +89,11 @@ part_prometheus() {
 part_pods() {
     install_packages postgresql mariadb-server python3-pytest python3-requests
     /usr/bin/python3 -B -m pytest -q -rf -p no:cacheprovider tests/http/extended/try_pods.py
+}
+
+part_sockets() {
+    install_packages python3-cryptography python3-jwt python3-pytest python3-requests
+    /usr/bin/python3 -B -m pytest -q -rf -p no:cacheprovider tests/http/extended/try_sockets.py
 }
 
 part_galera() {
