@@ -63,11 +63,11 @@ struct NodeFeatureParts final
 
 /// The worker parts of all features. They live on their worker's thread. Each is listed after its dependencies.
 struct WorkerFeatureParts final
-    : PartList<WorkerBase, NodeFeatureParts, SecretsWorker, QuotasWorker, PeopleWorker, OrganisationsWorker, UsersWorker, TeamsWorker,
-               SessionsWorker, SignInSettingsWorker, SsoSettingsWorker, InvitationsWorker, PasswordResetsWorker, PreferencesWorker,
-               PermissionsWorker, ServiceAccountsWorker, ContentWorker, FoldersWorker, DashboardsWorker, AuditWorker, ContentRightsWorker,
-               AnnotationsWorker, LibraryWorker, SearchWorker, TrashWorker, AccessControlWorker, StarsWorker, PlaylistsWorker,
-               ShortUrlsWorker, DataSourcesWorker, CorrelationsWorker, QueriesWorker, GrafanaComWorker, QueryHistoryWorker,
+    : PartList<WorkerBase, NodeFeatureParts, ReferencesWorker, SecretsWorker, QuotasWorker, PeopleWorker, OrganisationsWorker, UsersWorker,
+               TeamsWorker, SessionsWorker, SignInSettingsWorker, SsoSettingsWorker, InvitationsWorker, PasswordResetsWorker,
+               PreferencesWorker, PermissionsWorker, ServiceAccountsWorker, ContentWorker, FoldersWorker, DashboardsWorker, AuditWorker,
+               ContentRightsWorker, AnnotationsWorker, LibraryWorker, SearchWorker, TrashWorker, AccessControlWorker, StarsWorker,
+               PlaylistsWorker, ShortUrlsWorker, DataSourcesWorker, CorrelationsWorker, QueriesWorker, GrafanaComWorker, QueryHistoryWorker,
                SelfMetricsWorker, NodesWorker, EvaluationWorker, AdministrationWorker, HealthWorker, ProvisioningWorker, AlertingWorker,
                AlertDeliveryWorker, AlertingMonitorWorker, AlertHistoryWorker, BacktestWorker, PanelsWorker, SnapshotsWorker,
                PublicDashboardsWorker, RenderingWorker, AlertImagesWorker, LiveWorker, RuleEditorWorker, AlertImportWorker,

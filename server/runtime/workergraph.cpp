@@ -23,8 +23,10 @@ WorkerGraph::WorkerGraph(NodeBase &node, NodeFeatureParts &nodeParts, std::uniqu
                          Worker &worker)
     : m_database(std::move(database)), m_isWatched(std::move(isWatched)), m_base{node, *m_database, worker}, m_parts(m_base, nodeParts)
 {
-    for (WorkerPart *part : m_parts.all<WorkerPart>())
+    for (WorkerPart *part : m_parts.all<WorkerPart>()) {
         part->declare(m_router);
+        part->declareReferences(m_parts.get<ReferencesWorker>().references);
+    }
     for (const auto &[older, standard] : routeAliases)
         m_router.addAlias(older, standard);
 }

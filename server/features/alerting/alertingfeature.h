@@ -27,6 +27,7 @@ struct AlertingWorker final : WorkerPart
         Uses<SecretsWorker, QuotasWorker, PermissionsWorker, ContentNode, ContentWorker, FoldersWorker, ProvisioningWorker, TrashWorker>;
     AlertingWorker(WorkerBase &worker, Dependencies deps);
     void declare(Router &router) override;
+    void declareReferences(References &references) override;
 
     AlertRulesStore rulesStore;
     RuleFolders folders;

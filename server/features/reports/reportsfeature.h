@@ -48,6 +48,7 @@ public:
     using Dependencies = Uses<LicenceWorker, ContentRightsWorker, PanelsWorker, RenderingWorker>;
     ReportsWorker(WorkerBase &worker, Dependencies deps);
     void declare(Router &router) override { m_routes.declare(router); }
+    void declareReferences(References &references) override;
 
     /// Queues due runs and returns those that this node may claim. With @p mayTakeOver, includes the overdue runs of other nodes.
     [[nodiscard]] Result<std::vector<PendingNotification>> findRuns(bool mayTakeOver);

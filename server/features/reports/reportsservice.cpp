@@ -198,19 +198,24 @@ Result<void> ReportsService::remove(const Principal &caller, qint64 id)
     return m_reports.remove(id);
 }
 
+Result<void> ReportsService::requireMayAddRecipients(const Principal &caller, const StoredReport &report)
+{
+    const auto owner = TRY(m_reports.ownerOf(report));
+    if (caller.isServerAdmin || !owner || !owner->principal.isServerAdmin)
+        return {};
+    return fail(
+        ErrorCode::Forbidden,
+        userText("reports.ownedByServerAdmin", u"A server administrator owns this report. To send it to other addresses, save it first."_s),
+        u"report.otherOwner"_s);
+}
+
 Result<QString> ReportsService::sendNow(const Principal &caller, qint64 id, const QString &emails)
 {
     constexpr qint64 maxRequested = 20;
     TRY(requireLicence());
     const auto report = TRY(m_reports.get(caller.orgId, id));
-    if (!emails.isEmpty() && !caller.isServerAdmin) { // otherwise the caller could read what only the owner may see
-        const auto owner = TRY(m_reports.ownerOf(report));
-        if (owner && owner->principal.isServerAdmin)
-            return fail(ErrorCode::Forbidden,
-                        userText("reports.ownedByServerAdmin",
-                                 u"A server administrator owns this report. To send it to other addresses, save it first."_s),
-                        u"report.otherOwner"_s);
-    }
+    if (!emails.isEmpty())
+        TRY(requireMayAddRecipients(caller, report));
     const auto recipients = TRY(emails.isEmpty() ? report.definition.recipients : checkedRecipients(u"emails"_s, emails));
     const auto waiting = TRY(m_runs.countRequested(id));
     const auto now = TRY(m_reports.now());

@@ -34,6 +34,10 @@ public:
     /// The owner with their current permissions. Fails with PreconditionFailed and the reason if the report cannot run as the owner.
     [[nodiscard]] Result<Principal> viewerOf(const StoredReport &report);
     [[nodiscard]] Result<void> requireLicence();
+    /// Fails if the caller could use another address to read what only the owner may see.
+    [[nodiscard]] Result<void> requireMayAddRecipients(const Principal &caller, const StoredReport &report);
+    /// Fails with Conflict if the report has changed since it was read.
+    Result<void> store(const StoredReport &report);
 
 private:
     [[nodiscard]] Result<Report> describe(const Principal &caller, const StoredReport &stored, bool isLicensed);
@@ -42,7 +46,6 @@ private:
     [[nodiscard]] Result<void> checkDashboard(const Principal &viewer, const ReportDashboard &shown);
     /// Returns @p report with the definition @p given and the caller as its owner.
     [[nodiscard]] Result<StoredReport> edited(const Principal &caller, StoredReport report, ReportDefinition given);
-    Result<void> store(const StoredReport &report);
 
     ReportsStore m_reports;
     ReportRunsStore m_runs;

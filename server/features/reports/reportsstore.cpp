@@ -68,6 +68,11 @@ Result<std::vector<StoredReport>> ReportsStore::list(OrgId orgId)
     return find(u"org_id = ? ORDER BY id"_s, {orgId});
 }
 
+Result<std::vector<StoredReport>> ReportsStore::ownedByOrOrphaned(OrgId orgId, UserId owner)
+{
+    return find(u"org_id = ? AND user_id NOT IN (SELECT u.id FROM user_account u WHERE u.id <> ?) ORDER BY id"_s, {orgId, owner});
+}
+
 Result<qint64> ReportsStore::count(OrgId orgId)
 {
     return m_database.selectOne(u"SELECT COUNT(*) FROM report WHERE org_id = ?"_s, {orgId}, reportNumber).map(numberOrZero);
@@ -110,6 +115,20 @@ Result<bool> ReportsStore::hasOrganisation(OrgId orgId)
     return m_database.selectOne(u"SELECT id FROM org WHERE id = ?"_s, {orgId}, reportNumber).map(numberOrZero).map(anyRow);
 }
 
+Result<bool> ReportsStore::mentionsUserVariable(const StoredReport &report)
+{
+    if (jsonOf(report.definition).find("__user") != std::string::npos)
+        return true;
+    const QString sql = u"SELECT d.id FROM dashboard d JOIN dashboard_version v ON v.dashboard_id = d.id AND v.version = d.version"
+                        " LEFT JOIN library_connection c ON c.dashboard_id = d.id AND c.dashboard_version = d.version"
+                        " LEFT JOIN library_element e ON e.org_id = d.org_id AND e.uid = c.element_uid"
+                        " WHERE d.org_id = ? AND d.uid = ? AND (v.data LIKE ? ESCAPE '!' OR e.model LIKE ? ESCAPE '!')"_s;
+    const QString pattern = u"%!_!_user%"_s;
+    return m_database.selectOne(sql, {report.orgId, report.shown().dashboard.uid, pattern, pattern}, reportNumber)
+        .map(numberOrZero)
+        .map(anyRow);
+}
+
 Result<qint64> ReportsStore::insert(const StoredReport &report)
 {
     const ColumnValues row{
@@ -141,6 +160,15 @@ Result<bool> ReportsStore::advance(const StoredReport &report, std::optional<qin
         .execute(u"UPDATE report SET next_run_at = ? WHERE id = ? AND version = ? AND next_run_at = ?"_s,
                  {next, report.id, report.definition.version, report.nextRunAt})
         .map(anyRow);
+}
+
+Result<void> ReportsStore::changeWaitingRecipients(qint64 id, const std::function<QString(const QString &)> &edit)
+{
+    const auto runs = TRY(m_database.select(u"SELECT nkey, payload FROM report_outbox WHERE integration_uid = ? AND finished_at IS NULL"_s,
+                                            {QString::number(id)}, [](const Row &row) { return std::pair(row.text(0), row.text(1)); }));
+    for (const auto &[key, recipients] : runs)
+        TRY(m_database.execute(u"UPDATE report_outbox SET payload = ? WHERE nkey = ?"_s, {edit(recipients), key}));
+    return {};
 }
 
 Result<void> ReportsStore::remove(qint64 id)

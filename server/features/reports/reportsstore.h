@@ -35,6 +35,8 @@ public:
 
     [[nodiscard]] Result<qint64> now();
     [[nodiscard]] Result<std::vector<StoredReport>> list(OrgId orgId);
+    /// The reports of @p owner and of deleted accounts.
+    [[nodiscard]] Result<std::vector<StoredReport>> ownedByOrOrphaned(OrgId orgId, UserId owner);
     [[nodiscard]] Result<qint64> count(OrgId orgId);
     /// Fails with NotFound.
     [[nodiscard]] Result<StoredReport> get(OrgId orgId, qint64 id);
@@ -43,12 +45,16 @@ public:
     /// Empty if the account was deleted.
     [[nodiscard]] Result<std::optional<ReportOwner>> ownerOf(const StoredReport &report);
     [[nodiscard]] Result<bool> hasOrganisation(OrgId orgId);
+    /// Whether the report, its dashboard or one of its library panels may use `${__user}`.
+    [[nodiscard]] Result<bool> mentionsUserVariable(const StoredReport &report);
 
     Result<qint64> insert(const StoredReport &report);
     /// Returns false if the row is missing or its version differs from that of @p report.
     Result<bool> update(const StoredReport &report);
     /// Advances the next run time of @p report to @p next. Returns false if another node or an edit changed it first.
     Result<bool> advance(const StoredReport &report, std::optional<qint64> next);
+    /// Applies @p edit to the recipients of each unfinished run.
+    Result<void> changeWaitingRecipients(qint64 id, const std::function<QString(const QString &)> &edit);
     /// Also deletes the report's runs.
     Result<void> remove(qint64 id);
 

@@ -19,7 +19,8 @@ inline constexpr auto members<Acknowledgement> =
 
 namespace {
 
-constexpr Columns silenceColumns({"id", "matchers", "starts_at", "ends_at", "updated_at", "created_by", "comment", "acknowledgement"});
+constexpr Columns silenceColumns({"id", "matchers", "starts_at", "ends_at", "updated_at", "created_by", "comment", "acknowledgement",
+                                  "creator_id"});
 const QString selectSilence = silenceColumns.select(u"FROM alert_silence WHERE org_id = ?"_s);
 
 Silence readSilence(const Row &row)
@@ -131,6 +132,20 @@ Result<void> SilencesStore::put(OrgId orgId, const Silence &silence)
     const ColumnValues row = changes.with({{"id", silence.id}, {"org_id", orgId}});
     TRY(m_database.execute(row.insertInto(u"alert_silence"_s), row.values()));
     return {};
+}
+
+Result<void> SilencesStore::setCreator(const QString &id, UserId creator, const QString &author)
+{
+    TRY(m_database.execute(u"UPDATE alert_silence SET creator_id = ?, created_by = ? WHERE id = ?"_s, {creator, author, id}));
+    return {};
+}
+
+Result<std::vector<std::pair<Silence, UserId>>> SilencesStore::possiblyCreatedBy(OrgId orgId, UserId user)
+{
+    const QString conditions =
+        u" AND ends_at > SCANNOW AND creator_id NOT IN (SELECT u.id FROM user_account u WHERE u.id <> ?) ORDER BY ends_at, id"_s;
+    return m_database.select(selectSilence + conditions, {orgId, user},
+                             [](const Row &row) { return std::pair(readSilence(row), row.id<UserId>(silenceColumns["creator_id"])); });
 }
 
 Result<void> SilencesStore::removeOld(OrgId orgId, TimePoint endedBefore)

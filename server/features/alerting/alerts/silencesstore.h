@@ -24,6 +24,10 @@ public:
                                     bool isMissingNormal);
     /// Inserts or replaces it; updatedAt is the database's time.
     Result<void> put(OrgId orgId, const Silence &silence);
+    /// Records the account that is responsible for a silence, and the @p author that it shows.
+    Result<void> setCreator(const QString &id, UserId creator, const QString &author);
+    /// The unexpired silences that @p user created or whose creator is unknown or deleted, each with the recorded creator.
+    [[nodiscard]] Result<std::vector<std::pair<Silence, UserId>>> possiblyCreatedBy(OrgId orgId, UserId user);
     /// Deletes silences that ended before @p endedBefore.
     Result<void> removeOld(OrgId orgId, TimePoint endedBefore);
 

@@ -2,7 +2,9 @@
 
 #include "api/access.h"
 #include "api/describedjson.h"
+#include "base/commontexts.h"
 #include "base/try.h"
+#include "features/api/accesscontrol/audiencebuilder.h"
 
 #include <algorithm>
 
@@ -51,6 +53,8 @@ std::vector<AccessReason> accessReasonsOf(const std::vector<ObjectGrant> &grants
 
 void EffectiveAccessRoutes::declare(Router &router)
 {
+    router.add({Method::Get, "/api/access-control/:resource/:id/audience",
+                Access::to("dashboards.permissions:read|folders.permissions:read"), 0, handler(this, &EffectiveAccessRoutes::audience)});
     router.add({Method::Get, "/api/access-control/:resource/:id/users/:userId",
                 Access::to("dashboards.permissions:read|folders.permissions:read"), 0, handler(this, &EffectiveAccessRoutes::explain)});
     router.add({Method::Get, "/api/access-control/:resource/:id/teams/:teamId",
@@ -80,6 +84,22 @@ Result<EffectiveAccessRoutes::Subject> EffectiveAccessRoutes::administrated(cons
     const Subject subject = TRY(subjectOf(request, caller));
     const QString action = request.param("resource") + u".permissions:read"_s;
     return m_permissions.require(caller, subject.secured, Right::Admin, action).map([&] { return subject; });
+}
+
+Result<Response> EffectiveAccessRoutes::audience(const Request &request, const Principal &caller)
+{
+    const QString format = request.query("format").value_or(u"json"_s);
+    if (format != "csv"_L1 && format != "json"_L1)
+        return fail(ErrorCode::InvalidInput,
+                    withLabel(u"format"_s, userText("audit.invalidFormat", u"expected csv or json, got \"%1\""_s, format.left(80))));
+    const Subject subject = TRY(administrated(request, caller));
+    const Audience found = TRY(m_audiences.of(caller, subject.secured, subject.folders));
+    if (format == "json"_L1)
+        return Response::json(jsonOf(found));
+    Response response = Response::text(audienceCsv(found));
+    response.contentType = "text/csv; charset=utf-8";
+    response.header("Content-Disposition", R"(attachment; filename="access.csv")");
+    return response;
 }
 
 Result<Response> EffectiveAccessRoutes::explainTeam(const Request &request, const Principal &caller)

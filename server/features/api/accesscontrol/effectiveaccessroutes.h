@@ -1,5 +1,6 @@
 #pragma once
 
+#include "features/api/accesscontrol/audienceservice.h"
 #include "features/dashboards/dashboards/dashboardsservice.h"
 #include "features/dashboards/folders/foldersservice.h"
 #include "features/identity/people/peoplefeature.h"
@@ -13,8 +14,8 @@ class EffectiveAccessRoutes
 {
 public:
     EffectiveAccessRoutes(PermissionsService &permissions, FoldersService &folders, DashboardsService &dashboards, TeamsService &teams,
-                          PeopleWorker &people)
-        : m_permissions(permissions), m_folders(folders), m_dashboards(dashboards), m_teams(teams), m_people(people)
+                          PeopleWorker &people, AudienceService &audiences)
+        : m_permissions(permissions), m_folders(folders), m_dashboards(dashboards), m_teams(teams), m_people(people), m_audiences(audiences)
     {}
 
     void declare(Router &router);
@@ -28,6 +29,7 @@ private:
     Result<Subject> subjectOf(const Request &request, const Principal &caller);
     /// Fails unless the caller may read the object's permissions.
     Result<Subject> administrated(const Request &request, const Principal &caller);
+    Result<Response> audience(const Request &request, const Principal &caller);
     Result<Response> explainTeam(const Request &request, const Principal &caller);
     Result<Response> explain(const Request &request, const Principal &caller);
     Result<Response> explanation(const Subject &subject, const User &user, const Principal &asUser);
@@ -39,6 +41,7 @@ private:
     DashboardsService &m_dashboards;
     TeamsService &m_teams;
     PeopleWorker &m_people;
+    AudienceService &m_audiences;
 };
 
 } // namespace mdash

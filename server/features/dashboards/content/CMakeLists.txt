@@ -2,4 +2,4 @@
 mdash_add_feature(
     STORE changelogstore.cpp contentrows.cpp contentstore.cpp dashboardsstore.cpp foldersstore.cpp orgcontent.cpp slug.cpp titletext.cpp
         trashstore.cpp
-    SERVICE contentcatalogue.cpp)
+    SERVICE contentcatalogue.cpp ROUTES contentreferences.cpp)

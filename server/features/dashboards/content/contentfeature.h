@@ -19,6 +19,7 @@ struct ContentNode final : NodePart
 struct ContentWorker final : WorkerPart
 {
     explicit ContentWorker(WorkerBase &worker) : tree(worker.database), folders(worker.database), dashboards(worker.database) {}
+    void declareReferences(References &references) override;
 
     ContentStore tree;
     FoldersStore folders;

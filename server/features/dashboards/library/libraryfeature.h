@@ -13,6 +13,7 @@ struct LibraryWorker final : WorkerPart
     using Dependencies = Uses<ContentWorker, PermissionsWorker, ContentRightsWorker, FoldersWorker, DashboardsWorker>;
     LibraryWorker(WorkerBase &worker, Dependencies deps);
     void declare(Router &router) override { routes.declare(router); }
+    void declareReferences(References &references) override;
 
     LibraryStore store;
     LibraryService service;

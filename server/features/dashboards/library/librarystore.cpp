@@ -73,6 +73,11 @@ SqlConditions elementsInFolder(OrgId orgId, const QString &folderUid)
 
 } // namespace
 
+QString LibraryStore::connectionCountSql()
+{
+    return connectionsOfElement;
+}
+
 SqlConditions LibraryStore::conditionsOf(OrgId orgId, const LibrarySearch &wanted) const
 {
     SqlConditions where(u"org_id = ?"_s, {orgId});

@@ -34,6 +34,8 @@ public:
     [[nodiscard]] Result<std::vector<std::pair<QString, FolderId>>> unconnected(OrgId orgId, DashboardId dashboard, int version,
                                                                                 const QStringList &uids);
     Result<void> connect(OrgId orgId, DashboardId dashboard, int version, const QStringList &uids);
+    /// An expression for the number of dashboards that use the element `e`.
+    [[nodiscard]] static QString connectionCountSql();
 
 private:
     [[nodiscard]] SqlConditions conditionsOf(OrgId orgId, const LibrarySearch &wanted) const;

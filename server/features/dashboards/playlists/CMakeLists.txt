@@ -1,1 +1,1 @@
-mdash_add_feature(STORE playlistsstore.cpp SERVICE playlistsservice.cpp ROUTES playlistsroutes.cpp)
+mdash_add_feature(STORE playlistsstore.cpp SERVICE playlistsservice.cpp ROUTES playlistsroutes.cpp playlistreferences.cpp)

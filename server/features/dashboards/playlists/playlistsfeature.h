@@ -12,6 +12,7 @@ struct PlaylistsWorker final : WorkerPart
         : service(worker.database), routes(service, deps.get<SearchWorker>().service, worker.node.subUrl())
     {}
     void declare(Router &router) override { routes.declare(router); }
+    void declareReferences(References &references) override;
 
     PlaylistsService service;
     PlaylistsRoutes routes;

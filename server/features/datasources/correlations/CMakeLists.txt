@@ -1,1 +1,1 @@
-mdash_add_feature(STORE correlationsstore.cpp SERVICE correlationsservice.cpp ROUTES correlationsroutes.cpp)
+mdash_add_feature(STORE correlationsstore.cpp SERVICE correlationsservice.cpp ROUTES correlationsroutes.cpp correlationreferences.cpp)

@@ -12,6 +12,7 @@ struct CorrelationsWorker final : WorkerPart
         : store(worker.database), service(store, deps.get<DataSourcesWorker>().service), routes(service)
     {}
     void declare(Router &router) override { routes.declare(router); }
+    void declareReferences(References &references) override;
 
     CorrelationsStore store;
     CorrelationsService service;

@@ -21,6 +21,7 @@ struct DataSourcesWorker final : WorkerPart
           routes(service)
     {}
     void declare(Router &router) override { routes.declare(router); }
+    void declareReferences(References &references) override;
 
     DataSourcesStore store;
     DataSourcesService service;

@@ -19,6 +19,7 @@ struct InvitationsWorker final : WorkerPart
                  deps.get<SessionsWorker>().service, deps.get<SessionsNode>().cookies, deps.get<UsersNode>().hasher, worker.worker)
     {}
     void declare(Router &router) override { routes.declare(router); }
+    void declareReferences(References &references) override;
 
     InvitationsStore store;
     InvitationsService service;

@@ -20,6 +20,7 @@ public:
     Result<void> noteMailed(const QString &code);
     /// True if it was there: of several who try, one.
     Result<bool> remove(OrgId orgId, const QString &code);
+    [[nodiscard]] qint64 lifetimeMs() const { return m_lifetime; }
 
 private:
     Database &m_database;

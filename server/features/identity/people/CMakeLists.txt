@@ -2,4 +2,4 @@
 mdash_add_feature(
     STORE externalaccount.cpp identitiesstore.cpp lastseen.cpp loginnamesstore.cpp membersstore.cpp nameindex.cpp namesstore.cpp
         organisationsstore.cpp usersstore.cpp
-    SERVICE authproxyheaders.cpp)
+    SERVICE authproxyheaders.cpp ROUTES peoplereferences.cpp)

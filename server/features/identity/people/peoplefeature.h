@@ -29,6 +29,7 @@ struct PeopleWorker final : WorkerPart
           users(worker.database, &indexes, &signInPolicy), organisations(worker.database, &indexes),
           members(worker.database, &indexes, &signInPolicy)
     {}
+    void declareReferences(References &references) override;
 
     NameIndexCache &indexes;
     const CurrentSignInPolicy &signInPolicy;

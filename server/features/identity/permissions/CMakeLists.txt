@@ -1,1 +1,2 @@
-mdash_add_feature(STORE permissionsstore.cpp SERVICE actions.cpp callerrights.cpp permissionsservice.cpp ROUTES roleauthorizer.cpp)
+mdash_add_feature(STORE permissionsstore.cpp SERVICE actions.cpp callerrights.cpp permissionsservice.cpp ROUTES roleauthorizer.cpp
+        permissionreferences.cpp)

@@ -16,6 +16,7 @@ struct PermissionsWorker final : WorkerPart
           roleAuthorizer(service, deps.get<QuotasWorker>().service)
     {}
     [[nodiscard]] Authorizer &authorizer() { return roleAuthorizer; }
+    void declareReferences(References &references) override;
 
     PermissionsStore store;
     PermissionsService service;

@@ -12,6 +12,7 @@ struct PreferencesWorker final : WorkerPart
         : store(worker.database), service(store), routes(service, deps.get<TeamsWorker>().service)
     {}
     void declare(Router &router) override { routes.declare(router); }
+    void declareReferences(References &references) override;
 
     PreferencesStore store;
     PreferencesService service;

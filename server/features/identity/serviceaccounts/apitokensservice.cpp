@@ -38,7 +38,7 @@ Result<void> ApiTokensService::checkLife(qint64 secondsToLive) const
     return {};
 }
 
-Result<IssuedApiToken> ApiTokensService::issueToken(OrgId orgId, UserId account, const QString &name, qint64 secondsToLive)
+Result<IssuedApiToken> ApiTokensService::issueToken(OrgId orgId, UserId account, const QString &name, qint64 secondsToLive, UserId creator)
 {
     if (const auto good = checkTokenName(name); !good)
         return tl::unexpected(good.error());
@@ -47,7 +47,7 @@ Result<IssuedApiToken> ApiTokensService::issueToken(OrgId orgId, UserId account,
     if (const auto good = checkLife(secondsToLive); !good)
         return tl::unexpected(good.error());
     const std::string key = newServiceAccountToken();
-    const auto id = m_store.insert(orgId, account, name, OrgRole::None, tokenHash(key), secondsToLive);
+    const auto id = m_store.insert(orgId, account, name, OrgRole::None, tokenHash(key), secondsToLive, creator);
     if (!id && id.error().code == ErrorCode::Conflict)
         return fail(ErrorCode::Conflict, userText("serviceAccounts.tokenNameExists",
                                                   u"service account token with given name already exists in the organization"_s));
@@ -65,7 +65,7 @@ Result<IssuedApiToken> ApiTokensService::issueKey(const Principal &caller, const
     if (const auto good = checkLife(secondsToLive); !good)
         return tl::unexpected(good.error());
     const std::string key = newApiKey(name, caller.orgId);
-    const auto id = m_store.insert(caller.orgId, UserId{}, name, role, tokenHash(key), secondsToLive);
+    const auto id = m_store.insert(caller.orgId, UserId{}, name, role, tokenHash(key), secondsToLive, caller.userId);
     if (!id && id.error().code == ErrorCode::Conflict)
         return fail(ErrorCode::Conflict, userText("apiKeys.nameExists", u"API key, organization ID and name must be unique"_s));
     return id.map([&](TokenId made) { return IssuedApiToken{made, name, key}; });

@@ -25,15 +25,16 @@ Result<std::vector<ApiToken>> ApiTokensStore::list(OrgId orgId, UserId owner, bo
                              {orgId, owner}, readToken);
 }
 
-Result<TokenId> ApiTokensStore::insert(OrgId orgId, UserId owner, const QString &name, OrgRole role, const QString &hash, qint64 secondsToLive)
+Result<TokenId> ApiTokensStore::insert(OrgId orgId, UserId owner, const QString &name, OrgRole role, const QString &hash,
+                                       qint64 secondsToLive, UserId creator)
 {
     const QString expires = secondsToLive > 0 ? u"DBNOW + ?"_s : u"NULL"_s;
-    SqlValues values{orgId, owner, name, hash, roleName(role)};
+    SqlValues values{orgId, owner, name, hash, roleName(role), creator};
     if (secondsToLive > 0)
         values.emplace_back(secondsToLive * 1'000);
     return m_database
-        .insert(u"INSERT INTO api_token (org_id, service_account_id, name, hash, role, created_at, expires_at)"
-                " VALUES (?, ?, ?, ?, ?, DBNOW, %1)"_s.arg(expires),
+        .insert(u"INSERT INTO api_token (org_id, service_account_id, name, hash, role, created_by, created_at, expires_at)"
+                " VALUES (?, ?, ?, ?, ?, ?, DBNOW, %1)"_s.arg(expires),
                 values)
         .map([](qint64 id) { return TokenId{id}; });
 }

@@ -14,7 +14,8 @@ public:
     /// In order of name.
     [[nodiscard]] Result<std::vector<ApiToken>> list(OrgId orgId, UserId owner, bool includeExpired);
     /// @p secondsToLive 0: for ever. Fails with Conflict if the organisation has a token of that name.
-    Result<TokenId> insert(OrgId orgId, UserId owner, const QString &name, OrgRole role, const QString &hash, qint64 secondsToLive);
+    Result<TokenId> insert(OrgId orgId, UserId owner, const QString &name, OrgRole role, const QString &hash, qint64 secondsToLive,
+                           UserId creator = {});
     /// False if there is no such token.
     Result<bool> remove(OrgId orgId, UserId owner, TokenId id);
 

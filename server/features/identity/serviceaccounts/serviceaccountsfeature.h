@@ -23,6 +23,7 @@ struct ServiceAccountsWorker final : WorkerPart
         tokensRoutes.declare(router);
         apiKeysRoutes.declare(router);
     }
+    void declareReferences(References &references) override;
 
     ServiceAccountsStore store;
     ApiTokensStore tokensStore;

@@ -39,6 +39,7 @@ public:
     void stripCredentials(Request &request) override { m_external->stripCredentials(request); }
     void use(ExternalSignIn &external) { m_external = &external; }
     [[nodiscard]] ExternalSignIn &external() const { return *m_external; }
+    [[nodiscard]] const AuthenticationOptions &options() const { return m_options; }
 
 private:
     std::optional<Authentication> byAuthorization(const Request &request);

@@ -48,6 +48,7 @@ struct SessionsWorker final : WorkerPart
     SessionsWorker(WorkerBase &worker, Dependencies deps);
     void declare(Router &router) override;
     [[nodiscard]] Authenticator &authenticator() { return sessionAuthenticator; }
+    void declareReferences(References &references) override;
 
     SessionsStore store;
     AuthenticationStore authenticationStore;

@@ -20,6 +20,7 @@ struct TeamsWorker final : WorkerPart
         membersRoutes.declare(router);
         groupsRoutes.declare(router);
     }
+    void declareReferences(References &references) override;
 
     TeamsStore store;
     TeamsService service;

@@ -14,6 +14,7 @@ struct AuditWorker final : WorkerPart, HasJobs
     AuditWorker(WorkerBase &worker, Dependencies deps);
     void declare(Router &router) override;
     [[nodiscard]] static std::vector<PeriodicJob> jobs(NodeBase &node);
+    void declareReferences(References &references) override;
 
     RequestAuditor auditor;
     AuditRoutes routes;

@@ -6,4 +6,4 @@ mdash_add_library(mdash_licence SOURCES licence.cpp licencerequest.cpp licenceto
 
 mdash_add_feature(STORE licencestore.cpp licenceusagestore.cpp
     SERVICE licenceservice.cpp licencenodestatus.cpp licencewarnings.cpp
-    ROUTES licenceroutes.cpp licencefeature.cpp)
+    ROUTES licenceroutes.cpp licencefeature.cpp licencereferences.cpp)

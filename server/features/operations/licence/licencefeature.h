@@ -66,6 +66,7 @@ struct LicenceWorker final : WorkerPart, HasJobs
     {}
     void declare(Router &router) override { routes.declare(router); }
     [[nodiscard]] static std::vector<PeriodicJob> jobs(NodeBase &node);
+    void declareReferences(References &references) override;
 
     LicenceStore store;
     LicenceUsageStore usage;

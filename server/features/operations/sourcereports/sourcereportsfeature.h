@@ -1,16 +1,17 @@
 #pragma once
 
 #include "features/datasources/queries/queriesfeature.h"
+#include "features/identity/references/referencesfeature.h"
 #include "features/operations/sourcereports/sourcereportsroutes.h"
 
 namespace mdash {
 
 struct SourceReportsWorker final : WorkerPart
 {
-    using Dependencies = Uses<ClusterRpc, QueriesNode, DataSourcesWorker, QueriesWorker>;
+    using Dependencies = Uses<ReferencesWorker, ClusterRpc, QueriesNode, DataSourcesWorker, QueriesWorker>;
     SourceReportsWorker(WorkerBase &worker, Dependencies deps)
         : queries(deps.get<QueriesWorker>().service), loads(deps.get<QueriesNode>().counters().bySource),
-          routes(worker, deps.get<DataSourcesWorker>().service, deps.get<ClusterRpc>())
+          routes(worker, deps.get<DataSourcesWorker>().service, deps.get<ClusterRpc>(), deps.get<ReferencesWorker>().references)
     {}
     void declare(Router &router) override { routes.declare(router); }
     /// Runs the health check of a data source.

@@ -30,7 +30,12 @@ Result<Response> SourceReportsRoutes::usage(const Request &request, const Princi
     const auto source = TRY(m_sources.byUid(caller.orgId, request.param("uid")));
     SourceUsageStore store(m_database);
     const std::vector<DataSource> all = TRY(m_sources.list(caller.orgId));
-    return usageOfSource(store, caller.orgId, source, all).map([](const SourceUsage &found) { return Response::json(jsonOf(found)); });
+    SourceUsage found = TRY(usageOfSource(store, caller.orgId, source, all));
+    auto targets = ReferenceTargets::one(caller.orgId, Referent::DataSource, source.id.value, {source.uid, source.name});
+    targets.objects[Referent::DashboardData] = TRY(store.dashboardsById(caller.orgId, found.dashboards));
+    DependantsReport others = TRY(m_references.dependantsOf(caller, targets));
+    found.uses = std::move(others.uses);
+    return Response::json(jsonOf(found));
 }
 
 } // namespace mdash

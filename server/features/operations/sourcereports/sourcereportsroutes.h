@@ -1,6 +1,7 @@
 #pragma once
 
 #include "features/datasources/datasources/datasourcesservice.h"
+#include "features/identity/references/references.h"
 #include "features/operations/nodes/clusterrpcreplies.h"
 
 namespace mdash {
@@ -9,8 +10,8 @@ namespace mdash {
 class SourceReportsRoutes
 {
 public:
-    SourceReportsRoutes(WorkerBase &worker, DataSourcesService &sources, ClusterRpc &rpc)
-        : m_database(worker.database), m_sources(sources), m_replies(worker, rpc)
+    SourceReportsRoutes(WorkerBase &worker, DataSourcesService &sources, ClusterRpc &rpc, const References &references)
+        : m_database(worker.database), m_sources(sources), m_replies(worker, rpc), m_references(references)
     {}
 
     void declare(Router &router);
@@ -22,6 +23,7 @@ private:
     Database &m_database;
     DataSourcesService &m_sources;
     ClusterRpcReplies m_replies;
+    const References &m_references;
 };
 
 } // namespace mdash

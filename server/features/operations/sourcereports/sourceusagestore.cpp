@@ -1,5 +1,7 @@
 #include "features/operations/sourcereports/sourceusagestore.h"
 
+#include "platform/storage/conditions.h"
+
 using namespace Qt::StringLiterals;
 
 namespace mdash {
@@ -41,6 +43,18 @@ Result<std::vector<SourceUser>> SourceUsageStore::rules(OrgId orgId, const QStri
                              {orgId, likeAnywhere(u"\"datasourceUid\":\"%1\""_s.arg(uid)), limit}, [](const Row &row) {
                                  return SourceUser{row.text(0), row.text(1)};
                              });
+}
+
+Result<ReferenceTargets::ById> SourceUsageStore::dashboardsById(OrgId orgId, const std::vector<SourceUser> &dashboards)
+{
+    SqlValues uids;
+    for (const SourceUser &dashboard : dashboards)
+        uids.emplace_back(dashboard.uid);
+    SqlConditions where(u"org_id = ?"_s, {orgId});
+    where.addAnyOf(u"uid"_s, uids);
+    ReferenceTargets::ById found;
+    const auto read = [&](const Row &row) { found[row.integer(0)] = {row.text(1), row.text(2)}; };
+    return m_database.forEach(u"SELECT id, uid, title FROM dashboard"_s + where.sql, where.values, read).map([&] { return found; });
 }
 
 } // namespace mdash

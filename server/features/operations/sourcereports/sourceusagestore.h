@@ -1,6 +1,7 @@
 #pragma once
 
 #include "api/sourcereports.h"
+#include "features/identity/references/referencetargets.h"
 #include "platform/storage/database.h"
 
 namespace mdash {
@@ -22,6 +23,7 @@ public:
     /// The next page of library panels, each as a dashboard with that one panel.
     [[nodiscard]] Result<std::vector<Candidate>> libraryPanels(OrgId orgId, const QString &after);
     [[nodiscard]] Result<std::vector<SourceUser>> rules(OrgId orgId, const QString &uid, qint64 limit);
+    [[nodiscard]] Result<ReferenceTargets::ById> dashboardsById(OrgId orgId, const std::vector<SourceUser> &dashboards);
 
 private:
     Database &m_database;

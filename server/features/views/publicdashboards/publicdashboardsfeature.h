@@ -20,6 +20,7 @@ struct PublicDashboardsWorker final : WorkerPart
         routes.declare(router);
         visitors.declare(router);
     }
+    void declareReferences(References &references) override;
 
     PublicDashboardsService service;
     PublicDashboardsRoutes routes;

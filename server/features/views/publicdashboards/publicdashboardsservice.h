@@ -40,6 +40,7 @@ public:
     Result<PublicDashboard> change(const Principal &caller, const QString &dashboardUid, const QString &uid,
                                    const PublicSwitches &switches);
     Result<void> remove(const Principal &caller, const QString &dashboardUid, const QString &uid);
+    [[nodiscard]] bool isEnabled() const { return m_isEnabled; }
 
 private:
     Result<qint64> idOf(const Principal &caller, const QString &dashboardUid);

@@ -20,6 +20,7 @@ struct SnapshotsWorker final : WorkerPart, HasJobs
         return {guardedJob(QStringLiteral("snapshots"), std::chrono::hours(1),
                            [](Database &database) { return SnapshotsStore(database).removeExpired(Jobs::batchRows); })};
     }
+    void declareReferences(References &references) override;
 
     SnapshotsService service;
     SnapshotsRoutes routes;

@@ -1,0 +1,23 @@
+#include "features/identity/invitations/invitationsfeature.h"
+#include "features/identity/references/references.h"
+
+using namespace Qt::StringLiterals;
+
+namespace mdash {
+
+void InvitationsWorker::declareReferences(References &references)
+{
+    references.addColumns(References::Handling::Reported, {"invitation.invited_by"});
+    references.addOwned({u"invitations"_s, "invitation", userText("references.invitations", u"Sent invitations, which stay valid"_s),
+                         userText("offboarding.revokeLink", u"The link stops working."_s)},
+                        {.table = u"invitation"_s,
+                         .idColumn = u"id"_s,
+                         .creatorColumn = u"invited_by"_s,
+                         .name = u"r.email"_s,
+                         .condition = u"r.created_at > DBNOW - ?"_s,
+                         .values = {store.lifetimeMs()},
+                         .detail = u"r.role"_s,
+                         .describe = [](const QString &role) { return userText("offboarding.invitedAs", u"Role: %1"_s, role); }});
+}
+
+} // namespace mdash

@@ -1,0 +1,54 @@
+#include "features/identity/references/referencesstore.h"
+
+#include "base/try.h"
+#include "platform/storage/conditions.h"
+
+using namespace Qt::StringLiterals;
+
+namespace mdash {
+
+Result<void> ReferencesStore::forEachReferring(const QString &sql, const ReferenceTargets &targets, Referent type,
+                                               const std::function<void(const Row &)> &read)
+{
+    const ReferenceTargets::ById &wanted = targets.of(type);
+    if (wanted.empty())
+        return {};
+    // A range, because a folder can contain more dashboards than a statement can have parameters.
+    SqlValues values(static_cast<std::size_t>(sql.count(u'?')), targets.orgId);
+    values.insert(values.end(), {wanted.begin()->first, wanted.rbegin()->first});
+    return m_database.forEach(u"SELECT * FROM (%1) AS referring WHERE target BETWEEN ? AND ?"_s.arg(sql), values, [&](const Row &row) {
+        if (wanted.contains(row.integer(0)))
+            read(row);
+    });
+}
+
+Result<OwnedKind::Items> ReferencesStore::createdBy(const CreatedRows &rows, const Principal &user)
+{
+    SqlConditions where(u"r.org_id = ? AND (creator.id = ? OR creator.id IS NULL)"_s, {user.orgId, user.userId});
+    where.add(rows.condition, rows.values);
+    const QString sql = u"SELECT r.%1, %2, r.%3, %4 FROM %5 r LEFT JOIN user_account creator ON creator.id = r.%3%6 ORDER BY 1"_s.arg(
+        rows.idColumn, rows.name, rows.creatorColumn, rows.detail, rows.table, where.sql);
+    return m_database.select(sql, where.values, [&](const Row &row) {
+        OffboardingItem item{.id = QString::number(row.integer(0)), .name = row.text(1), .canTransfer = rows.canTransfer};
+        if (rows.describe)
+            item.detail = rows.describe(row.text(3));
+        if (row.id<UserId>(2) != user.userId)
+            markCreatorUnknown(item, row.id<UserId>(2));
+        return item;
+    });
+}
+
+Result<void> ReferencesStore::apply(const CreatedRows &rows, const OffboardingChange &change)
+{
+    const qint64 id = change.id.toLongLong();
+    if (change.successor)
+        TRY(m_database.execute(u"UPDATE %1 SET %2 = ? WHERE %3 = ?"_s.arg(rows.table, rows.creatorColumn, rows.idColumn),
+                               {change.successor->userId, id}));
+    else if (rows.remove)
+        TRY(rows.remove(id));
+    else
+        TRY(m_database.execute(u"DELETE FROM %1 WHERE %2 = ?"_s.arg(rows.table, rows.idColumn), {id}));
+    return {};
+}
+
+} // namespace mdash
