@@ -64,7 +64,7 @@ struct NodeFeatureParts final
 /// The worker parts of all features. They live on their worker's thread. Each is listed after its dependencies.
 struct WorkerFeatureParts final
     : PartList<WorkerBase, NodeFeatureParts, ReferencesWorker, SecretsWorker, QuotasWorker, PeopleWorker, OrganisationsWorker, UsersWorker,
-               TeamsWorker, SessionsWorker, SignInSettingsWorker, SsoSettingsWorker, InvitationsWorker, PasswordResetsWorker,
+               TeamsWorker, SessionsWorker, SignInSettingsWorker, SsoSettingsWorker, PasswordResetsWorker, InvitationsWorker,
                PreferencesWorker, PermissionsWorker, ServiceAccountsWorker, ContentWorker, FoldersWorker, DashboardsWorker, AuditWorker,
                ContentRightsWorker, AnnotationsWorker, LibraryWorker, SearchWorker, TrashWorker, AccessControlWorker, StarsWorker,
                PlaylistsWorker, ShortUrlsWorker, DataSourcesWorker, CorrelationsWorker, QueriesWorker, GrafanaComWorker, QueryHistoryWorker,

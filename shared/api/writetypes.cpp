@@ -21,6 +21,7 @@
 #include "api/licence.h"
 #include "api/nodereports.h"
 #include "api/offboarding.h"
+#include "api/onboarding.h"
 #include "api/people.h"
 #include "api/queryreports.h"
 #include "api/reports.h"
@@ -43,7 +44,7 @@ int main(int count, char *arguments[])
     TypeScript types;
     types.add<OrganisationPage, OrganisationAccess, AccessExplanation, DependantsReport>();
     types.add<SessionPage, GrantedAccess, Audience, Offboarding, OffboardingRequest>();
-    types.add<TeamRoster, SessionCount, TeamGrant>();
+    types.add<TeamRoster, SessionCount, TeamGrant, OnboardingStatus>();
     types.add<ClusterReport, EventList, UserPage, ProfileReport, ContentHit, DashboardReport>();
     types.add<RuleListPage, RuleForm, RuleVersionList, RuleTrash, BulkEditOutcome, LegacyImportOutcome>();
     types.add<StateChangeList, AlertExplanation, AlertingAsOf, AcknowledgeRequest, RulePreview, RoutePreview, BacktestReport>();

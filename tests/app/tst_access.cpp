@@ -95,13 +95,16 @@ QString readBack(const QByteArray &bytes)
 {
     const QTemporaryDir folder;
     const QString path = folder.filePath(u"users.csv"_s);
-    const auto file = writeAtomically(path, bytes.toStdString()).and_then([&path] { return readUsersFile(path); });
+    const auto file = writeAtomically(path, bytes.toStdString()).and_then([&path] { return readUsersTable(path); });
     if (!file)
         return QString(file.error().detail).remove(path);
     QStringList users;
-    for (const ListedUser &user : file->users)
+    for (const ListedUser &user : listedUsersOf(*file)) {
+        if (!user.problem.isEmpty())
+            return u": Line %1: %2"_s.arg(user.line).arg(user.problem);
         users.append(
             QStringList{user.login, user.name, user.role, user.teams.join(u'+'), user.isDisabled == true ? u"off"_s : u""_s}.join(u'/'));
+    }
     return users.join(u' ');
 }
 
@@ -128,14 +131,22 @@ private Q_SLOTS:
         QCOMPARE(readBack("\xEF\xBB\xBFsep=;\r\nUsers\r\n;;\r\n Rolle ;User Name;FULL_NAME;Team;Active;Phone;\r\n"
                           "ADMIN; ana ;López, Ana;sre, db;yes;1;\r\n\r\n# gone\r\nbetrachter;kim;Jürgen \"K\";;FALSE\r\n"),
                  both);
+        QCOMPARE(readBack("#,Login,Last Name [Required],First name\n1,ana,López,Ana\n2,li,李,明\n3,kim,,Kim"),
+                 u"ana/Ana López/// li/李明/// kim/Kim///"_s);
+        QCOMPARE(readBack("login,name\nana,Ana\0\n"_ba), u"ana/Ana///"_s);
+        QCOMPARE(readBack("Name;Vorname;Benutzer\nBerg;Ole;ole"), u"ole/Ole Berg///"_s);
+        QCOMPARE(readBack("#TYPE ADUser\nName,GivenName,Surname,SamAccountName,Enabled,State\nO. Berg,Ole,Berg,ole,False,Ohio"),
+                 u"ole/O. Berg///off"_s);
+        QCOMPARE(readBack("ana@example.org;\nkim@example.org;user"), u"//// ////"_s); // no header, so two users
         QCOMPARE(readBack("Login\tName\nana\tA, B; C"), u"ana/A, B; C///"_s);
         QCOMPARE(readBack(usersCsvOf({{.login = u"ana"_s, .name = u"'=1+1\n\"x\""_s}})), u"ana/'=1+1\n\"x\"///"_s);
 
-        QCOMPARE(readBack("login,role\nana,Boss"), u": Line 2: role is “Boss”, expected Viewer, Editor, Admin, None."_s);
+        QCOMPARE(readBack("login,role\nana,Boss"), u": Line 2: Role: expected one of Viewer, Editor, Admin, None, found “Boss”."_s);
         QCOMPARE(readBack("login\nana\nAna"), u": Line 3: ana is already on line 2."_s);
-        QCOMPARE(readBack("login,name\nana,López, Ana"), u": Line 2: expected 2 columns, found 3."_s);
+        QCOMPARE(readBack("login,name\nana,López, Ana"), u": Line 2: Expected 2 columns, found 3."_s);
         QCOMPARE(readBack("Staff\nlogin,name\nana,\"Ana\nkim,Kim"), u": Line 3: a quotation mark is never closed."_s);
-        QVERIFY(readBack("ana,Ana").contains(u"a header row"_s));
+        QCOMPARE(readBack("login,email\nana,a@example.org\nkim,A@example.org"), u": Line 3: a@example.org is already on line 2."_s);
+        QCOMPARE(readBack("\n\n"), u": The file is empty."_s);
         QVERIFY(readBack(QByteArray(9 << 20, 'x')).contains(u"8 MiB"_s));
     }
 
@@ -295,18 +306,13 @@ private Q_SLOTS:
         const QString file = on.console.folder.filePath(u"users.csv"_s);
         QVERIFY(writeAtomically(file, "Login;Teams\numa;nope\n"));
         on.users().importFrom(file);
-        WAIT_TO_SEE(on.page, u"Line 2: there is no team"_s);
+        WAIT_TO_SEE(on.page, u"Line 2: There is no team"_s);
 
         QVERIFY(writeAtomically(file, "Login;Name;Role;Teams;State;Phone\numa;=1+1;editor;SRE;disabled;1\nANA;Ana L.;;;;2\n"));
         on.users().importFrom(file);
         WAIT_TO_SEE(on.page, u"Ignored columns: Phone."_s);
-        on.select(u"Users"_s, {u"kim"_s});
-        press(on.page, u"Sign out everywhere"_s); // neither waits for the pending changes nor applies them
-        WAIT_TO_SEE(on.page, u"Done.</b> kim: Sign out everywhere"_s);
-        WAIT_TO_SEE(on.page, u"Pending changes: 2."_s);
-        QCOMPARE(on.page.unsavedChanges(), QStringList{u"Pending changes: 2"_s});
-        saveScreenshots(on.window, u"access-pending"_s);
-        press(on.page, u"Apply changes"_s);
+        WAIT_TO_SEE(on.page, u"New: 1. Changed: 1."_s);
+        press(on.page, u"Import users"_s);
         WAIT_TO_SEE(on.page, u"uma|=1+1||Editor|Disabled|"_s);
         WAIT_TO_SEE(on.page, u"ana|Ana L.|ana@example.org|"_s);
 
@@ -314,12 +320,13 @@ private Q_SLOTS:
         WAIT_TO_SEE(on.page, u"Users exported to"_s);
         QVERIFY(readSmallFile(file).value_or(QByteArray()).contains("\"uma\",\"'=1+1\",\"\",\"Editor\",\"disabled\",\"false\",\"\"\r\n"));
         on.users().importFrom(file);
-        WAIT_TO_SEE(on.page, u"Changes to apply: 0."_s);
+        WAIT_TO_SEE(on.page, u"New: 0. Changed: 0. Invitations to send: 0."_s);
 
         QVERIFY(writeAtomically(file, "Login;Role\nwrong;\numa;Admin\n"));
         on.users().importFrom(file);
-        WAIT_TO_SEE(on.page, u"Pending changes: 2."_s);
-        press(on.page, u"Apply changes"_s);
+        WAIT_TO_SEE(on.page, u"New: 1. Changed: 1."_s);
+        press(on.page, u"Import users"_s);
+        WAIT_TO_SEE(on.page, u"No invitations are sent, because the server has no [smtp] settings. Users without an invitation: 1."_s);
         WAIT_TO_SEE(on.page, u"uma|=1+1||Admin|Disabled|sre|"_s);
         press(on.page, u"Undo"_s);
         on.confirm(u"Apply 2 changes"_s);

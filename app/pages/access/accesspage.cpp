@@ -8,6 +8,7 @@
 #include "pages/access/planpanel.h"
 #include "pages/access/relatedrows.h"
 #include "pages/access/rowactions.h"
+#include "pages/access/taskview.h"
 #include "widgets/banner.h"
 #include "widgets/detailpane.h"
 #include "widgets/filterbar.h"
@@ -104,6 +105,8 @@ void AccessPage::refresh()
 
 void AccessPage::reload()
 {
+    if (m_task)
+        m_task->reload();
     showDetails();
     m_isOutdated = std::exchange(m_isLoading, true);
     if (!m_isOutdated)
@@ -166,6 +169,8 @@ void AccessPage::loadEnded()
 
 void AccessPage::showObject(const QString &object)
 {
+    if (!object.isEmpty() && object != selectedRow().data().toString())
+        showTaskView(nullptr);
     m_pendingSelection = object;
     m_lists->setCurrentIndex(0);
     selectRequested();
@@ -262,6 +267,26 @@ void AccessPage::addAboveList(QWidget *widget)
     body().insertWidget(body().indexOf(m_lists), widget);
 }
 
+void AccessPage::addTaskView(TaskView *view)
+{
+    body().insertWidget(body().indexOf(m_lists), view, 1);
+    connect(view, &TaskView::opened, this, [this, view] { showTaskView(view); });
+    connect(view, &TaskView::closed, this, [this] {
+        showTaskView(nullptr);
+        m_view->setFocus();
+    });
+}
+
+void AccessPage::showTaskView(TaskView *view)
+{
+    if (m_task)
+        m_task->hide();
+    m_task = view;
+    m_lists->setVisible(!view);
+    if (view)
+        view->show();
+}
+
 AccessForm *AccessPage::addForm(const QString &actionText)
 {
     auto *form = new AccessForm(actionText, this);
@@ -273,6 +298,7 @@ AccessForm *AccessPage::addForm(const QString &actionText)
         for (AccessForm *other : std::as_const(m_forms))
             other->setVisible(other == form);
         m_pane->hide();
+        showTaskView(nullptr);
         m_lists->setCurrentIndex(0);
     });
     connect(form, &AccessForm::closed, this, [this] {

@@ -15,6 +15,7 @@ class FilterBar;
 class RelatedRows;
 class RowActions;
 class RowsView;
+class TaskView;
 
 /// Base class of the access pages: a list with actions, a detail pane or form beside it, and the results of changes below it. A row's key
 /// is the object's id. Its first cell is the name that identifies the object in page URLs.
@@ -64,6 +65,7 @@ protected:
     void setFurtherFacts(std::vector<Fact> facts);
     AccessForm *addForm(const QString &actionText);
     void addAboveList(QWidget *widget);
+    void addTaskView(TaskView *view);
     RelatedRows *addTab(RelatedRows *tab);
     /// Adds a tab with the audit events of the selected object. @p kind is the object's kind in the audit log.
     void addHistoryTab(const QString &kind);
@@ -84,6 +86,8 @@ protected:
 
 private:
     void reload();
+    /// Shows @p view instead of the lists, or the lists if it is null.
+    void showTaskView(TaskView *view);
     void loadEnded();
     /// Minimum time between two loads of the list, in ms. 0 reloads it on every refresh.
     [[nodiscard]] qint64 refreshPauseMs() const;
@@ -108,6 +112,7 @@ private:
     std::vector<Fact> m_furtherFacts;
     QString m_detailKey;
     bool m_hasDefaultAction = false;
+    TaskView *m_task = nullptr; // the open one
     QList<AccessForm *> m_forms;
     QList<RelatedRows *> m_details;
     QString m_pendingSelection; // requested by showObject(); kept until the list contains it

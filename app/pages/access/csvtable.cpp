@@ -18,7 +18,7 @@ Result<std::vector<CsvLine>> csvLinesOf(QStringView text, QChar separator)
             if (row.hasUnclosedQuote && &cell == &row.cells.back())
                 return fail(ErrorCode::InvalidInput, AccessTexts::tr("Line %1: a quotation mark is never closed.").arg(number));
             number += static_cast<int>(std::ranges::count(cell, '\n'));
-            line.cells.append(withFormulasAgain(QString::fromStdString(cell).trimmed()));
+            line.cells.append(withFormulasAgain(QString::fromStdString(cell).remove(QChar::Null).trimmed()));
         }
         if (!line.cells.join(QString()).isEmpty())
             lines.push_back(std::move(line));

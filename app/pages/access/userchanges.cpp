@@ -101,13 +101,13 @@ AccessChange changeOfProfile(const UserRow &before, const UserRow &wanted, const
 
 } // namespace
 
-AccessChange userCreation(const UserRow &wanted, const QString &password, qint64 orgId, const std::vector<TeamReport> &teams)
+AccessChange userCreation(const UserRow &wanted, const QString &password, qint64 orgId, const std::vector<TeamReport> &teams,
+                          const FoundId &id)
 {
     const QString login = wanted.login.isEmpty() ? wanted.email : wanted.login;
     const QString lookup = u"/api/users/lookup?loginOrEmail="_s + queryValueOf(login);
     const QJsonObject body{
         {u"login"_s, login}, {u"name"_s, wanted.name}, {u"email"_s, wanted.email}, {u"password"_s, password}, {u"orgId"_s, orgId}};
-    const auto id = std::make_shared<qint64>();
     AccessChange change{lookup,
                         login,
                         AccessTexts::tr("Add user"),

@@ -10,9 +10,9 @@ namespace mdash::console {
 /// Changes to users, their memberships and their sessions. Functions that return MaybeChange return nullopt if nothing needs to change.
 
 /// Creates the user @p wanted, whose id is not known yet, with their role and state in organisation @p orgId, and adds them to @p teams.
-/// Undo deletes the user.
+/// @p id receives their id. Undo deletes the user.
 [[nodiscard]] AccessChange userCreation(const UserRow &wanted, const QString &password, qint64 orgId,
-                                        const std::vector<TeamReport> &teams = {});
+                                        const std::vector<TeamReport> &teams = {}, const FoundId &id = std::make_shared<qint64>());
 /// Changes login, name, e-mail and the server administrator flag. Fields that are equal in @p before and @p wanted keep their stored value.
 [[nodiscard]] AccessChange userEdit(const UserRow &before, const UserRow &wanted, const Conflicts &conflicts = {});
 [[nodiscard]] AccessChange userPasswordChange(const UserRow &user, const QString &password);

@@ -2,14 +2,34 @@
 
 #include "api/accesslists.h"
 #include "api/administration.h"
+#include "api/onboarding.h"
 #include "pages/access/accesschange.h"
+#include "pages/access/allpeople.h"
 #include "pages/access/usersfile.h"
 
 namespace mdash::console {
 
-/// Returns the changes that import @p listed: users missing from @p people are added, and the others are updated where they differ. No user
-/// is removed. Fails if a line names an unknown team.
-[[nodiscard]] Result<AccessChanges> importChangesOf(const std::vector<ListedUser> &listed, const std::vector<UserRow> &people,
-                                                    const std::vector<TeamReport> &teams, const OrganisationHit &organisation);
+/// The state of the cluster that a file is compared with.
+struct UserImportTarget
+{
+    OrganisationHit organisation;
+    People people = {};
+    std::vector<TeamReport> teams = {};
+    OnboardingStatus onboarding = {};
+};
+
+struct UserImportPlan
+{
+    std::vector<Row> rows; // one for each user in the file
+    AccessChanges changes;
+    QStringList problems; // nothing may be applied while there are any
+    int added = 0, changed = 0, invited = 0;
+    int uninvited = 0; // users who need an invitation and are not mailed one
+};
+
+/// Users missing from @p target are added, and the others are updated where they differ. No user is removed. With @p sendsMail, those who
+/// have never signed in and have no valid invitation get one.
+[[nodiscard]] UserImportPlan planUserImport(const std::vector<ListedUser> &listed, const UserImportTarget &target, bool sendsMail);
+[[nodiscard]] std::vector<Column> userImportColumns();
 
 } // namespace mdash::console

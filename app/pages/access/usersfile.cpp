@@ -1,10 +1,7 @@
 #include "pages/access/usersfile.h"
 
 #include "base/csvtext.h"
-#include "base/textfile.h"
-#include "base/try.h"
 #include "pages/access/accesstexts.h"
-#include "pages/access/csvtable.h"
 
 #include <QHash>
 #include <QRegularExpression>
@@ -14,174 +11,100 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 namespace {
 
-constexpr std::size_t maxListedUsers = 50'000;
-constexpr int maxLinesAboveHeader = 30, maxHeaderLength = 10'000;
-
-/// Case-folds @p text and removes spaces and punctuation.
-QString foldedWord(const QString &text)
+QString unexpectedUserCell(UserField field, const QString &cell, const QString &expected)
 {
-    return text.toCaseFolded().removeIf([](QChar character) { return !character.isLetterOrNumber(); });
+    return AccessTexts::tr("%1: expected one of %3, found “%2”.").arg(userFieldText(field), cell.left(80), expected);
 }
 
-/// Returns the first word of the synonym group that contains @p text, or an empty string if no group does.
-QString wordAmong(const QString &text, const QStringList &groups)
+void takeUserRole(ListedUser &user, const QString &cell)
 {
-    const QString folded = foldedWord(text);
-    for (const QString &group : groups) {
-        if (group.split(u' ').contains(folded, Qt::CaseInsensitive))
-            return group.section(u' ', 0, 0);
+    for (const QString &words :
+         {u"Viewer betrachter 查看者"_s, u"Editor bearbeiter 编辑者"_s, u"Admin administrator 管理员"_s, u"None norole"_s}) {
+        if (isAmongWords(cell, words))
+            user.role = words.section(u' ', 0, 0);
     }
-    return {};
+    if (user.role.isEmpty() && !cell.isEmpty())
+        user.problem = unexpectedUserCell(UserField::Role, cell, organisationRoles().join(u", "_s));
 }
 
-QString fieldWithHeading(const QString &heading)
+void takeUserState(ListedUser &user, UserField field, const QString &cell)
 {
-    return wordAmong(heading,
-                     {u"login loginname username user benutzer benutzername anmeldename 用户名 登录名"_s,
-                      u"name fullname displayname anzeigename 姓名 名称"_s, u"email mail emailaddress emailadresse 邮箱 电子邮件"_s,
-                      u"role orgrole rolle 角色"_s, u"password passwort kennwort 密码"_s, u"teams team 团队"_s,
-                      u"state status zustand 状态"_s, u"disabled isdisabled"_s, u"active enabled"_s, u"exported serveradmin lastseen"_s});
+    if (cell.isEmpty())
+        return;
+    if (isAmongWords(cell, u"disabled inactive suspended deaktiviert inaktiv gesperrt 已禁用"_s))
+        user.isDisabled = true;
+    else if (isAmongWords(cell, u"active enabled aktiv 启用"_s))
+        user.isDisabled = false;
+    else if (isAmongWords(cell, u"yes y true 1 x ja wahr 是"_s))
+        user.isDisabled = field == UserField::Disabled;
+    else if (isAmongWords(cell, u"no n false 0 nein falsch 否"_s))
+        user.isDisabled = field != UserField::Disabled;
+    else
+        user.problem = unexpectedUserCell(field, cell, u"active, disabled, true, false"_s);
 }
 
-QStringList fieldsOfHeader(const CsvLine &line)
+/// A Chinese name has the last name first, and no space.
+QString joinedName(const QString &first, const QString &last)
 {
-    QStringList fields;
-    for (const QString &heading : line.cells)
-        fields.append(fieldWithHeading(heading));
-    return fields;
+    const QString chinese = last + first;
+    const bool isChinese = std::ranges::all_of(chinese, [](QChar character) { return character.script() == QChar::Script_Han; });
+    return isChinese ? chinese : u"%1 %2"_s.arg(first, last).trimmed();
 }
 
-struct UsersHeader
+ListedUser listedUserOf(const CsvLine &line, const UsersTable &table)
 {
-    QChar separator;
-    CsvLine line;
-    qsizetype known = 0; // number of recognised columns
-};
-
-/// Finds the line near the top with the most recognised column names, trying each separator.
-UsersHeader findUsersHeader(const QString &text)
-{
-    UsersHeader best;
-    int number = 0;
-    for (const QStringView row : text.tokenize(u'\n')) {
-        if (++number > maxLinesAboveHeader)
-            break;
-        for (const QChar separator : u",;\t|"_s) {
-            const auto lines = csvLinesOf(row.left(maxHeaderLength), separator);
-            const CsvLine line{number, lines && !lines->empty() ? lines->front().cells : QStringList()};
-            const QStringList fields = fieldsOfHeader(line);
-            const qsizetype known = fields.size() - fields.count(QString());
-            if ((fields.contains("login"_L1) || fields.contains("email"_L1)) && known > best.known)
-                best = {separator, line, known};
-        }
-    }
-    return best;
-}
-
-tl::unexpected<Error> rejectedLine(int line, const QString &problem)
-{
-    return fail(ErrorCode::InvalidInput, AccessTexts::tr("Line %1: %2").arg(QString::number(line), problem));
-}
-
-Result<void> takeUserState(ListedUser &user, const QString &field, const QString &cell)
-{
-    const bool isState = field == "state"_L1;
-    const QString word = isState ? wordAmong(cell, {u"disabled inactive deaktiviert gesperrt 已禁用"_s, u"active enabled aktiv 启用"_s})
-                                 : wordAmong(cell, {u"yes y true 1 x ja wahr 是"_s, u"no n false 0 nein falsch 否"_s});
-    if (word.isEmpty())
-        return rejectedLine(
-            user.line, AccessTexts::tr("%1 is “%2”, expected %3.").arg(field, cell, isState ? u"active, disabled"_s : u"true, false"_s));
-    user.isDisabled = isState ? word == "disabled"_L1 : (word == "yes"_L1) == (field == "disabled"_L1);
-    return {};
-}
-
-Result<void> takeUserCell(ListedUser &user, const QString &field, const QString &cell)
-{
-    static const QHash<QString, QString ListedUser::*> texts{{u"login"_s, &ListedUser::login},
-                                                             {u"name"_s, &ListedUser::name},
-                                                             {u"email"_s, &ListedUser::email},
-                                                             {u"password"_s, &ListedUser::password}};
-    if (const auto text = texts.constFind(field); text != texts.cend()) {
-        user.**text = cell;
-    } else if (field == "role"_L1) {
-        user.role = wordAmong(
-            cell, {u"Viewer betrachter 查看者"_s, u"Editor bearbeiter 编辑者"_s, u"Admin administrator 管理员"_s, u"None norole"_s});
-        if (user.role.isEmpty())
-            return rejectedLine(user.line, AccessTexts::tr("%1 is “%2”, expected %3.").arg(field, cell, organisationRoles().join(u", "_s)));
-    } else if (field == "teams"_L1) {
-        user.teams = cell.split(QRegularExpression(u"\\s*[,;|\\n]\\s*"_s), Qt::SkipEmptyParts);
-    } else if (field == "state"_L1 || field == "disabled"_L1 || field == "active"_L1) {
-        return takeUserState(user, field, cell);
-    }
-    return {};
-}
-
-Result<ListedUser> listedUserOf(const CsvLine &line, const QStringList &fields)
-{
-    const bool isTooLong = !line.cells.mid(fields.size()).join(QString()).isEmpty();
-    if (isTooLong || (line.cells.size() == 1 && fields.size() > 1))
-        return rejectedLine(line.number, AccessTexts::tr("expected %2 columns, found %1.").arg(line.cells.size()).arg(fields.size()));
-    ListedUser user{.line = line.number};
-    for (qsizetype column = 0; column < std::min(line.cells.size(), fields.size()); ++column)
-        TRY(line.cells[column].isEmpty() ? Result<void>() : takeUserCell(user, fields[column], line.cells[column]));
-    if (user.login.isEmpty() && user.email.isEmpty())
-        return rejectedLine(line.number, AccessTexts::tr("Expected a login or an e-mail address."));
+    static const QRegularExpression teamSeparator(u"\\s*[,;|\\n]\\s*"_s);
+    const auto cell = [&](UserField field) { return line.cells.value(table.mapping.value(field, -1)); };
+    ListedUser user{.line = line.number,
+                    .login = cell(UserField::Login),
+                    .name = cell(UserField::Name),
+                    .email = cell(UserField::Email),
+                    .password = cell(UserField::Password),
+                    .teams = cell(UserField::Teams).split(teamSeparator, Qt::SkipEmptyParts)};
+    if (user.name.isEmpty())
+        user.name = joinedName(cell(UserField::FirstName), cell(UserField::LastName));
+    takeUserRole(user, cell(UserField::Role));
+    for (const UserField field : {UserField::State, UserField::Disabled})
+        takeUserState(user, field, cell(field));
+    const qsizetype columns = table.lines.front().cells.size();
+    if (!line.cells.mid(columns).join(QString()).isEmpty() || (line.cells.size() == 1 && columns > 1))
+        user.problem = AccessTexts::tr("Expected %2 columns, found %1.").arg(line.cells.size()).arg(columns);
+    else if (user.login.isEmpty() && user.email.isEmpty())
+        user.problem = AccessTexts::tr("Expected a login or an e-mail address.");
     return user;
-}
-
-Result<UsersFile> usersBelow(const CsvLine &header, const std::vector<CsvLine> &lines)
-{
-    const QStringList fields = fieldsOfHeader(header);
-    UsersFile file;
-    for (qsizetype column = 0; column < fields.size(); ++column) {
-        if (fields[column].isEmpty() && !header.cells[column].isEmpty())
-            file.ignoredColumns.append(header.cells[column]);
-        if (!fields[column].isEmpty() && fields[column] != "exported"_L1 && fields.count(fields[column]) > 1)
-            return rejectedLine(header.number,
-                                AccessTexts::tr("more than one column maps to %1. Remove the duplicate.").arg(fields[column]));
-    }
-    QHash<QString, int> named;
-    for (const CsvLine &line : lines) {
-        if (line.number <= header.number || line.cells == header.cells || line.cells.front().startsWith(u'#'))
-            continue;
-        const auto user = TRY(listedUserOf(line, fields));
-        const QString name = (user.login.isEmpty() ? user.email : user.login).toLower();
-        if (const int before = std::exchange(named[name], line.number))
-            return rejectedLine(line.number, AccessTexts::tr("%1 is already on line %2.").arg(name, QString::number(before)));
-        file.users.push_back(user);
-    }
-    if (file.users.size() > maxListedUsers)
-        return fail(ErrorCode::TooLarge, AccessTexts::tr("Expected at most %1 users.").arg(maxListedUsers));
-    return file;
-}
-
-Result<UsersFile> usersOfText(const QString &text)
-{
-    const UsersHeader header = findUsersHeader(text);
-    if (header.known == 0)
-        return fail(ErrorCode::InvalidInput, AccessTexts::tr("Expected CSV with a header row that includes login or email."));
-    const std::vector<CsvLine> lines = TRY(csvLinesOf(text, header.separator));
-    return usersBelow(header.line, lines);
 }
 
 } // namespace
 
-Result<UsersFile> readUsersFile(const QString &path)
+std::vector<ListedUser> listedUsersOf(const UsersTable &table)
 {
-    const std::string text = TRY(readTextFile(path, 8));
-    return usersOfText(QString::fromStdString(text)).map_error([&path](Error error) {
-        error.detail = AccessTexts::tr("%1: %2").arg(path, error.detail);
-        return error;
-    });
+    std::vector<ListedUser> users;
+    QHash<QString, int> firstLines; // by login and by address, because either signs a user in
+    for (const CsvLine &line : table.lines) {
+        if (table.hasHeader && line.cells == table.lines.front().cells)
+            continue;
+        ListedUser &user = users.emplace_back(listedUserOf(line, table));
+        for (const QString &name : {user.email.toLower(), user.login.toLower()}) {
+            const int first = firstLines.value(name, line.number);
+            firstLines.insert(name, first);
+            if (!name.isEmpty() && first != line.number)
+                user.problem = AccessTexts::tr("%1 is already on line %2.").arg(name, QString::number(first));
+        }
+    }
+    return users;
+}
+
+bool hasSignedIn(const UserRow &user)
+{
+    return lastSeenCell(user.lastSeenAt) != lastSeenCell({});
 }
 
 QByteArray usersCsvOf(const std::vector<UserRow> &people)
 {
     QString text = u"\uFEFFlogin,name,email,role,state,serverAdmin,lastSeen\r\n"_s;
     for (const UserRow &user : people) {
-        const bool wasSeen = lastSeenCell(user.lastSeenAt) != lastSeenCell({});
         text += csvRowText({user.login, user.name, user.email, user.role, user.isDisabled ? u"disabled"_s : u"active"_s,
-                            user.isServerAdmin ? u"true"_s : u"false"_s, wasSeen ? user.lastSeenAt : QString()});
+                            user.isServerAdmin ? u"true"_s : u"false"_s, hasSignedIn(user) ? user.lastSeenAt : QString()});
     }
     return text.toUtf8();
 }

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "base/error.h"
 #include "models/peoplerows.h"
+#include "pages/access/userstable.h"
 
 #include <optional>
 
@@ -14,16 +14,12 @@ struct ListedUser
     QString login, name, email, role, password;
     QStringList teams;
     std::optional<bool> isDisabled;
+    QString problem; // why the line cannot be imported
 };
 
-struct UsersFile
-{
-    std::vector<ListedUser> users;
-    QStringList ignoredColumns;
-};
-
-/// Reads a CSV file written by hand or by a spreadsheet. The error message names the file, the line and the value.
-[[nodiscard]] Result<UsersFile> readUsersFile(const QString &path);
+/// Interprets each line of @p table with its mapping.
+[[nodiscard]] std::vector<ListedUser> listedUsersOf(const UsersTable &table);
+[[nodiscard]] bool hasSignedIn(const UserRow &user);
 /// Returns UTF-8 with a byte order mark. The text is English regardless of the UI language.
 [[nodiscard]] QByteArray usersCsvOf(const std::vector<UserRow> &people);
 

@@ -9,7 +9,7 @@
 #include "pages/access/rowactions.h"
 #include "pages/access/teamchanges.h"
 #include "pages/access/userchanges.h"
-#include "pages/access/userimport.h"
+#include "pages/access/userimportview.h"
 #include "widgets/banner.h"
 #include "widgets/buttons.h"
 #include "widgets/filechoice.h"
@@ -25,7 +25,7 @@ namespace mdash::console {
 UsersPage::UsersPage(ClusterClient &client, Jobs &jobs, QWidget *parent)
     : AccessPage({u"users"_s, tr("Users"), tr("Access"), u"user"_s},
                  {u"/api/users/search"_s, peopleColumns(), tr("Filter users"), tr("No user matches.")}, client, jobs, parent),
-      m_fileNote(new Banner(this))
+      m_fileNote(new Banner(this)), m_import(new UserImportView(client, this))
 {
     addAboveList(m_fileNote);
     addEditAction();
@@ -136,38 +136,23 @@ void UsersPage::addFileActions()
     addListAction(u"download"_s, tr("Export…"),
                   [this] { chooseFileToWrite(this, tr("Export users"), u"users.csv"_s, [this](const QString &path) { exportTo(path); }); });
     connect(m_fileNote, &Banner::actionTriggered, m_fileNote, &Banner::clear);
+    addTaskView(m_import);
+    connect(m_import, &UserImportView::accepted, this, [this](const AccessChanges &changes, const QString &notice) {
+        if (!notice.isEmpty())
+            m_fileNote->showMessage(State::Warning, {}, notice, tr("Close"));
+        plan().discard(); // what a stopped import left pending is not part of this review
+        plan().collect(changes);
+        plan().apply();
+    });
 }
 
 void UsersPage::importFrom(const QString &path)
 {
-    struct Import
-    {
-        UsersFile file;
-        AccessChanges changes;
-    };
-    const auto show = [this](const Result<Import> &read) {
-        if (!read)
-            return m_fileNote->showMessage(State::Warning, tr("Nothing was imported."), read.error().detail, tr("Close"));
-        QString note = tr("Users in the file: %1. Changes to apply: %2.").arg(read->file.users.size()).arg(read->changes.size());
-        if (!read->file.ignoredColumns.isEmpty())
-            note += u' ' + tr("Ignored columns: %1.").arg(read->file.ignoredColumns.join(u", "_s));
-        m_fileNote->showMessage(State::Info, {}, note, tr("Close"));
-        plan().collect(read->changes);
-    };
-    fetchAllPages(client(), this, u"/api/teams/search"_s, &TeamPage::teams,
-                  [this, path, show](const Result<std::vector<TeamReport>> &teams) {
-                      if (!teams)
-                          return show(tl::unexpected(teams.error()));
-                      if (!m_people)
-                          return show(fail(ErrorCode::Unavailable, tr("The list of users has not been loaded yet.")));
-                      const auto compare = [teams = *teams, people = m_people, organisation = m_organisation](const UsersFile &file) {
-                          return importChangesOf(file.users, *people, teams, organisation).map([&file](AccessChanges changes) {
-                              return Import{file, std::move(changes)};
-                          });
-                      };
-                      offThread(
-                          this, [path, compare] { return readUsersFile(path).and_then(compare); }, show);
-                  });
+    if (!m_people)
+        return m_fileNote->showMessage(State::Warning, tr("Nothing was imported."), tr("The list of users has not been loaded yet."),
+                                       tr("Close"));
+    m_fileNote->clear();
+    m_import->open(path, m_organisation);
 }
 
 void UsersPage::exportTo(const QString &path)

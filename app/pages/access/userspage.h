@@ -6,6 +6,8 @@
 
 namespace mdash::console {
 
+class UserImportView;
+
 /// Users with their organisations, teams, sessions and permissions.
 class UsersPage final : public AccessPage
 {
@@ -14,7 +16,7 @@ class UsersPage final : public AccessPage
 public:
     UsersPage(ClusterClient &client, Jobs &jobs, QWidget *parent = nullptr);
 
-    /// Stages the changes from the file as pending changes.
+    /// Opens the review of the file.
     void importFrom(const QString &path);
     /// Exports the selected users if there are several, otherwise all users that match the filter.
     void exportTo(const QString &path);
@@ -36,6 +38,7 @@ private:
     [[nodiscard]] UserRow selected() const { return selectedValue().value<UserRow>(); }
 
     Banner *m_fileNote;
+    UserImportView *m_import;
     OrganisationHit m_organisation; // the caller's current organisation
     People m_people;
     ProfileReport m_profile; // of the selected user, once it has loaded

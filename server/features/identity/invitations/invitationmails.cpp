@@ -33,6 +33,23 @@ QFuture<Result<void>> InvitationMails::invite(const Invitation &invitation, cons
                               {language.translate("Mail", "Choose a password to accept the invitation"), linkOf(invitation)},
                               {language.translate("Mail", "Anyone who has this link can use it, but only once.")}},
                              language.tag());
+    return sendInvitation(mail);
+}
+
+QFuture<Result<void>> InvitationMails::inviteUser(const User &user, const QString &inviter, const QString &link)
+{
+    const Language language = m_languages.of(user.orgId, user.id);
+    const QString created = language.translate("Mail", "%1 invited you to view the dashboards at %2. Your user name is %3.");
+    return sendInvitation(letter({user.email, user.name}, language.translate("Mail", "Your account is ready"),
+                                 {{greeting(language, user.name)},
+                                  {created.arg(inviter, m_rootUrl, user.login)},
+                                  {language.translate("Mail", "Choose a password to accept the invitation"), link},
+                                  {language.translate("Mail", "Anyone who has this link can use it, but only once.")}},
+                                 language.tag()));
+}
+
+QFuture<Result<void>> InvitationMails::sendInvitation(const Mail &mail)
+{
     // The inviter gets the reason before the request times out, which it does after 120 s by default.
     const MailHooks hooks{.keepsWaiting = [](Millis elapsed) { return elapsed < std::chrono::seconds(100); }};
     return whenFinished(m_mailer.sendToAll(mail, hooks), [](const Result<ReceiverResults> &results) {

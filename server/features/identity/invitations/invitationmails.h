@@ -22,6 +22,8 @@ public:
 
     /// Fails as Mailer::send().
     [[nodiscard]] QFuture<Result<void>> invite(const Invitation &invitation, const QString &organisation);
+    /// Invites someone whose account already exists to choose a password at @p link. Fails as Mailer::send().
+    [[nodiscard]] QFuture<Result<void>> inviteUser(const User &user, const QString &inviter, const QString &link);
     // What fails of these is only in the log.
     /// A user was made a member by @p inviter.
     void tellMember(const User &user, const QString &organisation, const QString &inviter);
@@ -29,6 +31,8 @@ public:
     void greet(const User &user);
 
 private:
+    [[nodiscard]] QFuture<Result<void>> sendInvitation(const Mail &mail);
+
     Mailer &m_mailer;
     PreferredLanguages &m_languages;
     QString m_rootUrl;

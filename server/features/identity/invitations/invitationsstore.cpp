@@ -46,6 +46,13 @@ Result<std::optional<Invitation>> InvitationsStore::find(const QString &code)
     return m_database.selectOne(invitationColumns + u" AND i.code = ?"_s, {m_lifetime, code}, readInvitation);
 }
 
+Result<std::vector<QString>> InvitationsStore::addresses(OrgId orgId, bool onlyMailed)
+{
+    const QString mailed = onlyMailed ? u" AND mailed_at IS NOT NULL"_s : QString();
+    return m_database.select(u"SELECT email FROM invitation WHERE org_id = ? AND created_at > SCANNOW - ?%1"_s.arg(mailed),
+                             {orgId, m_lifetime}, [](const Row &row) { return row.text(0); });
+}
+
 Result<void> InvitationsStore::noteMailed(const QString &code)
 {
     return m_database.execute(u"UPDATE invitation SET mailed_at = DBNOW WHERE code = ?"_s, {code}).map([](qint64) {});

@@ -16,6 +16,8 @@ public:
     Result<void> insert(const NewInvitation &offer, const QString &code);
     [[nodiscard]] Result<ListPage<Invitation>> list(OrgId orgId, const ListFilter &filter);
     [[nodiscard]] Result<std::optional<Invitation>> find(const QString &code);
+    [[nodiscard]] Result<std::vector<QString>> addresses(OrgId orgId, bool onlyMailed);
+    [[nodiscard]] std::chrono::milliseconds validity() const { return std::chrono::milliseconds(m_lifetime); }
     /// The mail server took the link.
     Result<void> noteMailed(const QString &code);
     /// True if it was there: of several who try, one.

@@ -27,7 +27,7 @@ tl::unexpected<Error> badCode()
                 u"password.code"_s);
 }
 
-Mail resetLetter(const User &user, const Language &language, const QString &rootUrl, const QString &code)
+Mail resetLetter(const User &user, const Language &language, const QString &rootUrl, const QString &link)
 {
     const QString name = user.name.isEmpty() ? user.login : user.name;
     const QString choose = language.translate("Mail", "Choose a new password");
@@ -35,7 +35,7 @@ Mail resetLetter(const User &user, const Language &language, const QString &root
         {user.email, name}, choose,
         {{language.translate("Mail", "Hello %1,").arg(name)},
          {language.translate("Mail", "A password reset was requested for the user %1 at %2.").arg(user.login, rootUrl)},
-         {choose, rootUrl + u"user/password/reset?code="_s + code},
+         {choose, link},
          {language.translate(
              "Mail",
              "The link is valid for 20 minutes and can be used once. Resetting your password signs you out everywhere. If you did not request this, ignore this e-mail. Your password stays the same.")}},
@@ -44,13 +44,19 @@ Mail resetLetter(const User &user, const Language &language, const QString &root
 
 } // namespace
 
-Result<void> PasswordResetsService::admit(const QString &loginOrEmail, const std::string &address)
+Result<void> PasswordResetsService::requireMail() const
 {
-    TRY(requirePasswordResets(*m_policy.get(), ErrorCode::Unauthenticated));
     if (!m_mailer.isOn())
         return fail(ErrorCode::PreconditionFailed,
                     userText("passwordReset.smtpNotConfigured", u"SMTP not configured, check [smtp] in the configuration"_s),
                     u"mail.off"_s);
+    return {};
+}
+
+Result<void> PasswordResetsService::admit(const QString &loginOrEmail, const std::string &address)
+{
+    TRY(requirePasswordResets(*m_policy.get(), ErrorCode::Unauthenticated));
+    TRY(requireMail());
     return m_throttle.admitReset(loginOrEmail, address).and_then([](bool isAdmitted) -> Result<void> {
         if (!isAdmitted)
             return fail(ErrorCode::TooManyRequests,
@@ -70,11 +76,17 @@ void PasswordResetsService::send(const QString &loginOrEmail)
                                     << "reason" << done.error().detail;
 }
 
-Result<void> PasswordResetsService::mailCode(const User &user)
+Result<PasswordLink> PasswordResetsService::createLink(UserId userId)
 {
     const QString code = QString::fromStdString(randomAlphanumeric(codeLength));
-    return m_store.insert(user.id, hashOf(code)).map([&] {
-        static_cast<void>(m_mailer.send(resetLetter(user, m_languages.of(user.orgId, user.id), m_rootUrl, code)));
+    TRY(m_store.insert(userId, hashOf(code)));
+    return PasswordLink{m_rootUrl + u"user/password/reset?code="_s + code, hashOf(code)};
+}
+
+Result<void> PasswordResetsService::mailCode(const User &user)
+{
+    return createLink(user.id).map([&](const PasswordLink &link) {
+        static_cast<void>(m_mailer.send(resetLetter(user, m_languages.of(user.orgId, user.id), m_rootUrl, link.url)));
     });
 }
 

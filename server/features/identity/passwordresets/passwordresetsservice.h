@@ -8,6 +8,12 @@
 
 namespace mdash {
 
+struct PasswordLink
+{
+    QString url; // a secret
+    QString codeHash;
+};
+
 /// New passwords for those who forgot theirs, by a code that only their mailbox knows. One per worker.
 /// A linked user gets no code, even if the method is not enabled: the mailbox would let in someone whom the provider has removed.
 class PasswordResetsService
@@ -21,11 +27,15 @@ public:
     {
     }
 
+    /// Fails with PreconditionFailed if SMTP is not configured.
+    [[nodiscard]] Result<void> requireMail() const;
     /// Whether send() may be called for them; says nothing about whether there is such a user. Fails with PreconditionFailed if
     /// no mail is sent here, with TooManyRequests.
     [[nodiscard]] Result<void> admit(const QString &loginOrEmail, const std::string &address);
     /// Mails a code to the user, if there is one who may sign in. How long it takes tells whether there is: answer before.
     void send(const QString &loginOrEmail);
+    /// Stores a new code, with which the user can choose a password.
+    [[nodiscard]] Result<PasswordLink> createLink(UserId userId);
 
     // These fail with InvalidInput "Invalid or expired reset password code".
     [[nodiscard]] Result<void> check(const QString &code);

@@ -17,6 +17,12 @@ public:
     /// Sets the password and ends all sessions and codes of the user; false, and nothing done, if the code does not serve any more.
     Result<bool> use(const QString &codeHash, const QString &passwordHash);
 
+    /// Records that the code was mailed to @p email as an invitation. It is valid for @p validity, until the user signs in or their address
+    /// changes.
+    Result<void> markAsInvitation(const QString &codeHash, const QString &email, std::chrono::milliseconds validity);
+    [[nodiscard]] Result<bool> isInvited(UserId userId);
+    [[nodiscard]] Result<std::vector<QString>> invitedAddresses(OrgId orgId);
+
 private:
     Database &m_database;
 };

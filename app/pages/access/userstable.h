@@ -1,0 +1,31 @@
+#pragma once
+
+#include "pages/access/csvtable.h"
+
+#include <QMap>
+
+namespace mdash::console {
+
+enum class UserField { Login, Email, Name, FirstName, LastName, Role, Teams, Password, State, Disabled };
+
+/// The zero-based column that each field is read from. Fields that are missing are not imported.
+using ColumnMapping = QMap<UserField, qsizetype>;
+
+/// The cells of a user import file, before they are interpreted.
+struct UsersTable
+{
+    std::vector<CsvLine> lines; // without titles and comments; never empty
+    bool hasHeader = true; // the first line has the names of the columns
+    ColumnMapping mapping;
+};
+
+/// Reads a CSV file written by hand or by a spreadsheet, and proposes a mapping. The error message names the file.
+[[nodiscard]] Result<UsersTable> readUsersTable(const QString &path);
+/// Columns without a heading are numbered.
+[[nodiscard]] QStringList columnNamesOf(const UsersTable &table);
+[[nodiscard]] std::vector<UserField> userFields();
+[[nodiscard]] QString userFieldText(UserField field);
+/// Whether @p text is one of the space-separated @p words, ignoring case, spaces and punctuation.
+[[nodiscard]] bool isAmongWords(const QString &text, const QString &words);
+
+} // namespace mdash::console
