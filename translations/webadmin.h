@@ -144,6 +144,8 @@ qtTrId("permission.inherited");
 qtTrId("permission.add");
 //% "The highest permission applies. A folder’s permissions apply to everything in it. Changes take effect immediately."
 qtTrId("permission.rule");
+//% "This is not possible because of the following."
+qtTrId("uses.blocked");
 //% "Effective permissions"
 qtTrId("why.title");
 //% "Members"

@@ -31,19 +31,6 @@ Cell amountCell(qint64 amount)
     return {QLocale().toString(amount), amount};
 }
 
-QString dependantKindText(const QString &kind)
-{
-    return kind == "tokens"_L1                 ? AccessTexts::tr("Tokens")
-           : kind == "teams"_L1                ? AccessTexts::tr("Teams")
-           : kind == "dashboards"_L1           ? AccessTexts::tr("Dashboards")
-           : kind == "datasources"_L1          ? AccessTexts::tr("Data sources")
-           : kind == "rules"_L1                ? AccessTexts::tr("Alert rules")
-           : kind == "members"_L1              ? AccessTexts::tr("Members")
-           : kind == "folderPermissions"_L1    ? AccessTexts::tr("Permissions on folders")
-           : kind == "dashboardPermissions"_L1 ? AccessTexts::tr("Permissions on dashboards")
-                                               : kind;
-}
-
 } // namespace
 
 Cell momentCell(const QString &isoTime)
@@ -269,19 +256,6 @@ std::vector<Row> reasonRows(const std::vector<AccessReason> &reasons)
         rows.push_back({QString::number(position), {{grantedPermissionText(reason.permission), position}, {grantee}, {container}}});
     }
     return rows;
-}
-
-QString dependantsText(const DependantsReport &report)
-{
-    QStringList messages;
-    for (const Dependants &each : report.uses) {
-        QStringList titles(each.titles.begin(), each.titles.end());
-        if (each.count > titles.size())
-            titles.append(AccessTexts::tr("%1 in total").arg(each.count));
-        if (each.count > 0)
-            messages.append(AccessTexts::tr("%1: %2.").arg(dependantKindText(each.kind), titles.join(u", "_s)));
-    }
-    return messages.isEmpty() ? AccessTexts::tr("Nothing depends on it.") : messages.join(u' ');
 }
 
 } // namespace mdash::console

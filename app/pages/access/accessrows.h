@@ -41,7 +41,5 @@ inline constexpr int teamAdministrator = 4;
 [[nodiscard]] Cell tokenExpiryCell(const std::optional<QString> &isoTime);
 [[nodiscard]] QString sessionClientText(const SessionReport &session);
 [[nodiscard]] QString grantedPermissionText(const QString &permission);
-/// Describes what deleting a user, team, service account or organisation affects.
-[[nodiscard]] QString dependantsText(const DependantsReport &report);
 
 } // namespace mdash::console

@@ -1,6 +1,6 @@
 #include "pages/access/changeplan.h"
 
-#include "pages/access/accessrows.h"
+#include "models/dependants.h"
 
 #include <QSet>
 
@@ -73,9 +73,11 @@ void ChangePlan::queue(Stage from)
         return each.second.stage == Stage::Cancelled || (each.second.stage == Stage::Done && from == Stage::Planned && !m_job);
     });
     for (auto &[number, entry] : m_entries) {
+        const bool wasBlocked = from == Stage::Failed && !entry.change.usagePath.isEmpty(); // so it was never confirmed
         if (entry.stage == from)
-            entry.stage = Stage::Queued;
+            entry.stage = wasBlocked ? Stage::AwaitingConfirmation : Stage::Queued;
     }
+    examineNext();
     start();
 }
 
@@ -245,22 +247,32 @@ void ChangePlan::end()
 
 void ChangePlan::examineNext()
 {
-    const auto next = std::ranges::find_if(m_entries, [](const auto &each) { return !each.second.change.usagePath.isEmpty(); });
+    const auto next = std::ranges::find_if(
+        m_entries, [](const auto &each) { return each.second.stage != Stage::Failed && !each.second.change.usagePath.isEmpty(); });
     if (m_isExamining || next == m_entries.end())
         return;
     m_isExamining = true;
-    m_client.fetch<DependantsReport>(
-        {.path = next->second.change.usagePath}, this, [this, number = next->first](const Result<DependantsReport> &report) {
-            m_isExamining = false;
-            if (const auto found = m_entries.find(number); found != m_entries.end()) {
-                AccessChange &change = found->second.change;
-                change.usagePath.clear();
-                change.impact +=
-                    u' ' + (report ? dependantsText(*report) : tr("Could not check what depends on it: %1").arg(report.error().detail));
-            }
-            schedulePublish();
-            examineNext();
-        });
+    m_client.fetch<DependantsReport>({.path = next->second.change.usagePath}, this,
+                                     [this, number = next->first](const Result<DependantsReport> &report) {
+                                         m_isExamining = false;
+                                         if (const auto found = m_entries.find(number); found != m_entries.end())
+                                             takeDependants(found->second, report);
+                                         schedulePublish();
+                                         examineNext();
+                                     });
+}
+
+void ChangePlan::takeDependants(Entry &entry, const Result<DependantsReport> &report)
+{
+    const QString blocking = report ? blockingDependantsText(report->uses) : QString();
+    if (!blocking.isEmpty() && entry.stage == Stage::AwaitingConfirmation) {
+        entry.stage = Stage::Failed;
+        entry.failure = tr("The server would refuse this.") + u' ' + blocking;
+        return;
+    }
+    const QString found = report ? dependantsText(report->uses) : tr("Could not check what depends on it: %1").arg(report.error().detail);
+    entry.change.usagePath.clear();
+    entry.change.impact += u' ' + (found.isEmpty() ? tr("Nothing depends on it.") : found);
 }
 
 void ChangePlan::schedulePublish()

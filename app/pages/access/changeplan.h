@@ -1,5 +1,6 @@
 #pragma once
 
+#include "api/administration.h"
 #include "pages/access/accesschange.h"
 
 #include <map>
@@ -79,6 +80,7 @@ private:
     void onOutcome(int number, const StepsOutcome &outcome);
     void end();
     void examineNext();
+    static void takeDependants(Entry &entry, const Result<DependantsReport> &report);
     void publish();
     void schedulePublish();
 

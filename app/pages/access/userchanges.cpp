@@ -131,7 +131,7 @@ AccessChange userCreation(const UserRow &wanted, const QString &password, qint64
         change.what += u"; "_s + joining.what;
         change.steps.insert(change.steps.end(), joining.steps.begin(), joining.steps.end());
     }
-    change.inverse = [id, login, orgId] { return userDeletion({.id = *id, .login = login}, orgId); };
+    change.inverse = [id, login] { return userDeletion({.id = *id, .login = login}); };
     return change;
 }
 
@@ -160,7 +160,7 @@ AccessChange userSignOut(qint64 userId, const QString &login)
     return AccessChange{path, login, AccessTexts::tr("Sign out everywhere"), {stepOf(updateRequest("POST", path))}}.urgent();
 }
 
-AccessChange userDeletion(const UserRow &user, qint64 orgId)
+AccessChange userDeletion(const UserRow &user)
 {
     const QString path = adminPathOf(user.id);
     return {path,
@@ -168,7 +168,7 @@ AccessChange userDeletion(const UserRow &user, qint64 orgId)
             AccessTexts::tr("Delete user"),
             {stepOf(removalRequest("DELETE", path))},
             AccessTexts::tr("This cannot be undone."),
-            membershipPath(orgId, user.id) + u"/usage"_s,
+            u"/api/users/%1/usage"_s.arg(user.id),
             true};
 }
 

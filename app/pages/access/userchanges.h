@@ -18,7 +18,7 @@ namespace mdash::console {
 [[nodiscard]] AccessChange userPasswordChange(const UserRow &user, const QString &password);
 [[nodiscard]] MaybeChange userSwitch(const UserRow &user, bool isDisabled);
 [[nodiscard]] AccessChange userSignOut(qint64 userId, const QString &login);
-[[nodiscard]] AccessChange userDeletion(const UserRow &user, qint64 orgId);
+[[nodiscard]] AccessChange userDeletion(const UserRow &user);
 /// An empty role, current or requested, means no membership. A user without an id can be added by login or e-mail address.
 [[nodiscard]] MaybeChange membershipChange(const UserRow &user, const MembershipReport &now, const QString &role);
 [[nodiscard]] MaybeChange sessionRevocation(const SessionReport &session);

@@ -86,13 +86,12 @@ void UsersPage::addChangeActions()
     const auto switchTo = [](bool isDisabled) { return [isDisabled](const UserRow &user) { return userSwitch(user, isDisabled); }; };
     const auto signOut = [](const UserRow &user) { return userSignOut(user.id, user.login); };
     const auto leave = [giveRole](const UserRow &user) { return giveRole(user, {}); };
-    const auto remove = [this](const UserRow &user) { return userDeletion(user, m_organisation.id); };
     rowActions().forEachWithRole<UserRow>(tr("Set role"), u"org.users:write"_s, giveRole);
     rowActions().forEach<UserRow>(u"ban"_s, tr("Disable"), u"users:disable"_s, switchTo(true));
     rowActions().forEach<UserRow>(u"user-check"_s, tr("Enable"), u"users:enable"_s, switchTo(false));
     rowActions().forEach<UserRow>(u"log-out"_s, tr("Sign out everywhere"), u"users:logout"_s, signOut);
     addTeamActions();
-    destructive(rowActions().forEach<UserRow>(u"trash-2"_s, tr("Delete…"), u"users:delete"_s, remove));
+    destructive(rowActions().forEach<UserRow>(u"trash-2"_s, tr("Delete…"), u"users:delete"_s, &userDeletion));
     destructive(rowActions().forEach<UserRow>(u"user-x"_s, tr("Remove from organisation…"), u"org.users:remove"_s, leave));
 }
 

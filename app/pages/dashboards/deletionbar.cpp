@@ -1,8 +1,8 @@
 #include "pages/dashboards/deletionbar.h"
 
-#include "api/administration.h"
 #include "models/dashboardfolders.h"
 #include "models/dashboardrows.h"
+#include "models/dependants.h"
 #include "pages/dashboards/trashitems.h"
 #include "widgets/banner.h"
 
@@ -84,37 +84,38 @@ void DeletionBar::fetchUses(std::size_t next)
                                          if (!report)
                                              m_warning = tr("Its dependencies could not be checked: %1").arg(report.error().detail);
                                          for (const Dependants &each : report ? report->uses : std::vector<Dependants>())
-                                             m_uses[each.kind] += each.count;
+                                             mergeDependants(m_uses, each);
                                          fetchContent(next + 1);
                                      });
 }
 
 void DeletionBar::showImpact()
 {
-    const QHash<QString, QString> kinds{{u"rules"_s, tr("Alert rules that link to it: %1.")},
-                                        {u"publicLinks"_s, tr("Public links that stop working: %1.")},
-                                        {u"homes"_s, tr("Used as home dashboard: %1.")},
-                                        {u"playlists"_s, tr("Playlists that show it: %1.")}};
-    const std::pair<qint64 FolderContent::*, QString> parts[] = {
-        {&FolderContent::alertRules, tr("Alert rules that are also deleted: %1.")},
-        {&FolderContent::dashboards, tr("Dashboards that are also deleted: %1.")},
-        {&FolderContent::folders, tr("Folders that are also deleted: %1.")},
-        {&FolderContent::libraryPanels, tr("Library panels that are also deleted: %1.")}};
+    if (const QString blocking = blockingDependantsText(m_uses); !blocking.isEmpty()) {
+        m_close->setText(tr("Close"));
+        return m_banner->showMessage(State::Down, tr("You cannot delete %1.").arg(titlesText(m_toDelete)), blocking);
+    }
+    const std::tuple<qint64 FolderContent::*, QString, QString> parts[] = {
+        {&FolderContent::alertRules, u"folderRules"_s, tr("Alert rules that are also deleted: %1.")},
+        {&FolderContent::dashboards, u"dashboards"_s, tr("Dashboards that are also deleted: %1.")},
+        {&FolderContent::folders, u"folders"_s, tr("Folders that are also deleted: %1.")},
+        {&FolderContent::libraryPanels, u"libraryPanels"_s, tr("Library panels that are also deleted: %1.")}};
     QStringList messages;
-    for (const auto &[part, message] : parts) {
-        qint64 count = 0;
+    std::vector<Dependants> others = m_uses;
+    for (const auto &[part, kind, message] : parts) {
+        Dependants inside;
         for (const auto &[uid, content] : m_contents)
-            count += content.*part;
-        if (count > 0)
-            messages.append(message.arg(count));
+            inside.count += content.*part;
+        if (const auto named = std::ranges::find(others, kind, &Dependants::kind); named != others.end()) {
+            inside = *named;
+            others.erase(named);
+        }
+        if (inside.count > 0)
+            messages.append(message.arg(dependantNames(inside).join(u", "_s)));
     }
+    const QString uses = (dependantsText(others) + u' ' + m_warning).trimmed();
+    messages.append(uses.isEmpty() ? tr("Nothing else depends on it.") : uses);
     messages.append(tr("You can restore it from “Recently deleted” for 30 days."));
-    const qsizetype own = messages.size();
-    for (const auto &[kind, count] : m_uses) {
-        if (count > 0)
-            messages.append(kinds.value(kind, tr("Other items that depend on it: %1.")).arg(count));
-    }
-    messages.append(m_warning.isEmpty() && messages.size() == own ? tr("Nothing else depends on it.") : m_warning);
     m_action = [this] { run(); };
     m_banner->confirmDestructive(tr("Delete %1?").arg(titlesText(m_toDelete)), messages.join(u' ').trimmed(), tr("Delete"),
                                  m_toDelete.size() == 1 ? m_toDelete.front().title : QString::number(m_toDelete.size()));

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "api/administration.h"
 #include "api/content.h"
 #include "api/contentdetails.h"
 #include "models/writerequests.h"
@@ -43,7 +44,7 @@ private:
     std::function<void()> m_action;
     std::vector<ContentHit> m_toDelete, m_hits;
     std::map<QString, FolderContent> m_contents; // by uid
-    std::map<QString, qint64> m_uses; // by kind
+    std::vector<Dependants> m_uses;
     QString m_warning;
     int m_requestId = 0; // id of the latest request; older responses are ignored
 };

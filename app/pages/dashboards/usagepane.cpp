@@ -3,6 +3,7 @@
 #include "api/administration.h"
 #include "base/utf8.h"
 #include "models/dashboardtext.h"
+#include "models/dependants.h"
 #include "models/offthread.h"
 #include "panels/queries/missingsources.h"
 #include "panels/upgrade/upgrade.h"
@@ -18,18 +19,11 @@ namespace {
 
 std::vector<Row> dependantRowsOf(const DependantsReport &report)
 {
-    const QHash<QString, QString> kinds{{u"rules"_s, UsagePane::tr("Linked alert rule")},
-                                        {u"publicLinks"_s, UsagePane::tr("Public link")},
-                                        {u"homes"_s, UsagePane::tr("Home dashboard of")},
-                                        {u"playlists"_s, UsagePane::tr("Playlist")}};
     std::vector<Row> rows;
     for (const Dependants &each : report.uses) {
-        QStringList names(each.titles.begin(), each.titles.end());
-        if (each.count > names.size())
-            names.append(UsagePane::tr("%1 more").arg(each.count - names.size()));
         const QStringList place{each.kind == "rules"_L1 ? u"alerting/rules"_s : QString()};
-        for (const QString &name : names)
-            rows.push_back({QString::number(rows.size()), {{kinds.value(each.kind, each.kind), {}}, {name, {}}}, {}, place});
+        for (const QString &name : dependantNames(each))
+            rows.push_back({QString::number(rows.size()), {{dependantsLabel(each), {}}, {name, {}}}, {}, place});
     }
     return rows;
 }

@@ -1,6 +1,7 @@
 #include "pages/datasources/sourcerows.h"
 
 #include "languages/servertexts.h"
+#include "models/dependants.h"
 #include "models/texts.h"
 
 #include <QRegularExpression>
@@ -162,6 +163,10 @@ std::vector<Row> sourceUsageRows(const SourceUsageEntry &usage)
     add((*usage.report)->dashboards, SourceTexts::tr("Dashboard"), u"dashboards"_s);
     add((*usage.report)->libraryPanels, SourceTexts::tr("Library panel"), {});
     add((*usage.report)->rules, SourceTexts::tr("Alert rule"), u"alerting/rules"_s);
+    for (const Dependants &each : (*usage.report)->uses) {
+        for (const QString &name : dependantNames(each))
+            rows.push_back({QString::number(rows.size()), {{dependantsLabel(each), {}}, {name, {}}}});
+    }
     return rows;
 }
 
@@ -174,6 +179,8 @@ QString sourceUsageText(const SourceUsage &usage)
         parts.append(SourceTexts::tr("Library panels: %1").arg(usage.libraryPanels.size()));
     if (!usage.rules.empty())
         parts.append(SourceTexts::tr("Alert rules: %1").arg(usage.rules.size()));
+    for (const Dependants &each : usage.uses)
+        parts.append(SourceTexts::tr("%1: %2").arg(dependantsLabel(each), QString::number(each.count)));
     if (usage.more)
         parts.append(SourceTexts::tr("possibly more"));
     return parts.join(u", "_s);

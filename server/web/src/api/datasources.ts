@@ -1,6 +1,7 @@
 // Data sources. Secrets go in and never come out.
 import { request } from './client'
 import { array, boolean, ignored, number, object, optional, record, string, unknown, withDefault, type Decoded } from './decode'
+import { usage } from './permissions'
 import { plainList } from './lists'
 import type { Result } from './result'
 
@@ -42,4 +43,4 @@ export type NodeHealth = Decoded<typeof nodeDecoder>
 export const checkFromNodes = (uid: string, signal: AbortSignal) => request(`${path(uid)}/health/nodes`, object({ nodes: array(nodeDecoder) }), { patient: false, signal })
 
 const titled = array(object({ title: string }))
-export const sourceUsage = (uid: string) => request(`${path(uid)}/usage`, object({ dashboards: titled, libraryPanels: titled, rules: titled, more: withDefault(boolean, false) }), { patient: false })
+export const sourceUsage = (uid: string) => request(`${path(uid)}/usage`, object({ dashboards: titled, libraryPanels: titled, rules: titled, uses: withDefault(array(usage), []), more: withDefault(boolean, false) }), { patient: false })

@@ -37,11 +37,11 @@ const explanation = object({
   permission: string,
   reasons: array(reason),
 } satisfies Reads<AccessExplanation>)
-const usage = object({ kind: string, count: number, titles: array(string) } satisfies Reads<Dependants>)
+export const usage = object({ kind: string, count: number, titles: array(string), label: optional(string), blocksDeletion: optional(boolean) } satisfies Reads<Dependants>)
 export type Grant = Decoded<typeof grant>
 export type Reason = Decoded<typeof reason>
 export type Explanation = Decoded<typeof explanation>
-export type Usage = Decoded<typeof usage>
+export type Usage = Pick<Dependants, 'kind' | 'count' | 'titles'> & Partial<Decoded<typeof usage>>
 
 const pathOf = ({ kind, uid }: SecuredResource): string => `api/access-control/${kind}/${encodeURIComponent(uid)}`
 
@@ -64,11 +64,11 @@ export async function usagesOf(...paths: string[]): Promise<Result<Usage[]>> {
   for (const path of paths) {
     const response = await request(`api/${path}/usage`, object({ uses: array(usage) }), { patient: false })
     if (!response.ok) return response
-    for (const { kind, count, titles } of response.value.uses) {
+    for (const { kind, count, titles, ...rest } of response.value.uses) {
       const before: Usage = byKind.get(kind) ?? { kind, count: 0, titles: [] }
       // Only a playlist can reference more than one of the resources.
       const others = kind === 'playlists' ? titles.filter((title) => !before.titles.includes(title)) : titles
-      byKind.set(kind, { kind, count: before.count + count - (titles.length - others.length), titles: [...before.titles, ...others] })
+      byKind.set(kind, { ...rest, kind, count: before.count + count - (titles.length - others.length), titles: [...before.titles, ...others] })
     }
   }
   return ok([...byKind.values()])

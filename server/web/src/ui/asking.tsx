@@ -16,7 +16,7 @@ export default function Asking({ question, answer }: { question: Question; answe
         <span class="grow" />
         <Button label={t('dialog.cancel')} onClick={() => answer(false)} autofocus={question.typed === undefined} />
         <Button label={question.act} kind={question.danger ? 'danger' : 'primary'} class={question.danger ? 'solid' : ''} onClick={() => answer(true)}
-          disabledReason={ready ? undefined : t('dialog.typeFirst', question.typed ?? '')} />
+          disabledReason={question.refused ? question.effect : ready ? undefined : t('dialog.typeFirst', question.typed ?? '')} />
       </>
     )}>
       <p class="row top-start">{question.danger && <Glyph state="warning" large />}<span>{question.effect}</span></p>

@@ -7,6 +7,8 @@ export type Question = {
   /** The label of the confirm button. */
   act: string
   danger?: boolean
+  /** The action is not possible, and `effect` says why. */
+  refused?: boolean
   /** Text that the user must type to enable the action. */
   typed?: string
 }

@@ -10,6 +10,7 @@ import { reportResult } from '../../ui/saving'
 import { toast } from '../../ui/toast'
 
 const MAX_TITLES = 10
+/** For usages without a label: those that a page adds, and those from older nodes. */
 const KINDS: Record<string, PlainId> = {
   members: msg('admin.members'),
   teams: msg('admin.teams'),
@@ -19,7 +20,7 @@ const KINDS: Record<string, PlainId> = {
   rules: msg('uses.rules'),
   folderPermissions: msg('uses.folderPermissions'),
   dashboardPermissions: msg('uses.dashboardPermissions'),
-  rulesInside: msg('uses.rulesInside'),
+  folderRules: msg('uses.rulesInside'),
   linkedRules: msg('uses.linkedRules'),
   selected: msg('uses.selected'),
   others: msg('uses.others'),
@@ -31,8 +32,8 @@ const KINDS: Record<string, PlainId> = {
   folders: msg('browse.folders'),
 }
 
-function factOf({ kind, count, titles }: Usage): string {
-  const name = KINDS[kind] ? t(KINDS[kind]) : kind
+function factOf({ kind, count, titles, label }: Usage): string {
+  const name = label || (KINDS[kind] ? t(KINDS[kind]) : kind)
   const shown = titles.slice(0, MAX_TITLES)
   if (shown.length === 0) return t('uses.counted', name, countText(count))
   return count > shown.length
@@ -42,12 +43,17 @@ function factOf({ kind, count, titles }: Usage): string {
 
 export const namedUsage = (kind: string, titles: string[]): Usage => ({ kind, count: titles.length, titles })
 
-/** Asks for confirmation and lists the item's usages. Returns false if they cannot be loaded. */
+/** Asks for confirmation and lists the item's usages. Returns false if they cannot be loaded or prevent the deletion. */
 export async function confirmWithUsages(question: Question, usagesRequest: Promise<Result<Usage[]>> | undefined): Promise<boolean> {
   const uses = (await usagesRequest) ?? ok([])
-  if (uses.ok) return ask({ ...question, danger: true, facts: uses.value.filter((use) => use.count > 0).map(factOf) })
-  toast(errorSentence(uses.error), { state: 'warning' })
-  return false
+  if (!uses.ok) {
+    toast(errorSentence(uses.error), { state: 'warning' })
+    return false
+  }
+  const found = uses.value.filter((use) => use.count > 0)
+  const blocking = found.filter((use) => use.blocksDeletion)
+  if (blocking.length === 0) return ask({ ...question, danger: true, facts: found.map(factOf) })
+  return ask({ title: question.title, act: question.act, effect: t('uses.blocked'), danger: true, refused: true, facts: blocking.map(factOf) })
 }
 
 type Deletion = Partial<Question> & {

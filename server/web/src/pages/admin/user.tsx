@@ -100,7 +100,7 @@ function UserActions({
     if (isDisabled || (await ask(question))) await reportResult(setDisabled(id, !isDisabled), t('admin.saved'), onChanged)
   }
   const uses = async (): Promise<Result<Usage[]>> =>
-    mapResult(await usagesOf(...memberships.map(({ orgId }) => `orgs/${orgId}/users/${id}`)), (found) => [
+    mapResult(await usagesOf(`users/${id}`), (found) => [
       namedUsage(
         'organisations',
         memberships.map((one) => one.name),

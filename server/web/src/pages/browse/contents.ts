@@ -7,24 +7,24 @@ import { t } from '../../ui/i18n'
 import { toast } from '../../ui/toast'
 
 /** A rule that only links to a dashboard is not deleted with it. */
-const linked = (use: Usage): Usage => (use.kind === 'rules' ? { ...use, kind: 'linkedRules' } : use)
+const linked = (use: Usage): Usage => (use.kind === 'rules' ? { ...use, kind: 'linkedRules', label: undefined } : use)
 
 /** Lists what would be deleted with the folders, and what uses the affected dashboards. */
 export async function affectedByDeletion(folderUids: string[], dashboardUids: string[]): Promise<Result<Usage[]>> {
-  const inside = { folders: 0, dashboards: 0, libraryPanels: 0, rulesInside: 0 }
+  const inside = { folders: 0, dashboards: 0, libraryPanels: 0, folderRules: 0 }
   for (const uid of folderUids) {
     const counts = await folderCounts(uid)
     if (!counts.ok) return counts
     inside.folders += counts.value.folder
     inside.dashboards += counts.value.dashboard
     inside.libraryPanels += counts.value.librarypanel
-    inside.rulesInside += counts.value.alertrule
+    inside.folderRules += counts.value.alertrule
   }
   const uses = await usagesOf(
     ...folderUids.map((uid) => `folders/${encodeURIComponent(uid)}`),
     ...dashboardUids.map((uid) => `dashboards/uid/${encodeURIComponent(uid)}`),
   )
-  return mapResult(uses, (found) => [...Object.entries(inside).map(([kind, count]) => ({ kind, count, titles: [] })), ...found.map(linked)])
+  return mapResult(uses, (found) => [...Object.entries(inside).map(([kind, count]) => ({ kind, count, titles: found.find((use) => use.kind === kind)?.titles ?? [] })), ...found.filter((use) => !(use.kind in inside)).map(linked)])
 }
 
 /** Shows a toast for a deletion, with a link for restoring it. */

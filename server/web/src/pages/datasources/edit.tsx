@@ -45,8 +45,8 @@ export default function DataSourceEditPage({ params }: PageProps): JSX.Element {
 type Acts = { verdict: Verdict | undefined; busy: Busy | undefined; test: (uid: string) => Promise<void>; save: (draft: Draft) => Promise<void>; remove: () => Promise<void> }
 type Busy = 'save' | 'test' | 'delete'
 
-const usersOf = async (uid: string): Promise<Result<Usage[]>> => mapResult(await sourceUsage(uid), ({ dashboards, libraryPanels, rules, more }) =>
-  [namedUsage('dashboards', dashboards.map((one) => one.title)), namedUsage('libraryPanels', libraryPanels.map((one) => one.title)), namedUsage('rules', rules.map((one) => one.title)), namedUsage('others', more ? [t('uses.unsearched')] : [])])
+const usersOf = async (uid: string): Promise<Result<Usage[]>> => mapResult(await sourceUsage(uid), ({ dashboards, libraryPanels, rules, uses, more }) =>
+  [namedUsage('dashboards', dashboards.map((one) => one.title)), namedUsage('libraryPanels', libraryPanels.map((one) => one.title)), namedUsage('rules', rules.map((one) => one.title)), ...uses, namedUsage('others', more ? [t('uses.unsearched')] : [])])
 
 /** What can be done with the source, and what came of it. */
 function useActs(stored: DataSource | undefined): Acts {
