@@ -144,6 +144,34 @@ qtTrId("permission.inherited");
 qtTrId("permission.add");
 //% "The highest permission applies. A folder’s permissions apply to everything in it. Changes take effect immediately."
 qtTrId("permission.rule");
+//% "Who can see this?"
+qtTrId("audience.title");
+//% "Administrators, links, reports and permissions inside a folder give access too. The list names everyone, with the reason."
+qtTrId("audience.about");
+//% "Show list"
+qtTrId("audience.show");
+//% "Hide list"
+qtTrId("audience.hide");
+//% "Filter by name, kind or reason"
+qtTrId("audience.filter");
+//% "Download all as CSV"
+qtTrId("audience.csv");
+//% "Name"
+qtTrId("audience.name");
+//% "Reason"
+qtTrId("audience.reason");
+//% "Some contents"
+qtTrId("audience.contents");
+//% "Anonymous"
+qtTrId("audience.anonymous");
+//% "Public link"
+qtTrId("audience.publicLink");
+//% "Snapshot"
+qtTrId("audience.snapshot");
+//% "Report recipient"
+qtTrId("audience.recipient");
+//% "API key"
+qtTrId("audience.apiKey");
 //% "This is not possible because of the following."
 qtTrId("uses.blocked");
 //% "Effective permissions"

@@ -38,7 +38,7 @@ struct ContentConsole : Started
 
     void showTab(int number)
     {
-        part<QTabWidget>(page, [](const QTabWidget &) { return true; }).setCurrentIndex(number);
+        part<QTabWidget>(page, [](const QTabWidget &each) { return each.accessibleName() != u"Access"_s; }).setCurrentIndex(number);
     }
     [[nodiscard]] JsonEditor &editor() { return part<JsonEditor>(page, u"Dashboard JSON"_s); }
     [[nodiscard]] DashboardsPage &dashboards() { return static_cast<DashboardsPage &>(page); }

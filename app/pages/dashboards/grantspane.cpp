@@ -5,6 +5,7 @@
 #include "models/dashboardfolders.h"
 #include "models/dashboardtext.h"
 #include "models/peoplerows.h"
+#include "pages/dashboards/audiencepane.h"
 #include "widgets/banner.h"
 #include "widgets/buttons.h"
 #include "widgets/card.h"
@@ -17,6 +18,7 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
+#include <QTabWidget>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -69,19 +71,30 @@ void findGrantSubject(ClusterClient &client, QObject *context, bool isTeam, cons
 GrantsPane::GrantsPane(ClusterClient &client, Jobs &jobs, QWidget *parent)
     : QWidget(parent), m_client(client), m_jobs(jobs),
       m_grants({{u"who"_s, tr("Granted to")}, {u"permission"_s, tr("Permission")}, {u"source"_s, tr("Granted on")}}),
-      m_heading(new Heading({}, this, Heading::Level::Detail)), m_view(new RowsView(m_grants, this)), m_prompt(new Banner(this))
+      m_heading(new Heading({}, this, Heading::Level::Detail)), m_view(new RowsView(m_grants, this)), m_prompt(new Banner(this)),
+      m_audience(new AudiencePane(client, this))
 {
     m_heading->setTextFormat(Qt::PlainText);
     m_heading->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     m_view->setAccessibleName(tr("Permissions"));
     m_view->setSelectionMode(QAbstractItemView::SingleSelection);
     m_view->setWideColumn(0);
-    m_view->setEmptyText(tr("Only administrators have access."), u"lock"_s);
+    m_view->setEmptyText(tr("No permissions are granted here."), u"lock"_s);
+    auto *granted = new QVBoxLayout(new QWidget(this));
+    granted->setContentsMargins(0, 6, 0, 0);
+    granted->addWidget(m_view, 1);
+    granted->addWidget(
+        hintLabel(tr("Administrators, links, reports and permissions inside a folder give access too. See “Who can see this?”.")));
+    granted->addWidget(m_prompt);
+    granted->addLayout(createForm());
+    auto *tabs = new QTabWidget(this);
+    tabs->setDocumentMode(true);
+    tabs->setAccessibleName(tr("Access"));
+    tabs->addTab(granted->parentWidget(), tr("Granted"));
+    tabs->addTab(m_audience, tr("Who can see this?"));
     auto *layout = new QVBoxLayout(this);
     layout->addWidget(m_heading);
-    layout->addWidget(m_view, 1);
-    layout->addWidget(m_prompt);
-    layout->addLayout(createForm());
+    layout->addWidget(tabs, 1);
     connect(m_view, &RowsView::selectionMoved, this, &GrantsPane::onSelection);
     connect(m_prompt, &Banner::actionTriggered, this, [this] { submit(m_object, m_view->selectedKeys().value(0), {}); });
     open({});
@@ -126,7 +139,8 @@ void GrantsPane::open(const ContentHit &object)
 {
     const bool isAnother = object.uid != m_object.uid;
     m_object = object;
-    m_heading->setText(tr("Permissions of the folder %1 and its contents").arg(object.title));
+    m_audience->open(object);
+    m_heading->setText(tr("Permissions of the folder %1").arg(object.title));
     m_heading->setVisible(isFolderHit(object));
     m_grant->setEnabled(!object.uid.isEmpty());
     if (!isAnother && !object.uid.isEmpty())
@@ -194,8 +208,7 @@ void GrantsPane::grant()
 void GrantsPane::submit(const ContentHit &object, const QString &subject, const QString &permission)
 {
     m_prompt->clear();
-    const QString path = u"/api/access-control/%1/%2/%3"_s.arg(isFolderHit(object) ? u"folders"_s : u"dashboards"_s,
-                                                               QString::fromLatin1(QUrl::toPercentEncoding(object.uid)), subject);
+    const QString path = accessControlPath(object) + u'/' + subject;
     const WriteRequest change{.subject = object.title,
                               .call = ApiCall::submit("POST", path, R"({"permission":)" + jsonText(permission) + '}'),
                               .idempotency = WriteRequest::Idempotency::Idempotent};

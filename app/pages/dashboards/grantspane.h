@@ -12,10 +12,11 @@ class QPushButton;
 
 namespace mdash::console {
 
+class AudiencePane;
 class Banner;
 class RowsView;
 
-/// Lists, grants and revokes the View, Edit and Admin permissions on a dashboard or folder.
+/// Lists, grants and revokes the View, Edit and Admin permissions on a dashboard or folder. A second tab shows who can see it.
 class GrantsPane final : public QWidget
 {
     Q_OBJECT
@@ -43,6 +44,7 @@ private:
     QLabel *m_heading; // shown only for folders; a dashboard already has a heading
     RowsView *m_view;
     Banner *m_prompt;
+    AudiencePane *m_audience;
     QComboBox *m_who = nullptr, *m_right = nullptr;
     QLineEdit *m_name = nullptr;
     QPushButton *m_grant = nullptr, *m_remove = nullptr;

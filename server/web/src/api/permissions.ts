@@ -1,5 +1,5 @@
 // Permissions, access explanations, and the objects that depend on a resource.
-import type { AccessExplanation, AccessReason, Dependants, OrganisationAccess } from '../../generated/api'
+import type { AccessExplanation, AccessReason, Audience, AudienceMember, Dependants, OrganisationAccess } from '../../generated/api'
 import { request } from './client'
 import { array, boolean, number, object, optional, string, withDefault, type Decoded, type Reads } from './decode'
 import { sendWrite } from './lists'
@@ -37,7 +37,22 @@ const explanation = object({
   permission: string,
   reasons: array(reason),
 } satisfies Reads<AccessExplanation>)
-export const usage = object({ kind: string, count: number, titles: array(string), label: optional(string), blocksDeletion: optional(boolean) } satisfies Reads<Dependants>)
+export const usage = object({
+  kind: string,
+  count: number,
+  titles: array(string),
+  label: optional(string),
+  blocksDeletion: optional(boolean),
+} satisfies Reads<Dependants>)
+const audienceMember = object({
+  kind: string,
+  name: string,
+  fullName: withDefault(string, ''),
+  permission: string,
+  reasons: array(number),
+} satisfies Reads<AudienceMember>)
+const audience = object({ entries: array(audienceMember), reasons: array(string), notes: array(string) } satisfies Reads<Audience>)
+export type AudienceList = Decoded<typeof audience>
 export type Grant = Decoded<typeof grant>
 export type Reason = Decoded<typeof reason>
 export type Explanation = Decoded<typeof explanation>
@@ -53,6 +68,8 @@ export const setPermission = (resource: SecuredResource, grantees: Grantee[], pe
   })
 export const explainAccess = (resource: SecuredResource, userId: number, signal: AbortSignal) =>
   request(`${pathOf(resource)}/users/${userId}`, explanation, { signal })
+export const audiencePath = (resource: SecuredResource): string => `${pathOf(resource)}/audience`
+export const audienceOf = (resource: SecuredResource, signal: AbortSignal) => request(audiencePath(resource), audience, { signal })
 
 export const getViewerAccess = (signal: AbortSignal) =>
   request('api/org/access', object({ viewersMayQuery: boolean } satisfies Reads<OrganisationAccess>), { signal })
@@ -68,7 +85,12 @@ export async function usagesOf(...paths: string[]): Promise<Result<Usage[]>> {
       const before: Usage = byKind.get(kind) ?? { kind, count: 0, titles: [] }
       // Only a playlist can reference more than one of the resources.
       const others = kind === 'playlists' ? titles.filter((title) => !before.titles.includes(title)) : titles
-      byKind.set(kind, { ...rest, kind, count: before.count + count - (titles.length - others.length), titles: [...before.titles, ...others] })
+      byKind.set(kind, {
+        ...rest,
+        kind,
+        count: before.count + count - (titles.length - others.length),
+        titles: [...before.titles, ...others],
+      })
     }
   }
   return ok([...byKind.values()])

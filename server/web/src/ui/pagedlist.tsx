@@ -7,7 +7,7 @@ import { countText } from './format'
 import { t } from './i18n'
 import { Icon } from './icon'
 import { Loaded } from './loaded'
-import { Pager } from './pager'
+import { Pager, type PagerProps } from './pager'
 import { Blank } from './states'
 import { Table } from './table'
 import { useDebounced } from './typing'
@@ -64,16 +64,7 @@ export function PagedList<Row>({ pages, about, actions, ...table }: Props<Row>):
   return (
     <div class="stack">
       <div class="row wrap">
-        <label class="input list-search">
-          <Icon of={searchIcon} class="i-s" />
-          <input
-            type="search"
-            aria-label={name}
-            placeholder={t('choice.search')}
-            value={pages.typed}
-            onInput={(event) => pages.onTyped(event.currentTarget.value)}
-          />
-        </label>
+        <ListSearch label={name} value={pages.typed} onValue={pages.onTyped} />
         <span class="grow" />
         {actions}
       </div>
@@ -85,8 +76,23 @@ export function PagedList<Row>({ pages, about, actions, ...table }: Props<Row>):
   )
 }
 
-function CountedPager({ page, total, onPage }: { page: number; total: number; onPage: (page: number) => void }): JSX.Element {
+export function ListSearch({ label, value, onValue }: { label: string; value: string; onValue: (text: string) => void }): JSX.Element {
+  return (
+    <label class="input list-search">
+      <Icon of={searchIcon} class="i-s" />
+      <input
+        type="search"
+        aria-label={label}
+        placeholder={t('choice.search')}
+        value={value}
+        onInput={(event) => onValue(event.currentTarget.value)}
+      />
+    </label>
+  )
+}
+
+export function CountedPager({ page, total, ...pager }: Omit<PagerProps, 'hasMore' | 'shown'> & { total: number }): JSX.Element {
   const last = Math.min(page * PAGE_SIZE, total)
   const shown = total > 0 ? t('paged.range', countText((page - 1) * PAGE_SIZE + 1), countText(last), countText(total)) : ''
-  return <Pager page={page} hasMore={last < total} shown={shown} onPage={onPage} />
+  return <Pager page={page} hasMore={last < total} shown={shown} {...pager} />
 }

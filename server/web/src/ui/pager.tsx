@@ -1,14 +1,22 @@
-import type { JSX } from 'preact'
+import type { JSX, RefObject } from 'preact'
 import { Button } from './button'
 import { t } from './i18n'
 
-type Props = { page: number; hasMore: boolean; shown: string; onPage: (page: number) => void }
+export type PagerProps = {
+  page: number
+  hasMore: boolean
+  shown: string
+  onPage: (page: number) => void
+  /** The start of the list, if that is not the top of the page. */
+  top?: RefObject<HTMLElement | null>
+}
 
 /** Shows the range of displayed rows and the paging buttons. */
-export function Pager({ page, hasMore, shown, onPage }: Props): JSX.Element {
+export function Pager({ page, hasMore, shown, onPage, top }: PagerProps): JSX.Element {
   const changePage = (step: number): void => {
     onPage(page + step)
-    scrollTo(0, 0)
+    if (top) top.current?.scrollIntoView({ block: 'center' })
+    else scrollTo(0, 0)
   }
   return (
     <div class="row">

@@ -53,7 +53,14 @@ export async function confirmWithUsages(question: Question, usagesRequest: Promi
   const found = uses.value.filter((use) => use.count > 0)
   const blocking = found.filter((use) => use.blocksDeletion)
   if (blocking.length === 0) return ask({ ...question, danger: true, facts: found.map(factOf) })
-  return ask({ title: question.title, act: question.act, effect: t('uses.blocked'), danger: true, refused: true, facts: blocking.map(factOf) })
+  return ask({
+    title: question.title,
+    act: question.act,
+    effect: t('uses.blocked'),
+    danger: true,
+    refused: true,
+    facts: blocking.map(factOf),
+  })
 }
 
 type Deletion = Partial<Question> & {

@@ -8,6 +8,7 @@ import { useData } from '../../ui/usedata'
 import { AddButton, NameCell, roleText } from './cells'
 import { grantColumns, NewGrant } from './grants'
 import { AccessTo } from './accessexplanation'
+import { AudienceCard } from './audience'
 
 const nameOf = (grant: Grant): string => grant.userLogin ?? grant.team ?? roleText(grant.builtInRole ?? '')
 
@@ -37,27 +38,30 @@ export function Permissions({ kind, uid }: SecuredResource): JSX.Element {
     </AddButton>
   )
   return (
-    <div class="record-columns">
-      <Card title={title} aside={grants.value && adder} class="records">
-        <Loaded data={grants}>
-          {(rows) => (
-            <Table
-              label={title}
-              columns={columns}
-              rows={rows}
-              keyOf={(one) => (one.isInherited ? `${one.id} ` : '') + granteeTypeOf(one) + nameOf(one)}
-            />
-          )}
-        </Loaded>
-        {isContent && <p class="card-body help">{t('permission.rule')}</p>}
-      </Card>
-      {isContent && grants.value && (
-        <Card title={t('why.title')}>
-          <div class="card-body">
-            <AccessTo resource={resource} reloadKey={grants.value} />
-          </div>
+    <div class="stack">
+      <div class="record-columns">
+        <Card title={title} aside={grants.value && adder} class="records">
+          <Loaded data={grants}>
+            {(rows) => (
+              <Table
+                label={title}
+                columns={columns}
+                rows={rows}
+                keyOf={(one) => (one.isInherited ? `${one.id} ` : '') + granteeTypeOf(one) + nameOf(one)}
+              />
+            )}
+          </Loaded>
+          {isContent && <p class="card-body help">{t('permission.rule')}</p>}
         </Card>
-      )}
+        {isContent && grants.value && (
+          <Card title={t('why.title')}>
+            <div class="card-body">
+              <AccessTo resource={resource} reloadKey={grants.value} />
+            </div>
+          </Card>
+        )}
+      </div>
+      {isContent && grants.value && <AudienceCard resource={resource} reloadKey={JSON.stringify(grants.value)} />}
     </div>
   )
 }

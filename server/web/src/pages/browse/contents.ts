@@ -24,7 +24,10 @@ export async function affectedByDeletion(folderUids: string[], dashboardUids: st
     ...folderUids.map((uid) => `folders/${encodeURIComponent(uid)}`),
     ...dashboardUids.map((uid) => `dashboards/uid/${encodeURIComponent(uid)}`),
   )
-  return mapResult(uses, (found) => [...Object.entries(inside).map(([kind, count]) => ({ kind, count, titles: found.find((use) => use.kind === kind)?.titles ?? [] })), ...found.filter((use) => !(use.kind in inside)).map(linked)])
+  return mapResult(uses, (found) => [
+    ...Object.entries(inside).map(([kind, count]) => ({ kind, count, titles: found.find((use) => use.kind === kind)?.titles ?? [] })),
+    ...found.filter((use) => !(use.kind in inside)).map(linked),
+  ])
 }
 
 /** Shows a toast for a deletion, with a link for restoring it. */
