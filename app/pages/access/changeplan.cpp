@@ -219,6 +219,9 @@ void ChangePlan::onOutcome(int number, const StepsOutcome &outcome)
         entry.stage = entry.wasPending ? Stage::Planned : Stage::Cancelled;
         if (!wasCancelled)
             cancel(); // declining the production guard once cancels the whole batch
+    } else if (MaybeChange confirmed = entry.change.confirmedAfter ? entry.change.confirmedAfter(error) : MaybeChange()) {
+        m_toConfirm.push_back(std::move(*confirmed));
+        m_entries.erase(number);
     } else {
         entry.stage = Stage::Failed;
         entry.failure = error.detail;
@@ -234,7 +237,12 @@ void ChangePlan::end()
 {
     constexpr qsizetype maxNamed = 5;
     m_jobs.report(m_job, m_applied, m_total);
-    if (m_failures.isEmpty())
+    const bool needsConfirmation = !m_toConfirm.empty();
+    if (needsConfirmation) // only now, so that the question does not grow while the user reads it
+        add(std::exchange(m_toConfirm, {}), Stage::AwaitingConfirmation);
+    if (m_failures.isEmpty() && needsConfirmation && m_applied == 0)
+        m_jobs.cancel(m_job);
+    else if (m_failures.isEmpty())
         m_jobs.finish(m_job);
     else
         m_jobs.fail(m_job, {ErrorCode::Unprocessable, m_failures.mid(0, maxNamed).join(u' '), {}, {}});

@@ -93,6 +93,7 @@ private:
     std::shared_ptr<ChangeTicket> m_ticket; // ticket of the running change
     int m_total = 0, m_applied = 0; // change counts of m_job
     QStringList m_failures; // failures of m_job
+    AccessChanges m_toConfirm; // refused during m_job for lack of a confirmation
     bool m_isExamining = false;
     QTimer m_publishing;
 };

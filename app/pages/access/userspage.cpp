@@ -4,6 +4,7 @@
 #include "models/offthread.h"
 #include "pages/access/accessform.h"
 #include "pages/access/accessrows.h"
+#include "pages/access/offboardingview.h"
 #include "pages/access/pagination.h"
 #include "pages/access/permissiontab.h"
 #include "pages/access/rowactions.h"
@@ -25,11 +26,12 @@ namespace mdash::console {
 UsersPage::UsersPage(ClusterClient &client, Jobs &jobs, QWidget *parent)
     : AccessPage({u"users"_s, tr("Users"), tr("Access"), u"user"_s},
                  {u"/api/users/search"_s, peopleColumns(), tr("Filter users"), tr("No user matches.")}, client, jobs, parent),
-      m_fileNote(new Banner(this)), m_import(new UserImportView(client, this))
+      m_fileNote(new Banner(this)), m_import(new UserImportView(client, this)), m_offboarding(new OffboardingView(client, m_people, this))
 {
     addAboveList(m_fileNote);
     addEditAction();
     addPasswordAction();
+    addOffboardingAction();
     addTeamsTab();
     addOrganisationsTab();
     addSessionsTab();
@@ -52,6 +54,7 @@ void UsersPage::load()
             if (!people)
                 return loadFailed(people.error());
             m_people = *people;
+            m_offboarding->showAccount();
             showRows([all = *people] { return peopleRows(*all); });
         });
     });
@@ -93,6 +96,14 @@ void UsersPage::addChangeActions()
     addTeamActions();
     destructive(rowActions().forEach<UserRow>(u"trash-2"_s, tr("Delete…"), u"users:delete"_s, &userDeletion));
     destructive(rowActions().forEach<UserRow>(u"user-x"_s, tr("Remove from organisation…"), u"org.users:remove"_s, leave));
+}
+
+void UsersPage::addOffboardingAction()
+{
+    addTaskView(m_offboarding);
+    connect(m_offboarding, &OffboardingView::requested, &plan(), &ChangePlan::setResult);
+    const auto open = [this](const UserRow &user) { m_offboarding->open(user); };
+    addDetailAction(needsPermission(rowActions().ofOne<UserRow>(u"user-x"_s, tr("Offboarding…"), open), u"org.users:write"_s));
 }
 
 void UsersPage::addTeamActions()

@@ -6,6 +6,7 @@
 
 namespace mdash::console {
 
+class OffboardingView;
 class UserImportView;
 
 /// Users with their organisations, teams, sessions and permissions.
@@ -26,6 +27,7 @@ private:
     void addCreateAction();
     void addFileActions();
     void addChangeActions();
+    void addOffboardingAction();
     void addTeamActions();
     void addEditAction();
     void addPasswordAction();
@@ -41,6 +43,7 @@ private:
     UserImportView *m_import;
     OrganisationHit m_organisation; // the caller's current organisation
     People m_people;
+    OffboardingView *m_offboarding;
     ProfileReport m_profile; // of the selected user, once it has loaded
     bool m_areAllRolesSynced = false; // of the selected users. In a mixed selection, the server reports each rejected change.
 };
