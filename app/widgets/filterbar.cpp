@@ -72,7 +72,12 @@ void FilterBar::count()
 
 bool FilterBar::eventFilter(QObject *watched, QEvent *event)
 {
-    if (event->type() == QEvent::KeyPress) {
+    if (watched == parent() && event->type() == QEvent::ShortcutOverride && static_cast<QKeyEvent *>(event)->matches(QKeySequence::Find)) {
+        m_field->setFocus(Qt::ShortcutFocusReason);
+        event->accept();
+        return true;
+    }
+    if (watched == m_field && event->type() == QEvent::KeyPress) {
         const int key = static_cast<QKeyEvent *>(event)->key();
         if (key == Qt::Key_Escape && !m_field->text().isEmpty()) {
             m_field->clear();

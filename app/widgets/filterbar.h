@@ -21,6 +21,8 @@ public:
 
     /// Adds an action for the selected rows, as a button on the right and as an entry in the view's context menu.
     void add(QAction *action);
+    /// For the second filter of a page: takes Ctrl+F while the focus is inside the parent widget, where the shortcut would be ambiguous.
+    void takeFindKey() { parent()->installEventFilter(this); }
     [[nodiscard]] QString text() const;
     void setText(const QString &text);
     [[nodiscard]] const RowsView &view() const { return m_view; }

@@ -37,6 +37,7 @@ OffboardingView::OffboardingView(ClusterClient &client, const People &people, QW
     m_view->setEmptyText(tr("Nothing is recorded for this user."), u"circle-check"_s);
     setFocusProxy(m_view);
     auto *bar = new FilterBar(*m_view, tr("Filter by name or kind"), this);
+    bar->takeFindKey();
     m_actions = new RowActions(*m_view, *this, [bar](QAction *action) { bar->add(action); });
     addTransferAction();
     destructive(m_actions->forEach<OffboardingEntry>(u"x"_s, tr("Revoke…"), u"org.users:write"_s, &offboardingRevocation));

@@ -36,8 +36,10 @@ UserImportView::UserImportView(ClusterClient &client, QWidget *parent)
     view->setWideColumn(3);
     view->sortByColumn(0, Qt::AscendingOrder);
     setFocusProxy(view);
+    auto *bar = new FilterBar(*view, tr("Filter users"), this);
+    bar->takeFindKey();
     body().addWidget(m_summary);
-    body().addWidget(new FilterBar(*view, tr("Filter users"), this));
+    body().addWidget(bar);
     body().addWidget(view, 1);
 }
 

@@ -75,6 +75,7 @@ AudiencePane::AudiencePane(ClusterClient &client, QWidget *parent)
     m_reasons->setForegroundRole(QPalette::WindowText);
     m_reasons->hide();
     auto *bar = new FilterBar(*m_view, tr("Filter by name, kind or reason"), this);
+    bar->takeFindKey();
     bar->add(addAction(icon(u"refresh-cw"_s), tr("Reload"), this, &AudiencePane::reload));
     bar->add(addAction(icon(u"download"_s), tr("Save as CSV…"), this, [this] {
         chooseFileToWrite(this, tr("Who can see this?"), u"access.csv"_s, [this](const QString &path) { exportTo(path); });
