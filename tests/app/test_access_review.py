@@ -47,7 +47,7 @@ def company(mailbox):
         account = post(leaver, "/api/serviceaccounts", name="export", role="Admin")["id"]
         node.token, node.other_token = (post(leaver, f"/api/serviceaccounts/{account}/tokens", name=name)["key"] for name in ("nightly", "legacy"))
         post(leaver, "/api/reports", name="Board pack", recipients="board@example.org", dashboards=[{"dashboard": {"uid": "pay"}}],
-             schedule={"frequency": "monthly", "startDate": "2099-01-01T08:00:00Z", "timeZone": "UTC"})
+             schedule={"frequency": "monthly", "startDate": "2099-01-01T08:00", "timeZone": "UTC"})
         api("PATCH", f"/api/org/users/{ids['leaver']}", json={"role": "Editor"}).raise_for_status()
         yield node
     finally:

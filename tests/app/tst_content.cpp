@@ -344,7 +344,7 @@ private Q_SLOTS:
 
         console.showTab(4);
         WAIT_TO_SEE(console.page, u"Data source|Made up|"_s);
-        WAIT_TO_SEE(console.page, u"Playlist|Troubles|"_s);
+        WAIT_TO_SEE(console.page, u"Playlists|Troubles|"_s);
         saveScreenshots(console.window, u"dashboard-usage"_s);
         Jobs jobs;
         exportForSharing(console.cluster->client(), jobs, {.uid = u"troubled"_s}, qEnvironmentVariable("MDASH_FILES") + u"/shared.json"_s);
@@ -457,7 +457,7 @@ private Q_SLOTS:
 
         console.page.showObject(u"hosts"_s);
         press(console.page, u"Delete…"_s);
-        WAIT_TO_SEE(console.page, u"Playlists that show it: 1."_s);
+        WAIT_TO_SEE(console.page, u"Playlists: Wall."_s);
         saveScreenshots(console.window, u"dashboard-delete"_s);
         press(console.page, u"Delete"_s);
         WAIT_TO_SEE(console.page, u"Deleted: 1."_s);

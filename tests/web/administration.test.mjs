@@ -1,5 +1,6 @@
 // An administrator's first day, on a real node. Each test builds on the previous one.
 import assert from 'node:assert/strict'
+import { readFile } from 'node:fs/promises'
 import { after, afterEach, before, describe, it } from 'node:test'
 import { freePort, startNode } from './node.mjs'
 import { findAppearanceFlaws } from './appearance.mjs'
@@ -229,16 +230,18 @@ describe('administration by keyboard', () => {
 
   it("lists what uses a folder's dashboards, and explains why a library panel in use blocks deletion", async () => {
     const [{ uid, version }] = (await api('GET', 'library-elements')).result.elements
-    await api('PATCH', `library-elements/${uid}`, { kind: 1, version, folderUid: 'prod' })
     await go('/dashboards')
     await page.getByRole('checkbox', { name: /Production/ }).press('Space')
     await press('Delete…')
     await seen('Playlists: Wall', dialog())
-    await seen('Public dashboards: Latency', dialog())
-    await dialog().getByRole('textbox').fill('Production')
-    await press('Delete', dialog())
-    await seen('"Load"')
-    assert.match(errors.pop(), /status of 403/)
+    await seen('Public links: Latency', dialog())
+    await press('Cancel', dialog())
+    await api('PATCH', `library-elements/${uid}`, { kind: 1, version, folderUid: 'prod' })
+    await press('Delete…')
+    await seen('Library panels in use: Load', dialog())
+    assert.ok(await dialog().getByRole('button', { name: 'Delete', exact: true }).isDisabled())
+    await checkAppearance('deletion-refused')
+    await press('Cancel', dialog())
   })
 
   it('pages through the dashboards of a folder in both sort orders', async () => {
@@ -285,6 +288,34 @@ describe('administration by keyboard', () => {
       await checkAppearance(path.replaceAll(/\W/g, '-'))
       assert.notEqual(await page.locator('main tbody tr').count(), 0, path)
     }
+  })
+
+  it('lists who can see a folder on request, with a filter, pages and CSV', async () => {
+    await api('POST', 'folders', { uid: 'salaries', title: 'Salaries' })
+    await api('POST', 'folders/salaries/permissions', { items: [] })
+    await api('POST', 'dashboards/db', { folderUid: 'salaries', dashboard: { uid: 'pay', title: 'Payroll' } })
+    const { accessToken } = await api('POST', 'dashboards/uid/pay/public-dashboards', { isEnabled: true })
+    for (let number = 10; number < 62; number += 1) await api('POST', 'serviceaccounts', { name: `Export ${number}`, role: 'Viewer' })
+    await go('/dashboards/f/salaries')
+    await follow('Permissions')
+    const card = page.getByRole('region', { name: 'Who can see this?' })
+    await press('Show list', card)
+    await seen('Public link', card.locator('tbody tr').first())
+    assert.equal(await card.getByText('Export 10').count(), 0)
+    await checkAppearance('audience')
+
+    await press('Add permission')
+    await dialog().getByLabel('Granted to').selectOption('Role')
+    await pick('Role', 'Viewer')
+    await confirm('Add')
+    await seen('1–50 of', card)
+    await press('Next', card)
+    await seen('51–', card)
+    await card.getByRole('searchbox').fill('EXPORT-61 viewer')
+    await seen('1–1 of 1', card)
+    const [download] = await Promise.all([page.waitForEvent('download'), press('Download all as CSV', card, 'link')])
+    const csv = await readFile(await download.path(), 'utf8')
+    assert.ok(csv.includes('export-10') && !csv.includes(accessToken), csv)
   })
 
   it('creates an organisation and switches to it', async () => {
