@@ -77,6 +77,8 @@ public:
             m_folders.insert(folder.uid, &folder);
             withContents.insert(folder.parentUid);
         }
+        for (const ExportedDashboard &dashboard : m_request.dashboards)
+            m_dashboardUids.insert(dashboard.uid);
         for (const ExportedLibraryPanel &panel : m_request.libraryPanels) {
             ImportedItem item{u"libraryPanel"_s, panel.uid, panel.name};
             m_panels[panel.uid] = record(item, importPanel(panel, item));
@@ -208,6 +210,8 @@ private:
         const ImportPlace place = TRY(placeOf(dashboard.folderUid));
         TRY(requireImportPermission(place.access, u"dashboards:create"_s));
         const auto sameTitle = TRY(m_deps.dashboardsStore.findByTitle(m_caller.orgId, place.uid, dashboard.title.trimmed()));
+        if (sameTitle && m_dashboardUids.contains(sameTitle->uid)) // another dashboard of this import
+            return dashboardTitleTaken();
         if (sameTitle)
             return importOverExisting(dashboard, sameTitle->uid, item);
         const GrantPlan plan = TRY(m_grants.plan(dashboard, place.inherited(), item));
@@ -277,6 +281,7 @@ private:
     QHash<QString, const ExportedFolder *> m_folders; // this and the next two are keyed by the uid in the request
     std::map<QString, Result<ImportPlace>> m_places;
     std::map<QString, Result<void>> m_panels;
+    QSet<QString> m_dashboardUids;
     Result<void> m_canContinue; // the first error that is not an item's own, which ends the import
     ContentImportResult m_result;
 };
