@@ -5,10 +5,11 @@
 
 namespace mdash::console {
 
-/// Creates a request that fetches @p dashboard and writes it to @p path atomically.
+/// Creates a request that fetches @p dashboard and writes it to @p path, with its companion file beside it.
 [[nodiscard]] WriteRequest fileExportRequest(const ContentHit &dashboard, const QString &path);
-/// Creates requests that export below @p root, with one directory per folder and one file per dashboard. Other files there are kept.
-[[nodiscard]] std::vector<WriteRequest> treeExportRequests(const std::vector<ContentHit> &dashboards, const DashboardFolders &folders,
+/// Creates requests that export @p items below @p root, with one directory per folder and one file per dashboard. Other files there are
+/// kept. A folder stands for its subfolders and library panels, but not for its dashboards. A folder without a UID is the top level.
+[[nodiscard]] std::vector<WriteRequest> treeExportRequests(const std::vector<ContentHit> &items, const DashboardFolders &folders,
                                                            const QString &root);
 
 } // namespace mdash::console

@@ -1,10 +1,12 @@
 #include "models/dashboardfiles.h"
 
 #include "api/describedjson.h"
+#include "base/try.h"
 #include "base/utf8.h"
-#include "client/fileio.h"
 #include "languages/servertexts.h"
 #include "models/dashboardfolders.h"
+#include "models/dashboardtext.h"
+#include "panels/queries/sourcereferences.h"
 #include "panels/schemav2/conversions.h"
 #include "panels/upgrade/dashboardfile.h"
 #include "panels/upgrade/dashboardforms.h"
@@ -13,6 +15,7 @@
 #include <QDir>
 #include <QLocale>
 #include <QRegularExpression>
+#include <QUuid>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -38,63 +41,156 @@ std::vector<DashboardInput> openInputsOf(const JsonValue &dashboard)
     return inputs;
 }
 
-DashboardFile readDashboardFile(const QFileInfo &place)
+Result<std::string> readImportedFile(const QFileInfo &place)
 {
     constexpr qint64 maxBytes = 16 << 20;
     if (!place.isFile()) // reading a pipe would block forever
-        return {.problem = ReadingTexts::tr("Not a file.")};
+        return fail(ErrorCode::InvalidInput, ReadingTexts::tr("Not a file."));
     if (place.size() > maxBytes)
-        return {.problem =
-                    ReadingTexts::tr("The file size is %1, expected at most 16 MiB.").arg(QLocale().formattedDataSize(place.size(), 1))};
+        return fail(ErrorCode::TooLarge,
+                    ReadingTexts::tr("The file size is %1, expected at most 16 MiB.").arg(QLocale().formattedDataSize(place.size(), 1)));
     QFile file(place.filePath());
     if (!file.open(QIODevice::ReadOnly))
-        return {.problem = file.errorString()};
-    return dashboardFileOf(file.read(place.size()).toStdString());
+        return fail(ErrorCode::InvalidInput, file.errorString());
+    return file.read(place.size()).toStdString();
 }
 
-std::optional<CreateFolderRequest> folderNoteIn(const QDir &directory)
+/// A directory and those above it.
+struct WalkedDirectory
 {
-    const QFileInfo place(directory.filePath(folderNoteName));
-    if (!place.isFile())
-        return std::nullopt;
-    const auto note = readResponse<CreateFolderRequest>(readSmallFile(place.filePath()).value_or(QByteArray()).toStdString());
-    return note && !note->title.trimmed().isEmpty() ? std::optional(*note) : std::nullopt;
-}
+    QString prefix;
+    std::vector<CreateFolderRequest> folders;
+    ExportedAccess access{.usesDefaults = true}; // for a file without a companion file
+};
 
-struct FileWalk
+class FileWalk
 {
-    [[nodiscard]] bool exceedsLimits() const { return files.size() > 5'000 || bytes > (256u << 20) || directories > 20'000; }
+public:
+    [[nodiscard]] bool exceedsLimits() const { return m_found.files.size() > 5'000 || m_bytes > (256u << 20) || m_directories > 20'000; }
 
-    void addFile(const QFileInfo &place, const QString &name, const std::vector<CreateFolderRequest> &folders)
+    void addFile(const QFileInfo &place, const WalkedDirectory &directory)
     {
-        DashboardFile file = readDashboardFile(place);
+        const auto bytes = readImportedFile(place);
+        DashboardFile file = bytes ? dashboardFileOf(*bytes) : DashboardFile{.problem = bytes.error().detail};
+        file.access = directory.access;
+        if (const auto added = file.uid.isEmpty() ? Result<void>() : addCompanion(place, file); !added)
+            file = {.problem = added.error().detail};
         file.path = place.absoluteFilePath();
-        file.name = name;
-        file.folders = folders;
-        bytes += file.text ? file.text->size() : 0;
-        files.push_back(std::move(file));
+        file.name = directory.prefix + place.fileName();
+        file.folders = directory.folders;
+        m_bytes += file.text ? file.text->size() : 0;
+        m_found.files.push_back(std::move(file));
     }
-    void addDirectory(const QDir &directory, const QString &prefix, std::vector<CreateFolderRequest> folders)
+
+    void addDirectory(const QDir &directory, WalkedDirectory walked)
     {
-        ++directories;
-        if (const auto note = folderNoteIn(directory); note || !prefix.isEmpty())
-            folders.push_back(note.value_or(CreateFolderRequest{{}, directory.dirName(), {}}));
+        ++m_directories;
+        const bool hasNote = directory.exists(folderNoteName);
+        if (hasNote || !walked.prefix.isEmpty())
+            enterFolder(directory, walked);
+        const auto counts = [this] { return std::tuple(m_folders.size(), m_found.files.size(), m_parts.size()); };
+        const auto before = counts();
+        if (directory.exists(libraryPanelsName))
+            addLibraryPanels(QFileInfo(directory.filePath(libraryPanelsName)), walked);
         for (const QFileInfo &each :
              directory.entryInfoList({u"*.json"_s}, QDir::Files | QDir::AllDirs | QDir::NoDotAndDotDot, QDir::Name)) {
             if (exceedsLimits())
                 return;
             if (!each.isDir())
-                addFile(each, prefix + each.fileName(), folders);
+                addFile(each, walked);
             else if (!each.isSymLink())
-                addDirectory(QDir(each.filePath()), prefix + each.fileName() + u'/', folders);
+                addDirectory(QDir(each.filePath()), {walked.prefix + each.fileName() + u'/', walked.folders, walked.access});
         }
+        if (!hasNote && !walked.prefix.isEmpty() && counts() == before) // an unrelated directory
+            m_folders.pop_back();
     }
 
-    std::vector<DashboardFile> files;
-    std::size_t bytes = 0, directories = 0;
+    ImportFiles take()
+    {
+        for (const ExportedFolder &folder : m_folders)
+            m_found.content.addFolder(folder);
+        for (const auto &[writtenAt, part] : m_parts)
+            m_found.content.addLibraryAndSources(part);
+        for (const DashboardFile &file : m_found.files) {
+            for (const SourceRef &source : file.sources)
+                m_found.content.addSource(source);
+        }
+        return std::move(m_found);
+    }
+
+private:
+    template<class Type>
+    Result<Type> readExported(const QFileInfo &place)
+    {
+        m_found.isExport = true;
+        return readImportedFile(place)
+            .and_then([this](const std::string &text) {
+                m_bytes += text.size();
+                return JsonDocument::parse(text);
+            })
+            .and_then([](const JsonDocument &document) { return readBody<Type>(document.root()); })
+            .map_error([&place](Error error) {
+                error.detail = u"%1: %2"_s.arg(place.fileName(), serverText(error.detail));
+                return error;
+            });
+    }
+
+    /// The permissions of a folder are unknown if its file is damaged or from an earlier release.
+    void enterFolder(const QDir &directory, WalkedDirectory &walked)
+    {
+        const QFileInfo note(directory.filePath(folderNoteName));
+        ExportedFolder folder =
+            note.exists() ? readExported<ExportedFolder>(note).value_or(ExportedFolder()) : ExportedFolder{walked.access};
+        if (folder.title.trimmed().isEmpty())
+            folder.title = directory.dirName();
+        if (folder.uid.isEmpty() || !m_folderUids.insert(folder.uid).second)
+            folder.uid = freshUid();
+        folder.parentUid = walked.folders.empty() ? QString() : walked.folders.back().uid;
+        walked.folders.push_back({folder.uid, folder.title, {}});
+        walked.access = folder;
+        if (walked.access.permissions) {
+            for (ExportedGrant &grant : *walked.access.permissions)
+                grant.isInherited = true;
+        }
+        m_folders.push_back(std::move(folder));
+    }
+
+    void addLibraryPanels(const QFileInfo &place, const WalkedDirectory &directory)
+    {
+        auto part = readExported<ContentExport>(place);
+        if (!part)
+            return m_found.files.push_back({.name = directory.prefix + place.fileName(), .problem = part.error().detail});
+        m_parts.emplace(place.lastModified(), *std::move(part));
+    }
+
+    Result<void> addCompanion(const QFileInfo &place, DashboardFile &file)
+    {
+        const QFileInfo companion(place.dir().filePath(companionNameOf(file.uid)));
+        ContentExport part = TRY(companion.exists() ? readExported<ContentExport>(companion) : ContentExport());
+        if (const auto own = std::ranges::find(part.dashboards, file.uid, &ExportedDashboard::uid); own != part.dashboards.end()) {
+            file.access = *own;
+            file.libraryPanelUids = own->libraryPanelUids;
+            m_parts.emplace(companion.lastModified(), std::move(part));
+        } else if (file.access.usesDefaults && file.inputs.empty() && place.fileName() == fileNameOf(file.title, file.uid)) {
+            file.access = {}; // exported by an earlier release, or copied without its companion file; an export for sharing has inputs
+            m_found.isExport = true;
+        }
+        return {};
+    }
+
+    ImportFiles m_found;
+    std::vector<ExportedFolder> m_folders;
+    std::set<QString> m_folderUids;
+    std::multimap<QDateTime, ContentExport, std::greater<>> m_parts; // newest first, because an export leaves older files in place
+    std::size_t m_bytes = 0, m_directories = 0;
 };
 
 } // namespace
+
+QString freshUid()
+{
+    return QUuid::createUuid().toString(QUuid::Id128).left(14);
+}
 
 DashboardFile dashboardFileOf(std::string_view bytes)
 {
@@ -111,22 +207,26 @@ DashboardFile dashboardFileOf(std::string_view bytes)
         return {.problem = ReadingTexts::tr("The title has %1 characters, expected at most 255.").arg(title.size())};
     if (!uid.contains(goodUid))
         return {.problem = ReadingTexts::tr("uid is %1, expected at most 40 letters, digits, - and _.").arg(uid.left(60))};
-    return {.title = title, .uid = uid, .text = std::make_shared<const std::string>(*text), .inputs = openInputsOf(dashboard)};
+    return {.title = title,
+            .uid = uid,
+            .text = std::make_shared<const std::string>(*text),
+            .inputs = openInputsOf(dashboard),
+            .sources = sourceReferencesIn(dashboard)};
 }
 
-Result<std::vector<DashboardFile>> readDashboardFiles(const QStringList &paths)
+Result<ImportFiles> readDashboardFiles(const QStringList &paths)
 {
     FileWalk walk;
     for (const QString &path : paths) {
         if (const QFileInfo place(path); place.isDir())
-            walk.addDirectory(QDir(path), {}, {});
+            walk.addDirectory(QDir(path), {});
         else
-            walk.addFile(place, place.fileName(), {});
+            walk.addFile(place, {});
         if (walk.exceedsLimits())
             return fail(ErrorCode::TooLarge,
                         ReadingTexts::tr("The import is too large: expected at most 5,000 files and 256 MiB in total."));
     }
-    return std::move(walk.files);
+    return walk.take();
 }
 
 } // namespace mdash::console

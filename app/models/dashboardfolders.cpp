@@ -26,6 +26,11 @@ QString contentPath(const ContentHit &hit)
     return isFolderHit(hit) ? u"/api/folders/"_s + QString::fromLatin1(QUrl::toPercentEncoding(hit.uid)) : dashboardPath(hit.uid);
 }
 
+QString companionNameOf(const QString &uid)
+{
+    return u".%1.export.json"_s.arg(safeNameOf(uid));
+}
+
 DashboardFolders::DashboardFolders(const std::vector<ContentHit> &hits)
 {
     for (const ContentHit &hit : hits) {

@@ -28,7 +28,12 @@ private:
     QHash<QString, int> m_duplicates;
 };
 
-/// The file in each exported directory that holds the folder's `uid` and `title`.
+/// The file in each exported directory that holds its ExportedFolder.
 inline constexpr QLatin1StringView folderNoteName{".folder.json"};
+/// The file in an exported directory that holds a ContentExport with the folder's library panels.
+inline constexpr QLatin1StringView libraryPanelsName{".library-panels.json"};
+/// The companion file of the dashboard @p uid, which holds its ContentExport without the dashboard JSON. Inside the dashboard's file,
+/// provisioning would show that content to every viewer.
+[[nodiscard]] QString companionNameOf(const QString &uid);
 
 } // namespace mdash::console

@@ -4,8 +4,6 @@
 #include "models/dashboardtext.h"
 #include "panels/queries/datasourcelist.h"
 
-#include <QUuid>
-
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash::console {
@@ -48,7 +46,6 @@ public:
 
 private:
     static QString placeKey(const QString &folder, const QString &title) { return folder + u'/' + title; }
-    static QString freshUid() { return QUuid::createUuid().toString(QUuid::Id128).left(14); }
     static ImportStep rejected(const ImportStep &step, const QString &reason)
     {
         return {.file = step.file, .result = ImportStep::Outcome::Rejected, .note = reason};

@@ -11,19 +11,26 @@ struct ImportChoices
     QString folderUid; // destination folder; empty for the top level
     OnConflict onConflict = OnConflict::Keep; // for a dashboard with the same UID, or the same title in the folder
     QHash<QString, QString> inputs; // by inputKey(); an empty value uses the file's default
+    ImportAccessOptions access; // this and the next apply only to an export
+    std::vector<ExportedDataSource> sources;
 };
 
-/// The planned action for one file.
+/// The planned action for one file, or for a folder or library panel of an export.
 struct ImportStep
 {
     enum class Outcome { New, Replace, Copy, Keep, Rejected };
+    enum class Kind { Folder, LibraryPanel, Dashboard };
     DashboardFile file; // with its final title, UID and inputs
     Outcome result = Outcome::New;
     QString folderUid, folderText;
     QString note;
     bool lacksSource = false;
     std::vector<CreateFolderRequest> newFolders; // folders that no earlier step creates
+    Kind kind = Kind::Dashboard;
+    QString warning; // the node's notes
+    bool isClosed = false;
 
+    [[nodiscard]] QString key() const { return QString::number(static_cast<int>(kind)) + file.uid; }
     [[nodiscard]] bool writes() const { return result != Outcome::Keep && result != Outcome::Rejected; }
 };
 

@@ -117,14 +117,6 @@ std::string portableText(const JsonValue &dashboard)
     return withLines(text);
 }
 
-Result<std::string> fileTextOf(std::string_view response)
-{
-    const auto document = JsonDocument::parse(response);
-    if (!document || !document->root()["dashboard"].isObject())
-        return fail(ErrorCode::BadGateway, FileTexts::tr("The response contains no dashboard."));
-    return portableText(document->root()["dashboard"]);
-}
-
 QString safeNameOf(const QString &title)
 {
     constexpr qsizetype maxBytes = 180; // file systems allow 255, and a UID takes up to 40

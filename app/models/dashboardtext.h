@@ -18,8 +18,6 @@ namespace mdash::console {
 [[nodiscard]] std::string withLines(std::string_view json);
 /// Pretty-prints the dashboard, preserving field order and numbers, but without the database-specific `id` and `version`.
 [[nodiscard]] std::string portableText(const JsonValue &dashboard);
-/// Returns portableText() of the dashboard in a response of GET /api/dashboards/uid/:uid. Fails with BadGateway if there is none.
-[[nodiscard]] Result<std::string> fileTextOf(std::string_view response);
 
 /// Converts @p title to a file or directory name that is not hidden and is valid on all platforms.
 [[nodiscard]] QString safeNameOf(const QString &title);

@@ -141,7 +141,7 @@ def test_import_and_export(filled, tmp_path):
     assert stored(filled, "shared")["dashboard"]["panels"][0]["datasource"]["uid"] == "spare"
     assert len(stored(filled, "hosts")["dashboard"]["panels"]) == 3
     assert json.loads((tmp_path / "out/Team/-Shared (shared).json").read_text())["title"] == "../Shared"
-    assert json.loads((tmp_path / "out/-b-Prod--b-/.folder.json").read_text()) == {"uid": "prod", "title": "<b>Prod</b>"}
+    assert json.loads((tmp_path / "out/-b-Prod--b-/.folder.json").read_text()).items() >= {"uid": "prod", "title": "<b>Prod</b>"}.items()
     exported = json.loads((tmp_path / "out/-b-Prod--b-/Second (second).json").read_text())
     assert [each["spec"]["title"] for each in exported["elements"].values()] == ["New name"]
     assert exported["id"] is None and "version" not in exported

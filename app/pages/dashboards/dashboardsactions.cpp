@@ -136,9 +136,12 @@ void DashboardsPage::exportTree(const QString &directory, bool isAll)
 {
     std::vector<ContentHit> dashboards = isAll ? m_hits : selectedDashboards();
     std::erase_if(dashboards, isFolderHit);
+    std::vector<ContentHit> items = isAll ? std::vector{ContentHit{.title = directory, .type = u"dash-folder"_s}} : selectedTops();
+    std::erase_if(items, std::not_fn(isFolderHit));
+    items.insert(items.end(), dashboards.begin(), dashboards.end());
     if (!directory.isEmpty())
         runBatch(m_client, m_jobs, this, tr("Export %1 to %2").arg(titlesText(dashboards), directory),
-                 treeExportRequests(dashboards, DashboardFolders(m_hits), directory), {});
+                 treeExportRequests(items, DashboardFolders(m_hits), directory), {});
 }
 
 void DashboardsPage::exportOne(bool isForSharing)

@@ -1,12 +1,17 @@
 #include "pages/dashboards/importpane.h"
 
+#include "base/utf8.h"
+#include "models/contentimport.h"
+#include "models/dashboardfolders.h"
 #include "models/offthread.h"
+#include "panels/queries/sourcereferences.h"
 #include "widgets/banner.h"
 #include "widgets/buttons.h"
 #include "widgets/folderchoice.h"
 #include "widgets/page.h"
 #include "widgets/rowsview.h"
 
+#include <QCheckBox>
 #include <QComboBox>
 #include <QFormLayout>
 #include <QLabel>
@@ -20,12 +25,13 @@ namespace mdash::console {
 namespace {
 
 constexpr int fixedImportRows = 2; // form rows above the dashboard inputs
+constexpr qsizetype maxImportInputs = 100;
 
 Cell resultCell(const ImportStep &step)
 {
-    const State writing = step.lacksSource ? State::Warning : State::Info;
+    const State writing = step.lacksSource || !step.warning.isEmpty() ? State::Warning : State::Info;
     switch (step.result) {
-    case ImportStep::Outcome::New: return {ImportPane::tr("New"), {}, writing};
+    case ImportStep::Outcome::New: return {step.isClosed ? ImportPane::tr("New, closed") : ImportPane::tr("New"), {}, writing};
     case ImportStep::Outcome::Replace: return {ImportPane::tr("Replace"), {}, State::Warning};
     case ImportStep::Outcome::Copy: return {ImportPane::tr("Copy"), {}, writing};
     case ImportStep::Outcome::Keep: return {ImportPane::tr("Skipped"), {}, State::Skipped};
@@ -34,12 +40,27 @@ Cell resultCell(const ImportStep &step)
     return {ImportPane::tr("Rejected"), {}, State::Down};
 }
 
+QString importOriginText(const ImportStep &step)
+{
+    if (step.kind == ImportStep::Kind::Dashboard)
+        return step.file.name;
+    return step.kind == ImportStep::Kind::Folder ? ImportPane::tr("Folder") : ImportPane::tr("Library panel");
+}
+
+/// The part of the summary about closed items and other notes. Empty if there are none.
+QString importWarningsText(const std::vector<ImportStep> &steps)
+{
+    const auto noted = std::ranges::count_if(steps, [](const ImportStep &step) { return !step.warning.isEmpty(); });
+    const auto closed = std::ranges::count_if(steps, &ImportStep::isClosed);
+    return noted == 0 ? QString() : QString(u' ' + ImportPane::tr("Closed: %1. With a note: %2.").arg(closed).arg(noted));
+}
+
 } // namespace
 
 ImportPane::ImportPane(ClusterClient &client, Jobs &jobs, QWidget *parent)
     : QWidget(parent), m_client(client), m_jobs(jobs), m_summary(new Banner(this)), m_choices(new QWidget(this)),
       m_form(new QFormLayout(m_choices)), m_folder(new QComboBox(m_choices)), m_onConflict(new QComboBox(m_choices)),
-      m_rows({{u"file"_s, tr("File")}, {u"result"_s, tr("Result")}, {u"target"_s, tr("Dashboard")}, {u"note"_s, tr("Note")}}),
+      m_rows({{u"file"_s, tr("File")}, {u"result"_s, tr("Result")}, {u"target"_s, tr("Destination")}, {u"note"_s, tr("Note")}}),
       m_view(new RowsView(m_rows, this)), m_close(new QPushButton(tr("Close"), this)),
       m_run(changesCluster(new QPushButton(tr("Import"), this)))
 {
@@ -65,8 +86,8 @@ ImportPane::ImportPane(ClusterClient &client, Jobs &jobs, QWidget *parent)
     connect(m_run, &QPushButton::clicked, this, &ImportPane::run);
     connect(m_summary, &Banner::actionTriggered, this, [this] {
         for (auto each = m_outcomes.rbegin(); each != m_outcomes.rend(); ++each) {
-            if (each->second)
-                m_files.erase(m_files.begin() + static_cast<std::ptrdiff_t>(each->first));
+            if (each->second && each->first < m_found.files.size())
+                m_found.files.erase(m_found.files.begin() + static_cast<std::ptrdiff_t>(each->first));
         }
         setChoosing(true);
     });
@@ -80,9 +101,9 @@ void ImportPane::forget()
 {
     ++m_requestId;
     setChoosing(false);
-    m_files.clear();
+    m_found = {};
     m_steps.clear();
-    m_inputs.clear();
+    m_chosen = {};
     m_rows.setRows({});
     while (m_form->rowCount() > fixedImportRows)
         m_form->removeRow(fixedImportRows);
@@ -96,10 +117,10 @@ void ImportPane::open(const QStringList &paths, const std::optional<QString> &fo
     if (folderUid)
         m_folder->setCurrentIndex(std::max(0, m_folder->findData(*folderUid)));
     m_summary->showMessage(State::Info, {}, tr("Reading the files…"));
-    const auto onFiles = [this, requestId = m_requestId](const Result<std::vector<DashboardFile>> &files) {
+    const auto onFiles = [this, requestId = m_requestId](const Result<ImportFiles> &files) {
         if (requestId != m_requestId)
             return;
-        if (!files || files->empty())
+        if (!files || (files->files.empty() && !files->isExport))
             return m_summary->showMessage(State::Warning, {}, files ? UserText(tr("No .json files were found.")) : files.error().detail);
         m_client.fetch<std::vector<DataSourceReport>>(
             {.path = u"/api/datasources"_s}, this, [this, requestId, files](const Result<std::vector<DataSourceReport>> &sources) {
@@ -114,17 +135,18 @@ void ImportPane::open(const QStringList &paths, const std::optional<QString> &fo
         this, [paths] { return readDashboardFiles(paths); }, onFiles);
 }
 
-void ImportPane::apply(std::vector<DashboardFile> files, const std::vector<DataSourceReport> &sources)
+void ImportPane::apply(ImportFiles found, const std::vector<DataSourceReport> &sources)
 {
-    constexpr qsizetype maxInputs = 100;
-    m_files = std::move(files);
+    m_found = std::move(found);
     fillFolderChoices(*m_folder, m_hits);
-    for (const DashboardFile &file : m_files) {
+    for (const DashboardFile &file : m_found.files) {
         for (const DashboardInput &input : file.inputs) {
-            if (!m_inputs.contains(inputKey(input)) && m_inputs.size() < maxInputs)
+            if (!m_chosen.inputs.contains(inputKey(input)) && m_chosen.inputs.size() < maxImportInputs)
                 addInput(input, sources);
         }
     }
+    if (m_found.isExport)
+        addExportChoices(sources);
     setChoosing(true);
     m_folder->setFocus();
 }
@@ -133,7 +155,7 @@ void ImportPane::addInput(const DashboardInput &input, const std::vector<DataSou
 {
     const QString key = inputKey(input);
     const auto choose = [this, key](const QString &value) {
-        m_inputs.insert(key, value);
+        m_chosen.inputs.insert(key, value);
         plan();
     };
     QWidget *field = nullptr;
@@ -152,9 +174,49 @@ void ImportPane::addInput(const DashboardInput &input, const std::vector<DataSou
         choose({});
         field = line;
     }
-    auto *label = new QLabel(key.left(60), m_choices);
+    addField(key, field);
+}
+
+void ImportPane::addExportChoices(const std::vector<DataSourceReport> &sources)
+{
+    const auto addOption = [this](const QString &label, const QString &text, bool ImportAccessOptions::*option) {
+        auto *box = new QCheckBox(text, m_choices);
+        connect(box, &QCheckBox::toggled, this, [this, option](bool isOn) {
+            m_chosen.access.*option = isOn;
+            plan();
+        });
+        m_form->addRow(label, box);
+    };
+    addOption(tr("Permissions"), tr("Skip missing users and teams instead of closing"), &ImportAccessOptions::skipsMissingGrantees);
+    addOption({}, tr("Allow wider access through existing permissions"), &ImportAccessOptions::allowsWiderAccess);
+    addOption({}, tr("Ignore permissions, which can give every Viewer access"), &ImportAccessOptions::ignoresPermissions);
+    m_chosen.sources = m_found.content.all().dataSources; // the node maps those that get no field
+    for (std::size_t i = 0; m_sourcesProblem.isEmpty() && i < std::min<std::size_t>(m_chosen.sources.size(), maxImportInputs); ++i) {
+        ExportedDataSource &exported = m_chosen.sources[i];
+        const DashboardInput input{.name = fromUtf8(exported.name), .pluginId = fromUtf8(exported.type)};
+        auto *choice = new QComboBox(m_choices);
+        std::vector<DataSourceEntry> offered;
+        for (const DataSourceReport &source : exported.type.empty() ? sources : sourcesFor(input, sources)) {
+            choice->addItem(source.name, source.uid);
+            offered.push_back({source.uid.toStdString(), source.name.toStdString(), source.type.toStdString()});
+        }
+        choice->addItem(tr("Leave unchanged"), QString());
+        const DataSourceEntry *match = correspondingSource({exported.uid, exported.name, exported.type}, offered);
+        choice->setCurrentIndex(match ? choice->findData(fromUtf8(match->uid)) : choice->count() - 1);
+        connect(choice, &QComboBox::currentIndexChanged, this, [this, choice, i] {
+            m_chosen.sources[i].mapTo = choice->currentData().toString().toStdString();
+            plan();
+        });
+        exported.mapTo = choice->currentData().toString().toStdString();
+        addField(inputKey(input), choice);
+    }
+}
+
+void ImportPane::addField(const QString &name, QWidget *field)
+{
+    auto *label = new QLabel(name.left(60), m_choices);
     label->setTextFormat(Qt::PlainText);
-    field->setAccessibleName(key);
+    field->setAccessibleName(name);
     m_form->addRow(label, field);
 }
 
@@ -180,22 +242,48 @@ void ImportPane::plan()
     if (!m_isChoosing)
         return;
     m_outcomes.clear();
-    m_steps =
-        planImport(m_files, m_hits,
-                   {m_folder->currentData().toString(), static_cast<ImportChoices::OnConflict>(m_onConflict->currentIndex()), m_inputs});
+    m_chosen.folderUid = m_folder->currentData().toString();
+    m_chosen.onConflict = static_cast<ImportChoices::OnConflict>(m_onConflict->currentIndex());
+    m_steps = planImport(m_found.files, m_hits, m_chosen);
+    m_found.isExport ? previewExport() : showPlan();
+}
+
+void ImportPane::previewExport()
+{
+    m_run->setEnabled(false);
+    m_summary->showMessage(State::Info, {}, tr("Checking permissions…"));
+    const auto onPreview = [this, requestId = ++m_requestId](const Result<ContentImportResult> &preview) {
+        if (requestId != m_requestId)
+            return;
+        if (!preview) {
+            m_rows.setRows({});
+            return m_summary->showError(State::Down, tr("The permissions could not be checked."), preview.error(), tr("Try again"));
+        }
+        applyContentPreview(m_steps, m_found.content, *preview, DashboardFolders(m_hits).pathText(m_chosen.folderUid));
+        showPlan();
+    };
+    m_client.fetch<ContentImportResult>(contentPreviewCall(m_steps, m_found.content, m_chosen), this, onPreview);
+}
+
+void ImportPane::showPlan()
+{
     showSteps();
-    const auto count = [this](ImportStep::Outcome result) { return std::ranges::count(m_steps, result, &ImportStep::result); };
+    const auto isNewFolder = [](const ImportStep &step) { return step.kind == ImportStep::Kind::Folder && step.writes(); };
+    const auto count = [&](ImportStep::Outcome result) {
+        return std::ranges::count_if(m_steps, [&](const ImportStep &step) { return step.result == result && !isNewFolder(step); });
+    };
     std::size_t folders = 0;
     for (const ImportStep &step : m_steps)
-        folders += step.newFolders.size();
-    m_summary->showMessage(State::Info, tr("Nothing is imported yet."),
+        folders += isNewFolder(step) ? 1 : step.newFolders.size();
+    const QString warnings = importWarningsText(m_steps);
+    m_summary->showMessage(warnings.isEmpty() ? State::Info : State::Warning, tr("Nothing is imported yet."),
                            tr("New: %1. Replaced: %2. Skipped: %3. Rejected: %4. New folders: %5.")
                                    .arg(count(ImportStep::Outcome::New) + count(ImportStep::Outcome::Copy))
                                    .arg(count(ImportStep::Outcome::Replace))
                                    .arg(count(ImportStep::Outcome::Keep))
                                    .arg(count(ImportStep::Outcome::Rejected))
                                    .arg(folders) +
-                               (m_inputs.isEmpty() ? QString() : m_sourcesProblem));
+                               warnings + (m_chosen.inputs.isEmpty() ? QString() : m_sourcesProblem));
     m_run->setEnabled(std::ranges::any_of(m_steps, &ImportStep::writes));
 }
 
@@ -204,17 +292,20 @@ void ImportPane::showSteps()
     std::vector<Row> rows;
     for (const ImportStep &step : m_steps) {
         Cell result = resultCell(step);
-        QString note = step.note;
+        QString note = (step.note + u' ' + step.warning).trimmed();
         if (const auto outcome = m_outcomes.find(rows.size()); outcome != m_outcomes.end()) {
-            result = outcome->second ? Cell{tr("Imported"), {}, State::Ok} : Cell{tr("Failed"), {}, State::Down};
+            result = outcome->second ? Cell{tr("Imported"), {}, step.warning.isEmpty() ? State::Ok : State::Warning}
+                                     : Cell{tr("Failed"), {}, State::Down};
             note = outcome->second ? UserText(note) : outcome->second.error().detail;
         }
         const QString target = step.folderText.isEmpty() ? step.file.title : step.folderText + u" / "_s + step.file.title;
         const auto brief = [](const QString &text) {
             return Cell{text.size() > 44 ? u'…' + text.right(42) : text, text, State::None, text};
         };
-        rows.push_back({QString::number(rows.size()), {brief(step.file.name), result, brief(target), {note, {}, State::None, note}}});
+        rows.push_back(
+            {QString::number(rows.size()), {brief(importOriginText(step)), result, brief(target), {note, {}, State::None, note}}});
     }
+    std::ranges::rotate(rows, rows.begin() + std::ssize(m_found.files)); // folders and library panels first
     m_rows.setRows(rows);
 }
 
@@ -224,11 +315,17 @@ void ImportPane::run()
     m_isRunning = true;
     m_close->setEnabled(false);
     m_summary->showMessage(State::Info, {}, tr("Importing… You can cancel this under Jobs."));
+    const auto items = std::make_shared<std::vector<ImportedItem>>();
     offThread(
-        this, [steps = m_steps] { return importRequests(steps); },
-        [this](std::vector<WriteRequest> requests) {
-            runBatch(m_client, m_jobs, this, tr("Import dashboards"), std::move(requests),
-                     [this](const BatchResults &results) { report(results); });
+        this,
+        [steps = m_steps, found = m_found, chosen = m_chosen, items] {
+            return found.isExport ? contentImportRequests(steps, found.content, chosen, items) : importRequests(steps);
+        },
+        [this, items](std::vector<WriteRequest> requests) {
+            runBatch(m_client, m_jobs, this, tr("Import dashboards"), std::move(requests), [this, items](const BatchResults &results) {
+                applyImportedItems(m_steps, *items);
+                report(results);
+            });
         });
 }
 
@@ -248,8 +345,9 @@ void ImportPane::report(const BatchResults &results)
     m_isRunning = false;
     m_close->setEnabled(true);
     showSteps();
-    m_summary->showMessage(done == wanted ? State::Ok : State::Warning, {}, tr("Imported: %1 of %2.").arg(done).arg(wanted),
-                           done == wanted ? QString() : tr("Preview the rest"));
+    const QString warnings = importWarningsText(m_steps);
+    m_summary->showMessage(done == wanted && warnings.isEmpty() ? State::Ok : State::Warning, {},
+                           tr("Imported: %1 of %2.").arg(done).arg(wanted) + warnings, done == wanted ? QString() : tr("Preview the rest"));
     Q_EMIT imported();
 }
 

@@ -31,9 +31,13 @@ Q_SIGNALS:
     void closed();
 
 private:
-    void apply(std::vector<DashboardFile> files, const std::vector<DataSourceReport> &sources);
+    void apply(ImportFiles found, const std::vector<DataSourceReport> &sources);
     void addInput(const DashboardInput &input, const std::vector<DataSourceReport> &sources);
+    void addExportChoices(const std::vector<DataSourceReport> &sources);
+    void addField(const QString &name, QWidget *field);
     void plan();
+    void previewExport();
+    void showPlan();
     void run();
     void report(const BatchResults &results);
     void showSteps();
@@ -50,13 +54,13 @@ private:
     RowsView *m_view;
     QPushButton *m_close, *m_run;
     std::vector<ContentHit> m_hits;
-    std::vector<DashboardFile> m_files;
-    QHash<QString, QString> m_inputs;
-    std::vector<ImportStep> m_steps;
+    ImportFiles m_found;
+    ImportChoices m_chosen;
+    std::vector<ImportStep> m_steps; // one per file, followed by the folders and library panels of an export
     std::map<std::size_t, Result<void>> m_outcomes; // by step
     QString m_sourcesProblem; // error from listing the data sources
     bool m_isChoosing = false, m_isRunning = false;
-    int m_requestId = 0; // id of the latest load; older results are ignored
+    int m_requestId = 0; // id of the latest load or preview; older results are ignored
 };
 
 } // namespace mdash::console

@@ -13,13 +13,13 @@ class tst_DashboardText : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void fileTextOf_keepsOrderAndNumbers()
+    void portableText_keepsOrderAndNumbers()
     {
-        const auto text = fileTextOf(
+        const auto response = mdash::JsonDocument::parse(
             "{\"meta\":{},\"dashboard\":{\"id\":7,\"version\":3,\"title\":\"a \\\"b\\\" {\",\"z\":[],\"a\":[1.5,{\"x\":12345678901234567}]}}");
         const std::string expected = "{\n  \"id\": null,\n  \"title\": \"a \\\"b\\\" {\",\n  \"z\": [],\n  \"a\": [\n    1.5,\n    {\n"
                                      "      \"x\": 12345678901234567\n    }\n  ]\n}\n";
-        QCOMPARE(text.value(), expected);
+        QCOMPARE(portableText(response.value().root()["dashboard"]), expected);
     }
 
     void fileNameOf_staysInItsDirectory() { QCOMPARE(fileNameOf(u"../../etc/pass*wd"_s, u"a/b"_s), u"-..-etc-pass-wd (a-b).json"_s); }
