@@ -3,7 +3,7 @@ from conftest import begin_step, finish
 from licences import install_licence
 from mailbox import Mailbox
 from node import Node
-from reports import pdf_text, save_dashboard
+from reports import create, pdf_text, run_in_state, save_dashboard, save_incomplete_dashboard, send_now
 
 
 def test_a_report_from_the_console_arrives(tmp_path):
@@ -14,6 +14,10 @@ def test_a_report_from_the_console_arrives(tmp_path):
             save_dashboard(node.api(), "main")
             finish(begin_step("reportspage", "aReportIsCreatedSentPausedAndDeleted", node, tmp_path))
             assert node.api()("GET", "/api/reports").json() == []
+            save_incomplete_dashboard(node.api(), "lacking")
+            number = create(node.api(), "lacking")
+            assert send_now(node.api(), number).ok and run_in_state(node.api(), number, "incomplete")
+            finish(begin_step("reportspage", "failedPanelsAreMarked", node, tmp_path))
         finally:
             node.remove()
     assert "Load of two" in pdf_text(mailbox.messages[0])

@@ -70,6 +70,17 @@ private Q_SLOTS:
         press(page, u"Delete"_s);
         QTRY_VERIFY_WITH_TIMEOUT(!visibleText(page).contains("Renamed|"_L1), 15'000);
     }
+
+    void failedPanelsAreMarked()
+    {
+        const Started console({.name = u"site"_s, .nodes = {nodeUrl()}}, u"reports"_s);
+        auto &page = part<ReportsPage>(shown<MainWindow>(), [](const ReportsPage &) { return true; });
+        WAIT_TO_SEE(page, u"|Sent with failed panels"_s);
+        auto &reports = part<RowsView>(page, [](const RowsView &each) { return each.isVisible() && each.model()->rowCount() > 0; });
+        reports.setCurrentIndex(reports.model()->index(0, 0));
+        WAIT_TO_SEE(page, u"|Sent with failed panels|admin|"_s);
+        saveScreenshots(*page.window(), u"reports-incomplete"_s);
+    }
 };
 
 QTEST_MAIN(tst_ReportsPage)

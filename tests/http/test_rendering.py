@@ -177,3 +177,17 @@ def test_a_notification_that_is_rejected_with_its_image_is_sent_without_it(notif
 def test_a_rule_shows_nothing_of_a_folder_that_its_authors_cannot_access(notified):
     assert "files[0]" not in notified["closed-discord"][0].body
     assert "imageURL" not in notified["closed-webhook"][0].body["alerts"][0]
+
+
+@pytest.mark.parametrize(("kind", "legend"), [("timeseries", {}), ("timeseries", {"displayMode": "table", "calcs": ["max"]}),
+                                              ("timeseries", {"placement": "right"}), ("barchart", {}), ("piechart", {})])
+def test_a_legend_that_is_cut_names_the_largest_series(api, kind, legend):
+    names = [f"node-{number}.example.org" for number in range(80)] + ["largest"]
+    rows = [["time", *names]] + [[f"2026-01-01T0{hour}:00:00Z", *["1"] * 80, "900"] for hour in (1, 2)]
+    target = {"refId": "A", "scenarioId": "csv_content", "csvContent": "\n".join(map(",".join, rows))}
+    chart = panel(1, kind, targets=[target], options={"legend": {"showLegend": True, **legend}, "sort": "none"})
+    dashboard = {"uid": "legend", "title": "Legend", "schemaVersion": 39, "panels": [chart]}
+    assert api("POST", "/api/dashboards/db", json={"dashboard": dashboard, "overwrite": True}).ok
+    pdf = api("GET", "/render/d/legend?encoding=pdf&from=2026-01-01T00:00:00Z&to=2026-01-01T03:00:00Z").content
+    text = subprocess.run(["pdftotext", "-", "-"], input=pdf, capture_output=True, check=True).stdout.decode()
+    assert " more" in text and "largest" in text

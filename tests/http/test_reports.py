@@ -6,8 +6,8 @@ import pytest
 from licences import install_licence, make_key
 from mailbox import Mailbox, html_of, text_of
 from node import PASSWORD
-from ports import wait_until
-from reports import create, definition, history, hourly_from, pdf_text, run_in_state, save_dashboard, send_now
+from ports import free_port, wait_until
+from reports import create, definition, history, hourly_from, pdf_text, run_in_state, save_dashboard, save_incomplete_dashboard, send_now
 
 
 @pytest.fixture(scope="module")
@@ -169,3 +169,39 @@ def test_a_wrong_public_key_stops_the_start_and_an_untrusted_licence_names_the_s
     assert "[enterprise] license_public_keys" in install_licence(node, key=tmp_path / "other.pem").json()["message"]
     refused = make_node(**{"enterprise.license_public_keys": "abc"}).run("serve")
     assert refused.returncode != 0 and "license_public_keys: abc is not a valid public key" in refused.stderr
+
+
+@pytest.mark.only_on("sqlite")  # it waits 15 s, and the next test runs the same statements
+def test_failed_panels_are_retried_then_marked_without_the_reason_for_administrators(api, mailbox):
+    address = f"127.0.0.1:{free_port()}"
+    api("POST", "/api/datasources", json={"uid": "down", "name": "Down", "type": "prometheus", "access": "proxy", "url": f"http://{address}"})
+    good = {"refId": "A", "datasource": {"uid": "test"}, "scenarioId": "csv_metric_values", "stringInput": "4711"}
+    bad = {"refId": "B", "datasource": {"uid": "down"}, "expr": "up"}
+    assert address in api("POST", "/api/ds/query", json={"from": "now-1h", "to": "now", "queries": [bad]}).text
+
+    def save(uid, variables=(), **targets):
+        panels = [{"id": number, "type": "stat", "title": title, "gridPos": {"x": 0, "y": number * 6, "w": 24, "h": 6},
+                   "datasource": {"uid": "-- Mixed --"}, "targets": queries} for number, (title, queries) in enumerate(targets.items(), 1)]
+        dashboard = {"uid": uid, "title": uid, "schemaVersion": 39, "panels": panels, "templating": {"list": variables}}
+        assert api("POST", "/api/dashboards/db", json={"dashboard": dashboard, "overwrite": True}).ok
+
+    job = {"name": "job", "type": "query", "datasource": {"uid": "down"}, "query": "label_values(job)", "refresh": 1}
+    save("broken", [job], Good=[good], Half=[good, bad], Lost=[bad])
+    save("repaired", Lost=[bad])
+    broken, repaired = create(api, "broken"), create(api, "repaired")
+    assert send_now(api, broken).ok and send_now(api, repaired).ok
+    assert run_in_state(api, repaired, "retrying")["error"].startswith("Failed panels: Lost.")
+    save("repaired", Lost=[good])
+    assert "error" not in run_in_state(api, repaired, "sent")
+    run = run_in_state(api, broken, "incomplete", 90)
+    assert run["attempts"] == 3 and run["error"].startswith("Failed panels: $job, Half, Lost.")
+    whole, marked = sorted(mailbox.messages, key=lambda message: message["Subject"])
+    assert (whole["Subject"], marked["Subject"]) == ("Report repaired", "[Incomplete] Report broken")
+    assert all("could not be loaded for: $job, Half, Lost." in body for body in (text_of(marked), html_of(marked)))
+    assert "4711" in pdf_text(marked) and "127.0.0.1" not in pdf_text(marked) + text_of(marked) + run["error"]
+
+
+def test_a_missing_library_panel_marks_the_report_at_once(api):
+    save_incomplete_dashboard(api, "lacking")
+    number = create(api, "lacking")
+    assert send_now(api, number).ok and run_in_state(api, number, "incomplete")["attempts"] == 1

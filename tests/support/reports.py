@@ -17,6 +17,12 @@ def save_dashboard(api, uid, target=None, **more):
     assert saved.ok, saved.text
 
 
+def save_incomplete_dashboard(api, uid):
+    """Saves a dashboard whose library panel does not exist, which a report does not retry."""
+    panel = {"id": 1, "title": "Disk usage", "gridPos": {"x": 0, "y": 0, "w": 24, "h": 8}, "libraryPanel": {"uid": "gone", "name": "Disk usage"}}
+    assert api("POST", "/api/dashboards/db", json={"dashboard": {"uid": uid, "title": f"Board {uid}", "schemaVersion": 39, "panels": [panel]}}).ok
+
+
 def definition(uid, **more):
     return {"name": f"Report {uid}", "recipients": "ops@example.org", "schedule": {"frequency": "never"},
             "dashboards": [{"dashboard": {"uid": uid}}], **more}
