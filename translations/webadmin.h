@@ -146,7 +146,7 @@ qtTrId("permission.add");
 qtTrId("permission.rule");
 //% "Who can see this?"
 qtTrId("audience.title");
-//% "Administrators, links, reports and permissions inside a folder give access too. The list names everyone, with the reason."
+//% "The Admin role, links, reports and permissions inside a folder give access too. The list names everyone, with the reason."
 qtTrId("audience.about");
 //% "Show list"
 qtTrId("audience.show");

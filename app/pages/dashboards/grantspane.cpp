@@ -84,7 +84,7 @@ GrantsPane::GrantsPane(ClusterClient &client, Jobs &jobs, QWidget *parent)
     granted->setContentsMargins(0, 6, 0, 0);
     granted->addWidget(m_view, 1);
     granted->addWidget(
-        hintLabel(tr("Administrators, links, reports and permissions inside a folder give access too. See “Who can see this?”.")));
+        hintLabel(tr("The Admin role, links, reports and permissions inside a folder give access too. See “Who can see this?”.")));
     granted->addWidget(m_prompt);
     granted->addLayout(createForm());
     auto *tabs = new QTabWidget(this);
