@@ -15,6 +15,7 @@ struct RouteReport
     QString withoutDatabase;
     QString effect = {};
     QString auditKind = {}; // empty if its requests are not recorded
+    QString aliasOf = {}; // the path that metrics and the audit log use instead
 };
 template<>
 inline constexpr auto members<RouteReport> = MemberList{member("method", &RouteReport::method),
@@ -22,6 +23,7 @@ inline constexpr auto members<RouteReport> = MemberList{member("method", &RouteR
                                                         member("who", &RouteReport::who),
                                                         member("withoutDatabase", &RouteReport::withoutDatabase, "fails|remembers|serves"),
                                                         sparse("effect", &RouteReport::effect, "read|write|per-request"),
-                                                        sparse("auditKind", &RouteReport::auditKind)};
+                                                        sparse("auditKind", &RouteReport::auditKind),
+                                                        sparse("aliasOf", &RouteReport::aliasOf)};
 
 } // namespace mdash

@@ -60,6 +60,23 @@ private Q_SLOTS:
         QVERIFY(AuditFilter{.to = u"soon"_s}.query().error().detail.startsWith(u"To is \"soon\", expected"_s));
     }
 
+    void affectedObjects_areListedAndTellARestoreFromACreation()
+    {
+        const AuditEvent event{
+            .actor = u"admin"_s,
+            .action = u"POST /apis/folder.grafana.app/v1beta1/namespaces/default/folders"_s,
+            .kind = u"folder"_s,
+            .object = u"f"_s,
+            .result = u"ok"_s,
+            .objectName = u"Shop"_s,
+            .affected = {{u"folder"_s, u"f"_s, u"Shop"_s, u"restored"_s}, {u"alert-rule"_s, u"r"_s, u"Errors"_s, u"restored"_s}},
+            .affectedCount = 3};
+        QCOMPARE(auditMessage(event), u"admin restored the folder Shop from the trash"_s);
+        const auto facts = auditFacts(event);
+        QCOMPARE(std::ranges::find(facts, u"Affected"_s, &std::pair<QString, Cell>::first)->second.text,
+                 u"Restored: Shop (Folder)\nRestored: Errors (Alert rule)\n3 in total. The export lists them all."_s);
+    }
+
     void message_namesActorActionAndTarget_data()
     {
         QTest::addColumn<QString>("event"); // result, kind, action, name, related name, before, after

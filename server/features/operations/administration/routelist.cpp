@@ -60,7 +60,7 @@ void declareRouteList(Router &router)
                             routes.back().auditKind = QString::fromStdString(object->kind);
                         if (!route.standardPattern.empty()) {
                             RouteReport alias = routes.back();
-                            alias.path = QString::fromStdString(route.standardPattern);
+                            alias.aliasOf = std::exchange(alias.path, QString::fromStdString(route.standardPattern));
                             routes.push_back(std::move(alias));
                         }
                     }

@@ -1,5 +1,7 @@
 #include "features/operations/audit/auditnamesstore.h"
 
+#include "features/identity/passwordresets/passwordresetsstore.h"
+#include "platform/crypto/digest.h"
 #include "platform/storage/affectedobjects.h"
 #include "platform/storage/dialect.h"
 
@@ -43,6 +45,12 @@ QString AuditNamesStore::uidOf(const QString &kind, qint64 orgId, const QString 
     if (!place || place->key != "uid"_L1)
         return {};
     return firstText(u"SELECT uid FROM %1 WHERE id = ? AND org_id = ?"_s.arg(place->table), {id.toLongLong(), orgId});
+}
+
+QString AuditNamesStore::userOfResetCode(const QString &code)
+{
+    const auto user = PasswordResetsStore(m_database).find(QString::fromLatin1(sha256Hex(code.toUtf8()))).value_or(std::nullopt);
+    return user ? QString::number(user->value) : QString();
 }
 
 QString AuditNamesStore::lastKnown(const QString &kind, qint64 orgId, const QString &key)

@@ -17,6 +17,8 @@ public:
     [[nodiscard]] QString current(const QString &kind, qint64 orgId, const QString &key);
     /// The uid of the dashboard, folder or data source with the numeric @p id.
     [[nodiscard]] QString uidOf(const QString &kind, qint64 orgId, const QString &id);
+    /// The id of the user whose password @p code can reset.
+    [[nodiscard]] QString userOfResetCode(const QString &code);
     /// Like current(). For a deleted object, returns the name in its latest event.
     [[nodiscard]] QString lastKnown(const QString &kind, qint64 orgId, const QString &key);
     /// Adds the organisation names, and the object names that an older node did not record.

@@ -73,6 +73,16 @@ void nameBeforeWrite(AuditNamesStore &names, AuditEvent &event, const Request &r
         event.objectName = auditNameIn(body, event.kind);
 }
 
+void nameByCode(AuditNamesStore &names, AuditEvent &event, const JsonValue &body)
+{
+    if (event.kind == "invitation"_L1) {
+        event.objectName = names.current(event.kind, event.orgId, body.member("inviteCode").text());
+        event.relatedName = body.member("username").text();
+    } else if (event.kind == "user"_L1) {
+        event.object = names.userOfResetCode(body.member("code").text());
+    }
+}
+
 void nameAfterWrite(AuditNamesStore &names, AuditEvent &event, const JsonValue &state)
 {
     QString name = event.kind == "rule-group"_L1 ? QString() : auditNameIn(state, event.kind);

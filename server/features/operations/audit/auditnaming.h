@@ -10,6 +10,9 @@ namespace mdash {
 /// rule group, the event gets the object's canonical key.
 void nameBeforeWrite(AuditNamesStore &names, AuditEvent &event, const Request &request, const JsonValue &body, const JsonValue &state);
 
+/// For a public route: names the object of the one-time code in @p body, before the code is used up.
+void nameByCode(AuditNamesStore &names, AuditEvent &event, const JsonValue &body);
+
 /// Adds the names that a successful write created or changed. @p state is the object after the write.
 void nameAfterWrite(AuditNamesStore &names, AuditEvent &event, const JsonValue &state);
 

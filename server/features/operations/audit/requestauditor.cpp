@@ -157,6 +157,8 @@ Reply RequestAuditor::serve(const Route &route, const Request &request, const Pr
     const auto write = std::make_shared<Write>(
         Write{object, recorded, caller, request.params, auditEventOf(route, request, caller, m_node), submittedLogin(route, request)});
     TRY(begin(*write, request));
+    if (route.access.kind == Access::Kind::Public && object.recording == AuditRecording::State)
+        nameByCode(m_names, write->event, rootOfState(jsonOfRequest(request)));
     const QScopedValueRollback current(m_current, write.get());
     const AuditScope scope(write->event.id);
     Reply reply = response(request, caller);

@@ -1,6 +1,7 @@
 #include "features/views/snapshots/snapshotsstore.h"
 
 #include "base/try.h"
+#include "platform/storage/affectedobjects.h"
 #include "platform/storage/columns.h"
 #include "platform/storage/dialect.h"
 
@@ -74,6 +75,7 @@ Result<qint64> SnapshotsStore::insert(const DashboardSnapshot &snapshot, const Q
 
 Result<void> SnapshotsStore::remove(qint64 id)
 {
+    TRY(noteAffected(m_database, "snapshot", ObjectChange::Deleted, u"id = ?"_s, {id}));
     TRY(m_database.execute(u"DELETE FROM dashboard_snapshot WHERE id = ?"_s, {id}));
     return {};
 }
