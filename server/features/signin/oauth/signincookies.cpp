@@ -70,7 +70,8 @@ void SignInCookies::setAttempt(Response &response, const Request &request, const
 {
     constexpr std::size_t maxEarlierBytes = 4'096; // proxies commonly limit a header to 8 KiB
     std::vector<std::string_view> earlier; // browsers send the oldest first
-    for (std::string_view rest = request.header("cookie"); !rest.empty();) {
+    const std::string sent = request.headerList("cookie");
+    for (std::string_view rest = sent; !rest.empty();) {
         if (const std::string_view cookie = trimmed(takeUntil(rest, ';')); cookie.starts_with(attemptCookiePrefix))
             earlier.push_back(cookie);
     }
