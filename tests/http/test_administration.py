@@ -144,13 +144,15 @@ def test_usage_of_a_folder_covers_its_dashboards_at_any_depth(node, admin):
     admin("POST", "dashboards/uid/played/public-dashboards", {"isEnabled": True})
     for name, uid in [("Wall", "played"), ("Other", "another")]:
         admin("POST", "playlists", {"name": name, "interval": "1m", "items": [{"type": "dashboard_by_uid", "value": uid}]})
-    link, playlist = {"kind": "publicLinks", "count": 1, "titles": ["Played"]}, {"kind": "playlists", "count": 1, "titles": ["Wall"]}
-    assert admin("GET", "folders/top/usage") == admin("GET", "dashboards/uid/played/usage") == {"uses": [link, playlist]}
+    assert admin("GET", "folders/top/usage") == admin("GET", "dashboards/uid/played/usage")
+    playlist, link = admin("GET", "folders/top/usage")["uses"]
+    assert link.items() >= {"kind": "publicLinks", "count": 1, "titles": ["Played"], "label": "Public links"}.items()
+    assert playlist.items() >= {"kind": "playlists", "count": 1, "titles": ["Wall"]}.items()
 
     user, herself = add_user(admin, "deletes")["id"], node.api("deletes", PASSWORD)
     assert herself("GET", "/api/folders/top/usage").status_code == 403
     admin("POST", f"access-control/folders/top/users/{user}", {"permission": "Edit"})
-    assert herself("GET", "/api/folders/top/usage").json()["uses"] == [{**link, "titles": []}, playlist]
+    assert herself("GET", "/api/folders/top/usage").json()["uses"] == [playlist, {**link, "titles": []}]
 
 
 def test_ids_of_another_organisation_are_treated_as_missing(node, admin):

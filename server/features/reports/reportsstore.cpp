@@ -166,8 +166,14 @@ Result<void> ReportsStore::changeWaitingRecipients(qint64 id, const std::functio
 {
     const auto runs = TRY(m_database.select(u"SELECT nkey, payload FROM report_outbox WHERE integration_uid = ? AND finished_at IS NULL"_s,
                                             {QString::number(id)}, [](const Row &row) { return std::pair(row.text(0), row.text(1)); }));
-    for (const auto &[key, recipients] : runs)
-        TRY(m_database.execute(u"UPDATE report_outbox SET payload = ? WHERE nkey = ?"_s, {edit(recipients), key}));
+    for (const auto &[key, recipients] : runs) {
+        if (const QString remaining = edit(recipients); !remaining.isEmpty()) {
+            TRY(m_database.execute(u"UPDATE report_outbox SET payload = ? WHERE nkey = ?"_s, {remaining, key}));
+        } else {
+            TRY(m_database.execute(u"DELETE FROM report_attempt WHERE nkey = ?"_s, {key}));
+            TRY(m_database.execute(u"DELETE FROM report_outbox WHERE nkey = ?"_s, {key}));
+        }
+    }
     return {};
 }
 

@@ -53,7 +53,7 @@ public:
     Result<bool> update(const StoredReport &report);
     /// Advances the next run time of @p report to @p next. Returns false if another node or an edit changed it first.
     Result<bool> advance(const StoredReport &report, std::optional<qint64> next);
-    /// Applies @p edit to the recipients of each unfinished run.
+    /// Applies @p edit to the recipients of each unfinished run, and deletes the runs that have none left.
     Result<void> changeWaitingRecipients(qint64 id, const std::function<QString(const QString &)> &edit);
     /// Also deletes the report's runs.
     Result<void> remove(qint64 id);

@@ -30,6 +30,10 @@ void PeopleWorker::declareReferences(References &references)
                                                            "identity_group.user_id", "password_reset.user_id", "quota.user_id"});
     references.addDependants({u"members"_s, userText("references.members", u"Members"_s)}, Referent::Organisation,
                              u"SELECT m.org_id AS target, u.login FROM org_user m JOIN user_account u ON u.id = m.user_id"_s);
+    references.addDependants({u"onlyAdmin"_s, userText("references.onlyAdmin", u"Organisations without another Admin"_s)}, Referent::User,
+                             u"SELECT MIN(u.id) AS target, o.name FROM org o JOIN org_user m ON m.org_id = o.id"
+                             " JOIN user_account u ON u.id = m.user_id WHERE o.id = ? AND m.role = 'Admin'"
+                             " AND u.is_service_account = 0 GROUP BY o.name HAVING COUNT(*) = 1"_s);
     references.addCallers(std::bind_front(enabledAccountsOf, std::ref(references.database())));
 }
 
