@@ -20,6 +20,15 @@ struct WindowSize
     double width = 0, height = 0; // pixels
 };
 
+/// What an open page shows, and what has happened since. Without it, variables resolve as when a link is opened.
+struct ShownState
+{
+    int version = 0; // of the dashboard; `variables` is ignored for any other
+    std::map<std::string, std::vector<std::string>> variables; // values that the user did not select, which stay while they are valid
+    std::vector<std::string> changed; // variables with a new value: those that depend on them take a valid option
+    bool timeChanged = false; // a refresh or another range: variables that refresh on time range change take a valid option
+};
+
 struct ViewRequest
 {
     std::string from, to;
@@ -36,10 +45,11 @@ struct ViewRequest
     std::string reveal; // a panel (`7`) or clone (`7-2`) whose enclosing schema v2 rows and tabs are opened
     bool everyTab = false; // lay out all tabs as rows, one below the other
     bool inspect = false;
-    bool panelsOnly = false; // omit the dashboard and variable lines, for a refresh or a later part of the same page
+    bool panelsOnly = false; // omit the dashboard and variable lines, which say what the panels were computed for
     bool reuse = false; // for previews: reuse the results of earlier queries over the same range
     std::optional<std::int64_t> now; // with `reuse`: a fixed "now", so that relative times do not move
     bool stages = false; // for previews: include the data before and after each transformation
+    std::optional<ShownState> shown{};
 };
 
 struct RawRange
@@ -84,6 +94,7 @@ struct Placed
     std::optional<PlacedAutoGrid> autoGrid{}; // how a row or tab arranges its panels
     bool fillScreen = false;
     std::optional<bool> shownWithData{}; // the panel is shown only if it has data, or only if it has none
+    std::vector<std::string> repeatValues{}; // identify a clone, outermost repeat first; withheld from visitors
 };
 
 struct DashboardFolder
@@ -127,6 +138,7 @@ struct DashboardLine
     bool canEdit = false, starred = false;
     std::optional<std::int64_t> staleSince; // set if the database is unavailable and this is the node's cached copy
     std::optional<SnapshotFacts> snapshot;
+    std::optional<std::int64_t> orgId{}; // 0 for visitors; absent from nodes that ignore ViewRequest::shown
 };
 
 struct VariableChoice
@@ -149,6 +161,7 @@ struct VariableLine
     std::vector<VariableOption> options;
     std::optional<std::size_t> more; // number of omitted options
     UserText error;
+    bool reset = false; // a requested value is no longer an option, so `current` replaces the selection
 };
 
 struct PanelLine
@@ -207,6 +220,10 @@ template<>
 inline constexpr auto members<view::WindowSize> =
     MemberList{member("width", &view::WindowSize::width), member("height", &view::WindowSize::height)};
 template<>
+inline constexpr auto members<view::ShownState> =
+    MemberList{sparse("version", &view::ShownState::version), sparse("variables", &view::ShownState::variables),
+               sparse("changed", &view::ShownState::changed), sparse("timeChanged", &view::ShownState::timeChanged)};
+template<>
 inline constexpr auto members<view::ViewRequest> = MemberList{member("from", &view::ViewRequest::from),
                                                               member("to", &view::ViewRequest::to),
                                                               sparse("timezone", &view::ViewRequest::timezone),
@@ -225,6 +242,7 @@ inline constexpr auto members<view::ViewRequest> = MemberList{member("from", &vi
                                                               sparse("reuse", &view::ViewRequest::reuse),
                                                               sparse("stages", &view::ViewRequest::stages),
                                                               sparse("panelsOnly", &view::ViewRequest::panelsOnly),
+                                                              member("shown", &view::ViewRequest::shown),
                                                               member("now", &view::ViewRequest::now)};
 template<>
 inline constexpr auto members<view::RawRange> = MemberList{member("from", &view::RawRange::from), member("to", &view::RawRange::to)};
@@ -247,6 +265,7 @@ inline constexpr auto members<view::PlacedAutoGrid> =
 template<>
 inline constexpr auto members<view::Placed> = MemberList{member("id", &view::Placed::id),
                                                          member("repeatIndex", &view::Placed::repeatIndex),
+                                                         sparse("repeatValues", &view::Placed::repeatValues),
                                                          member("type", &view::Placed::type),
                                                          member("title", &view::Placed::title),
                                                          member("x", &view::Placed::x),
@@ -274,6 +293,7 @@ template<>
 inline constexpr auto members<view::DashboardLine> = MemberList{member("kind", &view::DashboardLine::kind, "dashboard"),
                                                                 member("uid", &view::DashboardLine::uid),
                                                                 member("version", &view::DashboardLine::version),
+                                                                member("orgId", &view::DashboardLine::orgId),
                                                                 member("title", &view::DashboardLine::title),
                                                                 member("tags", &view::DashboardLine::tags),
                                                                 sparse("description", &view::DashboardLine::description),
@@ -315,6 +335,7 @@ inline constexpr auto members<view::VariableLine> =
                sparse("multi", &view::VariableLine::multi),
                sparse("includeAll", &view::VariableLine::includeAll),
                member("current", &view::VariableLine::current),
+               sparse("reset", &view::VariableLine::reset),
                member("options", &view::VariableLine::options),
                member("more", &view::VariableLine::more),
                sparse("error", &view::VariableLine::error)};

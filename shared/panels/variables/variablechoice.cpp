@@ -88,19 +88,26 @@ VariableChoice requestedChoice(const VariableModel &variable, const Options &opt
     return choice;
 }
 
-VariableChoice savedChoice(const VariableModel &variable, const Options &options)
+VariableChoice choiceAmong(const VariableModel &variable, const Options &options, const std::vector<std::string> &values)
 {
-    if (asksForAll(variable, variable.currentValues, options))
+    if (asksForAll(variable, values, options))
         return allOf();
     VariableChoice choice;
-    ChoiceGathering gathering(options, variable.currentValues.size());
-    for (const std::string &value : variable.currentValues) {
+    ChoiceGathering gathering(options, values.size());
+    for (const std::string &value : values) {
         if (const VariableOption *option = gathering.find(value))
             gathering.append(choice, *option);
         if (!variable.multi && !choice.values.empty())
             break;
     }
-    return choice;
+    if (!choice.values.empty())
+        return choice;
+    if (variable.includeAll)
+        return allOf();
+    if (options.empty())
+        return {{""}, {"None"}, false, true};
+    const VariableOption &usual = variable.kind == VariableKind::Switch ? options.back() : options.front(); // a switch is off
+    return {{usual.value}, {usual.text}, false, true};
 }
 
 /// Of variables whose value is free: text boxes and constants.
@@ -160,15 +167,12 @@ VariableChoice choose(const VariableModel &variable, const Options &options, con
         if (!choice.values.empty())
             return choice;
     }
-    VariableChoice choice = savedChoice(variable, options);
-    if (!choice.values.empty())
-        return choice;
-    if (variable.includeAll)
-        return allOf();
-    if (options.empty())
-        return {{""}, {"None"}, false, true};
-    const VariableOption &usual = variable.kind == VariableKind::Switch ? options.back() : options.front(); // a switch is off
-    return {{usual.value}, {usual.text}, false, true};
+    return choiceAmong(variable, options, variable.currentValues);
+}
+
+VariableChoice validChoice(const VariableModel &variable, const Options &options, const VariableChoice &choice)
+{
+    return choiceAmong(variable, options, choice.values);
 }
 
 ScopeValue scopeValueOf(const VariableModel &variable, const VariableChoice &choice, const Options &options)

@@ -28,6 +28,10 @@ struct VariableChoice
 [[nodiscard]] VariableChoice choose(const VariableModel &variable, const std::vector<VariableOption> &options,
                                     const std::optional<std::vector<std::string>> &requested);
 
+/// The part of @p choice that is among @p options. If there is none: All if the variable has it, else the first option.
+[[nodiscard]] VariableChoice validChoice(const VariableModel &variable, const std::vector<VariableOption> &options,
+                                         const VariableChoice &choice);
+
 /// How the choice stands in text. All is the dashboard's own text for it, or every option.
 [[nodiscard]] ScopeValue scopeValueOf(const VariableModel &variable, const VariableChoice &choice, const std::vector<VariableOption> &options);
 

@@ -310,6 +310,25 @@ std::optional<std::vector<std::string>> VariableResolver::requestedOf(const Vari
     return values;
 }
 
+/// A value that is not an option stays only until a variable that it depends on changes, or until it refreshes with the time range.
+void VariableResolver::revalidate(std::size_t index)
+{
+    const VariableModel &variable = m_dashboard->variables[index];
+    ResolvedVariable &resolved = m_resolved[index];
+    resolved.hasChanged = std::ranges::count(m_context.changed, variable.key) > 0;
+    const bool isQuery = variable.kind == VariableKind::Query;
+    const bool followsTime =
+        isQuery && m_context.hasTimeChanged && variable.refresh == VariableModel::Refresh::OnTimeRange && !resolved.hasChanged;
+    if (!followsTime && std::ranges::none_of(m_dependencies[index], [this](std::size_t other) { return m_resolved[other].hasChanged; }))
+        return;
+    if (resolved.state == ResolvedVariable::State::Ready && (isQuery || variable.kind == VariableKind::Custom)) {
+        VariableChoice valid = validChoice(variable, resolved.options, resolved.choice);
+        resolved.isReset = valid.values != resolved.choice.values;
+        resolved.choice = std::move(valid);
+    }
+    resolved.hasChanged = resolved.hasChanged || resolved.choice.all || requestedOf(variable) != resolved.choice.values;
+}
+
 /// Gives the variable its options and its value. Without options by an error, the saved value stays in use.
 void VariableResolver::settle(std::size_t index, Result<std::vector<VariableOption>> options)
 {
@@ -323,6 +342,7 @@ void VariableResolver::settle(std::size_t index, Result<std::vector<VariableOpti
     resolved.options = withStaticOptions(std::move(resolved.options), variable);
     const std::vector<VariableOption> known = options ? resolved.options : withStaticOptions(savedOptions(variable), variable);
     resolved.choice = choose(variable, known, requestedOf(variable));
+    revalidate(index);
     resolved.choice.trusted = resolved.choice.trusted && !repeatsTyped(variable, resolved.choice);
     ScopeValue value = scopeValueOf(variable, resolved.choice, known);
     value.trusted = value.trusted || m_context.mayQuery;

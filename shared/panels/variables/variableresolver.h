@@ -19,6 +19,8 @@ struct VariableContext
     TimeRange range;
     bool mayQuery = false; // the viewer may send query text: what he types is trusted
     const Scope *builtIns = nullptr; // outlives the resolver
+    std::vector<std::string> changed{}; // variables that have a new value on an open page
+    bool hasTimeChanged = false; // an open page refreshes, or has another range
 };
 
 /// A variable on its way to a value.
@@ -29,6 +31,8 @@ struct ResolvedVariable
     std::vector<VariableOption> options;
     VariableChoice choice;
     UserText error; // of Failed, as a sentence
+    bool isReset = false; // a requested value was dropped, because it is no longer an option
+    bool hasChanged = false; // its value may differ from the one that the page shows
 
     [[nodiscard]] bool isDone() const { return state == State::Ready || state == State::Failed; }
 };
@@ -79,6 +83,7 @@ private:
     [[nodiscard]] Result<VariableQuestion> questionOf(std::size_t index) const;
     [[nodiscard]] bool repeatsTyped(const VariableModel &variable, const VariableChoice &choice) const;
     [[nodiscard]] std::optional<std::vector<std::string>> requestedOf(const VariableModel &variable) const;
+    void revalidate(std::size_t index);
     void settle(std::size_t index, Result<std::vector<VariableOption>> options);
     [[nodiscard]] std::string automaticInterval(const VariableModel &variable) const;
 

@@ -214,6 +214,8 @@ Result<PanelsService::Prepared> PanelsService::prepare(const Principal &caller, 
         return tl::unexpected(sources.error());
     const QString orgName = loaded.dashboard->namesOrganisation ? m_parts.sources.organisationName(caller.orgId) : QString();
     auto missing = addStandInsOf(loaded, *sources);
+    if (request.shownVersion == loaded.stored.version) // another version may have other defaults
+        request.variables.merge(request.shownVariables);
     ViewSubject subject{caller,
                         std::move(loaded.stored),
                         std::move(loaded.dashboard),

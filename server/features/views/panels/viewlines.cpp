@@ -22,7 +22,7 @@ std::int64_t millisOf(TimePoint time)
     return time.time_since_epoch().count();
 }
 
-view::Placed placed(const PanelInstance &instance, const std::string &title)
+view::Placed placed(const PanelInstance &instance, const std::string &title, bool namesVariables)
 {
     const PanelModel &panel = *instance.panel;
     view::Placed place{panel.id,        instance.repeatIndex, panel.type,      title,
@@ -41,6 +41,10 @@ view::Placed placed(const PanelInstance &instance, const std::string &title)
         place.autoGrid = {panel.autoGrid->columns, panel.autoGrid->minWidth, panel.autoGrid->rowHeight};
     place.fillScreen = panel.fillsScreen;
     place.shownWithData = instance.shownWithData;
+    if (namesVariables) {
+        for (const auto &[name, value] : instance.scoped)
+            place.repeatValues.insert(place.repeatValues.end(), value.values.begin(), value.values.end());
+    }
     return place;
 }
 
@@ -90,6 +94,7 @@ std::string dashboardLine(const DashboardModel &model, const DashboardHead &head
     view::DashboardLine line;
     line.uid = head.uid;
     line.version = head.version;
+    line.orgId = head.orgId;
     line.title = head.title;
     line.tags = model.tags;
     line.description = model.description;
@@ -113,7 +118,7 @@ std::string dashboardLine(const DashboardModel &model, const DashboardHead &head
     }
     line.sections = model.hasSections;
     for (std::size_t i = 0; i < layout.instances.size(); ++i)
-        line.layout.push_back(placed(layout.instances[i], titles[i]));
+        line.layout.push_back(placed(layout.instances[i], titles[i], head.namesVariables));
     for (const auto *notices : {&model.notices, &layout.notices}) {
         for (const UserText &text : *notices)
             line.notices.push_back({"warning", text});
@@ -146,6 +151,7 @@ std::string variableLine(const VariableModel &variable, const ResolvedVariable &
         line.options.push_back({resolved.options[i].text, resolved.options[i].value});
     if (resolved.options.size() > mostOptions)
         line.more = resolved.options.size() - mostOptions;
+    line.reset = resolved.isReset;
     line.error = resolved.error;
     return lineOf(line);
 }

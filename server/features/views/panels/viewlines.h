@@ -33,6 +33,7 @@ struct DashboardHead
     std::vector<MissingSource> missingSources;
     bool namesVariables = true;
     std::optional<TimePoint> snapshotTakenAt{};
+    qint64 orgId = 0;
 };
 
 struct EncodedPanel

@@ -1,6 +1,7 @@
 #include "features/views/panels/viewrequest.h"
 
 #include "base/timezone.h"
+#include "base/try.h"
 #include "panels/sectionlayout.h"
 
 #include <algorithm>
@@ -65,10 +66,10 @@ Result<void> readPanels(const JsonValue &json, ViewRequest &request)
     return {};
 }
 
-void readVariables(const JsonValue &json, ViewRequest &request)
+void readVariables(const JsonValue &json, std::map<std::string, std::vector<std::string>> &variables)
 {
     for (const auto &[name, value] : json.members()) {
-        auto &values = request.variables[std::string(name)];
+        auto &values = variables[std::string(name)];
         if (value.isString())
             values.emplace_back(value.string());
         for (const JsonValue &element : value.elements())
@@ -76,12 +77,28 @@ void readVariables(const JsonValue &json, ViewRequest &request)
     }
 }
 
+Result<void> readShownState(const JsonValue &json, ViewRequest &request)
+{
+    if (json.isNull())
+        return {};
+    if (!json.isObject())
+        return wrong(u"shown"_s, json, userText("expected.object", u"an object"_s));
+    if (!json["changed"].isNull() && !json["changed"].isArray())
+        return wrong(u"shown.changed"_s, json["changed"], userText("expected.list", u"a list"_s));
+    request.shownVersion = json["version"].integer();
+    readVariables(json["variables"], request.shownVariables);
+    for (const JsonValue &name : json["changed"].elements())
+        request.changedVariables.emplace_back(name.string());
+    request.hasTimeChanged = json["timeChanged"].boolean();
+    return {};
+}
+
 void readTabs(const JsonValue &json, ViewRequest &request)
 {
     for (const auto &[parameter, slug] : json["tabs"].members())
         request.tabs.emplace(parameter, slug.string());
     request.everyTab = json["everyTab"].boolean();
-    const QString panel = QString::fromStdString(textOf(json["reveal"])).remove("panel-"_L1);
+    const QString panel = QString::fromStdString(textOf(json["reveal"])).section(u'$', -1).remove("panel-"_L1).remove("clone-"_L1);
     request.reveal = panel.section(u'-', 0, 0).toLongLong();
     request.revealedClone = panel.section(u'-', 1, 1).toInt();
 }
@@ -116,12 +133,13 @@ Result<ViewRequest> readViewRequest(const JsonValue &json)
     request.weekStart = json["weekStart"].string();
     if (json["window"].isObject())
         request.window = {std::clamp(json["window"]["width"].number(1'000), 100.0, 20'000.0), std::clamp(json["window"]["height"].number(1'000), 100.0, 20'000.0)};
-    readVariables(json["variables"], request);
+    readVariables(json["variables"], request.variables);
     readTabs(json, request);
     if (auto read = readPanels(json["panels"], request); !read)
         return tl::unexpected(read.error());
     if (auto read = readLoadedRange(json, request); !read)
         return tl::unexpected(read.error());
+    TRY(readShownState(json["shown"], request));
     for (const auto &[id, open] : json["rows"].members()) {
         qint64 row = 0;
         if (std::from_chars(id.data(), id.data() + id.size(), row).ec == std::errc{})

@@ -50,6 +50,10 @@ struct ViewRequest
     std::optional<TimePoint> now; // only with reuse
     bool stages = false;
     std::optional<TimeRange> loadedRange; // for variables that refresh only on dashboard load; absent: the present range
+    qint64 shownVersion = 0; // this and the following: see view::ShownState
+    std::map<std::string, std::vector<std::string>> shownVariables;
+    std::vector<std::string> changedVariables;
+    bool hasTimeChanged = false;
 };
 
 /// Fails with InvalidInput that names the member, what it is and what was expected; at most 500 panels.

@@ -15,6 +15,8 @@ Result<ViewRequest> visitorsViewRequestIn(const Request &request)
 {
     return viewRequestIn(request).map([](ViewRequest wanted) {
         wanted.variables.clear();
+        wanted.shownVariables.clear();
+        wanted.changedVariables.clear();
         wanted.reuse = wanted.stages = false;
         wanted.now.reset();
         return wanted;

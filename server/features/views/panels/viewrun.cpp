@@ -44,6 +44,8 @@ ViewRun::ViewRun(const ViewParts &parts, ViewSubject subject, DataSourceList sou
     });
     VariableContext context;
     context.requested = m_subject.request.variables;
+    context.changed = m_subject.request.changedVariables;
+    context.hasTimeChanged = m_subject.request.hasTimeChanged;
     context.sources = m_dataSources;
     context.range = m_subject.range;
     context.mayQuery = m_subject.mayQuery;
@@ -130,10 +132,13 @@ void ViewRun::writeVariables()
     }
 }
 
-/// First at once, then again when all variables are known, if that changed anything.
+/// First at once, then again when all variables are known, if that changed anything. Visitors get no variable lines by which to
+/// tell the two apart, so they get only the final one if the first could replace their layout or lack repeats.
 void ViewRun::writeDashboard()
 {
-    const bool isFirst = m_dashboardLine.empty();
+    const auto isClone = [](const PanelInstance &instance) { return instance.repeatIndex.has_value(); };
+    const bool waits = m_subject.terms.isForVisitor && (m_subject.request.panels || std::ranges::any_of(m_layout.instances, isClone));
+    const bool isFirst = m_dashboardLine.empty() && !waits;
     if (m_subject.request.panelsOnly || !(isFirst || variables().isDone()))
         return;
     std::vector<std::string> titles;
@@ -167,6 +172,7 @@ DashboardHead ViewRun::head()
     head.snapshotTakenAt = m_subject.terms.snapshotTakenAt;
     if (m_subject.terms.isForVisitor)
         return head;
+    head.orgId = m_subject.caller.orgId.value;
     head.links = links();
     head.missingSources = m_subject.missingSources;
     return head;
