@@ -31,6 +31,17 @@ std::vector<view::Annotation> annotationsAt(const DashboardContent &content, con
     return own;
 }
 
+/// Panels of two responses belong together only if this is equal.
+std::string previewLabelsOf(const DashboardContent &content)
+{
+    std::string labels = std::to_string(content.dashboard.version);
+    for (const view::Placed &place : content.dashboard.layout)
+        labels += jsonOf(view::VariableChoice{{std::to_string(place.id), place.repeatIndex ? place.title : ""}, place.repeatValues});
+    for (const auto &[name, variable] : content.variables)
+        labels += jsonOf(variable.current);
+    return labels;
+}
+
 } // namespace
 
 void fetchViews(ClusterClient &client, QObject *context, const QString &uid, view::ViewRequest request,
@@ -135,6 +146,12 @@ void DashboardPreview::loadSeen()
     if (wanted.empty())
         return;
     fetch({.panels = wanted}, [this, cards](const Result<DashboardContent> &content) {
+        if (content && content->problem.isEmpty() && previewLabelsOf(*content) != m_labels) {
+            ++m_requestId;
+            m_bar->showVariables(*content);
+            Q_EMIT loaded(*content);
+            return layOut(*content);
+        }
         for (const auto &[place, guard] : cards) {
             PanelCard *card = guard;
             if (const PanelView *view = content ? content->viewOf(place) : nullptr; view && card)
@@ -180,6 +197,7 @@ void DashboardPreview::layOut(const DashboardContent &content)
 {
     m_panels.clear();
     m_toDraw.clear();
+    m_labels = previewLabelsOf(content);
     auto *canvas = new QWidget;
     for (const view::Placed &place : content.dashboard.layout) {
         if (place.type == "row") {

@@ -77,6 +77,7 @@ private:
     QString m_uid;
     int m_version = 0; // last requested version
     std::map<std::string, bool> m_openRows;
+    std::string m_labels; // what the panels on the canvas were computed for
     QWidget *m_canvas = nullptr;
     std::vector<Shown> m_panels;
     std::vector<ToDraw> m_toDraw;

@@ -61,6 +61,7 @@ PreviewBar::PreviewBar(QWidget *parent) : QWidget(parent), m_grid(new QGridLayou
 void PreviewBar::forgetVariables()
 {
     m_values.clear();
+    m_shown = {};
     removeFields();
 }
 
@@ -71,8 +72,21 @@ void PreviewBar::removeFields()
     m_names.clear();
 }
 
+void PreviewBar::rememberValues(const DashboardContent &content)
+{
+    m_shown = {};
+    m_shown.version = content.dashboard.version;
+    for (const auto &[name, variable] : content.variables) {
+        if (variable.reset)
+            m_values.erase(name);
+        if ((variable.type == "query" || variable.type == "custom") && !variable.options.empty())
+            m_shown.variables[name] = variable.current.value;
+    }
+}
+
 void PreviewBar::showVariables(const DashboardContent &content)
 {
+    rememberValues(content);
     constexpr std::size_t maxFields = 14;
     std::vector<std::string> names;
     for (const std::string &name : content.dashboard.variables) {
@@ -111,6 +125,7 @@ void PreviewBar::addField(const view::VariableLine &variable)
         if (!field->currentData().isValid() && !field->isEditable())
             return; // this item represents the saved multi-value selection
         m_values[name] = {(field->currentData().isValid() ? field->currentData().toString() : field->currentText()).toStdString()};
+        m_shown.changed.push_back(name);
         Q_EMIT chosen();
     });
 }
@@ -120,6 +135,8 @@ void PreviewBar::fill(view::ViewRequest &request) const
     request.from = m_range->currentData().toString().toStdString();
     request.to = request.from.empty() ? "" : "now";
     request.variables = m_values;
+    request.shown = m_shown;
+    request.shown->timeChanged = !request.panels && m_shown.changed.empty();
 }
 
 } // namespace mdash::console

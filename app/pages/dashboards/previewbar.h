@@ -28,6 +28,7 @@ Q_SIGNALS:
 
 private:
     void removeFields();
+    void rememberValues(const DashboardContent &content);
     void addField(const view::VariableLine &variable);
 
     QGridLayout *m_grid;
@@ -35,6 +36,7 @@ private:
     std::vector<std::string> m_names;
     std::vector<QComboBox *> m_fields; // in the order of m_names
     std::map<std::string, std::vector<std::string>> m_values;
+    view::ShownState m_shown;
 };
 
 } // namespace mdash::console
