@@ -74,6 +74,17 @@ describe('scheduled reports', () => {
     await checkAppearance('history')
   })
 
+  it('mark a run with failed panels', async () => {
+    await page.route('**/api/reports/*/history', async (route) => {
+      const { runs } = await (await route.fetch()).json()
+      await route.fulfill({ json: { runs: [{ ...runs[0], state: 'incomplete', error: 'Failed panels: Disk usage.' }] } })
+    })
+    await page.reload()
+    await seen('Sent with failed panels')
+    await seen('Failed panels: Disk usage.')
+    await page.unrouteAll({ behavior: 'wait' })
+  })
+
   it('stay paused when edited, and can be deleted', async () => {
     await choose('Pause')
     await seen('Paused')
