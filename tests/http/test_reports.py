@@ -188,6 +188,7 @@ def test_failed_panels_are_retried_then_marked_without_the_reason_for_administra
     job = {"name": "job", "type": "query", "datasource": {"uid": "down"}, "query": "label_values(job)", "refresh": 1}
     save("broken", [job], Good=[good], Half=[good, bad], Lost=[bad])
     save("repaired", Lost=[bad])
+    scheduled = create(api, "broken", schedule=hourly_from(2))
     broken, repaired = create(api, "broken"), create(api, "repaired")
     assert send_now(api, broken).ok and send_now(api, repaired).ok
     assert run_in_state(api, repaired, "retrying")["error"].startswith("Failed panels: Lost.")
@@ -195,6 +196,8 @@ def test_failed_panels_are_retried_then_marked_without_the_reason_for_administra
     assert "error" not in run_in_state(api, repaired, "sent")
     run = run_in_state(api, broken, "incomplete", 90)
     assert run["attempts"] == 3 and run["error"].startswith("Failed panels: $job, Half, Lost.")
+    wait_until(lambda: any(each["attempts"] >= 3 and each["state"] == "retrying" for each in history(api, scheduled)), 60, "a third retry")
+    assert api("DELETE", f"/api/reports/{scheduled}").ok
     whole, marked = sorted(mailbox.messages, key=lambda message: message["Subject"])
     assert (whole["Subject"], marked["Subject"]) == ("Report repaired", "[Incomplete] Report broken")
     assert all("could not be loaded for: $job, Half, Lost." in body for body in (text_of(marked), html_of(marked)))

@@ -99,6 +99,14 @@ Result<qint64> ReportRunsStore::countRequested(qint64 reportId)
         .map([](std::optional<qint64> count) { return count.value_or(0); });
 }
 
+Result<bool> ReportRunsStore::isScheduled(const std::string &runId)
+{
+    return m_database
+        .selectOne(u"SELECT decided_by FROM report_outbox WHERE nkey = ?"_s, {SqlValue::text(runId)},
+                   [](const Row &row) { return row.text(0).isEmpty(); })
+        .map([](std::optional<bool> found) { return found.value_or(false); });
+}
+
 Result<std::vector<ReportRun>> ReportRunsStore::list(qint64 reportId, int limit)
 {
     constexpr int nodeIdLength = 36; // an owner is "node id/incarnation"

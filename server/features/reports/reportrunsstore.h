@@ -23,6 +23,7 @@ public:
     Result<QString> queue(const StoredReport &report, const NewReportRun &run);
     /// Counts the manually requested runs that have not finished.
     [[nodiscard]] Result<qint64> countRequested(qint64 reportId);
+    [[nodiscard]] Result<bool> isScheduled(const std::string &runId);
     /// Newest first.
     [[nodiscard]] Result<std::vector<ReportRun>> list(qint64 reportId, int limit);
 

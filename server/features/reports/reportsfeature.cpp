@@ -18,7 +18,8 @@ namespace {
 
 constexpr int ticksBetweenReportPolls = 2;
 constexpr int pollsBeforeTakeOver = 5; // after a database outage, lets the other nodes record their deliveries first
-constexpr int attemptsWithFailedPanels = 3; // the last of them sends the report as it is
+/// The attempt that sends a report despite failed panels: after 75 s, or after 15 s if a user is waiting for it.
+constexpr int lastScheduledAttempt = 5, lastRequestedAttempt = 3;
 
 ViewRequest reportView(const StoredReport &report, const ClaimedNotification &run)
 {
@@ -124,8 +125,10 @@ void ReportsWorker::compose(const ClaimedNotification &run, std::shared_ptr<cons
     if (!viewer)
         return done(tl::unexpected(viewer.error()));
     const Language language = m_rendering.languages.of(viewer->orgId, viewer->userId);
+    const bool isScheduled = ReportRunsStore(m_database).isScheduled(run.idempotencyKey).value_or(true);
+    const bool mayRetry = run.fence < (isScheduled ? lastScheduledAttempt : lastRequestedAttempt);
     const auto failed = std::make_shared<FailedPanels>();
-    const auto checkView = [failed, mayRetry = run.fence < attemptsWithFailedPanels](std::string_view lines) -> Result<void> {
+    const auto checkView = [failed, mayRetry](std::string_view lines) -> Result<void> {
         *failed = TRY(failedPanelsIn(lines));
         if (mayRetry && failed->mayRecover)
             return fail(ErrorCode::BadGateway, failed->summary());
