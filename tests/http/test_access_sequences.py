@@ -66,16 +66,16 @@ class Sequence:
     def sign_in(self, user):
         method = self.random.choice(["ldap", "oauth", "jwt"])
         role, groups = user.entry if method == "ldap" else self.claims()
+        if method == "jwt" and not role:  # its refusals are applied only once a minute, so their groups must not differ
+            groups = frozenset()
         claims = account(user.login, role=role, groups=sorted(map(group_dn, groups)))
         if method == "ldap":
             visitor = Visitor(self.node)
             visitor.request("POST", "/login", json={"user": user.login, "password": password_of(user.login)})
         elif method == "oauth":
             visitor = self.provider.sign_in(self.node, claims)
-        elif role or user.role != "None":  # a JWT's refusal is not applied twice in a row
-            visitor = bearer(self.node, claims)
         else:
-            return
+            visitor = bearer(self.node, claims)
         is_admitted = user.signs_in(method, role, groups)
         assert visitor.is_signed_in() == is_admitted
         if is_admitted and method != "jwt":

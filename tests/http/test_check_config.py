@@ -63,7 +63,7 @@ def test_a_configuration_that_loses_nothing_is_valid(make_node, ini, note):
     (GENERIC + "tls_client_ca = gone.pem", "tls_client_ca: expected a readable file"),
     (PROXY, "Add this line to [auth.proxy]"),
     (PROXY + "whitelist = proxy.example.org", "expected networks"),
-    (PROXY + "whitelist = ::1\nheaders = Rolle:X-Role", "got Rolle:X-Role"),
+    (PROXY + "whitelist = ::1\nheaders = X-Role", "got X-Role"),
     (JWT, "set exactly one of jwk_set_url"),
     (JWT + "key_value = hunter2", "key_value: "),
     (JWT + "expect_claims = iss", "expect_claims: expected a JSON object"),

@@ -72,7 +72,9 @@ def test_the_role_header_leaves_other_organisations_alone(node):
 
 def test_an_unknown_field_is_ignored(node):
     report = Admin(node).start_test("proxy", headers={"X-WEBAUTH-USER": "di", "X-Token": "a-secret"})["report"]
-    assert report["login"] == "di" and "a-secret" not in str(report) and "Token:X-Token is ignored" in node.text()
+    assert report["login"] == "di" and "a-secret" not in str(report)
+    assert "Token:X-Token" in warnings(with_form(node), "proxy-header-ignored")["proxy-header-ignored"]
+    assert "Token:X-Token is ignored" in node.run("check-config").stdout
 
 
 def test_a_quoted_group_is_one_name(node, provider):
@@ -83,7 +85,7 @@ def test_a_quoted_group_is_one_name(node, provider):
 
 
 def test_an_upgraded_database_keeps_its_memberships_and_its_splitting(make_node):
-    node = make_node(**PROXY).start()
+    node = make_node(**proxy_settings(headers="Groups:X-Groups")).start()
     teams = {name: Admin(node).create_team(name, name) for name in ("Finance", "Finance Interns")}
     intern = proxied(node, "intern", groups="staff, Finance Interns")
     assert intern.teams() == proxied(node, "json", groups='["Finance Interns"]').teams() == ["Finance Interns"]
@@ -100,4 +102,4 @@ def test_an_upgraded_database_keeps_its_memberships_and_its_splitting(make_node)
     for separator, expected in (("comma_or_space", "Finance"), ("comma", "Finance Interns")):
         restart(node, {"auth.proxy.groups_separator": separator})
         assert intern.teams() == [expected]
-        warnings(with_form(node))
+    warnings(with_form(node))

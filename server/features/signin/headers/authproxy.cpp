@@ -14,13 +14,9 @@ namespace mdash {
 
 AuthProxy::AuthProxy(MethodSettings settings, OwnFindings &warnings) : m_settings(std::move(settings)), m_groups(m_settings, warnings)
 {
-    const QStringList fields = authProxyFields();
     for (const QString &entry : m_settings.list("headers")) {
-        if (const QString field = entry.section(u':', 0, 0); fields.contains(field))
+        if (const QString field = entry.section(u':', 0, 0); authProxyFields().contains(field))
             m_headers[field.toLower()] = entry.section(u':', 1).toLower().toStdString();
-        else if (m_isUsable)
-            qWarning().noquote() << u"[auth.proxy] headers: %1 is ignored; expected one of the fields %2"_s.arg(entry,
-                                                                                                                fields.join(u", "_s));
     }
     m_headers[u"user"_s] = m_userHeader;
     for (const QString &entry : m_settings.list("whitelist")) {

@@ -1,6 +1,7 @@
 #include "features/signin/settings/signinwarnings.h"
 
 #include "base/try.h"
+#include "features/identity/people/authproxyheaders.h"
 #include "features/identity/people/organisationsstore.h"
 #include "features/identity/people/usersstore.h"
 #include "features/identity/sessions/administratorsstore.h"
@@ -74,6 +75,17 @@ Finding linkedAdministratorFinding(const QString &login, const QString &provider
             u"Create another local server administrator, name it in [security] admin_user, and review the old account's permissions."_s)};
 }
 
+Finding ignoredProxyHeaderFinding(const QString &entry)
+{
+    return {u"proxy-header-ignored"_s,
+            FindingLevel::Yellow,
+            entry.left(100),
+            {},
+            userText("signInSettings.proxyHeaderIgnored", u"%1 is ignored in [auth.proxy] headers."_s, entry.left(100)),
+            userText("signInSettings.proxyHeaderIgnoredAdvice", u"Remove it, or use one of these fields: %1"_s,
+                     authProxyFields().join(u", "_s))};
+}
+
 } // namespace
 
 SignInAccounts SignInAccounts::assumed(const Settings &file)
@@ -114,6 +126,12 @@ std::vector<SignInWarning> signInWarningsOf(const Settings &file, const SignInSe
             warnings.push_back(
                 {Level::LostFunction, linkedAdministratorFinding(file.text(u"security"_s, u"admin_user"_s), method.provider)});
         canAnyoneSignIn |= method.isUsable() && (method.boolean("allow_sign_up") || method.boolean("auto_sign_up"));
+    }
+    if (const MethodSettings *proxy = settings.usable(u"proxy"_s)) {
+        for (const QString &entry : proxy->list("headers")) {
+            if (!authProxyFields().contains(entry.section(u':', 0, 0)))
+                warnings.push_back({Level::LostFunction, ignoredProxyHeaderFinding(entry)});
+        }
     }
     const SignInPolicy policy = signInPolicyOf(file, settings);
     const bool isAnonymousByDesign = file.boolean(u"auth.anonymous"_s, u"enabled"_s) && policy.methods.empty();
