@@ -16,7 +16,7 @@ namespace {
 Result<void> recordWarnings(NodesStore &store, const ClusterState &state, const std::vector<Finding> &warnings, const QString &self)
 {
     // Such a node does not see these differences, and would record them as resolved after each heartbeat.
-    const bool hasRelease3 = std::ranges::any_of(state.nodes, [](const ClusterNode &node) { return node.isLive() && node.release == 3; });
+    const bool hasRelease3 = hasLiveNodeOfRelease3(state);
     QStringList present;
     for (const Finding &warning : warnings) {
         present.append(warning.id());

@@ -1,6 +1,7 @@
 #include "platform/cluster/mustmatch.h"
 
 #include "base/json.h"
+#include "platform/cluster/nodesettings.h"
 #include "platform/cluster/nodeturnover.h"
 #include "platform/config/comparedsettings.h"
 
@@ -26,9 +27,9 @@ struct SettingOfNodes
 };
 
 /// Ignores the fingerprints of single settings that nodes of schema release 3 send.
-ComparedSettings comparedValuesOf(const ClusterNode &node, const Prints &prints, const QString &published)
+ComparedSettings comparedValuesOf(const ClusterNode &node, const Prints &prints, const ClusterState &state)
 {
-    ComparedSettings values = comparedSettings(published);
+    ComparedSettings values = comparedSettings(state.settings.value(node.id), hasLiveNodeOfRelease3(state));
     for (const QString &name : {secretKeyName(), QString(timeZoneDataName), provisioningFilesName()}) {
         if (prints.contains(name))
             values.insert(name, {prints.value(name), name.section(u'.', -1), true});
@@ -163,7 +164,7 @@ std::vector<Finding> differingSettings(const ClusterState &state)
             strangers.append(node.name);
             continue;
         }
-        const ComparedSettings values = comparedValuesOf(node, prints, state.settings.value(node.id));
+        const ComparedSettings values = comparedValuesOf(node, prints, state);
         for (auto value = values.begin(); value != values.end(); ++value) {
             SettingOfNodes &all = byName[value.key()];
             all.setting = *value;

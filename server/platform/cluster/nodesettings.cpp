@@ -20,6 +20,11 @@ QString settingsFingerprint(const QString &published, const Fingerprints &finger
     return fingerprints.print(u"settings"_s, parts.join(QChar::Null));
 }
 
+bool hasLiveNodeOfRelease3(const ClusterState &state)
+{
+    return std::ranges::any_of(state.nodes, [](const ClusterNode &node) { return node.isLive() && node.release == 3; });
+}
+
 Result<ClusterState> withSettingsToCompare(ClusterState state, NodesStore &store)
 {
     QSet<QString> prints;

@@ -2,6 +2,7 @@
 
 #include "base/duration.h"
 #include "base/json.h"
+#include "platform/config/settinglist.h"
 
 #include <QSet>
 #include <QUrl>
@@ -19,11 +20,6 @@ const SettingKeys &declaredSettingKeys()
     return keys;
 }
 
-QStringList wordsOfSetting(QString value)
-{
-    return value.replace(u',', u' ').simplified().split(u' ', Qt::SkipEmptyParts);
-}
-
 QString joinedAsSet(QStringList values)
 {
     values.sort();
@@ -31,7 +27,7 @@ QString joinedAsSet(QStringList values)
     return values.join(u'\n');
 }
 
-QString comparableSettingValue(const SettingKey &key, const QString &value)
+QString comparableSettingValue(const SettingKey &key, const QString &value, bool ignoresQuotes)
 {
     using enum SettingKey::Type;
     switch (key.type) {
@@ -41,7 +37,7 @@ QString comparableSettingValue(const SettingKey &key, const QString &value)
     case Host: return value.toLower();
     case Url: return QUrl(value.endsWith(u'/') ? value : value + u'/').toString();
     case List:
-    case Networks: return value.contains(u'"') ? wordsOfSetting(value).join(u' ') : joinedAsSet(wordsOfSetting(value));
+    case Networks: return joinedAsSet(splitSettingList(ignoresQuotes ? QString(value).remove(u'"') : value));
     default: return value.trimmed();
     }
 }
@@ -63,7 +59,7 @@ void addSettingSets(ComparedSettings &compared, const JsonValue &published)
     for (const JsonValue &one : published.elements()) {
         const QString section = one["section"].text(), key = one["key"].text(), value = one["value"].text();
         if (section == togglesSection && key == "enable"_L1)
-            sets[section] += wordsOfSetting(value);
+            sets[section] += splitSettingList(value);
         else if (section == togglesSection && value == "true"_L1)
             sets[section] += key;
         else if (section != togglesSection && declaredSettingKeys().isFreeSection(section))
@@ -79,7 +75,7 @@ void addSettingSets(ComparedSettings &compared, const JsonValue &published)
 
 } // namespace
 
-ComparedSettings comparedSettings(const QString &published)
+ComparedSettings comparedSettings(const QString &published, bool ignoresQuotes)
 {
     const auto document = JsonDocument::parse(published.toStdString());
     if (!document)
@@ -93,7 +89,7 @@ ComparedSettings comparedSettings(const QString &published)
         if (!key || key->comparison == SettingKey::Comparison::PerNode || !key->aliasOf.isEmpty() || keys.isFreeSection(section) ||
             (key->isLenient && unusedMethods.contains(section)))
             continue;
-        const QString value = one["print"].text(comparableSettingValue(*key, one["value"].text()));
+        const QString value = one["print"].text(comparableSettingValue(*key, one["value"].text(), ignoresQuotes));
         if (key->key == "enabled"_L1 && value == "false"_L1)
             unusedMethods.insert(section);
         compared.insert(settingName(section, key->key),

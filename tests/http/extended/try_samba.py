@@ -45,7 +45,7 @@ def sync(nodes):
 
 
 def assert_sync_signs_out(nodes, sessions):
-    with LiveSocket.of_person(sessions[0]) as first, LiveSocket.of_person(sessions[1]) as second:
+    with LiveSocket.of_person(sessions[0]) as first, LiveSocket.of_person(sessions[1].at(nodes[0]), nodes[1].url) as second:
         sockets = [first.connect(), second.connect()]
         sync(nodes)
         wait_until(lambda: not any(each.is_signed_in() for each in sessions), SPREAD, "the sessions end")

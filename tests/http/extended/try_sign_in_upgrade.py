@@ -20,10 +20,11 @@ def site():
     with own_database_server(os.environ.get("MD_UPGRADE_DATABASE", "postgres")) as server, Slapd() as directory, OAuthMock() as provider:
         provider.lifetime = 5
         settings = directory.settings() | {"server.drain_delay": "0s", "smtp.password": "secret", "smtp.timeout": "1m"} | provider.settings(
-            role_attribute_path="role", groups_attribute_path="groups", use_refresh_token=True, allowed_groups='staff, "On call"')
+            role_attribute_path="role", groups_attribute_path="groups", use_refresh_token=True)
         with Cluster(server, 2, None, settings, start=False) as cluster:
             for node in cluster.nodes:
                 node.binary = OLD
+                (node.folder / "metrics-dashboard.ini").write_text('[auth.generic_oauth]\nallowed_groups = "staff abroad"\n')
             yield cluster.start(), directory, provider
 
 
@@ -44,7 +45,7 @@ def test_no_one_is_signed_out_or_changed_and_no_setting_seems_to_differ(site):
     for group in ("staff", group_dn("editors")):
         api("POST", f"/api/teams/{team}/groups", json={"groupId": group}).raise_for_status()
     dns = {login: directory.add_user(login, ["editors"]) for login in ("idle", "mover", "busy")}
-    olga = account("olga", role="Editor", groups=["staff"])
+    olga = account("olga", role="Editor", groups=["staff", "staff abroad"])
     sessions = {login: sign_in(cluster, login) for login in dns} | {"olga": provider.sign_in(cluster, olga)}
     ids = {login: session.user()["id"] for login, session in sessions.items()}
 

@@ -167,6 +167,16 @@ private Q_SLOTS:
         QTEST(keys.join(u' '), "keys");
     }
 
+    void quotesInLists_countUnlessRelease3IsRunning()
+    {
+        ClusterState state = clusterOf({node(u"a"_s), node(u"b"_s)});
+        state.settings = {{u"a"_s, published(u"auth.okta.allowed_groups=On call"_s)},
+                          {u"b"_s, published(u"auth.okta.allowed_groups=\\'On call\\'"_s)}};
+        QCOMPARE(findingsOf(state).size(), 1U);
+        state.nodes[0].release = 3;
+        QVERIFY(differingSettings(state).empty());
+    }
+
     void otherSecretKey_isTheOnlyThingSaidOfANode()
     {
         const auto findings = findingsOf(withOtherRootUrl({node(u"a"_s), node(u"b"_s), node(u"c"_s, "another key altogether")}, u"c"_s));
