@@ -204,7 +204,7 @@ def test_failed_panels_are_retried_then_marked_without_the_reason_for_administra
     assert "4711" in pdf_text(marked) and "127.0.0.1" not in pdf_text(marked) + text_of(marked) + run["error"]
 
 
-def test_a_missing_library_panel_marks_the_report_at_once(api):
+def test_a_panel_that_cannot_recover_marks_the_report_at_once(api):
     save_incomplete_dashboard(api, "lacking")
     number = create(api, "lacking")
     assert send_now(api, number).ok and run_in_state(api, number, "incomplete")["attempts"] == 1

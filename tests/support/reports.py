@@ -18,8 +18,8 @@ def save_dashboard(api, uid, target=None, **more):
 
 
 def save_incomplete_dashboard(api, uid):
-    """Saves a dashboard whose library panel does not exist, which a report does not retry."""
-    panel = {"id": 1, "title": "Disk usage", "gridPos": {"x": 0, "y": 0, "w": 24, "h": 8}, "libraryPanel": {"uid": "gone", "name": "Disk usage"}}
+    """Saves a dashboard whose panel has no type, which a report does not retry."""
+    panel = {"id": 1, "title": "Disk usage", "gridPos": {"x": 0, "y": 0, "w": 24, "h": 8}}
     assert api("POST", "/api/dashboards/db", json={"dashboard": {"uid": uid, "title": f"Board {uid}", "schemaVersion": 39, "panels": [panel]}}).ok
 
 
