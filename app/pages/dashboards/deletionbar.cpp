@@ -113,6 +113,8 @@ void DeletionBar::showImpact()
         if (inside.count > 0)
             messages.append(message.arg(dependantNames(inside).join(u", "_s)));
     }
+    if (!others.empty())
+        messages.append(tr("It is still in use."));
     const QString uses = (dependantsText(others) + u' ' + m_warning).trimmed();
     messages.append(uses.isEmpty() ? tr("Nothing else depends on it.") : uses);
     messages.append(tr("You can restore it from “Recently deleted” for 30 days."));
