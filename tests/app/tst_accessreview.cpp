@@ -85,7 +85,7 @@ private Q_SLOTS:
         on.importFile(file);
         WAIT_TO_SEE(on.page, u"New: 3. Changed: 0. Invitations to send: 2.</b> Users without an invitation: 1."_s);
         WAIT_TO_SEE(on.page, u"2|ana|Ana López|ana@example.org|Editor|Finance|Add user|By e-mail|"_s);
-        QCOMPARE(keyboardFaultsFrom(on.visible<RowsView>()), QStringList());
+        QCOMPARE(keyboardFaultsFrom(on.visible<RowsView>()).join(u"; "_s), QString());
         saveScreenshots(on.window, u"onboarding"_s);
         press(on.page, u"Import users"_s);
         WAIT_TO_SEE(on.page, u"Done.</b> Changes applied: 3."_s);
@@ -141,7 +141,7 @@ private Q_SLOTS:
                                    u"board@example.org|Report recipient|"_s})
             WAIT_TO_SEE(on.page, row);
         auto &view = on.visible<RowsView>(u"Who can see this?"_s);
-        QCOMPARE(keyboardFaultsFrom(view), QStringList());
+        QCOMPARE(keyboardFaultsFrom(view).join(u"; "_s), QString());
         view.setCurrentIndex(view.model()->index(view.model()->rowCount() - 2, 0));
         saveScreenshots(on.window, u"audience"_s);
         filterByKeyboard(view, u"reason:finance leaver"_s);
@@ -171,7 +171,7 @@ private Q_SLOTS:
         press(on.page, u"Offboarding…"_s);
         WAIT_TO_SEE(on.page, u"Board pack|"_s);
         auto &view = on.visible<RowsView>(u"Offboarding"_s);
-        QCOMPARE(keyboardFaultsFrom(view), QStringList());
+        QCOMPARE(keyboardFaultsFrom(view).join(u"; "_s), QString());
         on.visible<QCheckBox>().click();
         WAIT_TO_SEE(on.page, u"|No creator recorded|"_s);
         saveScreenshots(on.window, u"offboarding"_s);

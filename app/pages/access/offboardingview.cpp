@@ -35,7 +35,6 @@ OffboardingView::OffboardingView(ClusterClient &client, const People &people, QW
     m_view->setWideColumn(4);
     m_view->sortByColumn(1, Qt::AscendingOrder);
     m_view->setEmptyText(tr("Nothing is recorded for this user."), u"circle-check"_s);
-    setFocusProxy(m_view);
     auto *bar = new FilterBar(*m_view, tr("Filter by name or kind"), this);
     bar->takeFindKey();
     m_actions = new RowActions(*m_view, *this, [bar](QAction *action) { bar->add(action); });

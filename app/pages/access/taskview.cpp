@@ -3,6 +3,7 @@
 #include "widgets/actionbar.h"
 #include "widgets/card.h"
 #include "widgets/icons.h"
+#include "widgets/rowsview.h"
 
 #include <QAction>
 #include <QKeyEvent>
@@ -27,7 +28,7 @@ void TaskView::present(const QString &title)
     m_title->setText(title);
     setAccessibleName(title);
     Q_EMIT opened();
-    setFocus();
+    findChild<RowsView *>()->setFocus(); // a focus proxy would make Tab skip the controls before the table
 }
 
 QAction *TaskView::addButton(const QString &iconName, const QString &text, const std::function<void()> &run)

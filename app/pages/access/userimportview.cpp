@@ -35,7 +35,6 @@ UserImportView::UserImportView(ClusterClient &client, QWidget *parent)
     view->setAccessibleName(tr("Users in the file"));
     view->setWideColumn(3);
     view->sortByColumn(0, Qt::AscendingOrder);
-    setFocusProxy(view);
     auto *bar = new FilterBar(*view, tr("Filter users"), this);
     bar->takeFindKey();
     body().addWidget(m_summary);
@@ -54,7 +53,9 @@ void UserImportView::addMapping()
         QComboBox *choice = m_columns[field] = new QComboBox(m_mapping);
         choice->setAccessibleName(tr("Column for %1").arg(userFieldText(field)));
         choice->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
-        grid->addWidget(new QLabel(userFieldText(field), m_mapping), row, column, Qt::AlignRight);
+        auto *label = new QLabel(userFieldText(field), m_mapping);
+        label->setIndent(column > 0 ? 12 : 0);
+        grid->addWidget(label, row, column, Qt::AlignRight);
         grid->addWidget(choice, row, column + 1);
         grid->setColumnStretch(column + 1, 1);
         connect(choice, &QComboBox::currentIndexChanged, this, &UserImportView::review);
