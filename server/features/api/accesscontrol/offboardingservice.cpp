@@ -1,6 +1,7 @@
 #include "features/api/accesscontrol/offboardingservice.h"
 
 #include "base/try.h"
+#include "features/identity/sessions/administratorsstore.h"
 #include "model/accessdenied.h"
 #include "platform/storage/affectedobjects.h"
 
@@ -95,7 +96,17 @@ Result<DependantsReport> OffboardingService::dependantsOf(UserId userId, OrgId o
     std::vector<Principal> memberships;
     for (const Organisation &org : orgs)
         memberships.push_back(accountInOrganisation(*user, org.id));
-    return m_references.dependantsOfUser(memberships);
+    DependantsReport report = TRY(m_references.dependantsOfUser(memberships));
+    // The only Admin cannot be removed from an organisation, but their account can be deleted.
+    if (const auto only = std::ranges::find(report.uses, u"onlyAdmin"_s, &Dependants::kind); only != report.uses.end())
+        only->blocksDeletion = orgId.isSet();
+    if (!orgId.isSet() && user->isAdmin) {
+        const UserId other = TRY(AdministratorsStore(m_references.database()).firstOtherThan(userId));
+        if (!other.isSet())
+            report.uses.push_back(
+                {u"onlyServerAdmin"_s, 1, {user->login}, userText("references.onlyServerAdmin", u"The only server administrator"_s), true});
+    }
+    return report;
 }
 
 Result<Principal> OffboardingService::successorOf(const Principal &leaver, UserId id)

@@ -12,10 +12,11 @@ public:
 
     /// The first server administrator by login. Not set if there is none.
     [[nodiscard]] Result<UserId> first();
+    [[nodiscard]] Result<UserId> firstOtherThan(UserId id);
     [[nodiscard]] Result<bool> hasAnyUser();
 
 private:
-    Result<UserId> firstUser(const QString &restOfQuery);
+    Result<UserId> firstUser(const QString &restOfQuery, const SqlValues &values = {});
 
     Database &m_database;
 };
