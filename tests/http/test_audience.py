@@ -1,0 +1,197 @@
+"""Who can see a folder or dashboard. MD_AUDIENCE_SEEDS sets the number of random sequences."""
+import csv
+import io
+import os
+import random
+
+import pytest
+from accessclient import Client, licensed_admin
+from reports import definition
+
+SETTINGS = {"auth.anonymous.enabled": "true", "security.disable_brute_force_login_protection": "true"}
+ROLES = ["None", "Viewer", "Editor", "Admin"]
+
+
+@pytest.fixture(scope="module")
+def admin(module_node, tmp_path_factory):
+    return licensed_admin(module_node, tmp_path_factory, **SETTINGS)
+
+
+def audience(client, path):
+    found = client("GET", f"access-control/{path}/audience")
+    return {(each["kind"], each["name"]): (each["permission"], [found["reasons"][index] for index in each["reasons"]])
+            for each in found["entries"]}
+
+
+@pytest.fixture(scope="module")
+def salaries(admin):
+    """A folder whose own permissions name one team. Returns a member of that team, and all keys."""
+    admin("POST", "folders", {"uid": "salaries", "title": "Salaries"})
+    team = admin("POST", "teams", {"name": "HR"})["teamId"]
+    clerk = admin.add_user("clerk", "Viewer", name="=1+1;@A1")
+    admin("POST", f"teams/{team}/members", {"userId": clerk.id})
+    admin("DELETE", f"teams/{team}/members/1")
+    admin("POST", "folders/salaries/permissions", {"items": [{"teamId": team, "permission": 4}]})
+    for uid in ("pay", "bonus"):
+        admin.save(uid, "salaries")
+        admin("POST", f"access-control/dashboards/{uid}/builtInRoles/Editor", {"permission": "Edit"})
+    admin.add_user("editor", "Editor")
+    admin.add_user("viewer", "Viewer")
+    admin(
+        "POST",
+        "reports",
+        definition("pay", name="Board", recipients="board@example.org", schedule={"frequency": "monthly", "startDate": "2099-01-01T08:00"}),
+    )
+    snapshot = admin.snapshot("pay", "March")
+    key = admin("POST", "auth/keys", {"name": "backup", "role": "Admin"})["key"]
+    return clerk, [admin.publish("pay")["accessToken"], snapshot["key"], snapshot["deleteKey"], key]
+
+
+def test_a_folder_lists_everyone_who_sees_its_contents(admin, salaries):
+    assert audience(admin, "folders/salaries") == {
+        ("user", "admin"): (
+            "Admin",
+            ["Admin of the organisation", editors := 'Edit on the dashboard "pay" and 1 more, granted to the role Editor'],
+        ),
+        ("apiKey", "backup"): ("Admin", ["Admin of the organisation", editors]),
+        ("user", "clerk"): ("Admin", ['Admin on the folder "Salaries", granted to the team "HR"']),
+        ("user", "editor"): ("", [editors]),
+        ("publicLink", "pay"): ("", ['Anyone who has the public link to "pay"']),
+        ("snapshot", "March"): ("", ['Anyone who has the link to this snapshot of "pay"']),
+        ("reportRecipient", "board@example.org"): ("", ['Receives the report "Board"']),
+    }
+    assert {kind for kind, _ in audience(admin, "dashboards/bonus")} == {"user", "apiKey"}
+
+
+def test_the_list_needs_admin_on_the_object_and_recipients_need_an_admin(admin, salaries):
+    path, clerk = "access-control/dashboards/pay/audience", salaries[0]
+    Client(admin.node, "editor")("GET", path, status=403)
+    admin.save("open")
+    clerk("GET", "access-control/dashboards/open/audience", status=403)
+    Client(admin.node, "admin", org=admin("POST", "orgs", {"name": "other"})["orgId"])("GET", path, status=404)
+    for form in ("json", "csv"):
+        text = clerk.send("GET", f"{path}?format={form}").text
+        assert "board@" not in text and "Only an Admin of the organisation" in text
+        assert not [key for key in salaries[1] if key in admin.send("GET", f"{path}?format={form}").text]
+    assert '"xml"' in admin("GET", path + "?format=xml", status=400)["message"]
+
+
+def test_csv_has_the_same_entries_and_no_formulas(admin, salaries):
+    text = admin.send("GET", "access-control/dashboards/pay/audience?format=csv").content.decode("utf-8-sig")
+    rows = {(row["kind"], row["name"]): row for row in csv.DictReader(io.StringIO(text))}
+    assert {key: (row["permission"], row["reasons"].split(" | ")) for key, row in rows.items()} == audience(admin, "dashboards/pay")
+    assert rows["user", "clerk"]["fullName"] == "'=1+1;'@A1"
+
+
+def test_snapshots_of_unknown_dashboards_are_mentioned(admin, salaries):
+    key = admin.snapshot("elsewhere", "Uploaded")["key"]
+    assert "The organisation has 1." in admin("GET", "access-control/dashboards/pay/audience")["notes"][0]
+    admin("DELETE", f"snapshots/{key}")
+
+
+class RandomOrganisation:
+    """Makes random changes. It knows nothing about permissions: real requests give the expected list."""
+
+    def __init__(self, admin, seed):
+        self.admin, self.random, self.prefix = admin, random.Random(seed), f"s{seed}-"
+        self.pick = self.random.choice
+        self.users = [admin.add_user(f"{self.prefix}u{n}", role) for n, role in enumerate(ROLES[:3])]
+        self.teams = [admin("POST", "teams", {"name": f"{self.prefix}t{n}"})["teamId"] for n in range(2)]
+        self.account = admin("POST", "serviceaccounts", {"name": self.prefix + "robot", "role": "Viewer"})
+        token = admin("POST", f"serviceaccounts/{self.account['id']}/tokens", {"name": self.prefix + "token"})["key"]
+        key = admin("POST", "auth/keys", {"name": self.prefix + "key", "role": "Editor"})["key"]
+        self.callers = {("user", user.login): user for user in self.users} | {
+            ("serviceAccount", self.account["login"]): Client(admin.node, token=token),
+            ("apiKey", self.prefix + "key"): Client(admin.node, token=key), ("anonymous", "Viewer"): Client(admin.node)}
+        self.folders, self.dashboards = ([f"{self.prefix}{kind}{n}" for n in range(3)] for kind in "fd")
+        self.parents, self.links = {}, {}
+        for folder, parent, dashboard in zip(self.folders, ["", *self.folders], self.dashboards, strict=False):
+            admin("POST", "folders", {"uid": folder, "title": folder, "parentUid": parent})
+            admin.save(dashboard, folder)
+            self.parents |= {folder: parent, dashboard: folder}
+        admin("POST", f"folders/{self.folders[0]}/permissions", {"items": []})
+
+    def path(self, uid):
+        return ("folders/" if uid in self.folders else "dashboards/") + uid
+
+    def is_within(self, uid, top):
+        return uid == top or (uid != "" and self.is_within(self.parents[uid], top))
+
+    def grant(self):
+        grantee = self.pick([f"users/{self.pick(self.users).id}", f"users/{self.account['id']}", f"teams/{self.pick(self.teams)}",
+                             "builtInRoles/" + self.pick(["Viewer", "Editor"])])
+        path = self.path(self.pick(list(self.parents)))
+        return "POST", f"access-control/{path}/{grantee}", {"permission": self.pick(["", "View", "Edit", "Admin"])}
+
+    def change_account(self):
+        user, team, role = self.pick(self.users), self.pick(self.teams), self.pick(ROLES)
+        return self.random.choices(
+            [
+                ("PATCH", f"org/users/{user.id}", {"role": role}),
+                ("POST", f"teams/{team}/members", {"userId": user.id}),
+                ("POST", f"admin/users/{user.id}/enable"),
+                ("POST", "org/users", {"loginOrEmail": user.login, "role": role}),
+                ("DELETE", f"teams/{team}/members/{user.id}"),
+                ("POST", f"admin/users/{user.id}/disable"),
+                ("DELETE", f"orgs/1/users/{user.id}"),
+                ("PUT", f"admin/users/{user.id}/permissions", {"isGrafanaAdmin": self.pick([True, False])}),
+                ("PATCH", f"serviceaccounts/{self.account['id']}", {"role": role, "isDisabled": self.random.random() < 0.3}),
+            ],
+            [3, 4, 3, 3, 1, 1, 1, 1, 2],
+        )[0]
+
+    def close(self):
+        return "POST", self.path(self.pick(list(self.parents))).replace("dashboards/", "dashboards/uid/") + "/permissions", {"items": []}
+
+    def move(self):
+        uid = self.pick(list(self.parents))
+        parent = self.parents[uid] = self.pick([each for each in ["", *self.folders] if not self.is_within(each, uid)])
+        if uid in self.folders:
+            return "POST", f"folders/{uid}/move", {"parentUid": parent}
+        return "POST", "dashboards/db", {"folderUid": parent, "overwrite": True, "dashboard": {"uid": uid, "title": uid}}
+
+    def share(self):
+        uid = self.pick(self.dashboards)
+        path = f"dashboards/uid/{uid}/public-dashboards"
+        link = self.admin("GET", path) if ("publicLink", uid) in self.links else self.admin.publish(uid)
+        self.links["publicLink", uid] = "public/dashboards/" + link["accessToken"]
+        if ("snapshot", uid) not in self.links:
+            self.links["snapshot", uid] = "snapshots/" + self.admin.snapshot(uid, uid)["key"]
+        elif self.random.random() < 0.3:
+            return "DELETE", self.links["snapshot", uid]
+        return "PATCH", f"{path}/{link['uid']}", {"isEnabled": self.pick([True, False])}
+
+    def change(self):
+        """A change may be refused, such as a grant to a user who has left."""
+        request = self.random.choices([self.grant, self.change_account, self.close, self.move, self.share], [6, 5, 2, 2, 1])[0]()
+        assert self.admin.send(*request).status_code < 500, request
+
+    def permission(self, caller, uid):
+        response = caller.send("GET", self.path(uid).replace("dashboards/", "dashboards/uid/"))
+        if not response.ok:
+            assert response.status_code in (401, 403, 404), response.text
+            return ""
+        flags = response.json().get("meta", response.json())
+        return "Admin" if flags["canAdmin"] else "Edit" if flags["canSave"] else "View"
+
+    def observe(self):
+        seen = {key: {uid: self.permission(caller, uid) for uid in self.parents} for key, caller in self.callers.items()}
+        visitor = self.callers["anonymous", "Viewer"]
+        return seen | {key: {key[1]: "View"} for key, path in self.links.items() if visitor.send("GET", path).ok}
+
+
+@pytest.mark.only_on("sqlite")
+@pytest.mark.parametrize("seed", range(int(os.environ.get("MD_AUDIENCE_SEEDS", "1"))))
+def test_the_list_agrees_with_real_requests(admin, seed):
+    org, outcomes = RandomOrganisation(admin, seed), set()
+    for step in range(25):
+        for _ in range(5):
+            org.change()
+        seen = org.observe()
+        for top in org.parents:
+            expected = {key: on.get(top, "") for key, on in seen.items() if any(on[uid] and org.is_within(uid, top) for uid in on)}
+            listed = audience(admin, org.path(top))
+            assert {key: entry[0] for key, entry in listed.items() if key in org.callers or key in org.links} == expected, (step, top)
+            assert all(any(reason.startswith((permission, "Anyone")) for reason in reasons) for permission, reasons in listed.values())
+            outcomes |= {expected.get(key) for key in org.callers}
+    assert outcomes == {None, "", "View", "Edit", "Admin"}
