@@ -84,7 +84,7 @@ qtTrId("reports.retrying");
 qtTrId("reports.sent");
 //% "Partly sent"
 qtTrId("reports.partial");
-//% "Sent with failed panels"
+//% "Incomplete"
 qtTrId("reports.incomplete");
 //% "Failed"
 qtTrId("reports.failed");

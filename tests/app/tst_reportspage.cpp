@@ -75,10 +75,10 @@ private Q_SLOTS:
     {
         const Started console({.name = u"site"_s, .nodes = {nodeUrl()}}, u"reports"_s);
         auto &page = part<ReportsPage>(shown<MainWindow>(), [](const ReportsPage &) { return true; });
-        WAIT_TO_SEE(page, u"|Sent with failed panels"_s);
+        WAIT_TO_SEE(page, u"|Incomplete"_s);
         auto &reports = part<RowsView>(page, [](const RowsView &each) { return each.isVisible() && each.model()->rowCount() > 0; });
         reports.setCurrentIndex(reports.model()->index(0, 0));
-        WAIT_TO_SEE(page, u"|Sent with failed panels|admin|"_s);
+        WAIT_TO_SEE(page, u"|Incomplete|admin|"_s);
         saveScreenshots(*page.window(), u"reports-incomplete"_s);
     }
 };

@@ -80,7 +80,7 @@ describe('scheduled reports', () => {
       await route.fulfill({ json: { runs: [{ ...runs[0], state: 'incomplete', error: 'Failed panels: Disk usage.' }] } })
     })
     await page.reload()
-    await seen('Sent with failed panels')
+    await seen('Incomplete')
     await seen('Failed panels: Disk usage.')
     await page.unrouteAll({ behavior: 'wait' })
   })

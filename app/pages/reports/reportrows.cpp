@@ -44,7 +44,7 @@ Cell runStateCell(const ReportRun &run)
                                         {u"sending"_s, reportCell(ReportRows::tr("Sending"), State::Info)},
                                         {u"retrying"_s, reportCell(ReportRows::tr("Retrying"), State::Warning)},
                                         {u"sent"_s, reportCell(ReportRows::tr("Sent"), State::Ok)},
-                                        {u"incomplete"_s, reportCell(ReportRows::tr("Sent with failed panels"), State::Warning)},
+                                        {u"incomplete"_s, reportCell(ReportRows::tr("Incomplete"), State::Warning)},
                                         {u"partial"_s, reportCell(ReportRows::tr("Partly sent"), State::Warning)},
                                         {u"failed"_s, reportCell(ReportRows::tr("Failed"), State::Down)}};
     Cell cell = cells.contains(run.state) ? cells.at(run.state) : reportCell(run.state, State::Unknown);
