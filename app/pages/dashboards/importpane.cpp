@@ -78,7 +78,7 @@ ImportPane::ImportPane(ClusterClient &client, Jobs &jobs, QWidget *parent)
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins({});
     layout->addWidget(m_summary);
-    layout->addWidget(area, 1);
+    layout->addWidget(area, 2);
     layout->addWidget(m_view, 3);
     layout->addLayout(buttonRow(m_run, m_close));
     for (const QComboBox *choice : {m_folder, m_onConflict})
@@ -302,10 +302,10 @@ void ImportPane::showSteps()
         const auto brief = [](const QString &text) {
             return Cell{text.size() > 44 ? u'…' + text.right(42) : text, text, State::None, text};
         };
-        rows.push_back(
-            {QString::number(rows.size()), {brief(importOriginText(step)), result, brief(target), {note, {}, State::None, note}}});
+        const QString order = (step.warning.isEmpty() ? u"b "_s : u"a "_s) + target; // rows with a warning come first
+        const Cell origin{brief(importOriginText(step)).text, order, State::None, step.file.name};
+        rows.push_back({QString::number(rows.size()), {origin, result, brief(target), {note, {}, State::None, note}}});
     }
-    std::ranges::rotate(rows, rows.begin() + std::ssize(m_found.files)); // folders and library panels first
     m_rows.setRows(rows);
 }
 
