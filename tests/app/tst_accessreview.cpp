@@ -129,6 +129,13 @@ private Q_SLOTS:
         for (const QString &name : {u"Board pack"_s, u"nightly"_s, u"Payroll"_s})
             WAIT_TO_SEE(on.window, name);
         saveScreenshots(on.window, u"delete-user"_s);
+
+        on.window.visit({.page = u"users"_s, .object = u"admin"_s});
+        for (const QString &action : {u"Delete…"_s, u"Retry"_s}) {
+            press(on.window, action);
+            WAIT_TO_SEE(on.window, u"admin|Delete user|The server would refuse this."_s);
+        }
+        QVERIFY(on.console.cluster->jobs().all().empty());
     }
 
     void theAudienceIsListedFilteredAndSaved()

@@ -34,7 +34,7 @@ std::vector<Column> offboardingColumns()
     return {{u"name"_s, AccessTexts::tr("Name")},
             {u"kind"_s, AccessTexts::tr("Kind")},
             {u"organisation"_s, AccessTexts::tr("Organisation")},
-            {u"owner"_s, AccessTexts::tr("Belongs to")},
+            {u"owner"_s, AccessTexts::tr("User")},
             {u"detail"_s, AccessTexts::tr("Details")}};
 }
 

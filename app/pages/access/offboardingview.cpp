@@ -34,7 +34,7 @@ OffboardingView::OffboardingView(ClusterClient &client, const People &people, QW
     m_view->setAccessibleName(tr("Offboarding"));
     m_view->setWideColumn(4);
     m_view->sortByColumn(1, Qt::AscendingOrder);
-    m_view->setEmptyText(tr("Nothing is recorded for this user."), u"circle-check"_s);
+    m_view->setEmptyText(tr("Nothing is recorded for this user."));
     auto *bar = new FilterBar(*m_view, tr("Filter by name or kind"), this);
     bar->takeFindKey();
     m_actions = new RowActions(*m_view, *this, [bar](QAction *action) { bar->add(action); });
@@ -59,6 +59,7 @@ void OffboardingView::addTransferAction()
 {
     QLineEdit *successor = m_form->addText(tr("New owner"));
     m_form->require(successor, tr("Enter a login or an e-mail address."));
+    m_form->body().insertWidget(1, hintLabel(tr("A transferred token or link still works for anyone who has a copy.")));
     const auto isPossible = [](const QVariantList &rows) {
         return std::ranges::any_of(rows, [](const QVariant &row) { return row.value<OffboardingEntry>().item.canTransfer; });
     };
@@ -93,7 +94,6 @@ void OffboardingView::open(const UserRow &user)
     m_form->finish();
     m_notes->clear();
     m_showsUnknown->setChecked(false);
-    findChild<FilterBar *>()->setText({});
     setFreshness(*m_view, Freshness::Loading);
     showRows();
     showAccount();

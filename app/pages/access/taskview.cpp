@@ -2,6 +2,7 @@
 
 #include "widgets/actionbar.h"
 #include "widgets/card.h"
+#include "widgets/filterbar.h"
 #include "widgets/icons.h"
 #include "widgets/rowsview.h"
 
@@ -27,6 +28,7 @@ void TaskView::present(const QString &title)
 {
     m_title->setText(title);
     setAccessibleName(title);
+    findChild<FilterBar *>()->setText({});
     Q_EMIT opened();
     findChild<RowsView *>()->setFocus(); // a focus proxy would make Tab skip the controls before the table
 }

@@ -9,7 +9,8 @@ namespace mdash::console {
 class ActionBar;
 class Heading;
 
-/// Takes the place of an access page's list for a task that needs the whole page. It must contain a RowsView. Esc closes it.
+/// Takes the place of an access page's list for a task that needs the whole page. It must contain a RowsView and its FilterBar. Esc closes
+/// it.
 class TaskView : public QWidget
 {
     Q_OBJECT
