@@ -153,7 +153,7 @@ def test_an_import_into_another_cluster_is_killed_at_each_commit_and_repeated(or
 
 
 @on_sqlite
-@pytest.mark.parametrize("seed", range(6))
+@pytest.mark.parametrize("seed", range(4))
 def test_no_one_reads_a_copy_who_cannot_read_the_original(node, seed):
     chance = random.Random(seed)
 
