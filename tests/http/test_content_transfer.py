@@ -121,6 +121,14 @@ def test_every_kind_of_reference_to_a_data_source_is_mapped(node):
 
 
 @on_sqlite
+def test_a_dashboard_that_was_stored_with_its_inputs_is_imported(node):
+    source, target = staging(node), staging(node)
+    source.add_dashboard("published", __inputs=[{"name": "DS", "type": "datasource", "pluginId": "testdata"}], panels=[{"datasource": "${DS}"}])
+    imported(target, source.get(EXPORT))
+    assert target.get("/api/dashboards/uid/published")["dashboard"]["panels"] == [{"datasource": {"type": "testdata"}}]
+
+
+@on_sqlite
 def test_dashboards_with_the_same_title_do_not_replace_each_other(node):
     twins = [{"uid": uid, "title": "Twin", "permissions": [], "dashboard": {}} for uid in ("one", "two")]
     assert with_result(imported(staging(node), {"dashboards": twins}, overwrite=True), "failed") == {"two"}

@@ -10,6 +10,7 @@
 #include "features/dashboards/library/libraryreferences.h"
 #include "model/accessdenied.h"
 #include "panels/upgrade/dashboardforms.h"
+#include "panels/upgrade/dashboardupgrades.h"
 #include "platform/crypto/random.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -57,6 +58,17 @@ Result<void> checkImportedFolders(const ContentExport &content)
     for (const ExportedDashboard &dashboard : content.dashboards)
         TRY(requireListed(u"dashboards.folderUid"_s, dashboard.folderUid));
     return {};
+}
+
+/// A provisioned dashboard can still have `__inputs`. Without values, they are resolved as when it is viewed.
+Result<std::string> flatImportedDashboard(const ExportedDashboard &dashboard)
+{
+    const JsonDocument given = TRY(JsonDocument::parse(dashboard.dashboard.text));
+    if (!dashboard.inputs.empty() || !given.root()["__inputs"].exists())
+        return flatDashboard(given.root(), dashboard.dashboard.text);
+    JsonTree resolved(given.root());
+    resolveInputs(resolved);
+    return resolved.json();
 }
 
 class ContentImporter
@@ -254,8 +266,7 @@ private:
 
     Result<void> save(const ExportedDashboard &dashboard, ImportDashboard command, ImportedItem &item)
     {
-        const JsonDocument given = TRY(JsonDocument::parse(dashboard.dashboard.text));
-        const std::string flat = TRY(flatDashboard(given.root(), dashboard.dashboard.text));
+        const std::string flat = TRY(flatImportedDashboard(dashboard));
         // No dashboard has version 0, so one that was created in the meantime is not overwritten.
         const JsonDocument named = TRY(JsonDocument::parse(
             withMembersOfObject(flat, {{"uid", jsonOf(item.importedUid)}, {"title", jsonOf(dashboard.title)}, {"version", "0"}})));
