@@ -115,8 +115,21 @@ part_keycloak() {
         /usr/bin/python3 -B -m pytest -q -rf -p no:cacheprovider tests/http/extended/try_keycloak.py
 }
 
+# Debian's package would start a file server on all interfaces, both now and at each boot.
+install_samba() (
+    policy=/usr/sbin/policy-rc.d
+    if [ ! -e "$policy" ]; then
+        trap 'rm -f "$policy"' EXIT
+        trap 'exit 1' HUP INT TERM
+        printf '#!/bin/sh\nexit 101\n' >"$policy" && chmod +x "$policy" || exit 1
+    fi
+    install_packages samba
+    for service in smbd nmbd samba-ad-dc; do update-rc.d "$service" disable || exit 1; done
+)
+
 part_samba() {
-    install_packages postgresql python3-pytest python3-requests samba samba-ad-provision samba-dsdb-modules samba-vfs-modules
+    [ -x /usr/sbin/samba ] || install_samba || return 1
+    install_packages postgresql python3-pytest python3-requests samba-ad-provision samba-dsdb-modules samba-vfs-modules
     /usr/bin/python3 -B -m pytest -q -rf -p no:cacheprovider tests/http/extended/try_samba.py
 }
 
