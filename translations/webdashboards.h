@@ -78,9 +78,6 @@ qtTrId("notice.somebody");
 //: banner; %1: name of who saved the dashboard that is open
 //% "Changed by %1."
 qtTrId("notice.changedBy");
-//: button in that banner: shows the dashboard as it is now
-//% "Reload"
-qtTrId("notice.reload");
 //: banner; %1: name of who deleted the dashboard that is open
 //% "Deleted by %1."
 qtTrId("notice.deletedBy");

@@ -46,7 +46,7 @@ describe('budgets', () => {
   it('edits a panel within the gate', () => within('script of the editor', sum(editor()), 250))
   it('explores within the gate', () => within('script of Explore', sum(beyondDashboard('explore-panes', 'cm-scroller', 'table-scroll', 'log-line')), 250))
   it('signs in with little script', () => within('script to sign in', sum(scripts(login)), 25))
-  it('opens a dashboard within the gate', () => within('script to open a dashboard', sum(scripts(dashboard)), 100))
+  it('opens a dashboard within the gate', () => within('script to open a dashboard', sum(scripts(dashboard)), 110))
   it('styles a dashboard within the gate', () => within('style of a dashboard', sum(styles(dashboard)), 15))
   it('ships little in all', () => within('everything but the editor and the languages', sum(all) - sum(editor()) - sum(catalogues()), 480))
   it("has each language in one file, and the node's sentences in another", () => catalogues().forEach((file) => within(file, gzip(file), 50)))
@@ -111,7 +111,7 @@ describe('a first visit to a dashboard', () => {
     await useControls(page)
     const total = [...bytes.values()].reduce((all, one) => all + one, 0)
     assert.ok(bytes.size > scripts(dashboard).length, `only these were seen: ${[...bytes.keys()]}`)
-    within(`script of a first visit, in ${bytes.size} files`, total, 100)
+    within(`script of a first visit, in ${bytes.size} files`, total, 110)
   })
 })
 

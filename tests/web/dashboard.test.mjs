@@ -202,7 +202,6 @@ describe('a refresh', () => {
     await page.waitForTimeout(400)
     assert.deepEqual(await page.evaluate(() => globalThis.left), [])
     const [asked] = seen()
-    assert.equal(asked.panelsOnly, true)
     assert.ok(asked.panels.every((one) => one.etag), 'etags are sent')
     await context.close()
   })

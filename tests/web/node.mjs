@@ -23,18 +23,26 @@ export async function startNode({ subPath = '', settings = {} } = {}) {
     MD_SECURITY_ADMIN_PASSWORD: 'admin', MD_SECURITY_PASSWORD_HASHING: 'light', MD_GRAFANA_COM_ENABLED: 'false', ...settings,
   }
   const env = { PATH: process.env.PATH, ...environment }
-  const child = spawn(SERVER, ['serve', '--homepath', data], { env, stdio: ['ignore', 'pipe', 'pipe'] })
-  let log = ''
-  await new Promise((resolve, reject) => {
+  let child, log
+  const start = () => new Promise((resolve, reject) => {
+    child = spawn(SERVER, ['serve', '--homepath', data], { env, stdio: ['ignore', 'pipe', 'pipe'] })
+    log = ''
     const timer = setTimeout(() => reject(new Error(`the node is not ready after ${START_MS} ms:\n${log}`)), START_MS)
     const read = (chunk) => { log += chunk; if (/node is ready/.test(log)) { clearTimeout(timer); resolve() } }
     child.stdout.on('data', read)
     child.stderr.on('data', read)
     child.on('exit', (code) => reject(new Error(`the node ended with ${code}:\n${log}`)))
   })
+  await start()
   return {
     url: `http://127.0.0.1:${port}${subPath}`, log: () => log,
     signal: (name) => child.kill(name),
+    /** Kills the node, awaits `meanwhile`, and starts it with the same port and data. */
+    restart: async (meanwhile) => {
+      await new Promise((resolve) => child.on('exit', resolve).kill('SIGKILL'))
+      await meanwhile()
+      await start()
+    },
     signInCode: () => execFileSync(SERVER, ['admin', 'sign-in-code', '--homepath', data], { env, encoding: 'utf8' }).trim(),
     stop: () => new Promise((resolve) => {
       const ended = () => { rmSync(data, { recursive: true, force: true }); resolve() }

@@ -115,15 +115,13 @@ describe('a new user', () => {
     await context.close()
   })
 
-  it('learns who changed the dashboard that is open', async () => {
+  it('follows a save of the dashboard that is open', async () => {
     const { page, context, errors } = await open(set, '/')
     const save = (title) => context.request.post(`${node.url}/api/dashboards/db`, { data: { dashboard: { uid: 'watched', title, panels: [] }, overwrite: true }, headers: { Origin: new URL(node.url).origin } })
     assert.equal((await save('Watched')).status(), 200)
     await page.goto(`${node.url}/d/watched`)
     await ready(page, 'dashboard')
     assert.equal((await save('Watched more')).status(), 200)
-    await appears(page, /^Changed by /)
-    await page.getByRole('button', { name: 'Reload' }).click()
     await page.getByRole('heading', { level: 1, name: 'Watched more' }).waitFor()
     assert.deepEqual(errors, [])
     await context.close()

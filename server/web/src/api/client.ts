@@ -2,6 +2,7 @@
 import { loadSentences } from '../ui/i18n'
 import { away, noteAnswer, noteAway } from './connection'
 import { ignored, isRecord, type Decoder } from './decode'
+import { tabOrganisation } from './organisation'
 import { fail, kindOf, ok, type ApiError, type Result } from './result'
 
 export type Method = 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE'
@@ -94,6 +95,7 @@ async function once(path: string, options: RequestOptions): Promise<Result<Respo
   const headers: Record<string, string> = { Accept: 'application/json', ...options.headers }
   if (options.body !== undefined) headers['Content-Type'] = 'application/json'
   if (urlToken) headers['X-Auth-Token-From-Url'] = urlToken
+  if (tabOrganisation()) headers['X-Grafana-Org-Id'] ??= String(tabOrganisation())
   const began = performance.now()
   try {
     const response = await fetch(basePath() + path.replace(/^\//, ''), {

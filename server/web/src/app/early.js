@@ -11,8 +11,9 @@
     const range = from || to ? { from: from || 'now-6h', to: to || 'now' } : { from: '', to: '' }
     const tabs = Object.fromEntries([...query].filter(([key]) => key.endsWith('dtab')))
     const body = { ...range, tabs, reveal: query.get('viewPanel') ?? query.get('panelId') ?? '', ...(zone ? { timezone: zone } : {}), browserZone: Intl.DateTimeFormat().resolvedOptions().timeZone, ...JSON.parse(stored('mdash.calendar') || '{}'), variables, window: { width: innerWidth, height: innerHeight } }
+    const orgId = Number(/[?&]orgId=(\d+)(&|$)/.exec(location.search)?.[1]) || history.state?.orgId
     const answer = fetch(`${base}api/dashboards/uid/${encodeURIComponent(uid)}/view`, {
-      method: 'POST', credentials: 'same-origin', headers: { 'Content-Type': 'application/json', Accept: 'application/x-ndjson' }, body: JSON.stringify(body),
+      method: 'POST', credentials: 'same-origin', headers: { 'Content-Type': 'application/json', Accept: 'application/x-ndjson', ...(orgId && { 'X-Grafana-Org-Id': orgId }) }, body: JSON.stringify(body),
     })
     answer.catch(() => {}) // The page asks again.
     window.mdashEarlyView = { uid, search: location.search, began: performance.now(), answer }

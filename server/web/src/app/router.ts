@@ -2,6 +2,7 @@
 import { signal } from '@preact/signals'
 import type { ComponentType } from 'preact'
 import { basePath, send } from '../api/client'
+import { organisationIn, tabOrganisation } from '../api/organisation'
 
 export type PageProps = { params: Record<string, string> }
 export type PageModule = { default: ComponentType<PageProps> }
@@ -111,13 +112,24 @@ function arrived(): void {
 export function navigate(to: string, options: { replace?: boolean } = {}): void {
   const target = new URL(to.startsWith('?') || to.startsWith('#') ? to : url(to), location.href)
   if (target.href === location.href) return
+  const orgId = organisationIn(target.search)
+  if (orgId && orgId !== tabOrganisation() && orgId !== organisationIn(location.search)) return location.assign(target)
   if (options.replace) history.replaceState(history.state, '', target)
-  else history.pushState(null, '', target)
+  else history.pushState({ orgId: tabOrganisation() }, '', target)
   void show()
 }
 
 /** Paths that the node answers itself, not this program. */
-const FOREIGN = /^(api|login|logout|public|metrics|healthz|livez|readyz)(\/|$)/
+const FOREIGN = /^(api|goto|render|login|logout|public|metrics|healthz|livez|readyz)(\/|$)/
+
+/** A link that is opened in another tab or copied names the organisation of this one. */
+function nameOrganisation(event: MouseEvent): void {
+  const link = event.target instanceof Element ? event.target.closest('a[href]') : null
+  if (!(link instanceof HTMLAnchorElement) || !link.href.startsWith(location.origin + basePath())) return
+  if (/\/(public-dashboards|dashboard\/snapshot|invite)\//.test(link.pathname)) return // for people outside it
+  const leavesTab = event.type !== 'click' || link.target || event.metaKey || event.ctrlKey || event.shiftKey
+  if (leavesTab && tabOrganisation() && !organisationIn(link.search)) link.search += `${link.search && '&'}orgId=${tabOrganisation()}`
+}
 
 function onClick(event: MouseEvent): void {
   if (event.defaultPrevented || event.button !== 0 || event.metaKey || event.ctrlKey || event.shiftKey || event.altKey) return
@@ -133,6 +145,7 @@ function onClick(event: MouseEvent): void {
 /** Starts the router with the table of pages; the first fitting pattern wins. */
 export function startRouter(table: Route[]): void {
   routes = table
+  for (const type of ['click', 'auxclick', 'contextmenu'] as const) document.addEventListener(type, nameOrganisation, true)
   document.addEventListener('click', onClick)
   addEventListener('popstate', () => void show())
   void show()

@@ -2,6 +2,7 @@
 import { computed, signal } from '@preact/signals'
 import { request, searchWithoutToken, whenSignedOut, withQuery, basePath } from '../api/client'
 import { array, boolean, number, object, optional, record, string, unknown, withDefault, type Decoded, type Reads } from '../api/decode'
+import { organisationIn, setTabOrganisation, tabOrganisation } from '../api/organisation'
 import type { FrontendSession } from '../../generated/api'
 import { keep, kept } from './kept'
 import { adoptLanguage } from './language'
@@ -80,7 +81,14 @@ export function toSignIn(): void {
 
 export async function loadSession(): Promise<void> {
   const answer = await request('api/frontend/session', sessionDecoder)
+  // The user has left the organisation that this tab had before a reload. One that the address names is never replaced.
+  const hasLeft = answer.ok ? !answer.value.orgId : answer.error.status === 403
+  if (hasLeft && tabOrganisation() && !organisationIn(location.search)) {
+    setTabOrganisation(undefined)
+    location.reload()
+  }
   if (!answer.ok) return
+  if (answer.value.orgId) setTabOrganisation(answer.value.orgId)
   session.value = answer.value
   const chosen = answer.value.preferences
   adoptCalendar(chosen)

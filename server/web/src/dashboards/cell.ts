@@ -1,6 +1,6 @@
 // What the page knows about one placed panel.
 import { signal, type Signal } from '@preact/signals'
-import type { PanelView, Placed } from '../api/panelview'
+import type { PanelLine, PanelView, Placed } from '../api/panelview'
 
 /** `7`, or `7-2` for the third clone of a repeated panel */
 export type PanelKey = string
@@ -9,7 +9,14 @@ export const keyOf = (id: number, repeatIndex?: number): PanelKey => (repeatInde
 export type PanelStatus = 'loading' | 'done' | 'nodata' | 'error' | 'unsupported'
 
 export type PanelCell = {
-  key: PanelKey
+  /** Changes when a clone moves to another position */
+  readonly key: PanelKey
+  /** Never changes, so that a clone keeps its elements when it moves */
+  serial: number
+  /** `view` belongs to other variable values or to another version of the dashboard */
+  outdated: Signal<boolean>
+  /** The line that waits to be drawn */
+  pending?: PanelLine | undefined
   placed: Signal<Placed>
   /** The newest answer; with an error, `kept` still has the last one that was drawn */
   view: Signal<PanelView | null>
@@ -31,8 +38,15 @@ export type PanelCell = {
   asked: number
 }
 
-export function createCell(key: PanelKey, placed: Placed): PanelCell {
-  return { key, placed: signal(placed), view: signal(null), kept: signal(null), asking: signal(false), at: signal(0), valuesRound: -1, askedAt: 0, etag: undefined, round: -1, asked: -1 }
+let serial = 0
+
+export function createCell(place: Placed): PanelCell {
+  const placed = signal(place)
+  return {
+    get key() { return keyOf(placed.value.id, placed.value.repeatIndex) },
+    serial: serial++, outdated: signal(false),
+    placed, view: signal(null), kept: signal(null), asking: signal(false), at: signal(0), valuesRound: -1, askedAt: 0, etag: undefined, round: -1, asked: -1,
+  }
 }
 
 export const statusOf = (cell: PanelCell): PanelStatus => cell.view.value?.state ?? 'loading'
@@ -49,10 +63,25 @@ export function isRuledOut(cell: PanelCell): boolean {
   return wanted !== undefined && state !== 'error' && wanted === (state === 'nodata')
 }
 
+/** No answer is owed to the panel any more, so it can be asked for again. */
+export function release(cell: PanelCell) {
+  cell.asked = -1
+  cell.asking.value = false
+}
+
+/** Hides the values of the panel until it has a new answer. */
+export function outdate(cell: PanelCell) {
+  cell.outdated.value = cell.view.peek() !== null
+  cell.pending = undefined
+  cell.round = -1
+  cell.valuesRound = -1
+}
+
 /** Takes an answer in. An error after good data keeps that data and its age, unless the data is of a round before `oldestRound`. */
 export function receive(cell: PanelCell, view: PanelView, now: number, oldestRound = 0) {
   const before = cell.view.value
   cell.view.value = view
+  cell.outdated.value = false
   if (view.state !== 'error') {
     cell.kept.value = null
     cell.at.value = now

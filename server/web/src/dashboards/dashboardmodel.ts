@@ -10,6 +10,8 @@ import type { DashboardUrl, UrlChange } from './urlstate'
 export type DashboardModel = {
   uid: string
   session: DashboardSession
+  /** The present key of the panel that the address shows alone */
+  viewedKey: ReadonlySignal<string | null>
   environment: PanelEnvironment
   url: ReadonlySignal<DashboardUrl>
   /** The time range as text: from the URL, or else as saved */

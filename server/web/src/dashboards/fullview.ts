@@ -1,11 +1,11 @@
 import { send } from '../api/client'
 import { isRecord } from '../api/decode'
-import type { Line, PanelView, QueryInfo } from '../api/panelview'
-import { reader } from '../app/session'
+import type { Line, PanelView, Placed, QueryInfo } from '../api/panelview'
 import { readView, viewPath } from '../live/viewstream'
 import type { PanelCell } from './cell'
 import type { DashboardModel } from './dashboardmodel'
 import { panelSize } from './model'
+import { matchCells } from './repeats'
 
 /** Fetches all data points of one panel and the queries sent to its data sources. Returns null on failure. */
 export async function fetchFullView(
@@ -14,26 +14,19 @@ export async function fetchFullView(
   signal: AbortSignal,
   frame = cell.frame,
 ): Promise<PanelView | null> {
-  const { range, variables, timezone } = model.url.peek()
-  const { id, repeatIndex } = cell.placed.peek()
-  const body = {
-    from: range?.from ?? '',
-    to: range?.to ?? '',
-    ...(timezone ? { timezone } : {}),
-    ...reader.peek(),
-    variables,
-    ...model.session.loadedRange(),
-    rows: model.session.rows.peek(),
-    inspect: true,
-    panelsOnly: true,
-    panels: [{ id, ...(repeatIndex === undefined ? {} : { repeatIndex }), ...panelSize(cell.placed.peek()), frame }],
+  const fetchAt = async ({ id, repeatIndex }: Placed) => {
+    const body = { ...model.session.baseRequest(), inspect: true, panels: [{ id, repeatIndex, ...panelSize(cell.placed.peek()), frame }] }
+    const found: { view?: PanelView; placed?: Placed | undefined } = {}
+    const onLine = (line: Line): void => {
+      if (line.kind === 'panel' && line.view) found.view = line.view
+      if (line.kind === 'dashboard') found.placed = line.layout[matchCells(model.session.cells.peek(), line.layout).indexOf(cell)]
+    }
+    await readView(send(viewPath(model.uid), { method: 'POST', body, signal, patient: false }), onLine, signal)
+    return found.placed?.repeatIndex === repeatIndex ? { view: found.view } : { movedTo: found.placed }
   }
-  let view: PanelView | null = null
-  const onLine = (line: Line): void => {
-    if (line.kind === 'panel' && line.view) view = line.view
-  }
-  await readView(send(viewPath(model.uid), { method: 'POST', body, signal, patient: false }), onLine, signal)
-  return view
+  // A clone may have moved since the last refresh.
+  const { view, movedTo } = await fetchAt(cell.placed.peek())
+  return (movedTo ? (await fetchAt(movedTo)).view : view) ?? null
 }
 
 /** The server reports SQL, Graphite and Elasticsearch queries as JSON, and other queries as text. */

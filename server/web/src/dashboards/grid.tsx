@@ -50,10 +50,10 @@ function useReturn(root: { current: HTMLElement | null }, alone: string | null) 
 
 /** All panels of the dashboard in their places; or one alone. */
 export function Grid(): JSX.Element {
-  const { session, url, change } = useDashboard()
+  const { session, viewedKey, change } = useDashboard()
   const root = useRef<HTMLDivElement>(null)
   const cells = session.cells.value
-  const alone = url.value.viewPanel
+  const alone = viewedKey.value
   const ordered = useMemo(() => inReadingOrder(cells), [cells])
   const one = alone === null ? undefined : cells.find((cell) => cell.key === alone)
   const isNested = session.dashboard.value?.sections && !one
@@ -73,7 +73,7 @@ export function Grid(): JSX.Element {
   if (isNested && cells.length) return Sections ? <div class="sections" data-density="compact" ref={root}><Sections cells={cells} /></div> : <Loading />
   return (
     <div class={one ? 'grid-alone' : 'grid'} data-density="compact" ref={root}>
-      {one ? <Panel key={one.key} cell={one} alone /> : ordered.map((cell) => (cell.placed.value.type === 'row' ? <Row key={`row ${cell.key}`} cell={cell} /> : <Panel key={cell.key} cell={cell} />))}
+      {one ? <Panel key={one.serial} cell={one} alone /> : ordered.map((cell) => (cell.placed.value.type === 'row' ? <Row key={cell.serial} cell={cell} /> : <Panel key={cell.serial} cell={cell} />))}
       {session.ready.value && cells.length === 0 && <Blank state="unknown" icon={dashboardIcon} title={t('dash.empty')}>{t('dash.emptyDo')}</Blank>}
     </div>
   )

@@ -41,7 +41,7 @@ function Queries({ view }: { view: PanelView }): JSX.Element | null {
 
 /** Everything behind one panel as a table, to be read and taken away. */
 export default function InspectDialog({ model, panel, onClose }: { model: DashboardModel; panel: string; onClose: () => void }): JSX.Element {
-  const cell = model.session.cells.value.find((one) => one.key === panel)
+  const [cell] = useState(() => model.session.cells.peek().find((one) => one.key === panel))
   const [frame, setFrame] = useState(cell?.frame)
   const { view: full, failed } = useFullView(model, cell, frame)
   const shown = full ?? (failed ? cell?.view.value ?? null : null)

@@ -12,7 +12,7 @@ import { isEditable, openEditor } from './openeditor'
 /** The panel that keys act on: the one with the focus, else the one under the pointer, else the one shown alone. */
 export function chosenPanel(model: DashboardModel): string | null {
   const focused = document.activeElement?.closest<HTMLElement>('section[data-key]')?.dataset['key']
-  return focused ?? model.pointed.peek() ?? model.url.peek().viewPanel
+  return focused ?? model.pointed.peek() ?? model.viewedKey.peek()
 }
 
 function onPanel(model: DashboardModel, act: (key: string) => void) {

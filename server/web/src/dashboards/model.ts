@@ -1,5 +1,5 @@
 // One open dashboard as the page sees it: the address says what is wanted, the session fetches it, the environment draws it.
-import { computed, effect, signal, untracked, type ReadonlySignal } from '@preact/signals'
+import { batch, computed, effect, signal, untracked, type ReadonlySignal } from '@preact/signals'
 import { send } from '../api/client'
 import { noteAnswer } from '../api/connection'
 import type { Annotation, Placed } from '../api/panelview'
@@ -14,7 +14,10 @@ import { createDrawQueue } from './drawqueue'
 import { createEnvironment } from './environment'
 import { markFirstPanel } from './marks'
 import { isAnnotatable } from './panelactions'
+import { findCell } from './repeats'
 import { DashboardSession } from './session'
+import type { Surroundings } from './surroundings'
+import type { VariableValues } from './shownvariables'
 import { absoluteText, between, resolveRange, shareable, shift, zoomOut, type Instants, type RangeText } from './time/range'
 import { isRelative } from './time/timetext'
 import { isZone, zoneName } from './time/zone'
@@ -35,7 +38,7 @@ export function panelSize(placed: Pick<Placed, 'w' | 'h'>): { width: number; hei
 
 const fallback: RangeText = { from: 'now-6h', to: 'now' }
 
-function createSession(uid: string, ask: Ask | undefined): DashboardSession {
+function createSession(uid: string, ask: Ask | undefined, reset: NonNullable<Surroundings['reset']>): DashboardSession {
   const early = takeEarlyView(uid, location.search)
   return new DashboardSession({
     ask: ask ?? createAsk(uid, (path, options) => send(path, { ...options, patient: false, headers: { Accept: 'application/x-ndjson' } }), early, (response) => noteAnswer(response, performance.now() - (early?.began ?? 0), Date.now())),
@@ -43,6 +46,7 @@ function createSession(uid: string, ask: Ask | undefined): DashboardSession {
     later: (ms, run) => { const timer = setTimeout(run, ms); return () => clearTimeout(timer) },
     window: () => ({ width: innerWidth, height: innerHeight }),
     reader: () => reader.peek(),
+    reset,
     sizeOf: panelSize,
     drawable: missingCode,
     drawn: (cell: PanelCell) => { if (cell.view.peek()?.state === 'done') markFirstPanel() },
@@ -63,8 +67,12 @@ function followInstants(session: DashboardSession, range: ReadonlySignal<RangeTe
 
 /** `ask` stands in for the view of the stored dashboard. */
 export function openDashboard(uid: string, ask?: Ask): DashboardModel {
-  const session = createSession(uid, ask)
+  const session = createSession(uid, ask, (values, followsSelection) => {
+    // A playlist pauses when its address changes, which a host that goes away must not cause.
+    if (followsSelection || !place.peek().path.startsWith('playlists/')) following.write(values)
+  })
   const url = computed(() => readUrl(place.value.query))
+  const viewedKey = computed(() => url.value.viewPanel && (findCell(session.cells.value, url.value.viewPanel)?.key ?? url.value.viewPanel))
   const range = computed(() => url.value.range ?? session.dashboard.value?.range.raw ?? fallback)
   const zone = computed(() => {
     const said = url.value.timezone ?? session.dashboard.value?.timezone ?? ''
@@ -84,33 +92,42 @@ export function openDashboard(uid: string, ask?: Ask): DashboardModel {
     annotate: (key, from, to) => { if (isAnnotatable(model)) openDialog(model, 'annotate', key, { from, to }) },
   })
   const model: DashboardModel = {
-    uid, session, environment, url, range, instants, zone, refresh, pointed: signal(null), news: signal(null), alerts, change, setRange, setInstants,
+    uid, session, environment, url, viewedKey, range, instants, zone, refresh, pointed: signal(null), news: signal(null), alerts, change, setRange, setInstants,
     shiftRange: (direction) => setInstants(shift(instants.peek(), direction, Date.now())),
     zoomRange: (factor) => setInstants(zoomOut(instants.peek(), factor, Date.now())),
     setVariable: (name, values, again = false) => change({ variables: { [name]: values } }, { replace: again }),
     reload: () => session.refresh(),
     close: () => { for (const stop of stops) stop() },
   }
-  const stops = [followUrl(model), followRefresh(model), () => session.close()]
+  const following = followUrl(model)
+  const stops = [following.stop, followRefresh(model), () => session.close()]
   return model
 }
 
 /** A change of range, zone, tabs or variables in the address, also by Back, asks for everything anew; the address of another page does not. */
-function followUrl({ session, url }: DashboardModel): () => void {
+function followUrl({ session, url, change }: DashboardModel): { write(variables: VariableValues): void; stop(): void } {
   const ours = () => place.value.path.split('/')[1]
   const uid = ours()
   let before = ''
   let revealed = ''
-  return effect(() => {
+  const choiceText = () => JSON.stringify([{ ...url.value, viewPanel: null, refresh: null }, readTabs(place.value.query), reader.value])
+  /** Puts values into the address that the session already has. */
+  const write = (variables: VariableValues) => batch(() => {
+    if (ours() !== uid) return
+    change({ variables }, { replace: true })
+    before = choiceText()
+  })
+  const stop = effect(() => {
     const { range, timezone, variables, viewPanel } = url.value
     const [tabs, reveal] = [readTabs(place.value.query), viewPanel ?? '']
-    const wanted = JSON.stringify([range, timezone, variables, tabs, reader.value])
-    const mayOpenTab = reveal !== revealed && session.dashboard.peek()?.sections
-    if ((wanted === before && !mayOpenTab) || ours() !== uid) return
+    const wanted = choiceText()
+    const mayOpenSection = reveal !== revealed && untracked(() => session.dashboard.value?.sections || revealed || !findCell(session.cells.value, reveal))
+    if ((wanted === before && !mayOpenSection) || ours() !== uid) return
     before = wanted
     revealed = reveal
     untracked(() => session.open({ range, timezone, variables, sections: { tabs, reveal } }))
   })
+  return { write, stop }
 }
 
 /** Asks again each period while the page is seen; once more when it is seen again after a period unseen. */

@@ -1,6 +1,5 @@
 import type { JSX } from 'preact'
 import { kindOf } from '../api/result'
-import type { News } from '../live/dashboardnews'
 import { Banner } from '../ui/banner'
 import { Button } from '../ui/button'
 import { errorSentence } from '../ui/errors'
@@ -16,12 +15,6 @@ type Fact = { state: State; word: string; text: string; act?: JSX.Element }
 
 const severities: Record<string, { state: State; word: () => string }> = {
   error: { state: 'down', word: () => t('notice.error') }, warning: { state: 'warning', word: () => t('notice.warning') }, info: { state: 'info', word: () => t('notice.info') },
-}
-
-function newsFact({ action, by }: News): Fact {
-  const who = by || t('notice.somebody')
-  if (action === 'deleted') return { state: 'info', word: t('notice.deletedBy', who), text: t('notice.deleted') }
-  return { state: 'info', word: t('notice.changedBy', who), text: '', act: <Button small label={t('notice.reload')} onClick={() => location.reload()} /> }
 }
 
 const useSourcesNotice = later(() => import('./sourcesnotice'))
@@ -63,7 +56,7 @@ export function Notices(): JSX.Element | null {
   const facts: Fact[] = []
   if (refusal) facts.push({ state: 'down', word: t('notice.error'), text: errorSentence({ kind: kindOf(refusal.status), status: refusal.status, message: refusal.message, messageId: refusal.messageId }), act: <Button small label={t('panel.retry')} onClick={reload} /> })
   if (dashboard.staleSince) facts.push({ state: 'degraded', word: t('notice.old'), text: t('notice.oldSince', dateTimeText(dashboard.staleSince, zone.value)) })
-  if (news.value) facts.push(newsFact(news.value))
+  if (news.value) facts.push({ state: 'info', word: t('notice.deletedBy', news.value.by || t('notice.somebody')), text: t('notice.deleted') })
   const notices = [...(dashboard.notices ?? []), ...(session.annotationNotices.value ?? [])]
   for (const severity of ['error', 'warning', 'info']) for (const notice of notices) if (notice.severity === severity) facts.push({ state: severities[severity]!.state, word: severities[severity]!.word(), text: notice.text })
   const [worst, ...others] = facts

@@ -9,6 +9,7 @@ import { Page } from '../app/page'
 import { url, type PageProps } from '../app/router'
 import { mayOpen, organisationId, settings, user } from '../app/session'
 import { statusLate, statusLeft, statusRight } from '../app/statusline'
+import type { News } from '../live/dashboardnews'
 import { PanelContext } from '../panels/environment'
 import { t } from '../ui/i18n'
 import { later } from '../ui/later'
@@ -51,7 +52,7 @@ function useStatus(model: DashboardModel, count: ReadonlySignal<string>) {
   useEffect(startAge, [])
 }
 
-/** Learns that others saved the dashboard, where the node has sockets. */
+/** Follows a save at once where the node has sockets. Elsewhere, the next refresh brings it. */
 function useNews(model: DashboardModel) {
   const [orgId, isLive, ready] = [user.value && model.uid !== HOME_UID && organisationId.value, settings.value?.liveEnabled, model.session.ready.value]
   useEffect(() => {
@@ -59,7 +60,11 @@ function useNews(model: DashboardModel) {
     if (!orgId || !isLive || !ready || version === undefined) return undefined
     let stop: (() => void) | null = null
     let closed = false
-    void import('../live/dashboardnews').then(({ followNews }) => { if (!closed) stop = followNews(orgId, model.uid, version, (news) => { model.news.value = news }) })
+    const onNews = (news: News) => {
+      model.news.value = news.action === 'deleted' ? news : null
+      if (news.action === 'saved') model.session.reopen(false)
+    }
+    void import('../live/dashboardnews').then(({ followNews }) => { if (!closed) stop = followNews(orgId, model.uid, version, onNews) })
     return () => { closed = true; stop?.() }
   }, [model, orgId, isLive, ready])
 }

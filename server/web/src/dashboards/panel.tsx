@@ -23,7 +23,7 @@ import chartIcon from 'icon:chart-line'
 const titleId = (cell: PanelCell) => `panel-${cell.key}-title`
 
 /** Title with its variables replaced; the view's own once there is one. */
-export const titleOf = (cell: PanelCell) => cell.view.value?.title ?? cell.placed.value.title
+export const titleOf = (cell: PanelCell) => (cell.outdated.value ? undefined : cell.view.value?.title) ?? cell.placed.value.title
 
 function Notices({ view }: { view: PanelView }): JSX.Element | null {
   if (!view.notices?.length) return null
@@ -117,13 +117,14 @@ export function Panel({ cell, alone = false }: { cell: PanelCell; alone?: boolea
     element.addEventListener('keydown', onKey)
     return () => element.removeEventListener('keydown', onKey)
   }, [])
+  useEffect(() => { if (section.current?.matches(':hover')) pointed.value = cell.key }, [cell.key])
   const { x, y, w, h } = placed.value
   return (
     <section
-      ref={section} role="group" class={`panel${placed.value.transparent ? ' transparent' : ''}${late ? ' late' : ''}${alone ? ' alone' : ''}`} style={alone ? {} : { '--x': x, '--y': y, '--w': w, '--h': h }}
+      ref={section} role="group" class={`panel${placed.value.transparent ? ' transparent' : ''}${late ? ' late' : ''}${cell.outdated.value ? ' outdated' : ''}${alone ? ' alone' : ''}`} style={alone ? {} : { '--x': x, '--y': y, '--w': w, '--h': h }}
       data-panel-id={placed.value.id} data-repeat-index={placed.value.repeatIndex} data-panel-type={view?.type ?? placed.value.type} data-state={state} data-key={cell.key}
       data-series={state === 'done' && view?.count !== undefined ? view.count : undefined} data-error={errorText(view)} aria-labelledby={titleId(cell)}
-      aria-busy={state === 'loading' ? 'true' : undefined} hidden={!alone && isRuledOut(cell)}
+      aria-busy={state === 'loading' || cell.outdated.value ? 'true' : undefined} hidden={!alone && isRuledOut(cell)}
       onPointerEnter={() => { pointed.value = cell.key }} onPointerLeave={() => { if (pointed.peek() === cell.key) pointed.value = null }}
     >
       <Head cell={cell} late={late} tabular={tabular} onTabular={() => setTabular(!tabular)} />

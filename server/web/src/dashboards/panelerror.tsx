@@ -12,7 +12,7 @@ import refreshIcon from 'icon:refresh-cw'
 export function failureText(view: PanelView): string {
   const { error } = view
   if (!error) return t('panel.failed')
-  if (error.messageId === 'panel.unanswered') return t('panel.unanswered')
+  if (error.messageId === 'panel.unanswered') return error.message || t('panel.unanswered')
   return error.message || t('panel.failed')
 }
 

@@ -40,7 +40,7 @@ const itemIf = (isOffered: unknown, item: MenuItem): MenuItem[] => (isOffered ? 
 
 function openingItems(model: DashboardModel, { cell, tabular, onTabular }: PanelMenuProps): MenuItem[] {
   const view = cell.view.value
-  const viewed = model.url.value.viewPanel === cell.key
+  const viewed = model.viewedKey.value === cell.key
   return [
     { label: viewed ? t('menu.back') : t('menu.view'), icon: eyeIcon, keys: 'v', run: () => togglePanelView(model, cell.key) },
     ...itemIf(isEditable(model), {

@@ -33,7 +33,7 @@ function Panels({ cells, section }: { cells: PanelCell[]; section: Placed | unde
   return (
     <div class={auto ? 'auto-grid' : 'grid'} style={style}>
       {cells.map((cell) => (
-        <Panel key={cell.key} cell={cell} />
+        <Panel key={cell.serial} cell={cell} />
       ))}
     </div>
   )
@@ -64,7 +64,7 @@ function Tabs({ tabs, tree, label }: { tabs: PanelCell[]; tree: Tree; label: str
       <div class="tabs" role="tablist" aria-label={label} ref={list}>
         {tabs.map((tab, index) => (
           <button
-            key={tab.key}
+            key={tab.serial}
             type="button"
             role="tab"
             id={`${id}-${tab.key}`}
@@ -79,7 +79,7 @@ function Tabs({ tabs, tree, label }: { tabs: PanelCell[]; tree: Tree; label: str
         ))}
       </div>
       {open && (
-        <div key={open.key} id={id} role="tabpanel" aria-labelledby={`${id}-${open.key}`} class={classOf(open.placed.value)}>
+        <div key={open.serial} id={id} role="tabpanel" aria-labelledby={`${id}-${open.key}`} class={classOf(open.placed.value)}>
           <SectionContent section={open} tree={tree} />
           {!tree.has(open.key) && <p class="muted">{t('tab.empty')}</p>}
         </div>
@@ -108,7 +108,7 @@ function SectionContent({ section, tree }: { section?: PanelCell; tree: Tree }):
     <>
       {placed && kiosk.value === 'off' && <Variables section={placed.id} />}
       {first?.tab && <Tabs tabs={cells} tree={tree} label={placed?.title || t('tab.list')} />}
-      {first?.type === 'row' && !first.tab && cells.map((cell) => <RowSection key={cell.key} cell={cell} tree={tree} />)}
+      {first?.type === 'row' && !first.tab && cells.map((cell) => <RowSection key={cell.serial} cell={cell} tree={tree} />)}
       {first && first.type !== 'row' && <Panels cells={cells} section={placed} />}
     </>
   )

@@ -1,7 +1,9 @@
 import { beforeEach, expect, test } from 'vitest'
 import type { DashboardLine, Line, PanelView, ViewRequest } from '../api/panelview'
 import type { StreamEnd } from '../live/viewstream'
-import { DashboardSession, type Surroundings } from './session'
+import { findCell } from './repeats'
+import { DashboardSession } from './session'
+import type { Surroundings } from './surroundings'
 
 type Asked = { request: ViewRequest; send: (line: Line) => void; finish: (end: StreamEnd) => Promise<void>; signal: AbortSignal }
 
@@ -74,7 +76,7 @@ test('an older answer that waited for code does not replace a newer one', async 
   asked[1]!.send(panel(1))
   waiting[0]!()
   await new Promise((resolve) => { setTimeout(resolve) })
-  works.get('1')!()
+  for (const work of works.values()) work()
   expect(cell('1').view.value?.state).toBe('done')
 })
 
@@ -85,7 +87,7 @@ test('a panel that comes near is asked for alone, once', async () => {
   runTimers()
   runTimers()
   expect(asked.length).toBe(2)
-  expect(asked[1]!.request).toMatchObject({ panelsOnly: true, panels: [{ id: 2, width: 300, height: 200 }] })
+  expect(asked[1]!.request).toMatchObject({ panels: [{ id: 2, width: 300, height: 200 }] })
 })
 
 test('refresh keeps done, sends the etag and takes "same" as fresh', async () => {
@@ -289,4 +291,80 @@ test('no answer is given up that a panel in the window waits for', async () => {
   }
   expect(idsAsked()).toEqual([[2], [3], [4], [5]])
   expect(asked.some((one) => one.signal.aborted)).toBe(false)
+})
+
+const hostLine = (value: string): Line => ({ kind: 'variable', name: 'host', label: '', type: 'query', hide: 0, state: 'ready', current: { text: [value], value: [value] }, options: [{ text: value, value }] })
+
+/** Answers the newest request as a node would. An old one sends no organisation and no values of repeats. */
+async function answerRepeats(hosts: string[], isOld = false) {
+  const { request, send, finish } = asked.at(-1)!
+  const head = (titles: string[]) => dashboard([], {
+    variables: ['host'], ...(!isOld && { orgId: 1 }),
+    layout: titles.map((title, repeatIndex) => ({ id: 1, repeatIndex, type: 'stat', title, x: 0, y: repeatIndex, w: 1, h: 1, ...(!isOld && { repeatValues: [title] }) })),
+  })
+  send(head(['All']))
+  for (const [repeatIndex, title] of hosts.entries()) {
+    const wanted = request.panels?.find((one) => one.repeatIndex === repeatIndex)
+    if (wanted || request.window) send({ kind: 'panel', id: 1, repeatIndex, etag: title, ...(wanted?.etag === title ? { same: true } : { view: { ...view(), title } }) })
+  }
+  send(head(hosts))
+  send(hostLine('$__all'))
+  session.near(session.cells.value.map((one) => [one.key, true]))
+  await finish(end)
+}
+
+test.each([[false, false], [false, true], [true, false], [true, true]])('a clone keeps its cell and data when it moves (old nodes: %s, %s)', async (first, second) => {
+  session.open(choice)
+  await answerRepeats(['b', 'c'], first)
+  const moved = cell('1-0')
+  session.refresh()
+  await answerRepeats(['a', 'b', 'c'], second)
+  expect(cell('1-1')).toBe(moved)
+  expect(session.cells.value.map((one) => one.view.value?.title)).toEqual(['a', 'b', 'c'])
+  runTimers()
+  await answerRepeats(['a', 'b', 'c'], first)
+  runTimers()
+  expect(asked.slice(2).map(({ request }) => request.panels)).toMatchObject([[{ repeatIndex: 2 }]])
+})
+
+test('a URL names a clone by its value or its position', async () => {
+  session.open(choice)
+  await answerRepeats(['web-1', 'web-2'])
+  const found = ['1', '1-1', '1-clone-1', 'web-2$panel-1', 'web-3$panel-1'].map((reference) => findCell(session.cells.value, reference)?.key)
+  expect(found).toEqual(['1-0', '1-1', '1-1', '1-1', undefined])
+})
+
+test('nodes that keep disagreeing are asked less and less often', async () => {
+  session.open(choice)
+  await answerRepeats(['a'])
+  session.refresh()
+  for (let round = 0; round < 10; round += 1) {
+    runTimers()
+    await answerRepeats([`a${round}`, `b${round}`])
+  }
+  expect(timers.map((timer) => timer.ms)).toEqual([15_000])
+})
+
+test('a panel with data that the server leaves out is not asked for in a loop', async () => {
+  await opened([1], [1])
+  session.refresh()
+  await asked[1]!.finish(end)
+  runTimers()
+  expect([asked.length, cell('1').kept.value]).toEqual([2, view()])
+})
+
+test('a slow variable delays only the panels that need it, whose values are hidden once it changes', async () => {
+  const head = dashboard([1, 2], { variables: ['host'], orgId: 1 })
+  session.open(choice)
+  for (const line of [head, hostLine('a'), panel(1), panel(2)]) asked[0]!.send(line)
+  session.near([['1', true], ['2', true]])
+  await asked[0]!.finish(end)
+  session.refresh()
+  expect(asked[1]!.request.shown).toEqual({ version: 1, variables: { host: ['a'] }, timeChanged: true })
+  for (const line of [head, panel(1, 'e2')]) asked[1]!.send(line)
+  expect(cell('1').etag).toBe('e2')
+  asked[1]!.send(hostLine('b'))
+  expect(session.cells.value.map((one) => one.outdated.value)).toEqual([false, true])
+  asked[1]!.send({ kind: 'panel', id: 2, etag: 'e1', same: true })
+  expect(cell('2').outdated.value).toBe(false)
 })

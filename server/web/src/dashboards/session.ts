@@ -1,9 +1,12 @@
 // One open dashboard: what is asked when, and what has come. Knows no elements; the page draws from its signals.
 import { batch, signal } from '@preact/signals'
-import type { Annotation, DashboardLine, Line, PanelView, Placed, VariableLine, ViewRequest } from '../api/panelview'
-import type { Ask, StreamEnd } from '../live/viewstream'
-import { createCell, keyOf, receive, statusOf, type PanelCell, type PanelKey } from './cell'
-import type { DrawQueue } from './drawqueue'
+import type { Annotation, DashboardLine, Line, PanelLine, PanelView, VariableLine, ViewRequest } from '../api/panelview'
+import type { StreamEnd } from '../live/viewstream'
+import { outdate, receive, release, statusOf, type PanelCell, type PanelKey } from './cell'
+import { Question } from './question'
+import { losesRepeat, placeCells } from './repeats'
+import { isSameJson, ShownVariables } from './shownvariables'
+import type { Surroundings } from './surroundings'
 import type { RangeText } from './time/range'
 
 export type Choice = {
@@ -15,34 +18,12 @@ export type Choice = {
 }
 
 export type Refusal = { status: number; messageId: string; message: string }
-export type Surroundings = {
-  ask: Ask
-  queue: DrawQueue
-  now(): number
-  /** Calls back once after a while; returns what cancels it */
-  later(ms: number, run: () => void): () => void
-  window(): { width: number; height: number }
-  /** Zone and first day of the week of who reads */
-  reader(): Pick<ViewRequest, 'browserZone' | 'weekStart'>
-  /** Size of a panel's drawing area, CSS px */
-  sizeOf(placed: Placed): { width: number; height: number }
-  /** Null when the view can be drawn at once, else when the code that draws it has come */
-  drawable(view: PanelView): Promise<unknown> | null
-  /** A panel's drawing is on the screen */
-  drawn?(cell: PanelCell): void
-}
-
-/** A request that is on its way, and the panels whose answers it owes */
-type Question = { id: number; abort: AbortController; whole: boolean; windowed: boolean; round: number; owes: PanelCell[] }
-type PanelLine = Extract<Line, { kind: 'panel' }>
 
 const firstRetry = 1000
 const longestRetry = 15_000
 const partsAtOnce = 2
 /** For panels in the window. Over HTTP/1.1 a browser has six connections, and the rest of the page needs some. */
 const mostParts = 4
-/** px from one row of the grid to the next; the server takes the same to tell what stands in a window */
-const gridStep = 38
 
 export class DashboardSession {
   readonly dashboard = signal<DashboardLine | null>(null)
@@ -66,11 +47,15 @@ export class DashboardSession {
   #freshRound = 0
   /** The first round with this range and these variables. Older values are not shown in place of an error. */
   #choiceRound = 0
-  #questions = 0
   #running = new Set<Question>()
   #near = new Map<PanelKey, boolean>()
   #observed = false
   #variablesKnown = false
+  readonly #shown = new ShownVariables()
+  /** The choice and the open rows that the layout was made for */
+  #laidOutFor = ''
+  /** Responses in a row that changed the page unasked, or that a draining node cut short. Nodes may disagree for a while. */
+  #unsettled = 0
   #retry = firstRetry
   #cancelLater: (() => void) | null = null
   #wholeSoon = false
@@ -82,21 +67,28 @@ export class DashboardSession {
   /** Asks for everything anew: first opening, another range, other variables. Data that is on the screen stays until new data comes. */
   open(choice: Choice) {
     const isOtherTab = JSON.stringify(choice.sections?.tabs) !== JSON.stringify(this.#choice.sections?.tabs)
+    if (this.dashboard.value) this.#shown.noteSelection(this.#choice.variables, choice.variables)
+    if (!isSameJson(choice.range, this.#choice.range)) this.#shown.noteTimeChange()
+    this.#unsettled = 0
     this.#choice = choice
     this.#choiceRound = this.#round + 1
     this.#whole(isOtherTab)
   }
 
-  /** Asks for the panels near the window again, and for variables that found nothing. Does nothing while variables are on their way. */
+  /** After the dashboard itself has changed. A new version needs no `forgetsDefaults`, because the server sees to that. */
+  reopen(forgetsDefaults = true) {
+    if (forgetsDefaults) this.#shown.forgetDefaults()
+    this.open(this.#choice)
+  }
+
+  /** Asks for the variables, the layout and the panels near the window again. Does nothing while variables are on their way. */
   refresh() {
     if (([...this.#running].some((one) => one.whole) && !this.#variablesSettled()) || this.connection.value === 'lost') return
-    const isWanting = (one: VariableLine) => one.type === 'query' && (one.state === 'error' || one.options.length === 0)
-    if (!this.#running.size && this.variables.value.some(isWanting)) {
-      this.#whole()
-      return
-    }
+    this.#shown.noteTimeChange()
+    this.#unsettled = 0
     this.#round += 1
     this.#askNear()
+    if (!this.#running.size && this.dashboard.value) void this.#run({ ...this.baseRequest(), panels: [] }, [], false)
   }
 
   /** Asks at once for one panel, for example after its error. */
@@ -162,26 +154,37 @@ export class DashboardSession {
   #soon(whole: boolean) {
     this.#cancelLater?.()
     this.#wholeSoon ||= whole
-    this.#cancelLater = this.#around.later(this.ready.value ? 60 : 0, () => { if (this.#wholeSoon) this.#whole(); else this.#askNear() })
+    this.#cancelLater = this.#around.later(this.#unsettled > 2 && !this.#wholeSoon ? this.#pause() : this.ready.value ? 60 : 0, () => { if (this.#wholeSoon) this.#whole(); else this.#askNear() })
   }
 
-  #abortAll() {
-    for (const one of this.#running) one.abort.abort()
-    this.#running.clear()
-    this.cells.value.forEach(release)
+  #pause(): number {
+    return Math.min(50 * 2 ** this.#unsettled, longestRetry)
+  }
+
+  #abortAll(except?: Question) {
+    for (const one of this.#running) {
+      if (one === except) continue
+      one.abort.abort()
+      this.#running.delete(one)
+    }
+    for (const cell of this.cells.value) {
+      if (except?.owes.includes(cell)) cell.asked = except.round
+      else release(cell)
+    }
   }
 
   /** Once another time range is chosen: the one at loading, which variables keep that refresh only on dashboard load. */
-  loadedRange(): Pick<ViewRequest, 'loadedFrom' | 'loadedTo'> {
+  #loadedRange(): Pick<ViewRequest, 'loadedFrom' | 'loadedTo'> {
     const loaded = this.#loaded
     return loaded && loaded.choice !== JSON.stringify(this.#choice.range) ? { loadedFrom: loaded.from, loadedTo: loaded.to } : {}
   }
 
-  #base(): ViewRequest {
+  /** What every request for this page has in common. */
+  baseRequest(): ViewRequest {
     const { range, timezone, variables, sections } = this.#choice
     return {
       from: range?.from ?? '', to: range?.to ?? '', ...(timezone ? { timezone } : {}), ...this.#around.reader(), variables, ...sections,
-      ...this.loadedRange(),
+      ...this.#loadedRange(), ...(this.#shown.state && { shown: this.#shown.state }),
       ...(Object.keys(this.rows.value).length ? { rows: this.rows.value } : {}),
     }
   }
@@ -194,7 +197,7 @@ export class DashboardSession {
     this.#variablesKnown = false
     const known = this.dashboard.value !== null && !isOtherLayout
     const cells = known ? this.#wanted() : []
-    void this.#run(known ? { ...this.#base(), panels: this.#take(cells) } : { ...this.#base(), window: this.#around.window() }, cells, true)
+    void this.#run(known ? { ...this.baseRequest(), panels: this.#take(cells) } : { ...this.baseRequest(), window: this.#around.window() }, cells, true)
   }
 
   /** Panels near the window whose data is not of this round, unless an answer is still owed: a slow one holds up no others. Those in the window first, then in the order of the page. */
@@ -216,7 +219,7 @@ export class DashboardSession {
   #askNear() {
     if (!this.dashboard.value || this.connection.value === 'lost') return
     const cells = this.#wanted()
-    if (cells.length && this.#makeRoom(cells)) void this.#run({ ...this.#base(), panels: this.#take(cells), panelsOnly: true }, cells, false)
+    if (cells.length && this.#makeRoom(cells)) void this.#run({ ...this.baseRequest(), panels: this.#take(cells) }, cells, false)
   }
 
   /** Whether these can be asked for now. A panel in the window does not wait for slow ones that the reader has scrolled past. */
@@ -226,21 +229,21 @@ export class DashboardSession {
     if (parts.length < partsAtOnce) return true
     if (!cells.some(isSeen)) return false
     if (parts.length < mostParts) return true
-    const passed = parts.find((one) => !unansweredOf(one).some(isSeen))
+    const passed = parts.find((one) => !one.unanswered().some(isSeen))
     if (!passed) return false
     passed.abort.abort()
     this.#running.delete(passed)
-    unansweredOf(passed).forEach(release)
+    passed.unanswered().forEach(release)
     return true
   }
 
   async #run(request: ViewRequest, owes: PanelCell[], whole: boolean) {
-    this.#questions += 1
-    const one: Question = { id: this.#questions, abort: new AbortController(), whole, windowed: request.window !== undefined, round: this.#round, owes }
+    const one = new Question(request, owes, whole, this.#round)
     this.#running.add(one)
     this.busy.value = true
     const end = await this.#around.ask(request, (line) => { if (!one.abort.signal.aborted) this.#line(line, one) }, one.abort.signal)
     if (!this.#running.delete(one)) return
+    if (end.kind === 'end' && !one.cells) batch(() => this.#adoptHead(one))
     this.busy.value = this.#running.size > 0
     this.#finish(end, one)
   }
@@ -248,44 +251,89 @@ export class DashboardSession {
   #line(line: Line, question: Question) {
     this.connection.value = 'up'
     if (line.kind === 'panel') this.refusal.value = null
-    if (line.kind === 'panel') this.#panelLine(line, question.round)
-    else if (line.kind === 'dashboard') this.#dashboardLine(line, question)
-    else if (line.kind === 'variable') {
-      this.variables.value = [...this.variables.value.filter((one) => one.name !== line.name), line].toSorted(byOrder(this.dashboard.value?.variables))
-      this.#checkReady()
-    } else if (line.kind === 'annotations') {
+    if (line.kind === 'panel') this.#panelLine(line, question)
+    else if (line.kind === 'dashboard' || line.kind === 'variable') this.#headLine(line, question)
+    else if (line.kind === 'annotations') {
       this.annotations.value = line.items
       this.annotationNotices.value = line.notices
     } else if (line.kind === 'error') this.refusal.value = { status: 0, messageId: line.messageId, message: line.message }
   }
 
-  #dashboardLine(line: DashboardLine, question: Question) {
-    this.#loaded ??= { choice: JSON.stringify(this.#choice.range), ...line.range }
-    const known = new Map(this.cells.value.map((cell) => [cell.key, cell]))
+  /** A layout that is not final is shown only on an empty page. Variables of the version on the page are shown as they come. */
+  #headLine(line: DashboardLine | VariableLine, question: Question) {
+    question.head.add(line)
     batch(() => {
-      this.refusal.value = null
-      this.dashboard.value = line
-      if (line.variables) this.variables.value = this.variables.value.filter((one) => line.variables!.includes(one.name))
-      this.cells.value = line.layout.map((placed) => {
-        const key = keyOf(placed.id, placed.repeatIndex)
-        const cell = known.get(key) ?? createCell(key, placed)
-        cell.placed.value = placed
-        return cell
-      })
-      if (question.windowed) {
-        question.owes = this.cells.value.filter((cell) => cell.placed.value.type !== 'row' && cell.placed.value.y * gridStep < this.#around.window().height)
-        for (const cell of question.owes) cell.asked = question.round
-      }
-      if (known.size !== this.cells.value.length || this.cells.value.some((cell) => !known.has(cell.key))) this.#observed = false
+      if (question.head.isFinal) this.#adoptHead(question)
+      else if (line.kind === 'variable') { if (!question.isOtherVersion(this.dashboard.value)) this.#showVariable(line, question) }
+      else if (!this.dashboard.value) this.#showLayout(line, question)
     })
+    this.#checkReady()
   }
 
-  #panelLine(line: PanelLine, round: number) {
-    const key = keyOf(line.id, line.repeatIndex)
-    const cell = this.cells.value.find((one) => one.key === key)
+  #showVariable(line: VariableLine, question: Question) {
+    const shown = this.variables.value.find((one) => one.name === line.name)
+    if (isSameJson(shown, line)) return
+    if (shown && !isSameJson(shown.current.value, line.current.value)) this.#outdateOthers(question)
+    this.variables.value = [...this.variables.value.filter((one) => one !== shown), line].toSorted(byOrder(question.head.dashboard?.variables))
+  }
+
+  /** Only what `question` brings belongs to the labels on the page from now on. */
+  #outdateOthers(question: Question) {
+    question.hasChanged = true
+    this.#abortAll(question)
+    for (const cell of this.cells.value) if (!question.answered.has(cell)) outdate(cell)
+  }
+
+  #adoptHead(question: Question) {
+    const { dashboard, variables } = question.head
+    if (!dashboard) return
+    const before = this.cells.value
+    if (question.isOtherVersion(this.dashboard.value)) this.#outdateOthers(question)
+    for (const line of variables) this.#showVariable(line, question)
+    const resets = this.#shown.adopt(dashboard, variables, this.#choice.variables, question.request.shown)
+    this.#choice = { ...this.#choice, variables: { ...this.#choice.variables, ...resets } }
+    const laidOutFor = JSON.stringify([this.#choice, this.#choiceRound, question.request.rows])
+    // While the variable of a repeat fails, its clones stay with their last values, as other panels do.
+    const failure = dashboard.orgId && !question.hasChanged && laidOutFor === this.#laidOutFor && variables.find((one) => one.error)?.error
+    if (failure && losesRepeat(this.dashboard.value?.layout ?? [], dashboard.layout)) question.failure = failure
+    else this.#showLayout(dashboard, question)
+    this.#laidOutFor = laidOutFor
+    question.cells = new Map(this.cells.value.map((cell) => [cell.key, cell]))
+    for (const line of question.held.splice(0)) this.#panelLine(line, question)
+    if (Object.keys(resets).length) this.#around.reset?.(resets, question.request.shown?.changed !== undefined)
+    question.hasChanged ||= before !== this.cells.value
+    if (question.hasChanged && !question.whole) {
+      this.#unsettled += 1
+      this.#soon(false)
+    }
+  }
+
+  #showLayout(line: DashboardLine, question: Question) {
+    this.#loaded ??= { choice: JSON.stringify(this.#choice.range), ...line.range }
+    const shown = this.dashboard.value
+    this.refusal.value = null
+    if (!isSameJson(shown?.layout, line.layout)) {
+      const known = this.cells.value
+      this.cells.value = placeCells(known, line.layout)
+      if (known.length !== line.layout.length || this.cells.value.some((cell, index) => cell !== known[index])) this.#observed = false
+    }
+    if (question.whole || !isSameJson({ ...shown, range: shown?.range.raw }, { ...line, range: line.range.raw })) {
+      this.dashboard.value = line
+      if (line.variables) this.variables.value = this.variables.value.filter((one) => line.variables.includes(one.name))
+    }
+    question.updateOwed(this.cells.value)
+  }
+
+  #panelLine(line: PanelLine, question: Question) {
+    const { round } = question
+    const cell = question.cellOf(line, this.dashboard.value, this.cells.value)
+    if (!cell && !question.cells) question.held.push(line)
     if (!cell || cell.round >= round) return
+    const view = line.view ?? question.views.get(line.etag)
+    question.answered.add(cell)
+    cell.pending = line
     // Code that an older answer waited for must not push a newer one out of the queue.
-    const draw = () => { if (cell.round === round) this.#around.queue.add(key, this.#observed && !this.#near.get(key) ? 1 : 0, () => this.#receive(cell, line, round)) }
+    const draw = () => { if (cell.pending === line) this.#around.queue.add(`panel ${cell.serial}`, this.#observed && !this.#near.get(cell.key) ? 1 : 0, () => this.#receive(cell, line, view)) }
     const code = line.view && this.#around.drawable(line.view)
     cell.round = round
     if (this.ready.peek() && round > this.#freshRound) [this.#freshRound, this.lastGood.value] = [round, this.#around.now()]
@@ -293,12 +341,12 @@ export class DashboardSession {
     else draw()
   }
 
-  #receive(cell: PanelCell, line: PanelLine, round: number) {
-    if (cell.round > round) return
+  #receive(cell: PanelCell, line: PanelLine, view: PanelView | null | undefined) {
+    if (cell.pending !== line) return
+    cell.pending = undefined
     batch(() => {
       cell.etag = line.etag
       cell.asking.value = false
-      const view = line.view ?? (line.same && cell.view.peek())
       if (view) receive(cell, view, this.#around.now(), this.#choiceRound)
     })
     this.#around.drawn?.(cell)
@@ -319,10 +367,11 @@ export class DashboardSession {
 
   /** After the last line has been drawn: what was asked and not answered is asked again, later if no node was reached. */
   #settle(end: StreamEnd, question: Question) {
-    const unanswered = unansweredOf(question)
+    const unanswered = question.unanswered()
     unanswered.forEach(release)
     if (end.kind === 'end') {
-      for (const cell of unanswered) if (this.#near.has(cell.key)) this.#unanswered(cell, question.round)
+      for (const cell of unanswered) if (this.#near.has(cell.key)) this.#unanswered(cell, question)
+      if (!question.hasChanged) this.#unsettled = 0
       this.connection.value = 'up'
       this.lastGood.value = this.#around.now()
       this.#retry = firstRetry
@@ -331,17 +380,18 @@ export class DashboardSession {
       return
     }
     if (end.kind === 'lost') this.connection.value = 'lost'
-    const partly = end.kind === 'moved' && this.dashboard.value !== null && this.#variablesSettled()
-    this.#again(end.kind === 'moved' ? 50 : this.#retry, () => { if (partly) this.#askNear(); else this.#whole() })
+    const partly = end.kind === 'moved' && (!question.whole || question.cells !== undefined) && this.dashboard.value !== null && this.#variablesSettled()
+    this.#again(end.kind === 'moved' ? this.#pause() : this.#retry, () => { if (partly) this.#askNear(); else this.#whole() })
     if (end.kind === 'lost') this.#retry = Math.min(this.#retry * 2, longestRetry)
+    else this.#unsettled += 1
   }
 
   /** The server left a panel out though it was asked for: said on the panel, so that it is not asked for ever. */
-  #unanswered(cell: PanelCell, round: number) {
-    if (cell.asking.peek() || cell.view.peek()) return
+  #unanswered(cell: PanelCell, { round, failure }: Question) {
+    cell.etag = undefined
     cell.round = round
     const { type, title } = cell.placed.value
-    receive(cell, { type, title, state: 'error', error: { messageId: 'panel.unanswered', message: '' } }, this.#around.now())
+    receive(cell, { type, title, state: 'error', error: { messageId: 'panel.unanswered', message: failure } }, this.#around.now(), this.#choiceRound)
   }
 
   #again(ms: number, run: () => void) {
@@ -362,14 +412,6 @@ export class DashboardSession {
     const waits = this.cells.value.some((cell) => this.#near.get(cell.key) && cell.placed.value.type !== 'row' && statusOf(cell) === 'loading')
     if (!waits) this.ready.value = true
   }
-}
-
-const unansweredOf = ({ owes, round }: Question) => owes.filter((cell) => cell.asked === round && cell.round < round)
-
-/** No answer is owed to the panel any more, so it can be asked for again. */
-function release(cell: PanelCell) {
-  cell.asked = -1
-  cell.asking.value = false
 }
 
 function byOrder(names: string[] | undefined) {

@@ -1,7 +1,9 @@
 import { searchWithoutToken } from '../api/client'
+import { tabOrganisation } from '../api/organisation'
 import { shownTheme } from '../app/theme'
 import { absoluteText } from './time/range'
 import type { DashboardModel } from './dashboardmodel'
+import { panelReference } from './panelactions'
 import { writeUrl } from './urlstate'
 
 export type LinkOptions = {
@@ -11,14 +13,15 @@ export type LinkOptions = {
   viewPanel?: string | null
 }
 
-/** Address of what is on the screen: range, zone and every variable's value. */
+/** Address of what is on the screen: organisation, range, zone and every variable's value. */
 export function lockedLink(model: DashboardModel, options: LinkOptions): string {
   const variables = Object.fromEntries(model.session.variables.peek().filter((one) => one.type !== 'constant' && one.state === 'ready').map((one) => [one.name, one.current.value]))
   const search = writeUrl(searchWithoutToken(), {
-    range: options.locked ? absoluteText(model.instants.peek()) : model.range.peek(), timezone: model.url.peek().timezone, variables, viewPanel: options.viewPanel ?? null,
+    range: options.locked ? absoluteText(model.instants.peek()) : model.range.peek(), timezone: model.url.peek().timezone, variables, viewPanel: options.viewPanel ? panelReference(model, options.viewPanel) : null,
     ...(options.locked ? { refresh: null } : {}),
   })
   const params = new URLSearchParams(search)
+  if (tabOrganisation()) params.set('orgId', String(tabOrganisation()))
   if (options.theme) params.set('theme', options.theme)
   else params.delete('theme')
   return `${location.origin}${location.pathname.replace(/playlists\/play\/.*/, `d/${model.uid}`)}?${params.toString()}`

@@ -19,7 +19,7 @@ export default function SourcesDialog({ model, onClose }: { model: DashboardMode
     const response = await chooseSources(model.uid, missing)
     setBusy(false)
     if (!response.ok) return setError(errorSentence(response.error))
-    model.session.open(model.url.peek())
+    model.session.reopen()
     return onClose()
   }
   const buttons = (

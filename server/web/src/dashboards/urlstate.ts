@@ -7,7 +7,7 @@ export type DashboardUrl = {
   timezone: string | null
   refresh: string | null
   variables: Record<string, string[]>
-  /** Panel shown alone: id, with the repeatIndex of a clone as `7-2` */
+  /** Panel shown alone: see findCell() */
   viewPanel: string | null
 }
 
@@ -20,7 +20,7 @@ export function readUrl(params: URLSearchParams): DashboardUrl {
     timezone: params.get('timezone') || params.get('tz'),
     refresh: params.get('refresh'),
     variables,
-    viewPanel: (params.get('viewPanel') ?? params.get('panelId'))?.replace(/^panel-/, '') || null,
+    viewPanel: (params.get('viewPanel') ?? params.get('panelId'))?.replace(/^panel-(?!.*\$)/, '') || null,
   }
 }
 

@@ -2,6 +2,7 @@
 import type { JSX } from 'preact'
 import { useLayoutEffect, useMemo } from 'preact/hooks'
 import { ok, type Result } from '../api/result'
+import { shownValues } from '../dashboards/bar/optionspath'
 import { useDashboard } from '../dashboards/context'
 import { Banner } from '../ui/banner'
 import { Button } from '../ui/button'
@@ -74,7 +75,7 @@ function OpenPanel({ name, opened: { asStored, upgraded, shared } }: { name: str
           panel={panel}
           dashboard={dashboard}
           others={others}
-          view={{ ...model.range.value, variables: model.url.value.variables }}
+          view={{ ...model.range.value, variables: shownValues(model) }}
           onRange={model.setRange}
           onChange={onChange}
         />

@@ -66,7 +66,7 @@ function useLivePanels(editing: Editing, areShown: boolean): DashboardModel {
     if (!areShown || requestedRevision.current === revision) return undefined
     const timer = setTimeout(() => {
       requestedRevision.current = revision
-      model.session.open(model.url.peek())
+      model.session.reopen()
     }, DEBOUNCE_MS)
     return () => clearTimeout(timer)
   }, [revision, areShown])

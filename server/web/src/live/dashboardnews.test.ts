@@ -32,7 +32,7 @@ const follow = () => followNews(1, 'abc', 3, (one) => news.push(one))
 
 test('a save is told with the name of who did it, from the version that the page shows', () => {
   follow()
-  expect(last().url.href).toMatch(/^ws:.*\/api\/live\/ws$/)
+  expect(last().url.href).toMatch(/^ws:.*\/api\/live\/ws\?targetOrgId=1$/)
   last().open()
   expect(JSON.parse(last().sent[0]!.split('\n')[1]!)).toEqual({ id: 2, subscribe: { channel: '1/grafana/dashboard/uid/abc', recover: true, epoch: '', offset: 3 } })
   last().say({ id: 1, connect: {} }, subscribed, save(4))

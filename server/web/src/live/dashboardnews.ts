@@ -70,7 +70,7 @@ export function followNews(orgId: number, uid: string, version: number, onNews: 
 
   const open = () => {
     let opened = false
-    const link = new WebSocket(new URL(withQuery(`${basePath()}api/live/ws`, { auth_token: urlToken }), location.href.replace(/^http/, 'ws')))
+    const link = new WebSocket(new URL(withQuery(`${basePath()}api/live/ws`, { auth_token: urlToken, targetOrgId: orgId }), location.href.replace(/^http/, 'ws')))
     socket = link
     link.addEventListener('open', () => {
       opened = true

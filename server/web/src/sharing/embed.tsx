@@ -1,6 +1,7 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { settings } from '../app/session'
+import { panelReference } from '../dashboards/panelactions'
 import { lockedLink, renderPath } from '../dashboards/sharelink'
 import { Check } from '../ui/field'
 import { t } from '../ui/i18n'
@@ -8,11 +9,11 @@ import { CopyButton, Footer, PanelChoice, ShownText, absoluteUrl, type ShareProp
 
 /** Embeds a panel or the dashboard as an iframe, an image or a report. */
 export function ShareEmbed({ model, onClose }: ShareProps): JSX.Element {
-  const [panel, setPanel] = useState(model.url.peek().viewPanel ?? '')
+  const [panel, setPanel] = useState(model.viewedKey.peek() ?? '')
   const [locked, setLocked] = useState(false)
   const draws = settings.value?.rendererAvailable
   const query = new URL(lockedLink(model, { locked })).searchParams
-  query.set(panel ? 'panelId' : 'kiosk', panel || '1')
+  query.set(panel ? 'panelId' : 'kiosk', panel ? panelReference(model, panel) : '1')
   const url = absoluteUrl(`${panel ? 'd-solo' : 'd'}/${encodeURIComponent(model.uid)}/_?${query}`)
   const frame = `<iframe src="${url.replaceAll('&', '&amp;')}" width="800" height="400"></iframe>`
   const drawn = (label: string, encoding: 'png' | 'pdf'): JSX.Element => (

@@ -13,13 +13,13 @@ import { CopyButton, Footer, PanelChoice, ShownText, absoluteUrl, type ShareProp
 const DAY = 86_400
 
 function createSnapshot(model: DashboardModel, name: string, expires: number, panel: string) {
-  const { variables, timezone } = model.url.peek()
+  const { variables, timezone, shown } = model.session.baseRequest()
   const placed = model.session.cells
     .peek()
     .find((cell) => cell.key === panel)
     ?.placed.peek()
   const panels = placed && [{ id: placed.id, repeatIndex: placed.repeatIndex, width: 1400 }]
-  const body = { name, expires, ...model.range.peek(), ...reader.peek(), timezone, variables, panels }
+  const body = { name, expires, ...model.range.peek(), ...reader.peek(), timezone, variables, shown, panels }
   return request(`api/dashboards/uid/${encodeURIComponent(model.uid)}/snapshots`, object({ key: string }), { method: 'POST', body })
 }
 
@@ -44,7 +44,7 @@ function CreatedSnapshot({ code, onClose }: { code: string; onClose: () => void 
 export function ShareSnapshot({ model, onClose }: ShareProps): JSX.Element {
   const [name, setName] = useState(model.session.dashboard.peek()?.title ?? '')
   const [expires, setExpires] = useState(String(7 * DAY))
-  const [panel, setPanel] = useState(model.url.peek().viewPanel ?? '')
+  const [panel, setPanel] = useState(model.viewedKey.peek() ?? '')
   const [code, setCode] = useState('')
   const { busy, error, send } = useSending()
   if (code) return <CreatedSnapshot code={code} onClose={onClose} />

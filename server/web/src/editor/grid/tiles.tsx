@@ -45,7 +45,7 @@ type TileContentProps = {
 
 function TileContent({ name, title, notes, cell, isLinked, isDragged, isSized }: TileContentProps): JSX.Element {
   const editing = useEditing()
-  const panel = useMemo(() => cell && <Panel key={cell.key} cell={cell} alone />, [cell])
+  const panel = useMemo(() => cell && <Panel key={cell.serial} cell={cell} alone />, [cell])
   return (
     <>
       <div class="tile-head">
@@ -104,7 +104,7 @@ function Tile({ box, ...contentProps }: TileContentProps & { box: Box }): JSX.El
 
 /** An additional copy of a repeated panel. It is edited through the original. */
 function Copy({ cell, box }: { cell: PanelCell | undefined; box: Box }): JSX.Element {
-  const panel = useMemo(() => cell && <Panel key={cell.key} cell={cell} alone />, [cell])
+  const panel = useMemo(() => cell && <Panel key={cell.serial} cell={cell} alone />, [cell])
   return (
     <div class="tile tile-copy" style={areaOf(box)}>
       {panel}

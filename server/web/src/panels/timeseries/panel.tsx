@@ -35,11 +35,13 @@ function useChart(body: TimeSeriesBody, panelKey: string, off: ReadonlySet<strin
   const environment = usePanels()
   const host = useRef<HTMLDivElement>(null)
   const chart = useRef<TimeSeriesChart | null>(null)
+  const key = useRef(panelKey) // changes when a clone moves
+  key.current = panelKey
   const size = useSize(host)
   const [palette, dashes, zone, annotations] = [environment.palette.value, environment.dashes.value, environment.zone.value, environment.annotations.value]
   useLayoutEffect(() => {
     if (!host.current || !size || size.width < 40 || size.height < 30) return
-    chart.current ??= new TimeSeriesChart({ element: host.current, key: panelKey, environment })
+    chart.current ??= new TimeSeriesChart({ element: host.current, get key() { return key.current }, environment })
     const id = Number(panelKey.split('-')[0])
     chart.current.update({ body, annotations: annotations.filter((one) => !one.panels || one.panels.includes(id)), palette, dashes, zone, off, variant, fontSize: fontSize() }, size)
   }, [body, size, palette, dashes, zone, annotations, off])
