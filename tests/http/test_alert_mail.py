@@ -129,6 +129,16 @@ def test_values_in_html_are_escaped_for_their_context(node, mailbox):
     assert html_of(mailbox.messages[0]).splitlines() == [markup.replace("{}", escaped) for markup, _, escaped in PLACES]
 
 
+@pytest.mark.parametrize(("panel", "viewed"), [("2", "db%3A9100%24panel-2"), ("3", "3")])
+def test_links_have_the_variables_and_the_repeat_encoded_once(node, mailbox, panel, viewed):
+    variables = "var-host=%24__all&var-share=5%25"
+    annotations = {"__dashboardUid__": "disks", "__panelId__": panel,
+                   "__dashboardVariables__": f"viewPanel=db%3A9100%24panel-2&{variables}"}
+    send_test(node, annotations, addresses=ADA)
+    [mail] = mailbox.messages
+    assert re.findall(r"/d/disks\?orgId=1&(\S+)", text_of(mail)) == [variables, f"{variables}&viewPanel={viewed}"]
+
+
 def test_the_built_in_mail_begins_with_the_summary_and_has_buttons(node, mailbox):
     annotations = {"summary": "Disk <b>full</b>", "description": "On db-1", "hint": "a & b", "runbook_url": "javascript:alert(1)",
                    "__dashboardUid__": "disks", "__panelId__": "2", "__dashboardVariables__": 'var-host=db+1&from=0&var-a="<'}

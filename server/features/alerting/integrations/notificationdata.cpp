@@ -18,13 +18,29 @@ std::string annotationOf(const AlertInstance &instance, const std::string &name)
     return found == instance.annotations.end() ? std::string() : found->second;
 }
 
+/// Encodes what the query string @p text leaves unencoded.
+std::string encodedOnceInLink(const QByteArray &text)
+{
+    return text.toPercentEncoding("=+").replace("%25", "%").toStdString();
+}
+
+/// The copy of the repeated panel @p id that @p query names, or else the panel.
+std::string panelInLink(const std::string &query, const std::string &id)
+{
+    for (const QByteArray &parameter : QByteArray::fromStdString(query).split('&')) {
+        if (parameter.startsWith("viewPanel=") && parameter.endsWith("panel-" + id))
+            return '&' + encodedOnceInLink(parameter);
+    }
+    return "&viewPanel=" + percentEncode(id);
+}
+
 /// The `var-…` parameters of @p query, each preceded by `&`.
 std::string variablesInLink(const std::string &query)
 {
     std::string kept;
     for (const QByteArray &parameter : QByteArray::fromStdString(query).split('&')) {
         if (parameter.startsWith("var-"))
-            kept += '&' + percentEncode(parameter.toStdString(), "=%+");
+            kept += '&' + encodedOnceInLink(parameter);
     }
     return kept;
 }
@@ -110,7 +126,7 @@ NotificationAlert::NotificationAlert(const AlertInstance &of, bool fires, OrgId 
     if (!dashboard.empty())
         dashboardUrl = rootUrl + "d/" + percentEncode(dashboard) + org + variablesInLink(annotationOf(of, "__dashboardVariables__"));
     if (!dashboard.empty() && !panel.empty())
-        panelUrl = dashboardUrl + "&viewPanel=" + percentEncode(panel);
+        panelUrl = dashboardUrl + panelInLink(annotationOf(of, "__dashboardVariables__"), panel);
 }
 
 NotificationData::NotificationData(const NotificationSubject &about, const std::vector<AlertInstance> &instances,
