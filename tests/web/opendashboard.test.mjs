@@ -268,3 +268,16 @@ it('follows hosts on a public dashboard, and in a playlist without pausing it', 
   for (const page of [visitor, wall]) await showsLoads(page, fleet.hosts)
   assert.equal(new URL(wall.url()).search, '?refresh=1s')
 })
+
+it('links an alert rule to the clone that it was made from, and names the time zone of the dashboard', async () => {
+  const { page } = await openDashboard(set, '/d/fleet?viewPanel=panel-2-clone-1&timezone=Asia/Tokyo')
+  await page.locator('footer.status').getByText('Asia/Tokyo').waitFor()
+  await fleet.setHosts(['prod1', ...FIRST_HOSTS]) // the clone moves, and the page does not know yet
+  await page.locator('.p-head [aria-haspopup]').click()
+  await page.getByRole('menuitem', { name: /alert rule/i }).click()
+  await page.waitForURL(/alerting\/new#/)
+  const { data, annotations } = JSON.parse(decodeURIComponent(page.url().split('#')[1]))
+  assert.equal(data[0].model.expr, 'load{host=~"prod3"}')
+  await page.goto(`${node.url}/d/fleet?${annotations['__dashboardVariables__']}`)
+  await showsLoads(page, ['prod3'])
+})

@@ -6,7 +6,7 @@ import { t } from '../ui/i18n'
 import { isVisit } from './kiosk'
 import { useNodeStatus } from './nodestatus'
 import { settings, timeZone } from './session'
-import { statusLate, statusLeft, statusRight } from './statusline'
+import { statusLate, statusLeft, statusRight, statusZone } from './statusline'
 
 /** "Europe/Berlin, UTC+01:00" */
 export function zoneText(zone: string, now = new Date()): string {
@@ -22,7 +22,8 @@ const QUARTER_MS = 900_000
 export function StatusLine(): JSX.Element {
   const answer = lastAnswer.value
   const node = useNodeStatus()
-  const zone = useMemo(() => zoneText(timeZone.value), [timeZone.value, Math.floor(Date.now() / QUARTER_MS)])
+  const zoneName = statusZone.value || timeZone.value
+  const zone = useMemo(() => zoneText(zoneName), [zoneName, Math.floor(Date.now() / QUARTER_MS)])
   return (
     <footer class="status">
       <span class="row tight">

@@ -13,6 +13,7 @@ import type { PanelCell } from './cell'
 import { executedQuery, fetchFullView } from './fullview'
 import type { DashboardModel } from './dashboardmodel'
 import { loadPanelModel } from './panelmodel'
+import { referenceOf } from './repeats'
 import { writeUrl } from './urlstate'
 
 type Json = Record<string, unknown>
@@ -47,7 +48,7 @@ function stepOf(query: QueryInfo, target: Json, variables: VariableLine[]): Step
 export async function createAlertFromPanel(model: DashboardModel, cell: PanelCell): Promise<void> {
   const { href } = location
   const { signal } = new AbortController()
-  const { id } = cell.placed.peek()
+  const { id, repeatValues } = cell.placed.peek()
   const [view, stored] = await Promise.all([fetchFullView(model, cell, signal), getDashboard(model.uid)])
   const panel = stored.ok ? await loadPanelModel(stored.value.dashboard, id, signal) : undefined
   if (location.href !== href) return undefined
@@ -58,7 +59,8 @@ export async function createAlertFromPanel(model: DashboardModel, cell: PanelCel
   )
   const limit = recordsIn(valueAtPath(panel, 'fieldConfig', 'defaults', 'thresholds', 'steps') ?? panel?.['thresholds']).at(-1)?.['value']
   const chosen = model.session.variables.peek().filter((one) => one.type !== 'constant' && one.state === 'ready')
-  const variables = writeUrl('', { variables: Object.fromEntries(chosen.map((one) => [one.name, one.current.value])) }).slice(1)
+  const viewPanel = repeatValues ? referenceOf(cell) : null
+  const variables = writeUrl('', { viewPanel, variables: Object.fromEntries(chosen.map((one) => [one.name, one.current.value])) }).slice(1)
   const rule = {
     ...newThresholdRule(steps, Number(limit) || 0),
     title: view.title,

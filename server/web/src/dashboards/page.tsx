@@ -8,7 +8,7 @@ import { kiosk } from '../app/kiosk'
 import { Page } from '../app/page'
 import { url, type PageProps } from '../app/router'
 import { mayOpen, organisationId, settings, user } from '../app/session'
-import { statusLate, statusLeft, statusRight } from '../app/statusline'
+import { statusLate, statusLeft, statusRight, statusZone } from '../app/statusline'
 import type { News } from '../live/dashboardnews'
 import { PanelContext } from '../panels/environment'
 import { t } from '../ui/i18n'
@@ -46,6 +46,7 @@ function useStatus(model: DashboardModel, count: ReadonlySignal<string>) {
     const oldest = Math.min(...shown.map((cell) => measuredAt(session, cell) || Infinity))
     void now.value // which panels are visible is no signal
     statusLeft.value = [...(oldest < Infinity ? [t('dash.age', ageText(oldest))] : []), count.value]
+    statusZone.value = model.zone.value
     statusRight.value = environment.sharing.value ? [environment.sharing.value === 1 ? t('keys.sharingCross') : t('keys.sharingTips')] : []
     statusLate.value = session.connection.value === 'lost' || shown.some((cell) => isStale(session, cell) || failedSourceOf(cell) !== undefined)
   })

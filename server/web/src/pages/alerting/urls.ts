@@ -7,10 +7,11 @@ import { hasRule, RULE_UID_LABEL, shownLabels } from './labelsets'
 export const ruleUrl = (uid: string): string => url(`alerting/grafana/${encodeURIComponent(uid)}/view`)
 export const notificationUrl = (message: string): string => url(withQuery('alerting/notifications', { message }))
 
-/** `variables` is the annotation `__dashboardVariables__`, a query string. */
+/** `variables` is the annotation `__dashboardVariables__`, a query string. It can name one copy of a repeated panel. */
 export function panelUrl(dashboardUid: string, panelId: string | undefined, variables: string | undefined): string {
   const query = new URLSearchParams(variables)
-  if (panelId) query.set('viewPanel', panelId)
+  if (!panelId) query.delete('viewPanel')
+  else if (!query.get('viewPanel')?.endsWith(`panel-${panelId}`)) query.set('viewPanel', panelId)
   return url(`d/${encodeURIComponent(dashboardUid)}?${query}`)
 }
 
