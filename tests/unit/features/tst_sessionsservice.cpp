@@ -295,6 +295,7 @@ private Q_SLOTS:
         QVERIFY(!known.clearsCookie && !known.token);
         QVERIFY2(!node.sessions.check(first, OrgId{}, client).isRemembered, "an older token than the one that was served");
         QVERIFY2(!node.sessions.check(at(first, 2), OrgId{99}, client).isRemembered, "another organisation");
+        QVERIFY2(node.sessions.check(at(first, 2), known.identity.orgId, client).isRemembered, "the same organisation, named");
         QVERIFY2(!other.sessions.check(at(first, 2), OrgId{}, client).isRemembered, "a node that never saw the session");
         node.clock.advance(std::chrono::seconds(2));
         QVERIFY(!node.sessions.check(at(first, 2), OrgId{}, client).isRemembered);
