@@ -3,7 +3,7 @@
 # To add a part: name it in PARTS and in usage(), and write its function part_NAME.
 set -eu
 cd "$(dirname "$0")/.."
-PARTS="elasticsearch opensearch upgrade prometheus clients keycloak samba backup commits galera outage pods sockets image"
+PARTS="elasticsearch opensearch upgrade prometheus clients keycloak samba backup commits galera outage pods sockets dashboards image"
 export MDASH_EXTENDED="${MDASH_EXTENDED:-$PWD/build/extended}"
 
 usage() {
@@ -22,6 +22,7 @@ Runs the named parts, or all of them. Each installs what it needs; Debian packag
   outage          alerting through a database that is down, read-only or frozen, in real time
   pods            the heartbeat for a dead man's switch, replaced nodes and the connection warning, in real time
   sockets         idle WebSockets lose the access that an auth proxy or OAuth gave them, in real time
+  dashboards      an open dashboard must equal a fresh load after each of 2,000 random steps in Chromium
   clients         Terraform's provider and other clients of Grafana (tests/clients.sh)
   keycloak        sign-in through Keycloak 26.4.7, from Maven Central, and oauth2-proxy 7.15.1; needs micromamba
   samba           users of Samba as Active Directory, on two nodes; needs root, and the ports 389 and 3268 of 127.0.0.1
@@ -32,7 +33,9 @@ Runs the named parts, or all of them. Each installs what it needs; Debian packag
   MDASH_CHART       image: directory of Grafana's Helm chart, to configure the nodes as it does; needs helm
   MDASH_RULES       prometheus: directory of rule files, instead of generated rules
   MDASH_MINUTES     prometheus: length of the run; 10
-  MD_TEST_SEED      prometheus: seed of the rules, routes, silences, series and failures; 1
+  MD_TEST_SEED      prometheus: seed of the rules, routes, silences, series and failures; dashboards: of the steps; 1
+  MDASH_STEPS       dashboards: number of steps; 2000
+  MDASH_WEB_DIST    dashboards: the built browser UI, as for the browser tests
   MDASH_EXTENDED    where downloads are kept; build/extended
 END
 }
@@ -95,6 +98,13 @@ part_sockets() {
     install_packages python3-cryptography python3-jwt python3-pytest python3-requests
     /usr/bin/python3 -B -m pytest -q -rf -p no:cacheprovider tests/http/extended/try_sockets.py
 }
+
+part_dashboards() (
+    install_packages chromium-headless-shell npm
+    . tests/web/node.sh
+    export MDASH_WEB_DIST="${MDASH_WEB_DIST:-$PWD/build/release/server/web/dist}" MDASH_STEPS="${MDASH_STEPS:-2000}"
+    cd tests/web && { [ -d node_modules ] || npm ci --ignore-scripts --no-audit --no-fund; } && node --test opendashboard.test.mjs
+)
 
 part_galera() {
     install_packages galera-4 haproxy mariadb-server python3-pytest python3-requests rsync
