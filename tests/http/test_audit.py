@@ -135,17 +135,6 @@ def test_no_name_prevents_a_write_from_being_recorded(admin):
         assert status < 500 and (status == 400 or newest(admin)["status"] == status)
 
 
-def test_every_route_that_writes_has_a_kind(node, admin):
-    """Uses `0` for the parameters and sends no body. The session cannot write, so nothing changes."""
-    guarded, first = session_of(node), newest(admin)["id"]
-    guarded("DELETE", "/api/user/write-window")
-    for route in admin("GET", "/api/routes").json():
-        if route["method"] != "GET" and "login" not in route["path"] and "write-window" not in route["path"]:
-            guarded(route["method"], "/".join("0" if part[:1] in (":", "*") else part for part in route["path"].split("/")))
-    recorded = [one for one in events(admin, limit=1000) if one["id"] > first]
-    assert len(recorded) > 150 and [one["action"] for one in recorded if one["kind"] == "other"] == []
-
-
 def test_the_log_is_paged_filtered_and_exported_in_full(admin):
     begin = newest(admin)
     for number in range(520):

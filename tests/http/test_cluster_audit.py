@@ -36,8 +36,13 @@ def test_a_write_that_cannot_be_recorded_is_not_applied(cluster):
 
 def test_events_are_deleted_after_the_retention_period(cluster):
     admin = cluster.nodes[0].api()
+    cluster.sql(f"UPDATE audit_event SET created_at = created_at - {91 * 86_400_000}")
+    for _ in range(3):  # attempts to apply provisioning files
+        cluster.sql("INSERT INTO audit_object (event_id, object_kind, object_key, object_name, change_kind)"
+                    " VALUES (-1, 'folder', 'a', 'Pending', 'created')")
     for uid, days in (("old", 91), ("young", 89)):
         admin("POST", "/api/playlists", json={"uid": uid, "name": uid, "interval": "5m"})
         cluster.sql(f"UPDATE audit_event SET created_at = created_at - {days * 86_400_000} WHERE object_key = '{uid}'")
     assert admin("POST", "/api/cluster/jobs/audit-log/run").ok
     wait_until(lambda: [one["object"] for one in admin("GET", "/api/audit?kind=playlist").json()["events"]] == ["young"], 30, "the old one gone")
+    assert cluster.sql("SELECT object_name FROM audit_object") == [["Pending"]]
