@@ -211,7 +211,13 @@ Result<qint64> AuditStore::prune(std::chrono::milliseconds kept, qint64 limit)
         TRY(m_database.execute(u"DELETE FROM audit_object WHERE id IN (SELECT id FROM (SELECT id FROM audit_object WHERE event_id > 0"
                                " AND event_id < (SELECT COALESCE(MIN(e.id), ?) FROM audit_event e) LIMIT ?) AS aged)"_s,
                                {std::numeric_limits<qint64>::max(), limit}));
-    return events + objects;
+    // Provisioning that keeps failing notes the same objects again and again, without an event.
+    const qint64 repeated =
+        TRY(m_database.execute(u"DELETE FROM audit_object WHERE id IN (SELECT id FROM (SELECT id FROM audit_object WHERE event_id < 0"
+                               " AND id NOT IN (SELECT MAX(id) FROM audit_object WHERE event_id < 0"
+                               " GROUP BY event_id, object_kind, object_name) LIMIT ?) AS repeated)"_s,
+                               {limit}));
+    return events + objects + repeated;
 }
 
 AuditEvent localAuditEvent(const QString &node, const QString &actorKind, const QString &action, const QString &kind)
