@@ -62,7 +62,7 @@ void writeHiddenState(JsonWriter &json, const JsonValue &state, bool isCredentia
         for (const JsonValue &element : state.elements())
             writeHiddenState(json, element, isCredential);
         json.endArray();
-    } else if (isCredential && (state.isNumber() || !state.string().empty())) {
+    } else if (isCredential && (state.number() >= 1'000 || !state.string().empty())) { // a small number is a count, as in "tokens"
         json.value(hiddenInAudit);
     } else if (state.isString()) {
         json.value(hiddenTextOf(state.string()));
