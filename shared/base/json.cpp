@@ -106,9 +106,10 @@ void giveBack(Parser *parser)
 std::shared_ptr<Parser> takeParser(std::size_t bytes, const JsonLimits &limits)
 {
     std::unique_ptr<Parser> &known = spare.of(bytes);
-    if (known && known->max_capacity() == limits.bytes)
+    const std::size_t capacity = std::max(limits.bytes, simdjson::dom::MINIMAL_DOCUMENT_CAPACITY); // with less, it parses nothing
+    if (known && known->max_capacity() == capacity)
         return {known.release(), giveBack};
-    return {new Parser(limits.bytes), giveBack};
+    return {new Parser(capacity), giveBack};
 }
 
 simdjson::error_code makeRoom(Parser &parser, std::size_t bytes, const JsonLimits &limits)

@@ -17,6 +17,12 @@ private Q_SLOTS:
         QCOMPARE(document->root().json(), std::string(R"({"a":0.30000000000000004,"b":9007199254740993,"c":18446744073709551615})"));
     }
 
+    void parse_acceptsTextWithinAVerySmallLimit()
+    {
+        QVERIFY(JsonDocument::parse("[]", {.bytes = 2}));
+        QVERIFY(!JsonDocument::parse("[1]", {.bytes = 2}));
+    }
+
     void parse_readsIntegersBeyond64BitsAsDoubles()
     {
         const auto document = JsonDocument::parse("{\"min\":-100000000000000000000,\"max\":100000000000000000000,\"id\":18446744073709551615,\"text\":\"\\\"99999999999999999999\"}");
