@@ -65,7 +65,10 @@ std::optional<QFuture<Result<void>>> ExternalSignInWorker::refreshTokens(Session
     const auto grant = grants.ofSession(session);
     if (!grant)
         return readyFuture<Result<void>>(tl::unexpected(grant.error()));
-    return *grant ? m_deps.get<OAuthNode>().refresher.refreshIfDue(grants, **grant) : std::nullopt;
+    if (!*grant) // a refresh has ended the session since it was read
+        return readyFuture<Result<void>>(
+            fail(ErrorCode::Unauthenticated, userText("signIn.sessionEnded", u"Your session has ended. Sign in again."_s)));
+    return m_deps.get<OAuthNode>().refresher.refreshIfDue(grants, **grant);
 }
 
 bool ExternalSignInWorker::allowsForm() const
