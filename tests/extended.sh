@@ -100,7 +100,7 @@ part_sockets() {
 }
 
 part_dashboards() (
-    install_packages chromium-headless-shell npm
+    install_packages chromium-headless-shell
     . tests/web/node.sh
     export MDASH_WEB_DIST="${MDASH_WEB_DIST:-$PWD/build/release/server/web/dist}" MDASH_STEPS="${MDASH_STEPS:-2000}"
     cd tests/web && { [ -d node_modules ] || npm ci --ignore-scripts --no-audit --no-fund; } && node --test opendashboard.test.mjs
