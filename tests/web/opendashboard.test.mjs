@@ -281,3 +281,12 @@ it('links an alert rule to the clone that it was made from, and names the time z
   await page.goto(`${node.url}/d/fleet?${annotations['__dashboardVariables__']}`)
   await showsLoads(page, ['prod3'])
 })
+
+it('loads the other panels after a save has removed the one that was viewed', async () => {
+  await fleet.save({ revision: 1 })
+  const { page } = await openDashboard(set, '/d/fleet?viewPanel=11')
+  await fleet.save()
+  await page.getByText('Panel not found').waitFor()
+  await page.locator('main').press('Escape')
+  await showsFocus(page, 'prod2')
+})

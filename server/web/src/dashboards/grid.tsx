@@ -56,6 +56,7 @@ export function Grid(): JSX.Element {
   const alone = viewedKey.value
   const ordered = useMemo(() => inReadingOrder(cells), [cells])
   const one = alone === null ? undefined : cells.find((cell) => cell.key === alone)
+  const isMissing = alone !== null && !one && session.ready.value
   const isNested = session.dashboard.value?.sections && !one
   const Sections = useSections(isNested)
   const isWaiting = isNested && !Sections
@@ -64,10 +65,10 @@ export function Grid(): JSX.Element {
   // Fetched when the panels are drawn: it opens at once, also when the node has gone.
   usePanelMenuList(session.ready.value)
   useReturn(root, alone)
-  useNear(root, session, [cells, one, isWaiting])
+  useNear(root, session, [cells, one, isWaiting, isMissing])
   useFit(root, rows, fit)
   useLayoutEffect(() => prefetchKinds(cells.map((cell) => cell.placed.value.type)), [cells])
-  if (alone !== null && !one && session.ready.value) {
+  if (isMissing) {
     return <Blank state="unknown" title={t('dash.noPanel')} acts={<Button label={t('menu.back')} onClick={() => change({ viewPanel: null })} />} />
   }
   if (isNested && cells.length) return Sections ? <div class="sections" data-density="compact" ref={root}><Sections cells={cells} /></div> : <Loading />
