@@ -123,8 +123,6 @@ class AuditedCalls:
         for each in (one for event in events for one in event.get("affected", []) if one["kind"] in OBJECTS):
             if label.startswith("DELETE /api/trash") or each["name"] in ("grafana-default-email", "Of a panel"):
                 continue  # OBJECTS leaves these out
-            if "/offboarding/" in label and each["kind"] == "public-dashboard":
-                continue  # noted by the id of its dashboard, not the uid
             before, after = changes.get((each["kind"], each["object"]), (None, None))
             assert before or after, (label, each)
             has_new_uid = label.startswith("PUT /api/folders/")

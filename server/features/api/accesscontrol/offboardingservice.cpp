@@ -2,6 +2,7 @@
 
 #include "base/try.h"
 #include "features/identity/sessions/administratorsstore.h"
+#include "features/operations/audit/auditnamesstore.h"
 #include "model/accessdenied.h"
 #include "platform/storage/affectedobjects.h"
 
@@ -140,7 +141,9 @@ Result<void> OffboardingService::change(const Principal &caller, UserId userId, 
 
     Database &database = m_references.database();
     const auto outcome = action == Action::Revoke && kind->revokingDeletes ? ObjectChange::Deleted : ObjectChange::Changed;
-    return database.transact([&](Transaction &) { return noteAffectedObject(database, kind->auditKind, outcome, item->id, item->name); });
+    const QString uid = AuditNamesStore(database).uidOf(QString::fromLatin1(kind->auditKind), orgId.value, item->id);
+    const QString key = uid.isEmpty() ? item->id : uid;
+    return database.transact([&](Transaction &) { return noteAffectedObject(database, kind->auditKind, outcome, key, item->name); });
 }
 
 } // namespace mdash
