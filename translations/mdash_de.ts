@@ -4203,11 +4203,6 @@
         <extracomment>banner; %1: name of who saved the dashboard that is open</extracomment>
         <translation>Geändert von %1.</translation>
     </message>
-    <message id="notice.reload">
-        <source>Reload</source>
-        <extracomment>button in that banner: shows the dashboard as it is now</extracomment>
-        <translation>Neu laden</translation>
-    </message>
     <message id="notice.deletedBy">
         <source>Deleted by %1.</source>
         <extracomment>banner; %1: name of who deleted the dashboard that is open</extracomment>
@@ -12577,6 +12572,70 @@
         <source>Lists the alerts of Prometheus rules, for rules and dashboards that read them. Needs remote write.</source>
         <translation>Listet die Alarme von Prometheus-Regeln für Regeln und Dashboards auf, die sie lesen. Erfordert Remote Write.</translation>
     </message>
+    <message id="audience.title">
+        <source>Who can see this?</source>
+        <translation>Wer kann das sehen?</translation>
+    </message>
+    <message id="audience.about">
+        <source>The Admin role, links, reports and permissions inside a folder give access too. The list names everyone, with the reason.</source>
+        <translation>Zugriff entsteht auch durch die Rolle Admin, Links, Berichte und Berechtigungen innerhalb eines Ordners. Die Liste nennt alle, jeweils mit dem Grund.</translation>
+    </message>
+    <message id="audience.show">
+        <source>Show list</source>
+        <translation>Liste anzeigen</translation>
+    </message>
+    <message id="audience.hide">
+        <source>Hide list</source>
+        <translation>Liste ausblenden</translation>
+    </message>
+    <message id="audience.filter">
+        <source>Filter by name, kind or reason</source>
+        <translation>Nach Name, Art oder Grund filtern</translation>
+    </message>
+    <message id="audience.csv">
+        <source>Download all as CSV</source>
+        <translation>Alles als CSV herunterladen</translation>
+    </message>
+    <message id="audience.name">
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message id="audience.reason">
+        <source>Reason</source>
+        <translation>Grund</translation>
+    </message>
+    <message id="audience.contents">
+        <source>Some contents</source>
+        <translation>Einige Inhalte</translation>
+    </message>
+    <message id="audience.anonymous">
+        <source>Anonymous</source>
+        <translation>Anonym</translation>
+    </message>
+    <message id="audience.publicLink">
+        <source>Public link</source>
+        <translation>Öffentlicher Link</translation>
+    </message>
+    <message id="audience.snapshot">
+        <source>Snapshot</source>
+        <translation>Snapshot</translation>
+    </message>
+    <message id="audience.recipient">
+        <source>Report recipient</source>
+        <translation>Berichtsempfänger</translation>
+    </message>
+    <message id="audience.apiKey">
+        <source>API key</source>
+        <translation>API-Schlüssel</translation>
+    </message>
+    <message id="uses.blocked">
+        <source>This is not possible because of the following.</source>
+        <translation>Das ist aus den folgenden Gründen nicht möglich.</translation>
+    </message>
+    <message id="reports.incomplete">
+        <source>Incomplete</source>
+        <translation>Unvollständig</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -12591,14 +12650,6 @@
     <message>
         <source>Members</source>
         <translation>Mitglieder</translation>
-    </message>
-    <message>
-        <source>Permissions on folders</source>
-        <translation>Berechtigungen für Ordner</translation>
-    </message>
-    <message>
-        <source>Permissions on dashboards</source>
-        <translation>Berechtigungen für Dashboards</translation>
     </message>
     <message>
         <source>Login</source>
@@ -12720,14 +12771,6 @@
         <translation>Der Ordner %1</translation>
     </message>
     <message>
-        <source>%1: %2.</source>
-        <translation>%1: %2.</translation>
-    </message>
-    <message>
-        <source>Nothing depends on it.</source>
-        <translation>Nichts hängt davon ab.</translation>
-    </message>
-    <message>
         <source>Add service account</source>
         <translation>Dienstkonto hinzufügen</translation>
     </message>
@@ -12828,28 +12871,12 @@
         <translation>Einladung widerrufen</translation>
     </message>
     <message>
-        <source>Line %1: there is no team “%2”. Add it first.</source>
-        <translation>Zeile %1: Es gibt kein Team „%2“. Legen Sie es zuerst an.</translation>
-    </message>
-    <message>
         <source>Line %1: %2</source>
         <translation>Zeile %1: %2</translation>
     </message>
     <message>
-        <source>%1 is “%2”, expected %3.</source>
-        <translation>%1 ist „%2“, erwartet wird %3.</translation>
-    </message>
-    <message>
-        <source>expected %2 columns, found %1.</source>
-        <translation>Die Zahl der Zellen ist %1, erwartet werden %2.</translation>
-    </message>
-    <message>
         <source>Expected a login or an e-mail address.</source>
         <translation>Erwartet wird ein Benutzername oder eine E-Mail-Adresse.</translation>
-    </message>
-    <message>
-        <source>more than one column maps to %1. Remove the duplicate.</source>
-        <translation>Mehrere Spalten entsprechen %1. Entfernen Sie die doppelte.</translation>
     </message>
     <message>
         <source>%1 is already on line %2.</source>
@@ -12858,10 +12885,6 @@
     <message>
         <source>Expected at most %1 users.</source>
         <translation>Erwartet werden höchstens %1 Benutzer.</translation>
-    </message>
-    <message>
-        <source>Expected CSV with a header row that includes login or email.</source>
-        <translation>Erwartet wird CSV mit einer Kopfzeile, die login oder email enthält.</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -12874,18 +12897,6 @@
     <message>
         <source>E-mail: %1 → %2</source>
         <translation>E-Mail: %1 → %2</translation>
-    </message>
-    <message>
-        <source>Dashboards</source>
-        <translation>Dashboards</translation>
-    </message>
-    <message>
-        <source>Data sources</source>
-        <translation>Datenquellen</translation>
-    </message>
-    <message>
-        <source>Alert rules</source>
-        <translation>Alarmregeln</translation>
     </message>
     <message>
         <source>ID</source>
@@ -12926,10 +12937,6 @@
     <message>
         <source>This item</source>
         <translation>Dieses Element</translation>
-    </message>
-    <message>
-        <source>%1 in total</source>
-        <translation>insgesamt %1</translation>
     </message>
     <message>
         <source>This cannot be undone.</source>
@@ -12976,8 +12983,140 @@
         <translation>Das Konto bleibt erhalten, verliert aber seine Teams und Berechtigungen in dieser Organisation.</translation>
     </message>
     <message>
-        <source>Line %1: “%2” is not a valid e-mail address.</source>
-        <translation>Zeile %1: „%2“ ist keine gültige E-Mail-Adresse.</translation>
+        <source>No creator is recorded, so it may be someone else’s.</source>
+        <translation>Es ist kein Ersteller erfasst, der Eintrag kann also jemand anderem gehören.</translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation>Art</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>Details</translation>
+    </message>
+    <message>
+        <source>No creator recorded</source>
+        <translation>Kein Ersteller erfasst</translation>
+    </message>
+    <message>
+        <source>Revoke</source>
+        <translation>Entziehen</translation>
+    </message>
+    <message>
+        <source>Transfer to %1 with wider access</source>
+        <translation>Mit erweitertem Zugriff an %1 übertragen</translation>
+    </message>
+    <message>
+        <source>Transfer to %1</source>
+        <translation>An %1 übertragen</translation>
+    </message>
+    <message>
+        <source>Send an invitation</source>
+        <translation>Einladung senden</translation>
+    </message>
+    <message>
+        <source>There is no team “%1”. Add it first.</source>
+        <translation>Es gibt kein Team „%1“. Legen Sie es zuerst an.</translation>
+    </message>
+    <message>
+        <source>“%1” is not a valid e-mail address.</source>
+        <translation>„%1“ ist keine gültige E-Mail-Adresse.</translation>
+    </message>
+    <message>
+        <source>%1 is the address of the user %2.</source>
+        <translation>%1 ist die Adresse des Benutzers %2.</translation>
+    </message>
+    <message>
+        <source>Only a server administrator can add a user who cannot be invited.</source>
+        <translation>Nur ein Serveradministrator kann Benutzer hinzufügen, die sich nicht einladen lassen.</translation>
+    </message>
+    <message>
+        <source>None: disabled</source>
+        <translation>Keine: deaktiviert</translation>
+    </message>
+    <message>
+        <source>None: single sign-on</source>
+        <translation>Keine: Single Sign-on</translation>
+    </message>
+    <message>
+        <source>None: has a password</source>
+        <translation>Keine: hat ein Passwort</translation>
+    </message>
+    <message>
+        <source>Already invited</source>
+        <translation>Bereits eingeladen</translation>
+    </message>
+    <message>
+        <source>None: no address</source>
+        <translation>Keine: Adresse fehlt</translation>
+    </message>
+    <message>
+        <source>Not sent</source>
+        <translation>Nicht gesendet</translation>
+    </message>
+    <message>
+        <source>By e-mail</source>
+        <translation>Per E-Mail</translation>
+    </message>
+    <message>
+        <source>No change</source>
+        <translation>Keine Änderung</translation>
+    </message>
+    <message>
+        <source>Line</source>
+        <translation>Zeile</translation>
+    </message>
+    <message>
+        <source>Change</source>
+        <translation>Änderung</translation>
+    </message>
+    <message>
+        <source>Invitation</source>
+        <translation>Einladung</translation>
+    </message>
+    <message>
+        <source>%1: expected one of %3, found “%2”.</source>
+        <translation>%1: Erwartet wird einer der Werte %3, gefunden wurde „%2“.</translation>
+    </message>
+    <message>
+        <source>Expected %2 columns, found %1.</source>
+        <translation>Erwartet werden %2 Spalten, gefunden wurden %1.</translation>
+    </message>
+    <message>
+        <source>Full name</source>
+        <translation>Voller Name</translation>
+    </message>
+    <message>
+        <source>First name</source>
+        <translation>Vorname</translation>
+    </message>
+    <message>
+        <source>Last name</source>
+        <translation>Nachname</translation>
+    </message>
+    <message>
+        <source>Password</source>
+        <translation>Passwort</translation>
+    </message>
+    <message>
+        <source>Is active</source>
+        <translation>Ist aktiv</translation>
+    </message>
+    <message>
+        <source>Is disabled</source>
+        <translation>Ist deaktiviert</translation>
+    </message>
+    <message>
+        <source>The file is empty.</source>
+        <translation>Die Datei ist leer.</translation>
+    </message>
+    <message>
+        <source>Expected at most %1 columns.</source>
+        <translation>Erwartet werden höchstens %1 Spalten.</translation>
+    </message>
+    <message>
+        <source>Column %1</source>
+        <translation>Spalte %1</translation>
     </message>
 </context>
 <context>
@@ -14099,6 +14238,22 @@
         <source>%1 linked an external identity to the user %2</source>
         <translation>%1 hat eine externe Identität mit dem Benutzer %2 verknüpft</translation>
     </message>
+    <message>
+        <source>Folders and dashboards</source>
+        <translation>Ordner und Dashboards</translation>
+    </message>
+    <message>
+        <source>folders and dashboards</source>
+        <translation>Ordner und Dashboards</translation>
+    </message>
+    <message>
+        <source>%1 revoked an item of %2</source>
+        <translation>%1 hat ein Element von %2 widerrufen</translation>
+    </message>
+    <message>
+        <source>%1 transferred an item of %2</source>
+        <translation>%1 hat ein Element von %2 übertragen</translation>
+    </message>
 </context>
 <context>
     <name>AuditRows</name>
@@ -14181,6 +14336,30 @@
     <message>
         <source>Field</source>
         <translation>Feld</translation>
+    </message>
+    <message>
+        <source>Created: %1</source>
+        <translation>Erstellt: %1</translation>
+    </message>
+    <message>
+        <source>Deleted: %1</source>
+        <translation>Gelöscht: %1</translation>
+    </message>
+    <message>
+        <source>Restored: %1</source>
+        <translation>Wiederhergestellt: %1</translation>
+    </message>
+    <message>
+        <source>Changed: %1</source>
+        <translation>Geändert: %1</translation>
+    </message>
+    <message>
+        <source>%1 in total. The export lists them all.</source>
+        <translation>Insgesamt %1. Der Export enthält alle.</translation>
+    </message>
+    <message>
+        <source>Affected</source>
+        <translation>Betroffen</translation>
     </message>
 </context>
 <context>
@@ -15154,6 +15333,10 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <source>possibly more</source>
         <translation>möglicherweise mehr</translation>
     </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
 </context>
 <context>
     <name>Delivery</name>
@@ -15204,6 +15387,17 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>Queued for %1 (%2)</source>
         <translation>Eingereiht für %1 (%2)</translation>
+    </message>
+</context>
+<context>
+    <name>DependantTexts</name>
+    <message>
+        <source>%1 more</source>
+        <translation>%1 weitere</translation>
+    </message>
+    <message>
+        <source>%1: %2.</source>
+        <translation>%1: %2.</translation>
     </message>
 </context>
 <context>
@@ -15815,6 +16009,14 @@ Browser: %3</translation>
     <message>
         <source>Then review your active sessions</source>
         <translation>Prüfen Sie dann Ihre aktiven Sitzungen</translation>
+    </message>
+    <message>
+        <source>%1 invited you to view the dashboards at %2. Your user name is %3.</source>
+        <translation>%1 hat Sie eingeladen, die Dashboards unter %2 anzusehen. Ihr Benutzername ist %3.</translation>
+    </message>
+    <message>
+        <source>Your account is ready</source>
+        <translation>Ihr Konto ist bereit</translation>
     </message>
 </context>
 <context>
@@ -16481,6 +16683,10 @@ Browser: %3</translation>
     <message>
         <source>Node</source>
         <translation>Knoten</translation>
+    </message>
+    <message>
+        <source>Incomplete</source>
+        <translation>Unvollständig</translation>
     </message>
 </context>
 <context>
@@ -24569,11 +24775,6 @@ Browser: %3</translation>
         <translation>Es gibt keinen LDAP-Benutzer mit der ID %1</translation>
     </message>
     <message>
-        <source>the LDAP entry &quot;%1&quot; belongs to another user</source>
-        <comment>ldap.otherUser</comment>
-        <translation>der LDAP-Eintrag „%1“ gehört zu einem anderen Benutzer</translation>
-    </message>
-    <message>
         <source>too many requests are waiting for the LDAP server</source>
         <comment>ldap.overloaded</comment>
         <translation>zu viele Anfragen warten auf den LDAP-Server</translation>
@@ -25602,6 +25803,626 @@ Browser: %3</translation>
         <source>One name: value per line. The names are 1.href, 1.text, 2.href and so on.</source>
         <comment>integrationOptions.linksHelp</comment>
         <translation>Ein Paar Name: Wert pro Zeile. Die Namen sind 1.href, 1.text, 2.href und so weiter.</translation>
+    </message>
+    <message>
+        <source>this account</source>
+        <comment>audience.account</comment>
+        <translation>dieses Konto</translation>
+    </message>
+    <message>
+        <source>%1 and %2 more</source>
+        <comment>audience.andMore</comment>
+        <translation>%1 und %2 weitere</translation>
+    </message>
+    <message>
+        <source>the dashboard &quot;%1&quot;</source>
+        <comment>audience.dashboard</comment>
+        <translation>das Dashboard „%1“</translation>
+    </message>
+    <message>
+        <source>%1 on %2, the default for %3</source>
+        <comment>audience.default</comment>
+        <translation>%1 für %2, Standard für %3</translation>
+    </message>
+    <message>
+        <source>the folder &quot;%1&quot;</source>
+        <comment>audience.folder</comment>
+        <translation>den Ordner „%1“</translation>
+    </message>
+    <message>
+        <source>%1 on %2, granted to %3</source>
+        <comment>audience.granted</comment>
+        <translation>%1 für %2, vergeben an %3</translation>
+    </message>
+    <message>
+        <source>Admin of the organisation</source>
+        <comment>audience.orgAdmin</comment>
+        <translation>Admin der Organisation</translation>
+    </message>
+    <message>
+        <source>Anyone who has the public link to &quot;%1&quot;</source>
+        <comment>audience.publicLink</comment>
+        <translation>Alle, die den öffentlichen Link zu „%1“ haben</translation>
+    </message>
+    <message>
+        <source>It is also sent in reports. Only an Admin of the organisation can list their recipients.</source>
+        <comment>audience.recipientsHidden</comment>
+        <translation>Es wird auch in Berichten versendet. Nur ein Admin der Organisation kann deren Empfänger auflisten.</translation>
+    </message>
+    <message>
+        <source>Receives the report &quot;%1&quot;</source>
+        <comment>audience.report</comment>
+        <translation>Erhält den Bericht „%1“</translation>
+    </message>
+    <message>
+        <source>the role %1</source>
+        <comment>audience.role</comment>
+        <translation>die Rolle %1</translation>
+    </message>
+    <message>
+        <source>Anyone who has the link to this snapshot of &quot;%1&quot;</source>
+        <comment>audience.snapshot</comment>
+        <translation>Alle, die den Link zu diesem Snapshot von „%1“ haben</translation>
+    </message>
+    <message>
+        <source>the team &quot;%1&quot;</source>
+        <comment>audience.team</comment>
+        <translation>das Team „%1“</translation>
+    </message>
+    <message>
+        <source>Receives the report &quot;%1&quot;, which is currently sent only on request</source>
+        <comment>audience.unscheduledReport</comment>
+        <translation>Erhält den Bericht „%1“, der derzeit nur auf Anforderung versendet wird</translation>
+    </message>
+    <message>
+        <source>Snapshots of unknown or deleted dashboards are not listed. The organisation has %1.</source>
+        <comment>audience.untracedSnapshots</comment>
+        <translation>Snapshots unbekannter oder gelöschter Dashboards sind nicht aufgeführt. Die Organisation hat %1.</translation>
+    </message>
+    <message>
+        <source>an earlier route has the same matchers and receiver: both notify, where Alertmanager sends one notification</source>
+        <comment>import.equalRoutes</comment>
+        <translation>eine frühere Route hat dieselben Matcher und denselben Empfänger: Beide benachrichtigen, während Alertmanager nur eine Benachrichtigung sendet</translation>
+    </message>
+    <message>
+        <source>Your LDAP account is disabled or has expired. Contact your administrator.</source>
+        <comment>ldap.accountDisabled</comment>
+        <translation>Ihr LDAP-Konto ist deaktiviert oder abgelaufen. Wenden Sie sich an Ihren Administrator.</translation>
+    </message>
+    <message>
+        <source>%1 last signed in with another method, and was not changed</source>
+        <comment>ldap.otherMethod</comment>
+        <translation>%1 hat sich zuletzt mit einer anderen Methode angemeldet und wurde nicht geändert</translation>
+    </message>
+    <message>
+        <source>The account is disabled or has expired</source>
+        <comment>ldap.stepDisabled</comment>
+        <translation>Das Konto ist deaktiviert oder abgelaufen</translation>
+    </message>
+    <message>
+        <source>%1 is disabled or has expired in LDAP, and was signed out</source>
+        <comment>ldap.userSignedOut</comment>
+        <translation>%1 ist in LDAP deaktiviert oder abgelaufen und wurde abgemeldet</translation>
+    </message>
+    <message>
+        <source>API key</source>
+        <comment>offboarding.apiKey</comment>
+        <translation>API-Schlüssel</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; cannot be revoked. %2</source>
+        <comment>offboarding.cannotRevoke</comment>
+        <translation>„%1“ kann nicht widerrufen werden. %2</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; cannot be transferred. %2</source>
+        <comment>offboarding.cannotTransfer</comment>
+        <translation>„%1“ kann nicht übertragen werden. %2</translation>
+    </message>
+    <message>
+        <source>Its creator was deleted.</source>
+        <comment>offboarding.creatorDeleted</comment>
+        <translation>Der Ersteller wurde gelöscht.</translation>
+    </message>
+    <message>
+        <source>toUserId is %1: expected another enabled member of the organisation</source>
+        <comment>offboarding.invalidSuccessor</comment>
+        <translation>toUserId ist %1: erwartet wird ein anderes aktives Mitglied der Organisation</translation>
+    </message>
+    <message>
+        <source>Role: %1</source>
+        <comment>offboarding.invitedAs</comment>
+        <translation>Rolle: %1</translation>
+    </message>
+    <message>
+        <source>The user has no such item with the id &quot;%1&quot;. Reload the list.</source>
+        <comment>offboarding.itemNotFound</comment>
+        <translation>Der Benutzer hat keinen solchen Eintrag mit der ID „%1“. Laden Sie die Liste neu.</translation>
+    </message>
+    <message>
+        <source>Last seen at %1 with %2</source>
+        <comment>offboarding.lastSeen</comment>
+        <translation>Zuletzt aktiv am %1 mit %2</translation>
+    </message>
+    <message>
+        <source>%1 will receive these e-mails, regardless of their permissions.</source>
+        <comment>offboarding.newRecipient</comment>
+        <translation>%1 erhält diese E-Mails unabhängig von den eigenen Berechtigungen.</translation>
+    </message>
+    <message>
+        <source>%1 has no valid e-mail address</source>
+        <comment>offboarding.noAddress</comment>
+        <translation>%1 hat keine gültige E-Mail-Adresse</translation>
+    </message>
+    <message>
+        <source>No creator was recorded.</source>
+        <comment>offboarding.noCreator</comment>
+        <translation>Es wurde kein Ersteller erfasst.</translation>
+    </message>
+    <message>
+        <source>This is its only address. Transfer it, so that alerts still reach someone.</source>
+        <comment>offboarding.onlyAddress</comment>
+        <translation>Dies ist die einzige Adresse. Übertragen Sie sie, damit Alarme weiterhin jemanden erreichen.</translation>
+    </message>
+    <message>
+        <source>Only a server administrator can list sessions and other organisations.</source>
+        <comment>offboarding.ownOrgOnly</comment>
+        <translation>Nur ein Serveradministrator kann Sitzungen und andere Organisationen auflisten.</translation>
+    </message>
+    <message>
+        <source>The report is not scheduled.</source>
+        <comment>offboarding.reportPaused</comment>
+        <translation>Der Bericht ist nicht geplant.</translation>
+    </message>
+    <message>
+        <source>The report cannot run at present. With the permissions of %1, it can be sent again to %2.</source>
+        <comment>offboarding.reportResumes</comment>
+        <translation>Der Bericht kann derzeit nicht ausgeführt werden. Mit den Berechtigungen von %1 kann er wieder an %2 gesendet werden.</translation>
+    </message>
+    <message>
+        <source>The report will show what %1 sees, which may be more than %2 sees. It is sent to %3.</source>
+        <comment>offboarding.reportWidens</comment>
+        <translation>Der Bericht zeigt künftig, was %1 sieht. Das kann mehr sein, als %2 sieht. Er wird an %3 gesendet.</translation>
+    </message>
+    <message>
+        <source>The address is removed.</source>
+        <comment>offboarding.revokeAddress</comment>
+        <translation>Die Adresse wird entfernt.</translation>
+    </message>
+    <message>
+        <source>The link stops working.</source>
+        <comment>offboarding.revokeLink</comment>
+        <translation>Der Link funktioniert danach nicht mehr.</translation>
+    </message>
+    <message>
+        <source>The address is removed. A report without other recipients is paused instead.</source>
+        <comment>offboarding.revokeRecipient</comment>
+        <translation>Die Adresse wird entfernt. Ein Bericht ohne weitere Empfänger wird stattdessen pausiert.</translation>
+    </message>
+    <message>
+        <source>The report is paused.</source>
+        <comment>offboarding.revokeReport</comment>
+        <translation>Der Bericht wird pausiert.</translation>
+    </message>
+    <message>
+        <source>The session ends. The user can sign in again unless the account is disabled.</source>
+        <comment>offboarding.revokeSession</comment>
+        <translation>Die Sitzung endet. Der Benutzer kann sich erneut anmelden, sofern das Konto nicht deaktiviert ist.</translation>
+    </message>
+    <message>
+        <source>The silence expires, so its alerts notify again.</source>
+        <comment>offboarding.revokeSilence</comment>
+        <translation>Die Stummschaltung läuft ab, sodass ihre Alarme wieder gemeldet werden.</translation>
+    </message>
+    <message>
+        <source>The snapshot is deleted.</source>
+        <comment>offboarding.revokeSnapshot</comment>
+        <translation>Der Snapshot wird gelöscht.</translation>
+    </message>
+    <message>
+        <source>The token is deleted, and programs that use it lose access.</source>
+        <comment>offboarding.revokeToken</comment>
+        <translation>Das Token wird gelöscht, und Programme, die es verwenden, verlieren den Zugriff.</translation>
+    </message>
+    <message>
+        <source>The link is not restored with its dashboard.</source>
+        <comment>offboarding.revokeTrashedLink</comment>
+        <translation>Der Link wird nicht mit seinem Dashboard wiederhergestellt.</translation>
+    </message>
+    <message>
+        <source>Ends at %1. Stated author: %2</source>
+        <comment>offboarding.silence</comment>
+        <translation>Endet am %1. Angegebener Autor: %2</translation>
+    </message>
+    <message>
+        <source>Its addresses are a template. Edit the contact point.</source>
+        <comment>offboarding.templatedAddresses</comment>
+        <translation>Die Adressen sind eine Vorlage. Bearbeiten Sie den Kontaktpunkt.</translation>
+    </message>
+    <message>
+        <source>Only a server administrator can transfer a report to a server administrator.</source>
+        <comment>offboarding.toServerAdmin</comment>
+        <translation>Nur ein Serveradministrator kann einen Bericht an einen Serveradministrator übertragen.</translation>
+    </message>
+    <message>
+        <source>Service account: %1</source>
+        <comment>offboarding.tokenOf</comment>
+        <translation>Dienstkonto: %1</translation>
+    </message>
+    <message>
+        <source>kind is &quot;%1&quot;: expected one of %2</source>
+        <comment>offboarding.unknownKind</comment>
+        <translation>kind ist „%1“: erwartet wird einer der Werte %2</translation>
+    </message>
+    <message>
+        <source>%1 is disabled and cannot be invited</source>
+        <comment>onboarding.disabled</comment>
+        <translation>%1 ist deaktiviert und kann nicht eingeladen werden</translation>
+    </message>
+    <message>
+        <source>%1 has no valid e-mail address and cannot be invited</source>
+        <comment>onboarding.noAddress</comment>
+        <translation>%1 hat keine gültige E-Mail-Adresse und kann nicht eingeladen werden</translation>
+    </message>
+    <message>
+        <source>The account exists, but its invitation was not sent: %1</source>
+        <comment>onboarding.notSent</comment>
+        <translation>Das Konto existiert, aber die Einladung wurde nicht gesendet: %1</translation>
+    </message>
+    <message>
+        <source>%1 was not invited: their address is %2, expected %3</source>
+        <comment>onboarding.otherAddress</comment>
+        <translation>%1 wurde nicht eingeladen: Die Adresse ist %2, erwartet wurde %3</translation>
+    </message>
+    <message>
+        <source>%1 has already signed in and needs no invitation</source>
+        <comment>onboarding.signedIn</comment>
+        <translation>%1 hat sich bereits angemeldet und braucht keine Einladung</translation>
+    </message>
+    <message>
+        <source>Contact points that e-mail the user</source>
+        <comment>references.contactPoints</comment>
+        <translation>Kontaktpunkte, die dem Benutzer E-Mails senden</translation>
+    </message>
+    <message>
+        <source>Correlations</source>
+        <comment>references.correlations</comment>
+        <translation>Korrelationen</translation>
+    </message>
+    <message>
+        <source>Created public links, which stay valid</source>
+        <comment>references.createdPublicLinks</comment>
+        <translation>Erstellte öffentliche Links, die gültig bleiben</translation>
+    </message>
+    <message>
+        <source>Created tokens, which stay valid</source>
+        <comment>references.createdTokens</comment>
+        <translation>Erstellte Tokens, die gültig bleiben</translation>
+    </message>
+    <message>
+        <source>Permissions on dashboards</source>
+        <comment>references.dashboardPermissions</comment>
+        <translation>Berechtigungen für Dashboards</translation>
+    </message>
+    <message>
+        <source>Dashboards</source>
+        <comment>references.dashboards</comment>
+        <translation>Dashboards</translation>
+    </message>
+    <message>
+        <source>Data sources</source>
+        <comment>references.dataSources</comment>
+        <translation>Datenquellen</translation>
+    </message>
+    <message>
+        <source>Permissions on folders</source>
+        <comment>references.folderPermissions</comment>
+        <translation>Berechtigungen für Ordner</translation>
+    </message>
+    <message>
+        <source>Alert rules in the folder</source>
+        <comment>references.folderRules</comment>
+        <translation>Alarmregeln im Ordner</translation>
+    </message>
+    <message>
+        <source>Synchronised groups</source>
+        <comment>references.groups</comment>
+        <translation>Synchronisierte Gruppen</translation>
+    </message>
+    <message>
+        <source>Home dashboard of</source>
+        <comment>references.homes</comment>
+        <translation>Start-Dashboard von</translation>
+    </message>
+    <message>
+        <source>Sent invitations, which stay valid</source>
+        <comment>references.invitations</comment>
+        <translation>Gesendete Einladungen, die gültig bleiben</translation>
+    </message>
+    <message>
+        <source>Snapshots, which stay available</source>
+        <comment>references.keptSnapshots</comment>
+        <translation>Snapshots, die verfügbar bleiben</translation>
+    </message>
+    <message>
+        <source>Library panels</source>
+        <comment>references.libraryPanels</comment>
+        <translation>Bibliothekspanels</translation>
+    </message>
+    <message>
+        <source>Library panels in use</source>
+        <comment>references.libraryPanelsInUse</comment>
+        <translation>Verwendete Bibliothekspanels</translation>
+    </message>
+    <message>
+        <source>Data sources that link to it</source>
+        <comment>references.linkingDataSources</comment>
+        <translation>Datenquellen, die darauf verweisen</translation>
+    </message>
+    <message>
+        <source>Members</source>
+        <comment>references.members</comment>
+        <translation>Mitglieder</translation>
+    </message>
+    <message>
+        <source>Organisations without another Admin</source>
+        <comment>references.onlyAdmin</comment>
+        <translation>Organisationen ohne weiteren Admin</translation>
+    </message>
+    <message>
+        <source>The only server administrator</source>
+        <comment>references.onlyServerAdmin</comment>
+        <translation>Der einzige Serveradministrator</translation>
+    </message>
+    <message>
+        <source>Playlists</source>
+        <comment>references.playlists</comment>
+        <translation>Playlists</translation>
+    </message>
+    <message>
+        <source>Provisioned from a file</source>
+        <comment>references.provisioned</comment>
+        <translation>Aus einer Datei bereitgestellt</translation>
+    </message>
+    <message>
+        <source>Public links</source>
+        <comment>references.publicLinks</comment>
+        <translation>Öffentliche Links</translation>
+    </message>
+    <message>
+        <source>Recording rules that write to it</source>
+        <comment>references.recordingRules</comment>
+        <translation>Aufzeichnungsregeln, die dorthin schreiben</translation>
+    </message>
+    <message>
+        <source>Reports that are sent to the user</source>
+        <comment>references.reportRecipients</comment>
+        <translation>Berichte, die an den Benutzer gesendet werden</translation>
+    </message>
+    <message>
+        <source>Scheduled reports</source>
+        <comment>references.reports</comment>
+        <translation>Geplante Berichte</translation>
+    </message>
+    <message>
+        <source>Alert rules</source>
+        <comment>references.rules</comment>
+        <translation>Alarmregeln</translation>
+    </message>
+    <message>
+        <source>Sessions</source>
+        <comment>references.sessions</comment>
+        <translation>Sitzungen</translation>
+    </message>
+    <message>
+        <source>Silences</source>
+        <comment>references.silences</comment>
+        <translation>Stummschaltungen</translation>
+    </message>
+    <message>
+        <source>Snapshots</source>
+        <comment>references.snapshots</comment>
+        <translation>Snapshots</translation>
+    </message>
+    <message>
+        <source>Teams</source>
+        <comment>references.teams</comment>
+        <translation>Teams</translation>
+    </message>
+    <message>
+        <source>Tokens</source>
+        <comment>references.tokens</comment>
+        <translation>Tokens</translation>
+    </message>
+    <message>
+        <source>Public links of deleted dashboards</source>
+        <comment>references.trashedPublicLinks</comment>
+        <translation>Öffentliche Links gelöschter Dashboards</translation>
+    </message>
+    <message>
+        <source>Failed panels: %1. First error: %2</source>
+        <comment>reports.panelsFailed</comment>
+        <translation>Fehlgeschlagene Panels: %1. Erster Fehler: %2</translation>
+    </message>
+    <message>
+        <source>The identity provider sent a reference instead of the claim %1.</source>
+        <comment>signIn.claimElsewhere</comment>
+        <translation>Der Identitätsanbieter hat statt des Claims %1 einen Verweis gesendet.</translation>
+    </message>
+    <message>
+        <source>A refresh could not check the roles or restrictions of [auth.%1]: %2</source>
+        <comment>signIn.claimsUnknown</comment>
+        <translation>Bei einer Erneuerung konnten die Rollen oder Einschränkungen von [auth.%1] nicht geprüft werden: %2</translation>
+    </message>
+    <message>
+        <source>Make the provider return the claims. Until then, open sessions keep their access.</source>
+        <comment>signIn.claimsUnknownAdvice</comment>
+        <translation>Sorgen Sie dafür, dass der Anbieter die Claims liefert. Bis dahin behalten offene Sitzungen ihren Zugriff.</translation>
+    </message>
+    <message>
+        <source>The auth proxy sent the group &quot;%1&quot;, which is split at its spaces.</source>
+        <comment>signIn.groupsHeaderSplit</comment>
+        <translation>Der Auth-Proxy hat die Gruppe „%1“ gesendet, die an ihren Leerzeichen getrennt wird.</translation>
+    </message>
+    <message>
+        <source>Set [auth.proxy] groups_separator to comma, or to comma_or_space if this is intended.</source>
+        <comment>signIn.groupsHeaderSplitAdvice</comment>
+        <translation>Setzen Sie [auth.proxy] groups_separator auf comma, oder auf comma_or_space, wenn dies beabsichtigt ist.</translation>
+    </message>
+    <message>
+        <source>The identity provider sent no ID token with the refresh.</source>
+        <comment>signIn.noRefreshedIdToken</comment>
+        <translation>Der Identitätsanbieter hat bei der Erneuerung kein ID-Token gesendet.</translation>
+    </message>
+    <message>
+        <source>Tokens of [auth.%1] cannot be refreshed: %2</source>
+        <comment>signIn.refreshFailing</comment>
+        <translation>Tokens von [auth.%1] können nicht erneuert werden: %2</translation>
+    </message>
+    <message>
+        <source>Check the provider and the client secret. Sessions end after oauth_refresh_grace_period.</source>
+        <comment>signIn.refreshFailingAdvice</comment>
+        <translation>Prüfen Sie den Anbieter und das Client-Secret. Sitzungen enden nach oauth_refresh_grace_period.</translation>
+    </message>
+    <message>
+        <source>The subject of the refreshed tokens is not linked to the session&apos;s user.</source>
+        <comment>signIn.refreshedSubject</comment>
+        <translation>Das Subject der erneuerten Tokens ist nicht mit dem Benutzer der Sitzung verknüpft.</translation>
+    </message>
+    <message>
+        <source>Your session has ended. Sign in again.</source>
+        <comment>signIn.sessionEnded</comment>
+        <translation>Ihre Sitzung ist beendet. Melden Sie sich neu an.</translation>
+    </message>
+    <message>
+        <source>The groups are unknown, so teams stay as they are: %1</source>
+        <comment>signIn.step.groupsUnknown</comment>
+        <translation>Die Gruppen sind unbekannt, daher bleiben die Teams unverändert: %1</translation>
+    </message>
+    <message>
+        <source>The claims that decide the role could not be read.</source>
+        <comment>signIn.unknownRole</comment>
+        <translation>Die Claims, die die Rolle bestimmen, konnten nicht gelesen werden.</translation>
+    </message>
+    <message>
+        <source>a closing quotation mark</source>
+        <comment>signInSettings.closingQuote</comment>
+        <translation>ein schließendes Anführungszeichen</translation>
+    </message>
+    <message>
+        <source>%1 is ignored in [auth.proxy] headers.</source>
+        <comment>signInSettings.proxyHeaderIgnored</comment>
+        <translation>%1 wird in [auth.proxy] headers ignoriert.</translation>
+    </message>
+    <message>
+        <source>Remove it, or use one of these fields: %1</source>
+        <comment>signInSettings.proxyHeaderIgnoredAdvice</comment>
+        <translation>Entfernen Sie den Eintrag, oder verwenden Sie eines dieser Felder: %1</translation>
+    </message>
+    <message>
+        <source>Closed: only Admins and you have access.</source>
+        <comment>transfer.closed</comment>
+        <translation>Geschlossen: Nur Admins und Sie haben Zugriff.</translation>
+    </message>
+    <message>
+        <source>It has only the permissions of the folder above it.</source>
+        <comment>transfer.closedInFolder</comment>
+        <translation>Es gelten nur die Berechtigungen des übergeordneten Ordners.</translation>
+    </message>
+    <message>
+        <source>The export is larger than %1 MiB. Export one folder or dashboard at a time.</source>
+        <comment>transfer.exportTooLarge</comment>
+        <translation>Der Export ist größer als %1 MiB. Exportieren Sie Ordner oder Dashboards einzeln.</translation>
+    </message>
+    <message>
+        <source>%1 is &quot;%2&quot;: expected a folder that is listed earlier and not nested too deeply</source>
+        <comment>transfer.folderNotListed</comment>
+        <translation>%1 ist „%2“: erwartet wird ein zuvor aufgeführter, nicht zu tief verschachtelter Ordner</translation>
+    </message>
+    <message>
+        <source>folders.uid is &quot;%1&quot;: expected a uid that is unique and not empty</source>
+        <comment>transfer.folderUidNotUnique</comment>
+        <translation>folders.uid ist „%1“: erwartet wird eine eindeutige, nicht leere UID</translation>
+    </message>
+    <message>
+        <source>Not in this organisation: %1.</source>
+        <comment>transfer.granteesMissing</comment>
+        <translation>Nicht in dieser Organisation: %1.</translation>
+    </message>
+    <message>
+        <source>A library panel needs a uid and a model.</source>
+        <comment>transfer.invalidLibraryPanel</comment>
+        <translation>Ein Bibliothekspanel benötigt eine UID und ein Modell.</translation>
+    </message>
+    <message>
+        <source>A different library panel with this uid exists and is used instead.</source>
+        <comment>transfer.libraryPanelKept</comment>
+        <translation>Ein anderes Bibliothekspanel mit dieser UID ist vorhanden und wird stattdessen verwendet.</translation>
+    </message>
+    <message>
+        <source>The library panel %1 is neither in the export nor in this organisation.</source>
+        <comment>transfer.libraryPanelMissing</comment>
+        <translation>Das Bibliothekspanel %1 ist weder im Export noch in dieser Organisation vorhanden.</translation>
+    </message>
+    <message>
+        <source>To import its permissions, you need the Admin permission on the folder.</source>
+        <comment>transfer.needsAdmin</comment>
+        <translation>Um die Berechtigungen zu importieren, benötigen Sie die Berechtigung Admin für den Ordner.</translation>
+    </message>
+    <message>
+        <source>The export has no permissions for it.</source>
+        <comment>transfer.noPermissions</comment>
+        <translation>Der Export enthält dafür keine Berechtigungen.</translation>
+    </message>
+    <message>
+        <source>role &quot;%1&quot;</source>
+        <comment>transfer.role</comment>
+        <translation>Rolle „%1“</translation>
+    </message>
+    <message>
+        <source>The export has the permissions of roles only, not of users and teams.</source>
+        <comment>transfer.rolesOnly</comment>
+        <translation>Der Export enthält nur die Berechtigungen von Rollen, nicht die von Benutzern und Teams.</translation>
+    </message>
+    <message>
+        <source>service account &quot;%1&quot;</source>
+        <comment>transfer.serviceAccount</comment>
+        <translation>Dienstkonto „%1“</translation>
+    </message>
+    <message>
+        <source>%1 is replaced by %2, the only data source of its type.</source>
+        <comment>transfer.sourceByType</comment>
+        <translation>%1 wird durch %2 ersetzt, die einzige Datenquelle dieses Typs.</translation>
+    </message>
+    <message>
+        <source>No data source for %1.</source>
+        <comment>transfer.sourceMissing</comment>
+        <translation>Keine Datenquelle für %1.</translation>
+    </message>
+    <message>
+        <source>team &quot;%1&quot;</source>
+        <comment>transfer.team</comment>
+        <translation>Team „%1“</translation>
+    </message>
+    <message>
+        <source>The export does not say who may read it. Import it at the top level, or allow wider access.</source>
+        <comment>transfer.unknownAccess</comment>
+        <translation>Der Export gibt nicht an, wer Lesezugriff hat. Importieren Sie auf der obersten Ebene oder erlauben Sie erweiterten Zugriff.</translation>
+    </message>
+    <message>
+        <source>mapTo of &quot;%1&quot; is &quot;%2&quot;: expected the uid of a data source of the same type</source>
+        <comment>transfer.unknownMapTo</comment>
+        <translation>mapTo von „%1“ ist „%2“: erwartet wird die UID einer Datenquelle desselben Typs</translation>
+    </message>
+    <message>
+        <source>user &quot;%1&quot;</source>
+        <comment>transfer.user</comment>
+        <translation>Benutzer „%1“</translation>
+    </message>
+    <message>
+        <source>More people could read it here than at its origin. Choose another folder, or allow wider access.</source>
+        <comment>transfer.widerAccess</comment>
+        <translation>Hier hätten mehr Personen Lesezugriff als am Ursprung. Wählen Sie einen anderen Ordner oder erlauben Sie erweiterten Zugriff.</translation>
     </message>
 </context>
 <context>
@@ -27507,6 +28328,101 @@ Browser: %3</translation>
     </message>
 </context>
 <context>
+    <name>mdash::console::AudiencePane</name>
+    <message>
+        <source>Anonymous</source>
+        <translation>Anonym</translation>
+    </message>
+    <message>
+        <source>Public link</source>
+        <translation>Öffentlicher Link</translation>
+    </message>
+    <message>
+        <source>Snapshot</source>
+        <translation>Snapshot</translation>
+    </message>
+    <message>
+        <source>Report recipient</source>
+        <translation>Berichtsempfänger</translation>
+    </message>
+    <message>
+        <source>API key</source>
+        <translation>API-Schlüssel</translation>
+    </message>
+    <message>
+        <source>Service account</source>
+        <translation>Dienstkonto</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>Benutzer</translation>
+    </message>
+    <message>
+        <source>Some contents</source>
+        <translation>Einige Inhalte</translation>
+    </message>
+    <message>
+        <source>View</source>
+        <translation>Ansehen</translation>
+    </message>
+    <message>
+        <source>Edit</source>
+        <translation>Bearbeiten</translation>
+    </message>
+    <message>
+        <source>Admin</source>
+        <translation>Admin</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation>Art</translation>
+    </message>
+    <message>
+        <source>Permission</source>
+        <translation>Berechtigung</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>Grund</translation>
+    </message>
+    <message>
+        <source>Who can see this?</source>
+        <translation>Wer kann das sehen?</translation>
+    </message>
+    <message>
+        <source>Filter by name, kind or reason</source>
+        <translation>Nach Name, Art oder Grund filtern</translation>
+    </message>
+    <message>
+        <source>Reload</source>
+        <translation>Neu laden</translation>
+    </message>
+    <message>
+        <source>Save as CSV…</source>
+        <translation>Als CSV speichern…</translation>
+    </message>
+    <message>
+        <source>As of %1.</source>
+        <translation>Stand: %1.</translation>
+    </message>
+    <message>
+        <source>%1 more</source>
+        <translation>%1 weitere</translation>
+    </message>
+    <message>
+        <source>The whole list was saved to %1.</source>
+        <translation>Die ganze Liste wurde in %1 gespeichert.</translation>
+    </message>
+    <message>
+        <source>Nothing was exported.</source>
+        <translation>Nichts wurde exportiert.</translation>
+    </message>
+</context>
+<context>
     <name>mdash::console::AuditFilterForm</name>
     <message>
         <source>Result</source>
@@ -27750,6 +28666,14 @@ Browser: %3</translation>
     <message>
         <source>Not applied yet.</source>
         <translation>Noch nicht angewendet.</translation>
+    </message>
+    <message>
+        <source>The server would refuse this.</source>
+        <translation>Der Server würde das ablehnen.</translation>
+    </message>
+    <message>
+        <source>Nothing depends on it.</source>
+        <translation>Nichts hängt davon ab.</translation>
     </message>
 </context>
 <context>
@@ -29035,14 +29959,6 @@ Browser: %3</translation>
         <translation>Abbrechen</translation>
     </message>
     <message>
-        <source>Alert rules that link to it: %1.</source>
-        <translation>Alarmregeln, die darauf verweisen: %1.</translation>
-    </message>
-    <message>
-        <source>Playlists that show it: %1.</source>
-        <translation>Playlists, die es zeigen: %1.</translation>
-    </message>
-    <message>
         <source>Nothing else depends on it.</source>
         <translation>Sonst hängt nichts davon ab.</translation>
     </message>
@@ -29083,14 +29999,6 @@ Browser: %3</translation>
         <translation>Die Abhängigkeiten konnten nicht geprüft werden: %1</translation>
     </message>
     <message>
-        <source>Public links that stop working: %1.</source>
-        <translation>Öffentliche Links, die nicht mehr funktionieren: %1.</translation>
-    </message>
-    <message>
-        <source>Used as home dashboard: %1.</source>
-        <translation>Als Start-Dashboard verwendet: %1.</translation>
-    </message>
-    <message>
         <source>Alert rules that are also deleted: %1.</source>
         <translation>Ebenfalls gelöschte Alarmregeln: %1.</translation>
     </message>
@@ -29111,12 +30019,16 @@ Browser: %3</translation>
         <translation>Sie können es 30 Tage lang unter „Kürzlich gelöscht“ wiederherstellen.</translation>
     </message>
     <message>
-        <source>Other items that depend on it: %1.</source>
-        <translation>Weitere abhängige Elemente: %1.</translation>
-    </message>
-    <message>
         <source>Not everything was restored.</source>
         <translation>Nicht alles wurde wiederhergestellt.</translation>
+    </message>
+    <message>
+        <source>You cannot delete %1.</source>
+        <translation>Sie können %1 nicht löschen.</translation>
+    </message>
+    <message>
+        <source>It is still in use.</source>
+        <translation>Es wird noch verwendet.</translation>
     </message>
 </context>
 <context>
@@ -29450,10 +30362,6 @@ Browser: %3</translation>
         <translation>Erteilt an</translation>
     </message>
     <message>
-        <source>Only administrators have access.</source>
-        <translation>Nur Administratoren haben Zugriff.</translation>
-    </message>
-    <message>
         <source>Login or team name</source>
         <translation>Anmelde- oder Teamname</translation>
     </message>
@@ -29474,12 +30382,32 @@ Browser: %3</translation>
         <translation>Entziehen</translation>
     </message>
     <message>
-        <source>Permissions of the folder %1 and its contents</source>
-        <translation>Berechtigungen des Ordners %1 und seines Inhalts</translation>
-    </message>
-    <message>
         <source>Enter a login or a team name.</source>
         <translation>Geben Sie einen Anmelde- oder Teamnamen ein.</translation>
+    </message>
+    <message>
+        <source>No permissions are granted here.</source>
+        <translation>Hier sind keine Berechtigungen erteilt.</translation>
+    </message>
+    <message>
+        <source>The Admin role, links, reports and permissions inside a folder give access too. See “Who can see this?”.</source>
+        <translation>Zugriff entsteht auch durch die Rolle Admin, Links, Berichte und Berechtigungen innerhalb eines Ordners. Siehe „Wer kann das sehen?“.</translation>
+    </message>
+    <message>
+        <source>Access</source>
+        <translation>Zugriff</translation>
+    </message>
+    <message>
+        <source>Granted</source>
+        <translation>Erteilt</translation>
+    </message>
+    <message>
+        <source>Who can see this?</source>
+        <translation>Wer kann das sehen?</translation>
+    </message>
+    <message>
+        <source>Permissions of the folder %1</source>
+        <translation>Berechtigungen des Ordners %1</translation>
     </message>
 </context>
 <context>
@@ -29627,10 +30555,6 @@ Browser: %3</translation>
         <translation>Ergebnis</translation>
     </message>
     <message>
-        <source>Dashboard</source>
-        <translation>Dashboard</translation>
-    </message>
-    <message>
         <source>Note</source>
         <translation>Hinweis</translation>
     </message>
@@ -29733,6 +30657,58 @@ Browser: %3</translation>
     <message>
         <source>Preview the rest</source>
         <translation>Vorschau des Rests</translation>
+    </message>
+    <message>
+        <source>New, closed</source>
+        <translation>Neu, geschlossen</translation>
+    </message>
+    <message>
+        <source>Folder</source>
+        <translation>Ordner</translation>
+    </message>
+    <message>
+        <source>Library panel</source>
+        <translation>Bibliothekspanel</translation>
+    </message>
+    <message>
+        <source>Closed: %1. With a note: %2.</source>
+        <translation>Geschlossen: %1. Mit Hinweis: %2.</translation>
+    </message>
+    <message>
+        <source>Destination</source>
+        <translation>Ziel</translation>
+    </message>
+    <message>
+        <source>Permissions</source>
+        <translation>Berechtigungen</translation>
+    </message>
+    <message>
+        <source>Skip missing users and teams instead of closing</source>
+        <translation>Fehlende Benutzer und Teams überspringen, statt zu schließen</translation>
+    </message>
+    <message>
+        <source>Allow wider access through existing permissions</source>
+        <translation>Erweiterten Zugriff durch vorhandene Berechtigungen erlauben</translation>
+    </message>
+    <message>
+        <source>Ignore permissions, which can give every Viewer access</source>
+        <translation>Berechtigungen ignorieren (kann allen Betrachtern Zugriff geben)</translation>
+    </message>
+    <message>
+        <source>Leave unchanged</source>
+        <translation>Unverändert lassen</translation>
+    </message>
+    <message>
+        <source>Checking permissions…</source>
+        <translation>Berechtigungen werden geprüft…</translation>
+    </message>
+    <message>
+        <source>The permissions could not be checked.</source>
+        <translation>Die Berechtigungen konnten nicht geprüft werden.</translation>
+    </message>
+    <message>
+        <source>Try again</source>
+        <translation>Erneut versuchen</translation>
     </message>
 </context>
 <context>
@@ -30807,6 +31783,89 @@ Browser: %3</translation>
     <message>
         <source>Show all contact points</source>
         <translation>Alle Kontaktpunkte anzeigen</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::OffboardingView</name>
+    <message>
+        <source>Transfer</source>
+        <translation>Übertragen</translation>
+    </message>
+    <message>
+        <source>Disable account</source>
+        <translation>Konto deaktivieren</translation>
+    </message>
+    <message>
+        <source>Reload</source>
+        <translation>Neu laden</translation>
+    </message>
+    <message>
+        <source>Back to users</source>
+        <translation>Zurück zu den Benutzern</translation>
+    </message>
+    <message>
+        <source>Offboarding</source>
+        <translation>Offboarding</translation>
+    </message>
+    <message>
+        <source>Nothing is recorded for this user.</source>
+        <translation>Für diesen Benutzer ist nichts erfasst.</translation>
+    </message>
+    <message>
+        <source>Filter by name or kind</source>
+        <translation>Nach Name oder Art filtern</translation>
+    </message>
+    <message>
+        <source>Revoke…</source>
+        <translation>Entziehen…</translation>
+    </message>
+    <message>
+        <source>New owner</source>
+        <translation>Neuer Besitzer</translation>
+    </message>
+    <message>
+        <source>Enter a login or an e-mail address.</source>
+        <translation>Geben Sie einen Benutzernamen oder eine E-Mail-Adresse ein.</translation>
+    </message>
+    <message>
+        <source>A transferred token or link still works for anyone who has a copy.</source>
+        <translation>Ein übertragenes Token oder ein übertragener Link funktioniert weiter für jeden, der eine Kopie hat.</translation>
+    </message>
+    <message>
+        <source>Transfer the selected items</source>
+        <translation>Ausgewählte Einträge übertragen</translation>
+    </message>
+    <message>
+        <source>Transfer…</source>
+        <translation>Übertragen…</translation>
+    </message>
+    <message>
+        <source>“%1” is not the login or address of another active user.</source>
+        <translation>„%1“ ist weder Benutzername noch Adresse eines anderen aktiven Benutzers.</translation>
+    </message>
+    <message>
+        <source>Select an item that can be transferred.</source>
+        <translation>Wählen Sie einen Eintrag, der sich übertragen lässt.</translation>
+    </message>
+    <message>
+        <source>Offboarding of %1</source>
+        <translation>Offboarding von %1</translation>
+    </message>
+    <message>
+        <source>The account is disabled.</source>
+        <translation>Das Konto ist deaktiviert.</translation>
+    </message>
+    <message>
+        <source>The account can still sign in.</source>
+        <translation>Mit dem Konto ist die Anmeldung noch möglich.</translation>
+    </message>
+    <message>
+        <source>Tokens, links and e-mails outlive an account, so transfer or revoke them before you delete it.</source>
+        <translation>Tokens, Links und E-Mails überdauern ein Konto. Übertragen oder entziehen Sie sie, bevor Sie es löschen.</translation>
+    </message>
+    <message>
+        <source>Also list the items with no recorded creator, which may be this user’s: %1</source>
+        <translation>Auch Einträge ohne erfassten Ersteller zeigen, die diesem Benutzer gehören können: %1</translation>
     </message>
 </context>
 <context>
@@ -33335,10 +34394,6 @@ Browser: %3</translation>
 <context>
     <name>mdash::console::UsagePane</name>
     <message>
-        <source>Public link</source>
-        <translation>Öffentlicher Link</translation>
-    </message>
-    <message>
         <source>Kind</source>
         <translation>Art</translation>
     </message>
@@ -33355,28 +34410,91 @@ Browser: %3</translation>
         <translation>Unbekannt</translation>
     </message>
     <message>
-        <source>Linked alert rule</source>
-        <translation>Verknüpfte Alarmregel</translation>
-    </message>
-    <message>
-        <source>Home dashboard of</source>
-        <translation>Start-Dashboard von</translation>
-    </message>
-    <message>
-        <source>Playlist</source>
-        <translation>Playlist</translation>
-    </message>
-    <message>
-        <source>%1 more</source>
-        <translation>%1 weitere</translation>
-    </message>
-    <message>
         <source>Data source</source>
         <translation>Datenquelle</translation>
     </message>
     <message>
         <source>No alert rule, playlist, home dashboard or public link depends on it.</source>
         <translation>Keine Alarmregel, keine Playlist, kein Start-Dashboard und kein öffentlicher Link hängt davon ab.</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::UserImportView</name>
+    <message>
+        <source>Read again</source>
+        <translation>Erneut lesen</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Import users</source>
+        <translation>Benutzer importieren</translation>
+    </message>
+    <message>
+        <source>Users in the file</source>
+        <translation>Benutzer in der Datei</translation>
+    </message>
+    <message>
+        <source>Filter users</source>
+        <translation>Benutzer filtern</translation>
+    </message>
+    <message>
+        <source>Column for %1</source>
+        <translation>Spalte für %1</translation>
+    </message>
+    <message>
+        <source>The first row has column names</source>
+        <translation>Die erste Zeile enthält Spaltennamen</translation>
+    </message>
+    <message>
+        <source>Send invitations by e-mail</source>
+        <translation>Einladungen per E-Mail senden</translation>
+    </message>
+    <message>
+        <source>Import %1 into %2</source>
+        <translation>%1 in %2 importieren</translation>
+    </message>
+    <message>
+        <source>Comparing the file with the users…</source>
+        <translation>Die Datei wird mit den Benutzern verglichen…</translation>
+    </message>
+    <message>
+        <source>Ignored columns: %1.</source>
+        <translation>Ignorierte Spalten: %1.</translation>
+    </message>
+    <message>
+        <source>Choose the column with the login or the e-mail address.</source>
+        <translation>Wählen Sie die Spalte mit dem Benutzernamen oder der E-Mail-Adresse.</translation>
+    </message>
+    <message>
+        <source>Lines to correct: %1.</source>
+        <translation>Zu korrigierende Zeilen: %1.</translation>
+    </message>
+    <message>
+        <source>Users in the file: %1. New: %2. Changed: %3. Invitations to send: %4.</source>
+        <translation>Benutzer in der Datei: %1. Neu: %2. Geändert: %3. Zu sendende Einladungen: %4.</translation>
+    </message>
+    <message>
+        <source>No invitations are sent, because password sign-in is off. New users sign in with single sign-on.</source>
+        <translation>Es werden keine Einladungen gesendet, weil die Anmeldung mit Passwort ausgeschaltet ist. Neue Benutzer melden sich per Single Sign-on an.</translation>
+    </message>
+    <message>
+        <source>No invitations are sent, because the server has no [smtp] settings.</source>
+        <translation>Es werden keine Einladungen gesendet, weil auf dem Server [smtp] nicht eingerichtet ist.</translation>
+    </message>
+    <message>
+        <source>Users without an invitation: %1. Set their passwords, or import the file again to invite them.</source>
+        <translation>Benutzer ohne Einladung: %1. Setzen Sie ihre Passwörter, oder importieren Sie die Datei erneut, um sie einzuladen.</translation>
+    </message>
+    <message>
+        <source>Only a server administrator can set logins, passwords, profiles and states. New users get a link, which is listed under Invitations. Once they have accepted, import the file again to add them to their teams.</source>
+        <translation>Nur ein Serveradministrator kann Benutzernamen, Passwörter, Profile und den Status setzen. Neue Benutzer erhalten einen Link, der unter „Einladungen“ steht. Importieren Sie die Datei nach der Annahme erneut, um sie ihren Teams hinzuzufügen.</translation>
+    </message>
+    <message>
+        <source>Nothing can be imported.</source>
+        <translation>Es kann nichts importiert werden.</translation>
     </message>
 </context>
 <context>
@@ -33586,10 +34704,6 @@ Browser: %3</translation>
         <translation>Es gibt noch keine Teams. Fügen Sie auf der Seite Teams eines hinzu.</translation>
     </message>
     <message>
-        <source>Ignored columns: %1.</source>
-        <translation>Ignorierte Spalten: %1.</translation>
-    </message>
-    <message>
         <source>The list of users has not been loaded yet.</source>
         <translation>Die Benutzerliste ist noch nicht geladen.</translation>
     </message>
@@ -33662,12 +34776,12 @@ Browser: %3</translation>
         <translation>Benutzer filtern</translation>
     </message>
     <message>
-        <source>Users in the file: %1. Changes to apply: %2.</source>
-        <translation>Benutzer in der Datei: %1. Nötige Änderungen: %2.</translation>
-    </message>
-    <message>
         <source>Managed by</source>
         <translation>Verwaltet von</translation>
+    </message>
+    <message>
+        <source>Offboarding…</source>
+        <translation>Offboarding…</translation>
     </message>
 </context>
 <context>

@@ -4179,11 +4179,6 @@
         <extracomment>banner; %1: name of who saved the dashboard that is open</extracomment>
         <translation>已被 %1 更改。</translation>
     </message>
-    <message id="notice.reload">
-        <source>Reload</source>
-        <extracomment>button in that banner: shows the dashboard as it is now</extracomment>
-        <translation>重新加载</translation>
-    </message>
     <message id="notice.deletedBy">
         <source>Deleted by %1.</source>
         <extracomment>banner; %1: name of who deleted the dashboard that is open</extracomment>
@@ -12516,6 +12511,70 @@
         <source>Lists the alerts of Prometheus rules, for rules and dashboards that read them. Needs remote write.</source>
         <translation>列出 Prometheus 规则的告警，供读取它们的规则和仪表板使用。需要远程写入。</translation>
     </message>
+    <message id="audience.title">
+        <source>Who can see this?</source>
+        <translation>谁可以查看？</translation>
+    </message>
+    <message id="audience.about">
+        <source>The Admin role, links, reports and permissions inside a folder give access too. The list names everyone, with the reason.</source>
+        <translation>管理员角色、链接、报告以及文件夹内的权限也会授予访问权限。列表会列出所有人及原因。</translation>
+    </message>
+    <message id="audience.show">
+        <source>Show list</source>
+        <translation>显示列表</translation>
+    </message>
+    <message id="audience.hide">
+        <source>Hide list</source>
+        <translation>隐藏列表</translation>
+    </message>
+    <message id="audience.filter">
+        <source>Filter by name, kind or reason</source>
+        <translation>按名称、类型或原因筛选</translation>
+    </message>
+    <message id="audience.csv">
+        <source>Download all as CSV</source>
+        <translation>全部下载为 CSV</translation>
+    </message>
+    <message id="audience.name">
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message id="audience.reason">
+        <source>Reason</source>
+        <translation>原因</translation>
+    </message>
+    <message id="audience.contents">
+        <source>Some contents</source>
+        <translation>部分内容</translation>
+    </message>
+    <message id="audience.anonymous">
+        <source>Anonymous</source>
+        <translation>匿名</translation>
+    </message>
+    <message id="audience.publicLink">
+        <source>Public link</source>
+        <translation>公开链接</translation>
+    </message>
+    <message id="audience.snapshot">
+        <source>Snapshot</source>
+        <translation>快照</translation>
+    </message>
+    <message id="audience.recipient">
+        <source>Report recipient</source>
+        <translation>报告收件人</translation>
+    </message>
+    <message id="audience.apiKey">
+        <source>API key</source>
+        <translation>API 密钥</translation>
+    </message>
+    <message id="uses.blocked">
+        <source>This is not possible because of the following.</source>
+        <translation>由于以下原因，无法执行此操作。</translation>
+    </message>
+    <message id="reports.incomplete">
+        <source>Incomplete</source>
+        <translation>不完整</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -12530,14 +12589,6 @@
     <message>
         <source>Members</source>
         <translation>成员</translation>
-    </message>
-    <message>
-        <source>Permissions on folders</source>
-        <translation>文件夹权限</translation>
-    </message>
-    <message>
-        <source>Permissions on dashboards</source>
-        <translation>仪表板权限</translation>
     </message>
     <message>
         <source>Login</source>
@@ -12659,14 +12710,6 @@
         <translation>文件夹 %1</translation>
     </message>
     <message>
-        <source>%1: %2.</source>
-        <translation>%1：%2。</translation>
-    </message>
-    <message>
-        <source>Nothing depends on it.</source>
-        <translation>没有任何内容依赖它。</translation>
-    </message>
-    <message>
         <source>Add service account</source>
         <translation>添加服务账号</translation>
     </message>
@@ -12767,28 +12810,12 @@
         <translation>撤销邀请</translation>
     </message>
     <message>
-        <source>Line %1: there is no team “%2”. Add it first.</source>
-        <translation>第 %1 行：没有团队“%2”。请先添加。</translation>
-    </message>
-    <message>
         <source>Line %1: %2</source>
         <translation>第 %1 行：%2</translation>
     </message>
     <message>
-        <source>%1 is “%2”, expected %3.</source>
-        <translation>%1 为“%2”，应为 %3。</translation>
-    </message>
-    <message>
-        <source>expected %2 columns, found %1.</source>
-        <translation>单元格数为 %1，应为 %2。</translation>
-    </message>
-    <message>
         <source>Expected a login or an e-mail address.</source>
         <translation>请输入用户名或邮箱地址。</translation>
-    </message>
-    <message>
-        <source>more than one column maps to %1. Remove the duplicate.</source>
-        <translation>有多列对应 %1。请删除重复的列。</translation>
     </message>
     <message>
         <source>%1 is already on line %2.</source>
@@ -12797,10 +12824,6 @@
     <message>
         <source>Expected at most %1 users.</source>
         <translation>最多应有 %1 个用户。</translation>
-    </message>
-    <message>
-        <source>Expected CSV with a header row that includes login or email.</source>
-        <translation>应为带列名行的 CSV，列名中须有 login 或 email。</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -12813,18 +12836,6 @@
     <message>
         <source>E-mail: %1 → %2</source>
         <translation>邮箱：%1 → %2</translation>
-    </message>
-    <message>
-        <source>Dashboards</source>
-        <translation>仪表板</translation>
-    </message>
-    <message>
-        <source>Data sources</source>
-        <translation>数据源</translation>
-    </message>
-    <message>
-        <source>Alert rules</source>
-        <translation>告警规则</translation>
     </message>
     <message>
         <source>ID</source>
@@ -12865,10 +12876,6 @@
     <message>
         <source>This item</source>
         <translation>此项本身</translation>
-    </message>
-    <message>
-        <source>%1 in total</source>
-        <translation>共 %1 个</translation>
     </message>
     <message>
         <source>This cannot be undone.</source>
@@ -12915,8 +12922,140 @@
         <translation>账号会保留，但将失去在此组织中的团队和权限。</translation>
     </message>
     <message>
-        <source>Line %1: “%2” is not a valid e-mail address.</source>
-        <translation>第 %1 行：“%2”不是有效的电子邮件地址。</translation>
+        <source>No creator is recorded, so it may be someone else’s.</source>
+        <translation>未记录创建者，因此可能属于其他人。</translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation>类型</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>详情</translation>
+    </message>
+    <message>
+        <source>No creator recorded</source>
+        <translation>未记录创建者</translation>
+    </message>
+    <message>
+        <source>Revoke</source>
+        <translation>撤销</translation>
+    </message>
+    <message>
+        <source>Transfer to %1 with wider access</source>
+        <translation>转移给 %1 并扩大访问范围</translation>
+    </message>
+    <message>
+        <source>Transfer to %1</source>
+        <translation>转移给 %1</translation>
+    </message>
+    <message>
+        <source>Send an invitation</source>
+        <translation>发送邀请</translation>
+    </message>
+    <message>
+        <source>There is no team “%1”. Add it first.</source>
+        <translation>团队“%1”不存在，请先添加。</translation>
+    </message>
+    <message>
+        <source>“%1” is not a valid e-mail address.</source>
+        <translation>“%1”不是有效的电子邮件地址。</translation>
+    </message>
+    <message>
+        <source>%1 is the address of the user %2.</source>
+        <translation>%1 是用户 %2 的地址。</translation>
+    </message>
+    <message>
+        <source>Only a server administrator can add a user who cannot be invited.</source>
+        <translation>只有服务器管理员才能添加无法邀请的用户。</translation>
+    </message>
+    <message>
+        <source>None: disabled</source>
+        <translation>无：已禁用</translation>
+    </message>
+    <message>
+        <source>None: single sign-on</source>
+        <translation>无：单点登录</translation>
+    </message>
+    <message>
+        <source>None: has a password</source>
+        <translation>无：已有密码</translation>
+    </message>
+    <message>
+        <source>Already invited</source>
+        <translation>已邀请</translation>
+    </message>
+    <message>
+        <source>None: no address</source>
+        <translation>无：缺少地址</translation>
+    </message>
+    <message>
+        <source>Not sent</source>
+        <translation>未发送</translation>
+    </message>
+    <message>
+        <source>By e-mail</source>
+        <translation>通过电子邮件</translation>
+    </message>
+    <message>
+        <source>No change</source>
+        <translation>无更改</translation>
+    </message>
+    <message>
+        <source>Line</source>
+        <translation>行</translation>
+    </message>
+    <message>
+        <source>Change</source>
+        <translation>更改</translation>
+    </message>
+    <message>
+        <source>Invitation</source>
+        <translation>邀请</translation>
+    </message>
+    <message>
+        <source>%1: expected one of %3, found “%2”.</source>
+        <translation>%1：应为 %3 之一，实际为“%2”。</translation>
+    </message>
+    <message>
+        <source>Expected %2 columns, found %1.</source>
+        <translation>应有 %2 列，实际为 %1 列。</translation>
+    </message>
+    <message>
+        <source>Full name</source>
+        <translation>姓名</translation>
+    </message>
+    <message>
+        <source>First name</source>
+        <translation>名</translation>
+    </message>
+    <message>
+        <source>Last name</source>
+        <translation>姓</translation>
+    </message>
+    <message>
+        <source>Password</source>
+        <translation>密码</translation>
+    </message>
+    <message>
+        <source>Is active</source>
+        <translation>是否启用</translation>
+    </message>
+    <message>
+        <source>Is disabled</source>
+        <translation>是否禁用</translation>
+    </message>
+    <message>
+        <source>The file is empty.</source>
+        <translation>文件为空。</translation>
+    </message>
+    <message>
+        <source>Expected at most %1 columns.</source>
+        <translation>最多应有 %1 列。</translation>
+    </message>
+    <message>
+        <source>Column %1</source>
+        <translation>第 %1 列</translation>
     </message>
 </context>
 <context>
@@ -14038,6 +14177,22 @@
         <source>%1 linked an external identity to the user %2</source>
         <translation>%1 将外部身份关联到了用户 %2</translation>
     </message>
+    <message>
+        <source>Folders and dashboards</source>
+        <translation>文件夹和仪表板</translation>
+    </message>
+    <message>
+        <source>folders and dashboards</source>
+        <translation>文件夹和仪表板</translation>
+    </message>
+    <message>
+        <source>%1 revoked an item of %2</source>
+        <translation>%1 撤销了 %2 的一个项目</translation>
+    </message>
+    <message>
+        <source>%1 transferred an item of %2</source>
+        <translation>%1 转移了 %2 的一个项目</translation>
+    </message>
 </context>
 <context>
     <name>AuditRows</name>
@@ -14120,6 +14275,30 @@
     <message>
         <source>Field</source>
         <translation>字段</translation>
+    </message>
+    <message>
+        <source>Created: %1</source>
+        <translation>已创建：%1</translation>
+    </message>
+    <message>
+        <source>Deleted: %1</source>
+        <translation>已删除：%1</translation>
+    </message>
+    <message>
+        <source>Restored: %1</source>
+        <translation>已恢复：%1</translation>
+    </message>
+    <message>
+        <source>Changed: %1</source>
+        <translation>已更改：%1</translation>
+    </message>
+    <message>
+        <source>%1 in total. The export lists them all.</source>
+        <translation>共 %1 个。导出文件会列出全部对象。</translation>
+    </message>
+    <message>
+        <source>Affected</source>
+        <translation>受影响的对象</translation>
     </message>
 </context>
 <context>
@@ -15093,6 +15272,10 @@ mdash:// 链接可打开已保存的配置，但不会打开生产环境的集�
         <source>possibly more</source>
         <translation>可能更多</translation>
     </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
 </context>
 <context>
     <name>Delivery</name>
@@ -15143,6 +15326,17 @@ mdash:// 链接可打开已保存的配置，但不会打开生产环境的集�
     <message>
         <source>Queued for %1 (%2)</source>
         <translation>已为 %1（%2）排队</translation>
+    </message>
+</context>
+<context>
+    <name>DependantTexts</name>
+    <message>
+        <source>%1 more</source>
+        <translation>还有 %1 项</translation>
+    </message>
+    <message>
+        <source>%1: %2.</source>
+        <translation>%1：%2。</translation>
     </message>
 </context>
 <context>
@@ -15754,6 +15948,14 @@ IP 地址：%2
     <message>
         <source>Then review your active sessions</source>
         <translation>然后检查您的活动会话</translation>
+    </message>
+    <message>
+        <source>%1 invited you to view the dashboards at %2. Your user name is %3.</source>
+        <translation>%1 邀请您查看 %2 上的仪表板。您的用户名是 %3。</translation>
+    </message>
+    <message>
+        <source>Your account is ready</source>
+        <translation>您的账号已就绪</translation>
     </message>
 </context>
 <context>
@@ -16420,6 +16622,10 @@ IP 地址：%2
     <message>
         <source>Node</source>
         <translation>节点</translation>
+    </message>
+    <message>
+        <source>Incomplete</source>
+        <translation>不完整</translation>
     </message>
 </context>
 <context>
@@ -24508,11 +24714,6 @@ IP 地址：%2
         <translation>不存在 ID 为 %1 的 LDAP 用户</translation>
     </message>
     <message>
-        <source>the LDAP entry &quot;%1&quot; belongs to another user</source>
-        <comment>ldap.otherUser</comment>
-        <translation>LDAP 条目“%1”属于另一个用户</translation>
-    </message>
-    <message>
         <source>too many requests are waiting for the LDAP server</source>
         <comment>ldap.overloaded</comment>
         <translation>等待 LDAP 服务器的请求过多</translation>
@@ -25541,6 +25742,626 @@ IP 地址：%2
         <source>One name: value per line. The names are 1.href, 1.text, 2.href and so on.</source>
         <comment>integrationOptions.linksHelp</comment>
         <translation>每行一个“名称: 值”。名称为 1.href、1.text、2.href，依此类推。</translation>
+    </message>
+    <message>
+        <source>this account</source>
+        <comment>audience.account</comment>
+        <translation>此账户</translation>
+    </message>
+    <message>
+        <source>%1 and %2 more</source>
+        <comment>audience.andMore</comment>
+        <translation>%1 及另外 %2 项</translation>
+    </message>
+    <message>
+        <source>the dashboard &quot;%1&quot;</source>
+        <comment>audience.dashboard</comment>
+        <translation>仪表板“%1”</translation>
+    </message>
+    <message>
+        <source>%1 on %2, the default for %3</source>
+        <comment>audience.default</comment>
+        <translation>%2的 %1 权限，%3 的默认权限</translation>
+    </message>
+    <message>
+        <source>the folder &quot;%1&quot;</source>
+        <comment>audience.folder</comment>
+        <translation>文件夹“%1”</translation>
+    </message>
+    <message>
+        <source>%1 on %2, granted to %3</source>
+        <comment>audience.granted</comment>
+        <translation>%2的 %1 权限，授予%3</translation>
+    </message>
+    <message>
+        <source>Admin of the organisation</source>
+        <comment>audience.orgAdmin</comment>
+        <translation>组织管理员</translation>
+    </message>
+    <message>
+        <source>Anyone who has the public link to &quot;%1&quot;</source>
+        <comment>audience.publicLink</comment>
+        <translation>持有“%1”的公开链接的任何人</translation>
+    </message>
+    <message>
+        <source>It is also sent in reports. Only an Admin of the organisation can list their recipients.</source>
+        <comment>audience.recipientsHidden</comment>
+        <translation>它还会通过报告发送。只有组织管理员才能列出收件人。</translation>
+    </message>
+    <message>
+        <source>Receives the report &quot;%1&quot;</source>
+        <comment>audience.report</comment>
+        <translation>接收报告“%1”</translation>
+    </message>
+    <message>
+        <source>the role %1</source>
+        <comment>audience.role</comment>
+        <translation>角色 %1</translation>
+    </message>
+    <message>
+        <source>Anyone who has the link to this snapshot of &quot;%1&quot;</source>
+        <comment>audience.snapshot</comment>
+        <translation>持有“%1”的此快照链接的任何人</translation>
+    </message>
+    <message>
+        <source>the team &quot;%1&quot;</source>
+        <comment>audience.team</comment>
+        <translation>团队“%1”</translation>
+    </message>
+    <message>
+        <source>Receives the report &quot;%1&quot;, which is currently sent only on request</source>
+        <comment>audience.unscheduledReport</comment>
+        <translation>接收报告“%1”，该报告目前仅按需发送</translation>
+    </message>
+    <message>
+        <source>Snapshots of unknown or deleted dashboards are not listed. The organisation has %1.</source>
+        <comment>audience.untracedSnapshots</comment>
+        <translation>未列出未知或已删除仪表板的快照。该组织有 %1 个。</translation>
+    </message>
+    <message>
+        <source>an earlier route has the same matchers and receiver: both notify, where Alertmanager sends one notification</source>
+        <comment>import.equalRoutes</comment>
+        <translation>前面的一条路由具有相同的匹配器和接收器：两者都会发送通知，而 Alertmanager 只发送一条</translation>
+    </message>
+    <message>
+        <source>Your LDAP account is disabled or has expired. Contact your administrator.</source>
+        <comment>ldap.accountDisabled</comment>
+        <translation>您的 LDAP 账户已禁用或已过期。请联系管理员。</translation>
+    </message>
+    <message>
+        <source>%1 last signed in with another method, and was not changed</source>
+        <comment>ldap.otherMethod</comment>
+        <translation>%1 上次使用其他方式登录，因此未作更改</translation>
+    </message>
+    <message>
+        <source>The account is disabled or has expired</source>
+        <comment>ldap.stepDisabled</comment>
+        <translation>该账户已禁用或已过期</translation>
+    </message>
+    <message>
+        <source>%1 is disabled or has expired in LDAP, and was signed out</source>
+        <comment>ldap.userSignedOut</comment>
+        <translation>%1 在 LDAP 中已禁用或已过期，已被退出登录</translation>
+    </message>
+    <message>
+        <source>API key</source>
+        <comment>offboarding.apiKey</comment>
+        <translation>API 密钥</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; cannot be revoked. %2</source>
+        <comment>offboarding.cannotRevoke</comment>
+        <translation>无法撤销“%1”。%2</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; cannot be transferred. %2</source>
+        <comment>offboarding.cannotTransfer</comment>
+        <translation>无法转移“%1”。%2</translation>
+    </message>
+    <message>
+        <source>Its creator was deleted.</source>
+        <comment>offboarding.creatorDeleted</comment>
+        <translation>其创建者已被删除。</translation>
+    </message>
+    <message>
+        <source>toUserId is %1: expected another enabled member of the organisation</source>
+        <comment>offboarding.invalidSuccessor</comment>
+        <translation>toUserId 为 %1：应为该组织中另一位已启用的成员</translation>
+    </message>
+    <message>
+        <source>Role: %1</source>
+        <comment>offboarding.invitedAs</comment>
+        <translation>角色：%1</translation>
+    </message>
+    <message>
+        <source>The user has no such item with the id &quot;%1&quot;. Reload the list.</source>
+        <comment>offboarding.itemNotFound</comment>
+        <translation>该用户没有 ID 为“%1”的此类项目。请重新加载列表。</translation>
+    </message>
+    <message>
+        <source>Last seen at %1 with %2</source>
+        <comment>offboarding.lastSeen</comment>
+        <translation>最近于 %1 通过 %2 活动</translation>
+    </message>
+    <message>
+        <source>%1 will receive these e-mails, regardless of their permissions.</source>
+        <comment>offboarding.newRecipient</comment>
+        <translation>无论权限如何，%1 都将收到这些电子邮件。</translation>
+    </message>
+    <message>
+        <source>%1 has no valid e-mail address</source>
+        <comment>offboarding.noAddress</comment>
+        <translation>%1 没有有效的电子邮件地址</translation>
+    </message>
+    <message>
+        <source>No creator was recorded.</source>
+        <comment>offboarding.noCreator</comment>
+        <translation>未记录创建者。</translation>
+    </message>
+    <message>
+        <source>This is its only address. Transfer it, so that alerts still reach someone.</source>
+        <comment>offboarding.onlyAddress</comment>
+        <translation>这是其唯一的地址。请转移它，以便仍有人收到告警。</translation>
+    </message>
+    <message>
+        <source>Only a server administrator can list sessions and other organisations.</source>
+        <comment>offboarding.ownOrgOnly</comment>
+        <translation>只有服务器管理员才能列出会话和其他组织。</translation>
+    </message>
+    <message>
+        <source>The report is not scheduled.</source>
+        <comment>offboarding.reportPaused</comment>
+        <translation>该报告未安排发送。</translation>
+    </message>
+    <message>
+        <source>The report cannot run at present. With the permissions of %1, it can be sent again to %2.</source>
+        <comment>offboarding.reportResumes</comment>
+        <translation>该报告目前无法运行。使用 %1 的权限后，它可以再次发送给 %2。</translation>
+    </message>
+    <message>
+        <source>The report will show what %1 sees, which may be more than %2 sees. It is sent to %3.</source>
+        <comment>offboarding.reportWidens</comment>
+        <translation>该报告将显示 %1 可见的内容，可能多于 %2 可见的内容。它会发送给 %3。</translation>
+    </message>
+    <message>
+        <source>The address is removed.</source>
+        <comment>offboarding.revokeAddress</comment>
+        <translation>该地址将被移除。</translation>
+    </message>
+    <message>
+        <source>The link stops working.</source>
+        <comment>offboarding.revokeLink</comment>
+        <translation>该链接将失效。</translation>
+    </message>
+    <message>
+        <source>The address is removed. A report without other recipients is paused instead.</source>
+        <comment>offboarding.revokeRecipient</comment>
+        <translation>该地址将被移除。没有其他收件人的报告则会暂停。</translation>
+    </message>
+    <message>
+        <source>The report is paused.</source>
+        <comment>offboarding.revokeReport</comment>
+        <translation>该报告将暂停。</translation>
+    </message>
+    <message>
+        <source>The session ends. The user can sign in again unless the account is disabled.</source>
+        <comment>offboarding.revokeSession</comment>
+        <translation>会话将结束。除非账户被禁用，否则用户可以再次登录。</translation>
+    </message>
+    <message>
+        <source>The silence expires, so its alerts notify again.</source>
+        <comment>offboarding.revokeSilence</comment>
+        <translation>静默将过期，其告警会再次发出通知。</translation>
+    </message>
+    <message>
+        <source>The snapshot is deleted.</source>
+        <comment>offboarding.revokeSnapshot</comment>
+        <translation>该快照将被删除。</translation>
+    </message>
+    <message>
+        <source>The token is deleted, and programs that use it lose access.</source>
+        <comment>offboarding.revokeToken</comment>
+        <translation>该令牌将被删除，使用它的程序将失去访问权限。</translation>
+    </message>
+    <message>
+        <source>The link is not restored with its dashboard.</source>
+        <comment>offboarding.revokeTrashedLink</comment>
+        <translation>该链接不会随仪表板一起恢复。</translation>
+    </message>
+    <message>
+        <source>Ends at %1. Stated author: %2</source>
+        <comment>offboarding.silence</comment>
+        <translation>结束于 %1。填写的作者：%2</translation>
+    </message>
+    <message>
+        <source>Its addresses are a template. Edit the contact point.</source>
+        <comment>offboarding.templatedAddresses</comment>
+        <translation>其地址是模板。请编辑该联络点。</translation>
+    </message>
+    <message>
+        <source>Only a server administrator can transfer a report to a server administrator.</source>
+        <comment>offboarding.toServerAdmin</comment>
+        <translation>只有服务器管理员才能将报告转移给服务器管理员。</translation>
+    </message>
+    <message>
+        <source>Service account: %1</source>
+        <comment>offboarding.tokenOf</comment>
+        <translation>服务账号：%1</translation>
+    </message>
+    <message>
+        <source>kind is &quot;%1&quot;: expected one of %2</source>
+        <comment>offboarding.unknownKind</comment>
+        <translation>kind 为“%1”：应为 %2 之一</translation>
+    </message>
+    <message>
+        <source>%1 is disabled and cannot be invited</source>
+        <comment>onboarding.disabled</comment>
+        <translation>%1 已禁用，无法邀请</translation>
+    </message>
+    <message>
+        <source>%1 has no valid e-mail address and cannot be invited</source>
+        <comment>onboarding.noAddress</comment>
+        <translation>%1 没有有效的电子邮件地址，无法邀请</translation>
+    </message>
+    <message>
+        <source>The account exists, but its invitation was not sent: %1</source>
+        <comment>onboarding.notSent</comment>
+        <translation>账号已存在，但邀请未发送：%1</translation>
+    </message>
+    <message>
+        <source>%1 was not invited: their address is %2, expected %3</source>
+        <comment>onboarding.otherAddress</comment>
+        <translation>未邀请 %1：其地址为 %2，应为 %3</translation>
+    </message>
+    <message>
+        <source>%1 has already signed in and needs no invitation</source>
+        <comment>onboarding.signedIn</comment>
+        <translation>%1 已登录过，无需邀请</translation>
+    </message>
+    <message>
+        <source>Contact points that e-mail the user</source>
+        <comment>references.contactPoints</comment>
+        <translation>向该用户发送电子邮件的联络点</translation>
+    </message>
+    <message>
+        <source>Correlations</source>
+        <comment>references.correlations</comment>
+        <translation>关联</translation>
+    </message>
+    <message>
+        <source>Created public links, which stay valid</source>
+        <comment>references.createdPublicLinks</comment>
+        <translation>已创建的公开链接（仍然有效）</translation>
+    </message>
+    <message>
+        <source>Created tokens, which stay valid</source>
+        <comment>references.createdTokens</comment>
+        <translation>已创建的令牌（仍然有效）</translation>
+    </message>
+    <message>
+        <source>Permissions on dashboards</source>
+        <comment>references.dashboardPermissions</comment>
+        <translation>仪表板权限</translation>
+    </message>
+    <message>
+        <source>Dashboards</source>
+        <comment>references.dashboards</comment>
+        <translation>仪表板</translation>
+    </message>
+    <message>
+        <source>Data sources</source>
+        <comment>references.dataSources</comment>
+        <translation>数据源</translation>
+    </message>
+    <message>
+        <source>Permissions on folders</source>
+        <comment>references.folderPermissions</comment>
+        <translation>文件夹权限</translation>
+    </message>
+    <message>
+        <source>Alert rules in the folder</source>
+        <comment>references.folderRules</comment>
+        <translation>文件夹中的告警规则</translation>
+    </message>
+    <message>
+        <source>Synchronised groups</source>
+        <comment>references.groups</comment>
+        <translation>同步的组</translation>
+    </message>
+    <message>
+        <source>Home dashboard of</source>
+        <comment>references.homes</comment>
+        <translation>用作主页仪表板</translation>
+    </message>
+    <message>
+        <source>Sent invitations, which stay valid</source>
+        <comment>references.invitations</comment>
+        <translation>已发出的邀请（仍然有效）</translation>
+    </message>
+    <message>
+        <source>Snapshots, which stay available</source>
+        <comment>references.keptSnapshots</comment>
+        <translation>快照（仍可访问）</translation>
+    </message>
+    <message>
+        <source>Library panels</source>
+        <comment>references.libraryPanels</comment>
+        <translation>库面板</translation>
+    </message>
+    <message>
+        <source>Library panels in use</source>
+        <comment>references.libraryPanelsInUse</comment>
+        <translation>使用中的库面板</translation>
+    </message>
+    <message>
+        <source>Data sources that link to it</source>
+        <comment>references.linkingDataSources</comment>
+        <translation>链接到它的数据源</translation>
+    </message>
+    <message>
+        <source>Members</source>
+        <comment>references.members</comment>
+        <translation>成员</translation>
+    </message>
+    <message>
+        <source>Organisations without another Admin</source>
+        <comment>references.onlyAdmin</comment>
+        <translation>没有其他管理员的组织</translation>
+    </message>
+    <message>
+        <source>The only server administrator</source>
+        <comment>references.onlyServerAdmin</comment>
+        <translation>唯一的服务器管理员</translation>
+    </message>
+    <message>
+        <source>Playlists</source>
+        <comment>references.playlists</comment>
+        <translation>播放列表</translation>
+    </message>
+    <message>
+        <source>Provisioned from a file</source>
+        <comment>references.provisioned</comment>
+        <translation>通过文件预配</translation>
+    </message>
+    <message>
+        <source>Public links</source>
+        <comment>references.publicLinks</comment>
+        <translation>公开链接</translation>
+    </message>
+    <message>
+        <source>Recording rules that write to it</source>
+        <comment>references.recordingRules</comment>
+        <translation>向它写入的记录规则</translation>
+    </message>
+    <message>
+        <source>Reports that are sent to the user</source>
+        <comment>references.reportRecipients</comment>
+        <translation>发送给该用户的报告</translation>
+    </message>
+    <message>
+        <source>Scheduled reports</source>
+        <comment>references.reports</comment>
+        <translation>定时报告</translation>
+    </message>
+    <message>
+        <source>Alert rules</source>
+        <comment>references.rules</comment>
+        <translation>告警规则</translation>
+    </message>
+    <message>
+        <source>Sessions</source>
+        <comment>references.sessions</comment>
+        <translation>会话</translation>
+    </message>
+    <message>
+        <source>Silences</source>
+        <comment>references.silences</comment>
+        <translation>静默</translation>
+    </message>
+    <message>
+        <source>Snapshots</source>
+        <comment>references.snapshots</comment>
+        <translation>快照</translation>
+    </message>
+    <message>
+        <source>Teams</source>
+        <comment>references.teams</comment>
+        <translation>团队</translation>
+    </message>
+    <message>
+        <source>Tokens</source>
+        <comment>references.tokens</comment>
+        <translation>令牌</translation>
+    </message>
+    <message>
+        <source>Public links of deleted dashboards</source>
+        <comment>references.trashedPublicLinks</comment>
+        <translation>已删除仪表板的公开链接</translation>
+    </message>
+    <message>
+        <source>Failed panels: %1. First error: %2</source>
+        <comment>reports.panelsFailed</comment>
+        <translation>失败的面板：%1。第一个错误：%2</translation>
+    </message>
+    <message>
+        <source>The identity provider sent a reference instead of the claim %1.</source>
+        <comment>signIn.claimElsewhere</comment>
+        <translation>身份提供商发送的是引用，而不是声明 %1。</translation>
+    </message>
+    <message>
+        <source>A refresh could not check the roles or restrictions of [auth.%1]: %2</source>
+        <comment>signIn.claimsUnknown</comment>
+        <translation>刷新时无法检查 [auth.%1] 的角色或限制：%2</translation>
+    </message>
+    <message>
+        <source>Make the provider return the claims. Until then, open sessions keep their access.</source>
+        <comment>signIn.claimsUnknownAdvice</comment>
+        <translation>请让提供商返回这些声明。在此之前，现有会话将保留其访问权限。</translation>
+    </message>
+    <message>
+        <source>The auth proxy sent the group &quot;%1&quot;, which is split at its spaces.</source>
+        <comment>signIn.groupsHeaderSplit</comment>
+        <translation>认证代理发送了组“%1”，该名称会在空格处被拆分。</translation>
+    </message>
+    <message>
+        <source>Set [auth.proxy] groups_separator to comma, or to comma_or_space if this is intended.</source>
+        <comment>signIn.groupsHeaderSplitAdvice</comment>
+        <translation>请将 [auth.proxy] groups_separator 设为 comma；如果确需如此拆分，请设为 comma_or_space。</translation>
+    </message>
+    <message>
+        <source>The identity provider sent no ID token with the refresh.</source>
+        <comment>signIn.noRefreshedIdToken</comment>
+        <translation>身份提供商在刷新时未发送 ID 令牌。</translation>
+    </message>
+    <message>
+        <source>Tokens of [auth.%1] cannot be refreshed: %2</source>
+        <comment>signIn.refreshFailing</comment>
+        <translation>无法刷新 [auth.%1] 的令牌：%2</translation>
+    </message>
+    <message>
+        <source>Check the provider and the client secret. Sessions end after oauth_refresh_grace_period.</source>
+        <comment>signIn.refreshFailingAdvice</comment>
+        <translation>请检查提供商和客户端密钥。会话将在 oauth_refresh_grace_period 之后结束。</translation>
+    </message>
+    <message>
+        <source>The subject of the refreshed tokens is not linked to the session&apos;s user.</source>
+        <comment>signIn.refreshedSubject</comment>
+        <translation>刷新后令牌的主体未关联到该会话的用户。</translation>
+    </message>
+    <message>
+        <source>Your session has ended. Sign in again.</source>
+        <comment>signIn.sessionEnded</comment>
+        <translation>您的会话已结束。请重新登录。</translation>
+    </message>
+    <message>
+        <source>The groups are unknown, so teams stay as they are: %1</source>
+        <comment>signIn.step.groupsUnknown</comment>
+        <translation>组未知，因此团队保持不变：%1</translation>
+    </message>
+    <message>
+        <source>The claims that decide the role could not be read.</source>
+        <comment>signIn.unknownRole</comment>
+        <translation>无法读取决定角色的声明。</translation>
+    </message>
+    <message>
+        <source>a closing quotation mark</source>
+        <comment>signInSettings.closingQuote</comment>
+        <translation>右引号</translation>
+    </message>
+    <message>
+        <source>%1 is ignored in [auth.proxy] headers.</source>
+        <comment>signInSettings.proxyHeaderIgnored</comment>
+        <translation>[auth.proxy] headers 中的 %1 已被忽略。</translation>
+    </message>
+    <message>
+        <source>Remove it, or use one of these fields: %1</source>
+        <comment>signInSettings.proxyHeaderIgnoredAdvice</comment>
+        <translation>请将其移除，或使用以下字段之一：%1</translation>
+    </message>
+    <message>
+        <source>Closed: only Admins and you have access.</source>
+        <comment>transfer.closed</comment>
+        <translation>已限制访问：只有管理员和您可以访问。</translation>
+    </message>
+    <message>
+        <source>It has only the permissions of the folder above it.</source>
+        <comment>transfer.closedInFolder</comment>
+        <translation>它只有上级文件夹的权限。</translation>
+    </message>
+    <message>
+        <source>The export is larger than %1 MiB. Export one folder or dashboard at a time.</source>
+        <comment>transfer.exportTooLarge</comment>
+        <translation>导出内容超过 %1 MiB。请每次导出一个文件夹或仪表板。</translation>
+    </message>
+    <message>
+        <source>%1 is &quot;%2&quot;: expected a folder that is listed earlier and not nested too deeply</source>
+        <comment>transfer.folderNotListed</comment>
+        <translation>%1 为“%2”：应为前面已列出且嵌套不过深的文件夹</translation>
+    </message>
+    <message>
+        <source>folders.uid is &quot;%1&quot;: expected a uid that is unique and not empty</source>
+        <comment>transfer.folderUidNotUnique</comment>
+        <translation>folders.uid 为“%1”：应为唯一且非空的 uid</translation>
+    </message>
+    <message>
+        <source>Not in this organisation: %1.</source>
+        <comment>transfer.granteesMissing</comment>
+        <translation>不在此组织中：%1。</translation>
+    </message>
+    <message>
+        <source>A library panel needs a uid and a model.</source>
+        <comment>transfer.invalidLibraryPanel</comment>
+        <translation>库面板需要 uid 和模型。</translation>
+    </message>
+    <message>
+        <source>A different library panel with this uid exists and is used instead.</source>
+        <comment>transfer.libraryPanelKept</comment>
+        <translation>已存在具有此 uid 的其他库面板，将改用该面板。</translation>
+    </message>
+    <message>
+        <source>The library panel %1 is neither in the export nor in this organisation.</source>
+        <comment>transfer.libraryPanelMissing</comment>
+        <translation>库面板 %1 既不在导出内容中，也不在此组织中。</translation>
+    </message>
+    <message>
+        <source>To import its permissions, you need the Admin permission on the folder.</source>
+        <comment>transfer.needsAdmin</comment>
+        <translation>要导入其权限，您需要该文件夹的管理员权限。</translation>
+    </message>
+    <message>
+        <source>The export has no permissions for it.</source>
+        <comment>transfer.noPermissions</comment>
+        <translation>导出内容不含它的权限。</translation>
+    </message>
+    <message>
+        <source>role &quot;%1&quot;</source>
+        <comment>transfer.role</comment>
+        <translation>角色“%1”</translation>
+    </message>
+    <message>
+        <source>The export has the permissions of roles only, not of users and teams.</source>
+        <comment>transfer.rolesOnly</comment>
+        <translation>导出内容只含角色的权限，不含用户和团队的权限。</translation>
+    </message>
+    <message>
+        <source>service account &quot;%1&quot;</source>
+        <comment>transfer.serviceAccount</comment>
+        <translation>服务账号“%1”</translation>
+    </message>
+    <message>
+        <source>%1 is replaced by %2, the only data source of its type.</source>
+        <comment>transfer.sourceByType</comment>
+        <translation>%1 被替换为该类型唯一的数据源 %2。</translation>
+    </message>
+    <message>
+        <source>No data source for %1.</source>
+        <comment>transfer.sourceMissing</comment>
+        <translation>%1 没有数据源。</translation>
+    </message>
+    <message>
+        <source>team &quot;%1&quot;</source>
+        <comment>transfer.team</comment>
+        <translation>团队“%1”</translation>
+    </message>
+    <message>
+        <source>The export does not say who may read it. Import it at the top level, or allow wider access.</source>
+        <comment>transfer.unknownAccess</comment>
+        <translation>导出内容未说明谁可以读取它。请导入到顶层，或允许扩大访问范围。</translation>
+    </message>
+    <message>
+        <source>mapTo of &quot;%1&quot; is &quot;%2&quot;: expected the uid of a data source of the same type</source>
+        <comment>transfer.unknownMapTo</comment>
+        <translation>“%1”的 mapTo 为“%2”：应为同类型数据源的 uid</translation>
+    </message>
+    <message>
+        <source>user &quot;%1&quot;</source>
+        <comment>transfer.user</comment>
+        <translation>用户“%1”</translation>
+    </message>
+    <message>
+        <source>More people could read it here than at its origin. Choose another folder, or allow wider access.</source>
+        <comment>transfer.widerAccess</comment>
+        <translation>此处可读取它的人比来源处更多。请选择其他文件夹，或允许扩大访问范围。</translation>
     </message>
 </context>
 <context>
@@ -27446,6 +28267,101 @@ IP 地址：%2
     </message>
 </context>
 <context>
+    <name>mdash::console::AudiencePane</name>
+    <message>
+        <source>Anonymous</source>
+        <translation>匿名</translation>
+    </message>
+    <message>
+        <source>Public link</source>
+        <translation>公开链接</translation>
+    </message>
+    <message>
+        <source>Snapshot</source>
+        <translation>快照</translation>
+    </message>
+    <message>
+        <source>Report recipient</source>
+        <translation>报告收件人</translation>
+    </message>
+    <message>
+        <source>API key</source>
+        <translation>API 密钥</translation>
+    </message>
+    <message>
+        <source>Service account</source>
+        <translation>服务账号</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>用户</translation>
+    </message>
+    <message>
+        <source>Some contents</source>
+        <translation>部分内容</translation>
+    </message>
+    <message>
+        <source>View</source>
+        <translation>查看</translation>
+    </message>
+    <message>
+        <source>Edit</source>
+        <translation>编辑</translation>
+    </message>
+    <message>
+        <source>Admin</source>
+        <translation>管理员</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation>类型</translation>
+    </message>
+    <message>
+        <source>Permission</source>
+        <translation>权限</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>原因</translation>
+    </message>
+    <message>
+        <source>Who can see this?</source>
+        <translation>谁可以查看？</translation>
+    </message>
+    <message>
+        <source>Filter by name, kind or reason</source>
+        <translation>按名称、类型或原因筛选</translation>
+    </message>
+    <message>
+        <source>Reload</source>
+        <translation>重新加载</translation>
+    </message>
+    <message>
+        <source>Save as CSV…</source>
+        <translation>另存为 CSV…</translation>
+    </message>
+    <message>
+        <source>As of %1.</source>
+        <translation>截至 %1。</translation>
+    </message>
+    <message>
+        <source>%1 more</source>
+        <translation>还有 %1 项</translation>
+    </message>
+    <message>
+        <source>The whole list was saved to %1.</source>
+        <translation>完整列表已保存到 %1。</translation>
+    </message>
+    <message>
+        <source>Nothing was exported.</source>
+        <translation>未导出任何内容。</translation>
+    </message>
+</context>
+<context>
     <name>mdash::console::AuditFilterForm</name>
     <message>
         <source>Result</source>
@@ -27689,6 +28605,14 @@ IP 地址：%2
     <message>
         <source>Not applied yet.</source>
         <translation>尚未应用。</translation>
+    </message>
+    <message>
+        <source>The server would refuse this.</source>
+        <translation>服务器会拒绝此操作。</translation>
+    </message>
+    <message>
+        <source>Nothing depends on it.</source>
+        <translation>没有任何内容依赖它。</translation>
     </message>
 </context>
 <context>
@@ -28974,14 +29898,6 @@ IP 地址：%2
         <translation>取消</translation>
     </message>
     <message>
-        <source>Alert rules that link to it: %1.</source>
-        <translation>链接到它的告警规则：%1。</translation>
-    </message>
-    <message>
-        <source>Playlists that show it: %1.</source>
-        <translation>显示它的播放列表：%1。</translation>
-    </message>
-    <message>
         <source>Nothing else depends on it.</source>
         <translation>没有其他内容依赖它。</translation>
     </message>
@@ -29022,14 +29938,6 @@ IP 地址：%2
         <translation>无法检查其依赖项：%1</translation>
     </message>
     <message>
-        <source>Public links that stop working: %1.</source>
-        <translation>将失效的公开链接：%1。</translation>
-    </message>
-    <message>
-        <source>Used as home dashboard: %1.</source>
-        <translation>用作主页仪表板：%1。</translation>
-    </message>
-    <message>
         <source>Alert rules that are also deleted: %1.</source>
         <translation>同时删除的告警规则：%1。</translation>
     </message>
@@ -29050,12 +29958,16 @@ IP 地址：%2
         <translation>30 天内可从“最近删除”中恢复。</translation>
     </message>
     <message>
-        <source>Other items that depend on it: %1.</source>
-        <translation>依赖它的其他项目：%1。</translation>
-    </message>
-    <message>
         <source>Not everything was restored.</source>
         <translation>部分内容未能恢复。</translation>
+    </message>
+    <message>
+        <source>You cannot delete %1.</source>
+        <translation>无法删除 %1。</translation>
+    </message>
+    <message>
+        <source>It is still in use.</source>
+        <translation>它仍在使用中。</translation>
     </message>
 </context>
 <context>
@@ -29389,10 +30301,6 @@ IP 地址：%2
         <translation>授予对象</translation>
     </message>
     <message>
-        <source>Only administrators have access.</source>
-        <translation>仅管理员可以访问。</translation>
-    </message>
-    <message>
         <source>Login or team name</source>
         <translation>登录名或团队名称</translation>
     </message>
@@ -29413,12 +30321,32 @@ IP 地址：%2
         <translation>撤销</translation>
     </message>
     <message>
-        <source>Permissions of the folder %1 and its contents</source>
-        <translation>文件夹 %1 及其内容的权限</translation>
-    </message>
-    <message>
         <source>Enter a login or a team name.</source>
         <translation>请输入登录名或团队名称。</translation>
+    </message>
+    <message>
+        <source>No permissions are granted here.</source>
+        <translation>此处未授予任何权限。</translation>
+    </message>
+    <message>
+        <source>The Admin role, links, reports and permissions inside a folder give access too. See “Who can see this?”.</source>
+        <translation>管理员角色、链接、报告以及文件夹内的权限也会授予访问权限。请参阅“谁可以查看？”。</translation>
+    </message>
+    <message>
+        <source>Access</source>
+        <translation>访问权限</translation>
+    </message>
+    <message>
+        <source>Granted</source>
+        <translation>已授予</translation>
+    </message>
+    <message>
+        <source>Who can see this?</source>
+        <translation>谁可以查看？</translation>
+    </message>
+    <message>
+        <source>Permissions of the folder %1</source>
+        <translation>文件夹 %1 的权限</translation>
     </message>
 </context>
 <context>
@@ -29566,10 +30494,6 @@ IP 地址：%2
         <translation>结果</translation>
     </message>
     <message>
-        <source>Dashboard</source>
-        <translation>仪表板</translation>
-    </message>
-    <message>
         <source>Note</source>
         <translation>说明</translation>
     </message>
@@ -29672,6 +30596,58 @@ IP 地址：%2
     <message>
         <source>Preview the rest</source>
         <translation>预览其余部分</translation>
+    </message>
+    <message>
+        <source>New, closed</source>
+        <translation>新建，限制访问</translation>
+    </message>
+    <message>
+        <source>Folder</source>
+        <translation>文件夹</translation>
+    </message>
+    <message>
+        <source>Library panel</source>
+        <translation>库面板</translation>
+    </message>
+    <message>
+        <source>Closed: %1. With a note: %2.</source>
+        <translation>限制访问：%1。有备注：%2。</translation>
+    </message>
+    <message>
+        <source>Destination</source>
+        <translation>目标位置</translation>
+    </message>
+    <message>
+        <source>Permissions</source>
+        <translation>权限</translation>
+    </message>
+    <message>
+        <source>Skip missing users and teams instead of closing</source>
+        <translation>跳过缺失的用户和团队，而不限制访问</translation>
+    </message>
+    <message>
+        <source>Allow wider access through existing permissions</source>
+        <translation>允许现有权限扩大访问范围</translation>
+    </message>
+    <message>
+        <source>Ignore permissions, which can give every Viewer access</source>
+        <translation>忽略权限（可能使所有查看者都能访问）</translation>
+    </message>
+    <message>
+        <source>Leave unchanged</source>
+        <translation>保持不变</translation>
+    </message>
+    <message>
+        <source>Checking permissions…</source>
+        <translation>正在检查权限…</translation>
+    </message>
+    <message>
+        <source>The permissions could not be checked.</source>
+        <translation>无法检查权限。</translation>
+    </message>
+    <message>
+        <source>Try again</source>
+        <translation>重试</translation>
     </message>
 </context>
 <context>
@@ -30746,6 +31722,89 @@ IP 地址：%2
     <message>
         <source>Show all contact points</source>
         <translation>显示所有联络点</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::OffboardingView</name>
+    <message>
+        <source>Transfer</source>
+        <translation>转移</translation>
+    </message>
+    <message>
+        <source>Disable account</source>
+        <translation>禁用账号</translation>
+    </message>
+    <message>
+        <source>Reload</source>
+        <translation>重新加载</translation>
+    </message>
+    <message>
+        <source>Back to users</source>
+        <translation>返回用户列表</translation>
+    </message>
+    <message>
+        <source>Offboarding</source>
+        <translation>离职交接</translation>
+    </message>
+    <message>
+        <source>Nothing is recorded for this user.</source>
+        <translation>没有此用户的相关记录。</translation>
+    </message>
+    <message>
+        <source>Filter by name or kind</source>
+        <translation>按名称或类型筛选</translation>
+    </message>
+    <message>
+        <source>Revoke…</source>
+        <translation>撤销…</translation>
+    </message>
+    <message>
+        <source>New owner</source>
+        <translation>新所有者</translation>
+    </message>
+    <message>
+        <source>Enter a login or an e-mail address.</source>
+        <translation>请输入用户名或电子邮件地址。</translation>
+    </message>
+    <message>
+        <source>A transferred token or link still works for anyone who has a copy.</source>
+        <translation>转移后的令牌或链接对持有其副本的任何人仍然有效。</translation>
+    </message>
+    <message>
+        <source>Transfer the selected items</source>
+        <translation>转移所选项目</translation>
+    </message>
+    <message>
+        <source>Transfer…</source>
+        <translation>转移…</translation>
+    </message>
+    <message>
+        <source>“%1” is not the login or address of another active user.</source>
+        <translation>“%1”不是其他已启用用户的用户名或邮箱地址。</translation>
+    </message>
+    <message>
+        <source>Select an item that can be transferred.</source>
+        <translation>请选择可转移的项目。</translation>
+    </message>
+    <message>
+        <source>Offboarding of %1</source>
+        <translation>%1 的离职交接</translation>
+    </message>
+    <message>
+        <source>The account is disabled.</source>
+        <translation>该账号已禁用。</translation>
+    </message>
+    <message>
+        <source>The account can still sign in.</source>
+        <translation>该账号仍可登录。</translation>
+    </message>
+    <message>
+        <source>Tokens, links and e-mails outlive an account, so transfer or revoke them before you delete it.</source>
+        <translation>令牌、链接和邮件在账号删除后仍然有效，请先转移或撤销。</translation>
+    </message>
+    <message>
+        <source>Also list the items with no recorded creator, which may be this user’s: %1</source>
+        <translation>同时列出未记录创建者、可能属于此用户的项目：%1</translation>
     </message>
 </context>
 <context>
@@ -33274,10 +34333,6 @@ IP 地址：%2
 <context>
     <name>mdash::console::UsagePane</name>
     <message>
-        <source>Public link</source>
-        <translation>公开链接</translation>
-    </message>
-    <message>
         <source>Kind</source>
         <translation>类型</translation>
     </message>
@@ -33294,28 +34349,91 @@ IP 地址：%2
         <translation>未知</translation>
     </message>
     <message>
-        <source>Linked alert rule</source>
-        <translation>关联的告警规则</translation>
-    </message>
-    <message>
-        <source>Home dashboard of</source>
-        <translation>将其用作首页仪表板的有</translation>
-    </message>
-    <message>
-        <source>Playlist</source>
-        <translation>播放列表</translation>
-    </message>
-    <message>
-        <source>%1 more</source>
-        <translation>还有 %1 项</translation>
-    </message>
-    <message>
         <source>Data source</source>
         <translation>数据源</translation>
     </message>
     <message>
         <source>No alert rule, playlist, home dashboard or public link depends on it.</source>
         <translation>没有告警规则、播放列表、主页仪表板或公开链接依赖它。</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::UserImportView</name>
+    <message>
+        <source>Read again</source>
+        <translation>重新读取</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Import users</source>
+        <translation>导入用户</translation>
+    </message>
+    <message>
+        <source>Users in the file</source>
+        <translation>文件中的用户</translation>
+    </message>
+    <message>
+        <source>Filter users</source>
+        <translation>筛选用户</translation>
+    </message>
+    <message>
+        <source>Column for %1</source>
+        <translation>%1对应的列</translation>
+    </message>
+    <message>
+        <source>The first row has column names</source>
+        <translation>第一行是列名</translation>
+    </message>
+    <message>
+        <source>Send invitations by e-mail</source>
+        <translation>通过电子邮件发送邀请</translation>
+    </message>
+    <message>
+        <source>Import %1 into %2</source>
+        <translation>将 %1 导入 %2</translation>
+    </message>
+    <message>
+        <source>Comparing the file with the users…</source>
+        <translation>正在将文件与现有用户比较…</translation>
+    </message>
+    <message>
+        <source>Ignored columns: %1.</source>
+        <translation>已忽略的列：%1。</translation>
+    </message>
+    <message>
+        <source>Choose the column with the login or the e-mail address.</source>
+        <translation>请选择用户名或电子邮件地址所在的列。</translation>
+    </message>
+    <message>
+        <source>Lines to correct: %1.</source>
+        <translation>需要更正的行：%1。</translation>
+    </message>
+    <message>
+        <source>Users in the file: %1. New: %2. Changed: %3. Invitations to send: %4.</source>
+        <translation>文件中的用户：%1。新增：%2。更改：%3。待发送的邀请：%4。</translation>
+    </message>
+    <message>
+        <source>No invitations are sent, because password sign-in is off. New users sign in with single sign-on.</source>
+        <translation>密码登录已关闭，因此不会发送邀请。新用户通过单点登录进行登录。</translation>
+    </message>
+    <message>
+        <source>No invitations are sent, because the server has no [smtp] settings.</source>
+        <translation>服务器未配置 [smtp]，因此不会发送邀请。</translation>
+    </message>
+    <message>
+        <source>Users without an invitation: %1. Set their passwords, or import the file again to invite them.</source>
+        <translation>未获邀请的用户：%1。请为其设置密码，或再次导入文件以发送邀请。</translation>
+    </message>
+    <message>
+        <source>Only a server administrator can set logins, passwords, profiles and states. New users get a link, which is listed under Invitations. Once they have accepted, import the file again to add them to their teams.</source>
+        <translation>只有服务器管理员才能设置用户名、密码、个人资料和状态。新用户会获得一个链接，该链接列在“邀请”中。他们接受后，请再次导入文件以将其加入团队。</translation>
+    </message>
+    <message>
+        <source>Nothing can be imported.</source>
+        <translation>无法导入任何内容。</translation>
     </message>
 </context>
 <context>
@@ -33525,10 +34643,6 @@ IP 地址：%2
         <translation>还没有团队。请在“团队”页面添加。</translation>
     </message>
     <message>
-        <source>Ignored columns: %1.</source>
-        <translation>已忽略的列：%1。</translation>
-    </message>
-    <message>
         <source>The list of users has not been loaded yet.</source>
         <translation>用户列表尚未加载。</translation>
     </message>
@@ -33601,12 +34715,12 @@ IP 地址：%2
         <translation>筛选用户</translation>
     </message>
     <message>
-        <source>Users in the file: %1. Changes to apply: %2.</source>
-        <translation>文件中的用户：%1。需要的更改：%2。</translation>
-    </message>
-    <message>
         <source>Managed by</source>
         <translation>管理方</translation>
+    </message>
+    <message>
+        <source>Offboarding…</source>
+        <translation>离职交接…</translation>
     </message>
 </context>
 <context>

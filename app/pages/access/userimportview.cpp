@@ -77,7 +77,7 @@ void UserImportView::addMapping()
     });
 }
 
-template<class Value, class Next>
+template<typename Value, typename Next>
 auto UserImportView::step(Next next)
 {
     m_import->setEnabled(false);

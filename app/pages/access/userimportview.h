@@ -30,7 +30,7 @@ Q_SIGNALS:
 private:
     void addMapping();
     /// Returns a callback that shows an error or passes the value to @p next, unless another step has started since.
-    template<class Value, class Next>
+    template<typename Value, typename Next>
     auto step(Next next);
     void loadTarget();
     void showMapping();
