@@ -1280,6 +1280,7 @@ QT_TRANSLATE_NOOP3("Server", "Some items in the provisioning files were not appl
 QT_TRANSLATE_NOOP3("Server", "expected the key %1, got only %2", "provisioning.keyMissing"),
 QT_TRANSLATE_NOOP3("Server", "mute timing %1", "provisioning.muteTiming"),
 QT_TRANSLATE_NOOP3("Server", "there is no mute timing \"%1\"", "provisioning.muteTimingNotFound"),
+QT_TRANSLATE_NOOP3("Server", "the contact point %1 has no valid integration, so alerts that are routed to it reach nobody", "provisioning.noValidIntegration"),
 QT_TRANSLATE_NOOP3("Server", "%1 was not applied: %2", "provisioning.notApplied"),
 QT_TRANSLATE_NOOP3("Server", "there is no organisation %1", "provisioning.orgNotFound"),
 QT_TRANSLATE_NOOP3("Server", "its path has %1 characters: at most %2 are accepted", "provisioning.pathTooLong"),

@@ -26424,6 +26424,11 @@ Browser: %3</translation>
         <comment>transfer.widerAccess</comment>
         <translation>Hier hätten mehr Personen Lesezugriff als am Ursprung. Wählen Sie einen anderen Ordner oder erlauben Sie erweiterten Zugriff.</translation>
     </message>
+    <message>
+        <source>the contact point %1 has no valid integration, so alerts that are routed to it reach nobody</source>
+        <comment>provisioning.noValidIntegration</comment>
+        <translation>der Kontaktpunkt %1 hat keine gültige Integration, daher erreichen Alarme, die an ihn geleitet werden, niemanden</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>

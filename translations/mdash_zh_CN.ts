@@ -26363,6 +26363,11 @@ IP 地址：%2
         <comment>transfer.widerAccess</comment>
         <translation>此处可读取它的人比来源处更多。请选择其他文件夹，或允许扩大访问范围。</translation>
     </message>
+    <message>
+        <source>the contact point %1 has no valid integration, so alerts that are routed to it reach nobody</source>
+        <comment>provisioning.noValidIntegration</comment>
+        <translation>联络点 %1 没有有效的集成，因此路由到它的告警不会通知任何人</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>

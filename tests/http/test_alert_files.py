@@ -200,3 +200,17 @@ groups:
     assert api("POST", "/api/admin/provisioning/alerting/reload").ok
     gone = ("templates/fire", "mute-timings/weekends", "alert-rules/sum")
     assert [api("GET", f"/api/v1/provisioning/{path}").status_code for path in gone] == [404] * 3 and "hook-1" not in api("GET", POINTS).text
+
+
+def test_working_policies_are_not_replaced_by_routes_to_a_rejected_contact_point(node):
+    api = node.start().api()
+
+    def provision(message):
+        integration = {"uid": "new-1", "type": "webhook", "settings": {"url": "http://127.0.0.1:9/", "message": message}}
+        content = {"apiVersion": 1, "contactPoints": [{"name": "new", "receivers": [integration]}], "policies": [{"receiver": "new"}]}
+        (node.folder / "provisioning/alerting/all.yaml").write_text(yaml.dump(content))
+        report = api("POST", "/api/admin/provisioning/alerting/reload").text
+        return api("GET", POLICIES).json()["receiver"], "new has no valid integration" in report
+
+    assert provision("{{ range }}") == provision("{{ end }}") == ("hook", True)
+    assert provision("{{ range $$i, $$a := .Alerts }}{{ $$a.Status }}{{ end }}") == ("new", False)

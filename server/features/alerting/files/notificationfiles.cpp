@@ -5,7 +5,9 @@
 #include "features/alerting/files/alertingyaml.h"
 #include "features/alerting/routing/integrationtypes.h"
 #include "features/alerting/routing/integrationview.h"
+#include "features/alerting/routing/notificationcheck.h"
 #include "features/alerting/routing/originbranches.h"
+#include "features/alerting/routing/policyroutes.h"
 #include "features/alerting/templates/templatelibrary.h"
 #include "features/operations/provisioning/provisionedkind.h"
 #include "features/operations/provisioning/yamlfields.h"
@@ -22,6 +24,7 @@ struct FileNotifications
 {
     std::vector<std::pair<QString, IntegrationDraft>> integrations; // with the names of their contact points
     QStringList contactPoints; // includes those without an integration, which send no notifications
+    QStringList sendingContactPoints; // those that list an integration, even an invalid one
     std::optional<NotificationPolicy> policies;
     bool resetsPolicies = false, hasUnreadPolicies = false;
     std::vector<MuteTiming> muteTimings;
@@ -96,6 +99,7 @@ private:
             return;
         wanted.contactPoints.append(*name);
         for (int position = 0; const YamlValue &receiver : m_unread.list(m_file.path, point["receivers"])) {
+            wanted.sendingContactPoints.append(*name);
             auto read = readYamlIntegration(receiver);
             if (!read)
                 read.error().detail = userText("provisioning.inContactPoint", u"%1 (contact point %2)"_s, read.error().detail, *name);
@@ -129,16 +133,38 @@ Result<void> addEmptyContactPoints(NotificationsService &notifications, const Pr
     });
 }
 
+/// Working routes must not be replaced by routes to a contact point whose integrations were all rejected. Without routes to lose, the tree
+/// is applied, so that its other contact points are notified.
+Result<void> checkRejectedContactPoints(NotificationDocument &present, const FileNotifications &wanted, const ProvisioningRules &rules)
+{
+    const bool isDefaultTree = policyText(present.policies) == policyText(defaultNotifications().policies);
+    QStringList names = wanted.sendingContactPoints;
+    names.removeDuplicates();
+    for (const QString &name : std::as_const(names)) {
+        const StoredContactPoint *point = present.contactPoint(name);
+        if (!point || !point->integrations.empty() || !wanted.policies || !usesContactPoint(*wanted.policies, name))
+            continue;
+        const UserText problem =
+            userText("provisioning.noValidIntegration",
+                     u"the contact point %1 has no valid integration, so alerts that are routed to it reach nobody"_s, name);
+        if (!isDefaultTree && !usesContactPoint(present.policies, name))
+            return fail(ErrorCode::InvalidInput, problem);
+        rules.report(withLabel(u"policies"_s, problem));
+    }
+    return {};
+}
+
 /// Sets the policy tree from the files, or resets it if they have none. Imported trees stay in front of it, so that shadow mode does not
 /// start sending.
-Result<void> applyFilePolicies(NotificationsService &notifications, const Principal &caller,
-                               const std::optional<NotificationPolicy> &wanted)
+Result<void> applyFilePolicies(NotificationsService &notifications, const Principal &caller, const FileNotifications &wanted,
+                               const ProvisioningRules &rules)
 {
-    const NotificationDocument present = TRY(notifications.document(caller.orgId));
-    NotificationPolicy tree = withBranchesOf(present.policies, wanted.value_or(defaultNotifications().policies));
+    NotificationDocument present = TRY(notifications.document(caller.orgId));
+    TRY(checkRejectedContactPoints(present, wanted, rules));
+    NotificationPolicy tree = withBranchesOf(present.policies, wanted.policies.value_or(defaultNotifications().policies));
     tree.matchers.clear(); // files often have matchers at the root, which must match every alert
-    return wanted || !tree.routes.empty() ? notifications.setPolicies(caller, tree, ChangedBy::File)
-                                          : notifications.resetPolicies(caller, ChangedBy::File);
+    return wanted.policies || !tree.routes.empty() ? notifications.setPolicies(caller, tree, ChangedBy::File)
+                                                   : notifications.resetPolicies(caller, ChangedBy::File);
 }
 
 } // namespace
@@ -195,7 +221,7 @@ Result<bool> NotificationFiles::apply(const std::vector<ProvisioningFile> &files
                 withLabel(u"policies"_s, userText("provisioning.rootMatchersIgnored",
                                                   u"the matchers of the default policy are ignored, because it matches all alerts"_s)));
         if (wanted.policies || (wanted.resetsPolicies && !wanted.hasUnreadPolicies && !unread.mayInclude({})))
-            note(u"policies"_s, applyFilePolicies(m_notifications, caller, wanted.policies));
+            note(u"policies"_s, applyFilePolicies(m_notifications, caller, wanted, rules));
         for (const QString &uid : wanted.deletedIntegrations)
             note(uid, isKept(marks.integrations, uid) ? Result<void>() : m_notifications.removeIntegration(caller, uid, file));
         for (const QString &name : wanted.deletedMuteTimings)
