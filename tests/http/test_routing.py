@@ -219,3 +219,12 @@ def test_the_import_names_routes_that_alertmanager_would_merge(api):
               "route": {"receiver": "a", "routes": [route, route | {"receiver": "b"}, route | {"group_wait": "1h"}]}}
     report = accepted(api("POST", "/api/alerting/import", json={"files": [{"name": "am.yml", "content": json.dumps(config)}]}))
     assert [note["place"] for note in report["files"][0]["notes"] if "both notify" in note["text"]] == ["route.routes[2]"]
+
+
+def test_a_filter_finds_the_silences_that_have_its_matchers(api):
+    def create(*matchers):
+        return accepted(api("POST", V2 + "/silences", json=silence(*({"name": "rack", **each} for each in matchers))))["silenceID"]
+
+    twice, negative = create({"value": "1"}, {"value": "2"}), create({"value": "3"}, {"value": "1", "isEqual": False})
+    for text, expected in [("rack=1", [twice]), ("rack!=1", [negative]), ("rack=~[12]", [])]:
+        assert [each["id"] for each in accepted(api("GET", V2 + "/silences", params={"filter": text}))] == expected

@@ -75,13 +75,10 @@ int statusOfNewSilence(const Request &request)
     return agent.starts_with("Go-http-client") || agent.starts_with("Alertmanager") || agent.starts_with("amtool") ? 200 : 202;
 }
 
-/// Whether the silence matches the filter. The values of its matchers are treated as labels.
+/// As in Alertmanager, a filter lists matchers that the silence must have. It is not evaluated.
 bool isRequested(const Silence &silence, const std::vector<LabelMatcher> &filter)
 {
-    Labels labels;
-    for (const LabelMatcher &matcher : silence.matchers)
-        labels[matcher.label] = matcher.value;
-    return matchesAll(filter, labels);
+    return std::ranges::all_of(filter, [&](const LabelMatcher &wanted) { return std::ranges::count(silence.matchers, wanted) > 0; });
 }
 
 } // namespace
