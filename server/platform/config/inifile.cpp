@@ -54,6 +54,8 @@ Result<QString> quoted(const QString &quote, QString raw, IniLines &lines)
     }
     if (end < 0)
         return atLine(begin, u"expected the closing %1 of the value"_s.arg(quote));
+    while (QStringView(raw).mid(end + 1).startsWith(quote)) // the value itself ends with a quote
+        ++end;
     return raw.mid(quote.size(), end - quote.size());
 }
 

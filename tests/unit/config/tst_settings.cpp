@@ -120,6 +120,7 @@ private Q_SLOTS:
         QTest::newRow("double quotes") << "\"Main Org.\""_ba << u"Main Org."_s;
         QTest::newRow("quotes of its own") << "\"a\" and \"b\""_ba << u"\"a\" and \"b\""_s;
         QTest::newRow("backticks over lines") << "`[\n  {\"a\": \"#;\"},\n]`"_ba << u"[\n  {\"a\": \"#;\"},\n]"_s;
+        QTest::newRow("quotes in triple quotes") << QByteArray(4, '"').append('a').append(4, '"') << u"\"a\""_s;
         QTest::newRow("triple quotes over lines") << "\"\"\"a\n[b]\"\"\""_ba << u"a\n[b]"_s;
         QTest::newRow("joined lines") << "a \\\n   b \\\r\n c"_ba << u"a b c"_s;
     }
