@@ -115,7 +115,7 @@ def test_a_replayed_state_is_refused_by_every_node(cluster, provider):
     assert len(provider.calls("/token")) == 1
 
 
-def test_50_parallel_requests_at_expiry_cause_one_refresh_and_do_not_wait_for_it(cluster, provider):
+def test_50_parallel_requests_at_expiry_cause_one_refresh_and_outlast_a_silent_provider(cluster, provider):
     """Grafana issue 98195"""
     configure(cluster, provider, use_refresh_token=True, token_exchange_timeout=60)
     visitor = provider.sign_in_expired(cluster)
@@ -220,6 +220,16 @@ def test_a_node_that_stalls_before_its_call_does_not_use_the_old_token(cluster, 
 def expire_tokens(cluster, failing_since="failing_since"):
     cluster.sql(f"UPDATE oauth_grant SET expires_at = 1, refresh_at = 1, failing_since = {failing_since}")
     cluster.sql("UPDATE user_session SET refresh_at = 1 WHERE grant_uid IS NOT NULL")
+
+
+def test_no_node_serves_an_expired_token_with_its_old_role(cluster, provider):
+    configure(cluster, provider, use_refresh_token=True, role_attribute_path="role")
+    person = account(role="Admin")
+    visitor = provider.sign_in(cluster, person)
+    person["role"] = "Viewer"
+    expire_tokens(cluster)
+    assert set(in_parallel(lambda node: visitor.at(node).get("/api/org/users").status, list(cluster.nodes) * 3)) == {403}
+    assert len(provider.refreshes()) == 1
 
 
 def test_every_node_follows_the_last_claims_that_were_known(cluster, provider):

@@ -1,13 +1,14 @@
 """How long a user keeps access after a change at an OAuth provider, and what claims that cannot be read do."""
 import contextlib
 import sqlite3
+import time
 import uuid
 
 import pytest
 from oauthmock import OAuthMock, account
 from ports import wait_until
 from presetmocks import GOOGLE_GROUPS_SCOPE, EntraIdMock, GitLabMock, GoogleMock, OktaMock
-from signinadmin import Admin
+from signinadmin import Admin, in_parallel
 from signingkey import BAD_SIGNATURES, without_none
 
 pytestmark = pytest.mark.only_on("sqlite")
@@ -63,6 +64,33 @@ def test_with_refresh_a_demoted_user_keeps_access_until_the_token_expires(node, 
     expire_tokens(node)
     wait_until(lambda: access_of(visitor) == VIEWER, 30, "the demotion")
     assert not visitor.user()["isGrafanaAdmin"]
+
+
+@pytest.mark.parametrize("failing_since", [None, 1])
+@pytest.mark.parametrize("slow_path, is_removed, status", [("/token", True, 401), ("/token", False, 403), ("/userinfo", False, 403)])
+def test_parallel_requests_with_an_expired_token_wait_for_the_outcome(node, provider, slow_path, is_removed, status, failing_since):
+    provider.store(node, **KEYS)
+    person = account(groups=["admins"])
+    visitor = provider.sign_in(node, person)
+    assert visitor.get("/api/org/users").status == 200
+    person["groups"], provider.grants[0].is_revoked = [], is_removed
+    provider.overrides[slow_path] = lambda _: time.sleep(0.4)
+    expire_tokens(node, failing_since)
+    assert set(in_parallel(lambda _: visitor.at(node).get("/api/org/users").status, range(6))) == {status}
+    assert len(provider.refreshes()) == 1
+
+
+@pytest.mark.parametrize("state", ["expires_at = created_at + 3600000", "failing_since = created_at"])
+def test_an_early_refresh_or_a_retry_makes_no_request_wait(node, provider, state):
+    provider.store(node, **KEYS)
+    visitor = provider.sign_in(node, account(groups=["admins"]))
+    expire_tokens(node)
+    sql(node, f"UPDATE oauth_grant SET wait_from = NULL, {state}")
+    with provider.stalled("/token"):
+        assert access_of(visitor) == ADMIN
+        wait_until(provider.refreshes, 30, "the refresh")
+        assert not sql(node, f"SELECT 1 FROM oauth_grant WHERE wait_from <= {time.time() * 1000}")
+    wait_until(lambda: provider.calls("/userinfo")[1:], 30, "the claims")
 
 
 def test_without_refresh_access_lasts_until_the_next_sign_in(node, provider):

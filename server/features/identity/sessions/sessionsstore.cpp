@@ -76,8 +76,8 @@ Result<SessionId> SessionsStore::insert(UserId userId, const QString &sidHash, c
 
 Result<void> SessionsStore::attachGrant(SessionId id, const QString &grantUid)
 {
-    const auto refreshAt = TRY(m_database.selectOne(u"SELECT refresh_at FROM oauth_grant WHERE uid = ? {forupdate}"_s, {grantUid},
-                                                    [](const Row &row) { return row.optionalInteger(0); }));
+    const auto refreshAt = TRY(m_database.selectOne(u"SELECT COALESCE(wait_from, refresh_at) FROM oauth_grant WHERE uid = ? {forupdate}"_s,
+                                                    {grantUid}, [](const Row &row) { return row.optionalInteger(0); }));
     if (!refreshAt)
         return fail(ErrorCode::Unauthenticated, userText("auth.tokenRevoked", u"Token revoked"_s), u"session.revoked"_s);
     TRY(m_database.execute(u"UPDATE user_session SET grant_uid = ?, refresh_at = ? WHERE id = ?"_s, {grantUid, *refreshAt, id}));

@@ -29,6 +29,11 @@ SqlValue millisOrNull(std::optional<Millis> span)
     return span ? SqlValue(static_cast<qint64>(span->count())) : SqlValue(std::nullopt);
 }
 
+SqlValue grantTimeOrNull(std::optional<TimePoint> time)
+{
+    return time ? SqlValue(epochMillisOf(*time)) : SqlValue(std::nullopt);
+}
+
 /// Without a refresh token, the refresh can only end the session, so it must not be early.
 std::optional<Millis> refreshDelayOf(const OAuthTokens &tokens)
 {
@@ -63,8 +68,16 @@ Result<QString> GrantsStore::insert(const Origin &origin, const OAuthTokens &tok
 
 Result<std::optional<OAuthGrant>> GrantsStore::ofSession(SessionId id)
 {
-    static constexpr Columns columns(
-        {"g.uid", "g.provider", "s.user_id", "g.tokens", "g.claim", "g.expires_at", "g.refresh_at", "g.failing_since", {"now", "DBNOW"}});
+    static constexpr Columns columns({"g.uid",
+                                      "g.provider",
+                                      "s.user_id",
+                                      "g.tokens",
+                                      "g.claim",
+                                      "g.expires_at",
+                                      "g.refresh_at",
+                                      "g.failing_since",
+                                      "g.wait_from",
+                                      {"now", "DBNOW"}});
     QByteArray encrypted;
     auto grant = TRY(m_database.selectOne(
         columns.select(u"FROM user_session s JOIN oauth_grant g ON g.uid = s.grant_uid WHERE s.id = ?"_s), {id}, [&](const Row &row) {
@@ -80,6 +93,7 @@ Result<std::optional<OAuthGrant>> GrantsStore::ofSession(SessionId id)
                               .expiresAt = time(columns["expires_at"]),
                               .refreshAt = time(columns["refresh_at"]),
                               .failingSince = time(columns["failing_since"]),
+                              .waitFrom = time(columns["wait_from"]),
                               .now = fromEpochMillis(row.integer(columns["now"]))};
         }));
     if (!grant)
@@ -117,24 +131,37 @@ Result<bool> GrantsStore::isWorking(const QString &uid)
 
 Result<void> GrantsStore::copyRefreshTime(const QString &uid)
 {
-    TRY(m_database.execute(u"UPDATE user_session SET refresh_at = (SELECT refresh_at FROM oauth_grant WHERE uid = ?) WHERE grant_uid = ?"_s,
+    TRY(m_database.execute(u"UPDATE user_session SET refresh_at = (SELECT CASE WHEN g.wait_from < g.refresh_at OR g.refresh_at IS NULL"
+                           " THEN g.wait_from ELSE g.refresh_at END FROM oauth_grant g WHERE g.uid = ?) WHERE grant_uid = ?"_s,
                            {uid, uid}));
     return {};
 }
 
-Result<bool> GrantsStore::postpone(OAuthGrant &grant, std::optional<Millis> delay, bool sessionsStayDue)
+Result<bool> GrantsStore::postpone(OAuthGrant &grant, std::optional<Millis> delay, std::optional<TimePoint> waitFrom)
 {
-    const auto failingSince = grant.failingSince ? std::optional(epochMillisOf(*grant.failingSince)) : std::nullopt;
     const bool isOwner = TRY(m_database.transact([&](Transaction &) -> Result<bool> {
         const qint64 changed = TRY(m_database.execute(
-            u"UPDATE oauth_grant SET claim = claim + 1, refresh_at = DBNOW + ?, failing_since = ? WHERE uid = ? AND claim = ?"_s,
-            {millisOrNull(delay), failingSince, grant.uid, grant.claim}));
-        if (changed > 0 && !sessionsStayDue)
+            u"UPDATE oauth_grant SET claim = claim + 1, refresh_at = DBNOW + ?, failing_since = ?, wait_from = ?"
+            " WHERE uid = ? AND claim = ?"_s,
+            {millisOrNull(delay), grantTimeOrNull(grant.failingSince), grantTimeOrNull(waitFrom), grant.uid, grant.claim}));
+        if (changed > 0)
             TRY(copyRefreshTime(grant.uid));
         return changed > 0;
     }));
-    grant.claim += isOwner ? 1 : 0;
+    if (isOwner) {
+        ++grant.claim;
+        grant.waitFrom = waitFrom;
+    }
     return isOwner;
+}
+
+Result<void> GrantsStore::endWait(const OAuthGrant &grant)
+{
+    return m_database.transact([&](Transaction &) -> Result<void> {
+        const qint64 changed = TRY(m_database.execute(u"UPDATE oauth_grant SET wait_from = NULL WHERE uid = ? AND wait_from = ?"_s,
+                                                      {grant.uid, grantTimeOrNull(grant.waitFrom)}));
+        return changed > 0 ? copyRefreshTime(grant.uid) : Result<void>();
+    });
 }
 
 Result<void> GrantsStore::storeRefreshed(const OAuthGrant &grant, OAuthTokens tokens)

@@ -15,6 +15,7 @@ struct OAuthGrant
     OAuthTokens tokens;
     qint64 claim = 0; // incremented by each claim and each refresh
     std::optional<TimePoint> expiresAt, refreshAt, failingSince;
+    std::optional<TimePoint> waitFrom; // when requests start to wait for the refresh that is under way
     TimePoint now;
 
     [[nodiscard]] bool isDue() const { return refreshAt && *refreshAt <= now; }
@@ -48,8 +49,10 @@ public:
     [[nodiscard]] Result<bool> isWorking(const QString &uid);
 
     /// Increments `claim` and postpones the next attempt by @p delay, or for ever. Returns false if `claim` has changed since @p grant was
-    /// read. With @p sessionsStayDue, their requests still look at the grant.
-    Result<bool> postpone(OAuthGrant &grant, std::optional<Millis> delay, bool sessionsStayDue = false);
+    /// read. From @p waitFrom, requests look at the grant despite the delay.
+    Result<bool> postpone(OAuthGrant &grant, std::optional<Millis> delay, std::optional<TimePoint> waitFrom = std::nullopt);
+    /// Clears `waitFrom`, unless a later claim has changed it.
+    Result<void> endWait(const OAuthGrant &grant);
     /// Succeeds even if the claim has expired, because the previous refresh token may no longer work.
     /// Keeps the ID token of @p grant if @p tokens has none.
     Result<void> storeRefreshed(const OAuthGrant &grant, OAuthTokens tokens);

@@ -14,15 +14,31 @@ namespace mdash {
 
 Q_DECLARE_LOGGING_CATEGORY(lcSignIn)
 
+namespace {
+
+constexpr auto maxOutcomeWait = 5s;
+
+bool isRefreshAwaited(const OAuthGrant &grant)
+{
+    return grant.waitFrom && *grant.waitFrom <= grant.now && grant.now < *grant.waitFrom + maxOutcomeWait;
+}
+
+std::optional<TimePoint> startOfRefreshWait(const OAuthGrant &grant, Millis gracePeriod)
+{
+    if (grant.failingSince)
+        return grant.hasFailedFor(gracePeriod) ? std::optional(grant.now) : std::nullopt;
+    return std::max(grant.now, grant.expiresAt.value_or(grant.now));
+}
+
+} // namespace
+
 struct TokenRefresher::Refresh
 {
-    /// Lets the request that waits continue. Only the first call has an effect.
+    /// Lets the request that claimed the last attempt continue.
     void release()
     {
-        if (!isReleased.exchange(true)) {
-            promise.addResult(Result<void>());
-            promise.finish();
-        }
+        promise.addResult(Result<void>());
+        promise.finish();
     }
 
     OAuthGrant grant;
@@ -30,7 +46,6 @@ struct TokenRefresher::Refresh
     QDeadlineTimer deadline; // starts before the claim, so a node that was frozen does not call the provider after losing it
     QDeadlineTimer claimsDeadline{1min}; // later, the claims of the new tokens may be outdated
     QPromise<Result<void>> promise;
-    std::atomic<bool> isReleased = false;
 };
 
 struct TokenRefresher::TokenWait
@@ -58,15 +73,52 @@ std::optional<QFuture<Result<void>>> TokenRefresher::refreshIfDue(GrantsStore &s
             return isDecided ? Result<void>() : tl::unexpected(tokens.error());
         });
     }
-    if (!refresh || !grant.hasExpired() || grant.failingSince)
+    if (grant.failingSince)
         return std::nullopt;
-    whenFinished(m_delay.after(1s), [refresh](const Result<void> &) { refresh->release(); });
-    return refresh->promise.future();
+    const auto current = grant.isDue() && grant.hasExpired() ? store.ofSession(grant.session).value_or(grant) : std::optional(grant);
+    if (!current || (!current->isDue() && !current->waitFrom))
+        return readyFuture<Result<void>>({}); // the refresh has ended since the request read its roles
+    if (!isRefreshAwaited(*current))
+        return std::nullopt;
+    const auto wait = std::make_shared<TokenWait>();
+    wait->session = grant.session;
+    wait->deadline = QDeadlineTimer(2 * maxOutcomeWait); // a later claim restarts the wait
+    wait->promise.start();
+    pollOutcome(wait);
+    return whenFinished(wait->promise.future(),
+                        [](const Result<ForwardedTokens> &done) { return done.map([](const ForwardedTokens &) {}); });
+}
+
+/// Finishes @p wait without tokens.
+void TokenRefresher::pollOutcome(const std::shared_ptr<TokenWait> &wait)
+{
+    const auto check = [this, wait](GrantsStore &grants) {
+        const auto grant = grants.ofSession(wait->session).value_or(std::nullopt);
+        if (!grant || !isRefreshAwaited(*grant) || wait->deadline.hasExpired())
+            return wait->finish(ForwardedTokens());
+        if (grant->hasExpired())
+            startIfDue(grants, *grant);
+        pollOutcome(wait);
+    };
+    whenFinished(m_delay.after(100ms), [this, wait, check](const Result<void> &) {
+        if (!m_post(check))
+            wait->finish(tooBusyForSignIn());
+    });
+}
+
+void TokenRefresher::releaseRequests(const std::shared_ptr<Refresh> &refresh)
+{
+    const bool isPosted = m_post([refresh](GrantsStore &grants) {
+        static_cast<void>(grants.endWait(refresh->grant)); // if this fails, the wait runs out
+        refresh->release();
+    });
+    if (!isPosted)
+        refresh->release();
 }
 
 std::shared_ptr<TokenRefresher::Refresh> TokenRefresher::startIfDue(GrantsStore &store, OAuthGrant grant)
 {
-    if (!grant.isDue() || m_running >= maxRefreshes)
+    if (!grant.isDue())
         return nullptr;
     const auto settings = m_settings();
     const MethodSettings *provider = settings->usable(grant.provider);
@@ -75,10 +127,15 @@ std::shared_ptr<TokenRefresher::Refresh> TokenRefresher::startIfDue(GrantsStore 
         static_cast<void>(store.postpone(grant, std::nullopt));
         return nullptr;
     }
+    if (m_running >= maxRefreshes) {
+        if (grant.hasExpired() && !grant.failingSince && !grant.waitFrom)
+            static_cast<void>(store.postpone(grant, 0ms, grant.now)); // stays due, so a request that waits can claim it
+        return nullptr;
+    }
     const Millis timeout = provider ? providerTimeout(*provider) : 0ms;
     const auto refresh = std::make_shared<Refresh>();
     refresh->deadline = QDeadlineTimer(timeout);
-    if (!store.postpone(grant, timeout + 3s, grant.hasFailedFor(m_gracePeriod)).value_or(false))
+    if (!store.postpone(grant, timeout + 3s, startOfRefreshWait(grant, m_gracePeriod)).value_or(false))
         return nullptr;
     refresh->grant = grant;
     refresh->provider = provider ? std::optional(*provider) : std::nullopt;
@@ -114,7 +171,7 @@ void TokenRefresher::storeWithRetries(const std::shared_ptr<Refresh> &refresh, c
         if (isStored && result && !refresh->claimsDeadline.hasExpired()) {
             OAuthGrant refreshed = refresh->grant;
             refreshed.tokens = *result;
-            m_access.start(*refresh->provider, refreshed, [refresh] { refresh->release(); });
+            m_access.start(*refresh->provider, refreshed, [this, refresh] { releaseRequests(refresh); });
         } else {
             refresh->release();
         }

@@ -33,8 +33,8 @@ public:
     [[nodiscard]] bool isBusy() const { return m_running > 0 || m_access.isBusy(); }
 
     /// Starts the refresh if it is due and no other request has claimed it. If the tokens have already expired, the result is a future for
-    /// the request to wait for. It finishes with the refresh, or after a second. Past the grace period, every request waits for the
-    /// outcome.
+    /// the request to wait for, whoever has the claim. It finishes when the claims are applied, or after a few seconds. Once a refresh has
+    /// failed, requests wait only for the last attempt.
     std::optional<QFuture<Result<void>>> refreshIfDue(GrantsStore &store, const OAuthGrant &grant);
     /// Implements ForwardedTokenSource.
     [[nodiscard]] QFuture<Result<ForwardedTokens>> tokensOf(SessionId session);
@@ -47,6 +47,8 @@ private:
     Result<OAuthTokens> callProvider(const Refresh &refresh);
     void storeWithRetries(const std::shared_ptr<Refresh> &refresh, const Result<OAuthTokens> &result, int attemptsLeft);
     Result<void> store(GrantsStore &grants, OAuthGrant grant, const Result<OAuthTokens> &result);
+    void releaseRequests(const std::shared_ptr<Refresh> &refresh);
+    void pollOutcome(const std::shared_ptr<TokenWait> &wait);
     void poll(const std::shared_ptr<TokenWait> &wait);
     Result<std::optional<ForwardedTokens>> validTokens(GrantsStore &grants, const TokenWait &wait);
 
