@@ -44,12 +44,4 @@ bool isAddressOf(const Principal &user, const QString &address)
     return address.compare(user.email, Qt::CaseInsensitive) == 0 || address.compare(user.login, Qt::CaseInsensitive) == 0;
 }
 
-void markCreatorUnknown(OffboardingItem &item, UserId creator)
-{
-    const UserText reason = creator.isSet() ? userText("offboarding.creatorDeleted", u"Its creator was deleted."_s)
-                                            : userText("offboarding.noCreator", u"No creator was recorded."_s);
-    item.isCreatorUnknown = true;
-    item.detail = item.detail.isEmpty() ? reason : reason + u' ' + item.detail;
-}
-
 } // namespace mdash

@@ -7,6 +7,14 @@ using namespace Qt::StringLiterals;
 
 namespace mdash {
 
+void markCreatorUnknown(OffboardingItem &item, UserId creator)
+{
+    const UserText reason = creator.isSet() ? userText("offboarding.creatorDeleted", u"Its creator was deleted."_s)
+                                            : userText("offboarding.noCreator", u"No creator was recorded."_s);
+    item.isCreatorUnknown = true;
+    item.detail = item.detail.isEmpty() ? reason : reason + u' ' + item.detail;
+}
+
 Result<void> ReferencesStore::forEachReferring(const QString &sql, const ReferenceTargets &targets, Referent type,
                                                const std::function<void(const Row &)> &read)
 {

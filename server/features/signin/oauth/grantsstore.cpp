@@ -6,7 +6,6 @@
 #include "base/try.h"
 #include "features/identity/people/identitiesstore.h"
 #include "features/operations/audit/auditstore.h"
-#include "features/signin/claims/jwt.h"
 #include "platform/crypto/random.h"
 #include "platform/storage/columns.h"
 
@@ -101,8 +100,9 @@ Result<std::optional<OAuthGrant>> GrantsStore::ofSession(SessionId id)
     const Secret text = TRY(m_secrets.open(grantPlace(grant->uid), encrypted));
     const JsonDocument document = TRY(JsonDocument::parse(text.reveal().toStdString()));
     const auto token = [&](const char *name) { return Secret(document.root()[name].text().toUtf8()); };
-    grant->tokens = {token("access"), token("refresh"), token("id"), document.root()["basic"].boolean(),
-                     claimStrings(document.root()["claims"])};
+    grant->tokens = {token("access"), token("refresh"), token("id"), document.root()["basic"].boolean()};
+    for (const JsonValue &name : document.root()["claims"].elements())
+        grant->tokens.signInClaims.append(name.text());
     return grant;
 }
 
