@@ -45,4 +45,4 @@ def test_events_are_deleted_after_the_retention_period(cluster):
         cluster.sql(f"UPDATE audit_event SET created_at = created_at - {days * 86_400_000} WHERE object_key = '{uid}'")
     assert admin("POST", "/api/cluster/jobs/audit-log/run").ok
     wait_until(lambda: [one["object"] for one in admin("GET", "/api/audit?kind=playlist").json()["events"]] == ["young"], 30, "the old one gone")
-    assert cluster.sql("SELECT object_name FROM audit_object") == [["Pending"]]
+    wait_until(lambda: cluster.sql("SELECT object_name FROM audit_object") == [["Pending"]], 30, "its objects gone")

@@ -188,7 +188,7 @@ def test_failed_panels_are_retried_then_marked_without_the_reason_for_administra
     job = {"name": "job", "type": "query", "datasource": {"uid": "down"}, "query": "label_values(job)", "refresh": 1}
     save("broken", [job], Good=[good], Half=[good, bad], Lost=[bad])
     save("repaired", Lost=[bad])
-    scheduled = create(api, "broken", schedule=hourly_from(2))
+    scheduled = create(api, "broken", schedule=hourly_from(8))
     broken, repaired = create(api, "broken"), create(api, "repaired")
     assert send_now(api, broken).ok and send_now(api, repaired).ok
     assert run_in_state(api, repaired, "retrying")["error"].startswith("Failed panels: Lost.")
