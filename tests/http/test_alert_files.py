@@ -124,7 +124,7 @@ def test_invalid_items_are_reported_and_keep_their_old_state_while_the_rest_is_a
     assert {each["uid"]: (each["condition"], each["provenance"]) for each in api("GET", RULES).json()} == {
         "disk-full": ("C", "file"), "sound": ("A", "file")}
     assert api("GET", "/api/v1/provisioning/templates/sound").ok
-    assert api("GET", POLICIES).json()["routes"][0]["receiver"] == "nameless"
+    assert api("GET", POLICIES).json()["routes"][0]["receiver"] == "grafana-default-email"  # the new route would reach nobody
     wait_until(warnings, 15, "a cluster warning", 0.2)
     for words in ("condition Z does not exist", "rules[1].uid", "groups[1].interval", "typeless", "contactPoints[1].orgId", "never",
                   "templates[0].template"):
