@@ -175,7 +175,7 @@ void Database::share(const QString &sql, const SqlValues &values, std::any answe
 
 bool Database::waitBeforeRetry(int attempt)
 {
-    const bool transient = d->lastFailure == SqlFailure::Transient;
+    const bool transient = d->lastFailure == SqlFailure::Transient || d->lastFailure == SqlFailure::StalePlan;
     const bool lost = d->lastFailure == SqlFailure::ConnectionLost && attempt == 1 && !d->committing && d->backoff.mayTry();
     d->committing = false;
     d->needsMoreTime = lost && d->options.origin.isEmpty() && d->mayHaveTimedOut();

@@ -6,6 +6,7 @@
 #include "platform/storage/drivers/statements.h"
 
 #include <QLoggingCategory>
+#include <QRegularExpression>
 #include <QSqlError>
 
 using namespace Qt::Literals::StringLiterals;
@@ -37,6 +38,22 @@ bool changesRows(const QString &sql)
     return sql.startsWith("INSERT"_L1) || sql.startsWith("UPDATE"_L1) || sql.startsWith("DELETE"_L1);
 }
 
+/// MariaDB does not notice a trigger whose creation began before a statement was prepared and ended after it. The statement then reports
+/// the trigger's table as missing, until it is prepared again.
+bool lacksTableOfTrigger(const QSqlError &error, const QString &sql)
+{
+    static const QRegularExpression tableName(uR"(\.(\w+)')"_s);
+    return changesRows(sql) && !sql.contains(tableName.match(error.databaseText()).captured(1));
+}
+
+SqlFailure failureOfStatement(const DatabaseOptions &options, const QSqlError &error, const QString &sql)
+{
+    const bool isTableMissing = lacksTable(options.kind, error);
+    if (isTableMissing && options.kind == DatabaseKind::Mysql && lacksTableOfTrigger(error, sql))
+        return SqlFailure::StalePlan;
+    return isTableMissing && options.gate ? SqlFailure::Emptied : classify(options.kind, error);
+}
+
 } // namespace
 
 Database::Private::Private(const DatabaseOptions &databaseOptions)
@@ -52,7 +69,7 @@ Error Database::Private::failed(SqlFailure failure)
 
 Error Database::Private::failed(const QSqlError &error, const QString &sql)
 {
-    const SqlFailure failure = options.gate && lacksTable(options.kind, error) ? SqlFailure::Emptied : classify(options.kind, error);
+    const SqlFailure failure = failureOfStatement(options, error, sql);
     if (failure == SqlFailure::Full && options.gate)
         options.gate->writes.recordFull();
     lastDriverText = driverText(error);
@@ -61,7 +78,9 @@ Error Database::Private::failed(const QSqlError &error, const QString &sql)
         qCWarning(lcStorage) << "statement failed" << "error" << lastDriverText << "sql" << sql.simplified();
     else if (failure == SqlFailure::Transient || failure == SqlFailure::LockTimeout)
         qCInfo(lcStorage) << "statement failed" << "error" << lastDriverText;
-    else if (failure != SqlFailure::Conflict && failure != SqlFailure::StalePlan)
+    else if (failure == SqlFailure::StalePlan)
+        statements.remove(sql);
+    else if (failure != SqlFailure::Conflict)
         logOnce(failure == SqlFailure::Moved ? toError(failure).detail : lastDriverText);
     if (failure == SqlFailure::ConnectionLost || failure == SqlFailure::ReadOnly)
         close();
@@ -229,9 +248,7 @@ Result<Database::Private::Running> Database::Private::execute(const QString &sql
         auto running = executeOnce(sql, values, *mine);
         if (running || !again)
             return running;
-        if (lastFailure == SqlFailure::StalePlan)
-            statements.remove(sql);
-        else if (lastFailure != SqlFailure::ConnectionLost || !repeatable)
+        if (lastFailure != SqlFailure::StalePlan && (lastFailure != SqlFailure::ConnectionLost || !repeatable))
             return running;
     }
 }

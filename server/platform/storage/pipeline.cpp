@@ -120,10 +120,7 @@ Result<void> Database::Private::receiveBatch(const std::list<Queued> &batch)
     if (!culprit)
         return {};
     const QSqlError &error = culprit->running->statement().error();
-    const Error failure = error.isValid() ? failed(error, culprit->sql) : outdated();
-    if (lastFailure == SqlFailure::StalePlan)
-        statements.remove(culprit->sql);
-    return tl::unexpected(failure);
+    return tl::unexpected(error.isValid() ? failed(error, culprit->sql) : outdated());
 }
 
 } // namespace mdash

@@ -1,3 +1,4 @@
+#include "platform/storage/dialect.h"
 #include "support/testdatabase.h"
 
 #include <QSqlDatabase>
@@ -28,6 +29,7 @@ private Q_SLOTS:
     void defer_leavesNothingOfAnAttemptThatDeadlocked();
     void readAhead_answersNothingThatAWriteHasOutdated();
     void transact_repeatsAfterADeadlock();
+    void transact_succeedsAfterATriggerWasAdded();
     void transact_doesNotRepeatTheWorksOwnFailures();
 };
 
@@ -297,6 +299,41 @@ void TestTransaction::transact_repeatsAfterADeadlock()
     QCOMPARE(runs.load(), database.kind() == DatabaseKind::Sqlite ? 2 : 3);
     const auto epochs = database->select(u"SELECT epoch FROM cluster_job"_s, {}, [](const Row &row) { return row.integer(0); });
     QCOMPARE(*epochs, (std::vector<qint64>{2, 2}));
+}
+
+static Result<void> addTriggerThatLogsUpdates(Database &database)
+{
+    const QString head = u"CREATE TRIGGER log_update AFTER UPDATE ON parent FOR EACH ROW "_s, body = u"INSERT INTO updates VALUES (1);"_s;
+    if (database.dialect().kind() == DatabaseKind::Postgres) {
+        return database.run(u"CREATE FUNCTION log_update() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN %1 RETURN NEW; END $$;"
+                            " %2 EXECUTE FUNCTION log_update()"_s.arg(body, head));
+    }
+    // Dates the trigger back, as if its creation had waited for a lock.
+    const auto dated = database.dialect().kind() == DatabaseKind::Mysql ? database.run(u"SET timestamp = 1000000000"_s) : Result<void>();
+    return dated.and_then([&] { return database.run(head + u"BEGIN %1 END"_s.arg(body)); });
+}
+
+void TestTransaction::transact_succeedsAfterATriggerWasAdded()
+{
+    TEST_DATABASE(database);
+    QVERIFY(database->run(u"CREATE TABLE parent (id INT PRIMARY KEY, n INT)"_s));
+    QVERIFY(database->run(u"CREATE TABLE child (id INT, FOREIGN KEY (id) REFERENCES parent (id) ON DELETE CASCADE)"_s));
+    QVERIFY(database->run(u"CREATE TABLE updates (n INT)"_s));
+    QVERIFY(database->run(u"INSERT INTO parent VALUES (1, 0)"_s));
+    const QString add = u"UPDATE parent SET n = n + %1 WHERE id = ?"_s;
+    const auto update = [&] {
+        return database->execute(add.arg(1), {1}) && database->transact([&](Transaction &) {
+            return database->execute(add.arg(10), {1}).and_then([&](qint64) { return database->defer(add.arg(100), {1}); });
+        });
+    };
+    QVERIFY(update());
+    QVERIFY(addTriggerThatLogsUpdates(*database.connect()));
+    QVERIFY(update());
+    const auto number = [&](const QString &sql) {
+        return database->selectOne(sql, {}, [](const Row &row) { return row.integer(0); })->value_or(0);
+    };
+    QCOMPARE(number(u"SELECT n FROM parent"_s), 222);
+    QCOMPARE(number(u"SELECT COUNT(*) FROM updates"_s), 3);
 }
 
 void TestTransaction::transact_doesNotRepeatTheWorksOwnFailures()
