@@ -266,7 +266,7 @@ inline constexpr auto members<view::Slice> =
                member("ratio", &view::Slice::ratio), member("colour", &view::Slice::colour), sparse("legend", &view::Slice::legend)};
 template<>
 inline constexpr auto members<view::SlicesBody> =
-    MemberList{member("items", &view::SlicesBody::items), member("kind", &view::SlicesBody::kind, "pie|donut"),
+    MemberList{member("items", &view::SlicesBody::items), sparse("hiddenItems", &view::SlicesBody::hiddenItems), member("kind", &view::SlicesBody::kind, "pie|donut"),
                member("labels", &view::SlicesBody::labels, "name|value|percent"), member("legend", &view::SlicesBody::legend)};
 template<>
 inline constexpr auto members<view::Bucket> =
@@ -290,7 +290,7 @@ inline constexpr auto members<view::BarSeries> =
                sparse("legend", &view::BarSeries::legend)};
 template<>
 inline constexpr auto members<view::BarsBody> = MemberList{member("categories", &view::BarsBody::categories),
-                                                           member("series", &view::BarsBody::series),
+                                                           member("series", &view::BarsBody::series), sparse("hiddenSeries", &view::BarsBody::hiddenSeries),
                                                            member("axes", &view::BarsBody::axes),
                                                            member("orientation", &view::BarsBody::orientation, "horizontal|vertical"),
                                                            member("stacking", &view::BarsBody::stacking, "none|normal|percent"),
@@ -458,6 +458,7 @@ inline constexpr auto members<PanelView> =
                member("state", &PanelView::state),
                member("title", &PanelView::title),
                sparse("description", &PanelView::description),
+sparse("descriptionNodes", &PanelView::descriptionNodes),
                sparse("links", &PanelView::links),
                sparse("notices", &PanelView::notices),
                member("error", &PanelView::error),

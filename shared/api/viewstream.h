@@ -29,6 +29,14 @@ struct ShownState
     bool timeChanged = false; // a refresh or another range: variables that refresh on time range change take a valid option
 };
 
+/// One clone of a repeated row that the viewer expanded or collapsed.
+struct RowClone
+{
+    std::int64_t id = 0;
+    std::vector<std::string> values; // its `repeatValues`; visitors send its title
+    bool open = false;
+};
+
 struct ViewRequest
 {
     std::string from, to;
@@ -50,6 +58,8 @@ struct ViewRequest
     std::optional<std::int64_t> now; // with `reuse`: a fixed "now", so that relative times do not move
     bool stages = false; // for previews: include the data before and after each transformation
     std::optional<ShownState> shown{};
+    std::vector<RowClone> rowClones{}; // override `rows`
+    std::map<std::string, bool> annotations{}; // by AnnotationSwitch::key: queries that the viewer turned on or off
 };
 
 struct RawRange
@@ -112,6 +122,12 @@ struct SnapshotFacts
     std::vector<SnapshotVariable> variables; // the visible variables with their selected values
 };
 
+struct AnnotationSwitch
+{
+    std::string key, name;
+    bool enabled = true; // in this response
+};
+
 struct DashboardLine
 {
     std::string kind = "dashboard";
@@ -139,6 +155,7 @@ struct DashboardLine
     std::optional<std::int64_t> staleSince; // set if the database is unavailable and this is the node's cached copy
     std::optional<SnapshotFacts> snapshot;
     std::optional<std::int64_t> orgId{}; // 0 for visitors; absent from nodes that ignore ViewRequest::shown
+    std::vector<AnnotationSwitch> annotationSwitches{}; // withheld from visitors
 };
 
 struct VariableChoice
@@ -162,6 +179,7 @@ struct VariableLine
     std::optional<std::size_t> more; // number of omitted options
     UserText error;
     bool reset = false; // a requested value is no longer an option, so `current` replaces the selection
+    bool allowCustomValue = false; // the picker accepts a typed value
 };
 
 struct PanelLine
@@ -182,6 +200,7 @@ struct Annotation
     Colour colour;
     std::vector<std::string> tags;
     std::vector<std::int64_t> panels; // panels that show it; empty means all
+    std::vector<TextNode> nodes{}; // the title and text, if they contain HTML
 };
 struct AnnotationsLine
 {
@@ -224,6 +243,9 @@ inline constexpr auto members<view::ShownState> =
     MemberList{sparse("version", &view::ShownState::version), sparse("variables", &view::ShownState::variables),
                sparse("changed", &view::ShownState::changed), sparse("timeChanged", &view::ShownState::timeChanged)};
 template<>
+inline constexpr auto members<view::RowClone> =
+    MemberList{member("id", &view::RowClone::id), member("values", &view::RowClone::values), member("open", &view::RowClone::open)};
+template<>
 inline constexpr auto members<view::ViewRequest> = MemberList{member("from", &view::ViewRequest::from),
                                                               member("to", &view::ViewRequest::to),
                                                               sparse("timezone", &view::ViewRequest::timezone),
@@ -235,6 +257,8 @@ inline constexpr auto members<view::ViewRequest> = MemberList{member("from", &vi
                                                               member("panels", &view::ViewRequest::panels),
                                                               member("window", &view::ViewRequest::window),
                                                               sparse("rows", &view::ViewRequest::rows),
+sparse("rowClones", &view::ViewRequest::rowClones),
+sparse("annotations", &view::ViewRequest::annotations),
                                                               sparse("tabs", &view::ViewRequest::tabs),
                                                               sparse("reveal", &view::ViewRequest::reveal),
                                                               sparse("everyTab", &view::ViewRequest::everyTab),
@@ -290,6 +314,9 @@ template<>
 inline constexpr auto members<view::SnapshotFacts> =
     MemberList{member("takenAt", &view::SnapshotFacts::takenAt), member("variables", &view::SnapshotFacts::variables)};
 template<>
+inline constexpr auto members<view::AnnotationSwitch> =
+    MemberList{member("key", &view::AnnotationSwitch::key), member("name", &view::AnnotationSwitch::name), member("enabled", &view::AnnotationSwitch::enabled)};
+template<>
 inline constexpr auto members<view::DashboardLine> = MemberList{member("kind", &view::DashboardLine::kind, "dashboard"),
                                                                 member("uid", &view::DashboardLine::uid),
                                                                 member("version", &view::DashboardLine::version),
@@ -308,6 +335,7 @@ inline constexpr auto members<view::DashboardLine> = MemberList{member("kind", &
                                                                 sparse("missingSources", &view::DashboardLine::missingSources),
                                                                 sparse("hideTimePicker", &view::DashboardLine::hideTimePicker),
                                                                 member("links", &view::DashboardLine::links),
+sparse("annotationSwitches", &view::DashboardLine::annotationSwitches),
                                                                 member("variables", &view::DashboardLine::variables),
                                                                 member("layout", &view::DashboardLine::layout),
                                                                 sparse("sections", &view::DashboardLine::sections),
@@ -333,6 +361,7 @@ inline constexpr auto members<view::VariableLine> =
                member("hide", &view::VariableLine::hide),
                member("state", &view::VariableLine::state, "loading|ready|error"),
                sparse("multi", &view::VariableLine::multi),
+sparse("allowCustomValue", &view::VariableLine::allowCustomValue),
                sparse("includeAll", &view::VariableLine::includeAll),
                member("current", &view::VariableLine::current),
                sparse("reset", &view::VariableLine::reset),
@@ -351,7 +380,7 @@ inline constexpr auto members<view::Annotation> =
     MemberList{member("time", &view::Annotation::time),     member("timeEnd", &view::Annotation::timeEnd),
                member("title", &view::Annotation::title),   member("text", &view::Annotation::text),
                member("colour", &view::Annotation::colour), sparse("tags", &view::Annotation::tags),
-               sparse("panels", &view::Annotation::panels)};
+               sparse("panels", &view::Annotation::panels), sparse("nodes", &view::Annotation::nodes)};
 template<>
 inline constexpr auto members<view::AnnotationsLine> =
     MemberList{member("kind", &view::AnnotationsLine::kind, "annotations"), member("items", &view::AnnotationsLine::items),

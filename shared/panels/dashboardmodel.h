@@ -159,6 +159,7 @@ struct VariableModel
     bool multi = false;
     bool includeAll = false;
     bool skipUrlSync = false;
+    bool allowCustomValue = true;
     std::string allValue; // what All stands for; empty = all options
     std::string query;    // text of the query; for kind DataSource the plug-in type
     std::string queryJson; // the query as JSON: a string, or the object of newer dashboards
@@ -191,6 +192,7 @@ struct AnnotationModel
     JsonValue model; // its JSON object
     std::vector<qint64> panels; // where it shows, or where not; empty = everywhere
     bool excludesPanels = false;
+    std::string key{}; // in requests: its position and name, because neither identifies it across saves
 };
 
 struct TimeSettings

@@ -40,7 +40,9 @@ std::vector<Section> sectionsOf(const DashboardModel &dashboard)
 class Placing
 {
 public:
-    Placing(const RepeatValues &repeats, const std::map<qint64, bool> &openRows) : m_repeats(repeats), m_openRows(openRows) {}
+    Placing(const RepeatValues &repeats, const std::map<qint64, bool> &openRows, const RowCloneState &cloneState)
+        : m_repeats(repeats), m_openRows(openRows), m_cloneState(cloneState)
+    {}
 
     void place(const Section &section)
     {
@@ -73,12 +75,14 @@ private:
     void placeRow(const Section &section, PanelInstance heading)
     {
         const PanelModel &row = *section.row;
-        const auto opened = m_openRows.find(row.id);
-        heading.collapsed = opened == m_openRows.end() ? row.collapsed : !opened->second;
+        heading.collapsed = !isRowOpen(heading, m_openRows, m_cloneState);
         heading.hiddenPanels = heading.collapsed ? static_cast<int>(section.panels.size()) : 0;
         m_placed.add(heading);
-        if (heading.collapsed)
+        if (heading.collapsed) {
+            for (const PanelModel *panel : section.panels) // the panels of later clones keep their repeatIndex
+                m_count[panel->id] += static_cast<int>(clonesOf(*panel).count());
             return;
+        }
         for (const PanelModel *panel : section.panels)
             placeRepeated(
                 {.panel = panel, .grid = panel->grid, .row = PanelInstance::Row{row.id, heading.repeatIndex}, .scoped = heading.scoped});
@@ -99,6 +103,7 @@ private:
 
     const RepeatValues &m_repeats;
     const std::map<qint64, bool> &m_openRows;
+    const RowCloneState &m_cloneState;
     std::map<std::string, Clones> m_clones; // by variable
     std::map<qint64, int> m_count; // clones of each panel so far
     PlacedPanels m_placed;
@@ -106,9 +111,26 @@ private:
 
 } // namespace
 
-Layout layOut(const DashboardModel &dashboard, const RepeatValues &repeats, const std::map<qint64, bool> &openRows)
+std::vector<std::string> repeatValuesOf(const PanelInstance &instance)
 {
-    Placing placing(repeats, openRows);
+    std::vector<std::string> values;
+    for (const auto &[name, value] : instance.scoped)
+        values.insert(values.end(), value.values.begin(), value.values.end());
+    return values;
+}
+
+bool isRowOpen(const PanelInstance &row, const std::map<qint64, bool> &openRows, const RowCloneState &cloneState)
+{
+    if (const auto isOpen = cloneState ? cloneState(row) : std::nullopt)
+        return *isOpen;
+    const auto found = openRows.find(row.panel->id);
+    return found == openRows.end() ? !row.panel->collapsed : found->second;
+}
+
+Layout layOut(const DashboardModel &dashboard, const RepeatValues &repeats, const std::map<qint64, bool> &openRows,
+              const RowCloneState &cloneState)
+{
+    Placing placing(repeats, openRows, cloneState);
     for (const Section &section : sectionsOf(dashboard))
         placing.place(section);
     return placing.take();

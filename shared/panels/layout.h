@@ -44,9 +44,19 @@ struct Layout
 /// variable or it has no value yet: the panel then stands once.
 using RepeatValues = std::function<std::optional<std::vector<ScopeValue>>(const std::string &name)>;
 
+/// Whether the viewer expanded or collapsed this one clone of a row; nullopt if neither.
+using RowCloneState = std::function<std::optional<bool>(const PanelInstance &row)>;
+
+/// The values that identify a clone, outermost repeat first.
+[[nodiscard]] std::vector<std::string> repeatValuesOf(const PanelInstance &instance);
+
+/// @p cloneState, which may be empty, overrides @p openRows, which overrides the saved state.
+[[nodiscard]] bool isRowOpen(const PanelInstance &row, const std::map<qint64, bool> &openRows, const RowCloneState &cloneState);
+
 /// Puts the panels of @p dashboard on the grid of 24 columns: repeats made, what lies one over the other moved apart, gaps
 /// closed. @p openRows says by id which rows a viewer opened or closed against what is saved. Panels of closed rows are left out.
 /// More than 100 clones of a panel are left out too, said by a notice. A pure function.
-[[nodiscard]] Layout layOut(const DashboardModel &dashboard, const RepeatValues &repeats, const std::map<qint64, bool> &openRows = {});
+[[nodiscard]] Layout layOut(const DashboardModel &dashboard, const RepeatValues &repeats, const std::map<qint64, bool> &openRows = {},
+                            const RowCloneState &cloneState = {});
 
 } // namespace mdash

@@ -308,6 +308,7 @@ struct Slice
 struct SlicesBody
 {
     std::vector<Slice> items;
+    std::vector<Slice> hiddenItems; // only in the legend, until the viewer selects them
     std::string kind = "pie"; // pie, donut
     std::vector<std::string> labels;
     Legend legend;
@@ -356,6 +357,7 @@ struct BarsBody
 {
     std::vector<std::string> categories;
     std::vector<BarSeries> series;
+    std::vector<BarSeries> hiddenSeries; // only in the legend, until the viewer selects them
     std::vector<Axis> axes;
     std::string orientation = "vertical"; // horizontal, vertical
     std::string stacking = "none";        // none, normal, percent
@@ -644,6 +646,7 @@ struct PanelView
     view::PanelState state = view::PanelState::Done;
     std::string title;
     std::string description;
+    std::vector<view::TextNode> descriptionNodes; // empty if the description has no Markdown
     view::Links links;
     std::vector<Notice> notices;
     std::optional<view::PanelError> error;

@@ -216,9 +216,8 @@ private:
     void placeRow(PanelInstance &row, const std::string &path)
     {
         const PanelModel &model = *row.panel;
-        const auto opened = m_choice.openRows.find(model.id);
         const bool canClose = !model.hidesHeader && !model.isTab && !isRevealed(row);
-        row.collapsed = canClose && (opened == m_choice.openRows.end() ? model.collapsed : !opened->second);
+        row.collapsed = canClose && !isRowOpen(row, m_choice.openRows, m_choice.cloneState);
         row.hiddenPanels = m_tree.panelsIn(model.id);
         row.grid.h = model.hidesHeader ? 0 : 1;
         m_placed.add(row);

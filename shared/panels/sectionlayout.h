@@ -16,6 +16,7 @@ struct SectionChoice
     bool everyTab = false; // lay out all tabs, one below the other
     Millis range{};
     std::optional<double> width; // window width in pixels, for the columns of automatic grids
+    RowCloneState cloneState{};
 };
 
 /// Returns the variables that apply at the position of @p instance, overridden by the values of its repeats.

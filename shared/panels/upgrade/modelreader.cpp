@@ -285,6 +285,7 @@ VariableModel variableOf(const JsonValue &json)
     variable.multi = json["multi"].boolean();
     variable.includeAll = json["includeAll"].boolean();
     variable.skipUrlSync = json["skipUrlSync"].boolean();
+    variable.allowCustomValue = json["allowCustomValue"].boolean(true);
     variable.allValue = textOf(json["allValue"]);
     readQuery(json, variable);
     variable.regex = textOf(json["regex"]);
@@ -305,10 +306,11 @@ VariableModel variableOf(const JsonValue &json)
     return variable;
 }
 
-AnnotationModel annotationOf(const JsonValue &json)
+AnnotationModel annotationOf(const JsonValue &json, std::size_t index)
 {
     AnnotationModel annotation;
     annotation.name = textOf(json["name"]);
+    annotation.key = std::to_string(index) + ':' + annotation.name;
     annotation.colour = std::string(json["iconColor"].string("red"));
     annotation.enabled = json["enable"].boolean(true);
     annotation.hidden = json["hide"].boolean();
@@ -383,7 +385,7 @@ void readModel(DashboardModel &model)
     }
     for (const JsonValue &annotation : firstOfList(root["annotations"]["list"], mostModelExtras,
                                                    userText("dashboards.itemAnnotationQueries", u"annotation queries"_s), model))
-        model.annotations.push_back(annotationOf(annotation));
+        model.annotations.push_back(annotationOf(annotation, model.annotations.size()));
     model.links = linksOf(root["links"], model);
     for (const JsonValue &panel : firstOfList(root["panels"], mostModelPanels, userText("dashboards.itemPanels", u"panels"_s), model))
         model.panels.push_back(panelOf(panel, model));

@@ -7,6 +7,7 @@
 #include "panels/variables/interpolate.h"
 #include "panels/views/panelchoices.h"
 #include "panels/views/viewbuilders.h"
+#include "panels/views/viewhtml.h"
 
 #include <algorithm>
 #include <array>
@@ -80,6 +81,7 @@ PanelView emptyView(const PanelModel &panel, const ViewContext &context)
     view.type = panel.type;
     view.title = context.replaced(panel.title);
     view.description = context.replaced(panel.description);
+    view.descriptionNodes = formattedMarkdown(view.description);
     view.links = panelLinks(panel, context);
     view.timeInfo = context.timeInfo;
     return view;

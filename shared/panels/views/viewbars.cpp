@@ -183,8 +183,13 @@ void buildBarChart(const ViewInput &input, PanelView &view)
         body.categories.push_back(names.show(valueAt(category->field.values, row)).joined());
     AxisSet axes;
     for (const PanelField &field : frame->fields) {
-        if (&field == category || !field.isNumber() || field.options.custom["hideFrom.viz"].boolean())
+        if (&field == category || !field.isNumber())
             continue;
+        if (field.options.custom["hideFrom.viz"].boolean()) {
+            if (!field.options.custom["hideFrom.legend"].boolean() && body.hiddenSeries.size() < mostSeries)
+                body.hiddenSeries.push_back(barsOf(field, rows, body.legend, ValueDisplay(field, input.context), input.context));
+            continue;
+        }
         if (body.series.size() == mostSeries) {
             view.notices.push_back({"warning", userText("panels.firstSeriesShown", u"The first %1 series are shown."_s, mostSeries)});
             break;

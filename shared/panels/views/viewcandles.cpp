@@ -174,8 +174,10 @@ void buildCandlestick(const ViewInput &input, PanelView &view)
                           colourNamed(options["colors"]["down"].string("red")),
                           options["colorStrategy"].string() == "close-close"};
     body->series = std::move(prices);
-    for (view::Series &price : body->series)
+    for (view::Series &price : body->series) {
         price.hidden.viz = onlyVolume;
+        price.hidden.legend |= onlyVolume;
+    }
     if (volume) {
         candles.volume = body->series.size();
         body->series.push_back(*std::move(volume));
@@ -187,7 +189,9 @@ void buildCandlestick(const ViewInput &input, PanelView &view)
     if (candles.volume)
         addVolumeAxis(body->series[*candles.volume], onlyVolume, body->axes);
     std::erase_if(body->axes, [&](const view::Axis &axis) {
-        return std::ranges::none_of(body->series, [&](const view::Series &series) { return series.axis == axis.id && !series.hidden.viz; });
+        return std::ranges::none_of(body->series, [&](const view::Series &series) {
+            return series.axis == axis.id && !(series.hidden.viz && series.hidden.legend);
+        });
     });
     if (body->tooltip.mode == "single")
         body->tooltip.mode = "multi";

@@ -14,6 +14,9 @@ namespace mdash {
 /// but its own server. Never fails; takes time in proportion to the text, at most 20,000 nodes and 100 levels.
 [[nodiscard]] std::vector<view::TextNode> sanitisedHtml(std::string_view html);
 
+/// Renders and sanitises @p markdown. Empty if the result is the same text in one paragraph.
+[[nodiscard]] std::vector<view::TextNode> formattedMarkdown(const std::string &markdown);
+
 /// The words of a tree, for search and for those who cannot see it.
 [[nodiscard]] std::string plainWords(const std::vector<view::TextNode> &nodes);
 

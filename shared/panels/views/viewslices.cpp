@@ -30,11 +30,13 @@ view::Legend pieLegend(const JsonValue &json)
 }
 
 /// @p decimals gets those of the percentage of each slice.
-std::vector<view::Slice> slicesOf(const ViewInput &input, std::vector<int> &decimals, std::vector<Notice> &notices)
+std::vector<view::Slice> slicesOf(const ViewInput &input, std::vector<view::Slice> &hidden, std::vector<int> &decimals,
+                                  std::vector<Notice> &notices)
 {
     std::vector<view::Slice> slices;
     for (const SingleValue &single : singleValues(input, notices)) {
-        if (single.field->options.custom["hideFrom.viz"].boolean())
+        const bool isHidden = single.field->options.custom["hideFrom.viz"].boolean();
+        if (isHidden && (single.field->options.custom["hideFrom.legend"].boolean() || hidden.size() == mostSlices))
             continue;
         const ShownValue shown = ValueDisplay(*single.field, input.context).show(single.value);
         if (!shown.number || !std::isfinite(*shown.number))
@@ -44,8 +46,9 @@ std::vector<view::Slice> slicesOf(const ViewInput &input, std::vector<int> &deci
         slice.number = *shown.number;
         slice.text = shown.joined();
         slice.colour = single.colour.empty() ? shown.colour : single.colour;
-        slices.push_back(std::move(slice));
-        decimals.push_back(single.field->options.decimals.value_or(0));
+        (isHidden ? hidden : slices).push_back(std::move(slice));
+        if (!isHidden)
+            decimals.push_back(single.field->options.decimals.value_or(0));
     }
     return slices;
 }
@@ -70,7 +73,7 @@ void buildPie(const ViewInput &input, PanelView &view)
     const JsonValue options = input.options();
     view::SlicesBody body;
     std::vector<int> decimals;
-    body.items = slicesOf(input, decimals, view.notices);
+    body.items = slicesOf(input, body.hiddenItems, decimals, view.notices);
     body.kind = oneOf(options["pieType"].string(), {"pie", "donut"}, "pie");
     body.legend = pieLegend(options["legend"]);
     for (const JsonValue &label : options["displayLabels"].elements()) {

@@ -85,6 +85,15 @@ std::vector<view::TextNode> codeNodes(std::string code)
 
 } // namespace
 
+std::vector<view::TextNode> formattedMarkdown(const std::string &markdown)
+{
+    if (markdown.empty())
+        return {};
+    const std::string html = htmlFromMarkdown(markdown.substr(0, longestText));
+    const bool isPlain = markdown.find_first_of("<&") == std::string::npos && html == "<p>" + markdown + "</p>\n";
+    return isPlain ? std::vector<view::TextNode>() : sanitisedHtml(html);
+}
+
 void buildText(const ViewInput &input, PanelView &view)
 {
     const JsonValue options = input.options();

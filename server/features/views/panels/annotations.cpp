@@ -129,11 +129,13 @@ std::vector<qint64> panelsOf(const AnnotationModel &annotation, const DashboardM
     return shown;
 }
 
-std::vector<PlannedAnnotation> planAnnotations(const DashboardModel &dashboard, const Scope &scope, const DataSourceList &sources, const TimeRange &range)
+std::vector<PlannedAnnotation> planAnnotations(const std::vector<const AnnotationModel *> &enabled, const Scope &scope,
+                                               const DataSourceList &sources, const TimeRange &range)
 {
     std::vector<PlannedAnnotation> planned;
-    for (const AnnotationModel &annotation : dashboard.annotations) {
-        if (!annotation.enabled || annotation.builtIn)
+    for (const AnnotationModel *each : enabled) {
+        const AnnotationModel &annotation = *each;
+        if (annotation.builtIn)
             continue;
         const auto uid = interpolateChoice(annotation.datasource.uid, scope);
         const DataSourceEntry *source = uid ? sources.find({*uid, annotation.datasource.type}) : nullptr;

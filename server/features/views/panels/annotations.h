@@ -28,8 +28,9 @@ struct PlannedAnnotation
 /// The panels that an annotation shows on, if not all.
 [[nodiscard]] std::vector<qint64> panelsOf(const AnnotationModel &annotation, const DashboardModel &dashboard);
 
-/// The annotations of a dashboard that can be asked: those that are on and have a query. @p scope has all variables.
-[[nodiscard]] std::vector<PlannedAnnotation> planAnnotations(const DashboardModel &dashboard, const Scope &scope, const DataSourceList &sources, const TimeRange &range);
+/// Those of the @p enabled annotations that have a query for a data source. @p scope has all variables.
+[[nodiscard]] std::vector<PlannedAnnotation> planAnnotations(const std::vector<const AnnotationModel *> &enabled, const Scope &scope,
+                                                             const DataSourceList &sources, const TimeRange &range);
 
 /// What the series of @p frames say happened: each stretch of values that are neither 0 nor missing. Titles and texts take labels
 /// as `{{label}}`. Lines of logs and rows of tables are an item each. At most 1,000 items, the newest.

@@ -6,15 +6,15 @@
 namespace mdash {
 namespace {
 
-std::vector<AnnotationModel> storedAnnotationQueries(const DashboardModel &dashboard)
+std::vector<AnnotationModel> storedAnnotationQueries(const ViewSubject &view)
 {
     constexpr std::size_t limit = 50; // each runs a statement
     std::vector<AnnotationModel> queries;
-    for (const AnnotationModel &each : dashboard.annotations) {
-        if (each.enabled && (each.builtIn || each.datasource.isBuiltIn() || each.datasource.type == "grafana") && queries.size() < limit)
-            queries.push_back(each);
+    for (const AnnotationModel *each : enabledAnnotationsOf(view)) {
+        if ((each->builtIn || each->datasource.isBuiltIn() || each->datasource.type == "grafana") && queries.size() < limit)
+            queries.push_back(*each);
     }
-    if (std::ranges::none_of(dashboard.annotations, &AnnotationModel::builtIn))
+    if (std::ranges::none_of(view.dashboard->model->annotations, &AnnotationModel::builtIn))
         queries.push_back({.colour = "blue", .builtIn = true});
     return queries;
 }
@@ -59,7 +59,7 @@ std::vector<AnnotationItem> storedAnnotationsOf(AnnotationsService &annotations,
     const DashboardModelPtr &dashboard = view.dashboard->model;
     std::vector<AnnotationItem> items;
     std::set<std::pair<qint64, std::vector<qint64>>> shown; // several queries may find the same annotation
-    for (const AnnotationModel &query : storedAnnotationQueries(*dashboard)) {
+    for (const AnnotationModel &query : storedAnnotationQueries(view)) {
         const auto filter = storedAnnotationFilter(view, query, scope);
         if (!filter)
             continue;

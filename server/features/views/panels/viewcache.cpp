@@ -53,6 +53,11 @@ void appendRequestKey(std::string &key, const ViewRequest &request)
         appendKeyParts(key, row, isOpen);
     for (const auto &[parameter, slug] : request.tabs)
         appendKeyParts(key, parameter, slug);
+    appendKeyParts(key, std::ssize(request.openRowClones), std::ssize(request.annotationSwitches));
+    for (const auto &[clone, isOpen] : request.openRowClones)
+        appendKeyParts(key, clone.first, clone.second, isOpen);
+    for (const auto &[query, isOn] : request.annotationSwitches)
+        appendKeyParts(key, query, isOn);
 }
 
 std::string viewKeyOf(const ViewSubject &subject, const DataSourceList &sources)

@@ -3,6 +3,9 @@
 #include "api/describedjson.h"
 #include "api/panelviewjson.h"
 #include "api/viewstream.h"
+#include "panels/views/viewhtml.h"
+
+#include <set>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -41,10 +44,8 @@ view::Placed placed(const PanelInstance &instance, const std::string &title, boo
         place.autoGrid = {panel.autoGrid->columns, panel.autoGrid->minWidth, panel.autoGrid->rowHeight};
     place.fillScreen = panel.fillsScreen;
     place.shownWithData = instance.shownWithData;
-    if (namesVariables) {
-        for (const auto &[name, value] : instance.scoped)
-            place.repeatValues.insert(place.repeatValues.end(), value.values.begin(), value.values.end());
-    }
+    if (namesVariables)
+        place.repeatValues = repeatValuesOf(instance);
     return place;
 }
 
@@ -71,6 +72,32 @@ view::SnapshotFacts snapshotFacts(const DashboardModel &model, TimePoint takenAt
             facts.variables.push_back({variable.label.empty() ? variable.name : variable.label, std::move(text)});
     }
     return facts;
+}
+
+std::vector<view::AnnotationSwitch> annotationSwitchesOf(const DashboardModel &model, const std::vector<const AnnotationModel *> &enabled)
+{
+    const std::set<const AnnotationModel *> on(enabled.begin(), enabled.end());
+    std::vector<view::AnnotationSwitch> switches;
+    for (const AnnotationModel &query : model.annotations) {
+        if (!query.hidden)
+            switches.push_back({query.key, query.name, on.contains(&query)});
+    }
+    return switches;
+}
+
+/// Empty unless the item has an end tag or a `<br>`, so that a text such as `List<String>` stays as it is.
+std::vector<view::TextNode> annotationNodesOf(const AnnotationItem &item)
+{
+    const auto isHtml = [](std::string_view text) { return text.find("</") != text.npos || text.find("<br") != text.npos; };
+    if (!isHtml(item.title) && !isHtml(item.text))
+        return {};
+    std::string html;
+    bool isInTag = false;
+    for (const char c : item.title + (item.title.empty() || item.text.empty() ? "" : "\n") + item.text) {
+        isInTag = c == '<' || (isInTag && c != '>');
+        html += c == '\n' && !isInTag ? std::string_view("<br>") : std::string_view(&c, 1);
+    }
+    return sanitisedHtml(html);
 }
 
 /// As view::PanelLine, with a member that is JSON already.
@@ -111,6 +138,8 @@ std::string dashboardLine(const DashboardModel &model, const DashboardHead &head
     line.graphTooltip = model.graphTooltip;
     line.hideTimePicker = model.time.hidden;
     line.links = head.links;
+    if (head.enabledAnnotations)
+        line.annotationSwitches = annotationSwitchesOf(model, *head.enabledAnnotations);
     line.missingSources = head.missingSources;
     for (const VariableModel &variable : model.variables) {
         if (head.namesVariables)
@@ -145,6 +174,7 @@ std::string variableLine(const VariableModel &variable, const ResolvedVariable &
     line.hide = variable.hide;
     line.state = stateName(resolved.state);
     line.multi = variable.multi;
+    line.allowCustomValue = variable.allowCustomValue && (variable.kind == VariableKind::Query || variable.kind == VariableKind::Custom || variable.kind == VariableKind::GroupBy);
     line.includeAll = variable.includeAll;
     line.current = {resolved.choice.texts, resolved.choice.values};
     for (std::size_t i = 0; i < std::min(resolved.options.size(), mostOptions); ++i)
@@ -192,7 +222,7 @@ std::string annotationsLine(const std::vector<AnnotationItem> &items, const std:
     line.notices = notices;
     for (const AnnotationItem &item : items)
         line.items.push_back(
-            {item.time, item.timeEnd, item.title, item.text, item.colour, item.tags, {item.panels.begin(), item.panels.end()}});
+            {item.time, item.timeEnd, item.title, item.text, item.colour, item.tags, {item.panels.begin(), item.panels.end()}, annotationNodesOf(item)});
     return lineOf(line);
 }
 

@@ -34,6 +34,7 @@ struct DashboardHead
     bool namesVariables = true;
     std::optional<TimePoint> snapshotTakenAt{};
     qint64 orgId = 0;
+    std::optional<std::vector<const AnnotationModel *>> enabledAnnotations{}; // absent if the viewer gets no switches
 };
 
 struct EncodedPanel

@@ -93,6 +93,34 @@ Result<void> readShownState(const JsonValue &json, ViewRequest &request)
     return {};
 }
 
+Result<void> readOpenRows(const JsonValue &json, ViewRequest &request)
+{
+    for (const auto &[id, open] : json["rows"].members()) {
+        qint64 row = 0;
+        if (std::from_chars(id.data(), id.data() + id.size(), row).ec == std::errc{})
+            request.openRows[row] = open.boolean();
+    }
+    const JsonValue clones = json["rowClones"];
+    if (!clones.isNull() && !clones.isArray())
+        return wrong(u"rowClones"_s, clones, userText("expected.list", u"a list"_s));
+    for (const JsonValue &clone : clones.elements()) {
+        std::vector<std::string> values;
+        for (const JsonValue &value : clone["values"].elements())
+            values.push_back(textOf(value));
+        request.openRowClones[{clone["id"].integer(), std::move(values)}] = clone["open"].boolean();
+    }
+    return {};
+}
+
+Result<void> readAnnotationSwitches(const JsonValue &json, ViewRequest &request)
+{
+    if (!json.isNull() && !json.isObject())
+        return wrong(u"annotations"_s, json, userText("expected.object", u"an object"_s));
+    for (const auto &[key, isOn] : json.members())
+        request.annotationSwitches.emplace(key, isOn.boolean());
+    return {};
+}
+
 void readTabs(const JsonValue &json, ViewRequest &request)
 {
     for (const auto &[parameter, slug] : json["tabs"].members())
@@ -140,11 +168,8 @@ Result<ViewRequest> readViewRequest(const JsonValue &json)
     if (auto read = readLoadedRange(json, request); !read)
         return tl::unexpected(read.error());
     TRY(readShownState(json["shown"], request));
-    for (const auto &[id, open] : json["rows"].members()) {
-        qint64 row = 0;
-        if (std::from_chars(id.data(), id.data() + id.size(), row).ec == std::errc{})
-            request.openRows[row] = open.boolean();
-    }
+    TRY(readOpenRows(json, request));
+    TRY(readAnnotationSwitches(json["annotations"], request));
     request.inspect = json["inspect"].boolean();
     request.panelsOnly = json["panelsOnly"].boolean();
     request.reuse = json["reuse"].boolean();

@@ -38,6 +38,8 @@ struct ViewRequest
     std::optional<std::vector<WantedPanel>> panels; // in order; absent: all, or those of the window
     std::optional<std::pair<double, double>> window; // width and height in pixels: only what stands in the first window
     std::map<qint64, bool> openRows;
+    std::map<std::pair<qint64, std::vector<std::string>>, bool> openRowClones; // by id and values, see view::RowClone
+    std::map<std::string, bool> annotationSwitches;
     std::map<std::string, std::string> tabs; // see SectionChoice
     qint64 reveal = 0;
     std::optional<int> revealedClone;

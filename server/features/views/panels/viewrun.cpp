@@ -97,19 +97,25 @@ void ViewRun::placePanels()
         if (request.everyRow && row.isRow())
             openRows[row.id] = true;
     }
+    const auto cloneState = [&](const PanelInstance &row) -> std::optional<bool> {
+        if (request.openRowClones.empty() || request.everyRow || request.reveal != 0)
+            return std::nullopt;
+        const auto found = request.openRowClones.find({row.panel->id, m_subject.terms.isForVisitor ? std::vector{titleOf(row)} : repeatValuesOf(row)});
+        return found == request.openRowClones.end() ? std::nullopt : std::optional(found->second);
+    };
     if (!model().hasSections) {
         for (const PanelModel &row : model().panels) {
             if (request.reveal != 0 && std::ranges::count(row.panels, request.reveal, &PanelModel::id) > 0)
                 openRows[row.id] = true;
         }
         m_layout = layOut(
-            model(), [this](const std::string &name) { return variables().repeatValues(name); }, openRows);
+            model(), [this](const std::string &name) { return variables().repeatValues(name); }, openRows, cloneState);
         return;
     }
     m_layout =
         layOutSections(model(), variables(),
                        {openRows, request.tabs, PanelInstance::Row{request.reveal, request.revealedClone}, request.everyTab,
-                        m_subject.range.to - m_subject.range.from, request.window ? std::optional(request.window->first) : std::nullopt});
+                        m_subject.range.to - m_subject.range.from, request.window ? std::optional(request.window->first) : std::nullopt, cloneState});
     if (!request.panels || !variables().isDone())
         return;
     std::vector<PanelInstance::Row> wanted;
@@ -174,6 +180,7 @@ DashboardHead ViewRun::head()
         return head;
     head.orgId = m_subject.caller.orgId.value;
     head.links = links();
+    head.enabledAnnotations = enabledAnnotationsOf(m_subject);
     head.missingSources = m_subject.missingSources;
     return head;
 }
@@ -410,7 +417,7 @@ void ViewRun::askForAnnotations()
         return;
     m_annotations = terms.asksSources ? m_parts.sources.storedAnnotations(m_subject, variables().scope()) : terms.annotations;
     m_storedAnnotationCount = std::ssize(m_annotations);
-    for (const PlannedAnnotation &asked : planAnnotations(model(), variables().scope(), m_dataSources, m_subject.range)) {
+    for (const PlannedAnnotation &asked : planAnnotations(enabledAnnotationsOf(m_subject), variables().scope(), m_dataSources, m_subject.range)) {
         const auto source = m_sources->find(asked.planned.source.uid);
         if (!source) {
             noteFailure(*asked.annotation, source.error());

@@ -33,4 +33,16 @@ BuiltInValues builtInsOf(const ViewSubject &subject)
     return values;
 }
 
+std::vector<const AnnotationModel *> enabledAnnotationsOf(const ViewSubject &subject)
+{
+    const auto &switches = subject.request.annotationSwitches;
+    std::vector<const AnnotationModel *> enabled;
+    for (const AnnotationModel &query : subject.dashboard->model->annotations) {
+        const auto found = query.hidden || subject.terms.isForVisitor ? switches.end() : switches.find(query.key);
+        if (found == switches.end() ? query.enabled : found->second)
+            enabled.push_back(&query);
+    }
+    return enabled;
+}
+
 } // namespace mdash

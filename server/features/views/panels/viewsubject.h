@@ -54,4 +54,7 @@ struct ViewSubject
 /// What the built-in names of a view stand for.
 [[nodiscard]] BuiltInValues builtInsOf(const ViewSubject &subject);
 
+/// The annotation queries that are on: as saved, or as the viewer has switched them. Visitors and hidden queries have no switch.
+[[nodiscard]] std::vector<const AnnotationModel *> enabledAnnotationsOf(const ViewSubject &subject);
+
 } // namespace mdash

@@ -158,6 +158,7 @@ Reply SnapshotsRoutes::takeSnapshot(const Request &request, const Principal &cal
     const auto loaded = TRY(shown.and_then([&](const ViewRequest &) { return m_panels.load(caller, request.param("uid")); }));
     wanted->dashboardId = loaded.stored.id.value;
     shown->openRows = allRowsOpen(*loaded.dashboard->model);
+    shown->openRowClones.clear();
     shown->everyTab = true;
     shown->window.reset();
     shown->panelsOnly = false;
