@@ -175,7 +175,8 @@ Result<std::shared_ptr<BodyStream>> PanelsService::view(const Principal &caller,
 
 Result<std::shared_ptr<BodyStream>> PanelsService::view(const Principal &caller, Loaded loaded, ViewRequest request, ViewTerms terms)
 {
-    Prepared view = TRY(prepare(caller, std::move(loaded), std::move(request), mayQuery(caller), std::move(terms)));
+    const bool isTrusted = mayQuery(caller) && !request.hasUntrustedVariables;
+    Prepared view = TRY(prepare(caller, std::move(loaded), std::move(request), isTrusted, std::move(terms)));
     return begin(std::move(view));
 }
 

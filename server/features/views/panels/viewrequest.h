@@ -46,6 +46,8 @@ struct ViewRequest
     bool everyTab = false;
     bool everyRow = false; // collapsed rows are open; not part of the HTTP API
     bool isForRecipients = false; // errors read as for a Viewer, whoever the caller is; not part of the HTTP API
+    bool hasUntrustedVariables = false; // treated as a Viewer's input, whoever the caller is; not part of the HTTP API
+    std::optional<std::string> cloneValues; // chooses the clone of `panels` by its values, each followed by "$"; not part of the HTTP API
     bool inspect = false;
     bool panelsOnly = false;
     bool reuse = false;

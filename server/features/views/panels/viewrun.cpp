@@ -28,6 +28,17 @@ void setSavedValues(Scope &scope, const DashboardModel &model)
     }
 }
 
+const PanelInstance *findClone(const Layout &layout, qint64 id, std::string_view values)
+{
+    const auto found = std::ranges::find_if(layout.instances, [&](const PanelInstance &instance) {
+        std::string own;
+        for (const auto &[name, value] : instance.scoped)
+            own += value.values.empty() ? "" : value.values.front() + '$';
+        return instance.panel->id == id && own == values;
+    });
+    return found == layout.instances.end() ? nullptr : &*found;
+}
+
 } // namespace
 
 ViewRun::ViewRun(const ViewParts &parts, ViewSubject subject, DataSourceList sources, std::shared_ptr<BodyStream> stream,
@@ -100,7 +111,8 @@ void ViewRun::placePanels()
     const auto cloneState = [&](const PanelInstance &row) -> std::optional<bool> {
         if (request.openRowClones.empty() || request.everyRow || request.reveal != 0)
             return std::nullopt;
-        const auto found = request.openRowClones.find({row.panel->id, m_subject.terms.isForVisitor ? std::vector{titleOf(row)} : repeatValuesOf(row)});
+        const auto found =
+            request.openRowClones.find({row.panel->id, m_subject.terms.isForVisitor ? std::vector{titleOf(row)} : repeatValuesOf(row)});
         return found == request.openRowClones.end() ? std::nullopt : std::optional(found->second);
     };
     if (!model().hasSections) {
@@ -112,10 +124,10 @@ void ViewRun::placePanels()
             model(), [this](const std::string &name) { return variables().repeatValues(name); }, openRows, cloneState);
         return;
     }
-    m_layout =
-        layOutSections(model(), variables(),
-                       {openRows, request.tabs, PanelInstance::Row{request.reveal, request.revealedClone}, request.everyTab,
-                        m_subject.range.to - m_subject.range.from, request.window ? std::optional(request.window->first) : std::nullopt, cloneState});
+    m_layout = layOutSections(model(), variables(),
+                              {openRows, request.tabs, PanelInstance::Row{request.reveal, request.revealedClone}, request.everyTab,
+                               m_subject.range.to - m_subject.range.from,
+                               request.window ? std::optional(request.window->first) : std::nullopt, cloneState});
     if (!request.panels || !variables().isDone())
         return;
     std::vector<PanelInstance::Row> wanted;
@@ -235,8 +247,13 @@ void ViewRun::addJobs()
             m_jobs.push_back({.wanted = wanted});
     };
     if (m_subject.request.panels) {
-        for (const WantedPanel &wanted : *m_subject.request.panels)
-            add(wanted);
+        const auto &cloneValues = m_subject.request.cloneValues;
+        for (const WantedPanel &wanted : *m_subject.request.panels) {
+            if (!cloneValues)
+                add(wanted);
+            else if (const PanelInstance *clone = findClone(m_layout, wanted.id, *cloneValues); clone && variables().isDone())
+                add({wanted.id, clone->repeatIndex, wanted.width, wanted.height, {}});
+        }
         return;
     }
     const auto &window = m_subject.request.window;
@@ -417,7 +434,8 @@ void ViewRun::askForAnnotations()
         return;
     m_annotations = terms.asksSources ? m_parts.sources.storedAnnotations(m_subject, variables().scope()) : terms.annotations;
     m_storedAnnotationCount = std::ssize(m_annotations);
-    for (const PlannedAnnotation &asked : planAnnotations(enabledAnnotationsOf(m_subject), variables().scope(), m_dataSources, m_subject.range)) {
+    for (const PlannedAnnotation &asked :
+         planAnnotations(enabledAnnotationsOf(m_subject), variables().scope(), m_dataSources, m_subject.range)) {
         const auto source = m_sources->find(asked.planned.source.uid);
         if (!source) {
             noteFailure(*asked.annotation, source.error());
