@@ -239,6 +239,8 @@ inline constexpr auto members<view::TableColumn> =
                member("cell", &view::TableColumn::cell,
                       "auto|color-text|color-background|color-background-solid|gauge-basic|gauge-gradient|gauge-lcd|sparkline|json|image"),
                member("sortable", &view::TableColumn::sortable),
+               sparse("wrap", &view::TableColumn::wrap),
+               sparse("wrapHeader", &view::TableColumn::wrapHeader),
                member("filterable", &view::TableColumn::filterable)};
 template<>
 inline constexpr auto members<view::Cell> =
@@ -259,6 +261,8 @@ inline constexpr auto members<view::TableBody> = MemberList{member("columns", &v
                                                             sparse("pagination", &view::TableBody::pagination),
                                                             sparse("frames", &view::TableBody::frames),
                                                             sparse("frame", &view::TableBody::frame),
+                                                            sparse("data", &view::TableBody::data, "query|transformed|visible"),
+                                                            sparse("combined", &view::TableBody::combined),
                                                             sparse("nested", &view::TableBody::nested)};
 template<>
 inline constexpr auto members<view::Slice> =
@@ -266,8 +270,9 @@ inline constexpr auto members<view::Slice> =
                member("ratio", &view::Slice::ratio), member("colour", &view::Slice::colour), sparse("legend", &view::Slice::legend)};
 template<>
 inline constexpr auto members<view::SlicesBody> =
-    MemberList{member("items", &view::SlicesBody::items), sparse("hiddenItems", &view::SlicesBody::hiddenItems), member("kind", &view::SlicesBody::kind, "pie|donut"),
-               member("labels", &view::SlicesBody::labels, "name|value|percent"), member("legend", &view::SlicesBody::legend)};
+    MemberList{member("items", &view::SlicesBody::items), sparse("hiddenItems", &view::SlicesBody::hiddenItems),
+               member("kind", &view::SlicesBody::kind, "pie|donut"), member("labels", &view::SlicesBody::labels, "name|value|percent"),
+               member("legend", &view::SlicesBody::legend)};
 template<>
 inline constexpr auto members<view::Bucket> =
     MemberList{member("text", &view::Bucket::text), member("from", &view::Bucket::from), member("to", &view::Bucket::to)};
@@ -290,7 +295,8 @@ inline constexpr auto members<view::BarSeries> =
                sparse("legend", &view::BarSeries::legend)};
 template<>
 inline constexpr auto members<view::BarsBody> = MemberList{member("categories", &view::BarsBody::categories),
-                                                           member("series", &view::BarsBody::series), sparse("hiddenSeries", &view::BarsBody::hiddenSeries),
+                                                           member("series", &view::BarsBody::series),
+                                                           sparse("hiddenSeries", &view::BarsBody::hiddenSeries),
                                                            member("axes", &view::BarsBody::axes),
                                                            member("orientation", &view::BarsBody::orientation, "horizontal|vertical"),
                                                            member("stacking", &view::BarsBody::stacking, "none|normal|percent"),
@@ -458,7 +464,7 @@ inline constexpr auto members<PanelView> =
                member("state", &PanelView::state),
                member("title", &PanelView::title),
                sparse("description", &PanelView::description),
-sparse("descriptionNodes", &PanelView::descriptionNodes),
+               sparse("descriptionNodes", &PanelView::descriptionNodes),
                sparse("links", &PanelView::links),
                sparse("notices", &PanelView::notices),
                member("error", &PanelView::error),

@@ -13,6 +13,14 @@ struct WantedPanel
     double width = 640, height = 320; // pixels
     std::string etag; // etag of the view that the page already has
     std::optional<int> frame{}; // the frame that a table shows instead of the one in its options
+    bool allRows = false; // a table sends all its rows, in RowsLines
+};
+
+/// Asks for the data behind the panels, as tables with all rows. A caller who may not query gets only what each panel shows.
+struct DataRequest
+{
+    std::string stage = "transformed"; // `query` is before the transformations; `response` adds a ResponseLine for editors
+    bool formatted = false; // with units, decimals and value mappings
 };
 
 struct WindowSize
@@ -58,6 +66,7 @@ struct ViewRequest
     std::optional<std::int64_t> now; // with `reuse`: a fixed "now", so that relative times do not move
     bool stages = false; // for previews: include the data before and after each transformation
     std::optional<ShownState> shown{};
+    std::optional<DataRequest> data{};
     std::vector<RowClone> rowClones{}; // override `rows`
     std::map<std::string, bool> annotations{}; // by AnnotationSwitch::key: queries that the viewer turned on or off
 };
@@ -192,6 +201,20 @@ struct PanelLine
     std::optional<PanelView> view;
 };
 
+/// Rows of the table in the next PanelLine. Short lines let a browser read a long table without stalling.
+struct RowsLine
+{
+    std::string kind = "rows";
+    std::vector<std::vector<Cell>> rows;
+};
+
+/// The query results behind the next PanelLine.
+struct ResponseLine
+{
+    std::string kind = "response";
+    std::string json; // as from /api/ds/query
+};
+
 struct Annotation
 {
     std::int64_t time = 0;
@@ -232,9 +255,19 @@ namespace mdash {
 
 template<>
 inline constexpr auto members<view::WantedPanel> =
-    MemberList{member("id", &view::WantedPanel::id),       member("repeatIndex", &view::WantedPanel::repeatIndex),
-               member("width", &view::WantedPanel::width), member("height", &view::WantedPanel::height),
-               sparse("etag", &view::WantedPanel::etag),   member("frame", &view::WantedPanel::frame)};
+    MemberList{member("id", &view::WantedPanel::id),          member("repeatIndex", &view::WantedPanel::repeatIndex),
+               member("width", &view::WantedPanel::width),    member("height", &view::WantedPanel::height),
+               sparse("etag", &view::WantedPanel::etag),      member("frame", &view::WantedPanel::frame),
+               sparse("allRows", &view::WantedPanel::allRows)};
+template<>
+inline constexpr auto members<view::DataRequest> = MemberList{member("stage", &view::DataRequest::stage, "query|transformed|response"),
+                                                              sparse("formatted", &view::DataRequest::formatted)};
+template<>
+inline constexpr auto members<view::RowsLine> =
+    MemberList{member("kind", &view::RowsLine::kind, "rows"), member("rows", &view::RowsLine::rows)};
+template<>
+inline constexpr auto members<view::ResponseLine> =
+    MemberList{member("kind", &view::ResponseLine::kind, "response"), member("json", &view::ResponseLine::json)};
 template<>
 inline constexpr auto members<view::WindowSize> =
     MemberList{member("width", &view::WindowSize::width), member("height", &view::WindowSize::height)};
@@ -257,12 +290,13 @@ inline constexpr auto members<view::ViewRequest> = MemberList{member("from", &vi
                                                               member("panels", &view::ViewRequest::panels),
                                                               member("window", &view::ViewRequest::window),
                                                               sparse("rows", &view::ViewRequest::rows),
-sparse("rowClones", &view::ViewRequest::rowClones),
-sparse("annotations", &view::ViewRequest::annotations),
+                                                              sparse("rowClones", &view::ViewRequest::rowClones),
+                                                              sparse("annotations", &view::ViewRequest::annotations),
                                                               sparse("tabs", &view::ViewRequest::tabs),
                                                               sparse("reveal", &view::ViewRequest::reveal),
                                                               sparse("everyTab", &view::ViewRequest::everyTab),
                                                               sparse("inspect", &view::ViewRequest::inspect),
+                                                              member("data", &view::ViewRequest::data),
                                                               sparse("reuse", &view::ViewRequest::reuse),
                                                               sparse("stages", &view::ViewRequest::stages),
                                                               sparse("panelsOnly", &view::ViewRequest::panelsOnly),
@@ -315,7 +349,8 @@ inline constexpr auto members<view::SnapshotFacts> =
     MemberList{member("takenAt", &view::SnapshotFacts::takenAt), member("variables", &view::SnapshotFacts::variables)};
 template<>
 inline constexpr auto members<view::AnnotationSwitch> =
-    MemberList{member("key", &view::AnnotationSwitch::key), member("name", &view::AnnotationSwitch::name), member("enabled", &view::AnnotationSwitch::enabled)};
+    MemberList{member("key", &view::AnnotationSwitch::key), member("name", &view::AnnotationSwitch::name),
+               member("enabled", &view::AnnotationSwitch::enabled)};
 template<>
 inline constexpr auto members<view::DashboardLine> = MemberList{member("kind", &view::DashboardLine::kind, "dashboard"),
                                                                 member("uid", &view::DashboardLine::uid),
@@ -335,7 +370,7 @@ inline constexpr auto members<view::DashboardLine> = MemberList{member("kind", &
                                                                 sparse("missingSources", &view::DashboardLine::missingSources),
                                                                 sparse("hideTimePicker", &view::DashboardLine::hideTimePicker),
                                                                 member("links", &view::DashboardLine::links),
-sparse("annotationSwitches", &view::DashboardLine::annotationSwitches),
+                                                                sparse("annotationSwitches", &view::DashboardLine::annotationSwitches),
                                                                 member("variables", &view::DashboardLine::variables),
                                                                 member("layout", &view::DashboardLine::layout),
                                                                 sparse("sections", &view::DashboardLine::sections),
@@ -361,7 +396,7 @@ inline constexpr auto members<view::VariableLine> =
                member("hide", &view::VariableLine::hide),
                member("state", &view::VariableLine::state, "loading|ready|error"),
                sparse("multi", &view::VariableLine::multi),
-sparse("allowCustomValue", &view::VariableLine::allowCustomValue),
+               sparse("allowCustomValue", &view::VariableLine::allowCustomValue),
                sparse("includeAll", &view::VariableLine::includeAll),
                member("current", &view::VariableLine::current),
                sparse("reset", &view::VariableLine::reset),

@@ -16,7 +16,7 @@ mdash_add_library(mdash_panels HOT
         fields/viewlong.cpp fields/viewmacros.cpp fields/viewmappings.cpp fields/viewreduce.cpp fields/viewvalue.cpp
         views/view.cpp views/viewaxes.cpp views/viewbars.cpp views/viewheatmap.cpp views/viewhtml.cpp views/viewhtmltokens.cpp
         views/viewlegend.cpp views/viewlists.cpp views/viewlogs.cpp views/viewregions.cpp views/viewslices.cpp views/viewspans.cpp
-        views/viewstats.cpp views/viewtable.cpp views/viewtext.cpp views/viewtimeseries.cpp
+        views/viewstats.cpp views/viewdata.cpp views/combinedframe.cpp views/viewtable.cpp views/viewtext.cpp views/viewtimeseries.cpp
         views/datarows.cpp views/graphlayout.cpp views/markstyle.cpp views/panelchoices.cpp views/viewcandles.cpp views/viewcanvas.cpp views/viewgeomap.cpp
         views/viewnodegraph.cpp views/viewtrend.cpp views/viewxy.cpp upgrade/upgradeworldmap.cpp
     LINKS mdash_frames mdash_model

@@ -255,6 +255,7 @@ struct TableColumn
     std::string cell = "auto";
     bool sortable = true;
     bool filterable = false;
+    bool wrap = false, wrapHeader = false;
     friend bool operator==(const TableColumn &, const TableColumn &) = default;
 };
 
@@ -291,6 +292,8 @@ struct TableBody
     std::vector<std::string> frames; // names to choose from, when there are several
     std::vector<TableBody> nested{}; // that cells open
     std::size_t frame = 0; // which of `frames` is shown
+    std::string data{}; // the stage of a DataRequest that this answers, or `visible` for only the columns that the panel shows
+    bool combined = false; // the last of `frames` has the rows of all others
     friend bool operator==(const TableBody &, const TableBody &) = default;
 };
 

@@ -12,6 +12,8 @@
 
 namespace mdash {
 
+class RowSink;
+
 /// What a view is built for: one panel instance on one page. Holds references; lives as long as the call.
 struct ViewContext
 {
@@ -24,6 +26,7 @@ struct ViewContext
     const Scope *scope = nullptr; // variables and built-ins; nullptr: nothing is replaced
     UserText timeInfo; // words beside the title, such as "last 6 hours"
     std::optional<int> frame{}; // that the viewer chose in a table
+    RowSink *allRows = nullptr; // takes the rows of a table in place of its body
 
     [[nodiscard]] FormatContext format() const { return {zone, now}; }
     /// @p text with its variables replaced by their values as shown to people.

@@ -87,18 +87,6 @@ PanelView emptyView(const PanelModel &panel, const ViewContext &context)
     return view;
 }
 
-/// What data sources had to say, each sentence once.
-void addFrameNotices(const Frames &frames, std::vector<Notice> &notices)
-{
-    constexpr std::size_t most = 20;
-    for (const Frame &frame : frames) {
-        for (const Notice &notice : frame.meta.notices) {
-            if (notices.size() < most && std::ranges::find(notices, notice) == notices.end())
-                notices.push_back(notice);
-        }
-    }
-}
-
 /// Visualizations over time skip frames without a time field.
 void noteFramesWithoutTime(const PanelFrames &frames, PanelView &view)
 {
@@ -111,6 +99,17 @@ void noteFramesWithoutTime(const PanelFrames &frames, PanelView &view)
 }
 
 } // namespace
+
+void addFrameNotices(const Frames &frames, std::vector<Notice> &notices)
+{
+    constexpr std::size_t most = 20;
+    for (const Frame &frame : frames) {
+        for (const Notice &notice : frame.meta.notices) {
+            if (notices.size() < most && std::ranges::find(notices, notice) == notices.end())
+                notices.push_back(notice);
+        }
+    }
+}
 
 void noteFramesLeftOut(std::size_t drawn, const PanelFrames &frames, std::vector<Notice> &notices)
 {

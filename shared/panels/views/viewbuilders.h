@@ -47,6 +47,9 @@ void buildCanvas(const ViewInput &input, PanelView &view);
 /// For data that the panel's kind cannot draw: a table under @p reason, the start of a sentence. "No data" if there are no rows.
 void showUnfitAsTable(const ViewInput &input, const UserText &reason, PanelView &view);
 
+/// What data sources had to say, each sentence once.
+void addFrameNotices(const Frames &frames, std::vector<Notice> &notices);
+
 /// Adds a warning if more than @p drawn of @p frames have rows.
 void noteFramesLeftOut(std::size_t drawn, const PanelFrames &frames, std::vector<Notice> &notices);
 

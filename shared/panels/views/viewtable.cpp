@@ -1,8 +1,9 @@
+#include "panels/views/viewtable.h"
+
 #include "panels/fields/viewjoin.h"
 #include "panels/fields/viewmacros.h"
 #include "panels/fields/viewvalue.h"
 #include "panels/views/datarows.h"
-#include "panels/views/viewbuilders.h"
 
 #include "frames/fieldnames.h"
 #include "frames/reducers.h"
@@ -53,23 +54,20 @@ std::string cellKind(const CustomOptions &custom)
 
 std::string typeName(FieldType type)
 {
-    return type == FieldType::Time      ? "time"
-           : type == FieldType::Number  ? "number"
-           : type == FieldType::Boolean ? "boolean"
-                                        : "string";
+    return type == FieldType::Time ? "time" : type == FieldType::Number ? "number" : type == FieldType::Boolean ? "boolean" : "string";
 }
 
 view::TableColumn columnOf(const PanelField &field, const std::string &cell)
 {
     const CustomOptions &custom = field.options.custom;
-    view::TableColumn column;
-    column.name = field.name;
-    column.type = typeName(field.field.type());
+    view::TableColumn column = plainTableColumn(field);
     column.width = numberIn(custom["width"]);
     column.minWidth = numberIn(custom["minWidth"]);
-    column.align = oneOf(custom["align"].string(), {"left", "center", "right"}, field.isNumber() ? "right" : "left");
+    column.align = oneOf(custom["align"].string(), {"left", "center", "right"}, column.align);
     column.cell = cell;
     column.filterable = custom["filterable"].boolean();
+    column.wrap = custom["wrapText"].boolean() || custom["cellOptions.wrapText"].boolean();
+    column.wrapHeader = custom["wrapHeaderText"].boolean();
     return column;
 }
 
@@ -78,10 +76,9 @@ std::vector<Shown> columnsOf(const PanelFrame &frame, const ViewContext &context
     std::vector<Shown> columns;
     for (const PanelField &field : frame.fields) {
         const CustomOptions &custom = field.options.custom;
-        if (custom["hidden"].boolean() || custom["hideFrom.viz"].boolean() || columns.size() == mostTableColumns)
+        if (isHiddenInTable(field) || columns.size() == mostTableColumns)
             continue;
-        columns.push_back(
-            {&field, ValueDisplay(field, context), cellKind(custom), custom["cellOptions.applyToRow"].boolean()});
+        columns.push_back({&field, ValueDisplay(field, context), cellKind(custom), custom["cellOptions.applyToRow"].boolean()});
     }
     return columns;
 }
@@ -101,8 +98,7 @@ std::vector<double> tableSortKeys(const Column &column)
 }
 
 /// The rows in the order that `sortBy` asks for.
-std::vector<std::size_t> sortedRows(const std::vector<Shown> &columns, std::size_t rows, const ViewInput &input,
-                                    view::TableBody &body)
+std::vector<std::size_t> sortedRows(const std::vector<Shown> &columns, std::size_t rows, const ViewInput &input, view::TableBody &body)
 {
     std::vector<std::size_t> order(rows);
     std::iota(order.begin(), order.end(), std::size_t(0));
@@ -194,18 +190,20 @@ std::vector<view::Cell> tableRowOf(const std::vector<Shown> &columns, const Pane
     return cells;
 }
 
-/// The tables behind the cells of @p body, whose rows stand in @p order. Together they have as many cells as one table may have.
-void addNestedTables(const std::vector<Shown> &outer, const std::vector<std::size_t> &order, const ViewInput &input, view::TableBody &body)
+/// Appends the tables behind @p cells to @p frames.
+void linkNestedTables(const std::vector<Shown> &columns, std::size_t row, TableRow &cells, Frames &frames)
 {
-    Frames frames;
-    for (std::size_t i = 0; i < body.rows.size() && frames.size() < mostTableRows; ++i) {
-        for (std::size_t k = 0; k < outer.size(); ++k) {
-            if (const Frame *frame = outer[k].field->field.values.nested(order[i]); isNestedTable(frame) && frame->rows() > 0) {
-                body.rows[i][k].nested = frames.size();
-                frames.push_back(*frame);
-            }
+    for (std::size_t i = 0; i < columns.size() && frames.size() < mostTableRows; ++i) {
+        if (const Frame *frame = columns[i].field->field.values.nested(row); isNestedTable(frame) && frame->rows() > 0) {
+            cells[i].nested = frames.size();
+            frames.push_back(*frame);
         }
     }
+}
+
+/// Together they have as many cells as one table may have.
+void addNestedTables(const Frames &frames, const ViewInput &input, view::TableBody &body)
+{
     if (frames.empty())
         return;
     std::vector<Notice> saidBefore;
@@ -278,7 +276,21 @@ void addFieldFooters(const std::vector<Shown> &columns, view::TableBody &body)
     }
 }
 
-std::string frameName(const PanelFrame &frame)
+void readOptions(const ViewInput &input, view::TableBody &body)
+{
+    const JsonValue options = input.options();
+    body.showHeader = options["showHeader"].boolean(true);
+    body.cellHeight = oneOf(options["cellHeight"].string(), {"sm", "md", "lg"}, "");
+    body.pagination = options["footer"]["enablePagination"].boolean() || options["enablePagination"].boolean();
+    if (input.frames.size() > 1) {
+        for (const PanelFrame &frame : input.frames)
+            body.frames.push_back(tableFrameName(frame));
+    }
+}
+
+} // namespace
+
+std::string tableFrameName(const PanelFrame &frame)
 {
     if (!frame.name.empty())
         return frame.name;
@@ -295,26 +307,49 @@ std::string frameName(const PanelFrame &frame)
     return frame.refId.empty() ? "Series" : "Series (" + frame.refId + ")";
 }
 
-void readOptions(const ViewInput &input, view::TableBody &body)
-{
-    const JsonValue options = input.options();
-    body.showHeader = options["showHeader"].boolean(true);
-    body.cellHeight = oneOf(options["cellHeight"].string(), {"sm", "md", "lg"}, "");
-    body.pagination = options["footer"]["enablePagination"].boolean() || options["enablePagination"].boolean();
-    if (input.frames.size() > 1) {
-        for (const PanelFrame &frame : input.frames)
-            body.frames.push_back(frameName(frame));
-    }
-}
-
-/// The viewer's choice, else the panel's. One that no longer exists gives the first.
-std::size_t chosenFrame(const ViewInput &input)
+std::size_t chosenTableFrame(const ViewInput &input)
 {
     const double asked = input.context.frame ? *input.context.frame : input.options()["frameIndex"].number(0);
     return asked >= 0 && asked < static_cast<double>(input.frames.size()) ? static_cast<std::size_t>(asked) : 0;
 }
 
-} // namespace
+view::TableColumn plainTableColumn(const PanelField &field)
+{
+    view::TableColumn column;
+    column.name = field.name;
+    column.type = typeName(field.field.type());
+    column.align = field.isNumber() ? "right" : "left";
+    return column;
+}
+
+bool isHiddenInTable(const PanelField &field)
+{
+    return field.options.custom["hidden"].boolean() || field.options.custom["hideFrom.viz"].boolean();
+}
+
+void addTableRows(const std::function<TableRow(std::size_t)> &rowAt, RowSink *sink, view::TableBody &body, PanelView &view)
+{
+    constexpr std::size_t cellsPerBatch = 2'000;
+    const std::size_t width = std::max<std::size_t>(body.columns.size(), 1);
+    std::size_t count = 0;
+    const auto nextRows = [&](std::size_t most) {
+        std::vector<TableRow> rows;
+        for (std::size_t i = count; i < std::min(count + most, body.total); ++i)
+            rows.push_back(rowAt(i));
+        return rows;
+    };
+    if (sink) {
+        const std::size_t batch = cellsPerBatch / width + 1;
+        while (count < body.total && sink->take(nextRows(batch)))
+            count = std::min(count + batch, body.total);
+    } else {
+        body.rows = nextRows(std::min(mostTableRows, mostTableCells / width));
+        count = body.rows.size();
+    }
+    view.count = count;
+    if (count < body.total)
+        view.notices.push_back({"warning", userText("panels.rowsLimited", u"The first %1 of %2 rows are shown."_s, count, body.total)});
+}
 
 void buildTable(const ViewInput &input, PanelView &view)
 {
@@ -324,7 +359,7 @@ void buildTable(const ViewInput &input, PanelView &view)
         return;
     }
     view::TableBody body;
-    body.frame = chosenFrame(input);
+    body.frame = chosenTableFrame(input);
     const PanelFrame &frame = input.frames[body.frame];
     readOptions(input, body);
     const std::vector<Shown> columns = columnsOf(frame, input.context);
@@ -332,19 +367,20 @@ void buildTable(const ViewInput &input, PanelView &view)
         body.columns.push_back(columnOf(*column.field, column.cell));
     const std::vector<std::size_t> order = sortedRows(columns, frame.rows(), input, body);
     body.total = order.size();
-    const std::size_t shown = std::min({order.size(), mostTableRows, mostTableCells / std::max<std::size_t>(columns.size(), 1)});
-    for (std::size_t i = 0; i < shown; ++i)
-        body.rows.push_back(tableRowOf(columns, frame, order[i], input.context));
-    addNestedTables(columns, order, input, body);
-    if (order.size() > shown)
-        view.notices.push_back({"warning", userText("panels.rowsLimited", u"The first %1 of %2 rows are shown."_s, shown, order.size())});
+    Frames nested;
+    const auto rowAt = [&](std::size_t index) {
+        TableRow cells = tableRowOf(columns, frame, order[index], input.context);
+        linkNestedTables(columns, order[index], cells, nested);
+        return cells;
+    };
+    addTableRows(rowAt, input.context.allRows, body, view);
+    addNestedTables(nested, input, body);
     if (columns.size() == mostTableColumns && frame.fields.size() > mostTableColumns)
         view.notices.push_back({"warning", userText("panels.columnsLimited", u"The first %1 of %2 columns are shown."_s, mostTableColumns,
                                                     frame.fields.size())});
     addFooter(columns, input.options()["footer"], body);
     addFieldFooters(columns, body);
-    view.count = body.rows.size();
-    if (body.rows.empty() && body.frames.empty()) // else another frame has rows
+    if (body.total == 0 && body.frames.empty()) // else another frame has rows
         view.state = view::PanelState::NoData;
     view.body = std::move(body);
 }

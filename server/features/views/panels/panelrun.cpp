@@ -9,7 +9,7 @@
 #include "frames/transformations.h"
 #include "panels/variables/builtins.h"
 #include "panels/variables/interpolate.h"
-#include "panels/views/view.h"
+#include "panels/views/viewdata.h"
 
 #include <algorithm>
 
@@ -242,6 +242,7 @@ ViewContext contextOf(const PanelRequest &request, const PanelPlan &plan, const 
     context.width = request.width;
     context.height = request.height;
     context.inspect = request.inspect;
+    context.allRows = request.allRows;
     context.frame = request.frame;
     context.scope = &scope;
     context.timeInfo = plan.time.info;
@@ -340,7 +341,8 @@ PanelView viewOf(const PanelRequest &request, const PanelPlan &plan, QueryResult
         if (collected.failures.front().error.code == ErrorCode::NotImplemented)
             view.state = view::PanelState::Unsupported;
     } else {
-        view = buildPanelView(panel, std::move(collected.frames), context);
+        view = request.data ? buildDataView(panel, std::move(collected.frames), *request.data, context)
+                            : buildPanelView(panel, std::move(collected.frames), context);
         std::ranges::copy(collected.ofHidden, std::back_inserter(view.notices));
         for (const Failure &failure : collected.failures)
             view.notices.push_back({"error", withLabel(failure.refId, panelError(failure).message)});

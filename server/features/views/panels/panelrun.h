@@ -5,8 +5,11 @@
 #include "panels/layout.h"
 #include "panels/panelview.h"
 #include "panels/variables/builtins.h"
+#include "panels/views/datachoice.h"
 
 namespace mdash {
+
+class RowSink;
 
 /// What a panel is drawn for.
 struct PanelRequest
@@ -17,6 +20,8 @@ struct PanelRequest
     bool inspect = false;      // every point, nothing reduced
     bool showsQueries = false; // the text of the queries too
     std::optional<int> frame{}; // that the viewer chose in a table
+    std::optional<DataChoice> data{};
+    RowSink *allRows = nullptr;
 };
 
 /// Charges what viewOf() will need to @p memory. Over the budget, the panel loses its @p answers and @p plan gets that error.

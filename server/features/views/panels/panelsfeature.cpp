@@ -31,7 +31,7 @@ PanelsWorker::PanelsWorker(WorkerBase &worker, Dependencies deps)
               deps.get<QueriesWorker>().backends, worker.node.subUrl(), deps.get<DashboardsNode>().home,
               deps.get<AnnotationsWorker>().service, deps.get<LibraryWorker>().service),
       service(viewParts(worker, deps.get<PanelsNode>(), sources), deps.get<PanelsNode>().models, deps.get<PanelsNode>().views),
-      routes(service)
+      routes(service, deps.get<PermissionsWorker>().authorizer())
 {}
 
 } // namespace mdash

@@ -6,6 +6,7 @@
 #include "features/dashboards/search/searchfeature.h"
 #include "features/datasources/queries/queriesfeature.h"
 #include "features/identity/organisations/organisationsfeature.h"
+#include "features/identity/permissions/permissionsfeature.h"
 #include "features/views/panels/featuresources.h"
 #include "features/views/panels/panelsroutes.h"
 
@@ -34,7 +35,7 @@ struct PanelsNode final : NodePart
 struct PanelsWorker final : WorkerPart
 {
     using Dependencies = Uses<PanelsNode, DashboardsNode, OrganisationsWorker, DashboardsWorker, SearchWorker, DataSourcesWorker,
-                              QueriesWorker, AnnotationsWorker, LibraryWorker>;
+                              QueriesWorker, AnnotationsWorker, LibraryWorker, PermissionsWorker>;
     PanelsWorker(WorkerBase &worker, Dependencies deps);
     void declare(Router &router) override { routes.declare(router); }
 

@@ -74,6 +74,8 @@ Result<Response> PanelsRoutes::view(const Request &request, const Principal &cal
 {
     ViewRequest wanted = TRY(viewRequestIn(request));
     PanelsService::Loaded loaded = TRY(m_panels.load(caller, request.param("uid")));
+    if (wanted.data)
+        wanted.data->isRestricted = !m_authorizer.hasAction(caller, "datasources:query").value_or(false);
     const ViewBody body = TRY(m_panels.sharedView(caller, std::move(loaded), std::move(wanted)));
     return viewResponse(body, request);
 }

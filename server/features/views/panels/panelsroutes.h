@@ -1,6 +1,7 @@
 #pragma once
 
 #include "features/views/panels/panelsservice.h"
+#include "platform/http/authenticator.h"
 #include "platform/http/router.h"
 
 namespace mdash {
@@ -12,7 +13,7 @@ namespace mdash {
 class PanelsRoutes
 {
 public:
-    explicit PanelsRoutes(PanelsService &panels) : m_panels(panels) {}
+    PanelsRoutes(PanelsService &panels, Authorizer &authorizer) : m_panels(panels), m_authorizer(authorizer) {}
     void declare(Router &router);
 
 private:
@@ -23,6 +24,7 @@ private:
     QFuture<Result<Response>> options(const Request &request, const Principal &caller);
 
     PanelsService &m_panels;
+    Authorizer &m_authorizer;
 };
 
 } // namespace mdash

@@ -217,6 +217,8 @@ Result<PanelsService::Prepared> PanelsService::prepare(const Principal &caller, 
     auto missing = addStandInsOf(loaded, *sources);
     if (request.shownVersion == loaded.stored.version) // another version may have other defaults
         request.variables.merge(request.shownVariables);
+    if (request.data && trusted)
+        request.data->isRestricted = false;
     ViewSubject subject{caller,
                         std::move(loaded.stored),
                         std::move(loaded.dashboard),

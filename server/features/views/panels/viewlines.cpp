@@ -174,7 +174,8 @@ std::string variableLine(const VariableModel &variable, const ResolvedVariable &
     line.hide = variable.hide;
     line.state = stateName(resolved.state);
     line.multi = variable.multi;
-    line.allowCustomValue = variable.allowCustomValue && (variable.kind == VariableKind::Query || variable.kind == VariableKind::Custom || variable.kind == VariableKind::GroupBy);
+    line.allowCustomValue = variable.allowCustomValue && (variable.kind == VariableKind::Query || variable.kind == VariableKind::Custom ||
+                                                          variable.kind == VariableKind::GroupBy);
     line.includeAll = variable.includeAll;
     line.current = {resolved.choice.texts, resolved.choice.values};
     for (std::size_t i = 0; i < std::min(resolved.options.size(), mostOptions); ++i)
@@ -198,7 +199,8 @@ std::pair<std::string_view, std::string_view> splitAtRange(std::string_view json
     return {json.substr(0, at), at == std::string_view::npos ? std::string_view() : json.substr(at + members.size())};
 }
 
-EncodedPanel encodePanel(const WantedPanel &wanted, const PanelView &view, const TimeRange &range, Millis resolution)
+EncodedPanel encodePanel(const WantedPanel &wanted, const PanelView &view, const TimeRange &range, Millis resolution,
+                         std::string_view rowLines)
 {
     std::string body;
     JsonWriter writer(body);
@@ -208,6 +210,8 @@ EncodedPanel encodePanel(const WantedPanel &wanted, const PanelView &view, const
     std::string etag = etagOf(before);
     if (!after.empty())
         etag = etagOf(etag + rangeMembersOf({rounded(range.from), rounded(range.to)}) + etagOf(after));
+    if (!rowLines.empty())
+        etag = etagOf(etag + etagOf(rowLines));
     return {etag, std::make_shared<const SharedText>(panelLineWith(wanted, etag, "view", body))};
 }
 
@@ -221,9 +225,25 @@ std::string annotationsLine(const std::vector<AnnotationItem> &items, const std:
     view::AnnotationsLine line;
     line.notices = notices;
     for (const AnnotationItem &item : items)
-        line.items.push_back(
-            {item.time, item.timeEnd, item.title, item.text, item.colour, item.tags, {item.panels.begin(), item.panels.end()}, annotationNodesOf(item)});
+        line.items.push_back({item.time,
+                              item.timeEnd,
+                              item.title,
+                              item.text,
+                              item.colour,
+                              item.tags,
+                              {item.panels.begin(), item.panels.end()},
+                              annotationNodesOf(item)});
     return lineOf(line);
+}
+
+std::string rowsLine(std::vector<std::vector<view::Cell>> rows)
+{
+    return lineOf(view::RowsLine{"rows", std::move(rows)});
+}
+
+std::string responseLine(std::string json)
+{
+    return lineOf(view::ResponseLine{"response", std::move(json)});
 }
 
 std::string movedLine()

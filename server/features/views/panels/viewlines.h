@@ -44,7 +44,9 @@ struct EncodedPanel
 };
 
 /// In the etag, the ends of @p range count in multiples of @p resolution, so that a time axis that moves by less is no change.
-[[nodiscard]] EncodedPanel encodePanel(const WantedPanel &wanted, const PanelView &view, const TimeRange &range, Millis resolution);
+/// The etag also covers @p rowLines, which are sent before the panel.
+[[nodiscard]] EncodedPanel encodePanel(const WantedPanel &wanted, const PanelView &view, const TimeRange &range, Millis resolution,
+                                       std::string_view rowLines = {});
 
 /// `"range":{"from":…,"to":…`, as written in the dashboard line and in views. No JSON string can contain it.
 [[nodiscard]] std::string rangeMembersOf(const TimeRange &range);
@@ -59,6 +61,8 @@ struct EncodedPanel
 /// In place of the view whose etag the client has named.
 [[nodiscard]] std::string samePanelLine(const WantedPanel &wanted);
 [[nodiscard]] std::string annotationsLine(const std::vector<AnnotationItem> &items, const std::vector<Notice> &notices);
+[[nodiscard]] std::string rowsLine(std::vector<std::vector<view::Cell>> rows);
+[[nodiscard]] std::string responseLine(std::string json);
 [[nodiscard]] std::string movedLine();
 [[nodiscard]] std::string errorLine(const Error &error);
 [[nodiscard]] std::string endLine(Millis took);

@@ -37,6 +37,7 @@ Result<WantedPanel> readPanel(const JsonValue &json)
         panel.repeatIndex = static_cast<int>(std::clamp<qint64>(json["repeatIndex"].integer(), 0, maxRepeatIndex));
     panel.width = static_cast<int>(std::clamp(json["width"].number(panel.width), 20.0, 8'000.0));
     panel.height = static_cast<int>(std::clamp(json["height"].number(panel.height), 20.0, 8'000.0));
+    panel.allRows = json["allRows"].boolean();
     panel.etag = json["etag"].string();
     if (const JsonValue frame = json["frame"]; !frame.isNull()) {
         if (frame.integer(-1) < 0 || frame.integer() > std::numeric_limits<int>::max())
@@ -121,6 +122,18 @@ Result<void> readAnnotationSwitches(const JsonValue &json, ViewRequest &request)
     return {};
 }
 
+Result<void> readDataChoice(const JsonValue &json, ViewRequest &request)
+{
+    using enum DataChoice::Stage;
+    if (json.isNull())
+        return {};
+    const std::string_view stage = json["stage"].string();
+    if (stage != "query" && stage != "transformed" && stage != "response")
+        return wrong(u"data"_s, json, userText("expected.dataStage", u"an object whose stage is query, transformed or response"_s));
+    request.data = DataChoice{stage == "query" ? Query : stage == "response" ? Response : Transformed, json["formatted"].boolean()};
+    return {};
+}
+
 void readTabs(const JsonValue &json, ViewRequest &request)
 {
     for (const auto &[parameter, slug] : json["tabs"].members())
@@ -170,7 +183,8 @@ Result<ViewRequest> readViewRequest(const JsonValue &json)
     TRY(readShownState(json["shown"], request));
     TRY(readOpenRows(json, request));
     TRY(readAnnotationSwitches(json["annotations"], request));
-    request.inspect = json["inspect"].boolean();
+    TRY(readDataChoice(json["data"], request));
+    request.inspect = json["inspect"].boolean() || request.data;
     request.panelsOnly = json["panelsOnly"].boolean();
     request.reuse = json["reuse"].boolean();
     if (const JsonValue now = json["now"]; request.reuse && now.exists()) {

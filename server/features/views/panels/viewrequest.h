@@ -3,6 +3,7 @@
 #include "base/clock.h"
 #include "base/json.h"
 #include "base/timerange.h"
+#include "panels/views/datachoice.h"
 
 #include <QTimeZone>
 
@@ -24,6 +25,7 @@ struct WantedPanel
     int height = 320;
     std::string etag; // of the view that the page has; or empty
     std::optional<int> frame{}; // that the viewer chose in a table
+    bool allRows = false;
 };
 
 /// What a page asks for: view::ViewRequest of shared/api/viewstream.h. A member that affects the result must be part
@@ -49,6 +51,7 @@ struct ViewRequest
     bool hasUntrustedVariables = false; // treated as a Viewer's input, whoever the caller is; not part of the HTTP API
     std::optional<std::string> cloneValues; // chooses the clone of `panels` by its values, each followed by "$"; not part of the HTTP API
     bool inspect = false;
+    std::optional<DataChoice> data{}; // implies `inspect`
     bool panelsOnly = false;
     bool reuse = false;
     std::optional<TimePoint> now; // only with reuse

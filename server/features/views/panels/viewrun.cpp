@@ -1,6 +1,7 @@
 #include "features/views/panels/viewrun.h"
 
 #include "base/utf8.h"
+#include "features/views/panels/rowlines.h"
 #include "model/failurereason.h"
 #include "panels/fields/viewmacros.h"
 #include "panels/sectionlayout.h"
@@ -77,7 +78,7 @@ void ViewRun::begin()
         };
     };
     m_stream->onCancelled(later(&ViewRun::cancel));
-    m_stream->onDrained(later(&ViewRun::startJobs));
+    m_stream->onDrained(later(&ViewRun::onDrained));
     if (m_subject.request.now)
         m_variables->reuseAnswers();
     m_variables->showFailureReasons(m_subject.showsFailureReasons());
@@ -510,15 +511,25 @@ void ViewRun::draw(std::size_t index)
             answer.error = withFailureReason(*answer.error, m_subject.showsFailureReasons());
     }
     const bool inspects = m_subject.request.inspect;
-    const PanelRequest request{
+    PanelRequest request{
         job.instance,    job.wanted.width, job.wanted.height, inspects, (inspects || m_subject.request.stages) && m_subject.mayQuery,
         job.wanted.frame};
+    RowLines rows(drawing);
+    request.data = m_subject.request.data;
+    const bool wantsResponse = request.data && request.data->stage == DataChoice::Stage::Response;
+    if (job.wanted.allRows || (request.data && !wantsResponse))
+        request.allRows = &rows;
+    if (wantsResponse && m_subject.mayQuery)
+        writeLarge(responseLineOf(job.answers, drawing), drawing);
     if (m_subject.request.stages && m_subject.mayQuery)
         m_stream->write(stagesLine(request, job.plan, job.answers, *job.scope, m_builtInValues, m_begun));
     const PanelView view = viewOf(request, job.plan, std::move(job.answers), *job.scope, m_builtInValues, m_begun);
     const Millis pixel = std::min<Millis>(job.plan.time.range.length() / job.wanted.width, job.plan.interval);
     const Millis resolution = m_subject.isMoving() && pixel > Millis(0) ? pixel : Millis(1);
-    const EncodedPanel panel = encodePanel(job.wanted, view, job.plan.time.range, resolution);
+    std::string rowLines = rows.release();
+    const EncodedPanel panel = encodePanel(job.wanted, view, job.plan.time.range, resolution, rowLines);
+    if (!rowLines.empty() && panel.etag != job.wanted.etag && view.state != view::PanelState::Error)
+        writeLarge(std::move(rowLines), drawing);
     if (const auto until = sharedUntil(job.tickets); until && !hasFailed && view.state != view::PanelState::Error)
         m_cache.putPanel(job.wanted, panel, job.plan, *until);
     write(job, panel);
@@ -567,11 +578,24 @@ void ViewRun::write(Job &job, const EncodedPanel &panel)
     job.budget = {};
 }
 
+/// Keeps @p memory charged until the connection has sent @p lines.
+void ViewRun::writeLarge(std::string lines, const MemoryCharge &memory)
+{
+    m_stream->write(std::move(lines));
+    m_unsent.push_back(memory);
+}
+
+void ViewRun::onDrained()
+{
+    m_unsent.clear();
+    startJobs();
+}
+
 void ViewRun::finishIfDone()
 {
     const bool allDrawn = std::all_of(m_jobs.begin(), m_jobs.end(), [](const Job &job) { return job.state == Job::State::Drawn; });
     const bool allMarked = m_missingAnnotations && *m_missingAnnotations == 0;
-    if (m_isOver || !allDrawn || !allMarked || !variables().isDone())
+    if (m_isOver || !allDrawn || !allMarked || !m_unsent.empty() || !variables().isDone())
         return;
     shareHead();
     m_stream->write(endLine(m_parts.clock.now() - m_begun));

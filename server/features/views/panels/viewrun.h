@@ -71,6 +71,8 @@ private:
     void write(Job &job, const EncodedPanel &panel);
     /// Until when others may reuse what is computed from the variables and the results of @p tickets. Empty if they may not.
     [[nodiscard]] std::optional<TimePoint> sharedUntil(const std::vector<QueryFlights::Ticket> &tickets) const;
+    void writeLarge(std::string lines, const MemoryCharge &memory);
+    void onDrained();
     void shareHead();
     void finishIfDone();
     void cancel();
@@ -100,6 +102,7 @@ private:
     std::vector<AnnotationItem> m_annotations;
     std::ptrdiff_t m_storedAnnotationCount = 0; // they come first
     std::vector<Notice> m_annotationNotices;
+    std::vector<MemoryCharge> m_unsent;
     std::size_t m_asking = 0; // queries of panels under way
     std::size_t m_bytes = 0;  // of answers that wait to be drawn
     const TimePoint m_begun;

@@ -161,6 +161,7 @@ Reply SnapshotsRoutes::takeSnapshot(const Request &request, const Principal &cal
     shown->openRowClones.clear();
     shown->everyTab = true;
     shown->window.reset();
+    shown->data.reset();
     shown->panelsOnly = false;
     const auto recorder = std::make_shared<SnapshotRecorder>(loaded.dashboard->model, shown->panels.has_value());
     const auto lines = m_panels.view(caller, loaded, *shown, {.onAnswers = std::bind_front(&SnapshotRecorder::record, recorder)});

@@ -1,0 +1,111 @@
+#include "panels/views/combinedframe.h"
+
+#include <algorithm>
+#include <iterator>
+#include <numeric>
+#include <tuple>
+
+namespace mdash {
+namespace {
+
+constexpr std::size_t mostCombinedCells = 4'000'000;
+
+using CombinedParts = std::vector<const PanelFrame *>;
+
+bool isJoinableSeries(const PanelFrame *frame)
+{
+    const PanelField *time = frame->first(FieldType::Time);
+    return time && !time->field.values.hasNulls() && !frame->first(FieldType::String);
+}
+
+PanelField withoutValues(PanelField field)
+{
+    field.field.values = Column(field.field.type());
+    return field;
+}
+
+void padWithNulls(Column &column, std::size_t size)
+{
+    while (column.size() < size)
+        column.appendNull();
+}
+
+/// @p times are sorted, and have each time of @p frame at least as often as it does.
+void appendJoinedFields(const PanelFrame &frame, const std::vector<std::int64_t> &times, PanelFrame &joined)
+{
+    const PanelField *time = frame.first(FieldType::Time);
+    const std::vector<std::int64_t> &own = time->field.values.times();
+    std::vector<std::size_t> order(own.size());
+    std::iota(order.begin(), order.end(), std::size_t(0));
+    std::ranges::stable_sort(order, {}, [&own](std::size_t row) { return own[row]; });
+    for (const PanelField &field : frame.fields) {
+        if (&field == time)
+            continue;
+        Column &values = joined.fields.emplace_back(withoutValues(field)).field.values;
+        for (const std::size_t row : order) {
+            while (times[values.size()] < own[row])
+                values.appendNull();
+            values.appendFrom(field.field.values, row);
+        }
+        padWithNulls(values, times.size());
+    }
+}
+
+std::optional<PanelFrame> partsJoinedByTime(const CombinedParts &parts)
+{
+    std::vector<std::int64_t> times;
+    std::size_t width = 1;
+    for (const PanelFrame *frame : parts) {
+        std::vector<std::int64_t> own = frame->first(FieldType::Time)->field.values.times(), both;
+        std::ranges::sort(own);
+        std::ranges::set_union(times, own, std::back_inserter(both));
+        times = std::move(both);
+        width += frame->fields.size() - 1;
+        if (times.size() * width > mostCombinedCells)
+            return std::nullopt;
+    }
+    PanelFrame joined;
+    joined.fields.emplace_back(*parts.front()->first(FieldType::Time)).field.values = Column::times(times);
+    for (const PanelFrame *frame : parts)
+        appendJoinedFields(*frame, times, joined);
+    return joined;
+}
+
+std::optional<PanelFrame> partsBelowEachOther(const CombinedParts &parts)
+{
+    PanelFrame all;
+    std::map<std::tuple<std::string, FieldType, int>, std::size_t> places;
+    std::size_t rows = 0;
+    for (const PanelFrame *frame : parts) {
+        std::map<std::string, int> namesakes;
+        for (const PanelField &field : frame->fields) {
+            const auto [place, isNew] = places.try_emplace({field.name, field.field.type(), namesakes[field.name]++}, all.fields.size());
+            if (isNew)
+                all.fields.push_back(withoutValues(field));
+            if ((rows + frame->rows()) * all.fields.size() > mostCombinedCells)
+                return std::nullopt;
+            Column &values = all.fields[place->second].field.values;
+            padWithNulls(values, rows);
+            for (std::size_t row = 0; row < frame->rows(); ++row)
+                values.appendFrom(field.field.values, row);
+        }
+        rows += frame->rows();
+    }
+    for (PanelField &field : all.fields)
+        padWithNulls(field.field.values, rows);
+    return all;
+}
+
+} // namespace
+
+std::optional<PanelFrame> combinedFrame(const PanelFrames &frames)
+{
+    CombinedParts parts;
+    for (const PanelFrame &frame : frames) {
+        if (frame.rows() > 0 && frame.meta.resultType != "exemplar")
+            parts.push_back(&frame);
+    }
+    return !parts.empty() && std::ranges::all_of(parts, isJoinableSeries) ? partsJoinedByTime(parts) : partsBelowEachOther(parts);
+}
+
+} // namespace mdash

@@ -1,0 +1,11 @@
+#pragma once
+
+#include "panels/fields/fieldoptions.h"
+
+namespace mdash {
+
+/// One frame with every value of @p frames, except exemplars. Time series are joined by time, and a time that a series repeats gets
+/// further rows. Other frames stand below each other and share the columns of equal name and type. Empty above 4 million cells.
+[[nodiscard]] std::optional<PanelFrame> combinedFrame(const PanelFrames &frames);
+
+} // namespace mdash
