@@ -50,6 +50,7 @@ struct ViewRequest
     std::string from, to;
     std::string timezone; // empty uses the dashboard's time zone
     std::optional<std::int64_t> loadedFrom, loadedTo; // the range when the page was loaded, for variables that refresh only on load
+    std::string compareWith; // replaces `timeCompare` of each time series panel: a duration such as 1d, or __previousPeriod
     std::string browserZone; // the browser's time zone, used if the dashboard's is `browser` or unset
     std::string weekStart; // used if the dashboard sets none: sunday or saturday; anything else means Monday
     std::map<std::string, std::vector<std::string>>
@@ -282,6 +283,7 @@ template<>
 inline constexpr auto members<view::ViewRequest> = MemberList{member("from", &view::ViewRequest::from),
                                                               member("to", &view::ViewRequest::to),
                                                               sparse("timezone", &view::ViewRequest::timezone),
+                                                              sparse("compareWith", &view::ViewRequest::compareWith),
                                                               sparse("browserZone", &view::ViewRequest::browserZone),
                                                               member("loadedFrom", &view::ViewRequest::loadedFrom),
                                                               member("loadedTo", &view::ViewRequest::loadedTo),

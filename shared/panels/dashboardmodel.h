@@ -117,6 +117,7 @@ struct PanelModel
     std::optional<qint64> maxDataPoints;
     std::string timeFrom;  // "6h": the panel's own length of time
     std::string timeShift; // "1d": moved into the past
+    std::string timeCompare; // "1d": also shows the data of that much earlier
     bool hideTimeOverride = false;
 
     bool collapsed = false;         // rows
@@ -139,6 +140,7 @@ struct VariableOption
 {
     std::string text;
     std::string value;
+    std::string properties{}; // see variables/properties.h
     friend bool operator==(const VariableOption &, const VariableOption &) = default;
 };
 

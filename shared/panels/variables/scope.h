@@ -25,6 +25,7 @@ struct ScopeValue
     bool linked = true;    // links that take all variables along take this one
     std::string inUrl{};   // what links have in place of the value, such as the word for an automatic interval; empty = the value
     bool isList = false; // a list even if it holds one value, which some formats write in another way than a string
+    std::vector<std::string> properties{}; // one per value, or none; see properties.h
 
     static ScopeValue single(std::string value) { return {.values = {value}, .texts = {std::move(value)}}; }
     friend bool operator==(const ScopeValue &, const ScopeValue &) = default;
@@ -46,7 +47,7 @@ public:
     void setZone(QTimeZone zone) { m_zone = std::move(zone); }
 
     /// The value of `${name}` or `${name.path}` here or further out; nullptr if nobody knows it. A value with a path is
-    /// set under "name.path".
+    /// set under "name.path", or is a property of a variable.
     [[nodiscard]] std::shared_ptr<const ScopeValue> find(std::string_view name, std::string_view path = {}) const;
     /// For `:date` formats; UTC unless a scope says otherwise.
     [[nodiscard]] QTimeZone zone() const;

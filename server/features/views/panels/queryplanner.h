@@ -33,6 +33,7 @@ struct PlanInput
     int width = 640; // pixels
     bool reuses = false; // answers about a range that stands still may be older
     bool isBrowserZone = false; // the calendar's zone is the browser's, not one that somebody named
+    std::string compareWith{}; // the viewer's choice, which replaces the panel's `timeCompare`
 };
 
 /// One question to one data source.
@@ -70,6 +71,7 @@ struct BorrowedResult
     PanelPlan plan;
     std::vector<std::string> askedAs; // for each query of `plan` its refId here
     std::vector<JsonValue> transformations;
+    Millis earlierBy{0}; // if not 0, `plan` is this panel's own, for a time comparison
 };
 
 /// A range that follows the clock ends on a multiple of this, in a query with @p interval.

@@ -61,6 +61,7 @@ struct ViewRequest
     std::map<std::string, std::vector<std::string>> shownVariables;
     std::vector<std::string> changedVariables;
     bool hasTimeChanged = false;
+    std::string compareWith{};
 };
 
 /// Fails with InvalidInput that names the member, what it is and what was expected; at most 500 panels.
