@@ -160,6 +160,8 @@ inline constexpr auto members<view::Series> =
                member("interpolation", &view::Series::interpolation, "linear|smooth|stepBefore|stepAfter"),
                member("points", &view::Series::points, "auto|always|never"),
                member("pointSize", &view::Series::pointSize),
+               sparse("barAlignment", &view::Series::barAlignment),
+               member("barWidth", &view::Series::barWidth),
                sparse("spanNulls", &view::Series::spanNulls),
                member("stack", &view::Series::stack),
                sparse("negate", &view::Series::negate),
@@ -180,7 +182,8 @@ inline constexpr auto members<view::TimeRegion> =
     MemberList{member("from", &view::TimeRegion::from), member("to", &view::TimeRegion::to), member("colour", &view::TimeRegion::colour)};
 template<>
 inline constexpr auto members<view::Tooltip> =
-    MemberList{member("mode", &view::Tooltip::mode, "single|multi|none"), member("sort", &view::Tooltip::sort, "none|asc|desc")};
+    MemberList{member("mode", &view::Tooltip::mode, "single|multi|none"), member("sort", &view::Tooltip::sort, "none|asc|desc"),
+               sparse("hideZeros", &view::Tooltip::hideZeros), member("maxHeight", &view::Tooltip::maxHeight)};
 template<>
 inline constexpr auto members<view::Candles> = MemberList{member("open", &view::Candles::open),
                                                           member("high", &view::Candles::high),
@@ -197,6 +200,7 @@ inline constexpr auto members<view::TimeSeriesBody> = MemberList{member("x", &vi
                                                                  member("range", &view::TimeSeriesBody::range),
                                                                  member("series", &view::TimeSeriesBody::series),
                                                                  member("axes", &view::TimeSeriesBody::axes),
+                                                                 sparse("hideTimeAxis", &view::TimeSeriesBody::hideTimeAxis),
                                                                  sparse("thresholds", &view::TimeSeriesBody::thresholds),
                                                                  member("legend", &view::TimeSeriesBody::legend),
                                                                  member("tooltip", &view::TimeSeriesBody::tooltip),
@@ -228,6 +232,9 @@ inline constexpr auto members<view::StatsBody> =
                sparse("showThresholdMarkers", &view::StatsBody::showThresholdMarkers),
                sparse("showUnfilled", &view::StatsBody::showUnfilled),
                member("titleSize", &view::StatsBody::titleSize),
+               member("minBarWidth", &view::StatsBody::minBarWidth),
+               member("minBarHeight", &view::StatsBody::minBarHeight),
+               member("maxBarHeight", &view::StatsBody::maxBarHeight),
                member("valueSize", &view::StatsBody::valueSize)};
 template<>
 inline constexpr auto members<view::TableColumn> =
@@ -269,10 +276,12 @@ inline constexpr auto members<view::Slice> =
     MemberList{member("name", &view::Slice::name),   member("number", &view::Slice::number), member("text", &view::Slice::text),
                member("ratio", &view::Slice::ratio), member("colour", &view::Slice::colour), sparse("legend", &view::Slice::legend)};
 template<>
-inline constexpr auto members<view::SlicesBody> =
-    MemberList{member("items", &view::SlicesBody::items), sparse("hiddenItems", &view::SlicesBody::hiddenItems),
-               member("kind", &view::SlicesBody::kind, "pie|donut"), member("labels", &view::SlicesBody::labels, "name|value|percent"),
-               member("legend", &view::SlicesBody::legend)};
+inline constexpr auto members<view::SlicesBody> = MemberList{member("items", &view::SlicesBody::items),
+                                                             sparse("hiddenItems", &view::SlicesBody::hiddenItems),
+                                                             member("kind", &view::SlicesBody::kind, "pie|donut"),
+                                                             member("labels", &view::SlicesBody::labels, "name|value|percent"),
+                                                             member("legend", &view::SlicesBody::legend),
+                                                             member("tooltip", &view::SlicesBody::tooltip)};
 template<>
 inline constexpr auto members<view::Bucket> =
     MemberList{member("text", &view::Bucket::text), member("from", &view::Bucket::from), member("to", &view::Bucket::to)};
@@ -286,6 +295,9 @@ inline constexpr auto members<view::HeatmapBody> = MemberList{member("x", &view:
                                                               member("y", &view::HeatmapBody::y),
                                                               drawn(member("cells", &view::HeatmapBody::cells)),
                                                               member("colours", &view::HeatmapBody::colours),
+                                                              member("steps", &view::HeatmapBody::steps),
+                                                              member("cellGap", &view::HeatmapBody::cellGap),
+                                                              sparse("hideLegend", &view::HeatmapBody::hideLegend),
                                                               member("scale", &view::HeatmapBody::scale),
                                                               member("unit", &view::HeatmapBody::unit)};
 template<>
@@ -303,6 +315,8 @@ inline constexpr auto members<view::BarsBody> = MemberList{member("categories", 
                                                            member("legend", &view::BarsBody::legend),
                                                            member("groupWidth", &view::BarsBody::groupWidth),
                                                            member("barWidth", &view::BarsBody::barWidth),
+                                                           member("barRadius", &view::BarsBody::barRadius),
+                                                           member("tooltip", &view::BarsBody::tooltip),
                                                            member("showValue", &view::BarsBody::showValue, "auto|always|never"),
                                                            sparse("edges", &view::BarsBody::edges)};
 template<>

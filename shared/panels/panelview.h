@@ -139,6 +139,8 @@ struct Series
     std::vector<std::string> legend; // one text a legend column
     Numbers legendNumbers;
     Links links;
+    int barAlignment = 0; // the bar is before (-1), around (0) or after (1) its time
+    std::optional<double> barWidth{}; // 0…1 of the distance between two times
     friend bool operator==(const Series &, const Series &) = default;
 };
 
@@ -165,6 +167,8 @@ struct Tooltip
 {
     std::string mode = "single"; // single, multi, none
     std::string sort = "none";   // none, asc, desc
+    bool hideZeros = false;
+    std::optional<double> maxHeight{}; // pixels
     friend bool operator==(const Tooltip &, const Tooltip &) = default;
 };
 
@@ -194,6 +198,7 @@ struct TimeSeriesBody
     Tooltip tooltip;
     std::vector<TimeRegion> timeRegions;
     std::optional<Candles> candles{};
+    bool hideTimeAxis = false;
     friend bool operator==(const TimeSeriesBody &, const TimeSeriesBody &) = default;
 };
 
@@ -243,6 +248,7 @@ struct StatsBody
     bool showThresholdMarkers = false;
     bool showUnfilled = false;
     std::optional<double> titleSize, valueSize; // pixels
+    std::optional<double> minBarWidth{}, minBarHeight{}, maxBarHeight{}; // pixels
     friend bool operator==(const StatsBody &, const StatsBody &) = default;
 };
 
@@ -315,6 +321,7 @@ struct SlicesBody
     std::string kind = "pie"; // pie, donut
     std::vector<std::string> labels;
     Legend legend;
+    std::optional<Tooltip> tooltip{};
     friend bool operator==(const SlicesBody &, const SlicesBody &) = default;
 };
 
@@ -343,6 +350,9 @@ struct HeatmapBody
     std::vector<Colour> colours;
     ColourScale scale;
     Unit unit;
+    std::optional<int> steps{}; // number of shades to interpolate from `colours`
+    std::optional<double> cellGap{}; // pixels
+    bool hideLegend = false;
     friend bool operator==(const HeatmapBody &, const HeatmapBody &) = default;
 };
 
@@ -368,6 +378,8 @@ struct BarsBody
     std::optional<double> groupWidth, barWidth; // 0…1
     Numbers edges;                              // histogram
     std::string showValue = "never";            // auto, always, never
+    std::optional<double> barRadius{}; // 0…0.5 of the width of a bar
+    std::optional<Tooltip> tooltip{};
     friend bool operator==(const BarsBody &, const BarsBody &) = default;
 };
 
