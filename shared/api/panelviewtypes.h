@@ -103,8 +103,15 @@ inline constexpr auto members<Unit> =
                sparse("suffix", &Unit::suffix), member("decimals", &Unit::decimals), sparse("scale", &Unit::scale)};
 template<>
 inline constexpr auto members<view::Link> =
-    MemberList{member("text", &view::Link::text), member("url", &view::Link::url),         sparse("newTab", &view::Link::newTab),
-               sparse("icon", &view::Link::icon), sparse("tooltip", &view::Link::tooltip), sparse("menu", &view::Link::menu)};
+    MemberList{member("text", &view::Link::text),   member("url", &view::Link::url),         sparse("newTab", &view::Link::newTab),
+               sparse("icon", &view::Link::icon),   sparse("tooltip", &view::Link::tooltip), sparse("menu", &view::Link::menu),
+               sparse("field", &view::Link::field), sparse("problem", &view::Link::problem)};
+template<>
+inline constexpr auto members<view::Exemplar> =
+    MemberList{member("time", &view::Exemplar::time),    member("value", &view::Exemplar::value),
+               member("text", &view::Exemplar::text),    member("labels", &view::Exemplar::labels),
+               sparse("links", &view::Exemplar::links),  sparse("series", &view::Exemplar::series),
+               sparse("colour", &view::Exemplar::colour)};
 template<>
 inline constexpr auto members<view::Legend::LegendColumn> =
     MemberList{member("id", &view::Legend::LegendColumn::id), member("title", &view::Legend::LegendColumn::title)};
@@ -205,7 +212,8 @@ inline constexpr auto members<view::TimeSeriesBody> = MemberList{member("x", &vi
                                                                  member("legend", &view::TimeSeriesBody::legend),
                                                                  member("tooltip", &view::TimeSeriesBody::tooltip),
                                                                  sparse("timeRegions", &view::TimeSeriesBody::timeRegions),
-                                                                 member("candles", &view::TimeSeriesBody::candles)};
+                                                                 member("candles", &view::TimeSeriesBody::candles),
+                                                                 sparse("exemplars", &view::TimeSeriesBody::exemplars)};
 template<>
 inline constexpr auto members<view::Spark> = MemberList{member("x", &view::Spark::x), drawn(member("values", &view::Spark::values))};
 template<>
@@ -274,7 +282,8 @@ inline constexpr auto members<view::TableBody> = MemberList{member("columns", &v
 template<>
 inline constexpr auto members<view::Slice> =
     MemberList{member("name", &view::Slice::name),   member("number", &view::Slice::number), member("text", &view::Slice::text),
-               member("ratio", &view::Slice::ratio), member("colour", &view::Slice::colour), sparse("legend", &view::Slice::legend)};
+               member("ratio", &view::Slice::ratio), member("colour", &view::Slice::colour), sparse("legend", &view::Slice::legend),
+               sparse("links", &view::Slice::links)};
 template<>
 inline constexpr auto members<view::SlicesBody> = MemberList{member("items", &view::SlicesBody::items),
                                                              sparse("hiddenItems", &view::SlicesBody::hiddenItems),
@@ -299,12 +308,12 @@ inline constexpr auto members<view::HeatmapBody> = MemberList{member("x", &view:
                                                               member("cellGap", &view::HeatmapBody::cellGap),
                                                               sparse("hideLegend", &view::HeatmapBody::hideLegend),
                                                               member("scale", &view::HeatmapBody::scale),
-                                                              member("unit", &view::HeatmapBody::unit)};
+                                                              member("unit", &view::HeatmapBody::unit),
+                                                              sparse("exemplars", &view::HeatmapBody::exemplars)};
 template<>
-inline constexpr auto members<view::BarSeries> =
-    MemberList{member("name", &view::BarSeries::name), member("colour", &view::BarSeries::colour),
-               drawn(member("values", &view::BarSeries::values)), member("texts", &view::BarSeries::texts),
-               sparse("legend", &view::BarSeries::legend)};
+inline constexpr auto members<view::BarSeries> = MemberList{
+    member("name", &view::BarSeries::name),   member("colour", &view::BarSeries::colour), drawn(member("values", &view::BarSeries::values)),
+    member("texts", &view::BarSeries::texts), sparse("legend", &view::BarSeries::legend), sparse("links", &view::BarSeries::links)};
 template<>
 inline constexpr auto members<view::BarsBody> = MemberList{member("categories", &view::BarsBody::categories),
                                                            member("series", &view::BarsBody::series),
@@ -320,8 +329,9 @@ inline constexpr auto members<view::BarsBody> = MemberList{member("categories", 
                                                            member("showValue", &view::BarsBody::showValue, "auto|always|never"),
                                                            sparse("edges", &view::BarsBody::edges)};
 template<>
-inline constexpr auto members<view::Span> = MemberList{member("from", &view::Span::from), member("to", &view::Span::to),
-                                                       member("text", &view::Span::text), member("colour", &view::Span::colour)};
+inline constexpr auto members<view::Span> =
+    MemberList{member("from", &view::Span::from), member("to", &view::Span::to), member("text", &view::Span::text),
+               member("colour", &view::Span::colour), sparse("links", &view::Span::links)};
 template<>
 inline constexpr auto members<view::SpanRow> = MemberList{member("name", &view::SpanRow::name), member("spans", &view::SpanRow::spans)};
 template<>
@@ -335,8 +345,8 @@ inline constexpr auto members<view::SpansForm> =
                member("showValue", &view::SpansForm::showValue, "auto|always|never"), member("rowHeight", &view::SpansForm::rowHeight)};
 template<>
 inline constexpr auto members<view::LogLine> =
-    MemberList{member("time", &view::LogLine::time), member("level", &view::LogLine::level), member("text", &view::LogLine::text),
-               member("labels", &view::LogLine::labels), sparse("detail", &view::LogLine::detail)};
+    MemberList{member("time", &view::LogLine::time),     member("level", &view::LogLine::level),   member("text", &view::LogLine::text),
+               member("labels", &view::LogLine::labels), sparse("detail", &view::LogLine::detail), sparse("links", &view::LogLine::links)};
 template<>
 inline constexpr auto members<view::LogsBody> =
     MemberList{member("lines", &view::LogsBody::lines), member("showTime", &view::LogsBody::showTime),

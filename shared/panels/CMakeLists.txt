@@ -1,6 +1,7 @@
 mdash_add_library(mdash_panels HOT
     SOURCES
         capabilities.cpp layout.cpp placedpanels.cpp sectionlayout.cpp showrule.cpp
+        links/linkrule.cpp links/linkvariables.cpp links/sourcelinks.cpp views/viewexemplars.cpp
         schemav2/classicchanges.cpp schemav2/dialects.cpp schemav2/fromclassic.cpp schemav2/toclassic.cpp schemav2/v2controls.cpp
         schemav2/v2elements.cpp schemav2/v2objects.cpp upgrade/dashboardforms.cpp variables/grouping.cpp
         variables/builtins.cpp variables/interpolate.cpp variables/interpolateformats.cpp variables/reference.cpp

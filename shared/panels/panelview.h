@@ -29,9 +29,24 @@ struct Link
     std::string icon;
     std::string tooltip;
     std::string menu; // stands with others behind a button of this name
+    std::string field{}; // of the log line or exemplar that has the link
+    UserText problem{}; // why it cannot be followed; `url` is then empty
     friend bool operator==(const Link &, const Link &) = default;
 };
 using Links = std::vector<Link>;
+
+/// One observation behind a series, usually with the ID of its trace.
+struct Exemplar
+{
+    std::int64_t time = 0;
+    double value = 0;
+    std::string text{};
+    Labels labels;
+    Links links{};
+    std::vector<std::string> series{}; // names of those in a graph that it belongs to
+    Colour colour{}; // in a heatmap
+    friend bool operator==(const Exemplar &, const Exemplar &) = default;
+};
 
 using Unit = mdash::Unit;
 
@@ -199,6 +214,7 @@ struct TimeSeriesBody
     std::vector<TimeRegion> timeRegions;
     std::optional<Candles> candles{};
     bool hideTimeAxis = false;
+    std::vector<Exemplar> exemplars{};
     friend bool operator==(const TimeSeriesBody &, const TimeSeriesBody &) = default;
 };
 
@@ -311,6 +327,7 @@ struct Slice
     double ratio = 0;
     Colour colour;
     std::vector<std::string> legend;
+    Links links{};
     friend bool operator==(const Slice &, const Slice &) = default;
 };
 
@@ -353,6 +370,7 @@ struct HeatmapBody
     std::optional<int> steps{}; // number of shades to interpolate from `colours`
     std::optional<double> cellGap{}; // pixels
     bool hideLegend = false;
+    std::vector<Exemplar> exemplars{};
     friend bool operator==(const HeatmapBody &, const HeatmapBody &) = default;
 };
 
@@ -363,6 +381,7 @@ struct BarSeries
     Numbers values;
     std::vector<std::string> texts;
     std::vector<std::string> legend;
+    std::vector<Links> links{}; // by category; or empty
     friend bool operator==(const BarSeries &, const BarSeries &) = default;
 };
 
@@ -389,6 +408,7 @@ struct Span
     std::int64_t to = 0;
     std::string text;
     Colour colour;
+    Links links{};
     friend bool operator==(const Span &, const Span &) = default;
 };
 
@@ -424,6 +444,7 @@ struct LogLine
     std::string text;
     Labels labels;
     std::string detail;
+    Links links{};
     friend bool operator==(const LogLine &, const LogLine &) = default;
 };
 

@@ -41,12 +41,15 @@ struct ColourMode
     [[nodiscard]] bool byValue() const { return id == "thresholds" || id == "gradient" || id.starts_with("continuous-"); }
 };
 
+struct LinkRule;
+
 /// A link before its macros are replaced.
 struct LinkTemplate
 {
     std::string title;
     std::string url;
     bool newTab = false;
+    std::shared_ptr<const LinkRule> rule{}; // see readLinkRule()
 };
 
 /// The `custom` options of a field: the defaults' object with overrides on top. Values point into the dashboard's

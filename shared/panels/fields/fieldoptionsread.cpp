@@ -2,6 +2,7 @@
 
 #include "frames/numbertext.h"
 #include "panels/fields/viewcolours.h"
+#include "panels/links/linkrule.h"
 
 #include <algorithm>
 #include <cmath>
@@ -19,7 +20,7 @@ std::vector<LinkTemplate> readLinks(const JsonValue &json, const std::vector<Lin
     std::vector<LinkTemplate> links;
     for (const JsonValue &link : json.elements())
         links.push_back(
-            {std::string(link["title"].string()), std::string(link["url"].string()), link["targetBlank"].boolean()});
+            {std::string(link["title"].string()), std::string(link["url"].string()), link["targetBlank"].boolean(), readLinkRule(link)});
     if (json.isArray())
         links.insert(links.end(), present.begin(), present.end());
     return links;

@@ -3,6 +3,7 @@
 #include "base/clock.h"
 #include "base/timerange.h"
 #include "frames/valueformat.h"
+#include "panels/links/exploretarget.h"
 #include "panels/variables/scope.h"
 
 #include <QTimeZone>
@@ -27,6 +28,7 @@ struct ViewContext
     UserText timeInfo; // words beside the title, such as "last 6 hours"
     std::optional<int> frame{}; // that the viewer chose in a table
     RowSink *allRows = nullptr; // takes the rows of a table in place of its body
+    ExploreTargets exploreTargets{}; // empty: links to Explore are left out
 
     [[nodiscard]] FormatContext format() const { return {zone, now}; }
     /// @p text with its variables replaced by their values as shown to people.

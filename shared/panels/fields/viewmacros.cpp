@@ -3,6 +3,7 @@
 #include "frames/fieldnames.h"
 #include "frames/numbertext.h"
 #include "panels/fields/viewvalue.h"
+#include "panels/links/linkrule.h"
 #include "panels/variables/interpolate.h"
 
 #include <algorithm>
@@ -238,6 +239,11 @@ view::Links linksFor(const RowMacros &macros, const ViewContext &context)
         return links;
     const Scope scope = rowScope(macros, context);
     for (const LinkTemplate &link : macros.field.options.links) {
+        if (link.rule) {
+            if (auto resolved = resolveLinkRule(link, macros, scope, context))
+                links.push_back(*std::move(resolved));
+            continue;
+        }
         const auto url = safeUrl(interpolateUrl(link.url, scope));
         if (!url)
             continue;

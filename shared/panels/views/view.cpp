@@ -7,6 +7,7 @@
 #include "panels/variables/interpolate.h"
 #include "panels/views/panelchoices.h"
 #include "panels/views/viewbuilders.h"
+#include "panels/views/viewexemplars.h"
 #include "panels/views/viewhtml.h"
 
 #include <algorithm>
@@ -137,6 +138,7 @@ static PanelView unwatchedPanelView(const PanelModel &panel, Frames frames, cons
         return view;
     }
     addFrameNotices(frames, view.notices);
+    const Frames exemplars = takeExemplarFrames(frames);
     const auto interpolate = [&context](std::string_view text) { return context.withValues(text); };
     const auto hasRows = [](const Frame &frame) { return frame.rows() > 0; };
     const bool hadRows = std::ranges::any_of(frames, hasRows);
@@ -148,6 +150,7 @@ static PanelView unwatchedPanelView(const PanelModel &panel, Frames frames, cons
     const PanelFrames fields = resolveFieldOptions(frames, panel.fieldConfig, defaults, context, view.notices);
     if (kind) {
         kind->build({panel, fields, context}, view);
+        addExemplars(exemplars, {panel, fields, context}, view);
         noteFramesWithoutTime(fields, view);
         if (view.state == view::PanelState::Done)
             warnMissingFields({panel, fields, context}, view.notices);

@@ -1,3 +1,4 @@
+#include "panels/fields/viewmacros.h"
 #include "panels/fields/viewvalue.h"
 #include "panels/views/viewaxes.h"
 #include "panels/views/viewbuilders.h"
@@ -28,8 +29,8 @@ const PanelField *categoryField(const PanelFrame &frame, std::string_view asked)
     return text ? text : frame.first(FieldType::Time);
 }
 
-view::BarSeries barsOf(const PanelField &field, std::size_t rows, const view::Legend &legend, const ValueDisplay &display,
-                       const ViewContext &context)
+view::BarSeries barsOf(const PanelFrame &frame, const PanelField &field, std::size_t rows, const view::Legend &legend,
+                       const ValueDisplay &display, const ViewContext &context)
 {
     view::BarSeries series;
     series.name = field.name;
@@ -38,6 +39,8 @@ view::BarSeries barsOf(const PanelField &field, std::size_t rows, const view::Le
         const ShownValue shown = display.show(valueAt(field.field.values, row));
         series.values.push_back(shown.number && std::isfinite(*shown.number) ? *shown.number : std::nan(""));
         series.texts.push_back(shown.joined());
+        if (!field.options.links.empty())
+            series.links.push_back(linksFor({frame, field, row, std::nullopt}, context));
     }
     series.legend = legendValues(legend, field, field.field.values, context).texts;
     return series;
@@ -187,7 +190,7 @@ void buildBarChart(const ViewInput &input, PanelView &view)
             continue;
         if (field.options.custom["hideFrom.viz"].boolean()) {
             if (!field.options.custom["hideFrom.legend"].boolean() && body.hiddenSeries.size() < mostSeries)
-                body.hiddenSeries.push_back(barsOf(field, rows, body.legend, ValueDisplay(field, input.context), input.context));
+                body.hiddenSeries.push_back(barsOf(*frame, field, rows, body.legend, ValueDisplay(field, input.context), input.context));
             continue;
         }
         if (body.series.size() == mostSeries) {
@@ -196,7 +199,7 @@ void buildBarChart(const ViewInput &input, PanelView &view)
         }
         const ValueDisplay display(field, input.context);
         axes.axisFor(field, display);
-        body.series.push_back(barsOf(field, rows, body.legend, display, input.context));
+        body.series.push_back(barsOf(*frame, field, rows, body.legend, display, input.context));
     }
     body.axes = axes.take();
     finish(std::move(body), view);

@@ -4,6 +4,7 @@
 #include "base/regex.h"
 #include "frames/numbertext.h"
 #include "frames/reducers.h"
+#include "panels/links/linkrule.h"
 
 #include <algorithm>
 #include <array>
@@ -196,8 +197,10 @@ void buildLogs(const ViewInput &input, PanelView &view)
             continue;
         rows += frame.rows();
         drawn += frame.rows() > 0 ? 1 : 0;
-        for (std::size_t row = 0; row < frame.rows() && body.lines.size() < 2 * mostLines; ++row)
+        for (std::size_t row = 0; row < frame.rows() && body.lines.size() < 2 * mostLines; ++row) {
             body.lines.push_back(lineAt(fields, row));
+            body.lines.back().links = linksOfRow(frame, row, input.context);
+        }
     }
     if (drawn > 0)
         noteFramesLeftOut(drawn, input.frames, view.notices);

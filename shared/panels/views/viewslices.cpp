@@ -1,3 +1,4 @@
+#include "panels/fields/viewmacros.h"
 #include "panels/fields/viewreduce.h"
 #include "panels/fields/viewvalue.h"
 #include "panels/views/viewbuilders.h"
@@ -43,6 +44,7 @@ std::vector<view::Slice> slicesOf(const ViewInput &input, std::vector<view::Slic
             continue;
         view::Slice slice;
         slice.name = single.name;
+        slice.links = linksFor({*single.frame, *single.field, single.row, shown.number}, input.context);
         slice.number = *shown.number;
         slice.text = shown.joined();
         slice.colour = single.colour.empty() ? shown.colour : single.colour;

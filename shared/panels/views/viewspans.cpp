@@ -1,3 +1,4 @@
+#include "panels/fields/viewmacros.h"
 #include "panels/fields/viewvalue.h"
 #include "panels/views/viewbuilders.h"
 #include "panels/views/viewlegend.h"
@@ -79,7 +80,8 @@ const view::LegendItem &rangeOfValue(const PanelField &field, double number, con
     return ranges[step];
 }
 
-view::SpanRow rowOf(const PanelField &time, const PanelField &field, const RowRules &rules, const ViewContext &context)
+view::SpanRow rowOf(const PanelFrame &frame, const PanelField &time, const PanelField &field, const RowRules &rules,
+                    const ViewContext &context)
 {
     const ValueDisplay display(field, context);
     const std::vector<std::int64_t> &times = time.field.values.times();
@@ -105,7 +107,8 @@ view::SpanRow rowOf(const PanelField &time, const PanelField &field, const RowRu
         if (goesOn)
             row.spans.back().to = endOf(at, next, rules);
         else
-            row.spans.push_back({at, endOf(at, next, rules), text, shown.colour});
+            row.spans.push_back(
+                {at, endOf(at, next, rules), text, shown.colour, linksFor({frame, field, order[i], std::nullopt}, context)});
     }
     return row;
 }
@@ -164,7 +167,7 @@ void build(const ViewInput &input, bool merge, PanelView &view)
             const RowRules rules{merge && options["mergeValues"].boolean(true),
                                  bridges.boolean() || bridges.number() > 0, known || !merge ? intervalOf(*time) : 0,
                                  body.range.to};
-            body.rows.push_back(rowOf(*time, field, rules, input.context));
+            body.rows.push_back(rowOf(frame, *time, field, rules, input.context));
             spans += body.rows.back().spans.size();
         }
     }

@@ -106,6 +106,16 @@ std::vector<AnnotationItem> FeatureSources::storedAnnotations(const ViewSubject 
     return subject.caller.staleFor ? std::vector<AnnotationItem>() : storedAnnotationsOf(m_annotations, subject, scope);
 }
 
+std::vector<CorrelationLink> FeatureSources::correlations(const Principal &caller)
+{
+    std::vector<CorrelationLink> links;
+    if (caller.staleFor)
+        return links;
+    for (const Correlation &each : m_correlations.all(caller.orgId).value_or(std::vector<Correlation>()))
+        links.push_back({each.sourceUid.toStdString(), each.targetUid.toStdString(), each.label.toStdString(), each.config});
+    return links;
+}
+
 QString FeatureSources::organisationName(OrgId orgId)
 {
     const auto found = m_organisations.find(orgId);

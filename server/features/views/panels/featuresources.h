@@ -4,6 +4,7 @@
 #include "features/dashboards/dashboards/dashboardsservice.h"
 #include "features/dashboards/library/libraryservice.h"
 #include "features/dashboards/search/searchservice.h"
+#include "features/datasources/correlations/correlationsservice.h"
 #include "features/datasources/datasources/datasourcesservice.h"
 #include "features/datasources/queries/querybackends.h"
 #include "features/identity/organisations/organisationsservice.h"
@@ -21,9 +22,10 @@ public:
     /// @p subUrl: the path under which the node is served, without a slash at its end. @p home: JSON of the dashboard `~home`.
     FeatureSources(Database &database, DashboardsService &dashboards, SearchService &search, DataSourcesService &dataSources,
                    OrganisationsService &organisations, SeenSources &seen, const QueryBackends &backends, QString subUrl,
-                   const std::string &home, AnnotationsService &annotations, LibraryService &library)
+                   const std::string &home, AnnotationsService &annotations, LibraryService &library, CorrelationsService &correlations)
         : m_choices(database), m_dashboards(dashboards), m_search(search), m_dataSources(dataSources), m_organisations(organisations),
-          m_seen(seen), m_backends(backends), m_subUrl(std::move(subUrl)), m_home(home), m_annotations(annotations), m_library(library)
+          m_seen(seen), m_backends(backends), m_subUrl(std::move(subUrl)), m_home(home), m_annotations(annotations), m_library(library),
+          m_correlations(correlations)
     {
     }
 
@@ -34,6 +36,7 @@ public:
     Result<void> keepSourceChoices(OrgId orgId, DashboardId id, const std::vector<SourceChoice> &choices) override;
     Result<LibraryState> library(const Principal &caller, const QStringList &uids) override;
     std::vector<AnnotationItem> storedAnnotations(const ViewSubject &subject, const Scope &scope) override;
+    std::vector<CorrelationLink> correlations(const Principal &caller) override;
     QString organisationName(OrgId orgId) override;
     Result<std::shared_ptr<const DataSourceSettings>> settings(OrgId orgId, const std::string &uid) override;
     DataSourceBackend *backend(std::string_view type) override { return m_backends.find(type); }
@@ -50,6 +53,7 @@ private:
     const std::string &m_home;
     AnnotationsService &m_annotations;
     LibraryService &m_library;
+    CorrelationsService &m_correlations;
 };
 
 } // namespace mdash

@@ -10,6 +10,7 @@
 #include "panels/variables/builtins.h"
 #include "panels/variables/interpolate.h"
 #include "panels/views/viewdata.h"
+#include "panels/views/viewexemplars.h"
 
 #include <algorithm>
 
@@ -30,6 +31,7 @@ struct Failure
 struct Collected
 {
     Frames frames;
+    Frames exemplars;
     std::vector<Failure> failures;
     std::vector<Notice> ofHidden; // such as that the input of an expression was cut
 };
@@ -150,6 +152,7 @@ Collected collect(const PanelPlan &plan, QueryResults answers, const ViewContext
     addEmptyPromTables(plan, answers);
     for (auto &[refId, answer] : answers) {
         nameFrames(answer.frames, refId, plan.hasSeveralTables && asksForTable(plan, refId));
+        std::ranges::move(takeExemplarFrames(answer.frames), std::back_inserter(collected.exemplars));
         if (isHidden(plan, refId) && !answer.frames.empty())
             std::ranges::copy(answer.frames.front().meta.notices, std::back_inserter(collected.ofHidden));
     }
@@ -245,6 +248,7 @@ ViewContext contextOf(const PanelRequest &request, const PanelPlan &plan, const 
     context.allRows = request.allRows;
     context.frame = request.frame;
     context.scope = &scope;
+    context.exploreTargets = request.exploreTargets;
     context.timeInfo = plan.time.info;
     return context;
 }
@@ -341,6 +345,8 @@ PanelView viewOf(const PanelRequest &request, const PanelPlan &plan, QueryResult
         if (collected.failures.front().error.code == ErrorCode::NotImplemented)
             view.state = view::PanelState::Unsupported;
     } else {
+        if (!request.data)
+            std::ranges::move(collected.exemplars, std::back_inserter(collected.frames));
         view = request.data ? buildDataView(panel, std::move(collected.frames), *request.data, context)
                             : buildPanelView(panel, std::move(collected.frames), context);
         std::ranges::copy(collected.ofHidden, std::back_inserter(view.notices));

@@ -3,6 +3,7 @@
 #include "features/views/panels/answers.h"
 #include "features/views/panels/queryplanner.h"
 #include "panels/layout.h"
+#include "panels/links/exploretarget.h"
 #include "panels/panelview.h"
 #include "panels/variables/builtins.h"
 #include "panels/views/datachoice.h"
@@ -22,6 +23,7 @@ struct PanelRequest
     std::optional<int> frame{}; // that the viewer chose in a table
     std::optional<DataChoice> data{};
     RowSink *allRows = nullptr;
+    ExploreTargets exploreTargets{};
 };
 
 /// Charges what viewOf() will need to @p memory. Over the budget, the panel loses its @p answers and @p plan gets that error.

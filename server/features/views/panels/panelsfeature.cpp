@@ -29,7 +29,7 @@ PanelsWorker::PanelsWorker(WorkerBase &worker, Dependencies deps)
     : sources(worker.database, deps.get<DashboardsWorker>().service, deps.get<SearchWorker>().service,
               deps.get<DataSourcesWorker>().service, deps.get<OrganisationsWorker>().service, deps.get<PanelsNode>().seenSources,
               deps.get<QueriesWorker>().backends, worker.node.subUrl(), deps.get<DashboardsNode>().home,
-              deps.get<AnnotationsWorker>().service, deps.get<LibraryWorker>().service),
+              deps.get<AnnotationsWorker>().service, deps.get<LibraryWorker>().service, deps.get<CorrelationsWorker>().service),
       service(viewParts(worker, deps.get<PanelsNode>(), sources), deps.get<PanelsNode>().models, deps.get<PanelsNode>().views),
       routes(service, deps.get<PermissionsWorker>().authorizer())
 {}

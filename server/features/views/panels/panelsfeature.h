@@ -4,6 +4,7 @@
 #include "features/dashboards/dashboards/dashboardsfeature.h"
 #include "features/dashboards/library/libraryfeature.h"
 #include "features/dashboards/search/searchfeature.h"
+#include "features/datasources/correlations/correlationsfeature.h"
 #include "features/datasources/queries/queriesfeature.h"
 #include "features/identity/organisations/organisationsfeature.h"
 #include "features/identity/permissions/permissionsfeature.h"
@@ -35,7 +36,7 @@ struct PanelsNode final : NodePart
 struct PanelsWorker final : WorkerPart
 {
     using Dependencies = Uses<PanelsNode, DashboardsNode, OrganisationsWorker, DashboardsWorker, SearchWorker, DataSourcesWorker,
-                              QueriesWorker, AnnotationsWorker, LibraryWorker, PermissionsWorker>;
+                              QueriesWorker, AnnotationsWorker, LibraryWorker, PermissionsWorker, CorrelationsWorker>;
     PanelsWorker(WorkerBase &worker, Dependencies deps);
     void declare(Router &router) override { routes.declare(router); }
 

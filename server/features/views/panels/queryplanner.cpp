@@ -10,6 +10,7 @@
 #include "panels/queries/querytext.h"
 #include "panels/variables/grouping.h"
 #include "panels/variables/interpolate.h"
+#include "panels/views/viewexemplars.h"
 
 #include <QDateTime>
 
@@ -398,9 +399,16 @@ private:
         return model;
     }
 
+    /// They cost a request, so they are fetched only where they are drawn.
+    bool needsExemplars(const Target &target) const
+    {
+        const auto isOn = [&target](const char *name) { return asBoolean(target.model[name]).value_or(false); };
+        return isOn("exemplar") && (isOn("range") || !isOn("instant")) && target.model["format"].string() != "table" && !target.hidden &&
+               m_input.showsExemplars && drawsExemplars(m_input.panel.type);
+    }
+
     std::optional<DataQuery> queryOf(const Target &target, const DataSourceEntry *source)
     {
-        // Exemplars: no panel draws them, and each would cost a request.
         static constexpr std::array<std::string_view, 7> ours = {"refId",     "hide",     "datasource",  "key",
                                                                  "$$hashKey", "exemplar", "utcOffsetSec"};
         const QueryLanguage language = source ? queryLanguageOf(source->type) : QueryLanguage::Expression;
@@ -416,6 +424,8 @@ private:
         query.datasourceUid = source ? source->uid : "__expr__";
         query.datasourceType = source ? source->type : "__expr__";
         query.model = std::move(*model);
+        if (language == QueryLanguage::PromQl && needsExemplars(target))
+            query.model = withMembersOfObject(query.model, {{"exemplar", "true"}});
         query.queryType = std::string(target.model["queryType"].string());
         query.maxDataPoints = pointsFor(m_input);
         query.interval = calculateInterval(m_plan.time.range, query.maxDataPoints, leastInterval(m_input, source));

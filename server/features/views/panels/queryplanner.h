@@ -34,6 +34,7 @@ struct PlanInput
     bool reuses = false; // answers about a range that stands still may be older
     bool isBrowserZone = false; // the calendar's zone is the browser's, not one that somebody named
     std::string compareWith{}; // the viewer's choice, which replaces the panel's `timeCompare`
+    bool showsExemplars = false;
 };
 
 /// One question to one data source.

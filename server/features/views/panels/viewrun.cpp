@@ -368,7 +368,8 @@ void ViewRun::plan(Job &job)
                           .now = m_subject.request.now.value_or(m_begun),
                           .width = job.wanted.width,
                           .reuses = m_subject.request.reuse,
-                          .isBrowserZone = usesBrowserZone(model(), m_subject.request)});
+                          .isBrowserZone = usesBrowserZone(model(), m_subject.request),
+                          .showsExemplars = !m_subject.isPublished()});
 }
 
 void ViewRun::findSources(Job &job)
@@ -504,6 +505,7 @@ void ViewRun::draw(std::size_t index)
     chargeDrawing(drawing, job.plan, job.answers);
     const bool hasFailed =
         !job.plan.errors.empty() || std::ranges::any_of(job.answers, [](const auto &answer) { return isFailure(answer.second); });
+    m_links.addTo(job.answers, *job.instance.panel, job.plan, *m_sources);
     if (m_subject.terms.onAnswers)
         m_subject.terms.onAnswers(job.instance, *job.scope, job.plan, job.answers);
     for (auto &[refId, answer] : job.answers) { // this view's own copies
@@ -516,6 +518,7 @@ void ViewRun::draw(std::size_t index)
         job.wanted.frame};
     RowLines rows(drawing);
     request.data = m_subject.request.data;
+    request.exploreTargets = m_links.exploreTargets();
     const bool wantsResponse = request.data && request.data->stage == DataChoice::Stage::Response;
     if (job.wanted.allRows || (request.data && !wantsResponse))
         request.allRows = &rows;

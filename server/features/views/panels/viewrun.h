@@ -2,6 +2,7 @@
 
 #include "features/views/panels/modelcache.h"
 #include "features/views/panels/panelrun.h"
+#include "features/views/panels/runlinks.h"
 #include "features/views/panels/variablerun.h"
 #include "features/views/panels/viewcache.h"
 #include "features/views/panels/viewparts.h"
@@ -84,6 +85,7 @@ private:
     const DataSourceList m_dataSources;
     const std::shared_ptr<BodyStream> m_stream;
     const std::shared_ptr<RunSources> m_sources;
+    RunLinks m_links{m_parts.sources, m_subject, m_dataSources};
     BuiltInValues m_builtInValues;
     Scope m_builtIns;
     Scope m_watchedBuiltIns{&m_builtIns}; // sets m_namesUser

@@ -38,11 +38,10 @@ struct ViewSubject
 
     /// Whether an end of the range follows the clock.
     [[nodiscard]] bool isMoving() const { return !request.now && (rawFrom.starts_with("now") || rawTo.starts_with("now")); }
+    /// Whether this is a public dashboard or a snapshot, or becomes one.
+    [[nodiscard]] bool isPublished() const { return terms.isForVisitor || terms.onAnswers; }
     /// Why a data source could not be reached. Not in views that are published, stored or mailed.
-    [[nodiscard]] bool showsFailureReasons() const
-    {
-        return caller.isServerAdmin && !terms.isForVisitor && !terms.onAnswers && !request.isForRecipients;
-    }
+    [[nodiscard]] bool showsFailureReasons() const { return caller.isServerAdmin && !isPublished() && !request.isForRecipients; }
 };
 
 /// First day of the week of the dashboard, else of its reader, else Monday.

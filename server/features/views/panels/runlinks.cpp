@@ -1,0 +1,43 @@
+#include "features/views/panels/runlinks.h"
+
+namespace mdash {
+
+void RunLinks::addTo(QueryResults &results, const PanelModel &panel, const PanelPlan &plan, RunSources &queried)
+{
+    if (m_subject.isPublished())
+        return;
+    for (const PlannedQuery &planned : plan.queries) {
+        const auto result = results.find(planned.query.refId);
+        const auto source = queried.find(planned.source.uid);
+        if (result == results.end() || !source)
+            continue;
+        if (const auto settings = JsonDocument::parse(source->settings->jsonData))
+            addSourceLinks(result->second.frames, settings->root(), m_subject.mayQuery);
+        if (panel.type == "logs" || panel.type == "table")
+            addCorrelations(result->second.frames, planned.source.uid);
+    }
+}
+
+void RunLinks::addCorrelations(Frames &frames, const std::string &sourceUid)
+{
+    if (!m_correlations)
+        m_correlations = m_sources.correlations(m_subject.caller);
+    for (const CorrelationLink &correlation : *m_correlations) {
+        if (correlation.sourceUid == sourceUid)
+            addCorrelationLinks(frames, correlation, m_subject.mayQuery);
+    }
+}
+
+ExploreTargets RunLinks::exploreTargets() const
+{
+    if (m_subject.isPublished() || !m_subject.mayQuery)
+        return {};
+    return [this](const std::string &uid) -> std::optional<ExploreTarget> {
+        const DataSourceEntry *source = uid.empty() ? nullptr : m_list.find({uid, {}});
+        if (!source)
+            return std::nullopt;
+        return ExploreTarget{source->uid, source->name, source->type, m_sources.backend(source->type) != nullptr};
+    };
+}
+
+} // namespace mdash
