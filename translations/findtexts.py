@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Lists the texts that lupdate cannot find by itself: those of the server's userText() calls, and the names of units.
+"""Lists the texts that lupdate cannot find by itself: those of the server's userText() calls and data source types, and the names of units.
 
     findtexts.py           writes foundservertexts.h and foundunits.h
     findtexts.py --check   fails, and prints the differences, if they are not up to date
@@ -44,6 +44,18 @@ def source_files() -> Iterator[Path]:
         yield from sorted(file for file in (ROOT / folder).rglob("*") if file.suffix in (".cpp", ".h") and file != DEFINITION)
 
 
+def descriptor_texts(value: object) -> Iterator[tuple[str, str]]:
+    """The id and the English text of each translatable field in a part of a sourcetypes.json."""
+    if isinstance(value, list):
+        for element in value:
+            yield from descriptor_texts(element)
+    elif isinstance(value, dict):
+        for name, field in value.items():
+            if name.endswith("Translation"):
+                yield field["id"], value[name.removesuffix("Translation")]
+            yield from descriptor_texts(field)
+
+
 def server_texts() -> dict[str, str]:
     """The English pattern of each id. Exits with a list of the calls that are invalid."""
     patterns: dict[str, str] = {}
@@ -60,6 +72,10 @@ def server_texts() -> dict[str, str]:
             except ValueError as problem:
                 line = code.count("\n", 0, call.start()) + 1
                 problems.append(f"{file.relative_to(ROOT)}:{line}: {problem}")
+    for file in sorted((ROOT / "server/features").rglob("sourcetypes.json")):
+        for text_id, pattern in descriptor_texts(json.loads(file.read_text(encoding="utf-8"))):
+            if patterns.setdefault(text_id, pattern) != pattern:
+                problems.append(f"{file.relative_to(ROOT)}: the id {text_id} already has another English text: {patterns[text_id]}")
     if problems:
         sys.exit("\n".join(problems))
     return patterns

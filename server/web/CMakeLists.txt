@@ -36,7 +36,8 @@ add_custom_command(OUTPUT ${packages}
     COMMENT "Installing the packages of the browser UI" VERBATIM)
 
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS src/*.ts src/*.tsx src/*.js src/*.css tools/*.mjs *.html
-     ${PROJECT_SOURCE_DIR}/translations/*.h ${PROJECT_SOURCE_DIR}/translations/*.ts ${PROJECT_SOURCE_DIR}/resources/*.json)
+     ${PROJECT_SOURCE_DIR}/translations/*.h ${PROJECT_SOURCE_DIR}/translations/*.ts ${PROJECT_SOURCE_DIR}/resources/*.json
+     ${PROJECT_SOURCE_DIR}/server/features/datasources/sourcetypes.json)
 list(FILTER sources EXCLUDE REGEX "\\.test\\.tsx?$")
 set(bytes ${CMAKE_CURRENT_BINARY_DIR}/webfiles.bin)
 set(table ${CMAKE_CURRENT_BINARY_DIR}/webfiles.cpp)

@@ -1,3 +1,13 @@
+# The descriptor of a data source type lies beside its backend, and becomes part of every program.
+file(GLOB_RECURSE descriptors CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/server/features/datasources/sourcetypes.json)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${descriptors})
+foreach(descriptor IN LISTS descriptors)
+    file(READ ${descriptor} text)
+    string(JSON count LENGTH "${text}" types) # fails for invalid JSON
+    string(APPEND MDASH_SOURCE_TYPE_FILES "R\"json(${text})json\",\n")
+endforeach()
+configure_file(sourcetypes/sourcetypesjson.h.in generated/sourcetypesjson.h @ONLY)
+
 mdash_add_library(mdash_panels HOT
     SOURCES
         capabilities.cpp layout.cpp placedpanels.cpp sectionlayout.cpp showrule.cpp
@@ -20,5 +30,7 @@ mdash_add_library(mdash_panels HOT
         views/viewstats.cpp views/viewdata.cpp views/combinedframe.cpp views/viewtable.cpp views/viewtext.cpp views/viewtimeseries.cpp
         views/datarows.cpp views/graphlayout.cpp views/markstyle.cpp views/panelchoices.cpp views/viewcandles.cpp views/viewcanvas.cpp views/viewgeomap.cpp
         views/viewnodegraph.cpp views/viewtrend.cpp views/viewxy.cpp upgrade/upgradeworldmap.cpp
+        sourcetypes/sourcetype.cpp sourcetypes/sourcetypereader.cpp
     LINKS mdash_frames mdash_model
     PRIVATE_LINKS md4c-html)
+target_include_directories(mdash_panels PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/generated)

@@ -1,9 +1,9 @@
 #include "panels/queries/datasourcelist.h"
 
 #include "base/utf8.h"
+#include "panels/sourcetypes/sourcetype.h"
 
 #include <algorithm>
-#include <array>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -69,33 +69,13 @@ Error sourceNotFound(const SourceRef &ref)
 
 std::string_view plainSourceType(std::string_view type)
 {
-    static const std::map<std::string_view, std::string_view> plain{{"grafana-postgresql-datasource", "postgres"},
-                                                                    {"grafana-testdata-datasource", "testdata"},
-                                                                    {"grafana-opensearch-datasource", "opensearch"},
-                                                                    {"grafana-mysql-datasource", "mysql"},
-                                                                    {"mariadb", "mysql"}};
-    const auto found = plain.find(type);
-    return found == plain.end() ? type : found->second;
+    const std::string_view id = sourceTypeOf(type).id;
+    return id.empty() ? type : id;
 }
 
 QueryLanguage queryLanguageOf(std::string_view type)
 {
-    static constexpr std::array<std::pair<std::string_view, QueryLanguage>, 12> languages = {
-        {{"prometheus", QueryLanguage::PromQl},
-         {"victoriametrics-metrics-datasource", QueryLanguage::PromQl},
-         {"metrics-dashboard-self", QueryLanguage::PromQl},
-         {"loki", QueryLanguage::LogQl},
-         {"influxdb", QueryLanguage::InfluxQl},
-         {"postgres", QueryLanguage::Sql},
-         {"graphite", QueryLanguage::Graphite},
-         {"elasticsearch", QueryLanguage::Lucene},
-         {"opensearch", QueryLanguage::Lucene},
-         {"mysql", QueryLanguage::MySql},
-         {"mssql", QueryLanguage::Sql},
-         {"grafana-clickhouse-datasource", QueryLanguage::Sql}}};
-    type = plainSourceType(type);
-    const auto found = std::find_if(languages.begin(), languages.end(), [type](const auto &one) { return one.first == type; });
-    return found == languages.end() ? QueryLanguage::None : found->second;
+    return sourceTypeOf(type).language;
 }
 
 } // namespace mdash

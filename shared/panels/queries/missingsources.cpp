@@ -1,7 +1,7 @@
 #include "panels/queries/missingsources.h"
 
-#include "base/asciitext.h"
 #include "base/utf8.h"
+#include "panels/sourcetypes/sourcetype.h"
 
 #include <QRegularExpression>
 
@@ -17,6 +17,11 @@ struct LanguageHint
     int weight = 0;
 };
 
+LanguageHint hintFor(QueryLanguage language, int weight)
+{
+    return {firstSourceType(language).family, weight};
+}
+
 LanguageHint hintOfText(std::string_view query)
 {
     static const QRegularExpression strings(uR"("(?:[^"\\]|\\.)*+"|`[^`]*+`|\$\{[^{}]*+\})"_s);
@@ -29,42 +34,31 @@ LanguageHint hintOfText(std::string_view query)
     constexpr std::size_t enough = 4'096;
     const QString text = fromUtf8(query.substr(0, enough)).replace(strings, u"\"\""_s);
     if (text.contains(influx) && !text.contains(pipeline))
-        return {"influxdb", 3};
+        return hintFor(QueryLanguage::InfluxQl, 3);
     if (text.contains(pipeline))
-        return {"loki", 3};
+        return hintFor(QueryLanguage::LogQl, 3);
     if (text.contains(sql))
         return {};
     if (text.contains(metrics))
-        return {"prometheus", 3};
+        return hintFor(QueryLanguage::PromQl, 3);
     if (text.contains(streams))
-        return {"loki", 2};
-    return text.trimmed().startsWith("label_"_L1) ? LanguageHint{"prometheus", 1} : LanguageHint{};
+        return hintFor(QueryLanguage::LogQl, 2);
+    return text.trimmed().startsWith("label_"_L1) ? hintFor(QueryLanguage::PromQl, 1) : LanguageHint{};
 }
 
 LanguageHint hintOfQuery(const JsonValue &query)
 {
     if (const std::string_view expression = query["expr"].string(); !expression.empty()) {
         const LanguageHint hint = hintOfText(expression);
-        return hint.weight > 0 ? hint : LanguageHint{"prometheus", 1};
+        return hint.weight > 0 ? hint : hintFor(QueryLanguage::PromQl, 1);
     }
     if (query["bucketAggs"].exists())
-        return {"elasticsearch", 3};
+        return hintFor(QueryLanguage::Lucene, 3);
     if (query["measurement"].isString() || query["resultFormat"].isString())
-        return {"influxdb", 3};
+        return hintFor(QueryLanguage::InfluxQl, 3);
     if (query["scenarioId"].isString())
-        return {"testdata", 3};
-    return query["target"].string().empty() ? hintOfText(query["query"].string()) : LanguageHint{"graphite", 2};
-}
-
-/// Returns a common name for plugins that accept the same queries.
-std::string familyOf(std::string_view written)
-{
-    static const std::map<std::string, std::string> families{{"opensearch", "elasticsearch"},
-                                                             {"victoriametrics-metrics-datasource", "prometheus"},
-                                                             {"victoriametrics-datasource", "prometheus"}};
-    const std::string type(plainSourceType(lowered(written)));
-    const auto found = families.find(type);
-    return found == families.end() ? type : found->second;
+        return {firstSourceType(SourceCapability::Scenarios).family, 3};
+    return query["target"].string().empty() ? hintOfText(query["query"].string()) : hintFor(QueryLanguage::Graphite, 2);
 }
 
 class SourceCensus
@@ -103,7 +97,7 @@ public:
             panels.insert(panelId);
         LanguageHint &best = m_hints[ref.uid];
         if (statesType(ref) && !ref.uid.empty())
-            best = {familyOf(ref.type), 4};
+            best = {sourceFamilyOf(ref.type), 4};
         else if (!statesType(ref) && best.weight < 3)
             best = std::ranges::max(best, hintOf(), {}, &LanguageHint::weight);
     }
@@ -113,7 +107,7 @@ public:
         std::vector<NamedSource> named;
         for (const auto &[key, panels] : m_panels) {
             const SourceRef ref{key.first, key.second};
-            named.push_back({ref, statesType(ref) ? familyOf(ref.type) : m_hints.at(ref.uid).type, panels});
+            named.push_back({ref, statesType(ref) ? sourceFamilyOf(ref.type) : m_hints.at(ref.uid).type, panels});
         }
         return named;
     }
@@ -130,7 +124,7 @@ private:
 MissingSource withSubstitute(MissingSource missing, const DataSourceList &sources, const std::optional<std::vector<SourceChoice>> &choices)
 {
     std::ranges::copy_if(sources.all(), std::back_inserter(missing.candidates), [&](const DataSourceEntry &entry) {
-        return missing.type.empty() ? entry.type != "datasource" : familyOf(entry.type) == missing.type;
+        return missing.type.empty() ? entry.type != "datasource" : sourceFamilyOf(entry.type) == missing.type;
     });
     for (const DataSourceEntry &candidate : missing.candidates) {
         missing.isChosen = choices && std::ranges::any_of(*choices, [&](const SourceChoice &choice) {

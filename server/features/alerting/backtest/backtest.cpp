@@ -9,6 +9,7 @@
 #include "features/alerting/integrations/notificationpayload.h"
 #include "features/alerting/routing/integrationname.h"
 #include "features/datasources/queries/resultmemory.h"
+#include "panels/sourcetypes/sourcetype.h"
 #include "platform/work/continuation.h"
 
 #include <deque>
@@ -25,7 +26,7 @@ constexpr std::size_t maxBacktestMessages = 2'000; // listed per side; the count
 /// Synthetic data puts no load on another server.
 bool isSyntheticSource(const DataSourceSettings &source)
 {
-    return source.type.find("testdata") != std::string::npos;
+    return sourceTypeOf(source.type).has(SourceCapability::Synthetic);
 }
 
 /// @p instance as it would be with the labels of @p edit.

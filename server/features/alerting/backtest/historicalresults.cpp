@@ -7,6 +7,7 @@
 #include "base/utf8.h"
 #include "features/alerting/evaluation/nativehistogram.h"
 #include "features/datasources/queries/prometheus/promtarget.h"
+#include "panels/sourcetypes/sourcetype.h"
 
 #include <numeric>
 
@@ -47,9 +48,10 @@ HistoricalResults::HistoricalResults(DataQuery query, const DataSourceSettings &
                                      TimePoint lastTick)
     : m_query(std::move(query)), m_schedule(schedule), m_lastTick(lastTick), m_chunked(m_query), m_step(m_query.interval)
 {
-    if (source.type == "prometheus" || source.type == "victoriametrics-metrics-datasource")
+    const SourceType &type = sourceTypeOf(source.type);
+    if (type.language == QueryLanguage::PromQl && type.has(SourceCapability::Rules))
         planPrometheus(source);
-    else if (source.type == "loki")
+    else if (type.language == QueryLanguage::LogQl)
         planLoki();
     if (m_isInstant)
         m_chunked.range.from = m_chunked.range.to;

@@ -4,6 +4,7 @@
 #include "base/json.h"
 #include "base/try.h"
 #include "base/utf8.h"
+#include "panels/sourcetypes/sourcetype.h"
 
 #include <bit>
 #include <protozero/pbf_writer.hpp>
@@ -71,7 +72,7 @@ Result<EgressRequest> remoteWriteRequest(const DataSourceSettings &target, const
 {
     const auto document = JsonDocument::parse(target.jsonData);
     const JsonValue options = document ? document->root() : JsonValue();
-    if (target.type != "prometheus" && target.type != "victoriametrics-metrics-datasource")
+    if (!sourceTypeOf(target.type).has(SourceCapability::RemoteWrite))
         return fail(ErrorCode::InvalidInput,
                     userText("evaluation.targetNotPrometheus",
                              u"target_datasource_uid refers to a data source of type %1, expected prometheus"_s, target.type));

@@ -14,6 +14,7 @@
 #include "features/alerting/templates/alerttemplate.h"
 #include "features/dashboards/folders/foldersservice.h"
 #include "features/datasources/datasources/datasourcesservice.h"
+#include "panels/sourcetypes/sourcetype.h"
 #include "platform/cluster/nodemembership.h"
 
 #include <QRegularExpression>
@@ -83,6 +84,26 @@ void mergeInOrder(std::vector<AlertRule> &rules, std::vector<AlertRule> imported
     }
 }
 
+/// Loki's rule files have the same format as those of Prometheus.
+Result<void> checkRunsRuleFiles(const DataSource &source)
+{
+    if (const QueryLanguage language = sourceTypeOf(source.type.toStdString()).language;
+        language == QueryLanguage::PromQl || language == QueryLanguage::LogQl)
+        return {};
+    return fail(ErrorCode::InvalidInput,
+                withLabel(u"datasourceUid"_s, userText("import.sourceCannotRunRules",
+                                                       u"expected a data source that runs PromQL or LogQL, got \"%1\" of type %2"_s,
+                                                       source.name, source.type)));
+}
+
+/// A metric query in LogQL applies a function to a stream selector, or is a constant.
+bool mayBeLogQl(const AlertQuery &query)
+{
+    static const QRegularExpression selector(uR"([(,](\s|#.*+)*+\{|\bvector\s*\()"_s);
+    const auto model = JsonDocument::parse(query.model);
+    return model && model->root()["expr"].text().contains(selector);
+}
+
 } // namespace
 
 std::string importedAlertName(const AlertRule &rule)
@@ -96,7 +117,8 @@ Result<void> RulesMerge::chooseSource()
     const QString &wanted = m_request.datasourceUid;
     QStringList fitting;
     for (const DataSource &each : m_sources) {
-        const bool fits = each.type == "prometheus"_L1;
+        const SourceType &type = sourceTypeOf(each.type.toStdString());
+        const bool fits = type.language == QueryLanguage::PromQl && type.has(SourceCapability::Rules);
         if (fits)
             fitting.append(each.uid);
         if (wanted.isEmpty() ? fits && each.isDefault : each.uid == wanted || (each.name == wanted && m_sourceUid.isEmpty()))
@@ -105,6 +127,8 @@ Result<void> RulesMerge::chooseSource()
     if (wanted.isEmpty() && fitting.size() == 1)
         m_sourceUid = fitting.front();
     const bool isNeeded = std::ranges::any_of(m_all.groups, [](const auto &group) { return group.value.isOfPrometheus; });
+    if (const auto chosen = std::ranges::find(m_sources, m_sourceUid, &DataSource::uid); isNeeded && chosen != m_sources.end())
+        return checkRunsRuleFiles(*chosen);
     if (!m_sourceUid.isEmpty() || (wanted.isEmpty() && (!isNeeded || m_request.dryRun)))
         return {};
     return fail(
@@ -198,15 +222,21 @@ AlertRuleGroup &RulesMerge::groupFor(const RuleFolders::Folder &folder, const Im
 void RulesMerge::setSources(AlertRule &rule, const ImportLocation &place)
 {
     const auto chosen = std::ranges::find(m_sources, m_request.datasourceUid.isEmpty() ? QString() : m_sourceUid, &DataSource::uid);
+    const bool needsLogQl = chosen != m_sources.end() && sourceTypeOf(chosen->type.toStdString()).language == QueryLanguage::LogQl;
     for (AlertQuery &query : rule.data) {
         const QString uid = fromUtf8(query.datasourceUid);
         if (uid.isEmpty())
             query.datasourceUid = m_sourceUid.toStdString();
+        if (uid.isEmpty() && needsLogQl && !mayBeLogQl(query))
+            m_all.record(place, userText("import.notLogQl",
+                                         u"the query of \"%1\" has no stream selector, so it fails on \"%2\", which runs LogQL"_s,
+                                         rule.title, chosen->name));
         if (uid.isEmpty() || uid == "__expr__"_L1 || std::ranges::count(m_sources, uid, &DataSource::uid) > 0)
             continue;
         const auto model = JsonDocument::parse(query.model);
-        const QString guessed = model && model->root()["expr"].exists() ? u"prometheus"_s : QString();
-        const bool fits = model && chosen != m_sources.end() && model->root()["datasource"]["type"].text(guessed) == chosen->type;
+        const std::string guessed = model && model->root()["expr"].exists() ? firstSourceType(QueryLanguage::PromQl).id : std::string();
+        const bool fits = model && chosen != m_sources.end() &&
+                          sourceFamilyOf(model->root()["datasource"]["type"].string(guessed)) == sourceFamilyOf(chosen->type.toStdString());
         if (fits) {
             const std::map<std::string, QString> reference{{"type", chosen->type}, {"uid", chosen->uid}};
             query.datasourceUid = chosen->uid.toStdString();

@@ -2,6 +2,7 @@
 
 #include "languages/language.h"
 #include "panels/capabilities.h"
+#include "panels/sourcetypes/sourcetype.h"
 #include "platform/feature/buildinfo.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -31,7 +32,7 @@ FrontendFacts factsOf(const NodeBase &node, const QueryBackends &backends, const
     facts.writeSignIn = [&signIn](JsonWriter &out) { signIn.writeFrontendSettings(out); };
     JsonWriter json(facts.capabilities = {});
     std::vector<std::string> queryable = backends.types();
-    std::erase(queryable, "alertmanager"); // its backend only checks health
+    std::erase_if(queryable, [](const std::string &type) { return !sourceTypeOf(type).has(SourceCapability::Queries); });
     writeCapabilities(json, dashboardCapabilities(std::move(queryable)));
     return facts;
 }

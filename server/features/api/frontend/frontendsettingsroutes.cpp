@@ -2,9 +2,11 @@
 
 #include "base/duration.h"
 #include "features/api/frontend/panelkinds.h"
+#include "features/datasources/datasources/builtinsources.h"
 #include "features/datasources/datasources/datasourcereader.h"
 #include "features/datasources/datasources/datasourcetypes.h"
 #include "features/views/rendering/rendererprogram.h"
+#include "panels/sourcetypes/sourcetype.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -87,7 +89,7 @@ Result<Response> FrontendSettingsRoutes::settings(const Request &, const Princip
             QString defaultSource = u"-- Grafana --"_s; // the name that clients know the built-in source by
             json.beginObject().key("datasources").beginObject();
             writeBuiltInSource(json, "-- Grafana --", "grafana", "datasource");
-            writeBuiltInSource(json, "Self metrics", "self", "metrics-dashboard-self");
+            writeBuiltInSource(json, "Self metrics", "self", selfMetricsType);
             writeBuiltInSource(json, "-- Mixed --", "-- Mixed --", "mixed");
             writeBuiltInSource(json, "-- Dashboard --", "-- Dashboard --", "dashboard");
             for (const DataSource &source : sources) {
@@ -98,6 +100,7 @@ Result<Response> FrontendSettingsRoutes::settings(const Request &, const Princip
                     defaultSource = source.name;
             }
             json.endObject().member("defaultDatasource", defaultSource);
+            json.rawMember("datasourceTypes", sourceTypeSummariesJson());
             writePanels(json);
             writeBuild(json, m_facts, caller);
             writeLicence(json, m_licences.current().value_or(LicenceStatus{})); // what is wrong with it stops nobody

@@ -1,7 +1,10 @@
 #include "features/api/frontend/pluginsroutes.h"
 
+#include "base/utf8.h"
 #include "features/api/frontend/panelkinds.h"
 #include "features/datasources/datasources/datasourcetypes.h"
+#include "panels/queries/datasourcelist.h"
+#include "panels/sourcetypes/sourcetype.h"
 
 #include <algorithm>
 
@@ -22,8 +25,10 @@ const std::vector<Plugin> &plugins()
 {
     static const std::vector<Plugin> all = [] {
         std::vector<Plugin> made;
-        for (const DataSourceType &source : dataSourceTypes())
-            made.push_back({source.id.toStdString(), source.name.toStdString(), "datasource", source.category.toStdString(), dataSourceLogo(source.id)});
+        for (const SourceType &source : sourceTypes()) {
+            if (source.isSupported() && !source.category.empty())
+                made.push_back({source.id, source.name.toStdString(), "datasource", source.category, dataSourceLogo(fromUtf8(source.id))});
+        }
         for (const PanelKind &panel : panelKinds)
             made.push_back({std::string(panel.id), std::string(panel.name), "panel", {}, u"public/img/panel.svg"_s});
         std::ranges::sort(made, {}, &Plugin::name);
@@ -50,6 +55,8 @@ void PluginsRoutes::declare(Router &router)
 {
     router.add({Method::Get, "/api/plugins", Access::signedIn(), 0, handler(this, &PluginsRoutes::list)});
     router.add({Method::Get, "/api/plugins/:id/settings", Access::signedIn(), 0, handler(this, &PluginsRoutes::one)});
+    router.add({Method::Get, "/api/datasource-types", Access::signedIn(), 0,
+                [](const Request &, const Principal &) { return Result<Response>(Response::json(sourceTypesJson())); }});
 }
 
 Result<Response> PluginsRoutes::list(const Request &request, const Principal &caller)
@@ -71,7 +78,7 @@ Result<Response> PluginsRoutes::list(const Request &request, const Principal &ca
 Result<Response> PluginsRoutes::one(const Request &request, const Principal &caller)
 {
     const std::string id = request.param("id").toStdString();
-    const auto found = std::ranges::find(plugins(), id, &Plugin::id);
+    const auto found = std::ranges::find(plugins(), plainSourceType(id), &Plugin::id);
     if (found == plugins().end())
         return fail(ErrorCode::NotFound, userText("plugins.notFound", u"Plugin not found, no installed plugin with that id"_s));
     return Response::json(jsonBody([&](JsonWriter &json) {

@@ -18,7 +18,7 @@ DataSourceSettings create(std::string uid, std::string type, std::string name, s
 const std::vector<DataSourceSettings> &builtInDataSources()
 {
     static const std::vector<DataSourceSettings> sources{
-        create("self", "metrics-dashboard-self", "Self metrics", R"({"timeInterval":"15s"})"),
+        create("self", selfMetricsType, "Self metrics", R"({"timeInterval":"15s"})"),
         create("grafana", "datasource", "-- Grafana --", "{}"),
     };
     return sources;

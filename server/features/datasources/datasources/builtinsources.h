@@ -6,6 +6,8 @@
 
 namespace mdash {
 
+inline constexpr char selfMetricsType[] = "metrics-dashboard-self";
+
 /// The built-in data sources of every organisation: the self metrics (uid `self`) and "-- Grafana --" (uid `grafana`). They are read-only
 /// and have no id, URL or secrets.
 [[nodiscard]] const std::vector<DataSourceSettings> &builtInDataSources();

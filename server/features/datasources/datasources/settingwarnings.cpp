@@ -5,90 +5,37 @@
 #include "base/queryinterval.h"
 #include "base/utf8.h"
 #include "features/datasources/datasources/sigv4settings.h"
-
-#include <map>
+#include "panels/sourcetypes/sourcetype.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
 
-enum class SettingForm { Any, Text, Switch, Count, Interval, Choice };
+using SettingForm = SourceSetting::Form;
 
-struct KnownSettings
+/// The type's own settings, followed by those that come with its kind of connection.
+std::vector<SourceSetting> jsonDataSettingsOf(const SourceType &type)
 {
-    const char *families; // this and names are space-separated; "*" means all families
-    const char *names;
-    SettingForm form;
-    const char *choices = "";
-};
-
-constexpr KnownSettings knownSettings[] = {
-    {"*", "timeout", SettingForm::Count},
-    {"*", "timeInterval", SettingForm::Interval},
-    {"*", "tlsSkipVerify tlsAuth tlsAuthWithCACert allowAsRecordingRulesTarget writeAlertsSeries", SettingForm::Switch},
-    {"prometheus loki influxdb graphite elasticsearch alertmanager", "serverName", SettingForm::Text},
-    {"prometheus loki influxdb graphite elasticsearch alertmanager", "oauthPassThru", SettingForm::Switch},
-    {"prometheus elasticsearch alertmanager", "sigV4Auth", SettingForm::Switch},
-    {"prometheus elasticsearch alertmanager", "sigV4AuthType sigV4Region sigV4AssumeRoleArn", SettingForm::Text},
-    {"alertmanager", "implementation", SettingForm::Choice, "prometheus mimir cortex"},
-    {"alertmanager", "handleGrafanaManagedAlerts", SettingForm::Switch},
-    {"prometheus", "customQueryParameters prometheusType", SettingForm::Text},
-    {"prometheus", "httpMethod", SettingForm::Choice, "GET POST"},
-    {"loki", "maxLines", SettingForm::Count},
-    {"influxdb", "dbName organization defaultBucket", SettingForm::Text},
-    {"influxdb", "version", SettingForm::Choice, "InfluxQL Flux"},
-    {"influxdb", "httpMode", SettingForm::Choice, "GET POST"},
-    {"elasticsearch", "index database timeField logMessageField logLevelField", SettingForm::Text},
-    {"elasticsearch", "interval", SettingForm::Choice, "Hourly Daily Weekly Monthly Yearly none"},
-    {"elasticsearch", "apiKeyAuth serverless", SettingForm::Switch},
-    {"postgres mysql", "database", SettingForm::Text},
-    {"postgres mysql", "rowLimit maxOpenConns", SettingForm::Count},
-    {"postgres mysql", "allowWrites", SettingForm::Switch},
-    {"postgres", "timescaledb", SettingForm::Switch},
-    {"postgres", "sslmode sslRootCertFile sslCertFile sslKeyFile", SettingForm::Text},
-    {"mysql", "timezone", SettingForm::Text},
-    {"mysql", "allowCleartextPasswords", SettingForm::Switch},
-    // These settings are for Grafana's editors, links, caches and connection pools. They do not affect results.
-    {"*", "manageAlerts alertmanagerUid pdcInjected", SettingForm::Any},
-    {"prometheus",
-     "prometheusVersion cacheLevel defaultEditor disableMetricsLookup disableRecordingRules exemplarTraceIdDestinations "
-     "incrementalQuerying incrementalQueryOverlapWindow codeModeMetricNamesSuggestionLimit seriesEndpoint seriesLimit",
-     SettingForm::Any},
-    {"loki", "derivedFields predefinedOperations", SettingForm::Any},
-    {"influxdb", "product showTagTime", SettingForm::Any},
-    {"graphite", "graphiteVersion graphiteType rollupIndicatorEnabled importConfiguration", SettingForm::Any},
-    {"elasticsearch", "esVersion version versionLabel flavor xpack pplEnabled dataLinks defaultQueryMode maxConcurrentShardRequests",
-     SettingForm::Any},
-    {"postgres mysql", "maxIdleConns maxIdleConnsAuto connMaxLifetime", SettingForm::Any},
-    {"postgres", "postgresVersion tlsConfigurationMethod", SettingForm::Any},
-};
-
-QStringList wordsOfSetting(const char *text)
-{
-    return QString::fromLatin1(text).split(u' ');
-}
-
-/// Types with the same settings form a family. Empty for types whose settings are not checked.
-QString settingsFamilyOf(const QString &type)
-{
-    static const std::map<QString, QString> aliases{{u"victoriametrics-metrics-datasource"_s, u"prometheus"_s},
-                                                    {u"opensearch"_s, u"elasticsearch"_s},
-                                                    {u"grafana-opensearch-datasource"_s, u"elasticsearch"_s},
-                                                    {u"grafana-postgresql-datasource"_s, u"postgres"_s},
-                                                    {u"mariadb"_s, u"mysql"_s},
-                                                    {u"grafana-mysql-datasource"_s, u"mysql"_s}};
-    if (const auto alias = aliases.find(type); alias != aliases.end())
-        return alias->second;
-    return wordsOfSetting("prometheus loki influxdb graphite elasticsearch postgres mysql alertmanager").contains(type) ? type : QString();
-}
-
-const KnownSettings *knownSetting(const QString &family, const QString &name)
-{
-    const auto found = std::ranges::find_if(knownSettings, [&](const KnownSettings &each) {
-        return (*each.families == '*' || wordsOfSetting(each.families).contains(family)) && wordsOfSetting(each.names).contains(name);
-    });
-    return found == std::end(knownSettings) ? nullptr : &*found;
+    std::vector<SourceSetting> settings = type.settings;
+    std::erase_if(settings, [](const SourceSetting &setting) { return setting.container != "jsonData"; });
+    const auto add = [&settings](SettingForm form, std::initializer_list<const char *> keys) {
+        for (const char *key : keys)
+            settings.push_back({key, form});
+    };
+    add(SettingForm::Count, {"timeout"});
+    add(SettingForm::Duration, {"timeInterval"});
+    add(SettingForm::Switch, {"tlsSkipVerify", "tlsAuth", "tlsAuthWithCACert", "allowAsRecordingRulesTarget", "writeAlertsSeries"});
+    add(SettingForm::Any, {"manageAlerts", "alertmanagerUid", "pdcInjected"}); // these only affect Grafana's UI
+    if (type.connection == SourceConnection::Http) {
+        add(SettingForm::Text, {"serverName"});
+        add(SettingForm::Switch, {"oauthPassThru"});
+    }
+    if (!type.sigV4Service.empty()) {
+        add(SettingForm::Switch, {"sigV4Auth"});
+        add(SettingForm::Text, {"sigV4AuthType", "sigV4Region", "sigV4AssumeRoleArn"});
+    }
+    return settings;
 }
 
 bool isSettingOff(const JsonValue &value)
@@ -99,19 +46,19 @@ bool isSettingOff(const JsonValue &value)
 }
 
 /// Describes the expected form of @p value. Empty if the value is valid.
-UserText expectationOfSetting(const KnownSettings &known, const JsonValue &value)
+UserText expectationOfSetting(const SourceSetting &known, const JsonValue &value)
 {
     switch (known.form) {
     case SettingForm::Any: break;
     case SettingForm::Text: return value.isString() ? UserText() : userText("expected.string", u"a string"_s);
     case SettingForm::Switch: return asBoolean(value) ? UserText() : userText("expected.boolean", u"true or false"_s);
     case SettingForm::Count: return asNumber(value).value_or(-1) >= 0 ? UserText() : userText("expected.number", u"a number"_s);
-    case SettingForm::Interval:
+    case SettingForm::Duration:
         return parseMinInterval(value.string()) || value.string() == "0s" ? UserText()
                                                                           : userText("expected.duration15s", u"a duration such as 15s"_s);
     case SettingForm::Choice:
-        if (const QStringList choices = wordsOfSetting(known.choices); !choices.contains(value.text(), Qt::CaseInsensitive))
-            return userText("expected.oneOf", u"one of %1"_s, choices.join(u", "_s));
+        if (!known.choices.contains(value.text(), Qt::CaseInsensitive))
+            return userText("expected.oneOf", u"one of %1"_s, known.choices.join(u", "_s));
         break;
     }
     return {};
@@ -122,10 +69,11 @@ UserText expectationOfSetting(const KnownSettings &known, const JsonValue &value
 UserTextList settingWarningsOf(const QString &type, std::string_view jsonData)
 {
     constexpr qsizetype maxWarnings = 50, maxNameLength = 100;
-    const QString family = settingsFamilyOf(type);
+    const SourceType &described = sourceTypeOf(type.toStdString());
     const auto document = JsonDocument::parse(jsonData);
-    if (family.isEmpty() || !document)
+    if (!described.isSupported() || described.connection == SourceConnection::None || !document)
         return {};
+    const std::vector<SourceSetting> settings = jsonDataSettingsOf(described);
     UserTextList warnings;
     if (!sigV4ServiceOf(type.toStdString(), document->root()).empty()) {
         if (const UserText problem = sigV4ProblemOf(document->root()); !problem.isEmpty())
@@ -135,7 +83,7 @@ UserTextList settingWarningsOf(const QString &type, std::string_view jsonData)
         if (isSettingOff(value) || key.starts_with("httpHeaderName") || warnings.size() == maxWarnings)
             continue;
         const QString name = fromUtf8(key).left(maxNameLength);
-        if (const KnownSettings *known = knownSetting(family, name); !known)
+        if (const auto known = std::ranges::find(settings, key, &SourceSetting::key); known == settings.end())
             warnings.append(userText("datasources.unsupportedSetting", u"jsonData.%1 is not supported and has no effect"_s, name));
         else if (const UserText expected = expectationOfSetting(*known, value); !expected.isEmpty())
             warnings.append(withLabel(u"jsonData.%1"_s.arg(name),
@@ -146,8 +94,7 @@ UserTextList settingWarningsOf(const QString &type, std::string_view jsonData)
 
 bool isSupportedSourceType(const QString &type)
 {
-    return !settingsFamilyOf(type).isEmpty() ||
-           wordsOfSetting("testdata grafana-testdata-datasource datasource grafana metrics-dashboard-self").contains(type);
+    return sourceTypeOf(type.toStdString()).isSupported();
 }
 
 } // namespace mdash

@@ -2,6 +2,7 @@
 
 #include "api/bodyreader.h"
 #include "base/asciitext.h"
+#include "panels/sourcetypes/sourcetype.h"
 
 #include <algorithm>
 
@@ -12,9 +13,8 @@ namespace mdash {
 {
     if (!asBoolean(jsonData["sigV4Auth"]).value_or(false))
         return {};
-    if (type == "elasticsearch" || type == "opensearch" || type == "grafana-opensearch-datasource")
-        return asBoolean(jsonData["serverless"]).value_or(false) ? "aoss" : "es";
-    return type == "prometheus" || type == "victoriametrics-metrics-datasource" || type == "alertmanager" ? "aps" : "";
+    const std::string_view service = sourceTypeOf(type).sigV4Service;
+    return service == "es" && asBoolean(jsonData["serverless"]).value_or(false) ? "aoss" : service;
 }
 
 /// Why requests cannot be signed with @p jsonData, or empty if they can. A node's own AWS identity is never used.

@@ -21,6 +21,6 @@ mdash_add_library(mdash_queries HOT
         sql/postgresconnection.cpp sql/socketwatchdog.cpp sql/sqlbackend.cpp sql/sqlconnection.cpp sql/sqlframes.cpp sql/sqlmacros.cpp
         sql/sqlpool.cpp sql/sqlrows.cpp sql/sqlsource.cpp sql/sqlstatements.cpp sql/mysqlconnection.cpp
         runningqueries.cpp sourceloads.cpp tokenforwarding.cpp
-    LINKS mdash_api mdash_frames mdash_model mdash_net
+    LINKS mdash_api mdash_frames mdash_model mdash_net mdash_panels
     PRIVATE_LINKS PostgreSQL::PostgreSQL PkgConfig::libmariadb)
 mdash_add_feature(SERVICE queryjson.cpp ROUTES datasourceproxyroutes.cpp influxreads.cpp queriesfeature.cpp queriesroutes.cpp)

@@ -5,6 +5,7 @@
 #include "base/utf8.h"
 #include "features/datasources/datasources/sigv4settings.h"
 #include "features/datasources/queries/querymodel.h"
+#include "panels/sourcetypes/sourcetype.h"
 #include "platform/net/awssignature.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -71,7 +72,7 @@ void addProductCredentials(EgressRequest &request, const DataSourceSettings &sou
 {
     if (const Secret key = secretOf(source, "apiKey"); isSettingOn(json["apiKeyAuth"]) && !key.isEmpty())
         request.headers.emplace_back("Authorization", "ApiKey " + key.reveal().toStdString());
-    if (source.type != "influxdb" || source.user.empty() || source.basicAuth)
+    if (sourceTypeOf(source.type).language != QueryLanguage::InfluxQl || source.user.empty() || source.basicAuth)
         return;
     const Secret password = secretOf(source, "password");
     const bool isHeaderTaken =

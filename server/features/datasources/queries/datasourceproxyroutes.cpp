@@ -1,5 +1,6 @@
 #include "features/datasources/queries/datasourceproxyroutes.h"
 
+#include "features/datasources/datasources/builtinsources.h"
 #include "features/datasources/queries/datasourcehttp.h"
 #include "features/datasources/queries/elastic/elasticoptions.h"
 #include "features/datasources/queries/influxreads.h"
@@ -7,6 +8,7 @@
 #include "features/datasources/queries/queriesroutes.h"
 #include "features/datasources/queries/testdata/testdatabackend.h"
 #include "panels/queries/datasourcelist.h"
+#include "panels/sourcetypes/sourcetype.h"
 #include "platform/http/httpmetrics.h"
 #include "platform/work/bodystream.h"
 #include "platform/work/continuation.h"
@@ -179,7 +181,8 @@ bool DataSourceProxyRoutes::onlyReads(bool isResource, const Request &request, c
     const std::string path = isResource ? resourcePath(type, resourceNameOf(request)) : std::string(proxiedPathOf(request));
     // checkProxyCall() refuses their known writes, and their other requests must not fill the audit log.
     const bool isAnonymousViewer = caller.kind == Principal::Kind::Anonymous && caller.role < OrgRole::Editor;
-    return (isAnonymousViewer || isProxiedRead(type, methodName(request.method), path)) && (type != "influxdb" || isInfluxRead(request));
+    return (isAnonymousViewer || isProxiedRead(type, methodName(request.method), path)) &&
+           (queryLanguageOf(type) != QueryLanguage::InfluxQl || isInfluxRead(request));
 }
 
 Reply DataSourceProxyRoutes::proxy(const Request &request, const Principal &caller)
@@ -207,15 +210,12 @@ Reply DataSourceProxyRoutes::resource(const Request &request, const Principal &c
         return Result<Response>(tl::unexpected(source.error()));
     const std::string_view rest = resourceNameOf(request);
     const std::string &type = (*source)->type;
-    const bool isTestData = type == "testdata" || type == "grafana-testdata-datasource";
-    if (isTestData && rest == "scenarios")
+    if (sourceTypeOf(type).has(SourceCapability::Scenarios) && rest == "scenarios")
         return Result<Response>(Response::json(TestDataBackend::scenariosJson()));
-    if (type == "metrics-dashboard-self")
+    if (type == selfMetricsType)
         return labels(request, **source, rest);
     if (queryLanguageOf(type) == QueryLanguage::Lucene && (rest == "_mapping" || rest == "_field_caps"))
         return forward(request, caller, **source, ElasticOptions(**source).pathOf(rest));
-    if (queryLanguageOf(type) == QueryLanguage::Lucene || type == "graphite")
-        return forward(request, caller, **source, rest);
     if (!forwardsResources(type))
         return Result<Response>(fail(ErrorCode::NotFound, userText("common.notFound", u"Not found"_s)));
     return forward(request, caller, **source, resourcePath(type, rest));
@@ -228,12 +228,13 @@ Reply DataSourceProxyRoutes::ownAlerting(const Request &request, const Principal
     if (!source)
         return Result<Response>(tl::unexpected(source.error()));
     const std::string &type = (*source)->type;
-    if (!forwardsResources(type))
+    const auto prefix = rulesPrefixOf(type);
+    if (!prefix)
         return Result<Response>(
             fail(ErrorCode::InvalidInput, userText("queries.wrongDataSourceType",
                                                    u"expected a data source of type prometheus or loki, got one of type %1"_s, type)));
     const std::string path = request.path.substr(request.path.rfind("api/v1/"));
-    return forward(request, caller, **source, type == "loki" ? "prometheus/" + path : path);
+    return forward(request, caller, **source, *prefix + path);
 }
 
 /// The self metrics have no address to forward to, but editors ask every source of their language for labels.

@@ -1,12 +1,10 @@
 #include "features/datasources/queries/proxyrules.h"
 
 #include "base/commontexts.h"
+#include "base/utf8.h"
 #include "features/datasources/queries/datasourcehttp.h"
-#include "panels/queries/datasourcelist.h"
+#include "panels/sourcetypes/sourcetype.h"
 
-#include <QRegularExpression>
-
-#include <array>
 #include <set>
 
 using namespace Qt::Literals::StringLiterals;
@@ -51,18 +49,6 @@ bool leavesBase(std::string_view path)
     return false;
 }
 
-bool isReadByPost(std::string_view path)
-{
-    constexpr std::array paths{"api/v1/query", "api/v1/query_range", "api/v1/series", "api/v1/labels", "api/v1/query_exemplars",
-                               "api/v1/parse_query", "api/v1/format_query"};
-    return std::any_of(paths.begin(), paths.end(), [&](const char *known) { return path == known; });
-}
-
-bool isRulesApi(std::string_view path)
-{
-    return path == "rules" || path.starts_with("rules/") || path.starts_with("config/v1/rules") || path.starts_with("api/v1/rules");
-}
-
 Result<void> refuseWrite(std::string_view method, QStringView product)
 {
     return fail(ErrorCode::Forbidden,
@@ -70,17 +56,15 @@ Result<void> refuseWrite(std::string_view method, QStringView product)
                          QString::fromLatin1(method.data(), static_cast<qsizetype>(method.size())), product));
 }
 
-bool isPrometheusLike(std::string_view type)
+/// The type whose proxy rules apply to @p id, which can be a plugin that is not known but has a known API.
+const SourceType &proxiedTypeOf(std::string_view id)
 {
-    return type == "prometheus" || type.find("prometheus") != std::string_view::npos || type.find("victoriametrics-metrics") != std::string_view::npos;
-}
-
-/// The endpoint may follow an index and a type. After another endpoint, as in `logs/_doc/_search`, it would be the id of a document.
-bool isLuceneRead(std::string_view path)
-{
-    static const QRegularExpression read(
-        uR"(\A((_all/|[^_/][^/]*/){0,2}_(m?search(/template|/scroll)?|count|field_caps|mget)|_(plugins|opendistro)/_ppl)\z)"_s);
-    return QString::fromUtf8(path).contains(read);
+    const SourceType &own = sourceTypeOf(id);
+    if (!own.id.empty())
+        return own;
+    const auto similar = std::ranges::find_if(
+        sourceTypes(), [id](const SourceType &type) { return type.proxy.alsoFor && fromUtf8(id).contains(*type.proxy.alsoFor); });
+    return similar == sourceTypes().end() ? own : *similar;
 }
 
 /// Loki, Mimir, VictoriaMetrics and Graphite accept these by GET too.
@@ -108,18 +92,8 @@ std::optional<bool> isReading(std::string_view type, std::string_view method, st
         return false;
     if (method != "POST")
         return method == "GET" || method == "HEAD";
-    if (isPrometheusLike(type))
-        return isReadByPost(path);
-    if (queryLanguageOf(type) == QueryLanguage::Lucene)
-        return isLuceneRead(path);
-    if (type == "loki")
-        return path.starts_with("loki/api/v1/") && isReadByPost(path.substr(std::string_view("loki/").size()));
-    if (type == "alertmanager")
-        return false;
-    if (type == "graphite")
-        return !path.starts_with("events") && !path.starts_with("dashboard") &&
-               !(path.starts_with("tags/") && path.ends_with("Series") && path != "tags/findSeries");
-    return type == "influxdb" ? std::optional(path == "query" || path == "api/v2/query") : std::nullopt;
+    const auto &reads = proxiedTypeOf(type).proxy.readsByPost;
+    return reads ? std::optional(fromUtf8(path).contains(*reads)) : std::nullopt;
 }
 
 } // namespace
@@ -131,12 +105,10 @@ Result<void> checkProxyCall(std::string_view type, std::string_view method, std:
         return fail(ErrorCode::InvalidInput,
                     withLabel(u"path"_s, userText("queries.invalidProxyPath", u"expected a path without . and .. segments"_s)));
     const bool isWrite = method == "POST" || method == "PUT" || method == "DELETE" || method == "PATCH";
-    if (isPrometheusLike(type) && isWrite && !(method == "POST" && isReadByPost(path)) && !isRulesApi(path))
-        return refuseWrite(method, u"Prometheus");
-    if (type == "loki" && (method == "DELETE" || method == "PUT" || method == "PATCH"))
-        return refuseWrite(method, u"Loki");
-    if (type == "elasticsearch" && isWrite && !(method == "POST" && path.ends_with("_msearch") && isLuceneRead(path)))
-        return refuseWrite(method, u"Elasticsearch");
+    const SourceType &described = proxiedTypeOf(type);
+    if (const auto &allowed = described.proxy.allowedWrites;
+        isWrite && allowed && !fromUtf8(std::string(method) + ' ' + path).contains(*allowed))
+        return refuseWrite(method, described.name);
     if (role < OrgRole::Editor && !isReading(type, method, path).value_or(true))
         return fail(ErrorCode::Forbidden,
                     userText("queries.proxyWriteNeedsEditor", u"Requests that modify a data source require the Editor role"_s));
@@ -181,27 +153,31 @@ Headers returnedHeaders(const Headers &fromSource)
 
 std::string addedParameters(const DataSourceSettings &source)
 {
-    if (source.type != "influxdb")
-        return {};
+    const std::string &name = sourceTypeOf(source.type).proxy.databaseParameter;
     FormText form;
-    if (!source.database.empty())
-        form.add("db", source.database);
+    if (!name.empty() && !source.database.empty())
+        form.add(name, source.database);
     return form.text();
 }
 
 bool forwardsResources(std::string_view type)
 {
-    return isPrometheusLike(type) || type == "loki";
+    return proxiedTypeOf(type).proxy.resources.has_value();
+}
+
+std::optional<std::string> rulesPrefixOf(std::string_view type)
+{
+    return proxiedTypeOf(type).proxy.rulesPrefix;
 }
 
 std::string resourcePath(std::string_view type, std::string_view path)
 {
     while (path.starts_with('/'))
         path.remove_prefix(1);
-    if (type == "loki" && !path.starts_with("loki/"))
-        return "loki/api/v1/" + std::string(path);
-    if (path == "version-detect")
-        return "api/v1/status/buildinfo";
+    for (const auto &[pattern, replacement] : proxiedTypeOf(type).proxy.resources.value_or(SourceProxyRules::Rewrites())) {
+        if (QString text = fromUtf8(path); text.contains(pattern))
+            return text.replace(pattern, replacement).toStdString();
+    }
     return std::string(path);
 }
 

@@ -33,4 +33,7 @@ using Headers = std::vector<std::pair<std::string, std::string>>;
 /// Kinds whose `resources/` calls go to the source as they are.
 [[nodiscard]] bool forwardsResources(std::string_view type);
 
+/// What precedes `api/v1/rules` in the API of a type that evaluates rules itself. Nothing for other types.
+[[nodiscard]] std::optional<std::string> rulesPrefixOf(std::string_view type);
+
 } // namespace mdash

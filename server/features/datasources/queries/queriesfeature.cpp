@@ -13,6 +13,7 @@
 #include "features/datasources/queries/testdata/testdatabackend.h"
 #include "features/identity/people/authproxyheaders.h"
 #include "features/identity/people/peoplefeature.h"
+#include "panels/sourcetypes/sourcetype.h"
 #include "platform/feature/registeredmetrics.h"
 
 #include <QRandomGenerator>
@@ -38,6 +39,16 @@ EgressOptions egressOptions(const Settings &settings)
 bool returnsMultiStatus(const Settings &settings)
 {
     return featureToggles(settings).contains("datasourceQueryMultiStatus"_L1);
+}
+
+void addFamily(QueryBackends &backends, std::string_view family, const std::shared_ptr<DataSourceBackend> &backend)
+{
+    for (const SourceType &type : sourceTypes()) {
+        if (type.family != family || !type.isSupported())
+            continue;
+        for (const std::string &id : type.ids)
+            backends.add({id}, backend);
+    }
 }
 
 } // namespace
@@ -84,21 +95,21 @@ QueryBackends QueriesNode::backendsOn(const Executor &executor)
     };
     const auto testData = std::make_shared<TestDataBackend>(delay, executor, QRandomGenerator::global()->generate64());
     QueryBackends backends;
-    const auto add = [&](std::initializer_list<std::string_view> types, std::shared_ptr<DataSourceBackend> backend) {
-        backends.add(types, std::make_shared<CountedBackend>(std::move(backend), m_counters, *m_running));
+    const auto add = [&](std::string_view family, std::shared_ptr<DataSourceBackend> backend) {
+        addFamily(backends, family, std::make_shared<CountedBackend>(std::move(backend), m_counters, *m_running));
     };
     const TokenForwarding forwarding(forwardedTokens(), executor);
-    add({"prometheus", "victoriametrics-metrics-datasource"}, forwarding.wrap(std::make_shared<PrometheusBackend>(m_egress, executor)));
-    add({"loki"}, forwarding.wrap(std::make_shared<LokiBackend>(m_egress, executor)));
-    add({"influxdb"}, forwarding.wrap(std::make_shared<InfluxBackend>(m_egress, executor)));
-    add({"graphite"}, forwarding.wrap(std::make_shared<GraphiteBackend>(m_egress, executor)));
-    add({"elasticsearch", "opensearch", "grafana-opensearch-datasource"},
-        forwarding.wrap(std::make_shared<ElasticBackend>(m_egress, executor)));
-    add({"alertmanager"}, forwarding.wrap(std::make_shared<AlertmanagerBackend>(m_egress, executor)));
-    add({"postgres", "grafana-postgresql-datasource"}, std::make_shared<SqlBackend>(SqlDialect::Postgres, *m_sql, executor));
-    add({"mysql", "mariadb", "grafana-mysql-datasource"}, std::make_shared<SqlBackend>(SqlDialect::MySql, *m_sql, executor));
-    add({"testdata", "grafana-testdata-datasource"}, testData);
-    add({"datasource", "grafana"}, std::make_shared<BuiltInBackend>(testData));
+    add("prometheus", forwarding.wrap(std::make_shared<PrometheusBackend>(m_egress, executor)));
+    add("loki", forwarding.wrap(std::make_shared<LokiBackend>(m_egress, executor)));
+    add("influxdb", forwarding.wrap(std::make_shared<InfluxBackend>(m_egress, executor)));
+    add("graphite", forwarding.wrap(std::make_shared<GraphiteBackend>(m_egress, executor)));
+    add("elasticsearch", forwarding.wrap(std::make_shared<ElasticBackend>(m_egress, executor)));
+    add("alertmanager", forwarding.wrap(std::make_shared<AlertmanagerBackend>(m_egress, executor)));
+    add("postgres", std::make_shared<SqlBackend>(SqlDialect::Postgres, *m_sql, executor));
+    add("mysql", std::make_shared<SqlBackend>(SqlDialect::MySql, *m_sql, executor));
+    add("testdata", testData);
+    add("datasource", std::make_shared<BuiltInBackend>(testData));
+    add("grafana", std::make_shared<BuiltInBackend>(testData));
     return backends;
 }
 

@@ -1,5 +1,6 @@
 #include "features/operations/selfmetrics/selfmetricsfeature.h"
 
+#include "features/datasources/datasources/builtinsources.h"
 #include "features/datasources/queries/countedbackend.h"
 #include "features/operations/health/processmetrics.h"
 
@@ -31,10 +32,9 @@ SelfMetricsWorker::SelfMetricsWorker(WorkerBase &worker, Dependencies deps)
     : store(worker.database), service(store, worker.node.name()), m_sessions(deps.get<SessionsWorker>().service),
       m_listeners(deps.get<SelfMetricsNode>().listeners())
 {
-    deps.get<QueriesWorker>().backends.add({"metrics-dashboard-self"},
-                                           std::make_shared<CountedBackend>(std::make_shared<SelfMetricsBackend>(service),
-                                                                            deps.get<QueriesNode>().counters(),
-                                                                            deps.get<QueriesNode>().running()));
+    deps.get<QueriesWorker>().backends.add(
+        {selfMetricsType}, std::make_shared<CountedBackend>(std::make_shared<SelfMetricsBackend>(service),
+                                                            deps.get<QueriesNode>().counters(), deps.get<QueriesNode>().running()));
 }
 
 std::vector<PeriodicJob> SelfMetricsWorker::jobs(NodeBase &)

@@ -8,6 +8,7 @@
 #include "features/views/panels/panelfilters.h"
 #include "panels/queries/graphitetarget.h"
 #include "panels/queries/querytext.h"
+#include "panels/sourcetypes/sourcetype.h"
 #include "panels/variables/grouping.h"
 #include "panels/variables/interpolate.h"
 #include "panels/views/viewexemplars.h"
@@ -241,7 +242,7 @@ private:
     {
         const auto uid = firstValue(panel.datasource.uid);
         const DataSourceEntry *source = uid ? m_input.sources.find({*uid, panel.datasource.type}) : nullptr;
-        if (!source || source->type != "testdata")
+        if (!source || !sourceTypeOf(source->type).has(SourceCapability::Scenarios))
             return;
         m_plan.order.emplace_back("A");
         addQuery(panel, {.refId = "A", .datasource = panel.datasource, .model = {}});
@@ -342,7 +343,7 @@ private:
         auto query = spoken == QueryLanguage::Graphite ? graphiteQueryOf(target, source) : queryOf(target, source);
         if (!query)
             return;
-        const bool isMadeUp = source->type == "testdata" || source->type == "datasource";
+        const bool isMadeUp = sourceTypeOf(source->type).has(SourceCapability::Synthetic);
         query->panelId = isMadeUp ? panel.id : 0;
         const bool isTable = target.model["format"].string() == "table" && !isSql(spoken);
         m_tables += isTable ? 1 : 0;

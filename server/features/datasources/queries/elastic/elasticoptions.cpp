@@ -5,6 +5,7 @@
 #include "base/timeformat.h"
 #include "base/utf8.h"
 #include "features/datasources/queries/querymodel.h"
+#include "panels/sourcetypes/sourcetype.h"
 
 #include <QDateTime>
 
@@ -46,8 +47,7 @@ std::string indexDate(std::string_view pattern, const QDateTime &time)
 
 } // namespace
 
-ElasticOptions::ElasticOptions(const DataSourceSettings &source)
-    : product(source.type == "elasticsearch" ? u"Elasticsearch"_s : u"OpenSearch"_s)
+ElasticOptions::ElasticOptions(const DataSourceSettings &source) : product(sourceTypeOf(source.type).name)
 {
     const JsonDocument document = jsonOrEmpty(source.jsonData);
     const JsonValue json = document.root();
