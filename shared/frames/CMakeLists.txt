@@ -12,6 +12,6 @@ mdash_add_library(mdash_frames HOT
         transformations.cpp transformcalculate.cpp transformconfig.cpp transformcontext.cpp transformconvert.cpp transformextract.cpp transformfields.cpp transformjoin.cpp transformmerge.cpp
         transformchoices.cpp transformgroup.cpp transformhistogram.cpp transformlabels.cpp transformreduce.cpp transformreshape.cpp
         transformrows.cpp transformseries.cpp
-        cellcounts.cpp places.cpp transformfit.cpp transformspatial.cpp
+        cellcounts.cpp comparisonframes.cpp places.cpp transformfit.cpp transformspatial.cpp
     LINKS mdash_base)
 target_include_directories(mdash_frames PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/generated)

@@ -1,6 +1,7 @@
 #include "frames/transformations.h"
 
 #include "frames/choices.h"
+#include "frames/comparisonframes.h"
 #include "frames/fieldnames.h"
 #include "frames/transformcontext.h"
 
@@ -158,6 +159,15 @@ Frames afterStep(Frames frames, const Known &step, const JsonValue &json, const 
 Frames transformed(Frames frames, const std::vector<JsonValue> &steps, const Replace &replace,
                    const QTimeZone &zone, std::vector<Notice> &notices)
 {
+    // Each period is transformed by itself, or a total would add yesterday to today.
+    if (Frames earlier = steps.empty() ? Frames() : takeComparisonFrames(frames); !earlier.empty()) {
+        frames = transformed(std::move(frames), steps, replace, zone, notices);
+        std::vector<Notice> more;
+        std::ranges::move(asComparisonFrames(transformed(std::move(earlier), steps, replace, zone, more)), std::back_inserter(frames));
+        std::ranges::copy_if(more, std::back_inserter(notices),
+                             [&notices](const Notice &one) { return std::ranges::count(notices, one) == 0; });
+        return frames;
+    }
     std::size_t done = 0;
     for (const JsonValue &json : steps) {
         if (json["disabled"].boolean() || json["topic"].string() == "annotations")

@@ -212,7 +212,7 @@ def test_switches_static_options_and_groupings_reach_the_query(api):
                  kind("QueryVariable", name="job", query=query("absent"), staticOptions=[{"text": "Any", "value": "any"}]),
                  kind("GroupByVariable", name="by", options=[{"value": "pod"}]) | {"group": "prometheus"}]
     dashboard = spec_of(grid(1), panel(1, expr='sum(a{job="$job",b="sum(x)"}) / max(b) by (c) * min without (d) (e) * $on'), variables=variables)
-    [line] = view(api, dashboard, panels=[{"id": 1}], inspect=True, variables={"by": ["pod", "no label"], "on": ["neither"]})["panel"]
+    [line] = view(api, dashboard, panels=[{"id": 1}], inspect=True, variables={"by": ["pod", 'no "label"'], "on": ["neither"]})["panel"]
     assert line["view"]["queries"][0]["expression"] == 'sum by (pod) (a{job="any",b="sum(x)"}) / max(b) by (c, pod) * min without (d) (e) * 0'
 
 

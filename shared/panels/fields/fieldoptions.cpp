@@ -1,5 +1,6 @@
 #include "panels/fields/fieldoptions.h"
 
+#include "frames/comparisonframes.h"
 #include "frames/fieldmatcher.h"
 #include "frames/fieldnames.h"
 #include "panels/fields/fieldoptionsread.h"
@@ -164,6 +165,17 @@ std::string shownName(const PanelField &field, const std::string &frameName, con
     return name.empty() ? field.name : name;
 }
 
+/// A comparison series takes the overrides of its original, and those for its own name or query.
+bool overrideApplies(const FieldMatcher &matcher, const Frame &frame, const std::optional<Frame> &original, std::size_t index,
+                     const std::string &name)
+{
+    if (!original)
+        return matcher.matches(frame, index, name);
+    const std::string ownName = name + std::string(comparisonNameSuffix);
+    // A matcher such as "all except A" matches any unknown name. It must treat both periods of A alike.
+    return matcher.matches(*original, index, name) || (matcher.matches(frame, index, ownName) && !matcher.matches(*original, index, "?"));
+}
+
 } // namespace
 
 const PanelField *PanelFrame::first(FieldType type) const
@@ -224,6 +236,7 @@ PanelFrames resolveFieldOptions(const Frames &frames, const JsonValue &fieldConf
     std::size_t series = 0;
     for (std::size_t i = 0; i < frames.size(); ++i) {
         const Frame &frame = frames[i];
+        const auto original = isComparisonFrame(frame) ? std::optional(withoutComparisonMarks(frame)) : std::nullopt;
         PanelFrame &target = resolved.emplace_back(PanelFrame{frame.name, frame.refId, frame.meta, {}});
         for (std::size_t k = 0; k < frame.fields.size(); ++k) {
             PanelField field{
@@ -233,7 +246,7 @@ PanelFrames resolveFieldOptions(const Frames &frames, const JsonValue &fieldConf
             orderLimits(field.options);
             std::string name = shownName(field, frame.name, context);
             for (const Override &one : overrides) {
-                if (!one.matcher.matches(frame, k, name))
+                if (!overrideApplies(one.matcher, frame, original, k, name))
                     continue;
                 for (const auto &[id, value] : one.properties)
                     setFieldOption(field.options, id, value);
@@ -241,7 +254,7 @@ PanelFrames resolveFieldOptions(const Frames &frames, const JsonValue &fieldConf
             }
             setRange(field, all);
             resolveThresholds(field.options.thresholds.steps, context);
-            field.name = std::move(name);
+            field.name = std::move(name.append(original && !field.isTime() ? comparisonNameSuffix : ""));
             target.fields.push_back(std::move(field));
         }
     }

@@ -3,6 +3,7 @@
 #include "base/timeformat.h"
 #include "frames/cellcounts.h"
 #include "frames/numbertext.h"
+#include "panels/fields/sourcehistograms.h"
 #include "panels/fields/viewjoin.h"
 #include "panels/fields/viewvalue.h"
 
@@ -137,35 +138,35 @@ std::optional<CellCounts> cellsOfFrame(const PanelFrame &frame)
     return CellCounts{{x->numberAt(0).value_or(0), *x->field.config.intervalMs, frame.rows() / height}, up, count->field.values.numbers()};
 }
 
-/// Native histograms of Prometheus have a row for each time and bucket. They become a series for each upper bound, in which the
-/// counts of all histograms are added. Nothing for other data.
-PanelFrames seriesOfSparseCells(const PanelFrames &frames)
+/// A series for each bucket, named after its upper bound, in which the counts of all histograms are added.
+PanelFrames seriesOfBuckets(const SourceHistograms &source)
 {
-    std::map<double, std::map<std::int64_t, double>> counts;
-    FieldOptions options;
-    for (const PanelFrame &frame : frames) {
-        const PanelField *time = frame.first(FieldType::Time);
-        const PanelField *bound = frame.named("yMax");
-        const PanelField *count = frame.named("count");
-        if (frame.meta.type != "heatmap-cells" || !time || !bound || !count)
-            continue;
-        options = bound->options;
-        for (std::size_t row = 0; row < frame.rows(); ++row) {
-            if (const auto limit = bound->field.values.asNumber(row); limit && !std::isnan(*limit))
-                counts[*limit][time->field.values.times()[row]] += count->numberAt(row).value_or(0);
-        }
+    std::vector<std::map<std::int64_t, double>> counts(source.buckets.size());
+    for (const auto &histogram : source.histograms) {
+        for (const auto &cell : histogram.cells)
+            counts[source.bucketOf(cell)][cell.time] += cell.count;
     }
     PanelFrames series;
-    for (const auto &[limit, points] : counts) {
+    for (std::size_t i = 0; i < counts.size(); ++i) {
+        const std::string name = textOfValue(source.buckets[i].to);
         PanelField times{.field = plainField("Time", Column(FieldType::Time)), .name = "Time"};
-        PanelField values{.field = plainField(textOfValue(limit), Column()), .name = textOfValue(limit), .options = options};
-        for (const auto &[time, count] : points) {
+        PanelField values{.field = plainField(name, Column()), .name = name, .options = source.histograms.front().counts->options};
+        for (const auto &[time, count] : counts[i]) {
             times.field.values.append(time);
             values.field.values.append(count);
         }
         series.push_back({{}, {}, {}, {std::move(times), std::move(values)}});
     }
     return series;
+}
+
+/// A native histogram has no rows for a time without observations, so a column must not reach up to the next one.
+void setNativeBounds(BucketGrid &grid, const SourceHistograms &source, const std::vector<std::int64_t> &times, std::size_t group)
+{
+    grid.y.front().from = source.finiteBounds(0).from;
+    const double step = source.histograms.front().time->field.config.intervalMs.value_or(0);
+    for (std::size_t i = 0; step > 0 && i < grid.x.size(); ++i)
+        grid.x[i].to = std::min(grid.x[i].to, static_cast<double>(times[std::min((i + 1) * group, times.size()) - 1]) + step);
 }
 
 } // namespace
@@ -176,8 +177,10 @@ std::optional<BucketGrid> givenBuckets(const ViewInput &input, std::vector<Notic
         noteFramesLeftOut(1, input.frames, notices);
         return gridOf(*std::move(cells), input);
     }
-    const PanelFrames sparse = seriesOfSparseCells(input.frames);
-    std::vector<Row> rows = rowsOf(sparse.empty() ? input.frames : sparse);
+    const bool isNative = std::ranges::any_of(input.frames, isNativeHistogram);
+    const SourceHistograms native = isNative ? readSourceHistograms(input.frames, notices) : SourceHistograms();
+    const PanelFrames sparse = seriesOfBuckets(native);
+    std::vector<Row> rows = rowsOf(isNative ? sparse : input.frames);
     if (rows.empty())
         return std::nullopt;
     if (rows.size() > maxBucketRows) {
@@ -197,6 +200,8 @@ std::optional<BucketGrid> givenBuckets(const ViewInput &input, std::vector<Notic
     BucketGrid grid;
     grid.x = columnsAt(joined.times, group, usualStep(joined.times), input.context);
     grid.y = rowBuckets(rows, input);
+    if (isNative)
+        setNativeBounds(grid, native, joined.times, group);
     grid.cells.reserve(grid.x.size() * grid.y.size());
     for (std::size_t column = 0; column < grid.x.size(); ++column) {
         for (const view::Numbers &values : joined.values) {

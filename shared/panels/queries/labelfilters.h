@@ -25,7 +25,12 @@ struct LabelFilter
 /// `job = api`, for people.
 [[nodiscard]] std::string describeLabelFilter(const LabelFilter &filter);
 
+/// A name that needs no quotes.
 [[nodiscard]] bool isLabelName(std::string_view text);
+/// Also a name such as `service.name`: any text without double quotes, backslashes and control characters, except only dots.
+[[nodiscard]] bool isUtf8LabelName(std::string_view text);
+/// @p label, in quotes if PromQL needs them.
+[[nodiscard]] std::string labelInQuery(const std::string &label);
 
 /// @p query with a matcher for each of @p filters in every selector, or in LogQL after the parser. Labels are checked, values
 /// quoted. For PromQl and LogQl. Fails with InvalidInput for a label or operator that the language does not have.

@@ -2,6 +2,7 @@
 
 #include "base/utf8.h"
 #include "panels/queries/labelfilters.h"
+#include "panels/variables/properties.h"
 
 #include <algorithm>
 #include <cmath>
@@ -167,6 +168,7 @@ PanelModel panelOf(const JsonValue &json, DashboardModel &model)
     if (json["maxDataPoints"].isNumber() && json["maxDataPoints"].number() >= 1)
         panel.maxDataPoints = static_cast<qint64>(std::min(json["maxDataPoints"].number(), 1e6));
     panel.timeFrom = textOf(json["timeFrom"]);
+    panel.timeCompare = textOf(json["timeCompare"]);
     panel.timeShift = textOf(json["timeShift"]);
     panel.hideTimeOverride = json["hideTimeOverride"].boolean();
     panel.collapsed = json["collapsed"].boolean();
@@ -237,14 +239,15 @@ void readQuery(const JsonValue &json, VariableModel &variable)
     JsonWriter(variable.queryJson).value(variable.query);
 }
 
-std::vector<VariableOption> listedOptionsOf(const JsonValue &json)
+std::vector<VariableOption> listedOptionsOf(const JsonValue &json, bool membersAreProperties = false)
 {
     std::vector<VariableOption> options;
     for (const JsonValue &option : json.elements()) {
         const auto values = valuesOf(option.isObject() ? option["value"] : option);
         const auto texts = valuesOf(option["text"]);
         if (!values.empty())
-            options.push_back({texts.empty() || texts.front().empty() ? values.front() : texts.front(), values.front()});
+            options.push_back({texts.empty() || texts.front().empty() ? values.front() : texts.front(), values.front(),
+                               propertiesOfObject(membersAreProperties ? option : option["properties"])});
     }
     return options;
 }
@@ -261,7 +264,7 @@ void readChoices(const JsonValue &json, VariableModel &variable)
     variable.hasJsonValues = json["valuesFormat"].string() == "json";
     if (variable.hasJsonValues) {
         if (const auto listed = JsonDocument::parse(variable.query))
-            variable.options = listedOptionsOf(listed->root());
+            variable.options = listedOptionsOf(listed->root(), true);
     }
     if (variable.kind == VariableKind::Switch && variable.options.size() != 2)
         variable.options = {{"true", "true"}, {"false", "false"}};

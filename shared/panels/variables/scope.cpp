@@ -1,5 +1,7 @@
 #include "panels/variables/scope.h"
 
+#include "panels/variables/properties.h"
+
 namespace mdash {
 
 std::shared_ptr<const ScopeValue> Scope::find(std::string_view name, std::string_view path) const
@@ -10,6 +12,10 @@ std::shared_ptr<const ScopeValue> Scope::find(std::string_view name, std::string
     for (const Scope *scope = this; scope; scope = scope->m_outer) {
         if (const auto found = scope->m_values.find(key); found != scope->m_values.end())
             return found->second;
+        if (!path.empty() && !name.starts_with("__")) {
+            if (const auto variable = scope->m_values.find(name); variable != scope->m_values.end())
+                return valueAtPath(*variable->second, path);
+        }
         if (!scope->m_lookup)
             continue;
         if (auto value = scope->m_lookup(name, path))

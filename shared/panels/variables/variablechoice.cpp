@@ -142,7 +142,7 @@ VariableChoice groupingChoice(const VariableModel &variable, const Options &opti
     VariableChoice choice;
     ChoiceGathering gathering(options, labels.size());
     for (const std::string &label : labels) {
-        if (!isLabelName(label) || choice.values.size() == (variable.multi ? mostLabels : 1))
+        if (!isUtf8LabelName(label) || choice.values.size() == (variable.multi ? mostLabels : 1))
             continue;
         const VariableOption *option = gathering.find(label);
         gathering.append(choice, option ? *option : VariableOption{label, label});

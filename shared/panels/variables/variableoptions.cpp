@@ -87,7 +87,7 @@ void sortOptions(std::vector<VariableOption> &options, int sort)
 VariableOption optionOfValue(std::string_view given)
 {
     const NamedValue named = NamedValue::read(given);
-    return {std::string(named.text), std::string(named.value)};
+    return {std::string(named.text), std::string(named.value), std::string(named.properties)};
 }
 
 struct OptionFilter
@@ -115,7 +115,7 @@ void appendMatches(const OptionFilter &filter, const VariableOption &given, std:
             return std::string();
         };
         const std::string ownText = groupOf(textGroup), ownValue = groupOf(valueGroup);
-        options.push_back({ownText.empty() ? ownValue : ownText, ownValue.empty() ? ownText : ownValue});
+        options.push_back({ownText.empty() ? ownValue : ownText, ownValue.empty() ? ownText : ownValue, given.properties});
         return;
     }
     if (regex.groupCount() == 0) {
@@ -123,7 +123,8 @@ void appendMatches(const OptionFilter &filter, const VariableOption &given, std:
         return;
     }
     for (const auto &match : matches)
-        options.push_back({std::string(match.group(1)), std::string(match.group(1))});
+        options.push_back(
+            {std::string(match.group(1)), std::string(match.group(1)), matches.size() == 1 ? given.properties : std::string()});
 }
 
 void keepFirstOfEachValue(std::vector<VariableOption> &options)

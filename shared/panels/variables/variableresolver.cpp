@@ -2,8 +2,10 @@
 
 #include "base/duration.h"
 #include "base/queryinterval.h"
+#include "base/try.h"
 #include "panels/queries/labelfilters.h"
 #include "panels/queries/querytext.h"
+#include "panels/variables/properties.h"
 
 #include <algorithm>
 
@@ -12,7 +14,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-std::vector<std::string> namesIn(const VariableModel &variable)
+std::vector<std::string> namesIn(const VariableModel &variable, const VariableContext &context)
 {
     std::vector<std::string> names;
     const auto add = [&names](std::string_view text) {
@@ -24,6 +26,11 @@ std::vector<std::string> namesIn(const VariableModel &variable)
     add(variable.allValue);
     if (variable.kind == VariableKind::Query || variable.kind == VariableKind::Custom)
         add(variable.queryJson);
+    if (variable.kind == VariableKind::AdHoc) {
+        const auto requested = context.requested.find(variable.key);
+        std::ranges::for_each(requested == context.requested.end() ? variable.currentValues : requested->second, add);
+        std::ranges::for_each(variable.baseFilters, add);
+    }
     return names;
 }
 
@@ -56,7 +63,7 @@ VariableResolver::VariableResolver(DashboardModelPtr dashboard, VariableContext 
     for (std::size_t i = 0; i < m_resolved.size(); ++i) {
         const VariableModel &variable = m_dashboard->variables[i];
         std::vector<std::size_t> needed;
-        for (const std::string &name : namesIn(variable)) {
+        for (const std::string &name : namesIn(variable, m_context)) {
             if (const auto index = meantBy(name, name == variable.name ? outerOf(variable.section) : variable.section);
                 index && *index != i)
                 needed.push_back(*index);
@@ -126,19 +133,22 @@ std::optional<std::vector<ScopeValue>> VariableResolver::repeatValues(std::strin
     const ResolvedVariable &resolved = m_resolved[*index];
     const VariableModel &variable = m_dashboard->variables[*index];
     std::vector<ScopeValue> values;
-    const auto add = [&](const std::string &text, const std::string &value) {
+    const auto add = [&](const std::string &text, const std::string &value, const std::string &properties) {
         ScopeValue one = ScopeValue::single(value);
         one.texts = {text};
         one.multi = variable.multi || variable.includeAll;
         one.trusted = resolved.choice.trusted || m_context.mayQuery;
+        one.properties.assign(properties.empty() ? 0 : 1, properties);
         values.push_back(std::move(one));
     };
     if (resolved.choice.all) {
         for (const VariableOption &option : resolved.options)
-            add(option.text, option.value);
+            add(option.text, option.value, option.properties);
     } else {
-        for (std::size_t i = 0; i < resolved.choice.values.size(); ++i)
-            add(resolved.choice.texts[i], resolved.choice.values[i]);
+        std::vector<std::string> properties = propertiesOfValues(resolved.choice.values, resolved.options);
+        properties.resize(resolved.choice.values.size());
+        for (std::size_t i = 0; i < properties.size(); ++i)
+            add(resolved.choice.texts[i], resolved.choice.values[i], properties[i]);
     }
     return values;
 }
@@ -233,12 +243,12 @@ Result<DataSourceEntry> VariableResolver::sourceOf(const VariableModel &variable
 
 Result<VariableQuestion> VariableResolver::filterQuestion(std::size_t index, const std::string &label) const
 {
-    if (!label.empty() && !isLabelName(label))
+    if (!label.empty() && !isUtf8LabelName(label))
         return fail(ErrorCode::InvalidInput, userText("variables.invalidLabel", u"label is \"%1\": expected a label name"_s,
                                                       QString::fromStdString(label).left(100)));
     return sourceOf(m_dashboard->variables[index]).map([&](DataSourceEntry source) {
         VariableQuestion question{index, std::move(source), {}};
-        JsonWriter(question.query).value(label.empty() ? "label_names()" : "label_values(" + label + ")");
+        JsonWriter(question.query).value(label.empty() ? "label_names()" : "label_values(" + labelInQuery(label) + ")");
         return question;
     });
 }
@@ -257,6 +267,7 @@ Result<VariableQuestion> VariableResolver::questionOf(std::size_t index) const
                              source->type),
                     u"panels.unsupportedSource"_s);
     }
+    TRY(checkProperties(std::string_view(variable.query), scope(variable.section)));
     auto query = interpolateJson(variable.queryJson, scope(variable.section), queryLanguageOf(source->type));
     if (!query)
         return tl::unexpected(query.error());
@@ -345,6 +356,7 @@ void VariableResolver::settle(std::size_t index, Result<std::vector<VariableOpti
     revalidate(index);
     resolved.choice.trusted = resolved.choice.trusted && !repeatsTyped(variable, resolved.choice);
     ScopeValue value = scopeValueOf(variable, resolved.choice, known);
+    value.properties = propertiesOfValues(value.values, known);
     value.trusted = value.trusted || m_context.mayQuery;
     // What stands in place of an option is the text of one, not a regular expression that fits many.
     value.multi = value.multi || (!value.trusted && variable.kind != VariableKind::TextBox);

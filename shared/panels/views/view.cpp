@@ -2,6 +2,7 @@
 
 #include "base/regexbudget.h"
 #include "frames/transformations.h"
+#include "panels/fields/sourcehistograms.h"
 #include "panels/fields/viewmacros.h"
 #include "panels/variables/builtins.h"
 #include "panels/variables/interpolate.h"
@@ -99,6 +100,16 @@ void noteFramesWithoutTime(const PanelFrames &frames, PanelView &view)
         noteFramesLeftOut(static_cast<std::size_t>(timed), frames, view.notices);
 }
 
+/// Other visualizations take the bounds of the buckets for values.
+void noteNativeHistograms(const PanelFrames &frames, PanelView &view)
+{
+    if (view.type != "histogram" && view.type != "heatmap" && view.type != "table" && std::ranges::any_of(frames, isNativeHistogram))
+        view.notices.push_back(
+            {"warning",
+             userText("panels.nativeHistogram",
+                      u"The data is a native histogram. Use a heatmap or histogram panel, or a function such as histogram_quantile()."_s)});
+}
+
 } // namespace
 
 void addFrameNotices(const Frames &frames, std::vector<Notice> &notices)
@@ -152,6 +163,7 @@ static PanelView unwatchedPanelView(const PanelModel &panel, Frames frames, cons
         kind->build({panel, fields, context}, view);
         addExemplars(exemplars, {panel, fields, context}, view);
         noteFramesWithoutTime(fields, view);
+        noteNativeHistograms(fields, view);
         if (view.state == view::PanelState::Done)
             warnMissingFields({panel, fields, context}, view.notices);
         if (view.state == view::PanelState::NoData)

@@ -1,3 +1,4 @@
+#include "panels/fields/sourcehistograms.h"
 #include "panels/fields/viewmacros.h"
 #include "panels/fields/viewvalue.h"
 #include "panels/views/viewaxes.h"
@@ -50,8 +51,7 @@ void readBarOptions(const ViewInput &input, view::BarsBody &body)
 {
     const JsonValue options = input.options();
     const bool tall = input.context.height > input.context.width;
-    body.orientation =
-        oneOf(options["orientation"].string(), {"horizontal", "vertical"}, tall ? "horizontal" : "vertical");
+    body.orientation = oneOf(options["orientation"].string(), {"horizontal", "vertical"}, tall ? "horizontal" : "vertical");
     body.stacking = oneOf(options["stacking"].string(), {"none", "normal", "percent"}, "none");
     body.groupWidth = numberIn(options["groupWidth"]);
     body.barWidth = numberIn(options["barWidth"]);
@@ -158,6 +158,45 @@ void addBuckets(const Frame &buckets, const PanelField &field, const ViewInput &
     }
 }
 
+/// One bar for each bucket, with its counts of all times added.
+void addSourceBuckets(const SourceHistograms &source, const ViewInput &input, view::BarsBody &body, std::vector<Notice> &notices)
+{
+    const ValueDisplay display(*source.histograms.front().counts, input.context);
+    const auto textOf = [&](double bound) { return std::isfinite(bound) ? display.format(bound).joined() : bound > 0 ? "∞" : "-∞"; };
+    const std::size_t bars = std::min(source.buckets.size(), mostCategories);
+    if (bars < source.buckets.size())
+        notices.push_back(
+            {"warning", userText("panels.categoriesLimited", u"The first %1 of %2 categories are shown."_s, bars, source.buckets.size())});
+    body.edges = {source.finiteBounds(0).from};
+    for (std::size_t bar = 0; bar < bars; ++bar) {
+        body.edges.push_back(source.finiteBounds(bar).to);
+        body.categories.push_back(textOf(source.buckets[bar].from) + " – " + textOf(source.buckets[bar].to));
+    }
+    const bool combines = input.options()["combine"].boolean();
+    for (const auto &histogram : source.histograms) {
+        if (body.series.size() == mostSeries) {
+            notices.push_back({"warning", userText("panels.firstSeriesShown", u"The first %1 series are shown."_s, mostSeries)});
+            break;
+        }
+        if (!combines || body.series.empty()) {
+            PanelField counts = *histogram.counts;
+            counts.series = body.series.size();
+            view::BarSeries &series = body.series.emplace_back();
+            series.name = combines ? "Count" : histogram.name;
+            series.colour = ValueDisplay(counts, input.context).seriesColour();
+            series.values.resize(bars);
+        }
+        for (const auto &cell : histogram.cells) {
+            if (const std::size_t bar = source.bucketOf(cell); bar < bars)
+                body.series.back().values[bar] += cell.count;
+        }
+    }
+    const ValueFormat format("", {}, input.context.format());
+    for (view::BarSeries &series : body.series)
+        std::ranges::transform(series.values, std::back_inserter(series.texts),
+                               [&](double count) { return format.format(count).joined(); });
+}
+
 } // namespace
 
 void buildBarChart(const ViewInput &input, PanelView &view)
@@ -170,8 +209,7 @@ void buildBarChart(const ViewInput &input, PanelView &view)
     if (!joined)
         return showUnfitAsTable(input, userText("panels.joinFailed", u"The series cannot be joined: %1"_s, joined.error().detail), view);
     frame = *joined ? &**joined : frame;
-    const PanelField *category =
-        frame ? categoryField(*frame, input.context.replaced(input.options()["xField"].string())) : nullptr;
+    const PanelField *category = frame ? categoryField(*frame, input.context.replaced(input.options()["xField"].string())) : nullptr;
     if (!category)
         return showUnfitAsTable(input, userText("panels.barChartFields", u"A bar chart needs a numeric field and a string or time field"_s),
                                 view);
@@ -214,7 +252,10 @@ void buildHistogram(const ViewInput &input, PanelView &view)
     if (!field)
         return showUnfitAsTable(input, userText("panels.histogramFields", u"A histogram needs a numeric field"_s), view);
     Frames frames = plainFrames(input.frames);
-    if (!isHistogram(frames.front())) {
+    if (const SourceHistograms source = readSourceHistograms(input.frames, view.notices); !source.histograms.empty()) {
+        addSourceBuckets(source, input, body, view.notices);
+        frames.clear();
+    } else if (!isHistogram(frames.front())) {
         const JsonValue options = input.options();
         const Replace replace = [&](std::string_view text) { return input.context.replaced(text); };
         auto counted = histogram(std::move(frames), {options, replace, input.context.zone});

@@ -1,3 +1,4 @@
+#include "panels/fields/sourcehistograms.h"
 #include "panels/fields/viewbuckets.h"
 #include "panels/fields/viewcolours.h"
 #include "panels/fields/viewvalue.h"
@@ -81,7 +82,7 @@ void filterCells(const JsonValue &filter, view::HeatmapBody &body)
 void buildHeatmap(const ViewInput &input, PanelView &view)
 {
     const JsonValue options = input.options();
-    const bool calculates = options["calculate"].boolean();
+    const bool calculates = options["calculate"].boolean() && std::ranges::none_of(input.frames, isNativeHistogram);
     auto buckets = calculates ? countedBuckets(input) : givenBuckets(input, view.notices);
     if (!buckets || buckets->x.empty() || buckets->y.empty()) {
         view.state = view::PanelState::NoData;

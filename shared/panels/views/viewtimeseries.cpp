@@ -10,11 +10,13 @@
 #include "panels/views/viewlegend.h"
 #include "panels/views/viewregions.h"
 
+#include "frames/comparisonframes.h"
 #include "frames/numbertext.h"
 #include "frames/reducers.h"
 
 #include <algorithm>
 #include <cmath>
+#include <map>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -190,6 +192,30 @@ void addJoinNotices(const JoinedSeries &data, std::size_t points, bool reduced, 
                          : userText("panels.nonFiniteValues", u"%1 values are not finite numbers and are not shown."_s, data.notFinite)});
 }
 
+/// A comparison series is dashed, has the palette colour of its original, and is stacked only within its own period.
+void styleComparisons(const std::vector<Candidate> &candidates, std::vector<view::Series> &series)
+{
+    if (!isComparisonTime(candidates.back().time->field))
+        return;
+    std::map<std::string, view::Colour> colours;
+    for (std::size_t i = 0; i < candidates.size(); ++i) {
+        view::Series &one = series[i];
+        if (!isComparisonTime(candidates[i].time->field)) {
+            colours.emplace(one.name + std::string(comparisonNameSuffix), one.colour);
+            continue;
+        }
+        if (colours.contains(one.name) && candidates[i].field->options.colour.id.starts_with("palette"))
+            one.colour = colours.at(one.name);
+        one.draw = "line"; // bars and points would look like those of the original
+        one.width = std::max(one.width, 1.0);
+        one.dash = {1, 5, 4, 5};
+        one.fill = 0;
+        one.fillBelowTo.clear();
+        if (one.stack)
+            one.stack->group += comparisonRefIdSuffix;
+    }
+}
+
 void buildFrom(const std::vector<Candidate> &candidates, const ViewInput &input, PanelView &view)
 {
     view::TimeSeriesBody body;
@@ -222,6 +248,7 @@ void buildFrom(const std::vector<Candidate> &candidates, const ViewInput &input,
         shown += series.hidden.viz ? 0 : 1;
         body.series.push_back(std::move(series));
     }
+    styleComparisons(candidates, body.series);
     body.x = compactTimes(std::move(data.times));
     body.axes = axes.take();
     body.thresholds = axes.takeThresholds();

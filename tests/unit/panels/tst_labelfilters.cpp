@@ -42,6 +42,18 @@ private Q_SLOTS:
         row("time() - a @ end() # b", "time() - a{~~} @ end() # b");
         row("label_replace(up, \"x\", \"$1\", \"job\", `(up)`)", "label_replace(up{~~}, \"x\", \"$1\", \"job\", `(up)`)");
         row("topk(5, a) * ${__range_s} + $__interval_ms + Inf", "topk(5, a{~~}) * ${__range_s} + $__interval_ms + Inf");
+        row("http.server.count / größe + a\\-b * .5", "http.server.count{~~} / größe{~~} + a\\-b{~~} * .5");
+        row("sum by (\"a)b\", c) ({\"my.metric\"})", "sum by (\"a)b\", c) ({\"my.metric\",~~})");
+        row("a default 0 if b ifnot default", "a{~~} default 0 if b{~~} ifnot default{~~}");
+        row("sum(limit) by (a) limit 5", "sum(limit{~~}) by (a) limit 5");
+        row("rate(a) keep_metric_names default b", "rate(a{~~}) keep_metric_names default b{~~}");
+        row("a * on(x) group_left(*) prefix \"p\" limit", "a{~~} * on(x) group_left(*) prefix \"p\" limit{~~}");
+        row("a{b=\"1\" or or=\"2\"}", "a{b=\"1\",~~ or or=\"2\",~~}");
+        row("increase(a[5m] anchored) + fill(0) b", "increase(a{~~}[5m] anchored) + fill(0) b{~~}");
+        row("WITH (f(m, n) = rate(m) + n, t = f(a, 1),) t + m", "WITH (f(m, n) = rate(m) + n, t = f(a{~~}, 1),) t + m{~~}");
+        row("with (up = up * 2) up", "with (up = up{~~} * 2) up");
+        row("(WITH (a = b) a) + a", "(WITH (a = b{~~}) a) + a{~~}");
+        row("a offset $x default 0", "a{~~} offset $x default 0");
         row("1 + 0x1f", "1 + 0x1f");
         row("a{b=\"c", "a{b=\"c");
     }
@@ -70,11 +82,19 @@ private Q_SLOTS:
             QCOMPARE(*withLabelFilters(query, {{"env", "=", {"x"}}}, QueryLanguage::LogQl), std::string(filtered));
     }
 
+    void utf8Labels_areQuotedInPromQlAndRefusedInLogQl()
+    {
+        const LabelFilter filter{"service.name", "=", {"shop"}};
+        QCOMPARE(*withLabelFilters("up", {filter}, QueryLanguage::PromQl), std::string("up{\"service.name\"=\"shop\"}"));
+        QCOMPARE(withLabelFilters("{}", {filter}, QueryLanguage::LogQl).error().code, ErrorCode::InvalidInput);
+    }
+
     void filters_cannotBecomeQueryText()
     {
         QCOMPARE(*withLabelFilters("up", {{"a", "=", {"\"} or x{b=\"\\\n"}}}, QueryLanguage::PromQl), std::string("up{a=\"\\\"} or x{b=\\\"\\\\\\n\"}"));
         QCOMPARE(*withLabelFilters("up", {{"a", "=|", {"1.5", "b|c"}}, {"d", "!=|", {"e"}}}, QueryLanguage::PromQl), std::string("up{a=~\"1\\\\.5|b\\\\|c\",d!~\"e\"}"));
-        for (const LabelFilter &filter : {LabelFilter{"a=\"b\",c", "=", {"x"}}, LabelFilter{"a", "=\"x\"} or b{c=", {"x"}}, LabelFilter{"a", "<", {"5"}}, LabelFilter{"1a", "=", {""}}})
+        for (const LabelFilter &filter : {LabelFilter{"a=\"b\",c", "=", {"x"}}, LabelFilter{"a", "=\"x\"} or b{c=", {"x"}},
+                                          LabelFilter{"a", "<", {"5"}}, LabelFilter{"a\n", "=", {""}}})
             QCOMPARE(withLabelFilters("up", {filter}, QueryLanguage::PromQl).error().code, ErrorCode::InvalidInput);
     }
 };

@@ -334,7 +334,8 @@ private Q_SLOTS:
         QCOMPARE(resolver.filterQuestion(0, "")->query, std::string("\"label_names()\""));
         QCOMPARE(resolver.filterQuestion(0, "job")->query, std::string("\"label_values(job)\""));
         QCOMPARE(resolver.filterQuestion(0, "job")->source.uid, std::string("p1"));
-        QCOMPARE(resolver.filterQuestion(0, "a, b").error().code, ErrorCode::InvalidInput);
+        QCOMPARE(resolver.filterQuestion(0, "a\", b").error().code, ErrorCode::InvalidInput);
+        QCOMPARE(resolver.filterQuestion(0, "a.b")->query, std::string("\"label_values(\\\"a.b\\\")\""));
     }
 
     void interpolateJson_escapesQueryTextOnly()

@@ -3,6 +3,7 @@
 #include "base/utf8.h"
 #include "frames/numbertext.h"
 #include "panels/queries/namedvalue.h"
+#include "panels/variables/properties.h"
 
 #include <set>
 
@@ -17,11 +18,24 @@ const Column *optionColumn(const Frame &table, std::string_view name)
     return name.empty() || found == table.fields.end() ? nullptr : &found->values;
 }
 
-void appendColumnOptions(std::vector<std::string> &options, const Column &texts, const Column &values)
+/// Each of @p fields becomes a property of the options.
+void appendColumnOptions(std::vector<std::string> &options, const Column &texts, const Column &values,
+                         const std::vector<Field> &fields = {})
 {
     for (std::size_t row = 0; row < values.size(); ++row) {
-        if (!values.isNull(row))
-            options.push_back(NamedValue{optionTextAt(texts.isNull(row) ? values : texts, row), optionTextAt(values, row)}.written());
+        if (values.isNull(row))
+            continue;
+        const std::string text = optionTextAt(texts.isNull(row) ? values : texts, row), value = optionTextAt(values, row);
+        std::string properties;
+        if (!fields.empty()) {
+            appendProperty(properties, "text", text);
+            appendProperty(properties, "value", value);
+        }
+        for (const Field &field : fields) {
+            if (field.name != "__text" && field.name != "__value")
+                appendProperty(properties, field.name, field.values.isNull(row) ? std::string() : optionTextAt(field.values, row));
+        }
+        options.push_back(NamedValue{text, value, properties}.written());
     }
 }
 
@@ -44,7 +58,7 @@ Result<std::vector<std::string>> optionsInTable(const Frame &table, const JsonVa
     const Column *texts = optionColumn(table, isChosen ? textField : "__text");
     const Column *values = optionColumn(table, isChosen ? valueField : "__value");
     if (isChosen ? texts || values : texts && values) {
-        appendColumnOptions(options, texts ? *texts : *values, values ? *values : *texts);
+        appendColumnOptions(options, texts ? *texts : *values, values ? *values : *texts, table.fields);
     } else if (!isChosen) {
         for (const Field &field : table.fields)
             appendColumnOptions(options, field.values, field.values);

@@ -21,7 +21,8 @@ std::vector<std::string> namesOf(const PanelModel &panel)
                 names.push_back(name);
         }
     };
-    for (const std::string *text : {&panel.title, &panel.description, &panel.minInterval, &panel.timeFrom, &panel.timeShift, &panel.datasource.uid})
+    for (const std::string *text : {&panel.title, &panel.description, &panel.minInterval, &panel.timeFrom, &panel.timeShift,
+                                    &panel.timeCompare, &panel.datasource.uid})
         add(referencedNames(*text));
     for (const Target &target : panel.targets) {
         add(referencedNames(target.datasource.uid));

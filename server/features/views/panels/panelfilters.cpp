@@ -1,10 +1,52 @@
 #include "features/views/panels/panelfilters.h"
 
+#include "base/try.h"
 #include "panels/variables/interpolate.h"
+#include "panels/variables/properties.h"
+#include "panels/variables/reference.h"
+
+using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+namespace {
 
-std::vector<LabelFilter> filtersFor(const PlanInput &input, const DataSourceEntry &source)
+/// What @p text stands for as the value of a filter. A variable by itself stands for each of its values.
+Result<std::vector<std::string>> filterValuesOf(const std::string &text, bool isRegex, const Scope &scope)
+{
+    TRY(checkProperties(std::string_view(text), scope));
+    if (isRegex) {
+        const std::string context = "=~`"; // a raw string, because the value is quoted later
+        const std::string written = TRY(interpolateQuery(context + text, scope, QueryLanguage::PromQl));
+        return std::vector{written.substr(context.size())};
+    }
+    const auto reference = nextReference(text, 0);
+    const bool isAlone = reference && reference->end - reference->begin == text.size() && reference->format.empty();
+    const auto variable = isAlone ? scope.find(reference->name, reference->path) : nullptr;
+    return variable && !variable->filters && !variable->values.empty() ? variable->values : std::vector{interpolate(text, scope)};
+}
+
+Result<std::vector<LabelFilter>> interpolatedFilters(std::vector<LabelFilter> filters, const Scope &scope)
+{
+    constexpr std::size_t mostFilterBytes = 1u << 20;
+    std::size_t bytes = 0;
+    for (LabelFilter &filter : filters) {
+        for (const std::string &text : std::exchange(filter.values, {})) {
+            std::vector<std::string> values = TRY(filterValuesOf(text, filter.operation.ends_with('~'), scope));
+            for (std::string &value : values)
+                bytes += filter.values.emplace_back(std::move(value)).size() + 1;
+            if (bytes > mostFilterBytes)
+                return fail(ErrorCode::TooLarge,
+                            userText("panels.filtersTooLarge", u"The values of the ad hoc filters are larger than 1 MiB."_s));
+        }
+        if (filter.values.size() > 1 && !filter.operation.ends_with('|'))
+            filter.operation += '|';
+    }
+    return filters;
+}
+
+} // namespace
+
+Result<std::vector<LabelFilter>> filtersFor(const PlanInput &input, const DataSourceEntry &source)
 {
     std::vector<LabelFilter> filters;
     const auto add = [&filters](const std::vector<std::string> &texts) {
@@ -24,7 +66,7 @@ std::vector<LabelFilter> filtersFor(const PlanInput &input, const DataSourceEntr
         if (const auto chosen = input.scope.find(variable.name))
             add(chosen->values);
     }
-    return filters;
+    return interpolatedFilters(std::move(filters), input.scope);
 }
 
 bool takesFilters(const DataSourceEntry &source)

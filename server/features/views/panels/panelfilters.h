@@ -6,7 +6,7 @@
 namespace mdash {
 
 /// The chosen ad-hoc filters of the dashboard that are about @p source.
-[[nodiscard]] std::vector<LabelFilter> filtersFor(const PlanInput &input, const DataSourceEntry &source);
+[[nodiscard]] Result<std::vector<LabelFilter>> filtersFor(const PlanInput &input, const DataSourceEntry &source);
 
 /// Whether the language of @p source has selectors that filters can narrow.
 [[nodiscard]] bool takesFilters(const DataSourceEntry &source);

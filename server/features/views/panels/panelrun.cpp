@@ -5,6 +5,7 @@
 #include "base/regexbudget.h"
 #include "features/datasources/queries/expressions/expressionengine.h"
 #include "features/datasources/queries/prometheus/promframes.h"
+#include "frames/comparisonframes.h"
 #include "frames/fieldnames.h"
 #include "frames/transformations.h"
 #include "panels/variables/builtins.h"
@@ -13,6 +14,7 @@
 #include "panels/views/viewexemplars.h"
 
 #include <algorithm>
+#include <span>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -130,6 +132,8 @@ QueryResults takeBorrowed(const PanelPlan &plan, QueryResults &answers, const Vi
         }
         QueryResult &result = results[borrowed.refId] = shownData(borrowed.plan, std::move(theirs), *context.scope, context.zone);
         result.frames = afterSteps(std::move(result.frames), borrowed.transformations, context);
+        if (borrowed.earlierBy > Millis(0))
+            result.frames = asComparisonFrames(std::move(result.frames), borrowed.earlierBy);
     }
     return results;
 }
@@ -217,7 +221,10 @@ std::string failedSourceOf(const PanelPlan &plan, const Failure &failure)
 std::vector<view::QueryInfo> queryInfos(const PanelPlan &plan, const QueryResults &answers)
 {
     std::vector<view::QueryInfo> infos;
-    for (const PlannedQuery &planned : plan.queries) {
+    // Without the repeats of a time comparison, because Explore and new alert rules start from this list.
+    const bool compares = !plan.borrowed.empty() && plan.borrowed.back().earlierBy > Millis(0);
+    for (const PlannedQuery &planned :
+         std::span(plan.queries).first(plan.queries.size() - (compares ? plan.borrowed.back().askedAs.size() : 0))) {
         view::QueryInfo info;
         info.refId = planned.query.refId;
         info.source = planned.source.name;

@@ -3,14 +3,17 @@
 #include "api/bodyreader.h"
 #include "base/duration.h"
 #include "base/queryinterval.h"
+#include "base/try.h"
 #include "base/utf8.h"
 #include "features/views/panels/answers.h"
 #include "features/views/panels/panelfilters.h"
+#include "features/views/panels/timecomparison.h"
 #include "panels/queries/graphitetarget.h"
 #include "panels/queries/querytext.h"
 #include "panels/sourcetypes/sourcetype.h"
 #include "panels/variables/grouping.h"
 #include "panels/variables/interpolate.h"
+#include "panels/variables/properties.h"
 #include "panels/views/viewexemplars.h"
 
 #include <QDateTime>
@@ -387,7 +390,7 @@ private:
     /// @p model with the dashboard's ad-hoc filters for @p source in its query text.
     Result<std::string> filtered(std::string model, const DataSourceEntry &source)
     {
-        const std::vector<LabelFilter> filters = filtersFor(m_input, source);
+        const std::vector<LabelFilter> filters = TRY(filtersFor(m_input, source));
         const QueryLanguage language = queryLanguageOf(source.type);
         if (!filters.empty() && (language == QueryLanguage::Lucene || language == QueryLanguage::InfluxQl))
             return withSearchFilters(model, filters);
@@ -413,6 +416,8 @@ private:
         static constexpr std::array<std::string_view, 7> ours = {"refId",     "hide",     "datasource",  "key",
                                                                  "$$hashKey", "exemplar", "utcOffsetSec"};
         const QueryLanguage language = source ? queryLanguageOf(source->type) : QueryLanguage::Expression;
+        if (const auto known = checkProperties(target.model, m_input.scope); !known && !m_plan.notices.contains(known.error().detail))
+            m_plan.notices.push_back(known.error().detail);
         auto model = interpolateJson(target.model, m_input.scope, language, ours);
         if (model && source)
             model = filtered(withGrouping(std::move(*model), m_input.dashboard, m_input.scope, m_input.sources, *source), *source);
@@ -461,7 +466,9 @@ Millis rangeStepOf(Millis interval)
 PanelPlan planPanel(const PlanInput &input)
 {
     int borrowings = 0;
-    return Planning(input, 0, borrowings).make();
+    PanelPlan plan = Planning(input, 0, borrowings).make();
+    addTimeComparison(plan, input);
+    return plan;
 }
 
 PanelTime timeOf(const PlanInput &input)

@@ -44,8 +44,8 @@ void appendKeyParts(std::string &key, const auto &...parts)
 
 void appendRequestKey(std::string &key, const ViewRequest &request)
 {
-    appendKeyParts(key, request.from, request.to, request.timezone, request.browserZone, request.weekStart, request.reveal,
-                   request.revealedClone.value_or(-1), request.everyTab, request.everyRow, std::ssize(request.variables),
+    appendKeyParts(key, request.from, request.to, request.timezone, request.browserZone, request.weekStart, request.compareWith,
+                   request.reveal, request.revealedClone.value_or(-1), request.everyTab, request.everyRow, std::ssize(request.variables),
                    std::ssize(request.openRows), std::ssize(request.tabs), request.changedVariables, request.hasTimeChanged);
     for (const auto &[name, values] : request.variables)
         appendKeyParts(key, name, values);
@@ -99,6 +99,8 @@ std::size_t sizeOfHead(const CachedHead &head)
     for (const auto &[name, variable] : head.variables.variables()) {
         for (const std::string &value : variable->values)
             bytes += 2 * (sizeof(std::string) + value.size()); // with its text
+        for (const std::string &properties : variable->properties)
+            bytes += sizeof(std::string) + properties.size();
     }
     for (const AnnotationItem &item : head.annotations)
         bytes += sizeof item + item.title.size() + item.text.size();
@@ -145,7 +147,7 @@ void ViewCacheAccess::noteVariables(const VariableResolver &variables)
         appendKeyParts(m_key, static_cast<qint64>(variable.state), variable.choice.values, variable.choice.texts,
                        std::ssize(variable.options));
         for (const VariableOption &option : variable.options)
-            appendKeyParts(m_key, option.text, option.value);
+            appendKeyParts(m_key, option.text, option.value, option.properties);
     }
     m_key = hashedKey(m_key);
     m_needsVariables = false;

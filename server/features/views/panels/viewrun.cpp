@@ -369,6 +369,7 @@ void ViewRun::plan(Job &job)
                           .width = job.wanted.width,
                           .reuses = m_subject.request.reuse,
                           .isBrowserZone = usesBrowserZone(model(), m_subject.request),
+                          .compareWith = m_subject.terms.isForVisitor ? std::string() : m_subject.request.compareWith,
                           .showsExemplars = !m_subject.isPublished()});
 }
 

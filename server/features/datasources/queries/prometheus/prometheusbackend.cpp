@@ -185,7 +185,7 @@ QFuture<Result<std::vector<std::string>>> PrometheusBackend::variableValues(cons
     FormText form;
     std::string path = "api/v1/labels";
     if (variable->kind == Kind::LabelValues || variable->kind == Kind::Metrics)
-        path = "api/v1/label/" + percentEncode(variable->label) + "/values";
+        path = "api/v1/label/" + promLabelInPath(variable->label) + "/values";
     else if (variable->kind == Kind::Series)
         path = "api/v1/series";
     const bool hasSelector = variable->kind != Kind::Metrics;

@@ -162,7 +162,9 @@ Frames promTable(const Frames &frames, const std::string &valueName, LabelColumn
     std::ranges::move(labels, std::back_inserter(table.fields));
     table.fields.push_back(plainField(valueName, std::move(value)));
     sortPromTableByTime(table);
-    return {std::move(table)};
+    Frames result{std::move(table)};
+    std::ranges::copy_if(frames, std::back_inserter(result), [](const Frame &frame) { return frame.meta.type == "heatmap-cells"; });
+    return result;
 }
 
 Frames promHeatmap(const Frames &frames)

@@ -1,11 +1,14 @@
 #include "features/datasources/queries/prometheus/promvariable.h"
 
+#include "base/asciitext.h"
 #include "base/commontexts.h"
 #include "base/json.h"
+#include "base/percentencoding.h"
 #include "base/regex.h"
 #include "base/regexbudget.h"
 #include "base/utf8.h"
 #include "features/datasources/queries/prometheus/promanswer.h"
+#include "panels/queries/labelfilters.h"
 
 #include <charconv>
 #include <cmath>
@@ -27,7 +30,7 @@ std::optional<std::string_view> argumentsOf(std::string_view text, std::string_v
     return trimmed(rest.substr(1, rest.size() - 2));
 }
 
-bool isLabelName(std::string_view text)
+bool isUnquotedLabel(std::string_view text)
 {
     return !text.empty() && text.find_first_of("{}()\"'=, \t\n") == std::string_view::npos;
 }
@@ -35,9 +38,12 @@ bool isLabelName(std::string_view text)
 Result<PromVariable> labelValues(std::string_view arguments)
 {
     // The label is what follows the last comma, if it can be a label: commas also stand inside a selector.
-    const auto comma = arguments.rfind(',');
-    const std::string_view label = trimmed(comma == std::string_view::npos ? arguments : arguments.substr(comma + 1));
-    if (!isLabelName(label))
+    const auto comma = arguments.rfind(',', arguments.ends_with('"') ? arguments.rfind('"', arguments.size() - 2) : arguments.size());
+    std::string_view label = trimmed(comma == std::string_view::npos ? arguments : arguments.substr(comma + 1));
+    const bool isQuoted = label.size() > 2 && label.find_first_of("\"'`") == 0 && label.back() == label.front();
+    if (isQuoted)
+        label = label.substr(1, label.size() - 2);
+    if (isQuoted ? !isUtf8LabelName(label) : !isUnquotedLabel(label))
         return fail(ErrorCode::InvalidInput,
                     withLabel(u"label_values"_s, userText("prometheus.invalidLabelValues",
                                                           u"expected a label, or a selector and a label, got \"%1\""_s, arguments)));
@@ -46,6 +52,8 @@ Result<PromVariable> labelValues(std::string_view arguments)
         variable.selector = trimmed(arguments.substr(0, comma));
     if (trimmed(variable.selector, "{ }").empty()) // Prometheus refuses `{}`
         variable.selector.clear();
+    else if (variable.selector.starts_with('"') && variable.selector.ends_with('"'))
+        variable.selector = '{' + variable.selector + '}';
     return variable;
 }
 
@@ -99,6 +107,20 @@ std::string promSeriesText(const Labels &metric)
         }
     }
     return text + '{' + inner + '}';
+}
+
+std::string promLabelInPath(const std::string &label)
+{
+    if (label.find('/') == std::string::npos)
+        return percentEncode(label);
+    std::string escaped = "U__";
+    for (const uint code : fromUtf8(label).toUcs4()) {
+        if (code < 0x80 && isWord(static_cast<char>(code)))
+            escaped.append(code == '_' ? 2 : 1, static_cast<char>(code));
+        else
+            escaped.append(1, '_').append(QByteArray::number(code, 16).toStdString()).append(1, '_');
+    }
+    return escaped;
 }
 
 std::string variableQueryText(std::string_view query)

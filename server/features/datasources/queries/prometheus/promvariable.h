@@ -26,6 +26,9 @@ struct PromVariable
 /// Reads the text of a variable's query. Fails with InvalidInput that names the expected forms.
 [[nodiscard]] Result<PromVariable> parsePromVariable(std::string_view query);
 
+/// @p label for /api/v1/label/…/values. Only a name with a slash gets Prometheus 3's `U__` escaping, which older servers do not know.
+[[nodiscard]] std::string promLabelInPath(const std::string &label);
+
 /// The text of a query as dashboards keep it: the string itself, or the member `query` of an object.
 [[nodiscard]] std::string variableQueryText(std::string_view query);
 
