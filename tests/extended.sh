@@ -22,7 +22,8 @@ Runs the named parts, or all of them. Each installs what it needs; Debian packag
   outage          alerting through a database that is down, read-only or frozen, in real time
   pods            the heartbeat for a dead man's switch, replaced nodes and the connection warning, in real time
   sockets         idle WebSockets lose the access that an auth proxy or OAuth gave them, in real time
-  dashboards      an open dashboard must equal a fresh load after each of 2,000 random steps in Chromium
+  dashboards      an open dashboard must equal a fresh load after each of 2,000 random steps in Chromium,
+                  and keep its heap level over hours of refreshes
   clients         Terraform's provider and other clients of Grafana (tests/clients.sh)
   keycloak        sign-in through Keycloak 26.4.7, from Maven Central, and oauth2-proxy 7.15.1; needs micromamba
   samba           users of Samba as Active Directory, on two nodes; needs root, and the ports 389 and 3268 of 127.0.0.1
@@ -35,6 +36,7 @@ Runs the named parts, or all of them. Each installs what it needs; Debian packag
   MDASH_MINUTES     prometheus: length of the run; 10
   MD_TEST_SEED      prometheus: seed of the rules, routes, silences, series and failures; dashboards: of the steps; 1
   MDASH_STEPS       dashboards: number of steps; 2000
+  MDASH_HOURS       dashboards: hours of refreshes, which run without pauses; 8
   MDASH_WEB_DIST    dashboards: the built browser UI, as for the browser tests
   MDASH_EXTENDED    where downloads are kept; build/extended
 END
@@ -103,7 +105,8 @@ part_dashboards() (
     install_packages chromium-headless-shell
     . tests/web/node.sh
     export MDASH_WEB_DIST="${MDASH_WEB_DIST:-$PWD/build/release/server/web/dist}" MDASH_STEPS="${MDASH_STEPS:-2000}"
-    cd tests/web && { [ -d node_modules ] || npm ci --ignore-scripts --no-audit --no-fund; } && node --test opendashboard.test.mjs
+    cd tests/web && { [ -d node_modules ] || npm ci --ignore-scripts --no-audit --no-fund; } &&
+        node --test --test-concurrency=1 opendashboard.test.mjs extended/heap.test.mjs
 )
 
 part_galera() {

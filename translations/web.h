@@ -191,6 +191,8 @@ qtTrId("help.singleKeys");
 // components
 //% "Type to search"
 qtTrId("choice.search");
+//% "Custom value"
+qtTrId("choice.custom");
 //% "Only this"
 qtTrId("choice.only");
 //% "No options found."

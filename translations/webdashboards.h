@@ -498,6 +498,16 @@ qtTrId("keys.zoomIn");
 qtTrId("keys.earlier");
 //% "Move time range forward"
 qtTrId("keys.later");
+//% "Show or hide the legend"
+qtTrId("keys.legend");
+//% "Show or hide all legends"
+qtTrId("keys.legends");
+//% "Panel description"
+qtTrId("panel.description");
+//% "Annotations: %1"
+qtTrId("dash.annotationSwitch");
+//% "Click the chart to keep this open."
+qtTrId("tip.pinHint");
 //% "Make the time range absolute"
 qtTrId("keys.absolute");
 //% "Exit panel view or kiosk mode"

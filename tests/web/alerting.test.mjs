@@ -31,7 +31,7 @@ describe('notifications', () => {
 
   it('show integration, node, attempts and result, and are counted beyond the first page', async () => {
     Object.assign(set.mock.state.alerting.older[0], { state: 'queued', problem: 'overdue' })
-    const { page, context } = await alerting('notifications')
+    const { page, context } = await alerting('deliveries')
     assert.match(await row(page, 'Notifications', 'Replication lag').textContent(), /Firingops-mailEmailnode-b2Possible duplicate19.s$/)
     assert.match(await row(page, 'Notifications', 'Queue depth').textContent(), /ops-chatWebhooknode-c3Failed404, channel gone$/)
     await page.getByRole('button', { name: 'Problems 3' }).waitFor()
@@ -49,7 +49,7 @@ describe('notifications', () => {
   })
 
   it('show why they were created, which node sent them, and what the other nodes did', async () => {
-    const { page, context } = await alerting('notifications')
+    const { page, context } = await alerting('deliveries')
     await page.getByRole('link', { name: 'Replication lag' }).click()
     await detail(page).getByText('node-b sent it again with the same key').waitFor()
     assert.match(
@@ -61,13 +61,13 @@ describe('notifications', () => {
   })
 
   it('explain why a receiver was not notified', async () => {
-    const { page, context } = await alerting('notifications')
+    const { page, context } = await alerting('deliveries')
     assert.match(await row(page, 'Suppressed notifications', 'mail-relay').textContent(), /Silenced until the relay is replaced/)
     await context.close()
   })
 
   it('load older entries on request, and keep them', async () => {
-    const { page, context } = await alerting('notifications')
+    const { page, context } = await alerting('deliveries')
     await page.getByRole('button', { name: 'Older notifications' }).click()
     await row(page, 'Notifications', 'Certificate age').waitFor()
     set.mock.state.alerting.messages.unshift({ ...set.mock.state.alerting.messages[0], nkey: 'K0', title: 'Node gone' })

@@ -22,7 +22,7 @@ const PAGES = {
   rule: 'alerting/grafana/lag/view',
   active: 'alerting/groups',
   history: 'alerting/history',
-  notifications: 'alerting/notifications',
+  notifications: 'alerting/deliveries',
   silences: 'alerting/silences',
   points: 'alerting/contact-points',
   policies: 'alerting/routes',

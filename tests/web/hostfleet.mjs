@@ -6,7 +6,7 @@ import { text } from 'node:stream/consumers'
 
 export const HOSTS = ['prod1', 'prod2', 'prod3', 'prod4', 'staging5', 'staging6', 'staging7']
 export const envOf = (host) => host.slice(0, -1)
-export const valueOf = (orgId, host) => `${orgId}0${host.at(-1)}`
+export const valueOf = (orgId, host) => `${orgId}0${Number(host.at(-1)) || 0}`
 
 async function answer(request, hosts) {
   const { pathname, search } = new URL(request.url, 'http://127.0.0.1')
@@ -31,7 +31,7 @@ function panel(id, title, selector, y, more) {
 }
 
 /** Each revision replaces one panel. Only its row says which host the panel "Load" shows. */
-function dashboard({ revision = 0, env = 'prod', hasCharts = false }) {
+function dashboard({ revision = 0, env = 'prod', hasCharts = false, morePanels = [] }) {
   const chart = panel(3, 'Chart $host', 'env="$env"', 7, { type: 'timeseries', options: {}, gridPos: { x: 0, y: 7, w: 24, h: 14 } })
   const list = [
     variable('env', 'load, env', { refresh: 1, current: { value: env } }),
@@ -43,6 +43,7 @@ function dashboard({ revision = 0, env = 'prod', hasCharts = false }) {
     { id: 1, type: 'row', title: '$host', repeat: 'host', gridPos: { x: 0, y: 3, w: 24, h: 1 } },
     panel(2, 'Load', 'host=~"$host"', 4),
     ...(hasCharts ? [chart] : []),
+    ...morePanels,
   ]
   return { uid: 'fleet', title: `Fleet ${revision}`, schemaVersion: 41, templating: { list }, panels }
 }

@@ -4,7 +4,7 @@ import { after, afterEach, before, beforeEach, it } from 'node:test'
 import { setTimeout as pause } from 'node:timers/promises'
 import { envOf, HOSTS, startFleet, valueOf } from './hostfleet.mjs'
 import { startNode } from './node.mjs'
-import { launch, openDashboard, ready } from './support.mjs'
+import { launch, openDashboard, picture, ready } from './support.mjs'
 
 const SEED = Number(process.env.MD_TEST_SEED ?? 1)
 const STEPS = Number(process.env.MDASH_STEPS ?? 10)
@@ -62,7 +62,14 @@ function readPage() {
 
 const refresh = (page) => page.getByRole('button', { name: 'Refresh', exact: true }).click()
 const zoom = (page) => page.getByRole('button', { name: 'Zoom out' }).click()
-const toggleRows = (page) => page.locator('.grid-row button').first().click()
+
+async function toggleRow(page, host, isFolded) {
+  await page.locator('.grid-row button', { hasText: host }).click()
+  await page
+    .locator('.grid-row', { hasText: host })
+    .locator('+ .panel')
+    .waitFor({ state: isFolded ? 'detached' : 'attached' })
+}
 
 async function choose(page, name, value) {
   await page.locator(`[data-variable=${name}] button`).click()
@@ -102,10 +109,11 @@ function stepsOf(page, pick, expected) {
       else await zoom(page)
     },
     goBack: () => page.evaluate(async () => void (navigation.canGoBack && (await navigation.back().finished))),
-    foldRow: async ({ rows, panels }) => {
+    foldRow: async ({ rows }) => {
       if (!rows.length) return
-      await toggleRows(page)
-      expected.isFolded = panels.length > 1
+      const host = pick(rows)
+      if (!expected.folded.delete(host)) expected.folded.add(host)
+      await toggleRow(page, host, expected.folded.has(host))
     },
     viewPanel: async ({ panels }) => {
       if (page.url().includes('viewPanel')) return page.locator('main').press('Escape')
@@ -150,10 +158,7 @@ async function assertEqualsFreshLoad(page, fresh, running, expected) {
   if (!url.searchParams.has('var-focus')) url.searchParams.set('var-focus', shown.variables.focus) // a default stays while it is valid
   await fresh.goto(url.href)
   await ready(fresh, 'dashboard')
-  if (expected.isFolded && shown.rows.length) {
-    await toggleRows(fresh)
-    await fresh.locator('[data-panel-id="2"]').first().waitFor({ state: 'detached' })
-  }
+  for (const host of shown.rows) if (expected.folded.has(host)) await toggleRow(fresh, host, true)
   assert.deepEqual(shown, await settled(fresh))
   for (const { host, value } of shown.panels) assert.equal(value, fleet.hosts.includes(host) ? valueOf(1, host) : undefined)
 }
@@ -175,7 +180,7 @@ it(`equals a fresh load after each of ${STEPS} random steps, and never shows a v
   await page.evaluate(
     `globalThis.drawn = []; (function record() { drawn.push(...(${readPage})().panels); requestAnimationFrame(record) })()`,
   )
-  const expected = { revision: 0, isFolded: false }
+  const expected = { revision: 0, folded: new Set() }
   const steps = stepsOf(page, pick, expected)
   for (let unused = []; history.length < STEPS; requests = 0) {
     if (!unused.length) unused = Object.keys(steps)
@@ -212,6 +217,18 @@ it('keeps a default while it is an option, and keeps the rows while their variab
   await refresh(page)
   await showsLoads(page, ['prod3'])
   await showsFocus(page, 'prod3')
+})
+
+it('keeps one clone of a row folded when it moves, and shows all clones in the editor', async () => {
+  const { page } = await openDashboard(set, '/d/fleet')
+  await toggleRow(page, 'prod2', true)
+  await fleet.setHosts(['prod1', ...FIRST_HOSTS])
+  await refresh(page)
+  await showsLoads(page, ['prod1', 'prod3'])
+  await page.getByRole('button', { name: 'Edit', exact: true }).click()
+  for (const host of ['prod1', 'prod2', 'prod3'])
+    await page.locator('.edit-canvas > .edit-section', { hasText: host }).getByText(valueOf(1, host)).first().waitFor()
+  await picture(page, 'editor-repeated-rows')
 })
 
 it('keeps the scroll position and the legend selection of a clone', async () => {
@@ -267,6 +284,8 @@ it('follows hosts on a public dashboard, and in a playlist without pausing it', 
   await fleet.setHosts(['prod1', 'prod3', 'prod4'])
   for (const page of [visitor, wall]) await showsLoads(page, fleet.hosts)
   assert.equal(new URL(wall.url()).search, '?refresh=1s')
+  await toggleRow(visitor, 'prod3', true)
+  await showsLoads(visitor, ['prod1', 'prod4'])
 })
 
 it('links an alert rule to the clone that it was made from, and names the time zone of the dashboard', async () => {

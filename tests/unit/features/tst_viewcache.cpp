@@ -64,6 +64,31 @@ private Q_SLOTS:
         QVERIFY(graph.ageOf(graph.response[0].root()["range"]) == 0s);
     }
 
+    void annotationSwitches_runOnlyVisibleQueries()
+    {
+        SharedGraph graph;
+        graph.sources.json = "{'schemaVersion':39,'annotations':{'list':[{'name':'a','datasource':'Prom','enable':false,'expr':'a'},"
+                             "{'name':'b','datasource':'Prom','enable':false,'hide':true,'expr':'b'}]}}";
+        graph.request();
+        QCOMPARE(graph.sources.prometheus.asked.size(), 0u);
+        QVERIFY(!graph.request(",'annotations':{'0:a':true,'1:b':true}"));
+        QCOMPARE(graph.sources.prometheus.asked.size(), 1u);
+        QCOMPARE(graph.response[0].root()["annotationSwitches"].json(), jsonText("[{'key':'0:a','name':'a','enabled':true}]"));
+    }
+
+    void aFoldedRowClone_leavesTheOthersTheirRepeatIndex()
+    {
+        SharedGraph graph;
+        graph.sources.json = "{'schemaVersion':39,'templating':{'list':[{'name':'h','type':'custom','query':'a,b','includeAll':true}]},"
+                             "'panels':[{'id':2,'type':'row','repeat':'h','gridPos':{'y':0}},{'id':1,'type':'text','gridPos':{'y':1}}]}";
+        graph.request();
+        QVERIFY(!graph.request(",'rowClones':[{'id':2,'values':['a'],'open':false}]"));
+        const auto layout = graph.response[0].root()["layout"].elements();
+        QCOMPARE(layout.size(), 3u);
+        QVERIFY(layout[0]["collapsed"].boolean() && !layout[1]["collapsed"].boolean());
+        QCOMPARE(layout[2]["repeatIndex"].integer(), 1);
+    }
+
     void aViewExpiresWithTheResultsBehindIt()
     {
         SharedGraph graph;

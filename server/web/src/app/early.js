@@ -27,7 +27,7 @@
   if (stored('mdash.density') === 'compact') root.dataset.density = 'compact'
   const base = document.querySelector('meta[name=base]').content
   if (!location.pathname.startsWith(`${base}d/`)) return
-  if (!location.search.includes('auth_token=')) askView(base) // only api/client.ts sends that token
+  if (!/auth_token=|time\.window=/.test(location.search)) askView(base) // only the page's own code handles these
   const chunks = document.querySelector('meta[name=dashboard-chunks]')
   for (const file of chunks ? chunks.content.split(' ').filter(Boolean) : []) {
     const link = document.createElement('link')

@@ -10,6 +10,7 @@ import { chooseTheme, shownTheme } from './theme'
 export function useFrameShortcuts(): void {
   useShortcuts(t('help.everywhere'), isVisit.value ? [] : [
     { keys: 'Ctrl+k', label: t('palette.open'), run: openPalette },
+    { keys: 'f', label: t('palette.open'), run: openPalette },
     { keys: '>', label: t('help.acts'), run: openActs },
     { keys: '?', label: t('help.open'), run: openHelp },
     { keys: 'g h', label: t('help.goHome'), run: () => navigate('') },

@@ -15,3 +15,8 @@ export const kiosk = computed<Kiosk>(() => {
   if (wanted === 'full') return 'full'
   return wanted === 'time' ? 'time' : 'bars'
 })
+
+/** Whether the URL has the parameter `name` alone, or with `true` or `1`. */
+export const hasUrlFlag = (name: string): boolean => /^(true|1|)$/.test(place.value.query.get(name) ?? 'false')
+
+export const hidesControl = (control: 'TimePicker' | 'Variables' | 'Links'): boolean => hasUrlFlag(`_dash.hide${control}`)

@@ -30,6 +30,8 @@ export const routes: Route[] = [
   { pattern: 'datasources/new', page: 'datasource', load: source },
   { pattern: 'datasources/edit/:uid', page: 'datasource', load: source },
   { pattern: 'connections/datasources', page: 'datasources', load: sources },
+  { pattern: 'connections', page: 'datasources', load: sources },
+  { pattern: 'connections/add-new-connection', page: 'datasource', load: source },
   { pattern: 'connections/datasources/new', page: 'datasource', load: source },
   { pattern: 'connections/datasources/edit/:uid', page: 'datasource', load: source },
   { pattern: 'profile/:tab?', page: 'profile', load: () => import('../pages/profile/page') },

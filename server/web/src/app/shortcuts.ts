@@ -20,6 +20,10 @@ export const singleKeys = signal(readChoice())
 export const pending = signal('')
 
 let timer = 0
+let isFocusNewer = false
+
+/** What a key acts on: what is hovered or what has the focus, whichever the user moved last. */
+export const activeOf = <Target>(hovered: Target | null, focused: Target | null): Target | null => (isFocusNewer ? focused ?? hovered : hovered ?? focused)
 
 function readChoice(): boolean {
   try { return localStorage.getItem(OFF) !== 'off' } catch { return true }
@@ -74,6 +78,7 @@ export function pressKey(event: Pick<KeyboardEvent, 'key' | 'ctrlKey' | 'metaKey
 }
 
 export function startShortcuts(): void {
+  for (const type of ['focusin', 'pointermove', 'wheel']) document.addEventListener(type, () => { isFocusNewer = type === 'focusin' }, { passive: true })
   document.addEventListener('keydown', (event) => {
     const chord = event.ctrlKey || event.metaKey || event.altKey
     if (event.defaultPrevented || event.isComposing || ['Shift', 'Control', 'Alt', 'Meta'].includes(event.key)) return

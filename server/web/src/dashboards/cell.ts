@@ -1,6 +1,7 @@
 // What the page knows about one placed panel.
 import { signal, type Signal } from '@preact/signals'
 import type { PanelLine, PanelView, Placed } from '../api/panelview'
+import type { SeriesSelection } from '../panels/seriesselection'
 
 /** `7`, or `7-2` for the third clone of a repeated panel */
 export type PanelKey = string
@@ -31,6 +32,10 @@ export type PanelCell = {
   askedAt: number
   /** The frame that the viewer chose in its table */
   frame?: number
+  /** What the viewer selected in its legend */
+  selection: Signal<SeriesSelection | null>
+  /** The viewer has shown or hidden the legend, against what is saved */
+  isLegendToggled: Signal<boolean>
   etag: string | undefined
   /** The round of questions that the answer belongs to; lower than the session's: to be asked when it comes near */
   round: number
@@ -44,7 +49,7 @@ export function createCell(place: Placed): PanelCell {
   const placed = signal(place)
   return {
     get key() { return keyOf(placed.value.id, placed.value.repeatIndex) },
-    serial: serial++, outdated: signal(false),
+    serial: serial++, outdated: signal(false), selection: signal(null), isLegendToggled: signal(false),
     placed, view: signal(null), kept: signal(null), asking: signal(false), at: signal(0), valuesRound: -1, askedAt: 0, etag: undefined, round: -1, asked: -1,
   }
 }

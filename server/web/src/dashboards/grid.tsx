@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks'
-import { kiosk } from '../app/kiosk'
+import { hasUrlFlag, kiosk } from '../app/kiosk'
 import { prefetchKinds } from '../panels/body'
 import { t } from '../ui/i18n'
 import { later } from '../ui/later'
@@ -19,21 +19,29 @@ export const inReadingOrder = (cells: PanelCell[]) => cells.toSorted((a, b) => a
 
 const useSections = later(() => import('./sections'))
 
-/** Fits the rows of the grid into the window, for walls: kiosk=full. */
+/** Fits the rows of the grid into the window, for walls: kiosk=full or autofitpanels. */
 function useFit(root: { current: HTMLElement | null }, rows: number, fit: boolean) {
   useLayoutEffect(() => {
     const element = root.current
-    if (!element) return undefined
+    if (!element || !fit) return undefined
     const set = () => {
-      const space = innerHeight - 17
+      const bars = element.getBoundingClientRect().top + scrollY + (document.querySelector('footer.status')?.clientHeight ?? 0)
+      const space = innerHeight - 17 - (kiosk.peek() === 'full' ? 0 : bars)
       const row = Math.max(12, (space - (rows - 1) * 8) / Math.max(1, rows))
-      if (fit) element.style.setProperty('--grid-row', `${row.toFixed(2)}px`)
-      else element.style.removeProperty('--grid-row')
+      element.style.setProperty('--grid-row', `${row.toFixed(2)}px`)
     }
     set()
     addEventListener('resize', set)
-    return () => removeEventListener('resize', set)
-  }, [rows, fit])
+    let frame = 0
+    const page = new ResizeObserver(() => { frame = requestAnimationFrame(set) }) // variables and notices arrive above the grid
+    page.observe(element.parentElement ?? element)
+    return () => {
+      page.disconnect()
+      cancelAnimationFrame(frame)
+      removeEventListener('resize', set)
+      element.style.removeProperty('--grid-row')
+    }
+  }, [rows, fit, kiosk.value])
 }
 
 /** The focus follows a panel that is shown alone, and leaving leads back to its place. */
@@ -60,7 +68,7 @@ export function Grid(): JSX.Element {
   const isNested = session.dashboard.value?.sections && !one
   const Sections = useSections(isNested)
   const isWaiting = isNested && !Sections
-  const fit = kiosk.value === 'full' && !one && !isWaiting
+  const fit = (kiosk.value === 'full' || hasUrlFlag('autofitpanels')) && !one && !isWaiting
   const rows = Math.max(1, ...cells.map((cell) => cell.placed.value.y + cell.placed.value.h))
   // Fetched when the panels are drawn: it opens at once, also when the node has gone.
   usePanelMenuList(session.ready.value)

@@ -2,23 +2,31 @@
 import { useEffect } from 'preact/hooks'
 import { announce } from '../ui/announce'
 import { t } from '../ui/i18n'
-import { useShortcuts, type Shortcut } from '../app/shortcuts'
+import { isVisit } from '../app/kiosk'
+import { mayOpen } from '../app/session'
+import { activeOf, useShortcuts, type Shortcut } from '../app/shortcuts'
+import type { PanelCell } from './cell'
 import { openDialog } from './dialogs'
 import type { DashboardModel } from './dashboardmodel'
 import { isAnnotatable, togglePanelView } from './panelactions'
+import { findCell } from './repeats'
 import { absoluteText } from './time/range'
 import { isEditable, openEditor } from './openeditor'
 
-/** The panel that keys act on: the one with the focus, else the one under the pointer, else the one shown alone. */
+/** The panel that keys act on: the one shown alone, else the hovered or focused one. */
 export function chosenPanel(model: DashboardModel): string | null {
   const focused = document.activeElement?.closest<HTMLElement>('section[data-key]')?.dataset['key']
-  return focused ?? model.pointed.peek() ?? model.viewedKey.peek()
+  return model.viewedKey.peek() ?? activeOf(model.pointed.peek(), focused ?? null)
 }
 
-function onPanel(model: DashboardModel, act: (key: string) => void) {
-  const key = chosenPanel(model)
-  if (key === null) announce(t('keys.noPanel'))
-  else act(key)
+function onPanel(model: DashboardModel, act: (key: string, cell: PanelCell) => void) {
+  const cell = findCell(model.session.cells.peek(), chosenPanel(model) ?? '')
+  if (cell) act(cell.key, cell)
+  else announce(t('keys.noPanel'))
+}
+
+function toggleLegend({ isLegendToggled }: PanelCell) {
+  isLegendToggled.value = !isLegendToggled.peek()
 }
 
 const copying = () => import('./copying')
@@ -64,17 +72,19 @@ export function useDashboardKeys(model: DashboardModel) {
     { keys: 'd k', label: t('dash.kiosk'), run: () => cycleKiosk(model) },
     { keys: 'd E', label: t('keys.openRows'), run: () => model.session.toggleRows(true) },
     { keys: 'd C', label: t('keys.closeRows'), run: () => model.session.toggleRows(false) },
-    { keys: 'd s', label: t('share.open'), run: () => openDialog(model, 'share') },
+    ...(mayEdit ? [{ keys: 'd s', label: t('edit.settings'), run: () => openEditor(model, { editview: 'settings' }) }] : []),
+    { keys: 'd l', label: t('keys.legends'), run: () => model.session.cells.peek().forEach(toggleLegend) },
     { keys: 'Ctrl+o', label: t('keys.sharing'), run: () => cycleSharing(model) },
     { keys: 'Esc', label: t('keys.leave'), run: () => { if (model.url.peek().viewPanel) model.change({ viewPanel: null }); else if (new URLSearchParams(location.search).has('kiosk')) model.change({ kiosk: null }) } },
   ])
   useShortcuts(t('keys.panel'), [
     ...(mayEdit ? [{ keys: 'e', label: t('edit.edit'), run: () => openEditor(model, { editPanel: chosenPanel(model) ?? '' }) }] : []),
     { keys: 'v', label: t('menu.view'), run: () => onPanel(model, (key) => togglePanelView(model, key)) },
-    { keys: 'f', label: t('menu.view'), run: () => onPanel(model, (key) => togglePanelView(model, key)) },
+    { keys: 'p l', label: t('keys.legend'), run: () => onPanel(model, (_, cell) => toggleLegend(cell)) },
+    ...(mayOpen('explore') && !isVisit.value ? [{ keys: 'p x', label: t('nav.explore'), run: () => onPanel(model, (_, cell) => void import('./explorepanel').then(({ explorePanel }) => explorePanel(model, cell))) }] : []),
     { keys: 'i', label: t('menu.inspect'), run: () => onPanel(model, (key) => openDialog(model, 'inspect', key)) },
     { keys: 'p i', label: t('menu.inspect'), run: () => onPanel(model, (key) => openDialog(model, 'inspect', key)) },
     ...(isAnnotatable(model) ? [{ keys: 'p a', label: t('annotations.open'), run: () => onPanel(model, (key) => openDialog(model, 'annotate', key)) }] : []),
-    { keys: 'p s', label: t('menu.copyLink'), run: () => onPanel(model, (key) => void copying().then(({ copyPanelLink }) => copyPanelLink(model, key))) },
+    ...['p s', 'p u'].map((keys) => ({ keys, label: t('menu.copyLink'), run: () => onPanel(model, (key) => void copying().then(({ copyPanelLink }) => copyPanelLink(model, key))) })),
   ])
 }

@@ -84,7 +84,7 @@ export function openDashboard(uid: string, ask?: Ask): DashboardModel {
   const setRange = (text: RangeText) => change({ range: shareable(text, { now: Date.now(), zone: zone.peek() }) })
   const setInstants = (wanted: Instants) => setRange(absoluteText(wanted))
   const alerts = { marks: signal({}), bands: signal<Annotation[]>([]) }
-  const environment = createEnvironment(zone, computed(() => [...session.annotations.value, ...alerts.bands.value]), {
+  const environment = createEnvironment(zone, computed(() => [...session.annotations.items.value, ...alerts.bands.value]), {
     select: (from, to) => setInstants(between(from, to)),
     zoomOut: () => setInstants(zoomOut(instants.peek(), 2, Date.now())),
     zoomIn: (at) => { const { from, to } = instants.peek(); const quarter = (to - from) / 4; setInstants({ from: at - quarter, to: at + quarter }) },

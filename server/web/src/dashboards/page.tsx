@@ -14,7 +14,7 @@ import { PanelContext } from '../panels/environment'
 import { t } from '../ui/i18n'
 import { later } from '../ui/later'
 import { Failed, Loading } from '../ui/states'
-import { BottomBar, Head, Links, Pinned } from './bar/head'
+import { BottomBar, Head, Links, Pinned, showsTimeControls } from './bar/head'
 import { TimeRail } from './bar/rail'
 import { Variables } from './bar/variables'
 import { failedSourceOf, statusOf } from './cell'
@@ -127,7 +127,7 @@ function Body({ model }: { model: DashboardModel }): JSX.Element {
       {mode !== 'full' && <FailingSources />}
       {mode !== 'full' && <MissingSources />}
       {bars && <Links />}
-      {bars && !model.session.dashboard.value?.hideTimePicker && <TimeRail />}
+      {bars && showsTimeControls(model) && <TimeRail />}
       <Grid />
       <BottomBar />
       <LateTips model={model} />

@@ -3,11 +3,14 @@ import type { JSX } from 'preact'
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
 import type { PanelView } from '../api/panelview'
 import { PanelBody } from '../panels/body'
+import { SelectionContext } from '../panels/legend'
 import { isSafe, targetOf } from '../panels/linked'
+import { withLegendToggled } from '../panels/seriesselection'
 import { Blank, Loading } from '../ui/states'
 import { Button } from '../ui/button'
 import { Icon } from '../ui/icon'
 import { t } from '../ui/i18n'
+import { later } from '../ui/later'
 import { failedSourceOf, isRuledOut, statusOf, type PanelCell } from './cell'
 import { useDashboard } from './context'
 import { failureText, PanelError } from './panelerror'
@@ -30,6 +33,13 @@ function Notices({ view }: { view: PanelView }): JSX.Element | null {
   const text = view.notices.map((notice) => notice.text).join(' ')
   const bad = view.notices.some((notice) => notice.severity !== 'info')
   return <Button kind="ghost" small class={bad ? 'notice warning' : 'notice'} icon={bad ? warningIcon : infoIcon} name={text} />
+}
+
+const useDescription = later(() => import('./description'))
+
+function HeadDescription({ view: { description = '', descriptionNodes } }: { view: PanelView }): JSX.Element {
+  const Description = useDescription(Boolean(descriptionNodes))
+  return descriptionNodes && Description ? <Description nodes={descriptionNodes} /> : <Button kind="ghost" small class="notice" icon={infoIcon} name={description} />
 }
 
 function HeadLink({ view }: { view: PanelView }): JSX.Element | null {
@@ -60,7 +70,7 @@ function Head({ cell, late, tabular, onTabular }: { cell: PanelCell; late: boole
       <h2 id={titleId(cell)} data-panel-title class={title ? 'clip' : 'visually-hidden'} title={title}>{title || typeWords(cell.placed.value.type)}</h2>
       {useDashboard().alerts.marks.value[cell.placed.value.id]}
       {view?.timeInfo && <span class="unit">{view.timeInfo}</span>}
-      {view?.description && <Button kind="ghost" small class="notice" icon={infoIcon} name={view.description} />}
+      {view?.description && <HeadDescription view={view} />}
       {view && <Notices view={view} />}
       {view && <HeadLink view={view} />}
       <span class="grow" />
@@ -88,13 +98,13 @@ function Unsupported({ view, title, cell, tabular }: { view: PanelView; title: s
 
 function Content({ cell, tabular }: { cell: PanelCell; tabular: boolean }): JSX.Element | null {
   const { session } = useDashboard()
-  const view = cell.view.value
+  const [views, isToggled] = [[cell.view.value, cell.kept.value], cell.isLegendToggled.value]
+  const [view, kept] = useMemo(() => views.map((one) => (one && isToggled ? withLegendToggled(one) : one)), [...views, isToggled])
   const title = titleOf(cell) || typeWords(cell.placed.value.type)
   if (!view) return <Loading />
   if (view.state === 'done' || (view.state === 'nodata' && view.stats)) return <PanelBody view={view} title={title} panelKey={cell.key} tabular={tabular} />
   if (view.state === 'nodata') return <Blank state="unknown" icon={chartIcon} title={view.noValue || t('panel.noData')} />
   if (view.state === 'unsupported') return <Unsupported view={view} title={title} cell={cell} tabular={tabular} />
-  const kept = cell.kept.value
   const retry = () => session.retry(cell.key)
   return kept ? <>{failedSourceOf(cell) === undefined && <PanelError view={view} onRetry={retry} banner />}<PanelBody view={kept} title={title} panelKey={cell.key} tabular={tabular} /></> : <PanelError view={view} onRetry={retry} />
 }
@@ -128,7 +138,7 @@ export function Panel({ cell, alone = false }: { cell: PanelCell; alone?: boolea
       onPointerEnter={() => { pointed.value = cell.key }} onPointerLeave={() => { if (pointed.peek() === cell.key) pointed.value = null }}
     >
       <Head cell={cell} late={late} tabular={tabular} onTabular={() => setTabular(!tabular)} />
-      <div class={`p-body kind-${view?.type ?? 'none'}`}><Content cell={cell} tabular={tabular} /></div>
+      <div class={`p-body kind-${view?.type ?? 'none'}`}><SelectionContext.Provider value={cell.selection}><Content cell={cell} tabular={tabular} /></SelectionContext.Provider></div>
     </section>
   )
 }

@@ -53,6 +53,7 @@ function openingItems(model: DashboardModel, { cell, tabular, onTabular }: Panel
     ...itemIf(mayOpen('explore') && !view?.text, {
       label: t('nav.explore'),
       icon: searchIcon,
+      keys: 'p x',
       run: () => void import('./explorepanel').then(({ explorePanel }) => explorePanel(model, cell)),
     }),
     ...itemIf(may('alert.rules:create') && !view?.text && !view?.list, {

@@ -25,6 +25,7 @@ export class Question {
   readonly views: Map<string | undefined, PanelView | null>
   /** It has brought other variable values, another layout or another version */
   hasChanged = false
+  hasAnnotations = false
   /** Why its clones are missing */
   failure = ''
 

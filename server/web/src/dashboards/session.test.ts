@@ -27,6 +27,7 @@ const dashboard = (ids: number[], more: Partial<DashboardLine> = {}): DashboardL
 })
 const view = (state: PanelView['state'] = 'done'): PanelView => ({ type: 'stat', state, title: 'P', ...(state === 'error' ? { error: { messageId: 'x', message: 'no' } } : {}) })
 const panel = (id: number, etag = 'e1'): Line => ({ kind: 'panel', id, etag, view: view() })
+const row = (id: number) => ({ id, type: 'row', title: '', x: 0, y: 0, w: 24, h: 1 })
 const choice = { range: { from: 'now-1h', to: 'now' }, timezone: null, variables: {} }
 const end: StreamEnd = { kind: 'end', ms: 1 }
 const runTimers = () => { const due = timers; timers = []; for (const timer of due) timer.run() }
@@ -172,8 +173,8 @@ test('an error after data keeps the data below it; good data takes it away', asy
 test('opened rows travel with the next question', () => {
   session.open(choice)
   asked[0]!.send(dashboard([1]))
-  session.toggleRow(9, true)
-  session.toggleRow(8, true)
+  session.toggleRow(row(9), true)
+  session.toggleRow(row(8), true)
   runTimers()
   expect(asked[1]!.request.rows).toEqual({ 9: true, 8: true })
 })
@@ -193,7 +194,7 @@ test('the end of one answer says nothing about panels that another one owes', as
 
 test('a row that is opened while panels come near is not forgotten', async () => {
   await opened([1, 2], [1])
-  session.toggleRow(9, true)
+  session.toggleRow(row(9), true)
   session.near([['2', true]])
   runTimers()
   expect(asked[1]!.request).toMatchObject({ rows: { 9: true }, panels: [{ id: 1 }, { id: 2 }] })

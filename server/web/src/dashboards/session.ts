@@ -1,10 +1,12 @@
 // One open dashboard: what is asked when, and what has come. Knows no elements; the page draws from its signals.
 import { batch, signal } from '@preact/signals'
-import type { Annotation, DashboardLine, Line, PanelLine, PanelView, VariableLine, ViewRequest } from '../api/panelview'
+import type { DashboardLine, Line, PanelLine, PanelView, Placed, VariableLine, ViewRequest } from '../api/panelview'
 import type { StreamEnd } from '../live/viewstream'
 import { outdate, receive, release, statusOf, type PanelCell, type PanelKey } from './cell'
+import { withRow, type OpenRows } from './openrows'
 import { Question } from './question'
 import { losesRepeat, placeCells } from './repeats'
+import { ShownAnnotations } from './shownannotations'
 import { isSameJson, ShownVariables } from './shownvariables'
 import type { Surroundings } from './surroundings'
 import type { RangeText } from './time/range'
@@ -28,8 +30,7 @@ const mostParts = 4
 export class DashboardSession {
   readonly dashboard = signal<DashboardLine | null>(null)
   readonly variables = signal<VariableLine[]>([])
-  readonly annotations = signal<Annotation[]>([])
-  readonly annotationNotices = signal<DashboardLine['notices']>([])
+  readonly annotations = new ShownAnnotations()
   readonly cells = signal<PanelCell[]>([])
   readonly ready = signal(false)
   readonly refusal = signal<Refusal | null>(null)
@@ -37,8 +38,7 @@ export class DashboardSession {
   /** When the node last responded, epoch ms of the browser. Its queries may have failed: `cell.at` has the age of values. */
   readonly lastGood = signal(0)
   readonly busy = signal(false)
-  /** Rows opened or closed against what is saved, by panel id of the row */
-  readonly rows = signal<Record<string, boolean>>({})
+  readonly rows = signal<OpenRows>({})
 
   #choice: Choice = { range: null, timezone: null, variables: {} }
   #loaded: { choice: string; from: number; to: number } | undefined
@@ -122,15 +122,22 @@ export class DashboardSession {
     return this.cells.value.filter((cell) => this.#near.get(cell.key))
   }
 
-  toggleRow(id: number, open: boolean) {
-    this.rows.value = { ...this.rows.value, [id]: open }
+  switchAnnotations(key: string, isOn: boolean) {
+    this.annotations.switches.value = { ...this.annotations.switches.value, [key]: isOn }
+    this.#soon(true)
+  }
+
+  /** Older nodes send neither `orgId` nor `repeatValues`, and fold all clones of a row together. */
+  toggleRow(row: Placed, open: boolean) {
+    const isVisitor = this.dashboard.value?.orgId === 0
+    this.rows.value = withRow(this.rows.value, row, open, (isVisitor ? row.repeatIndex : row.repeatValues) !== undefined)
     this.#soon(true)
   }
 
   toggleRows(open: boolean) {
     const rows = this.cells.value.filter((cell) => cell.placed.value.type === 'row')
     if (!rows.length) return
-    this.rows.value = Object.fromEntries(rows.map((cell) => [cell.placed.value.id, open]))
+    this.rows.value = { rows: Object.fromEntries(rows.map((cell) => [cell.placed.value.id, open])) }
     this.#soon(true)
   }
 
@@ -185,7 +192,7 @@ export class DashboardSession {
     return {
       from: range?.from ?? '', to: range?.to ?? '', ...(timezone ? { timezone } : {}), ...this.#around.reader(), variables, ...sections,
       ...this.#loadedRange(), ...(this.#shown.state && { shown: this.#shown.state }),
-      ...(Object.keys(this.rows.value).length ? { rows: this.rows.value } : {}),
+      ...this.rows.value, ...(this.annotations.switches.value && { annotations: this.annotations.switches.value }),
     }
   }
 
@@ -244,6 +251,7 @@ export class DashboardSession {
     const end = await this.#around.ask(request, (line) => { if (!one.abort.signal.aborted) this.#line(line, one) }, one.abort.signal)
     if (!this.#running.delete(one)) return
     if (end.kind === 'end' && !one.cells) batch(() => this.#adoptHead(one))
+    if (end.kind === 'end' && !one.hasAnnotations && one.round === this.#round) this.annotations.show({ items: [] }) // an empty line is not sent
     this.busy.value = this.#running.size > 0
     this.#finish(end, one)
   }
@@ -254,8 +262,8 @@ export class DashboardSession {
     if (line.kind === 'panel') this.#panelLine(line, question)
     else if (line.kind === 'dashboard' || line.kind === 'variable') this.#headLine(line, question)
     else if (line.kind === 'annotations') {
-      this.annotations.value = line.items
-      this.annotationNotices.value = line.notices
+      question.hasAnnotations = true
+      this.annotations.show(line)
     } else if (line.kind === 'error') this.refusal.value = { status: 0, messageId: line.messageId, message: line.message }
   }
 
@@ -292,7 +300,7 @@ export class DashboardSession {
     for (const line of variables) this.#showVariable(line, question)
     const resets = this.#shown.adopt(dashboard, variables, this.#choice.variables, question.request.shown)
     this.#choice = { ...this.#choice, variables: { ...this.#choice.variables, ...resets } }
-    const laidOutFor = JSON.stringify([this.#choice, this.#choiceRound, question.request.rows])
+    const laidOutFor = JSON.stringify([this.#choice, this.#choiceRound, question.request.rows, question.request.rowClones])
     // While the variable of a repeat fails, its clones stay with their last values, as other panels do.
     const failure = dashboard.orgId && !question.hasChanged && laidOutFor === this.#laidOutFor && variables.find((one) => one.error)?.error
     if (failure && losesRepeat(this.dashboard.value?.layout ?? [], dashboard.layout)) question.failure = failure

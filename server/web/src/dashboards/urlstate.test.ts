@@ -36,3 +36,12 @@ test('what was written is read back', () => {
 })
 
 test.each([['', 0], ['off', 0], ['5s', 5000], ['1m', 60_000], ['2h', 7_200_000], ['1d', 86_400_000], ['10ms', 1000], [null, 0], ['auto', null], ['5', null]])('refreshMs %j', (text, expected) => expect(refreshMs(text)).toBe(expected))
+
+test('time and time.window override from and to, until another range is selected', () => {
+  const range = { from: '1499999995000', to: '1500000005000' }
+  expect(read('time=1500000000000&time.window=10000&from=now-1h').range).toEqual(range)
+  expect(read('time=2017-07-14T02:40:00Z&time.window=10s').range).toEqual(range)
+  expect(read('time=1500000000000').range).toBeNull()
+  expect(read('time=1&time.window=long').range?.from).toContain('time.window=long')
+  expect(writeUrl('?time=1&time.window=2', { range: { from: 'now-1h', to: 'now' } })).toBe('?from=now-1h&to=now')
+})

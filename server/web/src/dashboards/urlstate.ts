@@ -11,12 +11,24 @@ export type DashboardUrl = {
   viewPanel: string | null
 }
 
+const UNIT_MS = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000, w: 604_800_000, M: 2_592_000_000, y: 31_536_000_000 }
+
+/** The range of length `time.window` around `time`. Text that cannot be read is passed on, so that the server reports it. */
+function readWindow(params: URLSearchParams): RangeText | null {
+  const [time, length] = [params.get('time'), params.get('time.window')]
+  if (!time || !length) return null
+  const [, count, unit = 'ms'] = /^(\d+(?:\.\d+)?)(ms|[smhdwMy])?$/.exec(length) ?? []
+  const half = Math.ceil(Number(count) * UNIT_MS[unit as keyof typeof UNIT_MS] / 2)
+  const middle = /^\d+$/.test(time) ? Number(time) : Date.parse(time)
+  return Number.isNaN(middle + half) ? { from: `time=${time}&time.window=${length}`, to: 'now' } : { from: String(middle - half), to: String(middle + half) }
+}
+
 export function readUrl(params: URLSearchParams): DashboardUrl {
   const [from, to] = [params.get('from'), params.get('to')]
   const variables: Record<string, string[]> = {}
   for (const key of new Set(params.keys())) if (key.startsWith('var-')) variables[key.slice(4)] = params.getAll(key)
   return {
-    range: from || to ? { from: from || 'now-6h', to: to || 'now' } : null,
+    range: readWindow(params) ?? (from || to ? { from: from || 'now-6h', to: to || 'now' } : null),
     timezone: params.get('timezone') || params.get('tz'),
     refresh: params.get('refresh'),
     variables,
@@ -38,6 +50,8 @@ function set(params: URLSearchParams, key: string, value: string | null) {
 export function writeUrl(search: string, change: UrlChange): string {
   const params = new URLSearchParams(search)
   if (change.range !== undefined) {
+    params.delete('time')
+    params.delete('time.window')
     set(params, 'from', change.range?.from ?? null)
     set(params, 'to', change.range?.to ?? null)
   }
@@ -62,6 +76,6 @@ export function refreshMs(text: string | null): number | null {
   if (!text || text === 'off') return 0
   const match = /^(\d+)(ms|s|m|h|d)$/.exec(text.trim())
   if (!match) return null
-  const factor = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 }[match[2] as 'ms' | 's' | 'm' | 'h' | 'd']
+  const factor = UNIT_MS[match[2] as keyof typeof UNIT_MS]
   return Math.max(1000, Number(match[1]) * factor)
 }

@@ -8,6 +8,7 @@ import { setTip, usePanels } from './environment'
 import { axisFont, textWidth } from './font'
 import { Legend, useShownSeries } from './legend'
 import type { Palette } from './palette'
+import { withHidden } from './seriesselection'
 import { useSize, type Size } from './size'
 import { axisTexts } from './units'
 
@@ -99,11 +100,12 @@ function Categories({ body, left, width, height }: { body: BarsBody; left: numbe
 }
 
 /** Bars by category, also the buckets of a histogram. */
-export function BarsPanel({ body, title, panelKey }: { body: BarsBody; title: string; panelKey: string }): JSX.Element {
+export function BarsPanel({ body: saved, title, panelKey }: { body: BarsBody; title: string; panelKey: string }): JSX.Element {
   const palette = usePanels().palette.value
   const outer = useRef<HTMLDivElement>(null)
   const inner = useRef<HTMLDivElement>(null)
   const [space, size] = [useSize(outer), useSize(inner)]
+  const body = useMemo(() => ({ ...saved, series: withHidden(saved.series, saved.hiddenSeries) }), [saved])
   const { off, ...choice } = useShownSeries(body.series)
   const beside = body.legend.placement === 'right' && (space?.width ?? 0) >= 560
   return (

@@ -21,6 +21,7 @@ export type Tip = {
   pinned: boolean
   links: Link[]
   notes: string[]
+  annotations?: Annotation[]
 }
 
 export type PanelEnvironment = {

@@ -1,7 +1,9 @@
-import type { JSX } from 'preact'
-import { useMemo, useState } from 'preact/hooks'
+import { useSignal, type Signal } from '@preact/signals'
+import { createContext, type JSX } from 'preact'
+import { useContext, useMemo, useState } from 'preact/hooks'
 import type { TimeSeriesBody } from '../api/panelview'
 import { t } from '../ui/i18n'
+import { namesOff, selectionFor, toggled, type NamedSeries, type SeriesSelection } from './seriesselection'
 
 export type LegendItem = { name: string; colour: string; /** Of the right half of the swatch */ second?: string; dash: number[] | null; texts: string[]; numbers: (number | null)[]; off: boolean; axisRight: boolean }
 type LegendProps = {
@@ -14,18 +16,22 @@ type LegendProps = {
   title: string
 }
 
-type Shown = Pick<LegendProps, 'solo' | 'onSolo' | 'onToggle'> & { off: ReadonlySet<string> }
+type Shown = Pick<LegendProps, 'solo' | 'onSolo' | 'onToggle'> & { off: ReadonlySet<string>; /** The viewer's selection replaces the saved one */ isSelected: boolean }
 
-/** Which of `series` the reader has switched off in a legend, or left out by showing one alone. */
-export function useShownSeries(series: { name: string }[]): Shown {
-  const [chosen, setChosen] = useState<string | null>(null)
-  const [switched, setSwitched] = useState<string[]>([])
-  const solo = series.some((one) => one.name === chosen) ? chosen : null
-  const off = useMemo(() => new Set(solo === null ? switched : series.map((one) => one.name).filter((name) => name !== solo)), [series, solo, switched])
+/** Lets a selection outlive the chart, as when a panel is viewed alone. */
+export const SelectionContext = createContext<Signal<SeriesSelection | null> | null>(null)
+
+/** Which of `series` are off: as saved, or as the reader has selected them in a legend. */
+export function useShownSeries(series: NamedSeries[]): Shown {
+  const own = useSignal<SeriesSelection | null>(null)
+  const stored = useContext(SelectionContext) ?? own
+  const selection = useMemo(() => selectionFor(series, stored.value), [series, stored.value])
+  const off = useMemo(() => namesOff(series, selection), [series, selection])
   return {
-    solo, off,
-    onSolo: (name) => { setChosen(name); setSwitched([]) },
-    onToggle: (name) => { setChosen(null); setSwitched(off.has(name) ? [...off].filter((one) => one !== name) : [...off, name]) },
+    off, isSelected: selection === stored.value,
+    solo: selection.shows && selection.names.length === 1 ? selection.names[0]! : null,
+    onSolo: (name) => { stored.value = { shows: name !== null, names: name === null ? [] : [name] } },
+    onToggle: (name) => { stored.value = toggled(selection, name) },
   }
 }
 
@@ -51,14 +57,14 @@ function compare(a: LegendItem, b: LegendItem, column: number): number {
 type Sort = { column: number; desc: boolean } | null
 
 function Name({ item, solo, onSolo, onToggle }: { item: LegendItem } & Pick<LegendProps, 'solo' | 'onSolo' | 'onToggle'>): JSX.Element {
-  const choose = (event: { ctrlKey: boolean; metaKey: boolean; preventDefault(): void }) => {
-    if (event.ctrlKey || event.metaKey) onToggle(item.name)
+  const choose = (event: { ctrlKey: boolean; metaKey: boolean; shiftKey: boolean }) => {
+    if (event.ctrlKey || event.metaKey || event.shiftKey) onToggle(item.name)
     else onSolo(solo === item.name ? null : item.name)
   }
   return (
     <button
       type="button" class={`legend-name${item.off ? ' off' : ''}`} aria-pressed={solo === item.name} title={item.name} onClick={choose}
-      onKeyDown={(event) => { if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) { event.preventDefault(); choose(event) } }}
+      onKeyDown={(event) => { if (event.key === 'Enter' && (event.ctrlKey || event.metaKey || event.shiftKey)) { event.preventDefault(); choose(event) } }}
     >
       <Swatch colour={item.colour} second={item.second} dash={item.dash} />
       <span class="clip">{item.name}</span>
@@ -116,7 +122,7 @@ function lettersOf({ items, legend }: LegendProps): number {
   }, longest((item) => item.name) + 6)
 }
 
-/** Names, colours and statistics of what a chart shows. Enter or a click shows one alone, with Ctrl it is switched off or on. */
+/** Names, colours and statistics of what a chart shows. Enter or a click shows one alone, with Ctrl or Shift it is switched off or on. */
 export function Legend(props: LegendProps): JSX.Element | null {
   const [search, setSearch] = useState('')
   const wanted = search.trim().toLowerCase()

@@ -3,6 +3,7 @@ import { useRef } from 'preact/hooks'
 import type { SlicesBody } from '../api/panelview'
 import { setTip, usePanels } from './environment'
 import { Legend, useShownSeries } from './legend'
+import { withHidden } from './seriesselection'
 import { useSize } from './size'
 
 const centre = 100
@@ -35,15 +36,17 @@ export function PiePanel({ body, title, panelKey }: { body: SlicesBody; title: s
   const palette = environment.palette.value
   const ref = useRef<HTMLDivElement>(null)
   const size = useSize(ref)
-  const { off, ...choice } = useShownSeries(body.items)
+  const items = withHidden(body.items, body.hiddenItems)
+  const { off, ...choice } = useShownSeries(items)
   const inner = body.kind === 'donut' ? 54 : 0
-  const shown = body.items.filter((item) => !off.has(item.name))
-  const sum = shown.reduce((all, item) => all + item.ratio, 0) || 1
+  const shown = items.filter((item) => !off.has(item.name))
+  const sum = shown.reduce((all, item) => all + Math.max(0, item.number), 0) || 1
+  const shareOf = (item: SlicesBody['items'][number]) => Math.max(0, item.number) / sum
   let place = 0
-  const slices = shown.map((item) => ({ item, from: place, to: (place += item.ratio / sum) }))
+  const slices = shown.map((item) => ({ item, from: place, to: (place += shareOf(item)) }))
   const beside = body.legend.placement === 'right' && (size?.width ?? 0) >= 280
   const point = (event: PointerEvent, item: SlicesBody['items'][number]) => setTip(environment, panelKey, {
-    key: panelKey, title: percentText(item.ratio / sum), total: 0, x: event.clientX, y: event.clientY, pinned: false, links: [], notes: [],
+    key: panelKey, title: percentText(shareOf(item)), total: 0, x: event.clientX, y: event.clientY, pinned: false, links: [], notes: [],
     rows: [{ name: item.name, text: item.text, colour: palette.line(item.colour), dash: null, strong: false }],
   })
   return (
@@ -54,12 +57,12 @@ export function PiePanel({ body, title, panelKey }: { body: SlicesBody; title: s
         ))}
         {body.labels.length > 0 && slices.filter(({ from, to }) => to - from > 0.04).map(({ item, from, to }) => {
           const [x, y] = at((from + to) / 2, inner ? (outer + inner) / 2 : outer * 0.64)
-          return <text key={item.name} x={x} y={y} text-anchor="middle" dominant-baseline="middle" font-size="9" fill={palette.on(item.colour)}>{labelOf(item, body.labels)}</text>
+          return <text key={item.name} x={x} y={y} text-anchor="middle" dominant-baseline="middle" font-size="9" fill={palette.on(item.colour)}>{labelOf({ ...item, ratio: to - from }, body.labels)}</text>
         })}
       </svg>
       {body.legend.shown && (size?.height ?? 200) >= 90 && (
         <Legend legend={body.legend} title={title} beside={beside} {...choice}
-          items={body.items.map((item) => ({ name: item.name, colour: palette.line(item.colour), dash: null, texts: item.legend ?? [], numbers: (item.legend ?? []).map(() => item.number), off: off.has(item.name), axisRight: false }))} />
+          items={items.map((item) => ({ name: item.name, colour: palette.line(item.colour), dash: null, texts: item.legend ?? [], numbers: (item.legend ?? []).map(() => item.number), off: off.has(item.name), axisRight: false }))} />
       )}
     </div>
   )

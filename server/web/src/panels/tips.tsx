@@ -1,12 +1,14 @@
 import type { JSX } from 'preact'
 import { useLayoutEffect, useRef } from 'preact/hooks'
 import { t } from '../ui/i18n'
+import { later } from '../ui/later'
 import { isPhone } from '../ui/phone'
 import { usePanels, type Tip } from './environment'
 import { Swatch } from './legend'
 import { targetOf } from './linked'
 
 const away = 14
+const useAnnotationTips = later(() => import('./annotationtips'))
 
 /** Beside the pointer where there is room, never over it, never out of the window. */
 export function tipPlace(tip: { x: number; y: number }, size: { width: number; height: number }, area: { width: number; height: number }): { left: number; top: number } {
@@ -18,6 +20,7 @@ export function tipPlace(tip: { x: number; y: number }, size: { width: number; h
 
 function TipBox({ tip }: { tip: Tip }): JSX.Element {
   const box = useRef<HTMLDivElement>(null)
+  const AnnotationTips = useAnnotationTips(tip.annotations?.length)
   useLayoutEffect(() => {
     const element = box.current
     if (!element || isPhone()) return
@@ -28,6 +31,7 @@ function TipBox({ tip }: { tip: Tip }): JSX.Element {
     <div class={`tip${tip.pinned ? ' pinned' : ''}${tip.y > innerHeight / 2 ? ' high' : ''}`} ref={box} role={tip.pinned ? 'group' : undefined} aria-label={tip.pinned ? tip.title : undefined} aria-hidden={tip.pinned ? undefined : true}>
       <header><span>{tip.title}</span>{tip.total > 0 && <span>{t('tip.count', tip.rows.length, tip.total)}</span>}</header>
       {tip.notes.map((note) => <p key={note} class="tip-note">{note}</p>)}
+      {AnnotationTips && tip.annotations?.[0] && <AnnotationTips annotations={tip.annotations} isPinned={tip.pinned} />}
       <ul>
         {tip.rows.map((row, i) => (
           <li key={i} class={row.strong ? 'hot' : undefined}><Swatch colour={row.colour} dash={row.dash} /><span class="clip">{row.name}</span><span>{row.text}</span></li>

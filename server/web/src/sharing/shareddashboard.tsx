@@ -45,12 +45,14 @@ async function snapshotViewOptions(path: string, signal: AbortSignal): Promise<R
   return ok(options)
 }
 
+const RANGE_PARAMETERS = ['from', 'to', 'time', 'time.window']
+
 /** The server ignores any other time range, so the URL must not contain one. */
 function useFixedRange(isFixed: boolean): void {
   const { query, path } = place.value
   useEffect(() => {
-    if (!isFixed || !(query.has('from') || query.has('to'))) return
-    const rest = new URLSearchParams([...query].filter(([name]) => name !== 'from' && name !== 'to'))
+    if (!isFixed || !RANGE_PARAMETERS.some((name) => query.has(name))) return
+    const rest = new URLSearchParams([...query].filter(([name]) => !RANGE_PARAMETERS.includes(name)))
     navigate(rest.size ? `?${rest}` : path, { replace: true })
   }, [isFixed, query])
 }

@@ -22,17 +22,24 @@ export function ticked(selected: string[], value: string, allValue: string | und
 
 const fold = (text: string): string => text.toLocaleLowerCase()
 
+/** Options for the selected values and the typed text that are not among `options`. */
+function customOptions(options: Option[], selected: string[], typed: string): Option[] {
+  const known = new Set(options.map((option) => option.value))
+  const values = new Set([...selected.filter((value) => fold(value).includes(fold(typed))), options.some((option) => option.text === typed) ? '' : typed])
+  return [...values].filter((value) => value && !known.has(value)).map((value) => ({ value, text: value, hint: t('choice.custom') }))
+}
+
 /** The popover of a choice. */
-export default function ChoiceList({ options, selected, onSelect, multi, label, more = 0, asks = false, answers, onSearch, allValue, anchor, onClose }: ChoiceProps & { anchor: HTMLElement | null; onClose: () => void }): JSX.Element {
+export default function ChoiceList({ options, selected, onSelect, multi, label, more = 0, asks = false, acceptsTyped = false, answers, onSearch, allValue, anchor, onClose }: ChoiceProps & { anchor: HTMLElement | null; onClose: () => void }): JSX.Element {
   const [text, setText] = useState('')
   const found = useMemo(() => options.filter((option) => text === answers || fold(option.text).includes(fold(text))), [options, text, answers])
-  const shown = found.slice(0, SHOWN)
+  const shown = [...found.slice(0, SHOWN), ...(acceptsTyped ? customOptions(options, selected, text.trim()) : [])]
   const [active, setActive] = useState(() => Math.max(0, options.findIndex((option) => selected.includes(option.value))))
   const field = useRef<HTMLInputElement>(null)
   const list = useRef<HTMLDivElement>(null)
   const changes = useRef(0)
   const id = useId()
-  const searching = options.length >= SEARCH_FROM || more > 0 || asks
+  const searching = options.length >= SEARCH_FROM || more > 0 || asks || acceptsTyped
   useLayoutEffect(() => { (searching ? field.current : list.current)?.focus() }, [])
   useLayoutEffect(() => { list.current?.children[active]?.scrollIntoView?.({ block: 'nearest' }) }, [active, text])
 
@@ -50,7 +57,7 @@ export default function ChoiceList({ options, selected, onSelect, multi, label, 
     const to = { ArrowDown: Math.min(active + 1, last), ArrowUp: Math.max(active - 1, 0), Home: 0, End: last, PageDown: Math.min(active + 10, last), PageUp: Math.max(active - 10, 0) }[event.key]
     if (to !== undefined && !(searching && (event.key === 'Home' || event.key === 'End'))) setActive(to)
     else if (event.key === 'Enter' && event.ctrlKey && multi && shown[active]) choose([shown[active].value])
-    else if (event.key === 'Enter' || (event.key === ' ' && !searching)) pick(shown[active])
+    else if (event.key === 'Enter' || (event.key === ' ' && (!searching || (acceptsTyped && !text)))) pick(shown[active])
     else if (event.key === 'Tab') { onClose(); return }
     else return
     event.preventDefault()
@@ -79,16 +86,15 @@ export default function ChoiceList({ options, selected, onSelect, multi, label, 
           </div>
         ))}
       </div>
-      <Footer found={found.length} shown={shown.length} more={more} multi={multi === true} count={selected.filter((value) => value !== allValue).length} onClose={onClose} />
+      <Footer shown={shown.length} hidden={Math.max(0, found.length - SHOWN) + more} multi={multi === true} count={selected.filter((value) => value !== allValue).length} onClose={onClose} />
     </Popover>
   )
 }
 
-function Footer({ found, shown, more, multi, count, onClose }: { found: number; shown: number; more: number; multi: boolean; count: number; onClose: () => void }): JSX.Element {
-  const hidden = found - shown + more
+function Footer({ shown, hidden, multi, count, onClose }: { shown: number; hidden: number; multi: boolean; count: number; onClose: () => void }): JSX.Element {
   return (
     <footer class="row caption muted">
-      <span class="grow">{found === 0 ? t('choice.nothing') : hidden > 0 ? t('choice.more', hidden) : multi ? t('choice.count', count) : ''}</span>
+      <span class="grow">{shown === 0 ? t('choice.nothing') : hidden > 0 ? t('choice.more', hidden) : multi ? t('choice.count', count) : ''}</span>
       {multi && <Button kind="ghost" small label={t('choice.done')} onClick={onClose} />}
     </footer>
   )

@@ -17,6 +17,8 @@ export type ChoiceProps = {
   asks?: boolean
   /** The search text that the server returned the options for. They are shown even if they do not contain it. */
   answers?: string | undefined
+  /** The search text can be selected as a value of its own. */
+  acceptsTyped?: boolean
   onSearch?: (text: string) => void
   /** The value that means "all" and excludes the others, such as `$__all`. */
   allValue?: string

@@ -10,7 +10,7 @@ const IMPORTS = ['alert.provisioning:write']
 const ALERTING_PAGES: AreaTab[] = [
   { path: 'alerting/list', name: msg('uses.rules') },
   { path: 'alerting/groups', name: msg('alerting.activeAlerts') },
-  { path: 'alerting/notifications', name: msg('alerting.notifications') },
+  { path: 'alerting/deliveries', name: msg('alerting.notifications') },
   { path: 'alerting/silences', name: msg('alerting.silences') },
   { path: 'alerting/contact-points', name: msg('alerting.contactPoints') },
   { path: 'alerting/routes', name: msg('palette.policies') },

@@ -1,6 +1,6 @@
 import type { ComponentChildren, JSX } from 'preact'
 import { useLayoutEffect, useRef } from 'preact/hooks'
-import { kiosk } from '../../app/kiosk'
+import { hidesControl, kiosk } from '../../app/kiosk'
 import { url } from '../../app/router'
 import type { Link } from '../../api/panelview'
 import { isSafe, targetOf } from '../../panels/linked'
@@ -19,6 +19,8 @@ import { isEditable, openEditor } from '../openeditor'
 import { RefreshControl } from './refresh'
 import { TimePicker } from './timepicker'
 import chevronIcon from 'icon:chevron-down'
+import earlierIcon from 'icon:chevron-left'
+import laterIcon from 'icon:chevron-right'
 import downloadIcon from 'icon:download'
 import externalIcon from 'icon:external-link'
 import moreIcon from 'icon:ellipsis-vertical'
@@ -29,7 +31,7 @@ import zoomOutIcon from 'icon:zoom-out'
 function moreItems(model: ReturnType<typeof useDashboard>): MenuItem[] {
   const dashboard = model.session.dashboard.value
   return [
-    ...(isEditable(model) ? [{ label: t('edit.settings'), run: () => openEditor(model, { editview: 'settings' }) }] : []),
+    ...(isEditable(model) ? [{ label: t('edit.settings'), keys: 'd s', run: () => openEditor(model, { editview: 'settings' }) }] : []),
     ...(dashboard?.canEdit && dashboard.missingSources ? [{ label: t('sources.choose'), run: () => openDialog(model, 'sources') }] : []),
     { label: t('dash.kiosk'), keys: 'd k', run: () => model.change({ kiosk: '' }) },
     { label: t('dash.kioskFull'), run: () => model.change({ kiosk: 'full' }) },
@@ -47,16 +49,23 @@ function LinkOrMenu({ links }: { links: Link[] }): JSX.Element {
 
 export function Links(): JSX.Element | null {
   const links = useDashboard().session.dashboard.value?.links.filter((link) => isSafe(link.url)) ?? []
-  if (!links.length) return null
+  if (!links.length || hidesControl('Links')) return null
   const names = [...new Set(links.map((link) => link.menu ?? link))]
   return <nav class="row dash-links" aria-label={t('dash.links')}>{names.map((name, i) => <LinkOrMenu key={i} links={links.filter((link) => (link.menu ?? link) === name)} />)}</nav>
 }
+
+export const showsTimeControls = ({ session }: ReturnType<typeof useDashboard>): boolean => !session.dashboard.value?.hideTimePicker && !hidesControl('TimePicker')
 
 function TimeControls(): JSX.Element {
   const model = useDashboard()
   return (
     <>
-      <span class="group"><TimePicker /><Button icon={zoomOutIcon} name={t('time.zoomOut')} keys="t z" onClick={() => model.zoomRange(2)} /></span>
+      <span class="group">
+        <Button icon={earlierIcon} name={t('keys.earlier')} keys="t ←" onClick={() => model.shiftRange(-1)} />
+        <TimePicker />
+        <Button icon={laterIcon} name={t('keys.later')} keys="t →" onClick={() => model.shiftRange(1)} />
+        <Button icon={zoomOutIcon} name={t('time.zoomOut')} keys="t z" onClick={() => model.zoomRange(2)} />
+      </span>
       <RefreshControl />
     </>
   )
@@ -96,8 +105,8 @@ export function Head(): JSX.Element | null {
       <h1 class="clip" title={dashboard?.description ?? title}>{title}</h1>
       {dashboard && mode === 'off' && model.uid !== HOME_UID && <Star hit={{ uid: dashboard.uid, title, isStarred: dashboard.starred ?? false }} />}
       <span class="grow" />
-      {!dashboard?.hideTimePicker && <span class="row hide-phone"><TimeControls /></span>}
-      {mode === 'off' && <Button class="hide-phone" icon={shareIcon} label={t('share.open')} keys="d s" onClick={() => openDialog(model, 'share')} />}
+      {showsTimeControls(model) && <span class="row hide-phone"><TimeControls /></span>}
+      {mode === 'off' && <Button class="hide-phone" icon={shareIcon} label={t('share.open')} onClick={() => openDialog(model, 'share')} />}
       {mode === 'off' && model.uid !== HOME_UID && <ExportMenu />}
       {mode === 'off' && isEditable(model) && <Button icon={pencilIcon} label={t('edit.edit')} keys="d e" onClick={() => openEditor(model)} />}
       {mode === 'off' && <Menu label={t('dash.more')} items={moreItems(model)} trigger={(button) => <Button {...button} kind="ghost" icon={moreIcon} name={t('dash.more')} />} />}
@@ -111,9 +120,13 @@ export function BottomBar(): JSX.Element | null {
   if (kiosk.value === 'full' || kiosk.value === 'bars') return null
   return (
     <div class="bottom-bar" role="toolbar" aria-label={t('dash.bottomBar')}>
-      <TimePicker plain />
-      <Button icon={zoomOutIcon} name={t('time.zoomOut')} onClick={() => model.zoomRange(2)} />
-      <RefreshControl />
+      {showsTimeControls(model) && (
+        <>
+          <TimePicker plain />
+          <Button icon={zoomOutIcon} name={t('time.zoomOut')} onClick={() => model.zoomRange(2)} />
+          <RefreshControl />
+        </>
+      )}
       <Button icon={shareIcon} name={t('share.open')} onClick={() => openDialog(model, 'share')} />
     </div>
   )

@@ -1,5 +1,6 @@
 import type { JSX } from 'preact'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
+import type { Annotation, TextNode } from '../../api/panelview'
 import { useSignalEffect } from '@preact/signals'
 import { useSize } from '../../panels/size'
 import { t } from '../../ui/i18n'
@@ -23,6 +24,9 @@ function rulerPath(from: number, to: number, width: number, zone: string): { pat
   const path = [...minor.at.map((at) => `M${x(at).toFixed(1)} 0V3`), ...major.at.map((at) => `M${x(at).toFixed(1)} 0V8`)].join('')
   return { path, labels: major.at.map((at) => ({ x: x(at), text: tickText(at, major, zone) })).filter(({ x: place }) => place > 20 && place < width - 20) }
 }
+
+const plainText = (nodes: TextNode[] = []): string => nodes.map((node) => (typeof node === 'string' ? node : node.tag === 'br' ? '\n' : plainText(node.children))).join('')
+const textOf = ({ nodes, title, text }: Annotation): string => (nodes ? plainText(nodes) : `${title}\n${text}`).trim()
 
 /** Time over the whole dashboard: ticks, annotations, the shared cursor; dragging zooms. */
 export function TimeRail(): JSX.Element {
@@ -63,8 +67,8 @@ export function TimeRail(): JSX.Element {
         {inRange.map((one, i) => {
           const colour = environment.palette.value.line(one.colour)
           return (
-            <span key={i} class="ev" style={{ left: `${place(one.time)}px`, color: colour }} title={one.title || one.text}>
-              {hasRoom[i] && <span class="hide-phone"><Icon of={tagIcon} class="i-s" />{(one.title || one.text).slice(0, titleLength)}</span>}
+            <span key={i} class="ev" style={{ left: `${place(one.time)}px`, color: colour }} title={[textOf(one), one.tags?.join(', ')].join('\n').trim()}>
+              {hasRoom[i] && <span class="hide-phone"><Icon of={tagIcon} class="i-s" />{textOf(one).split('\n')[0]?.slice(0, titleLength)}</span>}
               {one.timeEnd && one.timeEnd > one.time && <i class="band" style={{ width: `${Math.max(2, place(one.timeEnd) - place(one.time))}px` }} />}
             </span>
           )

@@ -2,7 +2,8 @@ import type { JSX } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { request } from '../../api/client'
 import { array, object, string, withDefault } from '../../api/decode'
-import type { VariableLine } from '../../api/panelview'
+import type { AnnotationSwitch, VariableLine } from '../../api/panelview'
+import { hidesControl } from '../../app/kiosk'
 import type { Option } from '../../ui/choiceprops'
 import { Choice } from '../../ui/choice'
 import { Glyph } from '../../ui/glyph'
@@ -53,7 +54,7 @@ function SelectVariable({ variable, name }: { variable: VariableLine; name: stri
   const withAll = variable.includeAll && !options.some((option) => option.value === allValue) ? [{ text: t('variable.all'), value: allValue }, ...options] : options
   return (
     <Choice
-      options={withAll} selected={variable.current.value} multi={variable.multi ?? false} label={name} more={variable.more ?? 0} onSearch={onSearch} {...(variable.includeAll ? { allValue } : {})}
+      options={withAll} selected={variable.current.value} multi={variable.multi ?? false} label={name} more={variable.more ?? 0} onSearch={onSearch} acceptsTyped={variable.allowCustomValue ?? false} {...(variable.includeAll ? { allValue } : {})}
       onSelect={(values, again) => model.setVariable(variable.name, values, again)}
       trigger={(button) => (
         <button type="button" {...button} aria-label={`${name}: ${shortValue(texts) || t('variable.none')}`} title={texts.join(' + ')}>
@@ -107,9 +108,27 @@ function Variable({ variable }: { variable: VariableLine }): JSX.Element {
   )
 }
 
-/** A control for each variable that is not hidden, in the order of the dashboard: its own, or those of a row or tab. */
+function AnnotationControl({ query: { key, name, enabled } }: { query: AnnotationSwitch }): JSX.Element {
+  const { session } = useDashboard()
+  const isOn = session.annotations.switches.value?.[key] ?? enabled
+  const label = t('dash.annotationSwitch', name)
+  return (
+    <div class="var annotation-switch" title={label}>
+      <label class="check"><input type="checkbox" role="switch" aria-label={label} aria-checked={isOn} checked={isOn} onChange={() => session.switchAnnotations(key, !isOn)} /><span class="clip">{name}</span></label>
+    </div>
+  )
+}
+
+/** A control for each variable and annotation query that is not hidden, in the order of the dashboard: its own, or those of a row or tab. */
 export function Variables({ section }: { section?: number }): JSX.Element | null {
-  const shown = useDashboard().session.variables.value.filter((variable) => variable.section === section && variable.hide !== 2 && variable.type !== 'constant')
-  if (!shown.length) return null
-  return <div class="vars" role="group" aria-label={t('variable.bar')}>{shown.map((variable) => <Variable key={variable.name} variable={variable} />)}</div>
+  const { session } = useDashboard()
+  const queries = (section === undefined && session.dashboard.value?.annotationSwitches) || []
+  const shown = session.variables.value.filter((variable) => variable.section === section && variable.hide !== 2 && variable.type !== 'constant')
+  if (!(shown.length + queries.length) || hidesControl('Variables')) return null
+  return (
+    <div class="vars" role="group" aria-label={t('variable.bar')}>
+      {shown.map((variable) => <Variable key={variable.name} variable={variable} />)}
+      {queries.map((query) => <AnnotationControl key={query.key} query={query} />)}
+    </div>
+  )
 }

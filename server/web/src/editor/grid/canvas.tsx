@@ -1,7 +1,7 @@
 // The editor's canvas: the draft with live panels, and their keyboard shortcuts.
 import type { JSX } from 'preact'
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks'
-import { useShortcuts } from '../../app/shortcuts'
+import { activeOf, useShortcuts } from '../../app/shortcuts'
 import type { PanelCell } from '../../dashboards/cell'
 import { useDashboard } from '../../dashboards/context'
 import { useNear } from '../../dashboards/near'
@@ -24,9 +24,9 @@ import { CellsContext } from './tiles'
 import plusIcon from 'icon:plus'
 import dashboardIcon from 'icon:layout-dashboard'
 
-/** Runs an action on the focused panel, or else the hovered panel, or else the last clicked panel. */
+/** Runs an action on the hovered or focused panel. */
 const forActivePanel = (action: (name: string) => void) => (): void => {
-  const tile = [':has(:focus-visible)', ':hover', ':focus-within'].map((how) => document.querySelector(`[data-tile]${how}`)).find(Boolean)
+  const tile = activeOf(document.querySelector('[data-tile]:hover'), document.querySelector('[data-tile]:focus-within'))
   draggedPanel.value = null
   if (tile) action(tile.getAttribute('data-tile') ?? '')
   else announce(t('keys.noPanel'))

@@ -11,6 +11,7 @@ import { childrenOf, itemsIn, kindOf, layoutsIn, type Steps } from '../document/
 import { useEditing } from '../editing'
 import { objectAt, objectsAt, textAt, type JsonObject } from '../json'
 import { sectionItems } from './menus'
+import { rowCells, RowCopy } from './rowcopies'
 import { notesOf, Tiles } from './tiles'
 import closedIcon from 'icon:chevron-right'
 import moreIcon from 'icon:ellipsis-vertical'
@@ -49,32 +50,39 @@ function OwnVariables({ section }: { section: Steps }): JSX.Element | null {
 
 function Row({ steps, at }: { steps: Steps; at: number }): JSX.Element {
   const { draft, openRows } = useEditing()
+  const { session } = useDashboard()
   const own = [...steps, 'spec', 'rows', at, 'spec']
   const [spec, key, inner] = [objectAt(draft.value, own), own.join('.'), [...own, 'layout']]
   if (!draft.value.isV2 && spec['hideHeader']) return <Tiles steps={inner} isOptional />
   const isOpen = openRows.value[key] ?? !spec['collapse']
+  const [original, ...copies] = textAt(spec, 'repeat.value') ? rowCells(draft.value, session.cells.value, own) : []
   return (
-    <div class="edit-section">
-      <div class="row edit-section-head" data-drop={isOpen ? undefined : JSON.stringify(inner)}>
-        <h2>
-          <Button
-            kind="ghost"
-            small
-            icon={isOpen ? openIcon : closedIcon}
-            label={<span class="clip">{titleOf(spec)}</span>}
-            aria-expanded={isOpen}
-            data-focus={key}
-            onClick={() => {
-              openRows.value = { ...openRows.value, [key]: !isOpen }
-            }}
-          />
-        </h2>
-        {!isOpen && <span class="caption muted nowrap">{t('row.panels', itemsIn(objectAt(spec, 'layout')).length)}</span>}
-        <SectionActions steps={steps} at={at} spec={spec} />
+    <>
+      <div class="edit-section">
+        <div class="row edit-section-head" data-drop={isOpen ? undefined : JSON.stringify(inner)}>
+          <h2>
+            <Button
+              kind="ghost"
+              small
+              icon={isOpen ? openIcon : closedIcon}
+              label={<span class="clip">{original?.placed.value.title || titleOf(spec)}</span>}
+              aria-expanded={isOpen}
+              data-focus={key}
+              onClick={() => {
+                openRows.value = { ...openRows.value, [key]: !isOpen }
+              }}
+            />
+          </h2>
+          {!isOpen && <span class="caption muted nowrap">{t('row.panels', itemsIn(objectAt(spec, 'layout')).length)}</span>}
+          <SectionActions steps={steps} at={at} spec={spec} />
+        </div>
+        {isOpen && <OwnVariables section={own} />}
+        {isOpen && <Layout steps={inner} />}
       </div>
-      {isOpen && <OwnVariables section={own} />}
-      {isOpen && <Layout steps={inner} />}
-    </div>
+      {copies.map((cell) => (
+        <RowCopy key={cell.serial} cell={cell} isOpen={isOpen} />
+      ))}
+    </>
   )
 }
 

@@ -103,7 +103,7 @@ function Tile({ box, ...contentProps }: TileContentProps & { box: Box }): JSX.El
 }
 
 /** An additional copy of a repeated panel. It is edited through the original. */
-function Copy({ cell, box }: { cell: PanelCell | undefined; box: Box }): JSX.Element {
+export function Copy({ cell, box }: { cell: PanelCell | undefined; box: Box }): JSX.Element {
   const panel = useMemo(() => cell && <Panel key={cell.serial} cell={cell} alone />, [cell])
   return (
     <div class="tile tile-copy" style={areaOf(box)}>

@@ -26,7 +26,7 @@ const subjectColumn = (nkey: string | undefined): Column<LoggedNotification> => 
     <span class="notified-subject">
       <a
         class="strong"
-        href={selectionUrl('alerting/notifications', 'message', notification.nkey)}
+        href={selectionUrl('alerting/deliveries', 'message', notification.nkey)}
         aria-current={notification.nkey === nkey ? 'true' : undefined}
       >
         {subjectText(notification)}

@@ -39,7 +39,7 @@ export function NotificationPanel({ nkey, onChanged }: { nkey: string } & Change
   return (
     <Detail
       title={entry ? `${subjectText(entry)} → ${entry.receiver} · ${integrationText(entry)}` : t('alerting.message')}
-      back="alerting/notifications"
+      back="alerting/deliveries"
     >
       {known ? (
         <LoadedNotification

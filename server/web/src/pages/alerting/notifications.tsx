@@ -78,7 +78,7 @@ function ActiveFilters({ filter }: { filter: ServerFilter }): JSX.Element | null
   ].filter(Boolean)
   return descriptions.length === 0 ? null : (
     <p class="soft">
-      {descriptions.join(' ')} <a href={url('alerting/notifications')}>{t('alerting.showAll')}</a>
+      {descriptions.join(' ')} <a href={url('alerting/deliveries')}>{t('alerting.showAll')}</a>
     </p>
   )
 }
@@ -90,9 +90,7 @@ function Toolbar({ filter, text, onText, onChanged }: ToolbarProps): JSX.Element
   const [dismissal, setDismissal] = useState<{ failed: number; until: number }>()
   const counted = (label: string, count: number | undefined): string => (count === undefined ? label : `${label} ${countText(count)}`)
   const show = (state: string): void =>
-    navigate(withQuery('alerting/notifications', { ...Object.fromEntries(place.value.query), state: state || undefined }), {
-      replace: true,
-    })
+    navigate(withQuery('alerting/deliveries', { ...Object.fromEntries(place.value.query), state: state || undefined }), { replace: true })
   const dismissAll = async (until: number): ReturnType<typeof dismissFailures> => {
     const response = await dismissFailures({ until, receiver: filter.receiver })
     if (response.ok) toast(t('alerting.dismissedCount', countText(response.value.dismissed)))

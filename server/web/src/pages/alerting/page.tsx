@@ -33,7 +33,7 @@ const TABS: { id: string; name: PlainId; component: Subpage; needs?: string }[] 
   { id: 'list', name: msg('alerting.rules'), component: RuleList },
   { id: 'groups', name: msg('alerting.activeAlerts'), component: ActiveAlerts },
   { id: 'history', name: msg('alerting.history'), component: History },
-  { id: 'notifications', name: msg('alerting.notifications'), component: Notifications },
+  { id: 'deliveries', name: msg('alerting.notifications'), component: Notifications },
   { id: 'silences', name: msg('alerting.silences'), component: Silences },
   { id: 'contact-points', name: msg('alerting.contactPoints'), component: ContactPoints },
   { id: 'routes', name: msg('alerting.policies'), component: Policies },
@@ -52,12 +52,20 @@ const ROUTES: SubpageRoute[] = [
   { pattern: 'bin', tab: 'list', component: DeletedRules, needs: 'alert.rules:write' },
   { pattern: 'as-of', tab: 'history', component: AsOf },
   { pattern: 'silence/*', tab: 'silences', component: Silences },
+  { pattern: 'notifications/templates/*', tab: 'templates', component: Templates },
+  { pattern: 'notifications/*', tab: 'contact-points', component: ContactPoints },
   ...TABS.map((tab) => ({ ...tab, pattern: tab.id, tab: tab.id })),
 ]
 
 function resolveRoute({ path, query }: Place): Omit<SubpageRoute, 'pattern'> & { uid: string } {
   const uid = query.get('rule')
   if (uid && path === 'alerting/list') return { tab: 'list', component: RulePage, uid }
+  if (path === 'alerting/notifications') {
+    // Grafana's path for contact points. Links from earlier releases use it for the notifications, with one of these filters.
+    if (['message', 'state', 'rule', 'receiver'].some((name) => query.has(name)))
+      return { tab: 'deliveries', component: Notifications, uid: '' }
+    if (query.get('tab') === 'templates') return { tab: 'templates', component: Templates, uid: '' }
+  }
   for (const route of ROUTES) {
     const params = match(`alerting/${route.pattern}`, path)
     if (params) return { ...route, uid: params['uid'] ?? '' }
@@ -84,7 +92,7 @@ export default function AlertingPage(): JSX.Element {
     id,
     label: t(name),
     href: url(withQuery(`alerting/${id}`, id === 'groups' || id === 'silences' ? { alertmanager } : {})),
-    badge: id === 'notifications' && <DeliveryBadge />,
+    badge: id === 'deliveries' && <DeliveryBadge />,
   }))
   return (
     <Page

@@ -26,7 +26,7 @@ export function RuleNotifications({
   return (
     <Card
       title={t('alerting.whoWasNotified')}
-      aside={<a href={url(withQuery('alerting/notifications', { rule: uid }))}>{t('alerting.allMessages')}</a>}
+      aside={<a href={url(withQuery('alerting/deliveries', { rule: uid }))}>{t('alerting.allMessages')}</a>}
     >
       <div class="card-body alert-fields alert-filters">
         <PastTimeField {...timeField} />

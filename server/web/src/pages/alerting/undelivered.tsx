@@ -26,7 +26,7 @@ export const reloadDeliveryTotals = (): void => {
 
 const stateOf = (counts: DeliveryCounts): State => (counts.failed > 0 ? 'down' : 'warning')
 const problemsText = (counts: DeliveryCounts): string => t('alerting.undeliveredWord', countText(counts.overdue), countText(counts.failed))
-const problemsUrl = (receiver?: string): string => url(withQuery('alerting/notifications', { state: 'problem', receiver }))
+const problemsUrl = (receiver?: string): string => url(withQuery('alerting/deliveries', { state: 'problem', receiver }))
 
 /** Keeps `deliveryTotals` current while mounted. With `shown`, it also renders the banner. */
 export function Undelivered({ shown }: { shown: boolean }): JSX.Element | null {

@@ -5,7 +5,7 @@ import { url } from '../../app/router'
 import { hasRule, RULE_UID_LABEL, shownLabels } from './labelsets'
 
 export const ruleUrl = (uid: string): string => url(`alerting/grafana/${encodeURIComponent(uid)}/view`)
-export const notificationUrl = (message: string): string => url(withQuery('alerting/notifications', { message }))
+export const notificationUrl = (message: string): string => url(withQuery('alerting/deliveries', { message }))
 
 /** `variables` is the annotation `__dashboardVariables__`, a query string. It can name one copy of a repeated panel. */
 export function panelUrl(dashboardUid: string, panelId: string | undefined, variables: string | undefined): string {

@@ -50,7 +50,7 @@ function deliveryProblems(totals: DeliveryTotals): Problem[] {
   if (problemsIn(totals) === 0) return []
   const title = t('home.undelivered', countText(problemsIn(totals)))
   const sentence = namesText(totals.receivers.filter(problemsIn).map((one) => one.name))
-  return [{ state: totals.failed > 0 ? 'down' : 'warning', title, sentence, path: 'alerting/notifications?state=problem' }]
+  return [{ state: totals.failed > 0 ? 'down' : 'warning', title, sentence, path: 'alerting/deliveries?state=problem' }]
 }
 
 function firingProblems({ total, rules }: { total: number; rules: { title: string }[] }): Problem[] {

@@ -11,6 +11,8 @@ import { chartOptions, dataOf, isShown, lineWidth, signature, type ChartState } 
 
 export type ChartHost = { element: HTMLElement; key: string; environment: PanelEnvironment }
 
+const annotationReachPx = 6
+
 export class TimeSeriesChart {
   #plot: uPlot | null = null
   #signature = ''
@@ -136,12 +138,13 @@ export class TimeSeriesChart {
 
   #tipAt(index: number, hot: number, x: number, y: number): Tip | null {
     const state = this.#state
-    if (!state || state.body.tooltip.mode === 'none') return null
+    if (!state || !this.#plot) return null
     const found = tooltipRows(state.body.series, index, state.body.tooltip, hot, (i) => isShown(state, i))
     const at = this.#data[0]![index]!
     this.#tipTime = at
-    const span = state.body.range.to - state.body.range.from
-    const near = state.annotations.filter((one) => Math.abs(one.time - at) < span / 150)
+    const left = x - this.#plot.rect.left // the nearest sample can be far from the pointer
+    const [from, to] = [this.#plot.posToVal(left - annotationReachPx, 'x'), this.#plot.posToVal(left + annotationReachPx, 'x')]
+    const near = state.annotations.filter((one) => one.time <= to && Math.max(one.time, one.timeEnd ?? 0) >= from)
     if (!found.rows.length && !near.length) return null
     return {
       key: this.#host.key, title: state.variant?.xText?.(at) ?? momentText(at, state.body.range, state.zone), total: found.total, x, y, pinned: this.#pinned,
@@ -150,7 +153,7 @@ export class TimeSeriesChart {
         dash: series.dash ?? state.dashes?.[state.body.series.indexOf(series) % state.dashes.length] ?? null, strong: nearest && found.rows.length > 1,
       })),
       links: this.#pinned ? linksAt(state.body.series[hot], index, at) : [],
-      notes: near.map((one) => one.title || one.text),
+      notes: [], annotations: near,
     }
   }
 

@@ -7,6 +7,7 @@ import { announce } from '../../ui/announce'
 import { t } from '../../ui/i18n'
 import { setTip, usePanels, type PanelEnvironment } from '../environment'
 import { Legend, useShownSeries, type LegendItem } from '../legend'
+import { revealed } from '../seriesselection'
 import { useSize } from '../size'
 import { TimeSeriesChart } from './chart'
 import { chartKey, type Place } from './keys'
@@ -22,7 +23,7 @@ const shortBelow = 180
 function legendItems(body: TimeSeriesBody, off: ReadonlySet<string>, environment: PanelEnvironment, variant?: Variant): LegendItem[] {
   const right = new Set(body.axes.filter((axis) => axis.side === 'right').map((axis) => axis.id))
   const [palette, dashes] = [environment.palette.value, environment.dashes.value]
-  return body.series.flatMap((series, i) => (series.hidden?.legend || series.hidden?.viz ? [] : [{
+  return body.series.flatMap((series, i) => (series.hidden?.legend ? [] : [{
     name: series.name, colour: palette.line(series.colour), dash: series.dash ?? dashes?.[i % dashes.length] ?? null, texts: series.legend, numbers: series.legendNumbers ?? [], off: off.has(series.name), axisRight: right.has(series.axis),
     ...variant?.swatch?.(i, off, palette),
   }]))
@@ -82,9 +83,10 @@ function useKeyboard(chart: { current: TimeSeriesChart | null }, body: TimeSerie
 }
 
 /** Lines, bars and points over time, with their legend. */
-export function TimeSeriesPanel({ body, title, panelKey, variant }: Props): JSX.Element {
+export function TimeSeriesPanel({ body: saved, title, panelKey, variant }: Props): JSX.Element {
   const environment = usePanels()
-  const { off, ...choice } = useShownSeries(body.series)
+  const { off, isSelected, ...choice } = useShownSeries(saved.series)
+  const body = useMemo(() => (isSelected ? { ...saved, series: saved.series.map(revealed) } : saved), [saved, isSelected])
   const outer = useRef<HTMLDivElement>(null)
   const space = useSize(outer)
   const summaryId = useId()

@@ -2,8 +2,9 @@ import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import { findRules, type RuleRow, type RuleRows } from '../../../api/alertrules'
 import { withQuery } from '../../../api/client'
+import { search } from '../../../api/search'
 import { navigate, place, url } from '../../../app/router'
-import { may } from '../../../app/session'
+import { may, settings } from '../../../app/session'
 import { Button } from '../../../ui/button'
 import { TextField } from '../../../ui/field'
 import { countText, lengthText } from '../../../ui/format'
@@ -11,7 +12,7 @@ import { StateWord } from '../../../ui/glyph'
 import { t } from '../../../ui/i18n'
 import { Icon } from '../../../ui/icon'
 import { isPhone } from '../../../ui/phone'
-import { Blank } from '../../../ui/states'
+import { Blank, Loading } from '../../../ui/states'
 import { Table, type Column } from '../../../ui/table'
 import { ruleUrl } from '../urls'
 import { withEmptyOption, contactPointChoices, sourceChoices, useFolders, useRouting } from '../forms/choices'
@@ -23,6 +24,7 @@ import type { SubpageProps } from '../subpageprops'
 import { Filter, Labels, NoMatches, ListPlaceholder, Provisioned, useList } from '../parts'
 import { listedRuleState, RULE_STATES, ruleState } from '../statelabels'
 import { BulkBar } from './bulk'
+import { filtersOfSearch } from './searchfilters'
 import plusIcon from 'icon:plus'
 import bellIcon from 'icon:bell'
 
@@ -40,8 +42,26 @@ function filterFromUrl(): Record<string, string | string[]> {
   return { ...rest, matcher: (parseMatchers(labels) ?? []).map(matcherText) }
 }
 
+async function replaceSearchParameter(text: string, signal: AbortSignal): Promise<void> {
+  const found = text.includes('namespace:') ? await search({ type: 'dash-folder', limit: 5000 }, signal) : undefined
+  const folders = found?.ok ? found.value.map(({ uid, title }) => ({ uid, name: title })) : []
+  const filters = filtersOfSearch(text, { folders, sources: Object.values(settings.peek()?.datasources ?? {}) })
+  if (!signal.aborted)
+    navigate(withQuery('alerting/list', { ...Object.fromEntries(place.peek().query), search: '', ...filters }), { replace: true })
+}
+
+export function RuleList(props: SubpageProps): JSX.Element {
+  const text = place.value.path.startsWith('alerting') && filterValue('search')
+  useEffect(() => {
+    const abort = new AbortController()
+    if (text) void replaceSearchParameter(text, abort.signal)
+    return () => abort.abort()
+  }, [text])
+  return text ? <Loading /> : <FilteredRules {...props} />
+}
+
 /** One page of rules, filtered and counted by the server. */
-export function RuleList({ onReady }: SubpageProps): JSX.Element {
+function FilteredRules({ onReady }: SubpageProps): JSX.Element {
   const filter = filterFromUrl()
   const offset = Math.max(0, Number.parseInt(filterValue('offset')) || 0)
   const typed = useDebounced(JSON.stringify([filter['query'], filter['matcher']]))
