@@ -48,7 +48,9 @@ def assert_alerts_and_audit_log_are_kept(api, recorded):
     wait_until(lambda: api("GET", "/api/alerting/rules").json()["rules"][0].get("tookMs") is not None, 25, "the rule is evaluated", 0.2)
     assert in_old_format(api("GET", "/api/alertmanager/grafana/api/v2/alerts").json(), recorded["alerts"]) == recorded["alerts"]
     active = [alert for alert in recorded["alerts"] if alert["status"]["state"] == "active"]  # recorded before its first notification
-    assert len(api("GET", "/api/alerting/notifications").json()["notifications"]) <= len(active)
+    titles = [each["title"] for each in api("GET", "/api/alerting/notifications").json()["notifications"]]
+    # A recording can end before the alert of the deleted rule "Gone" was resolved. Its first notification is then due at the start.
+    assert len([title for title in titles if "Gone" not in title]) <= len(active) and len(set(titles)) == len(titles), titles
     assert "sealed-word" in api("GET", "/api/v1/provisioning/contact-points/export?decrypt=true").text
     events = recorded["audit"]["events"]
     assert in_old_format(api("GET", "/api/audit?limit=1000").json()["events"][-len(events):], events) == events
