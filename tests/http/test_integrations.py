@@ -221,6 +221,11 @@ def test_the_url_is_a_template(node, services, kind):
     assert sent(node, services, kind, {"labels": {"team": "db ü"}}, url=url).path.removesuffix("&wait=true") == "/db%20%C3%BC?n=1"
 
 
+def test_a_url_template_is_encoded_once(node, services):
+    url = services.url("webhook", "tried") + "/a%2Fb?plain={{ .CommonLabels.used }}&escaped={{ urlquery .CommonLabels.used }}"
+    assert sent(node, services, "webhook", {"labels": {"used": "95%"}}, url=url).path == "/a%2Fb?plain=95%25&escaped=95%25"
+
+
 def test_a_webhook_names_the_rule(incident):
     assert [(alert["ruleUID"], alert["orgId"]) for alert in incident["webhook"][0].body["alerts"]] == [("load", 1)]
 

@@ -5,6 +5,7 @@
 #include "features/alerting/integrations/notificationtexts.h"
 
 #include <QDateTime>
+#include <QRegularExpression>
 
 using namespace Qt::StringLiterals;
 
@@ -34,7 +35,9 @@ std::string withEncodedPath(std::string_view url)
 {
     const std::size_t scheme = url.find("://");
     const std::size_t path = scheme == url.npos ? url.size() : std::min(url.find_first_of("/?#", scheme + 3), url.size());
-    return std::string(url.substr(0, path)) + percentEncode(url.substr(path), "%:/?#[]@!$&'()*+,;=");
+    static const QRegularExpression encodedTwice(u"%25(?=[[:xdigit:]]{2})"_s);
+    QString encoded = QString::fromStdString(percentEncode(url.substr(path), ":/?#[]@!$&'()*+,;="));
+    return std::string(url.substr(0, path)) + encoded.replace(encodedTwice, u"%"_s).toStdString();
 }
 
 } // namespace
