@@ -191,3 +191,45 @@ def test_a_legend_that_is_cut_names_the_largest_series(api, kind, legend):
     pdf = api("GET", "/render/d/legend?encoding=pdf&from=2026-01-01T00:00:00Z&to=2026-01-01T03:00:00Z").content
     text = subprocess.run(["pdftotext", "-", "-"], input=pdf, capture_output=True, check=True).stdout.decode()
     assert " more" in text and "largest" in text
+
+
+HOST_COLOURS = {"db:1": (255, 0, 255), "web 2": (0, 255, 255), "web-3": (255, 255, 0)}
+
+
+@pytest.fixture(scope="module")
+def hosts_in(api):
+    """Saves a dashboard that draws each host in its own colour, and returns a function that finds the hosts in an image."""
+    overrides = [{"matcher": {"id": "byName", "options": host},
+                  "properties": [{"id": "color", "value": {"mode": "fixed", "fixedColor": "#" + bytes(colour).hex()}}]}
+                 for host, colour in HOST_COLOURS.items()]
+    target = {"refId": "A", "scenarioId": "csv_content", "csvContent": "${host:text}\n1"}
+    panels = [panel(1, "stat", repeat="host", targets=[target], fieldConfig={"defaults": {}, "overrides": overrides})]
+    host = {"name": "host", "type": "custom", "query": ",".join(HOST_COLOURS), "multi": True, "current": {"value": ["db:1", "web 2"]}}
+    dashboard = {"uid": "hosts", "title": "Hosts", "schemaVersion": 39, "panels": panels, "templating": {"list": [host]}}
+    assert api("POST", "/api/dashboards/db", json={"dashboard": dashboard}).ok
+
+    def find(response):
+        drawn = {colour for _, colour in image(response).getcolors(1 << 20)}
+        return [host for host, colour in HOST_COLOURS.items() if colour in drawn]
+
+    return find
+
+
+def test_a_clone_is_drawn_by_its_values_or_its_position(api, hosts_in):
+    for reference, host in {"1": "db:1", "panel-1-clone-1": "web 2", "web 2$panel-1": "web 2", "db:1$panel-1": "db:1"}.items():
+        assert hosts_in(api("GET", "/render/d-solo/hosts", params={"panelId": reference})) == [host]
+    assert api("GET", "/render/d-solo/hosts?panelId=web-3$panel-1").status_code == 404
+
+
+def test_the_image_of_an_alert_has_the_variables_and_the_clone_of_its_rule(api, hosts_in):
+    queries = {"web 2": "viewPanel=web+2%24panel-1&var-host=db%3A1&var-host=web+2&var-long=" + "x" * 1000, "web-3": "var-host=web-3"}
+    step = {"refId": "A", "datasourceUid": "__expr__", "model": {"type": "math", "expression": "1"}}
+    rules = [{"title": host, "condition": "A", "for": "0s", "noDataState": "OK", "execErrState": "Error", "data": [step],
+              "annotations": {"__dashboardUid__": "hosts", "__panelId__": "1", "__dashboardVariables__": query},
+              "notification_settings": {"receiver": "hosts", "group_wait": "1s"}} for host, query in queries.items()]
+    with Services() as services:
+        assert api("POST", "/api/v1/provisioning/contact-points", json={"name": "hosts", **services.integration("webhook", "hosts")}).ok
+        assert api("PUT", "/api/v1/provisioning/folder/of-all/rule-groups/hosts", json={"interval": 10, "rules": rules}).ok
+        for call in services.wait_for("hosts", 2):
+            [alert] = call.body["alerts"]
+            assert hosts_in(requests.get(alert["imageURL"], timeout=60)) == [alert["labels"]["alertname"]]

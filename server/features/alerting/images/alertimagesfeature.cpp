@@ -13,6 +13,7 @@ namespace mdash {
 namespace {
 
 constexpr Millis imageTimeRange = std::chrono::hours(1), imageLifetime = std::chrono::days(7);
+constexpr std::size_t maxImageVariablesLength = 1'200; // keeps the link within the 2,048 characters that chat services accept
 
 QFuture<Result<std::string>> cachedImage(Result<std::string> png)
 {
@@ -37,8 +38,11 @@ std::string AlertImagesNode::urlOf(ImageAccess &access, const AlertInstance &ale
     if (!m_isEnabled || dashboard == alert.annotations.end() || panel == alert.annotations.end() || alert.ruleUid.startsWith(u'('))
         return {};
     const qint64 second = now() / 1'000 * 1'000; // so that the alerts of a notification share one image
-    const AlertImage image{alert.orgId, second, fromUtf8(panel->second).toLongLong(), fromUtf8(dashboard->second), alert.ruleUid};
-    if (!access.mayShow(image))
+    const auto stored = alert.annotations.find("__dashboardVariables__");
+    const std::string variables = stored == alert.annotations.end() ? std::string() : stored->second;
+    const qint64 panelId = fromUtf8(panel->second).toLongLong();
+    const AlertImage image{alert.orgId, second, panelId, fromUtf8(dashboard->second), alert.ruleUid, fromUtf8(variables)};
+    if (variables.size() > maxImageVariablesLength || !access.mayShow(image))
         return {};
     return m_node.rootUrl.toString(QUrl::FullyEncoded).toStdString() + "render/alerts/" + m_links.nameOf(image);
 }
@@ -79,9 +83,14 @@ void AlertImagesWorker::declare(Router &router)
 
 QFuture<Result<std::string>> AlertImagesWorker::draw(const AlertImage &image)
 {
+    const Request link{.rawQuery = image.variables.toStdString()};
+    const auto panel = PanelReference::parse(link.query("viewPanel").value_or(QString()));
+    ViewRequest view = renderedViewOf(link, panel && panel->id == image.panelId ? panel : std::nullopt);
+    view.from = std::to_string(image.at - imageTimeRange.count());
+    view.to = std::to_string(image.at);
+    view.hasUntrustedVariables = !view.variables.empty(); // an annotation's template can insert any label value
     return m_rendering.draw(m_access.viewerOf(image), image.dashboardUid,
-                            {{.panelId = image.panelId, .width = 1'000, .height = 500, .theme = "light"}, m_timeout},
-                            {.from = std::to_string(image.at - imageTimeRange.count()), .to = std::to_string(image.at)});
+                            {{.panelId = image.panelId, .width = 1'000, .height = 500, .theme = "light"}, m_timeout}, std::move(view));
 }
 
 } // namespace mdash

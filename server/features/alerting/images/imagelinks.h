@@ -16,6 +16,7 @@ struct AlertImage
     qint64 at = 0; // epoch ms
     qint64 panelId = 0;
     QString dashboardUid, ruleUid;
+    QString variables; // the annotation __dashboardVariables__: a query string, which may also name a clone
 };
 
 /// Signed file names that describe the image to render. Any node can serve them, and nothing is stored. Thread-safe.

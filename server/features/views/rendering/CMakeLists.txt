@@ -1,1 +1,1 @@
-mdash_add_feature(ROUTES framedsocket.cpp rendererprocess.cpp renderqueue.cpp renderroutes.cpp)
+mdash_add_feature(ROUTES framedsocket.cpp panelreference.cpp rendererprocess.cpp renderqueue.cpp renderroutes.cpp)

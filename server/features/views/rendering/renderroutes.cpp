@@ -5,8 +5,6 @@
 #include "features/views/panels/panelsroutes.h"
 #include "platform/work/continuation.h"
 
-#include <QRegularExpression>
-
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
@@ -47,16 +45,21 @@ struct RenderParameters
     Result<void> result{};
 };
 
-RenderRequest readRenderRequest(RenderParameters &given)
+std::optional<PanelReference> readRenderedPanel(RenderParameters &given)
 {
-    static const QRegularExpression panelKey(uR"(^(?:panel-)?(\d{1,15})$)"_s);
+    const std::string_view name = given.text("viewPanel").isEmpty() ? "panelId" : "viewPanel";
+    auto panel = PanelReference::parse(given.text(name));
+    if (!panel && (!given.text(name).isEmpty() || given.request.path.starts_with("/render/d-solo/")))
+        given.reject(name, userText("expected.panelIdOrKey", u"a panel id such as 2 or panel-2"_s));
+    return panel;
+}
+
+RenderRequest readRenderRequest(RenderParameters &given, const std::optional<PanelReference> &panel)
+{
     constexpr int minSide = 16;
     RenderRequest renderRequest;
-    const std::string_view panel = given.text("viewPanel").isEmpty() ? "panelId" : "viewPanel";
-    if (const auto id = panelKey.match(given.text(panel)); id.hasMatch())
-        renderRequest.panelId = id.captured(1).toLongLong();
-    else if (!given.text(panel).isEmpty() || given.request.path.starts_with("/render/d-solo/"))
-        given.reject(panel, userText("expected.panelIdOrKey", u"a panel id such as 2 or panel-2"_s));
+    if (panel)
+        renderRequest.panelId = panel->id;
     renderRequest.isPdf = given.choice("encoding", {u"png"_s, u"pdf"_s}) == "pdf"_L1;
     renderRequest.isPortrait = given.choice("orientation", {u"landscape"_s, u"portrait"_s}) == "portrait"_L1;
     renderRequest.theme = renderRequest.isPdf && given.text("theme").isEmpty()
@@ -89,11 +92,10 @@ QFuture<Result<std::string>> RenderRoutes::draw(const Principal &caller, const Q
     const RenderRequest &renderRequest = job.renderRequest;
     view.browserZone = renderRequest.zone;
     view.reveal = renderRequest.panelId.value_or(0);
-    view.everyTab = renderRequest.isPdf;
-    view.everyRow = renderRequest.isPdf;
-    if (renderRequest.panelId) // for a repeated panel, the first copy
+    view.everyTab = view.everyRow = renderRequest.isPdf || view.cloneValues;
+    if (const int clone = view.revealedClone.value_or(0); renderRequest.panelId)
         view.panels = std::vector<WantedPanel>{{*renderRequest.panelId, std::nullopt, renderRequest.width, renderRequest.height},
-                                               {*renderRequest.panelId, 0, renderRequest.width, renderRequest.height}};
+                                               {*renderRequest.panelId, clone, renderRequest.width, renderRequest.height}};
     else
         view.window.emplace(renderRequest.width, renderRequest.height == RenderRequest::fullHeight ? 1e7 : renderRequest.height);
     return m_queue.render(job, [&] { return m_panels.view(caller, uid, std::move(view)); });
@@ -102,13 +104,24 @@ QFuture<Result<std::string>> RenderRoutes::draw(const Principal &caller, const Q
 Reply RenderRoutes::render(const Request &request, const Principal &caller)
 {
     RenderParameters given{request};
-    RenderJob job{readRenderRequest(given), std::chrono::seconds(given.number("timeout", 60, 1, 300)), request.isUnwanted};
+    const auto panel = readRenderedPanel(given);
+    RenderJob job{readRenderRequest(given, panel), std::chrono::seconds(given.number("timeout", 60, 1, 300)), request.isUnwanted};
     if (!given.result)
         return Result<Response>(tl::unexpected(given.result.error()));
     const QString requested = given.text("lang").left(40);
     job.renderRequest.language = (requested.isEmpty() ? m_languages.of(caller.orgId, caller.userId).tag() : requested).toStdString();
-    return fileReply(draw(caller, request.param("uid"), job, viewInAddress(request)),
+    return fileReply(draw(caller, request.param("uid"), job, renderedViewOf(request, panel)),
                      job.renderRequest.isPdf ? "application/pdf" : "image/png");
+}
+
+ViewRequest renderedViewOf(const Request &request, const std::optional<PanelReference> &panel)
+{
+    ViewRequest view = viewInAddress(request);
+    if (panel && panel->cloneIndex > 0)
+        view.revealedClone = panel->cloneIndex;
+    if (panel)
+        view.cloneValues = panel->cloneValues;
+    return view;
 }
 
 Reply fileReply(QFuture<Result<std::string>> file, std::string contentType)

@@ -2,6 +2,7 @@
 
 #include "features/identity/preferences/preferredlanguages.h"
 #include "features/views/panels/panelsservice.h"
+#include "features/views/rendering/panelreference.h"
 #include "features/views/rendering/renderqueue.h"
 #include "platform/http/router.h"
 
@@ -25,6 +26,9 @@ private:
     PanelsService &m_panels;
     PreferredLanguages &m_languages;
 };
+
+/// The time range, variables and tabs in the URL of @p request, and the clone that @p panel names.
+[[nodiscard]] ViewRequest renderedViewOf(const Request &request, const std::optional<PanelReference> &panel);
 
 [[nodiscard]] Reply fileReply(QFuture<Result<std::string>> file, std::string contentType);
 
