@@ -130,17 +130,20 @@ std::vector<std::size_t> holdingCounts(const Frame &frame, const std::vector<std
 Result<Frames> sortBy(Frames frames, const TransformContext &context)
 {
     const std::vector<JsonValue> keys = context.options["sort"].elements();
-    if (keys.empty())
-        return frames;
-    const std::string name = context.replaced(keys.front()["field"]);
     const auto amongAll = fieldDisplayNames(frames); // what the editor offers
     for (std::size_t i = 0; i < frames.size(); ++i) {
         const std::vector<std::string> alone = rememberedNames(frames[i]);
-        const std::vector<std::string> &names = std::ranges::count(alone, name) > 0 ? alone : amongAll[i];
-        const qint64 index = keys.front()["index"].integer(std::ranges::find(names, name) - names.begin());
-        if (index >= 0 && index < std::ssize(names))
-            frames[i] = withRows(frames[i],
-                                 orderOfValues(frames[i].fields[static_cast<std::size_t>(index)].values, keys.front()["desc"].boolean()));
+        std::vector<std::pair<qint64, bool>> columns; // each once, with whether it descends
+        for (const JsonValue &key : keys) {
+            const std::string name = context.replaced(key["field"]);
+            const std::vector<std::string> &names = std::ranges::count(alone, name) > 0 ? alone : amongAll[i];
+            const qint64 index = key["index"].integer(std::ranges::find(names, name) - names.begin());
+            if (index >= 0 && index < std::ssize(names) && std::ranges::count(columns, index, &std::pair<qint64, bool>::first) == 0)
+                columns.emplace_back(index, key["desc"].boolean());
+        }
+        std::ranges::reverse(columns); // each sort is stable, so the last one decides
+        for (const auto &[index, descending] : columns)
+            frames[i] = withRows(frames[i], orderOfValues(frames[i].fields[static_cast<std::size_t>(index)].values, descending));
     }
     return frames;
 }
