@@ -38,7 +38,10 @@ void drawBody(const Canvas &canvas, QRectF area, const view::BarsBody &body)
                 continue;
             const QRectF bar = plot.box & (isHorizontal ? plot.between(from, middle - half, to, middle + half)
                                                         : plot.between(middle - half, from, middle + half, to));
-            canvas.painter.fillRect(bar, entries[n].colour);
+            const double radius = isStacked ? 0 : body.barRadius.value_or(0) * (isHorizontal ? bar.height() : bar.width());
+            canvas.painter.setPen(Qt::NoPen);
+            canvas.painter.setBrush(entries[n].colour);
+            canvas.painter.drawRoundedRect(bar, radius, radius);
             if (body.showValue != "never" && i < each.texts.size() && bar.height() > style.size &&
                 bar.width() > textWidth(each.texts[i], style))
                 canvas.text(bar, each.texts[i], style);

@@ -3,19 +3,42 @@
 #include "drawing/plot.h"
 
 namespace mdash::drawing {
+namespace {
+
+std::vector<QColor> heatmapShades(const Theme &theme, const view::HeatmapBody &body)
+{
+    const int count = std::clamp(body.steps.value_or(static_cast<int>(body.colours.size())), 2, 256);
+    std::vector<QColor> shades;
+    for (int i = 0; i < count; ++i) {
+        const float place = static_cast<float>(i) * static_cast<float>(body.colours.size() - 1) / static_cast<float>(count - 1);
+        const QColor low = theme.fill(body.colours.at(static_cast<std::size_t>(place)));
+        const QColor high = theme.fill(body.colours.at(static_cast<std::size_t>(std::ceil(place))));
+        const float share = place - std::floor(place);
+        shades.push_back(QColor::fromRgbF(std::lerp(low.redF(), high.redF(), share), std::lerp(low.greenF(), high.greenF(), share),
+                                          std::lerp(low.blueF(), high.blueF(), share), std::lerp(low.alphaF(), high.alphaF(), share)));
+    }
+    return shades;
+}
+
+void drawHeatmapKey(const Canvas &canvas, QRectF key, const view::HeatmapBody::ColourScale &scale, const std::vector<QColor> &colours)
+{
+    canvas.text(cut(key, Qt::LeftEdge, textWidth(scale.minText) + 6), scale.minText);
+    for (const QColor &colour : colours) {
+        const QRectF step = cut(key, Qt::LeftEdge, 128 / static_cast<double>(colours.size()));
+        canvas.painter.fillRect(step.adjusted(0, 5, 0, -5).toAlignedRect(), colour);
+    }
+    canvas.text(key.adjusted(6, 0, 0, 0), scale.maxText);
+}
+
+} // namespace
 
 void drawBody(const Canvas &canvas, QRectF area, const view::HeatmapBody &body)
 {
     if (body.x.empty() || body.y.empty() || body.colours.empty())
         return;
-    QRectF key = cut(area, Qt::BottomEdge, 18);
-    std::vector<QColor> colours;
-    canvas.text(cut(key, Qt::LeftEdge, textWidth(body.scale.minText) + 6), body.scale.minText);
-    for (const view::Colour &colour : body.colours) {
-        const QRectF step = cut(key, Qt::LeftEdge, 128 / static_cast<double>(body.colours.size()));
-        canvas.painter.fillRect(step.adjusted(0, 5, 0, -5).toAlignedRect(), colours.emplace_back(canvas.theme.fill(colour)));
-    }
-    canvas.text(key.adjusted(6, 0, 0, 0), body.scale.maxText);
+    const std::vector<QColor> colours = heatmapShades(canvas.theme, body);
+    if (!body.hideLegend)
+        drawHeatmapKey(canvas, cut(area, Qt::BottomEdge, 18), body.scale, colours);
 
     std::vector<std::string> names;
     std::ranges::transform(body.y, std::back_inserter(names), &view::Bucket::text);

@@ -26,22 +26,25 @@ QBrush seriesBrush(const Canvas &canvas, const Plot &plot, const view::Series &s
     return isArea && series.gradient == "opacity" ? QBrush(gradient) : QBrush(colour);
 }
 
-double halfBarOf(const Plot &plot, const view::Numbers &x)
+double halfBarOf(const Plot &plot, const view::Numbers &x, std::optional<double> width = {})
 {
-    return 0.3 * (x.size() > 1 ? (x.back() - x.front()) / static_cast<double>(x.size() - 1) : (plot.x.high - plot.x.low) / 20);
+    return width.value_or(0.6) / 2 *
+           (x.size() > 1 ? (x.back() - x.front()) / static_cast<double>(x.size() - 1) : (plot.x.high - plot.x.low) / 20);
 }
 
 void drawSeries(const Canvas &canvas, const Plot &plot, const view::Numbers &x, const view::Series &series, const Layer &layer)
 {
     const QBrush ink = seriesBrush(canvas, plot, series, 1, false), ground = seriesBrush(canvas, plot, series, series.fill, true);
-    const double half = halfBarOf(plot, x), radius = series.pointSize.value_or(5) / 2;
+    const double half = halfBarOf(plot, x, series.barWidth), radius = series.pointSize.value_or(5) / 2;
     const bool isSparse = plot.box.width() > 16 * static_cast<double>(x.size());
     for (const Run &run : runsOf(series, x, layer.top)) {
         if (series.draw == "bars") {
             canvas.painter.setPen(strokeOf(ink, series.width));
             canvas.painter.setBrush(ground);
-            for (const std::size_t i : run)
-                canvas.painter.drawRect(plot.between(x[i] - half, layer.base.empty() ? 0 : layer.base[i], x[i] + half, layer.top[i]));
+            for (const std::size_t i : run) {
+                const double middle = x[i] + half * series.barAlignment;
+                canvas.painter.drawRect(plot.between(middle - half, layer.base.empty() ? 0 : layer.base[i], middle + half, layer.top[i]));
+            }
             continue;
         }
         if (series.draw == "line") {
@@ -149,7 +152,10 @@ QRectF drawChart(const Canvas &canvas, QRectF area, const view::TimeSeriesBody &
 void drawBody(const Canvas &canvas, QRectF area, const view::TimeSeriesBody &body)
 {
     const view::Numbers x = timesOf(body.x);
-    const Scale time = timeScale(canvas, body.range, area.width()), height;
+    Scale time = timeScale(canvas, body.range, area.width());
+    if (body.hideTimeAxis)
+        time.ticks.clear();
+    const Scale height;
     const Plot plot{drawChart(canvas, area, body, x, time), time, height};
     drawTimeMarks(canvas, plot, body.timeRegions);
 }

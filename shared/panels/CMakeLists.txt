@@ -29,7 +29,7 @@ mdash_add_library(mdash_panels HOT
         views/viewlegend.cpp views/viewlists.cpp views/viewlogs.cpp views/viewregions.cpp views/viewslices.cpp views/viewspans.cpp
         views/viewstats.cpp views/viewdata.cpp views/combinedframe.cpp views/viewtable.cpp views/viewtext.cpp views/viewtimeseries.cpp
         views/datarows.cpp views/graphlayout.cpp views/markstyle.cpp views/panelchoices.cpp views/viewcandles.cpp views/viewcanvas.cpp views/viewgeomap.cpp
-        views/viewnodegraph.cpp views/viewtrend.cpp views/viewxy.cpp upgrade/upgradeworldmap.cpp
+        views/unsupportedoptions.cpp views/viewnodegraph.cpp views/viewtrend.cpp views/viewxy.cpp upgrade/upgradeworldmap.cpp
         sourcetypes/sourcetype.cpp sourcetypes/sourcetypereader.cpp
     LINKS mdash_frames mdash_model
     PRIVATE_LINKS md4c-html)

@@ -81,14 +81,16 @@ std::int64_t usualStep(const std::vector<std::int64_t> &times)
     return std::max<std::int64_t>(least, 1);
 }
 
-std::vector<view::Bucket> rowBuckets(const std::vector<Row> &rows, const ViewInput &input)
+ValueFormat bucketFormat(const ViewInput &input, std::string_view defaultUnit)
 {
     const JsonValue axis = input.options()["yAxis"];
-    const std::string unit(axis["unit"].string(rows.front().field->options.unit));
-    const auto decimals = numberIn(axis["decimals"]);
-    const ValueFormat format(
-        unit, decimals ? std::optional(static_cast<int>(std::clamp(*decimals, 0.0, 20.0))) : std::nullopt,
-        input.context.format());
+    const auto decimals = numberWithin(axis["decimals"], 0, 20);
+    return {axis["unit"].string(defaultUnit), decimals ? std::optional(static_cast<int>(*decimals)) : std::nullopt, input.context.format()};
+}
+
+std::vector<view::Bucket> rowBuckets(const std::vector<Row> &rows, const ViewInput &input)
+{
+    const ValueFormat format = bucketFormat(input, rows.front().field->options.unit);
     std::vector<view::Bucket> buckets;
     double below = 0;
     for (const Row &row : rows) {
@@ -112,7 +114,7 @@ BucketGrid gridOf(CellCounts counted, const ViewInput &input)
     for (std::size_t i = 0; i < across.count; ++i)
         times.push_back(static_cast<std::int64_t>(across.boundAt(i)));
     grid.x = columnsAt(times, 1, static_cast<std::int64_t>(across.size), input.context);
-    const ValueFormat format(input.options()["yAxis"]["unit"].string(), {}, input.context.format());
+    const ValueFormat format = bucketFormat(input, {});
     for (std::size_t j = 0; j < up.count; ++j)
         grid.y.push_back({format.format(up.boundAt(j + 1)).joined(), up.boundAt(j), up.boundAt(j + 1)});
     grid.cells = std::move(counted.counts);

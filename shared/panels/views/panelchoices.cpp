@@ -70,7 +70,7 @@ constexpr auto fieldOptionChoices = std::to_array<OptionChoice>({
     {everyPanel, "mappings.*.options.match", "null|nan|null+nan|true|false|empty"},
     {linePanels, "custom.drawStyle", "line|bars|points"},
     {linePanels, "custom.lineInterpolation", "linear|smooth|stepBefore|stepAfter"},
-    {linePanels, "custom.lineStyle.fill", "solid|dash|dot|square"},
+    {linePanels, "custom.lineStyle.fill", "solid|dash|dot|square|accessible"},
     {linePanels, "custom.gradientMode", "none|opacity|hue|scheme"},
     {linePanels, "custom.showPoints", "auto|always|never"},
     {linePanels, "custom.stacking.mode", "none|normal|percent"},
@@ -95,18 +95,6 @@ constexpr auto fieldNameOptions = std::to_array<std::pair<std::string_view, std:
     {"canvas", "root.elements.*.connections.*.size.field"},
 });
 
-std::vector<JsonValue> fieldOptionValues(const JsonValue &fieldConfig, std::string_view path)
-{
-    std::vector<JsonValue> values = valuesAtPath(fieldConfig["defaults"], path);
-    for (const JsonValue &property : valuesAtPath(fieldConfig["overrides"], "*.properties.*")) {
-        const std::string_view id = property["id"].string();
-        if (path == id || (path.starts_with(id) && path[id.size()] == '.'))
-            std::ranges::copy(valuesAtPath(property["value"], path.substr(std::min(id.size() + 1, path.size()))),
-                              std::back_inserter(values));
-    }
-    return values;
-}
-
 void addIgnoredNotice(const UserText &problem, std::vector<Notice> &notices)
 {
     constexpr std::size_t maxNotices = 20;
@@ -125,6 +113,18 @@ void warnValues(const OptionChoice &choice, const std::vector<JsonValue> &values
 }
 
 } // namespace
+
+std::vector<JsonValue> fieldOptionValues(const JsonValue &fieldConfig, std::string_view path)
+{
+    std::vector<JsonValue> values = valuesAtPath(fieldConfig["defaults"], path);
+    for (const JsonValue &property : valuesAtPath(fieldConfig["overrides"], "*.properties.*")) {
+        const std::string_view id = property["id"].string();
+        if (path == id || (path.starts_with(id) && path[id.size()] == '.'))
+            std::ranges::copy(valuesAtPath(property["value"], path.substr(std::min(id.size() + 1, path.size()))),
+                              std::back_inserter(values));
+    }
+    return values;
+}
 
 void warnMissingField(std::string_view name, std::vector<Notice> &notices)
 {

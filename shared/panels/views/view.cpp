@@ -13,6 +13,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cmath>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -132,6 +133,12 @@ void noteFramesLeftOut(std::size_t drawn, const PanelFrames &frames, std::vector
              userText("panels.framesLimited",
                       u"This visualization shows %1 of %2 frames. Use a table to see the others, or combine them with a transformation."_s,
                       drawn, all)});
+}
+
+std::optional<double> numberWithin(const JsonValue &value, double low, double high)
+{
+    const std::optional<double> number = numberIn(value);
+    return number && !std::isnan(*number) ? std::optional(std::clamp(*number, low, high)) : std::nullopt;
 }
 
 std::string oneOf(std::string_view value, std::initializer_list<std::string_view> known, std::string_view fallback)

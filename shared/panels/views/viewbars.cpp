@@ -55,7 +55,9 @@ void readBarOptions(const ViewInput &input, view::BarsBody &body)
     body.stacking = oneOf(options["stacking"].string(), {"none", "normal", "percent"}, "none");
     body.groupWidth = numberIn(options["groupWidth"]);
     body.barWidth = numberIn(options["barWidth"]);
+    body.barRadius = numberWithin(options["barRadius"], 0, 0.5);
     body.legend = readLegend(options["legend"]);
+    body.tooltip = readTooltip(options["tooltip"]);
 }
 
 void finish(view::BarsBody body, PanelView &view)
@@ -251,6 +253,7 @@ void buildHistogram(const ViewInput &input, PanelView &view)
     const PanelField *field = firstNumber(input.frames);
     if (!field)
         return showUnfitAsTable(input, userText("panels.histogramFields", u"A histogram needs a numeric field"_s), view);
+    body.stacking = oneOf(field->options.custom["stacking.mode"].string(), {"normal", "percent"}, body.stacking);
     Frames frames = plainFrames(input.frames);
     if (const SourceHistograms source = readSourceHistograms(input.frames, view.notices); !source.histograms.empty()) {
         addSourceBuckets(source, input, body, view.notices);

@@ -53,6 +53,9 @@ void addFrameNotices(const Frames &frames, std::vector<Notice> &notices);
 /// Adds a warning if more than @p drawn of @p frames have rows.
 void noteFramesLeftOut(std::size_t drawn, const PanelFrames &frames, std::vector<Notice> &notices);
 
+/// The number in @p value, limited to the range from @p low to @p high.
+[[nodiscard]] std::optional<double> numberWithin(const JsonValue &value, double low, double high);
+
 /// @p value if it is one of @p known, else @p fallback.
 [[nodiscard]] std::string oneOf(std::string_view value, std::initializer_list<std::string_view> known,
                                 std::string_view fallback);

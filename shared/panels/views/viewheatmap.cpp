@@ -11,8 +11,17 @@
 namespace mdash {
 namespace {
 
-constexpr std::array<std::string_view, 7> divergingSchemes{"PiYG",   "PRGn",   "PuOr",    "RdBu",
-                                                           "RdYlBu", "RdYlGn", "Spectral"};
+constexpr std::array<std::string_view, 5> divergingSchemes{"PiYG", "PRGn", "PuOr", "RdBu", "RdYlBu"};
+
+/// Schemes of ColorBrewer that suit both themes, from the lowest value to the highest. Empty for any other name.
+std::vector<view::Colour> fixedScheme(std::string_view name)
+{
+    if (name == "Spectral")
+        return {"#5e4fa2", "#3288bd", "#66c2a5", "#abdda4", "#e6f598", "#ffffbf", "#fee08b", "#fdae61", "#f46d43", "#d53e4f", "#9e0142"};
+    if (name == "RdYlGn")
+        return {"#006837", "#1a9850", "#66bd63", "#a6d96a", "#d9ef8b", "#ffffbf", "#fee08b", "#fdae61", "#f46d43", "#d73027", "#a50026"};
+    return {};
+}
 
 std::vector<view::Colour> named(std::string_view name, int count, bool reverse)
 {
@@ -32,13 +41,18 @@ std::vector<view::Colour> fading(const std::string &hex)
     return colours;
 }
 
-/// The steps of the ramp that `options.color` asks for; schemes by name go to the nearer of the theme's two ramps.
+/// The steps of the ramp that `options.color` asks for; most schemes go to the nearer of the theme's two ramps.
 std::vector<view::Colour> ramp(const JsonValue &colour)
 {
     const bool reverse = colour["reverse"].boolean();
     if (colour["mode"].string() == "opacity") {
         const std::string hex = hexOf(colourNamed(colour["fill"].string("dark-orange")));
         return fading(hex.empty() ? hexOf("orange") : hex);
+    }
+    if (std::vector<view::Colour> colours = fixedScheme(colour["scheme"].string()); !colours.empty()) {
+        if (reverse)
+            std::ranges::reverse(colours);
+        return colours;
     }
     const bool diverges = std::ranges::find(divergingSchemes, colour["scheme"].string()) != divergingSchemes.end();
     return diverges ? named("diverge-", 7, !reverse) : named("heat-", 8, reverse);
@@ -101,6 +115,9 @@ void buildHeatmap(const ViewInput &input, PanelView &view)
         input.context.format());
     setScale(options["color"], format, body);
     body.colours = ramp(options["color"]);
+    body.steps = static_cast<int>(numberWithin(options["color"]["steps"], 2, 256).value_or(64));
+    body.cellGap = numberWithin(options["cellGap"], 0, 25);
+    body.hideLegend = !options["legend"]["show"].boolean(true);
     body.unit = format.unit();
     view.count = body.y.size();
     view.body = std::move(body);

@@ -66,6 +66,8 @@ view::Tooltip readTooltip(const JsonValue &json)
     const std::string_view sort = json["sort"].string("none");
     tooltip.mode = mode == "multi" || mode == "none" ? mode : "single";
     tooltip.sort = sort == "asc" || sort == "desc" ? sort : "none";
+    tooltip.hideZeros = json["hideZeros"].boolean();
+    tooltip.maxHeight = numberIn(json["maxHeight"]);
     return tooltip;
 }
 

@@ -27,6 +27,10 @@ view::Legend pieLegend(const JsonValue &json)
         else if (value.string() == "percent")
             legend.columns.push_back({"percent", "Percent"});
     }
+    for (const auto &[id, title] : legend.columns) {
+        if (json["sortBy"].string() == title)
+            legend.sortBy = id;
+    }
     return legend;
 }
 
@@ -78,6 +82,7 @@ void buildPie(const ViewInput &input, PanelView &view)
     body.items = slicesOf(input, body.hiddenItems, decimals, view.notices);
     body.kind = oneOf(options["pieType"].string(), {"pie", "donut"}, "pie");
     body.legend = pieLegend(options["legend"]);
+    body.tooltip = readTooltip(options["tooltip"]);
     for (const JsonValue &label : options["displayLabels"].elements()) {
         const std::string known = oneOf(label.string(), {"name", "value", "percent"}, "");
         if (!known.empty())

@@ -228,6 +228,12 @@ void buildBarGauge(const ViewInput &input, PanelView &view)
     body.kind = "bargauge";
     readCommon(input, body);
     body.displayMode = oneOf(options["displayMode"].string(), {"basic", "gradient", "lcd"}, "gradient");
+    if (options["sizing"].string() == "manual") {
+        constexpr double largest = 2'000;
+        body.minBarWidth = numberWithin(options["minVizWidth"], 0, largest).value_or(8);
+        body.minBarHeight = numberWithin(options["minVizHeight"], 0, largest).value_or(16);
+        body.maxBarHeight = numberWithin(options["maxVizHeight"], 1, largest).value_or(300);
+    }
     body.showUnfilled = options["showUnfilled"].boolean(true);
     body.textMode = options["valueMode"].string() == "hidden"       ? "name"
                     : options["namePlacement"].string() == "hidden" ? "value"

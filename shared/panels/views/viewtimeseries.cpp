@@ -74,6 +74,10 @@ void setStyle(view::Series &series, const CustomOptions &custom, std::optional<d
         oneOf(custom["lineInterpolation"].string(), {"linear", "smooth", "stepBefore", "stepAfter"}, "linear");
     series.points = oneOf(custom["showPoints"].string(), {"auto", "always", "never"}, "auto");
     series.pointSize = numberIn(custom["pointSize"]);
+    if (series.draw == "bars") {
+        series.barAlignment = static_cast<int>(numberWithin(custom["barAlignment"], -1, 1).value_or(0));
+        series.barWidth = numberWithin(custom["barWidthFactor"], 0.1, 1);
+    }
     series.spanNulls = spanNullsOf(custom, bridge);
     const std::string mode = oneOf(custom["stacking.mode"].string(), {"normal", "percent"}, "");
     if (!mode.empty())
@@ -216,6 +220,13 @@ void styleComparisons(const std::vector<Candidate> &candidates, std::vector<view
     }
 }
 
+/// Only an override hides it, because the default placement is that of the value axes.
+bool hidesTimeAxis(const PanelField &time, const PanelModel &panel)
+{
+    return time.options.custom["axisPlacement"].string() == "hidden" &&
+           panel.fieldConfig["defaults"]["custom"]["axisPlacement"].string() != "hidden";
+}
+
 void buildFrom(const std::vector<Candidate> &candidates, const ViewInput &input, PanelView &view)
 {
     view::TimeSeriesBody body;
@@ -223,6 +234,7 @@ void buildFrom(const std::vector<Candidate> &candidates, const ViewInput &input,
                   input.context.range.to.time_since_epoch().count()};
     body.legend = readLegend(input.options()["legend"]);
     body.tooltip = readTooltip(input.options()["tooltip"]);
+    body.hideTimeAxis = hidesTimeAxis(*candidates.front().time, input.panel);
     body.timeRegions = timeRegions(input.options()["timeRegions"], input.context);
 
     const std::vector<FilledSeries> filled = filledSeries(candidates, input, !body.legend.columns.empty());

@@ -65,7 +65,7 @@ std::string viewKeyOf(const ViewSubject &subject, const DataSourceList &sources)
     std::string key;
     key.reserve(512);
     appendKeyParts(key, subject.dashboard->serial, subject.caller.orgId.value, subject.orgName.toStdString(), subject.mayQuery,
-                   subject.terms.isForVisitor, std::ssize(sources.all()), std::ssize(subject.missingSources));
+                   subject.stored.canEdit, subject.terms.isForVisitor, std::ssize(sources.all()), std::ssize(subject.missingSources));
     for (const DataSourceEntry &source : sources.all())
         appendKeyParts(key, source.id, source.version, source.isDefault);
     for (const MissingSource &missing : subject.missingSources)
@@ -84,7 +84,7 @@ std::string headKeyOf(std::string key, const ViewSubject &subject)
         return {};
     const auto [width, height] = request.window.value_or(std::pair(0.0, 0.0));
     appendKeyParts(key, request.panelsOnly, request.panels.has_value(), std::bit_cast<qint64>(width), std::bit_cast<qint64>(height),
-                   subject.terms.showsAnnotations, stored.canEdit, stored.isStarred, stored.folderUid, stored.folderTitle);
+                   subject.terms.showsAnnotations, stored.isStarred, stored.folderUid, stored.folderTitle);
     return key;
 }
 

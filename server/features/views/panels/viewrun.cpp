@@ -6,6 +6,7 @@
 #include "panels/fields/viewmacros.h"
 #include "panels/sectionlayout.h"
 #include "panels/variables/interpolate.h"
+#include "panels/views/unsupportedoptions.h"
 #include "panels/views/view.h"
 #include "platform/work/continuation.h"
 
@@ -527,7 +528,9 @@ void ViewRun::draw(std::size_t index)
         writeLarge(responseLineOf(job.answers, drawing), drawing);
     if (m_subject.request.stages && m_subject.mayQuery)
         m_stream->write(stagesLine(request, job.plan, job.answers, *job.scope, m_builtInValues, m_begun));
-    const PanelView view = viewOf(request, job.plan, std::move(job.answers), *job.scope, m_builtInValues, m_begun);
+    PanelView view = viewOf(request, job.plan, std::move(job.answers), *job.scope, m_builtInValues, m_begun);
+    if (m_subject.stored.canEdit && !m_subject.terms.isForVisitor)
+        noteUnsupportedOptions(*job.instance.panel, view.notices);
     const Millis pixel = std::min<Millis>(job.plan.time.range.length() / job.wanted.width, job.plan.interval);
     const Millis resolution = m_subject.isMoving() && pixel > Millis(0) ? pixel : Millis(1);
     std::string rowLines = rows.release();
