@@ -44,21 +44,23 @@ function Bar({ body, item, upwards, cells = 30 }: { body: StatsBody; item: StatI
   )
 }
 
+const textSize = (pixels: number | undefined) => (pixels ? { fontSize: `${pixels}px`, lineHeight: 1.35 } : {})
+
 /** Bars from a least to a greatest value; lying or standing. */
 export function BarGaugePanel({ body }: { body: StatsBody }): JSX.Element {
   const ref = useRef<HTMLDivElement>(null)
   const size = useSize(ref)
   const palette = usePanels().palette.value
   const upwards = body.orientation === 'vertical' || (body.orientation === 'auto' && size !== null && size.width > size.height)
-  const row = size ? Math.min(34, Math.max(14, (size.height - (body.items.length - 1) * 5) / Math.max(1, body.items.length))) : 20
+  const row = size ? Math.min(body.maxBarHeight ?? 34, Math.max(body.minBarHeight ?? 14, (size.height - (body.items.length - 1) * 5) / Math.max(1, body.items.length))) : 20
   const whole = body.items.map((item) => ({ text: wholeText(item) }))
   const fontSize = upwards && size ? `${fitFigures(whole, palette, { width: size.width / whole.length - 8, height: 12 }, { least: 7, most: 12 })}px` : undefined
-  const text = (item: StatItem) => <span class="bar-value" style={{ fontSize, color: body.colourMode === 'none' ? undefined : palette.text(item.colour) }}>{showsValue(body) && wholeText(item)}</span>
-  const name = (item: StatItem) => <span class="bar-name clip" title={item.name}>{body.textMode !== 'value' && <Linked links={item.links}>{item.name}</Linked>}</span>
+  const text = (item: StatItem) => <span class="bar-value" style={{ fontSize, ...textSize(body.valueSize), color: body.colourMode === 'none' ? undefined : palette.text(item.colour) }}>{showsValue(body) && wholeText(item)}</span>
+  const name = (item: StatItem) => <span class="bar-name clip" style={textSize(body.titleSize)} title={item.name}>{body.textMode !== 'value' && <Linked links={item.links}>{item.name}</Linked>}</span>
   return (
     <div class={upwards ? 'bars-up' : 'bars-across'} ref={ref} style={{ '--bar-row': `${Math.floor(row)}px` }}>
       {body.items.map((item, i) => (
-        <div key={`${item.name} ${i}`} class="bar-item">
+        <div key={`${item.name} ${i}`} class="bar-item" style={body.minBarWidth === undefined ? {} : { minWidth: `${body.minBarWidth}px` }}>
           {upwards ? <>{text(item)}<Bar body={body} item={item} upwards cells={cellsFor((size?.height ?? 250) - 36)} />{name(item)}</> : <>{name(item)}<Bar body={body} item={item} upwards={false} />{text(item)}</>}
         </div>
       ))}

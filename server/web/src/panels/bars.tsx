@@ -9,6 +9,7 @@ import { axisFont, textWidth } from './font'
 import { Legend, useShownSeries } from './legend'
 import type { Palette } from './palette'
 import { withHidden } from './seriesselection'
+import { shapeTip } from './shapetip'
 import { useSize, type Size } from './size'
 import { axisTexts } from './units'
 
@@ -49,16 +50,19 @@ function Plot({ body, size, off, title, panelKey }: PlotProps): JSX.Element {
     ? { x: left + box.from * width, y: 8 + box.at * height, width: Math.max(1, (box.to - box.from) * width), height: Math.max(1, box.width * height) }
     : { x: left + box.at * width, y: 8 + (1 - box.to) * height, width: Math.max(1, box.width * width), height: Math.max(1, (box.to - box.from) * height) })
   const place = (value: number) => (value - scale.min) / (scale.max - scale.min)
-  const point = (event: PointerEvent, category: number) => setTip(environment, panelKey, {
-    key: panelKey, title: body.categories[category] ?? '', total: 0, x: event.clientX, y: event.clientY, pinned: false, links: [], notes: [],
-    rows: body.series.flatMap((series, i) => (shown(i) && !absent(series.values[category]) ? [{ name: series.name, text: series.texts[category] ?? '', colour: palette.fill(series.colour), dash: null, strong: false }] : [])),
-  })
+  const point = (event: PointerEvent, { category, series: nearest }: BarBox) => {
+    const bars = body.series.flatMap(({ name, values, texts: valueTexts, colour }, i) => (shown(i) && !absent(values[category])
+      ? [{ name, text: valueTexts[category] ?? '', colour: palette.fill(colour), value: values[category], nearest: i === nearest }]
+      : []))
+    setTip(environment, panelKey, shapeTip(event, { key: panelKey, title: body.categories[category] ?? '' }, bars, body.tooltip))
+  }
+  const radius = (box: BarBox) => (body.stacking === 'none' ? (body.barRadius ?? 0) * box.width * (across ? height : width) : 0)
   return (
     <svg class="bars-plot" width={size.width} height={size.height} role="img" aria-label={title} onPointerLeave={() => setTip(environment, panelKey, null)}>
       {scale.ticks.map((tick, i) => (across
         ? <g key={tick}><line class="gl" x1={left + place(tick) * width} x2={left + place(tick) * width} y1={8} y2={8 + height} /><text class="axis" x={left + place(tick) * width} y={height + 8 + line} text-anchor="middle">{texts[i]}</text></g>
         : <g key={tick}><line class="gl" x1={left} x2={left + width} y1={8 + (1 - place(tick)) * height} y2={8 + (1 - place(tick)) * height} /><text class="axis" x={left - 6} y={8 + (1 - place(tick)) * height} text-anchor="end" dominant-baseline="middle">{texts[i]}</text></g>))}
-      {boxes.map((box) => <rect key={`${box.series} ${box.category}`} {...rect(box)} fill={palette.fill(body.series[box.series]!.colour)} onPointerMove={(event) => point(event, box.category)} />)}
+      {boxes.map((box) => <rect key={`${box.series} ${box.category}`} {...rect(box)} rx={radius(box)} fill={palette.fill(body.series[box.series]!.colour)} onPointerMove={(event) => point(event, box)} />)}
       {body.showValue !== 'never' && boxes.map((box) => <BarValue key={`${box.series} ${box.category}`} body={body} box={box} place={rect(box)} right={size.width} palette={palette} />)}
       <Categories body={body} left={left} width={width} height={height} />
     </svg>

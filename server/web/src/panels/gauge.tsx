@@ -49,7 +49,7 @@ function labelAt(ratio: number) {
 function Cell({ body, item, size }: { body: StatsBody; item: StatItem; size: Size }): JSX.Element {
   const palette = usePanels().palette.value
   const named = body.items.length > 1 || body.textMode === 'value_and_name' || body.textMode === 'name'
-  const scale = Math.min(size.width / 192, (size.height - (named ? 18 : 0)) / 150)
+  const scale = Math.min(size.width / 192, (size.height - (named ? (body.titleSize ?? 12) * 1.5 : 0)) / 150)
   const fontSize = fitFigures([item], palette, { width: 118 * scale, height: 34 * scale }, { least: 9, most: body.valueSize ?? 60 })
   return (
     <div class="gauge">
@@ -59,7 +59,7 @@ function Cell({ body, item, size }: { body: StatsBody; item: StatItem; size: Siz
           <Linked links={item.links}><Figure item={item} size={fontSize} colour={body.colourMode === 'none' ? palette.token('text') : palette.text(item.colour)} /></Linked>
         </div>
       </div>
-      {named && <span class="gauge-name clip" title={item.name}>{item.name}</span>}
+      {named && <span class="gauge-name clip" style={body.titleSize ? { fontSize: `${body.titleSize}px`, lineHeight: 1.5 } : {}} title={item.name}>{item.name}</span>}
     </div>
   )
 }

@@ -75,7 +75,7 @@ function Name({ item, solo, onSolo, onToggle }: { item: LegendItem } & Pick<Lege
 
 function Table({ legend, items, title, ...rest }: LegendProps): JSX.Element {
   const named = legend.columns.findIndex((column) => column.id === legend.sortBy || column.title === legend.sortBy)
-  const [sort, setSort] = useState<Sort>(named >= 0 ? { column: named, desc: legend.sortDesc ?? false } : null)
+  const [sort, setSort] = useState<Sort>(named >= 0 || legend.sortBy === 'name' ? { column: named, desc: legend.sortDesc ?? false } : null)
   const sorted = useMemo(() => (sort ? items.toSorted((a, b) => compare(a, b, sort.column) * (sort.desc ? -1 : 1)) : items), [items, sort])
   const head = (column: number, word: string) => (
     <th scope="col" aria-sort={sort?.column === column ? (sort.desc ? 'descending' : 'ascending') : undefined}>

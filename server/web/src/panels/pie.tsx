@@ -4,6 +4,7 @@ import type { SlicesBody } from '../api/panelview'
 import { setTip, usePanels } from './environment'
 import { Legend, useShownSeries } from './legend'
 import { withHidden } from './seriesselection'
+import { shapeTip } from './shapetip'
 import { useSize } from './size'
 
 const centre = 100
@@ -45,10 +46,10 @@ export function PiePanel({ body, title, panelKey }: { body: SlicesBody; title: s
   let place = 0
   const slices = shown.map((item) => ({ item, from: place, to: (place += shareOf(item)) }))
   const beside = body.legend.placement === 'right' && (size?.width ?? 0) >= 280
-  const point = (event: PointerEvent, item: SlicesBody['items'][number]) => setTip(environment, panelKey, {
-    key: panelKey, title: percentText(shareOf(item)), total: 0, x: event.clientX, y: event.clientY, pinned: false, links: [], notes: [],
-    rows: [{ name: item.name, text: item.text, colour: palette.line(item.colour), dash: null, strong: false }],
-  })
+  const point = (event: PointerEvent, item: SlicesBody['items'][number]) => {
+    const rows = shown.map((one) => ({ name: one.name, text: one.text, colour: palette.line(one.colour), value: one.number, nearest: one === item }))
+    setTip(environment, panelKey, shapeTip(event, { key: panelKey, title: percentText(shareOf(item)) }, rows, body.tooltip))
+  }
   return (
     <div class={`ts${beside ? ' ts-beside' : ''}`} ref={ref}>
       <svg class="pie" viewBox="0 0 200 200" role="img" aria-label={title} onPointerLeave={() => setTip(environment, panelKey, null)}>

@@ -1,5 +1,6 @@
 // What a cursor finds: the sample nearest to a time, and the rows of a tooltip.
 import type { Link, Series, TimeSeriesBody } from '../../api/panelview'
+import { chooseTipRows } from '../tiprows'
 import { formatValue } from '../units'
 
 /** Index of the value nearest to `at` in ascending `x`; -1 when there is none. */
@@ -27,7 +28,7 @@ export type TooltipRow = { series: Series; index: number; value: number; nearest
 export type Tooltip = { rows: TooltipRow[]; /** Rows there would be without the limit */ total: number }
 
 /** Rows of a tooltip at sample `index`. `nearest` is the series under the pointer (index into `all`), -1 for none. */
-export function tooltipRows(all: Series[], index: number, options: TimeSeriesBody['tooltip'], nearest: number, shown: (series: number) => boolean, most = 12): Tooltip {
+export function tooltipRows(all: Series[], index: number, options: TimeSeriesBody['tooltip'], nearest: number, shown: (series: number) => boolean): Tooltip {
   if (options.mode === 'none' || index < 0) return { rows: [], total: 0 }
   const rows: TooltipRow[] = []
   all.forEach((series, i) => {
@@ -36,11 +37,7 @@ export function tooltipRows(all: Series[], index: number, options: TimeSeriesBod
     if (at >= 0) rows.push({ series, index: at, value: series.values[at]!, nearest: i === nearest })
   })
   if (options.mode === 'single') return { rows: rows.slice(0, 1), total: Math.min(rows.length, 1) }
-  rows.sort((a, b) => (options.sort === 'asc' ? a.value - b.value : b.value - a.value))
-  const kept = rows.slice(0, most)
-  const hot = rows.find((row) => row.nearest)
-  if (hot && !kept.includes(hot)) kept[most - 1] = hot
-  return { rows: kept, total: rows.length }
+  return chooseTipRows(rows, options)
 }
 
 /** Links of a series for one of its samples: `${__value.time}` and the like stand for that one. */

@@ -46,9 +46,9 @@ const noPath: uPlot.Series.PathBuilder = () => null
 const paths: Record<Series['interpolation'], uPlot.Series.PathBuilder> = {
   linear: uPlot.paths.linear!(), smooth: uPlot.paths.spline!(), stepAfter: stepped({ align: 1 }), stepBefore: stepped({ align: -1 }),
 }
-const bars = uPlot.paths.bars!({ size: [0.7, 60, 1] })
+const bars = (series: Series) => uPlot.paths.bars!({ size: [series.barWidth ?? 0.6, 200, 1], align: (series.barAlignment ?? 0) as -1 | 0 | 1 })
 
-const pathOf = (series: Series): uPlot.Series.PathBuilder => (series.draw === 'points' ? noPath : series.draw === 'bars' ? bars : paths[series.interpolation] ?? paths.linear)
+const pathOf = (series: Series): uPlot.Series.PathBuilder => (series.draw === 'points' ? noPath : series.draw === 'bars' ? bars(series) : paths[series.interpolation] ?? paths.linear)
 
 /** Samples with a gap on both sides: without a point nobody would see them. */
 function lonely(values: ArrayLike<number | null | undefined>): number[] | null {
@@ -97,7 +97,7 @@ function whole(u: uPlot, at: number, text: string, fontSize: number): string {
 function timeAxis(state: ChartState): uPlot.Axis {
   let ticks = timeTicks(0, 1, 1, 'UTC')
   return {
-    scale: 'x', side: 2, size: state.fontSize + 10, gap: 7, stroke: () => state.palette.token('axis-text'), font: `${state.fontSize}px ${state.palette.token('font-ui')}`,
+    scale: 'x', side: 2, show: !state.body.hideTimeAxis, size: state.fontSize + 10, gap: 7, stroke: () => state.palette.token('axis-text'), font: `${state.fontSize}px ${state.palette.token('font-ui')}`,
     grid: { stroke: () => state.palette.token('grid-line'), width: 1 }, ticks: { show: false },
     splits: (u, _axis, from, to) => { ticks = timeTicks(from, to, Math.max(2, u.bbox.width / (devicePixelRatio || 1) / 85), state.zone); return ticks.at },
     values: (u, splits) => splits.map((at) => whole(u, at, tickText(at, ticks, state.zone), state.fontSize)),
@@ -149,7 +149,7 @@ function bandsOf(state: ChartState): uPlot.Band[] {
 export function signature(state: ChartState): string {
   const { body, palette, dashes, fontSize, zone } = state
   const series = body.series.map((one) => ({ ...one, values: 0, legend: 0, legendNumbers: 0, links: 0 }))
-  return JSON.stringify([series, body.axes, (body.thresholds ?? []).length > 0, [...state.off], palette.token('surface'), dashes?.length ?? 0, fontSize, zone, state.variant?.key])
+  return JSON.stringify([series, body.axes, body.hideTimeAxis, (body.thresholds ?? []).length > 0, [...state.off], palette.token('surface'), dashes?.length ?? 0, fontSize, zone, state.variant?.key])
 }
 
 export function dataOf(state: ChartState): uPlot.AlignedData {
@@ -162,7 +162,7 @@ export function chartOptions(state: ChartState, size: { width: number; height: n
   const overlay = () => ({ body: state.body, annotations: state.annotations, palette: state.palette, font: canvasFont(state) })
   const right = state.body.axes.some((axis) => axis.side === 'right')
   return {
-    ...size, ms: 1, pxAlign: 0, legend: { show: false }, padding: [8, right ? 4 : 10, 0, 0], focus: { alpha: 1 },
+    ...size, ms: 1, pxAlign: 0, legend: { show: false }, padding: [8, right ? 4 : 10, state.body.hideTimeAxis ? 8 : 0, 0], focus: { alpha: 1 },
     scales: { x: { time: false, range: () => [state.body.range.from, state.body.range.to] }, ...Object.fromEntries(state.body.axes.map((axis) => [axis.id, scaleOf(axis, state)])) },
     axes: [timeAxis(state), ...state.body.axes.map((axis) => valueAxis(axis, state))],
     series: [{}, ...state.body.series.map((series, i) => seriesOf(series, i, state))],

@@ -48,12 +48,17 @@ test('nearestIndex finds the closer side; nearValue steps over gaps within reach
 describe('tooltipRows', () => {
   const three = [series('a', [1]), series('b', [3]), series('c', [2])]
   const names = (mode: 'single' | 'multi' | 'none', sort: 'none' | 'asc' | 'desc', nearest = -1) => tooltipRows(three, 0, { mode, sort }, nearest, all).rows.map((row) => row.series.name)
-  test('sorts by value, as asked', () => expect([names('multi', 'desc'), names('multi', 'asc'), names('multi', 'none')]).toEqual([['b', 'c', 'a'], ['a', 'c', 'b'], ['b', 'c', 'a']]))
+  test('sorts by value, as asked', () => expect([names('multi', 'desc'), names('multi', 'asc'), names('multi', 'none')]).toEqual([['b', 'c', 'a'], ['a', 'c', 'b'], ['a', 'b', 'c']]))
   test('single shows the one under the pointer', () => expect([names('single', 'none', 2), names('none', 'none', 2)]).toEqual([['c'], []]))
   test('keeps the nearest among many and counts the rest', () => {
     const many = Array.from({ length: 30 }, (_, i) => series(`s${i}`, [i]))
     const found = tooltipRows(many, 0, { mode: 'multi', sort: 'desc' }, 0, all)
     expect([found.rows.length, found.total, found.rows.at(-1)!.series.name]).toEqual([12, 30, 's0'])
+  })
+  test('shows as many rows as fit the maximum height, without zeros if asked', () => {
+    const many = Array.from({ length: 30 }, (_, i) => series(`s${i}`, [i]))
+    const found = tooltipRows(many, 0, { mode: 'multi', sort: 'asc', hideZeros: true, maxHeight: 360 }, -1, all)
+    expect([found.rows.length, found.total, found.rows[0]!.value]).toEqual([20, 29, 1])
   })
   test('leaves out hidden series, gaps and what is switched off', () => {
     expect(tooltipRows([series('a', [null]), series('b', [1], { hidden: { tooltip: true } }), series('c', [2])], 0, { mode: 'multi', sort: 'none' }, -1, (i) => i !== 2).rows).toEqual([])
