@@ -137,11 +137,41 @@ private Q_SLOTS:
         QCOMPARE(frameFromCsv("a;b,c\n1,2\n")->fields[0].name, "a;b");
     }
 
+    void csvNumbersFollowTheNotationOfTheirFile()
+    {
+        const std::tuple<const char *, double, std::size_t> cases[] = {{"a;b\n1.200;2,5", 1200, 0},
+                                                                       {"a;b\n1.200;x\n2,5;y", 1200, 0},
+                                                                       {"a;b\n1.200;2.5", 1.2, 0},
+                                                                       {"a;b\n1.200;x", 1.2, 1},
+                                                                       {"a;b\n1,200;x", 1.2, 0},
+                                                                       {"a;b\n0.200;2,5", 0.2, 0},
+                                                                       {"a;b\n1.234.567,5;x", 1234567.5, 0},
+                                                                       {"a;b\n1\u202f234,5;x", 1234.5, 0},
+                                                                       {"a;b\n1'234.5;x", 1234.5, 0},
+                                                                       {"a;b\n1,5E+3;x", 1500, 0},
+                                                                       {"a,b\n1.200,x", 1.2, 0},
+                                                                       {"a,b\n\u22123.5,x", -3.5, 0},
+                                                                       {"a,b\n\"1,234.5\",x", 1234.5, 0},
+                                                                       {"a,b\n\"12,34,567\",x", 1234567, 0},
+                                                                       {"a,b\n\"1,200\",2.5", 1200, 0},
+                                                                       {"a,b\n1.200,\"2,5\"", 1200, 1},
+                                                                       {"a\tb\n1,200\tx", 1200, 1},
+                                                                       {"a\tb\n1,200\t2,5", 1.2, 0},
+                                                                       {"a,b\n1.200,192.168.100.200", 1.2, 0}};
+        for (const auto &[text, first, notices] : cases) {
+            const Frame frame = frameFromCsv(text).value();
+            QVERIFY2(frame.fields[0].type() == FieldType::Number && frame.fields[0].values.numbers()[0] == first, text);
+            QVERIFY2(frame.meta.notices.size() == notices, text);
+        }
+        for (const char *text : {"a\n192.168.100.200", "a\n1.2.3", "a\n1.20.300", "a\n030 123 456", "a;b\n1.5;x\n1,5;y"})
+            QVERIFY2(frameFromCsv(text)->fields[0].type() == FieldType::String, text);
+    }
+
     void csvThatMayBeMeantOtherwiseIsRefusedOrGetsANotice()
     {
         QVERIFY(frameFromCsv("Sales,,\nday,a,b\n1,2,3\n").error().detail.contains(u"title"));
         QVERIFY(frameFromCsv("a,b\n\"1,2\n").error().detail.contains(u"never closed"));
-        for (const char *text : {"Sales\nday;a\n1;2\n", "date,a\n5/1/2024,1\n", "Time,a\n01-May-24,1\n"})
+        for (const char *text : {"Sales\nday;a\n1;2\n", "date,a\n5/1/2024,1\n", "Time,a\n01-May-24,1\n", "a;b\n1.5;x\n1,5;y"})
             QVERIFY2(frameFromCsv(text)->meta.notices.size() == 1, text);
     }
 

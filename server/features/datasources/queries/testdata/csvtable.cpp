@@ -2,6 +2,7 @@
 
 #include "base/csvrow.h"
 #include "base/utf8.h"
+#include "features/datasources/queries/testdata/csvnumbers.h"
 
 #include <QDateTime>
 #include <QRegularExpression>
@@ -49,11 +50,6 @@ char csvSeparatorOf(std::string_view text)
     return best;
 }
 
-bool hasCsvValue(const CsvCells &row, std::size_t column)
-{
-    return column < row.size() && !row[column].empty() && row[column] != "null";
-}
-
 /// Rewrites the cells of @p column if @p rewrite succeeds for every cell that has a value.
 bool rewriteCsvColumn(CsvTable &table, std::size_t column, const std::function<std::optional<QString>(const QString &)> &rewrite)
 {
@@ -69,21 +65,6 @@ bool rewriteCsvColumn(CsvTable &table, std::size_t column, const std::function<s
     for (const auto &[cell, text] : changes)
         *cell = text.toStdString();
     return !changes.empty();
-}
-
-std::optional<QString> withDecimalPoint(QString cell)
-{
-    static const QRegularExpression number(uR"(\A-?\d+(,\d+)?([eE][-+]?\d+)?\z)"_s);
-    return cell.contains(number) ? std::optional(cell.replace(u',', u'.')) : std::nullopt;
-}
-
-/// Whether each comma in @p column is followed by exactly three digits, as in 1,234.
-bool mayGroupThousands(const CsvTable &table, std::size_t column)
-{
-    return std::ranges::all_of(table.rows, [&](const CsvCells &row) {
-        const std::size_t comma = column < row.size() ? row[column].find(',') : std::string::npos;
-        return comma == std::string::npos || comma + 4 == row[column].size();
-    });
 }
 
 /// Converts @p cell to ISO 8601 if it is a date in @p format with an optional time of day.
@@ -180,11 +161,9 @@ Result<CsvTable> readCsvTable(std::string_view text)
     const bool hasHint = text.starts_with(excelHint) && text.find_first_of("\r\n") == excelHint.size() + 1;
     const char separator = hasHint ? text[excelHint.size()] : csvSeparatorOf(text);
     return readCsvCells(text.substr(hasHint ? excelHint.size() + 1 : 0), separator).map([&](CsvTable table) {
-        for (std::size_t column = 0; column < table.header.size(); ++column) {
-            if (separator == ';' || (separator == '\t' && !mayGroupThousands(table, column)))
-                rewriteCsvColumn(table, column, withDecimalPoint);
+        readCsvNumbers(table, separator);
+        for (std::size_t column = 0; column < table.header.size(); ++column)
             readCsvDates(table, column);
-        }
         if (looksLikeTableBelowTitle(table))
             table.warnings << csvTitleProblem();
         return table;
