@@ -1,44 +1,39 @@
 #pragma once
 
 #include "api/contentdetails.h"
+#include "panels/sourcetypes/sourcetype.h"
 #include "panels/upgrade/jsontree.h"
 
-#include <QStringList>
-
-#include <vector>
+#include <QCoreApplication>
 
 namespace mdash::console {
 
-/// One setting of a data source.
-struct SourceField
+class ClusterClient;
+
+/// The data source types of a cluster. They are those of this release until a node has described its own, which older nodes never do.
+class SourceKinds
 {
-    enum class Form { Text, Count, Switch, Choice };
-    std::string container; // `jsonData`, `secureJsonData`, or empty for a top-level field
-    std::string key;
-    QString label;
-    Form form = Form::Text;
-    QStringList choices = {}; // for Form::Text, the first entry is an example
+    Q_DECLARE_TR_FUNCTIONS(SourceKinds)
 
-    [[nodiscard]] bool isSecret() const { return container == "secureJsonData"; }
+public:
+    /// @p owner must not outlive this object.
+    void fetch(ClusterClient &client, QObject *owner);
+
+    [[nodiscard]] const std::vector<SourceType> &all() const { return m_types; }
+    /// An unknown type has no capabilities, and the fields of an HTTP connection.
+    [[nodiscard]] SourceType of(const QString &id) const;
+    /// The fields of the form for @p type, with translated labels.
+    [[nodiscard]] static std::vector<SourceSetting> fieldsOf(const SourceType &type);
+
+private:
+    [[nodiscard]] static std::vector<SourceSetting> httpFieldsOf(const SourceType &type);
+
+    std::vector<SourceType> m_types = sourceTypes();
+    bool m_isFetched = false;
 };
-
-/// A data source type that nodes support.
-struct SourceKind
-{
-    QString type, name;
-    std::string queryMember; // the field that holds the query text
-    QString queryExample;
-    std::vector<SourceField> fields;
-
-    [[nodiscard]] bool hasQueries() const { return !queryMember.empty(); }
-};
-
-[[nodiscard]] std::vector<SourceKind> sourceKinds();
-/// Also accepts aliases of the type. For an unknown type, returns a kind with only a URL field.
-[[nodiscard]] SourceKind sourceKindOf(const QString &type);
 
 /// Builds query A for @p source from the single-line @p text. @p format is `time_series` or `table`.
-[[nodiscard]] JsonTree sourceQuery(const ListedSource &source, const QString &text, const char *format);
+[[nodiscard]] JsonTree sourceQuery(const ListedSource &source, const SourceType &type, const QString &text, const char *format);
 
 [[nodiscard]] QString dataSourcePath(const QString &uid);
 

@@ -528,6 +528,8 @@ private Q_SLOTS:
         ContentConsole console(u"data-sources"_s);
         WAIT_TO_SEE(console.page, u"Made up (default)|"_s);
         press(console.page, u"Add data source…"_s);
+        console.choose(u"Type"_s, u"InfluxDB"_s);
+        WAIT_TO_SEE(console.page, u"Default bucket"_s);
         console.choose(u"Type"_s, u"Alertmanager"_s);
         console.choose(u"Implementation"_s, u"prometheus"_s);
         part<QLineEdit>(console.page, u"Address"_s).setText(qEnvironmentVariable("MDASH_NOBODY"));

@@ -1,6 +1,5 @@
 #include "pages/datasources/datasourcespage.h"
 
-#include "models/sourcekinds.h"
 #include "models/writerequests.h"
 #include "pages/datasources/querybox.h"
 #include "pages/datasources/sourceform.h"
@@ -28,7 +27,7 @@ DataSourcesPage::DataSourcesPage(ClusterClient &client, Jobs &jobs, QWidget *par
           client, this, [](const QString &uid) -> QString { return dataSourcePath(uid) + "/usage"_L1; }, [this] { showSources(); }),
       m_rows(sourceColumns()), m_usageRows(sourceUsageColumns()), m_prompt(new Banner(this)), m_view(new RowsView(m_rows, this)),
       m_tabs(new QTabWidget(this)), m_detail(new DetailPane(tr("Select a data source."), this)), m_connectivity(new FactList(this)),
-      m_usageView(new RowsView(m_usageRows, this)), m_query(new QueryBox(client, this)), m_form(new SourceForm(client, jobs, this))
+      m_usageView(new RowsView(m_usageRows, this)), m_query(new QueryBox(client, this)), m_form(new SourceForm(client, jobs, m_kinds, this))
 {
     auto *bar = new FilterBar(*m_view, tr("Filter, such as type:prometheus"), this);
     createActions(*bar);
@@ -114,6 +113,7 @@ void DataSourcesPage::createTabs()
 
 void DataSourcesPage::refresh()
 {
+    m_kinds.fetch(m_client, this);
     using Sources = std::vector<ListedSource>;
     m_client.fetch<Sources>({.path = u"/api/datasources"_s}, this, [this](const Result<Sources> &sources) {
         if (!sources)
@@ -205,7 +205,7 @@ void DataSourcesPage::showSelected()
     } else {
         m_detail->clear();
     }
-    m_query->open(source);
+    m_query->open(source, m_kinds.of(source.type));
     if (const auto usage = m_usage.of(m_toDelete.uid).report; usage && !std::exchange(m_isImpactShown, true))
         showImpact(m_toDelete, *usage);
     m_test->setEnabled(isOne);

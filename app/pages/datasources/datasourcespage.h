@@ -1,6 +1,7 @@
 #pragma once
 
 #include "models/jobs.h"
+#include "models/sourcekinds.h"
 #include "pages/datasources/sourcerows.h"
 #include "widgets/page.h"
 
@@ -47,6 +48,7 @@ private:
 
     ClusterClient &m_client;
     Jobs &m_jobs;
+    SourceKinds m_kinds;
     SourceReportCache<SourceHealthReport> m_health;
     SourceReportCache<SourceUsage> m_usage;
     KeyedModel m_rows, m_usageRows;

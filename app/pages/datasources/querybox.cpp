@@ -40,28 +40,29 @@ QueryBox::QueryBox(ClusterClient &client, QWidget *parent)
     setEnabled(false);
 }
 
-void QueryBox::open(const ListedSource &source)
+void QueryBox::open(const ListedSource &source, const SourceType &type)
 {
     const QString before = std::exchange(m_source, source).uid;
-    if (before == source.uid)
+    if (std::exchange(m_type, type).id == type.id && before == source.uid)
         return;
     ++m_requestId;
-    const SourceKind kind = sourceKindOf(source.type);
+    const bool hasQueries = type.has(SourceCapability::Queries);
     m_typed.insert(before, m_query->text());
     m_query->setText(m_typed.value(source.uid));
-    m_query->setPlaceholderText(kind.queryExample.isEmpty() ? QString() : tr("For example: %1").arg(kind.queryExample));
-    m_form->setCurrentIndex(kind.queryMember == "rawSql" ? 1 : kind.type == "loki"_L1 ? 2 : 0);
-    m_card->showMessage(kind.hasQueries() ? tr("Type a query and press Enter.") : tr("This type of data source has no queries."), false);
-    setEnabled(!source.uid.isEmpty() && kind.hasQueries());
+    m_query->setPlaceholderText(m_type.queryExample.isEmpty() ? QString() : tr("For example: %1").arg(m_type.queryExample));
+    m_form->setCurrentIndex(std::max(0, m_form->findData(type.queryPanel)));
+    m_card->showMessage(hasQueries || source.uid.isEmpty() ? tr("Type a query and press Enter.")
+                                                           : tr("This type of data source cannot be queried."),
+                        false);
+    setEnabled(!source.uid.isEmpty() && hasQueries);
 }
 
 std::string QueryBox::requestBody() const
 {
-    const SourceKind kind = sourceKindOf(m_source.type);
     const std::string form = m_form->currentData().toString().toStdString();
-    const QString text = m_query->text().isEmpty() ? kind.queryExample : m_query->text();
-    JsonTree query = sourceQuery(m_source, text, form == "table" ? "table" : "time_series");
-    if (form == "logs" && kind.queryMember == "query")
+    const QString text = m_query->text().isEmpty() ? m_type.queryExample : m_query->text();
+    JsonTree query = sourceQuery(m_source, m_type, text, form == "table" ? "table" : "time_series");
+    if (form == "logs" && m_type.language == QueryLanguage::Lucene)
         query.set("metrics", JsonTree::array({JsonTree::object({{"id", "1"}, {"type", "logs"}})}));
     const JsonTree place = JsonTree::object({{"x", 0}, {"y", 0}, {"w", 24}, {"h", 8}});
     const JsonTree panel = JsonTree::object(

@@ -3,6 +3,7 @@
 #include "api/contentdetails.h"
 #include "api/dashboardcontent.h"
 #include "client/clusterclient.h"
+#include "panels/sourcetypes/sourcetype.h"
 
 #include <QWidget>
 
@@ -22,7 +23,7 @@ public:
     QueryBox(ClusterClient &client, QWidget *parent);
 
     /// An empty uid disables the box.
-    void open(const ListedSource &source);
+    void open(const ListedSource &source, const SourceType &type);
 
 private:
     [[nodiscard]] std::string requestBody() const;
@@ -34,6 +35,7 @@ private:
     QComboBox *m_range, *m_form;
     PanelCard *m_card;
     ListedSource m_source;
+    SourceType m_type;
     QHash<QString, QString> m_typed; // by uid
     int m_requestId = 0; // id of the latest request; older responses are ignored
 };

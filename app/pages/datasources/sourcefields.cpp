@@ -15,20 +15,25 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 namespace {
 
+bool isSecretSetting(const SourceSetting &field)
+{
+    return field.container == "secureJsonData";
+}
+
 QVariant valueInField(const QWidget &widget)
 {
     return widget.metaObject()->userProperty().read(&widget);
 }
 
-QWidget *createSourceField(const SourceField &field, const JsonTree &stored, QWidget *parent)
+QWidget *createSourceField(const SourceSetting &field, const JsonTree &stored, QWidget *parent)
 {
     const QString text = fromUtf8(stored.isNumber() ? stored.json() : std::string(stored.text()));
-    if (field.form == SourceField::Form::Switch) {
+    if (field.form == SourceSetting::Form::Switch) {
         auto *box = new QCheckBox(parent);
         box->setChecked(stored.truthy());
         return box;
     }
-    if (field.form == SourceField::Form::Choice) {
+    if (field.form == SourceSetting::Form::Choice) {
         auto *choice = new QComboBox(parent);
         choice->addItems(QStringList{QString()} + field.choices +
                          (text.isEmpty() || field.choices.contains(text) ? QStringList() : QStringList{text}));
@@ -36,49 +41,52 @@ QWidget *createSourceField(const SourceField &field, const JsonTree &stored, QWi
         return choice;
     }
     auto *line = new QLineEdit(text, parent);
-    if (!field.choices.isEmpty())
-        line->setPlaceholderText(SourceFields::tr("For example: %1").arg(field.choices.first()));
+    if (!field.example.isEmpty())
+        line->setPlaceholderText(SourceFields::tr("For example: %1").arg(field.example));
     line->setCursorPosition(0);
-    line->setEchoMode(field.isSecret() ? QLineEdit::Password : QLineEdit::Normal);
-    if (field.form == SourceField::Form::Count)
+    line->setEchoMode(isSecretSetting(field) ? QLineEdit::Password : QLineEdit::Normal);
+    if (field.form == SourceSetting::Form::Count)
         line->setValidator(new QRegularExpressionValidator(QRegularExpression(u"[0-9]{0,9}"_s), line));
     return line;
 }
 
-/// A database name in jsonData takes precedence over the top-level field.
-SourceField storedField(SourceField field, const JsonTree &source)
+/// The database is edited where it is stored. A name in jsonData takes precedence over the top-level field.
+SourceSetting storedField(SourceSetting field, const JsonTree &source)
 {
-    for (const char *key : {"database", "dbName"}) {
-        if (field.key == "database" && source["jsonData"][key].truthy())
-            return {"jsonData", key, field.label};
+    if (!field.isDatabase)
+        return field;
+    for (const std::string &key : {field.key, std::string("database")}) {
+        if (source["jsonData"][key].truthy())
+            return {.key = key, .label = field.label};
     }
-    return field;
+    return source["database"].truthy() ? SourceSetting{.key = "database", .container = "", .label = field.label} : field;
 }
 
 } // namespace
 
-SourceFields::SourceFields(const JsonTree &source, QWidget *parent) : QWidget(parent), m_form(new QFormLayout(this))
+SourceFields::SourceFields(const JsonTree &source, const SourceType &type, QWidget *parent) : QWidget(parent), m_form(new QFormLayout(this))
 {
     m_form->setRowWrapPolicy(QFormLayout::WrapLongRows);
-    add({"", "name", tr("Name")}, source);
-    add({"", "isDefault", tr("Default data source"), SourceField::Form::Switch}, source);
-    for (const SourceField &field : sourceKindOf(fromUtf8(source["type"].text())).fields)
+    add({"name", SourceSetting::Form::Text, "", tr("Name")}, source);
+    add({"isDefault", SourceSetting::Form::Switch, "", tr("Default data source")}, source);
+    for (const SourceSetting &field : SourceKinds::fieldsOf(type))
         add(storedField(field, source), source);
     for (const auto &stored : source["secureJsonFields"].members()) {
-        if (std::ranges::none_of(m_entries, [&](const Entry &each) { return each.field.isSecret() && each.field.key == stored.first; }))
-            add({"secureJsonData", stored.first, fromUtf8(stored.first)}, source);
+        if (std::ranges::none_of(m_entries,
+                                 [&](const Entry &each) { return isSecretSetting(each.field) && each.field.key == stored.first; }))
+            add({stored.first, SourceSetting::Form::Text, "secureJsonData", fromUtf8(stored.first)}, source);
     }
     setFocusProxy(m_entries.at(0).widget);
 }
 
-void SourceFields::add(const SourceField &field, const JsonTree &source)
+void SourceFields::add(const SourceSetting &field, const JsonTree &source)
 {
     Entry entry{field, createSourceField(field, (field.container.empty() ? source : source[field.container])[field.key], this)};
     entry.first = valueInField(*entry.widget);
     entry.widget->setAccessibleName(field.label);
     auto *row = new QHBoxLayout;
     row->addWidget(entry.widget, 1);
-    if (field.isSecret() && source["secureJsonFields"][field.key].truthy()) {
+    if (isSecretSetting(field) && source["secureJsonFields"][field.key].truthy()) {
         entry.widget->setProperty("placeholderText", tr("Stored. Type to replace it."));
         entry.removal = new QCheckBox(tr("Remove"), this);
         entry.removal->setAccessibleName(tr("Remove %1").arg(field.label));
@@ -109,12 +117,12 @@ JsonTree SourceFields::appliedTo(JsonTree source) const
         if (value == first && !isRemoved)
             continue;
         JsonTree &container = field.container.empty() ? source : source.at(field.container);
-        const QString text = field.isSecret() ? value.toString() : value.toString().trimmed();
-        if (field.form == SourceField::Form::Switch)
+        const QString text = isSecretSetting(field) ? value.toString() : value.toString().trimmed();
+        if (field.form == SourceSetting::Form::Switch)
             container.set(field.key, value.toBool());
         else if (text.isEmpty() && field.container == "jsonData")
             container.remove(field.key);
-        else if (field.form == SourceField::Form::Count)
+        else if (field.form == SourceSetting::Form::Count)
             container.set(field.key, text.toInt());
         else
             container.set(field.key, isRemoved ? std::string() : text.toStdString());

@@ -17,7 +17,7 @@ class SourceFields final : public QWidget
 
 public:
     /// @p source is the data source as the API returns it.
-    SourceFields(const JsonTree &source, QWidget *parent);
+    SourceFields(const JsonTree &source, const SourceType &type, QWidget *parent);
 
     /// Returns @p source with the user's edits applied. Everything else is kept, including values that have no field.
     [[nodiscard]] JsonTree appliedTo(JsonTree source) const;
@@ -28,13 +28,13 @@ public:
 private:
     struct Entry
     {
-        SourceField field;
+        SourceSetting field;
         QWidget *widget = nullptr;
         QVariant first; // initial value
         QCheckBox *removal = nullptr; // only for a stored secret
     };
 
-    void add(const SourceField &field, const JsonTree &source);
+    void add(const SourceSetting &field, const JsonTree &source);
 
     QFormLayout *m_form;
     std::vector<Entry> m_entries;

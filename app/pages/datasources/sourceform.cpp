@@ -37,8 +37,8 @@ WriteRequest sourceRequest(const JsonTree &source)
 
 } // namespace
 
-SourceForm::SourceForm(ClusterClient &client, Jobs &jobs, QWidget *parent)
-    : QWidget(parent), m_client(client), m_jobs(jobs), m_banner(new Banner(this)), m_type(new QComboBox(this)),
+SourceForm::SourceForm(ClusterClient &client, Jobs &jobs, const SourceKinds &kinds, QWidget *parent)
+    : QWidget(parent), m_client(client), m_jobs(jobs), m_kinds(kinds), m_banner(new Banner(this)), m_type(new QComboBox(this)),
       m_area(new QScrollArea(this)), m_cancel(new QPushButton(tr("Cancel"), this)),
       m_save(changesCluster(new QPushButton(tr("Save and test"), this))),
       m_check(new FormCheck(*m_save, [this] { return m_fields ? problemOf(m_fields->appliedTo(m_base)) : QString(); }))
@@ -83,8 +83,10 @@ void SourceForm::open(const QString &uid)
     forget();
     m_type->setEnabled(uid.isEmpty());
     if (uid.isEmpty()) {
-        for (const SourceKind &kind : sourceKinds())
-            m_type->addItem(kind.name, kind.type);
+        for (const SourceType &type : m_kinds.all()) {
+            if (type.position > 0)
+                m_type->addItem(type.title, fromUtf8(type.id));
+        }
         const std::string fresh = QUuid::createUuid().toString(QUuid::Id128).left(14).toStdString();
         m_base = JsonTree::object({{"uid", fresh}, {"access", "proxy"}, {"type", m_type->currentData().toString().toStdString()}});
         showFields();
@@ -94,7 +96,7 @@ void SourceForm::open(const QString &uid)
         if (!stored)
             return m_banner->showMessage(State::Down, {}, stored.error().detail);
         m_base = *stored;
-        m_type->addItem(sourceKindOf(fromUtf8(m_base["type"].text())).name);
+        m_type->addItem(m_kinds.of(fromUtf8(m_base["type"].text())).title);
         showFields();
         m_fields->setFocus();
     });
@@ -111,7 +113,7 @@ void SourceForm::read(const QString &uid, const std::function<void(const Result<
 
 void SourceForm::showFields()
 {
-    auto *fields = new SourceFields(m_base, this);
+    auto *fields = new SourceFields(m_base, m_kinds.of(fromUtf8(m_base["type"].text())), this);
     if (m_fields)
         fields->inherit(*m_fields);
     m_fields = fields;
@@ -144,10 +146,9 @@ QString SourceForm::problemOf(const JsonTree &source) const
 {
     if (source["name"].text().empty())
         return tr("Enter a name.");
-    const SourceKind kind = sourceKindOf(fromUtf8(source["type"].text()));
-    const auto address = std::ranges::find(kind.fields, "url", &SourceField::key);
-    if (address != kind.fields.end() && source["url"].text().empty() && (!m_base.has("version") || m_base["url"].truthy()))
-        return tr("Enter the URL, such as %1.").arg(address->choices.value(0));
+    const SourceType type = m_kinds.of(fromUtf8(source["type"].text()));
+    if (type.connection != SourceConnection::None && source["url"].text().empty() && (!m_base.has("version") || m_base["url"].truthy()))
+        return tr("Enter the URL, such as %1.").arg(type.urlExample);
     return {};
 }
 

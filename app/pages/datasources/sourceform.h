@@ -15,6 +15,7 @@ namespace mdash::console {
 class Banner;
 class FormCheck;
 class SourceFields;
+class SourceKinds;
 
 /// Adds or edits one data source. The input is kept until it is saved or cancelled.
 class SourceForm final : public QWidget
@@ -22,7 +23,7 @@ class SourceForm final : public QWidget
     Q_OBJECT
 
 public:
-    SourceForm(ClusterClient &client, Jobs &jobs, QWidget *parent);
+    SourceForm(ClusterClient &client, Jobs &jobs, const SourceKinds &kinds, QWidget *parent);
 
     /// An empty @p uid creates a new data source.
     void open(const QString &uid);
@@ -45,6 +46,7 @@ private:
 
     ClusterClient &m_client;
     Jobs &m_jobs;
+    const SourceKinds &m_kinds;
     Banner *m_banner;
     QComboBox *m_type;
     QScrollArea *m_area;

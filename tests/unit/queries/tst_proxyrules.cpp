@@ -31,6 +31,9 @@ private Q_SLOTS:
         row("loki", "DELETE x", false);
         row("elasticsearch", "POST index/_msearch", true);
         row("elasticsearch", "POST index/_delete_by_query", false);
+        row("victoriametrics-metrics-datasource", "POST api/v1/import", false);
+        row("grafana-amazonprometheus-datasource", "DELETE api/v1/series", false);
+        row("prometheus", "POST api/v1/query%0A", false);
         row("other", "DELETE anything", true);
         row("other", "GET a/../b", false);
         row("other", "GET a/%2e%2e/b", false);
@@ -71,6 +74,12 @@ private Q_SLOTS:
         row("influxdb", "POST api/v2/query", true);
         row("influxdb", "POST write", false);
         row("elasticsearch", "POST index/_msearch", true);
+        row("opensearch", "POST logs/_search", true);
+        row("opensearch", "POST logs/_doc/_search", false);
+        row("graphite", "POST render", true);
+        row("graphite", "POST tags/findSeries", true);
+        row("graphite", "POST tags/delSeries", false);
+        row("alertmanager", "POST api/v2/silences", false);
         row("other", "POST search", true);
         row("other", "DELETE anything", false);
     }
@@ -81,6 +90,14 @@ private Q_SLOTS:
         QFETCH(bool, passes);
         const qsizetype space = call.indexOf(' ');
         QCOMPARE(mdash::checkProxyCall(type.toStdString(), call.left(space).toStdString(), call.mid(space + 1).toStdString(), OrgRole::Viewer).has_value(), passes);
+    }
+
+    void resourcePath_followsTheDescriptor()
+    {
+        QCOMPARE(resourcePath("loki", "/label/a%20b/values"), "loki/api/v1/label/a%20b/values");
+        QCOMPARE(resourcePath("loki", "loki/api/v1/labels"), "loki/api/v1/labels");
+        QCOMPARE(resourcePath("prometheus", "version-detect"), "api/v1/status/buildinfo");
+        QVERIFY(forwardsResources("graphite") && !forwardsResources("influxdb"));
     }
 
     void returnedHeaders_tellABalancerNothing()

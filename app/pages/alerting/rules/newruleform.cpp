@@ -1,6 +1,5 @@
 #include "pages/alerting/rules/newruleform.h"
 
-#include "models/sourcekinds.h"
 #include "models/writerequests.h"
 #include "pages/alerting/common/alertingpaths.h"
 #include "pages/alerting/common/matcherfields.h"
@@ -56,7 +55,7 @@ NewRuleForm::NewRuleForm(ClusterClient &client, Jobs &jobs, QWidget *parent)
         addField(name, field);
     addButtons();
     connect(m_source, &QComboBox::currentIndexChanged, this, [this] {
-        m_query->setPlaceholderText(tr("For example: %1").arg(sourceKindOf(m_source->currentData().toString()).queryExample));
+        m_query->setPlaceholderText(tr("For example: %1").arg(m_kinds.of(m_source->currentData().toString()).queryExample));
     });
 }
 
@@ -80,6 +79,7 @@ void NewRuleForm::fetchChoices(const QString &folderUid)
 {
     using Hits = std::vector<ContentHit>;
     using Sources = std::vector<ListedSource>;
+    m_kinds.fetch(m_client, this);
     m_client.fetch<Hits>({.path = u"/api/search?type=dash-folder&limit=5000"_s}, this, [this, folderUid](const Result<Hits> &folders) {
         if (!folders)
             return reject(folders.error().detail, m_folder);
@@ -97,7 +97,7 @@ void NewRuleForm::fillSources(const std::vector<ListedSource> &sources)
 {
     const QString chosen = m_source->currentText();
     m_sources = sources;
-    std::erase_if(m_sources, [](const ListedSource &source) { return !sourceKindOf(source.type).hasQueries(); });
+    std::erase_if(m_sources, [this](const ListedSource &source) { return !m_kinds.of(source.type).has(SourceCapability::Queries); });
     m_source->clear();
     for (const ListedSource &source : m_sources) {
         m_source->addItem(source.name, source.type);
@@ -113,7 +113,7 @@ std::string NewRuleForm::definition(double threshold) const
         JsonTree::object({{"type", m_comparison->currentData().toString().toStdString()}, {"params", JsonTree::array({threshold})}});
     const JsonTree conditions = JsonTree::array({JsonTree::object({{"evaluator", evaluator}})});
     const JsonTree steps = JsonTree::array(
-        {ruleStep("A", source.uid.toStdString(), sourceQuery(source, m_query->text(), "time_series")),
+        {ruleStep("A", source.uid.toStdString(), sourceQuery(source, m_kinds.of(source.type), m_query->text(), "time_series")),
          ruleStep("B", "__expr__", JsonTree::object({{"type", "reduce"}, {"expression", "A"}, {"reducer", "last"}})),
          ruleStep("C", "__expr__", JsonTree::object({{"type", "threshold"}, {"expression", "B"}, {"conditions", conditions}}))});
     JsonTree labels = JsonTree::object();

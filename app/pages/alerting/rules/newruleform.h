@@ -3,6 +3,7 @@
 #include "api/contentdetails.h"
 #include "client/clusterclient.h"
 #include "models/jobs.h"
+#include "models/sourcekinds.h"
 #include "pages/alerting/common/sideform.h"
 
 class QComboBox;
@@ -36,6 +37,7 @@ private:
 
     ClusterClient &m_client;
     Jobs &m_jobs;
+    SourceKinds m_kinds;
     QLineEdit *m_title, *m_group, *m_query, *m_threshold, *m_pending;
     QComboBox *m_folder, *m_source, *m_comparison;
     MatcherFields *m_labels;
