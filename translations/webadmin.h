@@ -332,42 +332,6 @@ qtTrId("source.unset");
 qtTrId("source.host");
 //% "Settings"
 qtTrId("source.settings");
-//% "Timeout in seconds"
-qtTrId("source.timeout");
-//% "Min time interval"
-qtTrId("source.step");
-//% "Row limit"
-qtTrId("source.rowLimit");
-//% "Max open connections per node"
-qtTrId("source.connections");
-//% "Allow queries to change data"
-qtTrId("source.allowWrites");
-//% "When off, each query runs read-only. Give the database user only the permissions that everyone who can query should have."
-qtTrId("source.allowWritesHelp");
-//% "TLS mode"
-qtTrId("source.sslmode");
-//% "TimescaleDB"
-qtTrId("source.timescale");
-//% "Session time zone"
-qtTrId("source.timezone");
-//% "Index"
-qtTrId("source.index");
-//% "An index name such as logs-*, or [logs-]YYYY.MM.DD if you select an index pattern."
-qtTrId("source.indexHelp");
-//% "Index pattern"
-qtTrId("source.period");
-//% "Time field"
-qtTrId("source.timeField");
-//% "Message field name"
-qtTrId("source.messageField");
-//% "Level field name"
-qtTrId("source.levelField");
-//% "Tables and time series with SQL"
-qtTrId("source.sql");
-//% "Time series with metric paths and functions"
-qtTrId("source.graphite");
-//% "Logs and aggregations of documents"
-qtTrId("source.search");
 //% "Working"
 qtTrId("source.reaches");
 //% "No response"
@@ -532,16 +496,6 @@ qtTrId("uses.others");
 qtTrId("uses.unsearched");
 //% "%1 (not supported)"
 qtTrId("source.unsupported");
-//% "Amazon OpenSearch Serverless"
-qtTrId("source.serverless");
-//% "Implementation"
-qtTrId("source.implementation");
-//% "The default is mimir. Mimir and Cortex serve their API below /alertmanager."
-qtTrId("source.implementationHelp");
-//% "Forward alerts to this Alertmanager"
-qtTrId("source.receivesAlerts");
-//% "Alerts and silences of Prometheus, Mimir or Cortex"
-qtTrId("source.alertmanager");
 //% "Sign requests with AWS SigV4"
 qtTrId("sigv4.enable");
 //% "Access key and secret key"

@@ -214,21 +214,10 @@ qtTrId("datasources.basicAuth");
 qtTrId("datasources.passwordKept");
 //% "Skip TLS verify"
 qtTrId("datasources.skipTls");
-//% "Queries"
-qtTrId("datasources.queries");
-//% "Query language"
-qtTrId("datasources.language");
 //% "Database"
 qtTrId("datasources.database");
 //% "Organisation"
 qtTrId("datasources.organization");
-//: where InfluxDB 2 keeps series
-//% "Default bucket"
-qtTrId("datasources.bucket");
-//% "Token"
-qtTrId("datasources.token");
-//% "A token is stored. Leave this empty to keep it."
-qtTrId("datasources.tokenKept");
 //% "Stored. Leave this empty to keep it."
 qtTrId("datasources.valueKept");
 //% "The URL points to another server. Enter this value again."
@@ -261,20 +250,8 @@ qtTrId("datasources.clientKey");
 qtTrId("datasources.serverName");
 //% "Expected PEM text, which has a line that starts with -----BEGIN."
 qtTrId("datasources.pemExpected");
-//% "Scrape interval"
-qtTrId("datasources.interval");
-//% "How often the metrics are scraped. This is the minimum step of a query."
-qtTrId("datasources.intervalHelp");
 //% "Expected a duration like 15s or 1m."
 qtTrId("datasources.intervalExpected");
-//% "HTTP method"
-qtTrId("datasources.method");
-//% "POST allows longer queries."
-qtTrId("datasources.methodHelp");
-//% "Write the ALERTS series"
-qtTrId("source.writeAlerts");
-//% "Lists the alerts of Prometheus rules, for rules and dashboards that read them. Needs remote write."
-qtTrId("source.writeAlertsHelp");
 //% "Correct the marked fields."
 qtTrId("datasources.mend");
 //% "The data source is working."
@@ -301,14 +278,6 @@ qtTrId("datasources.deleteTitle");
 qtTrId("datasources.deleteEffect");
 //% "Deleted %1"
 qtTrId("datasources.deleted");
-//% "Metrics with PromQL, also from compatible servers"
-qtTrId("kind.prometheus");
-//% "Logs with LogQL"
-qtTrId("kind.loki");
-//% "Time series with InfluxQL or Flux"
-qtTrId("kind.influxdb");
-//% "Generated data for trying out panels"
-qtTrId("kind.testdata");
 
 // preferences
 //% "In this browser"

@@ -1,6 +1,7 @@
 // The API of a node as far as the UI needs it, on plain state. Handlers return { status, body } or a body.
 import { ALERTING_ROUTES } from './alerting.mjs'
 import { CLUSTER_ROUTES } from './cluster.mjs'
+import { SOURCE_TYPES, TYPE_SUMMARIES } from './sourcetypes.mjs'
 import { CAPABILITIES } from './state.mjs'
 
 const problem = (status, message, messageId) => ({ status, body: { message, messageId, traceID: `mock-${status}` } })
@@ -133,6 +134,7 @@ function settings({ state }) {
     body: {
       buildInfo: { version: '10.4.0', productVersion: '0.1.0', commit: '', edition: '' }, appSubUrl: '', clusterName: 'prod-eu', defaultDatasource: 'Prometheus EU',
       datasources: Object.fromEntries(state.datasources.map((one) => [one.name, { uid: one.uid, type: one.type, name: one.name, isDefault: one.isDefault, meta: {} }])), dashboardCapabilities: CAPABILITIES,
+      datasourceTypes: TYPE_SUMMARIES,
     },
   }
 }
@@ -164,6 +166,7 @@ export const ROUTES = [
   ['POST', 'api/user/stars/dashboard/uid/:uid', ({ state, me, params }) => { state.stars.add(`${me.id}:${params.uid}`); return said('Dashboard starred!') }],
   ['DELETE', 'api/user/stars/dashboard/uid/:uid', ({ state, me, params }) => { state.stars.delete(`${me.id}:${params.uid}`); return said('Dashboard unstarred') }],
   ['GET', 'api/frontend/settings', settings],
+  ['GET', 'api/datasource-types', () => ({ body: SOURCE_TYPES })],
   ['POST', 'api/ds/query', query],
   ['GET', 'api/search', search],
   ['GET', 'api/annotations', () => []],

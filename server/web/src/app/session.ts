@@ -3,6 +3,7 @@ import { computed, signal } from '@preact/signals'
 import { request, searchWithoutToken, whenSignedOut, withQuery, basePath } from '../api/client'
 import { array, boolean, number, object, optional, record, string, unknown, withDefault, type Decoded, type Reads } from '../api/decode'
 import { organisationIn, setTabOrganisation, tabOrganisation } from '../api/organisation'
+import { sourceTypes, summariesDecoder } from '../api/sourcetypes'
 import type { FrontendSession } from '../../generated/api'
 import { keep, kept } from './kept'
 import { adoptLanguage } from './language'
@@ -15,6 +16,7 @@ const settingsDecoder = object({
   liveEnabled: withDefault(boolean, false),
   rendererAvailable: withDefault(boolean, false),
   datasources: withDefault(record(object({ uid: optional(string), type: string, name: string, isDefault: withDefault(boolean, false), id: optional(number), jsonData: withDefault(record(unknown), {}) })), {}),
+  datasourceTypes: optional(summariesDecoder),
   dashboardCapabilities: optional(object({
     panels: array(string), datasources: array(string), variables: array(string), transformations: array(string), mappings: withDefault(array(string), []),
   })),
@@ -98,7 +100,9 @@ export async function loadSession(): Promise<void> {
 
 export async function loadSettings(): Promise<void> {
   const answer = await request('api/frontend/settings', settingsDecoder)
-  if (answer.ok) settings.value = answer.value
+  if (!answer.ok) return
+  sourceTypes.value = answer.value.datasourceTypes ?? await import('../api/bundledtypes').then((own) => own.bundledTypes(), () => [])
+  settings.value = answer.value
 }
 
 export const hidesSignOut = (): boolean => session.value?.hidesSignOut ?? false

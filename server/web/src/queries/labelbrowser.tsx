@@ -11,6 +11,7 @@ import { t } from '../ui/i18n'
 import { useData } from '../ui/usedata'
 import { fetchLabels, METRIC, metricMetadata, selectorOf } from './labels'
 import type { Source } from './sources'
+import { languageName } from './sourcetypes'
 
 const MAX_LISTED = 500
 
@@ -92,7 +93,7 @@ export function LabelBrowser({
       <Button
         label={t('query.useAsRate')}
         disabledReason={disabledReason}
-        onClick={() => onUse(`rate(${selector}[${source.type === 'loki' ? '$__auto' : '$__rate_interval'}])`)}
+        onClick={() => onUse(`rate(${selector}[${languageName(source.type) === 'logql' ? '$__auto' : '$__rate_interval'}])`)}
       />
       <Button kind="primary" label={t('query.use')} disabledReason={disabledReason} onClick={() => onUse(selector)} />
     </>
@@ -100,7 +101,7 @@ export function LabelBrowser({
   return (
     <Dialog wide title={title} onClose={onClose} buttons={buttons}>
       <div class="label-browser">
-        {source.type !== 'loki' && <NameColumn title={t('query.metrics')} {...valuesOf(METRIC)} />}
+        {languageName(source.type) !== 'logql' && <NameColumn title={t('query.metrics')} {...valuesOf(METRIC)} />}
         <NameColumn
           title={t('query.labels')}
           source={source}

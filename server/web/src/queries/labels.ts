@@ -4,6 +4,7 @@ import { ok, type Result } from '../api/result'
 import { listAt } from '../editor/json'
 import { fetchResource, resource } from './lookup'
 import type { Source, SourceRef } from './sources'
+import { can, languageName } from './sourcetypes'
 
 type LabelSource = SourceRef & Pick<Source, 'range'>
 
@@ -16,7 +17,7 @@ export async function fetchLabels(source: LabelSource, label: string | undefined
   // Round to whole minutes, so that the response can be cached.
   const minute = (at: number): string => new Date(at - (at % 60_000)).toISOString()
   const range = source.range && { start: minute(source.range.from), end: minute(source.range.to + 60_000) }
-  const response = await (source.type === 'loki'
+  const response = await (languageName(source.type) === 'logql'
     ? fetchResource(source, path, { query: selector, ...range })
     : fetchResource(source, `api/v1/${path}`, { 'match[]': selector, limit: MAX_NAMES, ...range }))
   return response.ok
@@ -36,7 +37,7 @@ export async function labelValues(...question: Parameters<typeof fetchLabels>): 
 const metadataDecoder = object({ data: record(array(object({ type: string, help: string }))) })
 
 export async function metricMetadata(source: SourceRef): Promise<Record<string, { type: string; help: string }[]>> {
-  const read = metadataDecoder(source.type === 'prometheus' && (await resource(source, 'api/v1/metadata')), '')
+  const read = metadataDecoder(can(source.type, 'metricMetadata') && (await resource(source, 'api/v1/metadata')), '')
   return read.ok ? read.value.data : {}
 }
 

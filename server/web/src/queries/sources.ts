@@ -3,6 +3,7 @@ import { settings } from '../app/session'
 import type { Instants } from '../dashboards/time/range'
 import { objectAt, textAt, type Json, type JsonObject } from '../editor/json'
 import type { Scope } from './scope'
+import { can } from './sourcetypes'
 
 export type SourceRef = { type: string; uid: string }
 /** `range` is the time range for metadata lookups. */
@@ -15,10 +16,10 @@ export const EXPRESSION: SourceRef = { type: '__expr__', uid: '__expr__' }
 /** Most likely choice first: the default, Prometheus, other added data sources, and the server's own metrics. */
 export function knownSources(): Source[] {
   const all = Object.values(settings.value?.datasources ?? {}).filter(
-    ({ uid, type }) => uid && !uid.startsWith('-- ') && type !== 'alertmanager',
+    ({ uid, type }) => uid && !uid.startsWith('-- ') && !can(type, 'alerts'),
   )
   const rank = (one: (typeof all)[number]): number =>
-    [one.isDefault, one.type === 'prometheus', one.id !== -1, one.uid === 'self', true].indexOf(true)
+    [one.isDefault, can(one.type, 'metricMetadata'), one.id !== -1, one.uid === 'self', true].indexOf(true)
   return all
     .toSorted((a, b) => rank(a) - rank(b))
     .map((one) => ({ type: one.type, uid: one.uid ?? '', name: one.name, jsonData: objectAt(one as JsonObject, 'jsonData') }))

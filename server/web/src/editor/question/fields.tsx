@@ -4,6 +4,7 @@ import { useState } from 'preact/hooks'
 import { ok, type Result } from '../../api/result'
 import { fetchLabels, labelValues, METRIC } from '../../queries/labels'
 import { knownSources, type SourceRef } from '../../queries/sources'
+import { languageName } from '../../queries/sourcetypes'
 import { SelectField, TextField } from '../../ui/field'
 import { t } from '../../ui/i18n'
 import { FormError, validationFailure } from '../../ui/saving'
@@ -40,7 +41,7 @@ const panelOf = ({ title, expr, legend, unit }: Suggestion, datasource: SourceRe
 
 /** `panels` returns the selected suggestions. The best one is selected initially. */
 export function useQuestion(): { text: string; fields: JSX.Element; panels: () => Promise<Result<JsonObject[]>> } {
-  const sources = knownSources().filter(({ type, uid }) => type === 'prometheus' || uid === 'self')
+  const sources = knownSources().filter(({ type }) => languageName(type) === 'promql')
   const [{ text, uid, ticks }, setInput] = useState({ text: '', uid: '', ticks: {} as Record<string, boolean> })
   const chosen = sources.find((one) => one.uid === uid) ?? sources[0]
   const source = { type: chosen?.type ?? '', uid: chosen?.uid ?? '' }

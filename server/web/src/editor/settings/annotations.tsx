@@ -4,6 +4,7 @@ import { choice, code, colour, flag, numeric, multiSelect, text, under, type Set
 import { ObjectField, SettingFields, type Editing as Edited } from '../../queries/form/settingfields'
 import { SourcePicker } from '../../queries/sourcepicker'
 import { refOf } from '../../queries/sources'
+import { languageName } from '../../queries/sourcetypes'
 import { msg, t } from '../../ui/i18n'
 import { annotationListing, idOf, variablesAt } from '../document/dashboarddraft'
 import { panelTitle } from '../document/names'
@@ -49,15 +50,16 @@ function querySettings(annotation: JsonObject, type: string): Setting[] {
     const isOlder = (field === 'expr' || typeof annotation[older] === 'string') && valueAt(annotation, ['target', field]) === undefined
     return code(isOlder ? older : `target.${field}`, msg('edit.query'), more)
   }
-  if (type === 'prometheus' || type === 'metrics-dashboard-self')
+  const language = languageName(type)
+  if (language === 'promql')
     return [query('expr', { language: 'promql' }), ...LABEL_SETTINGS, text('step', msg('edit.autoMin'), { defaultValue: '60s' })]
-  if (type === 'loki') return [query('expr', { language: 'logql' }), ...LABEL_SETTINGS]
-  if (type === 'influxdb') return [query('query', { example: 'SELECT title, text, tags FROM events WHERE $timeFilter' })]
-  if (type === 'graphite')
+  if (language === 'logql') return [query('expr', { language: 'logql' }), ...LABEL_SETTINGS]
+  if (language === 'influx') return [query('query', { example: 'SELECT title, text, tags FROM events WHERE $timeFilter' })]
+  if (language === 'graphite')
     return [query('target', { example: 'deploys.*' }), multiSelect(annotation['tags'] ? 'tags' : 'target.tags', msg('edit.tags'))]
-  if (/postgres|mysql/.test(type))
+  if (language === 'sql')
     return [query('rawSql', { language: 'sql', example: 'SELECT time, text, tags FROM events WHERE $__timeFilter(time)' }, 'rawQuery')]
-  return /elasticsearch|opensearch/.test(type) ? [query('query', { example: 'kind:deploy' }), ...DOCUMENT_SETTINGS] : []
+  return language === 'lucene' ? [query('query', { example: 'kind:deploy' }), ...DOCUMENT_SETTINGS] : []
 }
 
 function AnnotationForm(edited: Edited): JSX.Element {

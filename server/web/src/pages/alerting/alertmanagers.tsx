@@ -5,6 +5,7 @@ import { BUILT_IN_ALERTMANAGER } from '../../api/alerting'
 import { withQuery } from '../../api/client'
 import { navigate, place } from '../../app/router'
 import { addedSources, settings } from '../../app/session'
+import { can } from '../../queries/sourcetypes'
 import { Banner } from '../../ui/banner'
 import { SelectField } from '../../ui/field'
 import { t } from '../../ui/i18n'
@@ -23,7 +24,7 @@ export function AlertmanagerScope({ path, onReady, children }: Props): JSX.Eleme
   const wanted = place.value.query.get('alertmanager') || BUILT_IN_ALERTMANAGER
   const options = [
     { value: BUILT_IN_ALERTMANAGER, text: t('alerting.builtInAlertmanager') },
-    ...addedSources.value.filter(({ type }) => type === 'alertmanager').map(({ uid, name }) => ({ value: uid ?? '', text: name })),
+    ...addedSources.value.filter(({ type }) => can(type, 'alerts')).map(({ uid, name }) => ({ value: uid ?? '', text: name })),
   ]
   // Grafana's links have the name.
   const uid = (options.find(({ value }) => value === wanted) ?? options.find(({ text }) => text === wanted))?.value

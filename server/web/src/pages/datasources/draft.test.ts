@@ -1,6 +1,10 @@
 import { describe, expect, it } from 'vitest'
+import { bundledTypes } from '../../api/bundledtypes'
 import type { DataSource } from '../../api/datasources'
 import { draftOf, emptyDraft, errorsOf, toSend } from './draft'
+import { kinds } from './kinds'
+
+kinds.value = bundledTypes()
 
 const stored: DataSource = {
   uid: 'u', name: 'P', type: 'prometheus', url: 'http://p:9090', access: 'proxy', user: 'kept', database: '', basicAuth: true, basicAuthUser: 'me', withCredentials: false, isDefault: true,
@@ -38,9 +42,14 @@ describe('a data source draft', () => {
   })
 
   it('asks InfluxDB by database, or by bucket and token', () => {
-    const influx = { ...emptyDraft('influxdb'), name: 'I', url: 'http://i:8086', token: 't' }
-    expect(toSend({ ...influx, database: 'telegraf' }, undefined)).toMatchObject({ jsonData: { version: 'InfluxQL', dbName: 'telegraf' }, secureJsonData: {} })
-    expect(toSend({ ...influx, flux: true, organization: 'o', bucket: 'b' }, undefined)).toMatchObject({ jsonData: { version: 'Flux', organization: 'o', defaultBucket: 'b' }, secureJsonData: { token: 't' } })
+    const influx = { ...emptyDraft('influxdb'), name: 'I', url: 'http://i:8086' }
+    expect(toSend({ ...influx, settings: { ...influx.settings, dbName: 'telegraf', user: 'me' } }, undefined)).toMatchObject({ user: 'me', jsonData: { version: 'InfluxQL', dbName: 'telegraf' }, secureJsonData: {} })
+    expect(toSend({ ...influx, settings: { version: 'Flux', organization: 'o', defaultBucket: 'b', token: 't' } }, undefined)).toMatchObject({ jsonData: { version: 'Flux', organization: 'o', defaultBucket: 'b' }, secureJsonData: { token: 't' } })
+  })
+
+  it('keeps the secrets of a type out of jsonData, and sends only those that apply', () => {
+    const sent = toSend({ ...emptyDraft('influxdb'), settings: { version: 'Flux', token: 't', password: 'p' } }, undefined)
+    expect([sent.jsonData, sent.secureJsonData]).toEqual([{ version: 'Flux' }, { token: 't' }])
   })
 
   it('asks a database by host and user, and lets it be written only on demand', () => {

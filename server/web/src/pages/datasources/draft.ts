@@ -1,7 +1,8 @@
 // The form of a data source as one value: from what is stored, to what is sent.
 import type { DataSource, SourceDraft } from '../../api/datasources'
+import type { Setting } from '../../api/sourcedescriptors'
 import { accessOf, accessSecrets, HEADER_NAME, isHeaderName, type Access } from './access'
-import { kindOf, settingsOf, type Setting } from './kinds'
+import { canBeDefault, hasSetting, isDatabaseKind, isSecret, settingsOf, shownSettings } from './kinds'
 import { canSign, sigV4Of, sigV4Secrets, type SigV4 } from './sigv4'
 
 export type Draft = Access & SigV4 & {
@@ -19,13 +20,7 @@ export type Draft = Access & SigV4 & {
   user: string
   password: string
   tlsSkipVerify: boolean
-  /** InfluxDB: asked in Flux, else in InfluxQL */
-  flux: boolean
   database: string
-  organization: string
-  bucket: string
-  /** Empty: the stored token stays. */
-  token: string
 }
 export type DraftError = 'missing' | 'url' | 'host' | 'count' | 'interval' | 'header' | 'pem' | 'again'
 /** By field; those of headers by the names that they are stored under. */
@@ -34,7 +29,7 @@ export type DraftErrors = Partial<Record<keyof Draft, DraftError>> & Record<stri
 export const emptyDraft = (type: string): Draft => ({
   type, name: '', url: '', isDefault: false, basicAuth: false, basicAuthUser: '', basicAuthPassword: '', user: '', password: '', tlsSkipVerify: false,
   settings: Object.fromEntries(settingsOf(type).map(({ key, start }) => [key, start ?? ''])),
-  flux: false, database: '', organization: '', bucket: '', token: '', ...accessOf({}), ...sigV4Of(type),
+  database: '', ...accessOf({}), ...sigV4Of(type),
 })
 
 const text = (value: unknown, fallback = ''): string => (typeof value === 'string' ? value : fallback)
@@ -43,23 +38,26 @@ const text = (value: unknown, fallback = ''): string => (typeof value === 'strin
 const databaseOf = ({ jsonData, database }: DataSource): string => text(jsonData['dbName']) || text(jsonData['database']) || database
 
 function storedSettings(source: DataSource): Record<string, string> {
-  const fallback = ({ key, start, required }: Setting): string => (key === 'index' ? databaseOf(source) : (required && start) || '')
-  return Object.fromEntries(settingsOf(source.type).map((setting) => [setting.key, String(source.jsonData[setting.key] || fallback(setting))]))
+  const fallback = ({ isDatabase, start, required }: Setting): string => (isDatabase ? databaseOf(source) : (required && start) || '')
+  const containers: Record<string, Record<string, unknown>> = { '': source, jsonData: source.jsonData }
+  const valueOf = (setting: Setting): string => String(containers[setting.container]?.[setting.key] || fallback(setting))
+  return Object.fromEntries(settingsOf(source.type).map((setting) => [setting.key, valueOf(setting)]))
 }
 
 export const draftOf = (source: DataSource): Draft => ({
   type: source.type, name: source.name, url: source.url, isDefault: source.isDefault, basicAuth: source.basicAuth, basicAuthUser: source.basicAuthUser, basicAuthPassword: '',
   settings: storedSettings(source), user: source.user, password: '', tlsSkipVerify: source.jsonData['tlsSkipVerify'] === true,
-  flux: source.jsonData['version'] === 'Flux', database: databaseOf(source), organization: text(source.jsonData['organization']), bucket: text(source.jsonData['defaultBucket']), token: '',
+  database: databaseOf(source),
   ...accessOf(source.jsonData), ...sigV4Of(source.type, source.jsonData, source.secureJsonFields),
   // PostgreSQL has no switches for its certificates: those that are stored are used.
-  ...(kindOf(source.type)?.sql === 'postgres' ? { withCa: source.secureJsonFields['tlsCACert'] === true, withClient: source.secureJsonFields['tlsClientCert'] === true } : {}),
+  ...(hasSetting(source.type, 'sslmode') ? { withCa: source.secureJsonFields['tlsCACert'] === true, withClient: source.secureJsonFields['tlsClientCert'] === true } : {}),
 })
 
 /** By name, those that are in use; empty where nothing was typed. */
 const secretsOf = (draft: Draft): Record<string, string> =>
-  ({ ...(draft.basicAuth ? { basicAuthPassword: draft.basicAuthPassword } : {}), ...(draft.flux ? { token: draft.token } : {}),
-    ...(kindOf(draft.type)?.sql ? { password: draft.password } : {}), ...accessSecrets(draft), ...sigV4Secrets(draft) })
+  ({ ...(draft.basicAuth ? { basicAuthPassword: draft.basicAuthPassword } : {}),
+    ...Object.fromEntries(shownSettings(draft).filter(isSecret).map(({ key }) => [key, draft.settings[key] ?? ''])),
+    ...(isDatabaseKind(draft.type) ? { password: draft.password } : {}), ...accessSecrets(draft), ...sigV4Secrets(draft) })
 
 function originOf(address: string): string {
   try { return new URL(address.includes('://') ? address : `http://${address}`).origin } catch { return address }
@@ -98,11 +96,11 @@ function addressError(address: string, isDatabase: boolean): DraftError | undefi
 export function errorsOf(draft: Draft, needsUrl: boolean, stored?: DataSource): DraftErrors {
   const errors: DraftErrors = {}
   if (!draft.name.trim()) errors.name = 'missing'
-  const isDatabase = kindOf(draft.type)?.sql !== undefined
+  const isDatabase = isDatabaseKind(draft.type)
   const wrongAddress = needsUrl && addressError(draft.url.trim(), isDatabase)
   if (wrongAddress) errors.url = wrongAddress
   if (isDatabase && !draft.user.trim()) errors.user = 'missing'
-  for (const setting of settingsOf(draft.type)) {
+  for (const setting of shownSettings(draft)) {
     const error = settingError(setting, draft.settings[setting.key]?.trim() ?? '')
     if (error) errors[setting.key] = error
   }
@@ -127,16 +125,14 @@ export function toSend(draft: Draft, stored: DataSource | undefined): SourceDraf
     if (keep) jsonData[key] = value
     else delete jsonData[key]
   }
-  for (const { key, form } of settingsOf(draft.type)) {
+  const topLevel: Record<string, string> = isDatabaseKind(draft.type) ? { database: draft.database.trim() } : {}
+  for (const { key, form, container, isDatabase } of settingsOf(draft.type)) {
     const typed = draft.settings[key]?.trim() ?? ''
-    put(key, form === 'switch' ? typed === 'true' : form === 'count' ? Number(typed) : typed, typed !== '')
+    if (container === 'jsonData') put(key, form === 'switch' ? typed === 'true' : form === 'count' ? Number(typed) : typed, typed !== '')
+    if (container === '' || isDatabase) topLevel[isDatabase ? 'database' : key] = typed
   }
-  const database = (kindOf(draft.type)?.sql ? draft.database : draft.settings['index'])?.trim()
-  if (database !== undefined) put('database', database, database !== '' && draft.type !== 'elasticsearch')
-  if (draft.type === 'influxdb') {
-    put('version', draft.flux ? 'Flux' : 'InfluxQL', true)
-    for (const [key, value] of [['dbName', draft.database], ['organization', draft.organization], ['defaultBucket', draft.bucket]] as const) put(key, value.trim(), value.trim() !== '')
-  }
+  const { database } = topLevel
+  if (database !== undefined) put('database', database, database !== '' && hasSetting(draft.type, 'database'))
   if (canSign(draft.type)) {
     put('sigV4Auth', true, draft.sigV4Auth)
     for (const key of ['sigV4AuthType', 'sigV4Region', 'sigV4AssumeRoleArn'] as const)
@@ -149,8 +145,8 @@ export function toSend(draft: Draft, stored: DataSource | undefined): SourceDraf
   put('serverName', draft.serverName.trim(), draft.serverName.trim() !== '')
   for (const header of draft.headers) put(`httpHeaderName${header.slot}`, header.name.trim(), true)
   return {
-    name: draft.name.trim(), type: draft.type, access: 'proxy', url: draft.url.trim(), user: draft.user.trim(), database: database ?? stored?.database ?? '', basicAuth: draft.basicAuth,
-    basicAuthUser: draft.basicAuth ? draft.basicAuthUser.trim() : '', withCredentials: stored?.withCredentials ?? false, isDefault: draft.isDefault && draft.type !== 'alertmanager', jsonData,
+    name: draft.name.trim(), type: draft.type, access: 'proxy', url: draft.url.trim(), user: draft.user.trim(), database: stored?.database ?? '', ...topLevel, basicAuth: draft.basicAuth,
+    basicAuthUser: draft.basicAuth ? draft.basicAuthUser.trim() : '', withCredentials: stored?.withCredentials ?? false, isDefault: draft.isDefault && canBeDefault(draft.type), jsonData,
     secureJsonData: secretsToSend(draft, stored), ...(stored ? { version: stored.version } : {}),
   }
 }

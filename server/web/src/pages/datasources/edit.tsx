@@ -7,6 +7,7 @@ import { ok, type Result } from '../../api/result'
 import { Page } from '../../app/page'
 import { navigate, url, type PageProps } from '../../app/router'
 import { addedSources, loadSettings, may, mayOpen, sessionKnown, settings } from '../../app/session'
+import { can, typeName } from '../../queries/sourcetypes'
 import { announce } from '../../ui/announce'
 import { Banner } from '../../ui/banner'
 import { Button } from '../../ui/button'
@@ -19,7 +20,7 @@ import { confirmWithUsages, namedUsage } from '../admin/deletion'
 import { NotPermitted } from '../notpermitted'
 import { draftOf, emptyDraft, errorsOf, toSend, type Draft, type DraftErrors } from './draft'
 import { KindChoice, SourceForm } from './form'
-import { kindName, kindOf } from './kinds'
+import { hasUrl, kindOf, loadKinds, offeredKinds } from './kinds'
 import { NodeConnectivity } from './nodes'
 import '../../ui/records.css'
 import './datasources.css'
@@ -30,13 +31,15 @@ type Verdict = { good: boolean; sentence: string; /** Of a test, not of a save t
 export default function DataSourceEditPage({ params }: PageProps): JSX.Element {
   const uid = params['uid']
   const stored = useData(`datasource:${uid ?? ''}`, (signal) => (uid ? getSource(uid, signal) : Promise.resolve(ok(undefined))))
+  const kinds = useData('datasource-types', loadKinds)
+  const failed = stored.error ? stored : kinds
   const title = uid ? stored.value?.name ?? t('nav.datasources') : t('datasources.add')
-  const loading = !sessionKnown.value || (!uid && may('datasources:create') && !settings.value) || (stored.loading && !stored.value && uid !== undefined)
+  const loading = !sessionKnown.value || !(kinds.value || kinds.error) || (!uid && may('datasources:create') && !settings.value) || (stored.loading && !stored.value && uid !== undefined)
   return (
     <Page name="datasource" state={loading ? 'loading' : 'ready'} title={title}>
       <div class="page">
         <div class="page-head"><nav class="crumb" aria-label={t('browse.crumbs')}><a href={url('datasources')}>{t('nav.datasources')}</a> / </nav><h1 class="clip">{title}</h1></div>
-        {stored.error ? <Failed error={stored.error} acts={<Button label={t('states.retry')} onClick={stored.again} />} /> : loading ? <Loading /> : !uid && !may('datasources:create') ? <NotPermitted>{t('datasources.notPermitted')}</NotPermitted> : <Editor key={stored.value?.uid ?? ''} stored={stored.value} onSaved={stored.again} />}
+        {failed.error ? <Failed error={failed.error} acts={<Button label={t('states.retry')} onClick={failed.again} />} /> : loading ? <Loading /> : !uid && !may('datasources:create') ? <NotPermitted>{t('datasources.notPermitted')}</NotPermitted> : <Editor key={stored.value?.uid ?? ''} stored={stored.value} onSaved={stored.again} />}
       </div>
     </Page>
   )
@@ -87,7 +90,7 @@ function useActs(stored: DataSource | undefined): Acts {
 
 function NextSteps({ uid, type }: { uid: string; type: string }): JSX.Element {
   const alerts = url(`alerting/groups?alertmanager=${encodeURIComponent(uid)}`)
-  if (type === 'alertmanager') return <div class="row"><a class="btn" href={alerts}>{t('alerting.activeAlerts')}</a></div>
+  if (can(type, 'alerts')) return <div class="row"><a class="btn" href={alerts}>{t('alerting.activeAlerts')}</a></div>
   return (
     <div class="row wrap">
       {mayOpen('explore') && <a class="btn" href={url(`explore?source=${encodeURIComponent(uid)}`)}>{t('datasources.explore')}</a>}
@@ -99,14 +102,14 @@ function NextSteps({ uid, type }: { uid: string; type: string }): JSX.Element {
 const reveal = (element: HTMLElement | null): void => { element?.scrollIntoView({ block: 'center' }) }
 
 function Editor({ stored, onSaved }: { stored: DataSource | undefined; onSaved: () => void }): JSX.Element {
-  const [draft, setDraft] = useState<Draft>(() => (stored ? draftOf(stored) : { ...emptyDraft('prometheus'), isDefault: addedSources.value.length === 0 }))
+  const [draft, setDraft] = useState<Draft>(() => (stored ? draftOf(stored) : { ...emptyDraft(offeredKinds()[0]?.id ?? ''), isDefault: addedSources.value.length === 0 }))
   const [errors, setErrors] = useState<DraftErrors>({})
   const { verdict, busy, test, save, remove } = useActs(stored)
   const kind = kindOf(draft.type)
   const fixed = stored?.readOnly === true || !may('datasources:write')
   const submit = async (event: Event): Promise<void> => {
     event.preventDefault()
-    const found = errorsOf(draft, kind?.url ?? true, stored)
+    const found = errorsOf(draft, hasUrl(draft.type), stored)
     setErrors(found)
     if (Object.keys(found).length > 0) announce(t('datasources.mend'))
     else await save(draft).then(onSaved)
@@ -118,7 +121,7 @@ function Editor({ stored, onSaved }: { stored: DataSource | undefined; onSaved: 
     <form class="source-form" onSubmit={(event) => void submit(event)} noValidate>
       {stored?.readOnly && <Banner state="info" word={t('datasources.readOnlyWord')}>{t('datasources.readOnly')}</Banner>}
       {!stored && <KindChoice type={draft.type} onType={(type) => setDraft({ ...emptyDraft(type), name: draft.name, isDefault: draft.isDefault })} />}
-      {stored && !kind && <Banner state="unknown" word={kindName(draft.type)}>{t('datasources.unknownKind')}</Banner>}
+      {stored && !kind && <Banner state="unknown" word={typeName(draft.type)}>{t('datasources.unknownKind')}</Banner>}
       {stored?.warnings.map((warning) => <Banner key={warning} state="warning" word={t('datasources.warningWord')}>{warning}</Banner>)}
       <SourceForm draft={draft} errors={errors} kind={kind} stored={stored} disabled={fixed} onDraft={(change) => setDraft({ ...draft, ...change })} />
       {verdict && Object.keys(errors).length === 0 && <div ref={reveal}><Banner state={verdict.good ? 'ok' : 'down'} word={verdict.good ? t('datasources.worksWord') : t('datasources.failsWord')}>{verdict.sentence}</Banner></div>}

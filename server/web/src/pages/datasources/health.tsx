@@ -3,6 +3,7 @@ import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import { probeSource, type ListedSource } from '../../api/datasources'
 import { may, settings } from '../../app/session'
+import { typeOf } from '../../queries/sourcetypes'
 import { errorSentence } from '../../ui/errors'
 import { sinceText } from '../../ui/format'
 import { StateWord } from '../../ui/glyph'
@@ -18,8 +19,7 @@ const TICK_MS = 5000
 const MAX_CONCURRENT_TESTS = 3
 
 /** Undefined until the settings are loaded. */
-const isSupported = ({ type }: ListedSource): boolean | undefined =>
-  type === 'alertmanager' || settings.value?.dashboardCapabilities?.datasources.includes(type)
+const isSupported = ({ type }: ListedSource): boolean | undefined => settings.value && Boolean(typeOf(type)?.capabilities.length)
 const isTestable = (source: ListedSource): boolean => may('datasources:query') && isSupported(source) === true
 
 /** Tests each data source once a minute while the page is visible. */

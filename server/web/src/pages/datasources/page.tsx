@@ -3,19 +3,19 @@ import { listSources, type ListedSource } from '../../api/datasources'
 import { Page } from '../../app/page'
 import { url } from '../../app/router'
 import { may } from '../../app/session'
+import { typeName } from '../../queries/sourcetypes'
 import { t } from '../../ui/i18n'
 import { Icon } from '../../ui/icon'
 import { PagedList, usePages } from '../../ui/pagedlist'
 import type { Column } from '../../ui/table'
 import { HealthCell, useHealth, type HealthState } from './health'
-import { kindName } from './kinds'
 import plus from 'icon:plus'
 import './datasources.css'
 
 const columns = (health: Record<string, HealthState>): Column<ListedSource>[] => [
   { id: 'name', title: t('table.name'), cell: (source) => <span class="row"><a class="strong" href={url(`datasources/edit/${encodeURIComponent(source.uid)}`)}>{source.name}</a>{source.isDefault && <span class="badge">{t('datasources.default')}</span>}</span> },
   { id: 'health', title: t('source.health'), cell: (source) => <HealthCell source={source} tested={health[source.uid]} /> },
-  { id: 'kind', title: t('datasources.kind'), hide: 'phone', cell: (source) => kindName(source.type) },
+  { id: 'kind', title: t('datasources.kind'), hide: 'phone', cell: (source) => typeName(source.type) },
   { id: 'url', title: t('datasources.url'), hide: 'phone', cell: (source) => <span class="soft mono">{source.url || '–'}</span> },
   { id: 'editable', title: t('datasources.editable'), hide: 'phone', cell: (source) => <span class="soft">{source.readOnly ? t('datasources.editableInFile') : t('datasources.editableHere')}</span> },
 ]

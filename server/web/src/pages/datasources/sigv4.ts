@@ -1,4 +1,6 @@
 // AWS Signature Version 4 in the data source form. The fields have the names under which they are stored.
+import { kindOf } from './kinds'
+
 export type SigV4 = {
   sigV4Auth: boolean
   /** Only `keys` works. Another type, or a role, can come from Grafana and is shown so that the user can change it. */
@@ -11,15 +13,7 @@ export type SigV4 = {
   withSessionToken: boolean
 }
 
-export const canSign = (type: string): boolean =>
-  [
-    'prometheus',
-    'victoriametrics-metrics-datasource',
-    'alertmanager',
-    'elasticsearch',
-    'opensearch',
-    'grafana-opensearch-datasource',
-  ].includes(type)
+export const canSign = (type: string): boolean => kindOf(type)?.sigV4Service !== undefined
 
 export const sigV4Of = (type: string, jsonData: Record<string, unknown> = {}, secrets: Record<string, boolean> = {}): SigV4 => ({
   sigV4Auth: canSign(type) && String(jsonData['sigV4Auth']) === 'true',

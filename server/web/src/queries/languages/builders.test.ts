@@ -1,8 +1,12 @@
 import { describe, expect, it } from 'vitest'
+import { bundledTypes } from '../../api/bundledtypes'
+import { sourceTypes } from '../../api/sourcetypes'
 import { selectorOf } from '../labels'
 import { graphiteParts, graphiteText } from './graphite'
 import { influxText } from './influx'
 import { sqlText } from './sql'
+
+sourceTypes.value = bundledTypes()
 
 describe('the SQL builder', () => {
   it('queries a sample of a newly selected table', () => {

@@ -4,6 +4,7 @@ import { msg, type PlainId } from '../../ui/i18n'
 import { choice, code, list, numeric, text, under, verbatim, type Setting } from '../form/setting'
 import { columnOf } from '../lookup'
 import type { Source, SourceRef } from '../sources'
+import { isMysqlDialect } from '../sourcetypes'
 import { FORMATS, type QueryLanguage } from './language'
 
 export const SQL_WORDS =
@@ -11,7 +12,7 @@ export const SQL_WORDS =
   'WHEN THEN ELSE END'
 const AGGREGATES = 'AVG COUNT MAX MIN SUM'
 
-const isMysql = ({ type }: SourceRef): boolean => !type.includes('postgres')
+const isMysql = ({ type }: SourceRef): boolean => isMysqlDialect(type)
 const literal = (value: string, source: SourceRef): string => `'${value.replace(isMysql(source) ? /['\\]/g : /'/g, '$&$&')}'`
 
 function quoteIdentifier(name: string, source: SourceRef): string {

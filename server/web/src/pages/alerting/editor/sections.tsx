@@ -4,6 +4,7 @@ import { findRules, type RuleDraft, type RuleRows } from '../../../api/alertrule
 import { createFolder } from '../../../api/folders'
 import { ok } from '../../../api/result'
 import { may } from '../../../app/session'
+import { can } from '../../../queries/sourcetypes'
 import { Banner } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
 import { Check, TextField } from '../../../ui/field'
@@ -114,7 +115,7 @@ function NameFields({ rule, change, showErrors }: SectionProps): JSX.Element {
             onValue={(uid) => change({ record: { ...record, target_datasource_uid: uid || undefined } })}
             options={withEmptyOption(
               t('alerting.default'),
-              sourceChoices().filter((one) => /prometheus|victoria/.test(sourceOf(one.value).type)),
+              sourceChoices().filter((one) => can(sourceOf(one.value).type, 'remoteWrite')),
             )}
           />
         </div>

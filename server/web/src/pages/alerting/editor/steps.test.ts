@@ -1,8 +1,12 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { bundledTypes } from '../../../api/bundledtypes'
+import { sourceTypes } from '../../../api/sourcetypes'
 import { conditionsOn, fitsSimpleForm, newExpression, newQuery, newThresholdRule, withRecording, withResampledRanges } from './steps'
 import { draftOfYaml, yamlOf } from './yamlview'
+
+sourceTypes.value = bundledTypes()
 
 const rule = newThresholdRule([newQuery('A', 'prom', 'prometheus')], 5)
 const draft = { rule: { ...rule, uid: 'u', title: 'no', labels: { port: '80' }, metadata: 'kept' }, intervalSeconds: 90, version: 3 }

@@ -2,13 +2,13 @@ import type { ComponentChildren, JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { importFiles, type ImportResult, type Upload } from '../../../api/alertimport'
 import { ok, type Result } from '../../../api/result'
+import { can, languageName } from '../../../queries/sourcetypes'
 import { ask } from '../../../ui/ask'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { Field, SelectField } from '../../../ui/field'
 import { msg, t } from '../../../ui/i18n'
 import { Icon } from '../../../ui/icon'
-import { languageOf } from '../editor/steps'
 import { withEmptyOption, sourceChoices, sourceOf, useFolders } from '../forms/choices'
 import { TextAreaField, labelledChoices, type ValueProps } from '../forms/fields'
 import { FormError, validationFailure, useSending } from '../../../ui/saving'
@@ -42,7 +42,7 @@ async function readAll(chosen: File[]): Promise<Result<Files>> {
 const ruleSources = (): ReturnType<typeof withEmptyOption> =>
   withEmptyOption(
     t('alerting.default'),
-    sourceChoices().filter((one) => languageOf(sourceOf(one.value).type) === 'expr' && one.value !== 'self'),
+    sourceChoices().filter((one) => can(sourceOf(one.value).type, 'rules')),
   )
 
 const isConfirmed = async ({ routes }: Upload, submitLabel: string): Promise<boolean> =>
@@ -65,7 +65,9 @@ export function UploadForm<T>({ title, about, submitLabel, run, onDone, joinsRou
   const [files, setFiles] = useState<Files>([])
   const [pasted, setPasted] = useState('')
   const sources = ruleSources()
-  const [datasourceUid, setSource] = useState(sources.find((one) => one.value && sourceOf(one.value).type === 'prometheus')?.value ?? '')
+  const [datasourceUid, setSource] = useState(
+    sources.find((one) => one.value && languageName(sourceOf(one.value).type) === 'promql')?.value ?? '',
+  )
   const [folderUid, setFolder] = useState('')
   const [routes, setRoutes] = useState('merge')
   const [folders, { busy, error, send }] = [useFolders(), useSending()]
