@@ -98,6 +98,20 @@ private Q_SLOTS:
         QCOMPARE(body.cells[3], 9.0);
     }
 
+    void nativeHistograms_ofDifferentResolutionsShareTheCoarserBuckets()
+    {
+        Frame frame;
+        frame.meta.type = "heatmap-cells";
+        frame.fields = {field("xMax", Column::times({start, start, start, start + 1000, start + 1000})),
+                        field("yMin", numbers({-2, 0, 1, 1, 2})), field("yMax", numbers({-1, 0, 4, 2, 4})),
+                        field("count", numbers({1, 2, 3, 4, 5}))};
+        const PanelView view = PanelFixture(R"({"type":"histogram"})").view({frame});
+        const auto body = bodyOf<view::BarsBody>(view);
+        QCOMPARE(body.edges, (view::Numbers{-2, -1, 0, 0, 1, 4}));
+        QCOMPARE(body.series.at(0).values, (view::Numbers{1, 0, 2, 0, 12}));
+        QCOMPARE(view.notices.size(), std::size_t(1));
+    }
+
     void stateTimeline_mergesNumbersByTheirThresholds()
     {
         const auto body = bodyOf<view::SpansBody>(PanelFixture(R"({"type":"state-timeline"})").view({series("a", {1, 2, 90, 95})}));
