@@ -300,6 +300,20 @@ qtTrId("time.quick");
 qtTrId("time.searchQuick");
 //% "Time zone"
 qtTrId("time.zone");
+//% "Compare with"
+qtTrId("time.compare");
+//% "As saved in each panel"
+qtTrId("time.compareAsSaved");
+//% "No comparison"
+qtTrId("time.compareNone");
+//% "Day before"
+qtTrId("time.compareDay");
+//% "Week before"
+qtTrId("time.compareWeek");
+//% "Month before"
+qtTrId("time.compareMonth");
+//% "Previous period"
+qtTrId("time.comparePrevious");
 //% "Show the previous month"
 qtTrId("time.monthBefore");
 //% "Show the next month"

@@ -15,6 +15,7 @@ export type Choice = {
   /** Null: as saved in the dashboard */
   range: RangeText | null
   timezone: string | null
+  compareWith?: string | undefined
   variables: Record<string, string[]>
   sections?: Pick<ViewRequest, 'tabs' | 'reveal'>
 }
@@ -188,10 +189,10 @@ export class DashboardSession {
 
   /** What every request for this page has in common. */
   baseRequest(): ViewRequest {
-    const { range, timezone, variables, sections } = this.#choice
+    const { range, timezone, compareWith, variables, sections } = this.#choice
     return {
       from: range?.from ?? '', to: range?.to ?? '', ...(timezone ? { timezone } : {}), ...this.#around.reader(), variables, ...sections,
-      ...this.#loadedRange(), ...(this.#shown.state && { shown: this.#shown.state }),
+      ...(compareWith ? { compareWith } : {}), ...this.#loadedRange(), ...(this.#shown.state && { shown: this.#shown.state }),
       ...this.rows.value, ...(this.annotations.switches.value && { annotations: this.annotations.switches.value }),
     }
   }

@@ -5,6 +5,8 @@ export type DashboardUrl = {
   /** Absent: as saved in the dashboard */
   range: RangeText | null
   timezone: string | null
+  /** The earlier period that graphs also show. Empty or absent: as saved in each panel */
+  compareWith?: string | undefined
   refresh: string | null
   variables: Record<string, string[]>
   /** Panel shown alone: see findCell() */
@@ -30,6 +32,7 @@ export function readUrl(params: URLSearchParams): DashboardUrl {
   return {
     range: readWindow(params) ?? (from || to ? { from: from || 'now-6h', to: to || 'now' } : null),
     timezone: params.get('timezone') || params.get('tz'),
+    compareWith: params.get('compareWith') || undefined,
     refresh: params.get('refresh'),
     variables,
     viewPanel: (params.get('viewPanel') ?? params.get('panelId'))?.replace(/^panel-(?!.*\$)/, '') || null,
@@ -56,6 +59,7 @@ export function writeUrl(search: string, change: UrlChange): string {
     set(params, 'to', change.range?.to ?? null)
   }
   if (change.timezone !== undefined) set(params, 'timezone', change.timezone)
+  if (change.compareWith !== undefined) set(params, 'compareWith', change.compareWith || null)
   if (change.refresh !== undefined) set(params, 'refresh', change.refresh)
   if (change.viewPanel !== undefined) {
     set(params, 'viewPanel', change.viewPanel)

@@ -41,13 +41,14 @@ export type Preview = {
 type Run = { id: string; width: number; height: number; now?: number | undefined; staged?: string }
 
 /** The panel fields that determine its data source queries. */
-export const queryFieldsOf = ({ datasource, targets, interval, maxDataPoints, timeFrom, timeShift }: JsonObject): JsonObject => ({
+export const queryFieldsOf = ({ datasource, targets, interval, maxDataPoints, timeFrom, timeShift, timeCompare }: JsonObject): JsonObject => ({
   datasource,
   targets,
   interval,
   maxDataPoints,
   timeFrom,
   timeShift,
+  timeCompare,
 })
 
 function requestOf({ panel, dashboard, range, variables, frame }: PreviewRequest, run: Run, stages: boolean): object {

@@ -21,5 +21,5 @@ test('what was written is read back', () => {
 })
 
 test('isLabel refuses what no query takes', () => {
-  expect(['job', '_x1', '1x', 'a-b', 'a b', ''].map(isLabel)).toEqual([true, true, false, false, false, false])
+  expect(['job', 'service.name', 'a"', 'a\\', 'a,b', ''].map(isLabel)).toEqual([true, true, false, false, false, false])
 })

@@ -18,4 +18,4 @@ export function readFilter(text: string): LabelFilter | null {
 
 export const writeFilter = ({ label, operation, value }: LabelFilter): string => [label, operation, value].map((part) => part.replaceAll('|', bar)).join('|')
 
-export const isLabel = (text: string): boolean => /^[A-Za-z_]\w*$/.test(text)
+export const isLabel = (text: string): boolean => /^[^",\\]+$/.test(text)

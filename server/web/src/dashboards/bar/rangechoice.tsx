@@ -3,8 +3,9 @@ import { useMemo, useState } from 'preact/hooks'
 import { announce } from '../../ui/announce'
 import { Button } from '../../ui/button'
 import { copyText, pastedText } from '../../ui/clipboard'
-import { Field, TextField } from '../../ui/field'
+import { Field, SelectField, TextField } from '../../ui/field'
 import { t } from '../../ui/i18n'
+import { COMPARISON_PERIODS } from '../time/comparison'
 import { parseClipboard, quickRanges, rememberRange } from '../time/rangeoptions'
 import { rangeProblem, shareable, type RangeText } from '../time/range'
 import { isRelative, resolveTime } from '../time/timetext'
@@ -97,6 +98,16 @@ function Zone({ shown, chosen, onZone }: { shown: string } & NonNullable<TimeCon
   )
 }
 
+function Comparison({ chosen, onPeriod }: NonNullable<TimeControl['comparison']>): JSX.Element {
+  const options = [
+    { value: '', text: t('time.compareAsSaved') },
+    { value: '__noPeriod', text: t('time.compareNone') },
+    ...Object.entries(COMPARISON_PERIODS).map(([value, id]) => ({ value, text: t(id) })),
+  ]
+  if (!options.some(({ value }) => value === chosen)) options.push({ value: chosen, text: chosen })
+  return <SelectField label={t('time.compare')} value={chosen} onValue={onPeriod} options={options} />
+}
+
 function Quick({ control, onDone }: Props): JSX.Element {
   const [search, setSearch] = useState('')
   const now = control.range
@@ -130,13 +141,14 @@ function Recent({ control, onDone }: Props): JSX.Element | null {
 
 /** Everything to change the range by. Its code comes after the page. */
 export default function RangeChoice(props: Props): JSX.Element {
-  const { range, zone, weekStart, zoneChoice } = props.control
+  const { range, zone, weekStart, zoneChoice, comparison } = props.control
   const [typed, setTyped] = useState({ from: editable(range.from, zone), to: editable(range.to, zone) })
   return (
     <>
       <div class="time-left">
         <Typed {...props} typed={typed} onTyped={setTyped} />
         {zoneChoice ? <Zone shown={zone} {...zoneChoice} /> : <p class="help">{t('time.zone')}: {zoneWords(zone)}</p>}
+        {comparison && <Comparison {...comparison} />}
         <Recent {...props} />
       </div>
       <Calendar

@@ -12,4 +12,6 @@ export type TimeControl = {
   onRange(range: RangeText): void
   /** Present if the time zone can be changed; `chosen` is empty for the default zone */
   zoneChoice?: { chosen: string; onZone(zone: string): void }
+  /** Present if graphs can be compared with an earlier period; `chosen` is empty for the panels' own settings */
+  comparison?: { chosen: string; onPeriod(period: string): void } | undefined
 }

@@ -1,5 +1,6 @@
 import type { JSX } from 'preact'
 import { useRef, useState } from 'preact/hooks'
+import { visited } from '../../live/viewstream'
 import { Button } from '../../ui/button'
 import { t } from '../../ui/i18n'
 import { later } from '../../ui/later'
@@ -37,6 +38,7 @@ export function TimePicker({ plain = false }: { plain?: boolean }): JSX.Element 
   const control: TimeControl = {
     range: range.value, instants: instants.value, zone: zone.value, weekStart: line?.weekStart ?? 1, quickRanges: line?.quickRanges, onRange: setRange,
     zoneChoice: { chosen: url.value.timezone ?? '', onZone: (timezone) => change({ timezone: timezone || null }) },
+    comparison: visited.path ? undefined : { chosen: url.value.compareWith ?? '', onPeriod: (compareWith) => change({ compareWith }) },
   }
   // Fetched when the panels are drawn: it opens at once, also when the node has gone.
   return <RangePicker control={control} plain={plain} preload={session.ready.value} />

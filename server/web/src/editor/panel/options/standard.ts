@@ -1,4 +1,5 @@
 // Options shared by many panel types. Only options that shared/panels reads are listed; tests/web/paneloptions.test.mjs checks each one.
+import { COMPARISON_PERIODS } from '../../../dashboards/time/comparison'
 import {
   choice,
   code,
@@ -90,6 +91,7 @@ export const QUERY_OPTIONS = [
   text('interval', msg('option.minInterval'), { example: '1m' }),
   text('timeFrom', msg('option.relativeTime'), { example: '24h' }),
   text('timeShift', msg('option.timeShift'), { example: '1w' }),
+  choice('timeCompare', msg('time.compare'), { '': msg('time.compareNone'), ...COMPARISON_PERIODS }),
   flag('hideTimeOverride', msg('option.hideTimeInfo')),
 ]
 
