@@ -3,7 +3,7 @@
 # To add a part: name it in PARTS and in usage(), and write its function part_NAME.
 set -eu
 cd "$(dirname "$0")/.."
-PARTS="elasticsearch opensearch upgrade prometheus clients keycloak samba backup commits galera outage pods sockets dashboards image"
+PARTS="elasticsearch opensearch upgrade prometheus prometheus3 clients keycloak samba backup commits galera outage pods sockets dashboards image"
 export MDASH_EXTENDED="${MDASH_EXTENDED:-$PWD/build/extended}"
 
 usage() {
@@ -16,6 +16,7 @@ Runs the named parts, or all of them. Each installs what it needs; Debian packag
   opensearch      the same against OpenSearch 2.19.1, from Maven Central
   upgrade         three nodes of schema release 3 upgraded, downgraded and upgraded again while alerts fire; builds that release
   prometheus      three nodes, which are killed and frozen, must notify as Prometheus and Alertmanager do
+  prometheus3     histograms, exemplars, UTF-8 names, variables and time comparison on Prometheus 3.16; builds it, so needs Go 1.26
   backup          backs up each kind of database under load, and restores the file into each kind
   commits         a fault at each commit, on Debian's databases and on MySQL 8.4 and PostgreSQL 18; needs micromamba
   galera          nodes on three Galera servers with a single writer, which fails over
@@ -89,6 +90,19 @@ part_outage() {
 part_prometheus() {
     install_packages postgresql prometheus prometheus-alertmanager python3-pytest python3-requests python3-yaml
     /usr/bin/python3 -B -m pytest -q -rfP -p no:cacheprovider tests/http/extended/try_origin.py tests/http/extended/try_reference.py
+}
+
+build_prometheus3() (
+    module=github.com/prometheus/prometheus
+    mkdir -p "$MDASH_EXTENDED/prometheus3" && cd "$MDASH_EXTENDED/prometheus3" && { [ -f go.mod ] || go mod init prometheus3; } &&
+        go get "$module@v0.316.0" && go build -mod=mod -tags remove_all_sd -o prometheus "$module/cmd/prometheus"
+)
+
+part_prometheus3() {
+    install_packages python3-pytest python3-requests python3-yaml
+    [ -x "$MDASH_EXTENDED/prometheus3/prometheus" ] || build_prometheus3 || return 1
+    MD_TEST_PROMETHEUS=$MDASH_EXTENDED/prometheus3/prometheus /usr/bin/python3 -B -m pytest -q -rf -p no:cacheprovider \
+        tests/http/test_prometheus_panels.py tests/http/extended/try_prometheus3.py
 }
 
 part_pods() {

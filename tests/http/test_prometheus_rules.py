@@ -1,6 +1,5 @@
 """Imported Prometheus rules on a real Prometheus: the order in a group, the series that they write, and their identity."""
 import json
-import struct
 import time
 
 import pytest
@@ -8,8 +7,10 @@ import requests
 
 from alertscenario import ALERTMANAGER, PROVISIONING, AlertScenario
 from ports import wait_until
+from prometheuspanels import message
 from receiver import Receiver
 from scriptedprometheus import empty_prometheus
+from sidebyside.remotewrite import varint
 
 pytestmark = pytest.mark.only_on("sqlite")
 
@@ -31,13 +32,6 @@ GROUPS = [
 
 def write_histogram(url, name=b"latency", age=40):
     """Schema 1, with a zero bucket, a negative bucket and two spans of positive ones."""
-    def varint(value):
-        return bytes([value]) if value < 128 else bytes([value & 127 | 128]) + varint(value >> 7)
-
-    def message(*fields):
-        return b"".join(varint(tag << 3) + varint(value) if isinstance(value, int)
-                        else varint(tag << 3 | 1) + struct.pack("<d", value) if isinstance(value, float)
-                        else varint(tag << 3 | 2) + varint(len(value)) + value for tag, value in fields)
     histogram = message((1, 11), (3, 20.5), (4, 2), (5, 0.001), (6, 2), (8, message((1, 4), (2, 1))), (9, b"\2"),
                         (11, message((1, 5), (2, 2))), (11, message((1, 8), (2, 1))), (12, b"\2\10\5"), (15, int((time.time() - age) * 1000)))
     body = message((1, message((1, message((1, b"__name__"), (2, name))), (4, histogram))))

@@ -148,6 +148,11 @@ def test_any_two_special_characters_round_trip(source):
     assert columns_of(frame) == values
 
 
+def test_the_columns_of_a_variable_are_its_properties(source):
+    site = {"name": "site", "type": "query", "regex": "/(7)/", "query": "SELECT 'Shop' AS __text, 70 AS __value, 'it''s' AS Env"}
+    assert source.shown({"rawSql": "SELECT '${site.env}' AS env", "format": "table"}, site) == {"env": ["it's"]}
+
+
 def test_variables_annotations_and_rules_can_query_too(source):
     assert source.options("SELECT host FROM loads") == {"a": "a", "b": "b"}
     assert source.options({"rawSql": "SELECT 'big' AS __text, 9007199254740993 AS __value"}) == {"big": "9007199254740993"}

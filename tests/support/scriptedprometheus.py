@@ -2,6 +2,7 @@
 import contextlib
 import http.server
 import json
+import os
 import threading
 import time
 import urllib.parse
@@ -12,9 +13,10 @@ from processes import Process
 
 @contextlib.contextmanager
 def empty_prometheus(folder):
-    """Yields the URL of a real Prometheus that scrapes nothing and accepts remote writes."""
+    """Yields the URL of a real Prometheus that scrapes nothing and accepts remote writes. MD_TEST_PROMETHEUS names another program."""
     port = free_port()
-    process = Process(["prometheus", "--config.file=/dev/null", f"--storage.tsdb.path={folder}/data", "--enable-feature=native-histograms",
+    process = Process([os.environ.get("MD_TEST_PROMETHEUS", "prometheus"), "--config.file=/dev/null", f"--storage.tsdb.path={folder}/data",
+                       "--enable-feature=native-histograms,exemplar-storage",
                        f"--web.listen-address=127.0.0.1:{port}", "--web.enable-remote-write-receiver"], folder / "prometheus.log")
     process.start()
     try:
