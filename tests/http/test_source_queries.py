@@ -127,7 +127,7 @@ def test_elasticsearch_uses_no_default_for_unsupported_input(elastic, model, pat
 
 @sqlite_only
 def test_settings_without_effect_are_reported_on_save_read_and_test(node, upstream):
-    settings = {"sigV4Auth": True, "timeout": "soon", "oauthPassThru": False, "derivedFields": [{"name": "trace"}], "maxLines": "50"}
+    settings = {"sigV4Auth": True, "timeout": "soon", "oauthPassThru": False, "derivedFields": [{"name": "t", "matcherRegex": "(.)"}], "maxLines": "50"}
     body = {"uid": "warned", "name": "warned", "type": "loki", "access": "proxy", "url": upstream.url, "jsonData": settings}
     warnings = ["jsonData.sigV4Auth is not supported and has no effect", 'jsonData.timeout: expected a number, got "soon"']
     api, path = node.api(), "/api/datasources/uid/warned"

@@ -54,7 +54,7 @@ std::vector<LinkEntry> readLinkEntries(const JsonValue &jsonData, const LinkSett
 {
     constexpr std::size_t maxEntries = 100;
     const JsonValue list = jsonData[setting.list];
-    if (list.isNull())
+    if (list.isNull() || (list.isString() && list.string().empty()))
         return {};
     const QString path = u"jsonData."_s + QLatin1String(setting.list);
     if (!list.isArray() || list.size() > maxEntries) {

@@ -5,6 +5,7 @@
 #include "base/queryinterval.h"
 #include "base/utf8.h"
 #include "features/datasources/datasources/sigv4settings.h"
+#include "panels/links/sourcelinks.h"
 #include "panels/sourcetypes/sourcetype.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -74,13 +75,13 @@ UserTextList settingWarningsOf(const QString &type, std::string_view jsonData)
     if (!described.isSupported() || described.connection == SourceConnection::None || !document)
         return {};
     const std::vector<SourceSetting> settings = jsonDataSettingsOf(described);
-    UserTextList warnings;
+    UserTextList warnings = linkSettingWarnings(document->root());
     if (!sigV4ServiceOf(type.toStdString(), document->root()).empty()) {
         if (const UserText problem = sigV4ProblemOf(document->root()); !problem.isEmpty())
             warnings.append(problem);
     }
     for (const auto &[key, value] : document->root().members()) {
-        if (isSettingOff(value) || key.starts_with("httpHeaderName") || warnings.size() == maxWarnings)
+        if (isSettingOff(value) || key.starts_with("httpHeaderName") || warnings.size() >= maxWarnings)
             continue;
         const QString name = fromUtf8(key).left(maxNameLength);
         if (const auto known = std::ranges::find(settings, key, &SourceSetting::key); known == settings.end())
