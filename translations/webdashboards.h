@@ -272,6 +272,9 @@ qtTrId("table.page");
 qtTrId("table.frame");
 //% "Detail"
 qtTrId("logs.detail");
+//: %1 is a value, %2 a date and time
+//% "Exemplar %1 at %2"
+qtTrId("exemplar.name");
 //% "%n more lines"
 //~ one %n more line
 //~ other %n more lines

@@ -452,6 +452,8 @@ qtTrId("explore.view");
 qtTrId("explore.graph");
 //% "Table"
 qtTrId("explore.table");
+//% "Graph and table"
+qtTrId("explore.graphAndTable");
 //% "%n series"
 //~ one %n series
 //~ other %n series

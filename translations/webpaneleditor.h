@@ -262,6 +262,8 @@ qtTrId("option.dashed");
 qtTrId("option.dashedAndAreas");
 //% "Data links"
 qtTrId("option.dataLinks");
+//% "Type $ to insert a variable."
+qtTrId("option.variablesHelp");
 //% "Decimals"
 qtTrId("option.decimals");
 //% "Axis decimals"
@@ -1026,6 +1028,8 @@ qtTrId("query.ascending");
 qtTrId("query.beyondBuilder");
 //% "Both"
 qtTrId("query.both");
+//% "Exemplars"
+qtTrId("query.exemplars");
 //% "Builder"
 qtTrId("query.builder");
 //% "Choose a metric or a label value."

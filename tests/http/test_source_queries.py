@@ -127,9 +127,10 @@ def test_elasticsearch_uses_no_default_for_unsupported_input(elastic, model, pat
 
 @sqlite_only
 def test_settings_without_effect_are_reported_on_save_read_and_test(node, upstream):
-    settings = {"sigV4Auth": True, "timeout": "soon", "oauthPassThru": False, "derivedFields": [{"name": "t", "matcherRegex": "(.)"}], "maxLines": "50"}
+    settings = {"sigV4Auth": True, "timeout": "soon", "oauthPassThru": False, "derivedFields": [{"name": "trace"}], "maxLines": "50"}
     body = {"uid": "warned", "name": "warned", "type": "loki", "access": "proxy", "url": upstream.url, "jsonData": settings}
-    warnings = ["jsonData.sigV4Auth is not supported and has no effect", 'jsonData.timeout: expected a number, got "soon"']
+    warnings = ["jsonData.derivedFields[0]: matcherRegex: expected a string, got null",
+                "jsonData.sigV4Auth is not supported and has no effect", 'jsonData.timeout: expected a number, got "soon"']
     api, path = node.api(), "/api/datasources/uid/warned"
     for response in (api("POST", "/api/datasources", json=body), api("GET", path), api("GET", path + "/health")):
         assert response.json()["warnings"] == warnings

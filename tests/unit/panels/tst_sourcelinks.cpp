@@ -5,6 +5,7 @@
 
 #include <QTest>
 
+using namespace Qt::Literals::StringLiterals;
 using namespace mdash;
 using namespace mdash::test;
 
@@ -118,8 +119,8 @@ private Q_SLOTS:
     {
         const std::string settings =
             "{'dataLinks':[{'field':'^Li','url':'/${__value.raw}'},{'field':'Line','datasourceUid':'loki','url':'q'}]}";
-        QCOMPARE(destinationsOfLinks(linksOfLine(withLinkSettings(lokiLine("x"), settings))), "/x q");
-        QCOMPARE(destinationsOfLinks(linksOfLine(withLinkSettings(lokiLine("x"), settings, false))), "/x");
+        QCOMPARE(destinationsOfLinks(linksOfLine(withLinkSettings(lokiLine("x"), settings))), u"/x q"_s);
+        QCOMPARE(destinationsOfLinks(linksOfLine(withLinkSettings(lokiLine("x"), settings, false))), u"/x"_s);
     }
 
     void invalidSettings_areReported()
@@ -222,7 +223,7 @@ private Q_SLOTS:
         QCOMPARE(body.exemplars.size(), 1u);
         QCOMPARE(body.exemplars[0].series, (std::vector<std::string>{"b", "B"}));
         QCOMPARE(body.exemplars[0].text, "1.50 s");
-        QCOMPARE(destinationsOfLinks(body.exemplars[0].links), "abc /abc");
+        QCOMPARE(destinationsOfLinks(body.exemplars[0].links), u"abc /abc"_s);
     }
 
     void exemplars_overTheLimit_keepTheLargest()

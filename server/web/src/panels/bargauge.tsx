@@ -55,8 +55,8 @@ export function BarGaugePanel({ body }: { body: StatsBody }): JSX.Element {
   const row = size ? Math.min(body.maxBarHeight ?? 34, Math.max(body.minBarHeight ?? 14, (size.height - (body.items.length - 1) * 5) / Math.max(1, body.items.length))) : 20
   const whole = body.items.map((item) => ({ text: wholeText(item) }))
   const fontSize = upwards && size ? `${fitFigures(whole, palette, { width: size.width / whole.length - 8, height: 12 }, { least: 7, most: 12 })}px` : undefined
-  const text = (item: StatItem) => <span class="bar-value" style={{ fontSize, ...textSize(body.valueSize), color: body.colourMode === 'none' ? undefined : palette.text(item.colour) }}>{showsValue(body) && wholeText(item)}</span>
-  const name = (item: StatItem) => <span class="bar-name clip" style={textSize(body.titleSize)} title={item.name}>{body.textMode !== 'value' && <Linked links={item.links}>{item.name}</Linked>}</span>
+  const text = (item: StatItem) => <span class="bar-value" style={{ fontSize, ...textSize(body.valueSize), color: body.colourMode === 'none' ? undefined : palette.text(item.colour) }}>{showsValue(body) && <Linked links={item.links} class="stat-link">{wholeText(item)}</Linked>}</span>
+  const name = (item: StatItem) => <span class="bar-name clip" style={textSize(body.titleSize)} title={item.name}>{body.textMode !== 'value' && item.name && <Linked links={item.links}>{item.name}</Linked>}</span>
   return (
     <div class={upwards ? 'bars-up' : 'bars-across'} ref={ref} style={{ '--bar-row': `${Math.floor(row)}px` }}>
       {body.items.map((item, i) => (

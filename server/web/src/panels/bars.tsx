@@ -8,6 +8,7 @@ import { setTip, usePanels } from './environment'
 import { axisFont, textWidth } from './font'
 import { Legend, useShownSeries } from './legend'
 import type { Palette } from './palette'
+import { pinLinks } from './pinlinks'
 import { withHidden } from './seriesselection'
 import { shapeTip } from './shapetip'
 import { useSize, type Size } from './size'
@@ -56,13 +57,16 @@ function Plot({ body, size, off, title, panelKey }: PlotProps): JSX.Element {
       : []))
     setTip(environment, panelKey, shapeTip(event, { key: panelKey, title: body.categories[category] ?? '' }, bars, body.tooltip))
   }
+  const offerLinks = (event: MouseEvent, { series, category }: BarBox) =>
+    pinLinks(environment, `${body.series[series]!.name}: ${body.categories[category]}`, body.series[series]!.links?.[category], event)
   const radius = (box: BarBox) => (body.stacking === 'none' ? (body.barRadius ?? 0) * box.width * (across ? height : width) : 0)
   return (
     <svg class="bars-plot" width={size.width} height={size.height} role="img" aria-label={title} onPointerLeave={() => setTip(environment, panelKey, null)}>
       {scale.ticks.map((tick, i) => (across
         ? <g key={tick}><line class="gl" x1={left + place(tick) * width} x2={left + place(tick) * width} y1={8} y2={8 + height} /><text class="axis" x={left + place(tick) * width} y={height + 8 + line} text-anchor="middle">{texts[i]}</text></g>
         : <g key={tick}><line class="gl" x1={left} x2={left + width} y1={8 + (1 - place(tick)) * height} y2={8 + (1 - place(tick)) * height} /><text class="axis" x={left - 6} y={8 + (1 - place(tick)) * height} text-anchor="end" dominant-baseline="middle">{texts[i]}</text></g>))}
-      {boxes.map((box) => <rect key={`${box.series} ${box.category}`} {...rect(box)} rx={radius(box)} fill={palette.fill(body.series[box.series]!.colour)} onPointerMove={(event) => point(event, box)} />)}
+      {boxes.map((box) => <rect key={`${box.series} ${box.category}`} {...rect(box)} rx={radius(box)} fill={palette.fill(body.series[box.series]!.colour)} onPointerMove={(event) => point(event, box)}
+        cursor={body.series[box.series]!.links && 'pointer'} onClick={(event) => offerLinks(event, box)} />)}
       {body.showValue !== 'never' && boxes.map((box) => <BarValue key={`${box.series} ${box.category}`} body={body} box={box} place={rect(box)} right={size.width} palette={palette} />)}
       <Categories body={body} left={left} width={width} height={height} />
     </svg>

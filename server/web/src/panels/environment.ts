@@ -19,6 +19,8 @@ export type Tip = {
   x: number
   y: number
   pinned: boolean
+  /** Hides all other tips while it is shown */
+  exclusive?: boolean
   links: Link[]
   notes: string[]
   annotations?: Annotation[]

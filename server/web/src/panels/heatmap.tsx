@@ -6,6 +6,8 @@ import { t } from '../ui/i18n'
 import { absent } from './absent'
 import { drawTimeAxis, timeToX, type Area } from './canvas'
 import { usePanels } from './environment'
+import { heatmapMarks } from './exemplarmarks'
+import { Exemplars } from './exemplars'
 import { axisFont } from './font'
 import type { Palette } from './palette'
 import { shadesOf } from './shades'
@@ -77,6 +79,7 @@ export function HeatmapPanel({ body, title, panelKey }: { body: HeatmapBody; tit
   return (
     <div class="heat">
       <TimeCanvas panelKey={panelKey} title={title} range={range} draw={draw} pointed={pointed} lanes={body.y.length} step={(range.to - range.from) / Math.max(1, body.x.length)}
+        overlay={body.exemplars && ((area) => <Exemplars marks={heatmapMarks(body, range, area)} />)}
         summary={t('heatmap.summary', body.x.length, body.y.length, body.scale.minText, body.scale.maxText)} />
       {!body.hideLegend && <div class="heat-scale caption"><span>{body.scale.minText}</span><i style={{ background: bandsOf(colours) }} /><span>{body.scale.maxText}</span></div>}
     </div>

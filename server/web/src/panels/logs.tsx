@@ -4,6 +4,7 @@ import type { LogsBody } from '../api/panelview'
 import { clockText, dateText } from '../dashboards/time/zone'
 import { t } from '../ui/i18n'
 import { usePanels } from './environment'
+import { LinkedFields } from './linkedfields'
 
 const first = 300
 const levels: Record<string, string> = { critical: 'down', error: 'down', warn: 'warning', warning: 'warning', info: 'plain', debug: 'faint', trace: 'faint' }
@@ -21,10 +22,9 @@ function LogLine({ line, body, day }: { line: LogsBody['lines'][number]; body: L
         <span class="log-text">{line.text}</span>
       </button>
       {open && (
-        <dl class="log-fields">
-          {labels.map(([name, value]) => <div key={name}><dt>{name}</dt><dd>{value}</dd></div>)}
+        <LinkedFields labels={line.labels} links={line.links}>
           {line.detail && <div><dt>{t('logs.detail')}</dt><dd>{line.detail}</dd></div>}
-        </dl>
+        </LinkedFields>
       )}
     </li>
   )

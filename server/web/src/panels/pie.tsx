@@ -3,6 +3,7 @@ import { useRef } from 'preact/hooks'
 import type { SlicesBody } from '../api/panelview'
 import { setTip, usePanels } from './environment'
 import { Legend, useShownSeries } from './legend'
+import { pinLinks } from './pinlinks'
 import { withHidden } from './seriesselection'
 import { shapeTip } from './shapetip'
 import { useSize } from './size'
@@ -54,7 +55,8 @@ export function PiePanel({ body, title, panelKey }: { body: SlicesBody; title: s
     <div class={`ts${beside ? ' ts-beside' : ''}`} ref={ref}>
       <svg class="pie" viewBox="0 0 200 200" role="img" aria-label={title} onPointerLeave={() => setTip(environment, panelKey, null)}>
         {slices.map(({ item, from, to }) => (
-          <path key={item.name} d={slicePath(from, to, inner)} fill={palette.fill(item.colour)} stroke={palette.token('surface')} stroke-width="1.5" onPointerMove={(event) => point(event, item)} />
+          <path key={item.name} d={slicePath(from, to, inner)} fill={palette.fill(item.colour)} stroke={palette.token('surface')} stroke-width="1.5" onPointerMove={(event) => point(event, item)}
+            cursor={item.links && 'pointer'} onClick={(event) => pinLinks(environment, item.name, item.links, event)} />
         ))}
         {body.labels.length > 0 && slices.filter(({ from, to }) => to - from > 0.04).map(({ item, from, to }) => {
           const [x, y] = at((from + to) / 2, inner ? (outer + inner) / 2 : outer * 0.64)

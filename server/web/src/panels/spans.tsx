@@ -64,7 +64,7 @@ export function SpansPanel({ body, title, panelKey }: { body: SpansBody; title: 
     const row = body.rows[Math.min(body.rows.length - 1, Math.floor(height * body.rows.length))]
     const span = row?.spans.find((one) => at >= one.from && at < one.to)
     if (!row || !span) return null
-    return { title: `${dateTimeText(span.from, zone)} – ${dateTimeText(span.to, zone)}`, rows: [{ name: row.name, text: span.text, colour: palette.fill(span.colour), dash: null, strong: false }] }
+    return { title: `${dateTimeText(span.from, zone)} – ${dateTimeText(span.to, zone)}`, rows: [{ name: row.name, text: span.text, colour: palette.fill(span.colour), dash: null, strong: false }], links: span.links }
   }
   return (
     <div class="ts">

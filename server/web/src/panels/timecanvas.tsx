@@ -1,13 +1,15 @@
-import type { JSX } from 'preact'
-import { useEffect, useId, useLayoutEffect, useRef } from 'preact/hooks'
+import type { ComponentChildren, JSX } from 'preact'
+import { useEffect, useId, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { useSignalEffect } from '@preact/signals'
+import type { Link } from '../api/panelview'
 import { announce } from '../ui/announce'
 import { t } from '../ui/i18n'
 import { prepare, timeToX, xToTime, type Area } from './canvas'
 import { setTip, usePanels, type TipRow } from './environment'
+import { pinLinks } from './pinlinks'
 import { useSize, type Size } from './size'
 
-export type Pointed = { title: string; rows: TipRow[] }
+export type Pointed = { title: string; rows: TipRow[]; links?: Link[] | undefined }
 type Range = { from: number; to: number }
 type Props = {
   panelKey: string
@@ -21,6 +23,8 @@ type Props = {
   /** Rows that the keyboard moves through, and a step in ms */
   lanes: number
   step: number
+  /** What lies over the plot */
+  overlay?: ((area: Area) => ComponentChildren) | undefined
 }
 
 /** What the pointer and the keyboard do with a canvas over time: crosshair, tip, zoom by dragging. */
@@ -28,18 +32,22 @@ function useHands(props: Props, area: { current: Area }) {
   const environment = usePanels()
   const start = useRef<number | null>(null)
   const keyed = useRef<{ at: number; lane: number } | null>(null)
+  const offerLinks = useRef<(() => void) | null>(null)
+  const hasDragged = useRef(false)
   const show = (at: number, height: number, x: number, y: number) => {
     const found = props.pointed(at, height)
+    offerLinks.current = found && (() => pinLinks(environment, found.rows[0]?.name ?? found.title, found.links, { x, y }))
     environment.hover.value = { at, key: props.panelKey }
     setTip(environment, props.panelKey, found && { key: props.panelKey, ...found, total: 0, x, y, pinned: false, links: [], notes: [] })
     return found
   }
   const leave = () => {
+    offerLinks.current = null
     start.current = null
     if (environment.hover.peek()?.key === props.panelKey) environment.hover.value = null
     setTip(environment, props.panelKey, null)
   }
-  const onPointerMove = (event: PointerEvent) => {
+  const onPointerMove = (event: MouseEvent) => {
     const box = (event.currentTarget as HTMLElement).getBoundingClientRect()
     const { left, top, width, height } = area.current
     const [x, y] = [event.clientX - box.left, event.clientY - box.top]
@@ -49,10 +57,17 @@ function useHands(props: Props, area: { current: Area }) {
   }
   const onPointerUp = (event: PointerEvent) => {
     const box = (event.currentTarget as HTMLElement).getBoundingClientRect()
-    if (start.current !== null && Math.abs(event.clientX - start.current) > 8) environment.select(xToTime(start.current - box.left, props.range, area.current), xToTime(event.clientX - box.left, props.range, area.current))
+    hasDragged.current = Math.abs(event.clientX - (start.current ?? event.clientX)) > 8
+    if (start.current !== null && hasDragged.current) environment.select(xToTime(start.current - box.left, props.range, area.current), xToTime(event.clientX - box.left, props.range, area.current))
     start.current = null
   }
+  const onClick = (event: MouseEvent) => {
+    if (hasDragged.current || !(event.target instanceof HTMLCanvasElement)) return
+    onPointerMove(event)
+    offerLinks.current?.()
+  }
   const onKeyDown = (event: KeyboardEvent) => {
+    if (event.key === 'Enter') { event.preventDefault(); offerLinks.current?.() }
     const move = { ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], ArrowDown: [0, 1] }[event.key]
     if (event.key === 'Escape' && keyed.current) { keyed.current = null; leave(); event.stopPropagation(); return }
     if (!move || event.altKey || event.ctrlKey || event.metaKey) return
@@ -65,7 +80,7 @@ function useHands(props: Props, area: { current: Area }) {
     const found = show(next.at, height, box.left + timeToX(next.at, props.range, area.current), box.top + area.current.top + height * area.current.height)
     if (found) announce([found.title, ...found.rows.map((row) => `${row.name} ${row.text}`)].join(', '))
   }
-  return { onPointerMove, onPointerLeave: leave, onPointerDown: (event: PointerEvent) => { start.current = event.clientX }, onPointerUp, onDblClick: () => environment.zoomOut(), onKeyDown, onBlur: leave }
+  return { onClick, onPointerMove, onPointerLeave: leave, onPointerDown: (event: PointerEvent) => { start.current = event.clientX }, onPointerUp, onDblClick: () => environment.zoomOut(), onKeyDown, onBlur: leave }
 }
 
 /** A drawing over time with the crosshair that all charts share. */
@@ -76,11 +91,13 @@ export function TimeCanvas(props: Props): JSX.Element {
   const cross = useRef<HTMLDivElement>(null)
   const area = useRef<Area>({ left: 0, top: 0, width: 0, height: 0 })
   const size = useSize(outer)
+  const [drawn, setDrawn] = useState<Area>()
   const id = useId()
   const hands = useHands(props, area)
   useLayoutEffect(() => {
     const context = size && canvas.current ? prepare(canvas.current, size) : null
     if (context && size) area.current = props.draw(context, size)
+    if (context && props.overlay) setDrawn(area.current)
   }, [props.draw, size])
   useSignalEffect(() => {
     const hover = environment.hover.value
@@ -98,6 +115,7 @@ export function TimeCanvas(props: Props): JSX.Element {
     <div class="time-canvas" ref={outer} tabIndex={0} role="application" aria-roledescription={t('chart.role')} aria-label={props.title} aria-describedby={id} {...hands}>
       <canvas ref={canvas} aria-hidden="true" />
       <div class="cross" ref={cross} hidden aria-hidden="true" />
+      {drawn && props.overlay?.(drawn)}
       <p id={id} class="visually-hidden">{props.summary}</p>
     </div>
   )

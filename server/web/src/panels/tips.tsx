@@ -5,7 +5,7 @@ import { later } from '../ui/later'
 import { isPhone } from '../ui/phone'
 import { usePanels, type Tip } from './environment'
 import { Swatch } from './legend'
-import { targetOf } from './linked'
+import { LinkList } from './linked'
 
 const away = 14
 const useAnnotationTips = later(() => import('./annotationtips'))
@@ -27,6 +27,7 @@ function TipBox({ tip }: { tip: Tip }): JSX.Element {
     const { left, top } = tipPlace(tip, { width: element.offsetWidth, height: element.offsetHeight }, { width: innerWidth, height: innerHeight })
     element.style.transform = `translate(${Math.round(left)}px, ${Math.round(top)}px)`
   })
+  useLayoutEffect(() => { if (tip.exclusive) box.current?.querySelector('a')?.focus({ preventScroll: true }) }, [tip])
   return (
     <div class={`tip${tip.pinned ? ' pinned' : ''}${tip.y > innerHeight / 2 ? ' high' : ''}`} ref={box} role={tip.pinned ? 'group' : undefined} aria-label={tip.pinned ? tip.title : undefined} aria-hidden={tip.pinned ? undefined : true}>
       <header><span>{tip.title}</span>{tip.total > 0 && <span>{t('tip.count', tip.rows.length, tip.total)}</span>}</header>
@@ -38,7 +39,7 @@ function TipBox({ tip }: { tip: Tip }): JSX.Element {
         ))}
       </ul>
       {tip.total > tip.rows.length && <p class="muted">{t('tip.more', tip.total - tip.rows.length)}</p>}
-      {tip.links.map((link) => <a key={link.url} {...targetOf(link)}>{link.text}</a>)}
+      <LinkList links={tip.links} />
     </div>
   )
 }
@@ -46,5 +47,6 @@ function TipBox({ tip }: { tip: Tip }): JSX.Element {
 /** Tips of all charts, above everything else. */
 export function Tips(): JSX.Element {
   const { tips } = usePanels()
-  return <>{tips.value.map((tip) => <TipBox key={tip.key} tip={tip} />)}</>
+  const exclusive = tips.value.find((tip) => tip.exclusive)
+  return <>{(exclusive ? [exclusive] : tips.value).map((tip) => <TipBox key={tip.key} tip={tip} />)}</>
 }

@@ -20,7 +20,7 @@ import { msg, t } from '../../ui/i18n'
 import { Blank, Loading } from '../../ui/states'
 import { listAt, objectsAt, textAt, type JsonObject } from '../json'
 import { dragCanvasElement } from './canvasdrag'
-import { namesIn, suggestFromNames } from './datanames'
+import { linkVariables, namesIn, suggestFromNames } from './datanames'
 import { suggestedTypes } from './gallery/suggest'
 import { hasQueries } from './options/kinds'
 import { QUERY_OPTIONS } from './options/standard'
@@ -201,7 +201,10 @@ export function PanelEditor({
     missingSources: preview.missingSources,
   }
   const names = { variables: scope.variables.map(nameOf), elements: objectsAt(panel, 'options.root.elements').map(nameOf) }
-  const suggest = useMemo(() => suggestFromNames({ ...namesIn(preview.stages.at(-1)), ...names }), [preview.stages, JSON.stringify(names)])
+  const suggest = useMemo(() => {
+    const ofData = namesIn(preview.stages.at(-1))
+    return suggestFromNames({ ...ofData, ...names, ...linkVariables(ofData, names.variables) })
+  }, [preview.stages, JSON.stringify(names)])
   const suggested = useMemo(() => suggestedTypes(preview.stages.at(-1)), [preview.stages])
   const optionsPane = useMemo(() => <OptionsPane value={panel} onValue={onChange} suggested={suggested} />, [panel, onChange, suggested])
   return (

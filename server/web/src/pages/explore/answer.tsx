@@ -1,6 +1,5 @@
 import type { JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
-import { timeZone } from '../../app/session'
 import type { RangeText } from '../../dashboards/time/range'
 import { hasTable } from '../../panels/body'
 import { Drawing, DrawingArea } from '../../queries/drawing'
@@ -13,7 +12,7 @@ import { msg, t, type PlainId } from '../../ui/i18n'
 import { Blank, Loading } from '../../ui/states'
 import { LogLines } from './loglines'
 import { PANEL_TYPES } from './panelof'
-import type { ViewKind } from './place'
+import type { PanelKind, ViewKind } from './place'
 import downloadIcon from 'icon:download'
 import compassIcon from 'icon:compass'
 import chartIcon from 'icon:chart-line'
@@ -21,10 +20,11 @@ import chartIcon from 'icon:chart-line'
 const VIEWS: [ViewKind, PlainId][] = [
   ['graph', msg('explore.graph')],
   ['table', msg('explore.table')],
+  ['both', msg('explore.graphAndTable')],
   ['logs', msg('panelType.logs')],
 ]
 
-const LOOKS: Record<ViewKind, Setting[]> = {
+const LOOKS: Record<PanelKind, Setting[]> = {
   graph: [
     choice('style', msg('explore.style'), {
       lines: msg('query.lines'),
@@ -41,8 +41,8 @@ const LOOKS: Record<ViewKind, Setting[]> = {
   ]),
 }
 
-type BodyProps = { preview: Preview; kind: ViewKind; title: string; onRun: () => void; onRange: (range: RangeText) => void }
-type AnswerProps = BodyProps & { box: { current: HTMLDivElement | null }; look: Editing; onKind: (kind: ViewKind) => void }
+type BodyProps = { preview: Preview; kind: PanelKind; title: string; onRun: () => void; onRange: (range: RangeText) => void }
+type AnswerProps = Omit<BodyProps, 'kind'> & { kind: ViewKind; table: Preview; box: { current: HTMLDivElement | null }; look: Editing; onKind: (kind: ViewKind) => void }
 
 function Body({ preview: { view, busy, range }, kind, title, onRun, onRange }: BodyProps): JSX.Element {
   if (!view && !busy)
@@ -65,9 +65,31 @@ function Body({ preview: { view, busy, range }, kind, title, onRun, onRange }: B
   )
 }
 
+function DownloadButton({ preview: { view, download } }: { preview: Preview }): JSX.Element | null {
+  if (!view || !hasTable(view)) return null
+  return <Button kind="ghost" small icon={downloadIcon} name={t('menu.csv')} onClick={() => void download?.(t('nav.explore'))} />
+}
+
+function TableBelowGraph(body: Omit<BodyProps, 'kind'>): JSX.Element {
+  return (
+    <div class="card" role="group" aria-label={t('explore.table')} aria-busy={body.preview.busy}>
+      <div class="step-head">
+        <b class="grow">{t('explore.table')}</b>
+        <DownloadButton preview={body.preview} />
+      </div>
+      <div class="explore-body below-graph">
+        <DrawingArea preview={body.preview} onRange={body.onRange}>
+          <Body {...body} kind="table" />
+        </DrawingArea>
+      </div>
+    </div>
+  )
+}
+
 /** What came back: lines, a table, logs, nothing, or why not. */
-export function Answer({ box, look, onKind, ...body }: AnswerProps): JSX.Element {
-  const { preview, kind } = body
+export function Answer({ box, look, onKind, kind: chosen, table, ...body }: AnswerProps): JSX.Element {
+  const kind = chosen === 'both' ? 'graph' : chosen
+  const { preview } = body
   const { view } = preview
   const count = view?.timeseries && t('explore.answered', view.count ?? view.timeseries.series.length)
   const said = view && (view.error?.message ?? count ?? (view.state === 'nodata' ? t('explore.nothing') : t('explore.answer')))
@@ -75,32 +97,24 @@ export function Answer({ box, look, onKind, ...body }: AnswerProps): JSX.Element
     if (said) announce(said)
   }, [said])
   return (
-    <div class="card" role="group" aria-label={t('explore.answer')} aria-busy={preview.busy}>
+    <><div class="card" role="group" aria-label={t('explore.answer')} aria-busy={preview.busy}>
       <div class="step-head explore-looks">
         <span class="group" role="group" aria-label={t('explore.view')}>
           {VIEWS.map(([one, word]) => (
-            <Button key={one} small label={t(word)} aria-pressed={one === kind} onClick={() => onKind(one)} />
+            <Button key={one} small label={t(word)} aria-pressed={one === chosen} onClick={() => onKind(one)} />
           ))}
         </span>
         <span class="grow soft caption">{count}</span>
         <SettingFields settings={LOOKS[kind]} {...look} />
-        {view && hasTable(view) && (
-          <Button
-            kind="ghost"
-            small
-            icon={downloadIcon}
-            name={t('menu.csv')}
-            onClick={() =>
-              void import('../../dashboards/csv').then(({ downloadView }) => downloadView(view, t('nav.explore'), timeZone.value))
-            }
-          />
-        )}
+        <DownloadButton preview={preview} />
       </div>
       <div ref={box} class={`explore-body as-${kind}`}>
         <DrawingArea preview={preview} onRange={body.onRange}>
-          <Body {...body} />
+          <Body {...body} kind={kind} />
         </DrawingArea>
       </div>
     </div>
+    {table.view && <TableBelowGraph {...body} preview={table} />}
+    </>
   )
 }

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { Page } from '../../app/page'
-import { navigate, place } from '../../app/router'
+import { navigate, place, url } from '../../app/router'
 import { mayOpen, sessionKnown, settings } from '../../app/session'
 import type { RangeText } from '../../dashboards/time/range'
 import { isDeepEqual } from '../../editor/json'
@@ -36,6 +36,13 @@ export default function ExplorePage(): JSX.Element {
   )
 }
 
+/** The query that a plain click on a link in a result leads to. */
+function linkedPane({ target, ctrlKey, metaKey, shiftKey }: MouseEvent): Pane | undefined {
+  const link = (target as Element).closest('a')
+  if (!link || link.target || ctrlKey || metaKey || shiftKey || link.origin !== location.origin) return undefined
+  return link.pathname === url('explore') ? panesOf(new URLSearchParams(link.search))[0] : undefined
+}
+
 function Explorer(): JSX.Element {
   const panes = panesOf(place.value.query)
   const broken = brokenParameter(place.value.query)
@@ -43,6 +50,12 @@ function Explorer(): JSX.Element {
   const isSplit = panes.length > 1
   const isSynced = wantsSync && isDeepEqual(panes[0]?.range, panes[1]?.range)
   const go = (next: Pane[], range?: RangeText): void => navigate(addressOf(next.map((pane) => ({ ...pane, range: range ?? pane.range }))))
+  const openBeside = (event: MouseEvent, pane: Pane, at: number): void => {
+    const linked = linkedPane(event)
+    if (!linked) return
+    event.preventDefault()
+    go(at === 0 ? [pane, linked] : [linked, pane])
+  }
   const names = isSplit ? [t('explore.leftPane'), t('explore.rightPane')] : [t('explore.queries')]
   return (
     <>
@@ -78,6 +91,7 @@ function Explorer(): JSX.Element {
             key={at}
             pane={pane}
             name={names[at] ?? ''}
+            onClick={(event) => openBeside(event, pane, at)}
             onPane={(next) => go(panes.with(at, next), isSynced ? next.range : undefined)}
           >
             {isSplit && <Button kind="ghost" icon={xIcon} name={t('explore.closeThisPane')} onClick={() => go(panes.toSpliced(at, 1))} />}

@@ -8,7 +8,7 @@ import { refreshMs } from '../../dashboards/urlstate'
 import { isDeepEqual, objectsAt, textAt, type JsonObject } from '../../editor/json'
 import { reportInvalidField } from '../../queries/form/invalid'
 import { isBlank, newQuery, queryTextOf } from '../../queries/languages'
-import { usePreview, type Preview } from '../../queries/preview'
+import { usePreview, type Preview, type PreviewRequest } from '../../queries/preview'
 import { QueryList } from '../../queries/querylist'
 import { NO_SCOPE, QueryScope } from '../../queries/scope'
 import { sourceOfTarget, withTargets } from '../../queries/targets'
@@ -18,7 +18,7 @@ import { t } from '../../ui/i18n'
 import { plainChoices } from '../alerting/forms/fields'
 import { Answer } from './answer'
 import { HistoryDialog } from './history'
-import { suggestedView, panelOf, queriesOf } from './panelof'
+import { suggestedView, panelsOf, queriesOf } from './panelof'
 import type { Pane, ViewKind } from './place'
 import { presentTime, RangeFields } from './rangefields'
 import { ToDashboardDialog } from './todashboard'
@@ -41,19 +41,20 @@ function useExploreResult(
   queries: JsonObject[],
   style: JsonObject,
   box: { current: HTMLElement | null },
-): { preview: Preview; kind: ViewKind; again: () => void } {
+): { preview: Preview; table: Preview; kind: ViewKind; again: () => void } {
   const [reloadKey, setReloadKey] = useState(0)
   const [fitting, setFitting] = useState<{ to: JsonObject[]; kind: ViewKind }>()
   const kind = pane.view ?? (fitting?.to === queries ? fitting.kind : suggestedView(queries))
   const canRun = !queries.every(isBlank) && !rangeProblem(pane.range, presentTime())
-  const preview = usePreview(
-    canRun ? { panel: panelOf(queries, kind, style), dashboard: {}, range: pane.range, variables: {}, reloadKey } : undefined,
-    box,
-  )
+  const panels = panelsOf(queries, kind, style)
+  const requestFor = (panel: JsonObject | undefined): PreviewRequest | undefined =>
+    canRun && panel ? { panel, dashboard: {}, range: pane.range, variables: {}, reloadKey } : undefined
+  const preview = usePreview(requestFor(panels.main), box)
+  const table = usePreview(requestFor(panels.table), box)
   useLayoutEffect(() => {
     if (!pane.view && preview.stages[0]?.length) setFitting({ to: queries, kind: suggestedView(queries, preview.stages[0]) })
   }, [preview.stages])
-  return { preview, kind, again: () => setReloadKey((before) => before + 1) }
+  return { preview, table, kind, again: () => setReloadKey((before) => before + 1) }
 }
 
 /** The interval starts when the previous response arrives. */
@@ -73,18 +74,25 @@ function RefreshField({ isBusy, onRefresh }: { isBusy: boolean; onRefresh: () =>
   )
 }
 
-type PaneProps = { pane: Pane; name: string; onPane: (pane: Pane) => void; children: ComponentChildren }
+type PaneProps = {
+  pane: Pane
+  name: string
+  onPane: (pane: Pane) => void
+  onClick: (event: MouseEvent) => void
+  children: ComponentChildren
+}
 
 /** Queries and their results. Edits reach the URL, the query history and the data sources only when the queries are run. */
-export function ExplorePane({ pane, name, onPane, children }: PaneProps): JSX.Element {
+export function ExplorePane({ pane, name, onPane, onClick, children }: PaneProps): JSX.Element {
   const queries = useMemo(() => queriesOf(pane), [JSON.stringify([pane.datasource, pane.queries])])
   const [draft, setDraft] = useState(() => draftOf(pane))
   useLayoutEffect(() => setDraft(draftOf(pane)), [queries])
   const [style, setStyle] = useState<JsonObject>({})
   const [dialog, setDialog] = useState<'history' | 'dashboard'>()
   const box = useRef<HTMLDivElement | null>(null)
-  const { preview, kind, again } = useExploreResult(pane, queries, style, box)
+  const { preview, table, kind, again } = useExploreResult(pane, queries, style, box)
   const written = objectsAt(draft, 'targets')
+  const added = (): JsonObject => ({ ...panelsOf(written, kind, style).main, title: titleOf(written) })
   const run = (change: Partial<Pane> = {}): void => {
     if (!change.queries && reportInvalidField(box.current?.closest('section')?.querySelector('.step-list'))) return
     const [next, datasource] = [change.queries ?? written, sourceOfAll(change.queries ?? written)]
@@ -102,10 +110,10 @@ export function ExplorePane({ pane, name, onPane, children }: PaneProps): JSX.El
     run()
   }
   return (
-    <section class="step-list" aria-label={name} onKeyDown={onKeyDown}>
+    <section class="step-list" aria-label={name} onKeyDown={onKeyDown} onClick={onClick}>
       <div class="explore-row">
         <RangeFields range={pane.range} onRange={(range) => run({ range })} />
-        <RefreshField isBusy={preview.busy} onRefresh={again} />
+        <RefreshField isBusy={preview.busy || table.busy} onRefresh={again} />
         <Button kind="primary" icon={playIcon} label={t('explore.run')} keys="Ctrl Enter" onClick={() => run()} />
         <span class="grow" />
         {children}
@@ -113,7 +121,7 @@ export function ExplorePane({ pane, name, onPane, children }: PaneProps): JSX.El
       <QueryScope.Provider
         value={{ ...NO_SCOPE, missingSources: preview.missingSources, range: resolveRange(pane.range, presentTime()) ?? undefined }}
       >
-        <QueryList value={draft} onValue={(next) => setDraft(next)} facts={preview.facts} onRun={run}>
+        <QueryList value={draft} onValue={(next) => setDraft(next)} facts={[...(preview.facts ?? []), ...(table.facts ?? [])]} onRun={run}>
           {user.value && <Button icon={historyIcon} label={t('explore.history')} onClick={() => setDialog('history')} />}
           {(may('dashboards:write') || may('dashboards:create')) && (
             <Button label={t('explore.addToDashboard')} onClick={() => setDialog('dashboard')} />
@@ -123,6 +131,7 @@ export function ExplorePane({ pane, name, onPane, children }: PaneProps): JSX.El
       <Answer
         box={box}
         preview={preview}
+        table={table}
         kind={kind}
         title={titleOf(queries)}
         look={{ value: style, onValue: (next) => setStyle(next) }}
@@ -131,9 +140,7 @@ export function ExplorePane({ pane, name, onPane, children }: PaneProps): JSX.El
         onRange={(range) => onPane({ ...pane, range })}
       />
       {dialog === 'history' && <HistoryDialog onRun={(next) => run({ queries: next })} onClose={() => setDialog(undefined)} />}
-      {dialog === 'dashboard' && (
-        <ToDashboardDialog panel={{ ...panelOf(written, kind, style), title: titleOf(written) }} onClose={() => setDialog(undefined)} />
-      )}
+      {dialog === 'dashboard' && <ToDashboardDialog panel={added()} onClose={() => setDialog(undefined)} />}
     </section>
   )
 }

@@ -6,7 +6,7 @@ import { PROMQL } from '../../queries/languages/prometheus'
 import { SQL } from '../../queries/languages/sql'
 import { sourceOfTarget, withTargets } from '../../queries/targets'
 import { nextRefId } from '../alerting/editor/steps'
-import type { Pane, ViewKind } from './place'
+import type { Pane, PanelKind, ViewKind } from './place'
 
 /** Gives each query a refId and a data source. Links may pass the text of any language as `expr`. */
 export function queriesOf({ datasource, queries }: Pick<Pane, 'datasource' | 'queries'>): JsonObject[] {
@@ -27,10 +27,13 @@ const isSeries = ({ schema: { fields, meta } }: Frame): boolean =>
   meta?.preferredVisualisationType !== 'table' && ['time', 'number'].every((type) => fields.some((field) => field.type === type))
 const isInstant = (query: JsonObject): boolean =>
   (query['instant'] === true && !query['range']) || query['queryType'] === 'instant' || query['format'] === 'table'
+const isBoth = (query: JsonObject): boolean => query['instant'] === true && query['range'] === true && languageOfQuery(query) === PROMQL
+const asksForTable = (query: JsonObject): boolean => !query['hide'] && (isInstant(query) || isBoth(query))
 
 export function suggestedView(queries: JsonObject[], frames: Frame[] = []): ViewKind {
   if (frames.some((frame) => frame.schema.meta?.preferredVisualisationType === 'logs')) return 'logs'
   if (queries.length > 0 && queries.every(isInstant)) return 'table'
+  if (queries.some(asksForTable)) return 'both'
   return frames.some(isSeries) || frames.every((frame) => !frame.data.values[0]?.length) ? 'graph' : 'table'
 }
 
@@ -53,8 +56,8 @@ function forTable(query: JsonObject): JsonObject {
 const forGraph = (query: JsonObject): JsonObject =>
   languageOfQuery(query) === PROMQL ? { ...query, instant: false, range: true, format: 'time_series' } : query
 
-export function panelOf(queries: JsonObject[], view: ViewKind, style: JsonObject): JsonObject {
-  const own: Record<ViewKind, JsonObject> = {
+export function panelOf(queries: JsonObject[], view: PanelKind, style: JsonObject): JsonObject {
+  const own: Record<PanelKind, JsonObject> = {
     graph: {
       options: { tooltip: { mode: 'multi', sort: 'desc' } },
       fieldConfig: { defaults: { unit: 'short', custom: STYLES[textAt(style, 'style')] }, overrides: [] },
@@ -70,6 +73,18 @@ export function panelOf(queries: JsonObject[], view: ViewKind, style: JsonObject
   }
   return withTargets(
     { type: PANEL_TYPES[view], ...own[view] },
-    view === 'table' ? queries.map(forTable) : queries.every(isInstant) ? queries.map(forGraph) : queries,
+    view === 'table'
+      ? queries.map(forTable)
+      : queries.map((query) => (isBoth(query) || queries.every(isInstant) ? forGraph(query) : query)),
   )
+}
+
+/** The panels of a view. With both a graph and a table, each shows the queries that ask for it, or all if none does. */
+export function panelsOf(queries: JsonObject[], view: ViewKind, style: JsonObject): { main: JsonObject; table?: JsonObject } {
+  if (view !== 'both') return { main: panelOf(queries, view, style) }
+  // The others are hidden, not removed, because an expression may need them.
+  const only = (isWanted: (query: JsonObject) => boolean): JsonObject[] =>
+    queries.map((query) => (isWanted(query) || !queries.some(isWanted) ? query : { ...query, hide: true }))
+  const forLines = only((query) => !query['hide'] && !isInstant(query))
+  return { main: panelOf(forLines, 'graph', style), table: panelOf(only(asksForTable), 'table', style) }
 }

@@ -2,8 +2,10 @@
 import type { RangeText } from '../../dashboards/time/range'
 import { objectAt, objectsAt, parseJson, textAt, valueAt, type Json, type JsonObject } from '../../editor/json'
 
-const VIEWS = ['graph', 'table', 'logs'] as const
+const VIEWS = ['graph', 'table', 'both', 'logs'] as const
 export type ViewKind = (typeof VIEWS)[number]
+/** The view `both` consists of two of these. */
+export type PanelKind = Exclude<ViewKind, 'both'>
 
 /** Without a view, the data decides. */
 export type Pane = { datasource?: Json | undefined; queries: JsonObject[]; range: RangeText; view?: ViewKind | undefined }

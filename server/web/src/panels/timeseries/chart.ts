@@ -9,7 +9,7 @@ import { linksAt, nearestIndex, tooltipRows } from './nearest'
 import { listenToTouch } from './touch'
 import { chartOptions, dataOf, isShown, lineWidth, signature, type ChartState } from './options'
 
-export type ChartHost = { element: HTMLElement; key: string; environment: PanelEnvironment }
+export type ChartHost = { element: HTMLElement; key: string; environment: PanelEnvironment; onDraw: (plot: uPlot, body: ChartState['body']) => void }
 
 const annotationReachPx = 6
 
@@ -62,6 +62,7 @@ export class TimeSeriesChart {
       zoomOut: () => this.#host.environment.zoomOut(),
       cursor: (u) => this.#moved(u),
     })
+    options.hooks?.draw?.push((u) => this.#host.onDraw(u, state.body))
     state.variant?.adapt(options, state)
     this.#plot = new uPlot(options, this.#data, this.#host.element)
     listenToTouch(this.#plot, (from, to) => this.#select(from, to))

@@ -1,20 +1,24 @@
 import type { JSX } from 'preact'
 import { useEffect, useId, useLayoutEffect, useMemo, useRef } from 'preact/hooks'
-import { useSignalEffect } from '@preact/signals'
+import { useSignal, useSignalEffect } from '@preact/signals'
 import type { TimeSeriesBody } from '../../api/panelview'
 import { dateTimeText } from '../../dashboards/time/zone'
 import { announce } from '../../ui/announce'
 import { t } from '../../ui/i18n'
+import { later } from '../../ui/later'
 import { setTip, usePanels, type PanelEnvironment } from '../environment'
 import { Legend, useShownSeries, type LegendItem } from '../legend'
 import { revealed } from '../seriesselection'
 import { useSize } from '../size'
 import { TimeSeriesChart } from './chart'
+import type { DrawnChart } from './graphexemplars'
 import { chartKey, type Place } from './keys'
 import type { Variant } from './options'
 import { chartSummary } from './summary'
 
 type Props = { body: TimeSeriesBody; title: string; panelKey: string; variant?: Variant }
+
+const useExemplars = later(() => import('./graphexemplars'))
 
 const besideFrom = 560
 const legendFrom = 100
@@ -38,11 +42,12 @@ function useChart(body: TimeSeriesBody, panelKey: string, off: ReadonlySet<strin
   const chart = useRef<TimeSeriesChart | null>(null)
   const key = useRef(panelKey) // changes when a clone moves
   key.current = panelKey
+  const drawn = useSignal<DrawnChart>(null)
   const size = useSize(host)
   const [palette, dashes, zone, annotations] = [environment.palette.value, environment.dashes.value, environment.zone.value, environment.annotations.value]
   useLayoutEffect(() => {
     if (!host.current || !size || size.width < 40 || size.height < 30) return
-    chart.current ??= new TimeSeriesChart({ element: host.current, get key() { return key.current }, environment })
+    chart.current ??= new TimeSeriesChart({ element: host.current, get key() { return key.current }, environment, onDraw: (plot, shown) => { drawn.value = { plot, body: shown } } })
     const id = Number(panelKey.split('-')[0])
     chart.current.update({ body, annotations: annotations.filter((one) => !one.panels || one.panels.includes(id)), palette, dashes, zone, off, variant, fontSize: fontSize() }, size)
   }, [body, size, palette, dashes, zone, annotations, off])
@@ -53,7 +58,7 @@ function useChart(body: TimeSeriesBody, panelKey: string, off: ReadonlySet<strin
     if (hover?.key === panelKey) return
     chart.current?.follow(mode > 0 && hover ? hover.at : null, mode > 1)
   })
-  return { host, chart, size }
+  return { host, chart, drawn }
 }
 
 function useKeyboard(chart: { current: TimeSeriesChart | null }, body: TimeSeriesBody, environment: PanelEnvironment, panelKey: string, variant?: Variant) {
@@ -90,7 +95,8 @@ export function TimeSeriesPanel({ body: saved, title, panelKey, variant }: Props
   const outer = useRef<HTMLDivElement>(null)
   const space = useSize(outer)
   const summaryId = useId()
-  const { host, chart } = useChart(body, panelKey, off, variant)
+  const Exemplars = useExemplars(body.exemplars)
+  const { host, chart, drawn } = useChart(body, panelKey, off, variant)
   const onKeyDown = useKeyboard(chart, body, environment, panelKey, variant)
   const [palette, dashes, zone] = [environment.palette.value, environment.dashes.value, environment.zone.value]
   const items = useMemo(() => legendItems(body, off, environment, variant), [body, off, palette, dashes])
@@ -103,8 +109,10 @@ export function TimeSeriesPanel({ body: saved, title, panelKey, variant }: Props
     <div class={`ts${beside ? ' ts-beside' : ''}${short ? ' ts-short' : ''}`} ref={outer}>
       <div
         class="ts-plot" ref={host} tabIndex={0} role="application" aria-roledescription={t('chart.role')} aria-label={title} aria-describedby={summaryId}
-        onKeyDown={onKeyDown} onPointerDown={onPointerDown} onClick={(event) => chart.current?.click(event.clientX)} onBlur={() => { if (!chart.current?.pinned) setTip(environment, panelKey, null) }}
-      />
+        onKeyDown={onKeyDown} onPointerDown={onPointerDown} onClick={(event) => { if (!(event.target as Element).closest('.exemplars')) chart.current?.click(event.clientX) }} onBlur={() => { if (!chart.current?.pinned) setTip(environment, panelKey, null) }}
+      >
+        {body.exemplars && Exemplars && <Exemplars drawn={drawn} />}
+      </div>
       <p id={summaryId} class="visually-hidden">{summary}</p>
       {withLegend && <Legend legend={body.legend} items={items} {...choice} beside={beside} title={title} />}
     </div>

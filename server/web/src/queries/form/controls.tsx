@@ -26,7 +26,7 @@ export type ControlProps = {
 const MAX_SUGGESTED = 200
 
 /** The placeholder is labelled, so that it is not mistaken for a value. */
-function placeholderOf({ hint, example, defaultValue }: Setting): string {
+export function placeholderOf({ hint, example, defaultValue }: Setting): string {
   if (hint) return t(hint)
   if (example) return t('query.example', example)
   return textAt(defaultValue) && t('query.default', textAt(defaultValue))

@@ -8,7 +8,7 @@ import type { CodeLanguage } from '../code/codeprops'
 export type SettingOption = [value: string | number | boolean, word?: PlainId]
 
 export type Setting = {
-  kind: 'text' | 'code' | 'numeric' | 'flag' | 'choice' | 'several' | 'colour' | 'unit' | 'file' | 'list'
+  kind: 'text' | 'template' | 'code' | 'numeric' | 'flag' | 'choice' | 'several' | 'colour' | 'unit' | 'file' | 'list'
   path: string
   label: PlainId
   /** The value that applies while the field is absent. */
@@ -48,6 +48,8 @@ const ofKind =
   (path: string, label: PlainId, more: SettingOverrides = {}): Setting => ({ kind, path, label, ...always, ...more })
 
 export const text = ofKind('text')
+/** A text that can contain variables, which its topic suggests. */
+export const template = ofKind('template')
 export const code = ofKind('code', { wide: true })
 /** Code that can also be loaded from a file. */
 export const file = ofKind('file', { wide: true })

@@ -11,6 +11,7 @@ import { ChoiceControl, CodeControl, FlagControl, NumberControl, MultiSelectCont
 import { FileControl } from './filecontrol'
 import { DragHandle, MoveButtons, RemoveButton, useRows } from './rows'
 import { isChanged, isVisible, shownValue, withShown, type Setting } from './setting'
+import { TemplateControl } from './templatecontrol'
 import plusIcon from 'icon:plus'
 import resetIcon from 'icon:rotate-ccw'
 import './form.css'
@@ -72,6 +73,7 @@ function LazyUnitControl(props: ControlProps): JSX.Element {
 
 const CONTROLS: Record<Setting['kind'], ComponentType<ControlProps>> = {
   text: TextControl,
+  template: TemplateControl,
   code: CodeControl,
   numeric: NumberControl,
   flag: FlagControl,

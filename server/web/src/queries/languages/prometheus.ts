@@ -1,6 +1,6 @@
 import { objectAt, valueAt } from '../../editor/json'
 import { msg } from '../../ui/i18n'
-import { choice, code, text } from '../form/setting'
+import { choice, code, flag, text } from '../form/setting'
 import { FORMATS, type QueryLanguage } from './language'
 import { PROMQL_BUILDER, suggestForPromql } from './promql/builder'
 
@@ -24,6 +24,7 @@ export const PROMQL: QueryLanguage = {
       },
     ),
     choice('format', msg('query.format'), { ...FORMATS, heatmap: msg('panelType.heatmap') }),
+    flag('exemplar', msg('query.exemplars')),
   ],
   builder: PROMQL_BUILDER,
   suggest: suggestForPromql,

@@ -173,7 +173,7 @@ const states = (...more: Setting[]): Section[] => [
     custom(HIDDEN),
     options(flag('legend.showLegend', msg('option.showLegend'), ON)),
   ),
-  ...standard('thresholds', 'links'),
+  ...standard('thresholds'),
 ]
 
 const matchedField = (path: string, label: PlainId): Setting =>
@@ -201,7 +201,7 @@ export const CHARTS: Record<string, Section[]> = {
       custom(HIDDEN),
     ),
     LEGEND,
-    ...standard('palette-classic', 'links'),
+    ...standard('palette-classic'),
   ],
   histogram: [
     section(msg('option.buckets'), options(...HISTOGRAM)),

@@ -8,6 +8,7 @@ import {
   list,
   numeric,
   multiSelect,
+  template,
   text,
   under,
   unit,
@@ -62,13 +63,13 @@ export const CALCULATIONS = [
   ...verbatim('p50 p90 p95 p99'),
 ]
 
-const links = (label: PlainId, example: string): Setting =>
+const links = (label: PlainId, topic: string, example: string): Setting =>
   list(
     'links',
     label,
     [
-      text('title', msg('explore.title')),
-      text('url', msg('option.url'), { example, wide: true }),
+      template('title', msg('explore.title'), { topic }),
+      template('url', msg('option.url'), { topic, example, wide: true }),
       flag('targetBlank', msg('option.openInNew')),
     ],
     { add: [msg('option.addLink'), () => ({ title: '', url: '' })] },
@@ -79,7 +80,7 @@ export const PANEL = section(msg('option.panel'), [
   code('description', msg('option.description')),
   flag('transparent', msg('option.transparentBackground')),
 ])
-export const PANEL_LINKS = section(msg('option.panelLinks'), [links(msg('option.links'), '/d/hosts')])
+export const PANEL_LINKS = section(msg('option.panelLinks'), [links(msg('option.links'), 'panelLink', '/d/hosts')])
 export const REPEAT = section(msg('option.repeat'), [
   choice('repeat', msg('option.repeatByVariable'), [['', msg('query.none')]], { topic: 'variables', wide: true }),
   choice('repeatDirection', msg('option.direction'), { h: msg('option.horizontal'), v: msg('option.vertical') }),
@@ -178,7 +179,7 @@ export function standard(colourMode: 'palette-classic' | 'thresholds', without =
       ),
     ),
     part(msg('option.valueMappings'), MAPPINGS),
-    part(msg('option.dataLinks'), links(msg('option.dataLinks'), '/d/host?var-host=${__field.labels.host}')),
+    part(msg('option.dataLinks'), links(msg('option.dataLinks'), 'dataLink', '/d/host?var-host=${__field.labels.host}')),
   ]
 }
 

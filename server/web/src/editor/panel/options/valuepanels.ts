@@ -140,6 +140,6 @@ export const VALUE_PANELS: Record<string, Section[]> = {
         options: labelledOptions({ value: msg('query.value'), percent: msg('option.percentage') }),
       }),
     ),
-    ...standard('palette-classic', 'links'),
+    ...standard('palette-classic'),
   ],
 }
