@@ -87,7 +87,7 @@ function BarValue({ body, box, place, right, palette }: BarValueProps): JSX.Elem
   const [middle, centre] = [place.x + place.width / 2, place.y + place.height / 2]
   const below = (series.values[box.category] ?? 0) < 0
   const at = inside ? { x: middle, y: centre } : across ? { x: place.x + place.width + 4 + wide / 2, y: centre } : { x: middle, y: below ? place.y + place.height + 8 : Math.max(6, place.y - 7) }
-  return <text class="axis" {...at} style={inside ? { fill: palette.on(series.colour) } : {}} text-anchor="middle" dominant-baseline="middle">{text}</text>
+  return <text class="axis" pointer-events="none" {...at} style={inside ? { fill: palette.on(series.colour) } : {}} text-anchor="middle" dominant-baseline="middle">{text}</text>
 }
 
 function Categories({ body, left, width, height }: { body: BarsBody; left: number; width: number; height: number }): JSX.Element {
