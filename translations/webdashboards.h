@@ -501,6 +501,66 @@ qtTrId("inspect.queries");
 //: %1: data source, %2: milliseconds, %3: count of points
 //% "%1, %2 ms, %3 points"
 qtTrId("inspect.facts");
+//: %1 is a column name
+//% "Values of %1"
+qtTrId("table.values");
+//% "Search values"
+qtTrId("table.searchValues");
+//% "(empty)"
+qtTrId("table.emptyValue");
+//% "Clear filter"
+qtTrId("table.clearFilter");
+//: %1 and %2 are numbers
+//% "%1 of %2 values"
+qtTrId("table.valuesListed");
+//: %1 is a number
+//% "Preparing %1 rows…"
+qtTrId("table.preparing");
+//: %1 is a number
+//% "All %1 rows load when you scroll, sort or filter."
+qtTrId("table.loadsMore");
+//: %1 and %2 are numbers
+//% "Only the first %1 of %2 rows are shown, sorted and filtered."
+qtTrId("table.partial");
+//: %1 and %2 are numbers
+//% "%1 of %2 rows. The footer covers all rows."
+qtTrId("table.filteredTotals");
+//% "Frames"
+qtTrId("table.frames");
+//% "All in one table"
+qtTrId("table.allFrames");
+//% "Wrap text"
+qtTrId("table.wrapText");
+//% "Data"
+qtTrId("inspect.data");
+//% "Query and response"
+qtTrId("inspect.query");
+//% "Panel JSON"
+qtTrId("inspect.json");
+//% "Response"
+qtTrId("inspect.response");
+//% "Apply transformations"
+qtTrId("inspect.transformed");
+//% "Formatted values"
+qtTrId("inspect.formatted");
+//% "The data could not be loaded. Try again."
+qtTrId("inspect.failed");
+//% "The data may be incomplete."
+qtTrId("inspect.incomplete");
+//% "Download anyway"
+qtTrId("inspect.downloadAnyway");
+//% "Download JSON"
+qtTrId("inspect.downloadJson");
+//% "Only the values that the panel shows are available to you, not the rows behind them."
+qtTrId("inspect.onlyDrawn");
+//% "Only the columns that the panel shows are available to you."
+qtTrId("inspect.onlyVisible");
+//% "Only editors and admins can see queries and responses."
+qtTrId("inspect.forEditors");
+//% "Only the beginning is shown. The download is complete."
+qtTrId("inspect.longJson");
+//% "The saved dashboard has no panel with this id."
+qtTrId("inspect.notStored");
 
 // keys
 //% "Time range"

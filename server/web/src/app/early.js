@@ -10,7 +10,7 @@
     const [from, to, zone] = [query.get('from'), query.get('to'), query.get('timezone') || query.get('tz')]
     const range = from || to ? { from: from || 'now-6h', to: to || 'now' } : { from: '', to: '' }
     const tabs = Object.fromEntries([...query].filter(([key]) => key.endsWith('dtab')))
-    const body = { ...range, tabs, reveal: query.get('viewPanel') ?? query.get('panelId') ?? '', ...(zone ? { timezone: zone } : {}), browserZone: Intl.DateTimeFormat().resolvedOptions().timeZone, ...JSON.parse(stored('mdash.calendar') || '{}'), variables, window: { width: innerWidth, height: innerHeight } }
+    const body = { ...range, tabs, reveal: query.get('viewPanel') ?? query.get('panelId') ?? query.get('inspect') ?? '', ...(zone ? { timezone: zone } : {}), browserZone: Intl.DateTimeFormat().resolvedOptions().timeZone, ...JSON.parse(stored('mdash.calendar') || '{}'), variables, window: { width: innerWidth, height: innerHeight } }
     if (query.get('compareWith')) body.compareWith = query.get('compareWith')
     const orgId = Number(/[?&]orgId=(\d+)(&|$)/.exec(location.search)?.[1]) || history.state?.orgId
     const answer = fetch(`${base}api/dashboards/uid/${encodeURIComponent(uid)}/view`, {

@@ -36,6 +36,10 @@ export type PanelCell = {
   selection: Signal<SeriesSelection | null>
   /** The viewer has shown or hidden the legend, against what is saved */
   isLegendToggled: Signal<boolean>
+  /** The viewer needs more than the first rows of its table */
+  allRows?: true
+  /** In its last request, unless the server chose it */
+  size?: { width: number; height: number }
   etag: string | undefined
   /** The round of questions that the answer belongs to; lower than the session's: to be asked when it comes near */
   round: number

@@ -8,7 +8,7 @@ import { reader, timeZone } from '../app/session'
 import { createAsk, takeEarlyView, type Ask } from '../live/viewstream'
 import { missingCode } from '../panels/body'
 import { isPhone } from '../ui/phone'
-import type { PanelCell } from './cell'
+import { keyOf, type PanelCell } from './cell'
 import { openDialog } from './dialogs'
 import { createDrawQueue } from './drawqueue'
 import { createEnvironment } from './environment'
@@ -36,9 +36,11 @@ export function panelSize(placed: Pick<Placed, 'w' | 'h'>): { width: number; hei
   return { width: Math.max(40, Math.round((innerWidth - 16) * columns / 24 - sidePx)), height: Math.max(20, placed.h * 38 - 8 - headPx) }
 }
 
+const aloneSize = () => panelSize({ w: 24, h: Math.floor(innerHeight / 38) })
+
 const fallback: RangeText = { from: 'now-6h', to: 'now' }
 
-function createSession(uid: string, ask: Ask | undefined, reset: NonNullable<Surroundings['reset']>): DashboardSession {
+function createSession(uid: string, ask: Ask | undefined, viewedKey: () => string | null, reset: NonNullable<Surroundings['reset']>): DashboardSession {
   const early = takeEarlyView(uid, location.search)
   return new DashboardSession({
     ask: ask ?? createAsk(uid, (path, options) => send(path, { ...options, patient: false, headers: { Accept: 'application/x-ndjson' } }), early, (response) => noteAnswer(response, performance.now() - (early?.began ?? 0), Date.now())),
@@ -47,7 +49,7 @@ function createSession(uid: string, ask: Ask | undefined, reset: NonNullable<Sur
     window: () => ({ width: innerWidth, height: innerHeight }),
     reader: () => reader.peek(),
     reset,
-    sizeOf: panelSize,
+    sizeOf: (placed) => (keyOf(placed.id, placed.repeatIndex) === viewedKey() ? aloneSize() : panelSize(placed)),
     drawable: missingCode,
     drawn: (cell: PanelCell) => { if (cell.view.peek()?.state === 'done') markFirstPanel() },
   })
@@ -67,7 +69,7 @@ function followInstants(session: DashboardSession, range: ReadonlySignal<RangeTe
 
 /** `ask` stands in for the view of the stored dashboard. */
 export function openDashboard(uid: string, ask?: Ask): DashboardModel {
-  const session = createSession(uid, ask, (values, followsSelection) => {
+  const session: DashboardSession = createSession(uid, ask, () => viewedKey.peek(), (values, followsSelection) => {
     // A playlist pauses when its address changes, which a host that goes away must not cause.
     if (followsSelection || !place.peek().path.startsWith('playlists/')) following.write(values)
   })
@@ -88,7 +90,8 @@ export function openDashboard(uid: string, ask?: Ask): DashboardModel {
     select: (from, to) => setInstants(between(from, to)),
     zoomOut: () => setInstants(zoomOut(instants.peek(), 2, Date.now())),
     zoomIn: (at) => { const { from, to } = instants.peek(); const quarter = (to - from) / 4; setInstants({ from: at - quarter, to: at + quarter }) },
-    chooseFrame: (key, frame) => session.chooseFrame(key, frame),
+    chooseFrame: (key, frame) => session.changeTable(key, { frame }),
+    loadAllRows: (key) => session.changeTable(key, { allRows: true }),
     annotate: (key, from, to) => { if (isAnnotatable(model)) openDialog(model, 'annotate', key, { from, to }) },
   })
   const model: DashboardModel = {
@@ -100,7 +103,7 @@ export function openDashboard(uid: string, ask?: Ask): DashboardModel {
     close: () => { for (const stop of stops) stop() },
   }
   const following = followUrl(model)
-  const stops = [following.stop, followRefresh(model), () => session.close()]
+  const stops = [following.stop, followRefresh(model), followViewedPanel(model), () => session.close()]
   return model
 }
 
@@ -119,7 +122,7 @@ function followUrl({ session, url, change }: DashboardModel): { write(variables:
   })
   const stop = effect(() => {
     const { range, timezone, compareWith, variables, viewPanel } = url.value
-    const [tabs, reveal] = [readTabs(place.value.query), viewPanel ?? '']
+    const [tabs, reveal] = [readTabs(place.value.query), viewPanel ?? place.value.query.get('inspect') ?? '']
     const wanted = choiceText()
     const mayOpenSection = reveal !== revealed && untracked(() => session.dashboard.value?.sections || revealed || !findCell(session.cells.value, reveal))
     if ((wanted === before && !mayOpenSection) || ours() !== uid) return
@@ -128,6 +131,16 @@ function followUrl({ session, url, change }: DashboardModel): { write(variables:
     untracked(() => session.open({ range, timezone, compareWith, variables, sections: { tabs, reveal } }))
   })
   return { write, stop }
+}
+
+/** A panel that is viewed alone is queried again at that width. */
+function followViewedPanel({ session, viewedKey }: DashboardModel): () => void {
+  return effect(() => {
+    const cell = session.cells.value.find(({ key }) => key === viewedKey.value)
+    if (!cell || !session.ready.value || session.busy.value || cell.asking.value || cell.size?.width === aloneSize().width) return
+    cell.size = aloneSize()
+    untracked(() => session.retry(cell.key))
+  })
 }
 
 /** Asks again each period while the page is seen; once more when it is seen again after a period unseen. */

@@ -6,7 +6,7 @@ import { number, object } from '../api/decode'
 import { kindOf, type ApiError } from '../api/result'
 import { kiosk } from '../app/kiosk'
 import { Page } from '../app/page'
-import { url, type PageProps } from '../app/router'
+import { place, url, type PageProps } from '../app/router'
 import { mayOpen, organisationId, settings, user } from '../app/session'
 import { statusLate, statusLeft, statusRight, statusZone } from '../app/statusline'
 import type { News } from '../live/dashboardnews'
@@ -19,7 +19,7 @@ import { TimeRail } from './bar/rail'
 import { Variables } from './bar/variables'
 import { failedSourceOf, statusOf } from './cell'
 import { DashboardContext } from './context'
-import { closeDialog, opened } from './dialogs'
+import { closeDialog, openDialog, opened } from './dialogs'
 import { Grid } from './grid'
 import { useDashboardKeys } from './keys'
 import { markReady } from './marks'
@@ -80,6 +80,11 @@ function useDialogs(model: DashboardModel): JSX.Element | null {
     void load.then((module) => setComponent(() => module.default))
   }, [wanted])
   useEffect(() => closeDialog, [])
+  const inspected = useComputed(() => model.session.ready.value && place.value.query.get('inspect')).value
+  useEffect(() => {
+    if (inspected) openDialog(model, 'inspect', inspected)
+    return inspected ? closeDialog : undefined
+  }, [inspected])
   return wanted && Component ? <Component model={model} panel={wanted.panel} onClose={closeDialog} /> : null
 }
 

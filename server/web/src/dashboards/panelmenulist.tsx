@@ -93,7 +93,7 @@ function downloadItems(model: DashboardModel, cell: PanelCell): MenuItem[] {
     ...itemIf(hasTable(view), {
       label: t('menu.csv'),
       icon: downloadIcon,
-      run: () => void import('./csv').then(({ downloadView }) => downloadView(view, name, model.zone.peek())),
+      run: () => void import('./csv').then(({ downloadPanel }) => downloadPanel(model, cell, name)),
     }),
     { label: t('menu.picture'), icon: downloadIcon, run: () => void saveImage(cell, name) },
   ]

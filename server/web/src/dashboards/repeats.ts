@@ -50,6 +50,6 @@ export function referenceOf(cell: PanelCell): string {
 
 /** Also accepts `7-2` and `7-clone-2` for the third clone, and `7` for the first. */
 export function findCell(cells: PanelCell[], reference: string): PanelCell | undefined {
-  const key = reference.replace('-clone-', '-')
+  const key = reference.replace(/^panel-/, '').replace('-clone-', '-')
   return cells.find((cell) => referenceOf(cell) === reference || cell.key === key || cell.key === `${key}-0`)
 }

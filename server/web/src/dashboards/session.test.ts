@@ -248,7 +248,7 @@ test('values that could not be refreshed keep their age, until the range or a va
 
 test('the frame that a viewer chose is requested at once and with every refresh', async () => {
   await opened([1], [1])
-  session.chooseFrame('1', 2)
+  session.changeTable('1', { frame: 2 })
   asked[1]!.send(panel(1, 'e2'))
   await asked[1]!.finish(end)
   session.refresh()

@@ -104,11 +104,11 @@ export class DashboardSession {
     else this.#askNear()
   }
 
-  chooseFrame(key: PanelKey, frame: number) {
+  changeTable(key: PanelKey, change: Pick<PanelCell, 'frame' | 'allRows'>) {
     const cell = this.cells.value.find((one) => one.key === key)
     if (!cell) return
-    cell.frame = frame
-    // An answer that is on its way has the other frame, and must not count.
+    Object.assign(cell, change, { etag: undefined })
+    // An answer that is on its way has other rows, and must not count.
     if (cell.asking.peek()) this.#whole()
     else this.retry(key)
   }
@@ -218,9 +218,10 @@ export class DashboardSession {
     return cells.map((cell) => {
       cell.asked = this.#round
       cell.askedAt = this.#around.now()
+      cell.size = this.#around.sizeOf(cell.placed.value)
       cell.asking.value = true
       const { id, repeatIndex } = cell.placed.value
-      return { id, ...(repeatIndex === undefined ? {} : { repeatIndex }), ...this.#around.sizeOf(cell.placed.value), ...(cell.etag ? { etag: cell.etag } : {}), ...(cell.frame === undefined ? {} : { frame: cell.frame }) }
+      return { id, ...(repeatIndex === undefined ? {} : { repeatIndex }), ...cell.size, ...(cell.allRows && { allRows: true }), ...(cell.etag ? { etag: cell.etag } : {}), ...(cell.frame === undefined ? {} : { frame: cell.frame }) }
     })
   }
 

@@ -2,7 +2,7 @@
 const stretch = 8
 
 /** Lets the browser answer its user. A timer would wait long in a page that is not seen. */
-function breath(): Promise<void> {
+export function breath(): Promise<void> {
   return new Promise((resolve) => {
     const { port1, port2 } = new MessageChannel()
     port1.addEventListener('message', () => { port1.close(); resolve() }, { once: true })
@@ -16,10 +16,10 @@ export async function readLines(body: ReadableStream<Uint8Array>, onLine: (line:
   const reader = body.getReader()
   const decoder = new TextDecoder()
   let rest = ''
+  let began = performance.now() // not per piece: those that have arrived are all read in one task
   try {
     for (;;) {
       const { done, value } = await reader.read()
-      let began = performance.now()
       rest += done ? decoder.decode() : decoder.decode(value, { stream: true })
       let from = 0
       for (let end = rest.indexOf('\n'); end >= 0; end = rest.indexOf('\n', from)) {

@@ -1,5 +1,5 @@
 // The stream that draws a dashboard: one request, many lines. How an answer ends is a value, never an exception.
-import type { Line, ViewRequest } from '../api/panelview'
+import type { Cell, Line, ViewRequest } from '../api/panelview'
 import type { ApiError, Result } from '../api/result'
 import { translated } from '../ui/i18n'
 import { readLines } from './ndjson'
@@ -20,6 +20,7 @@ export type Ask = (request: ViewRequest, onLine: (line: Line) => void, signal: A
 /** Reads a view's answer to its end and gives every line but the last to `onLine`. Lines that are not JSON are left out. */
 export async function readView(answer: Promise<Result<Response>>, onLine: (line: Line) => void, signal: AbortSignal): Promise<StreamEnd> {
   let end: StreamEnd = { kind: 'lost' }
+  let rows: Cell[][] = []
   try {
     const response = await answer
     if (!response.ok) return await endOf(response.error)
@@ -28,7 +29,12 @@ export async function readView(answer: Promise<Result<Response>>, onLine: (line:
       const line = parseLine(text)
       if (line) await translateLine(line)
       if (!line || signal.aborted) return
-      if (line.kind === 'end' || line.kind === 'moved') end = line
+      if (line.kind === 'panel' && rows.length) {
+        if (line.view?.table) line.view.table.rows = rows
+        rows = []
+      }
+      if (line.kind === 'rows') rows.push(...line.rows)
+      else if (line.kind === 'end' || line.kind === 'moved') end = line
       else onLine(line)
     })
   } catch {

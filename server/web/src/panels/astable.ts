@@ -52,13 +52,17 @@ const quoted = (value: string) => (/[",;\t\r\n]/.test(value) ? `"${value.replace
 /** An apostrophe wherever a spreadsheet would start a formula, as in shared/base/csvtext.cpp. */
 export const harmless = (value: string): string => (/^-\d+(?:\.\d+)?$/.test(value) ? value : value.replace(/(^|[;\t\r\n])(?='*[ "]*[=+@-])/g, "$1'"))
 
-/** RFC 4180, UTF-8: plain numbers where there are numbers, ISO times. */
-export function csvOf(table: TableBody): string {
+/** RFC 4180, UTF-8: plain numbers where there are numbers, ISO times; or the texts, if `isFormatted`. Yields some lines at a time. */
+export function* csvOf(table: TableBody, isFormatted = false): Generator<string> {
   const cell = (one: Cell | undefined, type: Column['type']): string => {
     if (!one) return ''
+    if (isFormatted) return harmless(one.t ?? '')
     if (type === 'time' && typeof one.v === 'number') return new Date(one.v).toJSON() ?? String(one.v)
     return typeof one.v === 'number' ? String(one.v) : harmless(String(one.t ?? one.v ?? ''))
   }
-  const lines = [table.columns.map((one) => quoted(harmless(one.name))), ...table.rows.map((row) => table.columns.map((one, i) => quoted(cell(row[i], one.type))))]
-  return `${lines.map((line) => line.join(',')).join('\r\n')}\r\n`
+  const line = (fields: string[]) => `${fields.map(quoted).join(',') || '""'}\r\n` // readers skip an empty line
+  yield line(table.columns.map((one) => harmless(one.name)))
+  const step = Math.ceil(10_000 / table.columns.length)
+  for (let from = 0; from < table.rows.length; from += step)
+    yield table.rows.slice(from, from + step).map((row) => line(table.columns.map((one, i) => cell(row[i], one.type)))).join('')
 }

@@ -41,6 +41,8 @@ export type PanelEnvironment = {
   zoomIn(at: number): void
   /** Shows another frame in a table */
   chooseFrame?(key: string, frame: number): void
+  /** Replaces the first rows of a table with all of them */
+  loadAllRows?(key: string): void
   /** Starts an annotation at a moment or over a region */
   annotate?(key: string, from: number, to: number): void
 }

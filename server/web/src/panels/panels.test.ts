@@ -11,7 +11,8 @@ import { isSafe, targetOf } from './linked'
 import { paletteFrom, withAlpha } from './palette'
 import { slicePath } from './pie'
 import { sparkPath } from './spark'
-import { arrangedRows, compareCells, nextSort, visibleSlice } from './tablerows'
+import { finish } from './steps'
+import { arrangeRows, compareCells, nextSort, visibleSlice } from './tablerows'
 import { textElements } from './text'
 import { tipPlace } from './tips'
 
@@ -45,14 +46,27 @@ describe('colours', () => {
 
 describe('table rows', () => {
   const body = (values: (number | string | null)[]): TableBody => ({ columns: [{ name: 'v', type: 'number', align: 'right', cell: 'auto', sortable: true, filterable: true }], rows: values.map((v) => [{ v, t: v === null ? '' : String(v) }]), total: values.length, showHeader: true })
-  const order = (values: (number | string | null)[], desc: boolean) => arrangedRows(body(values), { column: 0, desc }, {}).map((row) => row[0]!.v)
-  test('numbers by value, nothing last in either direction', () => {
-    expect(order([10, null, 9, -1], false)).toEqual([-1, 9, 10, null])
-    expect(order([10, null, 9, -1], true)).toEqual([10, 9, -1, null])
-    expect(order(['b10', 'b9', 'a'], false)).toEqual(['a', 'b9', 'b10'])
+  const order = async (values: (number | string | null)[], desc: boolean) => (await finish(arrangeRows(body(values).rows, { column: 0, desc }, []))).map((row) => row[0]!.v)
+  test('numbers by value, nothing last in either direction', async () => {
+    expect(await order([10, null, 9, -1], false)).toEqual([-1, 9, 10, null])
+    expect(await order([10, null, 9, -1], true)).toEqual([10, 9, -1, null])
+    expect(await order(['b10', 'b9', 'a'], false)).toEqual(['a', 'b9', 'b10'])
     expect(compareCells(undefined, undefined, false)).toBe(0)
   })
-  test('a filter keeps rows whose text has the words', () => expect(arrangedRows(body(['alpha', 'beta', 'ALPS']), null, { 0: ' al ' }).length).toBe(2))
+  test('a filter keeps rows whose text has the words and is a chosen value', async () => {
+    const { rows } = body(['alpha', 'beta', 'ALPS'])
+    expect(await finish(arrangeRows(rows, null, [{ text: ' al ' }]))).toEqual([rows[0], rows[2]])
+    expect(await finish(arrangeRows(rows, null, [{ text: 'al', values: new Set(['beta', 'ALPS']) }]))).toEqual([rows[2]])
+  })
+  test('a long table is sorted in steps, as a stable sort would', async () => {
+    const rows = Array.from({ length: 5003 }, (_, i) => [{ v: (i * 7919) % 100 }, { v: i }])
+    const steps = arrangeRows(rows, { column: 0, desc: true }, [])
+    expect(steps.next().done).toBe(false)
+    expect(await finish(steps)).toEqual(rows.toSorted((a, b) => b[0]!.v - a[0]!.v))
+  })
+  test('wrapped rows move those below them', () => {
+    expect(visibleSlice(1000, 20, 5000, 200, new Float32Array(1000).fill(30, 0, 100))).toEqual({ first: 88, end: 122, before: 4400, after: 17_560 })
+  })
   test('sorting goes up, down, away', () => expect([nextSort(null, 1), nextSort({ column: 1, desc: false }, 1), nextSort({ column: 1, desc: true }, 1), nextSort({ column: 0, desc: true }, 1)]).toEqual([{ column: 1, desc: false }, { column: 1, desc: true }, null, { column: 1, desc: false }]))
   test('few rows are all drawn, many only in sight', () => {
     expect(visibleSlice(200, 26, 0, 300)).toEqual({ first: 0, end: 200, before: 0, after: 0 })
@@ -60,7 +74,7 @@ describe('table rows', () => {
     expect(slice.first).toBeLessThan(1000)
     expect(slice.end).toBeGreaterThan(1010)
     expect(slice.before + (slice.end - slice.first) * 26 + slice.after).toBe(5000 * 26)
-    expect(visibleSlice(5000, 26, 9e9, 260).first).toBe(4999)
+    expect(visibleSlice(5000, 26, 9e9, 260).end).toBe(5000)
   })
 })
 
@@ -68,8 +82,9 @@ describe('CSV', () => {
   const column = (name: string, type: 'time' | 'number' | 'string') => ({ name, type, align: 'left' as const, cell: 'auto' as const, sortable: true, filterable: false })
   test('plain numbers, ISO times, quotes; formulas are told to be text', () => {
     const table: TableBody = { columns: [column('t', 'time'), column('n', 'number'), column('=x', 'string')], rows: [[{ v: 0, t: '…' }, { v: 1.5, t: '1.50 s' }, { t: 'a "b",\nc' }], [{}, { v: -2, t: '−2' }, { t: '=HYPERLINK()' }], [{}, {}, { t: '-1+cmd' }]], total: 3, showHeader: true }
-    expect(csvOf(table)).toBe(`t,n,'=x\r\n1970-01-01T00:00:00.000Z,1.5,"a ""b"",\nc"\r\n,-2,'=HYPERLINK()\r\n,,'-1+cmd\r\n`)
-    expect(csvOf({ ...table, rows: [[{ v: 1e18 }, {}, { t: 'a;=1+1' }]] })).toContain(`1000000000000000000,,"a;'=1+1"`)
+    expect([...csvOf(table, true)].join('')).toContain('…,1.50 s,')
+    expect([...csvOf(table)].join('')).toBe(`t,n,'=x\r\n1970-01-01T00:00:00.000Z,1.5,"a ""b"",\nc"\r\n,-2,'=HYPERLINK()\r\n,,'-1+cmd\r\n`)
+    expect([...csvOf({ ...table, rows: [[{ v: 1e18 }, {}, { t: 'a;=1+1' }]] })].join('')).toContain(`1000000000000000000,,"a;'=1+1"`)
   })
 })
 

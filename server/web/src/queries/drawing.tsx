@@ -44,6 +44,7 @@ export function DrawingArea({
       zoomIn: () => zoom(0.5),
       zoomOut: () => zoom(2),
       chooseFrame: (_, frame) => newest.current.preview.chooseFrame?.(frame),
+      loadAllRows: () => newest.current.preview.loadAllRows?.(),
     })
   }, [])
   return (

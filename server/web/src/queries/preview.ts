@@ -5,7 +5,7 @@ import { send } from '../api/client'
 import { array } from '../api/decode'
 import type { Line, MissingSource, PanelView, QueryInfo } from '../api/panelview'
 import { frameDecoder, type Frame } from '../api/queries'
-import { reader } from '../app/session'
+import { reader, timeZone } from '../app/session'
 import type { Instants, RangeText } from '../dashboards/time/range'
 import { objectsAt, textAt, valueAt, type JsonObject } from '../editor/json'
 import { readView, type StreamEnd } from '../live/viewstream'
@@ -23,6 +23,7 @@ export type PreviewRequest = {
   reloadKey: number
   /** The frame that the user selected below a table. */
   frame?: number | undefined
+  allRows?: boolean
 }
 
 export type Preview = {
@@ -36,6 +37,9 @@ export type Preview = {
   missingSources?: MissingSource[] | undefined
   busy: boolean
   chooseFrame?: (frame: number) => void
+  loadAllRows?: () => void
+  /** Saves the rows behind `view` as CSV. */
+  download?: (title: string) => Promise<void>
 }
 
 type Run = { id: string; width: number; height: number; now?: number | undefined; staged?: string }
@@ -51,7 +55,7 @@ export const queryFieldsOf = ({ datasource, targets, interval, maxDataPoints, ti
   timeCompare,
 })
 
-function requestOf({ panel, dashboard, range, variables, frame }: PreviewRequest, run: Run, stages: boolean): object {
+function requestOf({ panel, dashboard, range, variables, frame, allRows }: PreviewRequest, run: Run, stages: boolean): object {
   const id = Number(panel['id']) || 1
   const marked = (one: JsonObject): JsonObject => ({
     ...one,
@@ -71,7 +75,7 @@ function requestOf({ panel, dashboard, range, variables, frame }: PreviewRequest
     now: run.now,
     ...reader.peek(),
     variables,
-    panels: [{ id, width: run.width, height: run.height, frame, ...(textAt(panel, 'repeat') && { repeatIndex: 0 }) }],
+    panels: [{ id, width: run.width, height: run.height, frame, allRows, ...(textAt(panel, 'repeat') && { repeatIndex: 0 }) }],
     reuse: true,
     stages,
   }
@@ -96,7 +100,7 @@ async function fetchPreview(input: PreviewRequest, run: Run, signal: AbortSignal
   const data = JSON.stringify([input.panel['transformations'], input.panel['type'], input.panel['repeat']])
   const stages = run.staged !== data
   const values: Preview['values'] = {}
-  const response: Partial<Preview> = { values, ...(stages && { stages: [] }) }
+  const response: Partial<Preview> = { values, download: (title) => downloadPreview(input, run, title), ...(stages && { stages: [] }) }
   let message = t('panel.unanswered')
   const onLine = (line: Line | { kind: 'stages'; stages: unknown }): void => {
     if (line.kind === 'dashboard') Object.assign(response, { range: line.range, zone: line.timezone, missingSources: line.missingSources })
@@ -119,6 +123,14 @@ async function fetchPreview(input: PreviewRequest, run: Run, signal: AbortSignal
   return response
 }
 
+async function downloadPreview(input: PreviewRequest, run: Run, title: string): Promise<void> {
+  const body = { ...requestOf(input, run, false), inspect: true, data: { stage: 'transformed' } }
+  const lines: Line[] = []
+  await readPreview(body, (line) => lines.push(line), new AbortController().signal)
+  const { downloadData } = await import('../dashboards/csv')
+  await downloadData(lines.find((line) => line.kind === 'panel')?.view, title, timeZone.peek())
+}
+
 const EMPTY_PREVIEW: Preview = { stages: [], values: {}, busy: false }
 
 /** Keeps a preview of the size of `box` up to date. An option change waits for the pending response, and a new run cancels it. */
@@ -126,8 +138,9 @@ export function usePreview(input: PreviewRequest | undefined, box: { current: HT
   const [preview, setPreview] = useState(EMPTY_PREVIEW)
   const [frame, chooseFrame] = useState<number>()
   useLayoutEffect(() => chooseFrame(undefined), [input && JSON.stringify(valueAt(input.panel, 'options.frameIndex'))])
+  const [allRowsRequests, requestAllRows] = useState(0)
   const newest = useRef(input)
-  newest.current = input && { ...input, frame }
+  newest.current = input && { ...input, frame, allRows: allRowsRequests > 0 }
   const follow = useRef(() => {})
   const key = input && JSON.stringify([queryFieldsOf(input.panel), input.range, input.variables, input.reloadKey])
   useLayoutEffect(() => {
@@ -155,6 +168,6 @@ export function usePreview(input: PreviewRequest | undefined, box: { current: HT
     }
     return () => control.abort()
   }, [key])
-  useLayoutEffect(() => follow.current(), [JSON.stringify(input), frame])
-  return useMemo(() => ({ ...preview, chooseFrame }), [preview])
+  useLayoutEffect(() => follow.current(), [JSON.stringify(input), frame, allRowsRequests])
+  return useMemo(() => ({ ...preview, chooseFrame, loadAllRows: () => requestAllRows((count) => count + 1) }), [preview])
 }

@@ -83,6 +83,7 @@ const TABLE = [
       numeric('width', msg('option.columnWidth'), { bounds: [0, 5000] }),
       numeric('minWidth', msg('option.leastColumnWidth'), { bounds: [0, 5000] }),
       flag('filterable', msg('option.columnFilter')),
+      flag('wrapText', msg('table.wrapText')),
       flag('hidden', msg('option.hideInTable')),
     ),
   ),
