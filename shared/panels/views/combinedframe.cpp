@@ -102,7 +102,7 @@ std::optional<PanelFrame> combinedFrame(const PanelFrames &frames)
 {
     CombinedParts parts;
     for (const PanelFrame &frame : frames) {
-        if (frame.rows() > 0 && frame.meta.resultType != "exemplar")
+        if (frame.rows() > 0)
             parts.push_back(&frame);
     }
     return !parts.empty() && std::ranges::all_of(parts, isJoinableSeries) ? partsJoinedByTime(parts) : partsBelowEachOther(parts);

@@ -4,7 +4,7 @@
 
 namespace mdash {
 
-/// One frame with every value of @p frames, except exemplars. Time series are joined by time, and a time that a series repeats gets
+/// One frame with every value of @p frames. Time series are joined by time, and a time that a series repeats gets
 /// further rows. Other frames stand below each other and share the columns of equal name and type. Empty above 4 million cells.
 [[nodiscard]] std::optional<PanelFrame> combinedFrame(const PanelFrames &frames);
 

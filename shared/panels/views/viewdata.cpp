@@ -18,15 +18,18 @@ namespace {
 /// Leaves the time axis and the series of a time series panel.
 void keepDrawnSeries(PanelFrames &frames)
 {
-    std::erase_if(frames, [](const PanelFrame &frame) { return !frame.first(FieldType::Time) || frame.meta.resultType == "exemplar"; });
+    std::erase_if(frames, [](const PanelFrame &frame) { return !frame.first(FieldType::Time); });
     for (PanelFrame &frame : frames) {
         PanelFrame drawn;
         drawn.refId = frame.refId;
         drawn.fields.emplace_back(*frame.first(FieldType::Time)).name = "Time";
-        std::ranges::copy_if(frame.fields, std::back_inserter(drawn.fields), [](const PanelField &field) {
-            return (field.isNumber() || field.field.type() == FieldType::Boolean) &&
-                   field.options.custom["transform"].string() != "constant";
-        });
+        for (const PanelField &field : frame.fields) {
+            if (!field.isNumber() && field.field.type() != FieldType::Boolean)
+                continue;
+            drawn.fields.push_back(field);
+            if (field.options.custom["transform"].string() == "constant") // the panel shows only the first value
+                drawn.fields.back().field.values = field.field.values.selected(std::vector<std::size_t>(frame.rows(), 0));
+        }
         frame = std::move(drawn);
     }
     std::erase_if(frames, [](const PanelFrame &frame) { return frame.fields.size() == 1; });

@@ -529,7 +529,7 @@ void ViewRun::draw(std::size_t index)
     if (m_subject.request.stages && m_subject.mayQuery)
         m_stream->write(stagesLine(request, job.plan, job.answers, *job.scope, m_builtInValues, m_begun));
     PanelView view = viewOf(request, job.plan, std::move(job.answers), *job.scope, m_builtInValues, m_begun);
-    if (m_subject.stored.canEdit && !m_subject.terms.isForVisitor)
+    if (m_subject.stored.canEdit && !m_subject.terms.isForVisitor && !request.data)
         noteUnsupportedOptions(*job.instance.panel, view.notices);
     const Millis pixel = std::min<Millis>(job.plan.time.range.length() / job.wanted.width, job.plan.interval);
     const Millis resolution = m_subject.isMoving() && pixel > Millis(0) ? pixel : Millis(1);

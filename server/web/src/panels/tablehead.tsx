@@ -1,7 +1,6 @@
 import type { JSX, TargetedPointerEvent } from 'preact'
 import { useRef } from 'preact/hooks'
 import type { TableBody, TableColumn } from '../api/panelview'
-import { t } from '../ui/i18n'
 import { later } from '../ui/later'
 import type { TableState } from './tablestate'
 
@@ -10,19 +9,39 @@ const KEY_STEPS_PX: Record<string, number> = { ArrowLeft: -20, ArrowRight: 20 }
 
 const useColumnFilter = later(() => import('./tablefilter'))
 
+type Resize = (x: number) => void
 type HeadProps = { body: TableBody; state: TableState }
 
 export const columnClass = (column: TableColumn, wraps: boolean | undefined): string =>
   `${column.align === 'left' ? '' : column.align}${wraps ? ' wrapped' : ''}`
 
+function ResizeHandle({ startResize, onReset }: { startResize: (origin: number) => Resize; onReset: () => void }): JSX.Element {
+  const drag = useRef<Resize | undefined>(undefined)
+  const onPointerDown = (event: TargetedPointerEvent<HTMLElement>): void => {
+    event.preventDefault()
+    event.currentTarget.setPointerCapture(event.pointerId)
+    drag.current = startResize(event.clientX)
+  }
+  return (
+    <span
+      class="th-resize"
+      role="separator"
+      aria-orientation="vertical"
+      onPointerDown={onPointerDown}
+      onPointerMove={(event) => drag.current?.(event.clientX)}
+      onLostPointerCapture={() => (drag.current = undefined)}
+      onDblClick={onReset}
+    />
+  )
+}
+
 function HeadCell({ body, state, index }: HeadProps & { index: number }): JSX.Element {
   const column = body.columns[index]!
   const cell = useRef<HTMLTableCellElement>(null)
-  const drag = useRef<(x: number) => void>()
   const ColumnFilter = useColumnFilter(column.filterable)
   const sort = state.sort?.column === index ? state.sort : null
   /** The other columns keep their present widths. */
-  const startResize = (origin: number): ((x: number) => void) => {
+  const startResize = (origin: number): Resize => {
     const widths = [...cell.current!.parentElement!.children].map((one) => one.getBoundingClientRect().width)
     return (x) => state.setWidths(widths.with(index, Math.max(MIN_WIDTH_PX, widths[index]! + x - origin)))
   }
@@ -32,11 +51,6 @@ function HeadCell({ body, state, index }: HeadProps & { index: number }): JSX.El
     event.preventDefault()
     event.stopPropagation()
     startResize(0)(step)
-  }
-  const onPointerDown = (event: TargetedPointerEvent<HTMLElement>): void => {
-    event.preventDefault()
-    event.currentTarget.setPointerCapture(event.pointerId)
-    drag.current = startResize(event.clientX)
   }
   const name = (
     <span class="th-name clip" title={column.name}>
@@ -65,15 +79,7 @@ function HeadCell({ body, state, index }: HeadProps & { index: number }): JSX.El
         name
       )}
       {column.filterable && body.showHeader && ColumnFilter && <ColumnFilter body={body} state={state} index={index} />}
-      <span
-        class="th-resize"
-        role="separator"
-        aria-orientation="vertical"
-        onPointerDown={onPointerDown}
-        onPointerMove={(event) => drag.current?.(event.clientX)}
-        onLostPointerCapture={() => (drag.current = undefined)}
-        onDblClick={() => state.setWidths([])}
-      />
+      <ResizeHandle startResize={startResize} onReset={() => state.setWidths([])} />
     </th>
   )
 }

@@ -45,7 +45,7 @@ export type Preview = {
 type Run = { id: string; width: number; height: number; now?: number | undefined; staged?: string }
 
 /** The panel fields that determine its data source queries. */
-export const queryFieldsOf = ({ datasource, targets, interval, maxDataPoints, timeFrom, timeShift, timeCompare }: JsonObject): JsonObject => ({
+export const queryFieldsOf = ({
   datasource,
   targets,
   interval,
@@ -53,7 +53,7 @@ export const queryFieldsOf = ({ datasource, targets, interval, maxDataPoints, ti
   timeFrom,
   timeShift,
   timeCompare,
-})
+}: JsonObject): JsonObject => ({ datasource, targets, interval, maxDataPoints, timeFrom, timeShift, timeCompare })
 
 function requestOf({ panel, dashboard, range, variables, frame, allRows }: PreviewRequest, run: Run, stages: boolean): object {
   const id = Number(panel['id']) || 1
