@@ -194,6 +194,20 @@ def test_an_invalid_request_writes_nothing(org, path, options, word):
     assert response.status_code == 400 and word in response.text and org.rules() == {}
 
 
+@pytest.mark.only_on("sqlite")
+def test_rules_go_only_to_a_data_source_that_runs_them(org):
+    def send(**options):
+        return org.request("POST", "/api/alerting/import", {"files": [{"name": "rules.yml", "content": RULES}], **options})
+
+    for uid, kind in ("carbon", "graphite"), ("traces", "tempo"), ("logs", "loki"), ("vm", "victoriametrics-metrics-datasource"):
+        assert org.request("POST", "/api/datasources", {"name": uid, "uid": uid, "type": kind, "access": "proxy", "isDefault": True}).ok
+    for uid in "carbon", "traces":
+        refused = send(datasourceUid=uid)
+        assert refused.status_code == 400 and f'PromQL or LogQL, got "{uid}"' in refused.json()["message"] and org.rules() == {}
+    assert "has no stream selector" in send(datasourceUid="logs", dryRun=True).text
+    assert send().ok and org.rules()["DiskFull"]["data"][0]["datasourceUid"] == "vm"
+
+
 def test_an_export_can_be_imported(node, org):
     def exports(of):
         return {what: of.request("GET", f"{PROVISIONING}/{what}/export?decrypt=true").text.replace(f"orgId: {of.id}", "orgId: 1")

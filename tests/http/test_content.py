@@ -88,6 +88,18 @@ def test_clients_look_up_what_the_node_knows_of_panels_and_sources(node):
     assert api("GET", "/api/plugins/no-such/settings").status_code == 404
 
 
+def test_the_lists_of_data_source_types_agree(node):
+    api = node.api()
+    types = api("GET", "/api/datasource-types").json()
+    settings = api("GET", "/api/frontend/settings").json()
+    queryable = {name for each in types if "queries" in each["capabilities"] for name in (each["id"], *each.get("aliases", []))}
+    assert queryable == set(settings["dashboardCapabilities"]["datasources"])  # those that have a backend
+    assert [each["capabilities"] for each in settings["datasourceTypes"]] == [each["capabilities"] for each in types]
+    plugins = {plugin["id"] for plugin in api("GET", "/api/plugins?type=datasource").json()}
+    assert plugins - queryable == {"alertmanager"} and "victoriametrics-metrics-datasource" in plugins
+    assert api("GET", "/api/plugins/grafana-postgresql-datasource/settings").json()["name"] == "PostgreSQL"
+
+
 def test_every_avatar_is_a_picture(node):
     path = node.api()("GET", "/api/user").json()["avatarUrl"]
     picture = requests.get(node.url + path, timeout=30)
