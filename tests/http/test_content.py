@@ -93,7 +93,7 @@ def test_the_lists_of_data_source_types_agree(node):
     types = api("GET", "/api/datasource-types").json()
     settings = api("GET", "/api/frontend/settings").json()
     queryable = {name for each in types if "queries" in each["capabilities"] for name in (each["id"], *each.get("aliases", []))}
-    assert queryable == set(settings["dashboardCapabilities"]["datasources"])  # those that have a backend
+    assert queryable | {"__expr__", "dashboard", "mixed"} == set(settings["dashboardCapabilities"]["datasources"])  # the backends
     assert [each["capabilities"] for each in settings["datasourceTypes"]] == [each["capabilities"] for each in types]
     plugins = {plugin["id"] for plugin in api("GET", "/api/plugins?type=datasource").json()}
     assert plugins - queryable == {"alertmanager"} and "victoriametrics-metrics-datasource" in plugins

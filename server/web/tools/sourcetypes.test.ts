@@ -20,7 +20,7 @@ const COMMON_WORDS = ['datasource', 'grafana']
 const OTHER_MEANINGS: [meaning: string, words: string[], files: RegExp][] = [
   ["the node's database", ['postgres', 'mysql', 'mariadb'], /(clusterrows|dbmigrationrequest|nodeoptions)\.cpp/],
   ['a language or a schema', ['graphite', 'mysql'], /sourcetypereader\.cpp|queries\/(sourcetypes|languages\/sql)\.ts/],
-  ['a language', ['graphite'], /(settings\/annotations|editor\/queryfields)\.tsx/],
+  ['a language', ['graphite'], /(settings\/annotations|editor\/(queryfields|steps)|queries\/languages)\.ts/],
   ['a file or payload format', ['prometheus', 'alertmanager'], /(importfiles|hcltext|alertmanager(receivers|format|api))\.cpp/],
   ['a URL parameter', ['alertmanager'], /alerting\/(page|alertmanagers)\.tsx/],
   ['the name of a frame', ['testdata'], /randomstream\.cpp/],
@@ -42,14 +42,14 @@ it('declares each id and alias once', () => {
 
 it('keeps the names of types out of other files', { timeout: 60_000 }, () => {
   const names = [...folders.keys()].filter((name) => !COMMON_WORDS.includes(name)).join('|')
-  const asStringOrPattern = new RegExp(`(?<=["'\`|^]|[ (]/)(${names})(?=["'\`|$]|/[.,)\\]])`, 'g')
+  const asStringPatternOrKey = new RegExp(`(?<=["'\`|^]|[ (]/)(${names})(?=["'\`|$]|/[.,)\\]])|(?<=^ +)(${names})(?=: (?!string))`, 'gm')
   const isAllowed = (path: string, name: string): boolean =>
     path.startsWith(String(folders.get(name))) || OTHER_MEANINGS.some(([, words, files]) => words.includes(name) && files.test(path))
   const found = FILES.filter((path) => /(?<!\.test)\.(cpp|h|tsx?)$/.test(path) && path !== BACKEND_TABLE).flatMap((path) =>
     (
       read(path)
         .replaceAll(/(^|\s)(\/\/|\/\*\*).*/g, '')
-        .match(asStringOrPattern) ?? []
+        .match(asStringPatternOrKey) ?? []
     )
       .filter((name) => !isAllowed(path, name))
       .map((name) => `${path}: ${name}`),
