@@ -142,6 +142,15 @@ def test_time_zones_keep_views_apart(board, ann, member):
     assert [board.panel(ann, **{member: zone})["title"] for zone in ("Europe/Berlin", "Asia/Tokyo")] == ["23", "07"]
 
 
+def test_only_editors_are_told_of_unsupported_options(board, ann, bob):
+    override = {"matcher": {"id": "byName", "options": "up"}, "properties": [{"id": "custom.lineStyle", "value": {"fill": "square"}}]}
+    board.save({"type": "timeseries", "options": {"orientation": "vertical", "timezone": [""]},
+                "fieldConfig": {"defaults": {"custom": {"showValues": False}}, "overrides": [override]}})
+    board.allow(*EVERYONE, {"userId": ann.id, "permission": 2})
+    text = 'These options are not supported and are ignored: custom.lineStyle.fill = "square", orientation = "vertical".'
+    assert [[notice["text"] for notice in board.panel(user).get("notices", [])] for user in (ann, bob) * 2] == [[text], []] * 2
+
+
 def test_a_shared_view_has_message_ids_for_each_client_to_translate(board, ann, bob):
     board.save({"timeShift": "nonsense"})
     ann("PUT", "/api/user/preferences", json={"language": "de-DE"}).raise_for_status()

@@ -12,13 +12,11 @@ export const FROM = TO - 3_600_000
 /** Starts a node before the tests of the calling file and stops it after them. */
 export function useNode() {
   let node
+  const headers = { 'Content-Type': 'application/json', Authorization: `Basic ${btoa('admin:admin')}` }
   /** @type {(path: string, body: object) => Promise<Response>} */
-  const post = (path, body) =>
-    fetch(node.url + path, {
-      method: 'POST',
-      headers: { 'Content-Type': 'application/json', Authorization: `Basic ${btoa('admin:admin')}` },
-      body: JSON.stringify(body),
-    })
+  const post = (path, body) => fetch(node.url + path, { method: 'POST', headers, body: JSON.stringify(body) })
+  /** @type {(path: string) => Promise<any>} */
+  const get = async (path) => (await fetch(node.url + path, { headers })).json()
 
   before(async () => {
     node = await startNode({ settings: { MD_SERVER_DRAIN_DELAY: '0s' } })
@@ -27,6 +25,21 @@ export function useNode() {
   })
   after(() => node?.stop())
 
+  async function previewLines(panels, request, dashboard) {
+    const placed = panels.map((panel, i) => ({ id: i + 1, gridPos: { x: 0, y: 8 * i, w: 12, h: 8 }, ...panel }))
+    const model = { schemaVersion: 41, timezone: 'utc', panels: placed, ...dashboard }
+    const response = await post('/api/panels/preview', { from: `${FROM}`, to: `${TO}`, dashboard: model, ...request })
+    const text = await response.text()
+    assert.equal(response.status, 200, text)
+    return text.trim().split('\n').map(JSON.parse)
+  }
+
+  /** @type {(panels: object[]) => Promise<any[]>} the view of each panel */
+  async function views(panels) {
+    const lines = await previewLines(panels, { panels: panels.map((_, i) => ({ id: i + 1, width: 600, height: 300 })) })
+    return panels.map((_, i) => lines.find((line) => line.kind === 'panel' && line.id === i + 1).view)
+  }
+
   /**
    * Previews a dashboard with one panel. `range` is the resolved time range; `stages` needs `request.stages`.
    * @param {object} panel
@@ -34,16 +47,12 @@ export function useNode() {
    * @returns {Promise<{ view: any, range: any, stages: any }>}
    */
   async function preview(panel, { request = {}, dashboard = {} } = {}) {
-    const model = { schemaVersion: 41, timezone: 'utc', panels: [{ id: 1, gridPos: { x: 0, y: 0, w: 12, h: 8 }, ...panel }], ...dashboard }
-    const response = await post('/api/panels/preview', { from: `${FROM}`, to: `${TO}`, dashboard: model, ...request })
-    const text = await response.text()
-    assert.equal(response.status, 200, text)
-    const lines = text.trim().split('\n').map(JSON.parse)
+    const lines = await previewLines([panel], request, dashboard)
     const byKind = Object.fromEntries(lines.map((line) => [line.kind, line]))
     return { view: byKind.panel?.view, range: byKind.dashboard?.range, stages: byKind.stages?.stages }
   }
 
-  return { post, preview }
+  return { get, post, preview, views }
 }
 
 /** @type {(frame: Frame) => object} */

@@ -248,4 +248,10 @@ for (const [id, groups] of Object.entries(CASES))
       for (const input of inputs) for (const options of choices) await compare(input, [{ id, options }])
   })
 
+test('sortBy breaks ties with its later fields, which Grafana does from 13.3', async () => {
+  const sort = [{ field: 'missing' }, { field: 'till' }, { field: 'sold', desc: true }, { field: 'till', desc: true }]
+  const { view } = await preview({ type: 'table', transformations: [step('sortBy', { sort })], ...queriesReturning(INPUTS.shop) })
+  assert.equal(view.table.rows.map((row) => row[3].v).join(' '), '12 7.5 4 3 0')
+})
+
 for (const [name, [input, ...steps]] of Object.entries(CHAINS)) test(name, () => compare(input, steps))
