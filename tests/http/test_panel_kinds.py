@@ -63,6 +63,14 @@ def test_an_xy_chart_of_one_number_runs_along_its_time(view):
     assert view("xychart", timed("y", [3, 4]))["xy"]["layers"][0]["x"] == [START, START + 1000]
 
 
+@pytest.mark.parametrize("axis, rows", [({}, {20: 1, 30: 0, 40: 2}), ({"min": 0, "max": "60"}, {0: 0, 10: 0, 20: 1, 30: 0, 40: 2, 50: 0}),
+                                        ({"min": 30}, {30: 0, 40: 2}), ({"min": "nan", "max": 25}, {20: 1})])
+def test_a_calculated_heatmap_has_the_rows_of_its_axis(view, axis, rows):
+    table = timed("y", [25, 41, 42])
+    shown = view("heatmap", table, options={"yAxis": axis}, **step("heatmap", yBuckets={"mode": "size", "value": "10"}))["heatmap"]
+    assert {row["from"]: sum(filter(None, shown["cells"][i::len(rows)])) for i, row in enumerate(shown["y"])} == rows
+
+
 def test_a_line_breaks_where_points_are_too_far_apart(view):
     shown = view("timeseries", timed("y", [1, 2]) + f" {START + 9000},3", fieldConfig={"defaults": {"custom": {"insertNulls": 2000}}})
     assert shown["timeseries"]["series"][0]["values"] == [1, 2, None, 3]

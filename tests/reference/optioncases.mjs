@@ -45,13 +45,13 @@ const CONTEXTS = {
   trend: [CHART],
   candlestick: [{ ...CHART, includeAllFields: true }],
   barchart: [{ 'legend.calcs': ['max'], orientation: 'horizontal' }],
-  xychart: [CHART, { mapping: 'manual', series: [{ x: byName('a'), y: byName('c'), size: byName('d'), color: byName('d'), frame: { matcher: { id: 'byRefId', options: 'A' } } }] }],
+  xychart: [{ ...CHART, 'custom.show': 'lines' }, { mapping: 'manual', series: [{ x: byName('a'), y: byName('c'), size: byName('d'), color: byName('d'), frame: { matcher: { id: 'byRefId', options: 'A' } } }] }],
   stat: [ROWS],
   gauge: [ROWS],
   bargauge: [{ ...ROWS, sizing: 'manual' }],
   piechart: [ROWS],
   histogram: [{ bucketSize: 10 }],
-  table: [{ 'custom.cellOptions.type': 'gauge', 'sortBy.*.displayName': 'a' }, { 'custom.cellOptions.type': 'color-background' }, { 'custom.cellOptions.type': 'sparkline' }],
+  table: [{ 'custom.cellOptions.type': 'gauge', 'sortBy.*.displayName': 'a' }, ],
   text: [{ content: '*a* <b>b</b>' }],
   heatmap: [{ ...BUCKETS, color: { mode: 'opacity', scale: 'exponential' } }, { ...BUCKETS, 'calculation.yBuckets.scale.type': 'log' }],
   geomap: [
@@ -61,6 +61,17 @@ const CONTEXTS = {
   ],
   nodeGraph: [{ 'nodes.arcs.*': { field: 'c', color: 'red' } }],
   canvas: [element({}, {}), element({ horizontal: 'right', vertical: 'bottom' }, { field: 'c' }), element({}, { field: 'a' })],
+}
+
+const plainCells = { ...byName('a'), properties: [{ id: 'custom.cellOptions', value: { type: 'auto' } }] }
+const exemplars = { ...frame('A', TIME, { ...A, name: 'Value' }), name: 'exemplar', meta: { custom: { resultType: 'exemplar' } } }
+/** For options that depend on more than other options. */
+const FURTHER_PANELS = {
+  table: [
+    { transformations: [{ id: 'timeSeriesTable' }], ...queriesReturning([frame('A', TIME, A)]) },
+    { fieldConfig: { defaults: { custom: { cellOptions: { type: 'color-background' } } }, overrides: [plainCells] } },
+  ],
+  heatmap: [{ options: { calculate: true }, ...queriesReturning([frame('A', TIME, A), exemplars]) }],
 }
 
 /** @type {(panel: object, path: string, value: any) => object} */
@@ -78,16 +89,19 @@ export function panelsOf(type) {
   const plain = { type, fieldConfig: { defaults: { thresholds } }, ...queriesReturning(FRAMES[type] ?? [frame('A', TIME, A, B, C)]) }
   // In a canvas without elements, any option of an element would add one.
   const contexts = [...(type === 'canvas' ? [] : [{}]), ...(CONTEXTS[type] ?? [])]
-  return contexts.map((context) => Object.entries(context).reduce((panel, [path, value]) => withOption(panel, path, value), plain))
+  const withContext = (context) => Object.entries(context).reduce((panel, [path, value]) => withOption(panel, path, value), plain)
+  return [...contexts.map(withContext), ...(FURTHER_PANELS[type] ?? []).map((own) => ({ ...plain, ...own }))]
 }
 
-/** Values for options of the type string or unknown, by path. The others get the name of a field. */
+/** Values by path. Any other string is the name of a field. */
 const EXAMPLES = [
   [/(calcs|reducers)\.\*$/, 'min'],
   [/legend\.sortBy$/, 'Name'],
   [/unit$/i, 'bytes'],
   [/(color(\.fixed|\.fill)?|colors\.\w+)$/, 'purple'],
-  [/Buckets\.value$/, '3'],
+  [/xBuckets\.value$/, '10m'],
+  [/yBuckets\.value$/, '3'],
+  [/^frameIndex$/, 1],
   [/(frame\.matcher|filterData)\.id$/, 'byName'],
   [/matcher\.id$/, 'byType'],
   [/\.config$/, { showLegend: false, size: 30 }],
@@ -95,7 +109,7 @@ const EXAMPLES = [
 
 /** @type {(option: import('./schemaoptions.mjs').Option) => any[]} */
 export const examplesOf = ({ path, values }) =>
-  values.map((value) => (value === 'other' ? (EXAMPLES.find(([pattern]) => pattern.test(path))?.[1] ?? 'b') : value))
+  values.map((value) => EXAMPLES.find(([pattern]) => pattern.test(path))?.[1] ?? (value === 'other' ? 'b' : value))
 
 /** Patterns for `type path=value`. */
 const WITHOUT_EFFECT = [
@@ -107,6 +121,13 @@ const WITHOUT_EFFECT = [
   // Values that describe how the panel is always drawn here
   /^canvas (inlineEditing|panZoom|zoomToContent)=false/,
   /^gauge sparkline=false/,
+  /(axis|name)Placement=left/,
+  /^timeseries orientation=horizontal/,
+  /^bargauge legend\.displayMode=hidden/,
+  /^heatmap (rowsFrame\.layout=le|showValue=never)/,
+  /^candlestick tooltip\.mode=multi/,
+  // Only a number is a threshold
+  /insertNulls=true/,
 ]
 
 /** @type {(type: string, path: string, value: any) => boolean} */

@@ -1,6 +1,7 @@
 // Each panel option of `@grafana/schema` either changes what a node computes, or is named in a notice.
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
+import { isDeepStrictEqual } from 'node:util'
 import { useNode } from './kit.mjs'
 import { examplesOf, hasNoEffect, panelsOf, withOption } from './optioncases.mjs'
 import { schemaOptions } from './schemaoptions.mjs'
@@ -13,13 +14,11 @@ function names(view, path) {
   return named.some(([, name]) => `${path}.`.startsWith(`${name}.`))
 }
 
-const drawn = (view) => JSON.stringify({ ...view, notices: undefined })
-
-/** The settings that neither change `panel` nor are named. */
+/** The settings that change neither the drawing of `panel` nor its notices. */
 async function ignoredIn(panel, settings) {
   const [plain, ...views] = await node.views([panel, ...settings.map(({ path, value }) => withOption(panel, path, value))])
   assert.equal(plain.state, 'done', JSON.stringify(plain))
-  return settings.filter(({ path }, i) => !names(views[i], path) && drawn(views[i]) === drawn(plain))
+  return settings.filter((_, i) => isDeepStrictEqual(views[i], plain))
 }
 
 /** The options that are ignored silently, with those values. If the package declares no default, one value of a choice can be it. */

@@ -33,8 +33,7 @@ std::optional<double> limitIn(std::string_view name)
         return std::numeric_limits<double>::infinity();
     double limit = 0;
     const auto [end, error] = std::from_chars(name.data(), name.data() + name.size(), limit);
-    return error == std::errc{} && end == name.data() + name.size() && !name.empty() ? std::optional(limit)
-                                                                                     : std::nullopt;
+    return error == std::errc{} && end == name.data() + name.size() && !name.empty() ? std::optional(limit) : std::nullopt;
 }
 
 std::optional<double> limitOf(const PanelField &field)
@@ -105,8 +104,45 @@ std::vector<view::Bucket> rowBuckets(const std::vector<Row> &rows, const ViewInp
     return buckets;
 }
 
+/// Adds empty rows that reach to `min` and `max` of @p axis, as far as the row limit allows.
+void extendToAxis(CellCounts &cells, const JsonValue &axis)
+{
+    Spread &up = cells.up;
+    const auto placeOf = [&](std::string_view end) { return (up.scaled(numberIn(axis[end]).value_or(NAN)) - up.start) / up.size; };
+    const auto rowsFor = [](double missing, std::size_t present) -> std::size_t {
+        const auto room = static_cast<double>(maxBucketRows - std::min(present, maxBucketRows));
+        return std::isfinite(missing) ? static_cast<std::size_t>(std::clamp(std::ceil(missing - 1e-9), 0.0, room)) : 0;
+    };
+    const std::size_t below = rowsFor(-placeOf("min"), up.count);
+    const std::size_t height = below + up.count + rowsFor(placeOf("max") - static_cast<double>(up.count), below + up.count);
+    if (height == up.count || cells.across.count > maxBucketColumns + 1)
+        return;
+    std::vector<double> counts(cells.across.count * height, NAN);
+    for (std::size_t i = 0; i < cells.counts.size(); ++i)
+        counts[i / up.count * height + below + i % up.count] = cells.counts[i];
+    cells.counts = std::move(counts);
+    up.start -= up.size * static_cast<double>(below);
+    up.count = height;
+}
+
+/// Removes the rows outside `min` and `max` of @p axis. As in Grafana, this does not apply to a row for each series.
+BucketGrid croppedToAxis(BucketGrid grid, const JsonValue &axis)
+{
+    const double min = numberIn(axis["min"]).value_or(-INFINITY), max = numberIn(axis["max"]).value_or(INFINITY);
+    const auto isOutside = [&](const view::Bucket &row) { return (row.from < min && row.to <= min) || row.from > max; };
+    std::size_t kept = 0;
+    for (std::size_t i = 0; i < grid.cells.size(); ++i) {
+        if (!isOutside(grid.y[i % grid.y.size()]))
+            grid.cells[kept++] = grid.cells[i];
+    }
+    grid.cells.resize(kept);
+    std::erase_if(grid.y, isOutside);
+    return grid;
+}
+
 BucketGrid gridOf(CellCounts counted, const ViewInput &input)
 {
+    extendToAxis(counted, input.options()["yAxis"]);
     const Spread &across = counted.across;
     const Spread &up = counted.up;
     BucketGrid grid;
@@ -118,7 +154,7 @@ BucketGrid gridOf(CellCounts counted, const ViewInput &input)
     for (std::size_t j = 0; j < up.count; ++j)
         grid.y.push_back({format.format(up.boundAt(j + 1)).joined(), up.boundAt(j), up.boundAt(j + 1)});
     grid.cells = std::move(counted.counts);
-    return grid;
+    return croppedToAxis(std::move(grid), input.options()["yAxis"]);
 }
 
 /// The cells of the transformation `heatmap`, if @p frame still has them all.
@@ -192,8 +228,7 @@ std::optional<BucketGrid> givenBuckets(const ViewInput &input, std::vector<Notic
     }
     std::vector<TimedValues> series;
     for (const Row &row : rows)
-        series.push_back(
-            {&row.frame->first(FieldType::Time)->field.values, &row.field->field.values, std::nullopt, false});
+        series.push_back({&row.frame->first(FieldType::Time)->field.values, &row.field->field.values, std::nullopt, false});
     const JoinedSeries joined = joinOnTime(series);
     if (joined.times.empty())
         return std::nullopt;
@@ -215,7 +250,7 @@ std::optional<BucketGrid> givenBuckets(const ViewInput &input, std::vector<Notic
             grid.cells.push_back(sum);
         }
     }
-    return grid;
+    return isNative ? croppedToAxis(std::move(grid), input.options()["yAxis"]) : std::move(grid);
 }
 
 std::optional<BucketGrid> countedBuckets(const ViewInput &input)

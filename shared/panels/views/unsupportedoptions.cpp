@@ -79,7 +79,7 @@ constexpr auto unsupportedOptions = std::to_array<UnsupportedOptions>({
     {"status-history", "", "colWidth=0.9 custom.lineWidth=1"},
     {"heatmap", "",
      "cellRadius=0 color.scheme=Oranges|RdBu|RdYlGn|Spectral selectionMode=x showValue=auto|never tooltip.maxWidth "
-     "tooltip.showColorScale=false tooltip.yHistogram=false yAxis.min yAxis.max yAxis.reverse=false"},
+     "tooltip.showColorScale=false tooltip.yHistogram=false yAxis.reverse=false"},
     {"heatmap", "calculation.",
      "xBuckets.scale.type=linear xBuckets.scale.log xBuckets.scale.linearThreshold yBuckets.scale.linearThreshold"},
     {"heatmap", "rowsFrame.", "layout=auto|le value yBucketScale"},
@@ -88,7 +88,7 @@ constexpr auto unsupportedOptions = std::to_array<UnsupportedOptions>({
     {"heatmap", "yAxis.", scaleOptions},
 
     // Tables
-    {"table", "", "disableKeyboardEvents=false frozenColumns.left=0 maxRowHeight pageSize showTypeIcons=false"},
+    {"table", "", "cellHeight=sm|md|lg disableKeyboardEvents=false frozenColumns.left=0 maxRowHeight pageSize showTypeIcons=false"},
     {"table", "custom.", "hideHeader=false inspect=false sortable=true styleField tooltip.field tooltip.placement=auto"},
     {"table", "custom.cellOptions.",
      "type=auto|color-text|color-background|color-background-solid|gauge|gradient-gauge|lcd-gauge|basic|image|json-view|sparkline|pill "
