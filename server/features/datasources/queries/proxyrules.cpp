@@ -108,7 +108,7 @@ Result<void> checkProxyCall(std::string_view type, std::string_view method, std:
     const SourceType &described = proxiedTypeOf(type);
     if (const auto &allowed = described.proxy.allowedWrites;
         isWrite && allowed && !fromUtf8(std::string(method) + ' ' + path).contains(*allowed))
-        return refuseWrite(method, described.name);
+        return refuseWrite(method, sourceTypeOf(described.family).name);
     if (role < OrgRole::Editor && !isReading(type, method, path).value_or(true))
         return fail(ErrorCode::Forbidden,
                     userText("queries.proxyWriteNeedsEditor", u"Requests that modify a data source require the Editor role"_s));
