@@ -132,6 +132,19 @@ def test_callers_who_may_not_query_get_only_what_the_panels_show(node, api):
         assert "secret" not in json.dumps(ask(nobody, f"/api/public/dashboards/{token}/view", data={"stage": stage}))
 
 
+def test_hidden_slices_and_bars_are_withheld_from_viewers_and_visitors(node, api):
+    config = {"overrides": [override("secret", "custom.hideFrom", {"viz": True})]}
+    save(api, *(panel(kind, "name,shown,secret\na,1,2", fieldConfig=config) for kind in ("piechart", "barchart")))
+    assert ["secret" in json.dumps(line) for line in ask(api) if line["kind"] == "panel"] == [True, True]
+    assert api("POST", "/api/admin/users", json={"login": "reader", "password": "a-long-password-7"}).ok
+    assert "secret" not in json.dumps(ask(node.api("reader", "a-long-password-7")))
+    api("POST", "/api/dashboards/uid/data/public-dashboards", json={"isEnabled": True})  # an earlier test may have created it
+    token = api("GET", "/api/dashboards/uid/data/public-dashboards").json()["accessToken"]
+    key = api("POST", "/api/dashboards/uid/data/snapshots", json={}).json()["key"]
+    for place in (f"public/dashboards/{token}", f"snapshots/{key}"):
+        assert "secret" not in json.dumps(ask(api, f"/api/{place}/view"))
+
+
 def test_rows_beyond_the_memory_limit_are_reported(make_node):
     small = make_node(**{"memory.request_limit_mb": "16"}).start().api()
     assert small("POST", "/api/datasources", json={"name": "Rows", "uid": "rows", "type": "testdata", "access": "proxy"}).ok

@@ -67,7 +67,7 @@ void addXySeries(const PanelFrame &frame, const JsonValue &options, bool isManua
     for (const PanelField &field : frame.fields) {
         const bool isY =
             (!requested || std::ranges::count(*requested, &field) > 0) && ((isManual && requested) || (&field != size && &field != colour));
-        const bool isHidden = (field.options.custom["hideFrom.viz"].boolean() && field.options.custom["hideFrom.legend"].boolean()) ||
+        const bool isHidden = field.options.custom["hideFrom.viz"].boolean() ||
                               std::ranges::any_of(excluded, [&](const JsonValue &name) { return name.string() == field.name; });
         if (!x || &field == x || !field.isNumber() || !isY || isHidden)
             continue;
@@ -159,7 +159,6 @@ view::MarkLayer xyLayerOf(const XySeries &series, std::size_t index, const ViewI
     layer.fill = std::clamp(custom["fillOpacity"].number(50) / 100, 0.0, 1.0);
     layer.line = show == "points" ? 0 : std::clamp(custom["lineWidth"].number(1), 1.0, 20.0);
     layer.dash = dashOf(custom["lineStyle"]);
-    layer.hidden.viz = custom["hideFrom.viz"].boolean();
     layer.hidden.legend = custom["hideFrom.legend"].boolean();
     layer.hidden.tooltip = custom["hideFrom.tooltip"].boolean() || input.options()["tooltip"]["mode"].string() == "none";
     layer.legend = legendValues(legend, y, y.field.values, input.context).texts;

@@ -281,6 +281,15 @@ void writeStage(JsonWriter &json, JsonWriter &counts, const Frames &frames)
     counts.endArray();
 }
 
+/// For callers who may not query, and so have no other way to read these values.
+void withholdHiddenSeries(view::Body &body)
+{
+    if (auto *slices = std::get_if<view::SlicesBody>(&body))
+        slices->hiddenItems.clear();
+    if (auto *bars = std::get_if<view::BarsBody>(&body))
+        bars->hiddenSeries.clear();
+}
+
 } // namespace
 
 void chargeDrawing(const MemoryCharge &memory, PanelPlan &plan, QueryResults &answers)
@@ -362,6 +371,8 @@ PanelView viewOf(const PanelRequest &request, const PanelPlan &plan, QueryResult
     }
     for (const UserText &notice : plan.notices)
         view.notices.push_back({"warning", notice});
+    if (!values.mayQuery)
+        withholdHiddenSeries(view.body);
     view.queries = std::move(infos);
     return view;
 }
