@@ -144,6 +144,7 @@ it('hides controls and fits the panels as the URL says, and opens Explore with p
   await page.waitForFunction(
     () => document.querySelector('.panel').clientHeight > 800 && document.documentElement.scrollHeight <= innerHeight,
   )
+  await page.getByRole('link', { name: 'Explore' }).hover() // the permissions are known
   await panel(1).hover()
   await picture(page, 'fitted-panels')
   await page.keyboard.type('px')

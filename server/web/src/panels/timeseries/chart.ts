@@ -148,7 +148,7 @@ export class TimeSeriesChart {
     const near = state.annotations.filter((one) => one.time <= to && Math.max(one.time, one.timeEnd ?? 0) >= from)
     if (!found.rows.length && !near.length) return null
     return {
-      key: this.#host.key, title: state.variant?.xText?.(at) ?? momentText(at, state.body.range, state.zone), total: found.total, x, y, pinned: this.#pinned,
+      key: this.#host.key, title: state.variant?.xText?.(at) ?? momentText(found.rows.length ? at : (from + to) / 2, state.body.range, state.zone), total: found.total, x, y, pinned: this.#pinned,
       rows: found.rows.map(({ series, value, nearest }) => ({
         name: series.name, text: formatValue(value, series.unit, { zone: state.zone, now: Date.now() }), colour: state.variant?.swatch?.(state.body.series.indexOf(series), state.off, state.palette).second ? state.palette.token('text-3') : state.palette.line(series.colour),
         dash: series.dash ?? state.dashes?.[state.body.series.indexOf(series) % state.dashes.length] ?? null, strong: nearest && found.rows.length > 1,
