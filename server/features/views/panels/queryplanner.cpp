@@ -430,7 +430,7 @@ private:
         query.datasourceUid = source ? source->uid : "__expr__";
         query.datasourceType = source ? source->type : "__expr__";
         query.model = std::move(*model);
-        if (language == QueryLanguage::PromQl && needsExemplars(target))
+        if (source && needsExemplars(target) && sourceTypeOf(source->type).has(SourceCapability::Exemplars))
             query.model = withMembersOfObject(query.model, {{"exemplar", "true"}});
         query.queryType = std::string(target.model["queryType"].string());
         query.maxDataPoints = pointsFor(m_input);
