@@ -70,7 +70,9 @@ const explore = (datasource, query) =>
   page.goto(`${node.url}/explore?left=${JSON.stringify({ datasource, queries: [query], range: RANGE })}`)
 
 before(async () => {
-  ;[browser, node] = await Promise.all([launch(), startNode(), once(source.listen(0, '127.0.0.1'), 'listening')])
+  browser = await launch()
+  node = await startNode()
+  await once(source.listen(0, '127.0.0.1'), 'listening')
   const url = `http://127.0.0.1:${source.address().port}`
   const add = (type, jsonData) => post('datasources', { uid: type, name: type, type, access: 'proxy', url, jsonData })
   const trace = { url: '/traces/${__value.raw}', urlDisplayLabel: 'Open trace' }

@@ -53,6 +53,8 @@ Result<ProvisionedSource> readSource(const YamlValue &value)
     source.withCredentials = fields.boolean("withCredentials");
     source.isDefault = fields.boolean("isDefault");
     source.jsonData = fields.object("jsonData");
+    if (value["correlations"].exists())
+        qWarning() << "the correlations of data source" << source.name << "are not provisioned: set editable to true and use the API";
     source.isReadOnly = !fields.boolean("editable");
     for (const auto &[name, secret] : fields.mapping("secureJsonData"))
         provisioned.draft.secrets.insert(name, Secret(fields.take(secret.text(), QString()).toUtf8()));

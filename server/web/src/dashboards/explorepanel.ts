@@ -19,8 +19,8 @@ export async function explorePanel(model: DashboardModel, cell: PanelCell): Prom
   if (location.href !== href) return
   const targets = objectsAt(panel as JsonObject | undefined, 'targets')
   const queries = (view?.queries ?? []).flatMap((query, index) => {
-    const { legendFormat, alias, editorMode } = targets.find((one) => one['refId'] === query.refId) ?? targets[index] ?? {}
-    const kept = interpolateVariables({ legendFormat, alias, editorMode }, model.session.variables.peek()) as JsonObject
+    const { legendFormat, alias, editorMode, exemplar } = targets.find((one) => one['refId'] === query.refId) ?? targets[index] ?? {}
+    const kept = interpolateVariables({ legendFormat, alias, editorMode, exemplar }, model.session.variables.peek()) as JsonObject
     return query.expression ? { ...kept, refId: query.refId, datasource: query.sourceUid, ...executedQuery(query) } : []
   })
   if (queries.length > 0) navigate(addressOf([{ queries, range: model.range.peek() }]))

@@ -34,9 +34,12 @@ function LogLine({ line, body, day }: { line: LogsBody['lines'][number]; body: L
 export function LogsPanel({ body, title }: { body: LogsBody; title: string }): JSX.Element {
   const [count, setCount] = useState(first)
   const [earliest, latest] = [Math.min(...body.lines.map((line) => line.time)), Math.max(...body.lines.map((line) => line.time))]
+  // An open line stays open when a refresh moves it.
+  const seen = new Map<number, number>()
+  const keyOf = ({ time }: LogsBody['lines'][number]) => `${time} ${seen.set(time, (seen.get(time) ?? 0) + 1).get(time)}`
   return (
     <div class="logs" tabIndex={0} role="group" aria-label={title}>
-      <ol>{body.lines.slice(0, count).map((line, i) => <LogLine key={i} line={line} body={body} day={latest - earliest > 86_400_000} />)}</ol>
+      <ol>{body.lines.slice(0, count).map((line) => <LogLine key={keyOf(line)} line={line} body={body} day={latest - earliest > 86_400_000} />)}</ol>
       {body.lines.length > count && <button type="button" class="btn ghost small" onClick={() => setCount(count + 1000)}>{t('logs.more', body.lines.length - count)}</button>}
     </div>
   )

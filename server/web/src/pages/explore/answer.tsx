@@ -108,7 +108,7 @@ export function Answer({ box, look, onKind, kind: chosen, table, ...body }: Answ
         <SettingFields settings={LOOKS[kind]} {...look} />
         <DownloadButton preview={preview} />
       </div>
-      <div ref={box} class={`explore-body as-${kind}`}>
+      <div ref={box} class={`explore-body as-${chosen}`}>
         <DrawingArea preview={preview} onRange={body.onRange}>
           <Body {...body} kind={kind} />
         </DrawingArea>
