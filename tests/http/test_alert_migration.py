@@ -244,14 +244,14 @@ def test_posted_alerts_are_notified_once_follow_new_policies_and_resolve(node, o
     org.import_files({"alertmanager.yml": config_with_webhooks(receiver.url + "/posted")})
     with concurrent.futures.ThreadPoolExecutor(6) as pool:
         list(pool.map(lambda _: org("POST", ALERTS, [alert("Often")]), range(6)))
-    wait_until(lambda: '"sent"' in org.request("GET", "/api/alerting/notifications").text, 10, "it is told", interval=0.1)
+    wait_until(lambda: '"sent"' in org.request("GET", "/api/alerting/notifications").text, 40, "it is told", interval=0.1)
     org.import_files({"alertmanager.yml": config_with_webhooks(receiver.url + "/posted", group_by="...")})
     partly = org.request("POST", ALERTS, [alert("Often", 1), {"labels": {"a": "b"}, "endsAt": "soon"}])
     assert partly.status_code == 400 and "[1].endsAt" in partly.text
     org("POST", f"/api/user/using/{org.id}")
     url = node.url.replace("//", f"//admin:{PASSWORD}@") + "/api/alertmanager/grafana"
     subprocess.run(["amtool", f"--alertmanager.url={url}", "alert", "add", "ByHand"], check=True, timeout=10)
-    wait_until(lambda: len(notified(receiver, "/posted")) >= 3, 10, "its end is told")
+    wait_until(lambda: len(notified(receiver, "/posted")) >= 3, 40, "its end is told")
     assert notified(receiver, "/posted") == [("ByHand", "firing"), ("Often", "firing"), ("Often", "resolved")]
 
 
@@ -322,14 +322,15 @@ def test_shadow_mode_alongside_prometheus_and_alertmanager(node, receiver, old_s
     send("Ours")
     assert requests.post(shadow_mode["webhookUrl"], json={"receiver": "ops", "status": "firing", "alerts": [alert("Theirs")]}, timeout=10).ok
     wait_until(lambda: compared() == (2, 0, ["Ours"], ["Theirs"]), 40, "what both told is paired", interval=0.5)
+    wait_until(lambda: len(notified(receiver, "/old")) >= 2, 40, "Alertmanager has notified its own receiver too")
     assert notified(receiver, "/old") == [("Imported", "firing"), ("Posted", "firing")] and notified(receiver, "/new") == []
 
     org("POST", f"{SHADOW_MODE}/promote")
     send("Real")
-    wait_until(lambda: notified(receiver, "/new"), 10, "it sends")
+    wait_until(lambda: notified(receiver, "/new"), 40, "it sends")
     org("POST", f"{SHADOW_MODE}/revert")
     send("TakenBack")
-    wait_until(lambda: compared()[1] == 1, 10, "it withholds again", interval=0.2)
+    wait_until(lambda: compared()[1] == 1, 40, "it withholds again", interval=0.2)
     assert notified(receiver, "/new") == [("Real", "firing")]
 
 

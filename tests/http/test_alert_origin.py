@@ -28,7 +28,7 @@ def test_the_alert_is_notified_once_and_resolves_with_the_same_identity(make_nod
                   "receivers": [{"name": "ops", "webhook_configs": [{"url": receiver.url}]}]}
         files = [{"name": "rules.json", "content": rule_file()}, {"name": "alertmanager.yml", "content": json.dumps(routes)}]
         assert api("POST", "/api/alerting/import", json={"files": files}).ok
-        wait_until(lambda: receiver.requests, 40, "the alert is notified")
+        wait_until(lambda: api("GET", "/api/alerting/notifications?state=sent").json()["notifications"], 40, "the alert is notified")
 
         node.stop()
         (node.folder / "provisioning/alerting").mkdir(parents=True)

@@ -41,6 +41,17 @@ def bodies(mock, path):
     return [json.loads(each.body) for each in mock.requests if each.target.startswith(path)]
 
 
+def post_together(url, posted):
+    """Alertmanager flushes a group as soon as it has one old alert, so a silence holds the groups back until they are complete."""
+    silence = {"matchers": [{"name": "alertname", "value": ".+", "isRegex": True}], "startsAt": moment(0), "endsAt": moment(-60),
+               "createdBy": "test", "comment": "incomplete"}
+    created = requests.post(f"{url}/silences", json=silence, timeout=30).json()
+    assert requests.post(f"{url}/alerts", json=posted, timeout=30).ok
+    wait_until(lambda: sum(len(each["alerts"]) for each in requests.get(f"{url}/alerts/groups", timeout=30).json()) == len(posted), 30,
+               "the groups are complete")
+    assert requests.delete(f"{url}/silence/{created['silenceID']}", timeout=30).ok
+
+
 @pytest.fixture(scope="module")
 def sent(node, tmp_path_factory):
     """Mocks that received the notifications of Alertmanager, of an import, and of an import in shadow mode that was promoted before the
@@ -65,7 +76,7 @@ def sent(node, tmp_path_factory):
                 post(org, path, {"files": [{"name": "alertmanager.yml", "content": configuration(mock.url)}]})
                 post(org, "/api/alertmanager/grafana/api/v2/alerts", alerts(starts))
             wait_until(lambda: accepts(port), 20, "Alertmanager listens")
-            assert requests.post(f"http://127.0.0.1:{port}/api/v2/alerts", json=alerts(starts), timeout=10).ok
+            post_together(f"http://127.0.0.1:{port}/api/v2", alerts(starts))
             wait_until(lambda: min(len(theirs.requests), len(ours.requests), len(shadowed())) == 5 * GROUPS, 30, "all have fired", 0.2)
         finally:
             manager.kill()

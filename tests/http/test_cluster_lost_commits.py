@@ -38,6 +38,11 @@ def post(scenario, name, **more):
     scenario.call("POST", f"{ALERTMANAGER}/api/v2/alerts", [{"labels": {"alertname": name}, **more}])
 
 
+def wait_until_sent(cluster, count):
+    """A delivery is recorded after the receiver has it."""
+    wait_until(lambda: cluster.sql("SELECT COUNT(*) FROM alert_outbox WHERE state = 'sent'") == [[str(count)]], 45, f"{count} sent", 0.5)
+
+
 def test_receivers_end_in_the_right_state(database_server, tmp_path):
     with (own_database_server(database_server.kind) as server, Cluster(server, 2, None) as cluster,
           Receiver(tmp_path) as receiver, ScriptedPrometheus() as source):
@@ -46,10 +51,11 @@ def test_receivers_end_in_the_right_state(database_server, tmp_path):
         source.set(ends=0, stays=0, returns=9)
         scenario.put_rules([threshold_rule(name) for name in source.expressions])
         scenario.notified("returns", 1)
+        wait_until_sent(cluster, 1)
         fail_over = copy_to_standby(server)
         source.set(ends=9, stays=9, returns=0)
         post(scenario, "posted")
-        wait_until(lambda: cluster.sql("SELECT COUNT(*) FROM alert_outbox WHERE state = 'sent'") == [["5"]], 45, "five deliveries", 0.5)
+        wait_until_sent(cluster, 5)
 
         fail_over()
         source.set(ends=0, returns=9)
@@ -61,8 +67,10 @@ def test_receivers_end_in_the_right_state(database_server, tmp_path):
                                "ends": ["firing", "resolved"], "stays": ["firing"]}.items():
             assert [each["status"] for each in scenario.notified(name, len(statuses))] == statuses, name
         wait_until(lambda: "lost commits" in str(scenario.call("GET", "/api/cluster/events")), 30, "the event", 0.5)
-        assert "database-lost-commits" in [each["kind"] for each in scenario.call("GET", "/api/cluster")["findings"]]
-        assert any(metric(node, "md_db_lost_commits_timestamp_seconds") and "has lost commits" in node.text() for node in cluster.nodes)
+        wait_until(lambda: "database-lost-commits" in [each["kind"] for each in scenario.call("GET", "/api/cluster")["findings"]], 30,
+                   "the warning", 0.5)
+        wait_until(lambda: any(metric(node, "md_db_lost_commits_timestamp_seconds") and "has lost commits" in node.process.text()
+                               for node in cluster.nodes), 30, "the metric and the log", 0.5)
 
 
 def test_a_blocked_flush_is_counted_and_explained(make_cluster, tmp_path):
@@ -84,4 +92,5 @@ def test_a_blocked_flush_is_counted_and_explained(make_cluster, tmp_path):
             assert [(each["name"], each["overdue"]) for each in status["receivers"]] == [("team", 1)]
             wait_until(lambda: metric(scenario.node, "md_alert_flush_overdue_seconds") >= 99, 30, "the metric", 0.2)
         scenario.notified("blocked", 1)
+        wait_until_sent(cluster, 1)
         assert scenario.call("GET", "/api/alerting/delivery-status")["overdue"] == 0

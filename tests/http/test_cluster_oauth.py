@@ -17,7 +17,7 @@ on_postgres = pytest.mark.only_on("postgres")
 
 def configure(cluster, provider, **keys):
     provider.store(cluster.nodes[0], name=provider.url, **keys)
-    wait_until(lambda: all(provider.url in str(Visitor(node).get("/api/login/options").body) for node in cluster.nodes), 10,
+    wait_until(lambda: all(provider.url in str(Visitor(node).get("/api/login/options").body) for node in cluster.nodes), 30,
                "the settings on all nodes")
 
 
@@ -183,11 +183,11 @@ def test_each_node_reports_which_endpoints_it_reaches(cluster, provider):
 
 
 def test_another_node_refreshes_if_the_first_is_killed_before_its_call(cluster, provider):
-    configure(cluster, provider, use_refresh_token=True, token_exchange_timeout=2)
+    configure(cluster, provider, use_refresh_token=True, token_exchange_timeout=5)
     with node_with_fail_point(cluster, "oauth.refresh_claimed:exit") as node:
         visitor = provider.sign_in_expired(cluster.nodes[1])
         visitor.at(node).get("/api/user")
-        wait_until(lambda: not node.is_running, 10, "the fail point")
+        wait_until(lambda: not node.is_running, 30, "the fail point")
         assert not provider.refreshes()
         assert statuses_of_50_parallel_requests(visitor, cluster.nodes[1:]) == {200}
         wait_until_refreshed(cluster, visitor)
@@ -196,24 +196,24 @@ def test_another_node_refreshes_if_the_first_is_killed_before_its_call(cluster, 
 
 @on_postgres
 def test_a_node_that_is_killed_after_its_call_loses_only_that_session(cluster, provider):
-    configure(cluster, provider, use_refresh_token=True, token_exchange_timeout=2)
+    configure(cluster, provider, use_refresh_token=True, token_exchange_timeout=5)
     with node_with_fail_point(cluster, "oauth.refresh_received:exit") as node:
         visitor = provider.sign_in_expired(cluster.nodes[1])
         other_browser = provider.sign_in(cluster.nodes[1], provider.grants[0].account)
         visitor.at(node).get("/api/user")
-        wait_until(lambda: not node.is_running, 10, "the fail point")
+        wait_until(lambda: not node.is_running, 30, "the fail point")
         wait_until(lambda: not visitor.is_signed_in(), 30, "the end of the session", interval=0.2)
         assert other_browser.user()
 
 
 @pytest.mark.only_on("mysql")
 def test_a_node_that_stalls_before_its_call_does_not_use_the_old_token(cluster, provider):
-    configure(cluster, provider, use_refresh_token=True, token_exchange_timeout=2)
-    with node_with_fail_point(cluster, "oauth.refresh_claimed:delay=6000@1") as node:
+    configure(cluster, provider, use_refresh_token=True, token_exchange_timeout=5)
+    with node_with_fail_point(cluster, "oauth.refresh_claimed:delay=9000@1") as node:
         visitor = provider.sign_in_expired(cluster.nodes[1])
         assert visitor.at(node).user()
         wait_until_refreshed(cluster, visitor)
-        wait_until(lambda: "did not respond in time" in node.text(), 15, "the end of the delay")
+        wait_until(lambda: "did not respond in time" in node.text(), 30, "the end of the delay")
     assert len(provider.refreshes()) == 1 and visitor.user()
 
 

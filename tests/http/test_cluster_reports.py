@@ -27,17 +27,19 @@ def cluster(database_server, mailbox, key):
         node.settings["enterprise.license_public_keys"] = public
     with one:
         assert install_licence(one.nodes[0], key=key).ok
-        save_dashboard(one.nodes[0].api(), "slow", {"scenarioId": "slow_query", "stringInput": "3s"})
+        save_dashboard(one.nodes[0].api(), "slow", {"scenarioId": "slow_query", "stringInput": "20s"})
         yield one
 
 
 def test_a_report_arrives_once_although_the_node_that_renders_it_is_killed(cluster, mailbox):
     api = cluster.nodes[2].api()
-    number = create(cluster.nodes[0].api(), "slow", schedule=hourly_from(2))
+    number = create(cluster.nodes[0].api(), "slow", schedule=hourly_from(-1))
+    cluster.sql("UPDATE report SET next_run_at = next_run_at - 3600000")
     rendering = run_in_state(api, number, "sending")["node"]
     killed = next(node for node in cluster.nodes if node.name == rendering)
     killed.kill()
     try:
+        save_dashboard(api, "slow", overwrite=True)  # the second attempt need not wait
         run = run_in_state(api, number, "sent", 60)
     finally:
         killed.start()

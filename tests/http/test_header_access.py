@@ -34,7 +34,7 @@ def watch(visitor):
 
 
 def test_a_jwt_and_its_connections_last_until_a_minute_after_its_expiry(node):
-    visitor = bearer(node, claims_of(exp=int(time.time()) - 52))
+    visitor = bearer(node, claims_of(exp=int(time.time()) - 45))
     with LiveSocket(node.url, visitor.headers).connect() as link, watch(visitor) as stream:
         assert link.wait_closed(30).code == RECONNECT and not stream.text.strip()
 

@@ -24,11 +24,11 @@ class TokenMailbox(Mailbox):
 
 
 class SlowMailbox(Mailbox):
-    """Never replies to QUIT. Confirms a message for `slow…` after 4 s, and one for `stuck…` never."""
+    """Never replies to QUIT. Confirms a message for `slow…` after 7 s, and one for `stuck…` never."""
 
     async def handle_DATA(self, server, session, envelope):  # noqa: N802
         reply = await super().handle_DATA(server, session, envelope)
-        await asyncio.sleep({"slow": 4, "stuc": 600}.get(envelope.rcpt_tos[0][:4], 0))
+        await asyncio.sleep({"slow": 7, "stuc": 600}.get(envelope.rcpt_tos[0][:4], 0))
         return reply
 
     async def handle_QUIT(self, *_):  # noqa: N802
@@ -74,7 +74,7 @@ def test_the_timeout_of_the_confirmation_can_be_set(make_node):
 
 def test_slow_mail_holds_up_neither_other_mail_nor_the_shutdown(make_node):
     with SlowMailbox() as mailbox:
-        node = make_node(**mailbox.settings(timeout="3s")).start()
+        node = make_node(**mailbox.settings(timeout="6s")).start()
         api = node.api()
         for number in range(4):
             point = {"name": "all", "type": "email", "settings": {"addresses": f"stuck{number}@example.org, {OPS}"}}

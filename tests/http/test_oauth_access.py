@@ -40,7 +40,8 @@ def sql(node, *statements):
 
 
 def expire_tokens(node, failing_since=None):
-    sql(node, f"UPDATE oauth_grant SET expires_at = 1, refresh_at = 1, failing_since = {failing_since or 'NULL'}",
+    """The new claim keeps a retry that is still running from overwriting this."""
+    sql(node, f"UPDATE oauth_grant SET claim = claim + 1, expires_at = 1, refresh_at = 1, failing_since = {failing_since or 'NULL'}",
         "UPDATE user_session SET refresh_at = 1 WHERE grant_uid IS NOT NULL")
 
 

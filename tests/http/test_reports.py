@@ -3,6 +3,7 @@ import contextlib
 import sqlite3
 
 import pytest
+from conftest import run_sql
 from licences import install_licence, make_key
 from mailbox import Mailbox, html_of, text_of
 from node import PASSWORD
@@ -42,12 +43,23 @@ def add_user(node, login, role):
     return number, node.api(login)
 
 
-def test_a_schedule_sends_the_dashboard_with_its_collapsed_rows(api, mailbox):
+def bring_forward(node, number, hours=1):
+    """Makes a past run due. A start in the near future could pass before the report is saved."""
+    statement = f"UPDATE report SET next_run_at = next_run_at - {hours * 3_600_000} WHERE id = {number}"
+    if url := node.settings.get("database.url"):
+        run_sql(url, statement).check_returncode()
+    else:
+        with contextlib.closing(sqlite3.connect(node.folder / "data/metrics-dashboard.db", timeout=20)) as database, database:
+            database.execute(statement)
+
+
+def test_a_schedule_sends_the_dashboard_with_its_collapsed_rows(node, api, mailbox):
     shown = {"dashboard": {"uid": "main"}, "timeRange": {"from": "2022-08-08T15:00:00+02:00", "to": "2022-09-02T17:00:00+02:00"},
              "reportVariables": {"host": "two"}}
     number = create(api, "main", name="Übersicht <b>", recipients="a@example.org;b@example.org", replyTo="desk@example.org",
                     message="<i>Hello</i>", enableDashboardUrl=True, dashboards=[shown],
-                    schedule=hourly_from(2) | {"timeZone": "Asia/Tokyo"})
+                    schedule=hourly_from(-1) | {"timeZone": "Asia/Tokyo"})
+    bring_forward(node, number)
     first = api("GET", f"/api/reports/{number}").json()["schedule"]["startDate"]
     run = run_in_state(api, number, "sent")
     (message,) = mailbox.messages
@@ -157,9 +169,7 @@ def test_runs_that_were_missed_without_a_licence_are_not_sent_later(node, api):
     started = hourly_from(-3 * 3600 - 1800)
     number = create(api, "main", schedule=started)
     due = api("GET", f"/api/reports/{number}").json()["nextRunAt"]
-    with contextlib.closing(sqlite3.connect(node.folder / "data/metrics-dashboard.db", timeout=20)) as database, database:
-        # due before the licence was installed
-        database.execute("UPDATE report SET next_run_at = next_run_at - 7200000 WHERE id = ?", (number,))
+    bring_forward(node, number, 2)  # due before the licence was installed
     wait_until(lambda: api("GET", f"/api/reports/{number}").json()["nextRunAt"] == due, 20, "the next run")
     assert history(api, number) == []
 
@@ -172,7 +182,7 @@ def test_a_wrong_public_key_stops_the_start_and_an_untrusted_licence_names_the_s
 
 
 @pytest.mark.only_on("sqlite")  # it waits 15 s, and the next test runs the same statements
-def test_failed_panels_are_retried_then_marked_without_the_reason_for_administrators(api, mailbox):
+def test_failed_panels_are_retried_then_marked_without_the_reason_for_administrators(node, api, mailbox):
     address = f"127.0.0.1:{free_port()}"
     api("POST", "/api/datasources", json={"uid": "down", "name": "Down", "type": "prometheus", "access": "proxy", "url": f"http://{address}"})
     good = {"refId": "A", "datasource": {"uid": "test"}, "scenarioId": "csv_metric_values", "stringInput": "4711"}
@@ -188,7 +198,8 @@ def test_failed_panels_are_retried_then_marked_without_the_reason_for_administra
     job = {"name": "job", "type": "query", "datasource": {"uid": "down"}, "query": "label_values(job)", "refresh": 1}
     save("broken", [job], Good=[good], Half=[good, bad], Lost=[bad])
     save("repaired", Lost=[bad])
-    scheduled = create(api, "broken", schedule=hourly_from(8))
+    scheduled = create(api, "broken", schedule=hourly_from(-1))
+    bring_forward(node, scheduled)
     broken, repaired = create(api, "broken"), create(api, "repaired")
     assert send_now(api, broken).ok and send_now(api, repaired).ok
     assert run_in_state(api, repaired, "retrying")["error"].startswith("Failed panels: Lost.")

@@ -16,11 +16,6 @@ LONG_URL = "https://example.org/" + "x" * 400
 
 
 @pytest.fixture(scope="module")
-def node(module_node):
-    return module_node(**{"unified_alerting.notification_timeout": "5s"})
-
-
-@pytest.fixture(scope="module")
 def server():
     with Services() as one:
         yield one
@@ -108,7 +103,8 @@ def test_the_outcome_of_an_opsgenie_request_is_checked(node, alert, reply, statu
 
 @pytest.mark.parametrize("timeout, has_token, error", [
     ("", False, "The receiver did not respond within 5 s"), ("1s", True, "The OAuth2 server did not respond within 1 s")])
-def test_timeouts_can_be_set(node, timeout, has_token, error):
+def test_timeouts_can_be_set(make_node, timeout, has_token, error):
+    node = make_node(**{"unified_alerting.notification_timeout": "5s"}).start()
     ended = threading.Event()
     with HttpMock(lambda _: (200, ended.wait(30))) as mock:
         oauth2 = {"token_url": mock.url, "client_id": "a", "client_secret": "b"} if has_token else {}

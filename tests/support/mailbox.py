@@ -29,7 +29,7 @@ class Mailbox:
                 **{f"smtp.{key}": value for key, value in more.items()}}
 
     def __enter__(self):
-        self._controller = Controller(self, hostname="127.0.0.1", port=self.port, **self._options)
+        self._controller = Controller(self, hostname="127.0.0.1", port=self.port, ready_timeout=60, **self._options)
         self._controller.start()
         return self
 

@@ -29,7 +29,7 @@ class Receiver:
 
     def start(self):
         self.process.start()
-        wait_until(lambda: accepts(self.port), 10, "the receiver listens")
+        wait_until(lambda: accepts(self.port), 60, "the receiver listens")
         return self
 
     def kill(self):

@@ -49,8 +49,14 @@ def history(api, number):
 
 def run_in_state(api, number, state, seconds=40):
     """Waits until the newest run is in that state, and returns it."""
-    wait_until(lambda: [run["state"] for run in history(api, number)[:1]] == [state], seconds, f"a run that is {state}")
-    return history(api, number)[0]
+    runs = []
+
+    def is_reached():
+        runs[:] = history(api, number)
+        return runs and runs[0]["state"] == state
+
+    wait_until(is_reached, seconds, f"a run that is {state}")
+    return runs[0]
 
 
 def pdf_text(message):

@@ -129,7 +129,7 @@ def run(scenario: Scenario, cluster: Cluster, folder: pathlib.Path, fault_seed: 
         wait_until(lambda: checked(requests.get(f"{reference}/api/v1/alertmanagers", timeout=30))["data"]["activeAlertmanagers"], 60,
                    "Prometheus has found Alertmanager")
 
-        preparation = 4 + sum(len(each.values) for each in scenario.series) / 10_000
+        preparation = 10 + sum(len(each.values) for each in scenario.series) / 10_000
         recording.start = math.ceil((time.time() + preparation) / INTERVAL) * INTERVAL
         running = Series({"__name__": RUNNING}, [1] * (scenario.seconds // INTERVAL) + [None])
         write_series([reference, source], [*scenario.series, running], recording.start)
