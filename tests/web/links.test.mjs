@@ -1,4 +1,4 @@
-// Exemplars, links from data and the views of Explore, against a real node and a mock of Prometheus and Loki.
+// Exemplars, links from data and the views of Explore, against a real node and a mock of Prometheus, Loki and Elasticsearch.
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { createServer } from 'node:http'
@@ -26,6 +26,9 @@ const RESPONSES = {
   '/api/v1/query': { resultType: 'vector', result: HOSTS.map((metric) => ({ metric, value: [END, metric.le] })) },
   '/api/v1/query_exemplars': [exemplar(HOSTS[1], 'ex-b', '1.5', 300), exemplar(HOSTS[2], 'ex-c', '2.5', 100)],
 }
+const DOCUMENTS = {
+  responses: [{ hits: { hits: [{ _source: { '@timestamp': (END - 60) * 1000, message: 'paid', order: { id: 'o 1' } } }] } }],
+}
 const UNSUPPORTED = 'tempo: This version cannot query data sources of type tempo.'
 const TYPES = ['timeseries', 'heatmap', 'logs', 'stat', 'gauge', 'bargauge', 'piechart', 'barchart', 'state-timeline']
 const links = ['One', 'Two'].map((title) => ({ title, url: `/d/links?${title}=\${__field.labels.host}` }))
@@ -51,7 +54,9 @@ const requests = []
 const source = createServer(async (request, response) => {
   requests.push(decodeURIComponent(`${request.url} ${await text(request)}`))
   response.setHeader('Content-Type', 'application/json')
-  response.end(JSON.stringify({ status: 'success', data: RESPONSES[request.url.split('?')[0]] ?? [] }))
+  response.end(
+    JSON.stringify(request.url.includes('_msearch') ? DOCUMENTS : { status: 'success', data: RESPONSES[request.url.split('?')[0]] ?? [] }),
+  )
 })
 let browser, node, page, errors
 
@@ -78,6 +83,10 @@ before(async () => {
   const trace = { url: '/traces/${__value.raw}', urlDisplayLabel: 'Open trace' }
   const derived = { name: 'TraceID', matcherRegex: 'traceID=(\\w+)', ...trace }
   await add('tempo', {})
+  await add('elasticsearch', {
+    index: 'shop',
+    dataLinks: [{ field: 'order.id', datasourceUid: 'elasticsearch', url: 'order:"${__value.raw}"' }],
+  })
   await add('prometheus', {
     exemplarTraceIdDestinations: [
       { name: 'trace_id', ...trace },
@@ -160,6 +169,14 @@ it('follows a link from a log line to a query beside it', async () => {
   await role('application', 'node_load{host="b"}', role('region', 'Right pane')).waitFor()
   assert.ok(requests.some((request) => request.includes('node_load{host="b"}') && request.includes(`end=${END}`)))
   await picture(page, 'links-logs')
+})
+
+it('follows a link from a document to other logs', async () => {
+  await explore('elasticsearch', { query: '*', metrics: [{ id: '1', type: 'logs' }] })
+  await role('button', /paid/).click()
+  await role('link', 'elasticsearch').click()
+  await role('button', /paid/, role('region', 'Right pane')).waitFor()
+  assert.ok(requests.some((request) => request.includes(JSON.stringify('order:"o 1"'))))
 })
 
 it('shows a query of the type Both as a graph and a table', async () => {

@@ -390,7 +390,7 @@ describe('the panel editor', () => {
   it('passes the legend format of a query to Explore', async () => {
     await page.goto(`${node.url}/d/e`)
     await page.locator('[data-panel-id="1"][data-state="done"] [aria-haspopup]').click()
-    await role('menuitem', 'Explore').click()
+    await role('menuitem', /^Explore/).click()
     await ready(page, 'explore')
     assert.equal(await field('Legend').inputValue(), 'threads')
   })

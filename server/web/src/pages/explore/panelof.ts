@@ -56,7 +56,7 @@ function forTable(query: JsonObject): JsonObject {
 const forGraph = (query: JsonObject): JsonObject =>
   languageOfQuery(query) === PROMQL ? { ...query, instant: false, range: true, format: 'time_series' } : query
 
-export function panelOf(queries: JsonObject[], view: PanelKind, style: JsonObject): JsonObject {
+function panelOf(queries: JsonObject[], view: PanelKind, style: JsonObject): JsonObject {
   const own: Record<PanelKind, JsonObject> = {
     graph: {
       options: { tooltip: { mode: 'multi', sort: 'desc' } },
