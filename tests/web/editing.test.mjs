@@ -264,6 +264,22 @@ describe('a stored dashboard', () => {
     assert.equal(await page.getByRole('button', { name: /^Undo/ }).isDisabled(), true)
   })
 
+  it('has a query field for the annotations of a data source type under another name', async () => {
+    for (const [uid, type] of [
+      ['victoria', 'victoriametrics-metrics-datasource'],
+      ['maria', 'mariadb'],
+    ]) {
+      await api('datasources', { uid, name: uid, type, access: 'proxy' })
+      const events = { name: 'Events', enable: false, datasource: { uid, type }, target: { expr: 'deploys', rawSql: 'deploys' } }
+      await edit(uid, { annotations: { list: [events] } })
+      await press(page, 'Settings')
+      await follow(page, 'Annotations')
+      await press(page, 'Events')
+      await page.getByRole('textbox', { name: 'Query', exact: true }).waitFor()
+      await page.request.delete(`${node.url}/api/datasources/uid/${uid}`, { data: {} })
+    }
+  })
+
   it('accepts settings, annotations and links, and lists what uses a removed item', async () => {
     const user = { ...note(2, 'User', 12), type: 'stat', datasource: { uid: '-- Dashboard --' }, targets: [{ panelId: 1 }] }
     await edit('set', { panels: [note(1, 'In $site'), user], templating: { list: [{ type: 'custom', name: 'site', query: 'eu' }] } })
