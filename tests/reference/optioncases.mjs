@@ -97,6 +97,7 @@ export function panelsOf(type) {
 const EXAMPLES = [
   [/(calcs|reducers)\.\*$/, 'min'],
   [/legend\.sortBy$/, 'Name'],
+  [/legend\.width$/, '30%'],
   [/unit$/i, 'bytes'],
   [/(color(\.fixed|\.fill)?|colors\.\w+)$/, 'purple'],
   [/xBuckets\.value$/, '10m'],

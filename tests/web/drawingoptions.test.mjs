@@ -24,7 +24,8 @@ const PANELS = {
 
 let browser, node, page
 before(async () => {
-  ;[browser, node] = await Promise.all([launch(), startNode({ settings: { MD_SERVER_DRAIN_DELAY: '0s' } })])
+  browser = await launch()
+  node = await startNode({ settings: { MD_SERVER_DRAIN_DELAY: '0s' } })
   const headers = { Authorization: `Basic ${btoa('admin:admin')}`, 'Content-Type': 'application/json' }
   const post = (path, body) => fetch(node.url + path, { method: 'POST', headers, body: JSON.stringify(body) })
   await post('/api/datasources', { name: 'Rows', uid: 'rows', type: 'testdata', access: 'proxy' })

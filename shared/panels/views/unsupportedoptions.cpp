@@ -1,6 +1,7 @@
 #include "panels/views/unsupportedoptions.h"
 
 #include "frames/choices.h"
+#include "frames/jsonnumber.h"
 #include "frames/numbertext.h"
 #include "panels/views/panelchoices.h"
 
@@ -31,6 +32,7 @@ constexpr auto unsupportedOptions = std::to_array<UnsupportedOptions>({
     // Legends, tooltips and annotations
     {"timeseries|trend|candlestick|barchart|xychart|histogram|piechart|state-timeline|status-history|bargauge", "",
      "legend.asTable=false legend.isVisible=true legend.limit=0 legend.overflow=ellipsis tooltip.maxWidth"},
+    {"timeseries|trend|candlestick|barchart|xychart|histogram|piechart", "legend.", "width=<number>"},
     {"histogram|piechart|state-timeline|status-history|bargauge", "legend.", "calcs"},
     {"histogram|state-timeline|status-history|bargauge", "legend.", "sortBy sortDesc=false"},
     {"state-timeline|status-history|bargauge|heatmap", "legend.", "placement=bottom width"},
@@ -133,6 +135,8 @@ struct UnsupportedOption
 
     [[nodiscard]] bool accepts(const JsonValue &value) const
     {
+        if (accepted == "<number>")
+            return numberIn(value).has_value();
         if (value.isArray() || value.isObject())
             return value.size() == 0;
         if (value.isString())
