@@ -45,17 +45,31 @@ const CONTEXTS = {
   trend: [CHART],
   candlestick: [{ ...CHART, includeAllFields: true }],
   barchart: [{ 'legend.calcs': ['max'], orientation: 'horizontal' }],
-  xychart: [{ ...CHART, 'custom.show': 'lines' }, { mapping: 'manual', series: [{ x: byName('a'), y: byName('c'), size: byName('d'), color: byName('d'), frame: { matcher: { id: 'byRefId', options: 'A' } } }] }],
+  xychart: [
+    { ...CHART, 'custom.show': 'lines' },
+    {
+      mapping: 'manual',
+      series: [
+        { x: byName('a'), y: byName('c'), size: byName('d'), color: byName('d'), frame: { matcher: { id: 'byRefId', options: 'A' } } },
+      ],
+    },
+  ],
   stat: [ROWS],
   gauge: [ROWS],
   bargauge: [{ ...ROWS, sizing: 'manual' }],
   piechart: [ROWS],
   histogram: [{ bucketSize: 10 }],
-  table: [{ 'custom.cellOptions.type': 'gauge', 'sortBy.*.displayName': 'a' }, ],
+  table: [{ 'custom.cellOptions.type': 'gauge', 'sortBy.*.displayName': 'a' }],
   text: [{ content: '*a* <b>b</b>' }],
-  heatmap: [{ ...BUCKETS, color: { mode: 'opacity', scale: 'exponential' } }, { ...BUCKETS, 'calculation.yBuckets.scale.type': 'log' }],
+  heatmap: [
+    { ...BUCKETS, color: { mode: 'opacity', scale: 'exponential' } },
+    { ...BUCKETS, 'calculation.yBuckets.scale.type': 'log' },
+  ],
   geomap: [
-    { 'view.id': 'coords', 'layers.*': { location: { mode: 'coords', latitude: 'lat', longitude: 'lon' }, filterData: { id: 'byRefId', options: 'A' } } },
+    {
+      'view.id': 'coords',
+      'layers.*': { location: { mode: 'coords', latitude: 'lat', longitude: 'lon' }, filterData: { id: 'byRefId', options: 'A' } },
+    },
     { 'layers.*.location': { mode: 'lookup', lookup: 'name' } },
     { 'layers.*.location': { mode: 'geohash', geohash: 'hash' } },
   ],

@@ -47,6 +47,10 @@ it('names no option that has its default value', async () => {
   for (const [type, options] of await optionsByType()) {
     const declared = options.filter((option) => option.default !== undefined)
     const [view] = await node.views([declared.reduce((panel, one) => withOption(panel, one.path, one.default), panelsOf(type)[0])])
-    assert.deepEqual(declared.filter(({ path }) => names(view, path)), [], type)
+    assert.deepEqual(
+      declared.filter(({ path }) => names(view, path)),
+      [],
+      type,
+    )
   }
 })

@@ -232,7 +232,15 @@ export const TRANSFORMATIONS = new Map(
     ]),
     groupBy: step(msg('query.groupBy'), grouping),
     groupToNestedTable: step(msg('option.groupToNested'), grouping),
-    sortBy: step(msg('option.sortBy'), [list('sort', msg('query.fields'), [field('field'), flag('desc', msg('query.descending'))], { add: [msg('query.addField'), () => ({})] })], { sort: [{}] }),
+    sortBy: step(
+      msg('option.sortBy'),
+      [
+        list('sort', msg('query.fields'), [field('field'), flag('desc', msg('query.descending'))], {
+          add: [msg('query.addField'), () => ({})],
+        }),
+      ],
+      { sort: [{}] },
+    ),
     limit: step(msg('query.limit'), [text('limitField', msg('option.rows'), { defaultValue: '10' })]),
     renameByRegex: step(
       msg('option.renameByPattern'),
