@@ -61,7 +61,8 @@ it('a chart downloads the rows of its query, and is queried at full width when v
 
 it('a table sorts and filters over all rows', async () => {
   await show('table', LONG, FILTERABLE)
-  await button('amount').dblclick()
+  await button('amount').press('Enter')
+  await button('amount').press('Enter')
   await cell('10499').waitFor()
   await button('Values of site').click()
   await page.getByRole('checkbox', { name: 'south' }).check()
