@@ -8,7 +8,8 @@ pytestmark = pytest.mark.only_on("sqlite")
 
 START = 1_767_225_600_000
 STAGES = ("query", "transformed", "response")
-STAFF = f"time,card,amount,dropped,note\n{START},secret-1234,1.23456789012,secret-a,secret-b\n{START + 1000},secret-5678,2,secret-c,secret-d"
+STAFF = ("time,card,amount,dropped,note\n"
+         f"{START},secret-1234,1.23456789012,secret-a,secret-b\n{START + 1000},secret-5678,2,secret-c,secret-d")
 
 
 def panel(kind, *tables, **more):
