@@ -337,7 +337,7 @@ private Q_SLOTS:
         };
         QCOMPARE(ask({})->options, (std::vector<VariableOption>{{"env", "env"}, {"job", "job"}}));
         QCOMPARE(ask("job")->options, (std::vector<VariableOption>{{"api", "api"}, {"web", "web"}}));
-        QCOMPARE(ask("job)").error().code, ErrorCode::InvalidInput);
+        QCOMPARE(ask("job\")").error().code, ErrorCode::InvalidInput);
         QCOMPARE(ask("gone").error().code, ErrorCode::BadGateway);
     }
 
