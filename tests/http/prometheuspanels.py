@@ -31,8 +31,9 @@ def exemplar(value, labels):
 
 def histogram(*counts, at=BEGIN + MINUTE):
     """With the buckets (0.5, 1], (1, 2], (2, 4] and so on."""
-    return 4, message((2, float(sum(counts))), (3, 1.0), (7, 0.0), (11, message((2, len(counts)))),
-                      (13, struct.pack(f"<{len(counts)}d", *counts)), (15, at))
+    deltas = [count - before for before, count in zip((0, *counts), counts)]
+    zigzag = b"".join(varint(2 * abs(delta) - (delta < 0)) for delta in deltas)
+    return 4, message((1, sum(counts)), (3, 1.0), (6, 0), (11, message((2, len(counts)))), (12, zigzag), (15, at))
 
 
 class PrometheusPanels(SourceClient):

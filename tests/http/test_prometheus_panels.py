@@ -30,6 +30,7 @@ def source(node, tmp_path_factory):
             source.write("load", {"env": env}, sample(value))
         source.write("latency", {"env": "a"}, histogram(10, 50, 0, 0, 20))
         source.write("latency", {"env": "b"}, histogram(0, 1, 2))
+        source.write("idle", {}, histogram(0))
         source.write("rare", {}, histogram(1), histogram(0, at=BEGIN + 2 * MINUTE), histogram(2, at=BEGIN + 4 * MINUTE))
         for bound, count in ("2", 3), ("10", 8), ("+Inf", 9):
             source.write("size_bucket", {"le": bound}, sample(count))
@@ -60,6 +61,13 @@ def test_a_heatmap_keeps_empty_buckets_and_times_empty(source, calculate):
     assert [(row["from"], row["to"]) for row in body["y"]] == [(0.5, 1), (1, 2), (2, 4), (4, 8), (8, 16)]
     assert body["cells"][:5] == [10, 50, None, None, 20]
     assert {column["to"] - column["from"] for column in source.view("heatmap", {"expr": "rare"})["heatmap"]["x"]} == {15_000}
+
+
+@pytest.mark.parametrize("kind", ["heatmap", "histogram"])
+def test_a_native_histogram_without_observations_has_no_data(source, kind):
+    assert source.view(kind, {"expr": "idle"})["state"] == "nodata"
+    none = {"type": "include", "match": "all", "filters": [{"fieldName": "yMin", "config": {"id": "isNull"}}]}
+    assert source.view(kind, {"expr": "rare"}, transformations=[{"id": "filterByValue", "options": none}])["state"] == "nodata"
 
 
 def test_other_panels_say_that_they_got_a_native_histogram(source):

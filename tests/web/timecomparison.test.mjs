@@ -6,7 +6,8 @@ import { launch, open, picture, ready } from './support.mjs'
 
 let browser, node, page
 before(async () => {
-  ;[browser, node] = await Promise.all([launch(), startNode()])
+  browser = await launch()
+  node = await startNode()
   ;({ page } = await open({ browser, mock: node }, '/api/health'))
   const post = (path, data) => page.request.post(`${node.url}/api/${path}`, { data })
   await post('datasources', { name: 'test', type: 'grafana-testdata-datasource', access: 'proxy', isDefault: true })
