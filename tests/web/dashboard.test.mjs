@@ -96,7 +96,7 @@ describe('time', () => {
     assert.equal(query(page).get('to'), 'now')
     await page.goBack()
     await page.waitForFunction(() => !location.search.includes('now-6h'))
-    assert.match(await page.getByRole('button', { name: /^Time range/ }).textContent(), /Last 1 hour/)
+    await page.getByRole('button', { name: /^Time range/ }).filter({ hasText: 'Last 1 hour' }).waitFor()
     await context.close()
   })
   it('a typed time that is none says what was expected and keeps the text', async () => {
