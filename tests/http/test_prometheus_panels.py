@@ -118,6 +118,12 @@ def test_a_viewer_chooses_the_period_and_a_visitor_gets_the_saved_one(node, sour
         assert last_values(lines_of(response)["panel"]["view"]) == {"A": 7, "A (comparison)": 30} and "sum(" not in response.text
 
 
+@pytest.mark.parametrize("option", [{"useValueForTime": True}, {"useValueForTime": "on"}, {"target": {"useValueForTime": True}}])
+def test_an_annotation_can_take_its_time_from_the_value(source, option):
+    [event] = source.events(expr=f"vector({BEGIN + 1234})", **option)
+    assert event["time"] == BEGIN + 1234 and not event.get("timeEnd")
+
+
 def test_properties_reach_queries_other_variables_and_repeats(source):
     assert source.stats('load{env="${site.env}"}', SITE) == ["1"]
     assert source.stats('load{env="${site.owner.uses[0]}"}', SITE) == ["2"]

@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <set>
 
 namespace mdash {
 namespace {
@@ -111,6 +112,24 @@ void appendStretches(const Field &times, const Field &values, const AnnotationIt
     }
 }
 
+bool usesValueForTime(const JsonValue &model)
+{
+    const JsonValue option = (model["useValueForTime"].exists() ? model : model["target"])["useValueForTime"];
+    return option.boolean() || option.string() == "on";
+}
+
+/// One event for each distinct value, which is a Unix time in milliseconds.
+void appendValuesAsTimes(const Column &values, const AnnotationItem &pattern, std::vector<AnnotationItem> &items)
+{
+    constexpr double latestDate = 8.64e15; // of a browser
+    std::set<std::int64_t> seen;
+    for (std::size_t row = 0; row < values.size(); ++row) {
+        const double value = values.asNumber(row).value_or(0);
+        if (value > 0 && value <= latestDate && seen.insert(static_cast<std::int64_t>(value)).second)
+            items.emplace_back(pattern).time = static_cast<std::int64_t>(value);
+    }
+}
+
 } // namespace
 
 std::vector<qint64> panelsOf(const AnnotationModel &annotation, const DashboardModel &dashboard)
@@ -179,7 +198,10 @@ std::vector<AnnotationItem> annotationsIn(const Frames &frames, const Annotation
                 continue;
             AnnotationItem pattern = itemFor(field.labels.value_or(Labels()), annotation);
             pattern.panels = panels;
-            appendStretches(*times, field, pattern, items);
+            if (usesValueForTime(annotation.model))
+                appendValuesAsTimes(field.values, pattern, items);
+            else
+                appendStretches(*times, field, pattern, items);
         }
     }
     std::stable_sort(items.begin(), items.end(), [](const AnnotationItem &a, const AnnotationItem &b) { return a.time < b.time; });
