@@ -1142,88 +1142,6 @@
         <source>Settings</source>
         <translation>Einstellungen</translation>
     </message>
-    <message id="source.timeout">
-        <source>Timeout in seconds</source>
-        <translation>Timeout in Sekunden</translation>
-    </message>
-    <message id="source.step">
-        <source>Min time interval</source>
-        <oldsource>Smallest interval</oldsource>
-        <translation>Kleinstes Intervall</translation>
-    </message>
-    <message id="source.rowLimit">
-        <source>Row limit</source>
-        <oldsource>Most rows of an answer</oldsource>
-        <translation>Höchstzahl der Zeilen einer Antwort</translation>
-    </message>
-    <message id="source.connections">
-        <source>Max open connections per node</source>
-        <oldsource>Most connections of a node</oldsource>
-        <translation>Höchstzahl der Verbindungen eines Knotens</translation>
-    </message>
-    <message id="source.allowWrites">
-        <source>Allow queries to change data</source>
-        <translation>Abfragen dürfen Daten ändern</translation>
-    </message>
-    <message id="source.allowWritesHelp">
-        <source>When off, each query runs read-only. Give the database user only the permissions that everyone who can query should have.</source>
-        <oldsource>Off: each query runs read-only. Give the database user no more rights than everybody who may query should have.</oldsource>
-        <translation>Aus: Jede Abfrage läuft nur lesend. Geben Sie dem Datenbankbenutzer nur die Berechtigungen, die alle haben sollen, die abfragen dürfen.</translation>
-    </message>
-    <message id="source.sslmode">
-        <source>TLS mode</source>
-        <translation>TLS-Modus</translation>
-    </message>
-    <message id="source.timescale">
-        <source>TimescaleDB</source>
-        <oldsource>It has TimescaleDB</oldsource>
-        <translation>TimescaleDB</translation>
-    </message>
-    <message id="source.timezone">
-        <source>Session time zone</source>
-        <oldsource>Time zone of the session</oldsource>
-        <translation>Zeitzone der Sitzung</translation>
-    </message>
-    <message id="source.index">
-        <source>Index</source>
-        <translation>Index</translation>
-    </message>
-    <message id="source.indexHelp">
-        <source>An index name such as logs-*, or [logs-]YYYY.MM.DD if you select an index pattern.</source>
-        <oldsource>A name such as logs-*, or with a period below such as [logs-]YYYY.MM.DD.</oldsource>
-        <translation>Ein Name wie logs-* oder, mit einer Periode unten, wie [logs-]YYYY.MM.DD.</translation>
-    </message>
-    <message id="source.period">
-        <source>Index pattern</source>
-        <oldsource>Period of an index</oldsource>
-        <translation>Periode eines Index</translation>
-    </message>
-    <message id="source.timeField">
-        <source>Time field</source>
-        <translation>Zeitfeld</translation>
-    </message>
-    <message id="source.messageField">
-        <source>Message field name</source>
-        <oldsource>Field of a log line&apos;s text</oldsource>
-        <translation>Feld für den Text einer Logzeile</translation>
-    </message>
-    <message id="source.levelField">
-        <source>Level field name</source>
-        <oldsource>Field of a log line&apos;s level</oldsource>
-        <translation>Feld für das Level einer Logzeile</translation>
-    </message>
-    <message id="source.sql">
-        <source>Tables and time series with SQL</source>
-        <translation>Tabellen und Serien per SQL</translation>
-    </message>
-    <message id="source.graphite">
-        <source>Time series with metric paths and functions</source>
-        <translation>Serien per Pfad und Funktion</translation>
-    </message>
-    <message id="source.search">
-        <source>Logs and aggregations of documents</source>
-        <translation>Logs und Aggregationen von Dokumenten</translation>
-    </message>
     <message id="source.reaches">
         <source>Working</source>
         <oldsource>Reaches it</oldsource>
@@ -7196,14 +7114,6 @@
         <oldsource>Accept any certificate</oldsource>
         <translation>TLS-Prüfung überspringen</translation>
     </message>
-    <message id="datasources.queries">
-        <source>Queries</source>
-        <translation>Abfragen</translation>
-    </message>
-    <message id="datasources.language">
-        <source>Query language</source>
-        <translation>Abfragesprache</translation>
-    </message>
     <message id="datasources.database">
         <source>Database</source>
         <translation>Datenbank</translation>
@@ -7211,19 +7121,6 @@
     <message id="datasources.organization">
         <source>Organisation</source>
         <translation>Organisation</translation>
-    </message>
-    <message id="datasources.bucket">
-        <source>Default bucket</source>
-        <extracomment>where InfluxDB 2 keeps series</extracomment>
-        <translation>Standard-Bucket</translation>
-    </message>
-    <message id="datasources.token">
-        <source>Token</source>
-        <translation>Token</translation>
-    </message>
-    <message id="datasources.tokenKept">
-        <source>A token is stored. Leave this empty to keep it.</source>
-        <translation>Ein Token ist gespeichert. Lassen Sie das Feld leer, um es zu behalten.</translation>
     </message>
     <message id="datasources.valueKept">
         <source>Stored. Leave this empty to keep it.</source>
@@ -7293,27 +7190,9 @@
         <source>Expected PEM text, which has a line that starts with -----BEGIN.</source>
         <translation>Erwartet wird PEM-Text mit einer Zeile, die mit -----BEGIN beginnt.</translation>
     </message>
-    <message id="datasources.interval">
-        <source>Scrape interval</source>
-        <translation>Scrape-Intervall</translation>
-    </message>
-    <message id="datasources.intervalHelp">
-        <source>How often the metrics are scraped. This is the minimum step of a query.</source>
-        <translation>Wie oft die Werte gesammelt werden. Der kleinste Schritt einer Abfrage.</translation>
-    </message>
     <message id="datasources.intervalExpected">
         <source>Expected a duration like 15s or 1m.</source>
         <translation>Erwartet wird eine Dauer wie 15s oder 1m.</translation>
-    </message>
-    <message id="datasources.method">
-        <source>HTTP method</source>
-        <oldsource>Method</oldsource>
-        <translation>Methode</translation>
-    </message>
-    <message id="datasources.methodHelp">
-        <source>POST allows longer queries.</source>
-        <oldsource>POST takes longer queries.</oldsource>
-        <translation>POST erlaubt längere Abfragen.</translation>
     </message>
     <message id="datasources.mend">
         <source>Correct the marked fields.</source>
@@ -7363,24 +7242,6 @@
     <message id="datasources.deleted">
         <source>Deleted %1</source>
         <translation>%1 gelöscht</translation>
-    </message>
-    <message id="kind.prometheus">
-        <source>Metrics with PromQL, also from compatible servers</source>
-        <oldsource>Metrics by PromQL; also servers that speak it</oldsource>
-        <translation>Metriken per PromQL; auch Server, die es verstehen</translation>
-    </message>
-    <message id="kind.loki">
-        <source>Logs with LogQL</source>
-        <translation>Logs per LogQL</translation>
-    </message>
-    <message id="kind.influxdb">
-        <source>Time series with InfluxQL or Flux</source>
-        <translation>Serien per InfluxQL oder Flux</translation>
-    </message>
-    <message id="kind.testdata">
-        <source>Generated data for trying out panels</source>
-        <oldsource>Made-up data, to try panels</oldsource>
-        <translation>Erfundene Daten, um Panels auszuprobieren</translation>
     </message>
     <message id="preferences.here">
         <source>In this browser</source>
@@ -12362,26 +12223,6 @@
         <source>%1 (not supported)</source>
         <translation>%1 (nicht unterstützt)</translation>
     </message>
-    <message id="source.serverless">
-        <source>Amazon OpenSearch Serverless</source>
-        <translation>Amazon OpenSearch Serverless</translation>
-    </message>
-    <message id="source.implementation">
-        <source>Implementation</source>
-        <translation>Implementierung</translation>
-    </message>
-    <message id="source.implementationHelp">
-        <source>The default is mimir. Mimir and Cortex serve their API below /alertmanager.</source>
-        <translation>Der Standard ist mimir. Mimir und Cortex stellen ihre API unter /alertmanager bereit.</translation>
-    </message>
-    <message id="source.receivesAlerts">
-        <source>Forward alerts to this Alertmanager</source>
-        <translation>Alarme an diesen Alertmanager weiterleiten</translation>
-    </message>
-    <message id="source.alertmanager">
-        <source>Alerts and silences of Prometheus, Mimir or Cortex</source>
-        <translation>Alarme und Stummschaltungen von Prometheus, Mimir oder Cortex</translation>
-    </message>
     <message id="sigv4.enable">
         <source>Sign requests with AWS SigV4</source>
         <translation>Anfragen mit AWS SigV4 signieren</translation>
@@ -12564,14 +12405,6 @@
         <source>This is a Prometheus rule. Each series that the query returns is an alert.</source>
         <translation>Dies ist eine Prometheus-Regel. Jede Serie, die die Abfrage liefert, ist ein Alarm.</translation>
     </message>
-    <message id="source.writeAlerts">
-        <source>Write the ALERTS series</source>
-        <translation>Serie ALERTS schreiben</translation>
-    </message>
-    <message id="source.writeAlertsHelp">
-        <source>Lists the alerts of Prometheus rules, for rules and dashboards that read them. Needs remote write.</source>
-        <translation>Listet die Alarme von Prometheus-Regeln für Regeln und Dashboards auf, die sie lesen. Erfordert Remote Write.</translation>
-    </message>
     <message id="audience.title">
         <source>Who can see this?</source>
         <translation>Wer kann das sehen?</translation>
@@ -12635,6 +12468,189 @@
     <message id="reports.incomplete">
         <source>Incomplete</source>
         <translation>Unvollständig</translation>
+    </message>
+    <message id="choice.custom">
+        <source>Custom value</source>
+        <translation>Eigener Wert</translation>
+    </message>
+    <message id="exemplar.name">
+        <source>Exemplar %1 at %2</source>
+        <extracomment>%1 is a value, %2 a date and time</extracomment>
+        <translation>Exemplar %1 am %2</translation>
+    </message>
+    <message id="time.compare">
+        <source>Compare with</source>
+        <translation>Vergleichen mit</translation>
+    </message>
+    <message id="time.compareAsSaved">
+        <source>As saved in each panel</source>
+        <translation>Wie im jeweiligen Panel gespeichert</translation>
+    </message>
+    <message id="time.compareNone">
+        <source>No comparison</source>
+        <translation>Kein Vergleich</translation>
+    </message>
+    <message id="time.compareDay">
+        <source>Day before</source>
+        <translation>Vortag</translation>
+    </message>
+    <message id="time.compareWeek">
+        <source>Week before</source>
+        <translation>Vorwoche</translation>
+    </message>
+    <message id="time.compareMonth">
+        <source>Month before</source>
+        <translation>Vormonat</translation>
+    </message>
+    <message id="time.comparePrevious">
+        <source>Previous period</source>
+        <translation>Vorheriger Zeitraum</translation>
+    </message>
+    <message id="table.values">
+        <source>Values of %1</source>
+        <extracomment>%1 is a column name</extracomment>
+        <translation>Werte von %1</translation>
+    </message>
+    <message id="table.searchValues">
+        <source>Search values</source>
+        <translation>Werte suchen</translation>
+    </message>
+    <message id="table.emptyValue">
+        <source>(empty)</source>
+        <translation>(leer)</translation>
+    </message>
+    <message id="table.clearFilter">
+        <source>Clear filter</source>
+        <translation>Filter löschen</translation>
+    </message>
+    <message id="table.valuesListed">
+        <source>%1 of %2 values</source>
+        <extracomment>%1 and %2 are numbers</extracomment>
+        <translation>%1 von %2 Werten</translation>
+    </message>
+    <message id="table.preparing">
+        <source>Preparing %1 rows…</source>
+        <extracomment>%1 is a number</extracomment>
+        <translation>%1 Zeilen werden vorbereitet…</translation>
+    </message>
+    <message id="table.loadsMore">
+        <source>All %1 rows load when you scroll, sort or filter.</source>
+        <extracomment>%1 is a number</extracomment>
+        <translation>Alle %1 Zeilen werden geladen, wenn Sie scrollen, sortieren oder filtern.</translation>
+    </message>
+    <message id="table.partial">
+        <source>Only the first %1 of %2 rows are shown, sorted and filtered.</source>
+        <extracomment>%1 and %2 are numbers</extracomment>
+        <translation>Nur die ersten %1 von %2 Zeilen werden angezeigt, sortiert und gefiltert.</translation>
+    </message>
+    <message id="table.filteredTotals">
+        <source>%1 of %2 rows. The footer covers all rows.</source>
+        <extracomment>%1 and %2 are numbers</extracomment>
+        <translation>%1 von %2 Zeilen. Die Fußzeile umfasst alle Zeilen.</translation>
+    </message>
+    <message id="table.frames">
+        <source>Frames</source>
+        <translation>Frames</translation>
+    </message>
+    <message id="table.allFrames">
+        <source>All in one table</source>
+        <translation>Alle in einer Tabelle</translation>
+    </message>
+    <message id="table.wrapText">
+        <source>Wrap text</source>
+        <translation>Text umbrechen</translation>
+    </message>
+    <message id="inspect.data">
+        <source>Data</source>
+        <translation>Daten</translation>
+    </message>
+    <message id="inspect.query">
+        <source>Query and response</source>
+        <translation>Abfrage und Antwort</translation>
+    </message>
+    <message id="inspect.json">
+        <source>Panel JSON</source>
+        <translation>Panel-JSON</translation>
+    </message>
+    <message id="inspect.response">
+        <source>Response</source>
+        <translation>Antwort</translation>
+    </message>
+    <message id="inspect.transformed">
+        <source>Apply transformations</source>
+        <translation>Transformationen anwenden</translation>
+    </message>
+    <message id="inspect.formatted">
+        <source>Formatted values</source>
+        <translation>Formatierte Werte</translation>
+    </message>
+    <message id="inspect.failed">
+        <source>The data could not be loaded. Try again.</source>
+        <translation>Die Daten konnten nicht geladen werden. Versuchen Sie es erneut.</translation>
+    </message>
+    <message id="inspect.incomplete">
+        <source>The data may be incomplete.</source>
+        <translation>Die Daten sind möglicherweise unvollständig.</translation>
+    </message>
+    <message id="inspect.downloadAnyway">
+        <source>Download anyway</source>
+        <translation>Trotzdem herunterladen</translation>
+    </message>
+    <message id="inspect.downloadJson">
+        <source>Download JSON</source>
+        <translation>JSON herunterladen</translation>
+    </message>
+    <message id="inspect.onlyDrawn">
+        <source>Only the values that the panel shows are available to you, not the rows behind them.</source>
+        <translation>Ihnen stehen nur die Werte zur Verfügung, die das Panel zeigt, nicht die Zeilen dahinter.</translation>
+    </message>
+    <message id="inspect.onlyVisible">
+        <source>Only the columns that the panel shows are available to you.</source>
+        <translation>Ihnen stehen nur die Spalten zur Verfügung, die das Panel zeigt.</translation>
+    </message>
+    <message id="inspect.forEditors">
+        <source>Only editors and admins can see queries and responses.</source>
+        <translation>Nur Bearbeiter und Administratoren können Abfragen und Antworten sehen.</translation>
+    </message>
+    <message id="inspect.longJson">
+        <source>Only the beginning is shown. The download is complete.</source>
+        <translation>Nur der Anfang wird angezeigt. Der Download ist vollständig.</translation>
+    </message>
+    <message id="inspect.notStored">
+        <source>The saved dashboard has no panel with this id.</source>
+        <translation>Das gespeicherte Dashboard hat kein Panel mit dieser ID.</translation>
+    </message>
+    <message id="keys.legend">
+        <source>Show or hide the legend</source>
+        <translation>Legende ein- oder ausblenden</translation>
+    </message>
+    <message id="keys.legends">
+        <source>Show or hide all legends</source>
+        <translation>Alle Legenden ein- oder ausblenden</translation>
+    </message>
+    <message id="panel.description">
+        <source>Panel description</source>
+        <translation>Panel-Beschreibung</translation>
+    </message>
+    <message id="dash.annotationSwitch">
+        <source>Annotations: %1</source>
+        <translation>Annotationen: %1</translation>
+    </message>
+    <message id="tip.pinHint">
+        <source>Click the chart to keep this open.</source>
+        <translation>Klicken Sie in das Diagramm, damit dies geöffnet bleibt.</translation>
+    </message>
+    <message id="explore.graphAndTable">
+        <source>Graph and table</source>
+        <translation>Diagramm und Tabelle</translation>
+    </message>
+    <message id="option.variablesHelp">
+        <source>Type $ to insert a variable.</source>
+        <translation>Geben Sie $ ein, um eine Variable einzufügen.</translation>
+    </message>
+    <message id="query.exemplars">
+        <source>Exemplars</source>
+        <translation>Exemplare</translation>
     </message>
 </context>
 <context>
@@ -26429,6 +26445,326 @@ Browser: %3</translation>
         <comment>provisioning.noValidIntegration</comment>
         <translation>der Kontaktpunkt %1 hat keine gültige Integration, daher erreichen Alarme, die an ihn geleitet werden, niemanden</translation>
     </message>
+    <message>
+        <source>an object whose stage is query, transformed or response</source>
+        <comment>expected.dataStage</comment>
+        <translation>ein Objekt, dessen stage query, transformed oder response ist</translation>
+    </message>
+    <message>
+        <source>the query of &quot;%1&quot; has no stream selector, so it fails on &quot;%2&quot;, which runs LogQL</source>
+        <comment>import.notLogQl</comment>
+        <translation>die Abfrage von „%1“ hat keinen Stream-Selektor und schlägt daher auf der LogQL-Datenquelle „%2“ fehl</translation>
+    </message>
+    <message>
+        <source>expected a data source that runs PromQL or LogQL, got &quot;%1&quot; of type %2</source>
+        <comment>import.sourceCannotRunRules</comment>
+        <translation>erwartet wird eine Datenquelle, die PromQL oder LogQL ausführt, erhalten: „%1“ vom Typ %2</translation>
+    </message>
+    <message>
+        <source>Some links are missing. %1</source>
+        <comment>links.missing</comment>
+        <translation>Einige Links fehlen. %1</translation>
+    </message>
+    <message>
+        <source>expected a list of at most %1 entries</source>
+        <comment>links.notList</comment>
+        <translation>erwartet wurde eine Liste mit höchstens %1 Einträgen</translation>
+    </message>
+    <message>
+        <source>url must be relative, or start with http, https or mailto</source>
+        <comment>links.scheme</comment>
+        <translation>url muss relativ sein oder mit http, https oder mailto beginnen</translation>
+    </message>
+    <message>
+        <source>The link&apos;s data source &quot;%1&quot; was not found.</source>
+        <comment>links.targetNotFound</comment>
+        <translation>Die Datenquelle „%1“ des Links wurde nicht gefunden.</translation>
+    </message>
+    <message>
+        <source>The link has a transformation of type %1: expected logfmt or regex.</source>
+        <comment>links.transformationType</comment>
+        <translation>Der Link hat eine Transformation vom Typ %1: Erwartet wurde logfmt oder regex.</translation>
+    </message>
+    <message>
+        <source>This value cannot be inserted safely into the link&apos;s query.</source>
+        <comment>links.unsafeValue</comment>
+        <translation>Dieser Wert kann nicht sicher in die Abfrage des Links eingefügt werden.</translation>
+    </message>
+    <message>
+        <source>The histograms have different buckets. Those that overlap are merged.</source>
+        <comment>panels.bucketsMerged</comment>
+        <translation>Die Histogramme haben unterschiedliche Buckets. Überlappende werden zusammengefasst.</translation>
+    </message>
+    <message>
+        <source>The largest %1 of %2 exemplars are shown.</source>
+        <comment>panels.exemplarsLimited</comment>
+        <translation>Die größten %1 von %2 Exemplaren werden angezeigt.</translation>
+    </message>
+    <message>
+        <source>The values of the ad hoc filters are larger than 1 MiB.</source>
+        <comment>panels.filtersTooLarge</comment>
+        <translation>Die Werte der Ad-hoc-Filter sind größer als 1 MiB.</translation>
+    </message>
+    <message>
+        <source>The %1 frames are too large for one table. Inspect and download them one by one.</source>
+        <comment>panels.framesNotCombined</comment>
+        <translation>Die %1 Frames sind zu groß für eine Tabelle. Untersuchen Sie sie einzeln und laden Sie sie einzeln herunter.</translation>
+    </message>
+    <message>
+        <source>The time comparison &quot;%1&quot; is ignored: expected a value such as 1d, 1w or __previousPeriod.</source>
+        <comment>panels.invalidTimeCompare</comment>
+        <translation>Der Zeitvergleich „%1“ wird ignoriert: Erwartet wird ein Wert wie 1d, 1w oder __previousPeriod.</translation>
+    </message>
+    <message>
+        <source>The data is a native histogram. Use a heatmap or histogram panel, or a function such as histogram_quantile().</source>
+        <comment>panels.nativeHistogram</comment>
+        <translation>Die Daten sind ein natives Histogramm. Verwenden Sie ein Heatmap- oder Histogramm-Panel oder eine Funktion wie histogram_quantile().</translation>
+    </message>
+    <message>
+        <source>The rows of nested tables and sparklines are only in the data before the transformations.</source>
+        <comment>panels.nestedDataOmitted</comment>
+        <translation>Die Zeilen verschachtelter Tabellen und Sparklines sind nur in den Daten vor den Transformationen enthalten.</translation>
+    </message>
+    <message>
+        <source>These options are not supported and are ignored: %1.</source>
+        <comment>panels.optionsUnsupported</comment>
+        <translation>Diese Optionen werden nicht unterstützt und daher ignoriert: %1.</translation>
+    </message>
+    <message>
+        <source>Time comparison (timeCompare) works only in time series panels.</source>
+        <comment>panels.timeCompareUnsupported</comment>
+        <translation>Der Zeitvergleich (timeCompare) funktioniert nur in Zeitreihen-Panels.</translation>
+    </message>
+    <message>
+        <source>Alerts and silences of Prometheus, Mimir or Cortex</source>
+        <comment>sourceTypes.alertmanager</comment>
+        <translation>Alarme und Stummschaltungen von Prometheus, Mimir oder Cortex</translation>
+    </message>
+    <message>
+        <source>Allow queries to change data</source>
+        <comment>sourceTypes.allowWrites</comment>
+        <translation>Abfragen dürfen Daten ändern</translation>
+    </message>
+    <message>
+        <source>When off, each query runs read-only. Give the database user only the permissions that everyone who can query should have.</source>
+        <comment>sourceTypes.allowWritesHelp</comment>
+        <translation>Aus: Jede Abfrage läuft nur lesend. Geben Sie dem Datenbankbenutzer nur die Berechtigungen, die alle haben sollen, die abfragen dürfen.</translation>
+    </message>
+    <message>
+        <source>Default bucket</source>
+        <comment>sourceTypes.bucket</comment>
+        <translation>Standard-Bucket</translation>
+    </message>
+    <message>
+        <source>Max open connections per node</source>
+        <comment>sourceTypes.connections</comment>
+        <translation>Höchstzahl der Verbindungen eines Knotens</translation>
+    </message>
+    <message>
+        <source>Database</source>
+        <comment>sourceTypes.database</comment>
+        <translation>Datenbank</translation>
+    </message>
+    <message>
+        <source>Time series with metric paths and functions</source>
+        <comment>sourceTypes.graphite</comment>
+        <translation>Serien per Pfad und Funktion</translation>
+    </message>
+    <message>
+        <source>Implementation</source>
+        <comment>sourceTypes.implementation</comment>
+        <translation>Implementierung</translation>
+    </message>
+    <message>
+        <source>The default is mimir. Mimir and Cortex serve their API below /alertmanager.</source>
+        <comment>sourceTypes.implementationHelp</comment>
+        <translation>Der Standard ist mimir. Mimir und Cortex stellen ihre API unter /alertmanager bereit.</translation>
+    </message>
+    <message>
+        <source>Index</source>
+        <comment>sourceTypes.index</comment>
+        <translation>Index</translation>
+    </message>
+    <message>
+        <source>An index name such as logs-*, or [logs-]YYYY.MM.DD if you select an index pattern.</source>
+        <comment>sourceTypes.indexHelp</comment>
+        <translation>Ein Name wie logs-* oder, mit einer Periode unten, wie [logs-]YYYY.MM.DD.</translation>
+    </message>
+    <message>
+        <source>Time series with InfluxQL or Flux</source>
+        <comment>sourceTypes.influxdb</comment>
+        <translation>Serien per InfluxQL oder Flux</translation>
+    </message>
+    <message>
+        <source>Scrape interval</source>
+        <comment>sourceTypes.interval</comment>
+        <translation>Scrape-Intervall</translation>
+    </message>
+    <message>
+        <source>How often the metrics are scraped. This is the minimum step of a query.</source>
+        <comment>sourceTypes.intervalHelp</comment>
+        <translation>Wie oft die Werte gesammelt werden. Der kleinste Schritt einer Abfrage.</translation>
+    </message>
+    <message>
+        <source>Query language</source>
+        <comment>sourceTypes.language</comment>
+        <translation>Abfragesprache</translation>
+    </message>
+    <message>
+        <source>Level field name</source>
+        <comment>sourceTypes.levelField</comment>
+        <translation>Feld für das Level einer Logzeile</translation>
+    </message>
+    <message>
+        <source>User name</source>
+        <comment>sourceTypes.login</comment>
+        <translation>Benutzername</translation>
+    </message>
+    <message>
+        <source>Logs with LogQL</source>
+        <comment>sourceTypes.loki</comment>
+        <translation>Logs per LogQL</translation>
+    </message>
+    <message>
+        <source>Message field name</source>
+        <comment>sourceTypes.messageField</comment>
+        <translation>Feld für den Text einer Logzeile</translation>
+    </message>
+    <message>
+        <source>HTTP method</source>
+        <comment>sourceTypes.method</comment>
+        <translation>Methode</translation>
+    </message>
+    <message>
+        <source>POST allows longer queries.</source>
+        <comment>sourceTypes.methodHelp</comment>
+        <translation>POST erlaubt längere Abfragen.</translation>
+    </message>
+    <message>
+        <source>Organisation</source>
+        <comment>sourceTypes.organization</comment>
+        <translation>Organisation</translation>
+    </message>
+    <message>
+        <source>Password</source>
+        <comment>sourceTypes.password</comment>
+        <translation>Passwort</translation>
+    </message>
+    <message>
+        <source>Index pattern</source>
+        <comment>sourceTypes.period</comment>
+        <translation>Periode eines Index</translation>
+    </message>
+    <message>
+        <source>Metrics with PromQL, also from compatible servers</source>
+        <comment>sourceTypes.prometheus</comment>
+        <translation>Metriken per PromQL; auch Server, die es verstehen</translation>
+    </message>
+    <message>
+        <source>Forward alerts to this Alertmanager</source>
+        <comment>sourceTypes.receivesAlerts</comment>
+        <translation>Alarme an diesen Alertmanager weiterleiten</translation>
+    </message>
+    <message>
+        <source>Row limit</source>
+        <comment>sourceTypes.rowLimit</comment>
+        <translation>Höchstzahl der Zeilen einer Antwort</translation>
+    </message>
+    <message>
+        <source>Logs and aggregations of documents</source>
+        <comment>sourceTypes.search</comment>
+        <translation>Logs und Aggregationen von Dokumenten</translation>
+    </message>
+    <message>
+        <source>Amazon OpenSearch Serverless</source>
+        <comment>sourceTypes.serverless</comment>
+        <translation>Amazon OpenSearch Serverless</translation>
+    </message>
+    <message>
+        <source>Tables and time series with SQL</source>
+        <comment>sourceTypes.sql</comment>
+        <translation>Tabellen und Serien per SQL</translation>
+    </message>
+    <message>
+        <source>TLS mode</source>
+        <comment>sourceTypes.sslmode</comment>
+        <translation>TLS-Modus</translation>
+    </message>
+    <message>
+        <source>Min time interval</source>
+        <comment>sourceTypes.step</comment>
+        <translation>Kleinstes Intervall</translation>
+    </message>
+    <message>
+        <source>Generated data for trying out panels</source>
+        <comment>sourceTypes.testdata</comment>
+        <translation>Erfundene Daten, um Panels auszuprobieren</translation>
+    </message>
+    <message>
+        <source>Time field</source>
+        <comment>sourceTypes.timeField</comment>
+        <translation>Zeitfeld</translation>
+    </message>
+    <message>
+        <source>Timeout in seconds</source>
+        <comment>sourceTypes.timeout</comment>
+        <translation>Timeout in Sekunden</translation>
+    </message>
+    <message>
+        <source>TimescaleDB</source>
+        <comment>sourceTypes.timescale</comment>
+        <translation>TimescaleDB</translation>
+    </message>
+    <message>
+        <source>Session time zone</source>
+        <comment>sourceTypes.timezone</comment>
+        <translation>Zeitzone der Sitzung</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <comment>sourceTypes.token</comment>
+        <translation>Token</translation>
+    </message>
+    <message>
+        <source>Write the ALERTS series</source>
+        <comment>sourceTypes.writeAlerts</comment>
+        <translation>Serie ALERTS schreiben</translation>
+    </message>
+    <message>
+        <source>Lists the alerts of Prometheus rules, for rules and dashboards that read them. Needs remote write.</source>
+        <comment>sourceTypes.writeAlertsHelp</comment>
+        <translation>Listet die Alarme von Prometheus-Regeln für Regeln und Dashboards auf, die sie lesen. Erfordert Remote Write.</translation>
+    </message>
+    <message>
+        <source>CSV column &quot;%1&quot; has ambiguous numbers: %2 is read as %3</source>
+        <comment>testData.ambiguousNumbers</comment>
+        <translation>Die CSV-Spalte „%1“ enthält mehrdeutige Zahlen: %2 wird als %3 gelesen</translation>
+    </message>
+    <message>
+        <source>CSV column &quot;%1&quot; is read as text, because it mixes decimal points and decimal commas</source>
+        <comment>testData.mixedNumbers</comment>
+        <translation>Die CSV-Spalte „%1“ wird als Text gelesen, weil sie Dezimalpunkte und Dezimalkommas mischt</translation>
+    </message>
+    <message>
+        <source>compared with %1 earlier</source>
+        <comment>timeRange.comparedWith</comment>
+        <translation>verglichen mit %1 zuvor</translation>
+    </message>
+    <message>
+        <source>compared with the previous period</source>
+        <comment>timeRange.comparedWithPrevious</comment>
+        <translation>verglichen mit dem vorherigen Zeitraum</translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <comment>timeRange.rangeCompared</comment>
+        <translation>%1, %2</translation>
+    </message>
+    <message>
+        <source>A selected value of the variable %1 has no property &quot;%2&quot;.</source>
+        <comment>variables.missingProperty</comment>
+        <translation>Ein ausgewählter Wert der Variablen %1 hat keine Eigenschaft „%2“.</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>
@@ -26514,10 +26850,6 @@ Browser: %3</translation>
         <translation>Adresse</translation>
     </message>
     <message>
-        <source>Timeout in seconds</source>
-        <translation>Timeout in Sekunden</translation>
-    </message>
-    <message>
         <source>Basic authentication</source>
         <translation>Basic-Authentifizierung</translation>
     </message>
@@ -26532,26 +26864,6 @@ Browser: %3</translation>
     <message>
         <source>Password</source>
         <translation>Passwort</translation>
-    </message>
-    <message>
-        <source>Query language</source>
-        <translation>Abfragesprache</translation>
-    </message>
-    <message>
-        <source>Organisation</source>
-        <translation>Organisation</translation>
-    </message>
-    <message>
-        <source>Token</source>
-        <translation>Token</translation>
-    </message>
-    <message>
-        <source>Indices</source>
-        <translation>Indizes</translation>
-    </message>
-    <message>
-        <source>TLS mode</source>
-        <translation>TLS-Modus</translation>
     </message>
     <message>
         <source>Basic auth user</source>
@@ -26574,14 +26886,6 @@ Browser: %3</translation>
         <translation>TLS-Prüfung überspringen</translation>
     </message>
     <message>
-        <source>Minimum interval</source>
-        <translation>Mindestintervall</translation>
-    </message>
-    <message>
-        <source>Time field</source>
-        <translation>Feld für die Zeit</translation>
-    </message>
-    <message>
         <source>Forward the user&apos;s OAuth identity</source>
         <translation>OAuth-Identität des Benutzers weiterleiten</translation>
     </message>
@@ -26600,14 +26904,6 @@ Browser: %3</translation>
     <message>
         <source>AWS secret access key</source>
         <translation>Geheimer AWS-Zugriffsschlüssel</translation>
-    </message>
-    <message>
-        <source>Implementation</source>
-        <translation>Implementierung</translation>
-    </message>
-    <message>
-        <source>Write the ALERTS series</source>
-        <translation>Serie ALERTS schreiben</translation>
     </message>
 </context>
 <context>
@@ -32851,8 +33147,8 @@ Browser: %3</translation>
         <translation>Wird geladen…</translation>
     </message>
     <message>
-        <source>This type of data source has no queries.</source>
-        <translation>Dieser Datenquellentyp hat keine Abfragen.</translation>
+        <source>This type of data source cannot be queried.</source>
+        <translation>Dieser Datenquellentyp kann nicht abgefragt werden.</translation>
     </message>
 </context>
 <context>

@@ -1139,88 +1139,6 @@
         <source>Settings</source>
         <translation>设置</translation>
     </message>
-    <message id="source.timeout">
-        <source>Timeout in seconds</source>
-        <translation>超时（秒）</translation>
-    </message>
-    <message id="source.step">
-        <source>Min time interval</source>
-        <oldsource>Smallest interval</oldsource>
-        <translation>最小间隔</translation>
-    </message>
-    <message id="source.rowLimit">
-        <source>Row limit</source>
-        <oldsource>Most rows of an answer</oldsource>
-        <translation>单次响应的最大行数</translation>
-    </message>
-    <message id="source.connections">
-        <source>Max open connections per node</source>
-        <oldsource>Most connections of a node</oldsource>
-        <translation>每个节点的最大连接数</translation>
-    </message>
-    <message id="source.allowWrites">
-        <source>Allow queries to change data</source>
-        <translation>允许查询修改数据</translation>
-    </message>
-    <message id="source.allowWritesHelp">
-        <source>When off, each query runs read-only. Give the database user only the permissions that everyone who can query should have.</source>
-        <oldsource>Off: each query runs read-only. Give the database user no more rights than everybody who may query should have.</oldsource>
-        <translation>关闭时，所有查询均以只读方式运行。数据库用户的权限不应超出每个有权查询的人应有的权限。</translation>
-    </message>
-    <message id="source.sslmode">
-        <source>TLS mode</source>
-        <translation>TLS 模式</translation>
-    </message>
-    <message id="source.timescale">
-        <source>TimescaleDB</source>
-        <oldsource>It has TimescaleDB</oldsource>
-        <translation>TimescaleDB</translation>
-    </message>
-    <message id="source.timezone">
-        <source>Session time zone</source>
-        <oldsource>Time zone of the session</oldsource>
-        <translation>会话时区</translation>
-    </message>
-    <message id="source.index">
-        <source>Index</source>
-        <translation>索引</translation>
-    </message>
-    <message id="source.indexHelp">
-        <source>An index name such as logs-*, or [logs-]YYYY.MM.DD if you select an index pattern.</source>
-        <oldsource>A name such as logs-*, or with a period below such as [logs-]YYYY.MM.DD.</oldsource>
-        <translation>名称，例如 logs-*；若在下方选择了周期，则形如 [logs-]YYYY.MM.DD。</translation>
-    </message>
-    <message id="source.period">
-        <source>Index pattern</source>
-        <oldsource>Period of an index</oldsource>
-        <translation>索引周期</translation>
-    </message>
-    <message id="source.timeField">
-        <source>Time field</source>
-        <translation>时间字段</translation>
-    </message>
-    <message id="source.messageField">
-        <source>Message field name</source>
-        <oldsource>Field of a log line&apos;s text</oldsource>
-        <translation>日志内容字段</translation>
-    </message>
-    <message id="source.levelField">
-        <source>Level field name</source>
-        <oldsource>Field of a log line&apos;s level</oldsource>
-        <translation>日志级别字段</translation>
-    </message>
-    <message id="source.sql">
-        <source>Tables and time series with SQL</source>
-        <translation>通过 SQL 查询表和序列</translation>
-    </message>
-    <message id="source.graphite">
-        <source>Time series with metric paths and functions</source>
-        <translation>通过路径和函数查询序列</translation>
-    </message>
-    <message id="source.search">
-        <source>Logs and aggregations of documents</source>
-        <translation>日志与文档聚合</translation>
-    </message>
     <message id="source.reaches">
         <source>Working</source>
         <oldsource>Reaches it</oldsource>
@@ -7144,14 +7062,6 @@
         <oldsource>Accept any certificate</oldsource>
         <translation>跳过 TLS 验证</translation>
     </message>
-    <message id="datasources.queries">
-        <source>Queries</source>
-        <translation>查询</translation>
-    </message>
-    <message id="datasources.language">
-        <source>Query language</source>
-        <translation>查询语言</translation>
-    </message>
     <message id="datasources.database">
         <source>Database</source>
         <translation>数据库</translation>
@@ -7159,19 +7069,6 @@
     <message id="datasources.organization">
         <source>Organisation</source>
         <translation>组织</translation>
-    </message>
-    <message id="datasources.bucket">
-        <source>Default bucket</source>
-        <extracomment>where InfluxDB 2 keeps series</extracomment>
-        <translation>默认存储桶</translation>
-    </message>
-    <message id="datasources.token">
-        <source>Token</source>
-        <translation>令牌</translation>
-    </message>
-    <message id="datasources.tokenKept">
-        <source>A token is stored. Leave this empty to keep it.</source>
-        <translation>已保存令牌。留空则保持不变。</translation>
     </message>
     <message id="datasources.valueKept">
         <source>Stored. Leave this empty to keep it.</source>
@@ -7241,27 +7138,9 @@
         <source>Expected PEM text, which has a line that starts with -----BEGIN.</source>
         <translation>应为 PEM 文本，其中有一行以 -----BEGIN 开头。</translation>
     </message>
-    <message id="datasources.interval">
-        <source>Scrape interval</source>
-        <translation>抓取间隔</translation>
-    </message>
-    <message id="datasources.intervalHelp">
-        <source>How often the metrics are scraped. This is the minimum step of a query.</source>
-        <translation>采集数据的频率，也是查询的最小步长。</translation>
-    </message>
     <message id="datasources.intervalExpected">
         <source>Expected a duration like 15s or 1m.</source>
         <translation>应为时长，例如 15s 或 1m。</translation>
-    </message>
-    <message id="datasources.method">
-        <source>HTTP method</source>
-        <oldsource>Method</oldsource>
-        <translation>请求方法</translation>
-    </message>
-    <message id="datasources.methodHelp">
-        <source>POST allows longer queries.</source>
-        <oldsource>POST takes longer queries.</oldsource>
-        <translation>POST 支持更长的查询。</translation>
     </message>
     <message id="datasources.mend">
         <source>Correct the marked fields.</source>
@@ -7311,24 +7190,6 @@
     <message id="datasources.deleted">
         <source>Deleted %1</source>
         <translation>已删除 %1</translation>
-    </message>
-    <message id="kind.prometheus">
-        <source>Metrics with PromQL, also from compatible servers</source>
-        <oldsource>Metrics by PromQL; also servers that speak it</oldsource>
-        <translation>通过 PromQL 查询指标，也支持兼容的服务器</translation>
-    </message>
-    <message id="kind.loki">
-        <source>Logs with LogQL</source>
-        <translation>通过 LogQL 查询日志</translation>
-    </message>
-    <message id="kind.influxdb">
-        <source>Time series with InfluxQL or Flux</source>
-        <translation>通过 InfluxQL 或 Flux 查询序列</translation>
-    </message>
-    <message id="kind.testdata">
-        <source>Generated data for trying out panels</source>
-        <oldsource>Made-up data, to try panels</oldsource>
-        <translation>模拟数据，用于试用面板</translation>
     </message>
     <message id="preferences.here">
         <source>In this browser</source>
@@ -12301,26 +12162,6 @@
         <source>%1 (not supported)</source>
         <translation>%1（不支持）</translation>
     </message>
-    <message id="source.serverless">
-        <source>Amazon OpenSearch Serverless</source>
-        <translation>Amazon OpenSearch Serverless</translation>
-    </message>
-    <message id="source.implementation">
-        <source>Implementation</source>
-        <translation>实现</translation>
-    </message>
-    <message id="source.implementationHelp">
-        <source>The default is mimir. Mimir and Cortex serve their API below /alertmanager.</source>
-        <translation>默认为 mimir。Mimir 和 Cortex 的 API 位于 /alertmanager 之下。</translation>
-    </message>
-    <message id="source.receivesAlerts">
-        <source>Forward alerts to this Alertmanager</source>
-        <translation>将告警转发到此 Alertmanager</translation>
-    </message>
-    <message id="source.alertmanager">
-        <source>Alerts and silences of Prometheus, Mimir or Cortex</source>
-        <translation>Prometheus、Mimir 或 Cortex 的告警和静默</translation>
-    </message>
     <message id="sigv4.enable">
         <source>Sign requests with AWS SigV4</source>
         <translation>使用 AWS SigV4 签名请求</translation>
@@ -12503,14 +12344,6 @@
         <source>This is a Prometheus rule. Each series that the query returns is an alert.</source>
         <translation>这是一条 Prometheus 规则。查询返回的每个序列都是一条告警。</translation>
     </message>
-    <message id="source.writeAlerts">
-        <source>Write the ALERTS series</source>
-        <translation>写入 ALERTS 序列</translation>
-    </message>
-    <message id="source.writeAlertsHelp">
-        <source>Lists the alerts of Prometheus rules, for rules and dashboards that read them. Needs remote write.</source>
-        <translation>列出 Prometheus 规则的告警，供读取它们的规则和仪表板使用。需要远程写入。</translation>
-    </message>
     <message id="audience.title">
         <source>Who can see this?</source>
         <translation>谁可以查看？</translation>
@@ -12574,6 +12407,189 @@
     <message id="reports.incomplete">
         <source>Incomplete</source>
         <translation>不完整</translation>
+    </message>
+    <message id="choice.custom">
+        <source>Custom value</source>
+        <translation>自定义值</translation>
+    </message>
+    <message id="exemplar.name">
+        <source>Exemplar %1 at %2</source>
+        <extracomment>%1 is a value, %2 a date and time</extracomment>
+        <translation>Exemplar %1，时间 %2</translation>
+    </message>
+    <message id="time.compare">
+        <source>Compare with</source>
+        <translation>对比</translation>
+    </message>
+    <message id="time.compareAsSaved">
+        <source>As saved in each panel</source>
+        <translation>按各面板保存的设置</translation>
+    </message>
+    <message id="time.compareNone">
+        <source>No comparison</source>
+        <translation>不对比</translation>
+    </message>
+    <message id="time.compareDay">
+        <source>Day before</source>
+        <translation>前一天</translation>
+    </message>
+    <message id="time.compareWeek">
+        <source>Week before</source>
+        <translation>前一周</translation>
+    </message>
+    <message id="time.compareMonth">
+        <source>Month before</source>
+        <translation>前一个月</translation>
+    </message>
+    <message id="time.comparePrevious">
+        <source>Previous period</source>
+        <translation>上一时段</translation>
+    </message>
+    <message id="table.values">
+        <source>Values of %1</source>
+        <extracomment>%1 is a column name</extracomment>
+        <translation>%1 的值</translation>
+    </message>
+    <message id="table.searchValues">
+        <source>Search values</source>
+        <translation>搜索值</translation>
+    </message>
+    <message id="table.emptyValue">
+        <source>(empty)</source>
+        <translation>（空）</translation>
+    </message>
+    <message id="table.clearFilter">
+        <source>Clear filter</source>
+        <translation>清除筛选</translation>
+    </message>
+    <message id="table.valuesListed">
+        <source>%1 of %2 values</source>
+        <extracomment>%1 and %2 are numbers</extracomment>
+        <translation>%1 个值，共 %2 个</translation>
+    </message>
+    <message id="table.preparing">
+        <source>Preparing %1 rows…</source>
+        <extracomment>%1 is a number</extracomment>
+        <translation>正在准备 %1 行…</translation>
+    </message>
+    <message id="table.loadsMore">
+        <source>All %1 rows load when you scroll, sort or filter.</source>
+        <extracomment>%1 is a number</extracomment>
+        <translation>滚动、排序或筛选时会加载全部 %1 行。</translation>
+    </message>
+    <message id="table.partial">
+        <source>Only the first %1 of %2 rows are shown, sorted and filtered.</source>
+        <extracomment>%1 and %2 are numbers</extracomment>
+        <translation>仅显示、排序和筛选 %2 行中的前 %1 行。</translation>
+    </message>
+    <message id="table.filteredTotals">
+        <source>%1 of %2 rows. The footer covers all rows.</source>
+        <extracomment>%1 and %2 are numbers</extracomment>
+        <translation>%1 行，共 %2 行。表尾统计所有行。</translation>
+    </message>
+    <message id="table.frames">
+        <source>Frames</source>
+        <translation>数据帧</translation>
+    </message>
+    <message id="table.allFrames">
+        <source>All in one table</source>
+        <translation>全部合并为一个表格</translation>
+    </message>
+    <message id="table.wrapText">
+        <source>Wrap text</source>
+        <translation>文本换行</translation>
+    </message>
+    <message id="inspect.data">
+        <source>Data</source>
+        <translation>数据</translation>
+    </message>
+    <message id="inspect.query">
+        <source>Query and response</source>
+        <translation>查询和响应</translation>
+    </message>
+    <message id="inspect.json">
+        <source>Panel JSON</source>
+        <translation>面板 JSON</translation>
+    </message>
+    <message id="inspect.response">
+        <source>Response</source>
+        <translation>响应</translation>
+    </message>
+    <message id="inspect.transformed">
+        <source>Apply transformations</source>
+        <translation>应用转换</translation>
+    </message>
+    <message id="inspect.formatted">
+        <source>Formatted values</source>
+        <translation>格式化的值</translation>
+    </message>
+    <message id="inspect.failed">
+        <source>The data could not be loaded. Try again.</source>
+        <translation>无法加载数据。请重试。</translation>
+    </message>
+    <message id="inspect.incomplete">
+        <source>The data may be incomplete.</source>
+        <translation>数据可能不完整。</translation>
+    </message>
+    <message id="inspect.downloadAnyway">
+        <source>Download anyway</source>
+        <translation>仍然下载</translation>
+    </message>
+    <message id="inspect.downloadJson">
+        <source>Download JSON</source>
+        <translation>下载 JSON</translation>
+    </message>
+    <message id="inspect.onlyDrawn">
+        <source>Only the values that the panel shows are available to you, not the rows behind them.</source>
+        <translation>您只能获取面板显示的值，无法获取其背后的数据行。</translation>
+    </message>
+    <message id="inspect.onlyVisible">
+        <source>Only the columns that the panel shows are available to you.</source>
+        <translation>您只能获取面板显示的列。</translation>
+    </message>
+    <message id="inspect.forEditors">
+        <source>Only editors and admins can see queries and responses.</source>
+        <translation>只有编辑者和管理员可以查看查询和响应。</translation>
+    </message>
+    <message id="inspect.longJson">
+        <source>Only the beginning is shown. The download is complete.</source>
+        <translation>仅显示开头部分。下载的文件是完整的。</translation>
+    </message>
+    <message id="inspect.notStored">
+        <source>The saved dashboard has no panel with this id.</source>
+        <translation>已保存的仪表板中没有此 ID 的面板。</translation>
+    </message>
+    <message id="keys.legend">
+        <source>Show or hide the legend</source>
+        <translation>显示或隐藏图例</translation>
+    </message>
+    <message id="keys.legends">
+        <source>Show or hide all legends</source>
+        <translation>显示或隐藏所有图例</translation>
+    </message>
+    <message id="panel.description">
+        <source>Panel description</source>
+        <translation>面板描述</translation>
+    </message>
+    <message id="dash.annotationSwitch">
+        <source>Annotations: %1</source>
+        <translation>注释：%1</translation>
+    </message>
+    <message id="tip.pinHint">
+        <source>Click the chart to keep this open.</source>
+        <translation>点击图表可保持显示。</translation>
+    </message>
+    <message id="explore.graphAndTable">
+        <source>Graph and table</source>
+        <translation>图表和表格</translation>
+    </message>
+    <message id="option.variablesHelp">
+        <source>Type $ to insert a variable.</source>
+        <translation>输入 $ 可插入变量。</translation>
+    </message>
+    <message id="query.exemplars">
+        <source>Exemplars</source>
+        <translation>Exemplar</translation>
     </message>
 </context>
 <context>
@@ -26368,6 +26384,326 @@ IP 地址：%2
         <comment>provisioning.noValidIntegration</comment>
         <translation>联络点 %1 没有有效的集成，因此路由到它的告警不会通知任何人</translation>
     </message>
+    <message>
+        <source>an object whose stage is query, transformed or response</source>
+        <comment>expected.dataStage</comment>
+        <translation>stage 为 query、transformed 或 response 的对象</translation>
+    </message>
+    <message>
+        <source>the query of &quot;%1&quot; has no stream selector, so it fails on &quot;%2&quot;, which runs LogQL</source>
+        <comment>import.notLogQl</comment>
+        <translation>“%1”的查询没有流选择器，因此在运行 LogQL 的“%2”上会失败</translation>
+    </message>
+    <message>
+        <source>expected a data source that runs PromQL or LogQL, got &quot;%1&quot; of type %2</source>
+        <comment>import.sourceCannotRunRules</comment>
+        <translation>应为可运行 PromQL 或 LogQL 的数据源，实际为“%1”，类型为 %2</translation>
+    </message>
+    <message>
+        <source>Some links are missing. %1</source>
+        <comment>links.missing</comment>
+        <translation>缺少部分链接。%1</translation>
+    </message>
+    <message>
+        <source>expected a list of at most %1 entries</source>
+        <comment>links.notList</comment>
+        <translation>应为最多包含 %1 项的列表</translation>
+    </message>
+    <message>
+        <source>url must be relative, or start with http, https or mailto</source>
+        <comment>links.scheme</comment>
+        <translation>url 必须是相对地址，或以 http、https 或 mailto 开头</translation>
+    </message>
+    <message>
+        <source>The link&apos;s data source &quot;%1&quot; was not found.</source>
+        <comment>links.targetNotFound</comment>
+        <translation>未找到链接的数据源“%1”。</translation>
+    </message>
+    <message>
+        <source>The link has a transformation of type %1: expected logfmt or regex.</source>
+        <comment>links.transformationType</comment>
+        <translation>链接的转换类型为 %1：应为 logfmt 或 regex。</translation>
+    </message>
+    <message>
+        <source>This value cannot be inserted safely into the link&apos;s query.</source>
+        <comment>links.unsafeValue</comment>
+        <translation>无法将此值安全地插入链接的查询。</translation>
+    </message>
+    <message>
+        <source>The histograms have different buckets. Those that overlap are merged.</source>
+        <comment>panels.bucketsMerged</comment>
+        <translation>这些直方图的桶不同，重叠的桶已合并。</translation>
+    </message>
+    <message>
+        <source>The largest %1 of %2 exemplars are shown.</source>
+        <comment>panels.exemplarsLimited</comment>
+        <translation>显示 %2 个 Exemplar 中最大的 %1 个。</translation>
+    </message>
+    <message>
+        <source>The values of the ad hoc filters are larger than 1 MiB.</source>
+        <comment>panels.filtersTooLarge</comment>
+        <translation>筛选条件的值超过 1 MiB。</translation>
+    </message>
+    <message>
+        <source>The %1 frames are too large for one table. Inspect and download them one by one.</source>
+        <comment>panels.framesNotCombined</comment>
+        <translation>这 %1 个数据帧过大，无法合并为一个表格。请逐个查看并下载。</translation>
+    </message>
+    <message>
+        <source>The time comparison &quot;%1&quot; is ignored: expected a value such as 1d, 1w or __previousPeriod.</source>
+        <comment>panels.invalidTimeCompare</comment>
+        <translation>已忽略时间对比“%1”：应为 1d、1w 或 __previousPeriod 之类的值。</translation>
+    </message>
+    <message>
+        <source>The data is a native histogram. Use a heatmap or histogram panel, or a function such as histogram_quantile().</source>
+        <comment>panels.nativeHistogram</comment>
+        <translation>数据是原生直方图。请使用热力图或直方图面板，或 histogram_quantile() 等函数。</translation>
+    </message>
+    <message>
+        <source>The rows of nested tables and sparklines are only in the data before the transformations.</source>
+        <comment>panels.nestedDataOmitted</comment>
+        <translation>嵌套表格和迷你图的数据行仅包含在转换前的数据中。</translation>
+    </message>
+    <message>
+        <source>These options are not supported and are ignored: %1.</source>
+        <comment>panels.optionsUnsupported</comment>
+        <translation>以下选项不受支持，已被忽略：%1。</translation>
+    </message>
+    <message>
+        <source>Time comparison (timeCompare) works only in time series panels.</source>
+        <comment>panels.timeCompareUnsupported</comment>
+        <translation>时间对比（timeCompare）仅适用于时间序列面板。</translation>
+    </message>
+    <message>
+        <source>Alerts and silences of Prometheus, Mimir or Cortex</source>
+        <comment>sourceTypes.alertmanager</comment>
+        <translation>Prometheus、Mimir 或 Cortex 的告警和静默</translation>
+    </message>
+    <message>
+        <source>Allow queries to change data</source>
+        <comment>sourceTypes.allowWrites</comment>
+        <translation>允许查询修改数据</translation>
+    </message>
+    <message>
+        <source>When off, each query runs read-only. Give the database user only the permissions that everyone who can query should have.</source>
+        <comment>sourceTypes.allowWritesHelp</comment>
+        <translation>关闭时，所有查询均以只读方式运行。数据库用户的权限不应超出每个有权查询的人应有的权限。</translation>
+    </message>
+    <message>
+        <source>Default bucket</source>
+        <comment>sourceTypes.bucket</comment>
+        <translation>默认存储桶</translation>
+    </message>
+    <message>
+        <source>Max open connections per node</source>
+        <comment>sourceTypes.connections</comment>
+        <translation>每个节点的最大连接数</translation>
+    </message>
+    <message>
+        <source>Database</source>
+        <comment>sourceTypes.database</comment>
+        <translation>数据库</translation>
+    </message>
+    <message>
+        <source>Time series with metric paths and functions</source>
+        <comment>sourceTypes.graphite</comment>
+        <translation>通过路径和函数查询序列</translation>
+    </message>
+    <message>
+        <source>Implementation</source>
+        <comment>sourceTypes.implementation</comment>
+        <translation>实现</translation>
+    </message>
+    <message>
+        <source>The default is mimir. Mimir and Cortex serve their API below /alertmanager.</source>
+        <comment>sourceTypes.implementationHelp</comment>
+        <translation>默认为 mimir。Mimir 和 Cortex 的 API 位于 /alertmanager 之下。</translation>
+    </message>
+    <message>
+        <source>Index</source>
+        <comment>sourceTypes.index</comment>
+        <translation>索引</translation>
+    </message>
+    <message>
+        <source>An index name such as logs-*, or [logs-]YYYY.MM.DD if you select an index pattern.</source>
+        <comment>sourceTypes.indexHelp</comment>
+        <translation>名称，例如 logs-*；若在下方选择了周期，则形如 [logs-]YYYY.MM.DD。</translation>
+    </message>
+    <message>
+        <source>Time series with InfluxQL or Flux</source>
+        <comment>sourceTypes.influxdb</comment>
+        <translation>通过 InfluxQL 或 Flux 查询序列</translation>
+    </message>
+    <message>
+        <source>Scrape interval</source>
+        <comment>sourceTypes.interval</comment>
+        <translation>抓取间隔</translation>
+    </message>
+    <message>
+        <source>How often the metrics are scraped. This is the minimum step of a query.</source>
+        <comment>sourceTypes.intervalHelp</comment>
+        <translation>采集数据的频率，也是查询的最小步长。</translation>
+    </message>
+    <message>
+        <source>Query language</source>
+        <comment>sourceTypes.language</comment>
+        <translation>查询语言</translation>
+    </message>
+    <message>
+        <source>Level field name</source>
+        <comment>sourceTypes.levelField</comment>
+        <translation>日志级别字段</translation>
+    </message>
+    <message>
+        <source>User name</source>
+        <comment>sourceTypes.login</comment>
+        <translation>用户名</translation>
+    </message>
+    <message>
+        <source>Logs with LogQL</source>
+        <comment>sourceTypes.loki</comment>
+        <translation>通过 LogQL 查询日志</translation>
+    </message>
+    <message>
+        <source>Message field name</source>
+        <comment>sourceTypes.messageField</comment>
+        <translation>日志内容字段</translation>
+    </message>
+    <message>
+        <source>HTTP method</source>
+        <comment>sourceTypes.method</comment>
+        <translation>请求方法</translation>
+    </message>
+    <message>
+        <source>POST allows longer queries.</source>
+        <comment>sourceTypes.methodHelp</comment>
+        <translation>POST 支持更长的查询。</translation>
+    </message>
+    <message>
+        <source>Organisation</source>
+        <comment>sourceTypes.organization</comment>
+        <translation>组织</translation>
+    </message>
+    <message>
+        <source>Password</source>
+        <comment>sourceTypes.password</comment>
+        <translation>密码</translation>
+    </message>
+    <message>
+        <source>Index pattern</source>
+        <comment>sourceTypes.period</comment>
+        <translation>索引周期</translation>
+    </message>
+    <message>
+        <source>Metrics with PromQL, also from compatible servers</source>
+        <comment>sourceTypes.prometheus</comment>
+        <translation>通过 PromQL 查询指标，也支持兼容的服务器</translation>
+    </message>
+    <message>
+        <source>Forward alerts to this Alertmanager</source>
+        <comment>sourceTypes.receivesAlerts</comment>
+        <translation>将告警转发到此 Alertmanager</translation>
+    </message>
+    <message>
+        <source>Row limit</source>
+        <comment>sourceTypes.rowLimit</comment>
+        <translation>单次响应的最大行数</translation>
+    </message>
+    <message>
+        <source>Logs and aggregations of documents</source>
+        <comment>sourceTypes.search</comment>
+        <translation>日志与文档聚合</translation>
+    </message>
+    <message>
+        <source>Amazon OpenSearch Serverless</source>
+        <comment>sourceTypes.serverless</comment>
+        <translation>Amazon OpenSearch Serverless</translation>
+    </message>
+    <message>
+        <source>Tables and time series with SQL</source>
+        <comment>sourceTypes.sql</comment>
+        <translation>通过 SQL 查询表和序列</translation>
+    </message>
+    <message>
+        <source>TLS mode</source>
+        <comment>sourceTypes.sslmode</comment>
+        <translation>TLS 模式</translation>
+    </message>
+    <message>
+        <source>Min time interval</source>
+        <comment>sourceTypes.step</comment>
+        <translation>最小间隔</translation>
+    </message>
+    <message>
+        <source>Generated data for trying out panels</source>
+        <comment>sourceTypes.testdata</comment>
+        <translation>模拟数据，用于试用面板</translation>
+    </message>
+    <message>
+        <source>Time field</source>
+        <comment>sourceTypes.timeField</comment>
+        <translation>时间字段</translation>
+    </message>
+    <message>
+        <source>Timeout in seconds</source>
+        <comment>sourceTypes.timeout</comment>
+        <translation>超时（秒）</translation>
+    </message>
+    <message>
+        <source>TimescaleDB</source>
+        <comment>sourceTypes.timescale</comment>
+        <translation>TimescaleDB</translation>
+    </message>
+    <message>
+        <source>Session time zone</source>
+        <comment>sourceTypes.timezone</comment>
+        <translation>会话时区</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <comment>sourceTypes.token</comment>
+        <translation>令牌</translation>
+    </message>
+    <message>
+        <source>Write the ALERTS series</source>
+        <comment>sourceTypes.writeAlerts</comment>
+        <translation>写入 ALERTS 序列</translation>
+    </message>
+    <message>
+        <source>Lists the alerts of Prometheus rules, for rules and dashboards that read them. Needs remote write.</source>
+        <comment>sourceTypes.writeAlertsHelp</comment>
+        <translation>列出 Prometheus 规则的告警，供读取它们的规则和仪表板使用。需要远程写入。</translation>
+    </message>
+    <message>
+        <source>CSV column &quot;%1&quot; has ambiguous numbers: %2 is read as %3</source>
+        <comment>testData.ambiguousNumbers</comment>
+        <translation>CSV 列“%1”中的数字有歧义：%2 被读取为 %3</translation>
+    </message>
+    <message>
+        <source>CSV column &quot;%1&quot; is read as text, because it mixes decimal points and decimal commas</source>
+        <comment>testData.mixedNumbers</comment>
+        <translation>CSV 列“%1”混用了小数点和小数逗号，因此按文本读取</translation>
+    </message>
+    <message>
+        <source>compared with %1 earlier</source>
+        <comment>timeRange.comparedWith</comment>
+        <translation>与 %1 前对比</translation>
+    </message>
+    <message>
+        <source>compared with the previous period</source>
+        <comment>timeRange.comparedWithPrevious</comment>
+        <translation>与上一时段对比</translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <comment>timeRange.rangeCompared</comment>
+        <translation>%1，%2</translation>
+    </message>
+    <message>
+        <source>A selected value of the variable %1 has no property &quot;%2&quot;.</source>
+        <comment>variables.missingProperty</comment>
+        <translation>变量 %1 的某个所选值没有属性“%2”。</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>
@@ -26453,10 +26789,6 @@ IP 地址：%2
         <translation>地址</translation>
     </message>
     <message>
-        <source>Timeout in seconds</source>
-        <translation>超时（秒）</translation>
-    </message>
-    <message>
         <source>Basic authentication</source>
         <translation>基本认证</translation>
     </message>
@@ -26471,26 +26803,6 @@ IP 地址：%2
     <message>
         <source>Password</source>
         <translation>密码</translation>
-    </message>
-    <message>
-        <source>Query language</source>
-        <translation>查询语言</translation>
-    </message>
-    <message>
-        <source>Organisation</source>
-        <translation>组织</translation>
-    </message>
-    <message>
-        <source>Token</source>
-        <translation>令牌</translation>
-    </message>
-    <message>
-        <source>Indices</source>
-        <translation>索引</translation>
-    </message>
-    <message>
-        <source>TLS mode</source>
-        <translation>TLS 模式</translation>
     </message>
     <message>
         <source>Basic auth user</source>
@@ -26513,14 +26825,6 @@ IP 地址：%2
         <translation>跳过 TLS 验证</translation>
     </message>
     <message>
-        <source>Minimum interval</source>
-        <translation>最小间隔</translation>
-    </message>
-    <message>
-        <source>Time field</source>
-        <translation>时间字段</translation>
-    </message>
-    <message>
         <source>Forward the user&apos;s OAuth identity</source>
         <translation>转发用户的 OAuth 身份</translation>
     </message>
@@ -26539,14 +26843,6 @@ IP 地址：%2
     <message>
         <source>AWS secret access key</source>
         <translation>AWS 秘密访问密钥</translation>
-    </message>
-    <message>
-        <source>Implementation</source>
-        <translation>实现</translation>
-    </message>
-    <message>
-        <source>Write the ALERTS series</source>
-        <translation>写入 ALERTS 序列</translation>
     </message>
 </context>
 <context>
@@ -32790,8 +33086,8 @@ IP 地址：%2
         <translation>正在加载…</translation>
     </message>
     <message>
-        <source>This type of data source has no queries.</source>
-        <translation>此类型的数据源不支持查询。</translation>
+        <source>This type of data source cannot be queried.</source>
+        <translation>无法查询此类型的数据源。</translation>
     </message>
 </context>
 <context>
