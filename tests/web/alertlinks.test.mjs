@@ -55,7 +55,10 @@ after(async () => {
 })
 
 const loads = () => page.locator('[data-panel-id="2"]')
-const showsLoad = (host) => loads().filter({ hasText: valueOf(1, host) }).waitFor()
+const showsLoad = (host) =>
+  loads()
+    .filter({ hasText: valueOf(1, host) })
+    .waitFor()
 const showsAlert = () => page.locator('main').getByText('High load').first().waitFor()
 const EXPECTED = {
   'View dashboard': () => Promise.all(['staging5', 'staging6', 'staging7'].map(showsLoad)),
