@@ -147,6 +147,13 @@ def test_a_failed_annotation_query_is_reported(node, upstream):
 
 
 @sqlite_only
+def test_an_annotation_query_that_cannot_be_sent_is_reported(node, upstream):
+    source = SourceClient(node, "cloudwatch", upstream.url)
+    [notice] = source.preview(source.dashboard(annotations=[{"name": "Alarms", "enable": True}]))["annotations"]["notices"]
+    assert "Alarms" in notice["text"] and "cannot query data sources of type cloudwatch" in notice["text"]
+
+
+@sqlite_only
 def test_a_flux_table_becomes_annotations(node, upstream):
     upstream.response = b"#datatype,string,long,dateTime:RFC3339,string,string,string\n#group,false,false,false,false,false,true\n" \
                       b",result,table,_time,_value,title,tags\n,,0,2023-11-14T22:15:00Z,deployed,v1,shop\n"

@@ -5,11 +5,14 @@
 #include "features/views/panels/eventqueries.h"
 #include "panels/fields/viewcolours.h"
 #include "panels/queries/querytext.h"
+#include "panels/sourcetypes/sourcetype.h"
 #include "panels/variables/interpolate.h"
 
 #include <algorithm>
 #include <cmath>
 #include <set>
+
+using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
@@ -130,6 +133,18 @@ void appendValuesAsTimes(const Column &values, const AnnotationItem &pattern, st
     }
 }
 
+/// Empty if the annotation has no query for a data source.
+Result<std::string> writtenEventQuery(const AnnotationModel &annotation, const DataSourceEntry &source, const Scope &scope)
+{
+    const SourceType &type = sourceTypeOf(source.type);
+    if (const std::string query = eventQueryOf(annotation.model, type.language); !query.empty())
+        return interpolateJson(query, scope, type.language);
+    if (type.isSupported() || annotation.datasource.isBuiltIn())
+        return std::string();
+    return fail(ErrorCode::NotImplemented,
+                userText("panels.dataSourceUnsupported", u"This version cannot query data sources of type %1."_s, source.type));
+}
+
 } // namespace
 
 std::vector<qint64> panelsOf(const AnnotationModel &annotation, const DashboardModel &dashboard)
@@ -161,8 +176,10 @@ std::vector<PlannedAnnotation> planAnnotations(const std::vector<const Annotatio
         if (!source)
             continue;
         const QueryLanguage language = queryLanguageOf(source->type);
-        const auto written = interpolateJson(eventQueryOf(annotation.model, language), scope, language);
+        const auto written = writtenEventQuery(annotation, *source, scope);
         if (!written)
+            planned.push_back({&annotation, {}, written.error()});
+        if (!written || written->empty())
             continue;
         DataQuery query;
         query.datasourceUid = source->uid;

@@ -23,6 +23,7 @@ struct PlannedAnnotation
 {
     const AnnotationModel *annotation = nullptr; // of the dashboard
     PlannedQuery planned;
+    std::optional<Error> problem{}; // why it cannot be sent
 };
 
 /// The panels that an annotation shows on, if not all.

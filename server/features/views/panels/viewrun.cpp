@@ -440,7 +440,7 @@ void ViewRun::askForAnnotations()
     m_storedAnnotationCount = std::ssize(m_annotations);
     for (const PlannedAnnotation &asked :
          planAnnotations(enabledAnnotationsOf(m_subject), variables().scope(), m_dataSources, m_subject.range)) {
-        const auto source = m_sources->find(asked.planned.source.uid);
+        const auto source = asked.problem ? tl::unexpected(*asked.problem) : m_sources->find(asked.planned.source.uid);
         if (!source) {
             noteFailure(*asked.annotation, source.error());
             continue;
