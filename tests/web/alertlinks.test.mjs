@@ -83,3 +83,10 @@ for (const [caption, check] of Object.entries(EXPECTED)) {
     await picture(page, `mail-link-${caption}`)
   })
 }
+
+it('shows the state of the rule only on the clone that it was made from', async () => {
+  await page.goto(links['View dashboard'])
+  await EXPECTED['View dashboard']()
+  await loads().last().locator('.alert-mark').waitFor()
+  assert.equal(await page.locator('.alert-mark').count(), 1)
+})

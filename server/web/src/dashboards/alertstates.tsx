@@ -3,44 +3,55 @@ import type { JSX } from 'preact'
 import { useRef } from 'preact/hooks'
 import type { Annotation } from '../../generated/api'
 import { listTransitions, MAX_TRANSITIONS, type Transition } from '../api/alerthistory'
-import { listRules } from '../api/alerting'
+import { listRules, type Alert, type AlertRule } from '../api/alerting'
 import { findRules, type RuleRow } from '../api/alertrules'
 import { withQuery } from '../api/client'
 import type { Result } from '../api/result'
 import { url } from '../app/router'
-import { ruleUrl } from '../pages/alerting/urls'
+import { linkedClone, ruleUrl } from '../pages/alerting/urls'
 import { lanesOf, steadyLanes, type Lane } from '../pages/alerting/rules/lanes'
 import { instanceState, listedRuleState, RULE_STATES, ruleState } from '../pages/alerting/statelabels'
+import type { PanelAnnotation } from '../panels/environment'
 import { Glyph } from '../ui/glyph'
 import { t } from '../ui/i18n'
 import { useLive } from '../ui/uselive'
+import type { PanelCell } from './cell'
 import type { DashboardModel } from './dashboardmodel'
+import { findCell, referenceOf } from './repeats'
 import type { Instants } from './time/range'
 
 const POLL_INTERVAL_MS = 10_000
 const MAX_RULES = 500
 const COLOURS: Record<string, string> = { down: 'red', degraded: 'yellow', warning: 'orange', unknown: 'blue' }
 
-function panelBadges(dashboardUid: string, rules: RuleRow[], isCurrent = true): Record<number, JSX.Element> {
-  const marks: Record<number, JSX.Element> = {}
-  const states = rules.map((rule) => ({ panelId: rule.panelId, uid: rule.uid, state: listedRuleState(rule) }))
-  for (const { panelId, uid, state } of states.toSorted((a, b) => RULE_STATES.indexOf(a.state) - RULE_STATES.indexOf(b.state))) {
-    if (!panelId || marks[panelId]) continue
-    const titles = rules.filter((one) => one.panelId === panelId).map((one) => one.title)
-    const shown = isCurrent ? ruleState(state) : ({ state: 'unknown', word: t('panel.alertUnknown') } as const)
-    marks[panelId] = (
-      <a
-        class={`badge alert-mark ${shown.state}`}
-        href={titles.length > 1 ? url(withQuery('alerting/list', { dashboardUid })) : ruleUrl(uid)}
-        data-tip={titles.join(', ')}
-        aria-label={`${shown.word}: ${titles.join(', ')}`}
-      >
-        <Glyph {...shown} />
-        <span>{shown.word}</span>
-      </a>
-    )
-  }
-  return marks
+/** `clone` names the copy of a repeated panel that the rule was made from. */
+type LinkedRule = RuleRow & { clone: string | undefined; alerts: Alert[] }
+
+function linkedRule(rule: RuleRow, details: AlertRule[]): LinkedRule {
+  const { annotations, alerts = [] } = details.find((one) => one.uid === rule.uid) ?? {}
+  return { ...rule, alerts, clone: linkedClone(rule.panelId, annotations?.['__dashboardVariables__']) }
+}
+
+const fitsClone = (clone: string | undefined, cell: PanelCell | undefined): boolean =>
+  !clone || !cell?.placed.peek().repeatValues || clone === referenceOf(cell)
+
+function badgeOf(cell: PanelCell, dashboardUid: string, all: LinkedRule[], isCurrent: boolean): JSX.Element | null {
+  const rules = all.filter(({ panelId, clone }) => panelId && panelId === cell.placed.peek().id && fitsClone(clone, cell))
+  const [worst] = rules.toSorted((a, b) => RULE_STATES.indexOf(listedRuleState(a)) - RULE_STATES.indexOf(listedRuleState(b)))
+  if (!worst) return null
+  const titles = rules.map((one) => one.title).join(', ')
+  const shown = isCurrent ? ruleState(listedRuleState(worst)) : ({ state: 'unknown', word: t('panel.alertUnknown') } as const)
+  return (
+    <a
+      class={`badge alert-mark ${shown.state}`}
+      href={rules.length > 1 ? url(withQuery('alerting/list', { dashboardUid })) : ruleUrl(worst.uid)}
+      data-tip={titles}
+      aria-label={`${shown.word}: ${titles}`}
+    >
+      <Glyph {...shown} />
+      <span>{shown.word}</span>
+    </a>
+  )
 }
 
 /** One band per period in which any alert of the rule was in a given state. One band per alert would hide the chart. */
@@ -66,37 +77,33 @@ async function transitionsFor(dashboardUid: string, range: Instants, signal: Abo
   return since.ok && since.value.length >= MAX_TRANSITIONS ? listTransitions({ dashboardUid, ...range }, signal) : since
 }
 
-async function annotationsOf(
-  dashboardUid: string,
-  rules: RuleRow[],
-  shown: Instants,
-  signal: AbortSignal,
-): Promise<Annotation[] | undefined> {
+async function annotationsOf(model: DashboardModel, rules: LinkedRule[], signal: AbortSignal): Promise<PanelAnnotation[] | undefined> {
+  const shown = model.instants.peek()
   const range = { from: Math.round(shown.from), to: Math.round(Math.min(shown.to, Date.now())) }
-  const [history, now] = await Promise.all([
-    transitionsFor(dashboardUid, range, signal),
-    listRules({ dashboard_uid: dashboardUid }, signal),
-  ])
-  if (!history.ok || !now.ok) return undefined
+  const history = await transitionsFor(model.uid, range, signal)
+  if (!history.ok) return undefined
   const lanes = lanesOf(history.value, range)
-  return rules.flatMap((rule) =>
-    bandsOf(rule, [
-      ...lanes.filter((lane) => lane.ruleUid === rule.uid),
-      ...steadyLanes(rule.uid, now.value.find((one) => one.uid === rule.uid)?.alerts ?? [], lanes, range),
-    ]),
-  )
+  return rules.flatMap((rule) => {
+    const own = [...lanes.filter((lane) => lane.ruleUid === rule.uid), ...steadyLanes(rule.uid, rule.alerts, lanes, range)]
+    const fitsPanel = (key: string): boolean => fitsClone(rule.clone, findCell(model.session.cells.peek(), key))
+    return bandsOf(rule, own).map((band) => Object.assign(band, { fitsPanel }))
+  })
 }
 
 export default function AlertStates({ model }: { model: DashboardModel }): null {
   const { uid, alerts, instants } = model
-  const known = useRef<RuleRow[]>([])
+  const known = useRef<LinkedRule[]>([])
   useLive(
     async (signal) => {
-      const found = await findRules({ dashboardUid: uid, limit: MAX_RULES }, signal)
-      if (found.ok) known.current = found.value.rules
-      if (!signal.aborted) alerts.marks.value = panelBadges(uid, known.current, found.ok)
-      if (!found.ok) return found
-      const bands = await annotationsOf(uid, found.value.rules, instants.peek(), signal)
+      const [found, details] = await Promise.all([
+        findRules({ dashboardUid: uid, limit: MAX_RULES }, signal),
+        listRules({ dashboard_uid: uid }, signal),
+      ])
+      const isCurrent = found.ok && details.ok
+      if (isCurrent) known.current = found.value.rules.map((rule) => linkedRule(rule, details.value))
+      if (!signal.aborted) alerts.badgeOf.value = (cell) => badgeOf(cell, uid, known.current, isCurrent)
+      if (!isCurrent) return found
+      const bands = await annotationsOf(model, known.current, signal)
       if (bands && JSON.stringify(bands) !== JSON.stringify(alerts.bands.peek())) alerts.bands.value = bands
       return found
     },

@@ -3,6 +3,7 @@ import type { JSX } from 'preact'
 import type { Annotation } from '../api/panelview'
 import type { News } from '../live/dashboardnews'
 import type { PanelEnvironment } from '../panels/environment'
+import type { PanelCell } from './cell'
 import type { DashboardSession } from './session'
 import type { Instants, RangeText } from './time/range'
 import type { DashboardUrl, UrlChange } from './urlstate'
@@ -25,7 +26,7 @@ export type DashboardModel = {
   /** A change that another user has made since the dashboard was opened */
   news: Signal<News | null>
   /** For alert rules linked to panels: a header badge per panel id, and state bands for the charts */
-  alerts: { marks: Signal<Record<number, JSX.Element>>; bands: Signal<Annotation[]> }
+  alerts: { badgeOf: Signal<(cell: PanelCell) => JSX.Element | null>; bands: Signal<Annotation[]> }
   change(change: UrlChange, options?: { replace?: boolean }): void
   setRange(range: RangeText): void
   setInstants(range: Instants): void

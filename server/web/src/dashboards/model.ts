@@ -85,7 +85,7 @@ export function openDashboard(uid: string, ask?: Ask): DashboardModel {
   const change = (what: UrlChange, options: { replace?: boolean } = {}) => navigate(writeUrl(location.search, what) || location.pathname, options)
   const setRange = (text: RangeText) => change({ range: shareable(text, { now: Date.now(), zone: zone.peek() }) })
   const setInstants = (wanted: Instants) => setRange(absoluteText(wanted))
-  const alerts = { marks: signal({}), bands: signal<Annotation[]>([]) }
+  const alerts = { badgeOf: signal(() => null), bands: signal<Annotation[]>([]) }
   const environment = createEnvironment(zone, computed(() => [...session.annotations.items.value, ...alerts.bands.value]), {
     select: (from, to) => setInstants(between(from, to)),
     zoomOut: () => setInstants(zoomOut(instants.peek(), 2, Date.now())),

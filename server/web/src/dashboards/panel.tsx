@@ -68,7 +68,7 @@ function Head({ cell, late, tabular, onTabular }: { cell: PanelCell; late: boole
   return (
     <div class={`p-head${title ? '' : ' bare'}`}>
       <h2 id={titleId(cell)} data-panel-title class={title ? 'clip' : 'visually-hidden'} title={title}>{title || typeWords(cell.placed.value.type)}</h2>
-      {useDashboard().alerts.marks.value[cell.placed.value.id]}
+      {useDashboard().alerts.badgeOf.value(cell)}
       {view?.timeInfo && <span class="unit">{view.timeInfo}</span>}
       {view?.description && <HeadDescription view={view} />}
       {view && <Notices view={view} />}

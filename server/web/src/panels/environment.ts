@@ -5,6 +5,9 @@ import type { ReadonlySignal, Signal } from '@preact/signals'
 import type { Annotation, Link } from '../api/panelview'
 import type { Palette } from './palette'
 
+/** `fitsPanel` limits it to some clones of its `panels`. */
+export type PanelAnnotation = Annotation & { fitsPanel?: (key: string) => boolean }
+
 /** A moment pointed at in one panel, shown in all. */
 export type Hover = { at: number; key: string }
 
@@ -31,7 +34,7 @@ export type PanelEnvironment = {
   /** Contrast theme or print: series also have dashes */
   dashes: ReadonlySignal<number[][] | null>
   zone: ReadonlySignal<string>
-  annotations: ReadonlySignal<Annotation[]>
+  annotations: ReadonlySignal<PanelAnnotation[]>
   hover: Signal<Hover | null>
   /** 0: each chart for itself, 1: shared crosshair, 2: shared tooltip */
   sharing: Signal<number>

@@ -8,10 +8,15 @@ export const ruleUrl = (uid: string): string => url(`alerting/grafana/${encodeUR
 export const notificationUrl = (message: string): string => url(withQuery('alerting/deliveries', { message }))
 
 /** `variables` is the annotation `__dashboardVariables__`, a query string. It can name one copy of a repeated panel. */
+export function linkedClone(panelId: number | string | undefined, variables: string | undefined): string | undefined {
+  const reference = new URLSearchParams(variables).get('viewPanel')
+  return reference?.endsWith(`$panel-${panelId}`) ? reference : undefined
+}
+
 export function panelUrl(dashboardUid: string, panelId: string | undefined, variables: string | undefined): string {
   const query = new URLSearchParams(variables)
   if (!panelId) query.delete('viewPanel')
-  else if (!query.get('viewPanel')?.endsWith(`panel-${panelId}`)) query.set('viewPanel', panelId)
+  else query.set('viewPanel', linkedClone(panelId, variables) ?? panelId)
   return url(`d/${encodeURIComponent(dashboardUid)}?${query}`)
 }
 
