@@ -22,6 +22,7 @@ const OTHER_MEANINGS: [meaning: string, words: string[], files: RegExp][] = [
   ['a language or a schema', ['graphite', 'mysql'], /sourcetypereader\.cpp|queries\/(sourcetypes|languages\/sql)\.ts/],
   ['a language', ['graphite'], /(settings\/annotations|editor\/(queryfields|steps)|queries\/languages)\.ts/],
   ['a file or payload format', ['prometheus', 'alertmanager'], /(importfiles|hcltext|alertmanager(receivers|format|api))\.cpp/],
+  ['the fixed output of a template function', ['prometheus'], /urlfunctions\.cpp/],
   ['a URL parameter', ['alertmanager'], /alerting\/(page|alertmanagers)\.tsx/],
   ['the name of a frame', ['testdata'], /randomstream\.cpp/],
 ]

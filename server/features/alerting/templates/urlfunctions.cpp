@@ -3,7 +3,6 @@
 #include "base/json.h"
 #include "base/percentencoding.h"
 #include "base/utf8.h"
-#include "panels/sourcetypes/sourcetype.h"
 
 #include <QUrl>
 
@@ -73,12 +72,7 @@ Value exploreUrl(const Call &call)
     JsonWriter json(state);
     const auto argument = [&](std::size_t position) { return repairedUtf8(call.text(position)); };
     json.beginObject().key("range").beginObject().member("from", argument(2)).member("to", argument(3)).endObject();
-    json.key("queries")
-        .beginArray()
-        .beginObject()
-        .key("datasource")
-        .beginObject()
-        .member("type", firstSourceType(QueryLanguage::PromQl).id);
+    json.key("queries").beginArray().beginObject().key("datasource").beginObject().member("type", "prometheus");
     if (!argument(1).empty())
         json.member("uid", argument(1));
     json.endObject().member("expr", argument(4)).member("instant", false).member("range", true).member("refId", "A");
