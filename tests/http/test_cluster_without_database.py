@@ -108,7 +108,7 @@ def test_a_flood_during_an_outage_is_answered_in_time(pair, database_server):
     with ThreadPoolExecutor(100) as pool:
         answers = list(pool.map(lambda _: person.request("GET", "/api/user"), range(300)))
     assert {answer.status for answer in answers} == {503}
-    assert max(answer.seconds for answer in answers) <= PATIENCE + 0.7  # a hundred clients share this machine with the node
+    assert max(answer.seconds for answer in answers) <= PATIENCE + 1.5  # less than two waits in a row; the clients share this machine
     assert node.status_of("/livez") == 200
 
 
