@@ -1,4 +1,8 @@
 """What users and clients see while the database is killed, frozen or read-only, and when it returns."""
+import contextlib
+import http.client
+import socket
+import struct
 import time
 from concurrent.futures import ThreadPoolExecutor
 
@@ -7,7 +11,7 @@ import requests
 
 from metrics import metric
 from node import PASSWORD
-from person import Person
+from person import COOKIE, Person
 from ports import wait_until
 
 PATIENCE = 2.3  # s: two, and how often the network looks
@@ -100,15 +104,33 @@ def test_a_request_that_waits_is_answered_when_the_database_returns(pair, databa
         assert waiting.result().status == 200
 
 
+def flood(node, person, count):
+    """Sends `count` requests at once, and yields each status and duration. The kernel records when a response arrives, because on a busy
+    machine this process can read it much later."""
+    so_timestamp = 29
+    headers = {"Cookie": f"{COOKIE}={person.token}"}
+    with contextlib.ExitStack() as stack:
+        sent = []
+        for _ in range(count):
+            connection = stack.enter_context(contextlib.closing(http.client.HTTPConnection("127.0.0.1", node.port, timeout=30)))
+            connection.connect()
+            connection.sock.setsockopt(socket.SOL_SOCKET, so_timestamp, 1)
+            connection.request("GET", "/api/user", headers=headers)
+            sent.append((connection, time.time()))
+        for connection, sent_at in sent:
+            _, stamps, _, _ = connection.sock.recvmsg(1, 64, socket.MSG_PEEK)
+            seconds, microseconds = struct.unpack("ll", stamps[0][2]) if stamps else (time.time(), 0)  # the first may have none
+            yield connection.getresponse().status, seconds + microseconds / 1e6 - sent_at
+
+
 def test_a_flood_during_an_outage_is_answered_in_time(pair, database_server):
     node = pair.nodes[0]
     person = sign_in(node)
     database_server.kill()
     wait_for_outage(node)
-    with ThreadPoolExecutor(100) as pool:
-        answers = list(pool.map(lambda _: person.request("GET", "/api/user"), range(300)))
-    assert {answer.status for answer in answers} == {503}
-    assert max(answer.seconds for answer in answers) <= PATIENCE + 1.5  # less than two waits in a row; the clients share this machine
+    for _ in range(3):
+        statuses, seconds = zip(*flood(node, person, 100))
+        assert set(statuses) == {503} and max(seconds) <= PATIENCE + 0.7
     assert node.status_of("/livez") == 200
 
 
