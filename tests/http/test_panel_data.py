@@ -1,5 +1,7 @@
 """The rows behind a panel, for CSV and the inspector, and what callers who may not query get of them."""
+import contextlib
 import json
+import sqlite3
 
 import pytest
 import requests
@@ -153,3 +155,14 @@ def test_rows_beyond_the_memory_limit_are_reported(make_node):
     lines = ask(small, data={"stage": "query", "formatted": True})
     notices = first(lines, "panel")["view"]["notices"]
     assert [notice["text"] for notice in notices] == [f"The first {len(columns(lines)['n'])} of 20000 rows are shown."]
+
+
+def test_a_table_says_when_its_correlations_cannot_be_read(node, api):
+    save(api, staff_panel("table"))
+    with contextlib.closing(sqlite3.connect(node.folder / "data/metrics-dashboard.db", timeout=20)) as database:
+        database.execute("ALTER TABLE correlation RENAME TO unreadable")
+        try:
+            view = first(ask(api), "panel")["view"]
+        finally:
+            database.execute("ALTER TABLE unreadable RENAME TO correlation")
+    assert view["table"]["rows"] and view["notices"][0]["text"].startswith("Some links are missing.")

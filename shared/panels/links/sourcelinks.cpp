@@ -190,8 +190,14 @@ void addSourceLinks(Frames &frames, const JsonValue &jsonData, bool mayExplore)
     }
     if (budget.hasFailed())
         problems.append(budget.result().error().detail);
-    if (!frames.empty() && mayExplore && !problems.empty())
-        frames.front().meta.notices.push_back({"warning", userText("links.missing", u"Some links are missing. %1"_s, problems.front())});
+    if (mayExplore && !problems.empty())
+        noteMissingLinks(frames, problems.front());
+}
+
+void noteMissingLinks(Frames &frames, const UserText &reason)
+{
+    if (!frames.empty())
+        frames.front().meta.notices.push_back({"warning", userText("links.missing", u"Some links are missing. %1"_s, reason)});
 }
 
 void addCorrelationLinks(Frames &frames, const CorrelationLink &correlation, bool mayExplore)

@@ -19,6 +19,8 @@ void addSourceLinks(Frames &frames, const JsonValue &jsonData, bool mayExplore);
 /// Call it after addSourceLinks(), because a correlation can start from a derived field.
 void addCorrelationLinks(Frames &frames, const CorrelationLink &correlation, bool mayExplore);
 
+void noteMissingLinks(Frames &frames, const UserText &reason);
+
 /// What is wrong with the settings that addSourceLinks() reads.
 [[nodiscard]] UserTextList linkSettingWarnings(const JsonValue &jsonData);
 

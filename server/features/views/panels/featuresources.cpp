@@ -2,6 +2,7 @@
 
 #include "api/describedjson.h"
 #include "api/missingsourcetypes.h"
+#include "base/try.h"
 #include "features/dashboards/content/slug.h"
 #include "features/datasources/datasources/builtinsources.h"
 #include "features/views/panels/storedannotations.h"
@@ -106,12 +107,13 @@ std::vector<AnnotationItem> FeatureSources::storedAnnotations(const ViewSubject 
     return subject.caller.staleFor ? std::vector<AnnotationItem>() : storedAnnotationsOf(m_annotations, subject, scope);
 }
 
-std::vector<CorrelationLink> FeatureSources::correlations(const Principal &caller)
+Result<std::vector<CorrelationLink>> FeatureSources::correlations(const Principal &caller)
 {
     std::vector<CorrelationLink> links;
     if (caller.staleFor)
         return links;
-    for (const Correlation &each : m_correlations.all(caller.orgId).value_or(std::vector<Correlation>()))
+    const std::vector<Correlation> stored = TRY(m_correlations.all(caller.orgId));
+    for (const Correlation &each : stored)
         links.push_back({each.sourceUid.toStdString(), each.targetUid.toStdString(), each.label.toStdString(), each.config});
     return links;
 }

@@ -36,7 +36,7 @@ public:
     Result<void> keepSourceChoices(OrgId orgId, DashboardId id, const std::vector<SourceChoice> &choices) override;
     Result<LibraryState> library(const Principal &caller, const QStringList &uids) override;
     std::vector<AnnotationItem> storedAnnotations(const ViewSubject &subject, const Scope &scope) override;
-    std::vector<CorrelationLink> correlations(const Principal &caller) override;
+    Result<std::vector<CorrelationLink>> correlations(const Principal &caller) override;
     QString organisationName(OrgId orgId) override;
     Result<std::shared_ptr<const DataSourceSettings>> settings(OrgId orgId, const std::string &uid) override;
     DataSourceBackend *backend(std::string_view type) override { return m_backends.find(type); }

@@ -59,8 +59,8 @@ public:
     [[nodiscard]] virtual Result<LibraryState> library(const Principal &caller, const QStringList &uids) = 0;
     /// What the dashboard's annotation queries of the built-in source find; nothing while the database does not answer.
     [[nodiscard]] virtual std::vector<AnnotationItem> storedAnnotations(const ViewSubject &subject, const Scope &scope) = 0;
-    /// Those of the organisation; none while the database does not answer.
-    [[nodiscard]] virtual std::vector<CorrelationLink> correlations(const Principal &caller) = 0;
+    /// Those of the organisation. None in a view that is served from memory, which says so itself.
+    [[nodiscard]] virtual Result<std::vector<CorrelationLink>> correlations(const Principal &caller) = 0;
     /// Empty while the database does not answer.
     [[nodiscard]] virtual QString organisationName(OrgId orgId) = 0;
     /// Fails with NotFound.

@@ -22,7 +22,10 @@ void RunLinks::addCorrelations(Frames &frames, const std::string &sourceUid)
 {
     if (!m_correlations)
         m_correlations = m_sources.correlations(m_subject.caller);
-    for (const CorrelationLink &correlation : *m_correlations) {
+    const auto &correlations = *m_correlations;
+    if (!correlations)
+        return noteMissingLinks(frames, correlations.error().detail);
+    for (const CorrelationLink &correlation : *correlations) {
         if (correlation.sourceUid == sourceUid)
             addCorrelationLinks(frames, correlation, m_subject.mayQuery);
     }

@@ -26,7 +26,7 @@ private:
     PanelSources &m_sources;
     const ViewSubject &m_subject;
     const DataSourceList &m_list;
-    std::optional<std::vector<CorrelationLink>> m_correlations; // read on first use
+    std::optional<Result<std::vector<CorrelationLink>>> m_correlations; // read on first use
 };
 
 } // namespace mdash
