@@ -165,7 +165,7 @@ struct DashboardLine
     std::optional<std::int64_t> staleSince; // set if the database is unavailable and this is the node's cached copy
     std::optional<SnapshotFacts> snapshot;
     std::optional<std::int64_t> orgId{}; // 0 for visitors; absent from nodes that ignore ViewRequest::shown
-    std::vector<AnnotationSwitch> annotationSwitches{}; // withheld from visitors
+    std::vector<AnnotationSwitch> annotationSwitches{}; // not sent to visitors
 };
 
 struct VariableChoice

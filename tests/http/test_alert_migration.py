@@ -244,14 +244,14 @@ def test_posted_alerts_are_notified_once_follow_new_policies_and_resolve(node, o
     org.import_files({"alertmanager.yml": config_with_webhooks(receiver.url + "/posted")})
     with concurrent.futures.ThreadPoolExecutor(6) as pool:
         list(pool.map(lambda _: org("POST", ALERTS, [alert("Often")]), range(6)))
-    wait_until(lambda: '"sent"' in org.request("GET", "/api/alerting/notifications").text, 40, "it is told", interval=0.1)
+    wait_until(lambda: '"sent"' in org.request("GET", "/api/alerting/notifications").text, 40, "the notification is sent", interval=0.1)
     org.import_files({"alertmanager.yml": config_with_webhooks(receiver.url + "/posted", group_by="...")})
     partly = org.request("POST", ALERTS, [alert("Often", 1), {"labels": {"a": "b"}, "endsAt": "soon"}])
     assert partly.status_code == 400 and "[1].endsAt" in partly.text
     org("POST", f"/api/user/using/{org.id}")
     url = node.url.replace("//", f"//admin:{PASSWORD}@") + "/api/alertmanager/grafana"
     subprocess.run(["amtool", f"--alertmanager.url={url}", "alert", "add", "ByHand"], check=True, timeout=10)
-    wait_until(lambda: len(notified(receiver, "/posted")) >= 3, 40, "its end is told")
+    wait_until(lambda: len(notified(receiver, "/posted")) >= 3, 40, "the resolved notification")
     assert notified(receiver, "/posted") == [("ByHand", "firing"), ("Often", "firing"), ("Often", "resolved")]
 
 
@@ -330,7 +330,7 @@ def test_shadow_mode_alongside_prometheus_and_alertmanager(node, receiver, old_s
     wait_until(lambda: notified(receiver, "/new"), 40, "it sends")
     org("POST", f"{SHADOW_MODE}/revert")
     send("TakenBack")
-    wait_until(lambda: compared()[1] == 1, 40, "it withholds again", interval=0.2)
+    wait_until(lambda: compared()[1] == 1, 40, "shadow mode is on again", interval=0.2)
     assert notified(receiver, "/new") == [("Real", "firing")]
 
 

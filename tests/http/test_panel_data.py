@@ -109,7 +109,7 @@ def test_each_stage_has_its_own_columns(api):
 
 
 def test_callers_who_may_not_query_get_only_what_the_panels_show(node, api):
-    def nobody(method, path, **options):
+    def anonymous(method, path, **options):
         return requests.request(method, node.url + path, timeout=60, **options)
 
     save(api, *map(staff_panel, ["table", "timeseries", "stat", "gauge", "heatmap", "unknown-plugin"]))
@@ -120,7 +120,7 @@ def test_callers_who_may_not_query_get_only_what_the_panels_show(node, api):
     assert api("PUT", "/api/org/access", json={"viewersMayQuery": False}).ok
     token = api("POST", "/api/dashboards/uid/data/public-dashboards", json={"isEnabled": True}).json()["accessToken"]
     key = api("POST", "/api/dashboards/uid/data/snapshots", json={}).json()["key"]
-    for caller, place in [(viewer, "dashboards/uid/data"), (nobody, f"public/dashboards/{token}"), (nobody, f"snapshots/{key}"),
+    for caller, place in [(viewer, "dashboards/uid/data"), (anonymous, f"public/dashboards/{token}"), (anonymous, f"snapshots/{key}"),
                           (api, f"public/dashboards/{token}"), (api, f"snapshots/{key}")]:
         path = f"/api/{place}/view"
         for stage in STAGES:
@@ -132,7 +132,7 @@ def test_callers_who_may_not_query_get_only_what_the_panels_show(node, api):
     save(api, panel("table", targets=[{"refId": "A", "scenarioId": "secret"}]))
     assert "secret" in json.dumps(ask(api, data={"stage": "query"}))
     for stage in STAGES:
-        assert "secret" not in json.dumps(ask(nobody, f"/api/public/dashboards/{token}/view", data={"stage": stage}))
+        assert "secret" not in json.dumps(ask(anonymous, f"/api/public/dashboards/{token}/view", data={"stage": stage}))
 
 
 def test_hidden_slices_and_bars_are_withheld_from_viewers_and_visitors(node, api):

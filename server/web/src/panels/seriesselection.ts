@@ -22,7 +22,7 @@ export const toggled = ({ shows, names }: SeriesSelection, name: string): Series
   names: names.includes(name) ? names.filter((other) => other !== name) : [...names, name],
 })
 
-/** Undoes the saved selection. A series that is not in the legend stays hidden, because nobody could switch it off again. */
+/** Undoes the saved selection. A series that is not in the legend stays hidden, because it could not be switched off again. */
 export const revealed = <Series extends NamedSeries>(series: Series): Series =>
   series.hidden?.viz && !series.hidden.legend ? { ...series, hidden: { ...series.hidden, viz: false } } : series
 
