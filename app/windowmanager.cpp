@@ -245,8 +245,7 @@ void WindowManager::end(OpenCluster &cluster)
     listOpen();
     cluster.client().signOut(this, [this, isMatch] {
         // Queued, so that the client is not deleted inside a signal of its own reply.
-        QMetaObject::invokeMethod(
-            this, [this, isMatch] { std::erase_if(m_ending, isMatch); }, Qt::QueuedConnection);
+        QMetaObject::invokeMethod(this, [this, isMatch] { std::erase_if(m_ending, isMatch); }, Qt::QueuedConnection);
     });
 }
 

@@ -398,8 +398,7 @@ void ClusterClient::dispatch(const PendingCall &pending)
         return transmit(pending);
     pending->awaitsPermit = true;
     m_gate([this, pending](const Result<void> &permit) {
-        QMetaObject::invokeMethod(
-            this, [this, pending, permit] { onPermit(pending, permit); }, Qt::QueuedConnection);
+        QMetaObject::invokeMethod(this, [this, pending, permit] { onPermit(pending, permit); }, Qt::QueuedConnection);
     });
 }
 

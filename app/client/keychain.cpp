@@ -47,8 +47,7 @@ void Keychain::check()
 void Keychain::read(const QString &id, QObject *context, std::function<void(const Secret &)> done)
 {
     if (m_known.contains(id)) {
-        QMetaObject::invokeMethod(
-            context, [done = std::move(done), secret = m_known.value(id)] { done(secret); }, Qt::QueuedConnection);
+        QMetaObject::invokeMethod(context, [done = std::move(done), secret = m_known.value(id)] { done(secret); }, Qt::QueuedConnection);
         return;
     }
     auto *job = keychainJob<QKeychain::ReadPasswordJob>(id);

@@ -38,8 +38,7 @@ void readStoredDashboard(ClusterClient &client, QObject *context, const QString 
     client.send({.path = storedDashboardPath(uid)}, context, [context, done = std::move(done)](const Result<ApiResponse> &response) {
         if (!response)
             return done(tl::unexpected(response.error()));
-        offThread(
-            context, [body = response->body] { return storedDashboardIn(body); }, done);
+        offThread(context, [body = response->body] { return storedDashboardIn(body); }, done);
     });
 }
 

@@ -37,8 +37,7 @@ void checkExistence(const std::shared_ptr<PendingWrite> &pending, const Existenc
         [context = pending->context, exists = existenceCheck.exists, received = std::move(received)](const Result<ApiResponse> &response) {
             if (!response)
                 return received(response.error().code == ErrorCode::NotFound ? Result<bool>(false) : tl::unexpected(response.error()));
-            offThread(
-                context, [exists, stored = *response] { return exists(stored); }, received);
+            offThread(context, [exists, stored = *response] { return exists(stored); }, received);
         });
 }
 

@@ -202,9 +202,8 @@ void MainWindow::listen(ClusterStatusFeed &statusFeed)
 void MainWindow::adopt(Page *page, int rank)
 {
     connect(page, &Page::progressChanged, &m_pageRegistry, [this] { showStatus(); });
-    connect(page, &Page::pageRequested, &m_pageRegistry, [this](const QString &id, const QString &object) {
-        navigateTo({{}, id, object}, false);
-    });
+    connect(page, &Page::pageRequested, &m_pageRegistry,
+            [this](const QString &id, const QString &object) { navigateTo({{}, id, object}, false); });
     connect(page, &Page::badgeChanged, &m_pageRegistry, [this, page](const Badge &badge) { m_status->showDrafts(*page, badge.drafts); });
     if (rank < 0)
         return;

@@ -34,8 +34,7 @@ void Chart::setCanvas(QWidget *canvas)
 {
     m_canvas = canvas;
     m_stack->addWidget(canvas);
-    m_cursor = new ChartCursor(
-        m_visible, [this] { return plotArea(); }, canvas);
+    m_cursor = new ChartCursor(m_visible, [this] { return plotArea(); }, canvas);
     connect(m_cursor, &ChartCursor::zoomRequested, this, &Chart::zoom);
 }
 

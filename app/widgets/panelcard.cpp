@@ -203,8 +203,7 @@ void PanelCard::show(const PanelView &view, const std::vector<view::Annotation> 
         setContent(new PanelDrawing(view, annotations, this));
     if (warning.isEmpty())
         return;
-    auto *notice = new ColouredLabel(
-        warning, [](const QPalette &palette) { return stateColours(palette, State::Warning).text; }, this);
+    auto *notice = new ColouredLabel(warning, [](const QPalette &palette) { return stateColours(palette, State::Warning).text; }, this);
     notice->setAlignment(Qt::AlignLeft);
     notice->setToolTip(plainTip(warning));
     notice->setWordWrap(true);

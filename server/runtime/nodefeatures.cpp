@@ -16,8 +16,7 @@ void addSettingsCheck(std::vector<Result<void> (*)(const Settings &)> &checks)
     if constexpr (std::is_base_of_v<ChecksSettings, Part>)
         checks.push_back(&Part::check);
     else
-        static_assert(
-            !requires { &Part::check; }, "a part with check() must derive from ChecksSettings");
+        static_assert(!requires { &Part::check; }, "a part with check() must derive from ChecksSettings");
 }
 
 template<class Part>
@@ -26,8 +25,7 @@ void addJobs(std::vector<PeriodicJob> &all, NodeBase &node)
     if constexpr (std::is_base_of_v<HasJobs, Part>)
         std::ranges::move(Part::jobs(node), std::back_inserter(all));
     else
-        static_assert(
-            !requires { &Part::jobs; }, "a part with jobs() must derive from HasJobs");
+        static_assert(!requires { &Part::jobs; }, "a part with jobs() must derive from HasJobs");
 }
 
 } // namespace

@@ -359,8 +359,7 @@ void ServerRuntime::Private::watchMoves(ServerRuntime &runtime)
         Q_EMIT runtime.databaseReplaced();
     };
     const auto onPause = [this, &runtime](bool isPausing) {
-        QMetaObject::invokeMethod(
-            &runtime, [this, &runtime, isPausing] { isPausing ? pause(runtime) : endPause(); }, Qt::QueuedConnection);
+        QMetaObject::invokeMethod(&runtime, [this, &runtime, isPausing] { isPausing ? pause(runtime) : endPause(); }, Qt::QueuedConnection);
     };
     moveWatch = std::make_unique<DbMigrationWatcher>(
         database, onPause, [leave, &runtime] { QMetaObject::invokeMethod(&runtime, leave, Qt::QueuedConnection); });

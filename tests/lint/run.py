@@ -45,7 +45,7 @@ def clang_format(fix: bool) -> list[str]:
     new = [path for path, change in changed.items() if change.is_new]
     batches = [new[first:first + 200] for first in range(0, len(new), 200)]  # starting the program costs more than formatting a file
     old = [[*(f"--lines={first}:{last}" for first, last in change.ranges), path] for path, change in changed.items() if not change.is_new]
-    return complaints(*(["clang-format-16", *mode, *arguments] for arguments in batches + old))
+    return complaints(*(["clang-format-19", *mode, *arguments] for arguments in batches + old))
 
 
 def prettier(fix: bool) -> list[str]:

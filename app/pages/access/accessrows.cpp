@@ -60,9 +60,8 @@ std::vector<Column> organisationMemberColumns()
 
 std::vector<Row> organisationMemberRows(const std::vector<OrgUserReport> &people)
 {
-    return rowsOfReports(people, &OrgUserReport::userId, [](const OrgUserReport &each) {
-        return std::vector<Cell>{{each.login}, {each.name}, {roleText(each.role)}};
-    });
+    return rowsOfReports(people, &OrgUserReport::userId,
+                         [](const OrgUserReport &each) { return std::vector<Cell>{{each.login}, {each.name}, {roleText(each.role)}}; });
 }
 
 std::vector<Column> membershipColumns()
@@ -72,9 +71,8 @@ std::vector<Column> membershipColumns()
 
 std::vector<Row> membershipRows(const std::vector<MembershipReport> &memberships)
 {
-    return rowsOfReports(memberships, &MembershipReport::orgId, [](const MembershipReport &each) {
-        return std::vector<Cell>{{each.name}, {roleText(each.role)}};
-    });
+    return rowsOfReports(memberships, &MembershipReport::orgId,
+                         [](const MembershipReport &each) { return std::vector<Cell>{{each.name}, {roleText(each.role)}}; });
 }
 
 std::vector<Column> invitationColumns()
@@ -102,9 +100,8 @@ std::vector<Column> teamColumns()
 
 std::vector<Row> teamRows(const std::vector<TeamReport> &teams)
 {
-    return rowsOfReports(teams, &TeamReport::id, [](const TeamReport &team) {
-        return std::vector<Cell>{{team.name}, {team.email}, amountCell(team.memberCount)};
-    });
+    return rowsOfReports(teams, &TeamReport::id,
+                         [](const TeamReport &team) { return std::vector<Cell>{{team.name}, {team.email}, amountCell(team.memberCount)}; });
 }
 
 std::vector<Column> teamMemberColumns()

@@ -118,9 +118,8 @@ AccessChange userCreation(const UserRow &wanted, const QString &password, qint64
                          })}};
     if (!wanted.role.isEmpty()) {
         change.what = AccessTexts::tr("Add user as %1").arg(roleText(wanted.role));
-        change.steps.push_back([id, orgId, role = wanted.role] {
-            return updateRequest("PATCH", membershipPath(orgId, *id), {{u"role"_s, role}});
-        });
+        change.steps.push_back(
+            [id, orgId, role = wanted.role] { return updateRequest("PATCH", membershipPath(orgId, *id), {{u"role"_s, role}}); });
     }
     if (wanted.isDisabled) {
         change.what += u"; "_s + AccessTexts::tr("Disable");

@@ -111,8 +111,7 @@ void UserImportView::reload()
             m_table = table;
         loadTarget();
     };
-    offThread(
-        this, [path = m_path] { return readUsersTable(path); }, step<UsersTable>(take));
+    offThread(this, [path = m_path] { return readUsersTable(path); }, step<UsersTable>(take));
 }
 
 void UserImportView::loadTarget()

@@ -213,8 +213,7 @@ void AuditLogPage::exportTo(const QString &path, const QString &format)
     };
     const auto report = [&jobs = m_jobs, job](const Result<void> &saved) { saved ? jobs.finish(job) : jobs.fail(job, saved.error()); };
     m_client.send(call, &m_jobs, [&jobs = m_jobs, save, report](const Result<ApiResponse> &response) {
-        offThread(
-            &jobs, [response, save] { return response.and_then(save); }, report);
+        offThread(&jobs, [response, save] { return response.and_then(save); }, report);
     });
 }
 

@@ -80,8 +80,7 @@ void RevertPrompt::compareAndSubmit(const RevertPlan &revertPlan, const QString 
     m_client.send({.path = revertPlan.statePath}, this, [this, give, requestFor = revertPlan.requestFor](const Result<ApiResponse> &state) {
         if (!state && state.error().code == ErrorCode::NotFound)
             return end(fail(ErrorCode::NotFound, tr("It has been deleted since.")));
-        offThread(
-            this, [state, requestFor] { return state.and_then(requestFor); }, give);
+        offThread(this, [state, requestFor] { return state.and_then(requestFor); }, give);
     });
 }
 

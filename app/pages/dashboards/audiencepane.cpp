@@ -144,8 +144,7 @@ void AudiencePane::exportTo(const QString &path)
     m_client.send({.path = m_path + u"?format=csv"_s}, this, [this, path, report](const Result<ApiResponse> &response) {
         if (!response)
             return report(tl::unexpected(response.error()));
-        offThread(
-            this, [path, csv = response->body] { return writeAtomically(path, csv.toStdString()); }, report);
+        offThread(this, [path, csv = response->body] { return writeAtomically(path, csv.toStdString()); }, report);
     });
 }
 

@@ -53,8 +53,7 @@ void fetchViews(ClusterClient &client, QObject *context, const QString &uid, vie
     client.send(call, context, [context, done](const Result<ApiResponse> &response) {
         if (!response)
             return done(tl::unexpected(response.error()));
-        offThread(
-            context, [body = response->body] { return readDashboardContent(body); }, done);
+        offThread(context, [body = response->body] { return readDashboardContent(body); }, done);
     });
 }
 

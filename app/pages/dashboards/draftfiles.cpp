@@ -53,8 +53,7 @@ bool DraftFiles::lock(const QString &file)
 
 void DraftFiles::report(const QString &message)
 {
-    QMetaObject::invokeMethod(
-        this, [this, message] { Q_EMIT failed(message); }, Qt::QueuedConnection);
+    QMetaObject::invokeMethod(this, [this, message] { Q_EMIT failed(message); }, Qt::QueuedConnection);
 }
 
 std::vector<SavedDraft> DraftFiles::claimAbandoned()
@@ -86,8 +85,7 @@ void DraftFiles::findAbandoned()
         return;
     m_thread.start([this] {
         if (const auto drafts = claimAbandoned(); !drafts.empty())
-            QMetaObject::invokeMethod(
-                this, [this, drafts] { Q_EMIT found(drafts); }, Qt::QueuedConnection);
+            QMetaObject::invokeMethod(this, [this, drafts] { Q_EMIT found(drafts); }, Qt::QueuedConnection);
     });
 }
 

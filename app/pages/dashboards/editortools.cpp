@@ -117,8 +117,7 @@ void EditorTools::locateCursor(const std::function<void(const CursorContext &)> 
         if (then)
             then(found.first);
     };
-    offThread(
-        this, [text, position] { return std::pair(cursorContextAt(text, position), panelPositionsIn(text)); }, take);
+    offThread(this, [text, position] { return std::pair(cursorContextAt(text, position), panelPositionsIn(text)); }, take);
 }
 
 void EditorTools::showPanels(const std::vector<PanelPosition> &panels)

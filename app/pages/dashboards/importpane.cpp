@@ -131,8 +131,7 @@ void ImportPane::open(const QStringList &paths, const std::optional<QString> &fo
                 apply(*files, sources ? *sources : std::vector<DataSourceReport>());
             });
     };
-    offThread(
-        this, [paths] { return readDashboardFiles(paths); }, onFiles);
+    offThread(this, [paths] { return readDashboardFiles(paths); }, onFiles);
 }
 
 void ImportPane::apply(ImportFiles found, const std::vector<DataSourceReport> &sources)

@@ -31,8 +31,7 @@ void fetchTrash(ClusterClient &client, QObject *context, const QString &path, co
     client.send(call, context, [context, done = std::move(done)](const Result<ApiResponse> &response) {
         if (!response)
             return done(tl::unexpected(response.error()));
-        offThread(
-            context, [body = response->body] { return JsonDocument::parse(body.toStdString(), {.bytes = 64u << 20}); }, done);
+        offThread(context, [body = response->body] { return JsonDocument::parse(body.toStdString(), {.bytes = 64u << 20}); }, done);
     });
 }
 

@@ -36,7 +36,7 @@ std::vector<Row> requestedSourceRowsOf(const std::string &text, const std::vecto
     const DataSourceList known(entries);
     const auto model = upgradeDashboard(text);
     std::map<QString, Row> rows;
-    for (const NamedSource &named : model &&*model ? namedSources(**model) : std::vector<NamedSource>()) {
+    for (const NamedSource &named : model && *model ? namedSources(**model) : std::vector<NamedSource>()) {
         if (const DataSourceEntry *source = known.find(named.ref)) {
             const QString uid = fromUtf8(source->uid);
             rows[uid] = {u"source/"_s + uid,
@@ -104,8 +104,7 @@ void UsagePane::fetchSources(const StoredDashboard &stored)
         {.path = u"/api/datasources"_s}, this,
         [this, take, uid = m_uid, text = stored.text](const Result<std::vector<DataSourceReport>> &sources) {
             if (sources)
-                return offThread(
-                    this, [text, all = *sources] { return requestedSourceRowsOf(text, all); }, take);
+                return offThread(this, [text, all = *sources] { return requestedSourceRowsOf(text, all); }, take);
             if (uid != m_uid)
                 return;
             m_sources = {{u"sources"_s, {{tr("Data source"), {}}, {sources.error().detail, {}, State::Unknown}}}};

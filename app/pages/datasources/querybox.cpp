@@ -89,8 +89,7 @@ void QueryBox::run()
     m_client.send(call, this, [this, deliver](const Result<ApiResponse> &response) {
         if (!response)
             return deliver(tl::unexpected(response.error()));
-        offThread(
-            this, [body = response->body] { return readDashboardContent(body); }, deliver);
+        offThread(this, [body = response->body] { return readDashboardContent(body); }, deliver);
     });
 }
 

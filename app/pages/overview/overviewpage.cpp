@@ -103,8 +103,7 @@ void OverviewPage::savePdf(const QString &path)
             saved ? jobs->finish(job) : jobs->fail(job, saved.error());
     };
     QThreadPool::globalInstance()->start([report, path, end] {
-        QMetaObject::invokeMethod(
-            QCoreApplication::instance(), [end, saved = report.savePdf(path)] { end(saved); }, Qt::QueuedConnection);
+        QMetaObject::invokeMethod(QCoreApplication::instance(), [end, saved = report.savePdf(path)] { end(saved); }, Qt::QueuedConnection);
     });
 }
 

@@ -73,9 +73,7 @@ Result<std::vector<NodesStore::Arrival>> NodesStore::arrivals()
 {
     return m_database.select(
         u"SELECT name, joined_at FROM cluster_node WHERE joined_at > 0 AND state <> 'starting' AND ended <> 'starting' ORDER BY joined_at"_s,
-        {}, [](const Row &row) {
-            return Arrival{row.text(0), fromEpochMillis(row.integer(1))};
-        });
+        {}, [](const Row &row) { return Arrival{row.text(0), fromEpochMillis(row.integer(1))}; });
 }
 
 Result<std::vector<ClusterLease>> NodesStore::leases()
@@ -130,9 +128,7 @@ Result<std::vector<NodesStore::Config>> NodesStore::configsOfLiveNodes()
 {
     return m_database.select(u"SELECT c.node_id, c.settings FROM cluster_node_config c JOIN cluster_node n ON n.node_id = c.node_id"
                              " WHERE n.state <> 'gone'"_s,
-                             {}, [](const Row &row) {
-                                 return Config{row.text(0), row.text(1)};
-                             });
+                             {}, [](const Row &row) { return Config{row.text(0), row.text(1)}; });
 }
 
 Result<std::vector<ClusterEventRow>> NodesStore::events(std::optional<qint64> after, qint64 limit)

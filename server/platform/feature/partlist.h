@@ -94,7 +94,7 @@ private:
     template<class Part, class... Others>
     std::unique_ptr<Part> createWith(Base &base, std::type_identity<Uses<Others...>>)
     {
-        static_assert(((indexOf<Others>() < indexOf<Part>() || Below::template has<Others>)&&...), "list a part after its dependencies");
+        static_assert(((indexOf<Others>() < indexOf<Part>() || Below::template has<Others>) && ...), "list a part after its dependencies");
         return std::make_unique<Part>(base, Uses<Others...>(find<Others>()...));
     }
     template<class Part>

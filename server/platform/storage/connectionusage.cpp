@@ -15,9 +15,7 @@ Result<ConnectionUsage> readConnectionUsage(Database &database)
     case DatabaseKind::Postgres:
         TRY(database.forEach(
             u"SELECT CAST(SUM(numbackends) AS BIGINT), CAST(current_setting('max_connections') AS BIGINT) FROM pg_stat_database"_s, {},
-            [&](const Row &row) {
-                usage = {row.integer(0), row.integer(1)};
-            }));
+            [&](const Row &row) { usage = {row.integer(0), row.integer(1)}; }));
         break;
     case DatabaseKind::Mysql:
         TRY(database.forEach(u"SHOW GLOBAL STATUS LIKE 'Threads_connected'"_s, {},

@@ -81,8 +81,7 @@ public:
         if (panel.isRow() || panel.type == "text" || panel.datasource.isDashboard())
             return;
         for (const Target &target : panel.targets)
-            add(
-                target.datasource, [&] { return hintOfQuery(target.model); }, panel.id);
+            add(target.datasource, [&] { return hintOfQuery(target.model); }, panel.id);
     }
 
     void add(SourceRef ref, const std::function<LanguageHint()> &hintOf, qint64 panelId = 0)

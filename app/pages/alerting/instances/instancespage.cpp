@@ -201,8 +201,7 @@ void InstancesPage::showInstances(const ListedRuleStates &states, const Result<s
         if (m_isStale)
             refresh();
     };
-    offThread(
-        this, [states, quiet] { return allInstancesOf(states, quiet); }, take);
+    offThread(this, [states, quiet] { return allInstancesOf(states, quiet); }, take);
 }
 
 } // namespace mdash::console

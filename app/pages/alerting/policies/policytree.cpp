@@ -158,8 +158,7 @@ void PolicyTree::add()
     JsonTree root = tree();
     PolicyPath created = selected();
     created.push_back(std::ssize(policyAt(root, created)["routes"].elements()));
-    changeBelow(
-        selected(), [](JsonTree::Array &routes) { routes.push_back(JsonTree::object()); }, created);
+    changeBelow(selected(), [](JsonTree::Array &routes) { routes.push_back(JsonTree::object()); }, created);
     m_editor.focusForm();
 }
 
@@ -190,8 +189,7 @@ void PolicyTree::confirmDelete()
         tr("Delete the policy %1?").arg(title), impact.join(u' '), tr("Delete"), title, [this, path, above, policy] {
             if (JsonTree now = tree(); policyAt(now, path) != policy) // the path now refers to a different policy
                 return m_notice->showMessage(State::Warning, tr("The policy tree has changed in the meantime, so nothing was deleted."));
-            changeBelow(
-                above, [&path](JsonTree::Array &routes) { routes.erase(routes.begin() + path.back()); }, above);
+            changeBelow(above, [&path](JsonTree::Array &routes) { routes.erase(routes.begin() + path.back()); }, above);
         });
 }
 

@@ -50,9 +50,8 @@ RoutingActions::RoutingActions(Kind kind, ClusterClient &client, Jobs &jobs, con
     layout->addWidget(m_row);
     layout->addWidget(m_note);
     layout->addWidget(m_notice);
-    connect(m_create, &QAction::triggered, &editor, [this, &editor] {
-        editor.open(m_kind.create, {m_kind.kind, {}, m_kind.blank()}, m_kind.fill);
-    });
+    connect(m_create, &QAction::triggered, &editor,
+            [this, &editor] { editor.open(m_kind.create, {m_kind.kind, {}, m_kind.blank()}, m_kind.fill); });
     connect(m_edit, &QAction::triggered, &editor, [this, &editor] {
         const JsonTree part = routingPart(m_document, m_kind.kind, m_selected.value(0));
         editor.open(m_kind.edit, {m_kind.kind, part, part}, m_kind.fill);

@@ -137,8 +137,7 @@ Result<RoutingDocument> routingDocumentOf(const ApiResponse &response)
 void readRouting(ClusterClient &client, QObject *context, std::function<void(const Result<RoutingDocument> &)> done)
 {
     client.send({.path = alertRoutingPath + u"/alerts"_s}, context, [context, done = std::move(done)](const Result<ApiResponse> &response) {
-        offThread(
-            context, [response] { return response.and_then(routingDocumentOf); }, done);
+        offThread(context, [response] { return response.and_then(routingDocumentOf); }, done);
     });
 }
 

@@ -152,9 +152,8 @@ Result<JournalMembers> readJournalMembers(Database &database, std::span<const Cl
         u" FROM alert_group_member m JOIN alert_instance i ON i.org_id = m.org_id AND i.rule_uid = m.rule_uid"
         " AND i.labels_hash = m.labels_hash LEFT JOIN alert_transition t ON t.org_id = i.org_id AND t.rule_uid = i.rule_uid"
         " AND t.labels_hash = i.labels_hash AND t.tick = i.since WHERE m.group_id IN %1"_s;
-    TRY(selectByKeys(database, sql, {}, groupIds, [&](const Row &row) {
-        members[row.utf8(0)].push_back({readInstance(row, 3), row.text(1), row.utf8(2)});
-    }));
+    TRY(selectByKeys(database, sql, {}, groupIds,
+                     [&](const Row &row) { members[row.utf8(0)].push_back({readInstance(row, 3), row.text(1), row.utf8(2)}); }));
     return members;
 }
 

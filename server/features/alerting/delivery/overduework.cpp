@@ -19,9 +19,7 @@ Result<OverdueFlushes> findOverdueFlushes(Database &database)
 {
     OverdueFlushes overdue;
     TRY(database.forEach(u"SELECT COUNT(*), COALESCE(SCANNOW - MIN(g.next_flush_at), 0) FROM alert_group g WHERE "_s + isFlushOverdueSql(),
-                         {}, [&](const Row &row) {
-                             overdue = {row.integer(0), Millis(std::max<qint64>(0, row.integer(1)))};
-                         }));
+                         {}, [&](const Row &row) { overdue = {row.integer(0), Millis(std::max<qint64>(0, row.integer(1)))}; }));
     return overdue;
 }
 

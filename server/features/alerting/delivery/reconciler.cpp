@@ -32,9 +32,8 @@ Result<std::map<std::string, StoredClaim>> readStoredClaims(Database &database, 
     for (const DeliveryJournal::Entry &entry : entries)
         keys.push_back(SqlValue::text(entry.idempotencyKey));
     std::map<std::string, StoredClaim> claims;
-    TRY(selectByKeys(database, u"SELECT nkey, state, fence FROM alert_outbox WHERE nkey IN %1"_s, {}, keys, [&](const Row &row) {
-        claims[row.utf8(0)] = {notificationStateOf(row.text(1)), static_cast<int>(row.integer(2))};
-    }));
+    TRY(selectByKeys(database, u"SELECT nkey, state, fence FROM alert_outbox WHERE nkey IN %1"_s, {}, keys,
+                     [&](const Row &row) { claims[row.utf8(0)] = {notificationStateOf(row.text(1)), static_cast<int>(row.integer(2))}; }));
     return claims;
 }
 

@@ -28,8 +28,7 @@ AlertEvaluation::AlertEvaluation(EvaluationOptions options, EvaluationEnvironmen
       }))
 {
     m_idle.attach(*m_workers);
-    m_keeping = std::make_unique<RepeatingThread>(
-        AlertShards::pollInterval, [this] { keep(); }, [this] { leave(); });
+    m_keeping = std::make_unique<RepeatingThread>(AlertShards::pollInterval, [this] { keep(); }, [this] { leave(); });
     m_scheduling = std::make_unique<RepeatingThread>(scheduleInterval, [this] { schedule(); });
 }
 

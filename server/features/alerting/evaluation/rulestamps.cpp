@@ -22,9 +22,8 @@ Result<std::map<StampedFolderKey, QStringList>> readFolderTitleChains(Database &
         QString parentUid, title;
     };
     std::map<StampedFolderKey, Folder> folders;
-    TRY(database.forEach(u"SELECT org_id, uid, parent_uid, title FROM folder"_s, {}, [&](const Row &row) {
-        folders[{row.id<OrgId>(0), row.text(1)}] = {row.text(2), row.text(3)};
-    }));
+    TRY(database.forEach(u"SELECT org_id, uid, parent_uid, title FROM folder"_s, {},
+                         [&](const Row &row) { folders[{row.id<OrgId>(0), row.text(1)}] = {row.text(2), row.text(3)}; }));
     std::map<StampedFolderKey, QStringList> chains;
     for (const auto &[key, folder] : folders) {
         QStringList &titles = chains[key];

@@ -30,20 +30,20 @@ Result<AlertShardsResponse> ShardOwners::all()
                                node.name = row.text(3);
                                ++node.shards;
                            }));
-    TRY(m_database.forEach(
-        u"SELECT org_id, folder_uid, rule_group, COUNT(*) FROM alert_rule GROUP BY org_id, folder_uid, rule_group"
-        " ORDER BY org_id, folder_uid, rule_group"_s,
-        {}, [&](const Row &row) {
-            AlertRule rule;
-            rule.orgId = row.id<OrgId>(0);
-            rule.folderUid = row.text(1);
-            rule.group = row.text(2);
-            const int number = EvaluationSchedule::of(rule).shard;
-            const Shard &shard = shards.at(static_cast<std::size_t>(number));
-            result.groups.push_back({rule.orgId.value, rule.folderUid, rule.group, row.integer(3), number, shard.node, shard.evaluatedTo});
-            if (!shard.node.isEmpty())
-                nodes[shard.node].rules += row.integer(3);
-        }));
+    TRY(m_database.forEach(u"SELECT org_id, folder_uid, rule_group, COUNT(*) FROM alert_rule GROUP BY org_id, folder_uid, rule_group"
+                           " ORDER BY org_id, folder_uid, rule_group"_s,
+                           {}, [&](const Row &row) {
+                               AlertRule rule;
+                               rule.orgId = row.id<OrgId>(0);
+                               rule.folderUid = row.text(1);
+                               rule.group = row.text(2);
+                               const int number = EvaluationSchedule::of(rule).shard;
+                               const Shard &shard = shards.at(static_cast<std::size_t>(number));
+                               result.groups.push_back(
+                                   {rule.orgId.value, rule.folderUid, rule.group, row.integer(3), number, shard.node, shard.evaluatedTo});
+                               if (!shard.node.isEmpty())
+                                   nodes[shard.node].rules += row.integer(3);
+                           }));
     for (auto &[name, node] : nodes)
         result.nodes.push_back(std::move(node));
     return result;

@@ -147,8 +147,7 @@ void ReceiverTests::send(const ClaimedNotification &claim, const Integration &in
         return done({.result = DeliveryResult::Delivered});
     requests.front().timeout = timeout;
     const ServiceClient client(m_egress, ReceiverTimeouts::of(*m_node.settings)); // a separate one, so that a test also requests a token
-    client.deliver(
-        message, std::move(requests), [] { return true; }, [done](const SendOutcome &outcome) { done(outcome.report); });
+    client.deliver(message, std::move(requests), [] { return true; }, [done](const SendOutcome &outcome) { done(outcome.report); });
 }
 
 Result<QFuture<std::vector<ReceiverTest>>> ReceiverTests::run(const Principal &caller, const AlertInstance &alert,

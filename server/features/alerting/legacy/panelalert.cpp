@@ -210,8 +210,7 @@ QString asPartOfRuleName(QString text)
     constexpr qsizetype maxLength = 150;
     if (text.size() > maxLength)
         text.truncate(text.at(maxLength).isLowSurrogate() ? maxLength - 1 : maxLength);
-    std::replace_if(
-        text.begin(), text.end(), [](QChar each) { return each < u' '; }, QChar(u' '));
+    std::replace_if(text.begin(), text.end(), [](QChar each) { return each < u' '; }, QChar(u' '));
     return text.trimmed();
 }
 

@@ -30,9 +30,7 @@ Result<ShadowNotifications> AlertShadowStore::theirs(OrgId orgId)
     ShadowNotifications messages;
     TRY(m_database.forEach(
         u"SELECT mark, told_at, receiver, status, labels FROM alert_trial_told WHERE org_id = ? ORDER BY told_at DESC LIMIT 100000"_s,
-        {orgId}, [&](const Row &row) {
-            messages[row.text(0)] = {row.integer(1), row.text(2), row.text(3), readLabels(row.utf8(4))};
-        }));
+        {orgId}, [&](const Row &row) { messages[row.text(0)] = {row.integer(1), row.text(2), row.text(3), readLabels(row.utf8(4))}; }));
     return messages;
 }
 

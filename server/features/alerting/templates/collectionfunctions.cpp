@@ -130,14 +130,8 @@ constexpr Function collectionTable[] = {
     {"query", 1, 1, [](const Call &) { return listOf({}); }}, // templates never query a data source
     {"first", 1, 1, firstItem},
     {"value", 1, 1, [](const Call &call) { return fieldOf(call, call.at(0), {"Value"}); }},
-    {"label", 2, 2,
-     [](const Call &call) {
-         return fieldOf(call, call.at(1), {"Labels", call.text(0)});
-     }},
-    {"strvalue", 1, 1,
-     [](const Call &call) {
-         return fieldOf(call, call.at(0), {"Labels", "__value__"});
-     }},
+    {"label", 2, 2, [](const Call &call) { return fieldOf(call, call.at(1), {"Labels", call.text(0)}); }},
+    {"strvalue", 1, 1, [](const Call &call) { return fieldOf(call, call.at(0), {"Labels", "__value__"}); }},
     {"sortByLabel", 2, 2, sortedByLabel},
     {"filterLabels", 2, 2, chosenLabels},
     {"filterLabelsRe", 2, 2, chosenLabels},

@@ -91,15 +91,9 @@ constexpr Function textTable[] = {
     {"print", 0, Function::any, [](const Call &call) { return Value{allPrinted(call)}; }},
     {"println", 0, Function::any, [](const Call &call) { return Value{allPrinted(call, true) + '\n'}; }},
     {"printf", 1, Function::any, printedByFormat},
-    {"html", 0, Function::any,
-     [](const Call &call) {
-         return Value{escapedHtml(allPrinted(call)), true};
-     }},
+    {"html", 0, Function::any, [](const Call &call) { return Value{escapedHtml(allPrinted(call)), true}; }},
     {"js", 0, Function::any, escapedScript},
-    {"safeHtml", 1, 1,
-     [](const Call &call) {
-         return Value{call.text(0), true};
-     }},
+    {"safeHtml", 1, 1, [](const Call &call) { return Value{call.text(0), true}; }},
     {"safeUrl", 1, 1, [](const Call &call) { return Value{call.text(0)}; }},
     {"toUpper", 1, 1, inOtherCase},
     {"toLower", 1, 1, inOtherCase},

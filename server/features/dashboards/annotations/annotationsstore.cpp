@@ -190,9 +190,7 @@ Result<std::vector<AnnotationsStore::TagUse>> AnnotationsStore::tagsWith(OrgId o
     if (!text.isEmpty())
         where.add(m_database.dialect().containsIgnoringCase(u"tag"_s), {Dialect::likePattern(text)});
     return m_database.select(u"SELECT tag, dashboard_id, COUNT(*) FROM annotation_tag"_s + where.sql + u" GROUP BY dashboard_id, tag"_s,
-                             where.values, [](const Row &row) {
-                                 return TagUse{row.text(0), row.integer(1), row.integer(2)};
-                             });
+                             where.values, [](const Row &row) { return TagUse{row.text(0), row.integer(1), row.integer(2)}; });
 }
 
 Result<void> AnnotationsStore::insertTags(OrgId orgId, qint64 id, const StoredAnnotation &annotation)

@@ -144,9 +144,7 @@ Result<void> DashboardsStore::remove(OrgId orgId, DashboardId id)
 {
     TRY(noteAffected(m_database, "dashboard", ObjectChange::Deleted, u"org_id = ? AND id = ?"_s, {orgId, id}));
     return m_database.execute(u"DELETE FROM public_dashboard WHERE org_id = ? AND dashboard_id = ?"_s, {orgId, id})
-        .and_then([&](qint64) {
-            return m_database.execute(u"DELETE FROM dashboard WHERE org_id = ? AND id = ?"_s, {orgId, id});
-        })
+        .and_then([&](qint64) { return m_database.execute(u"DELETE FROM dashboard WHERE org_id = ? AND id = ?"_s, {orgId, id}); })
         .map([](qint64) {});
 }
 

@@ -206,9 +206,7 @@ Result<void> FoldersService::changeUid(const Principal &caller, const QString &f
         .checkUidChange(caller, ContentKind::Folder, uid)
         .and_then([&] { return m_folders.renameParent(orgId, formerUid, uid, seq); })
         .and_then([&] { return m_dashboards.renameFolder(orgId, formerUid, uid, seq); })
-        .and_then([&] {
-            return m_content.noteDeleted(orgId, seq, {ObjectRef::Kind::Folder, formerUid});
-        });
+        .and_then([&] { return m_content.noteDeleted(orgId, seq, {ObjectRef::Kind::Folder, formerUid}); });
 }
 
 Result<FolderView> FoldersService::update(const Principal &caller, const QString &uid, const FolderChange &change, const BeforeCommit &last)

@@ -122,9 +122,7 @@ Result<std::vector<LibraryVersion>> LibraryStore::versions(OrgId orgId, const QS
     SqlConditions where = conditionsOf(orgId, {.kind = LibraryElement::panel});
     where.addAnyOf(u"uid"_s, SqlValues(uids.begin(), uids.end()));
     return m_database.select(u"SELECT id, version, folder_id FROM library_element"_s + where.sql + u" ORDER BY uid"_s, where.values,
-                             [](const Row &row) {
-                                 return LibraryVersion{row.integer(0), row.integer(1), row.integer(2)};
-                             });
+                             [](const Row &row) { return LibraryVersion{row.integer(0), row.integer(1), row.integer(2)}; });
 }
 
 Result<std::map<std::string, std::string, std::less<>>> LibraryStore::models(OrgId orgId, const std::vector<LibraryVersion> &versions)

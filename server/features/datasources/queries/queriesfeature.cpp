@@ -55,8 +55,7 @@ void addFamily(QueryBackends &backends, std::string_view family, const std::shar
 
 QueriesNode::QueriesNode(NodeBase &node, Dependencies deps)
     : m_forwardedTokens(deps.get<PeopleNode>().forwardedTokens), m_running(std::make_shared<RunningQueries>([this] {
-          QMetaObject::invokeMethod(
-              &m_timers, [this] { trackCallers(); }, Qt::QueuedConnection);
+          QMetaObject::invokeMethod(&m_timers, [this] { trackCallers(); }, Qt::QueuedConnection);
       })),
       m_egress(egressOptions(*node.settings)),
       m_sql(std::make_shared<SqlPool>(egressOptions(*node.settings),

@@ -25,12 +25,11 @@ QString IdentitiesStore::hashOf(const QString &subject)
 /// Skips the links of users that a node of an older release has deleted.
 Result<std::vector<LinkedIdentity>> IdentitiesStore::where(const QString &condition, const SqlValues &values)
 {
-    return m_database.select(u"SELECT i.method, i.subject, i.user_id, i.disabled_by_sync, i.stable_id FROM user_identity i"
-                             " JOIN user_account u ON u.id = i.user_id WHERE "_s +
-                                 condition,
-                             values, [](const Row &row) {
-                                 return LinkedIdentity{row.text(0), row.text(1), row.id<UserId>(2), row.truth(3), row.text(4)};
-                             });
+    return m_database.select(
+        u"SELECT i.method, i.subject, i.user_id, i.disabled_by_sync, i.stable_id FROM user_identity i"
+        " JOIN user_account u ON u.id = i.user_id WHERE "_s +
+            condition,
+        values, [](const Row &row) { return LinkedIdentity{row.text(0), row.text(1), row.id<UserId>(2), row.truth(3), row.text(4)}; });
 }
 
 Result<std::optional<LinkedIdentity>> IdentitiesStore::find(const QString &method, const QString &subject)

@@ -45,9 +45,7 @@ Result<std::vector<Membership>> MembersStore::membershipsOf(UserId userId)
 {
     return m_database.select(
         u"SELECT o.id, o.name, m.role FROM org_user m JOIN org o ON o.id = m.org_id WHERE m.user_id = ? ORDER BY o.name"_s, {userId},
-        [](const Row &row) {
-            return Membership{row.id<OrgId>(0), row.text(1), parseRole(row.text(2)).value_or(OrgRole::None)};
-        });
+        [](const Row &row) { return Membership{row.id<OrgId>(0), row.text(1), parseRole(row.text(2)).value_or(OrgRole::None)}; });
 }
 
 Result<void> MembersStore::add(OrgId orgId, UserId userId, OrgRole role)

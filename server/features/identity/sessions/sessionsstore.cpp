@@ -232,17 +232,13 @@ Result<ListPage<OwnedSession>> SessionsStore::list(UserId owner, const SessionLi
     };
     const QString columns = u"SELECT s.id, s.client_ip, s.user_agent, s.created_at, s.seen_at, u.id, u.login, s.n"_s;
     return m_database.select(columns + serving + u" ORDER BY s.id LIMIT ? OFFSET ?"_s, values, read)
-        .map([&](std::vector<OwnedSession> rows) {
-            return ListPage<OwnedSession>{std::move(rows), total->value_or(0)};
-        });
+        .map([&](std::vector<OwnedSession> rows) { return ListPage<OwnedSession>{std::move(rows), total->value_or(0)}; });
 }
 
 Result<std::vector<SessionCount>> SessionsStore::countByUser(const SessionLifetimes &lifetimes)
 {
     return m_database.select(u"SELECT s.user_id, COUNT(*)"_s + servingSessions + u" GROUP BY s.user_id ORDER BY s.user_id"_s,
-                             lifetimeValues(lifetimes), [](const Row &row) {
-                                 return SessionCount{row.integer(0), row.integer(1)};
-                             });
+                             lifetimeValues(lifetimes), [](const Row &row) { return SessionCount{row.integer(0), row.integer(1)}; });
 }
 
 } // namespace mdash

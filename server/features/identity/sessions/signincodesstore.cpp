@@ -38,9 +38,7 @@ Result<std::optional<SignInCodesStore::Owner>> SignInCodesStore::use(const Secre
         const auto user =
             m_database.selectOne(u"SELECT u.id, u.login, c.grant_uid FROM sign_in_code c JOIN user_account u ON u.id = c.user_id"
                                  " WHERE c.code_hash = ? AND c.created_at > DBNOW - ? AND u.is_disabled = 0"_s,
-                                 {hash, lifetimeMs}, [](const Row &row) {
-                                     return Owner{{row.id<UserId>(0), row.text(1)}, row.text(2)};
-                                 });
+                                 {hash, lifetimeMs}, [](const Row &row) { return Owner{{row.id<UserId>(0), row.text(1)}, row.text(2)}; });
         if (!user || !*user)
             return user;
         const auto taken = TRY(m_database.execute(u"DELETE FROM sign_in_code WHERE code_hash = ?"_s, {hash}));

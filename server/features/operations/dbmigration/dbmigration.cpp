@@ -153,9 +153,8 @@ Result<bool> DbMigrator::leave()
     if (const auto closed = isMine.and_then([&](bool) { return log.closeFence(); }); !closed)
         return closed.error().code == ErrorCode::Unavailable ? Result<bool>(false) : tl::unexpected(closed.error());
     const ChangedRows changed = TRY(log.read(m_copy->tables()));
-    TRY(m_copy
-            ->copyChanged(
-                m_locker, changed, [](qint64) { return Result<void>(); }, [this] { return releaseNodes(m_writer); })
+    TRY(m_copy->copyChanged(
+                  m_locker, changed, [](qint64) { return Result<void>(); }, [this] { return releaseNodes(m_writer); })
             .map([this](qint64 rows) { m_migration.report.changedRows += rows; }));
     TRY(failPoint(FailPoint::MoveFenced));
     return transaction->commit().map([&] {

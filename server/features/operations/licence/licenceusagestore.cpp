@@ -18,9 +18,7 @@ Result<LicenceUsageDay> LicenceUsageStore::today()
         .selectOne(
             u"SELECT DBNOW, COUNT(*) FROM user_account WHERE is_service_account = 0 AND is_disabled = 0 AND last_seen_at > DBNOW - ?"_s,
             {usageActiveDays * usageDayMs},
-            [](const Row &row) {
-                return LicenceUsageDay{row.integer(0) / usageDayMs * usageDayMs, row.integer(1)};
-            })
+            [](const Row &row) { return LicenceUsageDay{row.integer(0) / usageDayMs * usageDayMs, row.integer(1)}; })
         .map([](const std::optional<LicenceUsageDay> &found) { return found.value_or(LicenceUsageDay{}); });
 }
 
@@ -35,10 +33,9 @@ Result<qint64> LicenceUsageStore::record()
 Result<std::vector<LicenceUsageDay>> LicenceUsageStore::days()
 {
     const LicenceUsageDay now = TRY(today());
-    auto before = m_database.select(u"SELECT day_no, active_users FROM licence_usage WHERE day_no < ? ORDER BY day_no"_s,
-                                    {now.day / usageDayMs}, [](const Row &row) {
-                                        return LicenceUsageDay{row.integer(0) * usageDayMs, row.integer(1)};
-                                    });
+    auto before =
+        m_database.select(u"SELECT day_no, active_users FROM licence_usage WHERE day_no < ? ORDER BY day_no"_s, {now.day / usageDayMs},
+                          [](const Row &row) { return LicenceUsageDay{row.integer(0) * usageDayMs, row.integer(1)}; });
     if (before)
         before->push_back(now);
     return before;

@@ -23,26 +23,22 @@ Result<std::vector<SourceUsageStore::Candidate>> SourceUsageStore::dashboards(Or
         "THEN v.data ELSE '' END, COALESCE(c.choices, '') FROM dashboard d "
         "JOIN dashboard_version v ON v.dashboard_id = d.id AND v.version = d.version "
         "LEFT JOIN source_choice c ON c.dashboard_id = d.id WHERE d.org_id = ? AND d.uid > ? ORDER BY d.uid LIMIT 20"_s,
-        {likeAnywhere(uid), likeAnywhere(word), orgId, after}, [](const Row &row) {
-            return Candidate{{row.text(0), row.text(1)}, row.utf8(2), row.utf8(3)};
-        });
+        {likeAnywhere(uid), likeAnywhere(word), orgId, after},
+        [](const Row &row) { return Candidate{{row.text(0), row.text(1)}, row.utf8(2), row.utf8(3)}; });
 }
 
 Result<std::vector<SourceUsageStore::Candidate>> SourceUsageStore::libraryPanels(OrgId orgId, const QString &after)
 {
     return m_database.select(
         u"SELECT uid, name, model FROM library_element WHERE org_id = ? AND uid > ? AND kind = 1 ORDER BY uid LIMIT 20"_s, {orgId, after},
-        [](const Row &row) {
-            return Candidate{{row.text(0), row.text(1)}, R"({"schemaVersion":39,"panels":[)" + row.utf8(2) + "]}", {}};
-        });
+        [](const Row &row) { return Candidate{{row.text(0), row.text(1)}, R"({"schemaVersion":39,"panels":[)" + row.utf8(2) + "]}", {}}; });
 }
 
 Result<std::vector<SourceUser>> SourceUsageStore::rules(OrgId orgId, const QString &uid, qint64 limit)
 {
     return m_database.select(u"SELECT uid, title FROM alert_rule WHERE org_id = ? AND definition LIKE ? ESCAPE '!' ORDER BY uid LIMIT ?"_s,
-                             {orgId, likeAnywhere(u"\"datasourceUid\":\"%1\""_s.arg(uid)), limit}, [](const Row &row) {
-                                 return SourceUser{row.text(0), row.text(1)};
-                             });
+                             {orgId, likeAnywhere(u"\"datasourceUid\":\"%1\""_s.arg(uid)), limit},
+                             [](const Row &row) { return SourceUser{row.text(0), row.text(1)}; });
 }
 
 Result<ReferenceTargets::ById> SourceUsageStore::dashboardsById(OrgId orgId, const std::vector<SourceUser> &dashboards)

@@ -118,9 +118,8 @@ Result<std::vector<IdentityConflict>> SyncStore::conflicts()
 Result<std::optional<LinkedIdentity>> SyncStore::takeConflict(qint64 id)
 {
     const auto identity = TRY(m_database.selectOne(
-        u"SELECT method, subject, user_id, stable_id FROM identity_conflict WHERE id = ? {forupdate}"_s, {id}, [](const Row &row) {
-            return LinkedIdentity{row.text(0), row.text(1), row.id<UserId>(2), false, row.text(3)};
-        }));
+        u"SELECT method, subject, user_id, stable_id FROM identity_conflict WHERE id = ? {forupdate}"_s, {id},
+        [](const Row &row) { return LinkedIdentity{row.text(0), row.text(1), row.id<UserId>(2), false, row.text(3)}; }));
     TRY(m_database.execute(u"DELETE FROM identity_conflict WHERE id = ?"_s, {id}));
     return identity;
 }

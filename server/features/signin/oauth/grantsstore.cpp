@@ -219,9 +219,8 @@ Result<void> GrantsStore::endWhere(Transaction &transaction, const QString &cond
 
 Result<void> GrantsStore::end(const OAuthGrant &grant, const QString &reason)
 {
-    return m_database.transact([&](Transaction &transaction) {
-        return endWhere(transaction, u"uid = ? AND claim = ?"_s, {grant.uid, grant.claim}, reason);
-    });
+    return m_database.transact(
+        [&](Transaction &transaction) { return endWhere(transaction, u"uid = ? AND claim = ?"_s, {grant.uid, grant.claim}, reason); });
 }
 
 Result<void> GrantsStore::end(const QString &uid, const QString &reason)

@@ -109,8 +109,7 @@ Frames afterSteps(Frames frames, const std::vector<JsonValue> &steps, const View
 {
     std::vector<Notice> notices; // the panel that has the steps says them
     RegexBudget watch;
-    frames = transformed(
-        std::move(frames), steps, [&](std::string_view text) { return context.withValues(text); }, context.zone, notices);
+    frames = transformed(std::move(frames), steps, [&](std::string_view text) { return context.withValues(text); }, context.zone, notices);
     if (watch.hasFailed()) {
         frames.assign(1, Frame());
         frames.front().meta.notices.push_back({"error", watch.result().error().detail});

@@ -122,8 +122,7 @@ void ViewRun::placePanels()
             if (request.reveal != 0 && std::ranges::count(row.panels, request.reveal, &PanelModel::id) > 0)
                 openRows[row.id] = true;
         }
-        m_layout = layOut(
-            model(), [this](const std::string &name) { return variables().repeatValues(name); }, openRows, cloneState);
+        m_layout = layOut(model(), [this](const std::string &name) { return variables().repeatValues(name); }, openRows, cloneState);
         return;
     }
     m_layout = layOutSections(model(), variables(),

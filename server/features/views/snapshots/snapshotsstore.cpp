@@ -39,9 +39,7 @@ Result<SnapshotPage> SnapshotsStore::list(OrgId orgId, std::optional<UserId> aut
     const qint64 total = TRY(where.count(m_database, u"dashboard_snapshot"_s));
     return m_database
         .select(selectSnapshot + where.sql + u" ORDER BY id DESC LIMIT ? OFFSET ?"_s, where.paged(limit, offset), readSnapshotRow)
-        .map([&](std::vector<DashboardSnapshot> found) {
-            return SnapshotPage{std::move(found), total};
-        });
+        .map([&](std::vector<DashboardSnapshot> found) { return SnapshotPage{std::move(found), total}; });
 }
 
 Result<std::optional<DashboardSnapshot>> SnapshotsStore::find(By which, const QString &hash)

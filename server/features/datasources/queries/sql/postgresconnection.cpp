@@ -44,8 +44,7 @@ class PostgresConnection final : public SqlConnection
 public:
     PostgresConnection(PostgresSession session, bool allowsWrites) : m_session(std::move(session)), m_allowsWrites(allowsWrites)
     {
-        PQsetNoticeProcessor(
-            m_session.get(), [](void *, const char *) {}, nullptr);
+        PQsetNoticeProcessor(m_session.get(), [](void *, const char *) {}, nullptr);
     }
 
     [[nodiscard]] int socket() const override { return PQsocket(m_session.get()); }
