@@ -1,4 +1,15 @@
-# Compiler settings that every target of ours shares: standard, warnings as errors, hardening, sanitizers, ccache, mold.
+# Compiler settings that every target of ours shares: standard, warnings, hardening, sanitizers, ccache, mold.
+set(oldestCompiler_GNU 12)
+set(oldestCompiler_Clang 16)
+if(CMAKE_CXX_COMPILER_VERSION VERSION_LESS "${oldestCompiler_${CMAKE_CXX_COMPILER_ID}}")
+    message(FATAL_ERROR "${CMAKE_CXX_COMPILER} has version ${CMAKE_CXX_COMPILER_VERSION}, but GCC ${oldestCompiler_GNU}, Clang "
+                        "${oldestCompiler_Clang} or later is required. Set CXX to such a compiler, and use a new build directory.")
+endif()
+if(NOT CMAKE_BUILD_TYPE)
+    set(CMAKE_BUILD_TYPE Release CACHE STRING "Release, RelWithDebInfo or Debug" FORCE)
+endif()
+set(CMAKE_UNITY_BUILD ON CACHE BOOL "Compile source files in batches, which takes a third of the time")
+set(CMAKE_UNITY_BUILD_BATCH_SIZE 72 CACHE STRING "Source files in one batch")
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
@@ -6,23 +17,43 @@ set(CMAKE_POSITION_INDEPENDENT_CODE ON)
 set(CMAKE_CXX_FLAGS_DEBUG "-O0 -g1")
 set(CMAKE_CXX_FLAGS_RELEASE "-O2 -DNDEBUG -DQT_NO_DEBUG")
 set(CMAKE_CXX_FLAGS_RELWITHDEBINFO "${CMAKE_CXX_FLAGS_RELEASE} -g1")
+include(CheckCXXCompilerFlag)
+include(CheckLinkerFlag)
 include(CheckPIESupported)
 check_pie_supported()
 
+# mdash_add_options_if_supported(COMPILE|LINK <options>…): for options that depend on the processor or the version of a tool.
+function(mdash_add_options_if_supported stage)
+    set(CMAKE_REQUIRED_FLAGS -Werror) # Clang only warns about an option that has no effect on the processor
+    foreach(option IN LISTS ARGN)
+        string(MAKE_C_IDENTIFIER "MDASH_HAS${option}" isSupported)
+        if(stage STREQUAL "COMPILE")
+            check_cxx_compiler_flag(${option} ${isSupported})
+        else()
+            check_linker_flag(CXX ${option} ${isSupported})
+        endif()
+        if(${isSupported})
+            set_property(TARGET mdash_options APPEND PROPERTY INTERFACE_${stage}_OPTIONS ${option})
+        endif()
+    endforeach()
+endfunction()
+
 find_program(MDASH_CCACHE ccache)
 if(MDASH_CCACHE)
-    # Paths relative to the tree and tolerant of precompiled headers, so that a second checkout hits the same cache.
+    # Paths relative to the tree and tolerant of precompiled headers, so that a second checkout hits the same cache. So does a
+    # preset that only adds -Werror.
     set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_BASEDIR=${CMAKE_SOURCE_DIR} CCACHE_NOHASHDIR=1 CCACHE_DEPEND=1
-        CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime CCACHE_PCH_EXTSUM=1 ${MDASH_CCACHE})
+        CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime CCACHE_PCH_EXTSUM=1 CCACHE_IGNOREOPTIONS=-Werror
+        ${MDASH_CCACHE})
 endif()
-find_program(MDASH_MOLD mold)
 
 add_library(mdash_options INTERFACE)
 target_compile_options(mdash_options INTERFACE -Wall -Wextra -Wpedantic -Wshadow -Wnon-virtual-dtor -Woverloaded-virtual
-    -Wcast-align -Wnull-dereference -Wformat=2 -Wno-missing-field-initializers -Werror
-    -fstack-protector-strong -fstack-clash-protection -fcf-protection)
+    -Wcast-align -Wnull-dereference -Wformat=2 -Wno-missing-field-initializers)
+mdash_add_options_if_supported(COMPILE -fstack-protector-strong -fstack-clash-protection -fcf-protection -mbranch-protection=standard)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     target_compile_options(mdash_options INTERFACE -Wduplicated-cond -Wlogical-op -fpch-preprocess)
+    set(CMAKE_CXX_COMPILE_OPTIONS_PIE -fPIC) # as the libraries, or programs could not use their precompiled header
 else()
     target_compile_options(mdash_options INTERFACE -Wno-unknown-warning-option -Wno-gnu-zero-variadic-macro-arguments # Qt's logging
         "SHELL:-Xclang -fno-pch-timestamp")
@@ -33,11 +64,9 @@ else()
     target_compile_options(mdash_options INTERFACE "$<$<NOT:$<OR:$<CONFIG:Debug>,$<BOOL:$<TARGET_PROPERTY:MDASH_HOT>>>>:${littleInlining}>")
 endif()
 target_compile_definitions(mdash_options INTERFACE QT_NO_CAST_FROM_ASCII QT_NO_CAST_TO_ASCII QT_NO_KEYWORDS
-    QT_DISABLE_DEPRECATED_BEFORE=0x060400 _GLIBCXX_ASSERTIONS)
-target_link_options(mdash_options INTERFACE -Wl,-z,relro,-z,now,--as-needed)
-if(MDASH_MOLD)
-    target_link_options(mdash_options INTERFACE -fuse-ld=mold)
-endif()
+    QT_DISABLE_DEPRECATED_BEFORE=0x060400 _GLIBCXX_ASSERTIONS
+    QT_WARN_DEPRECATED_UP_TO=0x060400) # what later versions deprecate has no replacement in 6.4
+mdash_add_options_if_supported(LINK -Wl,-z,relro,-z,now -Wl,--as-needed -fuse-ld=mold)
 if(CMAKE_UNITY_BUILD) # several files in one: a name of one file's own is then seen by the next
     target_compile_options(mdash_options INTERFACE -Wno-shadow -Wshadow=local -Wno-subobject-linkage)
 endif()

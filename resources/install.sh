@@ -12,29 +12,53 @@ die() {
     exit 1
 }
 
-# packages_of FILE …: the package names in lists, without comments.
+# packages_of FILE …: the entries of package lists, without comments and spaces.
 packages_of() {
-    sed -e 's/#.*//' -e '/^[[:space:]]*$/d' "$@"
+    sed -e 's/#.*//' -e 's/[[:space:]]//g' -e '/^$/d' "$@"
 }
 
-# install_packages NAME …: installs what is missing from Debian's archive.
-install_packages() {
-    missing=
-    for package in "$@"; do
-        dpkg-query -W -f '${db:Status-Status}' "$package" 2>/dev/null | grep -qx installed || missing="$missing $package"
+is_installed() {
+    dpkg-query -W -f '${db:Status-Status}' "$1" 2>/dev/null | grep -qx installed
+}
+
+is_offered() {
+    LC_ALL=C apt-cache policy "$1" 2>/dev/null | grep -q 'Candidate: [0-9]'
+}
+
+# offered_package ENTRY: of the entry "a|b", a if the system has or offers it, else b.
+offered_package() {
+    first=${1%%|*}
+    if [ "$first" = "$1" ] || is_installed "$first" || is_offered "$first"; then echo "$first"; else echo "${1#*|}"; fi
+}
+
+# missing_packages ENTRY …: the names that have to be installed, each after a space.
+missing_packages() {
+    for entry in "$@"; do
+        package=$(offered_package "$entry")
+        is_installed "$package" || printf ' %s' "$package"
     done
+}
+
+# install_packages ENTRY …: installs what is missing from the system's archive, unless MDASH_SKIP_PACKAGES is set.
+install_packages() {
+    [ -z "${MDASH_SKIP_PACKAGES:-}" ] || { echo "MDASH_SKIP_PACKAGES is set, so no packages are installed."; return 0; }
+    missing=$(missing_packages "$@")
     [ -n "$missing" ] || { echo "All packages are installed."; return 0; }
-    command -v apt-get >/dev/null || die "apt-get was not found; this script supports Debian 12. Install these packages manually:$missing"
+    by_hand="Install their equivalents, then run this command again with MDASH_SKIP_PACKAGES=1."
+    command -v apt-get >/dev/null || die "apt-get was not found. On Debian, these packages are needed:$missing. $by_hand"
     as_root=
     if [ "$(id -u)" -ne 0 ]; then
-        command -v sudo >/dev/null || die "installing packages needs root. As root: apt-get install$missing"
+        command -v sudo >/dev/null || die "installing packages needs root or sudo. Run this command as root, or install:$missing"
         as_root=sudo
     fi
-    echo "Installing:$missing"
     $as_root apt-get update -q || die "apt-get update failed. Check the network and /etc/apt/sources.list, then try again."
+    missing=$(missing_packages "$@") # a new system knows only now what it offers
+    echo "Installing:$missing"
     # shellcheck disable=SC2086
-    DEBIAN_FRONTEND=noninteractive $as_root apt-get install -q -y --no-install-recommends $missing ||
-        die "apt-get could not install:$missing. Fix the error shown above, then try again."
+    $as_root env DEBIAN_FRONTEND=noninteractive apt-get install -q -y --no-install-recommends $missing && return 0
+    unknown=$(for package in $missing; do is_offered "$package" || printf ' %s' "$package"; done)
+    [ -z "$unknown" ] || die "this system does not offer these packages of Debian 12 and 13:$unknown. $by_hand"
+    die "apt-get could not install the packages. Fix the error shown above, then try again."
 }
 
 # npm of the machine if there is one (any age: it only fetches), else Debian's.

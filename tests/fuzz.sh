@@ -11,7 +11,7 @@ LOGS=build/logs
 mkdir -p "$LOGS" build/fuzz/found
 step "packages and build"
 # shellcheck disable=SC2046
-install_packages $(packages_of resources/packages.build) clang-16 libclang-rt-16-dev python3
+install_packages $(packages_of resources/packages.build) 'libclang-rt-16-dev|libclang-rt-dev' python3
 build_preset fuzz mdash-fuzz
 program=build/fuzz/tests/fuzz/mdash-fuzz
 $program | python3 tests/fuzz/seeds.py build/fuzz/seeds

@@ -81,6 +81,14 @@ public:
         sum += tail;
         return sum;
     }
+    /// Newer versions of Qt have an operator for a temporary QString, which would match as well as the one above.
+    template<std::same_as<UserText> T>
+    friend UserText operator+(QString &&head, const T &tail)
+    {
+        UserText sum = std::move(head);
+        sum += tail;
+        return sum;
+    }
 
 private:
     struct Source;

@@ -46,7 +46,8 @@ def test_it_depends_on_each_library_that_it_links(root):
     needed = re.findall(r"NEEDED +(\S+)", run("objdump", "-p", root / "usr/bin" / NAME, root / "usr/bin" / ISSUER))
     owners = {line.split(":")[0] for line in run("dpkg", "--search", "*-linux-gnu/lib*.so.*").splitlines()
               if line.rsplit("/", 1)[1] in needed}
-    assert len(owners) > 8 and owners - set(re.search(r"^Depends: (.*)", (root / "DEBIAN/control").read_text(), re.M)[1].split(", ")) == set()
+    depends = re.search(r"^Depends: (.*)", (root / "DEBIAN/control").read_text(), re.M)[1]
+    assert len(owners) > 8 and owners - set(re.split(r"[, ]+", depends)) == set()
 
 
 @pytest.mark.parametrize("file", [f"man/man1/{NAME}.1", f"bash-completion/completions/{NAME}", f"zsh/vendor-completions/_{NAME}"])

@@ -17,5 +17,5 @@ file(GLOB jmespath CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/server/features/signi
 add_executable(mdash-fuzz targets.cpp ${parsers} ${templates} ${jmespath})
 set_target_properties(mdash-fuzz PROPERTIES UNITY_BUILD OFF)
 target_precompile_headers(mdash-fuzz REUSE_FROM mdash_base)
-target_link_libraries(mdash-fuzz PRIVATE mdash_api mdash_config mdash_panels yaml-cpp)
+target_link_libraries(mdash-fuzz PRIVATE mdash_api mdash_posix mdash_config mdash_panels yaml-cpp)
 target_link_options(mdash-fuzz PRIVATE -fsanitize=fuzzer)

@@ -70,6 +70,7 @@ def test_the_package_marks_every_file_in_etc_as_a_conffile(tmp_path):
     root = tmp_path / "root"
     run("dpkg-deb", "--raw-extract", next(tmp_path.glob("*.deb")), root)
     assert {f"/{path.relative_to(root)}" for path in root.glob("etc/**/*.*")} == set((root / "DEBIAN/conffiles").read_text().split())
+    assert re.search(r"^Depends: .*libqt6sql6-psql.*libsimdjson\d+", (root / "DEBIAN/control").read_text(), re.M)
     unit = (root / "usr/lib/systemd/system/metrics-dashboard-server.service").read_text()
     assert "ExecStart=/usr/bin/metrics-dashboard-server serve --config /etc/metrics-dashboard/metrics-dashboard.ini" in unit
     assert "data = /var/lib/metrics-dashboard\n" in (root / "etc/metrics-dashboard/metrics-dashboard.ini").read_text()

@@ -7,6 +7,7 @@ import os
 import pathlib
 import re
 import shlex
+import shutil
 import subprocess
 import tempfile
 
@@ -14,6 +15,7 @@ from changes import ROOT, Change
 
 BUILDS = [ROOT / "build/asan", ROOT / "build/release"]  # the first has all unit tests, the second the console
 PRECOMPILED = BUILDS[0] / "shared/base/CMakeFiles/mdash_base.dir/cmake_pch.hxx"  # the build includes these headers in every file
+CLANG_TIDY = shutil.which("clang-tidy-16") or "clang-tidy"  # as cmake/PreferClang.cmake chooses the compiler
 BATCH_SIZE = 60
 # Types, and functions and constants up to their ( { [ or =
 DEFINITION = re.compile(r"^(?:(?:struct|class|enum class) (\w+)\b(?!:)|[A-Za-z][^][({=;\n]*[ *&](\w+)(?: =|[({[]))", re.M)
@@ -70,7 +72,7 @@ def findings_in(sources: list[pathlib.Path], flags: dict[pathlib.Path, list[str]
         batch.write_text(f'#include "{PRECOMPILED}"\n' + before + "".join(f'#include "{path}"\n' for path in sources))
         options.write_text(f"--quiet '--line-filter={line_filter}'")
         all_flags = {flag.partition("=")[0]: flag for path in sources for flag in flags[path]}.values()
-        done = subprocess.run(["clang-tidy-16", f"@{options}", batch, "--", "-w", "-fPIC", *all_flags],
+        done = subprocess.run([CLANG_TIDY, f"@{options}", batch, "--", "-w", "-fPIC", *all_flags],
                               cwd=ROOT, capture_output=True, text=True, errors="replace")
     clash = re.search(r".*\[clang-diagnostic-error]", done.stdout)
     if clash and (half := len(sources) // 2):

@@ -1,1 +1,1 @@
-mdash_add_tests(LINKS mdash_base)
+mdash_add_tests(LINKS mdash_posix)
