@@ -87,9 +87,10 @@ def test_a_variable_without_certificates_fails_the_configuration_check(make_node
 
 
 @pytest.mark.only_on("postgres", "mysql")
-def test_databases_use_the_trust_store(make_node, tmp_path):
+def test_databases_use_the_trust_store(make_node, directory, tmp_path):
     (tmp_path / "database.crt").write_text(pathlib.Path(os.environ["MD_TEST_TLS_CA"]).read_text())
     url = urllib.parse.urlsplit(fresh_database())
-    node = start(make_node(**{"database.url": url._replace(query="sslmode=verify-ca").geturl()}), SSL_CERT_DIR=tmp_path)
+    node = start(make_node(**{"database.url": url._replace(query="sslmode=verify-ca").geturl()}),
+                 SSL_CERT_DIR=tmp_path, SSL_CERT_FILE=directory.authority)  # the system's bundle is slow to load on a busy machine
     assert is_healthy(SourceClient(node, url.scheme.replace("postgresql", "postgres"), f"127.0.0.1:{url.port}", user=url.username,
                                    jsonData={"database": url.path[1:], "sslmode": "verify-full", "tlsAuthWithCACert": True}))

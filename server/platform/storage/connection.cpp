@@ -76,7 +76,7 @@ tl::expected<QSqlDatabase, ConnectFailure> openHost(const Driver &driver, const 
     if (const auto described = driver.describe(connection, options, address); !described) {
         problem = described.error();
     } else if (!connection.open()) {
-        const bool isSilent = sinceCall.hasExpired(options.connectTimeout.count()); // who says nothing refuses nothing
+        const bool isSilent = sinceCall.hasExpired(options.timeToConnect().count()); // who says nothing refuses nothing
         problem = {isSilent ? SqlFailure::ConnectionLost : driver.judge(connection), driverText(connection.lastError())};
     } else {
         enableKeepalive(connection);

@@ -48,6 +48,10 @@ struct DatabaseOptions
     bool preparesStatements = true; // PostgreSQL; false behind a pooler that forgets them, see isPooledByTransaction()
     /// Told the id of the last event of a commit that published, on the committing thread. Must be quick.
     std::function<void(qint64)> onPublished;
+
+    [[nodiscard]] bool usesTrustStore() const { return tlsMode.startsWith(u"verify") && caCertPath.isEmpty(); }
+    /// The client libraries parse the whole trust store for each connection, which takes seconds on a node that is short of CPU.
+    [[nodiscard]] std::chrono::milliseconds timeToConnect() const { return connectTimeout * (usesTrustStore() ? 5 : 1); }
 };
 
 } // namespace mdash

@@ -30,7 +30,7 @@ SetUpResult describeTls(const DatabaseOptions &options, QStringList &settings)
             u"ssl_mode verify-full is not supported with MySQL, because its Qt driver cannot verify the server name; use verify-ca with the certificate of your own CA"_s));
     if (options.tlsMode == "require"_L1 || options.tlsMode == "prefer"_L1)
         add("SSL_CIPHER="_L1, u"DEFAULT"_s);
-    else if (options.tlsMode == "verify-ca"_L1 && options.caCertPath.isEmpty())
+    else if (options.usesTrustStore())
         add("SSL_CA="_L1, QString::fromLatin1(trustStorePath()));
     else if (options.tlsMode == "verify-ca"_L1)
         add("SSL_CA="_L1, options.caCertPath);
@@ -48,7 +48,7 @@ SetUpResult describeMysql(QSqlDatabase &connection, const DatabaseOptions &optio
     if (options.allowsCleartextPassword && !guardCleartextPasswords())
         return refused(userText("database.cleartextUnguarded", u"the client library cannot restrict cleartext passwords to TLS"_s));
     QStringList settings = {u"CLIENT_FOUND_ROWS=1"_s,
-                            u"MYSQL_OPT_CONNECT_TIMEOUT=%1"_s.arg(wholeSeconds(options.connectTimeout))};
+                            u"MYSQL_OPT_CONNECT_TIMEOUT=%1"_s.arg(wholeSeconds(options.timeToConnect()))};
     if (const auto timeout = responseTimeoutOf(options); timeout.count() > 0)
         settings += u"MYSQL_OPT_READ_TIMEOUT=%1;MYSQL_OPT_WRITE_TIMEOUT=%1"_s.arg(timeout.count());
     if (address.isSocket()) {

@@ -26,15 +26,14 @@ QString quoted(QString value)
 
 SetUpResult describePostgres(QSqlDatabase &connection, const DatabaseOptions &options, const HostAddress &address)
 {
-    QStringList settings = {u"connect_timeout=%1"_s.arg(qMax(2, wholeSeconds(options.connectTimeout))), u"gssencmode=disable"_s,
+    QStringList settings = {u"connect_timeout=%1"_s.arg(qMax(2, wholeSeconds(options.timeToConnect()))), u"gssencmode=disable"_s,
                             u"application_name="_s + quoted(u"metrics-dashboard "_s + options.origin)};
     const auto add = [&](QLatin1StringView key, const QString &value) {
         if (!value.isEmpty())
             settings += key + quoted(value);
     };
     add("sslmode="_L1, options.tlsMode);
-    const bool verifies = options.tlsMode.startsWith("verify"_L1);
-    add("sslrootcert="_L1, verifies && options.caCertPath.isEmpty() ? QString::fromLatin1(trustStorePath()) : options.caCertPath);
+    add("sslrootcert="_L1, options.usesTrustStore() ? QString::fromLatin1(trustStorePath()) : options.caCertPath);
     add("sslcert="_L1, options.clientCertPath);
     add("sslkey="_L1, options.clientKeyPath);
     connection.setHostName(address.host);
