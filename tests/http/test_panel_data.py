@@ -157,6 +157,16 @@ def test_rows_beyond_the_memory_limit_are_reported(make_node):
     assert [notice["text"] for notice in notices] == [f"The first {len(columns(lines)['n'])} of 20000 rows are shown."]
 
 
+def test_frames_are_not_combined_beyond_the_memory_limit(make_node):
+    small = make_node(**{"memory.request_limit_mb": "16"}).start().api()
+    assert small("POST", "/api/datasources", json={"name": "Rows", "uid": "rows", "type": "testdata", "access": "proxy"}).ok
+    wide = ",".join(f"c{i}" for i in range(200)) + "\n" + ",".join("1" * 200)
+    save(small, panel("stat", "n\n" + "1\n" * 5_000, wide))
+    lines = ask(small, data={"stage": "query"})
+    assert "too large for one table" in first(lines, "panel")["view"]["notices"][0]["text"]
+    assert len(columns(lines)["n"]) == 5_000
+
+
 def test_a_table_says_when_its_correlations_cannot_be_read(node, api):
     save(api, staff_panel("table"))
     with contextlib.closing(sqlite3.connect(node.folder / "data/metrics-dashboard.db", timeout=20)) as database:

@@ -8,9 +8,13 @@
 namespace mdash {
 namespace {
 
-constexpr std::size_t mostCombinedCells = 4'000'000;
-
 using CombinedParts = std::vector<const PanelFrame *>;
+
+bool hasRoomForCells(std::size_t cells, std::size_t bytesPerCell, const MemoryCharge &memory)
+{
+    constexpr std::size_t mostCells = 4'000'000;
+    return cells <= mostCells && memory.resize(cells * bytesPerCell);
+}
 
 bool isJoinableSeries(const PanelFrame *frame)
 {
@@ -51,7 +55,7 @@ void appendJoinedFields(const PanelFrame &frame, const std::vector<std::int64_t>
     }
 }
 
-std::optional<PanelFrame> partsJoinedByTime(const CombinedParts &parts)
+std::optional<PanelFrame> partsJoinedByTime(const CombinedParts &parts, const MemoryCharge &memory)
 {
     std::vector<std::int64_t> times;
     std::size_t width = 1;
@@ -61,7 +65,7 @@ std::optional<PanelFrame> partsJoinedByTime(const CombinedParts &parts)
         std::ranges::set_union(times, own, std::back_inserter(both));
         times = std::move(both);
         width += frame->fields.size() - 1;
-        if (times.size() * width > mostCombinedCells)
+        if (!hasRoomForCells(times.size() * width, sizeof(double), memory))
             return std::nullopt;
     }
     PanelFrame joined;
@@ -71,7 +75,7 @@ std::optional<PanelFrame> partsJoinedByTime(const CombinedParts &parts)
     return joined;
 }
 
-std::optional<PanelFrame> partsBelowEachOther(const CombinedParts &parts)
+std::optional<PanelFrame> partsBelowEachOther(const CombinedParts &parts, const MemoryCharge &memory)
 {
     PanelFrame all;
     std::map<std::tuple<std::string, FieldType, int>, std::size_t> places;
@@ -82,7 +86,7 @@ std::optional<PanelFrame> partsBelowEachOther(const CombinedParts &parts)
             const auto [place, isNew] = places.try_emplace({field.name, field.field.type(), namesakes[field.name]++}, all.fields.size());
             if (isNew)
                 all.fields.push_back(withoutValues(field));
-            if ((rows + frame->rows()) * all.fields.size() > mostCombinedCells)
+            if (!hasRoomForCells((rows + frame->rows()) * all.fields.size(), sizeof(std::string), memory))
                 return std::nullopt;
             Column &values = all.fields[place->second].field.values;
             padWithNulls(values, rows);
@@ -98,14 +102,14 @@ std::optional<PanelFrame> partsBelowEachOther(const CombinedParts &parts)
 
 } // namespace
 
-std::optional<PanelFrame> combinedFrame(const PanelFrames &frames)
+std::optional<PanelFrame> combinedFrame(const PanelFrames &frames, const MemoryCharge &memory)
 {
     CombinedParts parts;
     for (const PanelFrame &frame : frames) {
         if (frame.rows() > 0)
             parts.push_back(&frame);
     }
-    return !parts.empty() && std::ranges::all_of(parts, isJoinableSeries) ? partsJoinedByTime(parts) : partsBelowEachOther(parts);
+    return !parts.empty() && std::ranges::all_of(parts, isJoinableSeries) ? partsJoinedByTime(parts, memory) : partsBelowEachOther(parts, memory);
 }
 
 } // namespace mdash

@@ -1,11 +1,13 @@
 #pragma once
 
+#include "base/memorybudget.h"
 #include "panels/fields/fieldoptions.h"
 
 namespace mdash {
 
 /// One frame with every value of @p frames. Time series are joined by time, and a time that a series repeats gets
-/// further rows. Other frames stand below each other and share the columns of equal name and type. Empty above 4 million cells.
-[[nodiscard]] std::optional<PanelFrame> combinedFrame(const PanelFrames &frames);
+/// further rows. Other frames stand below each other and share the columns of equal name and type. Empty above 4 million cells,
+/// or if @p memory has no room for them.
+[[nodiscard]] std::optional<PanelFrame> combinedFrame(const PanelFrames &frames, const MemoryCharge &memory);
 
 } // namespace mdash

@@ -70,12 +70,12 @@ view::Cell dataCellOf(const Reduced &value, const ValueDisplay &display, const D
 
 /// Names @p frames in @p body, and chooses one. Except for a table, their combination is appended and is the default.
 void chooseDataFrame(const PanelModel &panel, PanelFrames &frames, const ViewContext &context, view::TableBody &body,
-                     std::vector<Notice> &notices)
+                     std::vector<Notice> &notices, const MemoryCharge &memory)
 {
     if (frames.size() == 1)
         return;
     if (panel.type != "table") {
-        auto all = combinedFrame(frames);
+        auto all = combinedFrame(frames, memory);
         body.combined = all.has_value();
         if (all)
             frames.push_back(*std::move(all));
@@ -100,7 +100,9 @@ PanelView unwatchedDataView(const PanelModel &panel, Frames data, const DataChoi
     }
     view::TableBody body;
     body.data = choice.isRestricted ? "visible" : choice.stage == DataChoice::Stage::Transformed ? "transformed" : "query";
-    chooseDataFrame(panel, frames, context, body, view.notices);
+    // A budget of its own, because one that was exceeded would refuse the single frames too.
+    const MemoryCharge combined{MemoryBudget(MemoryBudget::Owner::Request)};
+    chooseDataFrame(panel, frames, context, body, view.notices, combined);
     const PanelFrame &frame = frames[body.frame];
     body.total = frame.rows();
     std::vector<ValueDisplay> displays;
