@@ -124,6 +124,20 @@ def test_an_annotation_can_take_its_time_from_the_value(source, option):
     assert event["time"] == BEGIN + 1234 and not event.get("timeEnd")
 
 
+def test_annotations_mark_values_above_zero_with_tags_in_the_order_of_labels(source):
+    [event] = source.events(expr='label_replace(load - 2, "area", "eu", "", "")', tagKeys="env,area")
+    assert event["tags"] == ["eu", "dev"]
+
+
+@pytest.mark.parametrize("annotation, notice", [
+    ({"expr": "load", "datasource": {"type": "prometheus", "uid": "absent"}}, "Data source not found: absent"),
+    ({"expr": " or ".join(f'label_replace(vector(time() + {i}000), "n", "{i}", "", "")' for i in range(5)), "step": "1s",
+      "useValueForTime": True}, "Only 1000 events")])
+def test_annotations_that_are_left_out_are_named(source, annotation, notice):
+    line = source.preview(source.dashboard(annotations=[{"name": "Events", "enable": True, **annotation}]))["annotations"]
+    assert notice in line["notices"][0]["text"]
+
+
 def test_properties_reach_queries_other_variables_and_repeats(source):
     assert source.stats('load{env="${site.env}"}', SITE) == ["1"]
     assert source.stats('load{env="${site.owner.uses[0]}"}', SITE) == ["2"]

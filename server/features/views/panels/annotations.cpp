@@ -17,7 +17,6 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-constexpr std::size_t mostItems = 1'000;
 constexpr qint64 points = 500; // of one series; enough to see when something began
 constexpr Millis kept{10'000};
 
@@ -47,14 +46,14 @@ std::string withLabels(std::string_view pattern, const Labels &labels)
     return out.append(pattern);
 }
 
+/// In the order of the labels, as in Grafana.
 std::vector<std::string> tagsOf(std::string_view keys, const Labels &labels)
 {
+    const std::string listed = ',' + std::string(keys) + ',';
     std::vector<std::string> tags;
-    while (!keys.empty()) {
-        const auto comma = std::min(keys.find(','), keys.size());
-        if (std::string tag = labelOf(labels, keys.substr(0, comma)); !tag.empty())
-            tags.push_back(std::move(tag));
-        keys.remove_prefix(std::min(comma + 1, keys.size()));
+    for (const auto &[name, value] : labels) {
+        if (!value.empty() && listed.find(',' + name + ',') != std::string::npos)
+            tags.push_back(value);
     }
     return tags;
 }
@@ -100,7 +99,7 @@ void appendStretches(const Field &times, const Field &values, const AnnotationIt
     bool isOpen = false;
     for (std::size_t row = 0; row < times.values.size(); ++row) {
         const auto value = values.values.isNull(row) ? std::nullopt : values.values.asNumber(row);
-        if (!value || std::isnan(*value) || *value == 0) {
+        if (!value || std::isnan(*value) || *value <= 0) {
             isOpen = false;
             continue;
         }
@@ -139,13 +138,23 @@ Result<std::string> writtenEventQuery(const AnnotationModel &annotation, const D
     const SourceType &type = sourceTypeOf(source.type);
     if (const std::string query = eventQueryOf(annotation.model, type.language); !query.empty())
         return interpolateJson(query, scope, type.language);
-    if (type.isSupported() || annotation.datasource.isBuiltIn())
+    if (type.isSupported())
         return std::string();
     return fail(ErrorCode::NotImplemented,
                 userText("panels.dataSourceUnsupported", u"This version cannot query data sources of type %1."_s, source.type));
 }
 
 } // namespace
+
+Notice annotationsFailedNotice()
+{
+    return {"warning", userText("panels.annotationsFailed", u"Some annotations could not be loaded."_s)};
+}
+
+bool readsStoredAnnotations(const AnnotationModel &annotation)
+{
+    return annotation.builtIn || annotation.datasource.isBuiltIn() || annotation.datasource.type == "grafana";
+}
 
 std::vector<qint64> panelsOf(const AnnotationModel &annotation, const DashboardModel &dashboard)
 {
@@ -169,12 +178,14 @@ std::vector<PlannedAnnotation> planAnnotations(const std::vector<const Annotatio
     std::vector<PlannedAnnotation> planned;
     for (const AnnotationModel *each : enabled) {
         const AnnotationModel &annotation = *each;
-        if (annotation.builtIn)
+        if (readsStoredAnnotations(annotation))
             continue;
         const auto uid = interpolateChoice(annotation.datasource.uid, scope);
         const DataSourceEntry *source = uid ? sources.find({*uid, annotation.datasource.type}) : nullptr;
-        if (!source)
+        if (!source) {
+            planned.push_back({&annotation, {}, sourceNotFound({uid.value_or(annotation.datasource.uid), annotation.datasource.type})});
             continue;
+        }
         const QueryLanguage language = queryLanguageOf(source->type);
         const auto written = writtenEventQuery(annotation, *source, scope);
         if (!written)
@@ -187,9 +198,9 @@ std::vector<PlannedAnnotation> planAnnotations(const std::vector<const Annotatio
         query.model = *written;
         query.queryType = std::string("annotations");
         query.maxDataPoints = points;
+        const std::string_view step = annotation.model["target"]["interval"].string();
         const Millis least =
-            parseMinInterval(interpolate(annotation.model["step"].string(annotation.model["target"]["interval"].string()), scope))
-                .value_or(Millis(60'000));
+            parseMinInterval(interpolate(step.empty() ? annotation.model["step"].string() : step, scope)).value_or(Millis(60'000));
         query.interval = calculateInterval(range, points, least);
         const auto down = [](TimePoint time) { return TimePoint(Millis(time.time_since_epoch().count() / kept.count() * kept.count())); };
         query.range = {down(range.from), down(language == QueryLanguage::PromQl ? range.to : range.to + kept - Millis(1))};
@@ -222,8 +233,6 @@ std::vector<AnnotationItem> annotationsIn(const Frames &frames, const Annotation
         }
     }
     std::stable_sort(items.begin(), items.end(), [](const AnnotationItem &a, const AnnotationItem &b) { return a.time < b.time; });
-    if (items.size() > mostItems)
-        items.erase(items.begin(), items.end() - static_cast<std::ptrdiff_t>(mostItems));
     return items;
 }
 

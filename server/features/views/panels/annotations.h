@@ -26,6 +26,12 @@ struct PlannedAnnotation
     std::optional<Error> problem{}; // why it cannot be sent
 };
 
+/// Names no cause.
+[[nodiscard]] Notice annotationsFailedNotice();
+
+/// Whether it queries the built-in data source.
+[[nodiscard]] bool readsStoredAnnotations(const AnnotationModel &annotation);
+
 /// The panels that an annotation shows on, if not all.
 [[nodiscard]] std::vector<qint64> panelsOf(const AnnotationModel &annotation, const DashboardModel &dashboard);
 
@@ -33,8 +39,8 @@ struct PlannedAnnotation
 [[nodiscard]] std::vector<PlannedAnnotation> planAnnotations(const std::vector<const AnnotationModel *> &enabled, const Scope &scope,
                                                              const DataSourceList &sources, const TimeRange &range);
 
-/// What the series of @p frames say happened: each stretch of values that are neither 0 nor missing. Titles and texts take labels
-/// as `{{label}}`. Lines of logs and rows of tables are an item each. At most 1,000 items, the newest.
+/// What the series of @p frames say happened: each stretch of values above 0. Titles and texts take labels
+/// as `{{label}}`. Lines of logs and rows of tables are an item each. Oldest first.
 [[nodiscard]] std::vector<AnnotationItem> annotationsIn(const Frames &frames, const AnnotationModel &annotation, const DashboardModel &dashboard);
 
 } // namespace mdash

@@ -6,6 +6,8 @@
 #include "features/datasources/queries/querymodel.h"
 #include "features/datasources/queries/sql/sqlrows.h"
 
+#include <array>
+
 namespace mdash {
 
 namespace {
@@ -21,9 +23,9 @@ public:
             m_fixed = mapping["value"].string();
         if (mapping["source"].string("field") != "field")
             return;
-        for (const std::string_view name :
-             {mapping["value"].string(), annotation[part + "Field"].string(), annotation[part + "Column"].string(),
-              annotation["target"][part + "Column"].string(), std::string_view(part)})
+        const std::array names{mapping["value"].string(), annotation[part + "Field"].string(), annotation[part + "Column"].string(),
+                               annotation["target"][part + "Column"].string(), std::string_view(part)};
+        for (const std::string_view name : names)
             orFirst(frame, [name](const Field &field) { return !name.empty() && lowered(field.name) == lowered(name); });
         if (!m_column && !frame.fields.empty() && frame.fields.back().labels) { // the group key of a Flux table
             const Labels &labels = *frame.fields.back().labels;
@@ -107,7 +109,7 @@ std::string eventQueryOf(const JsonValue &annotation, QueryLanguage language)
     } else if (language == QueryLanguage::Lucene) {
         json.member("query", either("query")).member("timeField", annotation["timeField"].string());
         json.member("timeEndField", annotation["timeEndField"].string());
-        json.rawMember("metrics", R"([{"type":"raw_data","settings":{"size":1000}}])");
+        json.rawMember("metrics", R"([{"type":"raw_data","settings":{"size":1001}}])"); // one more than is shown
     } else if (language == QueryLanguage::InfluxQl && !either("query").empty()) {
         json.member("query", either("query")).member("rawQuery", true).member("resultFormat", "table");
     } else if ((language == QueryLanguage::PromQl || language == QueryLanguage::LogQl) && !either("expr").empty()) {

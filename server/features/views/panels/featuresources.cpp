@@ -102,7 +102,7 @@ Result<LibraryState> FeatureSources::library(const Principal &caller, const QStr
     });
 }
 
-std::vector<AnnotationItem> FeatureSources::storedAnnotations(const ViewSubject &subject, const Scope &scope)
+Result<std::vector<AnnotationItem>> FeatureSources::storedAnnotations(const ViewSubject &subject, const Scope &scope)
 {
     return subject.caller.staleFor ? std::vector<AnnotationItem>() : storedAnnotationsOf(m_annotations, subject, scope);
 }

@@ -35,7 +35,7 @@ public:
     Result<std::vector<SourceChoice>> sourceChoices(DashboardId id) override;
     Result<void> keepSourceChoices(OrgId orgId, DashboardId id, const std::vector<SourceChoice> &choices) override;
     Result<LibraryState> library(const Principal &caller, const QStringList &uids) override;
-    std::vector<AnnotationItem> storedAnnotations(const ViewSubject &subject, const Scope &scope) override;
+    Result<std::vector<AnnotationItem>> storedAnnotations(const ViewSubject &subject, const Scope &scope) override;
     Result<std::vector<CorrelationLink>> correlations(const Principal &caller) override;
     QString organisationName(OrgId orgId) override;
     Result<std::shared_ptr<const DataSourceSettings>> settings(OrgId orgId, const std::string &uid) override;

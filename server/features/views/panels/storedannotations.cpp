@@ -1,5 +1,6 @@
 #include "features/views/panels/storedannotations.h"
 
+#include "base/try.h"
 #include "base/utf8.h"
 #include "panels/fields/viewcolours.h"
 
@@ -8,10 +9,9 @@ namespace {
 
 std::vector<AnnotationModel> storedAnnotationQueries(const ViewSubject &view)
 {
-    constexpr std::size_t limit = 50; // each runs a statement
     std::vector<AnnotationModel> queries;
     for (const AnnotationModel *each : enabledAnnotationsOf(view)) {
-        if ((each->builtIn || each->datasource.isBuiltIn() || each->datasource.type == "grafana") && queries.size() < limit)
+        if (readsStoredAnnotations(*each))
             queries.push_back(*each);
     }
     if (std::ranges::none_of(view.dashboard->model->annotations, &AnnotationModel::builtIn))
@@ -54,7 +54,7 @@ AnnotationItem itemOfAnnotation(const StoredAnnotation &annotation, const Annota
 
 } // namespace
 
-std::vector<AnnotationItem> storedAnnotationsOf(AnnotationsService &annotations, const ViewSubject &view, const Scope &scope)
+Result<std::vector<AnnotationItem>> storedAnnotationsOf(AnnotationsService &annotations, const ViewSubject &view, const Scope &scope)
 {
     const DashboardModelPtr &dashboard = view.dashboard->model;
     std::vector<AnnotationItem> items;
@@ -64,8 +64,8 @@ std::vector<AnnotationItem> storedAnnotationsOf(AnnotationsService &annotations,
         if (!filter)
             continue;
         const std::vector<qint64> panels = panelsOf(query, *dashboard);
-        for (const StoredAnnotation &annotation :
-             annotations.shownOn(view.caller, view.stored.id, *filter).value_or(std::vector<StoredAnnotation>())) {
+        const std::vector<StoredAnnotation> found = TRY(annotations.shownOn(view.caller, view.stored.id, *filter));
+        for (const StoredAnnotation &annotation : found) {
             const bool isOfPanel = filter->dashboardId != 0 && annotation.panelId != 0;
             if (isOfPanel && !panels.empty() && std::ranges::count(panels, annotation.panelId) == 0)
                 continue;

@@ -118,7 +118,10 @@ std::string annotationsLineOf(const CachedHead &head, const ViewSubject &subject
     };
     if (!std::ranges::all_of(subject.dashboard->model->annotations, isPlain)) // only tags can name a variable
         setBuiltIns(scope, builtInsOf(subject));
-    std::vector<AnnotationItem> items = sources.storedAnnotations(subject, scope);
+    auto stored = sources.storedAnnotations(subject, scope);
+    if (!stored)
+        return annotationsLine(head.annotations, {annotationsFailedNotice()});
+    std::vector<AnnotationItem> &items = *stored;
     items.insert(items.end(), head.annotations.begin(), head.annotations.end());
     return items.empty() && !head.hasAnnotationQueries ? std::string() : annotationsLine(items, {});
 }

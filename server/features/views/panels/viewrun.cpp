@@ -332,10 +332,13 @@ void ViewRun::askForAnnotations()
     const ViewTerms &terms = m_subject.terms;
     if (!terms.showsAnnotations)
         return;
-    m_annotations = terms.asksSources ? m_parts.sources.storedAnnotations(m_subject, variables().scope()) : terms.annotations;
+    if (auto stored = terms.asksSources ? m_parts.sources.storedAnnotations(m_subject, variables().scope()) : terms.annotations)
+        m_annotations = *std::move(stored);
+    else
+        m_annotationNotices.push_back(annotationsFailedNotice());
     m_storedAnnotationCount = std::ssize(m_annotations);
-    for (const PlannedAnnotation &asked :
-         planAnnotations(enabledAnnotationsOf(m_subject), variables().scope(), m_dataSources, m_subject.range)) {
+    const auto enabled = terms.asksSources ? enabledAnnotationsOf(m_subject) : std::vector<const AnnotationModel *>();
+    for (const PlannedAnnotation &asked : planAnnotations(enabled, variables().scope(), m_dataSources, m_subject.range)) {
         const auto source = asked.problem ? tl::unexpected(*asked.problem) : m_sources->find(asked.planned.source.uid);
         if (!source) {
             noteFailure(*asked.annotation, source.error());
@@ -355,18 +358,23 @@ void ViewRun::noteFailure(const AnnotationModel &annotation, const Error &error)
 {
     const bool hidesDetail = m_subject.terms.isForVisitor || error.code == ErrorCode::Internal;
     const UserText detail = withFailureReason(error, m_subject.showsFailureReasons()).detail;
-    const UserText text = hidesDetail ? userText("panels.annotationsFailed", u"Some annotations could not be loaded."_s)
-                                      : userText("panels.annotationQueryFailed", u"The annotations \"%1\" could not be loaded: %2"_s,
-                                                 annotation.name, detail);
-    m_annotationNotices.push_back({"warning", text});
+    const UserText text =
+        userText("panels.annotationQueryFailed", u"The annotations \"%1\" could not be loaded: %2"_s, annotation.name, detail);
+    m_annotationNotices.push_back(hidesDetail ? annotationsFailedNotice() : Notice{"warning", text});
 }
 
 void ViewRun::onAnnotation(const AnnotationModel &annotation, const QueryResult &answer)
 {
     if (answer.error)
         noteFailure(annotation, *answer.error);
-    for (AnnotationItem &item : annotationsIn(answer.frames, annotation, model()))
-        m_annotations.push_back(std::move(item));
+    constexpr std::ptrdiff_t mostEvents = 1'000;
+    std::vector<AnnotationItem> items = annotationsIn(answer.frames, annotation, model());
+    if (std::ssize(items) > mostEvents)
+        m_annotationNotices.push_back(
+            {"warning", userText("panels.annotationsLimited",
+                                 u"Only %1 events of the annotations \"%2\" are shown. Choose a shorter time range."_s, mostEvents,
+                                 annotation.name)});
+    std::move(items.end() - std::min(std::ssize(items), mostEvents), items.end(), std::back_inserter(m_annotations));
     if (--*m_missingAnnotations == 0)
         m_stream->write(annotationsLine(m_annotations, m_annotationNotices));
     finishIfDone();
