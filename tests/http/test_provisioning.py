@@ -205,3 +205,36 @@ def test_data_sources_are_renamed_by_uid_and_pruned(provisioned):
     change(node, {"datasources/a.yaml": sources(("A2", "a")), "datasources/b.yaml": "datasources: []"})
     assert {each["name"] for each in api("GET", "/api/datasources").json()} == {"A2", "Kept", "By hand"}
     assert api("GET", "/api/datasources/uid/a").json()["id"] == before
+
+
+CORRELATED = """
+datasources:
+  - name: Logs
+    uid: logs
+    type: loki
+    editable: true
+    correlations: [%s]
+  - {name: Metrics, uid: metrics, type: prometheus}
+"""
+TO_METRICS = "{label: Load, targetUID: metrics, config: {field: host, target: {expr: 'load{host=\"$${host}\"}'}}}"
+TO_WIKI = "{label: Wiki, type: external, config: {field: host, target: {url: 'https://wiki.example.org'}}}"
+
+
+def test_correlations_follow_the_file_and_leave_those_of_users(provisioned):
+    node = provisioned({"datasources/a.yaml": CORRELATED % f"{TO_METRICS}, {TO_WIKI}"})
+    api, path = node.api(), "/api/datasources/uid/logs/correlations"
+
+    def after(correlations):
+        (node.folder / "provisioning/datasources/a.yaml").write_text(CORRELATED % correlations)
+        api("POST", "/api/admin/provisioning/datasources/reload")
+        return api("GET", path).json()
+
+    load, wiki = api("GET", path).json()
+    assert (load["targetUID"], load["provisioned"], wiki["config"]["type"]) == ("metrics", True, "external")
+    assert load["config"] == {"type": "query", "field": "host", "target": {"expr": 'load{host="${host}"}'}}
+    assert api("DELETE", f"{path}/{load['uid']}").status_code == 403
+    own = api("POST", path, json={"label": "Own", "type": "external", "config": {"field": "x", "target": {}}}).json()["result"]
+    assert after(TO_METRICS) == [load, own]
+    assert after(f"{TO_WIKI}, {TO_METRICS.replace('metrics', 'absent')}") == [load, own]
+    assert "Logs was not applied: correlations[1]" in node.text()
+    assert after("") == [own]

@@ -1,1 +1,2 @@
-mdash_add_feature(STORE correlationsstore.cpp SERVICE correlationsservice.cpp ROUTES correlationsroutes.cpp correlationreferences.cpp)
+mdash_add_feature(STORE correlationsstore.cpp SERVICE correlationdraft.cpp correlationsservice.cpp
+    ROUTES correlationsroutes.cpp correlationreferences.cpp)

@@ -1,6 +1,6 @@
 #include "features/datasources/correlations/correlationsroutes.h"
 
-#include "api/bodyreader.h"
+#include "base/json.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -14,6 +14,7 @@ void write(JsonWriter &json, const Correlation &correlation)
         json.null();
     else
         json.value(correlation.targetUid);
+    json.member("provisioned", correlation.isProvisioned());
     json.member("label", correlation.label).member("description", correlation.description).rawMember("config", correlation.config).endObject();
 }
 
@@ -34,31 +35,6 @@ Response savedAnswer(const Correlation &correlation, std::string_view message)
         write(json, correlation);
         json.member("message", message).endObject();
     }));
-}
-
-/// @p isNew: type, field and target must be there.
-Result<CorrelationDraft> readDraft(const JsonValue &root, bool isNew)
-{
-    BodyReader body(root);
-    CorrelationDraft draft{body.text("targetUID"), body.optionalText("label"), body.optionalText("description"), {}};
-    const JsonValue object = isNew ? body.requiredObject("config") : body.object("config");
-    if (const auto readable = body.done(); !readable || !object.exists())
-        return readable.map([&] { return draft; });
-    BodyReader config(object, u"config"_s);
-    BodyReader &typed = root["type"].string().empty() ? config : body; // newer clients name it beside the config
-    const QString type = isNew ? typed.requiredText("type") : typed.text("type");
-    if (type == "query"_L1 || type == "external"_L1)
-        draft.config.emplace_back("type", typed.value("type").json());
-    else if (!type.isEmpty())
-        typed.refuse("type", userText("expected.correlationType", u"query or external"_s));
-    static_cast<void>(isNew ? config.requiredText("field") : config.text("field"));
-    static_cast<void>(isNew ? config.requiredObject("target") : config.object("target"));
-    static_cast<void>(config.elements("transformations"));
-    for (const char *name : {"field", "target", "transformations"}) {
-        if (const JsonValue member = object.member(name); !member.isNull())
-            draft.config.emplace_back(name, member.json());
-    }
-    return body.done().and_then([&] { return config.done(); }).map([&] { return draft; });
 }
 
 } // namespace
@@ -96,7 +72,7 @@ Result<Response> CorrelationsRoutes::read(const Request &request, const Principa
 Result<Response> CorrelationsRoutes::create(const Request &request, const Principal &caller)
 {
     return request.json()
-        .and_then([](const JsonDocument &body) { return readDraft(body.root(), true); })
+        .and_then([](const JsonDocument &body) { return readCorrelationDraft(body.root(), CorrelationInput::New); })
         .and_then([&](const CorrelationDraft &draft) { return m_correlations.create(caller.orgId, request.param("uid"), draft); })
         .map([](const Correlation &made) { return savedAnswer(made, "Correlation created"); });
 }
@@ -104,7 +80,7 @@ Result<Response> CorrelationsRoutes::create(const Request &request, const Princi
 Result<Response> CorrelationsRoutes::change(const Request &request, const Principal &caller)
 {
     return request.json()
-        .and_then([](const JsonDocument &body) { return readDraft(body.root(), false); })
+        .and_then([](const JsonDocument &body) { return readCorrelationDraft(body.root(), CorrelationInput::Change); })
         .and_then([&](const CorrelationDraft &draft) {
             return m_correlations.change(caller.orgId, request.param("uid"), request.param("correlation"), draft);
         })

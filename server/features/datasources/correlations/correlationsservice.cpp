@@ -1,7 +1,11 @@
 #include "features/datasources/correlations/correlationsservice.h"
 
-#include "base/json.h"
+#include "base/commontexts.h"
+#include "base/try.h"
+#include "platform/crypto/digest.h"
 #include "platform/crypto/random.h"
+
+#include <QSet>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -29,6 +33,14 @@ Result<void> checkLabel(const QString &label)
     return {};
 }
 
+/// Equal for equal content.
+QString provisionedUidOf(const Correlation &correlation)
+{
+    const QStringList parts{correlation.sourceUid, correlation.targetUid, correlation.label, correlation.description,
+                            QString::fromStdString(correlation.config)};
+    return Correlation::provisionedPrefix + QString::fromLatin1(sha256Hex(parts.join(u'\n').toUtf8()).left(32));
+}
+
 } // namespace
 
 Result<DataSource> CorrelationsService::source(OrgId orgId, const QString &uid)
@@ -40,9 +52,13 @@ Result<DataSource> CorrelationsService::source(OrgId orgId, const QString &uid)
     return found;
 }
 
-Result<DataSource> CorrelationsService::writableSource(OrgId orgId, const QString &uid)
+Result<Correlation> CorrelationsService::findWritable(OrgId orgId, const QString &sourceUid, const QString &uid)
 {
-    return source(orgId, uid).and_then(requireWritable);
+    TRY(source(orgId, sourceUid).and_then(requireWritable));
+    Correlation found = TRY(find(orgId, sourceUid, uid));
+    if (found.isProvisioned())
+        return fail(ErrorCode::Forbidden, userText("correlations.provisioned", u"Correlation can only be edited via provisioning"_s));
+    return found;
 }
 
 Result<std::vector<Correlation>> CorrelationsService::from(OrgId orgId, const QString &sourceUid)
@@ -61,19 +77,22 @@ Result<Correlation> CorrelationsService::find(OrgId orgId, const QString &source
         });
 }
 
-Result<Correlation> CorrelationsService::create(OrgId orgId, const QString &sourceUid, const CorrelationDraft &draft)
+Result<Correlation> CorrelationsService::correlationOf(OrgId orgId, const DataSource &from, const CorrelationDraft &draft)
 {
-    const auto from = m_sources.byUid(orgId, sourceUid).and_then(requireWritable);
-    if (!from)
-        return tl::unexpected(from.error());
-    const auto to = draft.targetUid.isEmpty() ? Result<DataSource>(DataSource{}) : m_sources.byUid(orgId, draft.targetUid);
-    if (!to)
-        return tl::unexpected(to.error());
-    Correlation made{.uid = randomUid(), .sourceId = from->id, .targetId = to->id, .sourceUid = from->uid, .targetUid = to->uid};
+    const DataSource to = draft.targetUid.isEmpty() ? DataSource{} : TRY(m_sources.byUid(orgId, draft.targetUid));
+    Correlation made{.sourceId = from.id, .targetId = to.id, .sourceUid = from.uid, .targetUid = to.uid};
     made.label = draft.label.value_or(QString());
     made.description = draft.description.value_or(QString());
     made.config = withMembersOfObject("{}", draft.config);
-    return checkLabel(made.label).and_then([&] { return m_store.insert(orgId, made); }).map([&] { return made; });
+    return checkLabel(made.label).map([&] { return made; });
+}
+
+Result<Correlation> CorrelationsService::create(OrgId orgId, const QString &sourceUid, const CorrelationDraft &draft)
+{
+    const DataSource from = TRY(m_sources.byUid(orgId, sourceUid).and_then(requireWritable));
+    Correlation made = TRY(correlationOf(orgId, from, draft));
+    made.uid = randomUid();
+    return m_store.insert(orgId, made).map([&] { return made; });
 }
 
 Result<Correlation> CorrelationsService::change(OrgId orgId, const QString &sourceUid, const QString &uid, const CorrelationDraft &draft)
@@ -81,9 +100,7 @@ Result<Correlation> CorrelationsService::change(OrgId orgId, const QString &sour
     if (!draft.label && !draft.description && draft.config.empty())
         return fail(ErrorCode::InvalidInput,
                     userText("correlations.emptyUpdate", u"At least one of label, description or config is required"_s));
-    if (const auto writable = writableSource(orgId, sourceUid); !writable)
-        return tl::unexpected(writable.error());
-    auto correlation = find(orgId, sourceUid, uid);
+    auto correlation = findWritable(orgId, sourceUid, uid);
     if (!correlation)
         return correlation;
     correlation->label = draft.label.value_or(correlation->label);
@@ -94,13 +111,42 @@ Result<Correlation> CorrelationsService::change(OrgId orgId, const QString &sour
 
 Result<void> CorrelationsService::remove(OrgId orgId, const QString &sourceUid, const QString &uid)
 {
-    return writableSource(orgId, sourceUid)
-        .and_then([&](const DataSource &found) { return m_store.remove(orgId, found.id, uid); })
+    return findWritable(orgId, sourceUid, uid)
+        .and_then([&](const Correlation &found) { return m_store.remove(orgId, found.sourceId, uid); })
         .and_then([](bool wasThere) -> Result<void> {
             if (!wasThere)
                 return noSuchCorrelation();
             return {};
         });
+}
+
+Result<void> CorrelationsService::provision(OrgId orgId, const DataSource &from, const std::string &list)
+{
+    const JsonDocument document = TRY(JsonDocument::parse(list));
+    std::vector<Correlation> wanted;
+    for (const JsonValue &element : document.root().elements()) {
+        auto each = readCorrelationDraft(element, CorrelationInput::File).and_then([&](const CorrelationDraft &draft) {
+            return correlationOf(orgId, from, draft);
+        });
+        if (!each)
+            return fail(each.error().code, withLabel(u"correlations[%1]"_s.arg(wanted.size()), each.error().detail));
+        each->uid = provisionedUidOf(*each);
+        wanted.push_back(*std::move(each));
+    }
+    QSet<QString> present; // also those that users made, so that no link shows twice
+    const std::vector<Correlation> stored = TRY(m_store.list(orgId, from.id));
+    for (const Correlation &each : stored) {
+        if (each.isProvisioned() && std::ranges::count(wanted, each.uid, &Correlation::uid) == 0)
+            TRY(m_store.remove(orgId, from.id, each.uid));
+        else
+            present.insert(provisionedUidOf(each));
+    }
+    for (const Correlation &each : wanted) {
+        if (!present.contains(each.uid))
+            TRY(m_store.insert(orgId, each));
+        present.insert(each.uid);
+    }
+    return {};
 }
 
 } // namespace mdash

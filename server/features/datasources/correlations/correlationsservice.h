@@ -1,17 +1,10 @@
 #pragma once
 
+#include "features/datasources/correlations/correlationdraft.h"
 #include "features/datasources/correlations/correlationsstore.h"
 #include "features/datasources/datasources/datasourcesservice.h"
 
 namespace mdash {
-
-/// What a client sends to make or change one. For a change, what is absent stays.
-struct CorrelationDraft
-{
-    QString targetUid;
-    std::optional<QString> label, description;
-    std::vector<std::pair<std::string, std::string>> config; // members of the config object: name, JSON text
-};
 
 /// Rules of correlations. One per worker. Role checks are the routes'.
 class CorrelationsService
@@ -23,14 +16,18 @@ public:
     /// Fails with NotFound for an unknown source, as all below.
     [[nodiscard]] Result<std::vector<Correlation>> from(OrgId orgId, const QString &sourceUid);
     [[nodiscard]] Result<Correlation> find(OrgId orgId, const QString &sourceUid, const QString &uid);
-    /// Writing fails with Forbidden for a source that is read only.
+    /// Writing fails with Forbidden for a source that is read only, and for a provisioned correlation.
     [[nodiscard]] Result<Correlation> create(OrgId orgId, const QString &sourceUid, const CorrelationDraft &draft);
     [[nodiscard]] Result<Correlation> change(OrgId orgId, const QString &sourceUid, const QString &uid, const CorrelationDraft &draft);
     Result<void> remove(OrgId orgId, const QString &sourceUid, const QString &uid);
+    /// Makes the JSON array @p list the provisioned correlations of @p from. Writes nothing if they are equal, or if one is invalid.
+    Result<void> provision(OrgId orgId, const DataSource &from, const std::string &list);
 
 private:
+    /// Without a uid.
+    [[nodiscard]] Result<Correlation> correlationOf(OrgId orgId, const DataSource &from, const CorrelationDraft &draft);
+    [[nodiscard]] Result<Correlation> findWritable(OrgId orgId, const QString &sourceUid, const QString &uid);
     [[nodiscard]] Result<DataSource> source(OrgId orgId, const QString &uid);
-    [[nodiscard]] Result<DataSource> writableSource(OrgId orgId, const QString &uid);
 
     CorrelationsStore &m_store;
     DataSourcesService &m_sources;

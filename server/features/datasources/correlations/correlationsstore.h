@@ -14,6 +14,9 @@ struct Correlation
     QString sourceUid, targetUid;
     QString label, description;
     std::string config; // a JSON object
+
+    static constexpr QLatin1StringView provisionedPrefix{"file-"}; // of the uid; a random uid has no hyphen
+    [[nodiscard]] bool isProvisioned() const { return uid.startsWith(provisionedPrefix); }
 };
 
 /// Rows of correlation.

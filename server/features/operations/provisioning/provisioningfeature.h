@@ -2,6 +2,7 @@
 
 #include "features/dashboards/dashboards/dashboardsfeature.h"
 #include "features/dashboards/folders/foldersfeature.h"
+#include "features/datasources/correlations/correlationsfeature.h"
 #include "features/datasources/datasources/datasourcesfeature.h"
 #include "features/operations/provisioning/provisioningroutes.h"
 #include "platform/cluster/mustmatch.h"
@@ -44,7 +45,7 @@ private:
 
 struct ProvisioningWorker final : WorkerPart
 {
-    using Dependencies = Uses<ProvisioningNode, DataSourcesWorker, FoldersWorker, DashboardsWorker, TrashWorker>;
+    using Dependencies = Uses<ProvisioningNode, DataSourcesWorker, CorrelationsWorker, FoldersWorker, DashboardsWorker, TrashWorker>;
     ProvisioningWorker(WorkerBase &worker, Dependencies deps);
     void declare(Router &router) override { routes.declare(router); }
     /// Called by the feature that reads this kind, when its worker part is created.

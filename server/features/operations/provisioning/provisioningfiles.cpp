@@ -53,8 +53,8 @@ Result<ProvisionedSource> readSource(const YamlValue &value)
     source.withCredentials = fields.boolean("withCredentials");
     source.isDefault = fields.boolean("isDefault");
     source.jsonData = fields.object("jsonData");
-    if (value["correlations"].exists())
-        qWarning() << "the correlations of data source" << source.name << "are not provisioned: set editable to true and use the API";
+    if (!fields.list("correlations").empty())
+        provisioned.correlations = fields.take(value["correlations"].json(), std::string());
     source.isReadOnly = !fields.boolean("editable");
     for (const auto &[name, secret] : fields.mapping("secureJsonData"))
         provisioned.draft.secrets.insert(name, Secret(fields.take(secret.text(), QString()).toUtf8()));

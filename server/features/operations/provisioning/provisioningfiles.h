@@ -18,6 +18,7 @@ struct ProvisionedSource
 {
     OrgId orgId{1};
     DataSourceDraft draft;
+    std::string correlations = "[]"; // JSON
 };
 
 struct DeletedSource

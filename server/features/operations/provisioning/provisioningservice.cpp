@@ -71,10 +71,10 @@ struct ProvisioningService::File
     QString checksum;
 };
 
-ProvisioningService::ProvisioningService(Database &database, DataSourcesService &sources, DashboardsService &dashboards,
+ProvisioningService::ProvisioningService(Database &database, DataSourcesService &sources, CorrelationsService &correlations, DashboardsService &dashboards,
                                          FoldersService &folders, MissingFiles &missingFiles, const ProvisionedKinds &others, QString root,
                                          QMap<QString, QString> environment)
-    : m_store(database), m_organisations(database), m_sources(sources), m_dashboards(dashboards), m_dashboardsStore(database),
+    : m_store(database), m_organisations(database), m_sources(sources), m_correlations(correlations), m_dashboards(dashboards), m_dashboardsStore(database),
       m_folders(folders), m_foldersStore(database), m_missingFiles(missingFiles), m_others(others), m_root(std::move(root)),
       m_environment(std::move(environment))
 {}
@@ -142,6 +142,12 @@ Result<bool> ProvisioningService::applyDataSources(const Rules &rules)
         }
         for (const ProvisionedSource &source : file.sources)
             note(file.path + u": "_s + source.draft.source.name, applySource(source, files));
+    }
+    for (const DataSourcesFile &file : files) { // now that their targets exist
+        for (const ProvisionedSource &each : file.sources) {
+            if (const auto source = m_sources.byName(each.orgId, each.draft.source.name))
+                note(file.path + u": "_s + source->name, m_correlations.provision(each.orgId, *source, each.correlations));
+        }
     }
     note(u"prune"_s, prune(files, rules.mayDelete && unread.isEmpty()));
     return isComplete;

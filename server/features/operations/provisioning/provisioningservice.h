@@ -2,6 +2,7 @@
 
 #include "features/dashboards/dashboards/dashboardsservice.h"
 #include "features/dashboards/folders/foldersservice.h"
+#include "features/datasources/correlations/correlationsservice.h"
 #include "features/datasources/datasources/datasourcesservice.h"
 #include "features/identity/people/organisationsstore.h"
 #include "features/operations/provisioning/missingfiles.h"
@@ -15,7 +16,7 @@ namespace mdash {
 class ProvisioningService
 {
 public:
-    ProvisioningService(Database &database, DataSourcesService &sources, DashboardsService &dashboards, FoldersService &folders,
+    ProvisioningService(Database &database, DataSourcesService &sources, CorrelationsService &correlations, DashboardsService &dashboards, FoldersService &folders,
                         MissingFiles &missingFiles, const ProvisionedKinds &others, QString root, QMap<QString, QString> environment);
 
     /// See hashOfFiles().
@@ -55,6 +56,7 @@ private:
     ProvisioningStore m_store;
     OrganisationsStore m_organisations;
     DataSourcesService &m_sources;
+    CorrelationsService &m_correlations;
     DashboardsService &m_dashboards;
     DashboardsStore m_dashboardsStore;
     FoldersService &m_folders;
