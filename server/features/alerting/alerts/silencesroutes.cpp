@@ -3,13 +3,14 @@
 #include "api/bodyreader.h"
 #include "api/warnings.h"
 #include "base/regexbudget.h"
-#include "base/timestamp.h"
 #include "base/try.h"
 #include "base/usertextjson.h"
 #include "features/alerting/routing/alertmanagerconfigjson.h"
 #include "features/alerting/routing/matchertext.h"
 
 #include <QDateTime>
+
+#include <QTimeZone>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -26,12 +27,18 @@ void writeSilenceDetails(JsonWriter &json, const QString &id, const SilencesServ
     }
 }
 
+/// Always with milliseconds, as Alertmanager writes it. Ansible finds a silence by this text.
+QString silenceTimeText(TimePoint time)
+{
+    return QDateTime::fromMSecsSinceEpoch(epochMillisOf(time), QTimeZone::utc()).toUTC().toString(Qt::ISODateWithMs);
+}
+
 void writeSilence(JsonWriter &json, const Silence &silence, TimePoint now, const std::optional<SilencesService::Details> &details = {})
 {
     const std::string_view state = silence.isExpiredAt(now) ? "expired" : silence.isActiveAt(now) ? "active" : "pending";
     json.beginObject().member("id", silence.id).key("status").beginObject().member("state", state).endObject();
-    json.member("updatedAt", formatTimestamp(silence.updatedAt)).member("comment", silence.comment).member("createdBy", silence.createdBy);
-    json.member("startsAt", formatTimestamp(silence.startsAt)).member("endsAt", formatTimestamp(silence.endsAt));
+    json.member("updatedAt", silenceTimeText(silence.updatedAt)).member("comment", silence.comment).member("createdBy", silence.createdBy);
+    json.member("startsAt", silenceTimeText(silence.startsAt)).member("endsAt", silenceTimeText(silence.endsAt));
     if (silence.acknowledgement)
         json.member("acknowledgement", true);
     if (const UserText problem = silence.problem(); !problem.isEmpty())

@@ -302,7 +302,7 @@ const TypeRow rows[] = {
     {"pushover", "Pushover", userText("integrationTypes.pushover", u"Sends notifications through Pushover"_s), pushover, "title",
      "message"},
     onlyStored("rocketchat", "Rocket.Chat", "api_url token* token_id* channel title text"),
-    onlyStored("sensugo", "Sensu Go", "url! apikey*! entity check handler namespace message"),
+    onlyStored("sensugo", "Sensu Go", "url! apikey* entity check handler namespace message"),
     {"slack", "Slack", userText("integrationTypes.slack", u"Sends notifications to a Slack channel"_s), slack, "title", "text"},
     onlyStored("sns", "AWS SNS", "api_url sigv4.region sigv4.access_key* sigv4.secret_key* topic_arn subject message"),
     {"teams", "Microsoft Teams", userText("integrationTypes.teams", u"Sends notifications to a Microsoft Teams channel"_s), teams, "title",

@@ -21,7 +21,7 @@ Result<void> checkPolicy(const NotificationDocument &document, const Notificatio
 {
     const bool isKnown =
         std::ranges::any_of(document.contactPoints, [&](const StoredContactPoint &each) { return each.name == policy.receiver; });
-    if (!policy.receiver.isEmpty() && !isKnown)
+    if (!policy.receiver.isEmpty() && !isKnown && policy.receiver != emptyContactPoint)
         return badNotifications(withLabel(
             u"%1receiver"_s.arg(place), userText("routing.contactPointNotFound", u"there is no contact point \"%1\""_s, policy.receiver)));
     std::set<std::string> labels;

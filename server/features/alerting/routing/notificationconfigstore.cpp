@@ -6,6 +6,7 @@
 #include "base/try.h"
 #include "features/alerting/routing/affectedrouting.h"
 #include "features/alerting/routing/alertchange.h"
+#include "features/alerting/routing/notificationcheck.h"
 #include "features/alerting/routing/policyjson.h"
 #include "features/alerting/routing/policyroutes.h"
 #include "features/alerting/routing/routingproblems.h"
@@ -51,6 +52,16 @@ Result<NotificationDocument> documentOfStoredText(const std::optional<std::pair<
     return stored ? readNotifications(stored->second, stored->first) : defaultNotifications();
 }
 
+void followEmptyContactPoint(NotificationDocument &document, bool wasUsed)
+{
+    const bool isUsed = usesContactPoint(document.policies, emptyContactPoint);
+    if (isUsed && !document.contactPoint(emptyContactPoint))
+        document.contactPoints.push_back({emptyContactPoint, {}});
+    if (wasUsed && !isUsed)
+        std::erase_if(document.contactPoints,
+                      [](const StoredContactPoint &each) { return each.name == emptyContactPoint && each.integrations.empty(); });
+}
+
 } // namespace
 
 NotificationConfig configOf(OrgId orgId, const NotificationDocument &stored)
@@ -62,6 +73,8 @@ NotificationConfig configOf(OrgId orgId, const NotificationDocument &stored)
         ContactPoint &added = config.contactPoints.emplace_back(ContactPoint{point.name, {}});
         std::ranges::transform(point.integrations, std::back_inserter(added.integrations), integrationWithoutSecrets);
     }
+    if (!config.find(emptyContactPoint)) // a rule may name it
+        config.contactPoints.push_back({emptyContactPoint, {}});
     for (const MuteTiming &muteTiming : stored.muteTimings) {
         const auto intervals = JsonDocument::parse(muteTiming.intervals);
         for (const JsonValue &each : intervals ? intervals->root().elements() : std::vector<JsonValue>()) {
@@ -132,7 +145,9 @@ Result<void> NotificationConfigStore::change(OrgId orgId, const QString &by,
             return tl::unexpected(document.error());
         const std::string before = notificationsText(*document);
         const std::string previousPolicies = policyText(document->policies); // stored policies must not block other edits
+        const bool usedEmpty = usesContactPoint(document->policies, emptyContactPoint);
         TRY(edit(*document));
+        followEmptyContactPoint(*document, usedEmpty);
         if (auto calm = checkGroupIntervals(document->policies); !calm && policyText(document->policies) != previousPolicies)
             return calm;
         const std::string after = notificationsText(*document);

@@ -80,6 +80,7 @@ NotificationDocument documentWithoutPolicies(const JsonValue &root, qint64 versi
 } // namespace
 
 const QString defaultContactPoint = u"grafana-default-email"_s;
+const QString emptyContactPoint = u"empty"_s;
 
 StoredContactPoint *NotificationDocument::contactPoint(const QString &name)
 {

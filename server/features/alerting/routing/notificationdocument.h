@@ -76,6 +76,8 @@ struct NotificationDocument
 /// The configuration that applies until one is saved: a single e-mail contact point. The same on every node.
 [[nodiscard]] NotificationDocument defaultNotifications();
 extern const QString defaultContactPoint; // "grafana-default-email"
+/// "empty". Unless a user has created it, it has no integrations, and is stored only while a policy uses it.
+extern const QString emptyContactPoint;
 
 /// Converts to and from the text of alert_config.config. Reading fails with Internal if the text is corrupt.
 [[nodiscard]] std::string notificationsText(const NotificationDocument &document);

@@ -37,7 +37,7 @@ struct DefinedNames
 
 std::optional<UserText> validateOwnRoute(const NotificationPolicy &route, const DefinedNames &defined)
 {
-    if (!defined.points.contains(route.receiver))
+    if (!defined.points.contains(route.receiver) && route.receiver != emptyContactPoint)
         return withLabel(u"receiver"_s, userText("routing.contactPointNotFound", u"there is no contact point \"%1\""_s, route.receiver));
     for (const auto &[name, muteTimings] : {std::pair(u"mute"_s, &route.muteTimings), std::pair(u"active"_s, &route.activeTimings)}) {
         for (const std::string &muteTiming : *muteTimings) {

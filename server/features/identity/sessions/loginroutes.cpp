@@ -184,7 +184,7 @@ Result<Response> LoginRoutes::endSession(const Request &, const Principal &calle
 
 Result<Response> LoginRoutes::ping(const Request &, const Principal &)
 {
-    return Response::json("Logged in"); // clients compare the text; it never was JSON
+    return Response::message("Logged in");
 }
 
 } // namespace mdash
