@@ -1,4 +1,7 @@
 """What grafana-operator 5.23 and community.grafana 2.3 rely on."""
+import contextlib
+import sqlite3
+
 import pytest
 
 ALERTMANAGER, PROVISIONING = "/api/alertmanager/grafana", "/api/v1/provisioning"
@@ -35,3 +38,14 @@ def test_the_receiver_empty_is_listed_while_it_is_used_or_has_an_integration(nod
     assert [is_listed_with(name) for name in ("grafana-default-email", "empty", "grafana-default-email")] == [False, True, False]
     assert api("POST", f"{PROVISIONING}/contact-points", json={"name": "empty", "type": "webhook", "settings": {"url": "http://127.0.0.1:1"}}).ok
     assert is_listed_with("empty") and is_listed_with("grafana-default-email")
+
+
+@pytest.mark.parametrize("configured, is_upgraded, version", [("", False, "13.2.3"), ("", True, "10.4.19"), ("12.1.0", True, "12.1.0")])
+def test_one_version_is_reported_everywhere(make_node, configured, is_upgraded, version):
+    node = make_node(**{"server.reported_version": configured})
+    assert node.run("migrate").returncode == 0
+    with contextlib.closing(sqlite3.connect(node.folder / "data/metrics-dashboard.db")) as database, database:
+        database.execute("UPDATE compatibility SET reports_version_10 = reports_version_10 OR ?", [is_upgraded])
+    api = node.start().api()
+    assert api("GET", "/api/health").json()["version"] == api("GET", "/api/frontend/settings").json()["buildInfo"]["version"] == version
+    assert f'version="{version}"' in api("GET", "/metrics").text

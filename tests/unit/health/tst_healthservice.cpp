@@ -17,7 +17,7 @@ class tst_healthservice : public QObject
     static int statusOf(const HealthService &health, const std::string &path)
     {
         DirectRoutes routes;
-        declareHealth(routes, health, {"10.4.0", "abc"});
+        declareHealth(routes, health, {[] { return "10.4.0"; }, "abc"});
         DirectAnswer answer;
         routes.find(path)->handler({}, answer);
         return answer.status;

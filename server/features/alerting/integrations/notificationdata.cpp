@@ -180,7 +180,7 @@ tmpl::Value NotificationData::dot(std::size_t count, const Labels &variables) co
         {"TruncatedAlerts", {static_cast<qint64>(alerts.size() - count)}},
         {"Notes", tmpl::listOf(std::move(notes))},
         {"Vars", tmpl::mapOf(variables, tmpl::Collection::Kind::Texts)},
-        {"AppVersion", {std::string(compatibilityVersion)}},
+        {"AppVersion", {reportedVersion()}},
     });
 }
 

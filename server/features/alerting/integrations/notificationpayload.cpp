@@ -97,7 +97,7 @@ NotificationPayload notificationPayload(const NotificationSubject &subject, cons
     json.rawMember("commonAnnotations", payloadLabels(data.commonAnnotations));
     if (!subject.incidentKey.empty())
         json.member("incidentKey", subject.incidentKey);
-    json.member("externalURL", subject.rootUrl).member("appVersion", compatibilityVersion).member("version", "1");
+    json.member("externalURL", subject.rootUrl).member("appVersion", reportedVersion()).member("version", "1");
     json.member("groupKey", truncateToBytes(subject.groupKey, maxPayloadPartLength)).key("alerts").beginArray();
     const auto listed = listedAlerts(data, maxPayloadLength - std::min(maxPayloadLength, text.size() + spaceForCount));
     for (const auto &[position, alert] : listed)

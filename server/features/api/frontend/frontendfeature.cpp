@@ -16,7 +16,7 @@ FrontendFacts factsOf(const NodeBase &node, const QueryBackends &backends, const
     FrontendFacts facts;
     facts.appUrl = node.rootUrl.toString();
     facts.subUrl = node.subUrl();
-    facts.compatibilityVersion = compatibilityVersion;
+    facts.compatibilityVersion = reportedVersion();
     facts.productVersion = productVersion;
     facts.commit = productCommit;
     facts.visibility = VersionVisibility(settings);
@@ -55,7 +55,7 @@ FrontendWorker::FrontendWorker(WorkerBase &worker, Dependencies deps)
                     *worker.node.settings),
       settingsRoutes(deps.get<DataSourcesWorker>().service, deps.get<LicenceWorker>().service,
                      factsOf(worker.node, deps.get<QueriesWorker>().backends, deps.get<ExternalSignInWorker>())),
-      pluginsRoutes(compatibilityVersion, VersionVisibility(*worker.node.settings)),
+      pluginsRoutes(reportedVersion(), VersionVisibility(*worker.node.settings)),
       pagesRoutes(webFiles(), worker.node.subUrl().toStdString(),
                   worker.node.settings->text(u"users"_s, u"home_page"_s).mid(1).toStdString(),
                   {worker.node.mailer.isOn(), worker.node.settings->text(u"users"_s, u"default_theme"_s).toUtf8(),

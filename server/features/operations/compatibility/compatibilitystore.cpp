@@ -38,4 +38,11 @@ Result<void> CompatibilityStore::setIgnoresPending(bool ignores)
     return {};
 }
 
+Result<bool> CompatibilityStore::reportsVersion10()
+{
+    const auto found =
+        TRY(m_database.selectOne(u"SELECT reports_version_10 FROM compatibility"_s, {}, [](const Row &row) { return row.integer(0) != 0; }));
+    return found.value_or(false);
+}
+
 } // namespace mdash

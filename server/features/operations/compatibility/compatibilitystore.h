@@ -25,6 +25,9 @@ public:
     Result<void> setIgnoresPending(bool ignores);
     static constexpr QLatin1StringView ignoresPendingColumn{"(SELECT ignores_pending FROM compatibility WHERE one = 1)"};
 
+    /// Whether the database has been served by a release that reported Grafana's version 10.
+    [[nodiscard]] Result<bool> reportsVersion10();
+
 private:
     Database &m_database;
 };

@@ -1,5 +1,7 @@
 #include "features/operations/health/healthfeature.h"
 
+#include "base/try.h"
+#include "features/operations/compatibility/compatibilitystore.h"
 #include "features/operations/health/healthroutes.h"
 #include "platform/feature/buildinfo.h"
 
@@ -8,15 +10,24 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 
 HealthNode::HealthNode(NodeBase &node)
-    : m_health(node.health), m_version(node.settings->text(u"server"_s, u"reported_version"_s).toStdString()), m_visibility(*node.settings)
+    : m_health(node.health), m_registry(*node.registry), m_version(node.settings->text(u"server"_s, u"reported_version"_s).toStdString()),
+      m_visibility(*node.settings)
 {
-    registerBuildInfo(*node.registry, compatibilityVersion, productCommit);
+    setReportedVersion(m_version.empty() ? currentGrafanaVersion : m_version);
+}
+
+Result<void> HealthNode::onSchema(Database &database)
+{
+    if (m_version.empty() && TRY(CompatibilityStore(database).reportsVersion10()))
+        setReportedVersion(earlierGrafanaVersion);
+    registerBuildInfo(m_registry, reportedVersion(), productCommit);
+    return {};
 }
 
 void HealthNode::declare(DirectRoutes &routes)
 {
     declareHealth(routes, m_health,
-                  {m_visibility.shown(m_version.empty() ? compatibilityVersion : m_version), m_visibility.shown(productCommit)});
+                  {[this] { return m_visibility.shown(reportedVersion()); }, m_visibility.shown(productCommit)});
 }
 
 HealthWorker::HealthWorker(WorkerBase &worker, Dependencies deps)

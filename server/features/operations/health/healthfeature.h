@@ -11,11 +11,13 @@ class DirectRoutes;
 struct HealthNode final : NodePart
 {
     explicit HealthNode(NodeBase &node);
+    Result<void> onSchema(Database &database) override;
     void declare(DirectRoutes &routes) override;
 
 private:
     const HealthService &m_health;
-    const std::string m_version;
+    prometheus::Registry &m_registry;
+    const std::string m_version; // as configured
     const VersionVisibility m_visibility;
 };
 

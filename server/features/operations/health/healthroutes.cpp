@@ -17,8 +17,8 @@ std::string healthBody(const HealthIdentity &identity, std::string_view database
     if (!identity.commit.empty())
         json.member("commit", identity.commit);
     json.member("database", database);
-    if (!identity.version.empty())
-        json.member("version", identity.version);
+    if (const std::string version = identity.version(); !version.empty())
+        json.member("version", version);
     json.endObject();
     return body;
 }
@@ -34,13 +34,13 @@ void answer(DirectAnswer &out, bool isGood, std::string_view contentType, std::s
 
 void declareHealth(DirectRoutes &routes, const HealthService &health, const HealthIdentity &identity)
 {
-    const auto good = std::make_shared<const std::string>(healthBody(identity, "ok"));
-    const auto bad = std::make_shared<const std::string>(healthBody(identity, "failing"));
-    routes.addHealth("/api/health", [&health, good, bad](const RequestParser::Header &, DirectAnswer &out) {
+    routes.addHealth("/api/health", [&health, identity](const RequestParser::Header &, DirectAnswer &out) {
         // Balancers that know the field's servers take 200 here for the wish to get requests, supervisors for life: a node that
         // an administrator drained lives on.
         const bool isServing = health.state() != NodeState::Starting && !health.isEnding();
-        answer(out, health.isDatabaseFine() && isServing, Json, health.isDatabaseFine() ? *good : *bad);
+        const bool isDatabaseFine = health.isDatabaseFine();
+        out.owned = healthBody(identity, isDatabaseFine ? "ok" : "failing");
+        answer(out, isDatabaseFine && isServing, Json, {});
     });
     routes.addHealth("/healthz", [](const RequestParser::Header &, DirectAnswer &out) { answer(out, true, Text, "Ok"); });
     routes.addHealth("/livez", [&health](const RequestParser::Header &, DirectAnswer &out) {

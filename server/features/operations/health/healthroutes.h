@@ -3,6 +3,7 @@
 #include "platform/cluster/healthservice.h"
 #include "platform/http/directroutes.h"
 
+#include <functional>
 #include <string>
 
 namespace mdash {
@@ -10,7 +11,8 @@ namespace mdash {
 /// What /api/health tells about the program. Empty texts are left out.
 struct HealthIdentity
 {
-    std::string version, commit;
+    std::function<std::string()> version;
+    std::string commit;
 };
 
 /// /api/health, /healthz, /livez, /readyz: answered from memory on the I/O thread. @p health must outlive @p routes.

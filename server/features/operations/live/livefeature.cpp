@@ -3,7 +3,6 @@
 #include "api/livereports.h"
 #include "features/identity/people/versionvisibility.h"
 #include "features/operations/live/livenews.h"
-#include "platform/feature/buildinfo.h"
 #include "platform/feature/registeredmetrics.h"
 
 #include <limits>
@@ -20,7 +19,7 @@ LiveOptions liveOptions(const NodeBase &node)
 {
     const qint64 connections = node.settings->integer(u"live"_s, u"max_connections"_s);
     return {connections < 0 ? std::numeric_limits<int>::max() : static_cast<int>(connections),
-            VersionVisibility(*node.settings).shown(compatibilityVersion), node.name().toStdString()};
+            VersionVisibility(*node.settings).isHiddenFrom({}), node.name().toStdString()};
 }
 
 } // namespace

@@ -21,7 +21,8 @@ struct LiveStats;
 struct LiveOptions
 {
     int mostClients = 100;         // `[live] max_connections`; 0: nobody may connect
-    std::string version{}, nodeName{}; // told to clients
+    bool hidesVersion = false;
+    std::string nodeName{}; // told to clients
 };
 
 /// The live clients of this node and what they have subscribed. Thread-safe; outlives the clients. Whatever needs the database

@@ -5,6 +5,7 @@
 #include "features/operations/live/liveclient.h"
 #include "model/accessdenied.h"
 #include "platform/work/continuation.h"
+#include "platform/feature/buildinfo.h"
 
 #include <algorithm>
 
@@ -28,7 +29,7 @@ std::string introduction(const LiveClient &client, const LiveOptions &options)
 {
     std::string text;
     JsonWriter json(text);
-    json.beginObject().member("client", client.id()).member("version", options.version).member("ping", pingSeconds).member("pong", true);
+    json.beginObject().member("client", client.id()).member("version", options.hidesVersion ? std::string() : reportedVersion()).member("ping", pingSeconds).member("pong", true);
     json.member("node", options.nodeName).endObject();
     return text;
 }
