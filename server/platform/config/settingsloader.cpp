@@ -305,6 +305,10 @@ private:
         TRY(interpolate(expanded));
         setting.unexpanded = expanded.value;
         const QStringList unset = TRY(expand(expanded));
+        if (expanded.key == "root_url"_L1 && expanded.value.startsWith(u'/') && !expanded.value.startsWith("//"_L1)) { // only a path
+            expanded.value.prepend(setting.key->defaultValue.chopped(1));
+            TRY(expand(expanded));
+        }
         setting.value = canonicalValue(*setting.key, expanded.value); // readers compare exactly
         if (const auto expected = problemWith(*setting.key, setting.value))
             return tl::unexpected(wrongValue(setting, *expected, unset));

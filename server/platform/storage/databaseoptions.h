@@ -24,6 +24,7 @@ struct DatabaseOptions
     QString path;      // SQLite: file; ":memory:" is a private one
     QStringList hosts; // host:port or the folder of a UNIX socket; tried in order, the writable one wins
     QString name;
+    QString searchPath; // PostgreSQL; empty: the server's default
     QString user;
     Secret password;
     /// If set, each new connection calls it, on any thread, instead of using `password`.

@@ -65,6 +65,8 @@ Result<void> readParameter(const QString &key, const QString &value, DatabaseOpt
         options.clientKeyPath = value;
     } else if (key == "host"_L1 || key == "socket"_L1) {
         options.hosts += value.split(u',', Qt::SkipEmptyParts);
+    } else if (key == "search_path"_L1 && options.kind == DatabaseKind::Postgres) {
+        options.searchPath = value;
     } else if (key == "allowCleartextPasswords"_L1 && options.kind == DatabaseKind::Mysql) {
         options.allowsCleartextPassword = value == "1"_L1 || value.toLower() == "true"_L1;
         if (!options.allowsCleartextPassword && value != "0"_L1 && value.toLower() != "false"_L1)

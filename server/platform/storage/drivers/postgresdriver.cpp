@@ -34,6 +34,8 @@ SetUpResult describePostgres(QSqlDatabase &connection, const DatabaseOptions &op
     };
     add("sslmode="_L1, options.tlsMode);
     add("sslrootcert="_L1, options.usesTrustStore() ? QString::fromLatin1(trustStorePath()) : options.caCertPath);
+    if (!options.searchPath.isEmpty()) // a space would start another option
+        add("options="_L1, "-c search_path="_L1 + QString(options.searchPath).replace(u'\\', "\\\\"_L1).replace(u' ', "\\ "_L1));
     add("sslcert="_L1, options.clientCertPath);
     add("sslkey="_L1, options.clientKeyPath);
     connection.setHostName(address.host);
