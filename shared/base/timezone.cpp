@@ -10,7 +10,19 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-/// The names of the machine's zone files, keyed by their lower-case form. Qt's own list lacks links, and QTimeZone's constructor accepts
+/// Debian 13 has no files for older names such as Asia/Calcutta, but lists them in @p path as `L target name`.
+void addZoneLinks(QHash<QByteArray, QByteArray> &names, const QString &path)
+{
+    QFile file(path);
+    const QByteArray text = file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+    for (const QByteArray &line : text.split('\n')) {
+        const QByteArrayList words = line.startsWith("L ") ? line.toLower().split(' ') : QByteArrayList();
+        if (words.size() == 3 && names.contains(words[1]) && !names.contains(words[2]))
+            names.insert(words[2], names.value(words[1]));
+    }
+}
+
+/// The machine's zone files, keyed by their names and aliases in lower case. Qt's own list lacks links, and QTimeZone's constructor accepts
 /// any word as a POSIX rule.
 QHash<QByteArray, QByteArray> installedZoneNames()
 {
@@ -23,6 +35,7 @@ QHash<QByteArray, QByteArray> installedZoneNames()
         if (isZoneName && file.open(QIODevice::ReadOnly) && file.read(4) == "TZif")
             names.insert(name.toLower(), name);
     }
+    addZoneLinks(names, root.filePath(u"tzdata.zi"_s));
     return names;
 }
 

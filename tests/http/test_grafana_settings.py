@@ -1,6 +1,7 @@
 """Settings that Grafana starts with."""
 import pytest
 from conftest import fresh_database, run_sql
+from sourceclient import lines_of
 
 
 @pytest.mark.only_on("sqlite")
@@ -18,3 +19,12 @@ def test_the_tables_are_in_the_schema_of_search_path(make_node):
     assert node.api()("POST", "/api/folders", json={"title": "In the schema"}).ok
     assert "In the schema" in run_sql(url, 'SELECT title FROM "my boards".folder').stdout
     assert node.run("backup", str(node.folder / "backup")).returncode == 0
+
+
+@pytest.mark.only_on("sqlite")
+@pytest.mark.parametrize("zone, minutes, notices", [("Asia/Calcutta", 18 * 60 + 30, 0), ("Asia/Nowhere", 0, 1)])
+def test_a_day_starts_in_the_zone_of_the_browser_or_with_a_notice(node, zone, minutes, notices):
+    request = {"dashboard": {"title": "Today"}, "from": "now/d", "to": "now", "timezone": "browser", "browserZone": zone}
+    line = lines_of(node.api()("POST", "/api/panels/preview", json=request))["dashboard"]
+    assert line["range"]["from"] // 60_000 % 1440 == minutes
+    assert [zone in each["text"] for each in line.get("notices", [])] == [True] * notices

@@ -34,7 +34,7 @@ Result<ViewTime> timeOf(const DashboardModel &model, const ViewRequest &request,
     ViewTime time;
     const std::string &named = request.timezone.empty() ? model.time.timezone : request.timezone;
     const auto zone = zoneNamed(usesBrowserZone(model, request) ? request.browserZone : named);
-    if (!zone && !request.timezone.empty())
+    if (!zone && !request.timezone.empty() && !usesBrowserZone(model, request))
         return tl::unexpected(zone.error());
     time.zone = zone.value_or(QTimeZone::utc());
     time.rawFrom = request.from.empty() ? model.time.from : request.from;

@@ -152,6 +152,10 @@ std::string dashboardLine(const DashboardModel &model, const DashboardHead &head
         for (const UserText &text : *notices)
             line.notices.push_back({"warning", text});
     }
+    if (!head.unknownZone.empty())
+        line.notices.push_back({"warning", userText("panels.unknownTimeZone",
+                                                    u"The server does not know the time zone %1, so days start at midnight UTC."_s,
+                                                    head.unknownZone.substr(0, 100))});
     if (!head.folderUid.empty())
         line.folder = {head.folderUid, head.folderTitle};
     line.canEdit = head.canEdit;

@@ -35,6 +35,7 @@ struct DashboardHead
     std::optional<TimePoint> snapshotTakenAt{};
     qint64 orgId = 0;
     std::optional<std::vector<const AnnotationModel *>> enabledAnnotations{}; // absent if the viewer gets no switches
+    std::string unknownZone{}; // for which UTC is used
 };
 
 struct EncodedPanel
