@@ -11,8 +11,13 @@
 #include "runtime/secretkey.h"
 
 #include <QDeadlineTimer>
+#include <QDir>
 #include <QLoggingCategory>
+#include <QTemporaryDir>
 #include <QTextStream>
+
+#include <filesystem>
+#include <unistd.h>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -23,6 +28,7 @@ namespace {
 struct RowProgress
 {
     QString format;
+    FILE *output = stdout;
     qint64 rows = 0;
     QDeadlineTimer nextLine{0};
 
@@ -30,7 +36,7 @@ struct RowProgress
     {
         rows += more;
         if (nextLine.hasExpired()) {
-            QTextStream(stdout) << format.arg(rows) << '\n';
+            QTextStream(output) << format.arg(rows) << '\n';
             nextLine.setRemainingTime(std::chrono::seconds(1));
         }
         return {};
@@ -47,21 +53,62 @@ Result<void> requireKeyOfBackup(const NodeOptions &options, const BackupHeader &
                     key.isEmpty() ? u"is not set"_s : u"does not match the backup"_s));
 }
 
-} // namespace
-
-Result<void> backUpDatabase(const NodeOptions &options, const QString &path)
+bool isStandardStream(const QString &path)
 {
-    const auto database = TRY(openServedDatabase(options));
-    TRY(requireServable(*database, options));
-    RowProgress progress{u"copying: %1 rows"_s};
-    TRY(writeBackup(*database, path, std::ref(progress)));
-    const QString key = options.security.secretKey.isEmpty() ? options.dataPath + "/secret_key"_L1 : u"[security] secret_key"_s;
-    QTextStream(stdout) << "backed up " << progress.rows << " rows of " << databaseName(options.database) << " to " << path << '\n'
-                        << "a restore also needs " << key << ", which is not in the backup\n";
-    return {};
+    return path == "-"_L1 || path == "/dev/stdin"_L1 || path == "/dev/stdout"_L1;
 }
 
-Result<void> restoreDatabase(const NodeOptions &options, const QString &path)
+bool isBackupPipe(const QString &path)
+{
+    std::error_code ignored;
+    return isStandardStream(path) || std::filesystem::is_fifo(QFile::encodeName(path).toStdString(), ignored);
+}
+
+/// A backup passes through this file on its way to or from a pipe. So a slow reader holds no snapshot open, and a restore can verify
+/// everything before it writes.
+class PipedBackup
+{
+public:
+    PipedBackup(const NodeOptions &options, QString pipe)
+        : m_pipe(std::move(pipe)),
+          m_folder(QDir(QFileInfo(options.dataPath).isWritable() ? options.dataPath : QDir::tempPath()).filePath(u"piped-XXXXXX"_s))
+    {}
+    [[nodiscard]] QString path() const { return m_folder.filePath(u"backup"_s); }
+
+    /// @p mode is that of the pipe.
+    Result<void> open(QIODevice::OpenMode mode)
+    {
+        const int standard = mode == QIODevice::ReadOnly ? STDIN_FILENO : STDOUT_FILENO;
+        if (isStandardStream(m_pipe.fileName()) && isatty(standard) != 0)
+            return fail(ErrorCode::InvalidInput, u"%1: expected a pipe or a file, got a terminal"_s.arg(m_pipe.fileName()));
+        if (!m_folder.isValid())
+            return fail(ErrorCode::Internal, u"a temporary folder cannot be created: "_s + m_folder.errorString());
+        mode |= QIODevice::Unbuffered;
+        return require(isStandardStream(m_pipe.fileName()) ? m_pipe.open(standard, mode) : m_pipe.open(mode), m_pipe);
+    }
+
+    /// In the direction that open() was given.
+    Result<void> copy()
+    {
+        QFile file(path());
+        TRY(require(file.open((m_pipe.isReadable() ? QIODevice::WriteOnly : QIODevice::ReadOnly) | QIODevice::Unbuffered), file));
+        QFile &from = m_pipe.isReadable() ? m_pipe : file, &to = m_pipe.isReadable() ? file : m_pipe;
+        for (QByteArray block; !(block = from.read(1 << 20)).isEmpty();)
+            TRY(require(to.write(block) == block.size(), to));
+        return require(from.error() == QFile::NoError, from);
+    }
+
+private:
+    static Result<void> require(bool isDone, const QFile &file)
+    {
+        return isDone ? Result<void>() : fail(ErrorCode::Internal, u"the backup could not be transferred: "_s + file.errorString());
+    }
+
+    QFile m_pipe;
+    QTemporaryDir m_folder;
+};
+
+Result<void> restoreFromFile(const NodeOptions &options, const QString &path)
 {
     QLoggingCategory::setFilterRules(u"mdash.migration.info=false"_s);
     BackupReader file(path);
@@ -78,6 +125,37 @@ Result<void> restoreDatabase(const NodeOptions &options, const QString &path)
     QTextStream(stdout) << "restored " << rows << " rows to " << databaseName(options.database) << ": the checksums of "
                         << header.tables.size() << " tables match\n";
     return {};
+}
+
+} // namespace
+
+Result<void> backUpDatabase(const NodeOptions &options, const QString &path)
+{
+    const auto database = TRY(openServedDatabase(options));
+    TRY(requireServable(*database, options));
+    RowProgress progress{u"copying: %1 rows"_s, isBackupPipe(path) ? stderr : stdout};
+    if (isBackupPipe(path)) {
+        PipedBackup piped(options, path);
+        TRY(piped.open(QIODevice::WriteOnly));
+        TRY(writeBackup(*database, piped.path(), std::ref(progress)));
+        TRY(piped.copy());
+    } else {
+        TRY(writeBackup(*database, path, std::ref(progress)));
+    }
+    const QString key = options.security.secretKey.isEmpty() ? options.dataPath + "/secret_key"_L1 : u"[security] secret_key"_s;
+    QTextStream(progress.output) << "backed up " << progress.rows << " rows of " << databaseName(options.database) << " to " << path << '\n'
+                                 << "a restore also needs " << key << ", which is not in the backup\n";
+    return {};
+}
+
+Result<void> restoreDatabase(const NodeOptions &options, const QString &path)
+{
+    if (!isBackupPipe(path))
+        return restoreFromFile(options, path);
+    PipedBackup piped(options, path);
+    TRY(piped.open(QIODevice::ReadOnly));
+    TRY(piped.copy());
+    return restoreFromFile(options, piped.path());
 }
 
 } // namespace mdash

@@ -132,3 +132,13 @@ def test_a_backup_of_a_later_release_is_refused(make_node: MakeNode, tmp_path: p
     succeeds(later, "migrate")
     succeeds(later, "backup", tmp_path / "backup")
     assert "newer schema" in refusal(make_node(), "restore", tmp_path / "backup")
+
+
+def test_a_backup_passes_through_pipes(node: Node, backup: pathlib.Path, make_node: MakeNode) -> None:
+    content = subprocess.run(node.command("backup", "-"), capture_output=True, check=True, timeout=60).stdout
+    target = make_node()
+    cut = subprocess.run(target.command("restore", "-"), input=content[:-10], capture_output=True, timeout=60)
+    assert cut.returncode == 1 and b"damaged or truncated" in cut.stderr
+    subprocess.run(target.command("restore", "-"), input=content, capture_output=True, check=True, timeout=120)
+    assert target.start().api()("GET", "/api/dashboards/uid/later").ok
+    assert not [*node.folder.glob("data/piped-*"), *target.folder.glob("data/piped-*")]
