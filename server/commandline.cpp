@@ -102,6 +102,8 @@ QString helpText(const QString &words)
                 "  --without-secrets      import-database: skip the secrets of data sources and contact points\n"
                 "  --activate-rules       import-database: evaluate alert rules and send notifications immediately; default: paused\n"
                 "  --shadow               import-database: evaluate alert rules in shadow mode, which sends no notifications\n"
+                "  --silence-existing     import-database: allow --shadow in organisations that already send notifications\n"
+                "  --update               import-database: follow what has changed in Grafana since an earlier import\n"
                 "  --if-empty             import-database: do nothing if an import has already completed\n"
                 "  --apply                import-database: write the changes; default: dry run\n"
                 "  --json                 import-database: print the report as JSON\n"_s;
@@ -166,6 +168,8 @@ const QList<QCommandLineOption> takeoverOptions{{u"from"_s, {}, u"PLACE"_s},
                                                 QCommandLineOption(u"without-secrets"_s),
                                                 QCommandLineOption(u"activate-rules"_s),
                                                 QCommandLineOption(u"shadow"_s),
+                                                QCommandLineOption(u"silence-existing"_s),
+                                                QCommandLineOption(u"update"_s),
                                                 QCommandLineOption(u"if-empty"_s),
                                                 QCommandLineOption(u"apply"_s),
                                                 QCommandLineOption(u"json"_s)};
@@ -179,7 +183,10 @@ Result<void> readTakeoverOptions(Command &command, const QCommandLineParser &par
     }
     command.takeover = {parser.value(u"from"_s),           parser.value(u"secret-key-file"_s), parser.isSet(u"apply"_s),
                         parser.isSet(u"activate-rules"_s), parser.isSet(u"without-secrets"_s), parser.isSet(u"json"_s),
-                        parser.isSet(u"shadow"_s),         parser.isSet(u"if-empty"_s)};
+                        parser.isSet(u"shadow"_s),         parser.isSet(u"if-empty"_s),        parser.isSet(u"silence-existing"_s),
+                        parser.isSet(u"update"_s)};
+    if (command.takeover.silencesExisting && !command.takeover.startsShadow)
+        return fail(ErrorCode::InvalidInput, u"import-database: expected --silence-existing only with --shadow"_s);
     if (command.takeover.startsShadow && command.takeover.activatesRules)
         return fail(ErrorCode::InvalidInput, u"import-database: expected --shadow or --activate-rules, got both"_s);
     if (isTakeover && command.takeover.from.isEmpty())

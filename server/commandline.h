@@ -41,7 +41,7 @@ struct Command
     {
         QString from, keyFile;
         bool applies = false, activatesRules = false, leavesSecrets = false, printsJson = false;
-        bool startsShadow = false, isOnlyOnce = false;
+        bool startsShadow = false, isOnlyOnce = false, silencesExisting = false, updates = false;
     } takeover; // import-database
     QString helpText;
 };

@@ -262,7 +262,9 @@ int importDatabase(const mdash::Command &command, const mdash::NodeOptions &opti
     mdash::GrafanaImportReport report;
     const auto done = mdash::importDatabase(
         options, from, wanted.keyFile,
-        {wanted.applies, wanted.activatesRules, wanted.leavesSecrets, wanted.startsShadow, wanted.isOnlyOnce}, report);
+        {wanted.applies, wanted.activatesRules, wanted.leavesSecrets, wanted.startsShadow, wanted.isOnlyOnce, wanted.silencesExisting,
+         wanted.updates},
+        report);
     if (report.applied)
         audit(options, u"import-database"_s, u"other"_s);
     if (done || report.applied)

@@ -1229,6 +1229,10 @@ qtTrId("alerting.runningWord");
 qtTrId("alerting.real");
 //% "Notifications are logged but not sent."
 qtTrId("alerting.running");
+//% "This organisation sends no notifications until an administrator promotes it."
+qtTrId("alerting.nobodyNotified");
+//% "These contact points have not delivered a test, so they may fail when an alert fires: %1"
+qtTrId("alerting.untested");
 //% "Add this to the old system"
 qtTrId("alerting.wiring");
 //% "Copy it now: the token in it is shown only once."

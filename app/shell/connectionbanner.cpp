@@ -8,6 +8,18 @@ using namespace Qt::Literals::StringLiterals;
 using namespace std::chrono_literals;
 
 namespace mdash::console {
+namespace {
+
+/// Empty if no organisation is in shadow mode.
+QString shadowModeMessage(const std::optional<ClusterReport> &cluster)
+{
+    if (!cluster)
+        return {};
+    const auto found = std::ranges::find(cluster->warnings, u"alert-shadow-mode"_s, &ClusterWarningReport::kind);
+    return found == cluster->warnings.end() ? QString() : QString(found->text + u' ' + found->advice);
+}
+
+} // namespace
 
 ConnectionBanner::ConnectionBanner(ClusterClient &client, ClusterStatusFeed &statusFeed, QWidget *parent)
     : QWidget(parent), m_client(client), m_statusFeed(statusFeed), m_banner(new Banner(this))
@@ -46,6 +58,8 @@ void ConnectionBanner::follow()
     m_showDelay.stop();
     if (isOnline && !state.problem.isEmpty())
         m_banner->showMessage(State::Warning, {}, state.problem);
+    else if (const QString shadowMode = shadowModeMessage(m_statusFeed.cluster()); isOnline && !shadowMode.isEmpty())
+        m_banner->showMessage(State::Warning, tr("Shadow mode."), shadowMode);
     else if (isOnline && !m_otherVersion.isEmpty())
         m_banner->showMessage(State::Info, tr("Different version."), m_otherVersion);
     else

@@ -9,7 +9,7 @@ namespace mdash::console {
 class Banner;
 
 /// The single outage banner above the page. It reports that the database is down, no node responds, or no node is ready. Otherwise it warns
-/// about a node with a different version.
+/// about shadow mode, or about a node with a different version.
 class ConnectionBanner final : public QWidget
 {
     Q_OBJECT

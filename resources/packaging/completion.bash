@@ -5,7 +5,7 @@ _metrics_dashboard_server() {
     --routes) words="separate merge replace" ;;
     config) words="show defaults docs" ;;
     admin) words="reset-password sign-in-code change-secret-key" ;;
-    *) words="--config --homepath --strict --connect --dry-run --to --datasource --folder --routes --org --from --secret-key-file --without-secrets --activate-rules --shadow --if-empty --apply --json --user --login --help --version" ;;
+    *) words="--config --homepath --strict --connect --dry-run --to --datasource --folder --routes --org --from --secret-key-file --without-secrets --activate-rules --shadow --silence-existing --update --if-empty --apply --json --user --login --help --version" ;;
     esac
     [ "$COMP_CWORD" -gt 1 ] || words="serve check-config config migrate migrate-database import-alerts import-database backup restore admin version $words"
     mapfile -t COMPREPLY < <(compgen -W "$words" -- "$2")

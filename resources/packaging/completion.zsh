@@ -8,6 +8,7 @@ _arguments '--config[configuration file]:file:_files' '--homepath[base directory
     '--from[Grafana database]:path or URL:_files' '--secret-key-file[file with the secret_key of Grafana]:file:_files' \
     '--without-secrets[skip secrets]' '--activate-rules[do not pause imported rules]' '--apply[write the changes]' '--json[print the report as JSON]' \
     '--shadow[evaluate imported rules without notifying]' '--if-empty[do nothing after a completed import]' \
+    '--silence-existing[allow --shadow where notifications are sent]' '--update[follow changes in Grafana]' \
     '1:command:(serve check-config config migrate migrate-database import-alerts import-database backup restore admin version)' '*: :->second' && return
 case $line[1] in
 config) compadd show defaults docs ;;

@@ -41,7 +41,7 @@ groups:
           summary: "The nodes use over 80% of the database's connections."
           runbook: docs/operate/troubleshooting.md#metricsdashboarddatabaseconnectionshigh
       - alert: MetricsDashboardClusterWarning
-        expr: max by (namespace, job, kind) (md_cluster_findings) > 0
+        expr: max by (namespace, job, kind) (md_cluster_findings{kind!="alert-shadow-mode"}) > 0
         for: 15m
         labels: { severity: warning }
         annotations:
@@ -68,6 +68,13 @@ groups:
         annotations:
           summary: "Alert group flushes or rule evaluations are overdue."
           runbook: docs/operate/troubleshooting.md#metricsdashboardalertingoverdue
+      - alert: MetricsDashboardShadowMode
+        expr: max by (namespace, job) (md_alert_shadow_organisations) > 0
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: "An organisation is in shadow mode and notifies nobody."
+          runbook: docs/operate/troubleshooting.md#metricsdashboardshadowmode
       - alert: MetricsDashboardCommitsLost
         expr: time() - max by (namespace, job) (md_db_lost_commits_timestamp_seconds > 0) < 3600
         for: 1m

@@ -50,6 +50,7 @@ GrafanaImportDependencies importDependenciesOf(WorkerFeatureParts &parts, Databa
             parts.get<AlertImportWorker>().service,
             parts.get<PeopleWorker>().signInPolicy.get(),
             parts.get<AlertShadowWorker>().service,
+            parts.get<AlertImportWorker>().deps.configs,
             rootUrl};
 }
 

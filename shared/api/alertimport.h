@@ -70,6 +70,7 @@ struct AlertShadowReport
     qint64 paired = 0;
     qint64 waiting = 0; // sent by one system so recently that the other may still follow
     std::vector<AlertShadowNotification> onlyOurs, onlyTheirs; // newest first
+    QStringList untested{}; // contact points that have delivered no test in shadow mode
 };
 
 template<>
@@ -114,6 +115,6 @@ inline constexpr auto members<AlertShadowReport> = MemberList{member("state", &A
                                                               member("paired", &AlertShadowReport::paired),
                                                               member("waiting", &AlertShadowReport::waiting),
                                                               member("onlyOurs", &AlertShadowReport::onlyOurs),
-                                                              member("onlyTheirs", &AlertShadowReport::onlyTheirs)};
+                                                              member("onlyTheirs", &AlertShadowReport::onlyTheirs), sparse("untested", &AlertShadowReport::untested)};
 
 } // namespace mdash

@@ -51,6 +51,7 @@ struct DeliveryStatus
     std::map<QString, qint64> states; // by NotificationEntry::state
     qint64 now = 0; // epoch ms by the database clock
     qint64 overdueFlushes = 0;
+    bool shadowMode = false; // the whole organisation sends nothing
 
     /// The number of notifications that need attention. Badges show it.
     [[nodiscard]] qint64 problems() const { return overdue + failed; }
@@ -65,7 +66,7 @@ inline constexpr auto members<DeliveryStatus> = MemberList{member("pending", &De
                                                            member("nodes", &DeliveryStatus::nodes),
                                                            member("states", &DeliveryStatus::states),
                                                            member("now", &DeliveryStatus::now),
-                                                           sparse("overdueFlushes", &DeliveryStatus::overdueFlushes)};
+                                                           sparse("overdueFlushes", &DeliveryStatus::overdueFlushes), sparse("shadowMode", &DeliveryStatus::shadowMode)};
 
 /// POST /api/alerting/notifications/dismiss: all failed notifications that the caller may read.
 struct NotificationDismissal

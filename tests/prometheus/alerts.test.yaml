@@ -145,6 +145,18 @@ tests:
         eval_time: 90m
         exp_samples: []
 
+  - name: shadow mode raises one alert
+    interval: 1m
+    input_series:
+      - { series: 'up{job="metrics-dashboard", instance="a"}', values: 1x30 }
+      - { series: 'md_alert_shadow_organisations{job="metrics-dashboard", instance="a"}', values: 2x30 }
+      - { series: 'md_cluster_findings{job="metrics-dashboard", instance="a", kind="alert-shadow-mode"}', values: 1x30 }
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 20m
+        exp_samples:
+          - { labels: '{alertname="MetricsDashboardShadowMode"}', value: 1 }
+
   - name: a node is too slow
     interval: 1m
     input_series:

@@ -53,6 +53,8 @@ SummaryValue deliverySummary(const DeliveryStatus &status)
     const QString pending = onTime > 0 ? ClusterSummary::tr("%L1 pending").arg(onTime) : QString();
     if (status.problems() > 0)
         return {status.failed > 0 ? State::Down : State::Warning, deliveryProblemsText(status.failed, status.overdue), pending};
+    if (status.shadowMode)
+        return {State::Warning, ClusterSummary::tr("Shadow mode")};
     return onTime > 0 ? SummaryValue{State::Info, pending} : SummaryValue{State::Ok, ClusterSummary::tr("All delivered")};
 }
 

@@ -57,6 +57,8 @@ void showDeliverySummary(Banner &banner, const Result<DeliveryStatus> &status, c
         return banner.showMessage(State::Unknown, DeliveryTexts::tr("Delivery status unknown."),
                                   isOlder ? DeliveryTexts::tr("Not supported by this node's version.") + u' ' + more : more);
     }
+    if (status->shadowMode && status->problems() == 0)
+        return banner.showMessage(State::Warning, DeliveryTexts::tr("Shadow mode: no notifications are sent."), more);
     if (status->pending + status->failed == 0) {
         const bool hadFailures = status->states.contains(u"dead"_s) || status->states.contains(u"unknown"_s);
         return banner.showMessage(State::Ok,

@@ -2,6 +2,7 @@
 
 #include "base/try.h"
 #include "features/alerting/delivery/overduework.h"
+#include "features/alerting/routing/alertoriginstore.h"
 #include "platform/cluster/lostcommits.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -38,6 +39,16 @@ Finding overdueEvaluationWarning(Millis delay)
                                u"Check for slow data sources, overloaded nodes, and database transactions that hold locks."_s)};
 }
 
+Finding shadowModeWarning(const std::vector<QString> &organisations)
+{
+    constexpr qsizetype mostNamed = 5;
+    const QStringList names(organisations.begin(), organisations.end());
+    return {.kind = u"alert-shadow-mode"_s,
+            .text = userText("cluster.shadowMode", u"No notifications are sent for organisations in shadow mode: %1."_s,
+                             QString(names.mid(0, mostNamed).join(u", "_s) + (names.size() > mostNamed ? u", …"_s : QString()))),
+            .advice = userText("cluster.shadowModeAdvice", u"When you stop Grafana, click Promote under Alerting, Shadow mode."_s)};
+}
+
 } // namespace
 
 AlertingMonitor::AlertingMonitor(Options options, OwnFindings &warnings, prometheus::Registry &registry, const BootClock &boot)
@@ -48,13 +59,15 @@ AlertingMonitor::AlertingMonitor(Options options, OwnFindings &warnings, prometh
       m_evaluationDelay(
           monitorGauge(registry, "md_alert_evaluation_overdue_seconds", "Delay of the cluster's most overdue evaluation, or 0.")),
       m_commitsLostAt(monitorGauge(registry, "md_db_lost_commits_timestamp_seconds",
-                                   "When a node last found that the database had lost commits, or 0."))
+                                   "When a node last found that the database had lost commits, or 0.")),
+      m_shadowedOrganisations(monitorGauge(registry, "md_alert_shadow_organisations", "Organisations in shadow mode, which notify nobody."))
 {}
 
 Result<void> AlertingMonitor::check(Database &database)
 {
     const Millis since = std::exchange(m_connectedSince, std::nullopt).value_or(m_boot.now());
     TRY(checkLostCommits(database));
+    TRY(checkShadowMode(database));
     if (m_options.isAlertingEnabled)
         TRY(checkOverdueWork(database, m_boot.now() - since >= catchUpTime));
     m_connectedSince = since;
@@ -68,6 +81,14 @@ Result<void> AlertingMonitor::checkLostCommits(Database &database)
         setSeconds(m_commitsLostAt, noticedAt.time_since_epoch());
         m_warnings.set(lostCommitsWarning(noticedAt), now - noticedAt < lostCommitsPeriod);
     });
+}
+
+Result<void> AlertingMonitor::checkShadowMode(Database &database)
+{
+    const std::vector<QString> names = TRY(AlertOriginStore(database).withholdingOrganisations());
+    m_shadowedOrganisations.Set(static_cast<double>(names.size()));
+    m_warnings.set(shadowModeWarning(names), !names.empty());
+    return {};
 }
 
 Result<void> AlertingMonitor::checkOverdueWork(Database &database, bool mayWarn)

@@ -9,7 +9,7 @@
 
 namespace mdash {
 
-/// Reports overdue flushes, overdue evaluations and lost commits of the whole cluster as warnings and metrics. One call at a time.
+/// Reports overdue flushes, overdue evaluations, shadow mode and lost commits of the whole cluster as warnings and metrics. One call at a time.
 class AlertingMonitor
 {
 public:
@@ -30,12 +30,13 @@ public:
 
 private:
     Result<void> checkLostCommits(Database &database);
+    Result<void> checkShadowMode(Database &database);
     Result<void> checkOverdueWork(Database &database, bool mayWarn);
 
     const Options m_options;
     OwnFindings &m_warnings;
     const BootClock &m_boot;
-    prometheus::Gauge &m_overdueFlushes, &m_flushDelay, &m_evaluationDelay, &m_commitsLostAt;
+    prometheus::Gauge &m_overdueFlushes, &m_flushDelay, &m_evaluationDelay, &m_commitsLostAt, &m_shadowedOrganisations;
     std::optional<Millis> m_connectedSince; // by the boot clock
 };
 

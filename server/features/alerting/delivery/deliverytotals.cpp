@@ -3,6 +3,7 @@
 #include "base/try.h"
 #include "features/alerting/delivery/deliveryconditions.h"
 #include "features/alerting/delivery/overduework.h"
+#include "features/alerting/routing/alertoriginstore.h"
 #include "platform/storage/columns.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -16,6 +17,7 @@ Result<DeliveryStatus> DeliveryTotals::of(OrgId orgId, bool countsHistory)
     TRY(m_database.forEach(u"SELECT DBNOW"_s, {}, [&](const Row &row) { status.now = row.integer(0); }));
     TRY(countUndelivered(orgId, status, integrations));
     TRY(countOverdueFlushes(orgId, status, integrations));
+    status.shadowMode = TRY(AlertOriginStore(m_database).find(orgId)).withholdsAll();
     if (countsHistory)
         TRY(countHistory(orgId, status, integrations));
     return sumContactPoints(orgId, status, integrations).map([&] { return std::move(status); });

@@ -129,7 +129,7 @@ bool SeriesWriter::isInShadowMode()
 {
     const auto origins = m_shared.configs.origins(m_rule->rule.orgId, *m_context.database);
     const auto origin = m_rule->rule.labels.find(originLabel);
-    if (!origins || origin == m_rule->rule.labels.end())
+    if (!origins || origins->withholdsAll() || origin == m_rule->rule.labels.end())
         return !origins || origins->isShadowRunning();
     const bool isPromoted = origins->hasShadowRun() && !origins->isShadowRunning();
     return fromUtf8(origin->second) == origins->ofShadow() && !isPromoted;

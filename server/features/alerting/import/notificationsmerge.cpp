@@ -80,9 +80,9 @@ bool NotificationsMerge::isOwned(const Named &present) const
     if (!isUntouchedDefault(object))
         return false;
     // A shadow run may replace the default policy only if that sends no notifications.
-    const auto isPlaceholder = [](const StoredContactPoint &point) { return isUntouchedDefault(importedObject(point)); };
+    const auto isUntouched = [](const StoredContactPoint &point) { return isUntouchedDefault(importedObject(point)); };
     return !m_origin.isShadow() || (std::is_same_v<Named, NotificationPolicy> && m_origin.isInstallation() &&
-                                    std::ranges::any_of(m_document.contactPoints, isPlaceholder));
+                                    std::ranges::any_of(m_document.contactPoints, isUntouched));
 }
 
 /// The local name of the object that the files call @p name.

@@ -169,7 +169,7 @@ Result<ForwardedAlerts> AlertForwarder::forSource(const ForwardingDependencies &
     request.method = "POST";
     request.connectTimeout = ReceiverTimeouts::of(*m_node.settings).connect;
     request.headers.emplace_back("Content-Type", "application/json");
-    std::erase_if(alerts, [&](const AlertInstance &each) { return isOnlyInShadowMode(*config, each); });
+    std::erase_if(alerts, [&](const AlertInstance &each) { return config->isShadowed || isOnlyInShadowMode(*config, each); });
     return ForwardedAlerts{&m_toSources, std::move(request), std::move(alerts)};
 }
 

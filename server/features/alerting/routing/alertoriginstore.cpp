@@ -14,6 +14,11 @@ bool AlertOrigins::wasReceiving() const
     return postedAt > TimePoint() && postedAt > (hasShadowRun() ? startedAt : now) - lately;
 }
 
+bool AlertOrigins::coversOrganisation() const
+{
+    return coveringShadowRun > 0 && coveringShadowRun == (hasShadowRun() ? endedShadowRuns + 1 : retainedShadowRun);
+}
+
 QString AlertOrigins::ofShadow() const
 {
     return u"trial%1"_s.arg(endedShadowRuns + 1);
@@ -28,6 +33,7 @@ Result<std::optional<AlertOrigins>> AlertOriginStore::read(OrgId orgId, const QS
 {
     static constexpr Columns columns({"kept_trial",
                                       "ended_trials",
+                                      "covering_trial",
                                       "trial_state",
                                       "token_hash",
                                       "started_at",
@@ -38,6 +44,7 @@ Result<std::optional<AlertOrigins>> AlertOriginStore::read(OrgId orgId, const QS
     return m_database.selectOne(columns.select(u"FROM alert_origin WHERE org_id = ? %1"_s).arg(locking), {orgId}, [](const Row &row) {
         return AlertOrigins{.retainedShadowRun = row.integer(columns["kept_trial"]),
                             .endedShadowRuns = row.integer(columns["ended_trials"]),
+                            .coveringShadowRun = row.integer(columns["covering_trial"]),
                             .shadowState = row.text(columns["trial_state"]),
                             .tokenHash = row.text(columns["token_hash"]),
                             .startedAt = fromEpochMillis(row.integer(columns["started_at"])),
@@ -68,7 +75,7 @@ Result<void> AlertOriginStore::write(OrgId orgId, const AlertOrigins &origins)
     const ColumnValues row{
         {"kept_trial", origins.retainedShadowRun}, {"ended_trials", origins.endedShadowRuns}, {"trial_state", origins.shadowState},
         {"token_hash", origins.tokenHash},         {"started_at", origins.startedAt},         {"posted_at", origins.postedAt},
-        {"last_tick", origins.lastTick},           {"config_version", origins.configVersion},
+        {"last_tick", origins.lastTick},           {"config_version", origins.configVersion}, {"covering_trial", origins.coveringShadowRun},
     };
     TRY(m_database.execute(row.update(u"alert_origin"_s, u"org_id = ?"_s), row.values({orgId})));
     return {};
@@ -78,6 +85,13 @@ Result<std::optional<OrgId>> AlertOriginStore::ownerOfToken(const QString &token
 {
     return m_database.selectOne(u"SELECT org_id FROM alert_origin WHERE token_hash = ?"_s, {tokenHash},
                                 [](const Row &row) { return row.id<OrgId>(0); });
+}
+
+Result<std::vector<QString>> AlertOriginStore::withholdingOrganisations()
+{
+    return m_database.select(u"SELECT o.name FROM alert_origin a JOIN org o ON o.id = a.org_id"
+                             " WHERE a.trial_state = 'running' AND a.covering_trial = a.ended_trials + 1 ORDER BY o.name"_s,
+                             {}, [](const Row &row) { return row.text(0); });
 }
 
 Result<std::set<QString>> AlertOriginStore::marks(OrgId orgId)

@@ -13,6 +13,7 @@ struct AlertOrigins
 {
     qint64 retainedShadowRun = 0; // number of the last shadow run that was promoted when it ended
     qint64 endedShadowRuns = 0;
+    qint64 coveringShadowRun = 0; // number of the last shadow run that covered the whole organisation
     QString shadowState = QStringLiteral("none"); // none, running, or real (promoted)
     QString tokenHash;
     TimePoint startedAt{};
@@ -23,6 +24,10 @@ struct AlertOrigins
 
     [[nodiscard]] bool hasShadowRun() const { return shadowState != u"none"; }
     [[nodiscard]] bool isShadowRunning() const { return shadowState == u"running"; }
+    /// Whether the shadow run that imports belong to covers, or covered, the whole organisation.
+    [[nodiscard]] bool coversOrganisation() const;
+    /// Whether the organisation sends and forwards nothing, wherever its rules and integrations came from.
+    [[nodiscard]] bool withholdsAll() const { return isShadowRunning() && coversOrganisation(); }
     /// Whether received alerts were in use when the shadow run started. If so, the run covers only alerts posted to its own URL.
     [[nodiscard]] bool wasReceiving() const;
     /// The origin of the current or the next shadow run.
@@ -44,6 +49,8 @@ public:
     /// Call after lock().
     Result<void> write(OrgId orgId, const AlertOrigins &origins);
     [[nodiscard]] Result<std::optional<OrgId>> ownerOfToken(const QString &tokenHash);
+    /// The names of the organisations that withhold all notifications, sorted.
+    [[nodiscard]] Result<std::vector<QString>> withholdingOrganisations();
 
     [[nodiscard]] Result<std::set<QString>> marks(OrgId orgId);
     Result<void> addMarks(OrgId orgId, const QStringList &marks);

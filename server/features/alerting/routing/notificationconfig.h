@@ -76,6 +76,7 @@ struct NotificationConfig
     std::map<std::string, Error> unreadableMuteTimings; // by name; their readable intervals are in `muteTimings`
     std::vector<InhibitRule> inhibitRules;
     std::vector<std::pair<QString, std::string>> templates; // name and text
+    bool isShadowed = false; // the whole organisation, and so each integration
 
     [[nodiscard]] const ContactPoint *find(const QString &name) const
     {

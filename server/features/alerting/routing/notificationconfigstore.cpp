@@ -6,6 +6,7 @@
 #include "base/try.h"
 #include "features/alerting/routing/affectedrouting.h"
 #include "features/alerting/routing/alertchange.h"
+#include "features/alerting/routing/alertoriginstore.h"
 #include "features/alerting/routing/notificationcheck.h"
 #include "features/alerting/routing/policyjson.h"
 #include "features/alerting/routing/policyroutes.h"
@@ -52,6 +53,16 @@ Result<NotificationDocument> documentOfStoredText(const std::optional<std::pair<
     return stored ? readNotifications(stored->second, stored->first) : defaultNotifications();
 }
 
+/// Every write passes here, so no file or API adds an integration that sends.
+void followShadowMode(NotificationDocument &document, const AlertOrigins &origins)
+{
+    document.isShadowed = origins.withholdsAll();
+    for (StoredContactPoint &point : document.contactPoints) {
+        for (StoredIntegration &each : point.integrations)
+            each.isShadowed = each.isShadowed || document.isShadowed;
+    }
+}
+
 void followEmptyContactPoint(NotificationDocument &document, bool wasUsed)
 {
     const bool isUsed = usesContactPoint(document.policies, emptyContactPoint);
@@ -69,6 +80,7 @@ NotificationConfig configOf(OrgId orgId, const NotificationDocument &stored)
     NotificationConfig config;
     config.orgId = orgId;
     config.version = stored.version;
+    config.isShadowed = stored.isShadowed;
     for (const StoredContactPoint &point : stored.contactPoints) {
         ContactPoint &added = config.contactPoints.emplace_back(ContactPoint{point.name, {}});
         std::ranges::transform(point.integrations, std::back_inserter(added.integrations), integrationWithoutSecrets);
@@ -148,6 +160,7 @@ Result<void> NotificationConfigStore::change(OrgId orgId, const QString &by,
         const bool usedEmpty = usesContactPoint(document->policies, emptyContactPoint);
         TRY(edit(*document));
         followEmptyContactPoint(*document, usedEmpty);
+        followShadowMode(*document, TRY(AlertOriginStore(m_database).find(orgId)));
         if (auto calm = checkGroupIntervals(document->policies); !calm && policyText(document->policies) != previousPolicies)
             return calm;
         const std::string after = notificationsText(*document);

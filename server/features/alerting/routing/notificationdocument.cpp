@@ -74,6 +74,7 @@ NotificationDocument documentWithoutPolicies(const JsonValue &root, qint64 versi
     for (const JsonValue &each : root["templates"].elements())
         document.templates.push_back({each["name"].text(), std::string(each["text"].string()), each["provenance"].text()});
     document.otherSettings = root["other"].json();
+    document.isShadowed = root["withheld"].boolean();
     return document;
 }
 
@@ -111,6 +112,12 @@ NotificationDocument defaultNotifications()
     return document;
 }
 
+bool isPlaceholder(const StoredIntegration &integration)
+{
+    static const StoredIntegration standard = defaultNotifications().contactPoints.front().integrations.front();
+    return integration.type == standard.type && integration.settings == standard.settings;
+}
+
 std::string notificationsText(const NotificationDocument &document)
 {
     std::string text;
@@ -130,7 +137,10 @@ std::string notificationsText(const NotificationDocument &document)
     json.endArray().key("templates").beginArray();
     for (const NotificationTemplate &each : document.templates)
         json.beginObject().member("name", each.name).member("text", each.text).member("provenance", each.provenance).endObject();
-    json.endArray().rawMember("other", document.otherSettings).endObject();
+    json.endArray().rawMember("other", document.otherSettings);
+    if (document.isShadowed)
+        json.member("withheld", true);
+    json.endObject();
     return text;
 }
 

@@ -67,6 +67,7 @@ struct NotificationDocument
     std::vector<MuteTiming> muteTimings;
     std::vector<NotificationTemplate> templates;
     std::string otherSettings = "{}"; // fields of an Alertmanager configuration that are stored and returned but have no effect yet
+    bool isShadowed = false; // a copy of AlertOrigins::withholdsAll(), which NotificationConfigStore keeps
 
     [[nodiscard]] StoredContactPoint *contactPoint(const QString &name);
     /// The integration with that UID and its contact point, or nulls if there is none.
@@ -75,6 +76,8 @@ struct NotificationDocument
 
 /// The configuration that applies until one is saved: a single e-mail contact point. The same on every node.
 [[nodiscard]] NotificationDocument defaultNotifications();
+/// Whether it has the example address of the default configuration.
+[[nodiscard]] bool isPlaceholder(const StoredIntegration &integration);
 extern const QString defaultContactPoint; // "grafana-default-email"
 /// "empty". Unless a user has created it, it has no integrations, and is stored only while a policy uses it.
 extern const QString emptyContactPoint;

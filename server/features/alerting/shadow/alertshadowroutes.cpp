@@ -62,7 +62,11 @@ Result<Response> AlertShadowRoutes::report(const Request &, const Principal &cal
 
 Result<Response> AlertShadowRoutes::promote(const Request &, const Principal &caller)
 {
-    return m_service.setPromoted(caller, true).map([] { return Response::message("promoted: notifications are now sent"); });
+    const QStringList untested = TRY(m_service.untestedContactPoints(caller.orgId));
+    TRY(m_service.setPromoted(caller, true));
+    return Response::json(jsonBody([&](JsonWriter &json) {
+        json.beginObject().member("message", "promoted: notifications are now sent").rawMember("untested", jsonOf(untested)).endObject();
+    }));
 }
 
 Result<Response> AlertShadowRoutes::revert(const Request &, const Principal &caller)

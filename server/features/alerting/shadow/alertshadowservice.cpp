@@ -4,7 +4,6 @@
 #include "features/alerting/import/inhibitionmerge.h"
 #include "features/alerting/import/notificationsmerge.h"
 #include "features/alerting/received/postedalerts.h"
-#include "features/alerting/routing/alertchange.h"
 #include "features/alerting/routing/notificationsservice.h"
 #include "features/alerting/rules/alertrulesservice.h"
 #include "features/alerting/shadow/alertshadowstore.h"
@@ -23,6 +22,14 @@ QString shadowTokenHash(const QString &token)
     return QString::fromLatin1(sha256Hex(token.toUtf8()));
 }
 
+void setShadowed(NotificationDocument &document, const std::function<bool(const StoredIntegration &)> &isShadowed)
+{
+    for (StoredContactPoint &point : document.contactPoints) {
+        for (StoredIntegration &each : point.integrations)
+            each.isShadowed = isShadowed(each);
+    }
+}
+
 } // namespace
 
 Result<AlertShadowStart> AlertShadowService::start(const Principal &caller, const AlertImportRequest &request,
@@ -39,12 +46,13 @@ Result<AlertShadowStart> AlertShadowService::start(const Principal &caller, cons
         origins.shadowState = u"running"_s;
         origins.tokenHash = shadowTokenHash(started.token);
         origins.startedAt = origins.now;
+        if (purpose == AlertImportService::Purpose::NewShadowOfInstallation)
+            origins.coveringShadowRun = origins.endedShadowRuns + 1;
         return m_origins.write(caller.orgId, origins);
     };
-    TRY(m_deps.database.transact([&](Transaction &) -> Result<void> {
-        TRY(incrementAlertChange(m_deps.database, AlertChange::Config)); // evaluation caches the shadow state with the configuration
-        return m_origins.lock(caller.orgId).and_then(begin);
-    }));
+    // As a change of the configuration, which evaluation caches together with the shadow state.
+    TRY(m_deps.configs.change(caller.orgId, caller.login,
+                              [&](NotificationDocument &) { return m_origins.lock(caller.orgId).and_then(begin); }));
     return started;
 }
 
@@ -66,7 +74,22 @@ Result<AlertShadowReport> AlertShadowService::report(OrgId orgId)
     AlertShadowReport compared = compareShadow(ours, theirs, *config, ImportOrigin(origins->ofShadow(), {}).suffix(), origins->now);
     compared.state = origins->shadowState;
     compared.startedAt = epochMillisOf(origins->startedAt);
+    compared.untested = TRY(untestedContactPoints(orgId));
     return compared;
+}
+
+Result<QStringList> AlertShadowService::untestedContactPoints(OrgId orgId)
+{
+    const AlertOrigins origins = TRY(m_origins.find(orgId));
+    const QSet<QString> tested = TRY(AlertShadowStore(m_deps.database).testedIntegrations(orgId, origins.startedAt));
+    const NotificationDocument document = TRY(m_deps.configs.document(orgId));
+    const auto isUntested = [&](const StoredIntegration &each) { return each.isShadowed && !isPlaceholder(each) && !tested.contains(each.uid); };
+    QStringList names;
+    for (const StoredContactPoint &point : document.contactPoints) {
+        if (std::ranges::any_of(point.integrations, isUntested))
+            names.append(point.name);
+    }
+    return names;
 }
 
 Result<void> AlertShadowService::change(const Principal &caller, const Edit &edit)
@@ -86,10 +109,7 @@ Result<void> AlertShadowService::setPromoted(const Principal &caller, bool isPro
     const auto marks = TRY(m_origins.marks(caller.orgId));
     return change(caller, [&](NotificationDocument &document, AlertOrigins &origins) {
         const ImportOrigin origin(origins.ofShadow(), marks);
-        for (StoredContactPoint &point : document.contactPoints) {
-            for (StoredIntegration &each : point.integrations)
-                each.isShadowed = !isPromoted && origin.owns(ImportOrigin::Kind::Integration, each.uid);
-        }
+        setShadowed(document, [&](const StoredIntegration &each) { return !isPromoted && origin.owns(ImportOrigin::Kind::Integration, each.uid); });
         isolateInhibitRules(document, origin.name(), !isPromoted);
         origins.shadowState = isPromoted ? u"real"_s : u"running"_s;
         return Result<void>();
@@ -120,6 +140,7 @@ Result<void> AlertShadowService::end(const Principal &caller)
             return fail(ErrorCode::Conflict, userText("shadow.changedConcurrently", u"someone else has just changed shadow mode"_s));
         if (origins.isShadowRunning()) {
             removeImportedNotifications(document, origin);
+            setShadowed(document, [](const StoredIntegration &) { return false; });
             TRY(m_received.endShadow(caller.orgId, origins));
         } else {
             origins.retainedShadowRun = origins.endedShadowRuns + 1;

@@ -22,6 +22,8 @@ public:
     Result<AlertShadowStart> start(const Principal &caller, const AlertImportRequest &request,
                                    AlertImportService::Purpose purpose = AlertImportService::Purpose::NewShadowRun);
     [[nodiscard]] Result<AlertShadowReport> report(OrgId orgId);
+    /// The contact points with an integration that is in shadow mode and has delivered no test since it began.
+    [[nodiscard]] Result<QStringList> untestedContactPoints(OrgId orgId);
     /// Notifications from shadow mode count as sent, so switching in either direction resends nothing.
     Result<void> setPromoted(const Principal &caller, bool isPromoted);
     /// Keeps the objects of a promoted run, and deletes those of a run that is still in shadow mode.

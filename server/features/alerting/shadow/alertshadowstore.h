@@ -3,6 +3,8 @@
 #include "features/alerting/shadow/shadowcomparison.h"
 #include "platform/storage/database.h"
 
+#include <QSet>
+
 namespace mdash {
 
 /// The notifications of both systems in a shadow run: rows of alert_trial_told, and the shadowed rows of alert_outbox.
@@ -19,6 +21,8 @@ public:
     /// Calls @p read with the time, receiver and payload of the newest 20,000 notifications since @p from.
     Result<void> forEachShadowed(OrgId orgId, TimePoint from,
                                  const std::function<void(TimePoint, const QString &, const std::string &)> &read);
+    /// The uids of the integrations that have delivered a test.
+    [[nodiscard]] Result<QSet<QString>> testedIntegrations(OrgId orgId, TimePoint since);
 
 private:
     Database &m_database;

@@ -9,6 +9,7 @@
 #include "features/alerting/shadow/alertshadowservice.h"
 #include "features/api/grafanaimport/importsteps.h"
 #include "features/api/grafanaimport/managedalerting.h"
+#include "features/api/grafanaimport/shadowstart.h"
 
 #include <span>
 
@@ -176,21 +177,25 @@ private:
     const ImportedOrganisation &m_org;
     std::optional<AlertImportFile> m_notifications;
     AlertImportService::Purpose m_purpose = AlertImportService::Purpose::Import;
-    QString m_shadowOrigin;
+    AlertOrigins m_origins; // as they are, or would be, once shadow mode has started
     bool m_hasReportedNotifications = false;
 };
 
 /// Runs before any rule is written, so that an interrupted import cannot send notifications.
 Result<void> AlertingImporter::enterShadowMode()
 {
+    if (TRY(staysPromoted(m_run, m_org, m_origins))) {
+        m_run.report.notes.push_back({m_org.name, importedShadowKind, {}, false, u"has been promoted, so notifications are sent"_s});
+        return {};
+    }
     if (!m_notifications)
         m_notifications = AlertImportFile{{}, placeholderRoutes, {}};
-    const AlertOrigins origins = TRY(AlertOriginStore(m_run.deps.database).find(m_org.id));
-    m_shadowOrigin = origins.ofShadow();
-    if (origins.isShadowRunning())
+    if (m_origins.isShadowRunning())
         return {};
-    if (origins.hasShadowRun())
+    if (m_origins.hasShadowRun())
         return skippedBecause(u"shadow mode has been promoted: return to shadow mode, or import with --activate-rules"_s);
+    m_origins.shadowState = u"running"_s;
+    m_origins.coveringShadowRun = m_origins.endedShadowRuns + 1;
     constexpr auto purpose = AlertImportService::Purpose::NewShadowOfInstallation;
     if (!m_run.options.applies) {
         m_purpose = purpose;
@@ -211,6 +216,8 @@ Result<void> AlertingImporter::enterShadowMode()
 Result<AlertingImporter::Rule> AlertingImporter::ruleOf(const ForeignRow &row)
 {
     const auto present = TRY(AlertRulesStore(m_run.deps.database).find(m_org.id, row.text("uid")));
+    if (present && !present->isPaused && m_origins.coversOrganisation() && !hasOrigin(present->labels, m_origins.ofImports()))
+        return skippedBecause(u"a rule with its uid already runs here, and a copy would notify twice"_s);
     const QString folderUid = row.text("namespace_uid");
     const auto folder = m_run.usableFolder(m_org, folderUid.isEmpty() ? u"without a uid"_s : folderUid);
     if (!folder && !(present && present->folderUid == folderUid))
@@ -219,7 +226,7 @@ Result<AlertingImporter::Rule> AlertingImporter::ruleOf(const ForeignRow &row)
         m_run.report.notes.push_back(
             {m_org.name, importedRuleKind, row.text("title"), false,
              u"uses the policy tree \"%1\": the label %2 now selects that policy"_s.arg(tree, fromUtf8(policyTreeLabel))});
-    if (m_run.options.startsShadow && present && !hasOrigin(present->labels, m_shadowOrigin))
+    if (m_origins.isShadowRunning() && present && !hasOrigin(present->labels, m_origins.ofShadow()))
         m_run.report.notes.push_back({m_org.name, importedRuleKind, row.text("title"), false,
                                       u"already exists outside shadow mode and is not changed: shadow mode evaluates a copy"_s});
     const bool mayRun = m_run.options.activatesRules || m_run.options.startsShadow || (present && !present->isPaused);
@@ -282,7 +289,8 @@ Result<void> AlertingImporter::importAll()
 {
     constexpr std::size_t batchSize = 4'000; // below the file limit of one import
     auto rows = TRY(m_run.source.all({"alert_rule", {{"org_id", m_org.sourceId}}}));
-    if (m_run.options.startsShadow && (m_notifications || !rows.empty())) {
+    m_origins = TRY(AlertOriginStore(m_run.deps.database).find(m_org.id));
+    if (m_run.options.startsShadow) {
         if (const auto entered = enterShadowMode(); !entered)
             return m_run.recordOutcome({m_org.name, u"alerting"_s, {}}, tl::unexpected(entered.error()));
     }

@@ -3,6 +3,7 @@
 #include "base/try.h"
 #include "features/api/grafanaimport/grafanaimportstore.h"
 #include "features/api/grafanaimport/importsteps.h"
+#include "features/api/grafanaimport/shadowstart.h"
 #include "features/api/grafanaimport/unifiedstorage.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -64,6 +65,7 @@ Result<void> importGrafanaDatabase(ForeignDatabase &source, const Secret &key, c
     auto done = requireGrafanaTables(source)
                     .and_then([&] { return run.secrets.read(source); })
                     .and_then([&] { return run.grants.read(source); })
+                    .and_then([&] { return checkShadowSilencesNobody(run); })
                     .and_then([&] { return hasMovedToUnifiedStorage(source); })
                     .map([&](bool hasMoved) { run.isUnified = hasMoved; });
     report.applied = done && options.applies;

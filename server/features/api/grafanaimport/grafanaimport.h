@@ -13,6 +13,7 @@ class DashboardsService;
 class Database;
 class DataSourcesService;
 class FoldersService;
+class NotificationConfigStore;
 class PermissionsService;
 struct SignInPolicy;
 
@@ -27,6 +28,7 @@ struct GrafanaImportDependencies
     AlertImportService &alerting;
     std::shared_ptr<const SignInPolicy> signInPolicy;
     AlertShadowService &shadow;
+    NotificationConfigStore &configs;
     QUrl rootUrl;
 };
 
@@ -34,8 +36,8 @@ struct GrafanaImportDependencies
 Result<void> checkGrafanaDatabase(ForeignDatabase &source, const Secret &key, const GrafanaImportOptions &options);
 
 /// Imports the objects of the Grafana database @p source that do not exist here, each in its own transaction. Problems with single objects
-/// go into @p report. Fails before any write if @p source is not a Grafana database or @p key is not its secret_key. Also fails on a
-/// database error.
+/// go into @p report. Fails before any write if @p source is not a Grafana database or @p key is not its secret_key, or if shadow
+/// mode would silence an organisation. Also fails on a database error.
 Result<void> importGrafanaDatabase(ForeignDatabase &source, const Secret &key, const GrafanaImportDependencies &deps,
                                    const GrafanaImportOptions &options, GrafanaImportReport &report);
 

@@ -13,6 +13,9 @@ struct GrafanaImportOptions
     bool skipsSecrets = false;
     bool startsShadow = false;
     bool isOnlyOnce = false; // does nothing if an import has completed
+    bool silencesExisting = false; // shadow mode may start in an organisation that sends notifications
+    bool updates = false; // follows what has changed in Grafana since an earlier import
+    bool takesAdminPassword = false; // the import has created the database, and no password is configured
 };
 
 struct GrafanaImportCount

@@ -33,6 +33,7 @@ const shadowComparisonDecoder = object({
   waiting: countOrZero,
   onlyOurs: listOf(unpairedDecoder),
   onlyTheirs: listOf(unpairedDecoder),
+  untested: listOf(string),
 } satisfies Reads<AlertShadowReport>)
 
 export type Upload = {

@@ -1,7 +1,7 @@
 // Totals over all notifications of the organisation; shared/api/deliverystatus.h defines pending, overdue and failed.
 import type { DeliveryStatus, NotificationDismissal, ReceiverDeliveryStatus } from '../../generated/api'
 import { get, listOf, post, textOrEmpty } from './alertcalls'
-import { number, object, string, type Decoded, type Reads } from './decode'
+import { boolean, number, object, string, withDefault, type Decoded, type Reads } from './decode'
 import type { Result } from './result'
 
 const counts = { pending: number, overdue: number, failed: number }
@@ -9,6 +9,7 @@ const statusDecoder = object({
   ...counts,
   oldestPendingSeconds: number,
   now: number,
+  shadowMode: withDefault(boolean, false),
   receivers: listOf(object({ name: string, ...counts, lastError: textOrEmpty } satisfies Reads<ReceiverDeliveryStatus>)),
 } satisfies Reads<DeliveryStatus>)
 

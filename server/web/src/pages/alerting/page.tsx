@@ -23,7 +23,7 @@ import { RulePage } from './rules/rulepage'
 import { Silences } from './silences'
 import { ImportPage } from './import/importpage'
 import { ShadowMode } from './import/shadowmode'
-import { DeliveryBadge, Undelivered } from './undelivered'
+import { DeliveryBadge, ShadowModeBanner, Undelivered } from './undelivered'
 import type { SubpageProps } from './subpageprops'
 import './alerting.css'
 
@@ -108,6 +108,7 @@ export default function AlertingPage(): JSX.Element {
         {isDenied && <NotPermitted>{isVisitor.value ? t('alerting.notPermitted') : t('error.forbiddenDo')}</NotPermitted>}
         {isKnown && !isDenied && (
           <Freshness>
+            {Current !== ShadowMode && <ShadowModeBanner />}
             <Undelivered
               shown={Current === RuleList || Current === ActiveAlerts || Current === Notifications || Current === ContactPoints}
             />

@@ -5,6 +5,7 @@ import { useEffect } from 'preact/hooks'
 import { withQuery } from '../../api/client'
 import { getDeliveryTotals, problemsIn, type DeliveryCounts, type DeliveryTotals } from '../../api/deliverystatus'
 import { url } from '../../app/router'
+import { may } from '../../app/session'
 import { Banner } from '../../ui/banner'
 import { errorSentence } from '../../ui/errors'
 import { countText, lengthText } from '../../ui/format'
@@ -60,6 +61,21 @@ export function Undelivered({ shown }: { shown: boolean }): JSX.Element | null {
     >
       {t('alerting.undelivered', names.slice(0, MAX_NAMED).join(', ') + more)}{' '}
       {value.overdue > 0 && t('alerting.oldestPending', lengthText(value.oldestPendingSeconds * 1000))}
+    </Banner>
+  )
+}
+
+/** Needs a mounted `Undelivered`. */
+export function ShadowModeBanner(): JSX.Element | null {
+  if (!deliveryTotals.value?.shadowMode) return null
+  const link = may('alert.provisioning:write') && (
+    <a class="btn small" href={url('alerting/trial')}>
+      {t('alerting.shadow')}
+    </a>
+  )
+  return (
+    <Banner state="warning" word={t('alerting.runningWord')} act={link}>
+      {t('alerting.nobodyNotified')}
     </Banner>
   )
 }

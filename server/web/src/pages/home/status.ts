@@ -53,6 +53,11 @@ function deliveryProblems(totals: DeliveryTotals): Problem[] {
   return [{ state: totals.failed > 0 ? 'down' : 'warning', title, sentence, path: 'alerting/deliveries?state=problem' }]
 }
 
+function shadowProblems({ shadowMode }: DeliveryTotals): Problem[] {
+  const path = may('alert.provisioning:write') ? 'alerting/trial' : 'alerting/list'
+  return shadowMode ? [{ state: 'warning', title: t('alerting.shadow'), sentence: t('alerting.nobodyNotified'), path }] : []
+}
+
 function firingProblems({ total, rules }: { total: number; rules: { title: string }[] }): Problem[] {
   const titles = rules.map((rule) => rule.title)
   return total > 0 ? [{ state: 'down', title: t('home.firing', total), sentence: namesText(titles, total), path: 'alerting/list' }] : []
@@ -70,7 +75,7 @@ async function loadStatus(signal: AbortSignal): Promise<Result<HomeStatus>> {
   if (failed?.error.kind === 'forbidden') void loadSession() // the user's role may have changed
   const problems = [
     ...(cluster?.ok ? [...importProblems(cluster.value), ...clusterProblems(cluster.value)] : []),
-    ...(delivery?.ok ? deliveryProblems(delivery.value) : []),
+    ...(delivery?.ok ? [...shadowProblems(delivery.value), ...deliveryProblems(delivery.value)] : []),
     ...(firing?.ok ? firingProblems(firing.value) : []),
     ...(failed ? [unknownStatus(failed.error)] : []),
   ]

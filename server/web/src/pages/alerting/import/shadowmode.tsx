@@ -35,7 +35,7 @@ const shadowSetup = signal<ShadowSetup | undefined>(undefined)
 export function ShadowMode({ onReady }: SubpageProps): JSX.Element {
   const comparison = useList(getShadowComparison, POLL_INTERVAL_MS, onReady)
   if (!comparison.value) return <ListPlaceholder list={comparison} />
-  const { state, startedAt, paired, waiting, onlyOurs, onlyTheirs } = comparison.value
+  const { state, startedAt, paired, waiting, onlyOurs, onlyTheirs, untested } = comparison.value
   if (state === 'none')
     return (
       <UploadForm
@@ -51,7 +51,7 @@ export function ShadowMode({ onReady }: SubpageProps): JSX.Element {
     )
   return (
     <div class="stack">
-      <ShadowControls isPromoted={state === 'real'} onChanged={comparison.again} />
+      <ShadowControls isPromoted={state === 'real'} untested={untested} onChanged={comparison.again} />
       {shadowSetup.value && <SetupInstructions of={shadowSetup.value} />}
       <Card title={t('alerting.compared', exactText(startedAt, timeZone.value))}>
         <Statistics
@@ -76,7 +76,9 @@ export function ShadowMode({ onReady }: SubpageProps): JSX.Element {
   )
 }
 
-function ShadowControls({ isPromoted, onChanged }: { isPromoted: boolean; onChanged: () => void }): JSX.Element {
+type ControlsProps = { isPromoted: boolean; untested: string[]; onChanged: () => void }
+
+function ShadowControls({ isPromoted, untested, onChanged }: ControlsProps): JSX.Element {
   const end = async (): Promise<void> => {
     const effect = isPromoted ? t('alerting.endPromotedEffect') : t('alerting.endShadowEffect')
     if (await ask({ title: t('alerting.endShadow'), effect, act: t('alerting.endShadow'), danger: true }))
@@ -85,13 +87,18 @@ function ShadowControls({ isPromoted, onChanged }: { isPromoted: boolean; onChan
         onChanged()
       })
   }
+  const toggle = async (): Promise<void> => {
+    const question = { title: t('alerting.promote'), effect: t('alerting.untested', untested.join(', ')), act: t('alerting.promote') }
+    if (isPromoted || untested.length === 0 || (await ask(question)))
+      await reportResult(switchShadowMode(isPromoted ? 'revert' : 'promote'), t('alerting.saved'), onChanged)
+  }
   const actions = (
     <span class="row wrap alert-actions">
       <Button label={t('alerting.endShadow')} onClick={() => void end()} />
       <Button
         kind={isPromoted ? 'plain' : 'primary'}
         label={isPromoted ? t('alerting.revert') : t('alerting.promote')}
-        onClick={() => void reportResult(switchShadowMode(isPromoted ? 'revert' : 'promote'), t('alerting.saved'), onChanged)}
+        onClick={() => void toggle()}
       />
     </span>
   )
