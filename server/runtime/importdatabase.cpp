@@ -10,6 +10,7 @@
 #include "runtime/administration.h"
 #include "runtime/commandlock.h"
 #include "runtime/commandnode.h"
+#include "runtime/secretkey.h"
 
 #include <QFile>
 
@@ -40,7 +41,7 @@ Result<Secret> importedSecretKeyIn(const QString &path)
     return key;
 }
 
-GrafanaImportDependencies importDependenciesOf(WorkerFeatureParts &parts, Database &database, const QUrl &rootUrl)
+GrafanaImportDependencies importDependenciesOf(WorkerFeatureParts &parts, Database &database, const QUrl &rootUrl, const Secret &secretKey)
 {
     return {database,
             parts.get<FoldersWorker>().service,
@@ -51,7 +52,10 @@ GrafanaImportDependencies importDependenciesOf(WorkerFeatureParts &parts, Databa
             parts.get<PeopleWorker>().signInPolicy.get(),
             parts.get<AlertShadowWorker>().service,
             parts.get<AlertImportWorker>().deps.configs,
-            rootUrl};
+            parts.get<PreferencesWorker>().service,
+            parts.get<PublicDashboardsWorker>().service,
+            rootUrl,
+            secretKey};
 }
 
 Result<std::unique_ptr<ForeignDatabase>> openImportSource(const Secret &from)
@@ -98,7 +102,10 @@ Result<void> runDatabaseImport(const NodeOptions &options, const Secret &from, c
     const Secret key = TRY(importedSecretKeyIn(keyFile));
     const auto work = [&](WorkerFeatureParts &parts, Database &database) -> Result<void> {
         const auto source = TRY(openImportSource(from));
-        return importGrafanaDatabase(*source, key, importDependenciesOf(parts, database, options.server.rootUrl), wanted, report);
+        const Secret ownKey = TRY(existingSecretKey(options.security.secretKey, options.dataPath));
+        GrafanaImportOptions chosen = wanted;
+        chosen.takesAdminPassword = target == ImportTarget::New && !options.settings->isConfigured(u"security"_s, u"admin_password"_s);
+        return importGrafanaDatabase(*source, key, importDependenciesOf(parts, database, options.server.rootUrl, ownKey), chosen, report);
     };
     if (target != ImportTarget::New)
         return runOnCommandNode(options, {}, work);

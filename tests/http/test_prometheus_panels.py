@@ -130,7 +130,7 @@ def test_annotations_mark_values_above_zero_with_tags_in_the_order_of_labels(sou
 
 
 @pytest.mark.parametrize("annotation, notice", [
-    ({"expr": "load", "datasource": {"type": "prometheus", "uid": "absent"}}, "Data source not found: absent"),
+    ({"expr": "load", "datasource": {"type": "loki", "uid": "absent"}}, "Data source not found: absent"),
     ({"expr": " or ".join(f'label_replace(vector(time() + {i}000), "n", "{i}", "", "")' for i in range(5)), "step": "1s",
       "useValueForTime": True}, "Only 1000 events")])
 def test_annotations_that_are_left_out_are_named(source, annotation, notice):

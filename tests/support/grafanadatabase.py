@@ -25,7 +25,14 @@ RELEASE_9 = {
                    " secure_json_data",
     "data_keys": "name:key provider encrypted_data:bytes",
     "secrets": "org_id:int namespace type value",
-    "dashboard": "org_id:int uid title data folder_id:int is_folder:bool has_acl:bool",
+    "dashboard": "org_id:int uid title data folder_id:int is_folder:bool has_acl:bool version:int",
+    "dashboard_version": "dashboard_id:int version:int created:time created_by:int message data",
+    "annotation": "org_id:int alert_id:int user_id:int dashboard_id:int panel_id:int text tags data epoch:int epoch_end:int",
+    "star": "user_id:int dashboard_id:int",
+    "preferences": "org_id:int user_id:int team_id:int home_dashboard_id:int timezone theme week_start json_data",
+    "dashboard_public": "uid:key org_id:int dashboard_uid access_token is_enabled:bool annotations_enabled:bool",
+    "kv_store": "org_id:int namespace key value",
+    "ngalert_configuration": "org_id:int send_alerts_to:int",
     "dashboard_acl": "org_id:int dashboard_id:int user_id:int team_id:int role permission:int updated:time",
     "role": "org_id:int name",
     "permission": "role_id:int action scope",
@@ -107,6 +114,12 @@ class GrafanaDatabase:
         names = ", ".join(f'"{name}"' for name in row)
         self.statements.append(f'INSERT INTO "{table}" ({names}) VALUES ({", ".join(map(self.literal, row.values()))})')
         return row.get("id")
+
+    def change(self, table, row_id, **values):
+        """Deletes the row if there are no values."""
+        changes = ", ".join(f'"{name}" = {self.literal(value)}' for name, value in values.items())
+        self.statements.append((f'UPDATE "{table}" SET {changes}' if values else f'DELETE FROM "{table}"') + f" WHERE id = {row_id}")
+        return self
 
     def encrypt(self, text):
         """Encrypts with the data key. Returns base64."""

@@ -102,6 +102,8 @@ Result<std::vector<ForeignRow>> ForeignDatabase::select(const char *table, const
 
 Result<void> ForeignDatabase::forEach(const ForeignRows &wanted, const std::function<Result<void>(const ForeignRow &)> &take)
 {
+    if (!m_readTables.contains(QLatin1StringView(wanted.table)))
+        m_readTables.append(QLatin1StringView(wanted.table));
     QString sql = u"SELECT %1 FROM %2 WHERE 1 = 1"_s.arg(selectList(wanted.table), quotedName(QString::fromLatin1(wanted.table)));
     QVariantList values;
     for (const auto &[column, value] : wanted.equal) {
@@ -130,6 +132,15 @@ Result<std::vector<ForeignRow>> ForeignDatabase::all(const ForeignRows &wanted)
         return Result<void>();
     };
     return forEach(wanted, keep).map([&] { return std::move(rows); });
+}
+
+QStringList ForeignDatabase::unreadTables() const
+{
+    QStringList tables = m_tables;
+    tables.removeIf([this](const QString &table) { return m_readTables.contains(table); });
+    tables.sort();
+    tables.removeDuplicates();
+    return tables;
 }
 
 Result<qint64> ForeignDatabase::count(const char *table)

@@ -51,6 +51,8 @@ public:
     Result<void> forEach(const ForeignRows &wanted, const std::function<Result<void>(const ForeignRow &)> &take);
     [[nodiscard]] Result<std::vector<ForeignRow>> all(const ForeignRows &wanted);
     [[nodiscard]] Result<qint64> count(const char *table);
+    /// The tables that forEach() and all() have not been called for, sorted.
+    [[nodiscard]] QStringList unreadTables() const;
 
 private:
     explicit ForeignDatabase(DatabaseKind kind);
@@ -60,7 +62,7 @@ private:
 
     const DatabaseKind m_kind;
     const QString m_connection;
-    QStringList m_tables;
+    QStringList m_tables, m_readTables;
 };
 
 } // namespace mdash

@@ -1,16 +1,13 @@
 // Imports organisations, users and service accounts.
 #include "base/try.h"
+#include "features/api/grafanaimport/accountchanges.h"
 #include "features/api/grafanaimport/grafanaimportstore.h"
 #include "features/api/grafanaimport/importsteps.h"
 #include "features/api/grafanaimport/linksimport.h"
 #include "features/identity/people/membersstore.h"
-#include "features/identity/serviceaccounts/apitokensstore.h"
-#include "features/identity/serviceaccounts/importedtoken.h"
 #include "features/identity/users/firststart.h"
 #include "features/identity/users/usersservice.h"
 #include "platform/crypto/grafanacrypto.h"
-
-#include <QDateTime>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -68,8 +65,10 @@ Result<ImportOutcome> importOrganisation(GrafanaImportRun &run, const ForeignRow
     ImportedOrganisation org{row.integer("id"), subject.name};
     OrgId id = TRY(store.organisationOf(origin));
     org.isFirstImport = !id.isSet();
-    if (org.isFirstImport)
+    if (org.isFirstImport) {
+        TRY(run.history.checkMayAdd({{}, subject.kind, origin}, subject));
         id = TRY(organisationToFill(run, org));
+    }
     // A dry run still finds the first organisation by its old name.
     const bool isNew = !id.isSet() || std::ranges::any_of(run.organisations, [&](const auto &each) { return each.second.id == id; });
     if (isNew)
@@ -84,7 +83,21 @@ Result<ImportOutcome> importOrganisation(GrafanaImportRun &run, const ForeignRow
     }
     org.id = isNew && !(org.isFirstImport && run.options.applies) ? OrgId{-org.sourceId} : id;
     run.organisations.emplace(org.sourceId, org);
-    return org.isFirstImport ? ImportOutcome::Added : ImportOutcome::Present;
+    const ImportOutcome outcome = org.isFirstImport ? ImportOutcome::Added : ImportOutcome::Present;
+    const auto ownName = [&]() -> Result<ComparedValue> { return TRY(OrganisationsStore(run.deps.database).find(org.id)).value_or(Organisation()).name; };
+    TRY(run.history.begin(org.id, org.isFirstImport));
+    TRY(run.history.compare(subject, {.id = {{}, subject.kind, origin},
+                                      .presence = org.isFirstImport ? Presence::Added : Presence::Link,
+                                      .theirs = org.name,
+                                      .ours = ownName}));
+    return outcome;
+}
+
+/// Empty if the user has no password.
+QString passwordHashOfSourceRow(const ForeignRow &row)
+{
+    const bool hasPassword = !row.boolean("is_service_account") && isGrafanaHash(row.bytes("password"));
+    return hasPassword ? importedPasswordHash(row.bytes("password"), row.bytes("salt")) : QString();
 }
 
 class AccountsImporter
@@ -102,14 +115,14 @@ private:
     Result<void> join(UserId id, const Roles &roles, bool hasSameName);
     Result<UserId> add(const ForeignRow &row, User user, GrafanaImportSubject &subject);
     Result<ImportOutcome> validateToken(const ForeignRow &token, OrgId orgId);
-    Result<void> insertToken(const ForeignRow &token, OrgId orgId, UserId owner);
+    Result<void> keepExisting(const SourceAccount &account, const GrafanaImportSubject &subject);
 
     GrafanaImportRun &m_run;
     GrafanaImportStore m_store{m_run.deps.database};
     LinksImporter m_links{m_run};
-    const qint64 m_now = QDateTime::currentSecsSinceEpoch();
     std::map<qint64, Roles> m_roles; // this and m_tokens: by Grafana's user id
     std::map<qint64, std::vector<ForeignRow>> m_tokens;
+    std::set<qint64> m_withUnknownRole;
     std::set<QString> m_identifiers; // of the accounts added so far
 };
 
@@ -157,7 +170,7 @@ Result<void> AccountsImporter::join(UserId id, const Roles &roles, bool hasSameN
         if (wanted == roles.end())
             continue;
         const auto present = TRY(members.roleOf(org.id, id));
-        if (!present && !hasSameName && !org.isFirstImport)
+        if (!present && !org.isFirstImport && (!hasSameName || m_run.options.updates))
             continue;
         TRY(present ? Result<void>() : m_run.write([&] { return members.add(org.id, id, wanted->second); }));
         m_run.members.emplace(org.id, id);
@@ -167,7 +180,7 @@ Result<void> AccountsImporter::join(UserId id, const Roles &roles, bool hasSameN
 
 Result<ImportOutcome> AccountsImporter::validateToken(const ForeignRow &token, OrgId orgId)
 {
-    if (token.boolean("is_revoked") || (!token.isNull("expires") && token.integer("expires") <= m_now))
+    if (!isSourceTokenValid(token))
         return skippedBecause(u"it is revoked or has expired"_s);
     if (!isGrafanaHash(token.bytes("key")))
         return skippedBecause(u"its hash has an unknown format"_s);
@@ -177,15 +190,6 @@ Result<ImportOutcome> AccountsImporter::validateToken(const ForeignRow &token, O
     return ImportOutcome::Added;
 }
 
-Result<void> AccountsImporter::insertToken(const ForeignRow &token, OrgId orgId, UserId owner)
-{
-    const qint64 lifetime =
-        token.isNull("expires") ? 0 : std::max<qint64>(1, token.integer("expires") - QDateTime::currentSecsSinceEpoch());
-    return ApiTokensStore(m_run.deps.database)
-        .insert(orgId, owner, token.text("name"), OrgRole::None, importedTokenHash(token.bytes("key")), lifetime)
-        .map([](TokenId) {});
-}
-
 Result<UserId> AccountsImporter::add(const ForeignRow &row, User user, GrafanaImportSubject &subject)
 {
     const Roles &roles = m_roles[row.integer("id")];
@@ -193,8 +197,8 @@ Result<UserId> AccountsImporter::add(const ForeignRow &row, User user, GrafanaIm
     user.orgId = active && roles.contains(active->id) ? active->id : roles.empty() ? OrgId() : roles.begin()->first;
     if (user.isServiceAccount && roles.size() != 1)
         return skippedBecause(u"expected it to belong to one organisation, got %1"_s.arg(roles.size()));
-    const bool hasPassword = !user.isServiceAccount && isGrafanaHash(row.bytes("password"));
-    if (!hasPassword && !user.isServiceAccount && !m_links.hasLinks(row))
+    const QString passwordHash = passwordHashOfSourceRow(row);
+    if (passwordHash.isEmpty() && !user.isServiceAccount && !m_links.hasLinks(row))
         subject.changes.append(u"has no password and no sign-in link in Grafana: set a password, or disable the user"_s);
     std::vector<ForeignRow> tokens;
     for (const ForeignRow &token : user.isServiceAccount ? m_tokens[row.integer("id")] : std::vector<ForeignRow>()) {
@@ -207,9 +211,9 @@ Result<UserId> AccountsImporter::add(const ForeignRow &row, User user, GrafanaIm
         return UserId{-row.integer("id")};
     return m_run.deps.database.transact([&](Transaction &) {
         auto id =
-            m_store.insertAccount(user, hasPassword ? importedPasswordHash(row.bytes("password"), row.bytes("salt")) : QString(), roles);
+            m_store.insertAccount(user, passwordHash, roles);
         for (const ForeignRow &token : tokens)
-            id = id.and_then([&](UserId owner) { return insertToken(token, user.orgId, owner).map([&] { return owner; }); });
+            id = id.and_then([&](UserId owner) { return insertImportedToken(m_run.deps.database, token, user.orgId, owner).map([&] { return owner; }); });
         return id;
     });
 }
@@ -228,27 +232,45 @@ Result<ImportOutcome> AccountsImporter::take(const ForeignRow &row, GrafanaImpor
                     .isAdmin = !isAccount && row.boolean("is_admin"),
                     .isDisabled = row.boolean("is_disabled"),
                     .isServiceAccount = isAccount};
-    const Roles &roles = m_roles[row.integer("id")];
-    auto id = m_store.userWithUid(user.uid);
-    const bool isImported = id && id->isSet();
-    if (id && !isImported)
-        id = duplicateOf(user);
-    TRY(id);
-    if (id->isSet()) {
-        if (!isImported)
-            m_run.report.notes.push_back(
-                {{}, subject.kind, subject.name, false, u"already exists, and keeps the current password and roles"_s});
-        m_run.users[row.integer("id")] = *id;
-        return join(*id, roles, !isImported).map([] { return ImportOutcome::Present; });
-    }
-    return add(row, user, subject).map([&](UserId added) {
-        m_run.users[row.integer("id")] = added;
-        for (const auto &role : roles)
-            m_run.members.emplace(role.first, added);
+    const qint64 sourceId = row.integer("id");
+    SourceAccount account{keyOfSourceRow("user", row), user, passwordHashOfSourceRow(row), m_roles[sourceId], m_tokens[sourceId]};
+    UserId &id = account.user.id = TRY(m_store.userWithUid(user.uid));
+    const bool isImported = id.isSet();
+    if (!isImported)
+        id = TRY(duplicateOf(user));
+    const ImportOutcome outcome = id.isSet() ? ImportOutcome::Present : ImportOutcome::Added;
+    if (id.isSet()) {
+        TRY(isImported ? Result<void>() : keepExisting(account, subject));
+        TRY(join(id, account.roles, !isImported));
+    } else {
+        TRY(m_run.history.checkMayAdd(accountRecordId(account.key), subject));
+        id = TRY(add(row, user, subject));
+        for (const auto &role : account.roles)
+            m_run.members.emplace(role.first, id);
         m_identifiers.insert({user.login.toLower(), user.email.toLower()});
         m_identifiers.erase(QString());
-        return ImportOutcome::Added;
-    });
+    }
+    m_run.users[sourceId] = id;
+    m_run.userKeys[sourceId] = {account.key, user.login};
+    if (m_withUnknownRole.contains(sourceId)) {
+        m_run.history.markUnreadable(account.key);
+        account.roles.clear();
+    }
+    const ImportRecord *record = m_run.history.find(accountRecordId(account.key));
+    const bool isOtherUser = !isImported && outcome == ImportOutcome::Present && (!record || record->localKey.toLongLong() != id.value);
+    TRY(compareAccount(m_run, subject, account, isOtherUser ? Presence::Foreign : presenceOf(outcome)));
+    return outcome;
+}
+
+/// The administrator of a database that this import has created has a password that nobody chose.
+Result<void> AccountsImporter::keepExisting(const SourceAccount &account, const GrafanaImportSubject &subject)
+{
+    const bool takesPassword = m_run.options.takesAdminPassword && account.user.isAdmin && !account.passwordHash.isEmpty();
+    m_run.report.notes.push_back({{}, subject.kind, subject.name, false,
+                                  takesPassword ? u"is the first administrator here, and gets the password from Grafana"_s
+                                                : u"already exists, and keeps the current password and roles"_s});
+    const auto setPassword = [&] { return UsersStore(m_run.deps.database).setPassword(account.user.id, account.passwordHash, {}).map([](bool) {}); };
+    return takesPassword ? m_run.write(setPassword) : Result<void>();
 }
 
 Result<void> AccountsImporter::recordToken(const ForeignRow &row)
@@ -266,6 +288,8 @@ Result<void> AccountsImporter::importAll()
     const auto noteRole = [&](const ForeignRow &row) {
         if (const ImportedOrganisation *org = m_run.organisation(row.integer("org_id")))
             m_roles[row.integer("user_id")][org->id] = parseRole(row.text("role")).value_or(OrgRole::None);
+        if (!parseRole(row.text("role")))
+            m_withUnknownRole.insert(row.integer("user_id"));
         return Result<void>();
     };
     const auto importOne = [&](const ForeignRow &row) {
@@ -273,6 +297,8 @@ Result<void> AccountsImporter::importAll()
         const ImportedOrganisation *org = isAccount ? m_run.organisation(row.integer("org_id")) : nullptr;
         GrafanaImportSubject subject{org ? org->name : QString(), isAccount ? u"service account"_s : u"user"_s, row.text("login")};
         const auto outcome = take(row, subject);
+        if (!outcome)
+            m_run.history.markUnreadable(keyOfSourceRow("user", row));
         return m_run.recordOutcome(subject, outcome).and_then([&] { return m_links.importFor(row); });
     };
     TRY(m_run.source.forEach({"org_user"}, noteRole));
@@ -280,7 +306,7 @@ Result<void> AccountsImporter::importAll()
     TRY(m_links.read());
     TRY(m_run.source.forEach({"user"}, importOne));
     m_links.reportMethods();
-    return {};
+    return compareDeletedAccounts(m_run);
 }
 
 } // namespace
@@ -289,14 +315,21 @@ Result<void> importOrganisations(GrafanaImportRun &run)
 {
     TRY(recogniseUidsWithoutTime(run));
     const std::vector<ForeignRow> rows = TRY(run.source.all({"org"}));
+    if (rows.empty())
+        return {};
+    const QString origin = run.stableUidOf(rows.front(), u"org"_s);
+    TRY(run.history.read(origin));
+    TRY(run.history.begin({}, !TRY(GrafanaImportStore(run.deps.database).organisationOf(origin)).isSet()));
     NewOrganisationIds ids;
     ids.used = TRY(GrafanaImportStore(run.deps.database).usedOrganisationIds());
-    ids.highest = std::max(ids.used.empty() ? 0 : ids.used.rbegin()->value, rows.empty() ? 0 : rows.back().integer("id"));
+    ids.highest = std::max(ids.used.empty() ? 0 : ids.used.rbegin()->value, rows.back().integer("id"));
     for (const ForeignRow &row : rows) {
         GrafanaImportSubject subject{{}, u"organisation"_s, row.text("name")};
         const auto outcome = importOrganisation(run, row, ids, subject);
         TRY(run.recordOutcome(subject, outcome));
     }
+    for (const ImportRecord &record : run.history.deletedInGrafana({}, u"organisation"_s))
+        run.report.notes.push_back({{}, record.id.kind, record.name, false, u"removed in Grafana; do the same here by hand"_s, u"grafana"_s});
     return {};
 }
 

@@ -9,6 +9,7 @@
 #include "features/alerting/shadow/alertshadowservice.h"
 #include "features/api/grafanaimport/importsteps.h"
 #include "features/api/grafanaimport/managedalerting.h"
+#include "features/api/grafanaimport/rulechanges.h"
 #include "features/api/grafanaimport/shadowstart.h"
 
 #include <span>
@@ -18,7 +19,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-const QString importedRuleKind = u"alert rule"_s, importedNotificationsKind = u"notifications"_s;
+const QString importedNotificationsKind = u"notifications"_s;
 
 const QString importedShadowKind = u"shadow mode"_s;
 
@@ -178,6 +179,7 @@ private:
     std::optional<AlertImportFile> m_notifications;
     AlertImportService::Purpose m_purpose = AlertImportService::Purpose::Import;
     AlertOrigins m_origins; // as they are, or would be, once shadow mode has started
+    RuleChanges m_changes{m_run, m_org};
     bool m_hasReportedNotifications = false;
 };
 
@@ -229,6 +231,7 @@ Result<AlertingImporter::Rule> AlertingImporter::ruleOf(const ForeignRow &row)
     if (m_origins.isShadowRunning() && present && !hasOrigin(present->labels, m_origins.ofShadow()))
         m_run.report.notes.push_back({m_org.name, importedRuleKind, row.text("title"), false,
                                       u"already exists outside shadow mode and is not changed: shadow mode evaluates a copy"_s});
+    TRY(m_changes.expect(row, fromUtf8(TRY(ruleFileOf(row, row.boolean("is_paused"))).content), present));
     const bool mayRun = m_run.options.activatesRules || m_run.options.startsShadow || (present && !present->isPaused);
     return ruleFileOf(row, row.boolean("is_paused") || !mayRun).map([&](AlertImportFile file) {
         return Rule{std::move(file), present.has_value()};
@@ -270,10 +273,10 @@ Result<void> AlertingImporter::import(std::vector<AlertImportFile> rules, bool a
     for (const AlertImportFileReport &file : std::span(imported->files).first(static_cast<std::size_t>(ruleCount)))
         recordWarnings(file, importedRuleKind);
     if (const qint64 outcome = imported->rules + imported->recordingRules; arePresent && ruleCount > 0) {
-        m_run.countOf(importedRuleKind).present += ruleCount;
+        m_run.report.countOf(importedRuleKind).present += ruleCount;
     } else if (ruleCount > 0) {
-        m_run.countOf(importedRuleKind).added += outcome;
-        m_run.countOf(importedRuleKind).skipped += ruleCount - outcome;
+        m_run.report.countOf(importedRuleKind).added += outcome;
+        m_run.report.countOf(importedRuleKind).skipped += ruleCount - outcome;
     }
     if (m_notifications && !std::exchange(m_hasReportedNotifications, true)) {
         recordWarnings(imported->files.back(), importedNotificationsKind);
@@ -298,6 +301,8 @@ Result<void> AlertingImporter::importAll()
     std::map<bool, std::vector<AlertImportFile>> batches; // key: whether the rules already exist
     for (const ForeignRow &row : rows) {
         auto rule = ruleOf(row);
+        if (!rule || row.text("uid").isEmpty())
+            m_run.history.markUnreadable(row.text("uid").isEmpty() ? importedRuleKind : row.text("uid"));
         auto done =
             rule ? Result<void>() : m_run.recordOutcome({m_org.name, importedRuleKind, row.text("title")}, tl::unexpected(rule.error()));
         if (rule && batches[rule->isPresent].size() == batchSize)
@@ -308,7 +313,8 @@ Result<void> AlertingImporter::importAll()
             batches[rule->isPresent].push_back(std::move(rule->file));
     }
     TRY(import(std::move(batches[false]), false));
-    return import(std::move(batches[true]), true);
+    TRY(import(std::move(batches[true]), true));
+    return m_changes.finish(m_origins.ofImports());
 }
 
 } // namespace

@@ -36,7 +36,7 @@ void denyEditors(ContentDestination &destination, GrafanaImportSubject &subject)
 
 } // namespace
 
-Result<void> ContentDestination::grantOn(Database &database, OrgId orgId, SecuredObject::Kind kind, qint64 id) const
+Grants ContentDestination::rows() const
 {
     Grants rows = own;
     if (folderUid.isEmpty()) {
@@ -45,7 +45,12 @@ Result<void> ContentDestination::grantOn(Database &database, OrgId orgId, Secure
                 rows.erase(row);
         }
     }
-    for (const auto &[grantee, permission] : rows)
+    return rows;
+}
+
+Result<void> ContentDestination::grantOn(Database &database, OrgId orgId, SecuredObject::Kind kind, qint64 id) const
+{
+    for (const auto &[grantee, permission] : rows())
         TRY(PermissionsStore(database).insert(orgId, kind, id, grantee, permission));
     return {};
 }
@@ -87,7 +92,8 @@ SourceContent contentOfSourceRow(const GrafanaImportRun &run, const ForeignRow &
             .json = row.utf8("data"),
             .id = row.integer("id"),
             .hasAcl = row.boolean("has_acl"),
-            .problem = row.isNull("deleted") ? QString() : u"it is deleted in Grafana"_s};
+            .problem = row.isNull("deleted") ? QString() : deletedInGrafanaProblem,
+            .version = static_cast<int>(row.integer("version"))};
 }
 
 Result<bool> hasFolderNamed(const GrafanaImportRun &run, OrgId orgId, const QString &parentUid, const QString &title)

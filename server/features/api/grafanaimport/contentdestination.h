@@ -10,6 +10,8 @@ struct ContentDestination
     QString folderUid{};
     Grants own{}, withInherited{};
 
+    /// The grants to store. At the top level, they replace the default permissions of the roles.
+    [[nodiscard]] Grants rows() const;
     /// Call in the transaction that creates the object, so that it is never visible with the default permissions.
     [[nodiscard]] Result<void> grantOn(Database &database, OrgId orgId, SecuredObject::Kind kind, qint64 id) const;
 };

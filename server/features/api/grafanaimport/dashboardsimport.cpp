@@ -1,20 +1,22 @@
-// Imports dashboards and library panels.
 #include "api/describedjson.h"
 #include "base/try.h"
+#include "base/utf8.h"
 #include "features/alerting/rules/alertrulesstore.h"
-#include "features/api/grafanaimport/contentdestination.h"
+#include "features/api/grafanaimport/contentchanges.h"
 #include "features/api/grafanaimport/importsteps.h"
 #include "features/api/grafanaimport/unifiedstorage.h"
 #include "features/dashboards/content/slug.h"
 #include "features/dashboards/dashboards/dashboarderrors.h"
 #include "features/dashboards/dashboards/dashboardsservice.h"
-#include "features/dashboards/library/libraryservice.h"
+#include "features/datasources/queries/querymodel.h"
 #include "panels/upgrade/dashboardforms.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
+
+const QString importedDashboardKind = u"dashboard"_s;
 
 /// Saving a dashboard creates rules from its `alert` blocks. They are paused, because Grafana either migrated these blocks long ago and
 /// left them in the dashboard, or still sends notifications for them.
@@ -30,86 +32,172 @@ Result<void> pauseRulesOfPanels(Database &database, Transaction &transaction, co
     return {};
 }
 
-Result<void> saveImportedDashboard(GrafanaImportRun &run, const ImportedOrganisation &org, const ContentDestination &destination,
-                                   std::string json, bool hasAlerts)
+/// A dashboard as it is saved and compared.
+struct DashboardText
 {
-    Database &database = run.deps.database;
-    const Principal caller = org.caller();
-    SaveDashboard command{.model = std::move(json), .folderUid = destination.folderUid, .folderId = {}, .message = {}};
-    command.overwrite = command.isProvisioning = true; // allows duplicate titles and ignores quotas
-    command.beforeCommit = [&](Transaction &transaction, const DashboardEntry &entry) -> Result<void> {
-        if (entry.version > 1)
-            return skippedBecause(u"a dashboard with the same uid was created during the import"_s);
-        TRY(destination.grantOn(database, org.id, SecuredObject::Kind::Dashboard, entry.id.value));
-        return hasAlerts ? pauseRulesOfPanels(database, transaction, caller, entry.uid) : Result<void>();
-    };
-    return run.deps.dashboards.save(caller, command).map([](const SavedDashboard &) {});
-}
+    std::string json; // with the id and version of a new one
+    bool hasAlerts = false;
+};
 
-Result<void> addImportedDashboard(GrafanaImportRun &run, const ImportedOrganisation &org, const SourceContent &content,
-                                  const ContentDestination &destination, GrafanaImportSubject &subject)
+Result<DashboardText> dashboardTextOf(const std::string &stored, const QString &uid, const QString &title)
 {
-    QString title = content.title.trimmed();
-    if (title.isEmpty())
-        return dashboardTitleEmpty();
-    if (const auto problem = problemWithUid(content.uid))
-        return skippedBecause(*problem);
-    const auto document = JsonDocument::parse(content.json);
+    const auto document = JsonDocument::parse(stored);
     if (!document || !document->root().isObject())
         return skippedBecause(u"its JSON cannot be parsed: "_s + (document ? UserText(u"expected an object"_s) : document.error().detail));
-    const auto flat = TRY(flatDashboard(document->root(), content.json));
-    const auto isFolders = TRY(hasFolderNamed(run, org.id, destination.folderUid, title));
-    if (isFolders)
-        title = renamedForImport(subject, content.uid);
-    const bool hasAlerts = hasPanelAlerts(dashboardFormOf(document->root()).spec);
-    if (hasAlerts)
-        subject.changes.append(u"the legacy alerts in its panels become paused rules"_s);
-    return run.write([&] {
-        const auto json =
-            withMembersOfObject(flat, {{"id", "null"}, {"uid", jsonOf(content.uid)}, {"title", jsonOf(title)}, {"version", "0"}});
-        return saveImportedDashboard(run, org, destination, json, hasAlerts);
-    });
+    const auto flat = TRY(flatDashboard(document->root(), stored));
+    return DashboardText{withMembersOfObject(flat, {{"id", "null"}, {"uid", jsonOf(uid)}, {"title", jsonOf(title)}, {"version", "0"}}),
+                         hasPanelAlerts(dashboardFormOf(document->root()).spec)};
 }
 
-Result<ImportOutcome> importDashboard(GrafanaImportRun &run, const ImportedOrganisation &org, const SourceContent &content,
-                                      GrafanaImportSubject &subject)
+class DashboardImporter
 {
-    const auto present = DashboardsStore(run.deps.database).findToSave(org.id, content.uid);
-    if (!present || *present)
-        return present.map([](const auto &) { return ImportOutcome::Present; });
+public:
+    DashboardImporter(GrafanaImportRun &run, const ImportedOrganisation &org, QString uid, GrafanaImportSubject &subject)
+        : m_run(run), m_org(org), m_uid(std::move(uid)), m_subject(subject)
+    {}
+    Result<ImportOutcome> import(const SourceContent &content);
+    /// With `--update`, moves it to the trash.
+    Result<void> compareDeleted();
+
+private:
+    using LastStep = std::function<Result<void>(const DashboardEntry &)>;
+    Result<std::optional<DashboardRecord>> find() { return m_store.findToSave(m_org.id, m_uid); }
+    Result<DashboardEntry> entry();
+    Result<DashboardText> ownText(const DashboardEntry &entry);
+    Result<ComparedValue> ours();
+    Result<void> save(const DashboardText &text, const QString &folderUid, const LastStep &last = {}, int firstVersion = 1);
+    Result<std::vector<ImportedVersion>> earlierVersions(const SourceContent &content);
+    Result<void> add(const SourceContent &content, const ContentDestination &destination, DashboardText text);
+    Result<void> compare(const DashboardText &text, const ContentDestination &destination, Presence presence);
+
+    GrafanaImportRun &m_run;
+    const ImportedOrganisation &m_org;
+    const QString m_uid;
+    GrafanaImportSubject &m_subject;
+    const ImportRecordId m_id{m_org.id, importedDashboardKind, m_uid};
+    DashboardsStore m_store{m_run.deps.database};
+};
+
+Result<DashboardEntry> DashboardImporter::entry()
+{
+    const std::optional<DashboardRecord> record = TRY(find());
+    if (!record || record->isProvisioned)
+        return skippedBecause(u"it is provisioned from a file here, or has just been deleted"_s);
+    return record->entry;
+}
+
+Result<DashboardText> DashboardImporter::ownText(const DashboardEntry &entry)
+{
+    return dashboardTextOf(TRY(m_store.data(entry.id, entry.version)).value_or("{}"), m_uid, entry.title);
+}
+
+Result<ComparedValue> DashboardImporter::ours()
+{
+    const std::optional<DashboardRecord> record = TRY(find());
+    return record ? ComparedValue(fromUtf8(TRY(ownText(record->entry)).json)) : std::nullopt;
+}
+
+Result<void> DashboardImporter::save(const DashboardText &text, const QString &folderUid, const LastStep &last, int firstVersion)
+{
+    const Principal caller = m_org.caller();
+    const std::optional<DashboardRecord> present = TRY(find());
+    const bool pausesRules = text.hasAlerts && !(present && present->hasAlerts);
+    SaveDashboard command{.model = text.json, .folderUid = folderUid, .message = u"Updated from Grafana"_s, .firstVersion = firstVersion};
+    command.overwrite = command.isProvisioning = true; // allows duplicate titles and ignores quotas
+    command.beforeCommit = [&](Transaction &transaction, const DashboardEntry &entry) -> Result<void> {
+        if (entry.version != (present ? present->entry.version + 1 : firstVersion))
+            return skippedBecause(u"a dashboard with the same uid was saved during the import"_s);
+        TRY(last ? last(entry) : Result<void>());
+        return pausesRules ? pauseRulesOfPanels(m_run.deps.database, transaction, caller, entry.uid) : Result<void>();
+    };
+    return m_run.deps.dashboards.save(caller, command).map([](const SavedDashboard &) {});
+}
+
+Result<std::vector<ImportedVersion>> DashboardImporter::earlierVersions(const SourceContent &content)
+{
+    constexpr qsizetype longestMessage = 500;
+    std::map<int, ImportedVersion> versions; // Grafana may have a number twice
+    TRY(m_run.source.forEach({"dashboard_version", {{"dashboard_id", content.id}}, "id", 25}, [&](const ForeignRow &row) {
+        const int number = static_cast<int>(row.integer("version"));
+        const auto text = dashboardTextOf(row.utf8("data"), m_uid, jsonOrEmpty(row.utf8("data")).root()["title"].text());
+        const auto author = m_run.users.find(row.integer("created_by"));
+        if (!text)
+            m_subject.changes.append(u"its version %1 is left out, because it cannot be read"_s.arg(number));
+        else if (number > 0 && number < content.version)
+            versions[number] = {number, row.time("created").value_or(std::nullopt).value_or(0), author == m_run.users.end() ? UserId() : author->second,
+                                row.text("message").left(longestMessage), text->json};
+        return Result<void>();
+    }));
+    std::vector<ImportedVersion> all;
+    std::ranges::transform(versions, std::back_inserter(all), [](auto &each) { return std::move(each.second); });
+    return all;
+}
+
+Result<void> DashboardImporter::add(const SourceContent &content, const ContentDestination &destination, DashboardText text)
+{
+    TRY(m_run.history.checkMayAdd(m_id, m_subject));
+    if (TRY(hasFolderNamed(m_run, m_org.id, destination.folderUid, content.title.trimmed())))
+        text.json = withMembersOfObject(text.json, {{"title", jsonOf(renamedForImport(m_subject, m_uid))}});
+    if (text.hasAlerts)
+        m_subject.changes.append(u"the legacy alerts in its panels become paused rules"_s);
+    const std::vector<ImportedVersion> versions = TRY(earlierVersions(content));
+    const auto complete = [&](const DashboardEntry &entry) -> Result<void> {
+        for (ImportedVersion version : versions) {
+            version.json = withMembersOfObject(version.json, {{"id", std::to_string(entry.id.value)}, {"version", std::to_string(version.version)}});
+            TRY(GrafanaImportStore(m_run.deps.database).insertVersion(entry.id, version));
+        }
+        return destination.grantOn(m_run.deps.database, m_org.id, SecuredObject::Kind::Dashboard, entry.id.value);
+    };
+    return m_run.write([&] { return save(text, destination.folderUid, complete, versions.empty() ? 1 : content.version); });
+}
+
+Result<void> DashboardImporter::compare(const DashboardText &text, const ContentDestination &destination, Presence presence)
+{
+    TRY(m_run.history.compare(m_subject, {.id = m_id,
+                                          .presence = presence,
+                                          .theirs = fromUtf8(text.json),
+                                          .ours = [this] { return ours(); },
+                                          .update = [&]() -> Result<void> { return save(text, TRY(entry()).folderUid); }}));
+    const auto findLocal = [&]() -> Result<std::optional<LocalContent>> {
+        const std::optional<DashboardRecord> record = TRY(find());
+        return record ? std::optional(LocalContent{SecuredObject::Kind::Dashboard, record->entry.id.value, record->entry.folderUid}) : std::nullopt;
+    };
+    const auto move = [&](const BeforeCommit &last) -> Result<void> {
+        const DashboardEntry present = TRY(entry());
+        return save(TRY(ownText(present)), destination.folderUid, [&](const DashboardEntry &) { return last(); });
+    };
+    return compareAccess(m_run, m_subject, m_id, presence, destination, {findLocal, move});
+}
+
+Result<ImportOutcome> DashboardImporter::import(const SourceContent &content)
+{
+    const std::optional<DashboardRecord> present = TRY(find());
     if (!content.problem.isEmpty())
         return skippedBecause(content.problem);
-    const ContentDestination destination = TRY(destinationOfContent(run, org, content, subject));
-    return addImportedDashboard(run, org, content, destination, subject).map([] { return ImportOutcome::Added; });
+    const ContentDestination destination = TRY(destinationOfContent(m_run, m_org, content, m_subject));
+    if (content.title.trimmed().isEmpty())
+        return dashboardTitleEmpty();
+    if (const auto problem = problemWithUid(m_uid))
+        return skippedBecause(*problem);
+    const DashboardText text = TRY(dashboardTextOf(content.json, m_uid, content.title.trimmed()));
+    if (!present)
+        TRY(add(content, destination, text));
+    const ImportOutcome outcome = present ? ImportOutcome::Present : ImportOutcome::Added;
+    TRY(compare(text, destination, present && present->isProvisioned ? Presence::Foreign : presenceOf(outcome)));
+    if (!m_run.history.isForeign(m_id)) {
+        const std::optional<DashboardRecord> saved = TRY(find());
+        m_run.dashboards[{m_org.sourceId, m_uid}] = {&m_org, saved ? saved->entry.id : DashboardId{-1}, m_uid, content.title};
+    }
+    return outcome;
 }
 
-Result<ImportOutcome> importLibraryElement(GrafanaImportRun &run, const ForeignRow &row, const ImportedOrganisation &org,
-                                           GrafanaImportSubject &subject)
+Result<void> DashboardImporter::compareDeleted()
 {
-    LibraryStore store(run.deps.database);
-    const auto present = store.count(org.id, {.uid = row.text("uid")});
-    if (!present || *present > 0)
-        return present.map([](qint64) { return ImportOutcome::Present; });
-    const auto folder = TRY(run.usableFolder(org, run.folderUidOfRow(row)));
-    const auto model = TRY(JsonDocument::parse(row.utf8("model")));
-    const ImportedFolder *member = folder;
-    LibraryElement element{.kind = row.integer("kind"), .folder = {.id = member ? member->id.value : 0}};
-    TRY(applyLibraryDraft({.uid = row.text("uid"), .name = subject.name, .model = model.root()}, element));
-    const qint64 duplicates =
-        TRY(store.count(org.id, {.name = element.name, .kind = element.kind, .folderIds = std::set{element.folder.id}}));
-    if (duplicates > 0)
-        element.name = renamedForImport(subject, element.uid);
-    TRY(run.write([&] { return store.insert(org.id, element, {}); }));
-    return ImportOutcome::Added;
+    const auto remove = [&] { return m_run.deps.dashboards.remove(m_org.caller(), m_uid).map([](const DashboardEntry &) {}); };
+    return m_run.history.compare(m_subject, {.id = m_id, .ours = [this] { return ours(); }, .update = remove});
 }
 
 } // namespace
-
-Result<void> importLibrary(GrafanaImportRun &run)
-{
-    return run.importEach({.table = "library_element", .pageSize = 100}, u"library panel"_s,
-                          std::bind_front(importLibraryElement, std::ref(run)));
-}
 
 Result<void> importDashboards(GrafanaImportRun &run)
 {
@@ -118,16 +206,26 @@ Result<void> importDashboards(GrafanaImportRun &run)
         const ImportedOrganisation *org = run.organisation(content.orgId);
         if (!org || !seen.emplace(content.orgId, content.uid).second)
             return {};
-        GrafanaImportSubject subject{org->name, u"dashboard"_s, content.title};
-        const auto outcome = importDashboard(run, *org, content, subject);
+        GrafanaImportSubject subject{org->name, importedDashboardKind, content.title};
+        const auto outcome = DashboardImporter(run, *org, content.uid, subject).import(content);
+        if (!outcome && content.problem != deletedInGrafanaProblem)
+            run.history.markUnreadable(content.uid);
         return run.recordOutcome(subject, outcome);
     };
     // The query does not filter on is_folder: with that index, each page would sort all rows.
     const auto importRow = [&](const ForeignRow &row) {
-        return row.boolean("is_folder") ? Result<void>() : take(contentOfSourceRow(run, row));
+        const SourceContent content = contentOfSourceRow(run, row);
+        run.dashboardUids[content.id] = {content.orgId, content.uid};
+        if (row.text("uid").isEmpty())
+            run.history.markUnreadable(importedDashboardKind); // it may be any of them
+        return content.isFolder ? Result<void>() : take(content);
     };
     TRY((run.isUnified ? Result<void>() : run.source.forEach({.table = "dashboard", .pageSize = 25}, importRow)));
-    return forEachUnifiedContent(run.source, false, take);
+    TRY(forEachUnifiedContent(run.source, false, take));
+    return run.forEachDeleted(run.isUnified ? "resource" : "dashboard", importedDashboardKind, [&](const ImportedOrganisation &org, const ImportRecord &record) {
+        GrafanaImportSubject subject{org.name, importedDashboardKind, record.name};
+        return DashboardImporter(run, org, record.id.key, subject).compareDeleted();
+    });
 }
 
 } // namespace mdash

@@ -1,5 +1,5 @@
 #include "base/try.h"
-#include "features/api/grafanaimport/contentdestination.h"
+#include "features/api/grafanaimport/contentchanges.h"
 #include "features/api/grafanaimport/importsteps.h"
 #include "features/api/grafanaimport/unifiedstorage.h"
 #include "features/dashboards/folders/folderrules.h"
@@ -66,24 +66,65 @@ Result<FolderId> addImportedFolder(GrafanaImportRun &run, const ImportedOrganisa
         .map([](const FolderView &created) { return created.folder.id; });
 }
 
+const QString importedFolderKind = u"folder"_s;
+
+/// A folder that Grafana has deleted is only reported, because it may hold objects that were created here.
+Comparison folderComparison(const GrafanaImportRun &run, const ImportedOrganisation &org, const QString &uid, const SourceContent *theirs)
+{
+    const auto ours = [&run, orgId = org.id, uid]() -> Result<ComparedValue> {
+        const std::optional<FolderEntry> folder = TRY(FoldersStore(run.deps.database).find(orgId, uid));
+        return folder ? ComparedValue(comparedFields({folder->title, folder->description})) : std::nullopt;
+    };
+    Comparison comparison{.id = {org.id, importedFolderKind, uid}, .ours = ours};
+    if (theirs) {
+        comparison.theirs = comparedFields({theirs->title.trimmed(), theirs->description});
+        comparison.update = [&run, &org, theirs] {
+            const FolderChange change{.title = theirs->title, .description = theirs->description, .overwrite = true};
+            return run.deps.folders.update(org.caller(), theirs->uid, change).map([](const FolderView &) {});
+        };
+    }
+    return comparison;
+}
+
+Result<void> compareFolder(GrafanaImportRun &run, const ImportedOrganisation &org, const SourceContent &content,
+                           const ContentDestination &destination, const GrafanaImportSubject &subject, Presence presence)
+{
+    Comparison comparison = folderComparison(run, org, content.uid, &content);
+    comparison.presence = presence;
+    TRY(run.history.compare(subject, comparison));
+    const auto find = [&]() -> Result<std::optional<LocalContent>> {
+        const std::optional<FolderEntry> folder = TRY(FoldersStore(run.deps.database).find(org.id, content.uid));
+        return folder ? std::optional(LocalContent{SecuredObject::Kind::Folder, folder->id.value, folder->parentUid}) : std::nullopt;
+    };
+    const auto move = [&](const BeforeCommit &last) {
+        const FolderChange change{.overwrite = true, .parentUid = destination.folderUid};
+        return run.deps.folders.update(org.caller(), content.uid, change, last).map([](const FolderView &) {});
+    };
+    return compareAccess(run, subject, comparison.id, presence, destination, {find, move});
+}
+
 Result<ImportOutcome> importFolder(GrafanaImportRun &run, const ImportedOrganisation &org, const SourceContent &content,
                                    GrafanaImportSubject &subject, ImportedFolder &imported)
 {
     if (!content.problem.isEmpty())
         return skippedBecause(content.problem);
     const auto destination = destinationOfContent(run, org, content, subject);
-    const auto path = TRY(FoldersStore(run.deps.database).path(org.id, content.uid));
+    auto path = TRY(FoldersStore(run.deps.database).path(org.id, content.uid));
     if (!destination) {
+        run.history.markUnreadable(content.uid);
         imported.problem = destination.error().detail;
         return path.empty() ? tl::unexpected(destination.error()) : Result<ImportOutcome>(ImportOutcome::Present);
     }
     imported.grants = destination->withInherited;
     if (path.empty()) {
-        return addImportedFolder(run, org, content, *destination, subject).map([&](FolderId id) {
-            imported.id = id;
-            return ImportOutcome::Added;
-        });
+        TRY(run.history.checkMayAdd({org.id, importedFolderKind, content.uid}, subject));
+        imported.id = TRY(addImportedFolder(run, org, content, *destination, subject));
+        return compareFolder(run, org, content, *destination, subject, Presence::Added).map([] { return ImportOutcome::Added; });
     }
+    TRY(compareFolder(run, org, content, *destination, subject, Presence::Existing));
+    path = TRY(FoldersStore(run.deps.database).path(org.id, content.uid)); // it may have moved
+    if (path.empty())
+        return skippedBecause(u"it was deleted during the import"_s);
     imported.id = path.back().id;
     return hasWiderAccessHere(run, org.id, path, imported.grants).map([&](bool isWider) {
         if (isWider)
@@ -101,9 +142,11 @@ Result<void> importFolderWithParents(GrafanaImportRun &run, const ImportedOrgani
     for (auto each = start; each != waiting.end(); each = waiting.find({org.sourceId, chain.back().folderUid}))
         chain.push_back(std::move(waiting.extract(each).mapped()));
     for (auto content = chain.rbegin(); content != chain.rend(); ++content) {
-        GrafanaImportSubject subject{org.name, u"folder"_s, content->title};
+        GrafanaImportSubject subject{org.name, importedFolderKind, content->title};
         ImportedFolder imported;
         const auto outcome = importFolder(run, org, *content, subject, imported);
+        if (!outcome && content->problem != deletedInGrafanaProblem)
+            run.history.markUnreadable(content->uid);
         if (!outcome && imported.problem.isEmpty())
             imported.problem = u"the folder \"%1\" was skipped"_s.arg(content->title);
         run.folders[{org.sourceId, content->uid}] = std::move(imported);
@@ -137,7 +180,10 @@ Result<void> importFolders(GrafanaImportRun &run)
         else
             waiting.erase(waiting.begin());
     }
-    return done;
+    TRY(done);
+    return run.forEachDeleted(run.isUnified ? "resource" : "dashboard", importedFolderKind, [&](const ImportedOrganisation &org, const ImportRecord &record) {
+        return run.history.compare({org.name, importedFolderKind, record.name}, folderComparison(run, org, record.id.key, nullptr));
+    });
 }
 
 } // namespace mdash

@@ -38,14 +38,16 @@ Result<void> recordSignInSettings(GrafanaImportRun &run)
 
 Result<void> recordSkippedTables(GrafanaImportRun &run)
 {
-    constexpr std::pair<const char *, const char *> tables[] = {
-        {"annotation", "annotations"},        {"playlist", "playlists"},       {"dashboard_snapshot", "snapshots"},
-        {"dashboard_public", "public links"}, {"short_url", "short links"},    {"star", "stars"},
-        {"preferences", "preferences"},       {"correlation", "correlations"}, {"alert_notification", "legacy notification channels"}};
-    for (const auto &[table, words] : tables) {
-        const auto rows = TRY(run.source.count(table));
-        if (rows > 0)
-            run.report.notes.push_back({{}, QString::fromLatin1(words), {}, true, u"cannot be imported (%1 found)"_s.arg(rows)});
+    static const QHash<QString, QString> kinds{{u"playlist"_s, u"playlists"_s},
+                                               {u"dashboard_snapshot"_s, u"snapshots"_s},
+                                               {u"short_url"_s, u"short links"_s},
+                                               {u"correlation"_s, u"correlations"_s},
+                                               {u"alert_notification"_s, u"legacy notification channels"_s}};
+    for (const QString &table : run.source.unreadTables()) {
+        const auto rows = run.source.count(table.toLatin1().constData()); // fails for a table of another schema or user
+        const QString reason = rows ? u"cannot be imported (%1 found)"_s.arg(*rows) : u"cannot be read"_s;
+        if (rows != 0)
+            run.report.notes.push_back({{}, kinds.value(table, u"table"_s), table, true, reason});
     }
     return {};
 }
@@ -72,8 +74,11 @@ Result<void> importGrafanaDatabase(ForeignDatabase &source, const Secret &key, c
     if (report.applied)
         TRY(GrafanaImportStore(deps.database).recordStart());
     for (const auto step : {importOrganisations, importAccounts, importTeams, importTeamSync, importDataSources, importFolders,
-                            importLibrary, importDashboards, importAlerting, recordSignInSettings, recordSkippedTables})
+                            importLibrary, importDashboards, importAlertmanagerChoice, importSilences, importAlerting, importAnnotations,
+                            importStars, importPreferences, importPublicLinks, recordSignInSettings, recordSkippedTables})
         done = done.and_then([&] { return step(run); });
+    const auto remembered = run.history.finish(done.has_value());
+    done = done.and_then([&] { return remembered; });
     if (done && options.applies)
         TRY(GrafanaImportStore(deps.database).recordCompletion());
     report.isComplete = done.has_value();

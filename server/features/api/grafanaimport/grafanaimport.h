@@ -15,6 +15,8 @@ class DataSourcesService;
 class FoldersService;
 class NotificationConfigStore;
 class PermissionsService;
+class PreferencesService;
+class PublicDashboardsService;
 struct SignInPolicy;
 
 /// The worker's services that an import uses.
@@ -29,7 +31,10 @@ struct GrafanaImportDependencies
     std::shared_ptr<const SignInPolicy> signInPolicy;
     AlertShadowService &shadow;
     NotificationConfigStore &configs;
+    PreferencesService &preferences;
+    PublicDashboardsService &publicDashboards;
     QUrl rootUrl;
+    Secret secretKey;
 };
 
 /// Fails if @p source is not a Grafana database, or @p key is not its secret_key.

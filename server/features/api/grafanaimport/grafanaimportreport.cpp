@@ -17,7 +17,7 @@ template<>
 inline constexpr auto members<GrafanaImportNote> =
     MemberList{member("organisation", &GrafanaImportNote::organisation), member("kind", &GrafanaImportNote::kind),
                member("name", &GrafanaImportNote::name), member("leftOut", &GrafanaImportNote::isSkipped),
-               member("reason", &GrafanaImportNote::reason)};
+               member("reason", &GrafanaImportNote::reason), sparse("changed", &GrafanaImportNote::changed), sparse("updated", &GrafanaImportNote::isUpdated)};
 template<>
 inline constexpr auto members<GrafanaImportReport> = MemberList{member("applied", &GrafanaImportReport::applied),
                                                                 member("complete", &GrafanaImportReport::isComplete),
@@ -36,10 +36,17 @@ QString grafanaImportNoteLine(const GrafanaImportNote &note)
     static const QRegularExpression control(u"\\p{Cc}"_s); // names are untrusted and are printed to a terminal
     const QString name = note.name.isEmpty() ? QString() : u" \"%1\""_s.arg(note.name);
     const QString place = note.organisation.isEmpty() ? QString() : u" in "_s + note.organisation;
-    return u"%1: %2%3%4: %5"_s.arg(note.isSkipped ? u"skipped"_s : u"note"_s, note.kind, name, place, note.reason).replace(control, u" "_s);
+    const QString word = note.isSkipped ? u"skipped"_s : note.isUpdated ? u"updated"_s : note.changed.isEmpty() ? u"note"_s : u"differs"_s;
+    return u"%1: %2%3%4: %5"_s.arg(word, note.kind, name, place, note.reason).replace(control, u" "_s);
 }
 
 } // namespace
+
+GrafanaImportCount &GrafanaImportReport::countOf(const QString &kind)
+{
+    const auto found = std::ranges::find(counts, kind, &GrafanaImportCount::kind);
+    return found == counts.end() ? counts.emplace_back(GrafanaImportCount{kind}) : *found;
+}
 
 QString grafanaImportReportText(const GrafanaImportReport &report)
 {
@@ -50,7 +57,7 @@ QString grafanaImportReportText(const GrafanaImportReport &report)
         lines.append(grafanaImportNoteLine(note));
     lines.append(u"%1                     new      existing   skipped"_s.arg(lines.isEmpty() ? QString() : u"\n"_s));
     for (const GrafanaImportCount &count : report.counts)
-        lines.append(u"%1%2%3%4"_s.arg(count.kind, -16).arg(count.added, 8).arg(count.present, 14).arg(count.skipped, 10));
+        lines.append(u"%1%2%3%4"_s.arg(count.kind, -19).arg(u' ' + QString::number(count.added), 5).arg(count.present, 14).arg(count.skipped, 10));
     lines.append(u"contact points %1, policies %2, mute timings %3, templates %4\n"_s.arg(report.contactPoints)
                      .arg(report.policies)
                      .arg(report.muteTimings)

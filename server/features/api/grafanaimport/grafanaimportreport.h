@@ -31,6 +31,8 @@ struct GrafanaImportNote
     QString kind, name;
     bool isSkipped = false;
     QString reason;
+    QString changed{}; // where a difference arose: grafana, here, both or unknown
+    bool isUpdated = false;
 };
 
 struct GrafanaImportReport
@@ -41,6 +43,8 @@ struct GrafanaImportReport
     std::vector<GrafanaImportCount> counts;
     qint64 contactPoints = 0, policies = 0, muteTimings = 0, templates = 0; // equal to Grafana's, including existing ones
     std::vector<GrafanaImportNote> notes;
+
+    [[nodiscard]] GrafanaImportCount &countOf(const QString &kind);
 };
 
 [[nodiscard]] QString grafanaImportReportText(const GrafanaImportReport &report);

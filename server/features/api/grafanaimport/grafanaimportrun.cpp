@@ -1,5 +1,6 @@
 #include "features/api/grafanaimport/grafanaimportrun.h"
 
+#include "base/try.h"
 #include "features/dashboards/content/slug.h"
 #include "features/dashboards/folders/folderrules.h"
 #include "features/operations/provisioning/provisionedkind.h"
@@ -43,17 +44,35 @@ QString GrafanaImportRun::folderUidOfRow(const ForeignRow &row) const
     return uid.isEmpty() && id > 0 ? u"#%1"_s.arg(id) : uid;
 }
 
-GrafanaImportCount &GrafanaImportRun::countOf(const QString &kind)
+std::optional<ImportedDashboard> GrafanaImportRun::dashboardOf(const ForeignRow &row, const char *uidColumn, const char *idColumn) const
 {
-    const auto found = std::ranges::find(report.counts, kind, &GrafanaImportCount::kind);
-    return found == report.counts.end() ? report.counts.emplace_back(GrafanaImportCount{kind}) : *found;
+    const auto ofId = dashboardUids.find(row.integer(idColumn));
+    const bool usesId = row.text(uidColumn).isEmpty() && ofId != dashboardUids.end();
+    const auto found = dashboards.find(usesId ? ofId->second : std::pair(row.integer("org_id"), row.text(uidColumn)));
+    return found == dashboards.end() ? std::nullopt : std::optional(found->second);
+}
+
+Result<void> GrafanaImportRun::forEachDeleted(const char *table, const QString &kind, const CompareDeleted &compare)
+{
+    if (!source.has(table))
+        return {};
+    for (const auto &[sourceId, org] : organisations) {
+        for (const ImportRecord &record : history.deletedInGrafana(org.id, kind))
+            TRY(compare(org, record));
+    }
+    return {};
+}
+
+QString keyOfSourceRow(const char *table, const ForeignRow &row)
+{
+    return u"%1 %2 %3"_s.arg(QLatin1StringView(table), row.text("id"), row.text("created").left(40));
 }
 
 Result<void> GrafanaImportRun::recordOutcome(const GrafanaImportSubject &subject, const Result<ImportOutcome> &outcome)
 {
-    if (!outcome && (outcome.error().code == ErrorCode::Unavailable || outcome.error().code == ErrorCode::Internal))
+    if (!outcome && isDatabaseFailure(outcome.error()))
         return fail(outcome.error().code, u"%1 \"%2\": %3"_s.arg(subject.kind, subject.name, outcome.error().detail));
-    GrafanaImportCount &count = countOf(subject.kind);
+    GrafanaImportCount &count = report.countOf(subject.kind);
     QStringList reasons;
     if (!outcome) {
         ++count.skipped;

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "features/api/grafanaimport/grafanaimport.h"
+#include "features/api/grafanaimport/importhistory.h"
 #include "features/api/grafanaimport/sourcegrants.h"
 #include "features/api/grafanaimport/sourcesecrets.h"
 #include "model/principal.h"
@@ -29,11 +30,11 @@ struct ImportedFolder
     QString problem{}; // why nothing can be imported into it
 };
 
-/// The object being imported.
-struct GrafanaImportSubject
+struct ImportedDashboard
 {
-    QString organisation, kind, name;
-    QStringList changes{}; // reported if the object is added
+    const ImportedOrganisation *org = nullptr;
+    DashboardId id{};
+    QString uid{}, title{};
 };
 
 enum class ImportOutcome { Added, Present };
@@ -46,6 +47,7 @@ struct GrafanaImportRun
     const GrafanaImportOptions &options;
     GrafanaImportReport &report;
     SourceSecrets secrets;
+    ImportHistory history{deps.database, deps.secretKey, options, report};
     SourceGrants grants{};
     bool isUnified = false; // Grafana no longer writes the legacy folder and dashboard tables
     bool derivesUidsWithoutTime = false; // to match an earlier import from this source
@@ -56,6 +58,9 @@ struct GrafanaImportRun
     std::map<qint64, TeamId> teams{};
     std::map<qint64, QString> folderUids{};
     std::map<std::pair<qint64, QString>, ImportedFolder> folders{}; // organisation, uid
+    std::map<std::pair<qint64, QString>, ImportedDashboard> dashboards{}; // likewise; only those that an import has created
+    std::map<qint64, std::pair<qint64, QString>> dashboardUids{};
+    std::map<qint64, std::pair<QString, QString>> userKeys{}; // see keyOfSourceRow(); with the login
 
     std::set<std::pair<OrgId, UserId>> members{};
     std::set<std::pair<OrgId, QString>> sourceUids{};
@@ -67,6 +72,8 @@ struct GrafanaImportRun
     [[nodiscard]] Result<const ImportedFolder *> usableFolder(const ImportedOrganisation &org, const QString &uid) const;
     /// The folder uid of a row of `dashboard` or `library_element`.
     [[nodiscard]] QString folderUidOfRow(const ForeignRow &row) const;
+    /// The imported dashboard that @p row refers to. Older versions of Grafana have only @p idColumn.
+    [[nodiscard]] std::optional<ImportedDashboard> dashboardOf(const ForeignRow &row, const char *uidColumn, const char *idColumn) const;
     /// The uid of @p row in @p table. If the Grafana version has no uids there, derives one that is the same in every import.
     [[nodiscard]] QString stableUidOf(const ForeignRow &row, const QString &table) const;
 
@@ -74,13 +81,21 @@ struct GrafanaImportRun
     Result<void> write(const std::function<Result<void>()> &work) const { return options.applies ? work() : Result<void>(); }
     /// Counts and reports the outcome. On failure, @p subject is skipped. Only database errors are returned.
     Result<void> recordOutcome(const GrafanaImportSubject &subject, const Result<ImportOutcome> &outcome);
-    [[nodiscard]] GrafanaImportCount &countOf(const QString &kind);
 
     using ImportRow = std::function<Result<ImportOutcome>(const ForeignRow &, const ImportedOrganisation &, GrafanaImportSubject &)>;
     /// Imports each row of an imported organisation and records the outcome. The report identifies a row by its column `name`.
     Result<void> importEach(const ForeignRows &rows, const QString &kind, const ImportRow &take);
+    using CompareDeleted = std::function<Result<void>(const ImportedOrganisation &, const ImportRecord &)>;
+    /// Call after all rows of @p table have been compared. A missing table is no deletion.
+    Result<void> forEachDeleted(const char *table, const QString &kind, const CompareDeleted &compare);
 };
 
+/// Identifies a row also after an upgrade of Grafana has given it a uid, and if a later row gets its id.
+[[nodiscard]] QString keyOfSourceRow(const char *table, const ForeignRow &row);
+[[nodiscard]] inline Presence presenceOf(ImportOutcome outcome)
+{
+    return outcome == ImportOutcome::Added ? Presence::Added : Presence::Existing;
+}
 /// An error that skips the object with this reason.
 [[nodiscard]] tl::unexpected<Error> skippedBecause(const QString &reason);
 /// Returns a new name for @p subject, whose name is already in use, and notes the change.

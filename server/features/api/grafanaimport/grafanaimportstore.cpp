@@ -1,6 +1,7 @@
 #include "features/api/grafanaimport/grafanaimportstore.h"
 
 #include "base/try.h"
+#include "platform/storage/batchwrite.h"
 #include "platform/storage/dialect.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -33,6 +34,43 @@ Result<void> GrafanaImportStore::recordCompletion()
 {
     return m_database.executePublishing({grafanaImportTopic, {}},
                                         u"INSERT INTO org_origin (origin, org_id) VALUES ('completed', 0) {ifabsent origin}"_s, {});
+}
+
+Result<std::vector<ImportRecord>> GrafanaImportStore::records(const QString &origin)
+{
+    static constexpr Columns columns({"org_id", "kind", "record_key", "name", "local_key", "theirs", "ours"});
+    return m_database.select(columns.select(u"FROM import_record WHERE origin = ?"_s), {origin}, [](const Row &row) {
+        return ImportRecord{{row.id<OrgId>(columns["org_id"]), row.text(columns["kind"]), row.text(columns["record_key"])},
+                            row.text(columns["name"]), row.text(columns["local_key"]), row.text(columns["theirs"]), row.text(columns["ours"])};
+    });
+}
+
+Result<void> GrafanaImportStore::putRecords(const QString &origin, const std::vector<ImportRecord> &records)
+{
+    std::vector<ColumnValues> rows;
+    rows.reserve(records.size());
+    for (const ImportRecord &each : records) {
+        rows.push_back({{"org_id", each.id.orgId}, {"origin", origin}, {"kind", each.id.kind}, {"record_key", each.id.key},
+                        {"name", each.name}, {"local_key", each.localKey}, {"theirs", each.theirs}, {"ours", each.ours}});
+    }
+    return writeRows(m_database, u"import_record"_s, {.keyColumns = 4, .updatesExisting = true}, rows);
+}
+
+Result<void> GrafanaImportStore::insertVersion(DashboardId dashboard, const ImportedVersion &version)
+{
+    const ColumnValues row{
+        {"dashboard_id", dashboard},
+        {"version", version.version},
+        {"parent_version", version.version - 1},
+        {"restored_from", 0},
+        {"created_at", version.createdAt},
+        {"created_by", version.createdBy},
+        {"message", version.message},
+        {"data", SqlValue::text(version.json)},
+        {"changed_seq", 0},
+    };
+    TRY(m_database.execute(row.insertInto(u"dashboard_version"_s), row.values()));
+    return {};
 }
 
 Result<OrgId> GrafanaImportStore::organisationOf(const QString &origin)

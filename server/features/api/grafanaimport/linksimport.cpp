@@ -43,7 +43,7 @@ Result<void> LinksImporter::read()
     return {};
 }
 
-Result<ImportOutcome> LinksImporter::importLink(const ForeignRow &row, const User &user, const Link &link)
+Result<ImportOutcome> LinksImporter::importLink(const ForeignRow &row, const User &user, const Link &link, const ImportRecordId &id)
 {
     static const QRegularExpression validMethod(uR"(\A[\w.-]{1,100}\z)"_s);
     // Grafana disables LDAP users only when the directory no longer has them, and enables them at their next sign-in.
@@ -58,6 +58,7 @@ Result<ImportOutcome> LinksImporter::importLink(const ForeignRow &row, const Use
         return ImportOutcome::Present;
     if (user.isAdmin && !row.boolean("is_admin") && user.uid != m_run.stableUidOf(row, u"user"_s))
         return skippedBecause(u"the existing user of this name is a server administrator, and Grafana's user is not"_s);
+    TRY(m_run.history.checkMayAdd(id, {{}, id.kind, user.login}));
     const auto other = TRY(m_store.find(wanted.method, wanted.subject));
     if (other || (!wanted.subject.isEmpty() && m_latestUser[link] != row.integer("id")))
         return skippedBecause(u"its %1 subject belongs to another user"_s.arg(wanted.method));
@@ -98,7 +99,10 @@ Result<void> LinksImporter::importFor(const ForeignRow &row)
     const User user = stored.value_or(User{.id = imported->second, .login = row.text("login"), .isAdmin = row.boolean("is_admin")});
     QStringList added;
     for (const Link &link : m_links[row.integer("id")]) {
-        const auto outcome = importLink(row, user, link);
+        const ImportRecordId id{{}, u"sign-in link"_s, keyOfSourceRow("user", row) + u'/' + link.first.left(100)};
+        const auto outcome = importLink(row, user, link, id);
+        if (outcome)
+            TRY(m_run.history.remember(id, user.login));
         TRY(m_run.recordOutcome({{}, u"sign-in link"_s, user.login}, outcome));
         if (outcome == ImportOutcome::Added && !added.contains(link.first))
             added.append(link.first);

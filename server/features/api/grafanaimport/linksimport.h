@@ -23,7 +23,7 @@ public:
 private:
     using Link = std::pair<QString, QString>; // method, subject
 
-    Result<ImportOutcome> importLink(const ForeignRow &row, const User &user, const Link &link);
+    Result<ImportOutcome> importLink(const ForeignRow &row, const User &user, const Link &link, const ImportRecordId &id);
     Result<void> reportPassword(const ForeignRow &row, const User &user, const QStringList &methods);
 
     GrafanaImportRun &m_run;

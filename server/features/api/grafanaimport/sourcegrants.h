@@ -19,7 +19,10 @@ struct SourceContent
     qint64 id = 0; // this and hasAcl come from the table `dashboard`
     bool hasAcl = false;
     QString problem{}; // why it is skipped
+    int version = 0; // from the table `dashboard`
 };
+
+inline const QString deletedInGrafanaProblem = QStringLiteral("it is deleted in Grafana");
 
 /// The permissions in Grafana, with Grafana's user and team ids. Since Grafana 9 they are stored in managed roles. dashboard_acl applies in
 /// older versions, or if role-based access control was disabled.

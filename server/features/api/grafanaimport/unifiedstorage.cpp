@@ -24,7 +24,7 @@ SourceContent contentOfResource(const ForeignRow &row, qint64 orgId, bool isFold
     content.title = spec["title"].text();
     content.description = spec["description"].text();
     if (!metadata["deletionTimestamp"].isNull())
-        content.problem = u"it is deleted in Grafana"_s;
+        content.problem = deletedInGrafanaProblem;
     else if (metadata["annotations"]["grafana.app/blob"].exists())
         content.problem = u"Grafana stores its panels outside this table: export the dashboard and import it"_s;
     return content;

@@ -302,7 +302,7 @@ Result<void> DashboardsService::write(const Principal &caller, const SaveDashboa
     entry.folderUid = draft.folderUid;
     entry.title = draft.title;
     entry.tags = draft.tags;
-    entry.version = draft.existing ? entry.version + 1 : 1;
+    entry.version = draft.existing ? entry.version + 1 : command.firstVersion;
     entry.updatedBy = caller.userId;
     return writeRow(caller, command, draft, seq).and_then([&] { return writeVersion(caller, command, draft); });
 }

@@ -33,6 +33,7 @@ struct SaveDashboard
     bool isProvisioning = false; // by a file of ours: rights and read-only do not count
     /// The last step in the save's transaction, which an error undoes. Called again if the transaction is.
     std::function<Result<void>(Transaction &, const DashboardEntry &)> beforeCommit{};
+    int firstVersion = 1; // of a new dashboard, so that an import can add the earlier ones
 };
 
 struct SavedDashboard

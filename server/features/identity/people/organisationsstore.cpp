@@ -61,6 +61,7 @@ const QStringList contentTables{
     u"data_key"_s,
     u"org_user"_s,
     u"org_origin"_s,
+    u"import_record"_s,
     u"invitation"_s,
     u"quota"_s,
     u"correlation"_s,
