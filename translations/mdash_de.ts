@@ -12652,6 +12652,14 @@
         <source>Exemplars</source>
         <translation>Exemplare</translation>
     </message>
+    <message id="alerting.nobodyNotified">
+        <source>This organisation sends no notifications until an administrator promotes it.</source>
+        <translation>Diese Organisation sendet keine Benachrichtigungen, bis ein Administrator sie produktiv schaltet.</translation>
+    </message>
+    <message id="alerting.untested">
+        <source>These contact points have not delivered a test, so they may fail when an alert fires: %1</source>
+        <translation>Diese Kontaktpunkte haben noch keinen Test zugestellt und könnten bei einem Alarm fehlschlagen: %1</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -15403,6 +15411,10 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>Queued for %1 (%2)</source>
         <translation>Eingereiht für %1 (%2)</translation>
+    </message>
+    <message>
+        <source>Shadow mode: no notifications are sent.</source>
+        <translation>Schattenmodus: Es werden keine Benachrichtigungen gesendet.</translation>
     </message>
 </context>
 <context>
@@ -26765,6 +26777,36 @@ Browser: %3</translation>
         <comment>variables.missingProperty</comment>
         <translation>Ein ausgewählter Wert der Variablen %1 hat keine Eigenschaft „%2“.</translation>
     </message>
+    <message>
+        <source>No notifications are sent for organisations in shadow mode: %1.</source>
+        <comment>cluster.shadowMode</comment>
+        <translation>Für Organisationen im Schattenmodus werden keine Benachrichtigungen gesendet: %1.</translation>
+    </message>
+    <message>
+        <source>When you stop Grafana, click Promote under Alerting, Shadow mode.</source>
+        <comment>cluster.shadowModeAdvice</comment>
+        <translation>Wenn Sie Grafana beenden, klicken Sie unter Alarmierung, Schattenmodus auf Produktiv schalten.</translation>
+    </message>
+    <message>
+        <source>Correlation can only be edited via provisioning</source>
+        <comment>correlations.provisioned</comment>
+        <translation>Die Korrelation kann nur über die Provisionierung geändert werden</translation>
+    </message>
+    <message>
+        <source>this list inside config</source>
+        <comment>expected.transformationsInConfig</comment>
+        <translation>diese Liste innerhalb von config</translation>
+    </message>
+    <message>
+        <source>Only %1 events of the annotations &quot;%2&quot; are shown. Choose a shorter time range.</source>
+        <comment>panels.annotationsLimited</comment>
+        <translation>Von den Annotationen „%2“ werden nur %1 Ereignisse angezeigt. Wählen Sie einen kürzeren Zeitraum.</translation>
+    </message>
+    <message>
+        <source>The server does not know the time zone %1, so days start at midnight UTC.</source>
+        <comment>panels.unknownTimeZone</comment>
+        <translation>Der Server kennt die Zeitzone %1 nicht, daher beginnen Tage um Mitternacht UTC.</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>
@@ -29242,6 +29284,10 @@ Browser: %3</translation>
         <source>%L1 not evaluated yet</source>
         <translation>%L1 noch nicht ausgewertet</translation>
     </message>
+    <message>
+        <source>Shadow mode</source>
+        <translation>Schattenmodus</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::ClustersWindow</name>
@@ -29544,6 +29590,10 @@ Browser: %3</translation>
     <message>
         <source>The nodes resume automatically when the database is back.</source>
         <translation>Die Knoten arbeiten automatisch weiter, sobald die Datenbank wieder verfügbar ist.</translation>
+    </message>
+    <message>
+        <source>Shadow mode.</source>
+        <translation>Schattenmodus.</translation>
     </message>
 </context>
 <context>

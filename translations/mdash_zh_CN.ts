@@ -12591,6 +12591,14 @@
         <source>Exemplars</source>
         <translation>Exemplar</translation>
     </message>
+    <message id="alerting.nobodyNotified">
+        <source>This organisation sends no notifications until an administrator promotes it.</source>
+        <translation>在管理员正式启用之前，此组织不会发送任何通知。</translation>
+    </message>
+    <message id="alerting.untested">
+        <source>These contact points have not delivered a test, so they may fail when an alert fires: %1</source>
+        <translation>这些联络点尚未成功发送测试通知，告警触发时可能会失败：%1</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -15342,6 +15350,10 @@ mdash:// 链接可打开已保存的配置，但不会打开生产环境的集�
     <message>
         <source>Queued for %1 (%2)</source>
         <translation>已为 %1（%2）排队</translation>
+    </message>
+    <message>
+        <source>Shadow mode: no notifications are sent.</source>
+        <translation>影子模式：不会发送任何通知。</translation>
     </message>
 </context>
 <context>
@@ -26704,6 +26716,36 @@ IP 地址：%2
         <comment>variables.missingProperty</comment>
         <translation>变量 %1 的某个所选值没有属性“%2”。</translation>
     </message>
+    <message>
+        <source>No notifications are sent for organisations in shadow mode: %1.</source>
+        <comment>cluster.shadowMode</comment>
+        <translation>处于影子模式的组织不会发送通知：%1。</translation>
+    </message>
+    <message>
+        <source>When you stop Grafana, click Promote under Alerting, Shadow mode.</source>
+        <comment>cluster.shadowModeAdvice</comment>
+        <translation>停止 Grafana 时，请在“告警”的“影子模式”中点击“正式启用”。</translation>
+    </message>
+    <message>
+        <source>Correlation can only be edited via provisioning</source>
+        <comment>correlations.provisioned</comment>
+        <translation>此关联只能通过预配文件修改</translation>
+    </message>
+    <message>
+        <source>this list inside config</source>
+        <comment>expected.transformationsInConfig</comment>
+        <translation>位于 config 内的此列表</translation>
+    </message>
+    <message>
+        <source>Only %1 events of the annotations &quot;%2&quot; are shown. Choose a shorter time range.</source>
+        <comment>panels.annotationsLimited</comment>
+        <translation>标注“%2”仅显示 %1 个事件。请选择更短的时间范围。</translation>
+    </message>
+    <message>
+        <source>The server does not know the time zone %1, so days start at midnight UTC.</source>
+        <comment>panels.unknownTimeZone</comment>
+        <translation>服务器无法识别时区 %1，因此每天从 UTC 午夜开始。</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>
@@ -29181,6 +29223,10 @@ IP 地址：%2
         <source>%L1 not evaluated yet</source>
         <translation>%L1 条尚未评估</translation>
     </message>
+    <message>
+        <source>Shadow mode</source>
+        <translation>影子模式</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::ClustersWindow</name>
@@ -29483,6 +29529,10 @@ IP 地址：%2
     <message>
         <source>The nodes resume automatically when the database is back.</source>
         <translation>数据库恢复后，节点会自动恢复服务。</translation>
+    </message>
+    <message>
+        <source>Shadow mode.</source>
+        <translation>影子模式。</translation>
     </message>
 </context>
 <context>
