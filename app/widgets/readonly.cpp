@@ -41,13 +41,13 @@ QString disabledReason(const QObject &action)
 class DisabledGuard final : public QObject
 {
 public:
-    explicit DisabledGuard(QObject &actionText) : QObject(&actionText)
+    explicit DisabledGuard(QObject &control) : QObject(&control)
     {
         setObjectName(disabledGuardName);
-        if (const auto *action = qobject_cast<QAction *>(&actionText))
+        if (const auto *action = qobject_cast<QAction *>(&control))
             connect(action, &QAction::changed, this, &DisabledGuard::disable);
         else
-            actionText.installEventFilter(this);
+            control.installEventFilter(this);
     }
 
     void follow()

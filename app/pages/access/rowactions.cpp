@@ -31,7 +31,7 @@ QAction *RowActions::place(QAction *action)
 QAction *RowActions::create(const QString &iconName, const QString &text, Test isPossible, std::function<void(const QVariantList &)> run)
 {
     QAction *action =
-        m_page.addAction(icon(iconName), text, this, [this, actionText = std::move(run)] { actionText(m_view.selectedValues()); });
+        m_page.addAction(icon(iconName), text, this, [this, callback = std::move(run)] { callback(m_view.selectedValues()); });
     action->setEnabled(isPossible({}));
     m_tests.emplace_back(action, std::move(isPossible));
     return action;

@@ -9,9 +9,9 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 namespace {
 
-QString adminPathOf(qint64 userId, const QString &actionText = {})
+QString adminPathOf(qint64 userId, const QString &suffix = {})
 {
-    return u"/api/admin/users/"_s + QString::number(userId) + actionText;
+    return u"/api/admin/users/"_s + QString::number(userId) + suffix;
 }
 
 QString membershipPath(qint64 orgId, qint64 userId)

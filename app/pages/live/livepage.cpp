@@ -58,8 +58,8 @@ LivePage::LivePage(ClusterClient &client, Jobs &jobs, QWidget *parent)
                                this));
     body().addWidget(m_notice);
     body().addWidget(splitter, 1);
-    connect(&m_tail->view(), &RowsView::activated, this, [this](const QModelIndex &row) {
-        if (const QStringList link = row.data(KeyedModel::ValueRole).toStringList(); !link.isEmpty())
+    connect(&m_tail->view(), &RowsView::activated, this, [this](const QModelIndex &index) {
+        if (const QStringList link = index.data(KeyedModel::ValueRole).toStringList(); !link.isEmpty())
             Q_EMIT pageRequested(link.first(), link.last());
     });
     handleResponse();

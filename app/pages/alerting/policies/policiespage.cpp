@@ -111,7 +111,7 @@ void PoliciesPage::refresh()
     });
 }
 
-std::string PoliciesPage::prompt() const
+std::string PoliciesPage::requestBody() const
 {
     JsonTree body;
     for (const ListedMatcher &label : m_labels->matchers())
@@ -125,7 +125,7 @@ std::string PoliciesPage::prompt() const
 
 void PoliciesPage::findRoutes()
 {
-    const std::string requested = prompt();
+    const std::string requested = requestBody();
     if (requested.empty()) {
         m_problem->clear();
         setFreshness(*m_routesView, Freshness::Fresh);
@@ -133,7 +133,7 @@ void PoliciesPage::findRoutes()
     }
     const ApiCall call{.path = u"/api/alerting/routes"_s, .method = "POST", .body = requested};
     m_client.fetch<RoutePreview>(call, this, [this, requested](const Result<RoutePreview> &taken) {
-        if (requested != prompt())
+        if (requested != requestBody())
             return;
         taken ? m_problem->clear() : m_problem->showMessage(State::Warning, {}, taken.error().detail);
         showOutcome(*m_routesView, taken);

@@ -25,7 +25,7 @@ private:
     void layOut();
     void connectParts();
     /// Returns the body for POST /api/alerting/routes, or an empty string if no label is entered.
-    [[nodiscard]] std::string prompt() const;
+    [[nodiscard]] std::string requestBody() const;
     void findRoutes();
     void showRoutes(const RoutePreview &taken);
 

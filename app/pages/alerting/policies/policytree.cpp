@@ -63,20 +63,20 @@ PolicyTree::PolicyTree(const JsonTree &document, RoutingEditor &editor, QWidget 
 
 QLayout *PolicyTree::createActions(QWidget &page)
 {
-    const auto actionText = [&](const QString &iconName, const QString &text, const QString &shortText, const std::function<void()> &run) {
+    const auto makeAction = [&](const QString &iconName, const QString &text, const QString &shortText, const std::function<void()> &run) {
         QAction *action = page.addAction(iconName.isEmpty() ? QIcon() : icon(iconName), text, this, run);
         action->setIconText(shortText);
         return action;
     };
-    m_add = changesCluster(actionText(u"plus"_s, tr("New policy"), tr("New policy"), [this] { add(); }));
-    m_edit = changesCluster(actionText(u"pencil"_s, tr("Edit policy"), tr("Edit"), [this] { begin() ? m_editor.focusForm() : void(); }));
-    m_up = changesCluster(actionText(u"chevron-up"_s, tr("Move policy up"), tr("Up"), [this] { shift(-1); }));
-    m_down = changesCluster(actionText(u"chevron-down"_s, tr("Move policy down"), tr("Down"), [this] { shift(1); }));
-    m_delete = changesCluster(actionText(u"trash-2"_s, tr("Delete policy…"), tr("Delete…"), [this] { confirmDelete(); }));
+    m_add = changesCluster(makeAction(u"plus"_s, tr("New policy"), tr("New policy"), [this] { add(); }));
+    m_edit = changesCluster(makeAction(u"pencil"_s, tr("Edit policy"), tr("Edit"), [this] { begin() ? m_editor.focusForm() : void(); }));
+    m_up = changesCluster(makeAction(u"chevron-up"_s, tr("Move policy up"), tr("Up"), [this] { shift(-1); }));
+    m_down = changesCluster(makeAction(u"chevron-down"_s, tr("Move policy down"), tr("Down"), [this] { shift(1); }));
+    m_delete = changesCluster(makeAction(u"trash-2"_s, tr("Delete policy…"), tr("Delete…"), [this] { confirmDelete(); }));
     m_add->setToolTip(tr("Add a policy below the selected one"));
     m_up->setShortcut(Qt::ALT | Qt::Key_Up);
     m_down->setShortcut(Qt::ALT | Qt::Key_Down);
-    QAction *point = actionText(u"mail"_s, tr("Go to contact point"), tr("Contact point"),
+    QAction *point = makeAction(u"mail"_s, tr("Go to contact point"), tr("Contact point"),
                                 [this] { Q_EMIT contactPointRequested(m_view->selectedValues().value(0).toString()); });
     point->setEnabled(false);
     connect(m_view, &RowsView::selectionMoved, point, [this, point] { point->setEnabled(m_view->selectionModel()->hasSelection()); });

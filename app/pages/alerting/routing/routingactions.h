@@ -34,7 +34,6 @@ public:
     void attachTo(RowsView &view);
     /// Overload for a view with a filter bar. Moves Edit and Delete into @p bar.
     void attachTo(RowsView &view, FilterBar &bar);
-    void editSelected() { m_edit->trigger(); }
 
 Q_SIGNALS:
     void changed();

@@ -49,11 +49,6 @@ Result<std::vector<LinkedIdentity>> IdentitiesStore::ofUser(UserId userId)
     return where(u"i.user_id = ? ORDER BY i.method"_s, {userId});
 }
 
-Result<std::vector<LinkedIdentity>> IdentitiesStore::ofMethod(const QString &method)
-{
-    return where(u"i.method = ? ORDER BY i.user_id"_s, {method});
-}
-
 Result<bool> IdentitiesStore::link(const LinkedIdentity &identity)
 {
     const QString key = subjectKeyOf(identity);

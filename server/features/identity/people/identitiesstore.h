@@ -25,7 +25,6 @@ public:
     [[nodiscard]] Result<std::optional<LinkedIdentity>> find(const QString &method, const QString &subject);
     [[nodiscard]] Result<std::optional<LinkedIdentity>> findByStableId(const QString &method, const QString &stableId);
     [[nodiscard]] Result<std::vector<LinkedIdentity>> ofUser(UserId userId);
-    [[nodiscard]] Result<std::vector<LinkedIdentity>> ofMethod(const QString &method);
     /// Returns false if the subject is already linked.
     Result<bool> link(const LinkedIdentity &identity);
     Result<void> unlink(const LinkedIdentity &identity);

@@ -67,5 +67,3 @@ export function instantsText(range: Instants, zone: string, now: number): string
   const wholeDays = clockText(range.from, zone, 'ms') === '00:00:00.000' && clockText(range.to, zone, 'ms') === '23:59:59.999'
   return wholeDays ? `${first} – ${last}` : `${first} ${from} – ${last} ${to}`
 }
-
-export const followsNow = (range: RangeText) => isRelative(range.to)
