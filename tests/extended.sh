@@ -3,7 +3,7 @@
 # To add a part: name it in PARTS and in usage(), and write its function part_NAME.
 set -eu
 cd "$(dirname "$0")/.."
-PARTS="elasticsearch opensearch upgrade prometheus prometheus3 clients keycloak samba backup commits galera outage pods sockets dashboards image"
+PARTS="elasticsearch opensearch upgrade prometheus prometheus3 clients keycloak samba backup commits galera outage pods sockets dashboards image tidy"
 export MDASH_EXTENDED="${MDASH_EXTENDED:-$PWD/build/extended}"
 
 usage() {
@@ -29,6 +29,7 @@ Runs the named parts, or all of them. Each installs what it needs; Debian packag
   keycloak        sign-in through Keycloak 26.4.7, from Maven Central, and oauth2-proxy 7.15.1; needs micromamba
   samba           users of Samba as Active Directory, on two nodes; needs root, and the ports 389 and 3268 of 127.0.0.1
   image           builds the container image and runs it in a chroot, alone and as three nodes that are replaced; needs root
+  tidy            clang-tidy on all code since the first release
 
   MDASH_SERVER      the node to test, as for the HTTP tests; build it first
   MDASH_OLD_SERVER  a node of schema release 3, instead of building one
@@ -56,6 +57,7 @@ search_server() {
 
 part_elasticsearch() { search_server elasticsearch org.elasticsearch 8.17.0; }
 part_opensearch() { search_server opensearch org.opensearch 2.19.1; }
+part_tidy() { MDASH_TIDY_SINCE=d130b21 sh tests/run.sh lint; }
 part_clients() { sh tests/clients.sh; }
 
 part_backup() {

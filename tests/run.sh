@@ -85,6 +85,7 @@ run() {
         tail -n 60 "$log"
         show_failures "$name"
     fi
+    grep -E '^([0-9]+: )?SKIP' "$log" | head -n 10
     $counter "$log"
     echo "$name: $verdict after $(($(date +%s) - started)) s; $(tail -n 1 "$COUNTS" | awk '{print $1 " passed, " $2 " failed, " $3 " skipped"}')"
 }

@@ -6,7 +6,7 @@ import subprocess
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 BASE = "d130b21"
-TIDIED = "81f1d89f"  # clang-tidy passed up to this commit; advance it to a later commit that passed
+RECENT = "HEAD~20"
 
 
 @dataclasses.dataclass

@@ -7,7 +7,7 @@ import re
 import subprocess
 import sys
 
-from changes import BASE, ROOT, TIDIED, Change, changes, git, has_history
+from changes import BASE, RECENT, ROOT, Change, changes, git, has_history
 from tidy import clang_tidy
 
 NODE_TOOLS = ROOT / "server/web/node_modules/.bin"
@@ -55,9 +55,8 @@ def prettier(fix: bool) -> list[str]:
 
 
 def tidy(_: bool) -> list[str]:
-    """Checking all new code takes a quarter of an hour, so code that has already passed with the same checks is skipped."""
-    reads_all = not has_history(TIDIED) or changes(".clang-tidy", since=TIDIED)
-    return clang_tidy(changes(".cpp", ".h", since=BASE if reads_all else TIDIED))
+    """Checks the last commits and what is not committed. All new code takes a quarter of an hour: see `tests/extended.sh tidy`."""
+    return clang_tidy(changes(".cpp", ".h", since=os.environ.get("MDASH_TIDY_SINCE", RECENT)))
 
 
 def json_defaults(_: bool) -> list[str]:
@@ -86,7 +85,7 @@ def main() -> int:
     parser.add_argument("--only", nargs="+", choices=CHECKS, default=list(CHECKS))
     options = parser.parse_args()
     if not has_history():
-        print(f"Finding new code needs the Git history back to {BASE}.\n0 passed, 0 failed, {len(options.only)} skipped")
+        print(f"SKIPPED: finding new code needs the Git history back to {BASE}.\n0 passed, 0 failed, {len(options.only)} skipped")
         return 0
     failed = 0
     for name in options.only:

@@ -81,9 +81,19 @@ def findings_in(sources: list[pathlib.Path], flags: dict[pathlib.Path, list[str]
     return [done.stdout + done.stderr] if done.returncode else []
 
 
+def source_for(path: str, sources: dict[pathlib.Path, str]) -> pathlib.Path | None:
+    """A header is analysed with the source file of its name, or else with one that includes it. `sources` has their texts."""
+    own = (ROOT / path).with_suffix(".cpp")
+    if own.exists():
+        return own
+    name = "/".join(pathlib.Path(path).parts[-2:])
+    return next((source for source, text in sources.items() if f'{name}"' in text), None)
+
+
 def clang_tidy(changed: dict[str, Change]) -> list[str]:
     flags = flags_by_source()
-    wanted = {(ROOT / path).with_suffix(".cpp") for path, change in changed.items() if has_new_code(path, change)}
+    sources = {path: path.read_text() for path in sorted(flags) if path.exists()}
+    wanted = {source_for(path, sources) for path, change in changed.items() if has_new_code(path, change)}
     line_filter = json.dumps([{"name": path, "lines": change.ranges} for path, change in changed.items()], separators=(",", ":"))
     with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
         found = pool.map(lambda batch: findings_in(batch.sources, flags, line_filter), batches_of(sorted(wanted & flags.keys())))

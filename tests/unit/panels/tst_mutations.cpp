@@ -102,6 +102,8 @@ class tst_Mutations : public QObject
     std::vector<std::string> m_dashboards;
 
 private Q_SLOTS:
+    void publishedDashboards_areIncluded() { verifyPublishedCorpusIsUsed(); }
+
     void initTestCase()
     {
         m_dashboards = dashboards();

@@ -45,6 +45,8 @@ class tst_UpgradeCorpus : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void publishedDashboards_areIncluded() { verifyPublishedCorpusIsUsed(); }
+
     void summaries_stayAsTheyAre()
     {
         QMap<QByteArray, QString> published; // line of published.txt -> file

@@ -79,6 +79,8 @@ class tst_ViewCorpus : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void publishedDashboards_areIncluded() { verifyPublishedCorpusIsUsed(); }
+
     void buildPanelView_drawsWhatItSupports_data()
     {
         QTest::addColumn<QString>("file");
