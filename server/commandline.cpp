@@ -32,8 +32,10 @@ const std::vector<Verb> &verbs()
          u"import Prometheus rules, alertmanager.yml, templates and Grafana exports from files, directories or - (standard input)"_s},
         {u"import-database"_s, Kind::ImportDatabase,
          u"import users, data sources, dashboards and alerting from a Grafana database; a dry run unless --apply is given"_s},
-        {u"backup"_s, Kind::Backup, u"write a consistent copy of the database to FILE or - (standard output) while the nodes keep serving"_s},
-        {u"restore"_s, Kind::Restore, u"verify the backup FILE or - (standard input) and copy it into the configured database, which must be empty"_s},
+        {u"backup"_s, Kind::Backup,
+         u"write a consistent copy of the database to FILE or - (standard output) while the nodes keep serving"_s},
+        {u"restore"_s, Kind::Restore,
+         u"verify the backup FILE or - (standard input) and copy it into the configured database, which must be empty"_s},
         {u"admin reset-password"_s, Kind::ResetPassword, u"read a new password from standard input and revoke the user's sessions"_s},
         {u"admin sign-in-code"_s, Kind::SignInCode,
          u"print a one-time sign-in code, valid on any node for 90 seconds, for the console or a browser at /login?code=CODE"_s},
@@ -235,7 +237,8 @@ Result<Command> parseCommandLine(const QStringList &arguments, const QMap<QStrin
         command.files = std::exchange(words, words.first(1)).mid(1);
     if (takesBackupFile(words.value(0))) {
         if (!parser.isSet(help) && (words.size() != 2 || words[1].isEmpty()))
-            return fail(ErrorCode::InvalidInput, u"%1: expected the path of one file or -, got \"%2\""_s.arg(words[0], words.mid(1).join(u' ')));
+            return fail(ErrorCode::InvalidInput,
+                        u"%1: expected the path of one file or -, got \"%2\""_s.arg(words[0], words.mid(1).join(u' ')));
         command.backupFile = std::exchange(words, words.first(1)).value(1);
     }
     if (parser.isSet(help)) {

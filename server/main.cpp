@@ -260,11 +260,10 @@ int importDatabase(const mdash::Command &command, const mdash::NodeOptions &opti
     const auto &wanted = command.takeover;
     const auto from = wanted.from == "-"_L1 ? readSecret(u"URL of Grafana's database"_s) : mdash::Secret(wanted.from.toUtf8());
     mdash::GrafanaImportReport report;
-    const auto done = mdash::importDatabase(
-        options, from, wanted.keyFile,
-        {wanted.applies, wanted.activatesRules, wanted.leavesSecrets, wanted.startsShadow, wanted.isOnlyOnce, wanted.silencesExisting,
-         wanted.updates},
-        report);
+    const auto done = mdash::importDatabase(options, from, wanted.keyFile,
+                                            {wanted.applies, wanted.activatesRules, wanted.leavesSecrets, wanted.startsShadow,
+                                             wanted.isOnlyOnce, wanted.silencesExisting, wanted.updates},
+                                            report);
     if (report.applied)
         audit(options, u"import-database"_s, u"other"_s);
     if (done || report.applied)

@@ -115,6 +115,7 @@ inline constexpr auto members<AlertShadowReport> = MemberList{member("state", &A
                                                               member("paired", &AlertShadowReport::paired),
                                                               member("waiting", &AlertShadowReport::waiting),
                                                               member("onlyOurs", &AlertShadowReport::onlyOurs),
-                                                              member("onlyTheirs", &AlertShadowReport::onlyTheirs), sparse("untested", &AlertShadowReport::untested)};
+                                                              member("onlyTheirs", &AlertShadowReport::onlyTheirs),
+                                                              sparse("untested", &AlertShadowReport::untested)};
 
 } // namespace mdash

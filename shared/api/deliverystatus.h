@@ -66,7 +66,8 @@ inline constexpr auto members<DeliveryStatus> = MemberList{member("pending", &De
                                                            member("nodes", &DeliveryStatus::nodes),
                                                            member("states", &DeliveryStatus::states),
                                                            member("now", &DeliveryStatus::now),
-                                                           sparse("overdueFlushes", &DeliveryStatus::overdueFlushes), sparse("shadowMode", &DeliveryStatus::shadowMode)};
+                                                           sparse("overdueFlushes", &DeliveryStatus::overdueFlushes),
+                                                           sparse("shadowMode", &DeliveryStatus::shadowMode)};
 
 /// POST /api/alerting/notifications/dismiss: all failed notifications that the caller may read.
 struct NotificationDismissal

@@ -109,7 +109,8 @@ std::optional<PanelFrame> combinedFrame(const PanelFrames &frames, const MemoryC
         if (frame.rows() > 0)
             parts.push_back(&frame);
     }
-    return !parts.empty() && std::ranges::all_of(parts, isJoinableSeries) ? partsJoinedByTime(parts, memory) : partsBelowEachOther(parts, memory);
+    return !parts.empty() && std::ranges::all_of(parts, isJoinableSeries) ? partsJoinedByTime(parts, memory)
+                                                                          : partsBelowEachOther(parts, memory);
 }
 
 } // namespace mdash

@@ -9,7 +9,8 @@
 
 namespace mdash {
 
-/// Reports overdue flushes, overdue evaluations, shadow mode and lost commits of the whole cluster as warnings and metrics. One call at a time.
+/// Reports overdue flushes, overdue evaluations, shadow mode and lost commits of the whole cluster as warnings and metrics. One call at a
+/// time.
 class AlertingMonitor
 {
 public:

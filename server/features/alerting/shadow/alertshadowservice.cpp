@@ -83,7 +83,9 @@ Result<QStringList> AlertShadowService::untestedContactPoints(OrgId orgId)
     const AlertOrigins origins = TRY(m_origins.find(orgId));
     const QSet<QString> tested = TRY(AlertShadowStore(m_deps.database).testedIntegrations(orgId, origins.startedAt));
     const NotificationDocument document = TRY(m_deps.configs.document(orgId));
-    const auto isUntested = [&](const StoredIntegration &each) { return each.isShadowed && !isPlaceholder(each) && !tested.contains(each.uid); };
+    const auto isUntested = [&](const StoredIntegration &each) {
+        return each.isShadowed && !isPlaceholder(each) && !tested.contains(each.uid);
+    };
     QStringList names;
     for (const StoredContactPoint &point : document.contactPoints) {
         if (std::ranges::any_of(point.integrations, isUntested))
@@ -109,7 +111,8 @@ Result<void> AlertShadowService::setPromoted(const Principal &caller, bool isPro
     const auto marks = TRY(m_origins.marks(caller.orgId));
     return change(caller, [&](NotificationDocument &document, AlertOrigins &origins) {
         const ImportOrigin origin(origins.ofShadow(), marks);
-        setShadowed(document, [&](const StoredIntegration &each) { return !isPromoted && origin.owns(ImportOrigin::Kind::Integration, each.uid); });
+        setShadowed(document,
+                    [&](const StoredIntegration &each) { return !isPromoted && origin.owns(ImportOrigin::Kind::Integration, each.uid); });
         isolateInhibitRules(document, origin.name(), !isPromoted);
         origins.shadowState = isPromoted ? u"real"_s : u"running"_s;
         return Result<void>();

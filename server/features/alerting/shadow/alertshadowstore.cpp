@@ -59,8 +59,9 @@ Result<void> AlertShadowStore::forEachShadowed(OrgId orgId, TimePoint from,
 Result<QSet<QString>> AlertShadowStore::testedIntegrations(OrgId orgId, TimePoint since)
 {
     QSet<QString> uids;
-    TRY(m_database.forEach(u"SELECT integration_uid FROM alert_outbox WHERE org_id = ? AND decided_at >= ? AND kind = 'test' AND state = 'sent'"_s,
-                           {orgId, epochMillisOf(since)}, [&](const Row &row) { uids.insert(row.text(0)); }));
+    TRY(m_database.forEach(
+        u"SELECT integration_uid FROM alert_outbox WHERE org_id = ? AND decided_at >= ? AND kind = 'test' AND state = 'sent'"_s,
+        {orgId, epochMillisOf(since)}, [&](const Row &row) { uids.insert(row.text(0)); }));
     return uids;
 }
 

@@ -49,7 +49,9 @@ Comparison statusComparison(Database &database, const QString &key, const User &
 {
     Comparison comparison = userComparison(database, {{}, accountStatusKind, key}, theirs,
                                            [](const User &user) { return user.isDisabled ? u"disabled"_s : u"enabled"_s; });
-    comparison.update = [&database, theirs] { return keepingAnAdministrator(UsersStore(database).setDisabled(theirs.id, theirs.isDisabled)); };
+    comparison.update = [&database, theirs] {
+        return keepingAnAdministrator(UsersStore(database).setDisabled(theirs.id, theirs.isDisabled));
+    };
     comparison.givesAccess = true;
     comparison.revokesAccess = theirs.isDisabled;
     return comparison;
@@ -57,8 +59,8 @@ Comparison statusComparison(Database &database, const QString &key, const User &
 
 Comparison administratorComparison(Database &database, const QString &key, const User &theirs)
 {
-    Comparison comparison =
-        userComparison(database, {{}, u"server administrator"_s, key}, theirs, [](const User &user) { return QString::number(user.isAdmin); });
+    Comparison comparison = userComparison(database, {{}, u"server administrator"_s, key}, theirs,
+                                           [](const User &user) { return QString::number(user.isAdmin); });
     comparison.update = [&database, theirs] { return keepingAnAdministrator(UsersStore(database).setAdmin(theirs.id, theirs.isAdmin)); };
     comparison.givesAccess = true;
     comparison.revokesAccess = !theirs.isAdmin;
@@ -69,11 +71,12 @@ Comparison administratorComparison(Database &database, const QString &key, const
 Comparison passwordComparison(Database &database, const SourceAccount &account)
 {
     const UserId id = account.user.id;
-    return {.id = {{}, u"password"_s, account.key},
-            .theirs = account.passwordHash,
-            .ours = [&database, id] { return UsersStore(database).passwordHashOf(id); },
-            .update = [&database, id, hash = account.passwordHash] { return UsersStore(database).setPassword(id, hash, {}).map([](bool) {}); },
-            .isComparable = false};
+    return {
+        .id = {{}, u"password"_s, account.key},
+        .theirs = account.passwordHash,
+        .ours = [&database, id] { return UsersStore(database).passwordHashOf(id); },
+        .update = [&database, id, hash = account.passwordHash] { return UsersStore(database).setPassword(id, hash, {}).map([](bool) {}); },
+        .isComparable = false};
 }
 
 Comparison roleComparison(Database &database, const ImportRecordId &id, UserId user, std::optional<OrgRole> theirs)
@@ -196,7 +199,8 @@ Result<void> compareDeletedAccounts(GrafanaImportRun &run)
     Database &database = run.deps.database;
     const auto userOf = [](const ImportRecord &record) { return UserId{record.localKey.toLongLong()}; };
     TRY(run.forEachDeleted("api_key", accountTokenKind, [&](const ImportedOrganisation &org, const ImportRecord &record) {
-        return run.history.compare({org.name, accountTokenKind, record.name}, tokenComparison(database, record.id, userOf(record), record.name, nullptr));
+        return run.history.compare({org.name, accountTokenKind, record.name},
+                                   tokenComparison(database, record.id, userOf(record), record.name, nullptr));
     }));
     for (const ImportRecord &record : run.history.deletedInGrafana({}, accountStatusKind)) {
         run.history.markUnreadable(record.id.key); // a disabled user keeps the memberships

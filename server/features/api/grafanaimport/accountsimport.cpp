@@ -84,7 +84,9 @@ Result<ImportOutcome> importOrganisation(GrafanaImportRun &run, const ForeignRow
     org.id = isNew && !(org.isFirstImport && run.options.applies) ? OrgId{-org.sourceId} : id;
     run.organisations.emplace(org.sourceId, org);
     const ImportOutcome outcome = org.isFirstImport ? ImportOutcome::Added : ImportOutcome::Present;
-    const auto ownName = [&]() -> Result<ComparedValue> { return TRY(OrganisationsStore(run.deps.database).find(org.id)).value_or(Organisation()).name; };
+    const auto ownName = [&]() -> Result<ComparedValue> {
+        return TRY(OrganisationsStore(run.deps.database).find(org.id)).value_or(Organisation()).name;
+    };
     TRY(run.history.begin(org.id, org.isFirstImport));
     TRY(run.history.compare(subject, {.id = {{}, subject.kind, origin},
                                       .presence = org.isFirstImport ? Presence::Added : Presence::Link,
@@ -210,10 +212,11 @@ Result<UserId> AccountsImporter::add(const ForeignRow &row, User user, GrafanaIm
     if (!m_run.options.applies)
         return UserId{-row.integer("id")};
     return m_run.deps.database.transact([&](Transaction &) {
-        auto id =
-            m_store.insertAccount(user, passwordHash, roles);
+        auto id = m_store.insertAccount(user, passwordHash, roles);
         for (const ForeignRow &token : tokens)
-            id = id.and_then([&](UserId owner) { return insertImportedToken(m_run.deps.database, token, user.orgId, owner).map([&] { return owner; }); });
+            id = id.and_then([&](UserId owner) {
+                return insertImportedToken(m_run.deps.database, token, user.orgId, owner).map([&] { return owner; });
+            });
         return id;
     });
 }
@@ -266,10 +269,15 @@ Result<ImportOutcome> AccountsImporter::take(const ForeignRow &row, GrafanaImpor
 Result<void> AccountsImporter::keepExisting(const SourceAccount &account, const GrafanaImportSubject &subject)
 {
     const bool takesPassword = m_run.options.takesAdminPassword && account.user.isAdmin && !account.passwordHash.isEmpty();
-    m_run.report.notes.push_back({{}, subject.kind, subject.name, false,
+    m_run.report.notes.push_back({{},
+                                  subject.kind,
+                                  subject.name,
+                                  false,
                                   takesPassword ? u"is the first administrator here, and gets the password from Grafana"_s
                                                 : u"already exists, and keeps the current password and roles"_s});
-    const auto setPassword = [&] { return UsersStore(m_run.deps.database).setPassword(account.user.id, account.passwordHash, {}).map([](bool) {}); };
+    const auto setPassword = [&] {
+        return UsersStore(m_run.deps.database).setPassword(account.user.id, account.passwordHash, {}).map([](bool) {});
+    };
     return takesPassword ? m_run.write(setPassword) : Result<void>();
 }
 
@@ -329,7 +337,8 @@ Result<void> importOrganisations(GrafanaImportRun &run)
         TRY(run.recordOutcome(subject, outcome));
     }
     for (const ImportRecord &record : run.history.deletedInGrafana({}, u"organisation"_s))
-        run.report.notes.push_back({{}, record.id.kind, record.name, false, u"removed in Grafana; do the same here by hand"_s, u"grafana"_s});
+        run.report.notes.push_back(
+            {{}, record.id.kind, record.name, false, u"removed in Grafana; do the same here by hand"_s, u"grafana"_s});
     return {};
 }
 

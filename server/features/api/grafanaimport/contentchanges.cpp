@@ -12,7 +12,10 @@ QString comparedAccess(const QString &folderUid, const Grants &grants)
 {
     QStringList fields{folderUid};
     for (const auto &[grantee, right] : grants)
-        fields << u"%1 %2 %3 %4"_s.arg(grantee.userId.value).arg(grantee.teamId.value).arg(roleName(grantee.role)).arg(static_cast<int>(right));
+        fields << u"%1 %2 %3 %4"_s.arg(grantee.userId.value)
+                      .arg(grantee.teamId.value)
+                      .arg(roleName(grantee.role))
+                      .arg(static_cast<int>(right));
     return comparedFields(fields);
 }
 

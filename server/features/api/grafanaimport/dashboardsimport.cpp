@@ -124,8 +124,9 @@ Result<std::vector<ImportedVersion>> DashboardImporter::earlierVersions(const So
         if (!text)
             m_subject.changes.append(u"its version %1 is left out, because it cannot be read"_s.arg(number));
         else if (number > 0 && number < content.version)
-            versions[number] = {number, row.time("created").value_or(std::nullopt).value_or(0), author == m_run.users.end() ? UserId() : author->second,
-                                row.text("message").left(longestMessage), text->json};
+            versions[number] = {number, row.time("created").value_or(std::nullopt).value_or(0),
+                                author == m_run.users.end() ? UserId() : author->second, row.text("message").left(longestMessage),
+                                text->json};
         return Result<void>();
     }));
     std::vector<ImportedVersion> all;
@@ -143,7 +144,8 @@ Result<void> DashboardImporter::add(const SourceContent &content, const ContentD
     const std::vector<ImportedVersion> versions = TRY(earlierVersions(content));
     const auto complete = [&](const DashboardEntry &entry) -> Result<void> {
         for (ImportedVersion version : versions) {
-            version.json = withMembersOfObject(version.json, {{"id", std::to_string(entry.id.value)}, {"version", std::to_string(version.version)}});
+            version.json =
+                withMembersOfObject(version.json, {{"id", std::to_string(entry.id.value)}, {"version", std::to_string(version.version)}});
             TRY(GrafanaImportStore(m_run.deps.database).insertVersion(entry.id, version));
         }
         return destination.grantOn(m_run.deps.database, m_org.id, SecuredObject::Kind::Dashboard, entry.id.value);
@@ -160,7 +162,8 @@ Result<void> DashboardImporter::compare(const DashboardText &text, const Content
                                           .update = [&]() -> Result<void> { return save(text, TRY(entry()).folderUid); }}));
     const auto findLocal = [&]() -> Result<std::optional<LocalContent>> {
         const std::optional<DashboardRecord> record = TRY(find());
-        return record ? std::optional(LocalContent{SecuredObject::Kind::Dashboard, record->entry.id.value, record->entry.folderUid}) : std::nullopt;
+        return record ? std::optional(LocalContent{SecuredObject::Kind::Dashboard, record->entry.id.value, record->entry.folderUid})
+                      : std::nullopt;
     };
     const auto move = [&](const BeforeCommit &last) -> Result<void> {
         const DashboardEntry present = TRY(entry());
@@ -222,10 +225,11 @@ Result<void> importDashboards(GrafanaImportRun &run)
     };
     TRY((run.isUnified ? Result<void>() : run.source.forEach({.table = "dashboard", .pageSize = 25}, importRow)));
     TRY(forEachUnifiedContent(run.source, false, take));
-    return run.forEachDeleted(run.isUnified ? "resource" : "dashboard", importedDashboardKind, [&](const ImportedOrganisation &org, const ImportRecord &record) {
-        GrafanaImportSubject subject{org.name, importedDashboardKind, record.name};
-        return DashboardImporter(run, org, record.id.key, subject).compareDeleted();
-    });
+    return run.forEachDeleted(run.isUnified ? "resource" : "dashboard", importedDashboardKind,
+                              [&](const ImportedOrganisation &org, const ImportRecord &record) {
+                                  GrafanaImportSubject subject{org.name, importedDashboardKind, record.name};
+                                  return DashboardImporter(run, org, record.id.key, subject).compareDeleted();
+                              });
 }
 
 } // namespace mdash

@@ -181,9 +181,10 @@ Result<void> importFolders(GrafanaImportRun &run)
             waiting.erase(waiting.begin());
     }
     TRY(done);
-    return run.forEachDeleted(run.isUnified ? "resource" : "dashboard", importedFolderKind, [&](const ImportedOrganisation &org, const ImportRecord &record) {
-        return run.history.compare({org.name, importedFolderKind, record.name}, folderComparison(run, org, record.id.key, nullptr));
-    });
+    return run.forEachDeleted(
+        run.isUnified ? "resource" : "dashboard", importedFolderKind, [&](const ImportedOrganisation &org, const ImportRecord &record) {
+            return run.history.compare({org.name, importedFolderKind, record.name}, folderComparison(run, org, record.id.key, nullptr));
+        });
 }
 
 } // namespace mdash

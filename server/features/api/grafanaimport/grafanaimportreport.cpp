@@ -14,10 +14,13 @@ inline constexpr auto members<GrafanaImportCount> =
     MemberList{member("kind", &GrafanaImportCount::kind), member("new", &GrafanaImportCount::added),
                member("present", &GrafanaImportCount::present), member("leftOut", &GrafanaImportCount::skipped)};
 template<>
-inline constexpr auto members<GrafanaImportNote> =
-    MemberList{member("organisation", &GrafanaImportNote::organisation), member("kind", &GrafanaImportNote::kind),
-               member("name", &GrafanaImportNote::name), member("leftOut", &GrafanaImportNote::isSkipped),
-               member("reason", &GrafanaImportNote::reason), sparse("changed", &GrafanaImportNote::changed), sparse("updated", &GrafanaImportNote::isUpdated)};
+inline constexpr auto members<GrafanaImportNote> = MemberList{member("organisation", &GrafanaImportNote::organisation),
+                                                              member("kind", &GrafanaImportNote::kind),
+                                                              member("name", &GrafanaImportNote::name),
+                                                              member("leftOut", &GrafanaImportNote::isSkipped),
+                                                              member("reason", &GrafanaImportNote::reason),
+                                                              sparse("changed", &GrafanaImportNote::changed),
+                                                              sparse("updated", &GrafanaImportNote::isUpdated)};
 template<>
 inline constexpr auto members<GrafanaImportReport> = MemberList{member("applied", &GrafanaImportReport::applied),
                                                                 member("complete", &GrafanaImportReport::isComplete),
@@ -57,7 +60,8 @@ QString grafanaImportReportText(const GrafanaImportReport &report)
         lines.append(grafanaImportNoteLine(note));
     lines.append(u"%1                     new      existing   skipped"_s.arg(lines.isEmpty() ? QString() : u"\n"_s));
     for (const GrafanaImportCount &count : report.counts)
-        lines.append(u"%1%2%3%4"_s.arg(count.kind, -19).arg(u' ' + QString::number(count.added), 5).arg(count.present, 14).arg(count.skipped, 10));
+        lines.append(
+            u"%1%2%3%4"_s.arg(count.kind, -19).arg(u' ' + QString::number(count.added), 5).arg(count.present, 14).arg(count.skipped, 10));
     lines.append(u"contact points %1, policies %2, mute timings %3, templates %4\n"_s.arg(report.contactPoints)
                      .arg(report.policies)
                      .arg(report.muteTimings)

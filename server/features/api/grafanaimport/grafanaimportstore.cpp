@@ -41,7 +41,10 @@ Result<std::vector<ImportRecord>> GrafanaImportStore::records(const QString &ori
     static constexpr Columns columns({"org_id", "kind", "record_key", "name", "local_key", "theirs", "ours"});
     return m_database.select(columns.select(u"FROM import_record WHERE origin = ?"_s), {origin}, [](const Row &row) {
         return ImportRecord{{row.id<OrgId>(columns["org_id"]), row.text(columns["kind"]), row.text(columns["record_key"])},
-                            row.text(columns["name"]), row.text(columns["local_key"]), row.text(columns["theirs"]), row.text(columns["ours"])};
+                            row.text(columns["name"]),
+                            row.text(columns["local_key"]),
+                            row.text(columns["theirs"]),
+                            row.text(columns["ours"])};
     });
 }
 
@@ -50,8 +53,14 @@ Result<void> GrafanaImportStore::putRecords(const QString &origin, const std::ve
     std::vector<ColumnValues> rows;
     rows.reserve(records.size());
     for (const ImportRecord &each : records) {
-        rows.push_back({{"org_id", each.id.orgId}, {"origin", origin}, {"kind", each.id.kind}, {"record_key", each.id.key},
-                        {"name", each.name}, {"local_key", each.localKey}, {"theirs", each.theirs}, {"ours", each.ours}});
+        rows.push_back({{"org_id", each.id.orgId},
+                        {"origin", origin},
+                        {"kind", each.id.kind},
+                        {"record_key", each.id.key},
+                        {"name", each.name},
+                        {"local_key", each.localKey},
+                        {"theirs", each.theirs},
+                        {"ours", each.ours}});
     }
     return writeRows(m_database, u"import_record"_s, {.keyColumns = 4, .updatesExisting = true}, rows);
 }
@@ -59,15 +68,9 @@ Result<void> GrafanaImportStore::putRecords(const QString &origin, const std::ve
 Result<void> GrafanaImportStore::insertVersion(DashboardId dashboard, const ImportedVersion &version)
 {
     const ColumnValues row{
-        {"dashboard_id", dashboard},
-        {"version", version.version},
-        {"parent_version", version.version - 1},
-        {"restored_from", 0},
-        {"created_at", version.createdAt},
-        {"created_by", version.createdBy},
-        {"message", version.message},
-        {"data", SqlValue::text(version.json)},
-        {"changed_seq", 0},
+        {"dashboard_id", dashboard},  {"version", version.version},           {"parent_version", version.version - 1},
+        {"restored_from", 0},         {"created_at", version.createdAt},      {"created_by", version.createdBy},
+        {"message", version.message}, {"data", SqlValue::text(version.json)}, {"changed_seq", 0},
     };
     TRY(m_database.execute(row.insertInto(u"dashboard_version"_s), row.values()));
     return {};

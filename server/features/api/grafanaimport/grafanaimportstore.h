@@ -14,7 +14,10 @@ struct ImportRecordId
 {
     OrgId orgId{}; // unset for users
     QString kind, key; // a key consists of parts that are separated by slashes
-    friend bool operator<(const ImportRecordId &a, const ImportRecordId &b) { return std::tie(a.orgId, a.kind, a.key) < std::tie(b.orgId, b.kind, b.key); }
+    friend bool operator<(const ImportRecordId &a, const ImportRecordId &b)
+    {
+        return std::tie(a.orgId, a.kind, a.key) < std::tie(b.orgId, b.kind, b.key);
+    }
 };
 
 /// A row of import_record.
@@ -23,7 +26,10 @@ struct ImportRecord
     ImportRecordId id;
     QString name{}, localKey{}; // to report and to find the object once Grafana has deleted it
     QString theirs{}, ours{};
-    [[nodiscard]] bool hasSameValues(const ImportRecord &other) const { return std::tie(name, localKey, theirs, ours) == std::tie(other.name, other.localKey, other.theirs, other.ours); }
+    [[nodiscard]] bool hasSameValues(const ImportRecord &other) const
+    {
+        return std::tie(name, localKey, theirs, ours) == std::tie(other.name, other.localKey, other.theirs, other.ours);
+    }
 };
 
 /// An earlier version of a dashboard.
@@ -36,7 +42,8 @@ struct ImportedVersion
     std::string json;
 };
 
-/// Accesses org_origin and import_record. Also inserts users and teams with a given uid and all their memberships at once, which their own stores cannot do.
+/// Accesses org_origin and import_record. Also inserts users and teams with a given uid and all their memberships at once, which their own
+/// stores cannot do.
 class GrafanaImportStore
 {
 public:

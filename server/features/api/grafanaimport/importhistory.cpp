@@ -143,7 +143,8 @@ Result<void> ImportHistory::update(const GrafanaImportSubject &subject, const Co
     const QString change = changeInGrafana(comparison, *find(comparison.id));
     const bool isAddition = comparison.presence == Presence::Extra && isFirstImport(now.id.orgId);
     if (!comparison.update || !(m_options.updates || isAddition || comparison.isAlwaysUpdated)) {
-        note(subject, comparison, u"grafana"_s, change + (comparison.update ? u"; --update follows that"_s : u"; do the same here by hand"_s));
+        note(subject, comparison, u"grafana"_s,
+             change + (comparison.update ? u"; --update follows that"_s : u"; do the same here by hand"_s));
         return {};
     }
     if (const auto done = m_options.applies ? comparison.update() : Result<void>(); !done) {

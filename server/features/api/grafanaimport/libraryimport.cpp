@@ -21,7 +21,8 @@ Comparison libraryComparison(Database &database, const ImportRecordId &id, const
     const auto describe = [](const std::optional<LibraryElement> &one) {
         return one ? ComparedValue(comparedFields({one->name, QString::number(one->folder.id), fromUtf8(one->model)})) : std::nullopt;
     };
-    Comparison comparison{.id = id, .theirs = describe(theirs), .ours = [&database, id, describe] { return findLibraryElement(database, id).map(describe); }};
+    Comparison comparison{
+        .id = id, .theirs = describe(theirs), .ours = [&database, id, describe] { return findLibraryElement(database, id).map(describe); }};
     if (theirs) {
         comparison.update = [&database, id, theirs]() -> Result<void> {
             const LibraryElement present = TRY(findLibraryElement(database, id)).value_or(LibraryElement());
@@ -72,7 +73,8 @@ Result<void> importLibrary(GrafanaImportRun &run)
     };
     TRY(run.importEach({.table = "library_element", .pageSize = 100}, importedLibraryKind, take));
     return run.forEachDeleted("library_element", importedLibraryKind, [&](const ImportedOrganisation &org, const ImportRecord &record) {
-        return run.history.compare({org.name, importedLibraryKind, record.name}, libraryComparison(run.deps.database, record.id, std::nullopt));
+        return run.history.compare({org.name, importedLibraryKind, record.name},
+                                   libraryComparison(run.deps.database, record.id, std::nullopt));
     });
 }
 

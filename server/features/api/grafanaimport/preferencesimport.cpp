@@ -27,7 +27,8 @@ Comparison starComparison(Database &database, const ImportRecordId &id, UserId u
 
 ComparedValue comparedPreferences(const Preferences &preferences)
 {
-    const QStringList fields{preferences.theme, preferences.timezone, preferences.weekStart, preferences.language, preferences.homeDashboardUid};
+    const QStringList fields{preferences.theme, preferences.timezone, preferences.weekStart, preferences.language,
+                             preferences.homeDashboardUid};
     return fields.join(QString()).isEmpty() ? std::nullopt : ComparedValue(comparedFields(fields));
 }
 
@@ -46,7 +47,8 @@ Preferences preferencesOfSourceRow(const GrafanaImportRun &run, const ForeignRow
 Result<void> importPreferencesRow(GrafanaImportRun &run, const ImportedOrganisation &org, const ForeignRow &row)
 {
     const qint64 userId = row.integer("user_id"), teamId = row.integer("team_id");
-    if ((userId > 0 && !(run.users.contains(userId) && run.members.contains({org.id, run.users[userId]}))) || (teamId > 0 && !run.teams.contains(teamId)))
+    if ((userId > 0 && !(run.users.contains(userId) && run.members.contains({org.id, run.users[userId]}))) ||
+        (teamId > 0 && !run.teams.contains(teamId)))
         return {};
     const PreferenceOwner owner{org.id, userId > 0 ? run.users[userId] : UserId(), teamId > 0 ? run.teams[teamId] : TeamId()};
     const QString name = userId > 0 ? run.userKeys[userId].second : teamId > 0 ? u"team %1"_s.arg(teamId) : org.name;
@@ -85,7 +87,8 @@ Result<void> importStars(GrafanaImportRun &run)
     return run.forEachDeleted("star", importedStarKind, [&](const ImportedOrganisation &org, const ImportRecord &record) {
         const UserId user{record.localKey.section(u' ', 0, 0).toLongLong()};
         const DashboardId dashboard{record.localKey.section(u' ', 1).toLongLong()};
-        return run.history.compare({org.name, importedStarKind, record.name}, starComparison(run.deps.database, record.id, user, dashboard, false));
+        return run.history.compare({org.name, importedStarKind, record.name},
+                                   starComparison(run.deps.database, record.id, user, dashboard, false));
     });
 }
 

@@ -26,7 +26,9 @@ Result<void> comparePublicLink(GrafanaImportRun &run, const ImportedOrganisation
         if (!theirs)
             return links.remove(caller, dashboardUid, uid);
         if (TRY(ours()))
-            return theirs->boolean("is_enabled") ? Result<void>() : links.change(caller, dashboardUid, uid, {.isEnabled = false}).map([](const PublicDashboard &) {});
+            return theirs->boolean("is_enabled")
+                       ? Result<void>()
+                       : links.change(caller, dashboardUid, uid, {.isEnabled = false}).map([](const PublicDashboard &) {});
         const PublicSwitches switches{false, theirs->boolean("annotations_enabled"), theirs->boolean("time_selection_enabled")};
         return links.create(caller, dashboardUid, {uid, theirs->text("access_token"), switches}).map([](const PublicDashboard &) {});
     };

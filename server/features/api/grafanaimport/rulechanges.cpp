@@ -15,7 +15,8 @@ Comparison RuleChanges::comparisonOf(const QString &uid, Presence presence) cons
 {
     const auto ours = [this, uid]() -> Result<ComparedValue> {
         const std::optional<AlertRule> rule = TRY(AlertRulesStore(m_run.deps.database).find(m_org.id, uid));
-        return rule ? ComparedValue(comparedFields({rule->title, rule->folderUid, rule->group, fromUtf8(definitionOf(*rule))})) : std::nullopt;
+        return rule ? ComparedValue(comparedFields({rule->title, rule->folderUid, rule->group, fromUtf8(definitionOf(*rule))}))
+                    : std::nullopt;
     };
     return {.id = {m_org.id, importedRuleKind, uid}, .presence = presence, .ours = ours, .isComparable = false};
 }

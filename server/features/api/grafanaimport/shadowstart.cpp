@@ -35,7 +35,8 @@ Result<QString> recipientOfAlertsIn(const GrafanaImportRun &run, OrgId orgId)
             return withProvenance(u"the contact point \"%1\""_s.arg(point.name), real->provenance);
     }
     const std::vector<AlertmanagerSource> sources = TRY(ForwardingStore(run.deps.database).sources());
-    const bool forwards = std::ranges::any_of(sources, [&](const AlertmanagerSource &each) { return each.orgId == orgId && each.receivesAlerts(); });
+    const bool forwards =
+        std::ranges::any_of(sources, [&](const AlertmanagerSource &each) { return each.orgId == orgId && each.receivesAlerts(); });
     return forwards ? u"an external Alertmanager"_s : QString();
 }
 

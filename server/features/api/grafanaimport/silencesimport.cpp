@@ -45,7 +45,8 @@ Result<void> importSilencesOf(GrafanaImportRun &run, const ImportedOrganisation 
 {
     constexpr qsizetype idLength = 36, longestAuthor = 190;
     const auto decoded = QByteArray::fromBase64Encoding(encoded, QByteArray::AbortOnBase64DecodingErrors);
-    auto silences = decoded ? readSilenceSnapshot(decoded.decoded.toStdString()) : skippedBecause(u"they cannot be read: expected Base64"_s);
+    auto silences =
+        decoded ? readSilenceSnapshot(decoded.decoded.toStdString()) : skippedBecause(u"they cannot be read: expected Base64"_s);
     if (!silences) {
         run.history.markUnreadable(importedSilenceKind);
         return run.recordOutcome({org.name, u"silences"_s, {}}, tl::unexpected(silences.error()));

@@ -53,19 +53,27 @@ const QString importedTeamKind = u"team"_s, importedMemberKind = u"team member"_
 /// A team that Grafana has deleted loses its members, and is only reported.
 Comparison teamComparison(Database &database, const ImportRecordId &id, TeamId team, const std::optional<Team> &theirs)
 {
-    const auto describe = [](const std::optional<Team> &one) { return one ? ComparedValue(comparedFields({one->name, one->email})) : std::nullopt; };
-    Comparison comparison{.id = id,
-                          .localKey = QString::number(team.value),
-                          .theirs = describe(theirs),
-                          .ours = [&database, orgId = id.orgId, team, describe] { return TeamsStore(database).find(orgId, team).map(describe); }};
+    const auto describe = [](const std::optional<Team> &one) {
+        return one ? ComparedValue(comparedFields({one->name, one->email})) : std::nullopt;
+    };
+    Comparison comparison{
+        .id = id,
+        .localKey = QString::number(team.value),
+        .theirs = describe(theirs),
+        .ours = [&database, orgId = id.orgId, team, describe] { return TeamsStore(database).find(orgId, team).map(describe); }};
     if (theirs)
-        comparison.update = [&database, team, theirs] { return TeamsStore(database).update(theirs->orgId, team, theirs->name, theirs->email).map([](bool) {}); };
+        comparison.update = [&database, team, theirs] {
+            return TeamsStore(database).update(theirs->orgId, team, theirs->name, theirs->email).map([](bool) {});
+        };
     return comparison;
 }
 
-Comparison teamMemberComparison(Database &database, const ImportRecordId &id, TeamId team, UserId user, std::optional<TeamPermission> theirs)
+Comparison teamMemberComparison(Database &database, const ImportRecordId &id, TeamId team, UserId user,
+                                std::optional<TeamPermission> theirs)
 {
-    const auto describe = [](std::optional<TeamPermission> one) { return one ? ComparedValue(QString::number(static_cast<int>(*one))) : std::nullopt; };
+    const auto describe = [](std::optional<TeamPermission> one) {
+        return one ? ComparedValue(QString::number(static_cast<int>(*one))) : std::nullopt;
+    };
     return {.id = id,
             .presence = Presence::Link,
             .localKey = u"%1 %2"_s.arg(team.value).arg(user.value),
@@ -87,7 +95,8 @@ Result<void> compareTeam(GrafanaImportRun &run, const GrafanaImportSubject &subj
         if (user == run.users.end() || !run.members.contains({team.orgId, user->second}))
             continue;
         const auto &[key, login] = run.userKeys.at(sourceId);
-        comparison = teamMemberComparison(run.deps.database, {team.orgId, importedMemberKind, id.key + u'/' + key}, team.id, user->second, permission);
+        comparison = teamMemberComparison(run.deps.database, {team.orgId, importedMemberKind, id.key + u'/' + key}, team.id, user->second,
+                                          permission);
         comparison.presence = presence;
         TRY(run.history.compare({subject.organisation, importedMemberKind, u"%1 in %2"_s.arg(login, team.name)}, comparison));
     }
@@ -112,11 +121,13 @@ Result<void> compareDeletedTeams(GrafanaImportRun &run)
 {
     const auto idIn = [](const ImportRecord &record, int part) { return record.localKey.section(u' ', part, part).toLongLong(); };
     TRY(run.forEachDeleted("team_member", importedMemberKind, [&](const ImportedOrganisation &org, const ImportRecord &record) {
-        return run.history.compare({org.name, importedMemberKind, record.name},
-                                   teamMemberComparison(run.deps.database, record.id, TeamId{idIn(record, 0)}, UserId{idIn(record, 1)}, {}));
+        return run.history.compare(
+            {org.name, importedMemberKind, record.name},
+            teamMemberComparison(run.deps.database, record.id, TeamId{idIn(record, 0)}, UserId{idIn(record, 1)}, {}));
     }));
     return run.forEachDeleted("team", importedTeamKind, [&](const ImportedOrganisation &org, const ImportRecord &record) {
-        return run.history.compare({org.name, importedTeamKind, record.name}, teamComparison(run.deps.database, record.id, TeamId{idIn(record, 0)}, {}));
+        return run.history.compare({org.name, importedTeamKind, record.name},
+                                   teamComparison(run.deps.database, record.id, TeamId{idIn(record, 0)}, {}));
     });
 }
 
@@ -168,7 +179,8 @@ Result<void> importTeamSync(GrafanaImportRun &run)
     };
     TRY(run.importEach({"team_group"}, u"team group"_s, take));
     return run.forEachDeleted("team_group", u"team group"_s, [&](const ImportedOrganisation &org, const ImportRecord &record) {
-        run.report.notes.push_back({org.name, record.id.kind, record.name, false, u"removed in Grafana; do the same here by hand"_s, u"grafana"_s});
+        run.report.notes.push_back(
+            {org.name, record.id.kind, record.name, false, u"removed in Grafana; do the same here by hand"_s, u"grafana"_s});
         return Result<void>();
     });
 }

@@ -40,8 +40,8 @@ Result<void> CompatibilityStore::setIgnoresPending(bool ignores)
 
 Result<bool> CompatibilityStore::reportsVersion10()
 {
-    const auto found =
-        TRY(m_database.selectOne(u"SELECT reports_version_10 FROM compatibility"_s, {}, [](const Row &row) { return row.integer(0) != 0; }));
+    const auto found = TRY(
+        m_database.selectOne(u"SELECT reports_version_10 FROM compatibility"_s, {}, [](const Row &row) { return row.integer(0) != 0; }));
     return found.value_or(false);
 }
 

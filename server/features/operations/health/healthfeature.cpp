@@ -26,8 +26,7 @@ Result<void> HealthNode::onSchema(Database &database)
 
 void HealthNode::declare(DirectRoutes &routes)
 {
-    declareHealth(routes, m_health,
-                  {[this] { return m_visibility.shown(reportedVersion()); }, m_visibility.shown(productCommit)});
+    declareHealth(routes, m_health, {[this] { return m_visibility.shown(reportedVersion()); }, m_visibility.shown(productCommit)});
 }
 
 HealthWorker::HealthWorker(WorkerBase &worker, Dependencies deps)

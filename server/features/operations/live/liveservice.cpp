@@ -4,8 +4,8 @@
 #include "features/datasources/queries/queryjson.h"
 #include "features/operations/live/liveclient.h"
 #include "model/accessdenied.h"
-#include "platform/work/continuation.h"
 #include "platform/feature/buildinfo.h"
+#include "platform/work/continuation.h"
 
 #include <algorithm>
 
@@ -29,7 +29,11 @@ std::string introduction(const LiveClient &client, const LiveOptions &options)
 {
     std::string text;
     JsonWriter json(text);
-    json.beginObject().member("client", client.id()).member("version", options.hidesVersion ? std::string() : reportedVersion()).member("ping", pingSeconds).member("pong", true);
+    json.beginObject()
+        .member("client", client.id())
+        .member("version", options.hidesVersion ? std::string() : reportedVersion())
+        .member("ping", pingSeconds)
+        .member("pong", true);
     json.member("node", options.nodeName).endObject();
     return text;
 }

@@ -109,9 +109,9 @@ void ProvisioningNode::report(JsonWriter &json) const
 ProvisioningWorker::ProvisioningWorker(WorkerBase &worker, Dependencies deps)
     : missingFiles(worker.database, deps.get<DashboardsWorker>().service, deps.get<TrashWorker>().service,
                    worker.node.settings->duration(u"dashboards"_s, u"missing_file_grace_period"_s)),
-      service(worker.database, deps.get<DataSourcesWorker>().service, deps.get<CorrelationsWorker>().service, deps.get<DashboardsWorker>().service,
-              deps.get<FoldersWorker>().service, missingFiles, kinds, worker.node.settings->path(u"paths"_s, u"provisioning"_s),
-              environmentOfProcess()),
+      service(worker.database, deps.get<DataSourcesWorker>().service, deps.get<CorrelationsWorker>().service,
+              deps.get<DashboardsWorker>().service, deps.get<FoldersWorker>().service, missingFiles, kinds,
+              worker.node.settings->path(u"paths"_s, u"provisioning"_s), environmentOfProcess()),
       turn(
           worker.database, service, *worker.node.leases, worker.node.nodeId,
           [&fingerprints = deps.get<ProvisioningNode>().fingerprints](const QString &hash) {

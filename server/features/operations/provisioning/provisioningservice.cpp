@@ -71,12 +71,12 @@ struct ProvisioningService::File
     QString checksum;
 };
 
-ProvisioningService::ProvisioningService(Database &database, DataSourcesService &sources, CorrelationsService &correlations, DashboardsService &dashboards,
-                                         FoldersService &folders, MissingFiles &missingFiles, const ProvisionedKinds &others, QString root,
-                                         QMap<QString, QString> environment)
-    : m_store(database), m_organisations(database), m_sources(sources), m_correlations(correlations), m_dashboards(dashboards), m_dashboardsStore(database),
-      m_folders(folders), m_foldersStore(database), m_missingFiles(missingFiles), m_others(others), m_root(std::move(root)),
-      m_environment(std::move(environment))
+ProvisioningService::ProvisioningService(Database &database, DataSourcesService &sources, CorrelationsService &correlations,
+                                         DashboardsService &dashboards, FoldersService &folders, MissingFiles &missingFiles,
+                                         const ProvisionedKinds &others, QString root, QMap<QString, QString> environment)
+    : m_store(database), m_organisations(database), m_sources(sources), m_correlations(correlations), m_dashboards(dashboards),
+      m_dashboardsStore(database), m_folders(folders), m_foldersStore(database), m_missingFiles(missingFiles), m_others(others),
+      m_root(std::move(root)), m_environment(std::move(environment))
 {}
 
 QString ProvisioningService::filesHash() const

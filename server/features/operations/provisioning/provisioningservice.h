@@ -16,8 +16,9 @@ namespace mdash {
 class ProvisioningService
 {
 public:
-    ProvisioningService(Database &database, DataSourcesService &sources, CorrelationsService &correlations, DashboardsService &dashboards, FoldersService &folders,
-                        MissingFiles &missingFiles, const ProvisionedKinds &others, QString root, QMap<QString, QString> environment);
+    ProvisioningService(Database &database, DataSourcesService &sources, CorrelationsService &correlations, DashboardsService &dashboards,
+                        FoldersService &folders, MissingFiles &missingFiles, const ProvisionedKinds &others, QString root,
+                        QMap<QString, QString> environment);
 
     /// See hashOfFiles().
     [[nodiscard]] QString filesHash() const;

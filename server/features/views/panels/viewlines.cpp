@@ -153,9 +153,9 @@ std::string dashboardLine(const DashboardModel &model, const DashboardHead &head
             line.notices.push_back({"warning", text});
     }
     if (!head.unknownZone.empty())
-        line.notices.push_back({"warning", userText("panels.unknownTimeZone",
-                                                    u"The server does not know the time zone %1, so days start at midnight UTC."_s,
-                                                    head.unknownZone.substr(0, 100))});
+        line.notices.push_back(
+            {"warning", userText("panels.unknownTimeZone", u"The server does not know the time zone %1, so days start at midnight UTC."_s,
+                                 head.unknownZone.substr(0, 100))});
     if (!head.folderUid.empty())
         line.folder = {head.folderUid, head.folderTitle};
     line.canEdit = head.canEdit;

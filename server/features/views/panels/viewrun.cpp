@@ -371,9 +371,9 @@ void ViewRun::onAnnotation(const AnnotationModel &annotation, const QueryResult 
     std::vector<AnnotationItem> items = annotationsIn(answer.frames, annotation, model());
     if (std::ssize(items) > mostEvents)
         m_annotationNotices.push_back(
-            {"warning", userText("panels.annotationsLimited",
-                                 u"Only %1 events of the annotations \"%2\" are shown. Choose a shorter time range."_s, mostEvents,
-                                 annotation.name)});
+            {"warning",
+             userText("panels.annotationsLimited", u"Only %1 events of the annotations \"%2\" are shown. Choose a shorter time range."_s,
+                      mostEvents, annotation.name)});
     std::move(items.end() - std::min(std::ssize(items), mostEvents), items.end(), std::back_inserter(m_annotations));
     if (--*m_missingAnnotations == 0)
         m_stream->write(annotationsLine(m_annotations, m_annotationNotices));

@@ -58,7 +58,8 @@ DashboardHead ViewRun::head()
     head.rawFrom = m_subject.rawFrom;
     head.rawTo = m_subject.rawTo;
     head.timezone = m_subject.request.timezone.empty() ? model().time.timezone : m_subject.request.timezone;
-    if (const std::string &zone = usesBrowserZone(model(), m_subject.request) ? m_subject.request.browserZone : head.timezone; !zoneNamed(zone))
+    if (const std::string &zone = usesBrowserZone(model(), m_subject.request) ? m_subject.request.browserZone : head.timezone;
+        !zoneNamed(zone))
         head.unknownZone = zone;
     head.weekStart = weekStartOf(model(), m_subject.request);
     head.range = m_subject.range;

@@ -47,8 +47,7 @@ SetUpResult describeMysql(QSqlDatabase &connection, const DatabaseOptions &optio
         return refused(checked.error().detail);
     if (options.allowsCleartextPassword && !guardCleartextPasswords())
         return refused(userText("database.cleartextUnguarded", u"the client library cannot restrict cleartext passwords to TLS"_s));
-    QStringList settings = {u"CLIENT_FOUND_ROWS=1"_s,
-                            u"MYSQL_OPT_CONNECT_TIMEOUT=%1"_s.arg(wholeSeconds(options.timeToConnect()))};
+    QStringList settings = {u"CLIENT_FOUND_ROWS=1"_s, u"MYSQL_OPT_CONNECT_TIMEOUT=%1"_s.arg(wholeSeconds(options.timeToConnect()))};
     if (const auto timeout = responseTimeoutOf(options); timeout.count() > 0)
         settings += u"MYSQL_OPT_READ_TIMEOUT=%1;MYSQL_OPT_WRITE_TIMEOUT=%1"_s.arg(timeout.count());
     if (address.isSocket()) {

@@ -53,7 +53,8 @@ ElasticOptions::ElasticOptions(const DataSourceSettings &source) : product(sourc
 {
     const JsonDocument document = jsonOrEmpty(source.jsonData);
     const JsonValue json = document.root();
-    const std::array candidates{json["index"].string(), json["database"].string(), std::string_view(source.database), std::string_view("*")};
+    const std::array candidates{json["index"].string(), json["database"].string(), std::string_view(source.database),
+                                std::string_view("*")};
     for (const std::string_view given : candidates) {
         if (index.empty())
             index = trimmed(given);
