@@ -1,4 +1,4 @@
-# Imports grafana.db from Grafana's volume once, with alerting in shadow mode. Change the image and claimName.
+# Imports grafana.db from Grafana's volume once, with alerting in shadow mode. Change the image, the root URL and claimName.
 # Unless Grafana uses its default secret_key, put the key in "secret-key" of the Secret grafana-import.
 apiVersion: batch/v1
 kind: Job
@@ -34,6 +34,8 @@ spec:
             - |
               if [ -f /import/secret-key ]; then set -- --secret-key-file /import/secret-key; fi
               exec /run.sh import-database --from /grafana/grafana.db --apply --shadow --if-empty "$@"
+          env:
+            - { name: GF_SERVER_ROOT_URL, value: "https://metrics.example.org/" } # for the webhook in the report
           envFrom:
             - secretRef:
                 name: metrics-dashboard
@@ -49,6 +51,6 @@ spec:
         - name: storage
           emptyDir: {}
         - name: grafana
-          persistentVolumeClaim: { claimName: grafana }
+          persistentVolumeClaim: { claimName: grafana, readOnly: true }
         - name: grafana-import
           secret: { secretName: grafana-import, optional: true }

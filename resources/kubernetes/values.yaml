@@ -1,14 +1,32 @@
 # Values for Grafana's Helm chart: three Metrics Dashboard nodes on PostgreSQL. See docs/operate/kubernetes.md.
-# Change the image, root_url and trusted_proxies.
+# Change the image, the host names and trusted_proxies. Install them as a new release: upgrading Grafana's release deletes its volume.
 image:
   registry: registry.example.org
   repository: metrics-dashboard
   tag: 0.2.0
+  sha: ""
 
 replicas: 3
 
-# This Secret has GF_DATABASE_URL, GF_SECURITY_SECRET_KEY and the two keys below.
-envFromSecret: metrics-dashboard
+# These undo values of Grafana's release that a second one cannot share.
+fullnameOverride: ""
+useStatefulSet: false
+service:
+  loadBalancerIP: ""
+  nodePort: null
+ingress:
+  hosts: [metrics.example.org]
+  tls: [] # add a certificate for that host
+route:
+  main:
+    hostnames: [metrics.example.org]
+
+# Helm merges maps but replaces lists, so these add to your envFromSecret and envFromSecrets.
+envValueFrom:
+  GF_DATABASE_URL:
+    secretKeyRef: { name: metrics-dashboard, key: GF_DATABASE_URL }
+  GF_SECURITY_SECRET_KEY:
+    secretKeyRef: { name: metrics-dashboard, key: GF_SECURITY_SECRET_KEY }
 admin:
   existingSecret: metrics-dashboard
   userKey: GF_SECURITY_ADMIN_USER
@@ -30,6 +48,7 @@ grafana.ini:
 # All durable state is in the database.
 persistence:
   enabled: false
+  existingClaim: ""
 
 containerSecurityContext:
   readOnlyRootFilesystem: true

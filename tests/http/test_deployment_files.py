@@ -1,11 +1,13 @@
 """The shipped alert rules, Helm values, Compose file and image scripts. tests/image runs the image itself."""
 import re
+import shlex
 import runpy
 import subprocess
 
 import pytest
 import yaml
 
+from grafanadatabase import DEFAULT_KEY, GrafanaDatabase
 from node import BINARY, ROOT
 
 pytestmark = pytest.mark.only_on("sqlite")
@@ -71,3 +73,17 @@ def test_the_entry_point_passes_on_the_settings_of_the_image_the_values_and_the_
     assert result.returncode == 0 and "unknown" not in result.stdout
     for setting in ("server.domain = from-the-file", "server.io_threads = 2", "database.type = postgres", "require_secret_key = true"):
         assert setting in result.stdout
+
+
+@pytest.mark.parametrize("key", [None, "the key of Grafana"])
+def test_the_import_values_import_and_then_serve_without_grafanas_secrets(make_node, tmp_path, key):
+    node, source = make_node(), GrafanaDatabase(tmp_path / "grafana.db", True, key or DEFAULT_KEY)
+    source.add("org", name="ACME")
+    source.add("data_source", org_id=1, uid="p", name="P", type="prometheus", access="proxy", secure_json_data={"a": source.encrypt("a password that is long enough")})
+    program, *options = node.command()
+    (tmp_path / "run.sh").write_text(f'[ $# -gt 0 ] || exec env; exec {program} "$@" {shlex.join(options)}')
+    *shell, script = shipped("kubernetes/import-values.yaml")["command"]
+    variables = {"PATH": "/usr/bin", "IMPORT_URL": source.commit().place} | ({"IMPORT_SECRET_KEY": key} if key else {})
+    result = run(*shell, script.replace("/run.sh", f"sh {tmp_path}/run.sh"), env=variables)
+    assert result.returncode == 0 and "The import is complete.\n" in result.stdout and "PATH=" in result.stdout, result.stdout
+    assert "IMPORT_" not in result.stdout and "re-enter" not in result.stdout

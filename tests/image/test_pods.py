@@ -124,12 +124,12 @@ def check_import(importers: list[Container], pod: Container) -> None:
     run_sidecar(pod)
 
 
-def test_three_init_containers_import_once(make_pod, postgres):
+def test_three_pods_import_once_before_they_serve(make_pod, postgres):
     url = postgres.url(postgres.make_database())
     create_grafana(url, key=GRAFANA_KEY)
-    [container] = chart.shipped("import-values.yaml")["extraInitContainers"]
-    files = {"/import/url": url, "/import/secret-key": GRAFANA_KEY}
-    check_import([make_pod(files=files, command=container["command"]) for _ in range(3)], make_pod())
+    variables = {"IMPORT_URL": url, "IMPORT_SECRET_KEY": GRAFANA_KEY}
+    *shell, script = chart.shipped("import-values.yaml")["command"]
+    check_import([make_pod(variables, command=[*shell, script.replace("exec /run.sh", "")]) for _ in range(3)], make_pod())
 
 
 @pytest.mark.parametrize("journal", ["delete", "wal"])
