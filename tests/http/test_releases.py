@@ -48,6 +48,11 @@ def in_old_format(now, then):
     return now
 
 
+def without_milliseconds(silences):
+    """The times of silences had none, unlike Alertmanager's."""
+    return [each | {key: each[key][:19] + "Z" for key in ("startsAt", "endsAt", "updatedAt")} for each in silences]
+
+
 def assert_alerts_and_audit_log_are_kept(api, recorded):
     wait_until(lambda: api("GET", "/api/alerting/rules").json()["rules"][0].get("tookMs") is not None, 25, "the rule is evaluated", 0.2)
     assert in_old_format(api("GET", "/api/alertmanager/grafana/api/v2/alerts").json(), recorded["alerts"]) == recorded["alerts"]
@@ -65,10 +70,12 @@ def test_all_responses_are_unchanged(make_node, release):
     recorded = restore(node, release)
     api = node.start().api()
     for path, then in recorded["answers"].items():
-        assert in_old_format(api("GET", "/api/" + path).json(), then) == then, path
+        now = api("GET", "/api/" + path).json()
+        assert in_old_format(without_milliseconds(now) if path.endswith("/silences") else now, then) == then, path
     for token in recorded["tokens"]:
         assert requests.get(node.url + "/api/search", headers={"Authorization": "Bearer " + token}, timeout=10).status_code == 200
 
+    assert api("GET", "/api/health").json()["version"] == "10.4.19"
     assert api("GET", "/api/admin/compatibility").json()["legacyAlerting"] == (release.name in ("1", "2"))
     if "alerts" in recorded:
         assert_alerts_and_audit_log_are_kept(api, recorded)

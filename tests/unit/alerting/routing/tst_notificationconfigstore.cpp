@@ -107,7 +107,7 @@ private Q_SLOTS:
             return fail(ErrorCode::InvalidInput, u"no"_s);
         }));
         QCOMPARE(*node.store.version(org), version);
-        QCOMPARE((*node.store.find(org))->contactPoints.size(), 1u);
+        QCOMPARE(node.store.document(org)->contactPoints.size(), 1u);
     }
 
     void versions_areKeptForThirtyDaysAfterBeingReplaced()
