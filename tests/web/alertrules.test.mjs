@@ -436,6 +436,8 @@ describe('files of another system', () => {
     await waitForText('alertmanagers:')
     await checkAppearance('trial')
     await press(page, 'Promote')
+    await waitForText('have not delivered a test')
+    await confirm(page, 'Promote')
     await press(page, 'Return to shadow mode')
     await waitForText('Shadow mode is on.')
     await press(page, 'End shadow mode')

@@ -150,7 +150,7 @@ describe('how it follows', () => {
     await context.close()
   })
 
-  it('says why there is nothing when the first answer fails, and tries again on a press', async () => {
+  it('shows the nodes without a reload when the database returns after the first request', async () => {
     set.mock.state.fault.database = true
     const { page, context } = await open(set, '/admin/cluster')
     await page.waitForSelector('main[data-page=cluster]')
