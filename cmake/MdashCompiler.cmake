@@ -14,6 +14,7 @@ set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_POSITION_INDEPENDENT_CODE ON)
+set(CMAKE_CXX_COMPILE_OPTIONS_PIE -fPIC) # as the libraries, or programs could not use their precompiled header
 set(CMAKE_CXX_FLAGS_DEBUG "-O0 -g1")
 set(CMAKE_CXX_FLAGS_RELEASE "-O2 -DNDEBUG -DQT_NO_DEBUG")
 set(CMAKE_CXX_FLAGS_RELWITHDEBINFO "${CMAKE_CXX_FLAGS_RELEASE} -g1")
@@ -53,7 +54,6 @@ target_compile_options(mdash_options INTERFACE -Wall -Wextra -Wpedantic -Wshadow
 mdash_add_options_if_supported(COMPILE -fstack-protector-strong -fstack-clash-protection -fcf-protection -mbranch-protection=standard)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     target_compile_options(mdash_options INTERFACE -Wduplicated-cond -Wlogical-op -fpch-preprocess)
-    set(CMAKE_CXX_COMPILE_OPTIONS_PIE -fPIC) # as the libraries, or programs could not use their precompiled header
 else()
     target_compile_options(mdash_options INTERFACE -Wno-unknown-warning-option -Wno-gnu-zero-variadic-macro-arguments # Qt's logging
         "SHELL:-Xclang -fno-pch-timestamp")
