@@ -28,6 +28,8 @@ const OTHER_MEANINGS: [meaning: string, words: string[], files: RegExp][] = [
 ]
 /** A store cannot use descriptors, and this one selects the Alertmanagers in SQL. */
 const FORWARDING = 'server/features/alerting/integrations/forwardingstore.cpp: alertmanager'
+/** A name in Grafana's table kv_store, not a type. */
+const GRAFANA_NAMESPACE = 'server/features/api/grafanaimport/silencesimport.cpp: alertmanager'
 
 const owners = FILES.filter((path) => path.endsWith('/sourcetypes.json')).flatMap((path) =>
   (JSON.parse(read(path)) as { types: { id: string; aliases?: string[] }[] }).types.flatMap(({ id, aliases = [] }) =>
@@ -55,7 +57,7 @@ it('keeps the names of types out of other files', { timeout: 60_000 }, () => {
       .filter((name) => !isAllowed(path, name))
       .map((name) => `${path}: ${name}`),
   )
-  expect(found).toEqual([FORWARDING])
+  expect(found).toEqual([FORWARDING, GRAFANA_NAMESPACE])
 })
 
 it('has a query editor for each type that can be queried, under each of its names', () => {
