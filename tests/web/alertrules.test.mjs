@@ -436,7 +436,7 @@ describe('files of another system', () => {
     await waitForText('alertmanagers:')
     await checkAppearance('trial')
     await press(page, 'Promote')
-    await waitForText('have not delivered a test')
+    await waitForText('have not delivered a test', page.getByRole('dialog'))
     await confirm(page, 'Promote')
     await press(page, 'Return to shadow mode')
     await waitForText('Shadow mode is on.')
