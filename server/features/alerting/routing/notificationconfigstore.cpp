@@ -7,7 +7,6 @@
 #include "features/alerting/routing/affectedrouting.h"
 #include "features/alerting/routing/alertchange.h"
 #include "features/alerting/routing/alertoriginstore.h"
-#include "features/alerting/routing/notificationcheck.h"
 #include "features/alerting/routing/policyjson.h"
 #include "features/alerting/routing/policyroutes.h"
 #include "features/alerting/routing/routingproblems.h"
@@ -61,16 +60,6 @@ void followShadowMode(NotificationDocument &document, const AlertOrigins &origin
         for (StoredIntegration &each : point.integrations)
             each.isShadowed = each.isShadowed || document.isShadowed;
     }
-}
-
-void followEmptyContactPoint(NotificationDocument &document, bool wasUsed)
-{
-    const bool isUsed = usesContactPoint(document.policies, emptyContactPoint);
-    if (isUsed && !document.contactPoint(emptyContactPoint))
-        document.contactPoints.push_back({emptyContactPoint, {}});
-    if (wasUsed && !isUsed)
-        std::erase_if(document.contactPoints,
-                      [](const StoredContactPoint &each) { return each.name == emptyContactPoint && each.integrations.empty(); });
 }
 
 } // namespace
@@ -157,9 +146,7 @@ Result<void> NotificationConfigStore::change(OrgId orgId, const QString &by,
             return tl::unexpected(document.error());
         const std::string before = notificationsText(*document);
         const std::string previousPolicies = policyText(document->policies); // stored policies must not block other edits
-        const bool usedEmpty = usesContactPoint(document->policies, emptyContactPoint);
         TRY(edit(*document));
-        followEmptyContactPoint(*document, usedEmpty);
         followShadowMode(*document, TRY(AlertOriginStore(m_database).find(orgId)));
         if (auto calm = checkGroupIntervals(document->policies); !calm && policyText(document->policies) != previousPolicies)
             return calm;

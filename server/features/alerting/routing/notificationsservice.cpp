@@ -142,6 +142,16 @@ Result<void> replaceAsUser(NotificationDocument &document, NotificationDocument 
     return checkMarked(document, next).map([&] { document = std::move(next); });
 }
 
+void followEmptyContactPoint(NotificationDocument &document, bool wasUsed)
+{
+    const bool isUsed = usesContactPoint(document.policies, emptyContactPoint);
+    if (isUsed && !document.contactPoint(emptyContactPoint))
+        document.contactPoints.push_back({emptyContactPoint, {}});
+    if (wasUsed && !isUsed)
+        std::erase_if(document.contactPoints,
+                      [](const StoredContactPoint &each) { return each.name == emptyContactPoint && each.integrations.empty(); });
+}
+
 IntegrationPermissions integrationPermissionsOf(const Principal &caller)
 {
     return {.isAdministrator = caller.role >= OrgRole::Admin};
@@ -156,7 +166,8 @@ Result<void> NotificationsService::change(const Principal &caller, const Edit &e
         return edit(document)
             .and_then([&] { return checkNotifications(document); })
             .and_then([&] { return also ? also(document) : Result<void>(); })
-            .and_then([&] { return m_follow(caller, before, document); });
+            .and_then([&] { return m_follow(caller, before, document); })
+            .map([&] { followEmptyContactPoint(document, usesContactPoint(before.policies, emptyContactPoint)); });
     };
     return m_store.change(caller.orgId, caller.login, checkedEdit, onCorruption);
 }
