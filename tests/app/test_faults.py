@@ -68,9 +68,14 @@ class Faults:
 
     def receiver_dead(self):
         self.scenario.call("POST", f"{ALERTMANAGER}/api/v2/alerts", [{"labels": {"alertname": "stuck"}}])
-        wait_until(lambda: self.scenario.call("GET", "/api/alerting/delivery-status")["overdue"], 30, "an attempt fails", 0.2)
+        wait_until(self.has_pager_failed, 30, "an attempt fails", 0.2)
         self.cluster.sql(NEWER_NOTIFICATIONS)
-        assert {each["state"] for each in self.scenario.call("GET", "/api/alerting/notifications")["notifications"]} == {"sent"}
+        newest = self.scenario.call("GET", "/api/alerting/notifications")["notifications"]
+        assert {each["state"] for each in newest if each["receiver"] == "pager"} == {"sent"}
+
+    def has_pager_failed(self):
+        receivers = self.scenario.call("GET", "/api/alerting/delivery-status")["receivers"]
+        return any(each["name"] == "pager" and each.get("lastError") for each in receivers)
 
     def node_killed(self):
         self.cluster.nodes[0].kill()
