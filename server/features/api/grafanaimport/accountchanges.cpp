@@ -25,7 +25,7 @@ Result<void> keepingAnAdministrator(const Result<Change> &change)
 }
 
 /// A comparison of the part of a user that @p describe gives.
-Comparison userComparison(Database &database, ImportRecordId id, const User &theirs, QString (*describe)(const User &))
+ImportComparison userComparison(Database &database, ImportRecordId id, const User &theirs, QString (*describe)(const User &))
 {
     const auto ours = [&database, describe, userId = theirs.id]() -> Result<ComparedValue> {
         const std::optional<User> user = TRY(UsersStore(database).find(userId));
@@ -34,10 +34,10 @@ Comparison userComparison(Database &database, ImportRecordId id, const User &the
     return {.id = std::move(id), .localKey = QString::number(theirs.id.value), .theirs = describe(theirs), .ours = ours};
 }
 
-Comparison profileComparison(Database &database, const QString &key, const User &theirs)
+ImportComparison profileComparison(Database &database, const QString &key, const User &theirs)
 {
-    Comparison comparison = userComparison(database, accountRecordId(key), theirs,
-                                           [](const User &user) { return comparedFields({user.login, user.email, user.name}); });
+    ImportComparison comparison = userComparison(database, accountRecordId(key), theirs,
+                                                 [](const User &user) { return comparedFields({user.login, user.email, user.name}); });
     comparison.update = [&database, theirs]() -> Result<void> {
         const QString theme = TRY(UsersStore(database).find(theirs.id)).value_or(User()).theme;
         return UsersStore(database).setProfile(theirs.id, {theirs.login, theirs.email, theirs.name, theme}).map([](bool) {});
@@ -45,10 +45,10 @@ Comparison profileComparison(Database &database, const QString &key, const User 
     return comparison;
 }
 
-Comparison statusComparison(Database &database, const QString &key, const User &theirs)
+ImportComparison statusComparison(Database &database, const QString &key, const User &theirs)
 {
-    Comparison comparison = userComparison(database, {{}, accountStatusKind, key}, theirs,
-                                           [](const User &user) { return user.isDisabled ? u"disabled"_s : u"enabled"_s; });
+    ImportComparison comparison = userComparison(database, {{}, accountStatusKind, key}, theirs,
+                                                 [](const User &user) { return user.isDisabled ? u"disabled"_s : u"enabled"_s; });
     comparison.update = [&database, theirs] {
         return keepingAnAdministrator(UsersStore(database).setDisabled(theirs.id, theirs.isDisabled));
     };
@@ -57,10 +57,10 @@ Comparison statusComparison(Database &database, const QString &key, const User &
     return comparison;
 }
 
-Comparison administratorComparison(Database &database, const QString &key, const User &theirs)
+ImportComparison administratorComparison(Database &database, const QString &key, const User &theirs)
 {
-    Comparison comparison = userComparison(database, {{}, u"server administrator"_s, key}, theirs,
-                                           [](const User &user) { return QString::number(user.isAdmin); });
+    ImportComparison comparison = userComparison(database, {{}, u"server administrator"_s, key}, theirs,
+                                                 [](const User &user) { return QString::number(user.isAdmin); });
     comparison.update = [&database, theirs] { return keepingAnAdministrator(UsersStore(database).setAdmin(theirs.id, theirs.isAdmin)); };
     comparison.givesAccess = true;
     comparison.revokesAccess = !theirs.isAdmin;
@@ -68,7 +68,7 @@ Comparison administratorComparison(Database &database, const QString &key, const
 }
 
 /// The first sign-in replaces Grafana's hash, which then counts as a change here.
-Comparison passwordComparison(Database &database, const SourceAccount &account)
+ImportComparison passwordComparison(Database &database, const SourceAccount &account)
 {
     const UserId id = account.user.id;
     return {
@@ -79,7 +79,7 @@ Comparison passwordComparison(Database &database, const SourceAccount &account)
         .isComparable = false};
 }
 
-Comparison roleComparison(Database &database, const ImportRecordId &id, UserId user, std::optional<OrgRole> theirs)
+ImportComparison roleComparison(Database &database, const ImportRecordId &id, UserId user, std::optional<OrgRole> theirs)
 {
     const auto describe = [](std::optional<OrgRole> role) { return role ? ComparedValue(roleName(*role)) : std::nullopt; };
     const auto update = [&database, orgId = id.orgId, user, theirs]() -> Result<void> {
@@ -98,7 +98,7 @@ Comparison roleComparison(Database &database, const ImportRecordId &id, UserId u
 }
 
 /// @p theirs is null if the token is no longer valid in Grafana. The token's id tells it from a later one of the same name.
-Comparison tokenComparison(Database &database, const ImportRecordId &id, UserId owner, const QString &name, const ForeignRow *theirs)
+ImportComparison tokenComparison(Database &database, const ImportRecordId &id, UserId owner, const QString &name, const ForeignRow *theirs)
 {
     const auto ours = [&database, orgId = id.orgId, owner, name]() -> Result<ComparedValue> {
         const std::vector<ApiToken> tokens = TRY(ApiTokensStore(database).list(orgId, owner, false));
@@ -129,7 +129,7 @@ Result<void> compareMemberships(GrafanaImportRun &run, const GrafanaImportSubjec
         const auto role = account.roles.find(org.id);
         if (role == account.roles.end())
             continue;
-        Comparison comparison = roleComparison(database, {org.id, accountRoleKind, account.key}, account.user.id, role->second);
+        ImportComparison comparison = roleComparison(database, {org.id, accountRoleKind, account.key}, account.user.id, role->second);
         comparison.presence = presence == Presence::Existing ? Presence::Link : presence;
         TRY(run.history.compare({org.name, subject.kind, subject.name}, comparison));
         if (TRY(comparison.ours()))
@@ -147,8 +147,8 @@ Result<void> compareTokens(GrafanaImportRun &run, const SourceAccount &account, 
             run.history.markUnreadable(keyOfSourceRow("api_key", token));
             continue;
         }
-        Comparison comparison = tokenComparison(run.deps.database, {org->id, accountTokenKind, key}, account.user.id, token.text("name"),
-                                                isSourceTokenValid(token) ? &token : nullptr);
+        ImportComparison comparison = tokenComparison(run.deps.database, {org->id, accountTokenKind, key}, account.user.id,
+                                                      token.text("name"), isSourceTokenValid(token) ? &token : nullptr);
         comparison.presence = presence == Presence::Existing ? Presence::Link : presence;
         comparison.revokesAccess = !comparison.theirs && !run.history.find(comparison.id);
         TRY(run.history.compare({org->name, accountTokenKind, token.text("name")}, comparison));
@@ -184,7 +184,7 @@ Result<void> compareAccount(GrafanaImportRun &run, const GrafanaImportSubject &s
                             administratorComparison(database, account.key, account.user)};
     if (!account.passwordHash.isEmpty())
         comparisons.push_back(passwordComparison(database, account));
-    for (Comparison &comparison : comparisons) {
+    for (ImportComparison &comparison : comparisons) {
         comparison.presence = presence;
         TRY(run.history.compare(subject, comparison));
         if (run.history.isForeign(accountRecordId(account.key)))

@@ -87,11 +87,11 @@ ComparedValue comparedSource(const std::optional<DataSource> &source)
 }
 
 /// The default data source stays as it is.
-Comparison sourceComparison(const GrafanaImportRun &run, const ImportRecordId &id, const std::optional<DataSource> &theirs)
+ImportComparison sourceComparison(const GrafanaImportRun &run, const ImportRecordId &id, const std::optional<DataSource> &theirs)
 {
-    Comparison comparison{.id = id, .theirs = comparedSource(theirs), .ours = [&run, id] {
-                              return DataSourcesStore(run.deps.database).findByUid(id.orgId, id.key).map(comparedSource);
-                          }};
+    ImportComparison comparison{.id = id, .theirs = comparedSource(theirs), .ours = [&run, id] {
+                                    return DataSourcesStore(run.deps.database).findByUid(id.orgId, id.key).map(comparedSource);
+                                }};
     if (theirs) {
         comparison.update = [&run, id, theirs]() -> Result<void> {
             const DataSource present = TRY(run.deps.sources.byUid(id.orgId, id.key));
@@ -103,7 +103,7 @@ Comparison sourceComparison(const GrafanaImportRun &run, const ImportRecordId &i
     return comparison;
 }
 
-Comparison sourceSecretsComparison(const GrafanaImportRun &run, const ImportRecordId &id, const QMap<QString, Secret> &theirs)
+ImportComparison sourceSecretsComparison(const GrafanaImportRun &run, const ImportRecordId &id, const QMap<QString, Secret> &theirs)
 {
     const auto describe = [](const QMap<QString, Secret> &secrets) {
         QStringList fields;
@@ -166,7 +166,7 @@ Result<ImportOutcome> importDataSource(GrafanaImportRun &run, const ForeignRow &
         run.history.markUnreadable(source.uid);
         return outcome;
     }
-    Comparison comparison = sourceComparison(run, id, source);
+    ImportComparison comparison = sourceComparison(run, id, source);
     comparison.presence = present && present->isReadOnly ? Presence::Foreign : presenceOf(outcome);
     TRY(run.history.compare(subject, comparison));
     comparison = sourceSecretsComparison(run, id, secrets);

@@ -69,13 +69,14 @@ Result<FolderId> addImportedFolder(GrafanaImportRun &run, const ImportedOrganisa
 const QString importedFolderKind = u"folder"_s;
 
 /// A folder that Grafana has deleted is only reported, because it may hold objects that were created here.
-Comparison folderComparison(const GrafanaImportRun &run, const ImportedOrganisation &org, const QString &uid, const SourceContent *theirs)
+ImportComparison folderComparison(const GrafanaImportRun &run, const ImportedOrganisation &org, const QString &uid,
+                                  const SourceContent *theirs)
 {
     const auto ours = [&run, orgId = org.id, uid]() -> Result<ComparedValue> {
         const std::optional<FolderEntry> folder = TRY(FoldersStore(run.deps.database).find(orgId, uid));
         return folder ? ComparedValue(comparedFields({folder->title, folder->description})) : std::nullopt;
     };
-    Comparison comparison{.id = {org.id, importedFolderKind, uid}, .ours = ours};
+    ImportComparison comparison{.id = {org.id, importedFolderKind, uid}, .ours = ours};
     if (theirs) {
         comparison.theirs = comparedFields({theirs->title.trimmed(), theirs->description});
         comparison.update = [&run, &org, theirs] {
@@ -89,7 +90,7 @@ Comparison folderComparison(const GrafanaImportRun &run, const ImportedOrganisat
 Result<void> compareFolder(GrafanaImportRun &run, const ImportedOrganisation &org, const SourceContent &content,
                            const ContentDestination &destination, const GrafanaImportSubject &subject, Presence presence)
 {
-    Comparison comparison = folderComparison(run, org, content.uid, &content);
+    ImportComparison comparison = folderComparison(run, org, content.uid, &content);
     comparison.presence = presence;
     TRY(run.history.compare(subject, comparison));
     const auto find = [&]() -> Result<std::optional<LocalContent>> {

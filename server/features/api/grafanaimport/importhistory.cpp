@@ -17,7 +17,7 @@ ImportRecordId progressOf(OrgId orgId)
     return {orgId, u"progress"_s, u"import"_s};
 }
 
-QString changeInGrafana(const Comparison &comparison, const ImportRecord &base)
+QString changeInGrafana(const ImportComparison &comparison, const ImportRecord &base)
 {
     return !comparison.theirs ? u"removed in Grafana"_s : base.theirs.isEmpty() ? u"new in Grafana"_s : u"changed in Grafana"_s;
 }
@@ -93,7 +93,7 @@ Result<void> ImportHistory::remember(const ImportRecordId &id, const QString &na
 }
 
 /// What both sides had when they were last equal.
-ImportRecord ImportHistory::baseOf(const Comparison &comparison, const ImportRecord &now) const
+ImportRecord ImportHistory::baseOf(const ImportComparison &comparison, const ImportRecord &now) const
 {
     if (const ImportRecord *record = find(comparison.id))
         return *record;
@@ -108,7 +108,7 @@ ImportRecord ImportHistory::baseOf(const Comparison &comparison, const ImportRec
     return base;
 }
 
-Result<void> ImportHistory::compare(const GrafanaImportSubject &subject, const Comparison &comparison)
+Result<void> ImportHistory::compare(const GrafanaImportSubject &subject, const ImportComparison &comparison)
 {
     m_compared.insert(comparison.id);
     const bool isAdded = comparison.presence == Presence::Added;
@@ -138,7 +138,7 @@ Result<void> ImportHistory::compare(const GrafanaImportSubject &subject, const C
     return {};
 }
 
-Result<void> ImportHistory::update(const GrafanaImportSubject &subject, const Comparison &comparison, ImportRecord now)
+Result<void> ImportHistory::update(const GrafanaImportSubject &subject, const ImportComparison &comparison, ImportRecord now)
 {
     const QString change = changeInGrafana(comparison, *find(comparison.id));
     const bool isAddition = comparison.presence == Presence::Extra && isFirstImport(now.id.orgId);
@@ -163,7 +163,7 @@ Result<void> ImportHistory::update(const GrafanaImportSubject &subject, const Co
     return put(now);
 }
 
-void ImportHistory::note(const GrafanaImportSubject &subject, const Comparison &comparison, const QString &side, const QString &text)
+void ImportHistory::note(const GrafanaImportSubject &subject, const ImportComparison &comparison, const QString &side, const QString &text)
 {
     const QString aspect = comparison.id.kind == subject.kind ? QString() : comparison.id.kind + u": "_s;
     m_report.notes.push_back({subject.organisation, subject.kind, subject.name, false, aspect + text, side});

@@ -37,7 +37,7 @@ enum class Presence {
 };
 
 /// One aspect of an object, as it is in Grafana and here.
-struct Comparison
+struct ImportComparison
 {
     ImportRecordId id; // its kind names the aspect in the report
     Presence presence = Presence::Existing;
@@ -68,7 +68,7 @@ public:
     /// Fails with the reason if `--update` must not add this missing object, because it was or may have been deleted here.
     [[nodiscard]] Result<void> checkMayAdd(const ImportRecordId &id, const GrafanaImportSubject &subject);
     /// Reports a difference, and with `--update` follows a change that only Grafana made. Fails only on a database error.
-    Result<void> compare(const GrafanaImportSubject &subject, const Comparison &comparison);
+    Result<void> compare(const GrafanaImportSubject &subject, const ImportComparison &comparison);
     /// For an object that is only ever added: remembers it for checkMayAdd().
     Result<void> remember(const ImportRecordId &id, const QString &name);
     /// Keeps the records whose key has this @p part from counting as deleted.
@@ -86,9 +86,9 @@ public:
 private:
     [[nodiscard]] bool knowsAllOf(OrgId orgId) const;
     [[nodiscard]] QString hashOf(const ComparedValue &value) const;
-    [[nodiscard]] ImportRecord baseOf(const Comparison &comparison, const ImportRecord &now) const;
-    Result<void> update(const GrafanaImportSubject &subject, const Comparison &comparison, ImportRecord now);
-    void note(const GrafanaImportSubject &subject, const Comparison &comparison, const QString &side, const QString &text);
+    [[nodiscard]] ImportRecord baseOf(const ImportComparison &comparison, const ImportRecord &now) const;
+    Result<void> update(const GrafanaImportSubject &subject, const ImportComparison &comparison, ImportRecord now);
+    void note(const GrafanaImportSubject &subject, const ImportComparison &comparison, const QString &side, const QString &text);
     Result<void> put(const ImportRecord &record);
     Result<void> flush();
 

@@ -16,12 +16,12 @@ Result<std::optional<LibraryElement>> findLibraryElement(Database &database, con
     return found.empty() ? std::nullopt : std::optional(found.front());
 }
 
-Comparison libraryComparison(Database &database, const ImportRecordId &id, const std::optional<LibraryElement> &theirs)
+ImportComparison libraryComparison(Database &database, const ImportRecordId &id, const std::optional<LibraryElement> &theirs)
 {
     const auto describe = [](const std::optional<LibraryElement> &one) {
         return one ? ComparedValue(comparedFields({one->name, QString::number(one->folder.id), fromUtf8(one->model)})) : std::nullopt;
     };
-    Comparison comparison{
+    ImportComparison comparison{
         .id = id, .theirs = describe(theirs), .ours = [&database, id, describe] { return findLibraryElement(database, id).map(describe); }};
     if (theirs) {
         comparison.update = [&database, id, theirs]() -> Result<void> {
@@ -56,7 +56,7 @@ Result<ImportOutcome> importLibraryElement(GrafanaImportRun &run, const ForeignR
         TRY(run.history.checkMayAdd(id, subject));
         TRY(addLibraryElement(run, org.id, element, subject));
     }
-    Comparison comparison = libraryComparison(run.deps.database, id, element);
+    ImportComparison comparison = libraryComparison(run.deps.database, id, element);
     comparison.presence = presenceOf(outcome);
     return run.history.compare(subject, comparison).map([&] { return outcome; });
 }

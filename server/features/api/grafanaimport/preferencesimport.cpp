@@ -13,7 +13,7 @@ namespace {
 
 const QString importedStarKind = u"star"_s, importedPreferencesKind = u"preferences"_s;
 
-Comparison starComparison(Database &database, const ImportRecordId &id, UserId user, DashboardId dashboard, bool isStarred)
+ImportComparison starComparison(Database &database, const ImportRecordId &id, UserId user, DashboardId dashboard, bool isStarred)
 {
     const auto describe = [](bool starred) { return starred ? ComparedValue(importedStarKind) : std::nullopt; };
     const auto ours = [=, &database]() -> Result<ComparedValue> {

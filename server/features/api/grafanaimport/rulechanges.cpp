@@ -11,7 +11,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 
 /// Leaves out whether the rule is paused, which the import's own options change.
-Comparison RuleChanges::comparisonOf(const QString &uid, Presence presence) const
+ImportComparison RuleChanges::comparisonOf(const QString &uid, Presence presence) const
 {
     const auto ours = [this, uid]() -> Result<ComparedValue> {
         const std::optional<AlertRule> rule = TRY(AlertRulesStore(m_run.deps.database).find(m_org.id, uid));
@@ -24,7 +24,7 @@ Comparison RuleChanges::comparisonOf(const QString &uid, Presence presence) cons
 Result<void> RuleChanges::expect(const ForeignRow &row, const QString &theirs, const std::optional<AlertRule> &present)
 {
     const GrafanaImportSubject subject{m_org.name, importedRuleKind, row.text("title")};
-    Comparison comparison = comparisonOf(row.text("uid"), present ? Presence::Existing : Presence::Added);
+    ImportComparison comparison = comparisonOf(row.text("uid"), present ? Presence::Existing : Presence::Added);
     comparison.theirs = theirs;
     if (!present) {
         TRY(m_run.history.checkMayAdd(comparison.id, subject));
@@ -63,7 +63,7 @@ Result<void> RuleChanges::finish(const QString &origin)
     if (!m_run.source.has("alert_rule"))
         return {};
     for (const ImportRecord &record : m_run.history.deletedInGrafana(m_org.id, importedRuleKind)) {
-        Comparison comparison = comparisonOf(record.id.key, Presence::Existing);
+        ImportComparison comparison = comparisonOf(record.id.key, Presence::Existing);
         comparison.update = [&] { return pause(record.id.key, origin); };
         TRY(m_run.history.compare({m_org.name, importedRuleKind, record.name}, comparison));
     }

@@ -20,12 +20,12 @@ public:
     Result<void> finish(const QString &origin);
 
 private:
-    [[nodiscard]] Comparison comparisonOf(const QString &uid, Presence presence) const;
+    [[nodiscard]] ImportComparison comparisonOf(const QString &uid, Presence presence) const;
     Result<void> pause(const QString &uid, const QString &origin);
 
     GrafanaImportRun &m_run;
     const ImportedOrganisation &m_org;
-    std::vector<std::pair<GrafanaImportSubject, Comparison>> m_written;
+    std::vector<std::pair<GrafanaImportSubject, ImportComparison>> m_written;
 };
 
 } // namespace mdash

@@ -51,12 +51,12 @@ Result<void> markImportedSyncedMembers(GrafanaImportRun &run)
 const QString importedTeamKind = u"team"_s, importedMemberKind = u"team member"_s;
 
 /// A team that Grafana has deleted loses its members, and is only reported.
-Comparison teamComparison(Database &database, const ImportRecordId &id, TeamId team, const std::optional<Team> &theirs)
+ImportComparison teamComparison(Database &database, const ImportRecordId &id, TeamId team, const std::optional<Team> &theirs)
 {
     const auto describe = [](const std::optional<Team> &one) {
         return one ? ComparedValue(comparedFields({one->name, one->email})) : std::nullopt;
     };
-    Comparison comparison{
+    ImportComparison comparison{
         .id = id,
         .localKey = QString::number(team.value),
         .theirs = describe(theirs),
@@ -68,8 +68,8 @@ Comparison teamComparison(Database &database, const ImportRecordId &id, TeamId t
     return comparison;
 }
 
-Comparison teamMemberComparison(Database &database, const ImportRecordId &id, TeamId team, UserId user,
-                                std::optional<TeamPermission> theirs)
+ImportComparison teamMemberComparison(Database &database, const ImportRecordId &id, TeamId team, UserId user,
+                                      std::optional<TeamPermission> theirs)
 {
     const auto describe = [](std::optional<TeamPermission> one) {
         return one ? ComparedValue(QString::number(static_cast<int>(*one))) : std::nullopt;
@@ -86,7 +86,7 @@ Comparison teamMemberComparison(Database &database, const ImportRecordId &id, Te
 Result<void> compareTeam(GrafanaImportRun &run, const GrafanaImportSubject &subject, const ImportRecordId &id, const Team &team,
                          const SourceTeamMembers &members, Presence presence)
 {
-    Comparison comparison = teamComparison(run.deps.database, id, team.id, team);
+    ImportComparison comparison = teamComparison(run.deps.database, id, team.id, team);
     comparison.presence = presence;
     TRY(run.history.compare(subject, comparison));
     presence = run.history.isForeign(id) ? Presence::Foreign : presence == Presence::Added ? presence : Presence::Link;
