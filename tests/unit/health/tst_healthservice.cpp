@@ -128,10 +128,10 @@ private Q_SLOTS:
         health.setState(NodeState::Ready);
         health.onDatabaseAnswered();
         DirectRoutes routes;
-        declareHealth(routes, health, {});
+        declareHealth(routes, health, {[] { return ""; }, {}});
         DirectAnswer answer;
         routes.find("/api/health")->handler({}, answer);
-        QCOMPARE(std::string(answer.body), std::string("{\"database\":\"ok\"}"));
+        QCOMPARE(answer.owned, std::string("{\"database\":\"ok\"}"));
     }
 };
 

@@ -6,6 +6,8 @@
 #include "pages/alerting/policies/policyrows.h"
 #include "pages/alerting/policies/policytree.h"
 #include "widgets/banner.h"
+#include "widgets/buttons.h"
+#include "widgets/card.h"
 
 #include <QLabel>
 #include <QTabWidget>

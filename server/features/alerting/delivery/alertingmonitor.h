@@ -1,5 +1,6 @@
 #pragma once
 
+#include "base/clock.h"
 #include "platform/cluster/bootclock.h"
 #include "platform/cluster/finding.h"
 #include "platform/storage/database.h"
