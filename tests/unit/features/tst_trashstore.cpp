@@ -53,9 +53,9 @@ private Q_SLOTS:
         TrashStore trash(database);
         const TrashItem item = trash.list(fixture.orgId, {}).value().at(0);
         QVERIFY(!item.folderId && item.roles.of(OrgRole::Editor) == Right::None);
-        QVERIFY(trash.restore(item, {}, 2).value());
+        QVERIFY(trash.restore(fixture.orgId, item, {}, 2).value());
         QCOMPARE(DashboardsStore(database).data(DashboardId{item.id}, 1).value().value_or(""), R"({"title":"kept"})");
-        QCOMPARE(trash.restore(item, {}, 3).error().code, ErrorCode::NotFound);
+        QCOMPARE(trash.restore(fixture.orgId, item, {}, 3).error().code, ErrorCode::NotFound);
     }
 };
 

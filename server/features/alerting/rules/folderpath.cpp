@@ -28,7 +28,9 @@ Result<QString> createMissingFolders(FoldersService &folders, const Principal &c
 {
     while (!place.missing.isEmpty()) {
         const QString title = place.missing.takeFirst();
-        const auto created = TRY(folders.create(caller, {place.missing.isEmpty() ? uid : QString(), title, {}, place.uid}));
+        const QString ownUid = place.missing.isEmpty() ? uid : QString();
+        const auto created =
+            TRY(folders.create(caller, {.uid = ownUid, .title = title, .parentUid = place.uid, .needsUniqueTitle = ownUid.isEmpty()}));
         place.uid = created.folder.uid;
     }
     return place.uid;

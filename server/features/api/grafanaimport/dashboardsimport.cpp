@@ -8,6 +8,7 @@
 #include "features/dashboards/content/slug.h"
 #include "features/dashboards/dashboards/dashboarderrors.h"
 #include "features/dashboards/dashboards/dashboardsservice.h"
+#include "features/dashboards/folders/foldersservice.h"
 #include "features/datasources/queries/querymodel.h"
 #include "panels/upgrade/dashboardforms.h"
 
@@ -137,7 +138,8 @@ Result<std::vector<ImportedVersion>> DashboardImporter::earlierVersions(const So
 Result<void> DashboardImporter::add(const SourceContent &content, const ContentDestination &destination, DashboardText text)
 {
     TRY(m_run.history.checkMayAdd(m_id, m_subject));
-    if (TRY(hasFolderNamed(m_run, m_org.id, destination.folderUid, content.title.trimmed())))
+    const bool hasFolder = TRY(hasFolderNamed(m_run, m_org.id, destination.folderUid, content.title.trimmed()));
+    if (hasFolder && !m_run.deps.folders.allowsEqualTitles())
         text.json = withMembersOfObject(text.json, {{"title", jsonOf(renamedForImport(m_subject, m_uid))}});
     if (text.hasAlerts)
         m_subject.changes.append(u"the legacy alerts in its panels become paused rules"_s);

@@ -52,7 +52,7 @@ Result<FolderId> addImportedFolder(GrafanaImportRun &run, const ImportedOrganisa
     QString title = TRY(checkedFolderTitle(content.title));
     const auto hasFolder = TRY(hasFolderNamed(run, org.id, destination.folderUid, title));
     const auto dashboard = TRY(DashboardsStore(database).findByTitle(org.id, destination.folderUid, title));
-    if (hasFolder || dashboard)
+    if ((hasFolder || dashboard) && !run.deps.folders.allowsEqualTitles())
         title = renamedForImport(subject, content.uid);
     run.folderTitles.emplace(org.id, destination.folderUid, title);
     if (!run.options.applies)

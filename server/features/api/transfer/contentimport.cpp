@@ -154,7 +154,12 @@ private:
     {
         const ImportPlace parent = TRY(placeOf(folder.parentUid));
         const QString title = TRY(checkedFolderTitle(folder.title));
-        const auto existing = TRY(m_deps.foldersStore.findByTitle(m_caller.orgId, parent.uid, title));
+        const auto sameUid = TRY(m_deps.foldersStore.find(m_caller.orgId, folder.uid));
+        auto existing = TRY(m_deps.foldersStore.findByTitle(m_caller.orgId, parent.uid, title));
+        if (sameUid && sameUid->parentUid == parent.uid && sameUid->title == title)
+            existing = sameUid;
+        else if (existing && !sameUid && m_folders.contains(existing->uid) && m_deps.folders.allowsEqualTitles())
+            existing.reset(); // another folder of this import
         if (existing) {
             const ImportPlace place = TRY(existingPlace(existing->uid));
             item.result = u"exists"_s;
@@ -163,7 +168,6 @@ private:
         }
         TRY(requireImportPermission(parent.access, u"folders:create"_s));
         const GrantPlan plan = TRY(m_grants.plan(folder, parent.inherited(), item));
-        const auto sameUid = TRY(m_deps.foldersStore.find(m_caller.orgId, folder.uid));
         ImportPlace place{sameUid ? randomUid() : folder.uid, plan.access};
         item.result = u"created"_s;
         if (!m_writes)
@@ -222,10 +226,10 @@ private:
         const ImportPlace place = TRY(placeOf(dashboard.folderUid));
         TRY(requireImportPermission(place.access, u"dashboards:create"_s));
         const auto sameTitle = TRY(m_deps.dashboardsStore.findByTitle(m_caller.orgId, place.uid, dashboard.title.trimmed()));
-        if (sameTitle && m_dashboardUids.contains(sameTitle->uid)) // another dashboard of this import
-            return dashboardTitleTaken();
-        if (sameTitle)
+        if (sameTitle && !m_dashboardUids.contains(sameTitle->uid))
             return importOverExisting(dashboard, sameTitle->uid, item);
+        if (sameTitle && !m_deps.folders.allowsEqualTitles()) // another dashboard of this import
+            return dashboardTitleTaken();
         const GrantPlan plan = TRY(m_grants.plan(dashboard, place.inherited(), item));
         const auto writeGrants = [&](const DashboardEntry &saved) {
             return m_grants.write(plan, SecuredObject::Kind::Dashboard, saved.id.value);

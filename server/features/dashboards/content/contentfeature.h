@@ -9,9 +9,12 @@ namespace mdash {
 
 struct ContentNode final : NodePart
 {
-    explicit ContentNode(NodeBase &) {}
+    explicit ContentNode(NodeBase &node)
+        : allowsEqualTitles(node.settings->boolean(QStringLiteral("dashboards"), QStringLiteral("allow_equal_titles")))
+    {}
     void forget() override { catalogue.clear(); }
 
+    const bool allowsEqualTitles;
     ContentCatalogue catalogue;
 };
 

@@ -25,7 +25,16 @@ Result<std::optional<FolderEntry>> FoldersStore::find(OrgId orgId, FolderId id)
 
 Result<std::optional<FolderEntry>> FoldersStore::findByTitle(OrgId orgId, const QString &parentUid, const QString &title)
 {
-    return m_database.selectOne(selectFolder + u"parent_uid = ? AND title = ?"_s, {orgId, parentUid, title}, readFolder);
+    return m_database.selectOne(selectFolder + u"parent_uid = ? AND title = ? ORDER BY id LIMIT 1"_s, {orgId, parentUid, title},
+                                readFolder);
+}
+
+Result<qint64> FoldersStore::titleNumber(OrgId orgId, const FolderEntry &folder)
+{
+    const std::optional<qint64> number = TRY(m_database.selectOne(
+        u"SELECT COALESCE(MAX(title_number) + 1, 0) FROM folder WHERE org_id = ? AND parent_uid = ? AND title = ? AND id <> ?"_s,
+        {orgId, folder.parentUid, folder.title, folder.id.value}, [](const Row &row) { return row.integer(0); }));
+    return number.value_or(0);
 }
 
 Result<std::vector<FolderEntry>> FoldersStore::path(OrgId orgId, const QString &uid)
@@ -60,20 +69,23 @@ Result<std::vector<FolderEntry>> FoldersStore::descendants(OrgId orgId, const QS
 Result<FolderId> FoldersStore::insert(OrgId orgId, const FolderEntry &folder, qint64 seq)
 {
     TRY(noteAffectedObject(m_database, "folder", ObjectChange::Created, folder.uid, folder.title));
+    const qint64 number = TRY(titleNumber(orgId, folder));
     return m_database
         .insert(u"INSERT INTO folder (org_id, uid, parent_uid, title, description, version, changed_seq, created_at, created_by,"
-                " updated_at, updated_by) VALUES (?, ?, ?, ?, ?, 1, ?, DBNOW, ?, DBNOW, ?)"_s,
-                {orgId, folder.uid, folder.parentUid, folder.title, folder.description, seq, folder.createdBy, folder.createdBy})
+                " updated_at, updated_by, title_number) VALUES (?, ?, ?, ?, ?, 1, ?, DBNOW, ?, DBNOW, ?, ?)"_s,
+                {orgId, folder.uid, folder.parentUid, folder.title, folder.description, seq, folder.createdBy, folder.createdBy, number})
         .map([](qint64 id) { return FolderId{id}; });
 }
 
 Result<bool> FoldersStore::update(OrgId orgId, const FolderEntry &folder, int expectedVersion, qint64 seq)
 {
     TRY(noteAffectedObject(m_database, "folder", ObjectChange::Changed, folder.uid, folder.title));
+    const qint64 number = TRY(titleNumber(orgId, folder));
     return m_database
         .execute(u"UPDATE folder SET uid = ?, parent_uid = ?, title = ?, description = ?, version = version + 1, changed_seq = ?,"
-                 " updated_at = DBNOW, updated_by = ? WHERE org_id = ? AND id = ? AND version = ?"_s,
-                 {folder.uid, folder.parentUid, folder.title, folder.description, seq, folder.updatedBy, orgId, folder.id, expectedVersion})
+                 " updated_at = DBNOW, updated_by = ?, title_number = ? WHERE org_id = ? AND id = ? AND version = ?"_s,
+                 {folder.uid, folder.parentUid, folder.title, folder.description, seq, folder.updatedBy, number, orgId, folder.id,
+                  expectedVersion})
         .map([](qint64 rows) { return rows == 1; });
 }
 

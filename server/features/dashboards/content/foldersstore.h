@@ -13,13 +13,16 @@ public:
 
     [[nodiscard]] Result<std::optional<FolderEntry>> find(OrgId orgId, const QString &uid);
     [[nodiscard]] Result<std::optional<FolderEntry>> find(OrgId orgId, FolderId id);
+    /// The oldest one with that title.
     [[nodiscard]] Result<std::optional<FolderEntry>> findByTitle(OrgId orgId, const QString &parentUid, const QString &title);
+    /// The column title_number for @p folder: 0 unless another folder in its parent has its title.
+    [[nodiscard]] Result<qint64> titleNumber(OrgId orgId, const FolderEntry &folder);
     /// The folders from the root down to @p uid, itself last; empty for the root or an unknown folder.
     [[nodiscard]] Result<std::vector<FolderEntry>> path(OrgId orgId, const QString &uid);
     /// All folders beneath @p uid, nearest first, without itself.
     [[nodiscard]] Result<std::vector<FolderEntry>> descendants(OrgId orgId, const QString &uid);
 
-    /// Fails with Conflict if the uid, or the title in its parent, is taken. Times are the database's.
+    /// Fails with Conflict if the uid is taken. Times are the database's.
     [[nodiscard]] Result<FolderId> insert(OrgId orgId, const FolderEntry &folder, qint64 seq);
     /// Changes uid, title, description and parent if the stored version is @p expectedVersion; raises the version.
     /// Answers false if it is another.

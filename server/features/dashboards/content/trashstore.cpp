@@ -3,6 +3,7 @@
 #include "base/try.h"
 #include "features/dashboards/content/contentrows.h"
 #include "features/dashboards/content/contentstore.h"
+#include "features/dashboards/content/foldersstore.h"
 #include "platform/storage/affectedobjects.h"
 #include "platform/storage/columns.h"
 #include "platform/storage/conditions.h"
@@ -160,17 +161,18 @@ Result<TrashStore::AttachmentsByItem> TrashStore::attachments(OrgId orgId)
     return found;
 }
 
-Result<void> TrashStore::insertRow(const TrashItem &item, const QString &folderUid, qint64 seq)
+Result<void> TrashStore::insertRow(OrgId orgId, const TrashItem &item, const QString &folderUid, qint64 seq)
 {
     const int kind = static_cast<int>(item.kind);
     const auto requireRow = [](qint64 rows) { return rows > 0 ? Result<void>() : notInTrash(); };
     if (item.isFolder()) {
+        const qint64 number = TRY(FoldersStore(m_database).titleNumber(orgId, {.parentUid = folderUid, .title = item.title}));
         return m_database
             .execute(u"INSERT INTO folder (id, org_id, uid, parent_uid, title, description, version, changed_seq, created_at, created_by,"
-                     " updated_at, updated_by) {ownid} SELECT c.object_id, c.org_id, c.uid, ?, c.title, c.data, c.version, ?, c.created_at,"
-                     " c.created_by, c.updated_at, c.updated_by FROM content_change c WHERE "_s +
+                     " updated_at, updated_by, title_number) {ownid} SELECT c.object_id, c.org_id, c.uid, ?, c.title, c.data, c.version, ?,"
+                     " c.created_at, c.created_by, c.updated_at, c.updated_by, ? FROM content_change c WHERE "_s +
                          deletionOfItem,
-                     {folderUid, seq, kind, item.id})
+                     {folderUid, seq, number, kind, item.id})
             .and_then(requireRow);
     }
     const QString onlyVersion =
@@ -190,9 +192,9 @@ Result<void> TrashStore::insertRow(const TrashItem &item, const QString &folderU
         .and_then(requireRow);
 }
 
-Result<bool> TrashStore::restore(const TrashItem &item, const QString &folderUid, qint64 seq)
+Result<bool> TrashStore::restore(OrgId orgId, const TrashItem &item, const QString &folderUid, qint64 seq)
 {
-    TRY(insertRow(item, folderUid, seq));
+    TRY(insertRow(orgId, item, folderUid, seq));
     const MovedRows &moved = MovedRows::of(item.kind);
     const auto kept = TRY(SqlConditions(moved.owner + u" = ?"_s, {item.id}).count(m_database, u"trash_"_s + moved.table));
     const auto back = TRY(

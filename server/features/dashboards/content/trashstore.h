@@ -78,7 +78,7 @@ public:
 
     /// Reinserts the object's row with its original id, and moves its public link or library elements back. Returns false if some of them
     /// are lost because their uid or token is in use. Fails with NotFound like data().
-    Result<bool> restore(const TrashItem &item, const QString &folderUid, qint64 seq);
+    Result<bool> restore(OrgId orgId, const TrashItem &item, const QString &folderUid, qint64 seq);
     /// Deletes the item permanently. Its deletion stays in content_change for checkUidChange(), empty and with a negated kind. Fails with
     /// NotFound like data().
     Result<void> remove(OrgId orgId, const TrashItem &item);
@@ -86,7 +86,7 @@ public:
     Result<qint64> purge(qint64 maxItems);
 
 private:
-    Result<void> insertRow(const TrashItem &item, const QString &folderUid, qint64 seq);
+    Result<void> insertRow(OrgId orgId, const TrashItem &item, const QString &folderUid, qint64 seq);
     Result<void> forget(ContentKind kind, qint64 id);
     Result<void> deleteRetained(OrgId orgId, ContentKind kind, qint64 id);
     Result<void> executeEach(const QStringList &statements, const SqlValues &values);

@@ -231,13 +231,15 @@ Result<void> DashboardsService::resolveFolder(const Principal &caller, const Sav
 /// Titles may be equal in a folder where somebody wants it so by `overwrite`; a save never replaces a dashboard that it does not mean.
 Result<void> DashboardsService::resolveTitle(const Principal &caller, const SaveDashboard &command, Draft &draft)
 {
+    if (m_settings.allowsEqualTitles && !command.isProvisioning) // a file without a uid is still matched by its title
+        return {};
     const auto folder = m_folders.findByTitle(caller.orgId, draft.folderUid, draft.title);
     if (!folder)
         return tl::unexpected(folder.error());
-    if (*folder)
-        return dashboardTitleOfFolder();
     const bool keepsItsPlace =
         draft.existing && draft.existing->entry.title == draft.title && draft.existing->entry.folderUid == draft.folderUid;
+    if (*folder && !keepsItsPlace && !m_settings.allowsEqualTitles)
+        return dashboardTitleOfFolder();
     const bool isMeantByTitle = !draft.existing && draft.uid.isEmpty();
     if (keepsItsPlace || (command.overwrite && !isMeantByTitle))
         return {};

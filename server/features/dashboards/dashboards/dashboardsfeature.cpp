@@ -29,7 +29,7 @@ DashboardSettings dashboardSettings(const Settings &settings, QuotasService &quo
 {
     return {versionsToKeep(settings), settings.duration(u"dashboards"_s, u"min_refresh_interval"_s),
             [&quotas](const Principal &caller) { return quotas.requireRoom(caller, u"dashboard"_s); },
-            settings.boolean(u"quota"_s, u"enabled"_s)};
+            settings.boolean(u"quota"_s, u"enabled"_s), settings.boolean(u"dashboards"_s, u"allow_equal_titles"_s)};
 }
 
 HomeDashboardOf chosenHome(PreferencesService &preferences)

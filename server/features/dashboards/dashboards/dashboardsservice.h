@@ -49,6 +49,7 @@ struct DashboardSettings
     /// Fails if the caller may not make one more; asked in the transaction that does.
     std::function<Result<void>(const Principal &)> requireRoom = [](const Principal &) { return Result<void>(); };
     bool hasQuota = false;
+    bool allowsEqualTitles = false;
 };
 
 /// The tags by which a dashboard with the JSON @p model is found; sorted.

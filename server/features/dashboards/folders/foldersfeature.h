@@ -11,7 +11,7 @@ struct FoldersWorker final : WorkerPart
     using Dependencies = Uses<ContentNode, ContentWorker, PermissionsWorker>;
     FoldersWorker(WorkerBase &worker, Dependencies deps)
         : service(worker.database, deps.get<ContentWorker>().folders, deps.get<ContentWorker>().dashboards, deps.get<ContentWorker>().tree,
-                  deps.get<ContentNode>().catalogue, deps.get<PermissionsWorker>().service),
+                  deps.get<ContentNode>().catalogue, deps.get<PermissionsWorker>().service, deps.get<ContentNode>().allowsEqualTitles),
           routes(service, worker.node.subUrl())
     {}
     void declare(Router &router) override { routes.declare(router); }

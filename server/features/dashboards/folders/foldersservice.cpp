@@ -1,5 +1,6 @@
 #include "features/dashboards/folders/foldersservice.h"
 
+#include "base/try.h"
 #include "features/dashboards/folders/folderrules.h"
 #include "platform/crypto/random.h"
 
@@ -33,9 +34,9 @@ SecuredObject FoldersService::Found::secured() const
 }
 
 FoldersService::FoldersService(Database &database, FoldersStore &folders, DashboardsStore &dashboards, ContentStore &content,
-                               ContentCatalogue &catalogue, PermissionsService &permissions)
+                               ContentCatalogue &catalogue, PermissionsService &permissions, bool allowsEqualTitles)
     : m_database(database), m_folders(folders), m_dashboards(dashboards), m_content(content), m_catalogue(catalogue),
-      m_permissions(permissions)
+      m_permissions(permissions), m_allowsEqualTitles(allowsEqualTitles)
 {
 }
 
@@ -159,6 +160,8 @@ Result<FolderView> FoldersService::create(const Principal &caller, const NewFold
             return folderUidTaken();
         if (auto free = checkPlace(caller.orgId, folder, 1); !free)
             return tl::unexpected(free.error());
+        if (wanted.needsUniqueTitle)
+            TRY(checkNoFolderHasTitle(caller.orgId, folder));
         const auto id = m_folders.insert(caller.orgId, folder, *seq);
         if (!id)
             return id;
@@ -174,15 +177,22 @@ Result<FolderView> FoldersService::create(const Principal &caller, const NewFold
     return namingTheConflict(made).and_then([&](FolderId) { return get(caller, folder.uid); });
 }
 
+Result<void> FoldersService::checkNoFolderHasTitle(OrgId orgId, const FolderEntry &folder)
+{
+    const qint64 number = TRY(m_folders.titleNumber(orgId, folder));
+    return number == 0 ? Result<void>() : folderNameTaken();
+}
+
 /// Call with the organisation's next content number taken: until the commit nobody else writes there.
 Result<void> FoldersService::checkPlace(OrgId orgId, const FolderEntry &folder, std::size_t levels)
 {
     constexpr std::size_t mostLevels = 16;
-    const auto namesake = m_dashboards.findByTitle(orgId, folder.parentUid, folder.title);
-    if (!namesake)
-        return tl::unexpected(namesake.error());
-    if (*namesake)
-        return folderNameTaken();
+    if (!m_allowsEqualTitles) {
+        TRY(checkNoFolderHasTitle(orgId, folder));
+        const auto dashboard = TRY(m_dashboards.findByTitle(orgId, folder.parentUid, folder.title));
+        if (dashboard)
+            return folderNameTaken();
+    }
     const auto above = m_folders.path(orgId, folder.parentUid);
     if (!above)
         return tl::unexpected(above.error());

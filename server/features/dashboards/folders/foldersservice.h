@@ -24,6 +24,7 @@ struct NewFolder
 {
     QString uid; // empty: made
     QString title, description, parentUid;
+    bool needsUniqueTitle = false; // among folders, for a caller that finds the folder by its title
 };
 
 struct FolderChange
@@ -46,7 +47,9 @@ class FoldersService
 {
 public:
     FoldersService(Database &database, FoldersStore &folders, DashboardsStore &dashboards, ContentStore &content,
-                   ContentCatalogue &catalogue, PermissionsService &permissions);
+                   ContentCatalogue &catalogue, PermissionsService &permissions, bool allowsEqualTitles);
+
+    [[nodiscard]] bool allowsEqualTitles() const { return m_allowsEqualTitles; }
 
     /// Alert rules, whose feature calls this when its worker part is made.
     void add(FolderContents &alertRules) { m_alertRules = &alertRules; }
@@ -70,7 +73,7 @@ public:
     /// The folder with its rights, for the permission routes. Fails unless the caller may administrate it.
     [[nodiscard]] Result<std::pair<FolderEntry, SecuredObject>> administrated(const Principal &caller, const QString &uid);
 
-    /// Fails with Conflict if a dashboard beside @p folder has its name, with InvalidInput if its tree of @p levels gets too deep.
+    /// Fails with Conflict if the title of @p folder is taken, with InvalidInput if its tree of @p levels gets too deep.
     Result<void> checkPlace(OrgId orgId, const FolderEntry &folder, std::size_t levels);
     /// Fails unless the caller may create folders and dashboards in @p parentUid.
     Result<void> requireCreateIn(const Principal &caller, const QString &parentUid);
@@ -91,6 +94,7 @@ private:
     Result<std::vector<DashboardEntry>> addToTrash(const TrashStore::Deletion &deletion, const FolderEntry &folder);
     /// Call in the transaction that gives the folder its new uid: takes along what refers to it by the former one.
     Result<void> changeUid(const Principal &caller, const QString &formerUid, const QString &uid, qint64 seq);
+    Result<void> checkNoFolderHasTitle(OrgId orgId, const FolderEntry &folder);
     Result<void> checkMove(OrgId orgId, const FolderEntry &folder);
     /// Makes @p folder of what was @p found.
     Result<FolderView> write(const Principal &caller, const Found &found, FolderEntry folder, const BeforeCommit &last);
@@ -101,6 +105,7 @@ private:
     ContentStore &m_content;
     ContentCatalogue &m_catalogue;
     PermissionsService &m_permissions;
+    bool m_allowsEqualTitles;
     ChangeLogStore m_changes{m_database};
     FolderContents *m_alertRules = nullptr;
     FolderContents *m_library = nullptr;

@@ -113,7 +113,7 @@ Result<void> TrashService::restoreDashboard(Run &run, TrashItem item, const QStr
     const auto json = TRY(m_store.data(item));
     const auto model = TRY(JsonDocument::parse(json));
     const auto duplicate = TRY(m_folders.findByTitle(run.caller.orgId, folderUid, item.title));
-    if (duplicate)
+    if (duplicate && !m_services.folders.allowsEqualTitles())
         return dashboardTitleOfFolder();
     item.tags = dashboardTagsOf(model.root());
     const DashboardEntry entry{DashboardId{item.id}, item.uid, folderUid, item.title, item.tags, item.version};
@@ -135,7 +135,7 @@ Result<void> TrashService::restoreRules(Run &run, const TrashItem &item, const Q
 
 Result<void> TrashService::restoreRow(Run &run, const TrashItem &item, const QString &folderUid)
 {
-    return m_store.restore(item, folderUid, run.seq).map([&](bool isComplete) {
+    return m_store.restore(run.caller.orgId, item, folderUid, run.seq).map([&](bool isComplete) {
         if (!isComplete)
             run.warnings << userText("trash.partlyRestored",
                                      u"a public link or library panel of \"%1\" was not restored: its uid or token is in use"_s,

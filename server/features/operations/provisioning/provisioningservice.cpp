@@ -421,8 +421,10 @@ Result<QString> ProvisioningService::folderNamed(OrgId orgId, const QString &tit
         return tl::unexpected(existing.error());
     if (*existing)
         return (*existing)->uid;
-    auto made = m_folders.create(provisioner(orgId), {uid, title, {}, {}});
+    auto made = m_folders.create(provisioner(orgId), {.uid = uid, .title = title, .needsUniqueTitle = uid.isEmpty()});
     if (!made && made.error().code == ErrorCode::Conflict) { // another node made it just now
+        if (const auto sameUid = m_foldersStore.find(orgId, uid); sameUid && *sameUid)
+            return uid;
         const auto theirs = m_foldersStore.findByTitle(orgId, {}, title);
         if (theirs && *theirs)
             return (*theirs)->uid;
