@@ -3,6 +3,7 @@ import contextlib
 import sqlite3
 
 import pytest
+from alertscenario import threshold_rule
 
 ALERTMANAGER, PROVISIONING = "/api/alertmanager/grafana", "/api/v1/provisioning"
 pytestmark = pytest.mark.only_on("sqlite")
@@ -38,6 +39,24 @@ def test_the_receiver_empty_is_listed_while_it_is_used_or_has_an_integration(nod
     assert [is_listed_with(name) for name in ("grafana-default-email", "empty", "grafana-default-email")] == [False, True, False]
     assert api("POST", f"{PROVISIONING}/contact-points", json={"name": "empty", "type": "webhook", "settings": {"url": "http://127.0.0.1:1"}}).ok
     assert is_listed_with("empty") and is_listed_with("grafana-default-email")
+
+
+def test_a_rule_and_a_provisioning_file_can_name_the_receiver_empty(make_node):
+    node, rule = make_node(), threshold_rule("quiet", isPaused=True, notification_settings={"receiver": "empty"})
+    api = node.start().api()
+    assert api("POST", "/api/folders", json={"uid": "ops", "title": "Ops"}).ok and api("POST", f"{PROVISIONING}/alert-rules", json=rule).ok
+    (node.folder / "provisioning/alerting").mkdir(parents=True)
+    (node.folder / "provisioning/alerting/policies.yaml").write_text("apiVersion: 1\npolicies: [{receiver: empty}]")
+    assert api("POST", "/api/admin/provisioning/alerting/reload").ok
+    assert api("GET", f"{PROVISIONING}/policies").json()["receiver"] == "empty"
+
+
+def test_a_placeholder_host_is_stored_with_a_warning_and_fails_its_test(node):
+    point = {"name": "example", "type": "webhook", "settings": {"url": "127.0.0.1"}}
+    assert "does not start with http" in node.api()("POST", f"{PROVISIONING}/contact-points", json=point).json()["warnings"][0]
+    receivers = [{"name": "example", "grafana_managed_receiver_configs": [point]}]
+    tested = node.api()("POST", f"{ALERTMANAGER}/config/api/v1/receivers/test", json={"receivers": receivers}).json()
+    assert "http" in tested["receivers"][0]["grafana_managed_receiver_configs"][0]["error"]
 
 
 @pytest.mark.parametrize("configured, is_upgraded, version", [("", False, "13.2.3"), ("", True, "10.4.19"), ("12.1.0", True, "12.1.0")])

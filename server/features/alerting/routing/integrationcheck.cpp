@@ -144,12 +144,17 @@ Result<void> checkSettingValue(const IntegrationSettings &settings, const Integr
 Result<void> checkWebhookSettings(const IntegrationSettings &settings)
 {
     const std::string url = settings.text("url");
-    if (url != noopUrl && !hasTemplatedHost(url) && !isHttpUrl(url.substr(0, url.find("{{"))))
+    if (url != noopUrl && !isBareHostName(url) && !hasTemplatedHost(url) && !isHttpUrl(url.substr(0, url.find("{{"))))
         return invalidSetting("url", userText("expected.webhookUrl", u"a URL such as https://example.org/hook"_s), url);
     return {};
 }
 
 } // namespace
+
+bool isBareHostName(std::string_view url)
+{
+    return url.find('.') != url.npos && std::ranges::all_of(url, [](char c) { return isWord(c) || c == '.' || c == '-'; });
+}
 
 Result<void> checkSettingValues(const IntegrationSettings &settings)
 {

@@ -13,4 +13,7 @@ namespace mdash {
 /// Whether @p url belongs to an Office 365 connector rather than a workflow.
 [[nodiscard]] bool isTeamsConnectorUrl(std::string_view url);
 
+/// Examples have such a placeholder as a webhook's URL, and Grafana stores it. Here it is stored with a warning.
+[[nodiscard]] bool isBareHostName(std::string_view url);
+
 } // namespace mdash

@@ -110,8 +110,11 @@ UserTextList integrationWarnings(const StoredIntegration &integration)
     for (const auto &[name, encrypted] : integration.secrets)
         leaves.emplace(name, "true");
     UserTextList warnings;
-    if (type.type == "teams" &&
-        isTeamsConnectorUrl(IntegrationSettings({.type = integration.type, .settings = integration.settings}).text("url")))
+    const std::string url = IntegrationSettings({.type = integration.type, .settings = integration.settings}).text("url");
+    if (type.type == "webhook" && isBareHostName(url))
+        warnings.append(userText("routing.webhookWithoutScheme",
+                                 u"notifications to this webhook fail, because its URL does not start with http:// or https://"_s));
+    if (type.type == "teams" && isTeamsConnectorUrl(url))
         warnings.append(
             userText("routing.teamsConnectorRetired",
                      u"Microsoft has retired Office 365 connectors: replace the URL with one from the Workflows app in Teams"_s));
