@@ -26807,6 +26807,36 @@ Browser: %3</translation>
         <comment>panels.unknownTimeZone</comment>
         <translation>Der Server kennt die Zeitzone %1 nicht, daher beginnen Tage um Mitternacht UTC.</translation>
     </message>
+    <message>
+        <source>recording rules need a Prometheus data source as their target, got &quot;%1&quot; of type %2</source>
+        <comment>convert.invalidTarget</comment>
+        <translation>Aufzeichnungsregeln brauchen eine Prometheus-Datenquelle als Ziel, angegeben ist „%1“ vom Typ %2</translation>
+    </message>
+    <message>
+        <source>expected one YAML or JSON document, got %1</source>
+        <comment>convert.notOneDocument</comment>
+        <translation>ein YAML- oder JSON-Dokument erwartet, %1 erhalten</translation>
+    </message>
+    <message>
+        <source>expected a unique value, got &quot;%1&quot; twice</source>
+        <comment>convert.postedTwice</comment>
+        <translation>eindeutiger Wert erwartet, „%1“ kommt zweimal vor</translation>
+    </message>
+    <message>
+        <source>Missing datasource UID header: X-Grafana-Alerting-Datasource-UID</source>
+        <comment>convert.sourceMissing</comment>
+        <translation>Der Header mit der UID der Datenquelle fehlt: X-Grafana-Alerting-Datasource-UID</translation>
+    </message>
+    <message>
+        <source>%1 was posted to /api/convert and can only be changed there</source>
+        <comment>routing.provisionedByConverter</comment>
+        <translation>%1 wurde über /api/convert angelegt und kann nur dort geändert werden</translation>
+    </message>
+    <message>
+        <source>notifications to this webhook fail, because its URL does not start with http:// or https://</source>
+        <comment>routing.webhookWithoutScheme</comment>
+        <translation>Benachrichtigungen an diesen Webhook schlagen fehl, weil seine URL nicht mit http:// oder https:// beginnt</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>

@@ -26746,6 +26746,36 @@ IP 地址：%2
         <comment>panels.unknownTimeZone</comment>
         <translation>服务器无法识别时区 %1，因此每天从 UTC 午夜开始。</translation>
     </message>
+    <message>
+        <source>recording rules need a Prometheus data source as their target, got &quot;%1&quot; of type %2</source>
+        <comment>convert.invalidTarget</comment>
+        <translation>记录规则的目标必须是 Prometheus 数据源，实际为“%1”（类型 %2）</translation>
+    </message>
+    <message>
+        <source>expected one YAML or JSON document, got %1</source>
+        <comment>convert.notOneDocument</comment>
+        <translation>应为一个 YAML 或 JSON 文档，实际为 %1 个</translation>
+    </message>
+    <message>
+        <source>expected a unique value, got &quot;%1&quot; twice</source>
+        <comment>convert.postedTwice</comment>
+        <translation>值必须唯一，但“%1”出现了两次</translation>
+    </message>
+    <message>
+        <source>Missing datasource UID header: X-Grafana-Alerting-Datasource-UID</source>
+        <comment>convert.sourceMissing</comment>
+        <translation>缺少数据源 UID 请求头：X-Grafana-Alerting-Datasource-UID</translation>
+    </message>
+    <message>
+        <source>%1 was posted to /api/convert and can only be changed there</source>
+        <comment>routing.provisionedByConverter</comment>
+        <translation>%1 是通过 /api/convert 提交的，只能在那里更改</translation>
+    </message>
+    <message>
+        <source>notifications to this webhook fail, because its URL does not start with http:// or https://</source>
+        <comment>routing.webhookWithoutScheme</comment>
+        <translation>发往此 Webhook 的通知会失败，因为其 URL 不是以 http:// 或 https:// 开头</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>

@@ -2,6 +2,7 @@
 
 #include "features/alerting/alertingfeature.h"
 #include "features/alerting/backtest/backtestfeature.h"
+#include "features/alerting/convert/convertfeature.h"
 #include "features/alerting/delivery/alertdeliveryfeature.h"
 #include "features/alerting/delivery/alertingmonitorfeature.h"
 #include "features/alerting/editing/ruleeditorfeature.h"
@@ -70,7 +71,7 @@ struct WorkerFeatureParts final
                PlaylistsWorker, ShortUrlsWorker, DataSourcesWorker, CorrelationsWorker, QueriesWorker, GrafanaComWorker, QueryHistoryWorker,
                SelfMetricsWorker, NodesWorker, EvaluationWorker, AdministrationWorker, HealthWorker, ProvisioningWorker, AlertingWorker,
                AlertDeliveryWorker, AlertingMonitorWorker, AlertHistoryWorker, BacktestWorker, PanelsWorker, SnapshotsWorker,
-               PublicDashboardsWorker, RenderingWorker, AlertImagesWorker, LiveWorker, RuleEditorWorker, AlertImportWorker,
+               PublicDashboardsWorker, RenderingWorker, AlertImagesWorker, LiveWorker, RuleEditorWorker, AlertImportWorker, ConvertWorker,
                ReceivedAlertsWorker, AlertShadowWorker, IntegrationsWorker, LegacyAlertingWorker, LicenceWorker, ReportsWorker,
                ResourcesWorker, OAuthWorker, LdapWorker, HeaderSignInWorker, ExternalSignInWorker, SignInAdminWorker, OpenApiWorker,
                FrontendWorker, SourceReportsWorker, NodeReportsWorker, AlertEventsWorker, ClusterReceiverTestsWorker, SimulationWorker,

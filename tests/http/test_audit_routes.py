@@ -279,6 +279,15 @@ def rules(call):
     for place in ("/daily", ""):
         call("POST", ruler, {"name": "daily", "interval": "1h", "rules": [{"grafana_alert": rule("", title="Backup missing")}]})
         call("DELETE", ruler + place)
+    group = {"name": "hosts", "rules": [{"alert": "Down", "expr": "up == 0"}]}
+    call("POST", "/api/datasources",
+         {"name": "Converted", "uid": "converted", "type": "prometheus", "url": "http://127.0.0.1:1", "access": "proxy"})
+    headers = {"X-Grafana-Alerting-Datasource-UID": "converted", "X-Grafana-Alerting-Alert-Rules-Paused": "true"}
+    for converter in "/api/convert/prometheus/config/v1/rules", "/api/convert/api/prom/rules":
+        call("POST", converter, {"Posted": [group]}, headers=headers)
+        call("DELETE", converter + "/Posted/hosts")
+        call("POST", converter + "/Posted", group, headers=headers)
+        call("DELETE", converter + "/Posted")
     call("PUT", "/api/admin/compatibility", {"ignorePendingForNoDataAndError": True})
 
 

@@ -15,10 +15,10 @@ qint64 alertingTimeOf(const QString &stamp)
 
 QString alertingOriginText(const QString &provenance)
 {
-    return provenance == "file"_L1        ? QCoreApplication::translate("AlertRules", "File")
-           : provenance == "dashboard"_L1 ? QCoreApplication::translate("AlertRules", "Dashboard")
-           : provenance == "api"_L1       ? u"API"_s
-                                          : provenance;
+    return provenance == "file"_L1                                  ? QCoreApplication::translate("AlertRules", "File")
+           : provenance == "dashboard"_L1                           ? QCoreApplication::translate("AlertRules", "Dashboard")
+           : provenance == "api"_L1 || provenance == "converted"_L1 ? u"API"_s
+                                                                    : provenance;
 }
 
 QString firstOfAll(const QStringList &all, const QString &between)

@@ -3,6 +3,7 @@
 #include "api/jsonmembers.h"
 #include "base/asciitext.h"
 #include "base/timestamp.h"
+#include "features/alerting/routing/provenance.h"
 #include "features/alerting/rules/alertruledefinition.h"
 #include "features/alerting/rules/alertrulejson.h"
 #include "features/alerting/rules/rulereceivers.h"
@@ -178,7 +179,7 @@ void writeRuleState(JsonWriter &json, const AlertRuleStatus &status, const RuleS
     json.member("type", isRecordingRule(rule) ? "recording" : "alerting");
     json.member("lastEvaluation", formatTimestamp(status.lastEvaluation)).member("evaluationTime", 0);
     json.member("uid", rule.uid).member("folderUid", rule.folderUid).member("isPaused", rule.isPaused);
-    writeText(json, "provenance", rule.provenance.toStdString());
+    writeText(json, "provenance", grafanaProvenance(rule.provenance).toStdString());
     writeSources(json, rule);
     std::map<std::string, qint64> totals;
     countStates(totals, status);

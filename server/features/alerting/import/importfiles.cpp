@@ -80,20 +80,6 @@ Result<QString> readImportDocument(const ImportReader &reader, const YamlValue &
                   resource.left(100)));
 }
 
-/// Charges the memory for the objects created from @p yaml, with aliases expanded. Each mapping in a list becomes a rule or a receiver.
-Result<void> chargeImported(const MemoryCharge &memory, const YamlValue &yaml)
-{
-    constexpr std::size_t bytesOfObject = 3'000, bytesOfValue = 100;
-    for (const YamlValue &element : yaml.elements()) {
-        TRY(memory.add(element.isMapping() ? bytesOfObject : 3 * bytesOfValue));
-        TRY(chargeImported(memory, element));
-    }
-    for (const auto &[name, value] : yaml.members())
-        TRY(chargeImported(memory, value));
-    const bool isText = yaml.exists() && !yaml.isList() && !yaml.isMapping();
-    return memory.add(bytesOfValue + (isText ? 2 * static_cast<std::size_t>(yaml.text().value_or(QString()).size()) : 0));
-}
-
 Result<QString> readImportDocuments(const ImportReader &reader, const std::vector<YamlValue> &documents, bool isPacked)
 {
     for (const YamlValue &document : documents)
@@ -128,6 +114,19 @@ Result<QString> readImportBytes(const ImportReader &reader, const QString &name,
 }
 
 } // namespace
+
+Result<void> chargeImported(const MemoryCharge &memory, const YamlValue &yaml)
+{
+    constexpr std::size_t bytesOfObject = 3'000, bytesOfValue = 100;
+    for (const YamlValue &element : yaml.elements()) {
+        TRY(memory.add(element.isMapping() ? bytesOfObject : 3 * bytesOfValue));
+        TRY(chargeImported(memory, element));
+    }
+    for (const auto &[name, value] : yaml.members())
+        TRY(chargeImported(memory, value));
+    const bool isText = yaml.exists() && !yaml.isList() && !yaml.isMapping();
+    return memory.add(bytesOfValue + (isText ? 2 * static_cast<std::size_t>(yaml.text().value_or(QString()).size()) : 0));
+}
 
 ImportedAlerting readImportFiles(const std::vector<AlertImportFile> &files, Behaviour behaviour)
 {

@@ -61,7 +61,8 @@ Result<AlertRule> readPrometheusRule(const ImportReader &reader, const YamlValue
 void readPrometheusGroup(const ImportReader &reader, const YamlValue &yaml)
 {
     constexpr std::size_t maxGroupLabels = 16u << 10; // bytes; each rule gets a copy
-    reader.skipOthers(yaml, u"name interval query_offset labels rules"_s);
+    const bool isUnlimited = yaml["limit"].integer(0) == 0;
+    reader.skipOthers(yaml, u"name interval query_offset labels rules"_s + (isUnlimited ? " limit"_L1 : ""_L1));
     const PrometheusGroupDefaults defaults{prometheusLabels(reader, yaml["labels"]),
                                            std::chrono::duration_cast<std::chrono::seconds>(reader.duration(yaml["query_offset"]))};
     ImportedGroup group{{}, reader.text(yaml["name"]), reader.duration(yaml["interval"]), true};
@@ -127,6 +128,17 @@ bool readPrometheusDocument(const ImportReader &reader, const YamlValue &root)
         return false;
     }
     return true;
+}
+
+Result<ImportedGroup> readWholePrometheusGroup(const YamlValue &yaml)
+{
+    ImportedAlerting all;
+    const auto &problems = all.report.files.emplace_back().notes;
+    readPrometheusGroup({all, 0, {}}, yaml);
+    if (problems.empty())
+        return std::move(all.groups.front().value);
+    const AlertImportNote &first = problems.front();
+    return fail(ErrorCode::InvalidInput, first.place.isEmpty() ? first.text : withLabel(first.place, first.text));
 }
 
 void addExternalLabels(ImportedAlerting &all)

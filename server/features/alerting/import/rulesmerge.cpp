@@ -84,6 +84,16 @@ void mergeInOrder(std::vector<AlertRule> &rules, std::vector<AlertRule> imported
     }
 }
 
+/// A metric query in LogQL applies a function to a stream selector, or is a constant.
+bool mayBeLogQl(const AlertQuery &query)
+{
+    static const QRegularExpression selector(uR"([(,](\s|#.*+)*+\{|\bvector\s*\()"_s);
+    const auto model = JsonDocument::parse(query.model);
+    return model && model->root()["expr"].text().contains(selector);
+}
+
+} // namespace
+
 /// Loki's rule files have the same format as those of Prometheus.
 Result<void> checkRunsRuleFiles(const DataSource &source)
 {
@@ -95,16 +105,6 @@ Result<void> checkRunsRuleFiles(const DataSource &source)
                                                        u"expected a data source that runs PromQL or LogQL, got \"%1\" of type %2"_s,
                                                        source.name, source.type)));
 }
-
-/// A metric query in LogQL applies a function to a stream selector, or is a constant.
-bool mayBeLogQl(const AlertQuery &query)
-{
-    static const QRegularExpression selector(uR"([(,](\s|#.*+)*+\{|\bvector\s*\()"_s);
-    const auto model = JsonDocument::parse(query.model);
-    return model && model->root()["expr"].text().contains(selector);
-}
-
-} // namespace
 
 std::string importedAlertName(const AlertRule &rule)
 {

@@ -60,4 +60,7 @@ private:
 /// The label alertname of the rule's alerts.
 [[nodiscard]] std::string importedAlertName(const AlertRule &rule);
 
+/// Fails with InvalidInput unless @p source runs PromQL or LogQL.
+[[nodiscard]] Result<void> checkRunsRuleFiles(const DataSource &source);
+
 } // namespace mdash

@@ -8,7 +8,19 @@ namespace mdash {
 
 QString provenanceOf(ChangedBy changedBy)
 {
-    return changedBy == ChangedBy::Api ? u"api"_s : changedBy == ChangedBy::File ? u"file"_s : QString();
+    switch (changedBy) {
+    case ChangedBy::Api: return u"api"_s;
+    case ChangedBy::Converter: return convertedProvenance;
+    case ChangedBy::File: return u"file"_s;
+    case ChangedBy::User:
+    case ChangedBy::ApiUnmarked: break;
+    }
+    return {};
+}
+
+QString grafanaProvenance(const QString &stored)
+{
+    return stored == convertedProvenance ? u"converted_prometheus"_s : stored;
 }
 
 ChangedBy changeSourceOf(const Request &request)
@@ -18,9 +30,13 @@ ChangedBy changeSourceOf(const Request &request)
 
 Result<void> checkProvenance(const QString &stored, ChangedBy changedBy, const UserText &what)
 {
-    const bool isAllowed = stored.isEmpty() || changedBy == ChangedBy::File || (stored == "api"_L1 && changedBy != ChangedBy::User);
-    if (isAllowed)
+    const bool isReleased = changedBy == ChangedBy::ApiUnmarked && (stored == "api"_L1 || stored == convertedProvenance);
+    if (stored.isEmpty() || changedBy == ChangedBy::File || stored == provenanceOf(changedBy) || isReleased)
         return {};
+    if (stored == convertedProvenance)
+        return fail(ErrorCode::Conflict,
+                    userText("routing.provisionedByConverter", u"%1 was posted to /api/convert and can only be changed there"_s, what),
+                    u"alerting.provenanceMismatch"_s);
     if (stored == dashboardProvenance)
         return fail(ErrorCode::Conflict,
                     userText("routing.managedByPanel",

@@ -114,20 +114,36 @@ Result<void> AlertGroupsService::execute(const Plan &plan, qint64 change, const 
 Result<AlertGroupChange> AlertGroupsService::replace(const Principal &caller, AlertRuleGroup wanted, ChangedBy changedBy,
                                                      UnknownUids unknown)
 {
-    const auto place = TRY(folder(caller, wanted.folderUid, Right::Edit));
-    wanted.folderUid = place.uid;
-    for (AlertRule &rule : wanted.rules)
-        rule.group = wanted.name;
-    TRY(checkAlertGroup(wanted));
+    std::vector<AlertRuleGroup> groups;
+    groups.push_back(std::move(wanted));
+    return replaceAll(caller, std::move(groups), changedBy, unknown);
+}
+
+Result<AlertGroupChange> AlertGroupsService::replaceAll(const Principal &caller, std::vector<AlertRuleGroup> groups, ChangedBy changedBy,
+                                                        UnknownUids unknown)
+{
+    for (AlertRuleGroup &wanted : groups) {
+        const auto place = TRY(folder(caller, wanted.folderUid, Right::Edit));
+        wanted.folderUid = place.uid;
+        for (AlertRule &rule : wanted.rules)
+            rule.group = wanted.name;
+        TRY(checkAlertGroup(wanted));
+    }
     return m_database.transact([&](Transaction &transaction) -> Result<AlertGroupChange> {
         const auto change = TRY(m_store.nextChange(transaction, caller.orgId));
-        const auto plan = TRY(planOf(caller, wanted, changedBy, unknown));
-        if (plan.created.size() > plan.deleted.size())
-            TRY(m_quotas.requireRoom(caller, u"alert_rule"_s));
-        TRY(m_receivers.check(caller.orgId, plan.created));
-        TRY(m_receivers.check(caller.orgId, plan.rerouted));
-        TRY(execute(plan, change, caller.login));
-        return AlertGroupChange{uidsOfRules(plan.created), uidsOfRules(plan.updated), uidsOfRules(plan.deleted)};
+        AlertGroupChange all;
+        for (const AlertRuleGroup &wanted : groups) {
+            const auto plan = TRY(planOf(caller, wanted, changedBy, unknown));
+            if (plan.created.size() > plan.deleted.size())
+                TRY(m_quotas.requireRoom(caller, u"alert_rule"_s));
+            TRY(m_receivers.check(caller.orgId, plan.created));
+            TRY(m_receivers.check(caller.orgId, plan.rerouted));
+            TRY(execute(plan, change, caller.login));
+            all.created += uidsOfRules(plan.created);
+            all.updated += uidsOfRules(plan.updated);
+            all.deleted += uidsOfRules(plan.deleted);
+        }
+        return all;
     });
 }
 
@@ -143,7 +159,9 @@ Result<qint64> AlertGroupsService::remove(const Principal &caller, const QString
     TRY(m_folders.require(caller, folderUid, Right::Edit));
     return m_database.transact([&](Transaction &transaction) -> Result<qint64> {
         TRY(m_store.nextChange(transaction, caller.orgId));
-        const auto rules = TRY(m_store.list(caller.orgId, {.folderUid = folderUid, .group = name}));
+        auto rules = TRY(m_store.list(caller.orgId, {.folderUid = folderUid, .group = name}));
+        if (changedBy == ChangedBy::Converter)
+            std::erase_if(rules, [](const AlertRule &rule) { return rule.provenance != convertedProvenance; });
         for (const AlertRule &rule : rules) {
             if (name.isEmpty() && rule.provenance == dashboardProvenance)
                 continue;

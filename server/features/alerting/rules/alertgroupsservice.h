@@ -36,9 +36,12 @@ public:
     /// Makes the group equal to @p wanted, atomically. Rules are matched by UID, and unchanged rules are not written. Omitted rules are
     /// deleted, unless the change comes from a file.
     Result<AlertGroupChange> replace(const Principal &caller, AlertRuleGroup wanted, ChangedBy changedBy, UnknownUids unknown);
+    /// The same for several groups, in one transaction.
+    Result<AlertGroupChange> replaceAll(const Principal &caller, std::vector<AlertRuleGroup> groups, ChangedBy changedBy,
+                                        UnknownUids unknown);
     /// Fails with InvalidInput if replace() would reject a group because of @p rule. For callers that skip such a rule.
     [[nodiscard]] Result<void> checkAlone(const Principal &caller, const AlertRule &rule);
-    /// An empty @p name means all groups of the folder. Returns the number of deleted rules.
+    /// An empty @p name means all groups of the folder. The converter deletes only its own rules. Returns the number of deleted rules.
     Result<qint64> remove(const Principal &caller, const QString &folderUid, const QString &name, ChangedBy changedBy);
 
 private:

@@ -46,7 +46,7 @@ struct AlertRule
     ExecErrState execErrState = ExecErrState::Error;
     Labels labels, annotations; // templates such as {{ $values.B.Value }}
     bool isPaused = false;
-    QString provenance; // "", "api" or "file"
+    QString provenance; // see provenance.h
     QString dashboardUid;
     qint64 panelId = 0;
     int version = 1; // incremented by each change

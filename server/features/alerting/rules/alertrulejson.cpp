@@ -6,6 +6,7 @@
 #include "base/prometheusduration.h"
 #include "base/timestamp.h"
 #include "base/utf8.h"
+#include "features/alerting/routing/provenance.h"
 #include "features/alerting/rules/alertruledefinition.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -153,15 +154,6 @@ void readCommon(BodyReader &body, AlertRule &rule, const RuleNames &names)
     rule.otherSettings = readOtherSettings(body);
 }
 
-void readLink(AlertRule &rule)
-{
-    const auto dashboard = rule.annotations.find("__dashboardUid__"), panel = rule.annotations.find("__panelId__");
-    if (dashboard != rule.annotations.end())
-        rule.dashboardUid = QString::fromStdString(dashboard->second);
-    if (panel != rule.annotations.end())
-        rule.panelId = QString::fromStdString(panel->second).toLongLong();
-}
-
 void writeOthers(JsonWriter &json, const AlertRule &rule)
 {
     const auto others = JsonDocument::parse(rule.otherSettings);
@@ -185,7 +177,7 @@ AlertRule readRulerRule(const JsonValue &object, const QString &place, UserText 
     rule.keepFiringFor = readDuration(body, "keep_firing_for");
     rule.labels = readLabels(body, "labels");
     rule.annotations = readLabels(body, "annotations");
-    readLink(rule);
+    readDashboardLink(rule);
     BodyReader definition = ruleReader(body.requiredObject("grafana_alert"), place + u".grafana_alert"_s);
     readCommon(definition, rule, {"no_data_state", "exec_err_state", "is_paused"});
     if (problem.isEmpty())
@@ -194,6 +186,15 @@ AlertRule readRulerRule(const JsonValue &object, const QString &place, UserText 
 }
 
 } // namespace
+
+void readDashboardLink(AlertRule &rule)
+{
+    const auto dashboard = rule.annotations.find("__dashboardUid__"), panel = rule.annotations.find("__panelId__");
+    if (dashboard != rule.annotations.end())
+        rule.dashboardUid = QString::fromStdString(dashboard->second);
+    if (panel != rule.annotations.end())
+        rule.panelId = QString::fromStdString(panel->second).toLongLong();
+}
 
 void writeQueries(JsonWriter &json, const std::vector<AlertQuery> &queries, RuleDialect dialect)
 {
@@ -243,7 +244,7 @@ void writeProvisionedRule(JsonWriter &json, const AlertRule &rule, RuleDialect d
         json.member("keep_firing_for", formatPrometheusDuration(rule.keepFiringFor));
     writeFilledLabels(json, "annotations", rule.annotations);
     writeFilledLabels(json, "labels", rule.labels);
-    writeText(json, "provenance", rule.provenance.toStdString());
+    writeText(json, "provenance", grafanaProvenance(rule.provenance).toStdString());
     json.member("isPaused", rule.isPaused);
     if (const auto missing = rawMember(rule.otherSettings, missingEvalsField); !missing.empty() && dialect == RuleDialect::Grafana)
         json.rawMember(missingEvalsCamelField, missing);
@@ -261,7 +262,7 @@ Result<AlertRule> readProvisionedRule(const JsonValue &object, const QString &pl
     rule.keepFiringFor = readDuration(body, "keep_firing_for");
     rule.labels = readLabels(body, "labels");
     rule.annotations = readLabels(body, "annotations");
-    readLink(rule);
+    readDashboardLink(rule);
     readCommon(body, rule, {"noDataState", "execErrState", "isPaused"});
     if (!body.problem().isEmpty())
         return fail(ErrorCode::InvalidInput, userText("rules.invalid", u"invalid alert rule: %1"_s, body.problem()));
@@ -291,7 +292,7 @@ void writeRulerRule(JsonWriter &json, const AlertRule &rule)
     json.member("version", rule.version).member("uid", rule.uid).member("namespace_uid", rule.folderUid).member("namespace_id", 0);
     json.member("rule_group", rule.group).member("no_data_state", nameOf(rule.noDataState));
     json.member("exec_err_state", nameOf(rule.execErrState)).member("is_paused", rule.isPaused);
-    writeText(json, "provenance", rule.provenance.toStdString());
+    writeText(json, "provenance", grafanaProvenance(rule.provenance).toStdString());
     writeOthers(json, rule);
     json.endObject().endObject();
 }

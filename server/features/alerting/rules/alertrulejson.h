@@ -41,4 +41,7 @@ void writeRulerGroup(JsonWriter &json, const AlertRuleGroup &group);
 /// The group's name is empty if the document has none.
 [[nodiscard]] Result<AlertRuleGroup> readRulerGroup(const JsonValue &object);
 
+/// Sets the rule's dashboard and panel from its annotations.
+void readDashboardLink(AlertRule &rule);
+
 } // namespace mdash

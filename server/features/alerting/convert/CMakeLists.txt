@@ -1,0 +1,1 @@
+mdash_add_feature(SERVICE convertedgroup.cpp convertservice.cpp ROUTES convertroutes.cpp)
