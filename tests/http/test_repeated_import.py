@@ -88,7 +88,8 @@ def test_changes_in_grafana_are_reported_and_followed_only_on_request(switch):
 @on_sqlite
 def test_what_changed_here_is_kept_and_nothing_revoked_returns(switch):
     api, source = switch.api, switch.source
-    assert api("POST", "/api/dashboards/db", json={"dashboard": {"uid": "first", "title": "Ours"}, "folderUid": "open", "overwrite": True}).ok
+    assert api("POST", "/api/dashboards/db",
+               json={"dashboard": {"uid": "first", "title": "Ours"}, "folderUid": "open", "overwrite": True}).ok
     for path in (f"admin/users/{switch.user('cy')['id']}", f"teams/1/members/{switch.user('bo')['id']}", "dashboards/uid/second",
                  "v1/provisioning/alert-rules/load", "datasources/uid/prom"):
         assert api("DELETE", "/api/" + path).ok, path
@@ -201,3 +202,35 @@ def test_a_new_database_takes_the_password_of_grafanas_administrator(make_node, 
     source.user("admin", {1: "Admin"}, "their password", is_admin=True)
     report_of(node, source.commit(), "--apply")
     assert node.start().api("admin", "their password")("GET", "/api/admin/stats").ok
+
+
+def notification_settings(template="first", **addresses):
+    receivers = [{"name": name, "grafana_managed_receiver_configs": [{"uid": name, "type": "email", "settings": {"addresses": address}}]}
+                 for name, address in addresses.items()]
+    route = {"receiver": "ops", "routes": [{"receiver": "vendor", "matchers": ["to=vendor"]}]}
+    return {"template_files": {"text": template}, "alertmanager_config": {"route": route, "receivers": receivers}}
+
+
+def test_notification_settings_are_compared_and_a_deleted_contact_point_stays_deleted(switch):
+    api, points = switch.api, "/api/v1/provisioning/contact-points"
+    addresses = {name: f"{name}@example.org" for name in ("ops", "vendor", "old")}
+    row = switch.source.add("alert_configuration", org_id=1, alertmanager_configuration=notification_settings(**addresses))
+    assert switch.run() == dict.fromkeys([("template", "text"), *(("contact point", name) for name in addresses)], "grafana+")
+    assert switch.run() == {}
+    assert api("PUT", "/api/v1/provisioning/policies", json={"receiver": "ops"}).ok and api("DELETE", points + "/vendor").ok
+    changed = notification_settings("second", ops="new@example.org", vendor="vendor@example.org")
+    switch.source.change("alert_configuration", row, alertmanager_configuration=changed)
+
+    only_reported = {("contact point", "old"): "grafana"}
+    assert switch.run("--update") == {("contact point", "ops"): "grafana+", ("template", "text"): "grafana+", **only_reported}
+    assert switch.run("--update") == only_reported
+    assert "new@example.org" in api("GET", points).text and "vendor@example.org" not in api("GET", points).text
+
+
+@on_sqlite
+def test_an_annotation_that_was_edited_after_its_import_is_reported(switch):
+    for text in "Deploy", "Rollback":
+        switch.source.add("annotation", org_id=1, text=text, epoch=1000)
+        assert switch.run("--update") == switch.run() == {}
+    switch.source.change("annotation", 1, text="Failed deploy")
+    assert switch.run() == {("annotations", ""): "grafana"}

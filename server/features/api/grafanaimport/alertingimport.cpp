@@ -9,6 +9,7 @@
 #include "features/alerting/shadow/alertshadowservice.h"
 #include "features/api/grafanaimport/importsteps.h"
 #include "features/api/grafanaimport/managedalerting.h"
+#include "features/api/grafanaimport/notificationchanges.h"
 #include "features/api/grafanaimport/rulechanges.h"
 #include "features/api/grafanaimport/shadowstart.h"
 
@@ -169,6 +170,7 @@ private:
         bool isPresent = false;
     };
     Result<void> enterShadowMode();
+    Result<void> importRules();
     Result<Rule> ruleOf(const ForeignRow &row);
     Result<void> import(std::vector<AlertImportFile> rules, bool arePresent);
     [[nodiscard]] bool isIrrelevant(const AlertImportNote &note) const;
@@ -290,13 +292,24 @@ Result<void> AlertingImporter::import(std::vector<AlertImportFile> rules, bool a
 
 Result<void> AlertingImporter::importAll()
 {
-    constexpr std::size_t batchSize = 4'000; // below the file limit of one import
-    auto rows = TRY(m_run.source.all({"alert_rule", {{"org_id", m_org.sourceId}}}));
+    const bool hasNotifications = m_notifications.has_value(); // an unreadable configuration is no deletion
     m_origins = TRY(AlertOriginStore(m_run.deps.database).find(m_org.id));
     if (m_run.options.startsShadow) {
         if (const auto entered = enterShadowMode(); !entered)
             return m_run.recordOutcome({m_org.name, u"alerting"_s, {}}, tl::unexpected(entered.error()));
     }
+    if (!hasNotifications)
+        return importRules();
+    NotificationChanges changes(m_run, m_org, m_origins.ofImports());
+    m_notifications->content = TRY(changes.expect(m_notifications->content));
+    TRY(importRules());
+    return changes.finish();
+}
+
+Result<void> AlertingImporter::importRules()
+{
+    constexpr std::size_t batchSize = 4'000; // below the file limit of one import
+    auto rows = TRY(m_run.source.all({"alert_rule", {{"org_id", m_org.sourceId}}}));
     std::ranges::stable_sort(rows, {}, [](const ForeignRow &row) { return row.integer("rule_group_idx"); });
     std::map<bool, std::vector<AlertImportFile>> batches; // key: whether the rules already exist
     for (const ForeignRow &row : rows) {

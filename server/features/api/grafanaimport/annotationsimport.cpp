@@ -3,12 +3,16 @@
 #include "features/dashboards/annotations/annotationsstore.h"
 #include "features/datasources/queries/querymodel.h"
 
+#include <QCryptographicHash>
+#include <QtEndian>
+
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
 
-/// An organisation may have millions, so they are not compared. One record holds the highest id that has been imported.
+/// An organisation may have millions, so they are only compared as a whole. One record holds the highest id that has been imported, and a
+/// checksum of the rows up to it.
 class AnnotationsImporter
 {
 public:
@@ -18,13 +22,17 @@ public:
 private:
     Result<void> take(const ForeignRow &row);
     Result<void> writeBatch();
+    [[nodiscard]] quint64 previousChecksum() const { return m_previous.theirs.isEmpty() ? m_oldChecksum : m_previous.theirs.toULongLong(); }
     void report(qint64 count, const QString &reason, const QString &changed = {});
 
     GrafanaImportRun &m_run;
     const ImportedOrganisation &m_org;
     const ImportRecordId m_id{m_org.id, u"annotation"_s, u"last"_s};
     const bool m_isWanted = m_run.options.updates || m_run.history.isFirstImport(m_org.id);
-    qint64 m_lastId = m_run.history.find(m_id) ? m_run.history.find(m_id)->localKey.toLongLong() : 0;
+    const ImportRecord m_previous = m_run.history.find(m_id) ? *m_run.history.find(m_id) : ImportRecord();
+    qint64 m_lastId = m_previous.localKey.toLongLong();
+    quint64 m_oldChecksum = 0, m_newChecksum = 0; // of the rows up to the previous import's id, and of the later ones
+    quint64 m_takenChecksum = 0; // m_newChecksum at m_lastId
     std::vector<StoredAnnotation> m_batch;
     qint64 m_stateChanges = 0, m_withoutDashboard = 0, m_unwanted = 0;
 };
@@ -43,12 +51,24 @@ StoredAnnotation annotationOfSourceRow(const ForeignRow &row)
     return annotation;
 }
 
+/// 0 for the state change of an alert.
+quint64 checksumOfAnnotation(const ForeignRow &row)
+{
+    if (row.integer("alert_id") > 0)
+        return 0;
+    const QString fields = comparedFields({row.text("id"), row.text("epoch"), row.text("epoch_end"), row.text("text"), row.text("tags")});
+    return qFromBigEndian<quint64>(QCryptographicHash::hash(fields.toUtf8(), QCryptographicHash::Sha256).constData());
+}
+
 Result<void> AnnotationsImporter::take(const ForeignRow &row)
 {
     constexpr std::size_t batchSize = 500;
     const auto dashboard = m_run.dashboardOf(row, "dashboard_uid", "dashboard_id");
-    if (row.integer("id") <= m_lastId)
+    if (row.integer("id") <= m_lastId) {
+        m_oldChecksum += checksumOfAnnotation(row);
         return {};
+    }
+    m_newChecksum += checksumOfAnnotation(row);
     if (row.integer("alert_id") > 0) {
         ++m_stateChanges;
     } else if (!dashboard && (row.integer("dashboard_id") > 0 || !row.text("dashboard_uid").isEmpty())) {
@@ -61,6 +81,7 @@ Result<void> AnnotationsImporter::take(const ForeignRow &row)
         if (const auto author = m_run.users.find(row.integer("user_id")); author != m_run.users.end())
             annotation.userId = author->second;
         m_lastId = row.integer("id");
+        m_takenChecksum = m_newChecksum;
     }
     return m_batch.size() < batchSize ? Result<void>() : writeBatch();
 }
@@ -75,7 +96,7 @@ Result<void> AnnotationsImporter::writeBatch()
         return m_run.deps.database.transact([&](Transaction &) -> Result<void> {
             for (const StoredAnnotation &annotation : batch)
                 TRY(AnnotationsStore(m_run.deps.database).insert(m_org.id, annotation));
-            return m_run.history.putNow({m_id, {}, QString::number(m_lastId)});
+            return m_run.history.putNow({m_id, {}, QString::number(m_lastId), QString::number(previousChecksum() + m_takenChecksum)});
         });
     });
 }
@@ -92,6 +113,13 @@ Result<void> AnnotationsImporter::importAll()
     report(m_stateChanges, u"%1 are state changes of alerts"_s);
     report(m_withoutDashboard, u"%1 belong to dashboards that were not imported"_s);
     report(m_unwanted, u"%1 are new in Grafana; --update adds them"_s, u"grafana"_s);
+    if (m_oldChecksum != previousChecksum() && m_run.source.has("annotation"))
+        m_run.report.notes.push_back({m_org.name,
+                                      u"annotations"_s,
+                                      {},
+                                      false,
+                                      u"some were edited or deleted in Grafana after their import, and are kept"_s,
+                                      u"grafana"_s});
     return writeBatch();
 }
 
