@@ -9,6 +9,7 @@ export MDASH_CLIENTS="${MDASH_CLIENTS:-$PWD/build/clients}"
     micromamba create -q -y -p "$MDASH_CLIENTS/conda" -c conda-forge terraform-provider-grafana=4.29.0 kubernetes-client=1.34.3
 [ -d "$MDASH_CLIENTS/py" ] ||
     /usr/bin/python3 -m pip install -q --target "$MDASH_CLIENTS/py" grafana-client==5.1.4 mcp-grafana==2.1.1 openapi-spec-validator==0.9.0
+[ -d "$MDASH_CLIENTS/ansible" ] || /usr/bin/python3 -m pip install -q --no-compile --target "$MDASH_CLIENTS/ansible" ansible==12.3.0
 [ -d "$MDASH_CLIENTS/js" ] ||
     npm install --no-audit --ignore-scripts --prefix "$MDASH_CLIENTS/js" @kubernetes/client-node@1.4.0 openapi-client-axios@7.9.1 axios@1
 

@@ -19,7 +19,8 @@ struct ReportSchedule
     int intervalAmount = 0;
     bool workdaysOnly = false;
     QString timeZone{}; // empty means UTC
-    QString dayOfMonth{}; // "last" turns monthly into last; a number must be the day of startDate. Never returned
+    QString dayOfMonth{}; // for monthly: "last", or the day of startDate, which is not returned
+    [[nodiscard]] QString effectiveFrequency() const { return frequency == u"monthly" && dayOfMonth == u"last" ? dayOfMonth : frequency; }
     friend bool operator==(const ReportSchedule &, const ReportSchedule &) = default;
 };
 template<>
@@ -52,11 +53,11 @@ template<>
 inline constexpr auto members<ReportDashboardName> = MemberList{
     member("uid", &ReportDashboardName::uid), sparse("id", &ReportDashboardName::id), sparse("name", &ReportDashboardName::name)};
 
-/// If both are empty, the dashboard's time range is used.
+/// If both are empty, the dashboard's time range is used. It has no operator==, so sparse() always writes it: Terraform's provider crashes
+/// without it.
 struct ReportTimeRange
 {
     QString from{}, to{};
-    friend bool operator==(const ReportTimeRange &, const ReportTimeRange &) = default;
 };
 template<>
 inline constexpr auto members<ReportTimeRange> = MemberList{sparse("from", &ReportTimeRange::from), sparse("to", &ReportTimeRange::to)};

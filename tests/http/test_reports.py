@@ -75,6 +75,7 @@ def test_a_schedule_sends_the_dashboard_with_its_collapsed_rows(node, api, mailb
 
 def test_a_report_is_edited_paused_and_deleted(api):
     number = create(api, "main", schedule={"frequency": "monthly", "startDate": "2099-01-31T08:00", "timeZone": "Europe/Warsaw"})
+    assert api("GET", f"/api/reports/{number}").json()["dashboards"][0]["timeRange"] == {}
     path = f"/api/reports/{number}"
     read = api("GET", path).json()
     assert (read["state"], read["schedule"]["startDate"], read["formats"]) == ("scheduled", "2099-01-31T08:00:00+01:00", ["pdf"])

@@ -56,7 +56,7 @@ QString frequencyText(const ReportSchedule &schedule)
 {
     QString text = schedule.frequency;
     for (const auto &[name, title] : reportFrequencies()) {
-        if (name == schedule.frequency)
+        if (name == schedule.effectiveFrequency())
             text = title;
     }
     return schedule.workdaysOnly ? ReportRows::tr("%1, Monday to Friday").arg(text) : text;

@@ -103,7 +103,7 @@ void ReportScheduleFields::updateVisibleFields()
 
 void ReportScheduleFields::setSchedule(const ReportSchedule &schedule)
 {
-    m_frequency->setCurrentIndex(m_frequency->findData(schedule.frequency));
+    m_frequency->setCurrentIndex(m_frequency->findData(schedule.effectiveFrequency()));
     m_unit->setCurrentIndex(std::max(0, m_unit->findData(schedule.intervalFrequency)));
     m_amount->setValue(schedule.intervalAmount);
     m_zone->setCurrentText(schedule.timeZone);

@@ -87,7 +87,7 @@ Result<void> ReportCalendar::readFrequency()
     constexpr int maxAmount = 1'000;
     ReportSchedule &given = m_schedule;
     if (const QString day = std::exchange(given.dayOfMonth, {}); given.frequency == "monthly"_L1 && day == "last"_L1)
-        given.frequency = day;
+        given.dayOfMonth = day;
     else if (given.frequency == "monthly"_L1 && !day.isEmpty() && day.toInt() != m_start.date().day())
         return invalidReportField(u"schedule.dayOfMonth"_s, day, userText("expected.dayOfMonth", u"last, or the day of startDate"_s));
     if (given.frequency == "custom"_L1) {
@@ -100,7 +100,7 @@ Result<void> ReportCalendar::readFrequency()
         std::tie(m_unit, m_step) = intervals.at(given.intervalFrequency);
         m_step *= given.intervalAmount;
     } else if (frequencies.contains(given.frequency)) {
-        std::tie(m_unit, m_step) = frequencies.at(given.frequency);
+        std::tie(m_unit, m_step) = frequencies.at(given.effectiveFrequency());
         given.intervalFrequency.clear();
         given.intervalAmount = 0;
     } else {

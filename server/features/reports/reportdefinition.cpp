@@ -134,7 +134,7 @@ Result<QString> checkedRecipients(const QString &field, const QString &list)
         if (!mailAddressOf(address))
             return invalidReportField(field, address, userText("expected.emailAddress", u"an e-mail address such as ada@example.org"_s));
     }
-    return addresses.join(u", "_s);
+    return list == addresses.join(u',') ? list : addresses.join(u", "_s); // Terraform expects the list as it sent it
 }
 
 } // namespace mdash

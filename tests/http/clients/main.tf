@@ -245,3 +245,26 @@ output "listed" {
   value = sort(concat(tolist(data.grafana_folders.all.folders[*].title), tolist(data.grafana_library_panels.all.panels[*].name),
   tolist(data.grafana_users.all.users[*].login)))
 }
+
+resource "grafana_folder" "same_title" {
+  title = grafana_folder.top.title
+}
+
+resource "grafana_dashboard" "same_title" {
+  count       = 2
+  folder      = grafana_folder.same_title.uid
+  config_json = jsonencode({ title = "Classic ${var.round}" })
+}
+
+resource "grafana_report" "month_end" {
+  name       = "Month end ${var.round}"
+  recipients = ["ops@example.org", "finance@example.org"]
+  dashboards {
+    uid = grafana_dashboard.same_title[0].uid
+  }
+  schedule {
+    frequency         = "monthly"
+    last_day_of_month = true
+    start_time        = "2090-01-01T08:00:00"
+  }
+}

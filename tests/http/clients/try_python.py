@@ -30,11 +30,14 @@ def test_the_document_is_openapi_3_1(openapi_document, tmp_path):
 def test_users_and_teams(client):
     users, teams, orgs, accounts = client.users, client.teams, client.organizations, client.serviceaccount
     ada, after = {"login": "ada", "email": "ada@example.org", "name": "Before", "password": PASSWORD}, {"name": "After"}
-    check_lifecycle(client.admin.create_user(ada)["id"], users.get_user, lambda key: users.update_user(key, ada | after), users.search_users,
+    check_lifecycle(client.admin.create_user(ada)["id"], users.get_user, lambda key: users.update_user(key, ada | after),
+                    users.search_users,
                     client.admin.delete_user)
-    check_lifecycle(teams.add_team({"name": "Before"})["teamId"], teams.get_team, lambda key: teams.update_team(key, after), teams.search_teams,
+    check_lifecycle(teams.add_team({"name": "Before"})["teamId"], teams.get_team, lambda key: teams.update_team(key, after),
+                    teams.search_teams,
                     teams.delete_team)
-    check_lifecycle(client.organization.create_organization({"name": "Before"})["orgId"], lambda _: client.user.get_actual_user_organisations(),
+    check_lifecycle(client.organization.create_organization({"name": "Before"})["orgId"],
+                    lambda _: client.user.get_actual_user_organisations(),
                     lambda key: orgs.update_organization(key, after), orgs.list_organization, orgs.delete_organization)
     check_lifecycle(accounts.create({"name": "Before", "role": "Viewer"})["id"], accounts.get, lambda key: accounts.update(key, after),
                     accounts.search_all, accounts.delete)
@@ -42,16 +45,20 @@ def test_users_and_teams(client):
 
 def test_content(client):
     folders, boards, library, notes = client.folder, client.dashboard, client.libraryelement, client.annotations
-    check_lifecycle(folders.create_folder("Before")["uid"], folders.get_folder, lambda key: folders.update_folder(key, "After", overwrite=True),
+    check_lifecycle(folders.create_folder("Before")["uid"], folders.get_folder,
+                    lambda key: folders.update_folder(key, "After", overwrite=True),
                     folders.get_all_folders, folders.delete_folder)
     check_lifecycle(boards.update_dashboard({"dashboard": {"title": "Before"}})["uid"], boards.get_dashboard,
                     lambda key: boards.update_dashboard({"dashboard": boards.get_dashboard(key)["dashboard"] | {"title": "After"}}),
                     client.search.search_dashboards, boards.delete_dashboard)
     library.create_library_element({"type": "text"}, "Before", uid="shared")
-    check_lifecycle("shared", library.get_library_element, lambda key: library.update_library_element(key, {"type": "stat"}, "After", version=1),
+    check_lifecycle("shared", library.get_library_element,
+                    lambda key: library.update_library_element(key, {"type": "stat"}, "After", version=1),
                     library.list_library_elements, library.delete_library_element)
-    check_lifecycle(notes.add_annotation(time_from=1000, time_to=2000, tags=["a"], text="Before")["id"], lambda _: notes.find_annotations(tags=["a"]),
-                    lambda key: notes.update_annotation(key, 1000, 3000, ["a"], "After"), notes.find_annotations, notes.delete_annotations_by_id)
+    check_lifecycle(notes.add_annotation(time_from=1000, time_to=2000, tags=["a"], text="Before")["id"],
+                    lambda _: notes.find_annotations(tags=["a"]),
+                    lambda key: notes.update_annotation(key, 1000, 3000, ["a"], "After"), notes.find_annotations,
+                    notes.delete_annotations_by_id)
 
 
 def test_snapshots(client):

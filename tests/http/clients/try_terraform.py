@@ -3,10 +3,15 @@ import json
 import shutil
 
 from installed import CLIENTS, HERE, run
+from licences import install_licence, make_key
 from node import PASSWORD
 
 
-def test_everything_is_created_changed_and_destroyed_without_drift(node, tmp_path):
+def test_everything_is_created_changed_and_destroyed_without_drift(make_node, tmp_path):
+    key = tmp_path / "key.pem"
+    node = make_node(**{"dashboards.allow_equal_titles": "true", "enterprise.license_public_keys": make_key(key)}).start()
+    assert install_licence(node, key=key).ok
+
     def terraform(*words):
         return run(tmp_path, "terraform", *words, TF_CLI_ARGS="-no-color", GRAFANA_URL=node.url, GRAFANA_AUTH=f"admin:{PASSWORD}",
                    TF_VAR_url=node.url)

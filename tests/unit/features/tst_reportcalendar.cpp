@@ -67,6 +67,15 @@ private Q_SLOTS:
         QCOMPARE(runsAfter(scheduleIn("UTC", "last", "2028-01-05T06:00")), u"2028-01-31T06:00 2028-02-29T06:00 2028-03-31T06:00"_s);
     }
 
+    void monthlyOnTheLastDayIsReadBackAsSent()
+    {
+        ReportSchedule schedule = scheduleIn("UTC", "monthly", "2028-01-05T06:00");
+        schedule.dayOfMonth = u"last"_s;
+        const ReportSchedule stored = ReportCalendar::of(schedule)->schedule();
+        QCOMPARE(stored.frequency + u' ' + stored.dayOfMonth, u"monthly last"_s);
+        QCOMPARE(runsAfter(stored), u"2028-01-31T06:00 2028-02-29T06:00 2028-03-31T06:00"_s);
+    }
+
     void aStartLongAgoIsStillOnTime()
     {
         QVERIFY(

@@ -1,7 +1,20 @@
 // Scheduled reports.
 import type { Report as Written, ReportingStatus, ReportRun } from '../../generated/api'
 import { request } from './client'
-import { array, boolean, number, object, optional, record, string, withDefault, type Decoded, type Decoder, type Reads } from './decode'
+import {
+  array,
+  boolean,
+  isRecord,
+  number,
+  object,
+  optional,
+  record,
+  string,
+  withDefault,
+  type Decoded,
+  type Decoder,
+  type Reads,
+} from './decode'
 import { sendWrite } from './lists'
 import type { Result } from './result'
 
@@ -23,7 +36,7 @@ const run = object({
   error: text,
   reason: text,
 } satisfies Reads<ReportRun>)
-const schedule = object({
+const scheduleFields = object({
   startDate: text,
   endDate: text,
   frequency: string,
@@ -32,6 +45,9 @@ const schedule = object({
   workdaysOnly: flag,
   timeZone: text,
 })
+/** The API has a second spelling of the frequency `last`. */
+const schedule: typeof scheduleFields = (value, field) =>
+  scheduleFields(isRecord(value) && value['dayOfMonth'] === 'last' ? { ...value, frequency: 'last' } : value, field)
 const reportDashboard = object({
   dashboard: object({ uid: string, name: text }),
   timeRange: withDefault(object({ from: text, to: text }), { from: '', to: '' }),
