@@ -21,7 +21,8 @@ CHUNK = 65536
 class FaultProxy:
     """Runs in a thread of its own; its methods may be called from any thread and return when they have worked."""
 
-    def __init__(self, target_port):
+    def __init__(self, target_port, host="127.0.0.1"):
+        self.host = host
         self.target_port = target_port
         self.port = free_port()
         self.latency = 0.0        # s
@@ -65,7 +66,7 @@ class FaultProxy:
     async def _restore(self):
         self._flows.set()
         if not self._listener:
-            self._listener = await asyncio.start_server(self._serve, "127.0.0.1", self.port)
+            self._listener = await asyncio.start_server(self._serve, self.host, self.port)
 
     async def _silence(self):
         self._flows.clear()

@@ -10,13 +10,14 @@ set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/migrations.qrc PROPERTIE
 
 find_package(SQLite3 REQUIRED)
 find_package(PostgreSQL REQUIRED)
+find_package(OpenSSL REQUIRED)
 find_package(PkgConfig REQUIRED)
 pkg_check_modules(libmariadb REQUIRED IMPORTED_TARGET libmariadb)
 # Stands alone, so that a program can be linked with another release number (tests/support/nextrelease).
 set_source_files_properties(schemarelease.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 mdash_add_library(mdash_storage HOT
     SOURCES backoff.cpp connection.cpp connectionsockets.cpp database.cpp databasegate.cpp databaseprivate.cpp databaseurl.cpp dialect.cpp
-            drivers/cleartextpassword.cpp drivers/driver.cpp drivers/mysqldriver.cpp drivers/mysqlstatement.cpp
+            drivers/cleartextpassword.cpp drivers/driver.cpp drivers/mysqldriver.cpp drivers/mysqlstatement.cpp drivers/mysqltls.cpp
             drivers/postgresdriver.cpp drivers/postgresstatement.cpp drivers/qtstatement.cpp
             drivers/serverhandle.cpp drivers/sqlitedriver.cpp drivers/sqlitehandle.cpp drivers/sqlitestatement.cpp drivers/statements.cpp
             backfill.cpp connectionusage.cpp eventstore.cpp hostaddress.cpp migrationfiles.cpp migrationlock.cpp migrationplan.cpp migrator.cpp pooler.cpp
@@ -24,5 +25,6 @@ mdash_add_library(mdash_storage HOT
             writerqueue.cpp writemonitor.cpp foreigndatabase.cpp columns.cpp idletimeout.cpp affectedobjects.cpp
             ${CMAKE_CURRENT_BINARY_DIR}/migrations.qrc
     LINKS mdash_base Qt6::Core Qt6::Sql
-    PRIVATE_LINKS mdash_crypto SQLite::SQLite3 PostgreSQL::PostgreSQL PkgConfig::libmariadb)
+    PRIVATE_LINKS mdash_crypto SQLite::SQLite3 PostgreSQL::PostgreSQL PkgConfig::libmariadb OpenSSL::SSL ${CMAKE_DL_LIBS})
+target_link_options(mdash_storage INTERFACE LINKER:--export-dynamic-symbol=mysql_real_connect) # see drivers/mysqltls.cpp
 set_target_properties(mdash_storage PROPERTIES AUTORCC ON)

@@ -223,6 +223,7 @@ void TestConnection::open_checksTheServersCertificate_data()
     QTest::newRow("verify-ca") << u"verify-ca"_s << u"localhost"_s << true << true;
     QTest::newRow("verify-ca, unknown authority") << u"verify-ca"_s << u"127.0.0.1"_s << false << false;
     QTest::newRow("verify-full") << u"verify-full"_s << u"127.0.0.1"_s << true << true;
+    QTest::newRow("verify-full, unknown authority") << u"verify-full"_s << u"127.0.0.1"_s << false << false;
     QTest::newRow("verify-full, another name") << u"verify-full"_s << u"localhost"_s << true << false;
 }
 
@@ -233,8 +234,6 @@ void TestConnection::open_checksTheServersCertificate()
     QFETCH(QString, host);
     QFETCH(bool, ownCa);
     QFETCH(bool, accepted);
-    if (mode == u"verify-full"_s && databaseKind == DatabaseKind::Mysql)
-        accepted = false; // Qt's driver cannot
     options.tlsMode = mode;
     if (ownCa)
         options.caCertPath = qEnvironmentVariable("MD_TEST_TLS_CA");

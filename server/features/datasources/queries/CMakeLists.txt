@@ -23,5 +23,5 @@ mdash_add_library(mdash_queries HOT
         sql/sqlpool.cpp sql/sqlrows.cpp sql/sqlsource.cpp sql/sqlstatements.cpp sql/mysqlconnection.cpp
         runningqueries.cpp sourceloads.cpp tokenforwarding.cpp
     LINKS mdash_api mdash_frames mdash_model mdash_net mdash_panels
-    PRIVATE_LINKS PostgreSQL::PostgreSQL PkgConfig::libmariadb)
+    PRIVATE_LINKS mdash_storage PostgreSQL::PostgreSQL PkgConfig::libmariadb)
 mdash_add_feature(SERVICE queryjson.cpp ROUTES datasourceproxyroutes.cpp influxreads.cpp queriesfeature.cpp queriesroutes.cpp)

@@ -4,6 +4,7 @@
 #include "platform/crypto/truststore.h"
 #include "platform/storage/databaseurl.h"
 #include "platform/storage/drivers/cleartextpassword.h"
+#include "platform/storage/drivers/mysqltls.h"
 #include "platform/storage/idletimeout.h"
 
 #include <QSqlError>
@@ -16,29 +17,23 @@ namespace mdash {
 
 namespace {
 
-/// Qt's driver can ask for TLS and check the authority, but not the server's name, and goes on without TLS where the server
-/// has none; setUpMysql() looks whether it is there.
-SetUpResult describeTls(const DatabaseOptions &options, QStringList &settings)
+/// Qt's driver continues without TLS if the server has none; checkMysqlTls() detects that.
+void describeTls(const DatabaseOptions &options, QStringList &settings)
 {
     const auto add = [&](QLatin1StringView key, const QString &value) {
         if (!value.isEmpty())
             settings += key + value;
     };
-    if (options.tlsMode == "verify-full"_L1)
-        return refused(userText(
-            "database.verifyFullUnsupported",
-            u"ssl_mode verify-full is not supported with MySQL, because its Qt driver cannot verify the server name; use verify-ca with the certificate of your own CA"_s));
     if (options.tlsMode == "require"_L1 || options.tlsMode == "prefer"_L1)
         add("SSL_CIPHER="_L1, u"DEFAULT"_s);
     else if (options.usesTrustStore())
         add("SSL_CA="_L1, QString::fromLatin1(trustStorePath()));
-    else if (options.tlsMode == "verify-ca"_L1)
+    else if (options.tlsMode.startsWith("verify"_L1))
         add("SSL_CA="_L1, options.caCertPath);
     else
-        return {};
+        return;
     add("SSL_CERT="_L1, options.clientCertPath);
     add("SSL_KEY="_L1, options.clientKeyPath);
-    return {};
 }
 
 SetUpResult describeMysql(QSqlDatabase &connection, const DatabaseOptions &options, const HostAddress &address)
@@ -54,11 +49,11 @@ SetUpResult describeMysql(QSqlDatabase &connection, const DatabaseOptions &optio
         settings += "UNIX_SOCKET="_L1 + address.host;
     } else {
         // The client library takes the name localhost for its default socket.
-        connection.setHostName(address.host == "localhost"_L1 ? u"127.0.0.1"_s : address.host);
+        connection.setHostName(address.host == "localhost"_L1 && options.tlsMode != "verify-full"_L1 ? u"127.0.0.1"_s : address.host);
         connection.setPort(address.port);
-        if (const auto described = describeTls(options, settings); !described)
-            return described;
+        describeTls(options, settings);
     }
+    prepareMysqlVerification(address.isSocket() ? QString() : options.tlsMode);
     connection.setConnectOptions(settings.join(u';'));
     return {};
 }
@@ -149,6 +144,10 @@ SetUpResult checkMysqlTls(QSqlDatabase &connection, const DatabaseOptions &optio
     const bool isDemanded = options.tlsMode == "require"_L1 || options.tlsMode.startsWith("verify"_L1);
     if (!isDemanded || connection.hostName().isEmpty()) // a UNIX socket needs none
         return {};
+    if (options.tlsMode == "verify-full"_L1 && !wasMysqlVerificationApplied())
+        return refused(userText(
+            "database.verifyFullUnsupported",
+            u"ssl_mode verify-full is not supported with MySQL, because its Qt driver cannot verify the server name; use verify-ca with the certificate of your own CA"_s));
     const auto rows = ask(connection, DatabaseKind::Mysql, u"SHOW SESSION STATUS LIKE 'Ssl_cipher'"_s);
     if (!rows)
         return tl::unexpected(rows.error());

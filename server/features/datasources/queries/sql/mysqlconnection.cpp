@@ -5,6 +5,7 @@
 #include "panels/variables/interpolateformats.h"
 #include "platform/crypto/memoryfile.h"
 #include "platform/crypto/truststore.h"
+#include "platform/storage/drivers/mysqltls.h"
 
 #include <errmsg.h>
 #include <mysql.h>
@@ -151,7 +152,7 @@ OpenedSqlConnection openMySqlConnection(const SqlSource &source, const std::stri
     set(MYSQL_SET_CHARSET_NAME, "utf8mb4");
     set(MARIADB_OPT_RESTRICTED_AUTH, methods.c_str());
     set(MYSQL_OPT_SSL_ENFORCE, &encrypts);
-    set(MYSQL_OPT_SSL_VERIFY_SERVER_CERT, &verifies);
+    setMysqlVerification(session.get(), QString::fromStdString(source.tlsMode));
     const MemoryFile authority(source.caCertificate), certificate(source.clientCertificate), key(source.clientKey);
     if (verifies)
         set(MYSQL_OPT_SSL_CA, source.caCertificate.isEmpty() ? trustStorePath() : authority.path());

@@ -1,0 +1,95 @@
+#include "platform/storage/drivers/mysqltls.h"
+
+#include <dlfcn.h>
+#include <mysql.h>
+
+#include <errmsg.h>
+#include <openssl/ssl.h>
+#include <openssl/x509v3.h>
+
+#include <cstdio>
+#include <optional>
+#include <string_view>
+#include <utility>
+
+namespace mdash {
+namespace {
+
+thread_local std::optional<QString> preparedTlsMode;
+
+#if MARIADB_PACKAGE_VERSION_ID >= 30402
+/// The start of MARIADB_TLS, whose header depends on the library's internal ones.
+struct MariaDbTls
+{
+    void *data, *transport;
+    SSL *ssl;
+};
+
+/// Runs after the handshake and before the password is sent. Returns 0 to accept the server.
+template<bool ChecksName>
+int verifyMysqlServer(const MariaDbTls *tls, unsigned /*defaultChecks*/)
+{
+    auto *connection = static_cast<MYSQL *>(SSL_get_app_data(tls->ssl));
+    X509 *certificate = SSL_get0_peer_certificate(tls->ssl);
+    long result = SSL_get_verify_result(tls->ssl);
+    if (result == X509_V_OK && (!certificate || connection->net.tls_verify_status != 0))
+        result = X509_V_ERR_CERT_UNTRUSTED;
+    if (result == X509_V_OK && ChecksName && X509_check_host(certificate, connection->host, 0, 0, nullptr) != 1 &&
+        X509_check_ip_asc(certificate, connection->host, 0) != 1)
+        result = X509_V_ERR_HOSTNAME_MISMATCH;
+    if (result == X509_V_OK)
+        return 0;
+    connection->net.last_errno = CR_SSL_CONNECTION_ERROR;
+    std::snprintf(connection->net.last_error, sizeof connection->net.last_error, "TLS/SSL error: certificate verify failed: %s",
+                  X509_verify_cert_error_string(result));
+    return 1;
+}
+
+void replaceVerifier(MYSQL *connection, bool checksName)
+{
+    const char *library = "";
+    mariadb_get_infov(nullptr, MARIADB_TLS_LIBRARY, &library);
+    if (std::string_view(library).starts_with("OpenSSL"))
+        mysql_optionsv(connection, MARIADB_OPT_TLS_VERIFICATION_CALLBACK,
+                       checksName ? &verifyMysqlServer<true> : &verifyMysqlServer<false>);
+}
+#else
+void replaceVerifier(MYSQL *, bool) {}
+#endif
+
+} // namespace
+
+void setMysqlVerification(st_mysql *connection, const QString &tlsMode)
+{
+    const my_bool checksName = tlsMode == u"verify-full";
+    mysql_options(connection, MYSQL_OPT_SSL_VERIFY_SERVER_CERT, &checksName);
+    if (checksName) {
+        const unsigned tcp = MYSQL_PROTOCOL_TCP; // also for the name localhost
+        mysql_options(connection, MYSQL_OPT_PROTOCOL, &tcp);
+    }
+    if (tlsMode.startsWith(u"verify"))
+        replaceVerifier(connection, checksName);
+}
+
+void prepareMysqlVerification(const QString &tlsMode)
+{
+    preparedTlsMode = tlsMode;
+}
+
+bool wasMysqlVerificationApplied()
+{
+    return !preparedTlsMode;
+}
+
+} // namespace mdash
+
+/// Qt's driver creates a handle and connects in one call, and has no option for verification. The program exports this function, so the
+/// driver calls it instead of the library's.
+extern "C" MYSQL *mysql_real_connect(MYSQL *mysql, const char *host, const char *user, const char *passwd, const char *db, unsigned port,
+                                     const char *socket, unsigned long flags)
+{
+    static const auto original = reinterpret_cast<decltype(&mysql_real_connect)>(dlsym(RTLD_NEXT, "mysql_real_connect"));
+    if (const auto mode = std::exchange(mdash::preparedTlsMode, std::nullopt))
+        mdash::setMysqlVerification(mysql, *mode);
+    return original(mysql, host, user, passwd, db, port, socket, flags);
+}

@@ -1,0 +1,18 @@
+#pragma once
+
+#include <QString>
+
+struct st_mysql;
+
+namespace mdash {
+
+/// Sets what a connection verifies in @p tlsMode, because the defaults of the client library depend on its version. Since 3.4 it checks
+/// the server's name whenever it has a CA, but never on the loopback interface.
+void setMysqlVerification(st_mysql *connection, const QString &tlsMode);
+
+/// Applies setMysqlVerification() to the next connection that Qt's driver opens on this thread.
+void prepareMysqlVerification(const QString &tlsMode);
+/// False if that connection was opened without it, as by a Qt driver with a client library of its own.
+[[nodiscard]] bool wasMysqlVerificationApplied();
+
+} // namespace mdash
