@@ -182,7 +182,8 @@ def test_unknown_command_names_the_known_ones():
 
 
 @pytest.mark.parametrize("words, sentence", [
-    (["version", "--dry-run"], "--dry-run is valid only with migrate"), (["serve", "--login", "ada"], "--login is valid only with admin reset-password"),
+    (["version", "--dry-run"], "--dry-run is valid only with migrate"),
+    (["serve", "--login", "ada"], "--login is valid only with admin reset-password"),
     (["serve", "--nonsense"], "nknown option 'nonsense'"), (["serve", "cfg:nonsense"], "cfg:nonsense: expected cfg:section.key=value"),
 ])
 @pytest.mark.only_on("sqlite")
@@ -236,6 +237,7 @@ def test_sub_path(make_node):
     node.start()
     saved = node.api()("POST", "/metrics/api/dashboards/db", json={"dashboard": {"title": "Sub"}}).json()
     assert saved["url"].startswith("/metrics/d/")
+    assert node.api()("POST", "/api/admin/provisioning/dashboards/reload").ok  # as a sidecar calls it
     assert 'content="/metrics/"' in requests.get(node.url + "/metrics/login", timeout=10).text
     for path in ("/", "/d/old/bookmark?var-x=a%20b"):
         assert requests.get(node.url + path, allow_redirects=False, timeout=10).headers["Location"].startswith("/metrics" + path)

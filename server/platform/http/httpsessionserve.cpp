@@ -110,6 +110,8 @@ bool HttpSession::leaveSubPath()
             m_target.path.remove_prefix(prefix.size());
         return true;
     }
+    if (m_path.starts_with("/api/") || m_path.starts_with("/apis/")) // as in Grafana, for sidecars and operators that call a node directly
+        return true;
     if (m_method == Method::Get) // as bookmarks of before the sub path ask
         send(redirectOnce(prefix + std::string(m_target.path) + (m_target.query.empty() ? "" : "?" + std::string(m_target.query)),
                           m_target.query, 302, ProxyMismatch::PathCutOff));

@@ -365,7 +365,9 @@ private Q_SLOTS:
         QCOMPARE(fixture.get("/healthz").status, 200);
         QCOMPARE(fixture.get("/").header("Location"), std::string("/dash/?md-redirected"));
         QCOMPARE(fixture.get("/dashboard?a=b").header("Location"), std::string("/dash/dashboard?a=b&md-redirected"));
-        QCOMPARE(fixture.ask("POST /api/user HTTP/1.1\r\nHost: localhost\r\nContent-Length: 0\r\n\r\n").status, 404);
+        QCOMPARE(fixture.get("/api/user", "Cookie: session=ada\r\n").status, 200);
+        QCOMPARE(fixture.get("/api/user").status, 401);
+        QCOMPARE(fixture.ask("POST /login HTTP/1.1\r\nHost: localhost\r\nContent-Length: 0\r\n\r\n").status, 404);
         const RawAnswer page = fixture.get("/dash/d/x");
         QCOMPARE(page.header("Location"), std::string("/dash/login"));
         QVERIFY(page.header("Set-Cookie").starts_with("redirect_to=%2Fdash%2Fd%2Fx; Path=/dash;"));
