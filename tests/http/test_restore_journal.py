@@ -1,6 +1,9 @@
 """A restored backup lacks later notifications on purpose, so the delivery journal must not bring them back."""
+import re
+
 import pytest
 from alertscenario import ALERTMANAGER, AlertScenario
+from node import ROOT
 from receiver import Receiver
 
 
@@ -26,3 +29,22 @@ def test_the_journal_queues_nothing_after_a_restore(make_node, tmp_path):
 
         assert len(scenario.call("GET", "/api/alerting/notifications")["notifications"]) == 1
         assert "lost commits" not in node.text()
+
+
+@pytest.mark.only_on("sqlite")
+def test_a_trial_restore_as_in_the_manual_sends_no_waiting_notification(make_node, tmp_path):
+    sentence = re.search(r"For a trial, start it with `(.*)`", (ROOT / "docs/operate/backup-and-restore.md").read_text())[1]
+    original, trial, real = make_node().start(), make_node(**dict(re.findall(r"cfg:(\S+)=(\S+)", sentence))), make_node()
+    with Receiver(tmp_path / "receiver") as receiver:
+        scenario = AlertScenario(original, receiver)
+        scenario.configure({"team": [{}]}, routes=[{"group_interval": "1s", "repeat_interval": "1s"}])
+        scenario.call("POST", f"{ALERTMANAGER}/api/v2/alerts", [{"labels": {"alertname": "firing"}}])
+        original.stop()
+        before = len(scenario.notified("firing"))
+        assert original.run("backup", str(tmp_path / "backup")).returncode == 0
+        for node in trial, real:
+            assert node.run("restore", str(tmp_path / "backup")).returncode == 0
+            assert node.start().api()("GET", "/api/folders/ops").ok
+
+        senders = {each["externalURL"].rstrip("/").rpartition(":")[2] for each in scenario.notified("firing", before + 3)}
+        assert senders - {str(original.port)} == {str(real.port)}
