@@ -52,7 +52,8 @@ def rule():
                 "model": {"refId": name, "intervalMs": 1000, "maxDataPoints": 1000, **model}}
 
     count = HALF_PERIOD // STEP
-    wave = {"scenarioId": "predictable_pulse", "pulseWave": {"timeStep": STEP, "onCount": count, "offCount": count, "onValue": 1, "offValue": 0}}
+    wave = {"scenarioId": "predictable_pulse",
+            "pulseWave": {"timeStep": STEP, "onCount": count, "offCount": count, "onValue": 1, "offValue": 0}}
     return {"uid": "demo-pulse", "orgID": 1, "folderUID": FOLDER, "ruleGroup": GROUP, "title": "Demo pulse", "condition": "C", "for": "0s",
             "noDataState": "OK", "execErrState": "Error", "isPaused": False, "labels": {"severity": "demo"},
             "annotations": {"summary": "The wave is at {{ $values.B.Value }}. It changes every minute."},
@@ -74,7 +75,8 @@ def set_up(api, receiver):
     routes = api.ask("GET", "/api/v1/provisioning/policies").get("routes", [])  # added by demodata.py
     root = {"receiver": CONTACT_POINT, "group_by": ["alertname"], "group_wait": "1s", "group_interval": "5s", "repeat_interval": "4h"}
     api.ask("PUT", "/api/v1/provisioning/policies", root | {"routes": routes})
-    api.ask("PUT", f"/api/v1/provisioning/folder/{FOLDER}/rule-groups/{GROUP}", {"title": GROUP, "folderUid": FOLDER, "interval": 10, "rules": [rule()]})
+    api.ask("PUT", f"/api/v1/provisioning/folder/{FOLDER}/rule-groups/{GROUP}",
+            {"title": GROUP, "folderUid": FOLDER, "interval": 10, "rules": [rule()]})
 
 
 def last(api, after=0):

@@ -47,15 +47,18 @@ def panels(uses_prometheus: bool) -> list[Json]:
         source = {"type": "prometheus", "uid": PROMETHEUS} if uses_prometheus else {"type": "testdata", "uid": TESTDATA}
         defaults = {"unit": unit, "custom": custom} | ({"min": 0, "max": 100} if unit == "percent" else {})
         defaults["thresholds"] = {"mode": "absolute", "steps": [{"color": "green", "value": None}, {"color": "red", "value": most * 0.8}]}
-        return {"title": title, "type": kind, "gridPos": dict(zip("xywh", place)), "datasource": source, "targets": [{"refId": "A", **target}],
+        return {"title": title, "type": kind, "gridPos": dict(zip("xywh", place)), "datasource": source,
+                "targets": [{"refId": "A", **target}],
                 "fieldConfig": {"defaults": defaults, "overrides": []}}
 
     cpu, memory = "100 * rate(process_cpu_seconds_total[5m])", "process_resident_memory_bytes"
     requests = "sum by (job) (rate(prometheus_http_requests_total[5m]))"
-    made = [panel("Requests", "stat", (0, 0, 8, 5), "reqps", 900, requests), panel("CPU usage", "gauge", (8, 0, 8, 5), "percent", 100, f"sum({cpu})"),
+    made = [panel("Requests", "stat", (0, 0, 8, 5), "reqps", 900, requests),
+            panel("CPU usage", "gauge", (8, 0, 8, 5), "percent", 100, f"sum({cpu})"),
             panel("Memory in use", "stat", (16, 0, 8, 5), "bytes", 16 << 30, f"sum({memory})"),
             panel("CPU usage by instance", "timeseries", (0, 5, 12, 8), "percent", 100, cpu),
-            panel("Memory by instance", "timeseries", (12, 5, 12, 8), "bytes", 8 << 30, memory, stacking={"mode": "normal"}, fillOpacity=25),
+            panel("Memory by instance", "timeseries", (12, 5, 12, 8), "bytes", 8 << 30, memory, stacking={"mode": "normal"},
+                  fillOpacity=25),
             panel("Response time", "timeseries", (0, 13, 24, 8), "s", 2, "scrape_duration_seconds")]
     return [each | {"id": number} for number, each in enumerate(made, 1)]
 
@@ -65,7 +68,8 @@ def dashboards(has_prometheus: bool) -> Iterator[tuple[str, Json]]:
     for path, team, system in AREAS:
         for view, tag in VIEWS.items():
             yield folder_uid(path), {
-                "uid": f"{folder_uid(path)}-{tag}", "title": f"{system} / {view}", "schemaVersion": 39, "time": {"from": "now-1h", "to": "now"},
+                "uid": f"{folder_uid(path)}-{tag}", "title": f"{system} / {view}", "schemaVersion": 39,
+                "time": {"from": "now-1h", "to": "now"},
                 "tags": sorted({tag, team, slug(path.partition("/")[0])}), "panels": panels(has_prometheus and tag == "overview")}
 
 
@@ -82,11 +86,13 @@ def rule(number: int, team: str, system: str, check: tuple[str, int, str, str]) 
     return {"uid": f"demo-rule-{number:02}", "title": f"{system}: {title}", "condition": "C", "for": "12h" if number % 25 == 20 else "0s",
             "isPaused": number % 29 == 0, "noDataState": "NoData", "execErrState": "Error",
             "labels": {"origin": "demo", "team": team, "severity": severity},
-            "annotations": {"summary": f"{{{{ $labels.instance }}}} is at {{{{ $values.B.Value }}}} {unit}; the limit is {threshold} {unit}.",
+            "annotations": {"summary": f"{{{{ $labels.instance }}}} is at {{{{ $values.B.Value }}}} {unit}; "
+                                       f"the limit is {threshold} {unit}.",
                             "runbook_url": f"https://runbooks.example.com/{team}/{slug(title)}"},
             "data": [step("A", TESTDATA, scenarioId="predictable_csv_wave", csvWave=waves),
                      step("B", "__expr__", type="reduce", expression="A", reducer="last"),
-                     step("C", "__expr__", type="threshold", expression="B", conditions=[{"evaluator": {"type": "gt", "params": [threshold]}}])]}
+                     step("C", "__expr__", type="threshold", expression="B",
+                          conditions=[{"evaluator": {"type": "gt", "params": [threshold]}}])]}
 
 
 def rule_groups() -> Iterator[tuple[str, str, list[Json]]]:

@@ -36,12 +36,14 @@ def add_users(api: Api, count: int, password: str) -> list[int]:
     wanted = [(login, login.replace("-", " ").capitalize(), role) for login, role in NAMED_USERS.items()]
     for number in range(1, count - len(wanted) + 1):
         job = list(JOBS)[number % len(JOBS)]
-        wanted.append((f"{job}-{number:03}", f"{JOBS[job]} {number}", "Admin" if number % 50 == 0 else "Editor" if number % 7 == 0 else "Viewer"))
+        wanted.append((f"{job}-{number:03}", f"{JOBS[job]} {number}",
+                       "Admin" if number % 50 == 0 else "Editor" if number % 7 == 0 else "Viewer"))
     known = {member["login"]: member["userId"] for member in api.ask("GET", "/api/org/users")}
     for place, (login, name, role) in enumerate(wanted, 1):
         if login in known:
             continue
-        known[login] = api.ask("POST", "/api/admin/users", {"login": login, "name": name, "email": f"{login}@example.com", "password": password})["id"]
+        known[login] = api.ask("POST", "/api/admin/users",
+                               {"login": login, "name": name, "email": f"{login}@example.com", "password": password})["id"]
         if role != "Viewer":
             api.ask("PATCH", f"/api/org/users/{known[login]}", {"role": role})
         if place % 40 == 0:
@@ -66,7 +68,8 @@ def add_service_accounts(api: Api) -> None:
         if name not in known:
             account = api.ask("POST", "/api/serviceaccounts", {"name": name, "role": role})["id"]
             for days in (365, 0, 5)[:place % 3 + 1]:
-                api.ask("POST", f"/api/serviceaccounts/{account}/tokens", {"name": f"{name}-{days or 'unlimited'}", "secondsToLive": days * 86400})
+                api.ask("POST", f"/api/serviceaccounts/{account}/tokens",
+                        {"name": f"{name}-{days or 'unlimited'}", "secondsToLive": days * 86400})
 
 
 def add_organisation(api: Api) -> None:
@@ -78,7 +81,8 @@ def add_organisation(api: Api) -> None:
 def add_data_sources(api: Api, prometheus: str | None) -> None:
     api.ask("POST", "/api/datasources", {"name": "Demo TestData", "uid": TESTDATA, "type": "testdata", "access": "proxy"}, EXISTS)
     if prometheus:
-        source = {"name": "Demo Prometheus", "uid": PROMETHEUS, "type": "prometheus", "access": "proxy", "url": prometheus, "isDefault": True}
+        source = {"name": "Demo Prometheus", "uid": PROMETHEUS, "type": "prometheus", "access": "proxy", "url": prometheus,
+                  "isDefault": True}
         api.ask("POST", "/api/datasources", source, EXISTS)
 
 
@@ -96,7 +100,8 @@ def import_dashboards(api: Api, directory: pathlib.Path, source: str) -> None:
     for path in sorted(directory.rglob("*.json")):
         try:
             dashboard = json.loads(path.read_bytes())
-            inputs = [{**each, "value": source if each["type"] == "datasource" else each.get("value", "")} for each in dashboard.get("__inputs", [])]
+            inputs = [{**each, "value": source if each["type"] == "datasource" else each.get("value", "")}
+                      for each in dashboard.get("__inputs", [])]
         except (OSError, ValueError, AttributeError, KeyError, TypeError) as problem:
             print(f"{path}: skipped: {problem}", file=sys.stderr)
             continue
@@ -178,7 +183,8 @@ def parse_arguments() -> argparse.Namespace:
 
 def main() -> None:
     arguments = parse_arguments()
-    api = Api(arguments.node, {"code": arguments.code} if arguments.code else {"user": arguments.user, "password": arguments.password}, False)
+    api = Api(arguments.node, {"code": arguments.code} if arguments.code else {"user": arguments.user, "password": arguments.password},
+              False)
     print("Users, teams and service accounts …", flush=True)
     teams = add_teams(api, add_users(api, arguments.users, arguments.users_password or secrets.token_urlsafe(24)))
     add_service_accounts(api)

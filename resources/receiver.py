@@ -14,9 +14,12 @@ import sys
 import threading
 
 MOST_MESSAGES, MOST_BYTES = 200, 2 << 20
-PAGE = """<!doctype html><html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width"><meta http-equiv="refresh" content="2">
-<title>Received notifications</title><style>:root {{ color-scheme: light dark; font: 15px/1.5 system-ui, sans-serif }} body {{ margin: 2rem auto; max-width: 60rem; padding: 0 1rem }}
-table {{ border-collapse: collapse; width: 100% }} th, td {{ text-align: start; padding: .4rem .8rem; border-bottom: 1px solid #8884 }} .firing {{ color: light-dark(#b3261e, #ff8a80) }}</style>
+PAGE = """<!doctype html><html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width">
+<meta http-equiv="refresh" content="2">
+<title>Received notifications</title><style>:root {{ color-scheme: light dark; font: 15px/1.5 system-ui, sans-serif }}
+body {{ margin: 2rem auto; max-width: 60rem; padding: 0 1rem }}
+table {{ border-collapse: collapse; width: 100% }} th, td {{ text-align: start; padding: .4rem .8rem; border-bottom: 1px solid #8884 }}
+.firing {{ color: light-dark(#b3261e, #ff8a80) }}</style>
 <h1>Received notifications</h1><p>{summary}</p><table><tr><th>Time<th>State<th>Alerts<th>Received</tr>{rows}</table></html>"""
 
 
@@ -50,10 +53,15 @@ class Inbox:
 
 
 def page_of(messages):
-    rows = "".join(f'<tr><td>{html.escape(each["at"][11:19])}<td class="{"firing" if each["status"] == "firing" else ""}">{html.escape(each["status"])}'
-                   f'<td>{html.escape(", ".join(each["alerts"]))}<td>{"once" if each["times"] == 1 else str(each["times"]) + " times"}</tr>' for each in messages)
+    rows = "".join(
+        f'<tr><td>{html.escape(each["at"][11:19])}'
+        f'<td class="{"firing" if each["status"] == "firing" else ""}">{html.escape(each["status"])}'
+        f"<td>{html.escape(', '.join(each['alerts']))}<td>{'once' if each['times'] == 1 else str(each['times']) + ' times'}</tr>"
+        for each in messages
+    )
     again = sum(each["times"] > 1 for each in messages)
-    return PAGE.format(rows=rows, summary=f"{len(messages)} notifications, {again} of them received more than once." if messages else "No notifications yet.")
+    return PAGE.format(rows=rows, summary=f"{len(messages)} notifications, {again} of them received more than once." if messages
+                       else "No notifications yet.")
 
 
 def handler_for(inbox):
@@ -89,7 +97,8 @@ def handler_for(inbox):
                 message = inbox.take(self.headers, self.rfile.read(int(length)))
             except (ValueError, AttributeError) as problem:
                 return self.answer(400, f"no notification: {problem}\n")
-            print(message["at"], message["status"], ", ".join(message["alerts"]), "" if message["times"] == 1 else f"(received {message['times']} times)", flush=True)
+            print(message["at"], message["status"], ", ".join(message["alerts"]),
+                  "" if message["times"] == 1 else f"(received {message['times']} times)", flush=True)
             return self.answer(200, "thank you\n")
 
         def log_message(self, *_):

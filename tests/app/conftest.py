@@ -26,7 +26,8 @@ def environment_in(home):
 
 def begin_step(program, step, node, home, **environment):
     """Starts one function of tst_<program>.cpp. If the program has several test classes, `step` is "tst_<topic> <function>"."""
-    return subprocess.Popen([BUILD / f"tests/app/console-{program}", *step.split()], env={**environment_in(home), "MDASH_NODE": node.url, **environment},
+    return subprocess.Popen([BUILD / f"tests/app/console-{program}", *step.split()],
+                            env={**environment_in(home), "MDASH_NODE": node.url, **environment},
                             stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
 
 

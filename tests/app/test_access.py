@@ -71,7 +71,8 @@ def test_changes_in_the_audit_log_are_reverted(populated_node, tmp_path):
         reverts.append(f"{api('GET', '/api/audit?limit=1').json()['events'][0]['id']} {outcome}")
         return response.json()
 
-    one, two, three = (change("POST", "/api/admin/users", {"login": name, "password": PASSWORD}, "")["id"] for name in ("one", "two", "three"))
+    one, two, three = (change("POST", "/api/admin/users", {"login": name, "password": PASSWORD}, "")["id"]
+                       for name in ("one", "two", "three"))
     team = change("POST", "/api/teams", {"name": "first"}, "")["teamId"]
     account = change("POST", "/api/serviceaccounts", {"name": "job"}, "")["id"]
     org = change("POST", "/api/orgs", {"name": "Far"}, "")["orgId"]
@@ -143,9 +144,13 @@ def test_more_users_than_the_maximum_page_size(tmp_path):
     try:
         with contextlib.closing(sqlite3.connect(next((node.folder / "data").glob("*.db")))) as database, database:
             numbers = [{"n": number, "id": number + 100} for number in range(1, 5101)]
-            database.executemany("INSERT INTO user_account (id, uid, login, email, name, org_id, is_admin, is_disabled, is_service_account, theme,"
-                                 " help_flags, created_at, updated_at) VALUES (:id, 'u' || :n, 'u' || :n, '', '', 1, 0, 0, 0, '', 0, 0, 0)", numbers)
-            database.executemany("INSERT INTO org_user (org_id, user_id, role, created_at, updated_at) VALUES (1, :id, 'Editor', 0, 0)", numbers)
+            database.executemany(
+                "INSERT INTO user_account (id, uid, login, email, name, org_id, is_admin, is_disabled, is_service_account, theme,"
+                " help_flags, created_at, updated_at) VALUES (:id, 'u' || :n, 'u' || :n, '', '', 1, 0, 0, 0, '', 0, 0, 0)",
+                numbers,
+            )
+            database.executemany("INSERT INTO org_user (org_id, user_id, role, created_at, updated_at) VALUES (1, :id, 'Editor', 0, 0)",
+                                 numbers)
         finish(begin_step("access", "allOfManyUsersAreListed", node, tmp_path))
     finally:
         node.remove()
@@ -161,14 +166,19 @@ def killing_proxy(node, request_start, is_done):
             is_last = self.requestline.startswith(request_start)
             if is_last and not is_done:
                 node.kill()
-            with contextlib.suppress(OSError, http.client.HTTPException), contextlib.closing(http.client.HTTPConnection("127.0.0.1", node.port)) as connection:
-                connection.request(self.command, self.path, body, {name: value for name, value in self.headers.items() if name != "Accept-Encoding"})
+            with (
+                contextlib.suppress(OSError, http.client.HTTPException),
+                contextlib.closing(http.client.HTTPConnection("127.0.0.1", node.port)) as connection,
+            ):
+                connection.request(self.command, self.path, body,
+                                   {name: value for name, value in self.headers.items() if name != "Accept-Encoding"})
                 response = connection.getresponse()
                 content = response.read()
                 if is_last:
                     node.kill()
                 else:
-                    self.wfile.write(f"HTTP/1.1 {response.status} -\r\nContent-Length: {len(content)}\r\nConnection: close\r\n\r\n".encode() + content)
+                    self.wfile.write(f"HTTP/1.1 {response.status} -\r\nContent-Length: {len(content)}\r\nConnection: close\r\n\r\n".encode()
+                                     + content)
 
         do_GET = do_POST = do_DELETE = relay
 

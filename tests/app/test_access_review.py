@@ -45,7 +45,8 @@ def company(mailbox):
         post(api, "/api/dashboards/uid/pay/permissions", items=[{"role": "Editor", "permission": 1}])
         node.link = post(leaver, "/api/dashboards/uid/pay/public-dashboards", isEnabled=True)["accessToken"]
         account = post(leaver, "/api/serviceaccounts", name="export", role="Admin")["id"]
-        node.token, node.other_token = (post(leaver, f"/api/serviceaccounts/{account}/tokens", name=name)["key"] for name in ("nightly", "legacy"))
+        node.token, node.other_token = (post(leaver, f"/api/serviceaccounts/{account}/tokens", name=name)["key"]
+                                        for name in ("nightly", "legacy"))
         post(leaver, "/api/reports", name="Board pack", recipients="board@example.org", dashboards=[{"dashboard": {"uid": "pay"}}],
              schedule={"frequency": "monthly", "startDate": "2099-01-01T08:00", "timeZone": "UTC"})
         api("PATCH", f"/api/org/users/{ids['leaver']}", json={"role": "Editor"}).raise_for_status()
@@ -83,12 +84,15 @@ def test_offboarding(company, tmp_path):
                 for token in (company.token, company.other_token)]
     assert statuses == [401, 200]
     assert not requests.get(f"{company.url}/api/public/dashboards/{company.link}", timeout=30).ok
-    assert [each["userId"] for each in company.api()("GET", "/api/reports").json()] == [company.api("successor", PASSWORD)("GET", "/api/user").json()["id"]]
+    assert [each["userId"] for each in company.api()("GET", "/api/reports").json()] == [
+        company.api("successor", PASSWORD)("GET", "/api/user").json()["id"]
+    ]
 
 
 def test_an_audience_of_ten_thousand(company, tmp_path):
     numbers = [{"n": number, "id": number + 100} for number in range(10_000)]
-    execute(company, "INSERT INTO user_account (id, uid, login, email, name, org_id, is_admin, is_disabled, is_service_account, theme, help_flags,"
+    execute(company,
+            "INSERT INTO user_account (id, uid, login, email, name, org_id, is_admin, is_disabled, is_service_account, theme, help_flags,"
                      " created_at, updated_at) VALUES (:id, 'u' || :n, 'staff' || :n, '', '', 1, 0, 0, 0, '', 0, 0, 0)", numbers)
     execute(company, "INSERT INTO org_user (org_id, user_id, role, created_at, updated_at) VALUES (1, :id, 'Editor', 0, 0)", numbers)
     finish(begin_step("accessreview", "aLongAudienceIsListedWhole", company, tmp_path))

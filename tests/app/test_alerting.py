@@ -22,7 +22,8 @@ def scenario(cluster, tmp_path_factory):
     with ScriptedPrometheus() as source, Receiver(tmp_path_factory.mktemp("receiver")) as receiver:
         source.set(cpu=9, disk=9, memory=1, lag=1)
         created = AlertScenario(cluster.nodes[1], receiver, prom=source.url)
-        nights = {"name": "nights", "time_intervals": [{"times": [{"start_time": "22:00", "end_time": "24:00"}], "weekdays": ["monday:friday"]}]}
+        nights = {"name": "nights",
+                  "time_intervals": [{"times": [{"start_time": "22:00", "end_time": "24:00"}], "weekdays": ["monday:friday"]}]}
         pager = {"receiver": "pager", "object_matchers": [["severity", "=", "high"]], "mute_time_intervals": ["nights"]}
         created.configure({"ops": [{}], "pager": [{"url": f"http://127.0.0.1:{free_port()}"}]},
                           [{"object_matchers": [["team", "=~", "db|web"]], "routes": [pager]}], mute_time_intervals=[nights])
@@ -86,10 +87,12 @@ def test_ha_explains_simulates_tests_and_exports(cluster, scenario, tmp_path):
 def test_failures_beyond_the_first_page_are_retried_and_dismissed(cluster, scenario, tmp_path):
     failed = [scenario.call("GET", "/api/alerting/notifications", rule=rule)["notifications"][0]["nkey"] for rule in ("disk", "cpu")]
     before = len(scenario.notified("Disk is full"))
-    cluster.sql("INSERT INTO alert_outbox (nkey, org_id, group_id, integration_uid, seq, kind, delivery, config_version, payload, tells, state,"
-                " owner, fence, lease_ms, lease_until, attempt, amb, available_at, decided_at, decided_by, finished_at, last_error)"
-                " SELECT LPAD(n::text, 52, '0'), 1, 'other', 'other', n, kind, delivery, 0, '{}', tells, state, owner, 1, 0, 0, 1, 0, 0,"
-                f" finished_at + 1000, '', finished_at, '' FROM alert_outbox, generate_series(1, 500) AS n WHERE nkey = '{failed[0]}'")
+    cluster.sql(
+        "INSERT INTO alert_outbox (nkey, org_id, group_id, integration_uid, seq, kind, delivery, config_version, payload, tells, state,"
+        " owner, fence, lease_ms, lease_until, attempt, amb, available_at, decided_at, decided_by, finished_at, last_error)"
+        " SELECT LPAD(n::text, 52, '0'), 1, 'other', 'other', n, kind, delivery, 0, '{}', tells, state, owner, 1, 0, 0, 1, 0, 0,"
+        f" finished_at + 1000, '', finished_at, '' FROM alert_outbox, generate_series(1, 500) AS n WHERE nkey = '{failed[0]}'"
+    )
     # so that no flush resolves the failures
     cluster.sql("UPDATE alert_group SET next_flush_at = next_flush_at + 3600000 WHERE next_flush_at < 9000000000000000000")
     cluster.sql(f"UPDATE alert_outbox SET state = 'dead', last_error = 'rejected' WHERE nkey IN ('{failed[0]}', '{failed[1]}')")
@@ -119,7 +122,8 @@ def test_contact_points_templates_policies_and_mute_timings_are_edited(scenario,
     run("policiesAndMuteTimingsAreChanged", scenario.node, tmp_path)
     after = stored()
     created, old = after["alertmanager_config"]["route"]["routes"]
-    assert created == {"receiver": "<b>chat</b>", "object_matchers": [["team", "=", "web"]], "group_by": ["team", "host"], "group_wait": "1m",
+    assert created == {"receiver": "<b>chat</b>", "object_matchers": [["team", "=", "web"]], "group_by": ["team", "host"],
+                       "group_wait": "1m",
                        "mute_time_intervals": ["late"]}
     assert (old["routes"][0]["receiver"], old["routes"][0]["mute_time_intervals"]) == ("on call", ["late"])
     assert after["version"] == before["version"] + 4  # two saves by the other writer; the last save changed nothing

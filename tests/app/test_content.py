@@ -78,7 +78,8 @@ def test_a_draft_survives_a_crash_and_is_merged(filled, tmp_path):
     [draft] = (tmp_path / "drafts").glob("*/*.json")
     assert draft.parent.stat().st_mode & 0o777 == 0o700
     wider = panel(1, "One", alias="theirs")
-    post(api, "/api/dashboards/db", overwrite=True, dashboard=dashboard("kept", "Kept", wider, panel(2, "Second", x=12), panel(3, "Three", y=8)))
+    post(api, "/api/dashboards/db", overwrite=True,
+         dashboard=dashboard("kept", "Kept", wider, panel(2, "Second", x=12), panel(3, "Three", y=8)))
 
     run("theDraftIsOfferedAndMerged", filled, tmp_path)
 
@@ -126,7 +127,8 @@ def test_production(filled, tmp_path):
 
 
 def test_import_and_export(filled, tmp_path):
-    second = post(filled.api(), "/api/dashboards/convert", to="v2", dashboard=dashboard("second", "Second", panel(1, "Old name")))["dashboard"]
+    second = post(filled.api(), "/api/dashboards/convert", to="v2",
+                  dashboard=dashboard("second", "Second", panel(1, "Old name")))["dashboard"]
     inputs = [{"name": "DS", "type": "datasource", "pluginId": "testdata"}]
     (tmp_path / "in/Team").mkdir(parents=True)
     for name, content in {"Team/shared.json": dashboard("shared", "../Shared", panel(1, "CPU", "${DS}"), __inputs=inputs),

@@ -8,6 +8,7 @@ def test_the_database_is_checked_and_migrated(tmp_path):
     node = Node()
     try:
         with own_database_server("postgres") as server:
-            finish(begin_step("database", "theDatabaseIsCheckedAndMigrated", node.start(), tmp_path, MDASH_TARGET=server.url(server.make_database())))
+            finish(begin_step("database", "theDatabaseIsCheckedAndMigrated", node.start(), tmp_path,
+                              MDASH_TARGET=server.url(server.make_database())))
     finally:
         node.remove()

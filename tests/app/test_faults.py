@@ -10,7 +10,8 @@ from scriptedprometheus import ScriptedPrometheus
 
 # Copies of the one stuck notification, as if other groups had been notified since. Sending them would take most of the test's time.
 NEWER_NOTIFICATIONS = """
-    INSERT INTO alert_outbox SELECT copy.* FROM alert_outbox stuck, generate_series(1, 500) n, jsonb_populate_record(stuck, jsonb_build_object(
+    INSERT INTO alert_outbox SELECT copy.* FROM alert_outbox stuck, generate_series(1, 500) n,
+        jsonb_populate_record(stuck, jsonb_build_object(
         'nkey', lpad(n::text, 52, '0'), 'group_id', md5(n::text), 'state', 'sent', 'last_error', '',
         'decided_at', stuck.decided_at + n, 'finished_at', stuck.decided_at + n)) copy WHERE stuck.receiver = 'pager'"""
 

@@ -26,10 +26,14 @@ def test_an_unknown_language_is_reported(console):
 
 def test_the_window_is_translated(console, node, tmp_path):
     (tmp_path / "wrong").write_text("not this one")
-    done = console("--language", "de", "--connect", node.url, "--user", "admin", "--password-file", tmp_path / "wrong", "--picture", tmp_path / "page.png")
+    done = console("--language", "de", "--connect", node.url, "--user", "admin", "--password-file", tmp_path / "wrong", "--picture",
+                   tmp_path / "page.png")
     assert done.stderr == "metrics-dashboard-console: Benutzername oder Passwort ist falsch.\n"
 
 
-@pytest.mark.parametrize("language, rejection", [("de", "url: unbekannter Parameter „text“; erwartet wird sslmode"), ("zh-CN", "url：未知的参数“text”，应为 sslmode")])
+@pytest.mark.parametrize("language, rejection",
+                         [("de", "url: unbekannter Parameter „text“; erwartet wird sslmode"),
+                          ("zh-CN", "url：未知的参数“text”，应为 sslmode")])
 def test_a_server_error_is_translated(node, tmp_path, language, rejection):
-    finish(begin_step("database", "aServerErrorIsShownInTheUsersLanguage", node, tmp_path, MDASH_LANGUAGE=language, MDASH_REFUSAL=rejection))
+    finish(begin_step("database", "aServerErrorIsShownInTheUsersLanguage", node, tmp_path, MDASH_LANGUAGE=language,
+                      MDASH_REFUSAL=rejection))

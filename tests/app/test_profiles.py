@@ -16,7 +16,8 @@ def test_a_profile_supplies_nodes_ca_and_client_certificate(console, node, tmp_p
 
     with mutual_tls_balancer(node, tmp_path) as url:
         write_profiles(tmp_path,
-                       {"name": "whole", "nodes": [f"https://127.0.0.1:{free_port()}", url], "authorityFile": authority, "certificateFile": both},
+                       {"name": "whole", "nodes": [f"https://127.0.0.1:{free_port()}", url], "authorityFile": authority,
+                        "certificateFile": both},
                        {"name": "no authority", "nodes": [url], "certificateFile": both},
                        {"name": "no certificate", "nodes": [url], "authorityFile": authority},
                        {"name": "no key", "nodes": [url], "certificateFile": authority})

@@ -17,7 +17,8 @@ def size_of(png):
 @pytest.mark.parametrize("page", PAGES)
 def test_a_page_is_saved_as_soon_as_its_data_has_loaded(console, node, tmp_path, page):
     image = tmp_path / "page.png"
-    done = console("--connect", node.url, "--user", "admin", "--password-file", tmp_path / "password", "--page", page, "--picture", image, "--size", "1000x700")
+    done = console("--connect", node.url, "--user", "admin", "--password-file", tmp_path / "password", "--page", page, "--picture", image,
+                   "--size", "1000x700")
     assert (done.returncode, done.stderr) == (0, "")
     assert size_of(image.read_bytes()) == (1000, 700)
 
@@ -28,7 +29,8 @@ def test_the_first_page_takes_little_processor_time(console, node, tmp_path):
 
     def took():
         started = spent()
-        done = console("--connect", node.url, "--user", "admin", "--password-file", tmp_path / "password", "--picture", tmp_path / "page.png")
+        done = console("--connect", node.url, "--user", "admin", "--password-file", tmp_path / "password", "--picture",
+                       tmp_path / "page.png")
         assert done.returncode == 0, done.stderr
         return spent() - started
 
@@ -53,7 +55,8 @@ def test_a_wrong_password_is_reported(console, node, tmp_path):
 
 
 def test_a_refused_connection_is_reported(console, tmp_path):
-    done = console("--connect", f"127.0.0.1:{free_port()}", "--user", "admin", "--password-file", tmp_path / "password", "--picture", tmp_path / "page.png")
+    done = console("--connect", f"127.0.0.1:{free_port()}", "--user", "admin", "--password-file", tmp_path / "password", "--picture",
+                   tmp_path / "page.png")
     assert done.returncode == 1
     assert "Connection refused by 127.0.0.1" in done.stderr
 

@@ -65,11 +65,13 @@ def test_browser_sign_in_returns_a_code(own_node, tmp_path):
 
 def test_an_encrypted_key_passes_a_load_balancer_that_requires_a_client_certificate(own_node, tmp_path):
     make_certificates(tmp_path)
-    subprocess.run(["openssl", "pkey", "-in", "server.key", "-out", "locked.key", "-aes256", "-passout", "pass:open sesame"], cwd=tmp_path, check=True)
+    subprocess.run(["openssl", "pkey", "-in", "server.key", "-out", "locked.key", "-aes256", "-passout", "pass:open sesame"], cwd=tmp_path,
+                   check=True)
     with (tmp_path / "huge.key").open("wb") as huge:
         huge.truncate(50 << 20)
     with mutual_tls_balancer(own_node, tmp_path) as url:
-        finish(begin_step("shell", "tst_signin anEncryptedKeyPromptsForItsPassphrase", types.SimpleNamespace(url=url), tmp_path, MDASH_FILES=str(tmp_path)))
+        finish(begin_step("shell", "tst_signin anEncryptedKeyPromptsForItsPassphrase", types.SimpleNamespace(url=url), tmp_path,
+                          MDASH_FILES=str(tmp_path)))
 
 
 def test_a_node_of_another_release(own_node, tmp_path):
@@ -92,7 +94,8 @@ def test_a_node_of_another_release(own_node, tmp_path):
     with http.server.ThreadingHTTPServer(("127.0.0.1", 0), OtherRelease) as server:
         threading.Thread(target=server.serve_forever, daemon=True).start()
         try:
-            finish(begin_step("shell", "tst_errors versionMismatchIsReported_andNoPageHangs", types.SimpleNamespace(url=f"http://127.0.0.1:{server.server_port}"), tmp_path))
+            finish(begin_step("shell", "tst_errors versionMismatchIsReported_andNoPageHangs",
+                              types.SimpleNamespace(url=f"http://127.0.0.1:{server.server_port}"), tmp_path))
         finally:
             server.shutdown()
 
@@ -109,9 +112,11 @@ def test_settings_are_compared_and_stay_when_their_node_dies(tmp_path):
 
 
 def test_a_page_url_is_accepted_as_an_argument(console, own_node, tmp_path):
-    write_profiles(tmp_path, {"name": "lab", "nodes": [own_node.url]}, {"name": "prod", "environment": "production", "nodes": [own_node.url]})
+    write_profiles(tmp_path, {"name": "lab", "nodes": [own_node.url]},
+                   {"name": "prod", "environment": "production", "nodes": [own_node.url]})
     image = ["--user", "admin", "--password-file", tmp_path / "password", "--picture", tmp_path / "page.png"]
-    for arguments, message in [(["mdash://prod/audit", *image], "prod is a production cluster"), (["mdash://lab/nowhere"], '"nowhere". Expected one of'),
+    for arguments, message in [(["mdash://prod/audit", *image], "prod is a production cluster"),
+                               (["mdash://lab/nowhere"], '"nowhere". Expected one of'),
                                (["mdash://lab", "--connect", own_node.url], "An mdash:// link cannot be used with")]:
         done = console(*arguments)
         assert done.returncode == 1 and message in done.stderr

@@ -28,7 +28,8 @@ def exported(origin, tmp_path_factory):
 
 
 def test_a_dashboard_file_holds_only_the_dashboard(exported):
-    assert set(json.loads((exported / "Finance/Salaries/Bonuses (bonuses).json").read_text())) == {"id", "uid", "title", "schemaVersion", "panels"}
+    assert set(json.loads((exported / "Finance/Salaries/Bonuses (bonuses).json").read_text())) == {"id", "uid", "title", "schemaVersion",
+                                                                                                   "panels"}
 
 
 def test_an_organisation_without_the_team(origin, exported, tmp_path):

@@ -18,7 +18,8 @@ def begin(step, node, home):
     return begin_step("windows", step, node, home, MDASH_NOBODY=f"http://127.0.0.1:{free_port()}", MDASH_RENEW=str(home / "renew"))
 
 
-@pytest.mark.parametrize("step", ["aProfileIsTestedAndOpened_withoutAKeychain", "anExpiredSessionPromptsInTheWindow", "theNodesEnforceTheProductionGuard"])
+@pytest.mark.parametrize("step", ["aProfileIsTestedAndOpened_withoutAKeychain", "anExpiredSessionPromptsInTheWindow",
+                                  "theNodesEnforceTheProductionGuard"])
 def test_step(node, api, tmp_path, step):
     finish(begin(step, node, tmp_path))
 
@@ -48,7 +49,8 @@ def test_the_audit_log(node, api, tmp_path):
 @pytest.mark.filterwarnings("ignore:Unverified HTTPS")
 def test_a_renewed_certificate(tmp_path):
     make_certificates(tmp_path)
-    node = Node(settings={"server.protocol": "https", "server.cert_file": tmp_path / "server.pem", "server.cert_key": tmp_path / "server.key"})
+    node = Node(settings={"server.protocol": "https", "server.cert_file": tmp_path / "server.pem",
+                          "server.cert_key": tmp_path / "server.key"})
     try:
         steps = begin("aRenewedCertificateIsComparedAndAccepted", node.start(), tmp_path)
         wait_until(lambda: (tmp_path / "renew").exists() or steps.poll() is not None, 40, "the first certificate trusted")

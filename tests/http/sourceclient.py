@@ -13,7 +13,8 @@ class SourceClient:
     def __init__(self, node, kind, url, **settings):
         self.api, self.uid = node.api(), uuid.uuid4().hex
         self.ref, self.path = {"uid": self.uid, "type": kind}, f"/api/datasources/uid/{self.uid}"
-        self.api("POST", "/api/datasources", json={**self.ref, "name": self.uid, "access": "proxy", "url": url, **settings}).raise_for_status()
+        self.api("POST", "/api/datasources",
+                 json={**self.ref, "name": self.uid, "access": "proxy", "url": url, **settings}).raise_for_status()
 
     def health(self):
         return self.api("GET", self.path + "/health").json()["message"]
@@ -29,7 +30,8 @@ class SourceClient:
     def dashboard(self, targets=(), variables=(), annotations=(), kind="table"):
         def with_source(parts):
             return [{"datasource": self.ref, **part} for part in parts]
-        return {"uid": self.uid, "title": self.uid, "schemaVersion": 39, "panels": with_source([{"id": 1, "type": kind, "targets": list(targets)}]),
+        return {"uid": self.uid, "title": self.uid, "schemaVersion": 39,
+                "panels": with_source([{"id": 1, "type": kind, "targets": list(targets)}]),
                 "templating": {"list": with_source(variables)}, "annotations": {"list": with_source(annotations)}}
 
     def preview(self, dashboard, **request):
@@ -51,9 +53,11 @@ class SourceClient:
 
     def alerts(self, **model):
         """The preview of a rule that fires above 5."""
-        steps = [("A", self.uid, model), ("B", "__expr__", {"type": "reduce", "expression": "A", "reducer": "max", "settings": {"mode": "dropNN"}}),
+        steps = [("A", self.uid, model),
+                 ("B", "__expr__", {"type": "reduce", "expression": "A", "reducer": "max", "settings": {"mode": "dropNN"}}),
                  ("C", "__expr__", {"type": "math", "expression": "$B > 5"})]
-        data = [{"refId": ref, "datasourceUid": uid, "relativeTimeRange": {"from": 600, "to": 0}, "model": step} for ref, uid, step in steps]
+        data = [{"refId": ref, "datasourceUid": uid, "relativeTimeRange": {"from": 600, "to": 0}, "model": step}
+                for ref, uid, step in steps]
         return self.api("POST", "/api/v1/rule/test/grafana", json={"grafana_condition": {"condition": "C", "data": data}}).json()
 
     def states(self, **model):

@@ -48,7 +48,8 @@ def test_the_permission_of_a_team_is_explained(node, admin):
     admin("POST", "/api/admin/users", json={"login": "viewer", "password": PASSWORD})
     assert node.api("viewer", PASSWORD)("GET", f"{question}{team}").status_code == 403
 
-    assert admin("GET", f"/api/teams/{team}/grants").json() == [{"kind": "folder", "uid": "prod", "title": "Production", "permission": "Edit"},
+    assert admin("GET", f"/api/teams/{team}/grants").json() == [{"kind": "folder", "uid": "prod", "title": "Production",
+                                                                 "permission": "Edit"},
                                                                 {"kind": "dashboard", "uid": "deep", "title": "Deep", "permission": "View"}]
     assert admin("GET", f"/api/teams/{other}/grants").json() == []
     assert admin("GET", "/api/teams/9999/grants").status_code == 404

@@ -70,7 +70,8 @@ def test_user_lists_reflect_each_change_immediately(admin):
     assert admin("GET", "users/search?query=listed")["totalCount"] == 0
 
 
-@pytest.mark.parametrize("path, member, renames", [("teams", "teams", "PUT"), ("serviceaccounts", "serviceAccounts", "PATCH"), ("orgs", "orgs", "PUT")])
+@pytest.mark.parametrize("path, member, renames",
+                         [("teams", "teams", "PUT"), ("serviceaccounts", "serviceAccounts", "PATCH"), ("orgs", "orgs", "PUT")])
 def test_pages_are_sorted_by_name_and_have_a_total(admin, path, member, renames):
     def page(number):
         response = admin("GET", f"{path}/search?query=AGED&perpage=3&page={number}")

@@ -34,13 +34,16 @@ def test_lists_are_paged_filtered_and_never_stale(api):
     page = ok(api("GET", FORMS, params={"limit": 1, "offset": 1}))
     assert (page["total"], page["totals"], page["rules"][0]["receivers"]) == (3, {"paused": 3}, ["listed"])
     assert page["rules"][0]["notEvaluated"] is True
-    for requested, uids in [({}, "sum disk load"), ({"query": "OPER lo"}, "load"), ({"matcher": "team!=db"}, "load"), ({"folderUid": "dev"}, "sum"),
+    for requested, uids in [({}, "sum disk load"), ({"query": "OPER lo"}, "load"), ({"matcher": "team!=db"}, "load"),
+                            ({"folderUid": "dev"}, "sum"),
                             ({"group": "disks"}, "disk load"), ({"receiver": "listed"}, "disk"), ({"datasourceUid": "other"}, ""),
                             ({"state": "firing"}, "")]:
         assert listed(api, **requested) == uids.split(), requested
-    for requested, uids in [({"rule_type": "recording"}, "sum"), ({"rule_uid": ["disk", "load"]}, "disk load"), ({"receiver_name": "listed"}, "disk"),
+    for requested, uids in [({"rule_type": "recording"}, "sum"), ({"rule_uid": ["disk", "load"]}, "disk load"),
+                            ({"receiver_name": "listed"}, "disk"),
                             ({"matcher": json.dumps({"name": "team", "value": "w.*", "isRegex": True, "isEqual": True})}, "load"),
-                            ({"matcher": json.dumps({"Type": 1, "Name": "team", "Value": "db"})}, "load"), ({"state": "normal"}, "sum disk load")]:
+                            ({"matcher": json.dumps({"Type": 1, "Name": "team", "Value": "db"})}, "load"),
+                            ({"state": "normal"}, "sum disk load")]:
         groups = ok(api("GET", f"{STATES}/rules", params=requested))["data"]["groups"]
         assert [one["uid"] for group in groups for one in group["rules"]] == uids.split(), requested
     assert "burning" in ok(api("GET", f"{FORMS}?state=burning"), 400)["message"]
@@ -79,7 +82,8 @@ def test_versions_record_who_changed_what_and_can_be_restored(api, users_by_role
 
 @pytest.mark.parametrize("method, path, body", [
     ("DELETE", f"{FORMS}/binned", None), ("DELETE", f"{RULES}/binned", None), ("DELETE", f"{RULER}/ops/disks", None),
-    ("POST", f"{RULER}/ops", {"name": "disks", "rules": [ruler_rule("another")]}), ("DELETE", "/api/folders/ops?forceDeleteRules=true", None)])
+    ("POST", f"{RULER}/ops", {"name": "disks", "rules": [ruler_rule("another")]}),
+    ("DELETE", "/api/folders/ops?forceDeleteRules=true", None)])
 def test_a_rule_is_restored_with_its_versions_after_any_kind_of_deletion(api, method, path, body):
     create(api, "binned")
     assert api(method, path, json=body).ok
@@ -124,7 +128,8 @@ def test_references_of_a_rule_must_exist_block_deletion_and_follow_renames(api):
     point = contact_point(api, "pager")
     ok(api("POST", f"{PROVISIONING}/mute-timings", json={"name": "nights", "time_intervals": []}), 201)
     settings = {"receiver": "pager", "mute_time_intervals": ["nights"]}
-    for wrong, word in [({"receiver": "nobody"}, "nobody"), ({"active_time_intervals": ["never"]}, "never"), ({"group_interval": "10ms"}, "flood")]:
+    for wrong, word in [({"receiver": "nobody"}, "nobody"), ({"active_time_intervals": ["never"]}, "never"),
+                        ({"group_interval": "10ms"}, "flood")]:
         group = {"name": "disks", "rules": [ruler_rule("wrong", notification_settings={**settings, **wrong})]}
         assert word in ok(api("POST", f"{RULER}/ops", json=group), 400)["message"]
     create(api, "paging", notification_settings=settings)

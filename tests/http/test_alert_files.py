@@ -63,7 +63,8 @@ def test_files_provision_rules_and_notifications_and_keep_what_users_add(node):
     [rule] = api("GET", RULES).json()
     assert (rule["uid"], rule["provenance"], rule["noDataState"], rule["labels"]) == ("disk-full", "file", "OK", {"severity": "1"})
     assert rule["annotations"] == {"summary": "{{ $values.B.Value }} % of {{ $labels.instance }}"}
-    assert [(each["datasourceUid"], each["model"].get("expression")) for each in rule["data"]] == [("prometheus-1", None), ("-100", "$A > 90")]
+    assert [(each["datasourceUid"], each["model"].get("expression"))
+            for each in rule["data"]] == [("prometheus-1", None), ("-100", "$A > 90")]
     assert api("DELETE", f"{RULES}/disk-full").status_code == 409
     tree = api("GET", POLICIES).json()
     assert (tree["receiver"], tree["provenance"]) == ("hook", "file") and tree["routes"][0]["mute_time_intervals"] == ["weekends"]
@@ -152,7 +153,8 @@ def test_an_export_provisions_the_same_on_another_node(node, make_node, form):
         (place / f"{what}.yaml").write_text(exported.text.replace("[REDACTED]", "another"))
 
     def seen(call):
-        rules = [{name: value for name, value in rule.items() if name not in ("id", "updated", "folderUID")} for rule in call("GET", RULES).json()]
+        rules = [{name: value for name, value in rule.items() if name not in ("id", "updated", "folderUID")}
+                 for rule in call("GET", RULES).json()]
         return rules, call("GET", POLICIES).json(), [(one["uid"], one["settings"]) for one in call("GET", POINTS).json()]
 
     assert seen(other.start().api()) == seen(api)
@@ -199,7 +201,8 @@ groups:
     (place / "all.yaml").write_text("resetPolicies: [1]\ndeleteContactPoints: [{uid: hook-1}]\ndeleteRules: [{uid: sum}]\n")
     assert api("POST", "/api/admin/provisioning/alerting/reload").ok
     gone = ("templates/fire", "mute-timings/weekends", "alert-rules/sum")
-    assert [api("GET", f"/api/v1/provisioning/{path}").status_code for path in gone] == [404] * 3 and "hook-1" not in api("GET", POINTS).text
+    assert [api("GET", f"/api/v1/provisioning/{path}").status_code
+            for path in gone] == [404] * 3 and "hook-1" not in api("GET", POINTS).text
 
 
 def test_working_policies_are_not_replaced_by_routes_to_a_rejected_contact_point(node):

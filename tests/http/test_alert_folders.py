@@ -77,7 +77,8 @@ def test_a_file_names_a_folder_by_its_path(site):
 
 
 def test_labels_in_files_expand_variables_and_annotations_do_not(site):
-    assert site.rule("top")["labels"] == {"escaped": "{{ $labels.host }}", "plain": "{{ $labels.host }}", "stage": "prod-prod", "price": "5 $"}
+    assert site.rule("top")["labels"] == {"escaped": "{{ $labels.host }}", "plain": "{{ $labels.host }}", "stage": "prod-prod",
+                                          "price": "5 $"}
     assert site.rule("top")["annotations"] == {"a": "$$ $STAGE"}
 
 
@@ -88,7 +89,8 @@ def test_an_upload_only_unescapes_dollar_signs_and_creates_the_same_folders(site
         assert (report["rules"], report["files"][0]["notes"]) == (3, [])
     assert site.rule("deep")["labels"] == {"escaped": "{{ $labels.host }}", "plain": "{{ $labels.host }}", "stage": "${STAGE}-$STAGE",
                                            "price": "5 $", "__origin__": "import"}
-    assert [site.path_of(uid) for uid in ("deep", "middle", "known")] == [["Uploads", "Deep", "Er"], ["Uploads", "Deep"], ["Teams", "Network"]]
+    assert [site.path_of(uid)
+            for uid in ("deep", "middle", "known")] == [["Uploads", "Deep", "Er"], ["Uploads", "Deep"], ["Teams", "Network"]]
     assert (site.rule("known")["title"], site.rule("below")["title"]) == ("Same title", "Same title")
 
 
@@ -112,7 +114,8 @@ def test_the_label_follows_when_a_parent_folder_is_renamed_and_moved(site):
     site("PUT", f"{PROVISIONING}/folder/child/rule-groups/g", {"interval": 10, "rules": [rule("moving")]})
     site("PUT", "/api/folders/parent", {"title": "New", "overwrite": True})
     site("POST", "/api/folders/parent/move", {"parentUid": "teams"})
-    wait_until(lambda: "Teams/New/Child" in {each["labels"]["grafana_folder"] for each in site("GET", "/api/alertmanager/grafana/api/v2/alerts")},
+    wait_until(lambda: "Teams/New/Child" in {each["labels"]["grafana_folder"]
+                                             for each in site("GET", "/api/alertmanager/grafana/api/v2/alerts")},
                25, "an alert with the new path", 0.2)
 
 

@@ -177,7 +177,8 @@ def test_silent_changes_to_notifications_are_reported(org):
 
 
 def test_an_invalid_file_is_reported_and_the_others_are_read(org):
-    wrong = {"line 3": "a: 1\n---\ngroups: }", "no alerting configuration": "", "Deployment": "kind: Deployment", "64 levels": "&a [*a, *a]"}
+    wrong = {"line 3": "a: 1\n---\ngroups: }", "no alerting configuration": "", "Deployment": "kind: Deployment",
+             "64 levels": "&a [*a, *a]"}
     packed = json.dumps({"kind": "Secret", "data": {"rules.yml": base64.b64encode(RULES.encode("utf-16")).decode()}})
     report = org.import_files({**wrong, "secret.json": packed})
     assert [file for file in report["files"][:-1] if file["name"] not in file["error"]] == []
@@ -236,7 +237,9 @@ def test_the_command_imports_a_directory_while_a_node_runs(node, org, tmp_path):
     words = ["import-alerts", "--org", str(org.id), "--datasource", "Old", str(tmp_path)]
     assert "would be imported: rules 2" in node.run(*words, "--dry-run").stdout and org.rules() == {}
     done = node.run(*words)
-    assert done.returncode == 0 and "sns_configs[0]: integrations of type sns are stored" in done.stdout and len(org.rules()) == 3, done.stderr
+    assert done.returncode == 0 and "sns_configs[0]: integrations of type sns are stored" in done.stdout and len(org.rules()) == 3, (
+        done.stderr
+    )
     assert "not-to-be-shown" in org.request("GET", f"{PROVISIONING}/contact-points/export?decrypt=true").text
 
 
@@ -312,7 +315,8 @@ def test_shadow_mode_alongside_prometheus_and_alertmanager(node, receiver, old_s
 
     def compared():
         state = org("GET", SHADOW_MODE)
-        return state["paired"], state["waiting"], *([one["labels"]["alertname"] for one in state[side]] for side in ("onlyOurs", "onlyTheirs"))
+        return state["paired"], state["waiting"], *([one["labels"]["alertname"] for one in state[side]]
+                                                    for side in ("onlyOurs", "onlyTheirs"))
 
     port = free_port()
     org = Organisation(node, f"http://127.0.0.1:{port}")
@@ -320,7 +324,8 @@ def test_shadow_mode_alongside_prometheus_and_alertmanager(node, receiver, old_s
     shadow_mode = org.import_files({"rules.yml": rules, "alertmanager.yml": config_with_webhooks(receiver.url + "/new")}, SHADOW_MODE)
     old_system(port, rules + "  - {alert: Posted, expr: vector(1)}\n", receiver.url + "/old", shadow_mode)
     send("Ours")
-    assert requests.post(shadow_mode["webhookUrl"], json={"receiver": "ops", "status": "firing", "alerts": [alert("Theirs")]}, timeout=10).ok
+    assert requests.post(shadow_mode["webhookUrl"], json={"receiver": "ops", "status": "firing", "alerts": [alert("Theirs")]},
+                         timeout=10).ok
     wait_until(lambda: compared() == (2, 0, ["Ours"], ["Theirs"]), 40, "what both told is paired", interval=0.5)
     wait_until(lambda: len(notified(receiver, "/old")) >= 2, 40, "Alertmanager has notified its own receiver too")
     assert notified(receiver, "/old") == [("Imported", "firing"), ("Posted", "firing")] and notified(receiver, "/new") == []

@@ -12,13 +12,15 @@ CONFIG = "/api/alertmanager/grafana/config/api/v1/alerts"
 
 
 def step(ref, source, **model):
-    return {"refId": ref, "queryType": "", "relativeTimeRange": {"from": 600, "to": 0}, "datasourceUid": source, "model": {"refId": ref, **model}}
+    return {"refId": ref, "queryType": "", "relativeTimeRange": {"from": 600, "to": 0}, "datasourceUid": source,
+            "model": {"refId": ref, **model}}
 
 
 def rule(title, **changes):
     data = [step("A", "made-up", scenarioId="random_walk"), step("B", "__expr__", type="reduce", expression="A", reducer="last"),
             step("C", "__expr__", type="math", expression="$B > 0")]
-    return {"title": title, "folderUID": "ops", "ruleGroup": "disks", "condition": "C", "for": "5m", "noDataState": "NoData", "execErrState": "Error",
+    return {"title": title, "folderUID": "ops", "ruleGroup": "disks", "condition": "C", "for": "5m", "noDataState": "NoData",
+            "execErrState": "Error",
             "data": data, "labels": {"team": "db"}, "annotations": {"summary": "{{ $values.B.Value }} % full"}, **changes}
 
 
@@ -34,7 +36,8 @@ def users_by_role(node):
     """The administrator, and an editor and a viewer of the same organisation."""
     api = node.api()
     for login, role in (("editor", "Editor"), ("viewer", "Viewer")):
-        created = api("POST", "/api/admin/users", json={"login": login, "email": f"{login}@example.org", "password": "a-long-password-7"}).json()
+        created = api("POST", "/api/admin/users",
+                      json={"login": login, "email": f"{login}@example.org", "password": "a-long-password-7"}).json()
         assert api("PATCH", f"/api/org/users/{created['id']}", json={"role": role}).status_code == 200
     return {"admin": api, "editor": node.api("editor", "a-long-password-7"), "viewer": node.api("viewer", "a-long-password-7")}
 
@@ -158,7 +161,8 @@ def notifications(api):
 
 
 def hook(**changes):
-    return {"name": "hook", "type": "webhook", "settings": {"url": "http://127.0.0.1:9/", "username": "bob", "password": "not-to-be-shown"}, **changes}
+    return {"name": "hook", "type": "webhook", "settings": {"url": "http://127.0.0.1:9/", "username": "bob", "password": "not-to-be-shown"},
+            **changes}
 
 
 def test_secrets_of_contact_points_are_stored_and_never_shown(notifications):
@@ -197,7 +201,8 @@ def test_an_invalid_contact_point_is_rejected_with_the_field_name(notifications,
 def test_the_policy_tree_is_returned_and_blocks_deleting_what_it_uses(notifications):
     created = ok(notifications("POST", POINTS, json=hook()), 202)
     tree = {"receiver": "hook", "group_by": ["alertname"], "group_wait": "1s", "repeat_interval": "2h",
-            "routes": [{"object_matchers": [["severity", "=", "high"], ["team", "=~", "a|b"]], "continue": True, "routes": [{"receiver": "hook"}]}]}
+            "routes": [{"object_matchers": [["severity", "=", "high"], ["team", "=~", "a|b"]], "continue": True,
+                        "routes": [{"receiver": "hook"}]}]}
     ok(notifications("PUT", POLICIES, json=tree), 202)
     assert ok(notifications("GET", POLICIES)) == {**tree, "provenance": "api"}
     assert notifications("DELETE", f"{POINTS}/{created['uid']}").status_code == 409
@@ -210,7 +215,8 @@ def test_the_policy_tree_is_returned_and_blocks_deleting_what_it_uses(notificati
 
 def silence(**changes):
     matchers = [{"name": "team", "value": "db", "isRegex": False, "isEqual": True}]
-    return {"matchers": matchers, "startsAt": "2090-01-01T00:00:00Z", "endsAt": "2090-01-02T00:00:00Z", "comment": "works", "createdBy": "ops", **changes}
+    return {"matchers": matchers, "startsAt": "2090-01-01T00:00:00Z", "endsAt": "2090-01-02T00:00:00Z", "comment": "works",
+            "createdBy": "ops", **changes}
 
 
 def test_a_silence_is_changed_and_expired(users_by_role):

@@ -19,7 +19,8 @@ def rules(**edits):
     def routed_to(receiver, **more):
         return {"notification_settings": {"receiver": receiver, **more}}
     special = {"own": routed_to("team"), "sticky": {"recovery": 2}, "pending": {"for": "1h"}, "late": routed_to("ops-mail"),
-               "refused": routed_to("pager"), "eu1": {"source": "eu"}, "eu2": {"source": "eu"}, "effect": routed_to("all", group_wait="14s"),
+               "refused": routed_to("pager"), "eu1": {"source": "eu"}, "eu2": {"source": "eu"},
+               "effect": routed_to("all", group_wait="14s"),
                "calmed": {"annotations": {"__dashboardUid__": "calm", "__panelId__": "1"}},
                "recorded": {"record": {"metric": "host:load", "from": "B", "target_datasource_uid": "store"}, "labels": {"by": "us"}}}
     return [threshold_rule(name, **{**special.get(name, {}), **edits.get(name, {})}) for name in [*FIRING, "broken", "recorded"]]
@@ -180,7 +181,8 @@ def test_an_unreachable_source_causes_one_notification_and_its_recovery_resends_
     assert summary.startswith("Data source EU is unreachable since") and summary.endswith("2 rules cannot be evaluated")
     scenario.eu.restore()
     assert statuses(scenario.notified("DatasourceError", 2, datasource_uid="eu")) == ["firing", "resolved"]
-    wait_until(lambda: scenario.call("GET", "/api/alerting/history", rule="eu1")["transitions"][0]["to"] == "Normal", 30, "it sees again", 0.2)
+    wait_until(lambda: scenario.call("GET", "/api/alerting/history", rule="eu1")["transitions"][0]["to"] == "Normal", 30, "it sees again",
+               0.2)
     assert statuses(scenario.notified("eu1") + scenario.notified("eu2")) == ["firing", "firing"]
 
 
@@ -233,7 +235,8 @@ def test_state_changes_are_annotations(scenario):
     assert [(each["prevState"], each["newState"]) for each in found] == [("Alerting", "Normal"), ("Normal", "Alerting")]
     assert "host=a" in found[0]["text"]
     scenario.call("POST", "/api/dashboards/db", {"dashboard": {"uid": "calm", "title": "Calm"}})
-    assert [each["id"] for each in scenario.call("GET", "/api/annotations", dashboardUID="calm", panelId=1)] == [each["id"] for each in found]
+    assert [each["id"] for each in scenario.call("GET", "/api/annotations", dashboardUID="calm", panelId=1)] == [each["id"]
+                                                                                                                 for each in found]
 
 
 def test_alerts_are_hidden_from_users_without_access_to_their_folder(scenario):

@@ -13,7 +13,8 @@ LABELS = [{"alertname": "Disk", "team": "db", "site": 'Köln "2"', "env": "prod"
     {"instance": "b", "job": "node"}, {"instance": "a", "job": "node"}, {"instance": "c", "job": "api"}, {"instance": "a"},
     {"mount": "/", "disk": "1"}, {"mount": "/var"}, {"disk": "2"})] + [{"alertname": "Other"}]
 GROUPS = 2
-ATTACHED = {"links": [{"href": "https://example.org/{{ .Status }}", "text": "Runbook"}, {"href": "{{ .CommonLabels.absent }}", "text": "None"}],
+ATTACHED = {"links": [{"href": "https://example.org/{{ .Status }}", "text": "Runbook"},
+                      {"href": "{{ .CommonLabels.absent }}", "text": "None"}],
             "images": [{"src": "https://example.org/a.png", "alt": "{{ .Status }}", "href": "https://example.org/"}]}
 
 
@@ -69,7 +70,8 @@ def sent(node, tmp_path_factory):
     with HttpMock() as theirs, HttpMock() as ours, HttpMock() as promoted:
         (folder / "alertmanager.yml").write_text(configuration(theirs.url))
         manager = Process(["prometheus-alertmanager", "--config.file=alertmanager.yml", f"--web.listen-address=127.0.0.1:{port}",
-                           f"--web.external-url={root}", "--storage.path=data", "--cluster.listen-address="], folder / "log", folder).start()
+                           f"--web.external-url={root}", "--storage.path=data", "--cluster.listen-address="], folder / "log",
+                          folder).start()
         try:
             shadow = node.api()("POST", "/api/orgs", json={"name": "shadow"}).json()["orgId"]
             for org, path, mock in (1, "/api/alerting/import", ours), (shadow, "/api/alerting/trial", promoted):

@@ -26,7 +26,8 @@ def origin(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
     folder, port = tmp_path_factory.mktemp("alertmanager"), free_port()
     (folder / "alertmanager.yml").write_text(yaml.dump(CONFIG))
     process = Process(["prometheus-alertmanager", "--config.file=alertmanager.yml", f"--web.listen-address=127.0.0.1:{port}",
-                       "--web.route-prefix=/alertmanager", "--storage.path=data", "--cluster.listen-address="], folder / "log", folder).start()
+                       "--web.route-prefix=/alertmanager", "--storage.path=data", "--cluster.listen-address="], folder / "log",
+                      folder).start()
     wait_until(lambda: accepts(port), 20, "Alertmanager listens")
     yield f"http://127.0.0.1:{port}"
     process.kill()
@@ -78,7 +79,8 @@ def test_editors_silence_alerts_and_viewers_only_read(node: Node, admin: Callabl
 
 def test_a_wrong_request_gets_the_reason(node: Node, admin: Callable, origin: str) -> None:
     api = api_of(source(admin, origin))
-    assert "start time must be before end time" in admin("POST", f"{api}/silences", SILENCE | {"endsAt": "2001-01-01T00:00:00Z"}, 400)["message"]
+    assert "start time must be before end time" in admin("POST", f"{api}/silences", SILENCE | {"endsAt": "2001-01-01T00:00:00Z"},
+                                                         400)["message"]
     assert "required" in admin("POST", f"{api}/silences", {}, 400)["message"]
     admin("POST", f"{api}/silences", SILENCE | {"id": str(uuid.uuid4())}, 404)
     for method in "GET", "DELETE":
@@ -88,7 +90,8 @@ def test_a_wrong_request_gets_the_reason(node: Node, admin: Callable, origin: st
     member(node, "Admin", admin("POST", "/api/orgs", {"name": "Other"})["orgId"])("GET", f"{api}/alerts", status=404)
 
 
-@pytest.mark.parametrize("response", [(200, "<html>Sign in</html>"), (200, {}), (200, ""), (302, ""), (401, "no"), (404, "none"), (503, [])])
+@pytest.mark.parametrize("response",
+                         [(200, "<html>Sign in</html>"), (200, {}), (200, ""), (302, ""), (401, "no"), (404, "none"), (503, [])])
 def test_an_unexpected_response_is_an_error(admin: Callable, response: tuple) -> None:
     with HttpMock(lambda _: response) as mock:
         api = api_of(source(admin, mock.url))

@@ -88,7 +88,8 @@ def test_links_passwords_and_tokens_are_not_recorded(admin):
     recorded = events(admin, limit=6)
     assert [one["kind"] for one in recorded] == ["user", "service-account", "service-account", "snapshot", "snapshot", "public-dashboard"]
     assert recorded[0]["after"]["login"] == "secretive"
-    assert not [secret for secret in (link, snapshot["key"], snapshot["deleteKey"], token, "of the secretive") if secret in json.dumps(recorded)]
+    assert not [secret
+                for secret in (link, snapshot["key"], snapshot["deleteKey"], token, "of the secretive") if secret in json.dumps(recorded)]
 
 
 def test_a_denied_user_is_recorded_and_cannot_read_the_log(node, admin):
@@ -113,7 +114,8 @@ def test_reads_and_unauthenticated_requests_are_not_recorded(node, admin):
 def test_a_sign_in_is_recorded_but_an_unknown_user_name_is_not(node, admin):
     for user, password in (("admin", PASSWORD), ("admin@localhost", "wrong"), ("a password by mistake", "wrong")):
         requests.post(node.url + "/login", json={"user": user, "password": password}, timeout=30)
-    assert [(one["actor"], one["result"]) for one in events(admin, kind="session", limit=3)] == [("", "failed"), ("admin", "failed"), ("admin", "ok")]
+    assert [(one["actor"], one["result"])
+            for one in events(admin, kind="session", limit=3)] == [("", "failed"), ("admin", "failed"), ("admin", "ok")]
 
 
 @pytest.mark.only_on("sqlite")
@@ -240,10 +242,12 @@ def test_tokens_permissions_contact_points_and_rejected_writes_have_names(admin)
     admin("POST", "/api/dashboards/db", json={"dashboard": {"uid": "named", "title": "Refused"}})
     admin("POST", "/api/access-control/dashboards/named/builtInRoles/Viewer", json={"permission": "Edit"})
     admin("DELETE", "/api/dashboards/uid/named")
-    admin("POST", "/api/v1/provisioning/contact-points", json={"uid": "mail", "name": "Mail", "type": "email", "settings": {"addresses": "a@example.com"}})
+    admin("POST", "/api/v1/provisioning/contact-points",
+          json={"uid": "mail", "name": "Mail", "type": "email", "settings": {"addresses": "a@example.com"}})
     admin("DELETE", "/api/v1/provisioning/contact-points/mail")
     admin("POST", "/api/serviceaccounts", json={"name": "Deploy"})
-    assert names(admin, 10) == [("Deploy", None), ("Deploy", "ci"), ("Deploy", "ci"), ("Latency", None), ("Refused", None), ("Latency", "Viewer"),
+    assert names(admin, 10) == [("Deploy", None), ("Deploy", "ci"), ("Deploy", "ci"), ("Latency", None), ("Refused", None),
+                                ("Latency", "Viewer"),
                                 ("Latency", None), ("Mail", None), ("Mail", None), ("Deploy", None)]
 
 

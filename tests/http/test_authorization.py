@@ -75,7 +75,8 @@ def test_a_silence_of_a_rule_needs_the_permission_on_its_folder(admin, editor, s
     hidden = admin("POST", "/api/alerting/acknowledge", alert)["silenceID"]
     general = admin("POST", SILENCES, silence("team", "db"), 202)["silenceID"]
 
-    assert [one["id"] for one in editor("GET", SILENCES)] == [one["id"] for one in editor("GET", "/api/alerting/as-of")["silences"]] == [general]
+    assert [one["id"] for one in editor("GET", SILENCES)] == [one["id"]
+                                                              for one in editor("GET", "/api/alerting/as-of")["silences"]] == [general]
     editor("GET", SILENCE + hidden, status=403)
     editor("DELETE", SILENCE + hidden, status=403)
     editor("POST", SILENCES, {**silence("team", "db"), "id": hidden}, 403)
@@ -106,7 +107,8 @@ def test_a_viewer_who_may_edit_a_folder_silences_its_rules_and_nothing_else(node
         [alert] = viewer("GET", f"{ALERTMANAGER}/api/v2/alerts", filter="__alert_rule_uid__=acknowledged", details="true")
         assert (alert["canSilence"], alert["acknowledged"], alert["measured"]) == (may, False, {"A": "9", "B": "9"})
         created = viewer("POST", SILENCES, own, 202 if may else 403)
-        taken = viewer("POST", "/api/alerting/acknowledge", {"ruleUid": "acknowledged", "fingerprint": alert["fingerprint"]}, 200 if may else 403)
+        taken = viewer("POST", "/api/alerting/acknowledge", {"ruleUid": "acknowledged", "fingerprint": alert["fingerprint"]},
+                       200 if may else 403)
 
     for refused in (silence("team", "db"), silence("__alert_rule_uid__", "ack.*", isRegex=True), silence("__alert_rule_uid__", "absent"),
                     {**own, "id": general}, {**silence("team", "db"), "id": created["silenceID"]}):
@@ -136,7 +138,8 @@ def test_reusing_the_uid_of_a_deleted_rule_exposes_nothing(admin, editor, scenar
     assert leaks() == []
     wait_until(lambda: len(admin("GET", "/api/alerting/notifications", rule="reused")["notifications"]) == 2, 30, "it resolves")
     assert leaks() == []
-    editor("GET", "/api/alerting/notifications/" + admin("GET", "/api/alerting/notifications", rule="reused")["notifications"][0]["nkey"], status=404)
+    editor("GET", "/api/alerting/notifications/" + admin("GET", "/api/alerting/notifications", rule="reused")["notifications"][0]["nkey"],
+           status=404)
 
     editor("DELETE", "/api/alerting/rules/reused")
     editor("DELETE", "/api/alerting/bin/reused")

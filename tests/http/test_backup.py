@@ -81,7 +81,8 @@ def test_a_backup_is_private_and_replaces_only_a_backup(node: Node, backup: path
     assert "is not a backup" in refusal(node, "backup", file) and file.read_text() == "notes"
 
     file.write_bytes(backup.read_bytes())
-    assert subprocess.run(["prlimit", "--fsize=2000", "--core=0", *node.command("backup", file)], capture_output=True, timeout=60).returncode
+    assert subprocess.run(["prlimit", "--fsize=2000", "--core=0", *node.command("backup", file)], capture_output=True,
+                          timeout=60).returncode
     assert file.read_bytes() == backup.read_bytes(), "a failed backup leaves the previous one"
 
     succeeds(node, "backup", file)
@@ -106,7 +107,8 @@ def test_a_bad_file_or_key_is_refused_before_any_write(backup: pathlib.Path, mak
 @on_sqlite
 def test_a_terminated_restore_does_not_report_success(backup: pathlib.Path, make_node: MakeNode) -> None:
     target = make_node()
-    process = Process(target.command("restore", backup), target.folder / "log", environment={"MD_FAILPOINT": "move.copied:delay=60000"}).start()
+    process = Process(target.command("restore", backup), target.folder / "log",
+                      environment={"MD_FAILPOINT": "move.copied:delay=60000"}).start()
     wait_until(lambda: "copying" in process.text(), 30, "the restore reports progress")
     assert process.stop() == 143
 

@@ -17,7 +17,8 @@ def steps(source, threshold):
         ("__expr__", {"refId": "B", "type": "reduce", "expression": "A", "reducer": "last", **EXPRESSION}),
         ("__expr__", {"refId": "C", "type": "math", "expression": f"$B > {threshold}", **EXPRESSION}),
     ]
-    return [{"refId": model["refId"], "datasourceUid": uid, "relativeTimeRange": {"from": 600, "to": 0}, "model": model} for uid, model in models]
+    return [{"refId": model["refId"], "datasourceUid": uid, "relativeTimeRange": {"from": 600, "to": 0}, "model": model}
+            for uid, model in models]
 
 
 class Rule:

@@ -21,7 +21,8 @@ def test_a_window_opened_on_one_node_expires_on_the_other_by_the_database_clock(
     assert person.request("POST", "/api/folders", json={"title": "Too late"}).status == 403
 
     recorded = first.api()("GET", "/api/audit?kind=folder").json()["events"]
-    assert [(one["node"], one["result"], one.get("reason")) for one in recorded] == [(second.name, "failed", None), (second.name, "ok", "INC-8")]
+    assert [(one["node"], one["result"], one.get("reason"))
+            for one in recorded] == [(second.name, "failed", None), (second.name, "ok", "INC-8")]
 
 
 def test_a_write_that_cannot_be_recorded_is_not_applied(cluster):
@@ -44,5 +45,6 @@ def test_events_are_deleted_after_the_retention_period(cluster):
         admin("POST", "/api/playlists", json={"uid": uid, "name": uid, "interval": "5m"})
         cluster.sql(f"UPDATE audit_event SET created_at = created_at - {days * 86_400_000} WHERE object_key = '{uid}'")
     assert admin("POST", "/api/cluster/jobs/audit-log/run").ok
-    wait_until(lambda: [one["object"] for one in admin("GET", "/api/audit?kind=playlist").json()["events"]] == ["young"], 30, "the old one gone")
+    wait_until(lambda: [one["object"] for one in admin("GET", "/api/audit?kind=playlist").json()["events"]] == ["young"], 30,
+               "the old one gone")
     wait_until(lambda: cluster.sql("SELECT object_name FROM audit_object") == [["Pending"]], 30, "its objects gone")

@@ -151,7 +151,8 @@ def test_a_revoked_session_is_refused_everywhere_at_the_next_request(cluster):
 def test_an_edit_of_a_library_panel_is_in_the_next_view_on_every_node(cluster):
     apis = [node.api() for node in cluster.nodes]
     apis[0]("POST", "/api/library-elements", json={"uid": "lent", "name": "Lent", "kind": 1, "model": {}})
-    apis[0]("POST", "/api/dashboards/db", json={"dashboard": {"uid": "lent", "title": "Lent", "panels": [{"libraryPanel": {"uid": "lent"}}]}})
+    apis[0]("POST", "/api/dashboards/db",
+            json={"dashboard": {"uid": "lent", "title": "Lent", "panels": [{"libraryPanel": {"uid": "lent"}}]}})
     for version in 1, 2:
         change = {"kind": 1, "version": version, "model": {"type": "text", "title": f"Edit {version}"}}
         apis[version]("PATCH", "/api/library-elements/lent", json=change)

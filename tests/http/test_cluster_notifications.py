@@ -18,7 +18,8 @@ def rule(value):
     def step(ref, source, **model):
         return {"refId": ref, "datasourceUid": source, "relativeTimeRange": {"from": 60, "to": 0}, "model": {"refId": ref, **model}}
 
-    return {"title": "Load", "condition": "C", "for": "0s", "noDataState": "NoData", "execErrState": "Error", "labels": {"team": "db"}, "data": [
+    return {"title": "Load", "condition": "C", "for": "0s", "noDataState": "NoData", "execErrState": "Error", "labels": {"team": "db"},
+            "data": [
         step("A", "values", scenarioId="csv_metric_values", stringInput=str(value)),
         step("B", "__expr__", type="reduce", expression="A", reducer="last"),
         step("C", "__expr__", type="math", expression="$B > 0")]}
@@ -30,7 +31,8 @@ def set_up(node, url, **settings):
     for method, path, body in [
             ("POST", "/api/datasources", {"name": "values", "uid": "values", "type": "testdata", "access": "proxy"}),
             ("POST", "/api/folders", {"uid": FOLDER, "title": FOLDER}),
-            ("POST", "/api/v1/provisioning/contact-points", {"name": "hook", "uid": "hook", "type": "webhook", "settings": {"url": url, **settings}}),
+            ("POST", "/api/v1/provisioning/contact-points",
+             {"name": "hook", "uid": "hook", "type": "webhook", "settings": {"url": url, **settings}}),
             ("PUT", "/api/v1/provisioning/policies",
              {"receiver": "hook", "group_by": ["..."], "group_wait": "1s", "group_interval": "5s", "repeat_interval": "4h"})]:
         response = api(method, path, json=body)
@@ -135,7 +137,8 @@ def test_a_failing_receiver_is_reported_and_delays_no_other(make_cluster, receiv
     wait_until(lambda: any("500" in each.get("error", "") for each in messages(node)), 40, "the failure is shown", 0.2)
     with Receiver(tmp_path / "other") as other:
         api = node.api()
-        assert api("POST", "/api/v1/provisioning/contact-points", json={"name": "other", "type": "webhook", "settings": {"url": other.url}}).ok
+        assert api("POST", "/api/v1/provisioning/contact-points",
+                   json={"name": "other", "type": "webhook", "settings": {"url": other.url}}).ok
         assert api("PUT", "/api/v1/provisioning/policies", json={
             "receiver": "hook", "group_by": ["..."], "group_wait": "1s", "group_interval": "5s",
             "routes": [{"receiver": "other", "object_matchers": [["team", "=", "db"]]}]}).ok

@@ -144,7 +144,8 @@ def test_migrate_tells_all_phases(make_cluster):
     (node,) = cluster.nodes
     assert "up to date" in node.run("migrate", "--dry-run").stdout
     node.binary = NEXT
-    later = ["5_002_note.backfill.sql (run by the nodes while they serve requests)", "5_003_note.contract.sql (run by the nodes a day after the upgrade)"]
+    later = ["5_002_note.backfill.sql (run by the nodes while they serve requests)",
+             "5_003_note.contract.sql (run by the nodes a day after the upgrade)"]
     assert node.run("migrate", "--dry-run").stdout.splitlines() == ["5_001_note.expand.sql", *later]
     assert node.run("migrate").stdout.splitlines()[-3:] == ["nodes of this release can start; remaining steps:", *later]
     assert node.status_of("/readyz") == 200, "the node of release 4 goes on"

@@ -251,7 +251,8 @@ def test_a_primary_that_became_read_only_is_an_outage(make_cluster, database_ser
     try:
         wait_for_outage(node)
         assert_unavailable(person.request("GET", "/api/user"))
-        wait_until(lambda: requests.get(node.url + "/readyz", timeout=5).json()["reason"] == "database-read-only", 8, "/readyz says why", 0.2)
+        wait_until(lambda: requests.get(node.url + "/readyz", timeout=5).json()["reason"] == "database-read-only", 8, "/readyz says why",
+                   0.2)
     finally:
         set_read_only("off")
     wait_until(lambda: person.request("GET", "/api/user").status == 200, 5, "writable again")

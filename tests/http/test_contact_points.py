@@ -83,7 +83,8 @@ def basic(credentials):
 
 def test_the_proxy_of_the_environment_is_used_but_not_for_loopback(node, proxy):
     assert send_test(node.api(), webhook("http://hook.invalid/in"))["status"] == "ok"
-    assert (proxy.requests[-1].target, proxy.requests[-1].headers["Proxy-Authorization"]) == ("http://hook.invalid/in", basic("node:proxy-word"))
+    assert (proxy.requests[-1].target, proxy.requests[-1].headers["Proxy-Authorization"]) == ("http://hook.invalid/in",
+                                                                                              basic("node:proxy-word"))
     assert "403" in send_test(node.api(), webhook("https://hook.invalid/in"))["error"]
     assert (proxy.requests[-1].method, proxy.requests[-1].target) == ("CONNECT", "hook.invalid:443")
     with HttpMock() as near:
@@ -109,10 +110,12 @@ def test_only_administrators_set_the_proxy_of_a_contact_point(node, users):
 def test_a_webhook_gets_a_token_and_renews_one_that_is_revoked(node):
     def grant(request):  # accepts the credentials only in the form body
         is_known = dict(urllib.parse.parse_qsl(request.body)).get("client_secret") == "a&b"
-        return (200, {"access_token": f"token-{len(tokens.requests)}", "expires_in": "600"}) if is_known else (401, {"error": "invalid_client"})
+        return (200, {"access_token": f"token-{len(tokens.requests)}", "expires_in": "600"}) if is_known else (401,
+                                                                                                               {"error": "invalid_client"})
 
     with HttpMock(grant) as tokens, HttpMock(lambda _: (401, "") if len(hook.requests) == 3 else (200, "")) as hook:
-        oauth2 = {"client_id": "me", "client_secret": "a&b", "token_url": tokens.url, "scopes": ["a", "b"], "endpoint_params": {"audience": "x"}}
+        oauth2 = {"client_id": "me", "client_secret": "a&b", "token_url": tokens.url, "scopes": ["a", "b"],
+                  "endpoint_params": {"audience": "x"}}
         name = saved(node, webhook(hook.url + "/{{ .CommonLabels.team }}", http_config={"oauth2": oauth2}))["name"]
         route_to(node, name)
         for team, count in ("db", 1), ("web", 2), ("ops", 4):
@@ -138,7 +141,8 @@ def test_stored_secrets_are_not_sent_to_another_token_url_proxy_or_host(node, us
             assert edit(node.api(), stored["name"], http_config=config).status_code == 400
         assert edit(users["Editor"], stored["name"], http_config={"oauth2": kept | {"token_url": other.url}}).status_code == 400
         for url in "{{ .CommonLabels.to }}", "http://{{ .CommonLabels.to }}/in", "http://127.0.0.1{{ .CommonLabels.to }}":
-            for integration in webhook(url, password="a-word"), webhook(url + "?token=a-word"), {"type": "discord", "settings": {"url": url}}:
+            for integration in webhook(url, password="a-word"), webhook(url + "?token=a-word"), {"type": "discord",
+                                                                                                 "settings": {"url": url}}:
                 assert "expected a fixed host" in send_test(node.api(), integration, to=other.url)["error"]
         assert not other.requests
         assert send_test(node.api(), webhook("{{ .CommonLabels.to }}"), to=other.url)["status"] == "ok" and len(other.requests) == 1
@@ -207,7 +211,8 @@ def test_only_server_administrators_see_why_a_connection_failed(node, users):
     name = saved(node, webhook(closed))["name"]
     route_to(node, name)
     fire(node, name, "db")
-    assert node.api()("POST", "/api/datasources", json={"name": "down", "uid": "down", "type": "prometheus", "access": "proxy", "url": closed}).ok
+    assert node.api()("POST", "/api/datasources",
+                      json={"name": "down", "uid": "down", "type": "prometheus", "access": "proxy", "url": closed}).ok
     query = {"refId": "A", "datasource": {"uid": "down"}, "expr": "up"}
     dashboard = {"uid": "down", "title": "down", "panels": [{"id": 1, "type": "stat", "datasource": {"uid": "down"}, "targets": [query]}]}
     assert node.api()("POST", "/api/dashboards/db", json={"dashboard": dashboard}).ok

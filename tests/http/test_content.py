@@ -132,7 +132,8 @@ def test_a_save_replaces_no_dashboard_but_the_one_it_means(make_node):
     assert post(api, {**read, "version": 4}, folderUid="").status_code == 412, "an empty folder is General, where the title is taken"
     assert post(api, {**read, "version": 4}, folderUid="", overwrite=True).status_code == 200
     assert boards(api) == {**both, "in-ferry": (None, "Latency")}
-    assert post(api, {**read, "version": 5, "tags": ["again"]}).status_code == 200, "one that keeps its title and folder can be saved as before"
+    assert post(api,
+                {**read, "version": 5, "tags": ["again"]}).status_code == 200, "one that keeps its title and folder can be saved as before"
 
 
 def test_a_new_dashboard_of_a_taken_title(make_node):

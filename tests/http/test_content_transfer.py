@@ -19,7 +19,8 @@ def origin(node):
 
 
 def staging(node, members=MEMBERS, **more):
-    return Organisation(node, f"Staging {next(NUMBERS)}", members, **{"teams": {"Payroll": ["clerk"]}, "sources": {"copy": "Metrics"}} | more)
+    return Organisation(node, f"Staging {next(NUMBERS)}", members,
+                        **{"teams": {"Payroll": ["clerk"]}, "sources": {"copy": "Metrics"}} | more)
 
 
 def imported(org, content, path=IMPORT, **options):
@@ -108,7 +109,8 @@ def test_every_kind_of_reference_to_a_data_source_is_mapped(node):
     model = {"panels": [{"id": 1, "type": "stat", "datasource": "Old name"},
                         {"id": 2, "type": "stat", "datasource": {"uid": "-- Mixed --"}, "targets": [{"refId": "A", "datasource": ref}]}],
              "annotations": {"list": [{"name": "Deployments", "datasource": ref}]},
-             "templating": {"list": [{"name": "ds", "type": "datasource", "query": "testdata", "current": {"text": "Old name", "value": "old-uid"}}]}}
+             "templating": {"list": [{"name": "ds", "type": "datasource", "query": "testdata",
+                                      "current": {"text": "Old name", "value": "old-uid"}}]}}
     source.add_dashboard("classic", **model)
     v2 = source.post("/api/dashboards/convert", to="v2", dashboard={"uid": "v2", "title": "V2", "schemaVersion": 39, **model})["dashboard"]
     source.post("/api/dashboards/db", dashboard=v2)
@@ -117,13 +119,15 @@ def test_every_kind_of_reference_to_a_data_source_is_mapped(node):
     content["dataSources"][0]["mapTo"] = "second"
     assert with_result(imported(target, content, overwrite=True), "replaced") == {"classic", "v2"}
     copy = target.get(EXPORT)
-    assert [each["uid"] for each in copy["dataSources"]] == ["second"] and "old-uid" not in json.dumps(copy) and "Old name" not in json.dumps(copy)
+    assert [each["uid"]
+            for each in copy["dataSources"]] == ["second"] and "old-uid" not in json.dumps(copy) and "Old name" not in json.dumps(copy)
 
 
 @on_sqlite
 def test_a_dashboard_that_was_stored_with_its_inputs_is_imported(node):
     source, target = staging(node), staging(node)
-    source.add_dashboard("published", __inputs=[{"name": "DS", "type": "datasource", "pluginId": "testdata"}], panels=[{"datasource": "${DS}"}])
+    source.add_dashboard("published", __inputs=[{"name": "DS", "type": "datasource", "pluginId": "testdata"}],
+                         panels=[{"datasource": "${DS}"}])
     imported(target, source.get(EXPORT))
     assert target.get("/api/dashboards/uid/published")["dashboard"]["panels"] == [{"datasource": {"type": "testdata"}}]
 

@@ -101,11 +101,13 @@ def add_sources_and_alerting(source, url):
     shipped = {"name": "grafana-default-email", "grafana_managed_receiver_configs": [
         {"uid": "", "name": "email receiver", "type": "email", "settings": {"addresses": "<example@email.com>"}}]}
     source.add("alert_configuration", org_id=2, default=True, alertmanager_configuration={
-        "alertmanager_config": {"route": {"receiver": shipped["name"], "group_by": ["grafana_folder", "alertname"]}, "receivers": [shipped]}})
+        "alertmanager_config": {"route": {"receiver": shipped["name"], "group_by": ["grafana_folder", "alertname"]},
+                                "receivers": [shipped]}})
     # provisioning leaves this configuration marked as the default
     source.add("alert_configuration", org_id=1, default=True, alertmanager_configuration={
         "template_files": {"ops": '{{ define "ops" }}x{{ end }}'},
-        "alertmanager_config": {"route": {"receiver": "ops", "routes": [{"object_matchers": [["a", "=", "b"]], "mute_time_intervals": ["past"]}]},
+        "alertmanager_config": {"route": {"receiver": "ops",
+                                          "routes": [{"object_matchers": [["a", "=", "b"]], "mute_time_intervals": ["past"]}]},
                                 "templates": None, "mute_time_intervals": [{"name": "past", "time_intervals": [{"years": ["2020"]}]}],
                                 "receivers": [{"name": "ops", "grafana_managed_receiver_configs": [hook]}]}})
     source.add("alert_rule", **RULE, uid="full", title="Full", namespace_uid="secret", notification_settings=[{"receiver": "ops"}])
@@ -188,7 +190,8 @@ def test_users_sign_in_as_before(imported):
     def status(user, password):
         return requests.post(imported.node.url + "/login", json={"user": user, "password": password}, timeout=60).status_code
 
-    assert [status("ana", "wrong"), status("gone", "password of gone"), status("ldap", "anything"), status("admin", "their admin")] == [401] * 4
+    assert [status("ana", "wrong"), status("gone", "password of gone"), status("ldap", "anything"),
+            status("admin", "their admin")] == [401] * 4
     assert [status("ana", "pässword of ana"), status("ana@example.org", "pässword of ana")] == [200, 200]
     ana = imported.node.api("ana", "pässword of ana".encode())
     assert {each["name"]: each["role"] for each in ana("GET", "/api/user/orgs").json()} == {"ACME": "Viewer", "Second": "Editor"}
@@ -211,7 +214,8 @@ def test_tokens_keep_working(imported):
     def status(token):
         return requests.get(imported.node.url + "/api/folders", headers={"Authorization": f"Bearer {token}"}, timeout=60).status_code
 
-    assert [status(token) for token in (token_of("c" * 32)[0], TOKEN, TOKEN, OLD_KEY, OLD_KEY, TOKEN_HASH)] == [401, 200, 200, 200, 200, 401]
+    assert [status(token)
+            for token in (token_of("c" * 32)[0], TOKEN, TOKEN, OLD_KEY, OLD_KEY, TOKEN_HASH)] == [401, 200, 200, 200, 200, 401]
 
 
 @pytest.mark.only_on("sqlite")
@@ -226,7 +230,8 @@ def test_unknown_tokens_cost_few_hashes_and_lock_out_no_imported_token(make_node
     report_of(node, source, "--apply")
 
     def status(token, client="192.0.2.1"):
-        return requests.get(node.url + "/api/folders", headers={"Authorization": f"Bearer {token}", "X-Forwarded-For": client}, timeout=60).status_code
+        return requests.get(node.url + "/api/folders", headers={"Authorization": f"Bearer {token}", "X-Forwarded-For": client},
+                            timeout=60).status_code
 
     def unknown(number):
         return base64.b64encode(json.dumps({"k": f"{number:032}", "n": "old key", "id": 1}).encode()).decode()
@@ -332,7 +337,8 @@ def test_times_are_compared_as_times_and_an_invalid_one_stops_the_import(node, t
         source = GrafanaDatabase(tmp_path / name, False)
         source.add("org", name="Timed", created="2020-01-01 00:00:00")
         source.add("migration_log", migration_id="dashboard permissions", success=True, timestamp="2022-06-14T10:00:00+02:00")
-        source.add("dashboard_acl", org_id=1, dashboard_id=folder(source, "timed", has_acl=True), role="Editor", permission=2, updated=updated)
+        source.add("dashboard_acl", org_id=1, dashboard_id=folder(source, "timed", has_acl=True), role="Editor", permission=2,
+                   updated=updated)
         return node.run("import-database", "--from", source.commit().place)
 
     assert "[rbac]" in imported_with("later", "2022-06-14 09:00:00.123456789 +0000 UTC").stdout
@@ -368,14 +374,19 @@ def test_release_13_is_imported_with_policy_trees_templates_and_a_renamed_admini
     folder(source, "ops")
     receivers = [{"name": name, "grafana_managed_receiver_configs": []} for name in ("all", "pay")]
     source.add("alert_configuration", org_id=1, alertmanager_configuration={
-        "managed_templates": {"t1": {"name": "mine", "kind": "grafana", "content": '{{ define "mine" }}x{{ end }}'}, "t2": {"name": "theirs", "kind": "mimir"}},
+        "managed_templates": {"t1": {"name": "mine", "kind": "grafana", "content": '{{ define "mine" }}x{{ end }}'},
+                              "t2": {"name": "theirs", "kind": "mimir"}},
         "managed_routes": {"payments": {"receiver": "pay", "group_wait": "1s"}},
         "alertmanager_config": {"route": {"receiver": "all", "routes": [{"receiver": "all"}]}, "receivers": receivers}})
     source.add("alert_rule", **RULE, uid="cards", title="Cards", namespace_uid="ops", alert_routing_policy="payments")
     report, api = report_of(node, source.commit(), "--apply"), node.api("operator", "their password")
     assert reasons(report, "P") == "jsonData.keepCookies is not supported and has no effect"
     assert "type mssql cannot be queried" in reasons(report, "M") and "type tempo cannot be queried" in reasons(report, "T")
-    assert "payments" in reasons(report, "Cards") and "Alertmanager" in reasons(report, "theirs") and "without an e-mail address" in reasons(report, "operator")
+    assert (
+        "payments" in reasons(report, "Cards")
+        and "Alertmanager" in reasons(report, "theirs")
+        and "without an e-mail address" in reasons(report, "operator")
+    )
     assert [each["name"] for each in api("GET", "/api/v1/provisioning/templates").json()] == ["mine"]
     assert api("GET", "/api/v1/provisioning/alert-rules/cards").json()["labels"]["policy_tree"] == "payments"
     tree, _ = api("GET", "/api/v1/provisioning/policies").json()["routes"]
@@ -387,7 +398,8 @@ def test_a_source_that_is_not_a_grafana_database_is_reported(node, tmp_path):
     (tmp_path / "text").write_text("no database " * 100)
     (tmp_path / "empty").touch()
     for words, message in [([], "expected --from"), (["--from", str(tmp_path / "none")], "does not exist"),
-                           (["--from", str(tmp_path / "text")], "not a database"), (["--from", str(tmp_path / "empty")], "not a Grafana database"),
+                           (["--from", str(tmp_path / "text")], "not a database"),
+                           (["--from", str(tmp_path / "empty")], "not a Grafana database"),
                            (["--from", "oracle://u:hidden@127.0.0.1/x"], "oracle"),
                            (["--from", "x", "--secret-key-file", str(tmp_path / "empty")], "got nothing")]:
         done = node.run("import-database", *words)

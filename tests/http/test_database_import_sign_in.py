@@ -103,7 +103,8 @@ def test_the_report_names_what_needs_attention(migration):
     report = migration.second
     assert (counts(report)["sign-in link"], counts(report)["team group"]) == ((8, 0, 2), (1, 0, 0))
     assert [note["name"] for note in report["notes"] if "stops working" in note["reason"]] == ["earlier"]
-    for name, words in {"admin": "can still sign in", "saml": "can still sign in", "operator": "server administrator", "former": "another user",
+    for name, words in {"admin": "can still sign in", "saml": "can still sign in", "operator": "server administrator",
+                        "former": "another user",
                         "auth.saml": "not supported", "oauth_github": "[auth.github]", "github": "enter them again"}.items():
         assert words in reasons(report, name), name
     assert reasons(report, "ann") == reasons(report, "okta") == "" and "in-grafana" not in json.dumps(report)

@@ -64,7 +64,8 @@ class Writers:
             return None
 
         for turn in itertools.takewhile(lambda _: not self._is_over.wait(0.03), itertools.count()):
-            if saved := request("POST", "/api/dashboards/db", {"dashboard": {"uid": uid, "title": f"{uid} 监控 {turn}"}, "overwrite": True}):
+            if saved := request("POST", "/api/dashboards/db",
+                                {"dashboard": {"uid": uid, "title": f"{uid} 监控 {turn}"}, "overwrite": True}):
                 self.versions[uid].append((saved["version"], f"{uid} 监控 {turn}"))
             created = request("POST", "/api/teams", {"name": f"{uid} new"})  # a unique name that moves from row to row
             if created and request("PUT", f"/api/teams/{created['teamId']}", {"name": f"{uid} {turn}"}):
@@ -105,12 +106,14 @@ def database_of(node):
 
 
 def wait_for_migration(node, target):
-    wait_until(lambda: database_of(node).get("name", "").endswith(target.split("/")[-1].split("?")[0]), 90, f"the move, log: {node.text()}", 0.1)
+    wait_until(lambda: database_of(node).get("name", "").endswith(target.split("/")[-1].split("?")[0]), 90, f"the move, log: {node.text()}",
+               0.1)
 
 
 @contextlib.contextmanager
 def migration_stopped_at(point, node, target):
-    migrator = Process(node.command("move", "--to", target), node.folder / "move.log", environment={"MD_FAILPOINT": f"{point}:stop"}).start()
+    migrator = Process(node.command("move", "--to", target), node.folder / "move.log",
+                       environment={"MD_FAILPOINT": f"{point}:stop"}).start()
     try:
         wait_until(lambda: not migrator.is_running or state_of(migrator.pid) == "T", 90, point)
         assert migrator.is_running, migrator.text()

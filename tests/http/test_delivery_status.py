@@ -72,7 +72,8 @@ def test_failed_connection_attempts_are_counted_and_only_server_administrators_s
     for seen in (path, "/api/alerting/delivery-status", NOTIFICATIONS + "?state=overdue"):
         text = scenario.viewer("GET", seen).text
         assert "could not be reached" in text and "refused" not in text
-    pager = next(each for each in scenario.call("GET", f"{ALERTMANAGER}/config/api/v1/receivers") if each["name"] == "pager")["integrations"][0]
+    pager = next(each
+                 for each in scenario.call("GET", f"{ALERTMANAGER}/config/api/v1/receivers") if each["name"] == "pager")["integrations"][0]
     assert pager["lastNotifyAttempt"] > "2020" and "could not be reached" in pager["lastNotifyAttemptError"]
 
 
@@ -95,6 +96,7 @@ def test_retry_and_dismiss_need_a_permission_apply_once_and_are_audited(scenario
     assert [scenario.call("POST", f"{NOTIFICATIONS}/dismiss", each)["dismissed"] for each in dismissals] == [0, 0, 2]
     assert (status(scenario)["overdue"], status(scenario)["failed"]) == (1, 0)
 
-    audited = {(each["action"].rsplit("/", 1)[1], each["object"]) for each in scenario.call("GET", "/api/audit", kind="notification")["events"]
+    audited = {(each["action"].rsplit("/", 1)[1], each["object"])
+               for each in scenario.call("GET", "/api/audit", kind="notification")["events"]
                if each["result"] == "ok"}
     assert {("retry", first), ("dismiss", second)} <= audited

@@ -13,7 +13,8 @@ def test_a_second_run_adds_nothing(make_node, tmp_path):
     (tmp_path / "broken.json").write_text("{")
     with HttpMock() as receiver:
         for _ in range(2):
-            run = subprocess.run([sys.executable, "-B", ROOT / "resources/demodata.py", "--node", node.url, "--password-file", tmp_path / "password",
+            run = subprocess.run([sys.executable, "-B", ROOT / "resources/demodata.py", "--node", node.url, "--password-file",
+                                  tmp_path / "password",
                                   "--receiver", f"http://127.0.0.1:{receiver.server_port}/", "--users", "6", "--dashboards", tmp_path],
                                  capture_output=True, text=True, timeout=120)
             assert run.returncode == 0 and "broken.json: skipped" in run.stderr, run.stderr

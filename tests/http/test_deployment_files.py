@@ -79,7 +79,8 @@ def test_the_entry_point_passes_on_the_settings_of_the_image_the_values_and_the_
 def test_the_import_values_import_and_then_serve_without_grafanas_secrets(make_node, tmp_path, key):
     node, source = make_node(), GrafanaDatabase(tmp_path / "grafana.db", True, key or DEFAULT_KEY)
     source.add("org", name="ACME")
-    source.add("data_source", org_id=1, uid="p", name="P", type="prometheus", access="proxy", secure_json_data={"a": source.encrypt("a password that is long enough")})
+    source.add("data_source", org_id=1, uid="p", name="P", type="prometheus", access="proxy",
+               secure_json_data={"a": source.encrypt("a password that is long enough")})
     program, *options = node.command()
     (tmp_path / "run.sh").write_text(f'[ $# -gt 0 ] || exec env; exec {program} "$@" {shlex.join(options)}')
     *shell, script = shipped("kubernetes/import-values.yaml")["command"]

@@ -89,7 +89,8 @@ def test_linking_ends_the_password_and_earlier_reset_codes(node, admin, provider
 @pytest.mark.only_on("sqlite")
 def test_the_login_and_address_are_read_only(admin, visitor):
     user = visitor.user()
-    for change, status in [({"login": "other"}, 403), ({"email": "other@example.org"}, 403), ({"email": ""}, 403), ({"theme": "dark"}, 200)]:
+    for change, status in [({"login": "other"}, 403), ({"email": "other@example.org"}, 403), ({"email": ""}, 403),
+                           ({"theme": "dark"}, 200)]:
         assert visitor.request("PUT", "/api/user", json=user | change).status == status
         admin("PUT", f"/api/users/{user['id']}", user | change, status)
 
@@ -131,7 +132,8 @@ def test_resets_and_invitations_stop_with_password_sign_in(make_node, provider, 
 
     assert ask(node, "local@example.org") == reset(node, code) == (401, f"Passwords cannot be reset while [auth] {switch} is on")
     admin("PUT", f"/api/admin/users/{local}/password", {"password": "another"}, 403)
-    for path, body in [("/api/org/invites", {"loginOrEmail": "late@example.org", "role": "Viewer"}), ("/api/user/invite/complete", acceptance)]:
+    for path, body in [("/api/org/invites", {"loginOrEmail": "late@example.org", "role": "Viewer"}),
+                       ("/api/user/invite/complete", acceptance)]:
         assert "password sign-in is off" in admin("POST", path, body, 400)["message"]
 
 

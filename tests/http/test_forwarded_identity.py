@@ -33,7 +33,8 @@ def provider():
 
 @pytest.fixture(scope="module")
 def node(module_node, provider):
-    return module_node(**provider.settings(role_attribute_path="'Admin'", use_refresh_token=True), **PROXY, **{"server.worker_threads": "1"})
+    return module_node(**provider.settings(role_attribute_path="'Admin'", use_refresh_token=True), **PROXY,
+                       **{"server.worker_threads": "1"})
 
 
 @pytest.fixture
@@ -163,7 +164,8 @@ def test_service_accounts_public_links_and_alert_rules_get_no_tokens(node, sourc
     assert received(upstream) == {STORED}
 
 
-@pytest.mark.parametrize(("kind", "settings"), [("loki", {}), ("graphite", {}), ("influxdb", {"dbName": "db"}), ("influxdb", {"version": "Flux"}),
+@pytest.mark.parametrize(("kind", "settings"), [("loki", {}), ("graphite", {}), ("influxdb", {"dbName": "db"}),
+                                                ("influxdb", {"version": "Flux"}),
                                                 ("elasticsearch", {"index": "logs", "apiKeyAuth": True})])
 def test_the_token_replaces_the_stored_credentials_of_every_type(node, upstream, sign_in, kind, settings):
     source = SourceClient(node, kind, upstream.url, basicAuth=True, basicAuthUser="stored", jsonData={"oauthPassThru": True, **settings},
@@ -241,7 +243,8 @@ def test_auth_proxy_headers_are_refused_for_notifications(node, upstream):
     scenario = AlertScenario(node, upstream)
     scenario.configure({"team": [{"headers": {"X-Mail": "ann@example.org"}}]})
     scenario.call("POST", "/api/alertmanager/grafana/api/v2/alerts", [{"labels": {"alertname": "Posted"}}])
-    wait_until(lambda: "reserved for [auth.proxy]" in json.dumps(scenario.call("GET", "/api/alerting/notifications")), 30, "a failed attempt")
+    wait_until(lambda: "reserved for [auth.proxy]" in json.dumps(scenario.call("GET", "/api/alerting/notifications")), 30,
+               "a failed attempt")
     assert not upstream.requests
 
 

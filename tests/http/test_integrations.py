@@ -93,7 +93,8 @@ def incident(node, services):
     request(node, "PUT", "/api/v1/provisioning/policies", {"receiver": "all", "group_wait": "1s", "group_interval": "5s"})
     request(node, "POST", "/api/folders", {"uid": "alerts", "title": "alerts"})
     request(node, "POST", "/api/datasources", {"name": "outside", "type": "alertmanager", "access": "proxy",
-                                               "url": services.url(ALERTMANAGER, "source"), "jsonData": {"handleGrafanaManagedAlerts": True}})
+                                               "url": services.url(ALERTMANAGER, "source"),
+                                               "jsonData": {"handleGrafanaManagedAlerts": True}})
 
     def wait_for_messages(count):
         def are_sent():
@@ -146,7 +147,8 @@ def test_a_slack_message_is_edited_by_another_process_or_posted_again(incident):
 
 
 def test_markup_that_telegram_rejects_arrives_as_plain_text(incident):
-    assert [(call.body["text"], call.body.get("parse_mode")) for call in incident["markup"][:2]] == [("<b>firing", "HTML"), ("firing", None)]
+    assert [(call.body["text"], call.body.get("parse_mode"))
+            for call in incident["markup"][:2]] == [("<b>firing", "HTML"), ("firing", None)]
 
 
 def test_a_deferred_address_causes_no_duplicate_for_the_others(incident, mailbox):
@@ -232,7 +234,8 @@ def test_a_webhook_names_the_rule(incident):
 
 def test_settings_are_templates(node, services):
     alert, team = {"labels": {"team": "db", "level": "Warning", "og_priority": "P2"}}, "{{ .CommonLabels.team }}"
-    slack = sent(node, services, "slack", alert, url=services.url("slack", "tried"), token="", recipient=f"#{team}", mentionUsers="U1, U2").body
+    slack = sent(node, services, "slack", alert, url=services.url("slack", "tried"), token="", recipient=f"#{team}",
+                 mentionUsers="U1, U2").body
     assert (slack["channel"], slack["attachments"][0]["pretext"]) == ("#db", "<@U1> <@U2>")
     event = sent(node, services, "pagerduty", alert, severity="{{ .CommonLabels.level }}", details={"team": team}).body["payload"]
     assert (event["severity"], event["custom_details"]["team"], event["custom_details"]["num_firing"]) == ("warning", "db", "1")
@@ -247,7 +250,8 @@ def test_a_template_that_loops_gives_the_built_in_text_with_a_note(node, service
 
 
 def test_mail_has_its_own_subject_and_message(node, mailbox):
-    settings = {"addresses": "Ops <ops@example.org>, db@example.org", "singleEmail": True, "subject": "{{ .Status }}\n!", "message": "{{ .CommonLabels.note }}"}
+    settings = {"addresses": "Ops <ops@example.org>, db@example.org", "singleEmail": True, "subject": "{{ .Status }}\n!",
+                "message": "{{ .CommonLabels.note }}"}
     assert send_test(node, {"type": "email", "settings": settings}, labels={"note": MARKUP}).status_code == 200
     mail = mailbox.messages[-1]
     assert (mail["Subject"], text_of(mail).strip(), mail.receivers) == ("firing !", MARKUP, ["ops@example.org", "db@example.org"])
@@ -289,7 +293,8 @@ def test_a_stored_secret_signs_a_custom_payload_and_is_not_sent_to_another_url(n
     ("webhook", "delivery", "twice"), ("webhook", "fallbackAfter", "soon"), ("webhook", "maxAlerts", -1), ("webhook", "maxAlerts", "many"),
     ("webhook", "headers", {"a b": "c"}), ("webhook", "headers", 5), ("webhook", "title", {"a": "b"}), ("webhook", "password", ["a"]),
     ("slack", "timeout", "long"),
-    ("webhook", "hmacConfig", "key"), ("webhook", "url", "http://127.0.0.1:9/{{ end }}"), ("webhook", "http_config", {"oauth2": {"client_id": "a"}}),
+    ("webhook", "hmacConfig", "key"), ("webhook", "url", "http://127.0.0.1:9/{{ end }}"),
+    ("webhook", "http_config", {"oauth2": {"client_id": "a"}}),
     ("pagerduty", "severity", "page"), ("pushover", "priority", "high"), ("opsgenie", "responders", [{"type": "gang", "name": "a"}])])
 def test_an_invalid_setting_is_rejected_with_its_name(node, services, kind, name, value):
     response = node.api()("POST", POINTS, json={"name": "wrong", **services.integration(kind, "wrong", **{name: value})})

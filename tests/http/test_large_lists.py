@@ -22,7 +22,8 @@ def filled():
     stamps = "org_id, version, changed_seq, created_at, created_by, updated_at, updated_by) VALUES (?, ?, ?, ?, 1, 1, 9, 1, 1, 1, 1)"
     insert(node, f"INSERT INTO folder (uid, parent_uid, title, description, {stamps}", [(f"f{n}", "", f"F{n}", "") for n in range(50)])
     insert(node, f"INSERT INTO dashboard (uid, folder_uid, title, tags, {stamps}", [(*each[:3], f'["{each[3]}"]') for each in DASHBOARDS])
-    insert(node, "INSERT INTO dashboard_version (dashboard_id, version, parent_version, restored_from, created_at, created_by, message, data)"
+    insert(node,
+           "INSERT INTO dashboard_version (dashboard_id, version, parent_version, restored_from, created_at, created_by, message, data)"
            " SELECT id, 1, 0, 0, 1, 1, '', ? FROM dashboard", [("{}",)])
     insert(node, "REPLACE INTO content_seq (org_id, seq) VALUES (1, ?)", [(9,)])
     yield node

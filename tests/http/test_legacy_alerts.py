@@ -48,7 +48,8 @@ def firing(api, tmp_path_factory):
     """Created first, so that the rule is evaluated while the other tests run."""
     with Receiver(tmp_path_factory.mktemp("receiver")) as receiver:
         hook = ok(api("POST", CHANNELS, json=channel("hook", type="webhook", settings={"url": receiver.url})))
-        loud = panel(1, "Loud", conditions=[condition(2)], notifications=[{"id": hook["id"]}], message="{{ as is }}", alertRuleTags={"team": "db"})
+        loud = panel(1, "Loud", conditions=[condition(2)], notifications=[{"id": hook["id"]}], message="{{ as is }}",
+                     alertRuleTags={"team": "db"})
         yield save(api, "firing", loud, panel(2, "Quiet"), tags=["prod"]), receiver
 
 
@@ -139,7 +140,8 @@ def test_an_alert_is_tested_before_it_is_saved(api):
 def test_an_alert_is_notified_once_although_it_is_imported(api, firing):
     dashboard, receiver = firing
     [notified] = receiver.wait_for(1, 30)[0]["body"]["alerts"]
-    assert (notified["labels"]["alertname"], notified["labels"]["team"], notified["annotations"]["message"]) == ("Loud", "db", "{{ as is }}")
+    assert (notified["labels"]["alertname"], notified["labels"]["team"], notified["annotations"]["message"]) == ("Loud", "db",
+                                                                                                                 "{{ as is }}")
     assert [one["name"] for one in ok(api("GET", "/api/alerts?state=alerting&dashboardTag=prod&folderId=0"))] == ["Loud"]
     states = ok(api("GET", f"/api/alerts/states-for-dashboard?dashboardId={dashboard['id']}"))
     assert {one["panelId"]: one["state"] for one in states} == {1: "alerting", 2: "ok"}

@@ -28,7 +28,11 @@ def test_a_licence_is_installed_shown_and_removed(make_node):
 
     installed = api("POST", "/api/licensing/token", json={"token": issue_for(node, customer="Büro & Söhne") + "\n"})
     assert installed.status_code == 200, installed.text
-    assert installed.json()["state"] == "valid" and installed.json()["company"] == "Büro & Söhne" and installed.json()["installedBy"] == "admin"
+    assert (
+        installed.json()["state"] == "valid"
+        and installed.json()["company"] == "Büro & Söhne"
+        and installed.json()["installedBy"] == "admin"
+    )
     assert api("GET", "/api/licensing/check").text == "true"
     info = api("GET", "/api/frontend/settings").json()["licenseInfo"]
     assert info.keys() == before.keys() and info["expiry"] == installed.json()["exp"] and info["edition"] == "Licensed"

@@ -28,7 +28,8 @@ def test_an_invitation_is_in_the_default_language_or_that_of_the_organisation(ma
     api = mailing_node.api()
 
     def invitation(address):
-        return mail_after(mailbox, api("POST", "/api/org/invites", json={"loginOrEmail": address, "name": "Ada", "role": "Viewer", "sendEmail": True}))
+        return mail_after(mailbox, api("POST", "/api/org/invites",
+                                       json={"loginOrEmail": address, "name": "Ada", "role": "Viewer", "sendEmail": True}))
 
     german = invitation("one@example.org")
     assert german["subject"].startswith("Einladung zu ") and "Guten Tag Ada," in text_of(german) and '<html lang="de">' in html_of(german)

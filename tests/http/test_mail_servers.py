@@ -42,7 +42,8 @@ def error_of_test(node, address):
 
 
 def test_all_mail_uses_one_token_until_it_is_rejected(make_node):
-    with TokenMailbox(password="unused") as mailbox, HttpMock(lambda _: (200, {"access_token": mailbox.token, "expires_in": 3599})) as tokens:
+    with TokenMailbox(password="unused") as mailbox, HttpMock(lambda _: (200,
+                                                                         {"access_token": mailbox.token, "expires_in": 3599})) as tokens:
         node = make_node(**mailbox.settings(oauth2_token_url=tokens.url, oauth2_client_id="app", oauth2_client_secret="s3cret",
                                             oauth2_scopes="https://example.org/.default")).start()
         assert error_of_test(node, "jörg@example.org") == ""

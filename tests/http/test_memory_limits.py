@@ -41,7 +41,8 @@ def rule_on_walks(name, series, **more):
     pytest.param([walk(f"A{i}") for i in range(100)], id="queries"),
     pytest.param([walk(), *(math(f"B{i}", "$A + 1") for i in range(49))], id="expressions"),
     pytest.param([walk(series=60)], id="output"),
-    pytest.param([{**walk(), "scenarioId": "predictable_csv_wave", "csvWave": [{"timeStep": 0.1, "valuesCSV": "1"}] * 20_000}], id="waves")])
+    pytest.param([{**walk(), "scenarioId": "predictable_csv_wave", "csvWave": [{"timeStep": 0.1, "valuesCSV": "1"}] * 20_000}],
+                 id="waves")])
 def test_a_request_is_rejected_for_the_sum_of_its_parts(api, queries):
     refused = query(api, queries)
     assert (refused.status_code, refused.json()["message"]) == (413, ERROR_MESSAGE)

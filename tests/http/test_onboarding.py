@@ -22,7 +22,8 @@ def mailing_node(mailbox, module_node):
 
 
 def create(node, login, **more):
-    return node.api()("POST", "/api/admin/users", json={"login": login, "email": f"{login}@example.org", "password": PASSWORD, **more}).json()["id"]
+    return node.api()("POST", "/api/admin/users",
+                      json={"login": login, "email": f"{login}@example.org", "password": PASSWORD, **more}).json()["id"]
 
 
 def invite(node, user, **body):
@@ -34,7 +35,8 @@ def codes_for(mailbox, name):
 
 
 def choose_password(node, code):
-    return requests.post(node.url + "/api/user/password/reset", json={"code": code, "newPassword": "chosen", "confirmPassword": "chosen"}, timeout=60)
+    return requests.post(node.url + "/api/user/password/reset", json={"code": code, "newPassword": "chosen", "confirmPassword": "chosen"},
+                         timeout=60)
 
 
 def sign_in(node, login, password):

@@ -60,4 +60,5 @@ def test_generators_find_each_type_and_a_name_for_each_operation(openapi_documen
     (404, {}, "$.message is missing"),
 ])
 def test_a_response_that_differs_is_detected(openapi_document, status, body, problem):
-    assert problem in OpenApi(openapi_document).problem_of_response("GET", "/api/dashboards/tags", status, "application/json", json.dumps(body))
+    assert problem in OpenApi(openapi_document).problem_of_response("GET", "/api/dashboards/tags", status, "application/json",
+                                                                    json.dumps(body))

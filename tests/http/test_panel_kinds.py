@@ -132,7 +132,8 @@ def test_a_canvas_needs_no_query_and_binds_elements_to_its_edges(view):
     assert (drawn["text"], drawn["from"]["x"]) == ("Limit 5", {"pixels": -60, "share": 1})
 
 
-@pytest.mark.parametrize("kind", ["trend", "xychart", "candlestick", "geomap", "nodeGraph", "canvas", "barchart", "histogram", "flamegraph"])
+@pytest.mark.parametrize("kind",
+                         ["trend", "xychart", "candlestick", "geomap", "nodeGraph", "canvas", "barchart", "histogram", "flamegraph"])
 def test_an_unsupported_panel_is_a_table_with_a_notice(view, kind):
     shown = view(kind, "word one")
     assert shown["error"]["message"].endswith("the data is shown as a table.")
@@ -165,7 +166,8 @@ def test_regression_keeps_its_digits_on_epoch_times(view, model, name, expected)
 
 def test_data_removed_by_transformations_is_reported(view):
     shown = view("table", "a 1", **step("organize", excludeByName={"a": True}))
-    assert (shown["state"], shown["notices"][0]["text"]) == ("nodata", "The queries returned data, but none is left after the transformations.")
+    assert (shown["state"], shown["notices"][0]["text"]) == ("nodata",
+                                                             "The queries returned data, but none is left after the transformations.")
 
 
 def test_smoothing_removes_a_ripple_and_keeps_a_dip(view):

@@ -91,7 +91,8 @@ def test_each_period_is_calculated_by_itself(source):
     total = {"id": "calculateField", "options": {"mode": "reduceRow", "reduce": {"reducer": "sum"}, "replaceFields": True}}
     assert last_values(source.view("timeseries", LOAD, timeCompare="1d", transformations=[total])) == {"Total": 7, "Total (comparison)": 30}
     doubled = {"datasource": {"uid": "__expr__"}, "type": "math", "expression": "$A * 2"}
-    view = source.view("timeseries", {"expr": "sum(load)", "hide": True}, doubled, {"expr": "max(load)", "timeRangeCompare": False}, timeCompare="1d")
+    view = source.view("timeseries", {"expr": "sum(load)", "hide": True}, doubled, {"expr": "max(load)", "timeRangeCompare": False},
+                       timeCompare="1d")
     assert list(last_values(view).values()) == [14, 4, 60]
 
 
@@ -156,7 +157,9 @@ def test_a_missing_property_is_named(source, variable):
 
 
 @pytest.mark.parametrize("operator, value, total", [
-    ("=", "${site.env}", "1"), ("=", "$found", "4"), ("=", "$both", "3"), ("!=", "$both", "4"), ("=~", "$both", "3"), ("=~", "p.*|$found", "5")])
+    ("=", "${site.env}", "1"), ("=", "$found", "4"), ("=", "$both", "3"), ("!=", "$both", "4"), ("=~", "$both", "3"),
+    ("=~", "p.*|$found", "5")])
 def test_filter_values_can_contain_variables(source, operator, value, total):
     found = {"name": "found", "type": "query", "query": 'label_values(load{env="dev"}, env)'}
-    assert source.stats("sum(load)", ad_hoc_variable(("env", operator, value)), SITE, found, custom_variable("both", "prod", "d.v")) == [total]
+    assert source.stats("sum(load)", ad_hoc_variable(("env", operator, value)), SITE, found,
+                        custom_variable("both", "prod", "d.v")) == [total]

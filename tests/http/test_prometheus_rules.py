@@ -33,7 +33,8 @@ GROUPS = [
 def write_histogram(url, name=b"latency", age=40):
     """Schema 1, with a zero bucket, a negative bucket and two spans of positive ones."""
     histogram = message((1, 11), (3, 20.5), (4, 2), (5, 0.001), (6, 2), (8, message((1, 4), (2, 1))), (9, b"\2"),
-                        (11, message((1, 5), (2, 2))), (11, message((1, 8), (2, 1))), (12, b"\2\10\5"), (15, int((time.time() - age) * 1000)))
+                        (11, message((1, 5), (2, 2))), (11, message((1, 8), (2, 1))), (12, b"\2\10\5"),
+                        (15, int((time.time() - age) * 1000)))
     body = message((1, message((1, message((1, b"__name__"), (2, name))), (4, histogram))))
     return requests.post(f"{url}/api/v1/write", data=varint(len(body)) + bytes([0xf0, len(body) - 1]) + body, timeout=30).ok
 

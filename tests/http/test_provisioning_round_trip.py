@@ -60,7 +60,8 @@ def random_interval(chance):
 
 def random_integration(chance):
     kind, settings = chance.choice([
-        ("email", {"addresses": "a@example.org;b@example.org", **some(chance, singleEmail=chance.random() < 0.5, subject=chance.choice(WORDS))}),
+        ("email",
+         {"addresses": "a@example.org;b@example.org", **some(chance, singleEmail=chance.random() < 0.5, subject=chance.choice(WORDS))}),
         ("webhook", {"url": "https://example.org/hook?team=a", **some(chance, httpMethod="PUT", title=chance.choice(WORDS))}),
         ("teams", {"url": "https://example.org/workflows/1", **some(chance, title=chance.choice(WORDS))})])
     return {"type": kind, "settings": settings, "disableResolveMessage": chance.random() < 0.5}

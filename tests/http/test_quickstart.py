@@ -15,7 +15,8 @@ def run(folder, script, *words):
 @pytest.mark.parametrize("script", SCRIPTS)
 @pytest.mark.parametrize("words, expected", [
     (["--port"], "expected a number"), (["--port", "x"], "expected a number"), (["--port=70000"], "expected a number"),
-    (["--data"], "--data: expected a directory"), (["--data", ""], "--data: expected a directory"), (["--prot", "1"], 'unknown argument "--prot"'),
+    (["--data"], "--data: expected a directory"), (["--data", ""], "--data: expected a directory"),
+    (["--prot", "1"], 'unknown argument "--prot"'),
 ])
 def test_a_wrong_argument_is_named(tmp_path, script, words, expected):
     refused = run(tmp_path, script, *words)

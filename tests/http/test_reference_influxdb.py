@@ -45,8 +45,10 @@ def series(columns):
 
 @pytest.mark.parametrize("tag, values, hosts", [
     (("host", "=", "$x"), [WEB], {WEB}), (("host", "!=", "$x"), [WEB], {DB}), (("path::tag", "=", "$x"), ["/var/log"], {WEB}),
-    (("host::tag", "=", "/^$x$/"), [WEB], {WEB}), (("value::field", ">", "$x"), ["20.5"], {WEB}), (("value", "<", "/^$x$/"), ["20.5"], {DB}),
-    (("host", "=~", "/^$x$/"), [WEB, DB], {WEB, DB}), (("path", "=~", "/^$x$/"), ["/var/log"], {WEB}), (("host", "=~", "/^$x$/"), ["d.1"], set()),
+    (("host::tag", "=", "/^$x$/"), [WEB], {WEB}), (("value::field", ">", "$x"), ["20.5"], {WEB}),
+    (("value", "<", "/^$x$/"), ["20.5"], {DB}),
+    (("host", "=~", "/^$x$/"), [WEB, DB], {WEB, DB}), (("path", "=~", "/^$x$/"), ["/var/log"], {WEB}),
+    (("host", "=~", "/^$x$/"), ["d.1"], set()),
     (("host", "=~", "$x"), ["/^web/"], {WEB}), (("host", "Is Not", "$x"), [DB], {WEB}), (("up::field", "Is", "$x"), ["False"], {DB}),
     (("code", "Is", "$x"), ["201"], {DB})])
 def test_a_condition_of_the_builder_selects_hosts(source, tag, values, hosts):
@@ -55,9 +57,11 @@ def test_a_condition_of_the_builder_selects_hosts(source, tag, values, hosts):
 
 def test_names_and_parameters_take_variables(source):
     assert series(source.shown(built(field="value::field", math=["/ $x"]), custom_variable("x", "2.5"))) == {WEB: [12], DB: [4]}
-    assert series(source.shown(built(("host", "=", DB), measurement="/^$x$/", alias="$m"), custom_variable("x", "cpu", "mem"))) == {"cpu": [10], "mem": [7]}
+    assert series(source.shown(built(("host", "=", DB), measurement="/^$x$/", alias="$m"),
+                               custom_variable("x", "cpu", "mem"))) == {"cpu": [10], "mem": [7]}
     for place in ["/disk.*/", '"autogen"./disk.*/']:
-        assert series(source.shown(raw(f"SELECT used FROM {place} WHERE path =~ /^$x$/"), custom_variable("x", "/var"))) == {"disk.used": [1]}
+        assert series(source.shown(raw(f"SELECT used FROM {place} WHERE path =~ /^$x$/"),
+                                   custom_variable("x", "/var"))) == {"disk.used": [1]}
 
 
 def test_series_are_named_as_in_grafana(source):
@@ -73,8 +77,10 @@ def test_a_table_has_the_columns_of_all_series(source):
 
 
 @pytest.mark.parametrize("query, options", [
-    ("SHOW FIELD KEYS FROM cpu", ["code", "up", "value"]), ("SHOW RETENTION POLICIES", ["autogen"]), ("SELECT up FROM cpu WHERE up = true", ["true"]),
-    ("SHOW TAG VALUES FROM cpu WITH KEY = host", [DB, WEB]), ("label_names()", ["host", "kind", "path"]), ("label_values(kind)", ["hotfix"])])
+    ("SHOW FIELD KEYS FROM cpu", ["code", "up", "value"]), ("SHOW RETENTION POLICIES", ["autogen"]),
+    ("SELECT up FROM cpu WHERE up = true", ["true"]),
+    ("SHOW TAG VALUES FROM cpu WITH KEY = host", [DB, WEB]), ("label_names()", ["host", "kind", "path"]),
+    ("label_values(kind)", ["hotfix"])])
 def test_a_variable_offers_one_column(source, query, options):
     assert sorted(source.options(query)) == options
 

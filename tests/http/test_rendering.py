@@ -94,7 +94,8 @@ def test_a_report_is_in_the_language_of_the_caller_by_default(api):
         return subprocess.run(["pdftotext", "-", "-"], input=report, capture_output=True, check=True).stdout.decode()
 
     panels = [panel(1, "stat", timeFrom="2h"), panel(2, "stat", timeShift="?")]
-    assert api("POST", "/api/dashboards/db", json={"dashboard": {"uid": "spoken", "title": "spoken", "schemaVersion": 39, "panels": panels}}).ok
+    assert api("POST", "/api/dashboards/db",
+               json={"dashboard": {"uid": "spoken", "title": "spoken", "schemaVersion": 39, "panels": panels}}).ok
     api("PUT", "/api/user/preferences", json={"language": "de-AT"})
     try:
         german, english = report_text(), report_text("&lang=en")

@@ -60,13 +60,15 @@ def test_the_matcher_vectors_agree_with_amtool(tmp_path):
     def shown(*texts):
         config = {"route": {"receiver": "r", "routes": [{"matchers": [text]} for text in texts]}, "receivers": [{"name": "r"}]}
         done = amtool(tmp_path, config, "config", "routes", "show", "--config.file=alertmanager.yml")
-        return done.returncode == 0 and [line.split("── ")[1].split("  receiver")[0] for line in done.stdout.splitlines() if "── " in line][1:]
+        return done.returncode == 0 and [line.split("── ")[1].split("  receiver")[0]
+                                         for line in done.stdout.splitlines() if "── " in line][1:]
 
     def as_shown(matchers):
         return "{" + ",".join(name + sign + json.dumps(value, ensure_ascii=False) for name, sign, value in matchers) + "}"
 
     valid = [each for each in MATCHERS if each["matchers"] is not None and "differs" not in each]
-    assert shown(*(each["text"] for each in valid)) == [as_shown(each["matchers"]) if each["matchers"] else "default-route" for each in valid]
+    assert shown(*(each["text"] for each in valid)) == [as_shown(each["matchers"]) if each["matchers"] else "default-route"
+                                                        for each in valid]
     assert [each["text"] for each in MATCHERS if each["matchers"] is None and shown(each["text"])] == []
 
 
@@ -87,7 +89,8 @@ def test_alerts_take_the_routes_that_amtool_finds(api, tmp_path):
     configure(api, config)
     for _ in range(20):
         labels = {"alertname": "A", **{name: value for name in "ab" if (value := chance.choice(values))}}
-        theirs = amtool(tmp_path, config, "config", "routes", "test", "--config.file=alertmanager.yml", *(f"{k}={v}" for k, v in labels.items()))
+        theirs = amtool(tmp_path, config, "config", "routes", "test", "--config.file=alertmanager.yml",
+                        *(f"{k}={v}" for k, v in labels.items()))
         ours = accepted(api("POST", "/api/alerting/routes", json={"labels": labels}))["routes"]
         assert [each["receiver"] for each in ours] == theirs.stdout.strip().split(","), labels
 
@@ -144,7 +147,8 @@ def test_time_intervals_mute_and_read_back_as_in_alertmanager(api, tmp_path):
     assert sorted(name for side, name in paths if side == "ours") == sorted(name for side, name in paths if side == "theirs")
     ours = accepted(api("GET", CONFIG))["alertmanager_config"]
     assert ours["mute_time_intervals"] == theirs["time_intervals"]
-    assert [each.get("repeat_interval") for each in ours["route"]["routes"]] == [each.get("repeat_interval") for each in theirs["route"]["routes"]]
+    assert [each.get("repeat_interval") for each in ours["route"]["routes"]] == [each.get("repeat_interval")
+                                                                                 for each in theirs["route"]["routes"]]
     accepted(api("POST", CONFIG, json={"alertmanager_config": ours}))
     assert accepted(api("GET", CONFIG))["alertmanager_config"] == ours
 
@@ -157,7 +161,8 @@ def test_values_of_another_type_are_converted(api):
     created = accepted(api("POST", V2 + "/silences", json=silence({"name": "code", "value": 500},
                                                                   {"name": "a", "value": "b.*", "isRegex": "true", "isEqual": "false"})))
     assert accepted(api("GET", f"{V2}/silence/{created['silenceID']}"))["matchers"] == [
-        {"name": "code", "value": "500", "isRegex": False, "isEqual": True}, {"name": "a", "value": "b.*", "isRegex": True, "isEqual": False}]
+        {"name": "code", "value": "500", "isRegex": False, "isEqual": True},
+        {"name": "a", "value": "b.*", "isRegex": True, "isEqual": False}]
 
 
 @pytest.mark.parametrize("method, path, body, place", [
@@ -167,8 +172,10 @@ def test_values_of_another_type_are_converted(api):
     ("POST", V2 + "/silences", silence({"name": "a", "value": ["b"]}), "matchers[0].value"),
     ("POST", MUTE_TIMINGS, {"name": "t", "time_intervals": [{}, {"weekdays": "monday"}]}, "time_intervals[1]: weekdays"),
     ("POST", MUTE_TIMINGS, {"name": "t", "time_intervals": ["monday"]}, "time_intervals[0]"),
-    ("POST", CONFIG, {"alertmanager_config": {"route": {"receiver": "r"}, "receivers": [{"name": "r"}], "inhibit_rules": {}}}, "inhibit_rules"),
-    ("POST", CONFIG, {"alertmanager_config": {"route": {"receiver": "r"}, "receivers": [{"name": "r"}], "time_intervals": {}}}, "time_intervals"),
+    ("POST", CONFIG, {"alertmanager_config": {"route": {"receiver": "r"}, "receivers": [{"name": "r"}], "inhibit_rules": {}}},
+     "inhibit_rules"),
+    ("POST", CONFIG, {"alertmanager_config": {"route": {"receiver": "r"}, "receivers": [{"name": "r"}], "time_intervals": {}}},
+     "time_intervals"),
 ])
 def test_invalid_input_is_rejected_with_its_path(api, method, path, body, place):
     refused = api(method, path, json=body)
@@ -183,7 +190,8 @@ def test_a_pattern_that_go_rejects_warns_and_its_limit_is_an_error(api):
     accepted(api("POST", V2 + "/alerts", json=[{"labels": labels}]))
     [alert] = accepted(api("GET", V2 + "/alerts", params={"filter": "alertname=Runaway"}))
     assert alert["status"]["state"] == "active"
-    for refused in (api("POST", "/api/alerting/routes", json={"labels": labels}), api("GET", V2 + "/alerts", params={"filter": f"path=~{RUNAWAY}"})):
+    for refused in (api("POST", "/api/alerting/routes", json={"labels": labels}),
+                    api("GET", V2 + "/alerts", params={"filter": f"path=~{RUNAWAY}"})):
         assert refused.status_code == 422 and refused.json()["messageId"] == "regex.limit"
     wait_until(lambda: any(RUNAWAY in each["text"] for each in api("GET", "/api/cluster").json()["findings"]), 15, "the cluster warning")
 

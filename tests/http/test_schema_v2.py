@@ -143,7 +143,8 @@ def test_the_classic_view_posted_back_changes_only_what_was_changed(api):
 
 def test_variables_changed_in_the_classic_view_keep_what_it_does_not_show(api):
     origin = {"type": "datasource", "group": "loki"}
-    save(api, resource("lists", FLEET | {"variables": [custom("a", "1", origin=origin), custom("b", "2"), custom("c", "3", origin=origin)]}))
+    save(api,
+         resource("lists", FLEET | {"variables": [custom("a", "1", origin=origin), custom("b", "2"), custom("c", "3", origin=origin)]}))
     classic = read(api, "lists")
     first, _, last = classic["templating"]["list"]
     save(api, classic | {"templating": {"list": [last | {"label": "C"}, first]}})
@@ -199,8 +200,10 @@ def env(operator, value):
 @pytest.mark.parametrize("condition, outcome", [
     (rule(env("equals", "prod")), [None]), (rule(env("notEquals", "prod")), []), (rule(env("matches", "^pr"), visibility="hide"), []),
     (rule(env("notMatches", "o"), env("equals", "prod"), condition="or"), [None]), (rule(env("matches", "(")), [None]),
-    (rule(kind("ConditionalRenderingTimeRangeSize", value="7d")), [None]), (rule(kind("ConditionalRenderingTimeRangeSize", value="1h")), []),
-    (rule(kind("ConditionalRenderingData", value=True)), [True]), (rule(kind("ConditionalRenderingData", value=True), visibility="hide"), [False]),
+    (rule(kind("ConditionalRenderingTimeRangeSize", value="7d")), [None]),
+    (rule(kind("ConditionalRenderingTimeRangeSize", value="1h")), []),
+    (rule(kind("ConditionalRenderingData", value=True)), [True]),
+    (rule(kind("ConditionalRenderingData", value=True), visibility="hide"), [False]),
 ])
 def test_a_rule_shows_hides_or_leaves_it_to_the_data(api, condition, outcome):
     ruled = spec_of(auto_grid(1, conditionalRendering=condition), panel(1), variables=[custom("env", "prod,test")])
@@ -211,9 +214,12 @@ def test_switches_static_options_and_groupings_reach_the_query(api):
     variables = [kind("SwitchVariable", name="on", enabledValue="1", disabledValue="0"),
                  kind("QueryVariable", name="job", query=query("absent"), staticOptions=[{"text": "Any", "value": "any"}]),
                  kind("GroupByVariable", name="by", options=[{"value": "pod"}]) | {"group": "prometheus"}]
-    dashboard = spec_of(grid(1), panel(1, expr='sum(a{job="$job",b="sum(x)"}) / max(b) by (c) * min without (d) (e) * $on'), variables=variables)
+    dashboard = spec_of(grid(1), panel(1, expr='sum(a{job="$job",b="sum(x)"}) / max(b) by (c) * min without (d) (e) * $on'),
+                        variables=variables)
     [line] = view(api, dashboard, panels=[{"id": 1}], inspect=True, variables={"by": ["pod", 'no "label"'], "on": ["neither"]})["panel"]
-    assert line["view"]["queries"][0]["expression"] == 'sum by (pod) (a{job="any",b="sum(x)"}) / max(b) by (c, pod) * min without (d) (e) * 0'
+    assert (
+        line["view"]["queries"][0]["expression"] == 'sum by (pod) (a{job="any",b="sum(x)"}) / max(b) by (c, pod) * min without (d) (e) * 0'
+    )
 
 
 def test_a_repeat_over_ten_thousand_values_is_truncated_with_a_notice(api):

@@ -123,7 +123,8 @@ def test_imported_receivers_inherit_tls_settings_and_report_what_they_drop(make_
     tls = {name: (tmp_path / file).read_text() for name, file in (("ca", "ca.pem"), ("cert", "server.pem"), ("key", "server.key"))}
     kinds = {"webhook": {"url": url}, "slack": {"api_url": url}, "discord": {"webhook_url": url}, "msteams": {"webhook_url": url},
              "pagerduty": {"url": url, "routing_key": KEY}, "opsgenie": {"api_url": url, "api_key": KEY},
-             "telegram": {"api_url": url, "bot_token": KEY, "chat_id": 1}, "victorops": {"api_url": url, "api_key": KEY, "routing_key": "r"}}
+             "telegram": {"api_url": url, "bot_token": KEY, "chat_id": 1},
+             "victorops": {"api_url": url, "api_key": KEY, "routing_key": "r"}}
     config = {"global": {"http_config": {"tls_config": tls, "bearer_token": KEY}}, "route": {"receiver": "all", "group_wait": "0s"},
               "receivers": [{"name": "all", **{f"{kind}_configs": [each] for kind, each in kinds.items()}}]}
     with mock:

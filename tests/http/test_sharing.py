@@ -29,7 +29,8 @@ def client(node, **headers):
     def call(method, path, body=None, status=200, **params):
         response = session.request(method, node.url + path, json=body, params=params, headers=headers, timeout=30)
         assert response.status_code == status, response.text
-        return [json.loads(line) for line in response.text.splitlines()] if "ndjson" in response.headers["Content-Type"] else response.json()
+        return [json.loads(line)
+                for line in response.text.splitlines()] if "ndjson" in response.headers["Content-Type"] else response.json()
 
     return call
 
@@ -290,13 +291,15 @@ def test_visitors_see_what_the_owner_sees_of_series_that_are_named_by_their_quer
              (step("calculateField", mode="binary", binary=ratio, replaceFields=True), [("A / B", "0.875")]),
              (step("filterFieldsByName", exclude={"pattern": ".*'a'.*"}), [("B", "8")]),
              (step("renameByRegex", regex=".*'(.)'.*", renamePattern="Host $1"), [("Host a", "7"), ("Host b", "8")])]
-    stat = {"type": "stat", "options": {"textMode": "value_and_name"}, "targets": [{"refId": "A", "expr": seven}, {"refId": "B", "expr": eight}]}
+    stat = {"type": "stat", "options": {"textMode": "value_and_name"},
+            "targets": [{"refId": "A", "expr": seven}, {"refId": "B", "expr": eight}]}
     uid = save(api, "closed", panels=[{**stat, "id": 1 + place, "title": str(place), **theme} for place, (theme, _) in enumerate(looks)])
     snapshot = "/api/snapshots/" + api("POST", f"/api/dashboards/uid/{uid}/snapshots", {})["key"]
     for path in (publish(api, uid)[1], snapshot):
         shown = panels(visitor("POST", f"{path}/view", {}))
         for place, (theme, expected) in enumerate(looks):
-            assert [(item["name"], item["text"] + item.get("suffix", "")) for item in shown[str(place)]["stats"]["items"]] == expected, theme
+            assert [(item["name"], item["text"] + item.get("suffix", ""))
+                    for item in shown[str(place)]["stats"]["items"]] == expected, theme
     assert "canary" not in json.dumps(visitor("GET", snapshot))
 
 

@@ -70,7 +70,8 @@ def test_a_balancer_that_ends_tls_may_keep_silent_about_it(make_node):
 
 def bearer(node, token):
     """Asks with a token in place of a cookie."""
-    return lambda method, path, **options: requests.request(method, node.url + path, timeout=20, headers={"Authorization": f"Bearer {token}"}, **options)
+    return lambda method, path, **options: requests.request(method, node.url + path, timeout=20,
+                                                            headers={"Authorization": f"Bearer {token}"}, **options)
 
 
 def console_token(node, **credentials):

@@ -69,7 +69,8 @@ def assert_signed(request: Request, service: str = "aps") -> None:
 
 
 @pytest.mark.parametrize("target", [
-    "", "x/", "x?z=1&a=2&Z=3&a-b=4&a.b=5", "x?match[]=b&match[]=a&match%5B%5D=a", "x?q=a+b%20c%2Bd", "x?flag&empty=&&=v", "x?q=a=b/c?d:e,*;'",
+    "", "x/", "x?z=1&a=2&Z=3&a-b=4&a.b=5", "x?match[]=b&match[]=a&match%5B%5D=a", "x?q=a+b%20c%2Bd", "x?flag&empty=&&=v",
+    "x?q=a=b/c?d:e,*;'",
     "x?q=%c3%a4%7e%41&%E4%B8%AD=1", "x?q=100%&r=%zz%4", "a%20b/%c3%A4/a%2Fb%2525", "logs-*,other:a@b+c/~_x", "a//b"])
 def test_a_proxied_request_is_signed_and_keeps_its_meaning(node: Node, headers: dict, admin: Callable, aws: HttpMock, target: str) -> None:
     connection = HTTPConnection(urlsplit(node.url).netloc, timeout=30)  # requests would re-encode the target

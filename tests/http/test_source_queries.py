@@ -51,7 +51,8 @@ def graphite(node, upstream):
 
 @pytest.fixture
 def elastic(node, upstream):
-    return SourceClient(node, "elasticsearch", upstream.url, jsonData={"index": "[logs-]YYYY.MM.DD", "interval": "Daily", "logMessageField": "log.text"})
+    return SourceClient(node, "elasticsearch", upstream.url,
+                        jsonData={"index": "[logs-]YYYY.MM.DD", "interval": "Daily", "logMessageField": "log.text"})
 
 
 @sqlite_only
@@ -97,10 +98,12 @@ def test_buckets_become_series_or_a_table(elastic, upstream):
 @sqlite_only
 def test_documents_become_rows_lines_and_events(elastic, upstream):
     documents = [{"log": {"text": "started"}, "code": 1}, {"code": "none"}]
-    upstream.response = {"responses": [{"hits": {"hits": [{"_source": each, "fields": {"@timestamp": [str(BEGIN)]}} for each in documents]}}]}
+    upstream.response = {"responses": [{"hits": {"hits": [{"_source": each, "fields": {"@timestamp": [str(BEGIN)]}}
+                                                          for each in documents]}}]}
     rows = elastic.columns(metrics=[{"type": "raw_data"}])
     assert (rows["@timestamp"], rows["log.text"], rows["code"]) == ([BEGIN] * 2, ["started", None], ["1", "none"])
-    assert elastic.preview(elastic.dashboard([{"metrics": [{"type": "logs"}]}], kind="logs"))["panel"]["view"]["logs"]["lines"][0]["text"] == "started"
+    assert elastic.preview(elastic.dashboard([{"metrics": [{"type": "logs"}]}],
+                                             kind="logs"))["panel"]["view"]["logs"]["lines"][0]["text"] == "started"
     assert elastic.events(query="*", textField="log.text")[0]["text"] == "started"
 
 
@@ -108,8 +111,10 @@ def test_documents_become_rows_lines_and_events(elastic, upstream):
 def test_elasticsearch_supports_api_keys_full_variable_queries_and_regions(node, upstream):
     source = SourceClient(node, "elasticsearch", upstream.url, jsonData={"apiKeyAuth": True}, secureJsonData={"apiKey": "made-up"})
     document = {"message": "slow", "status": 500, "cached": False}
-    upstream.response = {"responses": [{"aggregations": {"h": {"buckets": [{"key": "web", "doc_count": 3}]}}, "hits": {"hits": [{"_source": document}]}}]}
-    assert source.options({"metrics": [{"type": "count"}], "bucketAggs": [BY_HOST], "meta": {"textField": "host", "valueField": "Count"}}) == {"web": "3"}
+    upstream.response = {"responses": [{"aggregations": {"h": {"buckets": [{"key": "web", "doc_count": 3}]}},
+                                        "hits": {"hits": [{"_source": document}]}}]}
+    assert source.options({"metrics": [{"type": "count"}], "bucketAggs": [BY_HOST],
+                           "meta": {"textField": "host", "valueField": "Count"}}) == {"web": "3"}
     assert upstream.authorization == "ApiKey made-up"
     [line] = source.preview(source.dashboard([{"metrics": [{"type": "logs"}]}], kind="logs"))["panel"]["view"]["logs"]["lines"]
     assert (line["labels"]["status"], line["labels"]["cached"]) == ("500", "false")
@@ -119,8 +124,10 @@ def test_elasticsearch_supports_api_keys_full_variable_queries_and_regions(node,
 
 @sqlite_only
 @pytest.mark.parametrize("model, path", [
-    ({"metrics": [{"type": "cuont"}]}, "metrics.type"), ({"metrics": [{"type": "logs", "settings": {"sortDirection": "up"}}]}, "sortDirection"),
-    ({"bucketAggs": [{**BY_HOST, "settings": {"size": "ten"}}]}, "size"), ({"bucketAggs": [{**BY_HOST, "settings": {"orderBy": "name"}}]}, "orderBy")])
+    ({"metrics": [{"type": "cuont"}]}, "metrics.type"),
+    ({"metrics": [{"type": "logs", "settings": {"sortDirection": "up"}}]}, "sortDirection"),
+    ({"bucketAggs": [{**BY_HOST, "settings": {"size": "ten"}}]}, "size"),
+    ({"bucketAggs": [{**BY_HOST, "settings": {"orderBy": "name"}}]}, "orderBy")])
 def test_elasticsearch_uses_no_default_for_unsupported_input(elastic, model, path):
     assert f"{path}: expected" in elastic.query(**model)["error"]
 
@@ -141,7 +148,8 @@ def test_settings_without_effect_are_reported_on_save_read_and_test(node, upstre
 def test_a_failed_annotation_query_is_reported(node, upstream):
     upstream.response = {"results": [{"error": "shard is closed"}]}
     source = SourceClient(node, "influxdb", upstream.url)
-    line = source.preview(source.dashboard(annotations=[{"name": "Deployments", "enable": True, "query": "SELECT * FROM d"}]))["annotations"]
+    line = source.preview(source.dashboard(annotations=[{"name": "Deployments", "enable": True,
+                                                         "query": "SELECT * FROM d"}]))["annotations"]
     [notice] = line["notices"]
     assert notice["text"].startswith('The annotations "Deployments" could not be loaded: ') and "shard is closed" in notice["text"]
 
@@ -249,7 +257,8 @@ def test_a_node_exits_cleanly_while_rules_wait_for_their_sources(make_node):
     node = make_node().start()
     with socket.create_server(("127.0.0.1", 0)) as silent:
         silent.settimeout(60)
-        rules = [threshold_rule(kind, SourceClient(node, kind, f"http://127.0.0.1:{silent.getsockname()[1]}").uid) for kind in ("prometheus", "elasticsearch")]
+        rules = [threshold_rule(kind, SourceClient(node, kind, f"http://127.0.0.1:{silent.getsockname()[1]}").uid)
+                 for kind in ("prometheus", "elasticsearch")]
         node.api()("POST", "/api/folders", json={"uid": "ops", "title": "Ops"})
         node.api()("PUT", "/api/v1/provisioning/folder/ops/rule-groups/all", json={"interval": 10, "rules": rules}).raise_for_status()
         with silent.accept()[0], silent.accept()[0]:

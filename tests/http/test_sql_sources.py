@@ -27,8 +27,10 @@ def table(source, sql):
 def make_source(node):
     place = urllib.parse.urlsplit(fresh_database())
 
-    def make(url=f"127.0.0.1:{place.port}", kind="grafana-postgresql-datasource" if POSTGRES else "mysql", user=place.username, secrets=None, **more):
-        return SourceClient(node, kind, url, user=user, secureJsonData=secrets, jsonData={"database": place.path[1:], "timezone": "UTC", **more})
+    def make(url=f"127.0.0.1:{place.port}", kind="grafana-postgresql-datasource" if POSTGRES else "mysql", user=place.username,
+             secrets=None, **more):
+        return SourceClient(node, kind, url, user=user, secureJsonData=secrets,
+                            jsonData={"database": place.path[1:], "timezone": "UTC", **more})
 
     table(make(allowWrites=True), """CREATE TABLE loads (at TIMESTAMP NULL, host VARCHAR(20), busy DECIMAL(5, 1));
         INSERT INTO loads VALUES ('2023-11-14 22:17:10', 'a', 3.5), ('2023-11-14 22:15:10', 'a', 1), ('2023-11-14 22:16:00', 'b', 9)""")
@@ -50,13 +52,15 @@ def test_a_table_has_the_types_of_its_columns(source, make_source):
 @pytest.mark.parametrize("fill, values", [("", [1, None, 3.5]), (", 0", [1, 0, 3.5, 0, 0, 0]), (", previous", [1, 1, 3.5, 3.5, 3.5, 3.5]),
                                           (", NULL", [1, None, 3.5, None, None, None])])
 def test_rows_become_series_with_their_gaps_filled(source, fill, values):
-    series = source.columns(intervalMs=MINUTE, rawSql=f"""SELECT $__timeGroupAlias(COALESCE(at, at), $__interval{fill}), host AS metric, avg(busy)
+    series = source.columns(intervalMs=MINUTE,
+                            rawSql=f"""SELECT $__timeGroupAlias(COALESCE(at, at), $__interval{fill}), host AS metric, avg(busy)
                                                           FROM loads WHERE $__timeFilter(at) GROUP BY 1, 2""")
     assert series["a"] == values and series["Time"] == [BEGIN + i * MINUTE for i in range(len(values))] and series["b"][1] == 9
 
 
 @pytest.mark.parametrize("sql, words", [
-    ("SELECT $__nothing(at)", 'unknown macro "__nothing"'), ("SELECT $__timeFilter()", "missing time column"), ("SELECT $__time(at", "closing parenthesis"),
+    ("SELECT $__nothing(at)", 'unknown macro "__nothing"'), ("SELECT $__timeFilter()", "missing time column"),
+    ("SELECT $__time(at", "closing parenthesis"),
     ("SELECT $__timeGroup(at, 0s)", "error parsing interval"), ("SELECT 1", "no time column"), ("SELECT * FROM absent", "absent")])
 def test_a_query_error_is_reported(source, sql, words):
     assert words in source.query(rawSql=sql)["error"]
@@ -64,7 +68,8 @@ def test_a_query_error_is_reported(source, sql, words):
 
 def test_no_query_disables_read_only_mode(source, tmp_path):
     delete = "WITH gone AS (DELETE FROM loads RETURNING 1) SELECT * FROM gone"
-    own = [delete, f"SET TRANSACTION READ WRITE; {delete}", f"SET transaction_read_only TO DEFAULT; {delete}", "SELECT 1 INTO other"] if POSTGRES else [
+    own = [delete, f"SET TRANSACTION READ WRITE; {delete}", f"SET transaction_read_only TO DEFAULT; {delete}",
+           "SELECT 1 INTO other"] if POSTGRES else [
         "/*! SET STATEMENT tx_read_only = 0 FOR */ SELECT 1", f"SELECT 1 INTO OUTFILE '{tmp_path}/rows'", "SELECT * FROM loads FOR UPDATE"]
     for sql in ["DELETE FROM loads", "SELECT 1; COMMIT; DROP TABLE loads", *own]:
         assert "read" in source.query(rawSql=sql, format="table")["error"].lower(), sql
@@ -78,12 +83,15 @@ def test_no_statement_leaves_read_only_mode_to_change_a_sequence(source, make_so
                    "U&\"set\\005fconfig\"('transaction_read_only', NULL, true)",
                    "query_to_xml('SELECT set_' || 'config(''transaction_read_only'', NULL, true)', true, true, '')"]:
         assert "error" in source.query(rawSql=f"SELECT {escape}, setval('orders', 1)", format="table"), escape
-    assert table(source, "SELECT last_value AS hosts_status, 'set_config(' AS word FROM orders") == {"hosts_status": [500], "word": ["set_config("]}
+    assert table(source, "SELECT last_value AS hosts_status, 'set_config(' AS word FROM orders") == {"hosts_status": [500],
+                                                                                                     "word": ["set_config("]}
 
 
 @pytest.mark.only_on("postgres")
 def test_macros_are_replaced_in_dollar_quotes(source):
-    assert table(source, "SELECT $q$ $__unixEpochFilter(t) AND a = '$__x' $q$ AS q") == {"q": [" t >= 1700000100 AND t <= 1700000400 AND a = '$__x' "]}
+    assert table(source, "SELECT $q$ $__unixEpochFilter(t) AND a = '$__x' $q$ AS q") == {
+        "q": [" t >= 1700000100 AND t <= 1700000400 AND a = '$__x' "]
+    }
 
 
 @pytest.mark.only_on("mysql")
@@ -156,9 +164,12 @@ def test_the_columns_of_a_variable_are_its_properties(source):
 def test_variables_annotations_and_rules_can_query_too(source):
     assert source.options("SELECT host FROM loads") == {"a": "a", "b": "b"}
     assert source.options({"rawSql": "SELECT 'big' AS __text, 9007199254740993 AS __value"}) == {"big": "9007199254740993"}
-    assert source.options({"rawSql": "SELECT 'Berlin' AS city, 7 AS id", "meta": {"textField": "city", "valueField": "id"}}) == {"Berlin": "7"}
+    assert source.options({"rawSql": "SELECT 'Berlin' AS city, 7 AS id",
+                           "meta": {"textField": "city", "valueField": "id"}}) == {"Berlin": "7"}
     assert list(source.options("SELECT at, busy > 5 FROM loads WHERE host = 'b'")) == [str(BEGIN + MINUTE), "true" if POSTGRES else "1"]
-    [event] = source.events(target={"rawSql": "SELECT $__time(at), 1700000220 AS timeend, host AS text, 'x, y' AS tags FROM loads WHERE busy > 5"})
+    [event] = source.events(
+        target={"rawSql": "SELECT $__time(at), 1700000220 AS timeend, host AS text, 'x, y' AS tags FROM loads WHERE busy > 5"}
+    )
     assert (event["time"], event["timeEnd"], event["text"], event["tags"]) == (BEGIN + MINUTE, BEGIN + 2 * MINUTE, "b", ["x", "y"])
     assert source.states(rawSql=LOADS) == {"a": "Normal", "b": "Alerting"}
 
@@ -166,7 +177,8 @@ def test_variables_annotations_and_rules_can_query_too(source):
 def test_tls_verifies_ca_and_host_name(make_source):
     verified = {"sslmode": "verify-full", "tlsAuthWithCACert": True}
     authority = {"tlsCACert": pathlib.Path(os.environ["MD_TEST_TLS_CA"]).read_text()}
-    assert make_source(secrets=authority, **verified).health() == make_source(sslmode="require", tlsSkipVerify=True).health() == "Database Connection OK"
+    assert make_source(secrets=authority, **verified).health() == make_source(sslmode="require",
+                                                                              tlsSkipVerify=True).health() == "Database Connection OK"
     assert "certificate" in make_source(**verified).health()
     assert "certificate" in make_source(f"localhost:{make_source.port}", secrets=authority, **verified).health()
 
@@ -184,4 +196,5 @@ def test_a_closed_port_has_a_reason(node, make_source):
 
 def test_the_allow_list_applies_to_databases(make_node, make_source):
     guarded = make_node(**{"security.data_source_proxy_whitelist": f"localhost:{make_source.port}"}).start()
-    assert "could not be reached" in SourceClient(guarded, "postgres" if POSTGRES else "mysql", f"127.0.0.1:{make_source.port}", user="any").health()
+    assert "could not be reached" in SourceClient(guarded, "postgres" if POSTGRES else "mysql", f"127.0.0.1:{make_source.port}",
+                                                  user="any").health()

@@ -26,7 +26,8 @@ def grafana_at(place: object, hook: str = "http://127.0.0.1:1/") -> GrafanaDatab
     for name in ("ACME", "Second"):
         org = source.add("org", name=name, created=LONG_AGO)
         source.add("dashboard", org_id=org, uid="ops", title="Ops", folder_id=0, is_folder=True, data={})
-        source.add("alert_rule", org_id=org, uid="disk", title="Disk", namespace_uid="ops", rule_group="all", interval_seconds=10, condition="A",
+        source.add("alert_rule", org_id=org, uid="disk", title="Disk", namespace_uid="ops", rule_group="all", interval_seconds=10,
+                   condition="A",
                    data=[{"refId": "A", "datasourceUid": "__expr__", "model": {"type": "math", "expression": "1"}}])
     source.user("ana", {1: "Viewer", 2: "Admin"}, "password of ana")
     integrations = [{"uid": "hook", "type": "webhook", "settings": {"url": hook}},

@@ -45,7 +45,8 @@ def test_the_language_matches_go(api, text, expected):
 
 
 @pytest.mark.parametrize("text, expected", [
-    ("{{ .CommonLabels }}|{{ .CommonLabels.SortedPairs }}|{{ .Vars }}", "alertname=Load, a=1, instance=x|alertname=Load, a=1, instance=x|map[]"),
+    ("{{ .CommonLabels }}|{{ .CommonLabels.SortedPairs }}|{{ .Vars }}",
+     "alertname=Load, a=1, instance=x|alertname=Load, a=1, instance=x|map[]"),
     ("{{ .GroupLabels.SortedPairs | data.ToJSON }}", '[{"Name":"alertname","Value":"Load"}]'),
     ('{{ .CommonLabels.Names.Join "+" }}', "alertname+a+instance"),
     ('{{ with index .Alerts 0 }}{{ printf "%.1f" .Values.Z }} {{ index .Values "Z" }}{{ end }}', "0.0 0"),

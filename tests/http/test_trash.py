@@ -39,7 +39,8 @@ def uid():
 
 
 def signed_in(node, login):
-    return client(node, Authorization="Bearer " + client(node)("POST", "/api/login/console", {"user": login, "password": PASSWORD})["token"])
+    return client(node,
+                  Authorization="Bearer " + client(node)("POST", "/api/login/console", {"user": login, "password": PASSWORD})["token"])
 
 
 def person(node, admin, login):

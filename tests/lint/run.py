@@ -50,7 +50,8 @@ def clang_format(fix: bool) -> list[str]:
 
 def prettier(fix: bool) -> list[str]:
     """Checks new files only, because Prettier cannot be limited to line ranges."""
-    paths = [path for path, change in changes(".ts", ".tsx", ".mjs", ".css").items() if change.is_new and not path.startswith("translations/")]
+    paths = [path
+             for path, change in changes(".ts", ".tsx", ".mjs", ".css").items() if change.is_new and not path.startswith("translations/")]
     return complaints([NODE_TOOLS / "prettier", "--config", "tests/lint/prettier.json", "--write" if fix else "--check", *paths])
 
 

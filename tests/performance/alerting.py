@@ -44,12 +44,15 @@ def backtest_a_week(scenario):
         rule = rule_with_query("daily", {"expr": "vector(time() % 86400)", kind: True}, above=80_000)
         body = {"from": "now-7d", "rule": rule, "intervalSeconds": 60}
         report, seconds = timed(lambda body=body: scenario.call("POST", "/api/alerting/backtest", body))
-        print(f"backtest of 7 days at 1 min, {kind} query: {seconds:.2f} s, {report['queries']} queries, {len(report['after'])} notifications")
+        print(
+            f"backtest of 7 days at 1 min, {kind} query: {seconds:.2f} s, {report['queries']} queries, {len(report['after'])} notifications"
+        )
 
 
 def evaluate_many(scenario):
     for group in range(500):
-        rules = [rule_with_query(f"r{number}", {"expr": f"vector(-{number})", "instant": True}) for number in range(group * 20, group * 20 + 20)]
+        rules = [rule_with_query(f"r{number}", {"expr": f"vector(-{number})", "instant": True})
+                 for number in range(group * 20, group * 20 + 20)]
         scenario.put_rules(rules, f"g{group}", interval=60)
     time.sleep(30)
     node, lateness = scenario.node, []
@@ -115,7 +118,10 @@ def three_nodes(folder, database, mode):
         print(f"{(totals()[1] - 2 * quiet[1] + before[1]) / 200:.1f} statements to record, decide and send one change")
         delays = [each["at"] + time.time() - time.monotonic() - 1
                   - datetime.datetime.fromisoformat(each["body"]["alerts"][0]["startsAt"]).timestamp() for each in receiver.wait_for(200)]
-        print(f"from the evaluation to the notification, beyond the group wait: p50 {statistics.median(delays):.2f} s, p99 {p99(delays):.2f} s")
+        print(
+            f"from the evaluation to the notification, beyond the group wait: "
+            f"p50 {statistics.median(delays):.2f} s, p99 {p99(delays):.2f} s"
+        )
         follow_shards(cluster)
 
 

@@ -90,7 +90,9 @@ def content_rows(count):
     boards = ",".join(f"""(1,'d{n:05}','f{folder}','Service {n:05} overview','["{tag}"]',1,9,1,1,1,1)"""
                       for n, (folder, tag) in enumerate(places))
     stamps = "version, changed_seq, created_at, created_by, updated_at, updated_by"
-    grant = "INSERT INTO object_grant (org_id, role, granted, created_at, updated_at, kind, object_id, user_id, team_id) SELECT 1, '', 1, 1, 1"
+    grant = (
+        "INSERT INTO object_grant (org_id, role, granted, created_at, updated_at, kind, object_id, user_id, team_id) SELECT 1, '', 1, 1, 1"
+    )
     return f"""
         INSERT INTO folder (org_id, uid, parent_uid, title, description, {stamps}) VALUES {folders};
         INSERT INTO dashboard (org_id, uid, folder_uid, title, tags, {stamps}) VALUES {boards};

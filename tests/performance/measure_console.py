@@ -38,8 +38,10 @@ def main():
     try:
         fill(node, options.count)
         with tempfile.TemporaryDirectory() as home:
-            environment = {"QT_QPA_PLATFORM": "offscreen", **os.environ, "XDG_CONFIG_HOME": home, "DBUS_SESSION_BUS_ADDRESS": f"unix:path={home}/no-bus"}
-            return subprocess.run([options.program, node.url, PASSWORD, options.idle, options.walk], env=environment, check=False).returncode
+            environment = {"QT_QPA_PLATFORM": "offscreen", **os.environ, "XDG_CONFIG_HOME": home,
+                           "DBUS_SESSION_BUS_ADDRESS": f"unix:path={home}/no-bus"}
+            return subprocess.run([options.program, node.url, PASSWORD, options.idle, options.walk], env=environment,
+                                  check=False).returncode
     finally:
         node.remove()
 

@@ -59,7 +59,8 @@ def write_samples(folder):
     lines = [f'load{graph}{{job="api",instance="host{series}"}} {50 + 40 * math.sin(step / 37 + graph + series):.4f} {end + 60 * step}\n'
              for graph in range(GRAPHS) for series in range(SERIES) for step in range(-1440, 1)]
     (folder / "samples").write_text("".join(lines) + "# EOF\n")
-    subprocess.run(["promtool", "tsdb", "create-blocks-from", "openmetrics", "--max-block-duration=48h", folder / "samples", folder / "data"],
+    subprocess.run(["promtool", "tsdb", "create-blocks-from", "openmetrics", "--max-block-duration=48h", folder / "samples",
+                    folder / "data"],
                    check=True, capture_output=True, timeout=120)
 
 
@@ -68,7 +69,8 @@ def dashboard():
     panels += [("stat", {"expr": f'sum(load0{{job="$job"}}) + {number}', "instant": True}) for number in range(STATS)]
     return {"uid": "incident", "title": "Incident", "schemaVersion": 39, "time": {"from": "now-24h", "to": "now"},
             "templating": {"list": [{"name": "job", "type": "query", "query": "label_values(load0, job)"}]},
-            "panels": [{"id": index + 1, "type": kind, "targets": [target], "gridPos": {"x": 12 * (index % 2), "y": 6 * (index // 2), "w": 12, "h": 6}}
+            "panels": [{"id": index + 1, "type": kind, "targets": [target],
+                        "gridPos": {"x": 12 * (index % 2), "y": 6 * (index // 2), "w": 12, "h": 6}}
                        for index, (kind, target) in enumerate(panels)]}
 
 
@@ -94,7 +96,8 @@ def cpu_ms_alone(node, cookie, views=50):
 def run_viewers(node, cookies, folder, options):
     (folder / "viewers.lua").write_text(WRK_SCRIPT)
     before = cpu_seconds(node.process.pid)
-    output = subprocess.run(["wrk", "-t1", f"-c{options.viewers}", f"-d{options.seconds}s", "--timeout", "30s", "-s", folder / "viewers.lua",
+    output = subprocess.run(["wrk", "-t1", f"-c{options.viewers}", f"-d{options.seconds}s", "--timeout", "30s", "-s",
+                             folder / "viewers.lua",
                              node.url + VIEW, "--", str(options.viewers), *cookies],
                             capture_output=True, text=True, check=True, timeout=options.seconds + 60).stdout
     result = json.loads(output.splitlines()[-1])

@@ -42,7 +42,8 @@ class LiveSocket:
         self._id = 0
         lines = {"Host": parts.netloc, "Upgrade": "websocket", "Connection": "Upgrade", "Sec-WebSocket-Version": "13",
                  "Sec-WebSocket-Key": base64.b64encode(os.urandom(16)).decode(), **(headers or {})}
-        self._link.sendall((f"GET {path} HTTP/1.1\r\n" + "".join(f"{name}: {value}\r\n" for name, value in lines.items()) + "\r\n").encode())
+        self._link.sendall((f"GET {path} HTTP/1.1\r\n" + "".join(f"{name}: {value}\r\n" for name, value in lines.items())
+                            + "\r\n").encode())
         while b"\r\n\r\n" not in self._bytes:
             self._fill(time.monotonic() + timeout)
         head, self._bytes = self._bytes.split(b"\r\n\r\n", 1)

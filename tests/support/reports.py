@@ -20,7 +20,8 @@ def save_dashboard(api, uid, target=None, **more):
 def save_incomplete_dashboard(api, uid):
     """Saves a dashboard whose panel has no type, which a report does not retry."""
     panel = {"id": 1, "title": "Disk usage", "gridPos": {"x": 0, "y": 0, "w": 24, "h": 8}}
-    assert api("POST", "/api/dashboards/db", json={"dashboard": {"uid": uid, "title": f"Board {uid}", "schemaVersion": 39, "panels": [panel]}}).ok
+    assert api("POST", "/api/dashboards/db",
+               json={"dashboard": {"uid": uid, "title": f"Board {uid}", "schemaVersion": 39, "panels": [panel]}}).ok
 
 
 def definition(uid, **more):

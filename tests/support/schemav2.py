@@ -20,7 +20,8 @@ def element(number):
 
 
 def grid(*numbers, **more):
-    return kind("GridLayout", items=[kind("GridLayoutItem", x=0, y=4 * i, width=12, height=4, element=element(n), **more) for i, n in enumerate(numbers)])
+    return kind("GridLayout",
+                items=[kind("GridLayoutItem", x=0, y=4 * i, width=12, height=4, element=element(n), **more) for i, n in enumerate(numbers)])
 
 
 def auto_grid(*numbers, **more):

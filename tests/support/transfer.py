@@ -36,7 +36,13 @@ class Organisation:
     def grant(self, path, grants):
         """Replaces the permissions with `grants`, which is keyed by login, team or role. None changes nothing."""
         def grantee(name):
-            return {"userId": self.users[name]} if name in self.users else {"teamId": self.teams[name]} if name in self.teams else {"role": name}
+            return (
+                {"userId": self.users[name]}
+                if name in self.users
+                else {"teamId": self.teams[name]}
+                if name in self.teams
+                else {"role": name}
+            )
 
         if grants is not None:
             self.post(f"{path}/permissions", items=[grantee(name) | {"permission": level} for name, level in grants.items()])

@@ -43,7 +43,8 @@ def realm_for(node):
     return {"realm": "staff", "enabled": True, "revokeRefreshToken": True, "clients": [client],
             "eventsEnabled": True, "enabledEventTypes": ["REFRESH_TOKEN", "REFRESH_TOKEN_ERROR"],
             "roles": {"realm": [{"name": "editor"}]}, "groups": [{"id": name, "name": name} for name in ("developers", "support")],
-            "users": [user(login) for login in ("operator", "ann", "busy", "disabled", "deleted", "moved", "signed", "patient", "proxied", "bearer")]}
+            "users": [user(login)
+                      for login in ("operator", "ann", "busy", "disabled", "deleted", "moved", "signed", "patient", "proxied", "bearer")]}
 
 
 @pytest.fixture(scope="module")

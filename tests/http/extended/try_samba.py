@@ -61,7 +61,8 @@ def test_a_user_joins_moves_and_is_demoted_disabled_and_deleted(domain, nodes):
     user_id = sessions[0].user()["id"]
 
     def expect(*state):
-        wait_until(lambda: all((each.user()["login"].lower(), each.roles()[1], each.teams(), each.get("/api/admin/settings").status) == state
+        wait_until(lambda: all((each.user()["login"].lower(), each.roles()[1], each.teams(),
+                                each.get("/api/admin/settings").status) == state
                                for each in sessions), SPREAD, str(state))
 
     expect("ann example", "Admin", ["Operators"], 200)

@@ -8,7 +8,8 @@ import pytest
 from sourceclient import BEGIN, MINUTE, SourceClient, custom_variable, ad_hoc_variable
 from referencesources import SearchServer
 
-TYPES = {"@timestamp": "date", "until": "date", "host": "keyword", "load": "double", "status": "long", "cached": "boolean", "message": "text"}
+TYPES = {"@timestamp": "date", "until": "date", "host": "keyword", "load": "double", "status": "long", "cached": "boolean",
+         "message": "text"}
 DOCUMENTS = [{"@timestamp": BEGIN, "host": "web-1", "load": 2, "status": 200, "cached": True, "message": "fast"},
              {"@timestamp": BEGIN + MINUTE, "host": "web-1", "load": 6, "status": 500, "cached": False, "message": "slow"},
              {"@timestamp": BEGIN + MINUTE, "host": "db:1", "load": 1, "status": 200, "cached": True, "message": "idle"},
@@ -38,8 +39,10 @@ def test_the_health_check_passes(source):
 
 
 @pytest.mark.parametrize("metrics, expected", [
-    ([metric("count")], {"Count": [1, 2]}), ([metric("avg")], {"Average load": [2, 3.5]}), ([metric("cardinality")], {"Unique Count load": [1, 2]}),
-    ([metric("percentiles", settings={"percents": ["100"]})], {"p100.0 load": [2, 6]}), ([metric("extended_stats", meta={"max": True})], {"Max load": [2, 6]}),
+    ([metric("count")], {"Count": [1, 2]}), ([metric("avg")], {"Average load": [2, 3.5]}),
+    ([metric("cardinality")], {"Unique Count load": [1, 2]}),
+    ([metric("percentiles", settings={"percents": ["100"]})], {"p100.0 load": [2, 6]}),
+    ([metric("extended_stats", meta={"max": True})], {"Max load": [2, 6]}),
     ([metric("sum", hide="true"), {"id": "2", "type": "max", "field": "status"}], {"Max status": [200, 500]})])
 def test_metrics_become_series(source, metrics, expected):
     assert source.columns(metrics=metrics, bucketAggs=[BY_MINUTE]) == {"Time": [BEGIN, BEGIN + MINUTE], **expected}
@@ -53,8 +56,10 @@ def test_terms_become_a_table_and_take_variables_and_filters(source):
 
 
 @pytest.mark.parametrize("query, options", [
-    ('{"find": "terms", "field": "host"}', {"db:1": "db:1", "web-1": "web-1"}), ('{"find": "fields", "type": "number"}', {"load": "load", "status": "status"}),
-    ({"query": "", "metrics": [metric("max")], "bucketAggs": [BY_HOST], "meta": {"textField": "host", "valueField": "Max"}}, {"db:1": "1", "web-1": "6"})])
+    ('{"find": "terms", "field": "host"}', {"db:1": "db:1", "web-1": "web-1"}),
+    ('{"find": "fields", "type": "number"}', {"load": "load", "status": "status"}),
+    ({"query": "", "metrics": [metric("max")], "bucketAggs": [BY_HOST], "meta": {"textField": "host", "valueField": "Max"}},
+     {"db:1": "1", "web-1": "6"})])
 def test_variables_have_both_forms(source, query, options):
     assert source.options(query) == options
 
@@ -67,7 +72,8 @@ def test_a_log_line_has_all_its_fields(source):
 
 def test_regions_that_began_before_the_range_are_found(source):
     events = source.events(query="outage", timeEndField="until", textField="message")
-    assert {each["text"]: each["timeEnd"] for each in events} == {"outage that ends": BEGIN + MINUTE, "outage that lasts": BEGIN + 60 * MINUTE}
+    assert {each["text"]: each["timeEnd"]
+            for each in events} == {"outage that ends": BEGIN + MINUTE, "outage that lasts": BEGIN + 60 * MINUTE}
 
 
 def test_a_rule_has_an_alert_for_each_term(source):
