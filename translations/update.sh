@@ -10,7 +10,7 @@ if [ $# -eq 0 ]; then
 fi
 for file; do
     language=${file##*mdash_}
-    "$(qmake6 -query QT_HOST_BINS)/lupdate" -silent -locations none -no-obsolete -disable-heuristic similartext -disable-heuristic number \
+    "$(qmake6 -query QT_HOST_BINS)/lupdate" -silent -locations none -no-obsolete -disable-heuristic similartext \
         -source-language en -target-language "${language%.ts}" -extensions cpp,h -I "$root/app" -I "$root/shared" -I "$root/server" \
         "$root/app" "$root/shared" "$root/server/features/identity/invitations" "$root/server/features/identity/passwordresets" \
         "$root/server/features/identity/sessions" "$root/server/platform/http" "$root/server/renderer" "$root/translations" -ts "$file"

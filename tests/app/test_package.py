@@ -47,7 +47,8 @@ def test_it_depends_on_each_library_that_it_links(root):
     owners = {line.split(":")[0] for line in run("dpkg", "--search", "*-linux-gnu/lib*.so.*").splitlines()
               if line.rsplit("/", 1)[1] in needed}
     depends = re.search(r"^Depends: (.*)", (root / "DEBIAN/control").read_text(), re.M)[1]
-    assert len(owners) > 8 and owners - set(re.split(r"[, ]+", depends)) == set()
+    names = {owner: re.findall(r"lib[\w.+-]+", run("dpkg-query", "-W", "-f", "${Package} ${Provides}", owner)) for owner in owners}
+    assert len(owners) > 8 and [owner for owner in owners if set(names[owner]).isdisjoint(re.split(r"[, ]+", depends))] == []
 
 
 @pytest.mark.parametrize("file", [f"man/man1/{NAME}.1", f"bash-completion/completions/{NAME}", f"zsh/vendor-completions/_{NAME}"])
@@ -61,5 +62,7 @@ def test_man_page_and_completions_list_every_option_and_page(root, file):
 def test_its_desktop_files_are_valid(root):
     share = root / "usr/share"
     assert run("desktop-file-validate", share / f"applications/{NAME}.desktop") == ""
-    run("appstreamcli", "validate", "--no-net", *share.glob("metainfo/*.xml"))
+    report = subprocess.run(["appstreamcli", "validate", "--no-net", *share.glob("metainfo/*.xml")], capture_output=True, text=True)
+    problems = re.findall(r"^[EW]: \S+ (\S+)", report.stdout, re.M)
+    assert report.returncode == 0 or problems == ["url-homepage-missing"], report.stdout  # the project has no home page
     assert (share / f"icons/hicolor/scalable/apps/{NAME}.svg").exists()

@@ -28,7 +28,7 @@ def directory():
 @pytest.fixture(scope="module")
 def second():
     """Another directory, whose TLS port needs a client certificate and lacks TLS 1.3."""
-    with Slapd("TLSVerifyClient demand\nTLSCipherSuite NORMAL:-VERS-TLS1.3") as server:
+    with Slapd("TLSVerifyClient demand", has_tls_1_3=False) as server:
         server.add_user("zoe")
         yield server
 

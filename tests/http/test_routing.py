@@ -92,12 +92,13 @@ def test_alerts_take_the_routes_that_amtool_finds(api, tmp_path):
         theirs = amtool(tmp_path, config, "config", "routes", "test", "--config.file=alertmanager.yml",
                         *(f"{k}={v}" for k, v in labels.items()))
         ours = accepted(api("POST", "/api/alerting/routes", json={"labels": labels}))["routes"]
-        assert [each["receiver"] for each in ours] == theirs.stdout.strip().split(","), labels
+        assert [each["receiver"] for each in ours] == theirs.stdout.splitlines()[-1].split(","), labels
 
 
 def random_interval(chance):
     """An interval near the current time, so that about half of them are active. No boundary is within five minutes of now."""
     zones = ["UTC", "Etc/UTC", "CET", "US/Eastern", "Asia/Calcutta", "Europe/Kiev", "Etc/GMT+3", "Pacific/Auckland", "Singapore"]
+    zones = [zone for zone in zones if pathlib.Path("/usr/share/zoneinfo", zone).exists()]  # the references need the file of an alias
     now = datetime.datetime.now(zoneinfo.ZoneInfo(chance.choice(zones)))
     minute = now.hour * 60 + now.minute
     if not 5 < minute < 1435:

@@ -91,7 +91,7 @@ def toml(servers):
 class Slapd:
     """`options` are more global lines of slapd.conf. Use `process` to kill or freeze the server."""
 
-    def __init__(self, options=""):
+    def __init__(self, options="", has_tls_1_3=True):
         self.folder = pathlib.Path(tempfile.mkdtemp(prefix="mdash-slapd-"))
         self.port, self.tls_port = free_port(), free_port()
         self.authority = self.folder / "ca.pem"
@@ -102,6 +102,11 @@ class Slapd:
         configuration.write_text(CONFIGURATION.format(folder=self.folder, suffix=SUFFIX, manager=MANAGER, options=options))
         urls = f"{self._url} ldaps://127.0.0.1:{self.tls_port}"
         self.process = Process(["/usr/sbin/slapd", "-d", "stats", "-f", configuration, "-h", urls], self.folder / "slapd.log")
+        if not has_tls_1_3:  # slapd uses GnuTLS on Debian 12, and OpenSSL on Debian 13
+            for variable, text in (("GNUTLS_SYSTEM_PRIORITY_FILE", "[overrides]\ndisabled-version = tls1.3\n"),
+                                   ("OPENSSL_CONF", "openssl_conf=a\n[a]\nssl_conf=b\n[b]\nsystem_default=c\n[c]\nMaxProtocol=TLSv1.2\n")):
+                (self.folder / variable).write_text(text)
+                self.process.environment[variable] = str(self.folder / variable)
 
     def __enter__(self):
         self.start()

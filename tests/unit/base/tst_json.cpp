@@ -101,7 +101,9 @@ private Q_SLOTS:
 
     void rawMember_isTheTextAsSent()
     {
-        QCOMPARE(rawMember(R"({"a" : {"x":[1.0,"}"]} ,"b":2})", "a"), std::string_view(R"({"x":[1.0,"}"]})"));
+        const std::string member = "{\"x\":[1.0,\"}\"]}"; // moc 6.8 misreads this as a raw string
+        const std::string text = "{\"a\" : " + member + " ,\"b\":2}";
+        QCOMPARE(rawMember(text, "a"), std::string_view(member));
         QCOMPARE(rawMember(R"({"a":1,"a": 2 })", "a"), std::string_view("2"));
         QCOMPARE(rawMember(R"({"a":1})", "b"), std::string_view());
         QCOMPARE(rawMember("[1]", "a"), std::string_view());

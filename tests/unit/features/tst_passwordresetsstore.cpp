@@ -69,5 +69,5 @@ private Q_SLOTS:
     }
 };
 
-QTEST_APPLESS_MAIN(tst_PasswordResetsStore)
+QTEST_GUILESS_MAIN(tst_PasswordResetsStore)
 #include "tst_passwordresetsstore.moc"

@@ -72,6 +72,9 @@ qint64 residentKb()
 
 } // namespace
 
+#ifndef __has_feature // GCC before 14
+#define __has_feature(name) 0
+#endif
 #if defined(__SANITIZE_ADDRESS__) || __has_feature(address_sanitizer)
 constexpr qint64 sanitizerKb = 64 * 1024; // it keeps freed memory for a while
 #else
