@@ -42,11 +42,7 @@ check_programs() {
     for program in metrics-dashboard-server metrics-dashboard-renderer; do
         [ -x "$binaries/$program" ] || die "expected the program $program in $binaries."
     done
-    test_keys=$(sed -n 's/.*"MDASH_LICENCE_KEYS": "\([^"]\{1,\}\)".*/\1/p' CMakePresets.json)
-    # The key is stored as UTF-16.
-    if [ -z "$allow_test_key" ] && tr -d '\0' <"$binaries/metrics-dashboard-server" | grep -qaF -e "$test_keys"; then
-        die "$binaries has a test build, which trusts licences that anyone can create. Use the preset release, or pass --allow-test-key."
-    fi
+    [ -n "$allow_test_key" ] || must_not_trust_test_key "$binaries"
 }
 
 # shellcheck disable=SC2016 # mmdebstrap passes the new root to its hooks as $1
@@ -84,7 +80,7 @@ if [ -z "$binaries" ]; then
 fi
 step "check of the programs"
 check_programs
-version=$(sed -n 's/^project(.* VERSION \([0-9.]*\) .*/\1/p' CMakeLists.txt)
+version=$(product_version)
 name=localhost/metrics-dashboard:$version
 
 step "image tools"

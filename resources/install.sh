@@ -17,6 +17,11 @@ packages_of() {
     sed -e 's/#.*//' -e 's/[[:space:]]//g' -e '/^$/d' "$@"
 }
 
+# console_packages: all that the console needs when it is built without the server.
+console_packages() {
+    grep '# also for the console' resources/packages.build | packages_of - resources/packages.console
+}
+
 is_installed() {
     dpkg-query -W -f '${db:Status-Status}' "$1" 2>/dev/null | grep -qx installed
 }
@@ -64,6 +69,14 @@ install_packages() {
 # npm of the machine if there is one (any age: it only fetches), else Debian's.
 npm_package() {
     command -v npm >/dev/null || echo npm
+}
+
+# install_arm64_packages: for the preset arm64. Needs root, and replaces some of the system's own development packages.
+# shellcheck disable=SC2046
+install_arm64_packages() {
+    { dpkg --add-architecture arm64 && apt-get update -q; } || die "apt could not add the architecture arm64. Run this command as root."
+    install_packages g++-aarch64-linux-gnu qemu-user $(npm_package) $(packages_of resources/packages.build |
+        sed -E -e '/^clang/d' -e '/^lib(expected|protozero)/b' -e 's/^libqt6sql.*|-dev/&:arm64/g') # those two have only headers
 }
 
 configure_preset() {
@@ -117,6 +130,19 @@ build_console() {
     install_packages $(packages_of resources/packages.build resources/packages.console)
     build_preset console metrics-dashboard-console
     touch "$STAMP" # the folder is the node's, too
+}
+
+product_version() {
+    sed -n 's/^project(.* VERSION \([0-9.]*\) .*/\1/p' CMakeLists.txt
+}
+
+# must_not_trust_test_key DIRECTORY: for the server in it, before it is packaged.
+must_not_trust_test_key() {
+    test_keys=$(sed -n 's/.*"MDASH_LICENCE_KEYS": "\([^"]\{1,\}\)".*/\1/p' CMakePresets.json)
+    # The key is stored as UTF-16.
+    if tr -d '\0' <"$1/metrics-dashboard-server" | grep -qaF -e "$test_keys"; then
+        die "$1 has a test build, which trusts licences that anyone can create. Use the preset release, or pass --allow-test-key."
+    fi
 }
 
 # must_have_screen: for a window; says so before anything is built.

@@ -29,7 +29,9 @@ int RendererProcess::start()
     posix_spawn_file_actions_adddup2(&files, ends[1], STDIN_FILENO);
     posix_spawn_file_actions_addclosefrom_np(&files, STDERR_FILENO + 1);
     QByteArray program = QFile::encodeName(rendererProgram()), locale = "LC_ALL=C.UTF-8";
-    char *const arguments[] = {program.data(), nullptr}, *const environment[] = {locale.data(), nullptr};
+    QByteArray fonts = "FONTCONFIG_FILE=" + qgetenv("FONTCONFIG_FILE");
+    char *const arguments[] = {program.data(), nullptr};
+    char *const environment[] = {locale.data(), qEnvironmentVariableIsEmpty("FONTCONFIG_FILE") ? nullptr : fonts.data(), nullptr};
     const int error = posix_spawn(&m_pid, program.data(), &files, nullptr, arguments, environment);
     posix_spawn_file_actions_destroy(&files);
     close(ends[1]);
