@@ -62,12 +62,12 @@ function(mdash_batches out name)
     set(${out} ${alone} ${batches} PARENT_SCOPE)
 endfunction()
 
-# mdash_precompile(<headers>…): the precompiled header of mdash_base, which all targets share. Clang's names the folder that it was made in,
+# mdash_precompile(<target> <headers>…): a precompiled header that other targets share. Clang's names the folder that it was made in,
 # so each build makes its own, and the compiler cache knows it by a checksum that is equal for all.
-function(mdash_precompile)
-    target_precompile_headers(mdash_base PRIVATE ${ARGN})
+function(mdash_precompile target)
+    target_precompile_headers(${target} PRIVATE ${ARGN})
     if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
-        set(header ${CMAKE_CURRENT_BINARY_DIR}/CMakeFiles/mdash_base.dir/cmake_pch.hxx)
+        set(header ${CMAKE_CURRENT_BINARY_DIR}/CMakeFiles/${target}.dir/cmake_pch.hxx)
         string(MD5 folder ${CMAKE_BINARY_DIR})
         set_source_files_properties(${header}.cxx PROPERTIES COMPILE_FLAGS -frandom-seed=${folder})
         file(WRITE ${header}.pch.sum "${ARGN} ${Qt6_VERSION} ${simdjson_VERSION}")
@@ -100,8 +100,8 @@ function(mdash_add_feature)
 endfunction()
 
 # mdash_add_test(<name> LINKS … [LABELS …] [TIMEOUT seconds]): the Qt Test class in <name>.cpp, known to ctest. It is a program of its own,
-# or with MDASH_TEST_FOLDERS a part of its folder's. The label "concurrent" has it run under the thread sanitizer too, "bounds" in the
-# optimised build, since sanitizers blur its bounds of memory and time; "timed" has nothing run beside it.
+# or with MDASH_TEST_FOLDERS a part of its folder's. The label "concurrent" has it run under the thread sanitizer too; "timed" has
+# nothing run beside it.
 function(mdash_add_test name)
     cmake_parse_arguments(ARG "" "TIMEOUT" "LINKS;LABELS" ${ARGN})
     set_property(DIRECTORY APPEND PROPERTY MDASH_TESTS ${name})
@@ -144,6 +144,12 @@ function(mdash_add_tests)
     endforeach()
 endfunction()
 
+# mdash_compile_as_test(<target>): test code is never optimised, which halves its build time. That needs a precompiled header of its own.
+function(mdash_compile_as_test name)
+    target_link_libraries(${name} PRIVATE mdash_test_headers)
+    target_precompile_headers(${name} REUSE_FROM mdash_test_headers)
+endfunction()
+
 function(mdash_add_test_program name)
     add_executable(${name})
     add_dependencies(unit-tests ${name})
@@ -153,7 +159,7 @@ function(mdash_add_test_program name)
     target_include_directories(${name} PRIVATE ${PROJECT_SOURCE_DIR}/tests)
     target_link_libraries(${name} PRIVATE mdash_options mdash_base Qt6::Test)
     target_compile_definitions(${name} PRIVATE MDASH_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
-    target_precompile_headers(${name} REUSE_FROM mdash_base)
+    mdash_compile_as_test(${name})
     if(MDASH_TEST_FOLDERS)
         target_link_libraries(${name} PRIVATE mdash_test_main)
         set_target_properties(${name} PROPERTIES UNITY_BUILD_MODE GROUP UNITY_BUILD_CODE_BEFORE_INCLUDE "#include \"support/testclass.h\"")

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Installs the test tools, builds, runs every test, and ends with the line "N passed, N failed, N skipped".
+# Installs the test tools, builds, runs the tests, and ends with the line "N passed, N failed, N skipped".
 # shellcheck disable=SC2317 # functions that run() calls by name
 set -u
 cd "$(dirname "$0")/.." || exit 1
@@ -9,16 +9,19 @@ usage() {
     cat <<EOF
 Usage: sh tests/run.sh [part …]
 
-Parts, all of them by default:
-  http      the optimised build: its memory and time limits, and a real node over HTTP on each database
-  unit      unit and store tests with address and undefined sanitizers, on SQLite, PostgreSQL and MariaDB
-  threads   the concurrent code with the thread sanitizer
+Parts that run by default:
+  http      a real node over HTTP on each database
+  unit      unit and store tests, on SQLite, PostgreSQL and MariaDB
   web       type check, lint and unit tests of the browser UI
   reference panels of a real node against Grafana's libraries from npm
   browser   real dashboards in Chromium, with a real Prometheus
-  console   the desktop console, headless: its components, and its pages against a real node
+  console   the desktop console, headless, against a real node
   install   the preset server-only, installed and packaged
   lint      formatters and linters on new and changed code
+
+Parts that need a build of their own, and which "tests/extended.sh sanitizers" runs:
+  memory    the unit tests with the address and undefined behaviour sanitizers
+  threads   the concurrent ones with the thread sanitizer
 
 Options: --help. Logs go to build/logs.
 EOF
@@ -27,13 +30,13 @@ EOF
 PARTS=
 while [ $# -gt 0 ]; do
     case $1 in
-    unit | threads | web | http | reference | browser | console | install | lint) PARTS="$PARTS $1" ;;
+    unit | memory | threads | web | http | reference | browser | console | install | lint) PARTS="$PARTS $1" ;;
     --help | -h) usage; exit 0 ;;
     *) usage >&2; STEP=arguments; die "unknown part \"$1\"." ;;
     esac
     shift
 done
-PARTS=${PARTS:-unit threads web http reference browser console install lint}
+PARTS=${PARTS:-unit web http reference browser console install lint}
 PYTHON=/usr/bin/python3 # Debian's, which the packages belong to, also where another one comes first
 LOGS=$PWD/build/logs
 COUNTS=$LOGS/counts
@@ -108,6 +111,11 @@ with_databases() {
     return $verdict
 }
 
+# unit_tests PRESET [OPTION …]: more at once than there are processors, because many wait for a timeout.
+unit_tests() {
+    with_databases env QT_QPA_PLATFORM=offscreen ctest -V -j "$(($(nproc) + 1))" --preset "$@"
+}
+
 wants() {
     case " $PARTS " in *" $1 "*) return 0 ;; *) return 1 ;; esac
 }
@@ -117,48 +125,37 @@ step "packages"
 install_packages $(packages_of resources/packages.build resources/packages.console resources/packages.test) $(npm_package)
 
 WITH_NODES= # process ids
+if wants http || wants reference || wants browser || wants console; then
+    step "build of the node"
+    build_preset console-tests metrics-dashboard-server metrics-dashboard-server-next metrics-dashboard-licence
+fi
 if wants http; then
-    step "memory and time limits in the optimised build"
-    build_preset release-tests metrics-dashboard-server metrics-dashboard-server-next metrics-dashboard-licence unit-tests
-    run bounds count_qt ctest --preset release-tests -V -L bounds
     step "a real node over HTTP (in parallel with the builds)"
     beside http count_line with_databases $PYTHON tests/http/run.py
     WITH_NODES=$!
-fi
-if wants web; then
-    step "browser UI: types, lint, unit tests"
-    build_preset release-tests mdash_web_types
-    run web count_line sh tests/web/unit.sh
-fi
-if wants reference || wants browser || wants console; then
-    step "build of the node"
-    build_preset release-tests metrics-dashboard-server metrics-dashboard-licence
-fi
-if wants reference; then
-    step "panels against Grafana's libraries"
-    run reference count_line sh tests/reference/run.sh
 fi
 if wants browser; then
     step "a real browser (in parallel with the builds)"
     beside browser count_line sh tests/web/browser.sh
     WITH_NODES="$WITH_NODES $!"
 fi
-if wants unit || wants lint; then
-    step "build with address and undefined sanitizers"
-    build_preset asan unit-tests
+if wants unit || wants console || wants lint; then
+    step "build of the desktop console and the unit tests"
+    build_preset console-tests metrics-dashboard-console unit-tests console-steps mdash_web
 fi
-if wants threads; then
-    step "build with the thread sanitizer"
-    build_preset tsan unit-tests
+if wants web; then
+    step "browser UI: types, lint, unit tests"
+    build_preset console-tests mdash_web_types
+    run web count_line sh tests/web/unit.sh
+fi
+if wants reference; then
+    step "panels against Grafana's libraries"
+    run reference count_line sh tests/reference/run.sh
 fi
 if wants install; then
     step "server-only build, installed and packaged"
     build_preset server-only
     run install count_pytest $PYTHON -m pytest -q -rf -p no:cacheprovider tests/install
-fi
-if wants console || wants lint; then
-    step "build of the desktop console"
-    build_preset console-tests metrics-dashboard-console metrics-dashboard-licence unit-app console-steps mdash_web
 fi
 if wants lint; then
     step "formatters and linters (in parallel with the remaining tests)"
@@ -168,15 +165,20 @@ fi
 for part in $WITH_NODES; do wait "$part"; done # tests that measure time would suffer beside them
 if wants unit; then
     step "unit tests (in parallel with the remaining tests)"
-    beside unit count_qt with_databases ctest --preset asan -V -LE web -j "$(($(nproc) + 1))" # many wait for a timeout
+    beside unit count_qt unit_tests release-tests -LE web
 fi
 if wants console; then
     step "the desktop console"
-    run console-parts count_qt env QT_QPA_PLATFORM=offscreen ctest --test-dir build/release/tests/unit/app -V --no-tests=error
     run console count_pytest env QT_QPA_PLATFORM=offscreen $PYTHON -m pytest -q -rf -p no:cacheprovider -n 2 --dist loadfile tests/app
+fi
+if wants memory; then
+    step "unit tests with the address and undefined behaviour sanitizers"
+    build_preset asan unit-tests
+    run memory count_qt unit_tests asan
 fi
 if wants threads; then
     step "concurrent code with the thread sanitizer"
+    build_preset tsan unit-tests
     TSAN_OPTIONS="ignore_noninstrumented_modules=1 die_after_fork=0" # Qt is not built for it; its children exec at once
     export TSAN_OPTIONS
     run threads count_qt with_databases ctest --preset tsan -V -L concurrent

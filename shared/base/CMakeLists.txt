@@ -4,7 +4,8 @@ mdash_add_library(mdash_base HOT
             timerange.cpp timestamp.cpp timezone.cpp urlcredentials.cpp usertext.cpp usertextjson.cpp
     LINKS Qt6::Core simdjson::simdjson tl::expected
     PRIVATE_LINKS pcre2-8 re2)
-mdash_precompile(<QByteArray> <QDateTime> <QFuture> <QHash> <QLoggingCategory> <QMap> <QPromise> <QSet> <QString> <QStringList> <QTimeZone>
+mdash_precompile(mdash_base
+    <QByteArray> <QDateTime> <QFuture> <QHash> <QLoggingCategory> <QMap> <QPromise> <QSet> <QString> <QStringList> <QTimeZone>
     <QUrl> <QVariant> <algorithm> <chrono> <condition_variable> <deque> <functional> <map> <memory> <mutex> <optional> <ranges> <set> <span>
     <string> <string_view> <thread> <unordered_map> <utility> <variant> <vector> <tl/expected.hpp> <simdjson.h>)
 

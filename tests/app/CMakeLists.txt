@@ -6,7 +6,7 @@ function(mdash_add_console_test program)
     set_target_properties(${program} PROPERTIES AUTOMOC ON AUTOGEN_ORIGIN_DEPENDS OFF UNITY_BUILD OFF)
     target_link_libraries(${program} PRIVATE mdash_console_windows Qt6::Test)
     target_compile_definitions(${program} PRIVATE MDASH_VERSION="${PROJECT_VERSION}")
-    target_precompile_headers(${program} REUSE_FROM mdash_base)
+    mdash_compile_as_test(${program})
     add_dependencies(console-steps ${program})
 endfunction()
 

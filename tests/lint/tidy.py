@@ -13,8 +13,8 @@ import tempfile
 
 from changes import ROOT, Change
 
-BUILDS = [ROOT / "build/asan", ROOT / "build/release"]  # the first has all unit tests, the second the console
-PRECOMPILED = BUILDS[0] / "shared/base/CMakeFiles/mdash_base.dir/cmake_pch.hxx"  # the build includes these headers in every file
+BUILD = ROOT / "build/release"
+PRECOMPILED = BUILD / "shared/base/CMakeFiles/mdash_base.dir/cmake_pch.hxx"  # the build includes these headers in every file
 CLANG_TIDY = shutil.which("clang-tidy-16") or "clang-tidy"  # as cmake/PreferClang.cmake chooses the compiler
 BATCH_SIZE = 60
 # Types, and functions and constants up to their ( { [ or =
@@ -42,7 +42,7 @@ def flags_of(command: str) -> list[str]:
 
 
 def flags_by_source() -> dict[pathlib.Path, list[str]]:
-    entries = (entry for build in reversed(BUILDS) for entry in json.loads((build / "compile_commands.json").read_text()))
+    entries = json.loads((BUILD / "compile_commands.json").read_text())
     return {path: flags_of(entry["command"]) for entry in entries for path in sources_of(pathlib.Path(entry["file"]))}
 
 

@@ -1,3 +1,10 @@
+file(CONFIGURE OUTPUT empty.cpp CONTENT "")
+add_library(mdash_test_headers STATIC ${CMAKE_CURRENT_BINARY_DIR}/empty.cpp) # see mdash_compile_as_test()
+target_link_libraries(mdash_test_headers PUBLIC mdash_base)
+target_compile_options(mdash_test_headers PUBLIC -O0 -U_FORTIFY_SOURCE)
+get_target_property(headers mdash_base PRECOMPILE_HEADERS)
+mdash_precompile(mdash_test_headers ${headers} <QCoreApplication> <QDir> <QRegularExpression> <QThread> <QTimer>)
+
 mdash_add_library(mdash_test_main SOURCES testmain.cpp LINKS mdash_base Qt6::Test)
 target_include_directories(mdash_test_main PUBLIC ${PROJECT_SOURCE_DIR}/tests)
 mdash_add_library(mdash_test_database SOURCES madeupmigrations.cpp testdatabase.cpp LINKS mdash_storage Qt6::Test)
