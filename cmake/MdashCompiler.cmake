@@ -52,8 +52,12 @@ add_library(mdash_options INTERFACE)
 target_compile_options(mdash_options INTERFACE -Wall -Wextra -Wpedantic -Wshadow -Wnon-virtual-dtor -Woverloaded-virtual
     -Wcast-align -Wnull-dereference -Wformat=2 -Wno-missing-field-initializers)
 mdash_add_options_if_supported(COMPILE -fstack-protector-strong -fstack-clash-protection -fcf-protection -mbranch-protection=standard)
+if(NOT CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
+    target_compile_options(mdash_options INTERFACE -fsigned-char) # so that parsers treat bytes above 127 alike on all processors
+endif()
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-    target_compile_options(mdash_options INTERFACE -Wduplicated-cond -Wlogical-op -fpch-preprocess)
+    target_compile_options(mdash_options INTERFACE -Wduplicated-cond -Wlogical-op -fpch-preprocess
+        -Wno-maybe-uninitialized -Wno-null-dereference) # after inlining, it reports optionals and pointers that were checked
 else()
     target_compile_options(mdash_options INTERFACE -Wno-unknown-warning-option -Wno-gnu-zero-variadic-macro-arguments # Qt's logging
         "SHELL:-Xclang -fno-pch-timestamp")
@@ -74,7 +78,7 @@ if(MDASH_SANITIZE)
     # Not null, alignment and vptr: they look at every member access, which makes builds half as long again, and what they find
     # ends with a signal anyway.
     target_compile_options(mdash_options INTERFACE -fsanitize=${MDASH_SANITIZE} -fno-sanitize=null,alignment,vptr -fno-omit-frame-pointer
-        -fno-sanitize-recover=all -Wno-maybe-uninitialized -Wno-null-dereference)
+        -fno-sanitize-recover=all)
     if(MDASH_SANITIZE MATCHES "thread")
         target_compile_options(mdash_options INTERFACE -Wno-tsan) # Asio uses fences, which the sanitizer does not follow
     endif()

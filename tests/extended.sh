@@ -1,9 +1,10 @@
 #!/bin/sh
-# Tests that need a large download or a JVM. Not part of tests/run.sh or CI.
+# Tests that need a large download, a JVM or a build of their own. Not part of tests/run.sh or CI.
 # To add a part: name it in PARTS and in usage(), and write its function part_NAME.
 set -eu
 cd "$(dirname "$0")/.."
 PARTS="elasticsearch opensearch upgrade prometheus prometheus3 clients keycloak samba backup commits galera outage pods sockets dashboards image tidy"
+PARTS="$PARTS sanitizers debian12 debian13 gcc arm64 archives models"
 export MDASH_EXTENDED="${MDASH_EXTENDED:-$PWD/build/extended}"
 
 usage() {
@@ -30,6 +31,13 @@ Runs the named parts, or all of them. Each installs what it needs; Debian packag
   samba           users of Samba as Active Directory, on two nodes; needs root, and the ports 389 and 3268 of 127.0.0.1
   image           builds the container image and runs it in a chroot, alone and as three nodes that are replaced; needs root
   tidy            clang-tidy on all code since the first release
+  sanitizers      the unit tests with the address, undefined behaviour and thread sanitizers
+  debian12        both commands of the README, as an ordinary user of a minimal system; tests the last commit, and needs root
+  debian13        the same on Debian 13
+  gcc             a plain CMake build with GCC, and some HTTP tests
+  arm64           cross-compiles the last commit on a minimal Debian 13, and runs some HTTP tests under qemu-user; needs root
+  archives        builds the archives, and runs them on a minimal Debian 13; needs Debian 12 and root
+  models          checks the protocol in tests/models with spin
 
   MDASH_SERVER      the node to test, as for the HTTP tests; build it first
   MDASH_OLD_SERVER  a node of schema release 3, instead of building one
@@ -40,6 +48,7 @@ Runs the named parts, or all of them. Each installs what it needs; Debian packag
   MDASH_STEPS       dashboards: number of steps; 2000
   MDASH_HOURS       dashboards: hours of refreshes, which run without pauses; 8
   MDASH_WEB_DIST    dashboards: the built browser UI, as for the browser tests
+  MDASH_MIRROR      the Debian mirror of the minimal systems; debootstrap's default
   MDASH_EXTENDED    where downloads are kept; build/extended
 END
 }
@@ -59,6 +68,36 @@ part_elasticsearch() { search_server elasticsearch org.elasticsearch 8.17.0; }
 part_opensearch() { search_server opensearch org.opensearch 2.19.1; }
 part_tidy() { MDASH_TIDY_SINCE=d130b21 sh tests/run.sh lint; }
 part_clients() { sh tests/clients.sh; }
+
+part_models() { install_packages gcc spin && sh tests/models/run.sh; }
+part_sanitizers() { sh tests/run.sh memory threads; }
+
+# in_new_root RELEASE USER COMMAND: runs it in a clone of the last commit.
+in_new_root() {
+    system=$MDASH_EXTENDED/$1
+    create_root "$1" "$system" && clone_into_root "$system" && in_root "$system" "$2" "cd ~tester/source && $3"
+}
+
+README_COMMANDS='sh resources/quickstart.sh && sh resources/quickstart.sh --stop && sh tests/run.sh'
+part_debian12() { in_new_root bookworm tester "$README_COMMANDS"; }
+part_debian13() { in_new_root trixie tester "$README_COMMANDS"; }
+part_arm64() { in_new_root trixie root 'sh tests/platforms/arm64.sh'; }
+
+# shellcheck disable=SC2046
+part_gcc() {
+    install_packages g++ make $(packages_of resources/packages.build resources/packages.console) $(npm_package) \
+        python3-cryptography python3-pytest python3-requests python3-yaml
+    CXX=g++ cmake -S . -B build/gcc -DMDASH_CONSOLE=ON && cmake --build build/gcc -j "$(nproc)" &&
+        MDASH_SERVER=$PWD/build/gcc/server/metrics-dashboard-server xargs /usr/bin/python3 -B -m pytest -q -rf <tests/platforms/sample.txt
+}
+
+part_archives() {
+    install_packages mariadb-server postgresql python3-pil python3-pytest python3-requests
+    if [ -n "${MDASH_SERVER:-}" ]; then set -- --build "$(dirname "$MDASH_SERVER")/.." --allow-test-key; fi
+    export MDASH_ARCHIVES="$MDASH_EXTENDED/archives" MDASH_ROOT="$MDASH_EXTENDED/bare"
+    rm -rf "$MDASH_ARCHIVES" && sh resources/build-archives.sh --output "$MDASH_ARCHIVES" "$@" && create_root trixie "$MDASH_ROOT" &&
+        /usr/bin/python3 -B -m pytest -q -rfP -p no:cacheprovider tests/platforms/try_archives.py
+}
 
 part_backup() {
     install_packages mariadb-server postgresql python3-pytest python3-requests time
@@ -197,6 +236,7 @@ for part in "$@"; do
 done
 
 . resources/install.sh
+. tests/platforms/roots.sh
 failed=
 parts="$*"
 for part in ${parts:-$PARTS}; do
