@@ -118,6 +118,16 @@ simdjson::error_code makeRoom(Parser &parser, std::size_t bytes, const JsonLimit
     return fits ? simdjson::SUCCESS : parser.allocate(bytes > smallText ? bytes : std::min(smallText, limits.bytes), limits.depth);
 }
 
+/// A template, because only newer versions of simdjson have a code of its own for an integer beyond 64 bits.
+template<class Code>
+bool mayBeWideInteger(Code error)
+{
+    if constexpr (requires { Code::BIGINT_ERROR; })
+        return error == Code::BIGINT_ERROR || error == Code::NUMBER_ERROR;
+    else
+        return error == Code::NUMBER_ERROR;
+}
+
 } // namespace
 
 Result<JsonDocument> JsonDocument::parse(std::string_view text, const JsonLimits &limits)
@@ -130,7 +140,7 @@ Result<JsonDocument> JsonDocument::parse(std::string_view text, const JsonLimits
         return fail(ErrorCode::Internal, u"JSON parser: %1"_s.arg(QLatin1StringView(simdjson::error_message(error))));
     simdjson::dom::element root;
     auto error = parser->parse(text.data(), text.size()).get(root);
-    if (error == simdjson::NUMBER_ERROR) {
+    if (mayBeWideInteger(error)) {
         const std::string repaired = withWideIntegersAsDoubles(text);
         error = makeRoom(*parser, repaired.size(), limits);
         if (!error)
