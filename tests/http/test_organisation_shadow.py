@@ -98,3 +98,27 @@ def test_promotion_lists_untested_contact_points_and_no_import_undoes_it(make_no
         assert api("GET", SHADOW).json()["state"] == state and uids(node, "alert-rules") == ["disk"]
         post_and_wait(api, f"After-{state}", "sent")
         api("DELETE", SHADOW)
+
+
+@pytest.mark.only_on("sqlite")
+def test_the_steps_of_the_migration_page_with_changes_in_grafana_and_the_way_back(make_node, receiver, tmp_path):
+    node, source = make_node(), grafana_at(tmp_path / "grafana.db")
+
+    def differences(*flags):
+        return {(note["kind"], note["name"]) for note in imported(node, source.place, *flags)["notes"] if "changed" in note}
+
+    assert differences() == differences("--apply", "--shadow") == set()
+    api = node.start().api()
+    post_and_wait(api, "Beside", "withheld")
+    moved = {"name": "ops", "grafana_managed_receiver_configs": [{"uid": "hook", "type": "webhook", "settings": {"url": receiver.url}}]}
+    configuration = {"alertmanager_config": {"route": {"receiver": "ops", **TIMING}, "receivers": [moved]}}
+    source.change("alert_configuration", 1, alertmanager_configuration=configuration).change("alert_rule", 1).commit()
+
+    assert differences("--apply", "--shadow", "--update") == {("contact point", "ops"), ("alert rule", "Disk")}
+    assert notified(receiver) == [] and api("POST", f"{SHADOW}/promote").ok
+    assert differences("--apply", "--update", "--activate-rules") == set()
+    post_and_wait(api, "Promoted", "sent")
+
+    assert api("POST", f"{SHADOW}/revert").ok
+    post_and_wait(api, "Back", "withheld")
+    assert [name for name in notified(receiver) if name != "Disk"] == ["Promoted"]  # the paused rule may resolve after the promotion
