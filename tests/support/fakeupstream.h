@@ -1,5 +1,7 @@
 #pragma once
 
+#include "base/asciitext.h"
+
 #include <arpa/inet.h>
 #include <netinet/in.h>
 #include <sys/socket.h>
@@ -148,7 +150,7 @@ private:
         request.method = request.head.substr(0, space);
         request.path = target.substr(0, target.find('?'));
         request.query = target.find('?') == std::string::npos ? std::string() : target.substr(target.find('?') + 1);
-        const auto length = request.head.find("Content-Length: ");
+        const auto length = lowered(request.head).find("content-length: ");
         const std::size_t size = length == std::string::npos ? 0 : std::stoul(request.head.substr(length + 16));
         while (input.size() < size) {
             if (!readMore(connection, input))

@@ -460,6 +460,10 @@ bool Transfer::takeHeader(std::string_view line)
     if (colon == std::string_view::npos)
         return true;
     std::string name = lowered(trimmed(line.substr(0, colon)));
+    if (name == "content-length" && m_request.sink && !m_request.keepsBeginning) { // newer libcurl checks it too late for a stream
+        m_isTooLarge = QByteArrayView(trimmed(line.substr(colon + 1))).toULongLong() > m_request.maxBody;
+        return !m_isTooLarge;
+    }
     if (name != "content-encoding" && name != "content-length" && name != "transfer-encoding") // the body is unpacked
         m_response.headers.emplace_back(std::move(name), trimmed(line.substr(colon + 1)));
     return true;

@@ -36,7 +36,7 @@ struct Node : FakeUpstream
     {
         int found = 0;
         for (const Seen &one : seen())
-            found += one.path == path && one.head.find(authorization) != std::string::npos;
+            found += one.path == path && lowered(one.head).find(lowered(authorization)) != std::string::npos;
         return found;
     }
     std::string name;
