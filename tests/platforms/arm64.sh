@@ -8,6 +8,7 @@ install_packages python3-cryptography python3-pytest python3-requests python3-ya
 cmake --preset arm64 "$@"
 cmake --build --preset arm64 --target metrics-dashboard-server
 export MDASH_SERVER="$PWD/build/arm64/emulated-server"
-printf '#!/bin/sh\nexec qemu-aarch64 "%s" "$@"\n' "$PWD/build/arm64/server/metrics-dashboard-server" >"$MDASH_SERVER"
+# This processor has no pointer authentication, which is slow to emulate.
+printf '#!/bin/sh\nexec qemu-aarch64 -cpu cortex-a72 "%s" "$@"\n' "$PWD/build/arm64/server/metrics-dashboard-server" >"$MDASH_SERVER"
 chmod +x "$MDASH_SERVER"
 xargs python3 -m pytest -q -rf <tests/platforms/sample.txt

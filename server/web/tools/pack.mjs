@@ -38,7 +38,8 @@ asm(".pushsection .rodata\\n"
     "mdash_web_bytes:\\n"
     ".incbin \\"${bytesFile}\\"\\n"
     ".popsection\\n");
-extern "C" const char mdash_web_bytes[];
+// Hidden, because on arm64 the global offset table gives a wrong address for this local symbol.
+extern "C" [[gnu::visibility("hidden")]] const char mdash_web_bytes[];
 
 namespace mdash {
 
