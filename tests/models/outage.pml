@@ -114,6 +114,11 @@ send:
        if
        :: atomic { crashWhileSending() }
        :: d_step { record(content); finish() }
+       :: d_step { mode[me] == outage && claim != me -> record(content); began = 0; content = 0 } /* it stays the sender */
+          if
+          :: d_step { journal[me].state != isFiring -> content = isFiring; began = clock } goto send
+          :: isSending[me] = false
+          fi
        fi
     fi;
     goto end_idle
