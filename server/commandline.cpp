@@ -39,6 +39,8 @@ const std::vector<Verb> &verbs()
         {u"admin reset-password"_s, Kind::ResetPassword, u"read a new password from standard input and revoke the user's sessions"_s},
         {u"admin sign-in-code"_s, Kind::SignInCode,
          u"print a one-time sign-in code, valid on any node for 90 seconds, for the console or a browser at /login?code=CODE"_s},
+        {u"admin end-outage-reads"_s, Kind::EndOutageReads,
+         u"make the node of this data directory refuse all users until the database is back; it goes on notifying"_s},
         {u"admin change-secret-key"_s, Kind::ChangeSecretKey,
          u"switch the cluster to the configured secret_key; reads the previous key, or the word \"lost\", from standard input"_s},
         {u"version"_s, Kind::Version, u"print the version"_s},

@@ -23,6 +23,7 @@ struct Command
         ResetPassword,
         SignInCode,
         ChangeSecretKey,
+        EndOutageReads,
         Version,
         Help
     };

@@ -5,6 +5,7 @@
 #include "features/identity/sessions/createsignincode.h"
 #include "features/identity/users/resetpassword.h"
 #include "features/operations/audit/auditstore.h"
+#include "features/outage/outagefeature.h"
 #include "features/signin/settings/signinconfiguration.h"
 #include "platform/feature/buildinfo.h"
 #include "platform/net/outboundproxy.h"
@@ -233,6 +234,12 @@ int changeSecretKey(const mdash::NodeOptions &options)
                         : u"the cluster now uses the configured secret key; all users must sign in again"_s);
 }
 
+int endOutageReads(const mdash::NodeOptions &options)
+{
+    const auto ended = mdash::endOutageReads(options.dataPath);
+    return ended ? print(u"this node serves no users from its local copy until the database is available"_s) : reportFatal(ended.error());
+}
+
 int importAlerts(const mdash::Command &command, const mdash::NodeOptions &options)
 {
     const auto report = mdash::importAlerts(options, command.orgId, command.files,
@@ -308,6 +315,8 @@ int run(const mdash::Command &command, mdash::StopSignals &signals)
     auto options = mdash::readNodeOptions(*settings);
     if (const auto own = options.and_then([](const auto &read) { return mdash::refuseGrafanaFile(read.database); }); !own)
         return reportFatal(own.error());
+    if (options && command.kind == Kind::EndOutageReads)
+        return endOutageReads(*options);
     if (command.kind != Kind::Serve && command.kind != Kind::CheckConfig) // a node listens first, and then asks
         options = options.and_then(mdash::followDbMigrations);
     if (!options)

@@ -12660,6 +12660,34 @@
         <source>These contact points have not delivered a test, so they may fail when an alert fires: %1</source>
         <translation>Diese Kontaktpunkte haben noch keinen Test zugestellt und könnten bei einem Alarm fehlschlagen: %1</translation>
     </message>
+    <message id="outage.word">
+        <source>Outage mode.</source>
+        <translation>Notbetrieb.</translation>
+    </message>
+    <message id="outage.since">
+        <source>The database has been unavailable since %1.</source>
+        <translation>Die Datenbank ist seit %1 nicht verfügbar.</translation>
+    </message>
+    <message id="outage.readsAndSilences">
+        <source>Dashboards, alerts and silences work. Saving, signing in and history do not.</source>
+        <translation>Dashboards, Alarme und Stummschaltungen funktionieren. Speichern, Anmelden und der Verlauf nicht.</translation>
+    </message>
+    <message id="outage.reads">
+        <source>Dashboards work. Silences and other changes do not.</source>
+        <translation>Dashboards funktionieren. Stummschaltungen und andere Änderungen nicht.</translation>
+    </message>
+    <message id="outage.noReads">
+        <source>This node serves no dashboards until it is back.</source>
+        <translation>Dieser Knoten liefert keine Dashboards, bis sie wieder verfügbar ist.</translation>
+    </message>
+    <message id="outage.sender">
+        <source>%1 sends the notifications.</source>
+        <translation>%1 sendet die Benachrichtigungen.</translation>
+    </message>
+    <message id="outage.isolated">
+        <source>This node reaches no other node, and sends only firing alerts.</source>
+        <translation>Dieser Knoten erreicht keinen anderen Knoten und sendet nur ausgelöste Alarme.</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -26837,6 +26865,71 @@ Browser: %3</translation>
         <comment>routing.webhookWithoutScheme</comment>
         <translation>Benachrichtigungen an diesen Webhook schlagen fehl, weil seine URL nicht mit http:// oder https:// beginnt</translation>
     </message>
+    <message>
+        <source>%1 posts alerts with a password, which fails during a database outage.</source>
+        <comment>cluster.postedWithPassword</comment>
+        <translation>%1 sendet Alarme mit einem Passwort. Das schlägt bei einem Datenbankausfall fehl.</translation>
+    </message>
+    <message>
+        <source>Give the sender a service account token. This warning ends an hour later.</source>
+        <comment>cluster.postedWithPasswordAdvice</comment>
+        <translation>Geben Sie dem Absender das Token eines Dienstkontos. Diese Warnung endet eine Stunde später.</translation>
+    </message>
+    <message>
+        <source>This is not possible until the database is available again</source>
+        <comment>database.notInCopy</comment>
+        <translation>Das ist erst möglich, wenn die Datenbank wieder verfügbar ist</translation>
+    </message>
+    <message>
+        <source>%1 entered outage mode.</source>
+        <comment>nodes.outageMode</comment>
+        <translation>%1 ist in den Notbetrieb gewechselt.</translation>
+    </message>
+    <message>
+        <source>%1 began to send the notifications in outage mode.</source>
+        <comment>nodes.outageSender</comment>
+        <translation>%1 hat begonnen, die Benachrichtigungen im Notbetrieb zu senden.</translation>
+    </message>
+    <message>
+        <source>The silence %1 from the outage was ended, because %2 no longer has access.</source>
+        <comment>nodes.outageSilenceEnded</comment>
+        <translation>Die Stummschaltung %1 aus dem Ausfall wurde beendet, weil %2 keinen Zugriff mehr hat.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be created</source>
+        <comment>outage.cannotCreate</comment>
+        <translation>%1 kann nicht erstellt werden</translation>
+    </message>
+    <message>
+        <source>Check the node&apos;s data directory and its disk. Without a current copy, the node cannot work during a database outage.</source>
+        <comment>outage.copyAdvice</comment>
+        <translation>Prüfen Sie das Datenverzeichnis des Knotens und seinen Datenträger. Ohne aktuelle Kopie kann der Knoten bei einem Datenbankausfall nicht arbeiten.</translation>
+    </message>
+    <message>
+        <source>The local copy of the database was damaged, unreadable or from another cluster, and was discarded.</source>
+        <comment>outage.copyDiscarded</comment>
+        <translation>Die lokale Kopie der Datenbank war beschädigt, nicht lesbar oder aus einem anderen Cluster und wurde verworfen.</translation>
+    </message>
+    <message>
+        <source>The local copy of the database cannot be updated: %1</source>
+        <comment>outage.copyFailed</comment>
+        <translation>Die lokale Kopie der Datenbank kann nicht aktualisiert werden: %1</translation>
+    </message>
+    <message>
+        <source>the disk is full</source>
+        <comment>outage.diskFull</comment>
+        <translation>der Datenträger ist voll</translation>
+    </message>
+    <message>
+        <source>The response (status %1) is not from a node of this cluster</source>
+        <comment>outage.foreignResponse</comment>
+        <translation>Die Antwort (Status %1) stammt nicht von einem Knoten dieses Clusters</translation>
+    </message>
+    <message>
+        <source>%1 responded instead; check [server] advertise_url</source>
+        <comment>outage.otherNodeResponded</comment>
+        <translation>Stattdessen hat %1 geantwortet; prüfen Sie [server] advertise_url</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>
@@ -29624,6 +29717,30 @@ Browser: %3</translation>
     <message>
         <source>Shadow mode.</source>
         <translation>Schattenmodus.</translation>
+    </message>
+    <message>
+        <source>Outage mode: the database has been unavailable since %1.</source>
+        <translation>Notbetrieb: Die Datenbank ist seit %1 nicht verfügbar.</translation>
+    </message>
+    <message>
+        <source>This node serves no dashboards until it is back.</source>
+        <translation>Dieser Knoten liefert keine Dashboards, bis sie wieder verfügbar ist.</translation>
+    </message>
+    <message>
+        <source>Dashboards, alerts and silences work. Saving, signing in and history do not.</source>
+        <translation>Dashboards, Alarme und Stummschaltungen funktionieren. Speichern, Anmelden und der Verlauf nicht.</translation>
+    </message>
+    <message>
+        <source>Dashboards work. Silences and other changes do not.</source>
+        <translation>Dashboards funktionieren. Stummschaltungen und andere Änderungen nicht.</translation>
+    </message>
+    <message>
+        <source>This node reaches no other node, and sends only firing alerts.</source>
+        <translation>Dieser Knoten erreicht keinen anderen Knoten und sendet nur ausgelöste Alarme.</translation>
+    </message>
+    <message>
+        <source>%1 sends the notifications.</source>
+        <translation>%1 sendet die Benachrichtigungen.</translation>
     </message>
 </context>
 <context>

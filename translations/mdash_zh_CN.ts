@@ -12599,6 +12599,34 @@
         <source>These contact points have not delivered a test, so they may fail when an alert fires: %1</source>
         <translation>这些联络点尚未成功发送测试通知，告警触发时可能会失败：%1</translation>
     </message>
+    <message id="outage.word">
+        <source>Outage mode.</source>
+        <translation>应急模式。</translation>
+    </message>
+    <message id="outage.since">
+        <source>The database has been unavailable since %1.</source>
+        <translation>数据库自 %1 起不可用。</translation>
+    </message>
+    <message id="outage.readsAndSilences">
+        <source>Dashboards, alerts and silences work. Saving, signing in and history do not.</source>
+        <translation>仪表板、告警和静默可用。保存、登录和历史记录不可用。</translation>
+    </message>
+    <message id="outage.reads">
+        <source>Dashboards work. Silences and other changes do not.</source>
+        <translation>仪表板可用。静默和其他更改不可用。</translation>
+    </message>
+    <message id="outage.noReads">
+        <source>This node serves no dashboards until it is back.</source>
+        <translation>在其恢复之前，此节点不提供仪表板。</translation>
+    </message>
+    <message id="outage.sender">
+        <source>%1 sends the notifications.</source>
+        <translation>通知由 %1 发送。</translation>
+    </message>
+    <message id="outage.isolated">
+        <source>This node reaches no other node, and sends only firing alerts.</source>
+        <translation>此节点无法连接其他节点，仅发送正在触发的告警。</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -26776,6 +26804,71 @@ IP 地址：%2
         <comment>routing.webhookWithoutScheme</comment>
         <translation>发往此 Webhook 的通知会失败，因为其 URL 不是以 http:// 或 https:// 开头</translation>
     </message>
+    <message>
+        <source>%1 posts alerts with a password, which fails during a database outage.</source>
+        <comment>cluster.postedWithPassword</comment>
+        <translation>%1 使用密码推送告警，这在数据库故障期间会失败。</translation>
+    </message>
+    <message>
+        <source>Give the sender a service account token. This warning ends an hour later.</source>
+        <comment>cluster.postedWithPasswordAdvice</comment>
+        <translation>请为发送方配置服务账号令牌。此警告将在一小时后消失。</translation>
+    </message>
+    <message>
+        <source>This is not possible until the database is available again</source>
+        <comment>database.notInCopy</comment>
+        <translation>数据库恢复可用之前无法执行此操作</translation>
+    </message>
+    <message>
+        <source>%1 entered outage mode.</source>
+        <comment>nodes.outageMode</comment>
+        <translation>%1 已进入应急模式。</translation>
+    </message>
+    <message>
+        <source>%1 began to send the notifications in outage mode.</source>
+        <comment>nodes.outageSender</comment>
+        <translation>%1 开始在应急模式下发送通知。</translation>
+    </message>
+    <message>
+        <source>The silence %1 from the outage was ended, because %2 no longer has access.</source>
+        <comment>nodes.outageSilenceEnded</comment>
+        <translation>故障期间创建的静默 %1 已结束，因为 %2 已无访问权限。</translation>
+    </message>
+    <message>
+        <source>%1 cannot be created</source>
+        <comment>outage.cannotCreate</comment>
+        <translation>无法创建 %1</translation>
+    </message>
+    <message>
+        <source>Check the node&apos;s data directory and its disk. Without a current copy, the node cannot work during a database outage.</source>
+        <comment>outage.copyAdvice</comment>
+        <translation>请检查节点的数据目录及其磁盘。没有最新副本，节点在数据库故障期间无法工作。</translation>
+    </message>
+    <message>
+        <source>The local copy of the database was damaged, unreadable or from another cluster, and was discarded.</source>
+        <comment>outage.copyDiscarded</comment>
+        <translation>数据库的本地副本已损坏、无法读取或来自其他集群，已被丢弃。</translation>
+    </message>
+    <message>
+        <source>The local copy of the database cannot be updated: %1</source>
+        <comment>outage.copyFailed</comment>
+        <translation>无法更新数据库的本地副本：%1</translation>
+    </message>
+    <message>
+        <source>the disk is full</source>
+        <comment>outage.diskFull</comment>
+        <translation>磁盘已满</translation>
+    </message>
+    <message>
+        <source>The response (status %1) is not from a node of this cluster</source>
+        <comment>outage.foreignResponse</comment>
+        <translation>该响应（状态 %1）并非来自本集群的节点</translation>
+    </message>
+    <message>
+        <source>%1 responded instead; check [server] advertise_url</source>
+        <comment>outage.otherNodeResponded</comment>
+        <translation>响应来自 %1；请检查 [server] advertise_url</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>
@@ -29563,6 +29656,30 @@ IP 地址：%2
     <message>
         <source>Shadow mode.</source>
         <translation>影子模式。</translation>
+    </message>
+    <message>
+        <source>Outage mode: the database has been unavailable since %1.</source>
+        <translation>应急模式：数据库自 %1 起不可用。</translation>
+    </message>
+    <message>
+        <source>This node serves no dashboards until it is back.</source>
+        <translation>在其恢复之前，此节点不提供仪表板。</translation>
+    </message>
+    <message>
+        <source>Dashboards, alerts and silences work. Saving, signing in and history do not.</source>
+        <translation>仪表板、告警和静默可用。保存、登录和历史记录不可用。</translation>
+    </message>
+    <message>
+        <source>Dashboards work. Silences and other changes do not.</source>
+        <translation>仪表板可用。静默和其他更改不可用。</translation>
+    </message>
+    <message>
+        <source>This node reaches no other node, and sends only firing alerts.</source>
+        <translation>此节点无法连接其他节点，仅发送正在触发的告警。</translation>
+    </message>
+    <message>
+        <source>%1 sends the notifications.</source>
+        <translation>通知由 %1 发送。</translation>
     </message>
 </context>
 <context>

@@ -93,6 +93,20 @@ qtTrId("connection.oldWord");
 //: %1: a date with its time of the day
 //% "The database is unavailable. Dashboard definitions are from %1. You cannot save until it is back."
 qtTrId("connection.old");
+//% "Outage mode."
+qtTrId("outage.word");
+//% "The database has been unavailable since %1."
+qtTrId("outage.since");
+//% "Dashboards, alerts and silences work. Saving, signing in and history do not."
+qtTrId("outage.readsAndSilences");
+//% "Dashboards work. Silences and other changes do not."
+qtTrId("outage.reads");
+//% "This node serves no dashboards until it is back."
+qtTrId("outage.noReads");
+//% "%1 sends the notifications."
+qtTrId("outage.sender");
+//% "This node reaches no other node, and sends only firing alerts."
+qtTrId("outage.isolated");
 //% "Reconnected to %1"
 qtTrId("connection.back");
 //% "Up"

@@ -256,6 +256,7 @@ void ClusterClient::onWatched(const NodeOutcome &outcome)
     ConnectionState state = m_state;
     state.latencyMs = static_cast<int>(outcome.took.count());
     state.databaseFault = readiness.databaseFault;
+    state.outage = readiness.outage;
     if (readiness.isReady)
         state.problem.clear();
     set(state);

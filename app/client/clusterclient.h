@@ -1,6 +1,7 @@
 #pragma once
 
 #include "api/describedjson.h"
+#include "api/outage.h"
 #include "client/nodefinder.h"
 #include "client/requestinfo.h"
 #include "client/signin.h"
@@ -58,6 +59,7 @@ struct ConnectionState
     std::optional<CertificatePrompt> certificate;
     std::optional<int> latencyMs;
     QString databaseFault; // message, set while this node reports a database failure
+    std::optional<OutageReport> outage{}; // set while this node is in outage mode
     friend bool operator==(const ConnectionState &, const ConnectionState &) = default;
 };
 

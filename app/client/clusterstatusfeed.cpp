@@ -97,8 +97,36 @@ void ClusterStatusFeed::followConnection()
         Q_EMIT databaseReturned();
 }
 
+std::optional<OutageReport> ClusterStatusFeed::outage() const
+{
+    std::optional<OutageReport> outage = m_databaseFault.isEmpty() ? std::nullopt : m_client.state().outage;
+    if (!outage)
+        return outage;
+    QStringList senders;
+    for (const MemberReport &node : m_reported.value_or(ClusterReport()).nodes) {
+        if (m_watch.probes().value(node.id).readiness.value_or(Readiness()).outage.value_or(OutageReport()).sends)
+            senders.append(node.name);
+    }
+    outage->sender = senders.isEmpty() ? m_outageSender : senders.join(u", "_s);
+    return outage;
+}
+
+/// For a console that reaches only the load balancer.
+void ClusterStatusFeed::fetchOutageSender()
+{
+    if (!m_client.state().outage.value_or(OutageReport()).reads)
+        return m_outageSender.clear();
+    if (std::exchange(m_isFetchingSender, true))
+        return;
+    m_client.fetch<OutageStatus>({.path = u"/api/outage"_s}, this, [this](const Result<OutageStatus> &status) {
+        m_isFetchingSender = false;
+        m_outageSender = status.value_or(OutageStatus()).outage.value_or(OutageReport()).sender;
+    });
+}
+
 void ClusterStatusFeed::checkDatabase()
 {
+    fetchOutageSender();
     const bool worksElsewhere =
         std::ranges::any_of(m_watch.probes(), [](const NodeProbeResult &each) { return each.readiness && each.readiness->isReady; });
     m_databaseFault = worksElsewhere ? QString() : m_client.state().databaseFault;

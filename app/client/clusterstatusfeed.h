@@ -28,6 +28,8 @@ public:
     [[nodiscard]] qint64 respondedAt() const { return m_respondedAt; }
     /// A message with the cause while no node has a working database. Otherwise empty.
     [[nodiscard]] const QString &databaseFault() const { return m_databaseFault; }
+    /// Set together with databaseFault() if the nodes are in outage mode.
+    [[nodiscard]] std::optional<OutageReport> outage() const;
     /// The node that sent the report, or null. The pointer is valid until the next change.
     [[nodiscard]] const MemberReport *respondingNode() const;
     /// Why there is no current report. If it is set, cluster() holds an older report.
@@ -42,6 +44,7 @@ private:
     void apply(const ClusterReport &report);
     void followConnection();
     void checkDatabase();
+    void fetchOutageSender();
     void update(bool isForced = false);
 
     ClusterClient &m_client;
@@ -49,9 +52,10 @@ private:
     std::optional<ClusterReport> m_reported, m_cluster;
     std::optional<Error> m_error;
     QString m_databaseFault;
+    QString m_outageSender; // according to the client's node
     qint64 m_respondedAt = 0;
     QTimer m_outagePoll; // runs while the client's node reports a failing database
-    bool m_isFetching = false, m_isOutdated = false, m_isOnline = false;
+    bool m_isFetching = false, m_isFetchingSender = false, m_isOutdated = false, m_isOnline = false;
 };
 
 } // namespace mdash::console

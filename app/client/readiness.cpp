@@ -1,5 +1,6 @@
 #include "client/readiness.h"
 
+#include "api/describedjson.h"
 #include "base/json.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -39,7 +40,8 @@ std::optional<Readiness> readinessIn(const NodeOutcome &outcome)
     Readiness readiness;
     readiness.isDatabaseFailing = body["database"].string() == "failing";
     readiness.isReady = outcome.status == 200 && !readiness.isDatabaseFailing;
-    if (state == "starting"_L1)
+    readiness.outage = readBody<OutageStatus>(body).value_or(OutageStatus()).outage;
+    if (state == "starting"_L1 && !readiness.outage)
         readiness.reason = ReadinessTexts::tr("The node is starting.");
     else if (readiness.isDatabaseFailing)
         readiness.reason = readiness.databaseFault = databaseFaultText(body["reason"].text());

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "api/outage.h"
 #include "client/httpclient.h"
 
 namespace mdash::console {
@@ -11,6 +12,7 @@ struct Readiness
     bool isDatabaseFailing = false;
     QString databaseFault; // message with the cause; empty during startup, when a long migration looks the same
     QString reason; // message: why the node is not ready
+    std::optional<OutageReport> outage{};
     friend bool operator==(const Readiness &, const Readiness &) = default;
 };
 

@@ -1,5 +1,6 @@
 #include "shell/connectionbanner.h"
 
+#include "models/texts.h"
 #include "widgets/banner.h"
 
 #include <QVBoxLayout>
@@ -17,6 +18,22 @@ QString shadowModeMessage(const std::optional<ClusterReport> &cluster)
         return {};
     const auto found = std::ranges::find(cluster->warnings, u"alert-shadow-mode"_s, &ClusterWarningReport::kind);
     return found == cluster->warnings.end() ? QString() : QString(found->text + u' ' + found->advice);
+}
+
+QString outageModeMessage(const OutageReport &outage)
+{
+    QStringList sentences{ConnectionBanner::tr("Outage mode: the database has been unavailable since %1.").arg(timeText(outage.since))};
+    if (!outage.reads)
+        sentences.append(ConnectionBanner::tr("This node serves no dashboards until it is back."));
+    else if (outage.silences)
+        sentences.append(ConnectionBanner::tr("Dashboards, alerts and silences work. Saving, signing in and history do not."));
+    else
+        sentences.append(ConnectionBanner::tr("Dashboards work. Silences and other changes do not."));
+    if (outage.isolated)
+        sentences.append(ConnectionBanner::tr("This node reaches no other node, and sends only firing alerts."));
+    else if (!outage.sender.isEmpty())
+        sentences.append(ConnectionBanner::tr("%1 sends the notifications.").arg(outage.sender));
+    return sentences.join(u' ');
 }
 
 } // namespace
@@ -76,11 +93,15 @@ void ConnectionBanner::showDatabaseFault()
     QStringList unready, unknown, messages;
     for (const MemberReport &node : m_statusFeed.cluster().value_or(ClusterReport()).nodes)
         (node.state == "unready"_L1 ? unready : unknown).append(node.name);
-    if (!unready.isEmpty())
+    const auto outage = m_statusFeed.outage();
+    if (outage)
+        messages.append(outageModeMessage(*outage));
+    else if (!unready.isEmpty())
         messages.append(tr("Not ready: %1.").arg(unready.join(u", "_s)));
     if (!unknown.isEmpty())
         messages.append(tr("Status unknown: %1.").arg(unknown.join(u", "_s)));
-    messages.append(tr("The nodes resume automatically when the database is back."));
+    if (!outage)
+        messages.append(tr("The nodes resume automatically when the database is back."));
     m_banner->showMessage(State::Down, m_statusFeed.databaseFault(), messages.join(u' '));
 }
 

@@ -8,3 +8,4 @@ foreach(domain IN ITEMS identity dashboards datasources views operations signin 
 endforeach()
 add_subdirectory(alerting)
 add_subdirectory(reports)
+add_subdirectory(outage)

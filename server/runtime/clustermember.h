@@ -52,6 +52,8 @@ public:
     [[nodiscard]] const QString &nodeId() const { return m_membership.identity().nodeId; }
     /// By which the database's clock is ahead of this machine's. Any thread.
     [[nodiscard]] Millis clockOffset() const { return m_rounds.clockOffset(); }
+    /// Since the last heartbeat was stored. Any thread.
+    [[nodiscard]] Millis heartbeatAge() const { return m_rounds.heartbeatAge(); }
     /// How this node reaches the database: as the author of its events.
     [[nodiscard]] const DatabaseOptions &databaseOptions() const { return m_options; }
     [[nodiscard]] Leases &leases() { return m_leases; }

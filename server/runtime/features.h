@@ -41,6 +41,7 @@
 #include "features/operations/nodes/nodesfeature.h"
 #include "features/operations/provisioning/provisioningfeature.h"
 #include "features/operations/sourcereports/sourcereportsfeature.h"
+#include "features/outage/outagefeature.h"
 #include "features/reports/reportsfeature.h"
 #include "features/signin/administration/signinadminfeature.h"
 #include "features/signin/administration/ssosettingsroutes.h"
@@ -57,7 +58,7 @@ struct NodeFeatureParts final
                RenderingNode, AlertImagesNode, AlertRoutingNode, AlertDeliveryNode, AlertingMonitorNode, BacktestNode, AdministrationNode,
                HealthNode, ProvisioningNode, PanelsNode, LiveNode, ReceivedAlertsNode, RuleEditorNode, LicenceNode, ReportsNode,
                FrontendNode, ClusterRpc, SourceReportsNode, ResourcesNode, NodeReportsNode, AlertEventsNode, ClusterReceiverTestsNode,
-               DbMigrationNode, OAuthNode, LdapNode, HeaderSignInNode, SignInAdminNode, GrafanaImportNode>
+               DbMigrationNode, OAuthNode, LdapNode, HeaderSignInNode, SignInAdminNode, GrafanaImportNode, OutageNode>
 {
     using PartList::PartList;
 };
@@ -75,7 +76,7 @@ struct WorkerFeatureParts final
                ReceivedAlertsWorker, AlertShadowWorker, IntegrationsWorker, LegacyAlertingWorker, LicenceWorker, ReportsWorker,
                ResourcesWorker, OAuthWorker, LdapWorker, HeaderSignInWorker, ExternalSignInWorker, SignInAdminWorker, OpenApiWorker,
                FrontendWorker, SourceReportsWorker, NodeReportsWorker, AlertEventsWorker, ClusterReceiverTestsWorker, SimulationWorker,
-               ExternalAlertmanagerWorker, DbMigrationWorker, TransferWorker>
+               ExternalAlertmanagerWorker, DbMigrationWorker, TransferWorker, OutageWorker>
 {
     using PartList::PartList;
 };

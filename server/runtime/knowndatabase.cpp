@@ -11,15 +11,6 @@ namespace {
 
 constexpr auto knownDatabaseFile = "/known-database"_L1;
 
-/// One for each host, because an operator may add a standby during an outage. Without the user, which may be rotated.
-QByteArrayList databaseAddresses(const DatabaseOptions &database)
-{
-    QByteArrayList addresses;
-    for (const QString &host : database.hosts)
-        addresses.append(u"%1/%2"_s.arg(host, database.name).toUtf8());
-    return addresses;
-}
-
 QByteArrayList knownDatabaseAddresses(const QString &dataDirectory)
 {
     QFile file(dataDirectory + knownDatabaseFile);
@@ -27,6 +18,14 @@ QByteArrayList knownDatabaseAddresses(const QString &dataDirectory)
 }
 
 } // namespace
+
+QByteArrayList databaseAddresses(const DatabaseOptions &database)
+{
+    QByteArrayList addresses;
+    for (const QString &host : database.hosts)
+        addresses.append(u"%1/%2"_s.arg(host, database.name).toUtf8());
+    return addresses;
+}
 
 bool isKnownDatabase(const QString &dataDirectory, const DatabaseOptions &database)
 {

@@ -51,7 +51,10 @@ std::vector<PeriodicJob> NodeFeatures::jobs(NodeBase &node)
 }
 
 NodeFeatures::NodeFeatures(NodeBase &node) : m_parts(std::make_unique<NodeFeatureParts>(node, noParts)), m_hooks(m_parts->all<NodePart>())
-{}
+{
+    if (node.outage.isOnCopy())
+        std::erase_if(m_hooks, std::not_fn(&NodePart::runsOnCopy));
+}
 
 NodeFeatures::~NodeFeatures()
 {

@@ -56,7 +56,7 @@ public:
 
 private:
     const std::unique_ptr<NodeFeatureParts> m_parts;
-    const std::vector<NodePart *> m_hooks; // the same parts, in list order
+    std::vector<NodePart *> m_hooks; // the same parts, in list order
     bool m_isStarted = false;
 };
 

@@ -12,6 +12,7 @@
 #include "runtime/certificatewatch.h"
 #include "runtime/clustermember.h"
 #include "runtime/confignotices.h"
+#include "runtime/copyruntime.h"
 #include "runtime/databasemetrics.h"
 #include "runtime/databaseprobe.h"
 #include "runtime/databaserights.h"
@@ -44,6 +45,7 @@ constexpr std::chrono::milliseconds LongestLeave{300}; // of a database that was
 constexpr std::chrono::seconds LongestHoldBack{10}; // of new connections, while the database changes
 constexpr std::chrono::milliseconds IdleAfter{100}; // in a pause: by then busy clients were told to close
 constexpr std::chrono::seconds Tick{1};
+constexpr std::chrono::seconds OverdueHeartbeat{8};
 constexpr std::chrono::milliseconds ReopenAfter{500};
 constexpr std::chrono::seconds LongestFirstWait{15}; // for a database that was never reached: its address may be wrong
 constexpr std::chrono::milliseconds AdmissionPatience{1'500}; // the network looks each half second
@@ -57,6 +59,7 @@ struct ServerRuntime::Private
     {
         node.drainDelay = options.server.drainDelay;
         node.redis = options.redis;
+        node.outage.isEnabled = database.kind != DatabaseKind::Sqlite && options.settings->boolean(u"database"_s, u"outage_mode"_s);
     }
 
     [[nodiscard]] DatabaseOptions connected(DatabaseOptions all);
@@ -72,6 +75,9 @@ struct ServerRuntime::Private
     void pause(ServerRuntime &runtime);
     void endPause();
     void startProbe();
+    void prepareOutageMode();
+    [[nodiscard]] DatabaseAccess databaseAccess() const;
+    [[nodiscard]] OutageNode &outage() const { return features->parts().get<OutageNode>(); }
     void startWorkers();
     void warnOfGeneratedKey();
     void tellOwnFindings();
@@ -99,6 +105,7 @@ struct ServerRuntime::Private
     std::unique_ptr<DatabaseProbe> probe;
     std::unique_ptr<DbMigrationWatcher> moveWatch;
     std::atomic<bool> wasAway{false}; // the database, and those who wait have not been told that it is back
+    std::atomic<bool> waitsForDatabase{false}, isStarted{false};
     bool isReached = false; // the database, in this run or an earlier one
     bool hasBusLooked = false;
     QTimer tick;
@@ -137,6 +144,8 @@ ServerRuntime::ServerRuntime(NodeOptions options) : d(std::make_unique<Private>(
 ServerRuntime::~ServerRuntime()
 {
     d->isStopping = true;
+    if (d->features)
+        d->outage().end();
     if (d->http)
         d->http->stop();
     if (d->features)
@@ -186,6 +195,7 @@ auto ServerRuntime::Private::patiently(Step step) -> decltype(step())
     const auto givesUpAt = std::chrono::steady_clock::now() + LongestFirstWait;
     for (bool isTold = false;;) {
         auto done = step();
+        waitsForDatabase = !done;
         if (done || !isAway(done.error(), database) || (!isReached && std::chrono::steady_clock::now() >= givesUpAt))
             return done;
         if (!std::exchange(isTold, true))
@@ -209,6 +219,7 @@ Result<std::unique_ptr<Database>> ServerRuntime::Private::migrateSchema()
     if (!connection)
         return connection;
     isReached = true;
+    waitsForDatabase = false; // a migration is no outage
     rememberDatabase(options.dataPath, database);
     if (const auto isServable = requireServable(**connection, options); !isServable)
         return tl::unexpected(isServable.error());
@@ -385,6 +396,27 @@ void ServerRuntime::Private::startProbe()
     });
 }
 
+/// Any thread.
+DatabaseAccess ServerRuntime::Private::databaseAccess() const
+{
+    if (isStarted && cluster->isOutdated())
+        return DatabaseAccess::Starting;
+    if (waitsForDatabase || !gate->isOpen() || (isStarted && cluster->isEmptied()))
+        return DatabaseAccess::Unreadable;
+    if (!isStarted)
+        return DatabaseAccess::Starting;
+    const bool isStalled = gate->writes.state() == WriteMonitor::State::Stalled || cluster->heartbeatAge() > OverdueHeartbeat;
+    return isStalled ? DatabaseAccess::Unwritable : DatabaseAccess::Working;
+}
+
+void ServerRuntime::Private::prepareOutageMode()
+{
+    OutageHost host = outageHostOf({options, node, outage(), *http, identity, url()});
+    host.access = [this] { return databaseAccess(); };
+    host.sendHeartbeat = [this] { cluster->wake(); };
+    outage().begin(std::move(host));
+}
+
 void ServerRuntime::Private::startWorkers()
 {
     auto router = firstRouter.get_future();
@@ -466,6 +498,7 @@ Result<void> ServerRuntime::start(const std::vector<int> &sockets)
     d->http = std::make_unique<HttpServer>(httpOptionsOf(options), d->node.clock, std::move(direct), d->metrics);
     if (auto done = d->http->takeOver(sockets, LongestHoldBack); !done)
         return done;
+    d->prepareOutageMode();
     if (options.server.isHttps)
         d->certificateWatch = std::make_unique<CertificateWatch>(options.server, [this] { return d->http->reloadCertificate(); });
     {
@@ -490,6 +523,8 @@ Result<void> ServerRuntime::start(const std::vector<int> &sockets)
     if (auto done = d->features->start(); !done)
         return done;
     d->node.health.setState(NodeState::Ready);
+    d->isStarted = true;
+    d->outage().wake();
     d->http->holdBack(0ms);
     d->cluster->startJobs();
     d->cluster->wake();
@@ -498,6 +533,8 @@ Result<void> ServerRuntime::start(const std::vector<int> &sockets)
 
 std::vector<int> ServerRuntime::releaseSockets()
 {
+    if (d->features)
+        d->outage().end();
     return d->http ? d->http->releaseSockets() : std::vector<int>();
 }
 

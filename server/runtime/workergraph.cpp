@@ -31,4 +31,16 @@ WorkerGraph::WorkerGraph(NodeBase &node, NodeFeatureParts &nodeParts, std::uniqu
         m_router.addAlias(older, standard);
 }
 
+Auditor *WorkerGraph::auditor()
+{
+    Auditor *onCopy = m_parts.get<OutageWorker>().auditor();
+    return onCopy ? onCopy : &m_parts.get<AuditWorker>().auditor;
+}
+
+std::optional<Millis> WorkerGraph::copyAge() const
+{
+    const NodeBase &node = m_base.node;
+    return node.outage.copiedAt ? std::optional(node.clock.now() + node.clockOffset() - *node.outage.copiedAt) : std::nullopt;
+}
+
 } // namespace mdash

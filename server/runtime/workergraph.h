@@ -18,7 +18,8 @@ public:
     [[nodiscard]] Authorizer &authorizer() override { return m_parts.get<PermissionsWorker>().authorizer(); }
     void readAhead(const std::function<void()> &reads) override { m_database->readAhead(reads); }
     void shareReadsSince(std::optional<SharedReads::Instant> arrival) override { m_database->shareReadsSince(arrival); }
-    [[nodiscard]] Auditor *auditor() override { return &m_parts.get<AuditWorker>().auditor; }
+    [[nodiscard]] Auditor *auditor() override;
+    [[nodiscard]] std::optional<Millis> copyAge() const override;
     [[nodiscard]] WorkerFeatureParts &parts() { return m_parts; }
 
 private:

@@ -2,6 +2,7 @@
 
 #include "api/cluster.h"
 #include "api/livereports.h"
+#include "api/outage.h"
 
 // What individual nodes report about themselves under /api/cluster.
 
@@ -15,6 +16,7 @@ struct ReadinessReport
     double eventLagSeconds = 0;
     /// Empty, starting, draining, stopping, or "database-" plus unreachable, read-only, stalled, full or emptied. Older nodes omit it.
     QString reason = {};
+    std::optional<OutageReport> outage = {};
 };
 template<>
 inline constexpr auto members<ReadinessReport> = MemberList{member("state", &ReadinessReport::state),
@@ -22,7 +24,8 @@ inline constexpr auto members<ReadinessReport> = MemberList{member("state", &Rea
                                                             member("schema", &ReadinessReport::schema),
                                                             member("waitingFor", &ReadinessReport::waitingFor),
                                                             member("eventLagSeconds", &ReadinessReport::eventLagSeconds),
-                                                            sparse("reason", &ReadinessReport::reason)};
+                                                            sparse("reason", &ReadinessReport::reason),
+                                                            sparse("outage", &ReadinessReport::outage)};
 
 struct NodeLogLine
 {

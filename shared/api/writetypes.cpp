@@ -53,7 +53,7 @@ int main(int count, char *arguments[])
     types.add<DatabaseInUse, DbMigrationBody>();
     types.add<SourceHealthReport, SourceUsage>();
     types.add<ClusterConnectivity, ClusterLive, NodeLogReport, NodeSettingsReport, NodeDiagnostics>();
-    types.add<ClusterQueries>();
+    types.add<ClusterQueries, OutageReadiness, OutageStatus>();
     types.add<AlertShardsResponse, MetricReport, LicenceReport, NewLicence, LicenceRemoval, OrgUserReport, RouteReport>();
     types.add<LicencePreview, LicenceNodeStatusList, LicenceHistory, LicenceUsage>();
     types.add<ContentExport, ContentImport, ContentImportResult>();

@@ -4,6 +4,7 @@ from cluster import Cluster, own_database_server
 from conftest import begin_step, finish
 from faultproxy import FaultProxy
 from node import PASSWORD
+from outagecluster import wait_for_copies
 from ports import free_port, wait_until
 from receiver import Receiver
 from scriptedprometheus import ScriptedPrometheus
@@ -81,10 +82,21 @@ class Faults:
     def node_killed(self):
         self.cluster.nodes[0].kill()
 
+    def enable_outage_mode(self):
+        for node in self.cluster.nodes:
+            if node.is_running:
+                node.kill()
+            node.settings |= {"database.outage_mode": "true", "database.outage_after": "5s"}
+            node.start()
+
+    def long_outage(self):
+        wait_for_copies(self.cluster.nodes)
+        self.database_down()
+
 
 def test_every_page_shows_every_fault(tmp_path):
-    with (own_database_server("postgres") as server, Cluster(server, balancer=None) as cluster, ScriptedPrometheus() as prometheus,
-          FaultProxy(prometheus.port) as source, Receiver(tmp_path / "receiver") as receiver):
+    with (own_database_server("postgres") as server, Cluster(server, balancer=None, settings={"database.outage_mode": "false"}) as cluster,
+          ScriptedPrometheus() as prometheus, FaultProxy(prometheus.port) as source, Receiver(tmp_path / "receiver") as receiver):
         prometheus.set(load=1, **{"1+1": 2})
         faults = Faults(cluster, source, receiver)
         steps = begin_step("faults", "-nocrashhandler", cluster.nodes[0], tmp_path, MDASH_DEEDS=str(tmp_path))

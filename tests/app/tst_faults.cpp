@@ -214,6 +214,26 @@ private Q_SLOTS:
         }
     }
 
+    void outageModeIsShownWithItsSender_andDashboardsStayAvailable()
+    {
+        QVERIFY(request(u"enable-outage-mode"_s));
+        const Opened console(u"operator"_s, m_settings.path());
+        MainWindow &window = console.cluster.window();
+        WAIT_TO_SEE(window, u"3 of 3 up"_s);
+        saveScreenshots(window, u"outage-before"_s);
+
+        QVERIFY(request(u"long-outage"_s));
+        for (const QString &text : {u"has been unavailable since "_s, u"silences work."_s, u" sends the notifications."_s})
+            QTRY_VERIFY2_WITH_TIMEOUT(visibleText(window).contains(text), qPrintable(visibleText(window)), 2 * timeoutMs);
+        saveScreenshots(window, u"outage-during"_s);
+        expectPage(window, *window.page(u"dashboards"_s), Shown::Current);
+
+        QVERIFY(request(u"heal after the outage"_s));
+        QTRY_VERIFY2_WITH_TIMEOUT(!visibleText(window).contains(u"Outage mode:"_s), qPrintable(visibleText(window)), 2 * timeoutMs);
+        expectPage(window, *window.page(u"overview"_s), Shown::Current);
+        saveScreenshots(window, u"outage-after"_s);
+    }
+
 private:
     QTemporaryDir m_settings;
 };

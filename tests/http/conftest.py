@@ -1,5 +1,6 @@
 """A node for each test module, on the database that MD_HTTP_TEST_DATABASE names: empty for SQLite, else a server's URL.
 Clusters have a database server of their own, of the same kind."""
+import contextlib
 import os
 import pathlib
 import subprocess
@@ -15,6 +16,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 from cluster import Cluster, own_database_server  # noqa: E402
 from node import Node  # noqa: E402
 from openapi import OpenApi  # noqa: E402
+from outagecluster import OutageCluster  # noqa: E402
 
 SERVER = os.environ.get("MD_HTTP_TEST_DATABASE", "")
 # SQLite means one node; the guide, the packages and the scripts are the same for all databases.
@@ -155,3 +157,14 @@ def make_cluster(request, database_server):
     yield make
     for one in made:
         one.end(keep_logs=request.session.testsfailed > failed)
+
+
+@pytest.fixture
+def make_outage(make_cluster, tmp_path):
+    """Factory of one OutageCluster, whose outage mode begins after 4 s."""
+    with contextlib.ExitStack() as stack:
+        def make(count=3, balancer=None, settings=None, **options):
+            cluster = make_cluster(count, balancer, {"database.outage_after": "4s", **(settings or {})}, start=False)
+            return stack.enter_context(OutageCluster(cluster, tmp_path, **options))
+
+        yield make

@@ -52,8 +52,10 @@ class Cluster:
         self.nodes = [self._make_node(number, url) for number in range(1, count + 1)]
         self.balancer = BALANCERS[balancer](self.folder / balancer, self.nodes) if balancer else None
         self.url = self.balancer.url if self.balancer else self.nodes[0].url
+        probes = bool(balancer) and "server.root_url" not in (settings or {})
         for node in self.nodes:
-            node.settings |= {"server.root_url": self.url + "/", **(settings or {})}
+            node.settings |= {"server.root_url": self.url + "/", "server.probe_root_url": str(probes).lower(),
+                              **(settings or {})}
         self._starts = start
         self.keeps_logs = False  # also without an error, for who knows of one
 

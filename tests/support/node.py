@@ -27,6 +27,7 @@ class Node:
             "server.http_addr": "127.0.0.1",
             "server.http_port": str(self.port),
             "server.drain_delay": "0s",
+            "server.probe_root_url": "false",
             "paths.data": str(self.folder / "data"),
             "paths.provisioning": str(self.folder / "provisioning"),
             "security.admin_password": PASSWORD,

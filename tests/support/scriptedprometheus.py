@@ -31,12 +31,13 @@ class ScriptedPrometheus:
 
     def __init__(self):
         self.expressions = {}  # maps to a function of the time in seconds; None means no series
+        self.failing = set()  # expressions that return status 500
         source = self
 
         class Handler(http.server.BaseHTTPRequestHandler):
             def do_POST(self):
                 form = dict(urllib.parse.parse_qsl(self.rfile.read(int(self.headers["Content-Length"])).decode()))
-                is_broken = form["query"].startswith("broken")
+                is_broken = form["query"].startswith("broken") or form["query"] in source.failing
                 body = b"" if is_broken else json.dumps({"status": "success", "data": source.respond(form)}).encode()
                 self.send_response(500 if is_broken else 200)
                 self.send_header("Content-Length", str(len(body)))

@@ -2,15 +2,12 @@
 // open in tabs on the first node throughout, as they would on an on-call engineer's screen.
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
-import { randomUUID } from 'node:crypto'
 import { once } from 'node:events'
-import { readFileSync } from 'node:fs'
 import { createServer } from 'node:http'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { after, before, describe, it } from 'node:test'
 import { startNode } from './node.mjs'
+import { startPostgres } from './postgres.mjs'
 import { launch, open, picture } from './support.mjs'
 
 const TIMEOUT_MS = 45_000
@@ -28,9 +25,8 @@ const PAGES = {
   policies: 'alerting/routes',
 }
 
-const folder = join(tmpdir(), `mdash-faults-${randomUUID()}`)
 const tabs = {}
-let browser, context, databaseUrl, first, second, userId
+let browser, context, postgres, first, second, userId
 let isSourceDown = false
 
 /** A mock Prometheus in which `lag` is 8 and `calm` is 1, a working receiver at /hook and a failing one at /dead. */
@@ -42,17 +38,16 @@ const mockServer = createServer(async (request, response) => {
   return response.end(JSON.stringify({ status: 'success', data: { resultType: 'vector', result } }))
 })
 
-const databases = (...words) =>
-  execFileSync('/usr/bin/python3', ['-B', join(import.meta.dirname, '../support/databases.py'), ...words], { encoding: 'utf8' })
-const sql = (...statements) => execFileSync('psql', ['-Xq', databaseUrl, ...statements.flatMap((one) => ['-c', one])])
+const sql = (...statements) => execFileSync('psql', ['-Xq', postgres.url, ...statements.flatMap((one) => ['-c', one])])
 const setReadOnly = (state) => sql(`ALTER SYSTEM SET default_transaction_read_only = ${state}`, 'SELECT pg_reload_conf()')
 
 const nodeNamed = (name, more) =>
   startNode({
     settings: {
-      MD_DATABASE_URL: databaseUrl,
+      MD_DATABASE_URL: postgres.url,
       MD_SECURITY_SECRET_KEY: 'the key that both nodes share',
       MD_DEFAULT_INSTANCE_NAME: name,
+      MD_DATABASE_OUTAGE_MODE: 'false', // see outage.test.mjs
       ...more,
     },
   })
@@ -220,8 +215,8 @@ const FAULTS = [
   },
   {
     fault: 'database down',
-    begin: () => process.kill(Number(readFileSync(join(folder, 'postgres/pid'), 'utf8')), 'SIGQUIT'),
-    end: () => databases('resume', folder),
+    begin: () => postgres.crash(),
+    end: () => postgres.resume(),
     cells: { ...stale(/database is unavailable or read-only/), cluster: { shows: /Unreachable/, isGrey: true } },
   },
   {
@@ -257,7 +252,7 @@ const FAULTS = [
 ]
 
 before(async () => {
-  ;[, databaseUrl] = /MD_TEST_POSTGRES='(.*)'/.exec(databases('start', folder, '--only', 'postgres'))
+  postgres = startPostgres()
   ;[browser, second] = await Promise.all([launch(), nodeNamed('node-b'), once(mockServer.listen(0, '127.0.0.1'), 'listening')])
   ;[first] = await Promise.all([nodeNamed('node-a'), fill(`http://127.0.0.1:${mockServer.address().port}`)])
   ;({ context, page: tabs.cluster } = await open({ browser, mock: first }, `/${PAGES.cluster}`, { user: 'night-shift' }))
@@ -273,7 +268,7 @@ after(async () => {
   for (const node of [first, second]) node?.signal('SIGKILL') // after SIGTERM, a cluster node would drain first
   await Promise.all([first?.stop(), second?.stop()])
   mockServer.close()
-  databases('stop', folder)
+  postgres.stop()
 })
 
 for (const { fault, begin, end, cells } of FAULTS)

@@ -24,6 +24,7 @@ public:
     ~ReportsNode() override { stop(); }
     void attach(PostTo<Worker> post) override { m_post = std::move(post); }
     void tick() override;
+    [[nodiscard]] bool runsOnCopy() const override { return false; }
     void stop() override;
 
 private:

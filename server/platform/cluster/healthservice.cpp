@@ -84,7 +84,7 @@ std::pair<std::string_view, UserText> HealthService::obstacle() const
     return {};
 }
 
-std::string HealthService::readiness() const
+std::string HealthService::readiness(const std::function<void(JsonWriter &)> &addFields) const
 {
     const std::lock_guard lock(m_mutex);
     std::string body;
@@ -94,6 +94,8 @@ std::string HealthService::readiness() const
     const auto [reason, message] = obstacle();
     writeUserText(json.member("reason", reason), "waitingFor", message);
     json.member("eventLagSeconds", static_cast<double>(m_eventLagMs) / 1000);
+    if (addFields)
+        addFields(json);
     json.endObject();
     return body;
 }

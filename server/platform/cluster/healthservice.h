@@ -14,6 +14,8 @@
 
 namespace mdash {
 
+class JsonWriter;
+
 /// What a node knows of its own health, kept in memory so that it is told without a worker or a
 /// connection. Thread-safe.
 class HealthService
@@ -52,7 +54,7 @@ public:
     /// The database answered ≤ 5 s ago.
     [[nodiscard]] bool isDatabaseFine() const { return now() - m_databaseAt <= DatabaseFineMs; }
     /// The body of /readyz. It needs no sign-in, so it names no host or user and quotes no driver.
-    [[nodiscard]] std::string readiness() const;
+    [[nodiscard]] std::string readiness(const std::function<void(JsonWriter &)> &addFields = {}) const;
 
 private:
     static constexpr qint64 DatabaseFineMs = 5'000;

@@ -4,6 +4,7 @@
 #include "platform/cluster/finding.h"
 #include "platform/cluster/healthservice.h"
 #include "platform/cluster/leases.h"
+#include "platform/cluster/outagecontrol.h"
 #include "platform/cluster/redisbell.h"
 #include "platform/config/settings.h"
 #include "platform/feature/part.h"
@@ -41,6 +42,7 @@ struct NodeBase
     const std::shared_ptr<prometheus::Registry> registry = std::make_shared<prometheus::Registry>();
     HealthService health{boot}; // whether the node is starting, ready or draining
     OwnFindings warnings; // any part may raise a cluster warning about this node here
+    OutageControl outage{boot};
     IdleWorker workers;
 
     // Set before the parts are created:

@@ -22,6 +22,8 @@ class NodePart
 public:
     virtual ~NodePart() = default;
 
+    /// False for a part whose background work must not run in outage mode. On the local copy, none of the hooks below is then called.
+    [[nodiscard]] virtual bool runsOnCopy() const { return true; }
     /// Adds routes that need no worker. Called before the network starts.
     virtual void declare(DirectRoutes &) {}
     /// Called before the schema is created in an empty database.

@@ -3,6 +3,7 @@
 #include "model/accessdenied.h"
 #include "model/failurereason.h"
 #include "platform/http/compression.h"
+#include "platform/http/copybackend.h"
 #include "platform/http/httpmetrics.h"
 #include "platform/http/resourcestatus.h"
 #include "platform/http/takeuntil.h"
@@ -196,6 +197,9 @@ Result<Reply> Dispatcher::reply(HandlerContext &context, const Job &job, Authent
 Reply Dispatcher::run(HandlerContext &context, const Route &route, const Request &request, const Principal &caller) const
 {
     const bool isWrite = route.effect.isWrite(request, caller);
+    const bool needsDatabase = route.onCopy == OnCopy::PostedAlerts ? caller.sessionId.isSet() : isWrite && route.onCopy == OnCopy::Reads;
+    if (needsDatabase && context.copyAge())
+        return tl::unexpected(refusal(context, route, caller).value_or(notPossibleInOutage()));
     const auto ifAllowed = [&](const Request &, const Principal &) -> Reply {
         if (isWrite && caller.isReadOnly && !route.effect.isAllowedIfReadOnly())
             return fail(ErrorCode::Forbidden,
@@ -252,6 +256,8 @@ void Dispatcher::serveAs(HandlerContext &context, const std::shared_ptr<Job> &jo
     if (routeOf(context, *job).access.kind != Access::Kind::Public) // the sign-in page reads them itself
         context.authenticator().stripCredentials(job->request);
     const std::vector<std::string> cookies = std::move(who.setCookies);
+    if (const auto age = context.copyAge(); age && !who.error)
+        who.principal.staleFor = age;
     const auto staleFor = who.principal.staleFor;
     const auto failed = [this, job, isServerAdmin = who.principal.isServerAdmin](const Error &error) {
         return refused(withFailureReason(error, isServerAdmin), job->request);

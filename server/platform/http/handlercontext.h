@@ -18,6 +18,8 @@ public:
     virtual void readAhead(const std::function<void()> &) {}
     /// As Database::shareReadsSince().
     virtual void shareReadsSince(std::optional<std::chrono::steady_clock::time_point>) {}
+    /// Set if the worker runs on the local copy.
+    [[nodiscard]] virtual std::optional<std::chrono::milliseconds> copyAge() const { return std::nullopt; }
     /// Null if writes are not recorded.
     [[nodiscard]] virtual Auditor *auditor() { return nullptr; }
 };

@@ -167,6 +167,11 @@ void HttpServer::serve(WorkerPool &workers, const Router &router, Admission admi
     d->context.serve(workers, router, std::move(admission));
 }
 
+void HttpServer::serveFromCopy(std::shared_ptr<const CopyBackend> copy)
+{
+    d->context.setCopy(std::move(copy));
+}
+
 void HttpServer::admitWaiting()
 {
     for (const auto &thread : d->threads)

@@ -13,6 +13,7 @@
 namespace mdash {
 
 class HttpMetrics;
+struct CopyBackend;
 
 /// Listens, reads requests within limits, and has workers serve them, whose graphs must be HandlerContexts. To end: stop(),
 /// then stop the workers, then destroy this, for the workers' last answers still refer to it.
@@ -33,6 +34,8 @@ public:
     [[nodiscard]] quint16 port() const;
     /// From now on requests go to @p workers; @p router is that of one of them. Both live until stop(). Called once.
     void serve(WorkerPool &workers, const Router &router, Admission admission = {});
+    /// The requests that @p copy serves go to its workers instead, even before serve(). Null ends that. Any thread.
+    void serveFromCopy(std::shared_ptr<const CopyBackend> copy);
     /// Admission has opened: those who wait go on. Any thread.
     void admitWaiting();
 

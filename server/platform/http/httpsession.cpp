@@ -47,6 +47,8 @@ void HttpSession::close()
         webSocket->onEnded();
     releaseBody();
     uncountRequest();
+    m_match.reset();
+    m_copy.reset();
     m_thread.remove(*this);
     m_context.connections.remove(m_peer);
     m_context.metrics.connections.Decrement();
@@ -260,6 +262,8 @@ bool HttpSession::isBodyTooSlow(qint64 now) const
 
 void HttpSession::onTick(qint64 now)
 {
+    if (m_copy && m_copy->isClosing)
+        return shared_from_this()->close();
     const bool isWaitingForProducer = m_state == State::Sending && m_sender.isStarved();
     if (m_state == State::Closed || isWaitingForProducer)
         return;

@@ -63,6 +63,8 @@ private:
     // Serving: httpsessionserve.cpp
     [[nodiscard]] bool locate(const RequestParser::Header &header);
     bool leaveSubPath();
+    [[nodiscard]] bool findRoute(const RequestParser::Header &header);
+    [[nodiscard]] const Route *matchedRoute() const;
     [[nodiscard]] bool admit(const RequestParser::Header &header);
     [[nodiscard]] bool isForeignHost(const RequestParser::Header &header) const;
     [[nodiscard]] Request makeRequest(const RequestParser::Header &header);
@@ -133,6 +135,7 @@ private:
     RequestTarget m_target;    // views into the buffer, while the header is being looked at
     std::string m_path;        // canonical
     std::optional<Router::Match> m_match;
+    std::shared_ptr<const CopyBackend> m_copy; // if it serves the request; m_match is then from its router
     Request m_request;
     std::shared_ptr<std::atomic<bool>> m_isUnwanted = std::make_shared<std::atomic<bool>>(false); // shared with the requests
     std::shared_ptr<Job> m_waiting; // for admission

@@ -132,20 +132,42 @@ bool HttpSession::isForeignHost(const RequestParser::Header &header) const
     return host.substr(0, port) != lowered(m_context.options.domain);
 }
 
+/// Responds and returns false if no workers can serve the request yet.
+bool HttpSession::findRoute(const RequestParser::Header &header)
+{
+    const ServerContext::Backend *backend = m_context.backend();
+    m_match = backend ? backend->router.match(m_method, m_path) : std::nullopt;
+    m_handler = m_match ? m_context.routeHandler(m_match->index) : m_context.unknownHandler();
+    const auto copy = m_context.copy();
+    if (auto match = copy ? copy->router.match(m_method, m_path) : std::nullopt; match && copy->serves(copy->router.at(match->index))) {
+        m_match = std::move(match);
+        m_copy = copy;
+    }
+    if (backend || m_copy)
+        return true;
+    if (m_method == Method::Get && !isApiPath(m_path) && header.list("accept").find("text/html") != std::string_view::npos) {
+        send(startingPage(header.list("accept-language")));
+    } else if (copy) {
+        m_keepsAlive = false; // the body is not read
+        send(toResponseAt(m_path, notPossibleInOutage(), m_thread.newTraceId()));
+    } else {
+        refuse(ErrorCode::Unavailable, userText("http.serverStarting", u"the server is starting"_s));
+    }
+    return false;
+}
+
+const Route *HttpSession::matchedRoute() const
+{
+    return m_match ? &(m_copy ? m_copy->router : m_context.backend()->router).at(m_match->index) : nullptr;
+}
+
 /// Finds the route and checks what the header says about the body. Answers by itself and says false if it is refused.
 bool HttpSession::admit(const RequestParser::Header &header)
 {
-    const ServerContext::Backend *backend = m_context.backend();
-    if (!backend) {
-        if (m_method == Method::Get && !isApiPath(m_path) && header.list("accept").find("text/html") != std::string_view::npos)
-            send(startingPage(header.list("accept-language")));
-        else
-            refuse(ErrorCode::Unavailable, userText("http.serverStarting", u"the server is starting"_s));
+    if (!findRoute(header))
         return false;
-    }
-    m_match = backend->router.match(m_method, m_path);
-    m_handler = m_match ? m_context.routeHandler(m_match->index) : m_context.unknownHandler();
-    m_bodyLimit = m_match ? backend->router.at(m_match->index).bodyLimit : UnknownRouteBody;
+    const Route *route = matchedRoute();
+    m_bodyLimit = route ? route->bodyLimit : UnknownRouteBody;
     if (m_bodyLimit == 0)
         m_bodyLimit = UnreadBody;
     if (!header.hasBody)
@@ -234,7 +256,7 @@ void HttpSession::submit()
     job->route = m_match ? std::optional(m_match->index) : std::nullopt;
     job->reply = std::make_shared<Sink>(shared_from_this(), ++m_serial);
     m_request = Request();
-    if (isAdmitted())
+    if (m_copy || isAdmitted())
         return hand(job);
     m_deadline = startedAt() + m_context.backend()->admission.patience.count();
     m_waiting = std::move(job);
@@ -270,9 +292,10 @@ void HttpSession::refuseWaiting()
 void HttpSession::hand(const std::shared_ptr<Job> &job)
 {
     const Dispatcher &dispatcher = m_context.dispatcher;
-    const ServerContext::Backend &backend = *m_context.backend();
+    const ServerContext::Backend *backend = m_context.backend();
     const auto serve = [&dispatcher, job](Worker &worker) { dispatcher.serve(worker, job); };
-    const bool isTaken = job->route && mayWrite(backend.router.at(*job->route)) ? backend.writes->post(serve) : backend.workers.post(serve);
+    const bool isLimited = !m_copy && job->route && mayWrite(backend->router.at(*job->route));
+    const bool isTaken = isLimited ? backend->writes->post(serve) : (m_copy ? m_copy->workers : backend->workers).post(serve);
     if (!isTaken)
         job->reply->answer(
             toResponseAt(m_path, {ErrorCode::Unavailable, userText("live.serverBusy", u"the server is too busy"_s), {}, {}}, m_traceId));
@@ -317,6 +340,8 @@ void HttpSession::send(Response &&response)
     releaseBody(); // before the client knows, whose next one must fit
     if (response.upgrade)
         return upgrade(response);
+    if (m_context.copy())
+        response.header("X-MD-Outage", "true");
     if (response.closeConnection || m_context.isDraining.load(std::memory_order_relaxed))
         m_keepsAlive = false;
     ResponseHead::Line line{response.status, response.contentType, m_thread.date(), Framing::Length, 0, m_keepsAlive,
@@ -374,6 +399,8 @@ void HttpSession::finishAnswer()
 {
     uncountRequest();
     m_traceId.clear();
+    m_match.reset();
+    m_copy.reset();
     if (m_keepsAlive && !m_context.isClosing.load(std::memory_order_relaxed)) {
         m_state = State::Header;
         m_isIdle = true;
@@ -395,11 +422,8 @@ void HttpSession::linger()
 
 std::string HttpSession::loggedPath() const
 {
-    const ServerContext::Backend *backend = m_context.backend();
-    if (!backend || !m_match)
-        return m_path;
-    const std::string &pattern = backend->router.at(m_match->index).pattern;
-    return pattern.find("/:code") == std::string::npos ? m_path : pattern;
+    const Route *route = matchedRoute();
+    return route && route->pattern.find("/:code") != std::string::npos ? route->pattern : m_path;
 }
 
 void HttpSession::record(int status)

@@ -88,8 +88,9 @@ Router::Router() : m_root(std::make_unique<Node>()) {}
 
 Router::~Router() = default;
 
-void Router::add(Route route)
+void Router::add(Route route, OnCopy onCopy)
 {
+    route.onCopy = onCopy;
     insert(route.method, route.pattern, m_routes.size());
     m_routes.push_back(std::move(route));
 }

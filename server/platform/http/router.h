@@ -48,6 +48,15 @@ enum class WithoutDatabase {
     Serves,    // needs it for nobody: what it answers is no secret
 };
 
+/// Whether outage mode serves a route from the local copy.
+enum class OnCopy {
+    Reads, // if the request changes nothing; it fails with 503 if it needs a table that the copy omits
+    Never, // it is about this process, has outside effects, or reads a table of which the copy has only a part
+    OwnSession, // it changes the caller's session
+    Silences, // it reads or changes them, also while the database responds to reads
+    PostedAlerts, // whatever the limits on reads, but not with a session
+};
+
 /// One line declares a route completely.
 struct Route
 {
@@ -84,6 +93,7 @@ struct Route
     /// A second path of the route, set by Router::addAlias(); usually empty. The API description prefers it. Metrics and the audit log
     /// always use `pattern`.
     std::string standardPattern{};
+    OnCopy onCopy = OnCopy::Reads; // set by Router::add()
 };
 
 /// The routes of one worker. Every worker declares the same routes in the same order, so an index found in one router is
@@ -94,7 +104,7 @@ class Router
 public:
     Router();
     ~Router();
-    void add(Route route);
+    void add(Route route, OnCopy onCopy = OnCopy::Reads);
     /// Serves the routes at or below the pattern @p older under @p standard too. Routes that already have an alias keep it.
     void addAlias(std::string_view older, std::string_view standard);
 

@@ -51,6 +51,21 @@ void ServerContext::serve(WorkerPool &workers, const Router &router, Admission a
     m_published.store(m_backend.get(), std::memory_order_release);
 }
 
+std::shared_ptr<const CopyBackend> ServerContext::copy() const
+{
+    if (!m_hasCopy)
+        return nullptr;
+    const std::lock_guard lock(m_copyMutex);
+    return m_copy;
+}
+
+void ServerContext::setCopy(std::shared_ptr<const CopyBackend> copy)
+{
+    const std::lock_guard lock(m_copyMutex);
+    m_hasCopy = copy != nullptr;
+    m_copy = std::move(copy);
+}
+
 std::string subUrlOf(const std::string &rootUrl)
 {
     const std::size_t scheme = rootUrl.find("://");

@@ -3,6 +3,7 @@
 #include "base/clock.h"
 #include "platform/http/admission.h"
 #include "platform/http/clientaddress.h"
+#include "platform/http/copybackend.h"
 #include "platform/http/directroutes.h"
 #include "platform/http/dispatcher.h"
 #include "platform/http/httpmetrics.h"
@@ -61,6 +62,10 @@ struct ServerContext
     /// Null while the node is starting.
     [[nodiscard]] const Backend *backend() const { return m_published.load(std::memory_order_acquire); }
 
+    /// Null outside outage mode.
+    [[nodiscard]] std::shared_ptr<const CopyBackend> copy() const;
+    void setCopy(std::shared_ptr<const CopyBackend> copy);
+
     ConnectionCounter connections;
     std::atomic<bool> isDraining{false}; // answers say that they are the last of their connection
     std::atomic<bool> isClosing{false};  // connections end after their answer, whatever it said
@@ -73,6 +78,9 @@ struct ServerContext
 private:
     std::unique_ptr<const Backend> m_backend;
     std::atomic<const Backend *> m_published{nullptr};
+    std::atomic<bool> m_hasCopy{false}; // spares a healthy node the mutex
+    mutable std::mutex m_copyMutex;
+    std::shared_ptr<const CopyBackend> m_copy;
 };
 
 /// "/x" of "https://host/x/"; "" of "https://host/".

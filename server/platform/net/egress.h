@@ -58,6 +58,7 @@ struct EgressRequest
     /// If set, the request has a connection of its own, and its body waits for the gate. A connection that is given up is reset, so that
     /// the kernel delivers nothing afterwards.
     std::shared_ptr<BodyGate> gate{};
+    bool logsFailure = true;
     bool keepsBeginning = false; // of a body above maxBody, which is then no error
     MemoryCharge memory{}; // grows with the response body; a refusal ends the transfer with its error
     bool connectsOnly = false; // a new connection is made, with TLS for https, and closed; nothing is sent

@@ -563,8 +563,9 @@ void Transfer::finish(CURLcode code)
             m_request.sink->finish(true);
         return;
     }
-    qCWarning(lcNet) << "request failed" << "host" << fromUtf8(m_host) << "port" << m_port << "reason"
-                     << (m_detail[0] ? m_detail.data() : curl_easy_strerror(code));
+    if (m_request.logsFailure)
+        qCWarning(lcNet) << "request failed" << "host" << fromUtf8(m_host) << "port" << m_port << "reason"
+                         << (m_detail[0] ? m_detail.data() : curl_easy_strerror(code));
     Error error = errorOf(code);
     error.reason = reasonOf(code);
     finish(std::move(error));

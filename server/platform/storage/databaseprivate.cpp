@@ -80,7 +80,7 @@ Error Database::Private::failed(const QSqlError &error, const QString &sql)
         qCInfo(lcStorage) << "statement failed" << "error" << lastDriverText;
     else if (failure == SqlFailure::StalePlan)
         statements.remove(sql);
-    else if (failure != SqlFailure::Conflict)
+    else if (failure != SqlFailure::Conflict && failure != SqlFailure::NotInCopy)
         logOnce(failure == SqlFailure::Moved ? toError(failure).detail : lastDriverText);
     if (failure == SqlFailure::ConnectionLost || failure == SqlFailure::ReadOnly)
         close();
@@ -115,7 +115,7 @@ void Database::Private::logOnce(const QString &failure)
 
 void Database::Private::close()
 {
-    if (connection.isValid())
+    if (connection.isValid() && !options.isAuxiliary)
         --openDatabaseConnections;
     heldSocket.reset();
     socket = -1;
@@ -165,12 +165,15 @@ void Database::Private::use(const QSqlDatabase &opened)
     isPipelined = takesPipelines(options, connection);
     needsWaitTimeout = options.kind == DatabaseKind::Mysql && !isMariadb(connection);
     ++openings;
-    ++openDatabaseConnections;
+    if (!options.isAuxiliary)
+        ++openDatabaseConnections;
     socket = socketOf(connection);
     if (options.gate)
         heldSocket = options.gate->sockets.hold(socket);
     if (options.kind == DatabaseKind::Sqlite)
         watchDeadline(connection, deadline);
+    if (options.restrictions)
+        restrictToCopy(connection, *options.restrictions);
 }
 
 void Database::Private::beginStatement()

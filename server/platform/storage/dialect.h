@@ -43,6 +43,8 @@ public:
     [[nodiscard]] QString serverFacts() const;
     /// Expression: 1 where the connection's server accepts no writes, as a replica, else 0.
     [[nodiscard]] QString isReadOnly() const;
+    /// Expression: a hash of @p columns as a non-negative integer of 60 bits. Not for SQLite.
+    [[nodiscard]] QString hashOf(const QStringList &columns) const;
     /// "sqlite", "postgres", "mysql".
     [[nodiscard]] QString name() const;
     [[nodiscard]] DatabaseKind kind() const { return m_kind; }

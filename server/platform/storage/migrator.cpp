@@ -215,7 +215,8 @@ Result<Outcome> Migrator::changeTables(const MigrationPlan &now)
     const PendingStep &pending = now.pending.front();
     const MigrationStep &step = pending.step;
     reportProgress(now.done);
-    qCInfo(lcMigration).noquote() << "migration step" << step.fileName();
+    if (!m_options.isQuiet)
+        qCInfo(lcMigration).noquote() << "migration step" << step.fileName();
     for (qsizetype i = pending.statementsDone; i < step.statements.size(); ++i) {
         if (!m_database.dialect().hasTransactionalDdl() && m_store.exists().value_or(false)) {
             TRY(m_lock.requireHeld());

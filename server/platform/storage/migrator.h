@@ -34,6 +34,7 @@ struct MigrationOptions
     MigrationPhase until = MigrationPhase::Expand; // of the release; all phases of the ones before run
     std::function<bool(const MigrationStep &)> omits = [](const MigrationStep &) { return false; }; // to rebuild an earlier schema
     QString nodeName;
+    bool isQuiet = false; // the steps are not logged
     std::chrono::seconds patience{300};         // how long to wait for another node while nothing moves
     std::chrono::milliseconds retryPause{1000}; // ± 30 % between two looks at the lock
     std::function<void(const MigrationProgress &)> report = [](const MigrationProgress &) {};

@@ -41,8 +41,9 @@ SqlFailure classifySqlite(const QString &code)
     case 26: // not a database
         return SqlFailure::Damaged;
     case 14: // cannot open
-    case 23: // not authorised
         return SqlFailure::Refused;
+    case 23: // not authorised
+        return SqlFailure::NotInCopy;
     default: return SqlFailure::Mistake;
     }
 }
@@ -157,6 +158,8 @@ Error toError(SqlFailure failure)
     case SqlFailure::LockTimeout:
     case SqlFailure::Transient: return unavailable(userText("database.busy", u"The database is busy"_s));
     case SqlFailure::ConnectionLost: return unavailable(userText("database.notResponding", u"The database is not responding"_s));
+    case SqlFailure::NotInCopy:
+        return unavailable(userText("database.notInCopy", u"This is not possible until the database is available again"_s));
     case SqlFailure::ReadOnly: return unavailable(userText("database.readOnly", u"The database is currently read-only"_s));
     case SqlFailure::Timeout: return unavailable(userText("database.statementTimeout", u"A database statement timed out"_s));
     case SqlFailure::Full:

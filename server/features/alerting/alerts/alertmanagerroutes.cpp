@@ -50,8 +50,9 @@ void AlertmanagerRoutes::declare(Router &router)
     router.add({Method::Get, base + "/alerts/groups", read, 1_KiB, handler(this, &AlertmanagerRoutes::groups)});
     router.add({Method::Get, base + "/receivers", read, 1_KiB, handler(this, &AlertmanagerRoutes::receivers)});
     router.add({Method::Get, "/api/alertmanager/grafana/config/api/v1/receivers", Access::to("alert.notifications:read"), 1_KiB,
-                handler(this, &AlertmanagerRoutes::contactPoints)});
-    router.add({Method::Get, base + "/status", read, 1_KiB, handler(this, &AlertmanagerRoutes::status)});
+                handler(this, &AlertmanagerRoutes::contactPoints)},
+               OnCopy::Never);
+    router.add({Method::Get, base + "/status", read, 1_KiB, handler(this, &AlertmanagerRoutes::status)}, OnCopy::Never);
 }
 
 Result<FiringAlerts> AlertmanagerRoutes::wanted(const Request &request, const Principal &caller)

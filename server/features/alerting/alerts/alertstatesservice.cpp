@@ -61,7 +61,7 @@ Result<ReadableAlerts> AlertStatesService::readable(const Principal &caller, con
     if (!found && (found.error().code != ErrorCode::NotFound || caller.role != OrgRole::Admin))
         return tl::unexpected(found.error());
     ReadableAlerts readable;
-    std::set<QString> uids{receivedRuleUid};
+    std::set<QString> uids{receivedRuleUid, databaseRuleUid};
     std::set<std::string> sources;
     for (AlertRule &rule : std::move(found).value_or(std::vector<AlertRule>())) {
         for (const AlertQuery &query : rule.data) {

@@ -5,6 +5,7 @@
 #include "platform/storage/schemastore.h"
 
 #include <QLoggingCategory>
+#include <QScopeGuard>
 
 #include <pthread.h>
 
@@ -48,12 +49,18 @@ struct AlertDeliveryNode::Context
 
 AlertDeliveryNode::AlertDeliveryNode(NodeBase &node, Dependencies deps)
     : m_node(node), m_keys(deps.get<SecretsNode>().keys), m_catalogue(deps.get<ContentNode>().catalogue),
-      m_images(deps.get<AlertImagesNode>()), m_metrics(*node.registry)
+      m_images(deps.get<AlertImagesNode>()), m_metrics(*node.registry), m_journalFolder(node.settings->path(u"paths"_s, u"data"_s))
 {}
 
 AlertDeliveryNode::~AlertDeliveryNode()
 {
     stop();
+}
+
+void AlertDeliveryNode::journalTo(const QString &folder, AttemptListener listener)
+{
+    m_journalFolder = folder;
+    m_onAttempts = std::move(listener);
 }
 
 Result<void> AlertDeliveryNode::start()
@@ -63,18 +70,21 @@ Result<void> AlertDeliveryNode::start()
     EgressOptions egress;
     egress.ownPorts = {static_cast<int>(m_node.settings->integer(u"server"_s, u"http_port"_s))};
     egress.authProxyHeaders = authProxyHeaderNames(*m_node.settings);
-    m_sender = std::make_unique<NotificationSender>(SenderDependencies{.database = m_node.database,
-                                                                       .owner = m_node.leases->owner(),
-                                                                       .dataFolder = m_node.settings->path(u"paths"_s, u"data"_s),
-                                                                       .egress = std::move(egress),
-                                                                       .mailer = m_node.mailer,
-                                                                       .clock = m_node.clock,
-                                                                       .boot = m_node.boot,
-                                                                       .metrics = m_metrics,
-                                                                       .imageAt = std::bind_front(&AlertImagesNode::png, &m_images),
-                                                                       .timeouts = ReceiverTimeouts::of(*m_node.settings),
-                                                                       .secretKey = m_node.secretKey,
-                                                                       .onProgress = [this] { wake(); }});
+    m_sender = std::make_unique<NotificationSender>(
+        SenderDependencies{.database = m_node.database,
+                           .owner = m_node.leases->owner(),
+                           .dataFolder = m_journalFolder,
+                           .egress = std::move(egress),
+                           .mailer = m_node.mailer,
+                           .clock = m_node.clock,
+                           .boot = m_node.boot,
+                           .metrics = m_metrics,
+                           .imageAt = std::bind_front(&AlertImagesNode::png, &m_images),
+                           .timeouts = ReceiverTimeouts::of(*m_node.settings),
+                           .secretKey = m_node.secretKey,
+                           .onProgress = [this] { wake(); },
+                           .onAttempts = m_onAttempts,
+                           .countInProgress = [this](int change) { m_node.outage.deliveriesInProgress += change; }});
     m_thread = std::thread([this] { run(); });
     return {};
 }
@@ -124,12 +134,15 @@ std::unique_ptr<AlertDeliveryNode::Context> AlertDeliveryNode::connect()
 /// Returns true if more work is due immediately.
 bool AlertDeliveryNode::poll(std::unique_ptr<Context> &context)
 {
-    if (m_node.health.state() != NodeState::Ready)
+    ++m_node.outage.deliveriesInProgress;
+    const auto ended = qScopeGuard([this] { --m_node.outage.deliveriesInProgress; });
+    const NotifyMode mode = m_node.outage.notifyMode();
+    if (m_node.health.state() != NodeState::Ready || mode == NotifyMode::Paused)
         return false;
     if (!context)
         context = connect();
     const auto polled =
-        context ? context->notifier->run()
+        context ? context->notifier->run(mode)
                 : fail(ErrorCode::Unavailable, userText("notifications.databaseUnreachable", u"the database cannot be reached"_s));
     if (!polled && !std::exchange(m_wasUnavailable, true))
         qCWarning(lcNotify).noquote() << "notifications are paused until the database is available:" << polled.error().detail;

@@ -21,6 +21,8 @@ public:
     void stop() override;
     /// Polls without delay. Callable from any thread.
     void wake();
+    /// For outage mode. Call before start().
+    void journalTo(const QString &folder, AttemptListener listener);
 
 private:
     struct Context;
@@ -34,6 +36,8 @@ private:
     ContentCatalogue &m_catalogue;
     AlertImagesNode &m_images;
     DeliveryMetrics m_metrics;
+    QString m_journalFolder;
+    AttemptListener m_onAttempts;
     std::unique_ptr<NotificationSender> m_sender; // from start() to stop()
     Millis m_nextCountAt{0}; // by the boot clock
     bool m_wasUnavailable = false; // the database was unavailable at the last poll

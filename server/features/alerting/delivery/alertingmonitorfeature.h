@@ -21,6 +21,7 @@ public:
     Result<void> start() override;
     void stop() override { m_isStarted = false; }
     void tick() override;
+    [[nodiscard]] bool runsOnCopy() const override { return false; }
 
 private:
     const HealthService &m_health;

@@ -72,11 +72,53 @@ Result<void> requestStateComparison(Database &database)
     return {};
 }
 
+Result<bool> AlertStateRepair::isEvaluated(const AlertInstance &journalled, const AlertInstance &stored)
+{
+    if (stored.isFiring() == journalled.isFiring())
+        return true;
+    if (stored.state != AlertState::Pending)
+        return stored.since >= journalled.since;
+    const auto ended =
+        TRY(m_database.selectOne(u"SELECT 1 FROM alert_transition WHERE org_id = ? AND rule_uid = ? AND labels_hash = ?"
+                                 " AND tick >= ? AND to_state = 'Normal' LIMIT 1"_s,
+                                 restoredKeyOf(stored).values({epochMillisOf(journalled.since)}), [](const Row &) { return true; }));
+    return ended.has_value();
+}
+
+/// The alert of an unreachable data source has no rule. This row makes the nodes probe the data source, and then resolve the alert.
+Result<void> AlertStateRepair::watchSource(const AlertInstance &alert)
+{
+    const auto source = alert.labels.find("datasource_uid");
+    if (source == alert.labels.end() || alert.ruleUid != sourceRuleUid(source->second))
+        return {};
+    m_existingRules.insert(alert.ruleUid);
+    const ColumnValues row{
+        {"org_id", alert.orgId}, {"source_uid", SqlValue::text(source->second)}, {"owner", u"journal"_s}, {"failing_since", 0}};
+    return writeRows(m_database, u"alert_source_reach"_s, {.keyColumns = 3}, {row});
+}
+
+Result<void> AlertStateRepair::keepEvaluatedStates()
+{
+    const auto storedInstances = TRY(readStoredInstances());
+    for (const JournalRecord::Member &member : m_record.members) {
+        const auto stored = storedInstances.find(instanceHashOf(member.instance));
+        const bool isKept = TRY(stored == storedInstances.end() ? false : isEvaluated(member.instance, stored->second));
+        if (isKept)
+            m_kept.insert(stored->first);
+        else
+            TRY(watchSource(member.instance));
+    }
+    return {};
+}
+
 Result<void> AlertStateRepair::lockRules()
 {
-    TRY(requestStateComparison(m_database));
+    if (m_kept.size() < m_record.members.size())
+        TRY(requestStateComparison(m_database));
     std::map<QString, TimePoint> changedAt;
     for (const JournalRecord::Member &member : m_record.members) {
+        if (m_kept.contains(instanceHashOf(member.instance)))
+            continue;
         TimePoint &latest = changedAt[member.instance.ruleUid];
         latest = std::max(latest, member.instance.since);
     }
@@ -153,6 +195,10 @@ Result<void> AlertStateRepair::restoreMembers(JournalPosition position)
     std::vector<ColumnValues> instances, transitions, members;
     for (const JournalRecord::Member &member : m_record.members) {
         const AlertInstance &alert = member.instance;
+        if (position != JournalPosition::Earlier)
+            members.push_back(restoredKeyOf(alert).with({{"group_id", SqlValue::text(m_record.message.groupId)}}));
+        if (m_kept.contains(instanceHashOf(alert)))
+            continue;
         const auto found = storedInstances.find(instanceHashOf(alert));
         const AlertInstance *stored = found == storedInstances.end() ? nullptr : &found->second;
         const bool isRestored = m_existingRules.contains(alert.ruleUid) && replacesStored(alert, stored, position);
@@ -166,8 +212,6 @@ Result<void> AlertStateRepair::restoreMembers(JournalPosition position)
             TRY(restoreReceived(alert));
         if (!member.previousState.isEmpty() && (isRestored || (stored && stored->since > alert.since)))
             transitions.push_back(restoredTransitionOf(member));
-        if (position != JournalPosition::Earlier)
-            members.push_back(restoredKeyOf(alert).with({{"group_id", SqlValue::text(m_record.message.groupId)}}));
     }
     TRY(writeRows(m_database, u"alert_instance"_s, {.keyColumns = 3, .updatesExisting = true}, instances));
     TRY(writeRows(m_database, u"alert_transition"_s, {.keyColumns = 4}, transitions));

@@ -24,6 +24,9 @@ class AlertStateRepair
 public:
     AlertStateRepair(Database &database, const JournalRecord &record) : m_database(database), m_record(record) {}
 
+    /// For a record from outage mode, in which evaluation went on. Leaves alone the alerts whose stored state agrees with the record or is
+    /// newer, so that their rules keep their timers and history. Call first.
+    Result<void> keepEvaluatedStates();
     /// Fences the owners of the alerts' rules, which then reload and regroup them. Call before locking the group, as evaluation does.
     Result<void> lockRules();
     Result<void> restoreMembers(JournalPosition position);
@@ -31,11 +34,14 @@ public:
 private:
     Result<bool> lockRule(const QString &ruleUid, TimePoint changedAt);
     Result<std::map<quint64, AlertInstance>> readStoredInstances();
+    Result<bool> isEvaluated(const AlertInstance &journalled, const AlertInstance &stored);
+    Result<void> watchSource(const AlertInstance &alert);
     Result<void> restoreReceived(const AlertInstance &alert);
 
     Database &m_database;
     const JournalRecord &m_record;
     std::set<QString> m_existingRules;
+    std::set<quint64> m_kept; // by instanceHashOf()
 };
 
 } // namespace mdash

@@ -29,6 +29,16 @@ OutboxStore::Claims claimsOfAttempts(const DeliveryAttempts &attempts)
     return claims;
 }
 
+std::vector<FinishedAttempt> resultsOfAttempts(const DeliveryAttempts &attempts)
+{
+    std::vector<FinishedAttempt> finished;
+    for (const DeliveryAttemptPtr &attempt : attempts) {
+        if (attempt->skipped == DeliveryAttempt::Skipped::No)
+            finished.push_back({attempt->message, attempt->outcome.report, attempt->outcome.receipt});
+    }
+    return finished;
+}
+
 } // namespace
 
 Result<OutboxStore> AttemptRecorder::connect()
@@ -85,13 +95,27 @@ Result<void> AttemptRecorder::prepare(const DeliveryAttempts &attempts)
     return {};
 }
 
+Result<OutboxStore::Owned> AttemptRecorder::announce(OutboxStore::Owned armed, TimePoint now)
+{
+    if (!m_deps.onAttempts)
+        return armed;
+    const DeliveryReport report{.result = DeliveryResult::Ambiguous, .armedAt = now, .endedAt = now};
+    std::vector<FinishedAttempt> attempts;
+    for (const ClaimedNotification *message : armed)
+        attempts.push_back({*message, report});
+    TRY(m_deps.onAttempts(attempts));
+    return armed;
+}
+
 void AttemptRecorder::arm(const DeliveryAttempts &attempts)
 {
     for (std::size_t i = 0; i < attempts.size(); ++i)
         static_cast<void>(failPoint(FailPoint::NotifyConnected));
     const Millis requestedAt = m_deps.boot.now();
     const auto armed =
-        connect().and_then([&](OutboxStore outbox) { return outbox.armAll(claimsOfAttempts(attempts), OutboxStore::claimDuration); });
+        connect()
+            .and_then([&](OutboxStore outbox) { return outbox.armAll(claimsOfAttempts(attempts), OutboxStore::claimDuration); })
+            .and_then([&](OutboxStore::Owned owned) { return announce(std::move(owned), attempts.front()->databaseTime(requestedAt)); });
     for (const DeliveryAttemptPtr &attempt : attempts) {
         const bool isOwned = armed && armed->contains(&attempt->message);
         if (isOwned)
@@ -122,6 +146,9 @@ DeliveryAttempts AttemptRecorder::record(const DeliveryAttempts &ended)
     for (const DeliveryAttemptPtr &attempt : ended)
         m_leased.erase(attempt);
     writeJournal(ended);
+    if (m_deps.onAttempts && !ended.empty())
+        static_cast<void>(m_deps.onAttempts(resultsOfAttempts(ended))); // after a failure they stay ambiguous
+    m_deps.countInProgress(-static_cast<int>(ended.size()));
     m_unstored.insert(m_unstored.end(), ended.begin(), ended.end());
     if (m_unstored.empty() || !storeOrLog(m_unstored))
         return {};
@@ -200,11 +227,7 @@ Result<void> AttemptRecorder::store(const DeliveryAttempts &attempts)
     OutboxStore outbox = TRY(connect());
     TRY(storePauses(attempts));
     TRY(storeSkipped(outbox, attempts));
-    std::vector<FinishedAttempt> finished;
-    for (const DeliveryAttemptPtr &attempt : attempts) {
-        if (attempt->skipped == DeliveryAttempt::Skipped::No)
-            finished.push_back({attempt->message, attempt->outcome.report, attempt->outcome.receipt});
-    }
+    const std::vector<FinishedAttempt> finished = resultsOfAttempts(attempts);
     const OutboxStore::Owned owned = TRY(outbox.finishAll(finished));
     for (const FinishedAttempt &each : finished) {
         if (each.report.result == DeliveryResult::Delivered && each.report.armedAt && !owned.contains(&each.message))

@@ -34,6 +34,7 @@ public:
 private:
     [[nodiscard]] Result<OutboxStore> connect();
     [[nodiscard]] bool isLeftToOthers(OrgId orgId);
+    Result<OutboxStore::Owned> announce(OutboxStore::Owned armed, TimePoint now);
     void writeJournal(const DeliveryAttempts &ended);
     Result<void> storePauses(const DeliveryAttempts &attempts);
     Result<void> storeSkipped(OutboxStore &outbox, const DeliveryAttempts &attempts);

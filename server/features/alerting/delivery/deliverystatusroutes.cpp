@@ -8,7 +8,8 @@ namespace mdash {
 void DeliveryStatusRoutes::declare(Router &router)
 {
     router.add({Method::Get, "/api/alerting/delivery-status", Access::to("alert.notifications:read"), 0,
-                handler(this, &DeliveryStatusRoutes::status)});
+                handler(this, &DeliveryStatusRoutes::status)},
+               OnCopy::Never);
 }
 
 Result<Response> DeliveryStatusRoutes::status(const Request &request, const Principal &caller)

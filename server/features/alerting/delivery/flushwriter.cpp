@@ -89,6 +89,15 @@ FlushWriter::FlushWriter(Database &database, const FlushNode &node, const std::v
     }
 }
 
+/// A standby node gets the notification from the sender's journal, unless outage mode never sends it.
+bool FlushWriter::isLeftToPeer(const FlushInput &input, const IntegrationFlush &flush) const
+{
+    if (!flush.message || m_node.mode() != NotifyMode::Standby)
+        return false;
+    const Integration &integration = *findIntegration(input.config, flush.integrationUid).second;
+    return integration.isAtLeastOnce && !integration.isShadowed && m_node.unsendableReason(integration).isEmpty();
+}
+
 Result<void> FlushWriter::add(const LockedGroup &group, const FlushInput &input, const FlushPlan &plan)
 {
     const int decidedBefore = m_flushed.decided;
@@ -97,7 +106,7 @@ Result<void> FlushWriter::add(const LockedGroup &group, const FlushInput &input,
     for (std::size_t i = 0; i < plan.integrations.size(); ++i) {
         const IntegrationFlush &flush = plan.integrations[i];
         const auto known = std::ranges::find(input.logEntries, flush.integrationUid, &NotificationLogEntry::integrationUid);
-        const bool mayWrite = TRY(flush.supersedesLast ? supersede(*known->last) : true);
+        const bool mayWrite = TRY(isLeftToPeer(input, flush) ? false : flush.supersedesLast ? supersede(*known->last) : true);
         if (!mayWrite)
             nextFlushAt = std::min(nextFlushAt, group.now + flushRetryDelay);
         if (!mayWrite || !flush.notified)
@@ -198,6 +207,8 @@ Result<NotificationSubject> FlushWriter::subjectOf(const LockedGroup &group, con
                                 .integration = integration,
                                 .notes = flush.notes,
                                 .imageUrlOf = m_node.imageUrlOf};
+    if (m_node.mode() != NotifyMode::Normal)
+        subject.notes.append(u"Sent during a database outage."_s);
     if (hasAlertmanagerFormat(settings))
         subject.groupKey = alertmanagerGroupKey(input.config.root, input.route, group.labels, settings);
     if (!hasIncidents(integration->type))

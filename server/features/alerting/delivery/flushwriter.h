@@ -3,6 +3,7 @@
 #include "features/alerting/delivery/incidentkeys.h"
 #include "features/alerting/outbox/notificationlogstore.h"
 #include "features/alerting/outbox/outboxstore.h"
+#include "platform/cluster/outagecontrol.h"
 #include "platform/storage/columns.h"
 
 #include <functional>
@@ -24,6 +25,8 @@ struct FlushNode
     /// Returns true if this node will send one more notification for the integration immediately.
     std::function<bool(OrgId, const Integration &)> takeSlot;
     std::function<std::string(const AlertInstance &)> imageUrlOf{};
+    /// Must not change during a flush.
+    std::function<NotifyMode()> mode = [] { return NotifyMode::Normal; };
 };
 
 /// The result of a flush.
@@ -85,6 +88,7 @@ private:
     };
     void addGroupRow(const LockedGroup &group, const QString &receiver, const Schedule &schedule, std::string_view reason);
     void addRemovals(const LockedGroup &group, const FlushInput &input, const FlushPlan &plan);
+    [[nodiscard]] bool isLeftToPeer(const FlushInput &input, const IntegrationFlush &flush) const;
     /// Returns false if a sender has claimed the notification in the meantime.
     Result<bool> supersede(const LastNotification &last);
     Result<NotificationSubject> subjectOf(const LockedGroup &group, const FlushInput &input, const IntegrationFlush &flush);

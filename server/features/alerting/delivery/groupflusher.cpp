@@ -169,7 +169,8 @@ Result<void> GroupFlusher::decideGroup(LockedGroup &group, const Organisation &o
                      .inhibitors = inhibitors,
                      .scheduleOrigin = group.scheduleOrigin,
                      .now = group.now,
-                     .flushAt = group.flushAt};
+                     .flushAt = group.flushAt,
+                     .isIsolated = m_node.mode() == NotifyMode::Isolated};
     input.setSilences(organisation.silences);
     TRY(missed.addTo(input, group.id));
     return writer.add(group, input, decide(input));

@@ -27,8 +27,9 @@ void NotificationHistoryRoutes::declare(Router &router)
 {
     const Access reads = Access::to("alert.rules:read"), writes = Access::to("alert.notifications:write");
     const Effect changes = Effect::command("notification", "nkey");
-    router.add({Method::Get, "/api/alerting/notifications", reads, 0, handler(this, &NotificationHistoryRoutes::list)});
-    router.add({Method::Get, "/api/alerting/notifications/:nkey", reads, 0, handler(this, &NotificationHistoryRoutes::read)});
+    router.add({Method::Get, "/api/alerting/notifications", reads, 0, handler(this, &NotificationHistoryRoutes::list)}, OnCopy::Never);
+    router.add({Method::Get, "/api/alerting/notifications/:nkey", reads, 0, handler(this, &NotificationHistoryRoutes::read)},
+               OnCopy::Never);
     router.add({Method::Post, "/api/alerting/notifications/:nkey/settle", writes, changes, 1_KiB,
                 handler(this, &NotificationHistoryRoutes::resolve)});
     router.add({Method::Post, "/api/alerting/notifications/:nkey/retry", writes, changes, 1_KiB,
@@ -37,7 +38,7 @@ void NotificationHistoryRoutes::declare(Router &router)
                 handler(this, &NotificationHistoryRoutes::dismiss)});
     router.add({Method::Post, "/api/alerting/notifications/dismiss", writes, changes, 1_KiB,
                 handler(this, &NotificationHistoryRoutes::dismissAll)});
-    router.add({Method::Get, "/api/alerting/groups", reads, 0, handler(this, &NotificationHistoryRoutes::groups)});
+    router.add({Method::Get, "/api/alerting/groups", reads, 0, handler(this, &NotificationHistoryRoutes::groups)}, OnCopy::Never);
 }
 
 Result<NotificationHistory::Filter> NotificationHistoryRoutes::filterOf(const Request &request) const

@@ -17,36 +17,7 @@ constexpr Millis flushDelayAfterRepair = 5s;
 /// group waits until they have been evaluated.
 constexpr Millis recordStaleAfter = 2min, flushDelayAfterStaleRepair = 1min;
 
-class NotificationRepair
-{
-public:
-    NotificationRepair(Database &database, const JournalRecord &record) : m_database(database), m_record(record) {}
-
-    Result<bool> restore(const DeliveryJournal::Entry &attempt);
-    Result<void> mergeIfOvertaken();
-
-private:
-    struct Placement
-    {
-        JournalPosition position = JournalPosition::Latest;
-        qint64 seq = 0;
-    };
-
-    Result<qint64> number(const QString &sql, const SqlValues &values);
-    Result<void> lockGroup();
-    Result<void> scheduleFlush(Millis delay);
-    Result<Placement> findPlacement();
-    Result<void> writeNotification(const DeliveryJournal::Entry &attempt, qint64 seq, bool mayRetry);
-    Result<void> writeAttempt(const DeliveryJournal::Entry &attempt);
-    Result<void> writeRules();
-    Result<void> updateLog(JournalPosition position);
-
-    Database &m_database;
-    const JournalRecord &m_record;
-    const ClaimedNotification &m_message = m_record.message;
-    const SqlValue m_key = SqlValue::text(m_message.idempotencyKey), m_groupId = SqlValue::text(m_message.groupId);
-    AlertStateRepair m_states{m_database, m_record};
-};
+} // namespace
 
 Result<qint64> NotificationRepair::number(const QString &sql, const SqlValues &values)
 {
@@ -102,12 +73,8 @@ Result<NotificationRepair::Placement> NotificationRepair::findPlacement()
     return placement;
 }
 
-Result<void> NotificationRepair::writeNotification(const DeliveryJournal::Entry &attempt, qint64 seq, bool mayRetry)
+Result<void> NotificationRepair::writeNotification(const Outcome &outcome, qint64 seq, const NotifiedSet &notifiedSet)
 {
-    const NotificationState state = attempt.isConfirmed      ? NotificationState::Sent
-                                    : m_message.isAtMostOnce ? NotificationState::Unknown
-                                    : mayRetry               ? NotificationState::Queued
-                                                             : NotificationState::Superseded;
     const ColumnValues row{
         {"nkey", m_key},
         {"org_id", m_message.orgId},
@@ -118,19 +85,19 @@ Result<void> NotificationRepair::writeNotification(const DeliveryJournal::Entry 
         {"delivery", m_message.isAtMostOnce ? u"amo"_s : u"alo"_s},
         {"config_version", m_message.configVersion},
         {"payload", SqlValue::text(m_message.payload)},
-        {"tells", m_record.notifiedSet.bytes()},
-        {"state", QString(nameOf(state))},
+        {"tells", notifiedSet.bytes()},
+        {"state", QString(nameOf(outcome.state))},
         {"owner", m_record.owner},
         {"fence", m_message.fence},
         {"lease_ms", 0},
         {"lease_until", 0},
         {"attempt", m_message.attempt + 1},
-        {"amb", m_message.ambiguousAttempts + (attempt.isConfirmed || m_message.isAtMostOnce ? 0 : 1)},
-        {"available_at", attempt.endedAt},
+        {"amb", m_message.ambiguousAttempts + (outcome.isAmbiguous && !m_message.isAtMostOnce ? 1 : 0)},
+        {"available_at", outcome.retryAt},
         {"decided_at", m_message.decidedAt},
         {"decided_by", m_record.decidedBy},
-        {"finished_at", state == NotificationState::Queued ? SqlValue(std::nullopt) : SqlValue(epochMillisOf(attempt.endedAt))},
-        {"last_error", QString()},
+        {"finished_at", outcome.state == NotificationState::Queued ? SqlValue(std::nullopt) : SqlValue(epochMillisOf(outcome.endedAt))},
+        {"last_error", outcome.error},
         {"receiver", m_record.receiver},
         {"title", m_record.title},
         {"firing", m_record.firing},
@@ -138,7 +105,7 @@ Result<void> NotificationRepair::writeNotification(const DeliveryJournal::Entry 
         {"in_place_of", m_record.fallbackFor},
         {"grid_from", m_record.scheduleOrigin},
         {"integration_name", m_record.integrationName},
-        {"receipt", SqlValue::text(attempt.receipt)},
+        {"receipt", SqlValue::text(outcome.receipt)},
         {"from_journal", true},
     };
     return writeRows(m_database, u"alert_outbox"_s, {.updatesExisting = true}, {row});
@@ -216,7 +183,12 @@ Result<bool> NotificationRepair::restore(const DeliveryJournal::Entry &attempt)
                isStale = fromEpochMillis(now) - attempt.endedAt > recordStaleAfter;
     if (placement.position != JournalPosition::Earlier)
         TRY(scheduleFlush(isLatest && isStale ? flushDelayAfterStaleRepair : flushDelayAfterRepair));
-    TRY(writeNotification(attempt, placement.seq, isLatest && !isStale));
+    const NotificationState state = attempt.isConfirmed      ? NotificationState::Sent
+                                    : m_message.isAtMostOnce ? NotificationState::Unknown
+                                    : isLatest && !isStale   ? NotificationState::Queued
+                                                             : NotificationState::Superseded;
+    TRY(writeNotification({state, !attempt.isConfirmed, attempt.endedAt, attempt.endedAt, attempt.receipt}, placement.seq,
+                          m_record.notifiedSet));
     TRY(writeAttempt(attempt));
     TRY(writeRules());
     TRY(updateLog(placement.position));
@@ -236,8 +208,6 @@ Result<void> NotificationRepair::mergeIfOvertaken()
     TRY(updateLog(JournalPosition::Conflicting));
     return m_states.restoreMembers(JournalPosition::Conflicting);
 }
-
-} // namespace
 
 Result<bool> repairNotification(Database &database, const JournalRecord &record, const DeliveryJournal::Entry &attempt)
 {

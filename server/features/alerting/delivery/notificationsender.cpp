@@ -72,6 +72,7 @@ void NotificationSender::send(const std::vector<Order> &orders)
 {
     DeliveryAttempts accepted;
     CheckedIntegrations checked;
+    m_deps.countInProgress(static_cast<int>(orders.size()));
     for (const Order &order : orders) {
         if (DeliveryAttemptPtr attempt = accept(order, checked))
             accepted.push_back(std::move(attempt));

@@ -22,6 +22,9 @@ namespace mdash {
 
 class AttemptRecorder;
 
+/// Called on the sender's thread with ambiguous results before the bodies leave, which a failure prevents, and again with the results.
+using AttemptListener = std::function<Result<void>(const std::vector<FinishedAttempt> &)>;
+
 /// All dependencies must outlive the sender.
 struct SenderDependencies
 {
@@ -37,6 +40,8 @@ struct SenderDependencies
     ReceiverTimeouts timeouts{};
     Secret secretKey{QByteArray("-")}; // the cluster's; keeps credentials from being guessed from stored pauses
     std::function<void()> onProgress = [] {}; // called on the sender's thread when attempts have ended
+    AttemptListener onAttempts{};
+    std::function<void(int change)> countInProgress = [](int) {}; // attempts whose result is not journalled yet
 };
 
 /// Delivers claimed notifications. A request body is released only after the database has recorded that it may arrive. One thread with its

@@ -14,6 +14,14 @@ Q_DECLARE_LOGGING_CATEGORY(lcNotify)
 namespace mdash {
 namespace {
 
+/// Without the database, nothing can guarantee at_most_once.
+QString sendableIn(NotifyMode mode)
+{
+    if (mode == NotifyMode::Normal)
+        return {};
+    return mode == NotifyMode::Isolated ? QStringLiteral("delivery = 'alo' AND resolved = 0") : QStringLiteral("delivery = 'alo'");
+}
+
 /// When a queue must be read again, so that new work gets its turn. A long queue is slow to read, and is therefore read less often.
 Millis queueStaleAt(Millis readFrom, Millis readUntil)
 {
@@ -33,11 +41,14 @@ FlushNode Notifier::withSender(FlushNode node)
 {
     node.unsendableReason = [this](const Integration &integration) { return m_sender.unsendableReason(integration); };
     node.takeSlot = std::bind_front(&Notifier::takeSlot, this);
+    node.mode = [this] { return m_mode; };
     return node;
 }
 
 bool Notifier::takeSlot(OrgId orgId, const Integration &integration)
 {
+    if (m_mode != NotifyMode::Normal && !integration.isAtLeastOnce)
+        return false;
     const SendSlots::Key key{orgId, integration.uid};
     const bool isMail = integration.type == "email", isFree = m_slots.isFree(key, isMail, m_deps.boot.now());
     if (isFree)
@@ -45,8 +56,10 @@ bool Notifier::takeSlot(OrgId orgId, const Integration &integration)
     return isFree;
 }
 
-Result<bool> Notifier::run()
+Result<bool> Notifier::run(NotifyMode mode)
 {
+    if (std::exchange(m_mode, mode) != mode)
+        m_notifications.clear();
     m_pollBy = Millis::max();
     const auto isMore = processDue();
     if (!isMore) {
@@ -112,14 +125,16 @@ Result<void> Notifier::findGroups()
 
 Result<void> Notifier::findNotifications()
 {
+    if (m_mode == NotifyMode::Standby)
+        return {};
     const Millis before = m_deps.boot.now();
     if (!m_notifications.empty() && before < m_notificationsStaleAt) {
         m_pollBy = std::min(m_pollBy, m_notificationsStaleAt);
         return {};
     }
-    m_notifications = TRY(m_outbox.findDue(m_isClockSteady && before - *m_healthySince >= minHealthyTime));
+    m_notifications = TRY(m_outbox.findDue(m_isClockSteady && before - *m_healthySince >= minHealthyTime, sendableIn(m_mode)));
     if (!m_hasRecovered) {
-        const auto abandoned = TRY(m_outbox.findOfPreviousIncarnations());
+        const auto abandoned = TRY(m_outbox.findOfPreviousIncarnations(sendableIn(m_mode)));
         m_notifications.insert(m_notifications.begin(), abandoned.begin(), abandoned.end());
         m_hasRecovered = abandoned.empty();
     }
@@ -175,7 +190,8 @@ Result<int> Notifier::handOver(FlushedGroups flushed)
                                        << "reason" << error.detail;
     }
     m_groups.insert(m_groups.begin(), flushed.remaining.begin(), flushed.remaining.end());
-    std::ranges::move(flushed.queued, std::back_inserter(m_notifications));
+    if (m_mode != NotifyMode::Standby)
+        std::ranges::move(flushed.queued, std::back_inserter(m_notifications));
     TRY(send(std::move(flushed.messages)));
     return flushed.groups;
 }
@@ -224,6 +240,7 @@ Result<void> Notifier::send(std::vector<ClaimedNotification> messages)
     TRY(prepareForJournal(m_database, messages));
     std::vector<NotificationSender::Order> orders;
     for (ClaimedNotification &message : messages) {
+        message.isInOutage = m_mode != NotifyMode::Normal;
         auto config = m_deps.node.configOf(message.orgId, message.configVersion);
         if (config)
             orders.push_back({std::move(message), *std::move(config)});

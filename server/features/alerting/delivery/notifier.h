@@ -25,7 +25,7 @@ public:
     Notifier(Database &database, NotificationSender &sender, NotifierDependencies deps);
 
     /// Polls once. Returns true if more work is due immediately. Fails if the database is unavailable; call again later.
-    Result<bool> run();
+    Result<bool> run(NotifyMode mode = NotifyMode::Normal);
     /// How long to wait if no more work is due, unless the sender makes progress.
     [[nodiscard]] Millis takeIdleTime();
 
@@ -48,6 +48,7 @@ private:
     GroupFlusher m_flusher;
     OutboxStore m_outbox;
     Reconciler m_reconciler;
+    NotifyMode m_mode = NotifyMode::Normal;
     SendSlots m_slots; // the sender's, and those taken for the current batch
 
     // Times are by the boot clock.

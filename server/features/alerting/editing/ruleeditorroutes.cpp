@@ -76,8 +76,9 @@ void RuleEditorRoutes::declare(Router &router)
     router.add({Method::Get, rules + "/:uid", read, 1_KiB, handler(this, &RuleEditorRoutes::get)});
     router.add({Method::Put, rules + "/:uid", write, changes, 2_MiB, handler(this, &RuleEditorRoutes::save)});
     router.add({Method::Delete, rules + "/:uid", erase, changes, 1_KiB, handler(this, &RuleEditorRoutes::remove)});
-    router.add({Method::Get, rules + "/:uid/versions", read, 1_KiB, handler(this, &RuleEditorRoutes::versions)});
-    router.add({Method::Get, "/api/ruler/grafana/api/v1/rule/:uid/versions", read, 1_KiB, handler(this, &RuleEditorRoutes::rulerVersions)});
+    router.add({Method::Get, rules + "/:uid/versions", read, 1_KiB, handler(this, &RuleEditorRoutes::versions)}, OnCopy::Never);
+    router.add({Method::Get, "/api/ruler/grafana/api/v1/rule/:uid/versions", read, 1_KiB, handler(this, &RuleEditorRoutes::rulerVersions)},
+               OnCopy::Never);
     router.add({Method::Post, rules + "/:uid/restore", write, changes, 1_KiB, handler(this, &RuleEditorRoutes::restore)});
     router.add({Method::Post, "/api/alerting/bulk-edit", write, Effect::command("alert-rule").unless(hasDryRunField), 1_MiB,
                 handler(this, &RuleEditorRoutes::editMany)});

@@ -30,6 +30,7 @@ struct EvaluationEnvironment
     prometheus::Registry &registry;
     Egress &egress;
     AlertRecorder::Listener recorded{};
+    const OutageControl *copy = nullptr; // set on the local copy
 };
 
 /// Evaluates alert rules during its lifetime, on threads and connections that serve no requests. Two or more threads evaluate and record,

@@ -87,12 +87,21 @@ bool AlertScheduler::owns(const TrackedRule &rule) const
     return m_caches.shards.epochOf(rule.shard()) > 0 || rule.isHeld(); // held rules continue during a database outage
 }
 
+/// Outage mode begins with the evaluations since the copy was made, so that timers continue and short alerts are not lost.
+std::optional<TimePoint> AlertScheduler::dueTickOf(const TrackedRule &rule, TimePoint now) const
+{
+    constexpr Millis replayTime{12'000};
+    if (m_caches.shared.copy && m_clock.now() < m_startedAt + replayTime && !rule.rule()->settings.recording)
+        return rule.nextMissedTick(now);
+    return m_mode == EvaluationMode::All || owns(rule) ? rule.dueTick(now) : std::nullopt;
+}
+
 AlertScheduler::DueRules AlertScheduler::dueRules(TimePoint now) const
 {
     DueRules due;
     const auto known = m_caches.ruleRegistry.rules(); // keeps the list alive, because the coordinator's thread may replace it
     for (const auto &tracked : *known) {
-        const auto tick = m_mode == EvaluationMode::All || owns(*tracked) ? tracked->dueTick(now) : std::nullopt;
+        const auto tick = dueTickOf(*tracked, now);
         if (!tick)
             continue;
         PreparedRulePtr rule = tracked->rule();
@@ -135,7 +144,8 @@ std::size_t AlertScheduler::claimGroup(const Rules &group, TimePoint tick, TimeP
     std::size_t claimed = 0;
     for (std::size_t i = 0; i < group.size(); ++i) {
         const bool needsOwner = prepared[i]->settings.recording || positions[i].readsGroup;
-        if ((needsOwner && !isOwned) || !claim(*group[i].tracked, tick))
+        const bool isLeftToPeer = prepared[i]->settings.recording && !m_caches.shared.mayWriteSeries();
+        if ((needsOwner && !isOwned) || isLeftToPeer || !claim(*group[i].tracked, tick))
             continue;
         ++claimed;
         const std::optional<std::size_t> stage = positions[i].stage;

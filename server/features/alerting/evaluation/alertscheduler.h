@@ -33,6 +33,7 @@ private:
         std::atomic<std::size_t> running{0};
     };
 
+    [[nodiscard]] std::optional<TimePoint> dueTickOf(const TrackedRule &rule, TimePoint now) const;
     [[nodiscard]] bool owns(const TrackedRule &rule) const;
     [[nodiscard]] DueRules dueRules(TimePoint now) const;
     /// How many evaluations of past evaluation times may start in this second.
@@ -61,6 +62,7 @@ private:
     const EvaluationMode m_mode;
     const EvaluationRun::Limits m_limits;
     const BootClock &m_clock;
+    const Millis m_startedAt = m_clock.now();
     const Post m_post;
     TimePoint m_polledAt{}; // by the database's clock
     mutable std::mutex m_mutex; // guards the members below

@@ -7,6 +7,7 @@
 #include "features/alerting/routing/notificationconfigstore.h"
 #include "features/datasources/datasources/datasourcesservice.h"
 #include "features/datasources/queries/queryservice.h"
+#include "platform/cluster/outagecontrol.h"
 #include "platform/secrets/datakeysstore.h"
 
 namespace mdash {
@@ -47,11 +48,17 @@ struct EvaluationSharedState
     Egress *egress = nullptr; // for recording rules
     std::string recordingTarget{}; // UID of the data source for recording rules that name none
     AlertRecorder::Listener recorded{};
+    const OutageControl *copy = nullptr; // set on the local copy
     DataSourceMonitor watch{};
     SourceSettingsCache sources{};
     NotificationConfigCache configs{};
     /// From a failure of the database to the coordinator's next successful round, evaluation threads do not wait for the database.
     std::atomic<bool> isDatabaseAvoided{false};
+
+    [[nodiscard]] bool mayWriteSeries() const
+    {
+        return !copy || copy->notifyMode() == NotifyMode::Sender || copy->notifyMode() == NotifyMode::Isolated;
+    }
 };
 
 /// Objects owned by one evaluation thread: its connection and the stores and services that use it.

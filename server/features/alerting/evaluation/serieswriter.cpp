@@ -118,7 +118,8 @@ void SeriesWriter::adoptRecorded(TimePoint tick, std::function<void()> done)
 
 bool SeriesWriter::writesAlerts()
 {
-    if (m_rule->kind != RuleKind::Prometheus || m_rule->settings.recording || m_rule->queries.empty() || !m_tracked->isHeld())
+    if (m_rule->kind != RuleKind::Prometheus || m_rule->settings.recording || m_rule->queries.empty() || !m_tracked->isHeld() ||
+        !m_shared.mayWriteSeries())
         return false;
     const auto source = m_context.queries.source(m_rule->rule.orgId, {{}, m_rule->queries.front().query.datasourceUid}, withoutSession);
     return source && writesAlertsSeries((*source)->jsonData) && !isInShadowMode();

@@ -6,7 +6,7 @@ namespace mdash {
 
 void ShardsRoutes::declare(Router &router)
 {
-    router.add({Method::Get, "/api/alerting/shards", Access::to("cluster:read"), 0, handler(this, &ShardsRoutes::shards)});
+    router.add({Method::Get, "/api/alerting/shards", Access::to("cluster:read"), 0, handler(this, &ShardsRoutes::shards)}, OnCopy::Never);
 }
 
 Result<Response> ShardsRoutes::shards(const Request &, const Principal &)

@@ -52,6 +52,16 @@ std::optional<TimePoint> TrackedRule::dueTick(TimePoint now) const
     return tick <= m_startedTick || m_rule->rule.isPaused ? std::nullopt : std::optional(tick);
 }
 
+std::optional<TimePoint> TrackedRule::nextMissedTick(TimePoint now) const
+{
+    constexpr int maxMissed = 6;
+    const std::lock_guard lock(m_mutex);
+    const EvaluationSchedule &schedule = m_rule->schedule;
+    const TimePoint next = schedule.newest(std::max(m_startedTick, m_computedTo.load())) + schedule.interval;
+    const TimePoint tick = std::max<TimePoint>(next, schedule.newest(now) - maxMissed * schedule.interval);
+    return tick > now || !m_isHeld || m_isRunning || m_rule->rule.isPaused ? std::nullopt : std::optional(tick);
+}
+
 TrackedRule::Begin TrackedRule::begin(TimePoint tick)
 {
     const std::lock_guard lock(m_mutex);

@@ -31,6 +31,8 @@ public:
 
     /// The latest evaluation time up to @p now, unless its evaluation has begun or the rule is paused.
     [[nodiscard]] std::optional<TimePoint> dueTick(TimePoint now) const;
+    /// As dueTick(), but first the times that the stored state lacks, one after the other and at most six.
+    [[nodiscard]] std::optional<TimePoint> nextMissedTick(TimePoint now) const;
     /// Now means that the rule must be evaluated for the tick; then call add() or drop(). Done means that it already was. Busy means that
     /// an evaluation is still running, and counts as a missed evaluation.
     enum class Begin { Now, Done, Busy };

@@ -53,12 +53,13 @@ Result<TimePoint> alertInstantOf(std::string_view name, const QString &text, Tim
 void AlertHistoryWorker::declare(Router &router)
 {
     const auto read = Access::to("alert.rules:read");
-    router.add({Method::Get, "/api/alerting/history", read, 0, handler(this, &AlertHistoryWorker::history)});
-    router.add({Method::Get, "/api/v1/rules/history", read, 0, handler(this, &AlertHistoryWorker::historyFrame)});
-    router.add({Method::Get, "/api/alerting/explain", read, 0, handler(this, &AlertHistoryWorker::explain)});
-    router.add({Method::Get, "/api/alerting/as-of", read, 0, handler(this, &AlertHistoryWorker::asOf)});
+    router.add({Method::Get, "/api/alerting/history", read, 0, handler(this, &AlertHistoryWorker::history)}, OnCopy::Never);
+    router.add({Method::Get, "/api/v1/rules/history", read, 0, handler(this, &AlertHistoryWorker::historyFrame)}, OnCopy::Never);
+    router.add({Method::Get, "/api/alerting/explain", read, 0, handler(this, &AlertHistoryWorker::explain)}, OnCopy::Never);
+    router.add({Method::Get, "/api/alerting/as-of", read, 0, handler(this, &AlertHistoryWorker::asOf)}, OnCopy::Never);
     router.add({Method::Post, "/api/alerting/acknowledge", Access::to("alert.instances:write|alert.rules:write"),
-                Effect::command("silence"), 16_KiB, handler(this, &AlertHistoryWorker::acknowledge)});
+                Effect::command("silence"), 16_KiB, handler(this, &AlertHistoryWorker::acknowledge)},
+               OnCopy::Silences);
 }
 
 /// In the Grafana-compatible variant, parameters have Grafana's names and times are in seconds.

@@ -46,7 +46,7 @@ TimePoint AlertForwarder::databaseTime() const
 void AlertForwarder::run(const ForwardingDependencies &deps)
 {
     const std::unique_lock lock(m_running, std::try_to_lock);
-    if (!lock)
+    if (!lock || m_node.outage.notifyMode() == NotifyMode::Paused)
         return;
     const auto pause = round(deps);
     if (!pause && pause.error().code != ErrorCode::Unavailable)
@@ -56,6 +56,8 @@ void AlertForwarder::run(const ForwardingDependencies &deps)
 
 void AlertForwarder::resendWithoutDatabase(const ForwardingMemory::IsFiring &isFiring)
 {
+    if (m_node.outage.isReplacedByCopy)
+        return m_memory.markCovered(databaseTime());
     for (const ForwardedAlerts &each : m_memory.takeDue(databaseTime(), isFiring))
         post(each, std::make_shared<Line>());
 }
@@ -199,7 +201,12 @@ Result<std::vector<ForwardedAlerts>> AlertForwarder::forIntegrations(const Forwa
 
 void AlertForwarder::post(const ForwardedAlerts &forwarded, const std::shared_ptr<Line> &line) const
 {
-    const std::vector<AlertInstance> &alerts = forwarded.alerts;
+    std::vector<AlertInstance> alerts = forwarded.alerts;
+    if (m_node.outage.notifyMode() == NotifyMode::Isolated) {
+        std::erase_if(alerts, [this](const AlertInstance &each) {
+            return !each.isFiring() || (each.isCausedByError() && each.startsAt > m_node.outage.copiedAt);
+        });
+    }
     EgressRequest request = forwarded.request;
     const QString host = QUrl(fromUtf8(request.url)).host();
     constexpr std::size_t batch = 500;

@@ -38,10 +38,12 @@ void ClusterReceiverTestsWorker::declare(Router &router)
 {
     const Access writes = Access::to("alert.notifications:write");
     router.add({Method::Post, "/api/alerting/integrations/:uid/test", writes, Effect::reads(), 1_KiB,
-                [this](const Request &r, const Principal &c) { return testFromEachNode(ClusterRequest::Kind::ReceiverTest, r, c); }});
-    router.add({Method::Get, "/api/alerting/integrations/:uid/reach", writes, 0, [this](const Request &r, const Principal &c) {
-                    return testFromEachNode(ClusterRequest::Kind::ReceiverConnectivity, r, c);
-                }});
+                [this](const Request &r, const Principal &c) { return testFromEachNode(ClusterRequest::Kind::ReceiverTest, r, c); }},
+               OnCopy::Never);
+    router.add(
+        {Method::Get, "/api/alerting/integrations/:uid/reach", writes, 0,
+         [this](const Request &r, const Principal &c) { return testFromEachNode(ClusterRequest::Kind::ReceiverConnectivity, r, c); }},
+        OnCopy::Never);
 }
 
 Reply ClusterReceiverTestsWorker::testFromEachNode(ClusterRequest::Kind kind, const Request &request, const Principal &caller)

@@ -21,6 +21,13 @@ void ForwardingMemory::markCurrent(TimePoint now, Millis pause)
     m_overdueAt = now + pause + tolerance;
 }
 
+void ForwardingMemory::markCovered(TimePoint now)
+{
+    const std::lock_guard lock(m_mutex);
+    m_currentAt = now;
+    m_overdueAt = now + replayTime;
+}
+
 void ForwardingMemory::keep(std::vector<ForwardedAlerts> all)
 {
     const std::lock_guard lock(m_mutex);

@@ -27,6 +27,8 @@ public:
 
     /// Call after each round that has read current alert states, with the time until the next one.
     void markCurrent(TimePoint now, Millis pause);
+    /// Call while outage mode forwards instead. Nothing of that time is resent or replayed.
+    void markCovered(TimePoint now);
     /// Replaces the alerts that the Alertmanagers hold.
     void keep(std::vector<ForwardedAlerts> all);
     void add(ForwardedAlerts more);

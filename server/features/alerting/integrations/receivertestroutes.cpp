@@ -91,7 +91,8 @@ void writeReceiverTests(JsonWriter &json, const AlertInstance &alert, const std:
 void ReceiverTestRoutes::declare(Router &router)
 {
     router.add({Method::Post, "/api/alertmanager/grafana/config/api/v1/receivers/test", Access::to("alert.notifications:write"),
-                Effect::reads(), 256_KiB, handler(this, &ReceiverTestRoutes::test)});
+                Effect::reads(), 256_KiB, handler(this, &ReceiverTestRoutes::test)},
+               OnCopy::Never);
 }
 
 Reply ReceiverTestRoutes::test(const Request &request, const Principal &caller)

@@ -54,7 +54,7 @@ ServiceRequests webhookRequests(const OutgoingNotification &message)
     setWebhookHeader(request, "Idempotency-Key", claim.idempotencyKey);
     setWebhookHeader(request, "X-MD-Sequence", std::to_string(claim.seq));
     setWebhookHeader(request, "X-MD-Attempt", std::to_string(claim.attempt + 1));
-    setWebhookHeader(request, "X-MD-Repeat-Possible", claim.ambiguousAttempts > 0 ? "true" : "false");
+    setWebhookHeader(request, "X-MD-Repeat-Possible", claim.ambiguousAttempts > 0 || claim.isInOutage ? "true" : "false");
 
     request.basicUser = settings.text("username");
     request.basicPassword = settings.secret("password");

@@ -25,6 +25,7 @@ struct ClaimedNotification
     TimePoint decidedAt{}, claimedAt{};
     qint64 configVersion = 0; // the organisation's latest at the time of the claim
     QByteArray journalRecord{}; // set by prepareForJournal()
+    bool isInOutage = false; // sent without the database, so another node may send it too
 };
 
 } // namespace mdash

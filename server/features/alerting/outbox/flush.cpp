@@ -58,6 +58,7 @@ struct RecipientRole
 //    | firing                | otherwise                                     | listed as firing                              |
 //
 //    An active fallback also lists as resolved what the failing integration held, if it resolved after the fallback was last notified.
+//    An isolated node in outage mode treats errors, and alerts that it would list as resolved, as silenced.
 //
 // 3. The result.
 //
@@ -118,6 +119,8 @@ public:
         for (const AlertInstance &instance : input.instances) {
             m_hashes.push_back(instanceHashOf(instance));
             m_suppressedBy.push_back(instance.isFiring() ? suppressorsOf(instance) : QStringList());
+            if (input.isIsolated && instance.isFiring() && instance.isCausedByError())
+                m_suppressedBy.back().append(u"isolated"_s);
         }
         m_equalAlerts = EqualAlerts(input.instances, m_suppressedBy);
     }
@@ -289,12 +292,13 @@ FlushPlanner::GroupDiff FlushPlanner::diffFor(const Integration &integration, co
         const bool isHeld = receiverState.active.has(hash);
         if (isHeld && (instance.isFiring() || integration.sendResolved))
             diff.nextActive.add(hash, receiverState.active.isConfirmed(hash));
-        if (!instance.isFiring() && !(role.receivesFiring && isOwedAsMissed(hash, receiverState))) {
+        const bool hasEnded = !instance.isFiring() && !(role.receivesFiring && isOwedAsMissed(hash, receiverState));
+        if (hasEnded && !(m_input.isIsolated && integration.sendResolved)) {
             const bool isInherited = role.inherited.has(hash) && instance.resolvedAt > receiverState.notifiedAt;
             if ((receiverState.compared.has(hash) || isInherited) && integration.sendResolved)
                 diff.content.resolved.push_back(i);
             diff.hasUnsentResolved |= isHeld && !integration.sendResolved;
-        } else if (!m_suppressedBy[i].isEmpty()) {
+        } else if (hasEnded || !m_suppressedBy[i].isEmpty()) {
             if (isHeld)
                 diff.content.notifiedSet.add(hash, receiverState.active.isConfirmed(hash));
             else
@@ -348,6 +352,10 @@ IntegrationFlush FlushPlanner::decideFor(const Integration &integration, const N
 IntegrationFlush FlushPlanner::retract(const Integration &integration, const NotificationLogEntry &logEntry)
 {
     IntegrationFlush flush{.integrationUid = integration.uid, .reason = FlushReason::Rerouted};
+    if (m_input.isIsolated) {
+        keep(logEntry.activeAlerts());
+        return flush;
+    }
     if (logEntry.isInFlight()) {
         keep(logEntry.notified);
         keep(logEntry.last->notifiedSet);

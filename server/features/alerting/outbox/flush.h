@@ -63,6 +63,7 @@ struct FlushInput
     TimePoint flushAt{}; // before this time, only fallbacks are decided
     std::vector<Silence> acknowledgements; // including those that have ended
     std::map<quint64, TimePoint> missed{}; // MissedAlert::storedAt of ended alerts that must still be notified, by instanceHashOf()
+    bool isIsolated = false; // see NotifyMode
 
     /// Selects the relevant silences and acknowledgements from @p all.
     void setSilences(const std::vector<Silence> &all);

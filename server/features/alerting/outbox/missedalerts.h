@@ -20,6 +20,7 @@ struct MissedAlert
     TimePoint from{}; // flushes were missed from this time on
     TimePoint storedAt{}; // no flush before this time has seen the alert
     std::vector<FiringPeriod> periods; // in order; never empty
+    TimePoint journalledTo{}; // the group's last flush that is known only from a journal; it has seen the earlier periods
 };
 
 /// The silences of an organisation and the alerts that may have inhibited others, over a past time.

@@ -25,7 +25,7 @@ void extendPeriods(std::vector<FiringPeriod> &periods, TimePoint tick, QStringVi
 struct MissedMark
 {
     std::string groupId, labelsHash;
-    TimePoint from{}, to{}, storedAt{};
+    TimePoint from{}, to{}, storedAt{}, journalledTo{};
 };
 
 /// The firing periods of the marked instances of one rule that reach into the marked time, by label hash.
@@ -78,19 +78,28 @@ Result<void> MissedAlertsStore::markUnstored(OrgId orgId, const QString &ruleUid
 
 Result<void> MissedAlertsStore::read(const SqlValues &groupIds)
 {
-    static constexpr Columns columns({"group_id", "org_id", "rule_uid", "labels_hash", "missed_from", "missed_to", "missed_stored_at"});
+    static constexpr Columns columns({"group_id",
+                                      "org_id",
+                                      "rule_uid",
+                                      "labels_hash",
+                                      "missed_from",
+                                      "missed_to",
+                                      "missed_stored_at",
+                                      {"journalled_to", "COALESCE((SELECT MAX(o.decided_at) FROM alert_outbox o"
+                                                        " WHERE o.group_id = alert_group_member.group_id AND o.from_journal = 1), 0)"}});
     std::map<std::pair<OrgId, QString>, std::vector<MissedMark>> byRule;
     TRY(selectByKeys(m_database, columns.select(u"FROM alert_group_member WHERE missed_to > SCANNOW - ? AND group_id IN %1"_s),
                      {static_cast<qint64>(MissedAlert::retention.count())}, groupIds, [&](const Row &row) {
                          byRule[{row.id<OrgId>(columns["org_id"]), row.text(columns["rule_uid"])}].push_back(
                              {row.utf8(columns["group_id"]), row.utf8(columns["labels_hash"]),
                               fromEpochMillis(row.integer(columns["missed_from"])), fromEpochMillis(row.integer(columns["missed_to"])),
-                              fromEpochMillis(row.integer(columns["missed_stored_at"]))});
+                              fromEpochMillis(row.integer(columns["missed_stored_at"])),
+                              fromEpochMillis(row.integer(columns["journalled_to"]))});
                      }));
     for (const auto &[rule, marks] : byRule) {
         auto periods = TRY(readMarkedPeriods(m_database, rule.first, rule.second, marks));
         for (const MissedMark &mark : marks) {
-            MissedAlert missed{mark.from, mark.storedAt, periods[mark.labelsHash]};
+            MissedAlert missed{mark.from, mark.storedAt, periods[mark.labelsHash], mark.journalledTo};
             std::erase_if(missed.periods, [&](const FiringPeriod &each) { return each.end < mark.from || each.start > mark.to; });
             if (missed.periods.empty())
                 continue;
@@ -151,7 +160,12 @@ Result<void> MissedAlertsStore::addTo(FlushInput &input, const std::string &grou
         if (!suppression->wouldHaveNotified(input.route, instance, missed))
             continue;
         instance.startsAt = std::min(instance.startsAt, missed.periods.front().start);
-        input.missed.emplace(found->first, missed.storedAt);
+        MissedAlert unseen = missed;
+        std::erase_if(unseen.periods, [&](const FiringPeriod &each) { return each.start <= missed.journalledTo; });
+        const bool isUnseen =
+            unseen.periods.size() == missed.periods.size() || suppression->wouldHaveNotified(input.route, instance, unseen);
+        input.missed.emplace(found->first,
+                             isUnseen ? missed.storedAt : missed.periods[missed.periods.size() - unseen.periods.size() - 1].start);
     }
     return {};
 }

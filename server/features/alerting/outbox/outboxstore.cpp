@@ -48,6 +48,21 @@ ColumnValues lostAttemptRow(const ClaimedNotification &message, const QString &o
     };
 }
 
+bool isAnyOwned(const OutboxStore::Owned &owned)
+{
+    return !owned.empty();
+}
+
+} // namespace
+
+/// A locked row as it was before the claim.
+struct OutboxStore::Claimable
+{
+    ClaimedNotification message;
+    NotificationState state = NotificationState::Queued;
+    QString owner;
+};
+
 ColumnValues finishedAttemptRow(const FinishedAttempt &attempt, const QString &owner, bool isOwned)
 {
     const DeliveryReport &report = attempt.report;
@@ -77,21 +92,6 @@ NotificationState stateAfter(const FinishedAttempt &attempt)
     return result == DeliveryResult::Rejected || isOver ? NotificationState::Failed : NotificationState::Queued;
 }
 
-bool isAnyOwned(const OutboxStore::Owned &owned)
-{
-    return !owned.empty();
-}
-
-} // namespace
-
-/// A locked row as it was before the claim.
-struct OutboxStore::Claimable
-{
-    ClaimedNotification message;
-    NotificationState state = NotificationState::Queued;
-    QString owner;
-};
-
 Millis deliveryBackoff(int attempts)
 {
     constexpr int maxDoublings = 6;
@@ -99,7 +99,7 @@ Millis deliveryBackoff(int attempts)
     return wait * QRandomGenerator::global()->bounded(80, 121) / 100;
 }
 
-Result<std::vector<PendingNotification>> OutboxStore::find(const QString &where, const SqlValues &values)
+Result<std::vector<PendingNotification>> OutboxStore::find(const QString &where, const QString &condition, const SqlValues &values)
 {
     static constexpr Columns columns({"nkey",
                                       "org_id",
@@ -107,8 +107,8 @@ Result<std::vector<PendingNotification>> OutboxStore::find(const QString &where,
                                       "state",
                                       "fence",
                                       {"config_version", "(SELECT MAX(version) FROM alert_config c WHERE c.org_id = o.org_id)"}});
-    const QString rows =
-        u"SELECT nkey, org_id, integration_uid AS target, state, fence, decided_at AS due_at FROM %1 WHERE %2"_s.arg(m_messages, where);
+    const QString rows = u"SELECT nkey, org_id, integration_uid AS target, state, fence, decided_at AS due_at FROM %1 WHERE %2"_s.arg(
+        m_messages, condition.isEmpty() ? where : u"(%1) AND %2"_s.arg(where, condition));
     return m_database.select(queuesql::inTurns(columns.list(), rows, maxFound), values, [](const Row &row) {
         return PendingNotification{.idempotencyKey = row.utf8(columns["nkey"]),
                                    .orgId = row.id<OrgId>(columns["org_id"]),
@@ -119,15 +119,15 @@ Result<std::vector<PendingNotification>> OutboxStore::find(const QString &where,
     });
 }
 
-Result<std::vector<PendingNotification>> OutboxStore::findDue(bool mayTakeOver)
+Result<std::vector<PendingNotification>> OutboxStore::findDue(bool mayTakeOver, const QString &condition)
 {
     const QString isQueued = u"(state = 'queued' AND available_at <= SCANNOW)"_s;
-    return find(mayTakeOver ? u"%1 OR (%2 AND lease_until < SCANNOW)"_s.arg(isQueued, isInFlightSql) : isQueued, {});
+    return find(mayTakeOver ? u"%1 OR (%2 AND lease_until < SCANNOW)"_s.arg(isQueued, isInFlightSql) : isQueued, condition, {});
 }
 
-Result<std::vector<PendingNotification>> OutboxStore::findOfPreviousIncarnations()
+Result<std::vector<PendingNotification>> OutboxStore::findOfPreviousIncarnations(const QString &condition)
 {
-    return find(isInFlightSql + u" AND owner LIKE ? AND owner <> ?"_s, {nodeOf(m_owner) + u"/%"_s, m_owner});
+    return find(isInFlightSql + u" AND owner LIKE ? AND owner <> ?"_s, condition, {nodeOf(m_owner) + u"/%"_s, m_owner});
 }
 
 Result<std::vector<OutboxStore::Claimable>> OutboxStore::lockClaimable(const std::vector<PendingNotification> &messages)

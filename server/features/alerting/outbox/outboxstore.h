@@ -2,6 +2,7 @@
 
 #include "features/alerting/outbox/claimednotification.h"
 #include "features/alerting/outbox/flush.h"
+#include "platform/storage/columns.h"
 #include "platform/storage/database.h"
 
 #include <set>
@@ -62,9 +63,10 @@ public:
     {}
 
     /// Due notifications. Organisations and integrations take turns. Includes those with an expired claim if @p mayTakeOver.
-    [[nodiscard]] Result<std::vector<PendingNotification>> findDue(bool mayTakeOver);
+    /// @p condition is SQL that restricts the rows further.
+    [[nodiscard]] Result<std::vector<PendingNotification>> findDue(bool mayTakeOver, const QString &condition = {});
     /// Notifications claimed by previous incarnations of this node, which have certainly stopped.
-    [[nodiscard]] Result<std::vector<PendingNotification>> findOfPreviousIncarnations();
+    [[nodiscard]] Result<std::vector<PendingNotification>> findOfPreviousIncarnations(const QString &condition = {});
     /// Omits notifications for which another node was faster. Also omits those that may have been sent and must not be resent, and sets
     /// their state to unknown.
     [[nodiscard]] Result<std::vector<ClaimedNotification>> claimAll(const std::vector<PendingNotification> &messages);
@@ -87,7 +89,7 @@ public:
 
 private:
     struct Claimable;
-    [[nodiscard]] Result<std::vector<PendingNotification>> find(const QString &where, const SqlValues &values);
+    [[nodiscard]] Result<std::vector<PendingNotification>> find(const QString &where, const QString &condition, const SqlValues &values);
     [[nodiscard]] Result<std::vector<Claimable>> lockClaimable(const std::vector<PendingNotification> &messages);
     Result<qint64> updateOwned(const Claims &claims, const QString &change, const SqlValues &values, const QString &condition);
     [[nodiscard]] Result<Owned> findOwned(const Claims &claims, const QString &condition);
@@ -97,6 +99,11 @@ private:
     const QString m_owner;
     const QString m_messages, m_attempts; // tables
 };
+
+/// The state of a notification after @p attempt.
+[[nodiscard]] NotificationState stateAfter(const FinishedAttempt &attempt);
+/// The row of the attempts table. @p isOwned is false if another node had taken over.
+[[nodiscard]] ColumnValues finishedAttemptRow(const FinishedAttempt &attempt, const QString &owner, bool isOwned);
 
 /// The delay after a notification has failed the given number of times: 1 s, doubling up to a minute, with ±20% jitter.
 [[nodiscard]] Millis deliveryBackoff(int attempts);

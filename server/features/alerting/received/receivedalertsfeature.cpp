@@ -4,8 +4,34 @@
 
 namespace mdash {
 
+namespace {
+
+const QString passwordWarningKind = QStringLiteral("alerts-posted-with-password");
+
+} // namespace
+
+void ReceivedAlertsNode::warnOfPassword(const QString &login)
+{
+    constexpr int hour = 3'600;
+    if (!m_node.outage.isEnabled)
+        return;
+    m_warningTicksLeft = hour;
+    m_node.warnings.raise(
+        {.kind = passwordWarningKind,
+         .text = userText("cluster.postedWithPassword",
+                          QStringLiteral("%1 posts alerts with a password, which fails during a database outage."), login),
+         .advice = userText("cluster.postedWithPasswordAdvice",
+                            QStringLiteral("Give the sender a service account token. This warning ends an hour later."))});
+}
+
 void ReceivedAlertsNode::tick()
 {
+    if (m_warningTicksLeft > 0 && --m_warningTicksLeft == 0)
+        m_node.warnings.clear(passwordWarningKind);
+    if (m_node.outage.mayMissPostedAlerts) {
+        m_upSince = TimePoint();
+        return;
+    }
     constexpr int idleTicks = 15;
     if (!m_isStarted || m_node.health.state() != NodeState::Ready || --m_ticksLeft > 0 || m_isPolling.exchange(true))
         return;
@@ -31,10 +57,13 @@ void ReceivedAlertsNode::check(Worker &worker)
 ReceivedAlertsWorker::ReceivedAlertsWorker(WorkerBase &worker, Dependencies deps)
     : service(worker.database, deps.get<AlertingWorker>().configs, deps.get<AlertingWorker>().rulesStore,
               deps.get<ReceivedAlertsNode>().generation),
-      routes(service, [&node = deps.get<ReceivedAlertsNode>(), &delivery = deps.get<AlertDeliveryNode>()] {
-          node.wake();
-          delivery.wake();
-      })
+      routes(
+          service,
+          [&node = deps.get<ReceivedAlertsNode>(), &delivery = deps.get<AlertDeliveryNode>()] {
+              node.wake();
+              delivery.wake();
+          },
+          std::bind_front(&ReceivedAlertsNode::warnOfPassword, &deps.get<ReceivedAlertsNode>()))
 {}
 
 } // namespace mdash

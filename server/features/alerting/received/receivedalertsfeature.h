@@ -29,6 +29,8 @@ public:
     }
     /// Callable from any thread.
     void wake() { m_ticksLeft = 0; }
+    /// Callable from any thread.
+    void warnOfPassword(const QString &login);
 
     std::atomic<int> generation{0}; // incremented when data cached by version must be dropped
 
@@ -38,7 +40,7 @@ private:
     NodeBase &m_node;
     PostTo<Worker> m_post;
     bool m_isStarted = false;
-    std::atomic<int> m_ticksLeft{0};
+    std::atomic<int> m_ticksLeft{0}, m_warningTicksLeft{0};
     std::atomic<bool> m_isPolling{false};
     std::atomic<TimePoint> m_upSince{}; // since when this node has been able to receive alerts; zero: unknown
 };

@@ -10,11 +10,14 @@ namespace mdash {
 void ReceivedAlertsRoutes::declare(Router &router)
 {
     router.add({Method::Post, "/api/alertmanager/grafana/api/v2/alerts", Access::to("alert.instances:create"), Effect::writesUnrecorded(),
-                bodyLimit, handler(this, &ReceivedAlertsRoutes::post)});
+                bodyLimit, handler(this, &ReceivedAlertsRoutes::post)},
+               OnCopy::PostedAlerts);
 }
 
 Result<Response> ReceivedAlertsRoutes::post(const Request &request, const Principal &caller)
 {
+    if (caller.isWithoutSession(caller.userId) && !caller.validFor)
+        m_onPassword(caller.login);
     return receive(request, caller.orgId, ReceivedAlertsService::Address::Default);
 }
 

@@ -157,12 +157,30 @@ Result<void> ReceivedAlertsService::receive(OrgId orgId, const std::vector<Recei
         const auto isNew = [&](const auto &each) { return each.second.endsAt > origins.now && !stored.contains(each.first); };
         const auto count = TRY(std::ranges::any_of(alerts, isNew) ? m_store.count(orgId) : 0);
         rejected = count >= maxReceivedAlerts ? static_cast<qint64>(std::erase_if(alerts, isNew)) : 0;
+        if (onPosted)
+            TRY(onPosted(orgId, alerts, origins.now));
         return write(orgId, origins, stored, std::move(alerts));
     });
     if (done && rejected > 0)
         return fail(ErrorCode::TooManyRequests,
                     userText("alerts.limitReached", u"%1 new alerts were rejected: %2 are already firing"_s, rejected, maxReceivedAlerts));
     return done;
+}
+
+Result<void> ReceivedAlertsService::replay(OrgId orgId, const ReceivedAlerts &posted, TimePoint postedAt)
+{
+    return m_database.transact([&](Transaction &) -> Result<void> {
+        auto origins = TRY(begin(orgId));
+        const auto changed = TRY(m_store.changedAfter(orgId, posted, postedAt));
+        const auto stored = TRY(m_store.find(orgId, posted));
+        ReceivedAlerts alerts = posted;
+        std::erase_if(alerts, [&](const auto &each) {
+            const auto known = stored.find(each.first);
+            const TimePoint coveredTo = known == stored.end() ? origins.now : std::max(origins.now, known->second.endsAt);
+            return changed.contains(each.first) || (each.second.endsAt > postedAt && each.second.endsAt <= coveredTo);
+        });
+        return write(orgId, origins, stored, std::move(alerts));
+    });
 }
 
 Result<bool> ReceivedAlertsService::check(TimePoint dueFrom)

@@ -22,6 +22,10 @@ public:
 
     enum class Address { Default, OfShadow };
     Result<void> receive(OrgId orgId, const std::vector<ReceivedAlert> &posted, Address address);
+    /// Stores what was posted at @p postedAt to another copy of the database, unless it has expired or a later post is known.
+    Result<void> replay(OrgId orgId, const ReceivedAlerts &posted, TimePoint postedAt);
+    /// Called by receive() before it commits, with the alerts as replay() takes them.
+    std::function<Result<void>(OrgId, const ReceivedAlerts &, TimePoint)> onPosted;
     /// Resolves alerts that expired at @p dueFrom or later, and regroups alerts whose policies changed. Returns false if there is nothing
     /// to watch.
     Result<bool> check(TimePoint dueFrom);

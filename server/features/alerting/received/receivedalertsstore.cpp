@@ -50,6 +50,17 @@ Result<ReceivedAlerts> ReceivedAlertsStore::due(OrgId orgId, TimePoint from, Tim
     return found;
 }
 
+Result<std::set<std::string>> ReceivedAlertsStore::changedAfter(OrgId orgId, const ReceivedAlerts &wanted, TimePoint time)
+{
+    std::set<std::string> hashes;
+    TRY(selectByKeys(m_database,
+                     u"SELECT labels_hash FROM alert_instance WHERE org_id = ? AND rule_uid = ?"
+                     " AND COALESCE(resolved_at, starts_at) > ? AND labels_hash IN %1"_s,
+                     {orgId, QString(receivedRuleUid), epochMillisOf(time)}, receivedHashesOf(wanted),
+                     [&](const Row &row) { hashes.insert(row.utf8(0)); }));
+    return hashes;
+}
+
 Result<qint64> ReceivedAlertsStore::count(OrgId orgId)
 {
     return m_database

@@ -3,6 +3,8 @@
 #include "frames/frame.h"
 #include "platform/storage/database.h"
 
+#include <set>
+
 namespace mdash {
 
 /// An alert that another program posted: a row of alert_received. Times are ms, and 0 means not set.
@@ -23,6 +25,8 @@ public:
     [[nodiscard]] Result<ReceivedAlerts> find(OrgId orgId, const ReceivedAlerts &wanted);
     /// The first alerts, up to the limit, that expire or whose hold expires in the given period.
     [[nodiscard]] Result<ReceivedAlerts> due(OrgId orgId, TimePoint from, TimePoint to, qint64 limit);
+    /// The hashes of those @p wanted alerts that started or ended after @p time.
+    [[nodiscard]] Result<std::set<std::string>> changedAfter(OrgId orgId, const ReceivedAlerts &wanted, TimePoint time);
     [[nodiscard]] Result<qint64> count(OrgId orgId);
     Result<void> put(OrgId orgId, const ReceivedAlerts &alerts);
     Result<void> remove(OrgId orgId, const ReceivedAlerts &alerts);

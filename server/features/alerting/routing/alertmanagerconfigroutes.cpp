@@ -19,7 +19,7 @@ void AlertmanagerConfigRoutes::declare(Router &router)
     router.add({Method::Post, config, write, changes, 4_MiB, handler(this, &AlertmanagerConfigRoutes::replace)});
     router.add({Method::Delete, config, write, changes, 1_KiB, handler(this, &AlertmanagerConfigRoutes::reset)});
     const std::string versions = "/api/alertmanager/grafana/config/history";
-    router.add({Method::Get, versions, write, 1_KiB, handler(this, &AlertmanagerConfigRoutes::history)});
+    router.add({Method::Get, versions, write, 1_KiB, handler(this, &AlertmanagerConfigRoutes::history)}, OnCopy::Never);
     for (const char *path : {"/:id/_activate", "/:id/activate"})
         router.add({Method::Post, versions + path, write, changes, 1_KiB, handler(this, &AlertmanagerConfigRoutes::activate)});
 }

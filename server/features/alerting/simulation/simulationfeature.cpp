@@ -8,7 +8,8 @@ namespace mdash {
 
 void SimulationWorker::declare(Router &router)
 {
-    router.add({Method::Get, "/api/alerting/simulate", Access::to("cluster:read"), 0, handler(this, &SimulationWorker::simulate)});
+    router.add({Method::Get, "/api/alerting/simulate", Access::to("cluster:read"), 0, handler(this, &SimulationWorker::simulate)},
+               OnCopy::Never);
 }
 
 Result<Response> SimulationWorker::simulate(const Request &request, const Principal &)

@@ -22,6 +22,8 @@ enum class AlertState { Normal, Pending, Alerting, NoData, Error, Recovering };
 
 /// AlertInstance::ruleUid of alerts that another program posted to the Alertmanager API. No rule can have it.
 inline constexpr QLatin1StringView receivedRuleUid("(received)");
+/// AlertInstance::ruleUid of the alert DatabaseUnavailable.
+inline constexpr QLatin1StringView databaseRuleUid("(database)");
 
 /// One label set of a rule and its state: a row of alert_instance. Times are by the database's clock.
 struct AlertInstance
@@ -39,6 +41,7 @@ struct AlertInstance
     TimePoint lastTick{};
 
     [[nodiscard]] bool isFiring() const { return isFiringState(state); }
+    [[nodiscard]] bool isCausedByError() const { return state == AlertState::Error || reason == "Error"; }
 };
 
 [[nodiscard]] QString nameOf(AlertState state); // "Normal", "Alerting", …: as stored and as returned by the API

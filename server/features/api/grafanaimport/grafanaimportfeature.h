@@ -16,6 +16,7 @@ public:
     Result<void> onSchema(Database &database) override;
     void follow(EventBus &bus) override;
     void tick() override;
+    [[nodiscard]] bool runsOnCopy() const override { return false; }
 
 private:
     NodeBase &m_node;

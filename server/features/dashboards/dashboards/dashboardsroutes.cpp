@@ -103,7 +103,8 @@ void DashboardsRoutes::declare(Router &router)
     router.add({Method::Post, "/api/dashboards/validate", writes, Effect::reads(), 16_MiB, validateDashboardText});
     router.add({Method::Post, "/api/dashboards/trim", Access::signedIn(), Effect::reads(), 16_MiB, handler(this, &DashboardsRoutes::trim)});
     router.add(
-        {Method::Post, "/api/dashboards/calculate-diff", writes, Effect::reads(), 16_MiB, handler(this, &DashboardsRoutes::difference)});
+        {Method::Post, "/api/dashboards/calculate-diff", writes, Effect::reads(), 16_MiB, handler(this, &DashboardsRoutes::difference)},
+        OnCopy::Never);
     router.add({Method::Get, "/api/dashboards/home", Access::signedIn(), 0, handler(this, &DashboardsRoutes::home)});
     const auto readAhead = [this](const Request &request, const Principal &caller) {
         m_dashboards.readAhead(caller, request.param("uid"));
@@ -118,8 +119,8 @@ void DashboardsRoutes::declare(Router &router)
                 readAhead});
     router.add({Method::Delete, "/api/dashboards/uid/:uid", reads, changes, 1_KiB, handler(this, &DashboardsRoutes::remove)});
     for (const std::string place : {"/api/dashboards/uid/:uid", "/api/dashboards/id/:id"}) {
-        router.add({Method::Get, place + "/versions", reads, 0, handler(this, &DashboardsRoutes::versions)});
-        router.add({Method::Get, place + "/versions/:version", reads, 0, handler(this, &DashboardsRoutes::version)});
+        router.add({Method::Get, place + "/versions", reads, 0, handler(this, &DashboardsRoutes::versions)}, OnCopy::Never);
+        router.add({Method::Get, place + "/versions/:version", reads, 0, handler(this, &DashboardsRoutes::version)}, OnCopy::Never);
         router.add({Method::Post, place + "/restore", reads, changes, 16_KiB, handler(this, &DashboardsRoutes::restore)});
     }
 }

@@ -59,12 +59,13 @@ void LoginRoutes::declare(Router &router)
         router.add({Method::Post, path, Access::everyone(), signsIn, 16_KiB,
                     [this, keeper = keeper](const Request &request, const Principal &) { return signIn(request, keeper); }});
     }
-    router.add({Method::Post, "/api/login/console/end", Access::user(), signsOut, 1_KiB, handler(this, &LoginRoutes::endSession)});
+    router.add({Method::Post, "/api/login/console/end", Access::user(), signsOut, 1_KiB, handler(this, &LoginRoutes::endSession)},
+               OnCopy::OwnSession);
     router.add({Method::Post, "/api/login/code", Access::user(), Effect::writes({"session"}), 1_KiB,
                 [this](const Request &, const Principal &caller) -> Reply {
                     return m_codes.create(caller.userId, caller.sessionId).map(answerWithCode);
                 }});
-    router.add({Method::Get, "/logout", Access::everyone(), signsOut, 1_KiB, handler(this, &LoginRoutes::signOut)});
+    router.add({Method::Get, "/logout", Access::everyone(), signsOut, 1_KiB, handler(this, &LoginRoutes::signOut)}, OnCopy::OwnSession);
     router.add({Method::Get, "/api/login/ping", Access::signedIn(), 1_KiB, handler(this, &LoginRoutes::ping)});
 }
 

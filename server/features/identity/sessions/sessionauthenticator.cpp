@@ -4,6 +4,7 @@
 #include "features/identity/serviceaccounts/apitoken.h"
 #include "features/identity/sessions/basiccredentials.h"
 #include "features/identity/users/usersservice.h"
+#include "platform/http/copybackend.h"
 #include "platform/http/dispatcher.h"
 
 #include <QLoggingCategory>
@@ -43,6 +44,13 @@ OrgId wantedOrganisation(const Request &request)
     return OrgId{request.rawQuery.empty() ? 0 : std::max<qint64>(0, request.queryInteger("targetOrgId", 0))};
 }
 
+bool isPageLoad(const Request &request)
+{
+    return request.method == Method::Get && !isApiPath(request.path);
+}
+
+} // namespace
+
 Principal principalOf(const Identity &identity, Principal::Kind kind)
 {
     Principal who;
@@ -58,12 +66,23 @@ Principal principalOf(const Identity &identity, Principal::Kind kind)
     return who;
 }
 
-bool isPageLoad(const Request &request)
+Result<Principal> principalOf(const StoredToken &token)
 {
-    return request.method == Method::Get && !isApiPath(request.path);
+    if (token.revokedAt)
+        return fail(ErrorCode::Unauthenticated, userText("auth.revokedToken", u"Revoked token"_s), u"token.revoked"_s);
+    if (token.expiresAt && *token.expiresAt <= token.now)
+        return fail(ErrorCode::Unauthenticated, userText("auth.expiredApiKey", u"Expired API key"_s), u"token.expired"_s);
+    if (!token.isApiKey && !token.owner.userId.isSet())
+        return fail(ErrorCode::Unauthenticated, userText("auth.invalidApiKey", u"invalid API key"_s), u"token.invalid"_s);
+    if (token.owner.isDisabled)
+        return fail(ErrorCode::Unauthenticated, userText("auth.serviceAccountDisabled", u"Service account is disabled"_s),
+                    u"token.disabled"_s);
+    Principal who = token.isApiKey
+                        ? Principal{.kind = Principal::Kind::ApiKey, .orgId = token.orgId, .role = token.role, .name = token.name}
+                        : principalOf(token.owner, Principal::Kind::ServiceAccount);
+    who.tokenId = token.id;
+    return who;
 }
-
-} // namespace
 
 ClientTraits traitsOf(const Request &request)
 {
@@ -157,29 +176,15 @@ Authentication SessionAuthenticator::byToken(std::string_view token, const Reque
     if (!*found)
         return refused(invalid, messageId);
     const StoredToken &stored = **found;
-    if (stored.revokedAt)
-        return refused(userText("auth.revokedToken", u"Revoked token"_s), u"token.revoked"_s);
-    if (stored.expiresAt && *stored.expiresAt <= stored.now)
-        return refused(userText("auth.expiredApiKey", u"Expired API key"_s), u"token.expired"_s);
-    if (!stored.isApiKey && !stored.owner.userId.isSet())
-        return refused(invalid, messageId);
-    if (stored.owner.isDisabled)
-        return refused(userText("auth.serviceAccountDisabled", u"Service account is disabled"_s), u"token.disabled"_s);
-
+    auto who = principalOf(stored);
+    if (!who)
+        return failed(who.error());
     constexpr qint64 minute = 60'000;
-    if (!stored.lastUsedAt || *stored.lastUsedAt < stored.now - minute)
+    if (!m_options.isOnCopy && (!stored.lastUsedAt || *stored.lastUsedAt < stored.now - minute))
         static_cast<void>(m_store.touchToken(stored.id)); // what is lost here is a date in a list
-    Authentication answer;
-    if (stored.isApiKey) {
-        answer.principal.kind = Principal::Kind::ApiKey;
-        answer.principal.orgId = stored.orgId;
-        answer.principal.role = stored.role;
-        answer.principal.name = stored.name;
-    } else {
-        answer = signedIn(stored.owner, Principal::Kind::ServiceAccount, stored.now);
-    }
-    answer.principal.tokenId = stored.id;
-    return answer;
+    if (!stored.isApiKey)
+        noteSeen(stored.owner, stored.now);
+    return {.principal = *std::move(who)};
 }
 
 Authentication SessionAuthenticator::byPassword(std::string_view authorization, const Request &request)
@@ -189,6 +194,8 @@ Authentication SessionAuthenticator::byPassword(std::string_view authorization, 
         return refused(userText("auth.invalidBasicAuth", u"Invalid Basic Auth Header"_s));
     if (credentials->user == "api_key"_L1)
         return byToken(std::string_view(credentials->password.reveal()), request);
+    if (m_options.isOnCopy)
+        return failed(notPossibleInOutage());
     const auto outcome = m_passwords.check(credentials->user, credentials->password, wantedOrganisation(request), request.clientAddress);
     if (!outcome)
         return failed(outcome.error());
@@ -212,7 +219,7 @@ Authentication SessionAuthenticator::bySession(const SessionCheck &check)
     answer.principal.sessionId = check.id;
     answer.principal.isReadOnly = check.isReadOnly;
     answer.principal.writeReason = check.writeReason;
-    if (check.isRefreshDue)
+    if (check.isRefreshDue && !m_options.isOnCopy)
         answer.wait = m_external->refreshTokens(check.id);
     return answer;
 }
@@ -234,10 +241,15 @@ Authentication SessionAuthenticator::byCookie(std::string_view token, const Requ
     return answer;
 }
 
+void SessionAuthenticator::noteSeen(const Identity &identity, qint64 now)
+{
+    if (!m_options.isOnCopy && (!identity.lastSeenAt || *identity.lastSeenAt < now - m_options.lastSeenInterval.count()))
+        static_cast<void>(m_store.touchUser(identity.userId, m_options.lastSeenInterval)); // as with tokens
+}
+
 Authentication SessionAuthenticator::signedIn(const Identity &identity, Principal::Kind kind, qint64 now)
 {
-    if (!identity.lastSeenAt || *identity.lastSeenAt < now - m_options.lastSeenInterval.count())
-        static_cast<void>(m_store.touchUser(identity.userId, m_options.lastSeenInterval)); // as with tokens
+    noteSeen(identity, now);
     Authentication answer;
     answer.principal = principalOf(identity, kind);
     return answer;

@@ -22,6 +22,7 @@ struct AuthenticationOptions
     std::string subUrl;               // path of root_url without its last slash
     /// While the database does not answer: how old what this node remembers is.
     std::function<Millis()> ageOfMemory = [] { return Millis{0}; };
+    bool isOnCopy = false; // in outage mode, which has no passwords and cannot store refreshed tokens
 };
 
 /// Says who sends a request: JWT, bearer token, Basic, auth proxy, session cookie or anonymous, in this order; a bad credential of the
@@ -50,6 +51,7 @@ private:
     Authentication byCookie(std::string_view token, const Request &request);
     Authentication bySession(const SessionCheck &check);
     Authentication anonymously(const Request &request);
+    void noteSeen(const Identity &identity, qint64 now);
     Authentication signedIn(const Identity &identity, Principal::Kind kind, qint64 now);
     Authentication remembered(const SessionCheck &check) const;
     void repeatStale(Authentication &answer, const Request &request) const;
@@ -64,6 +66,10 @@ private:
     AuthenticationOptions m_options;
     ExternalSignIn *m_external = &ExternalSignIn::none();
 };
+
+[[nodiscard]] Principal principalOf(const Identity &identity, Principal::Kind kind);
+/// Fails with Unauthenticated if the token is no longer valid.
+[[nodiscard]] Result<Principal> principalOf(const StoredToken &token);
 
 /// Where a request comes from, within the lengths of the session table.
 [[nodiscard]] ClientTraits traitsOf(const Request &request);

@@ -53,6 +53,7 @@ AuthenticationOptions authenticationOptions(const NodeBase &node)
     authentication.anonymousRole = parseRole(settings.text(u"auth.anonymous"_s, u"org_role"_s)).value_or(OrgRole::Viewer);
     authentication.lastSeenInterval = settings.duration(u"users"_s, u"last_seen_update_interval"_s);
     authentication.subUrl = node.subUrl().toStdString();
+    authentication.isOnCopy = node.outage.isOnCopy();
     return authentication;
 }
 
@@ -154,7 +155,7 @@ void SessionsNode::warnAboutUnknownProxy()
 SessionsWorker::SessionsWorker(WorkerBase &worker, Dependencies deps)
     : store(worker.database), authenticationStore(worker.database), throttleStore(worker.database), signInCodes(worker.database),
       service(store, deps.get<SessionsNode>().tokens, deps.get<SessionsNode>().lifetimes, deps.get<SessionsNode>().checked,
-              deps.get<SessionsNode>().counters),
+              deps.get<SessionsNode>().counters, worker.node.outage.isOnCopy()),
       throttle(throttleStore, deps.get<SessionsNode>().throttleKey, deps.get<SessionsNode>().counters),
       passwords(
           authenticationStore, throttle, deps.get<SessionsNode>().passwords, deps.get<UsersNode>().hasher,

@@ -105,6 +105,8 @@ SessionCheck SessionsService::look(const SessionToken &presented, OrgId wantedOr
     const auto found = m_store.find(sidHash, wantedOrg);
     if (!found)
         return recall(found.error(), presented, sidHash, wantedOrg);
+    if (!*found && m_isOnCopy) // it may be newer than the copy, so the cookie stays
+        return failed(toError(SqlFailure::NotInCopy));
     if (!*found)
         return refuseSession(u"Unauthorized"_s, u"session.invalid"_s);
     SessionCheck check = judged(presented, **found, client);
@@ -157,7 +159,7 @@ SessionCheck SessionsService::judged(const SessionToken &presented, const Stored
     case SessionVerdict::ServedRenew:
     case SessionVerdict::ServedAhead: break;
     }
-    return serve(presented.n, verdict, presented.sid, session, client);
+    return m_isOnCopy ? servedTo(session) : serve(presented.n, verdict, presented.sid, session, client);
 }
 
 SessionCheck SessionsService::serve(qint64 k, SessionVerdict verdict, const std::string &sid, const StoredSession &session,

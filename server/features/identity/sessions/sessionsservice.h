@@ -50,8 +50,8 @@ class SessionsService
 {
 public:
     SessionsService(SessionsStore &store, const SessionTokens &tokens, const SessionLifetimes &lifetimes, CheckedSessions &checked,
-                    SessionCounters &counters)
-        : m_store(store), m_tokens(tokens), m_lifetimes(lifetimes), m_checked(checked), m_counters(counters)
+                    SessionCounters &counters, bool isOnCopy = false)
+        : m_store(store), m_tokens(tokens), m_lifetimes(lifetimes), m_checked(checked), m_counters(counters), m_isOnCopy(isOnCopy)
     {
     }
 
@@ -93,6 +93,7 @@ private:
     SessionLifetimes m_lifetimes;
     CheckedSessions &m_checked;
     SessionCounters &m_counters;
+    const bool m_isOnCopy;
 };
 
 } // namespace mdash

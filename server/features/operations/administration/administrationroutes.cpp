@@ -36,7 +36,8 @@ void AdministrationRoutes::declare(Router &router)
 {
     declareRouteList(router);
     router.add({Method::Get, "/api/admin/settings", Access::to("settings:read"), 0, handler(this, &AdministrationRoutes::settings)});
-    router.add({Method::Get, "/api/admin/stats", Access::to("server.stats:read"), 0, handler(this, &AdministrationRoutes::statistics)});
+    router.add({Method::Get, "/api/admin/stats", Access::to("server.stats:read"), 0, handler(this, &AdministrationRoutes::statistics)},
+               OnCopy::Never);
 }
 
 Result<Response> AdministrationRoutes::settings(const Request &, const Principal &)

@@ -47,8 +47,8 @@ Result<AuditFilter> auditFilterOf(const Request &request)
 
 void AuditRoutes::declare(Router &router)
 {
-    router.add({Method::Get, "/api/audit", Access::serverAdmin(), 0, handler(this, &AuditRoutes::list)});
-    router.add({Method::Get, "/api/audit/export", Access::serverAdmin(), 0, handler(this, &AuditRoutes::download)});
+    router.add({Method::Get, "/api/audit", Access::serverAdmin(), 0, handler(this, &AuditRoutes::list)}, OnCopy::Never);
+    router.add({Method::Get, "/api/audit/export", Access::serverAdmin(), 0, handler(this, &AuditRoutes::download)}, OnCopy::Never);
 }
 
 Result<Response> AuditRoutes::list(const Request &request, const Principal &)

@@ -41,8 +41,8 @@ void WriteWindowRoutes::declare(Router &router)
     const std::string path = "/api/user/write-window";
     const Effect changes = Effect::writes({"write-window", {}, path}).evenIfReadOnly();
     router.add({Method::Get, path, Access::user(), 0, handler(this, &WriteWindowRoutes::show)});
-    router.add({Method::Put, path, Access::user(), changes, 16_KiB, handler(this, &WriteWindowRoutes::open)});
-    router.add({Method::Delete, path, Access::user(), changes, 0, handler(this, &WriteWindowRoutes::close)});
+    router.add({Method::Put, path, Access::user(), changes, 16_KiB, handler(this, &WriteWindowRoutes::open)}, OnCopy::OwnSession);
+    router.add({Method::Delete, path, Access::user(), changes, 0, handler(this, &WriteWindowRoutes::close)}, OnCopy::OwnSession);
 }
 
 Result<Response> WriteWindowRoutes::show(const Request &, const Principal &caller)

@@ -11,9 +11,10 @@ namespace mdash {
 void DbMigrationRoutes::declare(Router &router)
 {
     const Effect changes = Effect::writes({"database", {}, "/api/admin/database"});
-    router.add({Method::Get, "/api/admin/database", Access::serverAdmin(), 0, handler(this, &DbMigrationRoutes::show)});
+    router.add({Method::Get, "/api/admin/database", Access::serverAdmin(), 0, handler(this, &DbMigrationRoutes::show)}, OnCopy::Never);
     router.add({Method::Post, "/api/admin/database/move", Access::serverAdmin(), changes.unless(hasDryRunField), 4_KiB,
-                handler(this, &DbMigrationRoutes::begin)});
+                handler(this, &DbMigrationRoutes::begin)},
+               OnCopy::Never);
     router.add(
         {Method::Delete, "/api/admin/database/move", Access::serverAdmin(), changes, 4_KiB, handler(this, &DbMigrationRoutes::cancel)});
 }

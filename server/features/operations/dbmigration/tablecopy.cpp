@@ -38,7 +38,7 @@ Result<void> requireEqual(const TableSchema &table, const RowChecksum &old, cons
 
 } // namespace
 
-Result<void> inSnapshot(Database &database, const std::function<Result<void>()> &work)
+Result<void> inSnapshot(Database &database, const std::function<Result<void>()> &work, std::chrono::seconds idleTimeout)
 {
     Result<void> done;
     switch (database.dialect().kind()) {
@@ -50,7 +50,7 @@ Result<void> inSnapshot(Database &database, const std::function<Result<void>()> 
     if (!done)
         return done;
     const int openings = database.openings();
-    done = extendIdleTimeout(database, slowTransactionTimeout).and_then(work);
+    done = extendIdleTimeout(database, idleTimeout).and_then(work);
     const auto ended = database.run(u"ROLLBACK"_s).and_then([&] { return resetIdleTimeout(database); });
     if (database.openings() != openings)
         return fail(ErrorCode::Unavailable, userText("dbMigration.sourceConnectionLost", u"the connection to the old database was lost"_s));

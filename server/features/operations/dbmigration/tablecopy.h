@@ -2,11 +2,13 @@
 
 #include "features/operations/dbmigration/changelog.h"
 #include "features/operations/dbmigration/dbmigrationstore.h"
+#include "platform/storage/idletimeout.h"
 
 namespace mdash {
 
 /// Runs @p work on a consistent snapshot of the database, without blocking writers.
-Result<void> inSnapshot(Database &database, const std::function<Result<void>()> &work);
+Result<void> inSnapshot(Database &database, const std::function<Result<void>()> &work,
+                        std::chrono::seconds idleTimeout = slowTransactionTimeout);
 
 /// Makes the target's tables equal to what a connection to the source sees. That view must not change meanwhile: use a snapshot or a locked
 /// database. Errors name the table. Writes nothing once another migration has claimed the target.

@@ -40,7 +40,9 @@ std::size_t sizeOf(std::span<const TableRow> rows)
     return size;
 }
 
-SqlValue valueIn(const Row &row, int column, TableColumn::Type type)
+} // namespace
+
+SqlValue tableValueIn(const Row &row, int column, TableColumn::Type type)
 {
     if (row.isNull(column))
         return std::nullopt;
@@ -53,8 +55,6 @@ SqlValue valueIn(const Row &row, int column, TableColumn::Type type)
     }
     return SqlValue::text(row.utf8(column));
 }
-
-} // namespace
 
 SqlValue unpadded(std::string_view text)
 {
@@ -117,7 +117,7 @@ Result<std::vector<TableRow>> TableRows::select(const Condition &where)
         TableRow values;
         values.reserve(m_table.columns.size());
         for (const TableColumn &column : m_table.columns)
-            values.push_back(valueIn(row, static_cast<int>(values.size()), column.type));
+            values.push_back(tableValueIn(row, static_cast<int>(values.size()), column.type));
         return values;
     });
 }

@@ -60,6 +60,7 @@ private:
     std::size_t m_pageRows = 8;
 };
 
+[[nodiscard]] SqlValue tableValueIn(const Row &row, int column, TableColumn::Type type);
 /// The value of a CHAR column without trailing spaces, which PostgreSQL adds and MySQL drops.
 [[nodiscard]] SqlValue unpadded(std::string_view text);
 

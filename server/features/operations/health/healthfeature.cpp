@@ -26,7 +26,8 @@ Result<void> HealthNode::onSchema(Database &database)
 
 void HealthNode::declare(DirectRoutes &routes)
 {
-    declareHealth(routes, m_health, {[this] { return m_visibility.shown(reportedVersion()); }, m_visibility.shown(productCommit)});
+    declareHealth(routes, m_health, {[this] { return m_visibility.shown(reportedVersion()); }, m_visibility.shown(productCommit)},
+                  readinessExtension);
 }
 
 HealthWorker::HealthWorker(WorkerBase &worker, Dependencies deps)

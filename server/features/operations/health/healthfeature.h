@@ -2,6 +2,7 @@
 
 #include "features/identity/people/versionvisibility.h"
 #include "features/operations/administration/administrationfeature.h"
+#include "features/operations/health/healthroutes.h"
 #include "features/operations/health/metricsroutes.h"
 
 namespace mdash {
@@ -13,6 +14,8 @@ struct HealthNode final : NodePart
     explicit HealthNode(NodeBase &node);
     Result<void> onSchema(Database &database) override;
     void declare(DirectRoutes &routes) override;
+
+    ReadinessExtension readinessExtension; // set before declare()
 
 private:
     const HealthService &m_health;

@@ -32,7 +32,7 @@ void answer(DirectAnswer &out, bool isGood, std::string_view contentType, std::s
 
 } // namespace
 
-void declareHealth(DirectRoutes &routes, const HealthService &health, const HealthIdentity &identity)
+void declareHealth(DirectRoutes &routes, const HealthService &health, const HealthIdentity &identity, const ReadinessExtension &extension)
 {
     routes.addHealth("/api/health", [&health, identity](const RequestParser::Header &, DirectAnswer &out) {
         // Balancers that know the field's servers take 200 here for the wish to get requests, supervisors for life: a node that
@@ -47,9 +47,10 @@ void declareHealth(DirectRoutes &routes, const HealthService &health, const Heal
         const bool isAlive = health.isAlive();
         answer(out, isAlive, Text, isAlive ? "ok" : "stalled");
     });
-    routes.addHealth("/readyz", [&health](const RequestParser::Header &, DirectAnswer &out) {
-        out.owned = health.readiness();
-        answer(out, health.isReady(), Json, {});
+    routes.addHealth("/readyz", [&health, extension](const RequestParser::Header &header, DirectAnswer &out) {
+        bool isAccepted = false;
+        out.owned = health.readiness([&](JsonWriter &json) { isAccepted = extension && extension(header, json); });
+        answer(out, health.isReady() || (isAccepted && health.state() != NodeState::Draining), Json, {});
     });
 }
 

@@ -15,7 +15,11 @@ struct HealthIdentity
     std::string commit;
 };
 
+/// Adds fields to the body of /readyz. Returns true to respond with 200 although the node is not ready. Must not use HealthService.
+using ReadinessExtension = std::function<bool(const RequestParser::Header &, JsonWriter &)>;
+
 /// /api/health, /healthz, /livez, /readyz: answered from memory on the I/O thread. @p health must outlive @p routes.
-void declareHealth(DirectRoutes &routes, const HealthService &health, const HealthIdentity &identity);
+void declareHealth(DirectRoutes &routes, const HealthService &health, const HealthIdentity &identity,
+                   const ReadinessExtension &extension = {});
 
 } // namespace mdash

@@ -29,7 +29,7 @@ bool equalsInConstantTime(const QByteArray &a, const QByteArray &b)
 
 void MetricsRoutes::declare(Router &router)
 {
-    router.add({Method::Get, "/metrics", Access::everyone(), 0, handler(this, &MetricsRoutes::metrics)});
+    router.add({Method::Get, "/metrics", Access::everyone(), 0, handler(this, &MetricsRoutes::metrics)}, OnCopy::Never);
 }
 
 bool MetricsRoutes::isAllowed(const Request &request) const

@@ -31,6 +31,7 @@ public:
     /// Offers the licence from `[enterprise]` to the cluster, at startup and whenever the file changes. Also polls the licence when that is
     /// due.
     void tick() override;
+    [[nodiscard]] bool runsOnCopy() const override { return false; }
     void report(JsonWriter &heartbeat) const override;
 
     [[nodiscard]] const std::vector<VerifyingKey> &trustedKeys() const { return m_trusted; }

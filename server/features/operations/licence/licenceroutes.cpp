@@ -39,7 +39,8 @@ void LicenceRoutes::declare(Router &router)
     router.add({Method::Delete, token, Access::to("licensing:delete"), changes, 4_KiB, handler(this, &LicenceRoutes::remove)});
     router.add(
         {Method::Post, token + "/preview", Access::to("licensing:read"), Effect::reads(), 16_KiB, handler(this, &LicenceRoutes::preview)});
-    router.add({Method::Get, "/api/licensing/nodes", Access::to("licensing:read"), 0, handler(this, &LicenceRoutes::nodeStatuses)});
+    router.add({Method::Get, "/api/licensing/nodes", Access::to("licensing:read"), 0, handler(this, &LicenceRoutes::nodeStatuses)},
+               OnCopy::Never);
     router.add({Method::Get, "/api/licensing/history", Access::to("licensing:read"), 0, handler(this, &LicenceRoutes::history)});
     router.add({Method::Get, "/api/licensing/request", Access::to("licensing:read"), 0, handler(this, &LicenceRoutes::requestFile)});
     router.add({Method::Get, "/api/licensing/usage", Access::to("licensing:read"), 0, handler(this, &LicenceRoutes::usage)});

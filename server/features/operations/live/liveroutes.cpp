@@ -8,14 +8,14 @@ namespace mdash {
 
 void LiveRoutes::declare(Router &router)
 {
-    router.add({Method::Get, "/api/live/ws", Access::member(), 0, handler(this, &LiveRoutes::connect)});
+    router.add({Method::Get, "/api/live/ws", Access::member(), 0, handler(this, &LiveRoutes::connect)}, OnCopy::Never);
     router.add(
         {Method::Post, "/api/live/publish", Access::member(), Effect::writesUnrecorded(), 1_MiB, handler(this, &LiveRoutes::publish)});
     router.add({Method::Post, "/api/live/push/:streamId", Access::to("live:publish"), Effect::writesUnrecorded(), 1_MiB,
                 handler(this, &LiveRoutes::push)});
-    router.add({Method::Get, "/api/live/push/:streamId", Access::to("live:publish"), 0, handler(this, &LiveRoutes::push)});
-    router.add({Method::Get, "/api/live/list", Access::member(), 0, handler(this, &LiveRoutes::list)});
-    router.add({Method::Get, "/api/live/info/*channel", Access::member(), 0, handler(this, &LiveRoutes::info)});
+    router.add({Method::Get, "/api/live/push/:streamId", Access::to("live:publish"), 0, handler(this, &LiveRoutes::push)}, OnCopy::Never);
+    router.add({Method::Get, "/api/live/list", Access::member(), 0, handler(this, &LiveRoutes::list)}, OnCopy::Never);
+    router.add({Method::Get, "/api/live/info/*channel", Access::member(), 0, handler(this, &LiveRoutes::info)}, OnCopy::Never);
 }
 
 Result<Response> LiveRoutes::connect(const Request &request, const Principal &caller)

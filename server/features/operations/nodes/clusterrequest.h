@@ -23,7 +23,8 @@ struct ClusterRequest
         SourceHealth,
         ReceiverTest,
         ReceiverConnectivity,
-        SignInConnectivity
+        SignInConnectivity,
+        PeerConnectivity
     };
 
     Kind kind = Kind::Ping;
@@ -47,7 +48,8 @@ inline constexpr auto names<ClusterRequest::Kind> = std::array{named(ClusterRequ
                                                                named(ClusterRequest::Kind::SourceHealth, "source-health"),
                                                                named(ClusterRequest::Kind::ReceiverTest, "receiver-test"),
                                                                named(ClusterRequest::Kind::ReceiverConnectivity, "receiver-reach"),
-                                                               named(ClusterRequest::Kind::SignInConnectivity, "sign-in-connectivity")};
+                                                               named(ClusterRequest::Kind::SignInConnectivity, "sign-in-connectivity"),
+                                                               named(ClusterRequest::Kind::PeerConnectivity, "peer-connectivity")};
 template<>
 inline constexpr auto names<LogLevel> = std::array{named(LogLevel::Debug, logLevelNames[0]), named(LogLevel::Info, logLevelNames[1]),
                                                    named(LogLevel::Warn, logLevelNames[2]), named(LogLevel::Error, logLevelNames[3])};

@@ -27,16 +27,21 @@ Result<ClusterRequest> logRequestIn(const Request &request)
 void NodeReportsWorker::declare(Router &router)
 {
     const Access reads = Access::to("cluster:read");
-    router.add({Method::Get, "/api/cluster/reach", reads, 0, [this](const Request &, const Principal &) {
+    router.add({Method::Get, "/api/cluster/reach", reads, 0,
+                [this](const Request &, const Principal &) {
                     return m_replies.reportOfAll<ClusterConnectivity>({ClusterRequest::Kind::Connectivity});
-                }});
+                }},
+               OnCopy::Never);
     router.add({Method::Get, "/api/cluster/live", reads, 0,
-                [this](const Request &, const Principal &) { return m_replies.reportOfAll<ClusterLive>({ClusterRequest::Kind::Live}); }});
-    router.add({Method::Get, "/api/cluster/queries", reads, 0, handler(this, &NodeReportsWorker::queries)});
+                [this](const Request &, const Principal &) { return m_replies.reportOfAll<ClusterLive>({ClusterRequest::Kind::Live}); }},
+               OnCopy::Never);
+    router.add({Method::Get, "/api/cluster/queries", reads, 0, handler(this, &NodeReportsWorker::queries)}, OnCopy::Never);
     router.add({Method::Post, "/api/cluster/nodes/:id/queries/:query/cancel", Access::to("cluster:write"), Effect::writes({"node", "id"}),
                 1_KiB, handler(this, &NodeReportsWorker::cancelQuery)});
-    router.add({Method::Get, "/api/cluster/nodes/:id/log", reads, 0, handler(this, &NodeReportsWorker::log), WithoutDatabase::Remembers});
-    router.add({Method::Get, "/api/cluster/nodes/:id/diagnostics", reads, 0, handler(this, &NodeReportsWorker::diagnostics)});
+    router.add({Method::Get, "/api/cluster/nodes/:id/log", reads, 0, handler(this, &NodeReportsWorker::log), WithoutDatabase::Remembers},
+               OnCopy::Never);
+    router.add({Method::Get, "/api/cluster/nodes/:id/diagnostics", reads, 0, handler(this, &NodeReportsWorker::diagnostics)},
+               OnCopy::Never);
 }
 
 Reply NodeReportsWorker::requestFromNode(const QString &nodeId, ClusterRequest rpcRequest,

@@ -105,6 +105,13 @@ UserText textOf(const ClusterEventRow &event)
         return userText("nodes.resumed", u"%1 resumed %2."_s, second, first);
     if (event.kind == "database-outage"_L1)
         return userText("nodes.databaseOutage", u"The database was unavailable for %1."_s, second);
+    if (event.kind == "outage-mode"_L1)
+        return userText("nodes.outageMode", u"%1 entered outage mode."_s, first);
+    if (event.kind == "outage-sender"_L1)
+        return userText("nodes.outageSender", u"%1 began to send the notifications in outage mode."_s, first);
+    if (event.kind == "outage-silence-ended"_L1)
+        return userText("nodes.outageSilenceEnded", u"The silence %1 from the outage was ended, because %2 no longer has access."_s, first,
+                        second);
     if (event.kind == "lease-taken-over"_L1)
         return userText("nodes.leaseTakenOver", u"%1 took over %2."_s, first, second);
     if (event.kind == "schema-made"_L1)

@@ -95,10 +95,10 @@ void NodesRoutes::declare(Router &router)
 {
     const Access reads = Access::to("cluster:read"), writes = Access::to("cluster:write");
     const Effect changes = Effect::writes({"node", "id"});
-    router.add({Method::Get, "/api/cluster", reads, 0, handler(this, &NodesRoutes::cluster)});
-    router.add({Method::Get, "/api/cluster/events", reads, 0, handler(this, &NodesRoutes::events)});
-    router.add({Method::Get, "/api/cluster/metrics", reads, 0, handler(this, &NodesRoutes::metrics)});
-    router.add({Method::Get, "/api/cluster/nodes/:id/config", reads, 0, handler(this, &NodesRoutes::config)});
+    router.add({Method::Get, "/api/cluster", reads, 0, handler(this, &NodesRoutes::cluster)}, OnCopy::Never);
+    router.add({Method::Get, "/api/cluster/events", reads, 0, handler(this, &NodesRoutes::events)}, OnCopy::Never);
+    router.add({Method::Get, "/api/cluster/metrics", reads, 0, handler(this, &NodesRoutes::metrics)}, OnCopy::Never);
+    router.add({Method::Get, "/api/cluster/nodes/:id/config", reads, 0, handler(this, &NodesRoutes::config)}, OnCopy::Never);
     router.add({Method::Post, "/api/cluster/nodes/:id/drain", writes, changes, 1_KiB, handler(this, &NodesRoutes::drain)});
     router.add({Method::Post, "/api/cluster/nodes/:id/resume", writes, changes, 1_KiB, handler(this, &NodesRoutes::resume)});
     router.add(

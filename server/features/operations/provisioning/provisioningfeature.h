@@ -22,6 +22,7 @@ public:
     Result<void> start() override;
     void stop() override { m_ticks = 0; }
     void tick() override;
+    [[nodiscard]] bool runsOnCopy() const override { return false; }
     [[nodiscard]] std::vector<MustMatch> mustMatch() const override;
     void report(JsonWriter &json) const override;
     /// Sidecars may still be writing the first files of this node.

@@ -20,6 +20,7 @@ public:
     explicit SelfMetricsNode(NodeBase &node) : m_registry(*node.registry) {}
     void attach(PostTo<Worker> post) override { m_post = std::move(post); }
     Result<void> start() override;
+    [[nodiscard]] bool runsOnCopy() const override { return false; }
     void stop() override { m_timer.stop(); }
 
     /// Call before start(). @p listener is called on a worker with each set of samples.

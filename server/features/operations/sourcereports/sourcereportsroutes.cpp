@@ -9,7 +9,8 @@ namespace mdash {
 void SourceReportsRoutes::declare(Router &router)
 {
     router.add({Method::Get, "/api/datasources/uid/:uid/health/nodes", Access::to("datasources:write"), 0,
-                [this](const Request &r, const Principal &c) { return healthByNode(r, c); }});
+                [this](const Request &r, const Principal &c) { return healthByNode(r, c); }},
+               OnCopy::Never);
     router.add(
         {Method::Get, "/api/datasources/uid/:uid/usage", Access::to("datasources:delete"), 0, handler(this, &SourceReportsRoutes::usage)});
 }

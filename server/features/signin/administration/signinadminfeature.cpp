@@ -12,7 +12,8 @@ namespace mdash {
 void SignInAdminWorker::declare(Router &router)
 {
     const auto add = [&](Method method, const char *path, const Effect &effect, auto function) {
-        router.add({method, std::string("/api/admin/sign-in") + path, Access::serverAdmin(), effect, 256_KiB, handler(this, function)});
+        router.add({method, std::string("/api/admin/sign-in") + path, Access::serverAdmin(), effect, 256_KiB, handler(this, function)},
+                   OnCopy::Never);
     };
     const Effect changesUser = Effect::writes({"user", "userId"});
     add(Method::Get, "", Effect::reads(), &SignInAdminWorker::overview);

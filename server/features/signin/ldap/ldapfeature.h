@@ -27,6 +27,7 @@ struct LdapNode final : NodePartWithWorker<LdapWorker>
     Result<void> start() override;
     void stop() override;
     void tick() override;
+    [[nodiscard]] bool runsOnCopy() const override { return false; }
 
     LdapDirectory directory;
 

@@ -55,13 +55,14 @@ void writeLdapPreview(JsonWriter &json, const LdapUser &found, const SignInRepor
 
 void LdapRoutes::declare(Router &router)
 {
-    router.add({Method::Get, "/api/admin/ldap/status", Access::serverAdmin(), 0, handler(this, &LdapRoutes::status)});
-    router.add({Method::Get, "/api/admin/ldap/:username", Access::serverAdmin(), 0, handler(this, &LdapRoutes::preview)});
+    router.add({Method::Get, "/api/admin/ldap/status", Access::serverAdmin(), 0, handler(this, &LdapRoutes::status)}, OnCopy::Never);
+    router.add({Method::Get, "/api/admin/ldap/:username", Access::serverAdmin(), 0, handler(this, &LdapRoutes::preview)}, OnCopy::Never);
     router.add({Method::Post, "/api/admin/ldap/sync/:id", Access::serverAdmin(), Effect::writes({"user", "id"}), 1_KiB,
                 handler(this, &LdapRoutes::sync)});
     router.add({Method::Post, "/api/admin/ldap/reload", Access::serverAdmin(), Effect::writes({"sso-settings"}), 1_KiB,
                 handler(this, &LdapRoutes::reload)});
-    router.add({Method::Get, "/api/admin/ldap-sync-status", Access::serverAdmin(), 0, handler(this, &LdapRoutes::syncStatus)});
+    router.add({Method::Get, "/api/admin/ldap-sync-status", Access::serverAdmin(), 0, handler(this, &LdapRoutes::syncStatus)},
+               OnCopy::Never);
 }
 
 Reply LdapRoutes::status(const Request &, const Principal &)

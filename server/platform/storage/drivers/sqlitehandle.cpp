@@ -1,5 +1,7 @@
 #include "platform/storage/drivers/sqlitehandle.h"
 
+#include "platform/storage/databaseoptions.h"
+
 #include <QSqlDatabase>
 #include <QSqlDriver>
 #include <QSqlQuery>
@@ -35,6 +37,24 @@ void lower(sqlite3_context *context, int /*count*/, sqlite3_value **values)
         return sqlite3_result_error_nomem(context);
     std::transform(text, text + size, lowered, [](char c) { return static_cast<char>(c >= 'A' && c <= 'Z' ? c + 32 : c); });
     sqlite3_result_text(context, lowered, size, sqlite3_free);
+}
+
+int authoriseOnCopy(void *data, int action, const char *table, const char *, const char *, const char *)
+{
+    const auto &restrictions = *static_cast<const CopyRestrictions *>(data);
+    const bool isWrite = action == SQLITE_INSERT || action == SQLITE_UPDATE || action == SQLITE_DELETE;
+    if ((!isWrite && action != SQLITE_READ) || !table)
+        return SQLITE_OK;
+    return restrictions.omitted.contains(table) || (isWrite && restrictions.readOnly.contains(table)) ? SQLITE_DENY : SQLITE_OK;
+}
+
+/// Replaces julianday('now'), from which Dialect computes DBNOW.
+void shiftedJulianDay(sqlite3_context *context, int /*count*/, sqlite3_value ** /*values*/)
+{
+    constexpr double unixEpoch = 2'440'587.5;
+    const auto offset = static_cast<const CopyRestrictions *>(sqlite3_user_data(context))->clockOffset;
+    const std::chrono::duration<double, std::chrono::days::period> days = std::chrono::system_clock::now().time_since_epoch() + offset;
+    sqlite3_result_double(context, unixEpoch + days.count());
 }
 
 bool isOurLibrary(QSqlDatabase &connection)
@@ -75,6 +95,18 @@ void keepToFile(QSqlDatabase &connection)
     };
     if (sqlite3 *sqlite = sqliteHandleOf(connection))
         sqlite3_commit_hook(sqlite, hasMoved, sqlite);
+}
+
+void restrictToCopy(QSqlDatabase &connection, const CopyRestrictions &restrictions)
+{
+    sqlite3 *sqlite = sqliteHandleOf(connection);
+    if (!sqlite)
+        return;
+    void *data = const_cast<CopyRestrictions *>(&restrictions);
+    sqlite3_set_authorizer(sqlite, authoriseOnCopy, data);
+    // As a deterministic function it runs once per execution of a statement, and can bound an index scan.
+    sqlite3_create_function_v2(sqlite, "julianday", 1, SQLITE_UTF8 | SQLITE_DETERMINISTIC, data, shiftedJulianDay, nullptr, nullptr,
+                               nullptr);
 }
 
 void watchDeadline(QSqlDatabase &connection, const Deadline &deadline)

@@ -8,6 +8,7 @@ import { Button } from '../ui/button'
 import { exactText } from '../ui/exacttext'
 import type { State } from '../ui/glyph'
 import { t } from '../ui/i18n'
+import { outageSentence, useOutage } from './outage'
 import { timeZone } from './session'
 
 /** A single lost answer is not worth a banner: the repeat usually succeeds. */
@@ -17,16 +18,18 @@ const ASK_EVERY_MS = 3000
 type Trouble = { since: number; state: State; word: string; sentence: string }
 
 /** What is wrong between this page and the cluster, the worst first. */
-function trouble(): Trouble | undefined {
+function useTrouble(): Trouble | undefined {
   const [gone, old] = [away.value, oldSince.value]
+  const outage = useOutage(gone?.busy === true || old !== undefined)
   if (gone && !gone.busy) return { since: gone.since, state: 'down', word: t('connection.word'), sentence: t('connection.sentence') }
+  if (outage) return { since: outage.since, state: 'degraded', word: t('outage.word'), sentence: outageSentence(outage) }
   if (old !== undefined) return { since: old, state: 'degraded', word: t('connection.oldWord'), sentence: t('connection.old', exactText(old, timeZone.value)) }
   return gone && { since: gone.since, state: 'degraded', word: t('connection.busyWord'), sentence: t('connection.busy') }
 }
 
 /** Says that no node answers, or that what it answers is old, while the page keeps what it has; goes away by itself. */
 export function ConnectionBanner(): JSX.Element | null {
-  const now = trouble()
+  const now = useTrouble()
   const [shown, setShown] = useState(false)
   const [wrong, sentence] = [now !== undefined, now?.sentence]
   useEffect(() => {

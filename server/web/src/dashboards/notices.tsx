@@ -1,4 +1,5 @@
 import type { JSX } from 'preact'
+import { isOutageMode } from '../api/connection'
 import { kindOf } from '../api/result'
 import { Banner } from '../ui/banner'
 import { Button } from '../ui/button'
@@ -55,7 +56,7 @@ export function Notices(): JSX.Element | null {
   if (!dashboard) return null
   const facts: Fact[] = []
   if (refusal) facts.push({ state: 'down', word: t('notice.error'), text: errorSentence({ kind: kindOf(refusal.status), status: refusal.status, message: refusal.message, messageId: refusal.messageId }), act: <Button small label={t('panel.retry')} onClick={reload} /> })
-  if (dashboard.staleSince) facts.push({ state: 'degraded', word: t('notice.old'), text: t('notice.oldSince', dateTimeText(dashboard.staleSince, zone.value)) })
+  if (dashboard.staleSince && !isOutageMode.value) facts.push({ state: 'degraded', word: t('notice.old'), text: t('notice.oldSince', dateTimeText(dashboard.staleSince, zone.value)) })
   if (news.value) facts.push({ state: 'info', word: t('notice.deletedBy', news.value.by || t('notice.somebody')), text: t('notice.deleted') })
   const notices = [...(dashboard.notices ?? []), ...(session.annotations.notices.value ?? [])]
   for (const severity of ['error', 'warning', 'info']) for (const notice of notices) if (notice.severity === severity) facts.push({ state: severities[severity]!.state, word: severities[severity]!.word(), text: notice.text })

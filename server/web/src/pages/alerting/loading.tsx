@@ -3,7 +3,7 @@ import { signal } from '@preact/signals'
 import type { ComponentChildren, JSX } from 'preact'
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { get } from '../../api/alertcalls'
-import { oldSince } from '../../api/connection'
+import { isOutageMode, oldSince } from '../../api/connection'
 import { ignored, isRecord } from '../../api/decode'
 import type { ApiError, Result } from '../../api/result'
 import { loadSession, timeZone } from '../../app/session'
@@ -91,9 +91,13 @@ function FailureNotice({ of, isStale, hasDatabaseFault }: { of: Failure[]; isSta
 /** Wraps the page content. It polls the node's health to name the cause of a failure, and to cover pages that load only once. */
 export function Freshness({ children }: { children: ComponentChildren }): JSX.Element {
   const { error, again } = useLiveWithTimeout(getHealth, HEALTH_POLL_INTERVAL_MS, '')
-  const hasDatabaseFault = isRecord(error?.body) && error.body['database'] === 'failing'
+  // In outage mode the states are current and notifications are sent.
+  const hasDatabaseFault = !isOutageMode.value && isRecord(error?.body) && error.body['database'] === 'failing'
   const all = error && (hasDatabaseFault || error.kind === 'unreachable') ? [...failures.value, { error, at: 0, again }] : failures.value
-  const isStale = hasDatabaseFault || oldSince.value !== undefined || all.some((one) => one.at > 0 || one.error.kind === 'unreachable')
+  const isStale =
+    hasDatabaseFault ||
+    (oldSince.value !== undefined && !isOutageMode.value) ||
+    all.some((one) => one.at > 0 || one.error.kind === 'unreachable')
   return (
     <>
       {all.length > 0 && <FailureNotice of={all} isStale={isStale} hasDatabaseFault={hasDatabaseFault} />}

@@ -1,0 +1,110 @@
+#include "features/outage/copy/copywriter.h"
+
+#include "base/try.h"
+#include "features/operations/dbmigration/tablecopy.h"
+#include "platform/storage/migrationlock.h"
+#include "platform/storage/sqlfailure.h"
+
+#include <QFile>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+
+/// Opening it each time frees its cache, and shows if the file was replaced or damaged.
+Result<std::unique_ptr<Database>> CopyWriter::openCopy()
+{
+    const bool isNew = !QFile::exists(m_path);
+    auto copy = TRY(Database::open(localFileOptions(m_path)));
+    if (isNew) {
+        m_tables.clear();
+        m_storedTime = 0;
+        TRY(copy->run(u"PRAGMA synchronous = OFF"_s));
+        TRY(migrateCopy(*copy));
+        for (const CopiedTable &table : copiedTables()) {
+            if (table.use != CopiedTable::Use::Empty)
+                TRY(TableSync::prepare(*copy, table));
+        }
+    }
+    TRY(copy->run(u"PRAGMA synchronous = NORMAL"_s));
+    return copy;
+}
+
+Result<bool> CopyWriter::isMigrating()
+{
+    const MigrationLock::Holder holder = TRY(MigrationLock(*m_source).holder());
+    if (!holder.name.isEmpty())
+        return true;
+    const StoredDbMigration migration = TRY(DbMigrationStore(*m_source).find());
+    return migration.state == StoredDbMigration::State::Copying || migration.state == StoredDbMigration::State::MigratedAway;
+}
+
+Result<void> CopyWriter::readSchemas(Database &copy)
+{
+    const auto inSource = TRY(readMigratedTables(*m_source));
+    const auto inCopy = TRY(readMigratedTables(copy));
+    for (const CopiedTable &table : copiedTables()) {
+        if (table.use == CopiedTable::Use::Empty)
+            continue;
+        const auto from = std::ranges::find(inSource, table.name, &TableSchema::name);
+        const auto to = std::ranges::find(inCopy, table.name, &TableSchema::name);
+        if (from == inSource.end() || to == inCopy.end())
+            return fail(ErrorCode::Internal, u"the table %1 is missing"_s.arg(table.name));
+        m_tables.emplace_back(table, *from, *to, m_source->dialect());
+    }
+    m_comparedEvent = -1;
+    return {};
+}
+
+Result<void> CopyWriter::copyTables(Database &copy, const ClusterFacts &cluster)
+{
+    constexpr qint64 minute = 60'000;
+    const bool comparesAll = cluster.lastEvent != m_comparedEvent || std::abs(cluster.time - m_comparedAt) >= minute;
+    if (comparesAll)
+        std::tie(m_comparedEvent, m_comparedAt) = std::pair(cluster.lastEvent, cluster.time);
+    QStringList selects;
+    for (std::size_t i = 0; i < m_tables.size(); ++i) {
+        if (comparesAll || m_tables[i].table().use != CopiedTable::Use::Announced)
+            selects.append(m_tables[i].totalSql(i));
+    }
+    const auto totals = TRY(m_source->select(selects.join(" UNION ALL "_L1), {}, [](const Row &row) {
+        return std::pair(static_cast<std::size_t>(row.integer(0)), TableSync::Total{row.integer(1), row.integer(2)});
+    }));
+    for (const auto &[index, total] : totals)
+        TRY(m_tables.at(index).update({*m_source, copy, m_isCancelled}, total));
+    return {};
+}
+
+Result<std::optional<CopyHeader>> CopyWriter::update(CopyHeader header)
+{
+    const auto copy = TRY(openCopy());
+    auto stored = TRY(readCopyHeader(*copy));
+    if (m_storedTime != 0 && (!stored || stored->cluster.time != m_storedTime))
+        return tl::unexpected(toError(SqlFailure::Moved));
+    const bool mustWait = TRY(isMigrating());
+    if (mustWait) { // a snapshot would block the migration
+        m_tables.clear();
+        if (stored && !std::exchange(stored->isMigrating, true))
+            TRY(writeCopyHeader(*copy, *stored));
+        return stored;
+    }
+    if (m_tables.empty())
+        TRY(readSchemas(*copy));
+    auto transaction = TRY(Transaction::begin(*copy));
+    const auto copySnapshot = [&]() -> Result<void> {
+        if (m_source->dialect().kind() == DatabaseKind::Postgres) // either costs more than the scans
+            TRY(m_source->run(u"SET LOCAL jit = off; SET LOCAL max_parallel_workers_per_gather = 0"_s));
+        ClusterFacts cluster = TRY(readClusterFacts(*m_source, Millis(header.cluster.clockOffset)));
+        if (cluster.clusterId != header.cluster.clusterId)
+            return tl::unexpected(toError(SqlFailure::Emptied));
+        header.cluster = std::move(cluster);
+        return copyTables(*copy, header.cluster);
+    };
+    TRY(inSnapshot(*m_source, copySnapshot, idleTransactionTimeout));
+    TRY(writeCopyHeader(*copy, header));
+    TRY(transaction.commit());
+    m_storedTime = header.cluster.time;
+    return header;
+}
+
+} // namespace mdash

@@ -1,0 +1,34 @@
+#pragma once
+
+#include "features/outage/copy/copyfile.h"
+#include "features/outage/copy/tablesync.h"
+
+namespace mdash {
+
+/// Brings the local copy up to date, from one snapshot and in one transaction. Use from one thread, and discard it after a failure.
+class CopyWriter
+{
+public:
+    CopyWriter(std::unique_ptr<Database> source, QString path, std::function<bool()> isCancelled)
+        : m_source(std::move(source)), m_path(std::move(path)), m_isCancelled(std::move(isCancelled))
+    {}
+
+    /// @p header names the node, the databases, the cluster and its clock offset. Fails if the source has another cluster's data. Returns
+    /// the stored header, which is missing only if a migration prevents the first copy.
+    Result<std::optional<CopyHeader>> update(CopyHeader header);
+
+private:
+    [[nodiscard]] Result<std::unique_ptr<Database>> openCopy();
+    [[nodiscard]] Result<bool> isMigrating();
+    Result<void> readSchemas(Database &copy);
+    Result<void> copyTables(Database &copy, const ClusterFacts &cluster);
+
+    const std::unique_ptr<Database> m_source;
+    const QString m_path;
+    const std::function<bool()> m_isCancelled;
+    std::vector<TableSync> m_tables;
+    qint64 m_storedTime = 0; // of the header that this object wrote last
+    qint64 m_comparedEvent = -1, m_comparedAt = 0; // when all tables were last compared
+};
+
+} // namespace mdash

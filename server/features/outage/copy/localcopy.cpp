@@ -1,0 +1,130 @@
+#include "features/outage/copy/localcopy.h"
+
+#include "base/try.h"
+#include "platform/cluster/mustmatch.h"
+
+#include <QFile>
+
+using namespace Qt::Literals::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace mdash {
+
+namespace {
+
+const QString copyWarningKind = u"outage-copy"_s;
+
+} // namespace
+
+LocalCopy::LocalCopy(NodeBase &node, const OutageFiles &files, Source source)
+    : m_node(node), m_files(files), m_source(std::move(source)), m_thread(1s, [this] { run(); }, [this] { m_writer.reset(); })
+{}
+
+std::shared_ptr<const CopyHeader> LocalCopy::header() const
+{
+    const std::lock_guard lock(m_mutex);
+    return m_header;
+}
+
+void LocalCopy::setHeader(std::optional<CopyHeader> header)
+{
+    const std::lock_guard lock(m_mutex);
+    m_header = header ? std::make_shared<const CopyHeader>(*std::move(header)) : nullptr;
+}
+
+void LocalCopy::updateSoon()
+{
+    if (!m_isWanted.exchange(true) && header())
+        m_thread.wake();
+}
+
+void LocalCopy::warn(const UserText &problem, Millis atLeastFor)
+{
+    const Finding warning{
+        .kind = copyWarningKind,
+        .text = problem,
+        .advice = userText(
+            "outage.copyAdvice",
+            u"Check the node's data directory and its disk. Without a current copy, the node cannot work during a database outage."_s)};
+    if (std::ranges::count(m_node.warnings.all(), warning) == 0)
+        qWarning().noquote() << problem;
+    m_node.warnings.raise(warning);
+    m_warnsUntil = std::max(m_warnsUntil, m_node.boot.now() + atLeastFor);
+}
+
+/// Finds the copy of an earlier run, which is all that the node has if it starts during an outage.
+void LocalCopy::load()
+{
+    const auto header = verifyCopy(m_files.copy).value_or(std::nullopt);
+    const auto isConfigured = [this](const QString &database) { return m_source.databases.contains(database); };
+    if (header && header->nodeId == m_source.nodeId && std::ranges::any_of(header->databases, isConfigured) &&
+        header->cluster.keyCheck == Fingerprints(m_node.secretKey).keyCheck(header->cluster.clusterId))
+        setHeader(header);
+}
+
+/// Also removes a copy that cannot be continued.
+Result<void> LocalCopy::connect(const QString &clusterId)
+{
+    TRY(m_files.createDirectory());
+    auto source = TRY(Database::open(m_node.database));
+    const auto stored = verifyCopy(m_files.copy);
+    const auto header = stored.value_or(std::nullopt);
+    const bool isUnusable = !stored || (header && header->cluster.clusterId != clusterId);
+    if (isUnusable)
+        warn(userText("outage.copyDiscarded",
+                      u"The local copy of the database was damaged, unreadable or from another cluster, and was discarded."_s),
+             10min);
+    if (isUnusable || !header || header->layout != copyLayout()) {
+        setHeader(std::nullopt);
+        removeSqliteFile(m_files.copy);
+    }
+    m_verifiedAt = m_node.boot.now();
+    m_writer = std::make_unique<CopyWriter>(std::move(source), m_files.copy, [this] { return m_isStopping.load(); });
+    return {};
+}
+
+Result<void> LocalCopy::update(const QString &clusterId)
+{
+    if (m_files.isDiskFull())
+        return fail(ErrorCode::Unavailable, userText("outage.diskFull", u"the disk is full"_s));
+    if (!m_writer || m_node.boot.now() > m_verifiedAt + 1h)
+        TRY(connect(clusterId));
+    static const QString layout = copyLayout();
+    auto stored = TRY(m_writer->update({.cluster = {.clusterId = clusterId, .clockOffset = m_node.clockOffset().count()},
+                                        .nodeId = m_node.nodeId,
+                                        .databases = m_source.databases,
+                                        .layout = layout}));
+    if (header() || !stored || !stored->isMigrating)
+        setHeader(std::move(stored));
+    if (m_node.health.isReady())
+        QFile::remove(m_files.readsEnded);
+    return {};
+}
+
+void LocalCopy::run()
+{
+    if (!std::exchange(m_isLoaded, true))
+        return load();
+    const Millis startedAt = m_node.boot.now();
+    const QString clusterId = m_source.readableCluster();
+    if (clusterId.isEmpty()) {
+        m_failures = 0;
+        m_earliestAt = m_dueAt = {};
+    }
+    if (clusterId.isEmpty() || startedAt < m_earliestAt || (!m_isWanted.exchange(false) && startedAt < m_dueAt))
+        return;
+    const auto updated = update(clusterId);
+    const Millis now = m_node.boot.now();
+    m_failures = updated ? 0 : m_failures + 1;
+    // Early updates take at most a twentieth of the time. After failures, the pause grows to 30 s.
+    m_earliestAt = now + (updated ? std::min<Millis>(20 * (now - startedAt), interval - 1s) : std::min(m_failures, 15) * 2s);
+    m_dueAt = updated ? startedAt + interval - 500ms : now;
+    if (!updated)
+        m_writer.reset();
+    if (m_failures > 1 && !m_isStopping) // the first failure may be the beginning of an outage
+        warn(userText("outage.copyFailed", u"The local copy of the database cannot be updated: %1"_s, updated.error().detail), 0ms);
+    else if (updated && now >= m_warnsUntil)
+        m_node.warnings.clear(copyWarningKind);
+}
+
+} // namespace mdash

@@ -1,0 +1,52 @@
+#pragma once
+
+#include "features/outage/copy/copywriter.h"
+#include "platform/cluster/repeatingthread.h"
+#include "platform/feature/nodebase.h"
+
+namespace mdash {
+
+/// Keeps the node's copy of the database current, on a thread of its own. A problem with it is only a cluster warning. Thread-safe.
+class LocalCopy
+{
+public:
+    static constexpr Millis interval{5'000};
+
+    struct Source
+    {
+        QString nodeId; // as known before the node has joined
+        QStringList databases; // as in CopyHeader
+        std::function<QString()> readableCluster; // its id, while the node has joined it and its database responds; otherwise empty
+    };
+    LocalCopy(NodeBase &node, const OutageFiles &files, Source source);
+    ~LocalCopy() { m_isStopping = true; }
+    Q_DISABLE_COPY_MOVE(LocalCopy)
+
+    /// Null unless there is a complete copy that this node made of the configured database.
+    [[nodiscard]] std::shared_ptr<const CopyHeader> header() const;
+    /// Updates it within a second.
+    void updateSoon();
+
+private:
+    void run();
+    void load();
+    Result<void> connect(const QString &clusterId);
+    Result<void> update(const QString &clusterId);
+    void setHeader(std::optional<CopyHeader> header);
+    void warn(const UserText &problem, Millis atLeastFor);
+
+    NodeBase &m_node;
+    const OutageFiles &m_files;
+    const Source m_source;
+    mutable std::mutex m_mutex; // guards m_header
+    std::shared_ptr<const CopyHeader> m_header;
+    std::atomic<bool> m_isWanted{false}, m_isStopping{false};
+    // The thread's own. Times are by the boot clock.
+    std::unique_ptr<CopyWriter> m_writer;
+    bool m_isLoaded = false;
+    int m_failures = 0; // in a row
+    Millis m_earliestAt{0}, m_dueAt{0}, m_verifiedAt{0}, m_warnsUntil{0};
+    RepeatingThread m_thread;
+};
+
+} // namespace mdash

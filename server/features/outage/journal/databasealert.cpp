@@ -1,0 +1,54 @@
+#include "features/outage/journal/databasealert.h"
+
+#include "base/timestamp.h"
+#include "base/try.h"
+#include "features/alerting/evaluation/alertrecorder.h"
+#include "features/alerting/states/alertstatesstore.h"
+
+using namespace Qt::Literals::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace mdash {
+
+Result<void> DatabaseAlert::write(const AlertInstance &alert)
+{
+    const auto config = TRY(m_configs.find(alert.orgId));
+    AlertRecord record{.orgId = alert.orgId, .ruleUid = alert.ruleUid, .tick = alert.since, .instances = {&alert}};
+    record.transitions.push_back(
+        {.labelsHash = alert.labelsHash, .from = AlertState::Normal, .to = AlertState::Alerting, .tick = alert.startsAt});
+    if (!alert.isFiring())
+        record.transitions.push_back({.labelsHash = alert.labelsHash, .from = AlertState::Alerting, .to = AlertState::Normal});
+    return m_database.transact([&](Transaction &) -> Result<void> {
+        TRY(m_database.forEach(u"SELECT 1 FROM schema_state {forupdate}"_s, {}, [](const Row &) {}));
+        const auto stored = TRY(AlertStatesStore(m_database).instance(alert.orgId, alert.ruleUid, alert.labelsHash));
+        const bool isWritten = stored && (alert.isFiring() ? stored->isFiring() : stored->since >= alert.startsAt);
+        return isWritten ? Result<void>() : AlertRecorder(m_database, {}).write(record, *config);
+    });
+}
+
+Result<void> DatabaseAlert::fire(TimePoint unavailableSince, TimePoint now)
+{
+    const auto orgId =
+        TRY(m_database.selectOne(u"SELECT id FROM org ORDER BY id LIMIT 1"_s, {}, [](const Row &row) { return row.id<OrgId>(0); }));
+    const Labels labels{{"alertname", "DatabaseUnavailable"}, {"severity", "critical"}};
+    const std::string since = formatTimestamp(std::chrono::floor<std::chrono::seconds>(unavailableSince));
+    return write({.orgId = orgId.value_or(OrgId()),
+                  .ruleUid = databaseRuleUid,
+                  .labelsHash = labelsHashOf(labels),
+                  .labels = labels,
+                  .annotations = {{"summary", "The database of Metrics Dashboard became unavailable at " + since}},
+                  .state = AlertState::Alerting,
+                  .startsAt = now,
+                  .since = now,
+                  .lastTick = now});
+}
+
+Result<void> DatabaseAlert::resolve(const AlertInstance &firing, TimePoint now)
+{
+    AlertInstance alert = firing;
+    alert.state = AlertState::Normal;
+    alert.resolvedAt = alert.since = alert.lastTick = std::max(now, firing.startsAt + 1ms);
+    return write(alert);
+}
+
+} // namespace mdash

@@ -1,0 +1,28 @@
+#pragma once
+
+#include "features/alerting/routing/notificationconfigstore.h"
+#include "features/alerting/states/alertinstance.h"
+
+namespace mdash {
+
+/// The built-in alert DatabaseUnavailable. It belongs to the first organisation, and follows its policies.
+class DatabaseAlert
+{
+public:
+    static constexpr Millis firesAfter{60'000};
+
+    DatabaseAlert(Database &database, NotificationConfigStore &configs) : m_database(database), m_configs(configs) {}
+
+    /// On the working copy. Does nothing if it is firing.
+    Result<void> fire(TimePoint unavailableSince, TimePoint now);
+    /// In the database, which has never seen @p firing. Does nothing if another node was faster.
+    Result<void> resolve(const AlertInstance &firing, TimePoint now);
+
+private:
+    Result<void> write(const AlertInstance &alert);
+
+    Database &m_database;
+    NotificationConfigStore &m_configs;
+};
+
+} // namespace mdash

@@ -1,0 +1,65 @@
+#include "base/try.h"
+#include "features/outage/mode/outagecoordinator.h"
+#include "features/outage/outagefeature.h"
+#include "model/failurereason.h"
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+
+void OutageWorker::declare(Router &router)
+{
+    router.add({Method::Get, "/api/cluster/outage", Access::to("cluster:read"), 0, handler(this, &OutageWorker::readiness)}, OnCopy::Never);
+    const auto status = [this](const Request &, const Principal &) -> Reply {
+        return Response::json(jsonOf(OutageStatus{m_outage.m_board->report()}));
+    };
+    router.add({Method::Get, "/api/outage", Access::signedIn(), 0, status, WithoutDatabase::Remembers});
+}
+
+Reply OutageWorker::readiness(const Request &request, const Principal &)
+{
+    const ClusterFacts facts = TRY(readClusterFacts(m_work.database, {}));
+    OutageReadiness report{m_work.node.outage.isEnabled};
+    ClusterRequest check{.kind = ClusterRequest::Kind::PeerConnectivity};
+    for (const ListedNode &node : facts.nodes) {
+        if (!node.isRunning)
+            continue;
+        report.nodes.push_back({node.id, node.name});
+        const bool isSelf = node.id == m_work.node.nodeId && m_outage.m_coordinator;
+        if (const qint64 copiedAt = (isSelf ? m_outage.m_coordinator->heartbeat() : node.outage.value_or(OutageHeartbeat())).copiedAt)
+            report.nodes.back().copyAgeSeconds = std::max<qint64>(0, facts.time - copiedAt) / 1'000;
+        if (node.outage)
+            check.to.append(node.id);
+    }
+    std::ranges::sort(report.nodes, {}, &NodeOutageReadiness::name);
+    if (!request.queryBoolean("probe") || check.to.isEmpty())
+        return Response::json(jsonOf(report));
+    return m_replies.after(check, [report](const ClusterRpc::Responses &responses) mutable {
+        for (NodeOutageReadiness &node : report.nodes)
+            node.peers = responseOfNode<NodeOutageReadiness>(responses, node.id).value_or(NodeOutageReadiness()).peers;
+        return Response::json(jsonOf(report));
+    });
+}
+
+void OutageWorker::checkPeers(const RespondCallback &respond)
+{
+    auto facts = readClusterFacts(m_work.database, {});
+    if (!facts || !m_outage.m_coordinator)
+        return;
+    std::vector<ListedNode> &targets = facts->nodes;
+    std::erase_if(targets, [this](const ListedNode &node) { return !node.isRunning || node.id == m_work.node.nodeId; });
+    std::ranges::sort(targets, {}, &ListedNode::name);
+    if (const QString &url = m_outage.m_coordinator->host().balancerUrl; !url.isEmpty())
+        targets.push_back(PeerClient::balancerAt(url));
+    const auto results = PeerClient(m_work.node.secretKey, facts->clusterId).statusOf(targets);
+    std::vector<PeerCheck> checks;
+    for (std::size_t i = 0; i < targets.size(); ++i) {
+        UserText error = results[i] ? UserText() : withFailureReason(results[i].error(), true).detail;
+        if (results[i] && !targets[i].id.isEmpty() && results[i]->id != targets[i].id)
+            error = userText("outage.otherNodeResponded", u"%1 responded instead; check [server] advertise_url"_s, results[i]->name);
+        checks.push_back({targets[i].name, targets[i].url, error.isEmpty(), error});
+    }
+    respond(jsonOf(NodeOutageReadiness{.peers = std::move(checks)}));
+}
+
+} // namespace mdash

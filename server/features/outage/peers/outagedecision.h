@@ -1,0 +1,37 @@
+#pragma once
+
+#include "features/outage/peers/peerstatus.h"
+#include "platform/cluster/outagecontrol.h"
+
+#include <QStringList>
+
+namespace mdash {
+
+/// A copy that is older than a peer's by more than this neither notifies nor serves.
+constexpr Millis maxCopyLag{30'000};
+
+/// What a node in outage mode knows after a poll.
+struct OutageView
+{
+    PeerStatus self; // as its peers could see it before the poll began
+    std::vector<PeerStatus> peers{};
+    QStringList runningNodes{}; // their ids, according to the copy
+    bool reachesBalancer = false;
+    bool isSending = false; // attempts are in progress
+    bool isCurrent = true; // the peers' journals are applied
+};
+
+struct OutageDecision
+{
+    bool wantsToSend = false; // the next PeerStatus::isSender, once no attempt is in progress
+    NotifyMode mode = NotifyMode::Paused;
+    bool isIsolated = false;
+    bool hasMajority = false; // of the running nodes confirm the outage, and none contradicts
+    QString sender{}; // its name
+};
+
+/// Pure. A node sends only if it announced that before the poll, and the poll found no other sender. Of two connected nodes, at least one
+/// therefore sees the other.
+[[nodiscard]] OutageDecision decideOutage(const OutageView &view);
+
+} // namespace mdash

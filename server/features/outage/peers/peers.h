@@ -1,0 +1,63 @@
+#pragma once
+
+#include "features/outage/peers/peerclient.h"
+#include "platform/cluster/bootclock.h"
+
+#include <map>
+#include <set>
+
+namespace mdash {
+
+/// What a node knows of the others during one outage. Use from one thread.
+class Peers
+{
+public:
+    /// How long a poll allows its node to send, and how long the last response of a silent peer counts. The second is longer, so that a
+    /// sender that was frozen has stopped before another begins.
+    static constexpr Millis permitTime{5'000}, memoryTime{6'000};
+
+    struct Options
+    {
+        Secret secretKey;
+        QString clusterId, ownId;
+        QString balancerUrl; // may be empty
+    };
+    Peers(const Options &options, const BootClock &clock);
+
+    /// Adds nodes to poll.
+    void add(const std::vector<ListedNode> &nodes);
+    void poll();
+    /// Adds the peers' new entries to @p journal. Returns false if there are more. A peer that keeps failing is not waited for.
+    bool fetchJournals(OutageJournal &journal);
+
+    [[nodiscard]] const std::vector<PeerStatus> &statuses() const { return m_statuses; }
+    [[nodiscard]] bool reachesBalancer() const { return m_reachesBalancer; }
+    template<class Predicate>
+    [[nodiscard]] bool any(Predicate predicate) const
+    {
+        return std::ranges::any_of(m_statuses, predicate);
+    }
+
+private:
+    struct Responder
+    {
+        PeerStatus status;
+        QString url; // at which it responded
+        Millis respondedAt{0};
+        qint64 position = 0; // in its journal
+        int failures = 0;
+    };
+    void remember(PeerStatus status, const QString &url);
+    Result<void> fetchPage(Responder &peer, OutageJournal &journal);
+
+    const QString m_ownId;
+    const BootClock &m_clock;
+    PeerClient m_client;
+    std::map<QString, ListedNode> m_targets; // by id; the load balancer has none
+    std::map<QString, Responder> m_responders; // by id
+    std::vector<PeerStatus> m_statuses;
+    std::set<QString> m_failing; // URLs whose failure has been logged
+    bool m_reachesBalancer = false;
+};
+
+} // namespace mdash

@@ -1,0 +1,43 @@
+#pragma once
+
+#include "api/described.h"
+
+namespace mdash {
+
+/// What a node tells its peers. Times are epoch ms by the database's clock.
+struct PeerStatus
+{
+    QString clusterId{}, id{}, name{}, url{};
+    bool hasLostDatabase = false; // it confirms the outage
+    bool hasDatabase = false; // neither is set while it starts
+    bool notifiesNormally = false; // through the database, now or as soon as no peer is the sender
+    bool isFinishing = false; // its journal lacks deliveries that it began with the database
+    bool isInOutageMode = false;
+    bool isCandidate = false; // it could be the sender now
+    bool isSender = false; // it is, wants to be, or still has attempts in progress
+    qint64 faults = 0; // data sources and receivers that it cannot reach
+    qint64 databaseSeenAt = 0;
+    qint64 copiedAt = 0; // 0 unless it is or may become a candidate
+    QString journalId{};
+    qint64 journalEnd = 0;
+    bool isOverdue = false; // not sent: it did not respond to the last poll, so this is an earlier response
+};
+template<>
+inline constexpr auto members<PeerStatus> = MemberList{sparse("clusterId", &PeerStatus::clusterId),
+                                                       sparse("id", &PeerStatus::id),
+                                                       sparse("name", &PeerStatus::name),
+                                                       sparse("url", &PeerStatus::url),
+                                                       sparse("hasLostDatabase", &PeerStatus::hasLostDatabase),
+                                                       sparse("hasDatabase", &PeerStatus::hasDatabase),
+                                                       sparse("notifiesNormally", &PeerStatus::notifiesNormally),
+                                                       sparse("isFinishing", &PeerStatus::isFinishing),
+                                                       sparse("isInOutageMode", &PeerStatus::isInOutageMode),
+                                                       sparse("isCandidate", &PeerStatus::isCandidate),
+                                                       sparse("isSender", &PeerStatus::isSender),
+                                                       sparse("faults", &PeerStatus::faults),
+                                                       sparse("databaseSeenAt", &PeerStatus::databaseSeenAt),
+                                                       sparse("copiedAt", &PeerStatus::copiedAt),
+                                                       sparse("journalId", &PeerStatus::journalId),
+                                                       sparse("journalEnd", &PeerStatus::journalEnd)};
+
+} // namespace mdash

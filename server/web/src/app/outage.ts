@@ -1,0 +1,57 @@
+// What the node says about its outage mode, for the banner above all pages.
+import { useEffect, useState } from 'preact/hooks'
+import type { OutageReport } from '../../generated/api'
+import { basePath, request } from '../api/client'
+import { isOutageMode } from '../api/connection'
+import { boolean, number, object, optional, string, withDefault, type Decoded, type Reads } from '../api/decode'
+import { exactText } from '../ui/exacttext'
+import { t } from '../ui/i18n'
+import { timeZone } from './session'
+
+const POLL_INTERVAL_MS = 3000
+const outageDecoder = object({
+  since: number,
+  reads: boolean,
+  silences: boolean,
+  isolated: boolean,
+  sender: withDefault(string, ''),
+} satisfies Reads<OutageReport>)
+const statusDecoder = object({ outage: optional(outageDecoder) })
+type Outage = Decoded<typeof outageDecoder>
+
+/** /readyz needs no session. Only the name of the sender does. */
+async function loadOutage(signal: AbortSignal): Promise<Outage | undefined> {
+  const body: unknown = await fetch(`${basePath()}readyz`, { signal })
+    .then((response) => response.json())
+    .catch(() => undefined)
+  const status = statusDecoder(body, '')
+  const outage = status.ok ? status.value.outage : undefined
+  if (!signal.aborted) isOutageMode.value = outage !== undefined
+  if (!outage?.reads) return outage
+  const named = await request('api/outage', statusDecoder, { signal, patient: false, anonymous: true })
+  return (named.ok && named.value.outage) || outage
+}
+
+/** Polls while a response has announced outage mode, or while `mayBegin`. */
+export function useOutage(mayBegin: boolean): Outage | undefined {
+  const [outage, setOutage] = useState<Outage>()
+  const isWanted = mayBegin || isOutageMode.value
+  useEffect(() => {
+    if (!isWanted) return setOutage(undefined)
+    const abort = new AbortController()
+    const load = (): void => void loadOutage(abort.signal).then((found) => abort.signal.aborted || setOutage(found))
+    const timer = setInterval(load, POLL_INTERVAL_MS)
+    load()
+    return () => {
+      abort.abort()
+      clearInterval(timer)
+    }
+  }, [isWanted])
+  return outage
+}
+
+export function outageSentence({ since, reads, silences, isolated, sender }: Outage): string {
+  const access = !reads ? t('outage.noReads') : silences ? t('outage.readsAndSilences') : t('outage.reads')
+  const sending = isolated ? t('outage.isolated') : sender && t('outage.sender', sender)
+  return `${t('outage.since', exactText(since, timeZone.value))} ${access} ${sending}`.trim()
+}
