@@ -22,6 +22,8 @@ and installs a 90-day evaluation licence for its host name.
   --build DIR    use an existing build instead of building, such as build/dev, whose nodes accept test licences
   --kill-one     kill one node under load, report the failed requests, and restart the node; with an alert, kill the
                  node that sent the last notification
+  --stop-database
+                 stop PostgreSQL for two and a half minutes, and report the notifications and the failed dashboard views
   --status       show which processes are running
   --stop         stop everything and keep the data
   --help         show this help
@@ -46,7 +48,7 @@ while [ $# -gt 0 ]; do
     --fill) FILL=yes ALERT=yes ;;
     --build) shift; BUILT=${1:-.} ;;
     --build=*) BUILT=${1#*=} ;;
-    --kill-one | --status | --stop) MODE=${1#--} ;;
+    --kill-one | --stop-database | --status | --stop) MODE=${1#--} ;;
     --help | -h) usage; exit 0 ;;
     *) usage >&2; STEP=arguments; die "unknown argument \"$1\"." ;;
     esac
@@ -318,6 +320,7 @@ Logs and data:      $DATA
 Licence:            $DATA/license.jwt   (signed with issuer-key.pem in the same directory)
 Status:             $SELF --status
 Kill a node:        $SELF --kill-one
+Stop the database:  $SELF --stop-database
 Stop:               $SELF --stop
 EOT
     ! receiver_pid >/dev/null || cat <<EOT
@@ -415,9 +418,26 @@ next_change() {
     echo "$2 sent it ($3, attempts: $4). Received notifications: http://localhost:$RECEIVER_PORT"
 }
 
+stop_database() {
+    { balancer_pid >/dev/null && database_runs; } || die "the cluster is not running. Start it first: $SELF"
+    start_nodes
+    start_alert
+    trap start_database EXIT
+    trap 'exit 130' INT TERM
+    $PYTHON -B resources/demooutage.py --node "http://127.0.0.1:$(node_port 1)" --code "$(administer admin sign-in-code)" --url "$URL" \
+        --certificate "$DATA/balancer/certificate.pem" --receiver "http://127.0.0.1:$RECEIVER_PORT/" | while IFS= read -r said; do
+        echo "$said"
+        case $said in
+        *"Stopping PostgreSQL.") as_postgres "$(postgres_bin)/pg_ctl" -D "$DATA/database/files" -m fast -w stop >/dev/null ;;
+        *"Starting PostgreSQL.") start_database ;;
+        esac </dev/null
+    done
+}
+
 case $MODE in
 start) start ;;
 stop) stop ;;
 status) status ;;
 kill-one) kill_one ;;
+stop-database) stop_database ;;
 esac

@@ -29,6 +29,10 @@ class Api:
         self._token = ""
         self._token = self.ask("POST", "/api/login/console", credentials)["token"]
 
+    @property
+    def token(self) -> str:
+        return self._token
+
     def ask(self, method, path, body=None, accepted=(), provisioned=False):
         headers = {"Content-Type": "application/json"} | ({"Authorization": f"Bearer {self._token}"} if self._token else {})
         if not (provisioned or self._provisioned):

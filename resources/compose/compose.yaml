@@ -8,6 +8,9 @@ x-node: &node
   read_only: true
   cap_drop: [ALL]
   stop_grace_period: 45s
+  # During a database outage, a node serves from the copy in its volume, and reaches the others by their host names.
+  healthcheck:
+    test: [CMD, /usr/bin/metrics-dashboard-health, "/readyz?allow=outage"]
   depends_on:
     postgres: { condition: service_healthy }
   secrets: [admin-password, database-password, secret-key]

@@ -35,6 +35,8 @@ admin:
 grafana.ini:
   server:
     root_url: https://metrics.example.org/
+    # Pods reach each other here during a database outage. The chart sets POD_IP. With IPv6, put it in brackets.
+    advertise_url: http://${POD_IP}:3000/
     # The addresses of your ingress controller. Otherwise all users share one address's limits on connections and sign-ins.
     # Keep the range narrow, because anything in it can set the client address.
     trusted_proxies: 10.244.0.0/16
@@ -45,7 +47,7 @@ grafana.ini:
     # accepts requests for 5 s while the ingress removes it, which leaves 25 s to finish them.
     drain_delay: 5s
 
-# All durable state is in the database.
+# All durable state is in the database. A pod that is replaced during a database outage has no local copy, and waits.
 persistence:
   enabled: false
   existingClaim: ""
@@ -60,7 +62,7 @@ resources:
 
 readinessProbe:
   httpGet:
-    path: /readyz
+    path: /readyz?allow=outage
   periodSeconds: 2
   timeoutSeconds: 2
   failureThreshold: 2

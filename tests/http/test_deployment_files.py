@@ -69,7 +69,7 @@ def test_the_entry_point_passes_on_the_settings_of_the_image_the_values_and_the_
     values = [f"cfg:server.{key}={value}" for key, value in shipped("kubernetes/values.yaml")["grafana.ini"]["server"].items()]
 
     result = run("sh", RESOURCES / "image/run.sh", "config", "show", "-config", tmp_path / "my settings.ini", "--packaging=docker", *values,
-                 env=environment)
+                 env=environment | {"POD_IP": "127.0.0.1"})  # as the chart sets it
     assert result.returncode == 0 and "unknown" not in result.stdout
     for setting in ("server.domain = from-the-file", "server.io_threads = 2", "database.type = postgres", "require_secret_key = true"):
         assert setting in result.stdout

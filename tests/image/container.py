@@ -43,7 +43,8 @@ class Container(Node):
 
     def _as_user(self, *command: str) -> list[str]:
         variables = {"HOSTNAME": self.folder.name, "GF_SERVER_HTTP_ADDR": "127.0.0.1", "GF_SERVER_HTTP_PORT": self.port,
-                     "GF_GRAFANA_COM_ENABLED": "false", **self.environment}
+                     "GF_GRAFANA_COM_ENABLED": "false", "GF_SERVER_PROBE_ROOT_URL": "false", "POD_IP": "127.0.0.1",
+                     "GF_SERVER_ADVERTISE_URL": f"http://127.0.0.1:{self.port}/", **self.environment}
         return ["setpriv", f"--reuid={self.user}", f"--regid={self.user}", "--clear-groups", "--bounding-set=-all", "--no-new-privs",
                 "--pdeathsig=keep", "env", "-i", "-C", self.config["WorkingDir"], *self.config["Env"],
                 *(f"{name}={value}" for name, value in variables.items()), *command]
