@@ -99,6 +99,7 @@ Result<void> AlertStateRepair::watchSource(const AlertInstance &alert)
 
 Result<void> AlertStateRepair::keepEvaluatedStates()
 {
+    m_existingRules.insert(databaseRuleUid); // a node that joins the outage late has not raised this alert yet
     const auto storedInstances = TRY(readStoredInstances());
     for (const JournalRecord::Member &member : m_record.members) {
         const auto stored = storedInstances.find(instanceHashOf(member.instance));
