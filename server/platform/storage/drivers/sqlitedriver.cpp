@@ -18,7 +18,7 @@ SetUpResult checkAccess(const QString &path)
 {
     for (const auto &suffix : {""_L1, "-wal"_L1, "-shm"_L1}) {
         const QFileInfo file(path + suffix);
-        if (file.exists() && !(file.isReadable() && file.isWritable()))
+        if (file.exists() && !(file.isReadable() && file.isWritable()) && QFileInfo::exists(file.filePath())) // SQLite may have removed it
             return refused(userText("database.filePermissions",
                                     u"the current user cannot read and write %1; make that user the owner of the file"_s, file.filePath()));
     }
