@@ -226,7 +226,8 @@ private Q_SLOTS:
         for (const QString &text : {u"has been unavailable since "_s, u"silences work."_s, u" sends the notifications."_s})
             QTRY_VERIFY2_WITH_TIMEOUT(visibleText(window).contains(text), qPrintable(visibleText(window)), 2 * timeoutMs);
         saveScreenshots(window, u"outage-during"_s);
-        expectPage(window, *window.page(u"dashboards"_s), Shown::Current);
+        window.go(u"dashboards"_s);
+        WAIT_TO_SEE(*window.page(u"dashboards"_s), u"Ops|"_s);
 
         QVERIFY(request(u"heal after the outage"_s));
         QTRY_VERIFY2_WITH_TIMEOUT(!visibleText(window).contains(u"Outage mode:"_s), qPrintable(visibleText(window)), 2 * timeoutMs);

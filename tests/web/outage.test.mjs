@@ -13,7 +13,7 @@ async function api(method, path, body) {
   const headers = { Authorization: `Basic ${btoa('admin:admin')}`, 'Content-Type': 'application/json' }
   const response = await fetch(`${node.url}/api/${path}`, { method, headers, body: JSON.stringify(body) })
   assert.ok(response.ok, `${path}: ${response.status}`)
-  return response.json()
+  return response.json().catch(() => undefined)
 }
 
 async function waitForCopy() {
@@ -46,7 +46,9 @@ before(async () => {
   await api('POST', 'dashboards/db', {
     dashboard: { uid: 'shop', title: 'Shop', panels: [panel(1, 'stat', '4711,4711'), panel(2, 'timeseries', '1,20,90,30,5')] },
   })
-  await api('POST', 'admin/users', { login: 'night-shift', password: 'night-shift' })
+  const user = await api('POST', 'admin/users', { login: 'night-shift', password: 'night-shift' })
+  await api('PATCH', `org/users/${user.id}`, { role: 'Admin' })
+  await api('POST', 'alertmanager/grafana/api/v2/alerts', [{ labels: { alertname: 'DiskFull' } }])
   ;({ page } = await open({ browser, mock: node }, '/d/shop?refresh=5s', { user: 'night-shift' }))
   await see('4711')
   await picture(page, 'outage-before')
@@ -71,9 +73,21 @@ it('loads a dashboard with its data', async () => {
   await picture(page, 'outage-during')
 })
 
-it('removes the banner when the database is back', async () => {
+it('lists the active alerts, and silences one', async () => {
+  await page.goto(`${node.url}/alerting/groups`)
+  await see('DiskFull')
+  await picture(page, 'outage-alerts')
+  await page.goto(`${node.url}/alerting/silence/new?matcher=alertname%3DDiskFull`)
+  await see('Silences 1 alert that is firing now.')
+  await page.getByRole('dialog').getByLabel('Comment').fill('A disk is being added')
+  await page.keyboard.press('Enter')
+  await page.getByRole('row').getByText('A disk is being added').waitFor({ timeout })
+})
+
+it('removes the banner and keeps the silence when the database is back', async () => {
   postgres.resume()
   await see(/Outage mode/, 'hidden')
-  await see('4711')
+  await page.reload()
+  await see('A disk is being added')
   await picture(page, 'outage-after')
 })

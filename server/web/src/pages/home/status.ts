@@ -2,6 +2,7 @@
 import { get } from '../../api/alertcalls'
 import { findRules } from '../../api/alertrules'
 import { getCluster, type Cluster } from '../../api/cluster'
+import { isOutageMode } from '../../api/connection'
 import { ignored, isRecord } from '../../api/decode'
 import { getDeliveryTotals, problemsIn, type DeliveryTotals } from '../../api/deliverystatus'
 import { ok, type ApiError, type Result } from '../../api/result'
@@ -70,7 +71,7 @@ async function loadStatus(signal: AbortSignal): Promise<Result<HomeStatus>> {
     may('alert.notifications:read') ? getDeliveryTotals(signal) : undefined,
     mayOpen('alerting') ? findRules({ state: 'firing', limit: MAX_NAMED }, signal) : undefined,
   ])
-  if (!node.ok) return node
+  if (!node.ok && !(isOutageMode.value && node.error.kind !== 'unreachable')) return node
   const failed = [cluster, delivery, firing].find((response) => response?.ok === false)
   if (failed?.error.kind === 'forbidden') void loadSession() // the user's role may have changed
   const problems = [
