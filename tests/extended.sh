@@ -21,7 +21,7 @@ Runs the named parts, or all of them. Each installs what it needs; Debian packag
   backup          backs up each kind of database under load, and restores the file into each kind
   commits         a fault at each commit, on Debian's databases and on MySQL 8.4 and PostgreSQL 18; needs micromamba
   galera          nodes on three Galera servers with a single writer, which fails over
-  outage          alerting through a database that is down, read-only or frozen, in real time
+  outage          a database that is down, read-only, frozen or full, with and without outage mode, in real time; needs root
   pods            the heartbeat for a dead man's switch, replaced nodes and the connection warning, in real time
   sockets         idle WebSockets lose the access that an auth proxy or OAuth gave them, in real time
   dashboards      an open dashboard must equal a fresh load after each of 2,000 random steps in Chromium,
@@ -124,8 +124,9 @@ part_commits() {
 }
 
 part_outage() {
-    install_packages postgresql mariadb-server python3-pytest python3-requests
-    /usr/bin/python3 -B -m pytest -q -rf -p no:cacheprovider tests/http/extended/try_outage.py
+    install_packages faketime haproxy postgresql mariadb-server prometheus prometheus-alertmanager python3-pytest-xdist python3-requests \
+        python3-yaml
+    /usr/bin/python3 -B -m pytest -q -rfP -n 5 -p no:cacheprovider tests/http/extended/try_outage*.py
 }
 
 part_prometheus() {
@@ -219,7 +220,7 @@ part_upgrade() {
     for database in postgres mysql; do
         MDASH_OLD_SERVER=$MDASH_OLD_SERVER MD_UPGRADE_DATABASE=$database \
             /usr/bin/python3 -B -m pytest -q -rf -p no:cacheprovider tests/releases/upgrade.py \
-            tests/http/extended/try_sign_in_upgrade.py || return 1
+            tests/http/extended/try_sign_in_upgrade.py tests/http/extended/try_upgrade_outage.py || return 1
     done
 }
 

@@ -28,6 +28,7 @@ class Node:
             "server.http_port": str(self.port),
             "server.drain_delay": "0s",
             "server.probe_root_url": "false",
+            "database.outage_after": "10m",  # a slow machine must not carry a test of a short outage into outage mode
             "paths.data": str(self.folder / "data"),
             "paths.provisioning": str(self.folder / "provisioning"),
             "security.admin_password": PASSWORD,

@@ -9,7 +9,6 @@ from alertscenario import ALERTMANAGER, AlertScenario, threshold_rule
 from faultproxy import FaultProxy
 from metrics import metric
 from node import PASSWORD
-from person import Person
 from ports import wait_until
 from receiver import Receiver
 from scriptedprometheus import ScriptedPrometheus
@@ -86,7 +85,8 @@ class OutageCluster(contextlib.ExitStack):
         if role:
             user = self.call("POST", "/api/admin/users", {"login": login, "password": PASSWORD})["id"]
             self.call("PATCH", f"/api/org/users/{user}", {"role": role})
-        cookies = Person(self.nodes[0].url).sign_in(login, PASSWORD).cookies
+        cookies = ask(self.nodes[0], {}, "POST", "/login", {"user": login, "password": PASSWORD}).cookies
+        assert cookies
         return {"Cookie": "; ".join(f"{name}={value}" for name, value in cookies.items())}
 
     def running(self):

@@ -1,4 +1,4 @@
-"""Alerting through a real database outage in which one node restarts, in real time and in each evaluation mode."""
+"""Without outage mode: alerting through a real database outage in which one node restarts, in real time and in each evaluation mode."""
 import time
 
 import pytest
@@ -30,7 +30,8 @@ def database_server():
 
 @pytest.mark.parametrize(("mode", "fault"), [("all", "down"), ("shard", "read-only"), ("single", "frozen")])
 def test_an_outage_loses_no_alert_and_invents_none(make_cluster, database_server, tmp_path, mode, fault):
-    cluster = make_cluster(count=2, balancer=None, start=False, settings={"unified_alerting.evaluation_mode": mode})
+    cluster = make_cluster(count=2, balancer=None, start=False,
+                           settings={"unified_alerting.evaluation_mode": mode, "database.outage_mode": "false"})
     owner, other = cluster.nodes
     owner.start()
     wait_until(lambda: metric(owner, "md_alert_shards_held") == 64, 30, "the first node owns all shards")

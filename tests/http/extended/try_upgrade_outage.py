@@ -1,0 +1,46 @@
+"""A database outage in the middle of an upgrade from schema release 3, whose program MDASH_OLD_SERVER names."""
+import os
+
+import pytest
+
+from cluster import own_database_server
+from node import BINARY
+from outagecluster import OutageCluster, view
+from ports import wait_until
+
+
+@pytest.fixture
+def database_server():
+    with own_database_server(os.environ.get("MD_UPGRADE_DATABASE", "postgres")) as server:
+        yield server
+
+
+@pytest.mark.parametrize("count", [1, 2])
+def test_old_nodes_confirm_the_outage_and_upgraded_ones_page_and_serve(make_cluster, tmp_path, count):
+    cluster = make_cluster(3, None, {"database.outage_after": "30s"}, start=False)
+    for node in cluster.nodes:
+        node.binary = os.environ["MDASH_OLD_SERVER"]
+    with OutageCluster(cluster, tmp_path, rules=("lasting", "ending", "new")) as outage:
+        outage.source.set(lasting=9, ending=9)
+        outage.statuses("lasting", 1), outage.statuses("ending", 1)
+        session, upgraded = outage.session(), cluster.nodes[:count]
+        for node in upgraded:
+            node.stop()
+            node.binary = BINARY
+            node.start()
+        outage.wait_for_copies(upgraded)
+        outage.cut_database()
+        outage.source.set(ending=0, new=9)
+        outage.wait_for(upgraded, reads=True)
+        assert view(upgraded[0], session) == 200
+        assert (outage.statuses("ending", 2), outage.statuses("new", 1)) == (["firing", "resolved"], ["firing"])
+
+        outage.end_outage()
+        outage.source.set(new=0)
+        outage.settle(upgraded[0])
+        wait_until(lambda: outage.statuses("new")[-1] == "resolved", 60, "the new alert resolves")
+        got = {name: outage.statuses(name) for name in ("lasting", "ending", "new")}
+        print(got)
+        assert got["lasting"] == ["firing"]
+        assert got["ending"] in (["firing", "resolved"], ["firing", "resolved", "resolved"])  # an old node does not wait for the journals
+        assert got["new"] in (["firing", "resolved"], ["firing", "firing", "resolved"])
