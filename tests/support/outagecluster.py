@@ -104,6 +104,7 @@ class OutageCluster(contextlib.ExitStack):
 
     def begin_outage(self):
         self.wait_for_copies()
+        assert not any(' sql "SELECT' in node.text() for node in self.nodes), "no query of the copy is rejected"
         self.cut_database()
         self.wait_for(silences=True)
         wait_until(lambda: all(node.status_of("/readyz") == 503 for node in self.running()), 20, "the nodes are not ready", 0.3)
