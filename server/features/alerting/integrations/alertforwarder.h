@@ -31,7 +31,7 @@ public:
 
     // Callable from any thread:
     /// Makes the first round replay the alerts that fired and ended since @p time.
-    void replaySince(TimePoint time) { m_memory.markCurrent(time, Millis(0)); }
+    void replaySince(TimePoint time) { m_memory.takeOverAt(time); }
     /// Call when data sources or contact points have changed.
     void wake() { m_isWoken = true; }
     [[nodiscard]] bool isDue() const { return m_isWoken || m_node.boot.now() >= m_dueAt.load(); }

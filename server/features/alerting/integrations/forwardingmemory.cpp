@@ -6,7 +6,7 @@ namespace mdash {
 
 void ForwardingMemory::markCurrent(TimePoint now, Millis pause)
 {
-    constexpr Millis tolerance{10'000}, storingTime{2'000};
+    constexpr Millis tolerance{10'000};
     const std::lock_guard lock(m_mutex);
     if (now > m_overdueAt) {
         m_outageFrom = m_currentAt - storingTime;
@@ -26,6 +26,12 @@ void ForwardingMemory::markCovered(TimePoint now)
     const std::lock_guard lock(m_mutex);
     m_currentAt = now;
     m_overdueAt = now + replayTime;
+}
+
+void ForwardingMemory::takeOverAt(TimePoint time)
+{
+    const std::lock_guard lock(m_mutex);
+    m_currentAt = m_overdueAt = m_takenOverAt = time;
 }
 
 void ForwardingMemory::keep(std::vector<ForwardedAlerts> all)
@@ -60,9 +66,10 @@ void ForwardingMemory::replayMissed(std::vector<AlertInstance> &alerts, TimePoin
     const std::lock_guard lock(m_mutex);
     if (now >= m_outageTo + replayTime)
         return;
+    const TimePoint earliestStart = std::max(m_outageFrom - detectionTime, m_takenOverAt - storingTime);
     for (AlertInstance &alert : alerts) {
-        if (alert.isFiring() || alert.resolvedAt < m_outageFrom || alert.startsAt < m_outageFrom - detectionTime ||
-            alert.startsAt > m_outageTo || m_firingBeforeOutage.contains(instanceHashOf(alert)))
+        if (alert.isFiring() || alert.resolvedAt < m_outageFrom || alert.startsAt < earliestStart || alert.startsAt > m_outageTo ||
+            m_firingBeforeOutage.contains(instanceHashOf(alert)))
             continue;
         alert.state = AlertState::Alerting;
         alert.since = alert.startsAt;

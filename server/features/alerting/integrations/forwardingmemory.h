@@ -29,6 +29,8 @@ public:
     void markCurrent(TimePoint now, Millis pause);
     /// Call while outage mode forwards instead. Nothing of that time is resent or replayed.
     void markCovered(TimePoint now);
+    /// Call before the first round if others have forwarded until @p time. Only alerts that started later are replayed.
+    void takeOverAt(TimePoint time);
     /// Replaces the alerts that the Alertmanagers hold.
     void keep(std::vector<ForwardedAlerts> all);
     void add(ForwardedAlerts more);
@@ -40,10 +42,12 @@ public:
     void replayMissed(std::vector<AlertInstance> &alerts, TimePoint now) const;
 
 private:
+    static constexpr Millis storingTime{2'000};
+
     mutable std::mutex m_mutex; // guards the members below
     std::vector<ForwardedAlerts> m_kept;
     TimePoint m_currentAt{}, m_overdueAt = TimePoint::max(), m_resentAt{};
-    TimePoint m_outageFrom{}, m_outageTo{};
+    TimePoint m_outageFrom{}, m_outageTo{}, m_takenOverAt{};
     std::set<quint64> m_firingBeforeOutage; // by instanceHashOf()
 };
 
