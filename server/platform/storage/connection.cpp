@@ -1,5 +1,6 @@
 #include "platform/storage/connection.h"
 
+#include "platform/storage/databasegate.h"
 #include "platform/storage/drivers/driver.h"
 #include "platform/storage/drivers/serverhandle.h"
 
@@ -111,6 +112,9 @@ tl::expected<QSqlDatabase, ConnectFailure> openFirstHost(const Driver &driver, c
     }
     if (!sentences.isEmpty())
         problem.sentence = joinTexts(sentences, u"; "_s);
+    // On a full disk, PostgreSQL can refuse new connections long before a statement fails. The message has no code and no translation.
+    if (options.gate && problem.sentence.contains("could not write init file"_L1))
+        options.gate->writes.recordFull();
     return tl::unexpected(problem);
 }
 
