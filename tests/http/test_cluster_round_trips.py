@@ -18,7 +18,8 @@ def proxy(database_server):
 
 @pytest.fixture(scope="module")
 def cluster(database_server, proxy):
-    with Cluster(database_server, 1, None, {"server.worker_threads": "4"}, proxy.port) as one:
+    """Without a local copy, whose connection is the busiest while it is being filled."""
+    with Cluster(database_server, 1, None, {"server.worker_threads": "4", "database.outage_mode": "false"}, proxy.port) as one:
         admin = one.person()
         admin.request("POST", "/api/folders", json={"uid": "f", "title": "F"})
         editor = admin.request("POST", "/api/admin/users", json={"login": "editor", "password": "of the editor"}).body["id"]
