@@ -18,6 +18,7 @@
 #include "pages/datasources/datasourcespage.h"
 #include "pages/licence/licencepage.h"
 #include "pages/live/livepage.h"
+#include "pages/maintenance/maintenancepage.h"
 #include "pages/nodes/nodespage.h"
 #include "pages/overview/overviewpage.h"
 #include "pages/reports/reportspage.h"
@@ -52,6 +53,7 @@ const std::vector<PageKind> &pageKinds()
         {u"live"_s, [](const PageNeeds &of) -> Page * { return new LivePage(of.client, of.jobs); }},
         {u"audit"_s, [](const PageNeeds &of) -> Page * { return new AuditLogPage(of.client, of.jobs); }},
         {u"database"_s, [](const PageNeeds &of) -> Page * { return new DatabasePage(of.client); }},
+        {u"maintenance"_s, [](const PageNeeds &of) -> Page * { return new MaintenancePage(of.client, of.statusFeed, of.jobs); }},
         {u"settings"_s,
          [](const PageNeeds &of) -> Page * { return new SettingsPage(of.client, of.statusFeed, of.preferences, of.keychain); }},
     };
@@ -88,7 +90,8 @@ static QHash<QString, QString> pagePermissions()
             {u"reports"_s, u"reports:read"_s},
             {u"live"_s, u"cluster:read"_s},
             {u"audit"_s, u"cluster:read"_s},
-            {u"database"_s, u"cluster:read"_s}};
+            {u"database"_s, u"cluster:read"_s},
+            {u"maintenance"_s, u"cluster:read"_s}};
 }
 
 PageSource pageSource(const PageNeeds &deps)

@@ -22,6 +22,8 @@ const std::vector<Verb> &verbs()
     static const std::vector<Verb> all{
         {u"serve"_s, Kind::Serve, u"run the node (default)"_s},
         {u"check-config"_s, Kind::CheckConfig, u"check that the node will start, and list what a switch from Grafana would lose"_s},
+        {u"check-cluster"_s, Kind::CheckCluster,
+         u"check whether the cluster would survive a failure; the exit status is 0 if good, 2 if bad and 3 if unknown"_s},
         {u"config show"_s, Kind::ConfigShow, u"print every effective setting and its source; secrets are masked"_s},
         {u"config defaults"_s, Kind::ConfigDefaults, u"print the default configuration"_s},
         {u"config docs"_s, Kind::ConfigDocs, u"print the configuration reference as Markdown"_s},

@@ -11,6 +11,7 @@ struct Command
     enum class Kind {
         Serve,
         CheckConfig,
+        CheckCluster,
         ConfigShow,
         ConfigDefaults,
         ConfigDocs,

@@ -4,7 +4,10 @@
 #include "features/alerting/import/alertimportservice.h"
 #include "features/identity/sessions/createsignincode.h"
 #include "features/identity/users/resetpassword.h"
+#include "features/maintenance/checks/survivalreport.h"
+#include "features/maintenance/tasks/tasksstore.h"
 #include "features/operations/audit/auditstore.h"
+#include "features/operations/dbmigration/tablecatalogue.h"
 #include "features/outage/outagefeature.h"
 #include "features/signin/settings/signinconfiguration.h"
 #include "platform/feature/buildinfo.h"
@@ -17,6 +20,7 @@
 #include "runtime/importdatabase.h"
 #include "runtime/log.h"
 #include "runtime/migrateddatabase.h"
+#include "runtime/ownprogram.h"
 #include "runtime/secretkey.h"
 #include "runtime/serverruntime.h"
 #include "runtime/stopsignals.h"
@@ -73,7 +77,7 @@ QString addressOf(const mdash::ServerOptions &server, quint16 port)
     return u"%1://%2:%3%4/"_s.arg(server.isHttps ? u"https"_s : u"http"_s, host).arg(port).arg(server.subPath);
 }
 
-constexpr int startsAgain = -2; // no exit status
+constexpr int startsAgain = -2, executesAgain = -3; // no exit status
 
 int serveOnce(mdash::ServerRuntime &runtime, const mdash::NodeOptions &options, const std::vector<int> &sockets,
               mdash::StopSignals &signals)
@@ -82,7 +86,8 @@ int serveOnce(mdash::ServerRuntime &runtime, const mdash::NodeOptions &options, 
     if (const auto started = runtime.start(sockets); !started)
         return started.error().messageId == mdash::databaseMigratedAway ? startsAgain : reportFatal(started.error());
     QObject::connect(&signals, &mdash::StopSignals::stopRequested, &runtime, &mdash::ServerRuntime::drain);
-    QObject::connect(&runtime, &mdash::ServerRuntime::drained, &runtime, [] { QCoreApplication::quit(); });
+    QObject::connect(&runtime, &mdash::ServerRuntime::drained, &runtime,
+                     [&runtime] { QCoreApplication::exit(runtime.isRestarting() ? executesAgain : 0); });
     constexpr int identityIsTaken = 5;
     QObject::connect(&runtime, &mdash::ServerRuntime::identityTaken, &runtime, [] { QCoreApplication::exit(identityIsTaken); });
     QObject::connect(&runtime, &mdash::ServerRuntime::databaseReplaced, &runtime, [&signals] {
@@ -122,6 +127,29 @@ int serve(const mdash::NodeOptions &options, mdash::StopSignals &signals)
                                                               : "the database was migrated; restarting the node on the new database");
         present = *std::move(next);
     }
+}
+
+/// A stop signal wins over a rolling restart.
+int serveAndRestart(const mdash::NodeOptions &options, mdash::StopSignals &signals)
+{
+    if (const int status = serve(options, signals); status != executesAgain)
+        return status;
+    if (!signals.unwatch())
+        return 0;
+    qWarning("restarting the node for a rolling restart");
+    return reportFatal(mdash::executeInstalledProgram());
+}
+
+int checkCluster(const mdash::NodeOptions &options)
+{
+    const auto facts =
+        mdash::openServedDatabase(options).and_then([](const auto &database) { return mdash::SurvivalStore(*database).facts(); });
+    if (!facts)
+        return reportFatal(facts.error());
+    const mdash::SurvivalReport report = mdash::survivalReportOf(*facts);
+    print(mdash::survivalReportText(report));
+    constexpr int bad = 2, unknown = 3; // as monitoring plugins do
+    return report.state == mdash::CheckState::Bad ? bad : report.state == mdash::CheckState::Unknown ? unknown : 0;
 }
 
 int checkConfig(const mdash::Command &command, const mdash::NodeOptions &options)
@@ -278,11 +306,25 @@ int importDatabase(const mdash::Command &command, const mdash::NodeOptions &opti
     return done ? 0 : reportFatal(done.error());
 }
 
+/// The backup is valid without this, as with an older schema or a full disk.
+void recordBackup(const mdash::NodeOptions &options)
+{
+    const auto recorded = mdash::openServedDatabase(options).and_then([](const auto &database) {
+        return mdash::readTableNames(*database).and_then([&](const QStringList &tables) {
+            return tables.contains("cluster_task"_L1) ? mdash::TasksStore(*database).recordBackup(operatorName()) : mdash::Result<void>();
+        });
+    });
+    if (!recorded)
+        QTextStream(stderr) << "metrics-dashboard-server: failed to record the backup's time: " << recorded.error().detail << '\n';
+}
+
 int backUpOrRestore(const mdash::Command &command, const mdash::NodeOptions &options)
 {
     const bool isBackup = command.kind == mdash::Command::Kind::Backup;
     if (const auto done = (isBackup ? mdash::backUpDatabase : mdash::restoreDatabase)(options, command.backupFile); !done)
         return reportFatal(done.error());
+    if (isBackup)
+        recordBackup(options);
     audit(options, isBackup ? u"backup"_s : u"restore"_s, u"database"_s);
     return 0;
 }
@@ -323,6 +365,7 @@ int run(const mdash::Command &command, mdash::StopSignals &signals)
         return reportFatal(options.error());
     switch (command.kind) {
     case Kind::CheckConfig: return checkConfig(command, *options);
+    case Kind::CheckCluster: return checkCluster(*options);
     case Kind::Migrate: return migrate(command, *options);
     case Kind::Move: return move(command, *options);
     case Kind::ImportAlerts: return importAlerts(command, *options);
@@ -332,7 +375,7 @@ int run(const mdash::Command &command, mdash::StopSignals &signals)
     case Kind::ResetPassword: return resetPassword(command, *options);
     case Kind::SignInCode: return printSignInCode(command, *options);
     case Kind::ChangeSecretKey: return changeSecretKey(*options);
-    default: return serve(*options, signals);
+    default: return serveAndRestart(*options, signals);
     }
 }
 

@@ -60,6 +60,24 @@ qtTrId("cluster.leases", n);
 //: %1, %2: numbers of nodes
 //% "%1 up, %2 down"
 qtTrId("cluster.upGone");
+//% "Would it survive?"
+qtTrId("survival.title");
+//% "Good"
+qtTrId("survival.good");
+//% "At risk"
+qtTrId("survival.bad");
+//% "Handled elsewhere"
+qtTrId("survival.handled");
+//% "%1 marked this as handled elsewhere. %2"
+qtTrId("survival.handledBy");
+//% "Mark as handled elsewhere"
+qtTrId("survival.mark");
+//% "Check here again"
+qtTrId("survival.unmark");
+//% "Retire"
+qtTrId("node.retire");
+//% "The cluster no longer expects %1."
+qtTrId("node.retired");
 //% "Warnings"
 qtTrId("cluster.findings");
 //% "No warnings about the cluster."

@@ -430,7 +430,8 @@ void ClusterClient::transmit(const PendingCall &pending)
                                   .authorization = m_authorization,
                                   .deadline = std::max(pending->left(), 1000ms),
                                   .isWrite = !pending->call.isRepeatable,
-                                  .orgId = pending->call.orgId},
+                                  .orgId = pending->call.orgId,
+                                  .onData = pending->call.onData},
                                  this, [this, pending, node](const NodeOutcome &outcome) { onOutcome(pending, node, outcome); });
 }
 
@@ -452,7 +453,7 @@ void ClusterClient::onOutcome(const PendingCall &pending, const QUrl &node, cons
         return;
     }
     if (outcome.kind != Kind::Responded) {
-        if (isUnavailable)
+        if (isUnavailable && !pending->call.onData) // a download also ends this way when it is cancelled
             leave(node, outcome.problem);
         const QString unknown =
             pending->call.isRepeatable ? QString() : u' ' + tr("The change may have been applied. Check before you retry.");

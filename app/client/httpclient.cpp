@@ -112,6 +112,17 @@ NodeOutcome outcomeOf(QNetworkReply &reply, const NodeRequest &request, const Re
     return outcome;
 }
 
+void streamBody(QNetworkReply &reply, const BodySink &sink)
+{
+    reply.setReadBufferSize(1 << 20);
+    const auto forward = [&reply, sink] {
+        if (reply.bytesAvailable() > 0 && reply.attribute(QNetworkRequest::HttpStatusCodeAttribute) == 200 && !sink(reply.readAll()))
+            QMetaObject::invokeMethod(&reply, &QNetworkReply::abort, Qt::QueuedConnection);
+    };
+    QObject::connect(&reply, &QNetworkReply::readyRead, &reply, forward);
+    QObject::connect(&reply, &QNetworkReply::finished, &reply, forward);
+}
+
 } // namespace
 
 HttpClient::~HttpClient()
@@ -146,6 +157,8 @@ QPointer<QNetworkReply> HttpClient::send(const NodeRequest &request, QObject *co
     const auto notes = std::make_shared<RequestState>();
     notes->since.start();
     QNetworkReply *reply = start(request);
+    if (request.onData)
+        streamBody(*reply, request.onData);
     QObject::connect(reply, &QNetworkReply::sslErrors, reply, [this, reply, notes, node = request.node](const QList<QSslError> &errors) {
         const QSslCertificate own = reply->sslConfiguration().peerCertificate();
         if (m_trusted.accepts(node, own))

@@ -16,6 +16,9 @@ class QNetworkReply;
 
 namespace mdash::console {
 
+/// Takes the body of a response with status 200 while it arrives. Returning false aborts the request.
+using BodySink = std::function<bool(const QByteArray &)>;
+
 /// One request to one node.
 struct NodeRequest
 {
@@ -27,6 +30,7 @@ struct NodeRequest
     std::chrono::milliseconds deadline{30'000};
     bool isWrite = false; // a write is sent only once, on its own connection
     qint64 orgId = 0; // with 0, the node uses the user's last selected organisation
+    BodySink onData = {};
 };
 
 inline constexpr const char *organisationHeader = "X-Grafana-Org-Id";

@@ -7,7 +7,7 @@ _metrics_dashboard_server() {
     admin) words="reset-password sign-in-code end-outage-reads change-secret-key" ;;
     *) words="--config --homepath --strict --connect --dry-run --to --datasource --folder --routes --org --from --secret-key-file --without-secrets --activate-rules --shadow --silence-existing --update --if-empty --apply --json --user --login --help --version" ;;
     esac
-    [ "$COMP_CWORD" -gt 1 ] || words="serve check-config config migrate migrate-database import-alerts import-database backup restore admin version $words"
+    [ "$COMP_CWORD" -gt 1 ] || words="serve check-config check-cluster config migrate migrate-database import-alerts import-database backup restore admin version $words"
     mapfile -t COMPREPLY < <(compgen -W "$words" -- "$2")
 }
 complete -o default -F _metrics_dashboard_server metrics-dashboard-server

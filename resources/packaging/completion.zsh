@@ -9,7 +9,7 @@ _arguments '--config[configuration file]:file:_files' '--homepath[base directory
     '--without-secrets[skip secrets]' '--activate-rules[do not pause imported rules]' '--apply[write the changes]' '--json[print the report as JSON]' \
     '--shadow[evaluate imported rules without notifying]' '--if-empty[do nothing after a completed import]' \
     '--silence-existing[allow --shadow where notifications are sent]' '--update[follow changes in Grafana]' \
-    '1:command:(serve check-config config migrate migrate-database import-alerts import-database backup restore admin version)' '*: :->second' && return
+    '1:command:(serve check-config check-cluster config migrate migrate-database import-alerts import-database backup restore admin version)' '*: :->second' && return
 case $line[1] in
 config) compadd show defaults docs ;;
 import-alerts | backup | restore) _files ;;

@@ -4,7 +4,7 @@ _metrics_dashboard_console() {
     --password-file | --token-file | --code-file | --screenshot | --picture | --profile | --connect | --user | --size | --language) return ;;
     --page) words="overview nodes users teams sessions service-accounts organisations dashboards data-sources reports alerting/rules alerting/instances
                    alerting/silences alerting/contact-points alerting/policies alerting/ha authentication licence live audit
-                   database settings" ;;
+                   database maintenance settings" ;;
     --theme | --look) words="light dark contrast" ;;
     --code) words="-" ;;
     *) words="--profile --readonly --tray --connect --user --password-file --token-file --code-file --code --page --screenshot --size

@@ -8,7 +8,6 @@ namespace mdash {
 namespace {
 
 constexpr Millis connectionCheckInterval = std::chrono::seconds(10);
-constexpr qint64 connectionWarningPercent = 80;
 
 Finding connectionsWarning(const ConnectionUsage &usage)
 {
@@ -43,7 +42,7 @@ void ConnectionMonitor::check(Database &database)
     if (!usage)
         return; // the failed statement is logged
     m_limit.Set(static_cast<double>(usage->limit));
-    m_node.warnings.set(connectionsWarning(*usage), usage->limit > 0 && usage->open * 100 >= usage->limit * connectionWarningPercent);
+    m_node.warnings.set(connectionsWarning(*usage), usage->isNearLimit());
 }
 
 } // namespace mdash

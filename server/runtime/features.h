@@ -31,6 +31,7 @@
 #include "features/datasources/queryhistory/queryhistoryfeature.h"
 #include "features/identity/invitations/invitationsfeature.h"
 #include "features/identity/passwordresets/passwordresetsfeature.h"
+#include "features/maintenance/maintenancefeature.h"
 #include "features/operations/administration/administrationfeature.h"
 #include "features/operations/audit/auditfeature.h"
 #include "features/operations/dbmigration/dbmigrationfeature.h"
@@ -58,7 +59,7 @@ struct NodeFeatureParts final
                RenderingNode, AlertImagesNode, AlertRoutingNode, AlertDeliveryNode, AlertingMonitorNode, BacktestNode, AdministrationNode,
                HealthNode, ProvisioningNode, PanelsNode, LiveNode, ReceivedAlertsNode, RuleEditorNode, LicenceNode, ReportsNode,
                FrontendNode, ClusterRpc, SourceReportsNode, ResourcesNode, NodeReportsNode, AlertEventsNode, ClusterReceiverTestsNode,
-               DbMigrationNode, OAuthNode, LdapNode, HeaderSignInNode, SignInAdminNode, GrafanaImportNode, OutageNode>
+               DbMigrationNode, OAuthNode, LdapNode, HeaderSignInNode, SignInAdminNode, GrafanaImportNode, OutageNode, MaintenanceNode>
 {
     using PartList::PartList;
 };
@@ -76,7 +77,7 @@ struct WorkerFeatureParts final
                ReceivedAlertsWorker, AlertShadowWorker, IntegrationsWorker, LegacyAlertingWorker, LicenceWorker, ReportsWorker,
                ResourcesWorker, OAuthWorker, LdapWorker, HeaderSignInWorker, ExternalSignInWorker, SignInAdminWorker, OpenApiWorker,
                FrontendWorker, SourceReportsWorker, NodeReportsWorker, AlertEventsWorker, ClusterReceiverTestsWorker, SimulationWorker,
-               ExternalAlertmanagerWorker, DbMigrationWorker, TransferWorker, OutageWorker>
+               ExternalAlertmanagerWorker, DbMigrationWorker, TransferWorker, OutageWorker, MaintenanceWorker>
 {
     using PartList::PartList;
 };

@@ -23,6 +23,7 @@
 #include "runtime/migrateddatabase.h"
 #include "runtime/nodefigures.h"
 #include "runtime/nodeschema.h"
+#include "runtime/ownprogram.h"
 #include "runtime/sharedsecretkey.h"
 #include "runtime/workergraph.h"
 
@@ -45,7 +46,6 @@ constexpr std::chrono::milliseconds LongestLeave{300}; // of a database that was
 constexpr std::chrono::seconds LongestHoldBack{10}; // of new connections, while the database changes
 constexpr std::chrono::milliseconds IdleAfter{100}; // in a pause: by then busy clients were told to close
 constexpr std::chrono::seconds Tick{1};
-constexpr std::chrono::seconds OverdueHeartbeat{8};
 constexpr std::chrono::milliseconds ReopenAfter{500};
 constexpr std::chrono::seconds LongestFirstWait{15}; // for a database that was never reached: its address may be wrong
 constexpr std::chrono::milliseconds AdmissionPatience{1'500}; // the network looks each half second
@@ -67,7 +67,7 @@ struct ServerRuntime::Private
     template<class Step> auto patiently(Step step) -> decltype(step());
     Result<std::unique_ptr<Database>> migrateSchema();
     Result<void> joinCluster(ServerRuntime &runtime, Database &connection);
-    void followDrainOrder(bool isWanted);
+    void followDrainOrder();
     [[nodiscard]] QString address() const;
     [[nodiscard]] QUrl url() const;
     void makeEventBus();
@@ -75,7 +75,8 @@ struct ServerRuntime::Private
     void pause(ServerRuntime &runtime);
     void endPause();
     void startProbe();
-    void prepareOutageMode();
+    void prepareOutageMode(OutageHost host);
+    void prepareMaintenance(ServerRuntime &runtime, const QString &publicUrl);
     [[nodiscard]] DatabaseAccess databaseAccess() const;
     [[nodiscard]] OutageNode &outage() const { return features->parts().get<OutageNode>(); }
     void startWorkers();
@@ -108,6 +109,8 @@ struct ServerRuntime::Private
     std::atomic<bool> waitsForDatabase{false}, isStarted{false};
     bool isReached = false; // the database, in this run or an earlier one
     bool hasBusLooked = false;
+    std::atomic<bool> isDrainOrdered{false}; // by an administrator, or by the schema
+    bool isDrainedForRestart = false, isRestarting = false;
     QTimer tick;
     QTimer drainLook;
     QTimer pauseEnd; // should the program that moves the database die in the pause
@@ -266,18 +269,20 @@ Result<void> ServerRuntime::Private::joinCluster(ServerRuntime &runtime, Databas
         return isServable;
     node.url = url().toString(QUrl::FullyEncoded);
     const auto onMainThread = [&runtime](auto job) { QMetaObject::invokeMethod(&runtime, job, Qt::QueuedConnection); };
-    auto joined =
-        ClusterMember::join({options, node, *features}, database, connection, identity, address(),
-                            {[this] { return std::max<qint64>(0, bus->position()); },
-                             [this](const NodeLook &look) {
-                                 node.health.onDatabaseAnswered();
-                                 gate->heard();
-                                 bus->tell(look.newestEvent);
-                                 features->onPoll(look);
-                             },
-                             [this, onMainThread](bool isWanted) { onMainThread([this, isWanted] { followDrainOrder(isWanted); }); },
-                             [&runtime, onMainThread] { onMainThread([&runtime] { Q_EMIT runtime.identityTaken(); }); },
-                             [&runtime, onMainThread] { onMainThread([&runtime] { Q_EMIT runtime.databaseReplaced(); }); }});
+    auto joined = ClusterMember::join({options, node, *features}, database, connection, identity, address(),
+                                      {[this] { return std::max<qint64>(0, bus->position()); },
+                                       [this](const NodeLook &look) {
+                                           node.health.onDatabaseAnswered();
+                                           gate->heard();
+                                           bus->tell(look.newestEvent);
+                                           features->onPoll(look);
+                                       },
+                                       [this, onMainThread](bool isWanted) {
+                                           isDrainOrdered = isWanted;
+                                           onMainThread([this] { followDrainOrder(); });
+                                       },
+                                       [&runtime, onMainThread] { onMainThread([&runtime] { Q_EMIT runtime.identityTaken(); }); },
+                                       [&runtime, onMainThread] { onMainThread([&runtime] { Q_EMIT runtime.databaseReplaced(); }); }});
     if (!joined)
         return tl::unexpected(explainRefusal(joined.error(), connection));
     cluster = std::move(*joined);
@@ -296,8 +301,9 @@ Result<void> ServerRuntime::Private::joinCluster(ServerRuntime &runtime, Databas
 }
 
 /// An administrator wants the node out of the balancer's rotation, or back, or the schema has outgrown it; the process stays.
-void ServerRuntime::Private::followDrainOrder(bool isWanted)
+void ServerRuntime::Private::followDrainOrder()
 {
+    const bool isWanted = isDrainOrdered || isDrainedForRestart;
     const NodeState state = node.health.state();
     if (node.health.isEnding() || state != (isWanted ? NodeState::Ready : NodeState::Draining))
         return;
@@ -405,13 +411,32 @@ DatabaseAccess ServerRuntime::Private::databaseAccess() const
         return DatabaseAccess::Unreadable;
     if (!isStarted)
         return DatabaseAccess::Starting;
-    const bool isStalled = gate->writes.state() == WriteMonitor::State::Stalled || cluster->heartbeatAge() > OverdueHeartbeat;
+    const bool isStalled = gate->writes.state() == WriteMonitor::State::Stalled || cluster->heartbeatAge() > overdueHeartbeat;
     return isStalled ? DatabaseAccess::Unwritable : DatabaseAccess::Working;
 }
 
-void ServerRuntime::Private::prepareOutageMode()
+void ServerRuntime::Private::prepareMaintenance(ServerRuntime &runtime, const QString &publicUrl)
 {
-    OutageHost host = outageHostOf({options, node, outage(), *http, identity, url()});
+    const auto setDraining = [this, &runtime](bool isWanted) {
+        QMetaObject::invokeMethod(&runtime, [this, isWanted] {
+            isDrainedForRestart = isWanted;
+            followDrainOrder();
+        });
+    };
+    const auto restart = [this, &runtime] {
+        QMetaObject::invokeMethod(&runtime, [this, &runtime] {
+            if (!node.health.isEnding() && !std::exchange(isRestarting, true))
+                runtime.drain();
+        });
+    };
+    features->parts().get<MaintenanceNode>().setHost({database.kind == DatabaseKind::Sqlite ? QString() : publicUrl,
+                                                      options.dataPath,
+                                                      [this] { cluster->wake(); },
+                                                      {checkInstalledProgram, setDraining, restart}});
+}
+
+void ServerRuntime::Private::prepareOutageMode(OutageHost host)
+{
     host.access = [this] { return databaseAccess(); };
     host.sendHeartbeat = [this] { cluster->wake(); };
     outage().begin(std::move(host));
@@ -498,7 +523,9 @@ Result<void> ServerRuntime::start(const std::vector<int> &sockets)
     d->http = std::make_unique<HttpServer>(httpOptionsOf(options), d->node.clock, std::move(direct), d->metrics);
     if (auto done = d->http->takeOver(sockets, LongestHoldBack); !done)
         return done;
-    d->prepareOutageMode();
+    const OutageHost host = outageHostOf({options, d->node, d->outage(), *d->http, d->identity, d->url()});
+    d->prepareMaintenance(*this, host.balancerUrl);
+    d->prepareOutageMode(host);
     if (options.server.isHttps)
         d->certificateWatch = std::make_unique<CertificateWatch>(options.server, [this] { return d->http->reloadCertificate(); });
     {
@@ -523,6 +550,7 @@ Result<void> ServerRuntime::start(const std::vector<int> &sockets)
     if (auto done = d->features->start(); !done)
         return done;
     d->node.health.setState(NodeState::Ready);
+    d->followDrainOrder();
     d->isStarted = true;
     d->outage().wake();
     d->http->holdBack(0ms);
@@ -548,12 +576,18 @@ quint16 ServerRuntime::port() const
     return d->http ? d->http->port() : 0;
 }
 
+bool ServerRuntime::isRestarting() const
+{
+    return d->isRestarting;
+}
+
 void ServerRuntime::drain()
 {
     d->node.health.beginEnd();
     d->http->beginDrain();
     d->cluster->wake();
-    QTimer::singleShot(d->options.server.drainDelay, this, [this] {
+    const bool hasBalancerNoticed = d->isRestarting && d->isDrainedForRestart;
+    QTimer::singleShot(hasBalancerNoticed ? 0ms : d->options.server.drainDelay, this, [this] {
         d->http->stopAccepting();
         d->drainEnd = std::chrono::steady_clock::now() + LongestDrain;
         d->drainLook.start(DrainLook);

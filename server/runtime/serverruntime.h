@@ -37,6 +37,8 @@ public:
     /// Stops: not ready at once, no new connections after `[server] drain_delay`, then waits for
     /// requests in flight, at most 30 s. Emits drained().
     void drain();
+    /// True if a rolling restart began the drain, so the program is to be executed again.
+    [[nodiscard]] bool isRestarting() const;
 
 Q_SIGNALS:
     void drained();

@@ -145,6 +145,7 @@ struct ClusterReport
     std::vector<ClusterWarningReport> warnings;
     std::vector<LeaseReport> leases;
     std::vector<JobReport> jobs;
+    QString publicUrl{}; // root_url, if the nodes probe it as their load balancer
     friend bool operator==(const ClusterReport &, const ClusterReport &) = default;
 };
 template<>
@@ -156,7 +157,8 @@ inline constexpr auto members<ClusterReport> = MemberList{member("clusterId", &C
                                                           member("nodes", &ClusterReport::nodes),
                                                           member("findings", &ClusterReport::warnings),
                                                           member("leases", &ClusterReport::leases),
-                                                          member("jobs", &ClusterReport::jobs)};
+                                                          member("jobs", &ClusterReport::jobs),
+                                                          sparse("publicUrl", &ClusterReport::publicUrl)};
 
 struct EventReport
 {

@@ -12,6 +12,7 @@
 #include "api/audience.h"
 #include "api/audit.h"
 #include "api/cluster.h"
+#include "api/clustertasks.h"
 #include "api/content.h"
 #include "api/contenttransfer.h"
 #include "api/dashboardconversion.h"
@@ -28,6 +29,7 @@
 #include "api/routereport.h"
 #include "api/signin.h"
 #include "api/sourcereports.h"
+#include "api/survival.h"
 #include "api/typescript.h"
 #include "api/viewstream.h"
 
@@ -54,6 +56,7 @@ int main(int count, char *arguments[])
     types.add<SourceHealthReport, SourceUsage>();
     types.add<ClusterConnectivity, ClusterLive, NodeLogReport, NodeSettingsReport, NodeDiagnostics>();
     types.add<ClusterQueries, OutageReadiness, OutageStatus>();
+    types.add<SurvivalReport, ExpectedNodes, ClusterTaskList>();
     types.add<AlertShardsResponse, MetricReport, LicenceReport, NewLicence, LicenceRemoval, OrgUserReport, RouteReport>();
     types.add<LicencePreview, LicenceNodeStatusList, LicenceHistory, LicenceUsage>();
     types.add<ContentExport, ContentImport, ContentImportResult>();

@@ -357,6 +357,9 @@ def operations(call):
     for kind in ("alerting", "dashboards", "datasources", "notifications", "plugins"):
         call("POST", f"/api/admin/provisioning/{kind}/reload")
     call("POST", "/api/cluster/jobs/audit-log/run")
+    call("PUT", "/api/cluster/expected-nodes", {"count": 1})
+    call("PUT", "/api/cluster/checks/backup/handled", {"note": "pgBackRest"})
+    call("DELETE", "/api/cluster/checks/backup/handled")
     call("POST", f"/api/cluster/nodes/{node}/drain")
     call("POST", f"/api/cluster/nodes/{node}/resume")
 
@@ -369,6 +372,8 @@ def refusals(call):
             ("POST", "/api/admin/ldap/reload", None, 400), ("POST", "/api/admin/ldap/sync/1", None, 400),
             ("POST", "/login/generic_oauth/backchannel-logout", None, 400),
             ("POST", "/api/admin/database/move", {"url": "none"}, 400), ("DELETE", "/api/admin/database/move", None, 404),
+            ("POST", "/api/cluster/nodes/none/retire", None, 404), ("POST", "/api/cluster/restart", None, 409),
+            ("POST", "/api/cluster/tasks/99/cancel", None, 404), ("POST", "/api/admin/database/backup", None, 403),
             ("POST", "/api/cluster/nodes/none/queries/1/cancel", None, 404),
             ("POST", "/api/alerting/acknowledge", {"ruleUid": "none", "fingerprint": "0"}, 404),
             ("POST", "/api/alerting/notifications/none/settle", {"as": "sent"}, 404)):

@@ -118,9 +118,25 @@ void ClusterSummary::refresh()
     fetch<LicenceReport>(u"/api/licensing/token"_s, m_licence, licenceSummary);
     fetch<RuleListPage>(u"/api/alerting/rules?limit=0"_s, m_alerts, rulesSummary);
     fetch<SessionPage>(u"/api/admin/sessions?perpage=1"_s, m_sessions, sessionsSummary);
-    fetch<DeliveryStatus>(u"/api/alerting/delivery-status?brief=true"_s, m_notifications, [this](const DeliveryStatus &status) {
+}
+
+void ClusterSummary::refreshNotifications(const Result<SurvivalReport> &checks)
+{
+    fetch<DeliveryStatus>(u"/api/alerting/delivery-status?brief=true"_s, m_notifications, [this, checks](const DeliveryStatus &status) {
         m_undelivered = status.problems();
-        return deliverySummary(status);
+        Value own = deliverySummary(status);
+        if (!checks)
+            return Value{own.state == State::Ok ? State::Unknown : own.state, own.text, tr("in this organisation")};
+        qint64 total = 0;
+        for (const UndeliveredNotifications &each : checks->undelivered)
+            total += each.count;
+        const auto other =
+            std::ranges::find_if(checks->undelivered, [this](const auto &each) { return each.orgId != m_client.organisation(); });
+        if (total <= m_undelivered || other == checks->undelivered.end())
+            return own;
+        m_undelivered = total;
+        return Value{State::Warning, tr("%L1 undelivered").arg(total),
+                     checks->undelivered.size() == 1 ? other->orgName.left(30) : tr("in several organisations")};
     });
 }
 

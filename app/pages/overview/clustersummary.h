@@ -1,5 +1,6 @@
 #pragma once
 
+#include "api/survival.h"
 #include "client/clusterclient.h"
 #include "models/keyedmodel.h"
 #include "widgets/card.h"
@@ -26,10 +27,12 @@ public:
     ClusterSummary(ClusterClient &client, QWidget *parent);
 
     void refresh();
+    /// @p checks has the counts of the other organisations.
+    void refreshNotifications(const Result<SurvivalReport> &checks);
     void showDatabase(const Cell &database);
     /// Whether each request has succeeded or failed once.
     [[nodiscard]] bool hasResponses() const;
-    /// Failed and overdue notifications, as of the last response.
+    /// Failed and overdue notifications of all organisations, as of the last response.
     [[nodiscard]] qint64 undelivered() const { return m_undelivered; }
 
 Q_SIGNALS:

@@ -4,6 +4,7 @@
 #include "models/clusterrows.h"
 #include "pages/overview/clustersummary.h"
 #include "pages/overview/printablereport.h"
+#include "pages/overview/survivalcard.h"
 #include "widgets/banner.h"
 #include "widgets/clustermap.h"
 #include "widgets/filechoice.h"
@@ -22,9 +23,9 @@ namespace mdash::console {
 OverviewPage::OverviewPage(ClusterClient &client, ClusterStatusFeed &statusFeed, Jobs &jobs, QWidget *parent)
     : Page({u"overview"_s, tr("Overview"), {}, u"gauge"_s}, parent), m_client(client), m_statusFeed(statusFeed), m_jobs(jobs),
       m_health(new Banner(this)), m_map(new ClusterMap(this)), m_summary(new ClusterSummary(client, this)),
-      m_charts(new NodeCharts(client, NodeCharts::Choice::Overview, this)), m_nodes(nodeColumns()), m_warnings(warningColumns()),
-      m_events(eventColumns()), m_nodesView(new RowsView(m_nodes, this)), m_warningsView(new RowsView(m_warnings, this)),
-      m_eventsView(new RowsView(m_events, this))
+      m_survival(new SurvivalCard(client, statusFeed, jobs, this)), m_charts(new NodeCharts(client, NodeCharts::Choice::Overview, this)),
+      m_nodes(nodeColumns()), m_warnings(warningColumns()), m_events(eventColumns()), m_nodesView(new RowsView(m_nodes, this)),
+      m_warningsView(new RowsView(m_warnings, this)), m_eventsView(new RowsView(m_events, this))
 {
     m_nodesView->setWideColumn(0);
     m_nodesView->setAccessibleName(tr("Nodes"));
@@ -53,6 +54,7 @@ OverviewPage::OverviewPage(ClusterClient &client, ClusterStatusFeed &statusFeed,
     connect(m_summary, &ClusterSummary::pageRequested, this, [this](const QString &id) {
         Q_EMIT pageRequested(id, id == "alerting/ha"_L1 && m_summary->undelivered() > 0 ? u"problems"_s : QString());
     });
+    connect(m_survival, &SurvivalCard::changeStored, this, &OverviewPage::refresh);
     followNodes();
 }
 
@@ -66,6 +68,7 @@ QWidget *OverviewPage::createContent()
     column->setContentsMargins({});
     column->setSpacing(10);
     column->addLayout(top);
+    column->addWidget(m_survival);
     column->addWidget(m_charts);
     column->addWidget(m_nodesView);
     column->addWidget(m_warningsView);
@@ -96,6 +99,8 @@ void OverviewPage::savePdf(const QString &path)
     report.addImage(*m_map);
     report.addImage(*m_summary);
     report.addImage(*m_charts);
+    if (const RowsView *checks = m_survival->view(); !checks->isHidden())
+        report.addTable(checks->accessibleName(), checks->rows());
     for (const RowsView *view : {m_nodesView, m_warningsView, m_eventsView})
         report.addTable(view->accessibleName(), view->rows());
     const auto end = [jobs = QPointer(&m_jobs), job = m_jobs.start(tr("Save the overview to %1").arg(path))](const Result<void> &saved) {
@@ -129,6 +134,10 @@ void OverviewPage::refresh()
     m_statusFeed.refresh();
     m_charts->refresh();
     m_summary->refresh();
+    m_client.fetch<SurvivalReport>({.path = u"/api/cluster/checks"_s}, this, [this](const Result<SurvivalReport> &report) {
+        m_survival->showReport(report);
+        m_summary->refreshNotifications(report);
+    });
     m_client.fetch<EventList>({.path = u"/api/cluster/events?limit=50"_s}, this, [this](const Result<EventList> &events) {
         showOutcome(*m_eventsView, events);
         if (events)

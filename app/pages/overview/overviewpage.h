@@ -10,8 +10,9 @@ class ClusterMap;
 class ClusterSummary;
 class NodeCharts;
 class RowsView;
+class SurvivalCard;
 
-/// Cluster overview: health message, nodes, summary, metrics of the last hour, and recent events.
+/// Cluster overview: health message, nodes, summary, survival checks, metrics, and recent events.
 class OverviewPage final : public Page
 {
     Q_OBJECT
@@ -40,6 +41,7 @@ private:
     Banner *m_health;
     ClusterMap *m_map;
     ClusterSummary *m_summary;
+    SurvivalCard *m_survival;
     NodeCharts *m_charts;
     KeyedModel m_nodes, m_warnings, m_events;
     RowsView *m_nodesView, *m_warningsView, *m_eventsView;

@@ -13,6 +13,7 @@ namespace mdash {
 namespace {
 
 constexpr qint64 dayMs = 86'400'000;
+constexpr auto noRedundancy = "no-redundancy"_L1;
 constexpr qint64 migrationPatienceMs = 300'000;
 constexpr qint64 yellowOffsetMs = 500, redOffsetMs = 60'000;
 
@@ -135,6 +136,27 @@ void addLost(std::vector<Finding> &findings, const ClusterState &state)
          0});
 }
 
+/// Waits, because a node that stopped on request is usually being restarted or replaced.
+void addNoRedundancy(std::vector<Finding> &findings, const ClusterState &state)
+{
+    constexpr qint64 patienceMs = 25'000;
+    const auto isRecentOrReported = [&](const ClusterNode &node) {
+        return node.heartbeatAt > state.now - patienceMs || isMissed(node, state);
+    };
+    const int expected = expectedNodeCount(state);
+    if (liveNodes(state).size() != 1 || expected < 2 || std::ranges::any_of(state.absent, isRecentOrReported))
+        return;
+    QStringList nodes;
+    for (const ClusterNode &node : state.absent)
+        nodes.append(node.name);
+    findings.push_back({noRedundancy,
+                        FindingLevel::Yellow,
+                        {},
+                        nodes,
+                        userText("cluster.noRedundancy", u"Only 1 of %1 nodes is running, so no node can take over."_s, expected),
+                        missingNodesAdvice()});
+}
+
 void addOwn(std::vector<Finding> &findings, const ClusterState &state)
 {
     for (const ClusterNode *node : liveNodes(state)) {
@@ -174,6 +196,22 @@ ClusterHealth sentence(ClusterHealth health)
 
 } // namespace
 
+int expectedNodeCount(const ClusterState &state)
+{
+    const auto isExpected = [&](const ClusterNode &node) {
+        return node.isLive() ? !isShuttingDown(node)
+                             : isMissed(node, state) || std::ranges::count(state.absent, node.id, &ClusterNode::id) > 0;
+    };
+    return state.expectedNodes > 0 ? state.expectedNodes : static_cast<int>(std::ranges::count_if(state.nodes, isExpected));
+}
+
+UserText missingNodesAdvice()
+{
+    return userText(
+        "cluster.missingNodesAdvice",
+        u"Start or resume the other nodes. If they were removed on purpose, retire them or set the expected number of nodes."_s);
+}
+
 std::vector<Finding> findingsOf(const ClusterState &state)
 {
     std::vector<Finding> findings = differingSettings(state);
@@ -182,6 +220,7 @@ std::vector<Finding> findingsOf(const ClusterState &state)
     addReleases(findings, state);
     addMigration(findings, state);
     addLost(findings, state);
+    addNoRedundancy(findings, state);
     addOwn(findings, state);
     for (Finding &finding : findings)
         finding.since = state.openFindings.value(finding.id());
@@ -205,6 +244,8 @@ ClusterHealth healthOf(const ClusterState &state, const std::vector<Finding> &fi
     }
     if (std::any_of(findings.begin(), findings.end(), [](const Finding &finding) { return finding.level == FindingLevel::Red; }))
         health.level = ClusterHealth::Level::Degraded;
+    if (const auto alone = std::ranges::find(findings, QString(noRedundancy), &Finding::kind); alone != findings.end() && health.ready == 1)
+        return {ClusterHealth::Level::Degraded, u"cluster.health.alone"_s, alone->text, 1, expectedNodeCount(state), alone->nodes};
     return sentence(std::move(health));
 }
 

@@ -10,6 +10,10 @@ namespace mdash {
 /// clocks, names, releases, nodes that ended without a word in the last 24 h. Pure; `since` is 0 for what is not recorded.
 [[nodiscard]] std::vector<Finding> findingsOf(const ClusterState &state);
 
+/// The number that an administrator has set, or else that of the running and the missing nodes.
+[[nodiscard]] int expectedNodeCount(const ClusterState &state);
+[[nodiscard]] UserText missingNodesAdvice();
+
 /// One sentence on how the cluster is.
 struct ClusterHealth
 {

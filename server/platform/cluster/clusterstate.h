@@ -5,11 +5,15 @@
 #include <QMap>
 #include <QString>
 
+#include <chrono>
 #include <vector>
 
 namespace mdash {
 
 // What the rows of the cluster tables say; plain values. Times are ms of the database's clock.
+
+/// An older heartbeat no longer shows that a node works, although the node is not declared down yet.
+inline constexpr std::chrono::milliseconds overdueHeartbeat{8'000};
 
 struct ClusterNode
 {
@@ -37,6 +41,8 @@ struct ClusterState
     int schemaSteps = 0;                // migrations that are done
     qint64 schemaMovedAt = 0;           // the last progress of the one that runs; 0 if none does
     QMap<QString, QString> settings = {}; // node id -> published JSON; see withSettingsToCompare()
+    int expectedNodes = 0; // as an administrator has set it, or 0
+    std::vector<ClusterNode> absent = {}; // while only one node runs: those that were neither replaced nor retired
 };
 
 struct ClusterLease

@@ -1,7 +1,9 @@
 #include "platform/cluster/nodemembership.h"
 
+#include "base/try.h"
 #include "platform/cluster/clusterhistory.h"
 #include "platform/cluster/jobs.h"
+#include "platform/cluster/outagehistory.h"
 #include "platform/storage/dialect.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -43,6 +45,8 @@ Result<bool> NodeMembership::enter(Database &database)
     if (!isNew)
         return isNew;
     return database.transact([&, own = m_incarnation](Transaction &transaction) -> Result<bool> {
+        if (own == 0)
+            TRY(recordTimeWithoutNodes(database));
         auto entered = enterOnce(database, own);
         if (entered && *entered)
             transaction.publish(u"node"_s, m_identity.nodeId);
@@ -68,10 +72,11 @@ Result<bool> NodeMembership::enterOnce(Database &database, qint64 own)
     const qint64 next = std::max(incarnation + 1, own);
     const auto entered = database.execute(
         u"UPDATE cluster_node SET incarnation = ?, host_id = ?, name = ?, address = ?, release_no = ?, version = ?, state = 'starting',"
-        " started_at = DBNOW, heartbeat_at = DBNOW, wanted = '', ended = '', fingerprints = '{}', detail = '{}'"
+        " started_at = DBNOW, heartbeat_at = DBNOW, ended = '', fingerprints = '{}', detail = '{}',"
+        " wanted = CASE wanted WHEN 'drain' THEN wanted ELSE '' END"
         " WHERE node_id = ? AND incarnation = ? AND (host_id = ? OR ended = 'left' OR heartbeat_at < DBNOW - ?)"_s,
-        {next, m_identity.hostId, m_facts.name, m_facts.address.left(longestName), m_facts.release,
-         m_facts.version.left(longestVersion), m_identity.nodeId, incarnation, m_identity.hostId, static_cast<qint64>(goneAfter.count())});
+        {next, m_identity.hostId, m_facts.name, m_facts.address.left(longestName), m_facts.release, m_facts.version.left(longestVersion),
+         m_identity.nodeId, incarnation, m_identity.hostId, static_cast<qint64>(goneAfter.count())});
     if (!entered)
         return tl::unexpected(entered.error());
     if (*entered == 0)
@@ -105,6 +110,7 @@ Result<bool> NodeMembership::beat(Database &database, const NodeReport &report)
     constexpr qint64 mostOffset = std::numeric_limits<int>::max(); // the column is an INTEGER
     return database
         .execute(u"UPDATE cluster_node SET heartbeat_at = DBNOW, state = ?, ended = '', clock_offset = ?, last_event = ?,"
+                 " wanted = CASE wanted WHEN 'retired' THEN '' ELSE wanted END,"
                  " fingerprints = ?, detail = ? WHERE node_id = ? AND incarnation = ?"_s,
                  {QString(nodeStateName(report.state)), std::clamp(report.clockOffset, -mostOffset, mostOffset), report.lastEvent,
                   report.fingerprints, report.detail, m_identity.nodeId, m_incarnation})

@@ -1,6 +1,7 @@
 #include "platform/cluster/nodesstore.h"
 
 #include "base/epochtime.h"
+#include "base/try.h"
 #include "platform/cluster/clusterhistory.h"
 #include "platform/cluster/nodemembership.h"
 #include "platform/cluster/nodeturnover.h"
@@ -46,8 +47,10 @@ Result<ClusterState> NodesStore::state()
 {
     ClusterState state;
     static const QString sql = nodeColumns + u", s.cluster_id, s.key_check, (SELECT COUNT(*) FROM schema_step WHERE state = 'done'),"
-                                            " (SELECT MIN(updated_at) FROM schema_step WHERE state <> 'done')"
-                                            " FROM cluster_node n, schema_state s WHERE n.incarnation > 0 ORDER BY n.name, n.node_id"_s;
+                                             " (SELECT MIN(updated_at) FROM schema_step WHERE state <> 'done'),"
+                                             " (SELECT nodes FROM cluster_expectation)"
+                                             " FROM cluster_node n, schema_state s WHERE n.incarnation > 0 AND n.wanted <> 'retired'"
+                                             " ORDER BY n.name, n.node_id"_s;
     const auto nodes = m_database.forEach(sql, {}, [&](const Row &row) {
         state.nodes.push_back(readNode(row));
         state.now = row.integer(14);
@@ -55,6 +58,7 @@ Result<ClusterState> NodesStore::state()
         state.keyCheck = row.text(16);
         state.schemaSteps = static_cast<int>(row.integer(17));
         state.schemaMovedAt = row.integer(18);
+        state.expectedNodes = static_cast<int>(row.integer(19));
     });
     if (!nodes)
         return tl::unexpected(nodes.error());
@@ -159,6 +163,24 @@ Result<void> NodesStore::order(const ClusterNode &node, bool drain, const QStrin
     });
 }
 
+Result<bool> NodesStore::retire(const ClusterNode &node, const QString &login)
+{
+    return m_database.transact([&](Transaction &transaction) -> Result<bool> {
+        const qint64 rows = TRY(m_database.execute(u"UPDATE cluster_node SET wanted = 'retired', state = 'gone', ended = 'left'"
+                                                   " WHERE node_id = ? AND heartbeat_at = ?"_s,
+                                                   {node.id, node.heartbeatAt}));
+        if (rows == 0)
+            return false;
+        transaction.publish(u"node"_s, node.id);
+        return recordHistory(m_database, u"node-retired"_s, node.name, login).map([] { return true; });
+    });
+}
+
+bool NodesStore::isShared() const
+{
+    return m_database.dialect().kind() != DatabaseKind::Sqlite;
+}
+
 Result<bool> NodesStore::markLost(const ClusterNode &node)
 {
     return m_database.transact([&](Transaction &transaction) -> Result<bool> {
@@ -203,9 +225,11 @@ Result<bool> NodesStore::closeFinding(const QString &id, const QString &node)
 
 Result<qint64> NodesStore::removeGone(qint64 most)
 {
-    const auto removed = m_database.execute(u"DELETE FROM cluster_node WHERE node_id IN (SELECT node_id FROM (SELECT node_id FROM cluster_node"
-                                            " WHERE heartbeat_at < SCANNOW - ? LIMIT ?) AS gone)"_s,
-                                            {goneKeptFor, most});
+    const auto removed =
+        m_database.execute(u"DELETE FROM cluster_node WHERE node_id IN (SELECT node_id FROM (SELECT node_id FROM cluster_node"
+                           " WHERE heartbeat_at < SCANNOW - ? LIMIT ?) AS gone)"
+                           " AND NOT EXISTS (SELECT 1 FROM cluster_finding WHERE id = 'no-redundancy')"_s,
+                           {goneKeptFor, most});
     if (!removed)
         return removed;
     return m_database.execute(u"DELETE FROM cluster_node_config WHERE node_id NOT IN (SELECT node_id FROM cluster_node)"_s, {})

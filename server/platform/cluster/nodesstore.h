@@ -44,6 +44,11 @@ public:
 
     /// Orders a node to drain, or takes the order back, for the reason of @p login; tells it by the event "node".
     Result<void> order(const ClusterNode &node, bool drain, const QString &login);
+    /// The cluster no longer expects @p node, until it starts again. False if it has just sent a heartbeat.
+    Result<bool> retire(const ClusterNode &node, const QString &login);
+    /// Whether several nodes can use the database.
+    [[nodiscard]] bool isShared() const;
+
     /// As Jobs::makeDue().
     Result<bool> makeDue(const QString &job) { return Jobs::makeDue(m_database, job); }
 
@@ -54,6 +59,7 @@ public:
     Result<bool> closeFinding(const QString &id, const QString &node);
 
     /// Deletes at most @p most nodes that were last heard of 7 days ago, and what is kept of them. Answers how many.
+    /// Deletes none while a warning says that only one is left.
     Result<qint64> removeGone(qint64 most);
     /// Deletes at most @p most events older than 30 days. Answers how many.
     Result<qint64> removeOldHistory(qint64 most);

@@ -11,10 +11,13 @@ namespace mdash {
 /// The node's provisioning files have just changed, so they may differ from those of the other nodes.
 [[nodiscard]] bool hasSettlingFiles(const ClusterNode &node);
 
+/// See ClusterState::absent.
+[[nodiscard]] std::vector<ClusterNode> absentNodes(const ClusterState &state, const std::vector<NodesStore::Arrival> &arrivals);
+
 /// Removes the nodes that were replaced, and those that stopped on request over ten minutes ago.
 /// Each of @p arrivals, oldest first, replaces at most one node whose last heartbeat came before it.
 void removeRetiredNodes(ClusterState &state, const std::vector<NodesStore::Arrival> &arrivals);
-/// The same, with the arrivals in @p store.
+/// The same, with the arrivals in @p store. Also sets ClusterState::absent.
 [[nodiscard]] Result<ClusterState> withoutRetiredNodes(ClusterState state, NodesStore &store);
 
 } // namespace mdash

@@ -2,6 +2,7 @@
 
 #include "base/try.h"
 #include "platform/cluster/clusterhistory.h"
+#include "platform/cluster/clusterstate.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -23,6 +24,12 @@ Result<bool> hasMatchingRow(Database &database, const QString &sql, const SqlVal
     return database.selectOne(sql, values, [](const Row &) { return true; }).map([](std::optional<bool> row) { return row.has_value(); });
 }
 
+/// Serialises nodes that connect at the same time.
+Result<bool> lockHistory(Database &database)
+{
+    return hasMatchingRow(database, u"SELECT 1 FROM schema_state WHERE one = 1 {forupdate}"_s, {});
+}
+
 } // namespace
 
 Result<bool> isFirstAfterOutage(Database &database, const QString &nodeId, Millis duration)
@@ -36,13 +43,32 @@ Result<bool> isFirstAfterOutage(Database &database, const QString &nodeId, Milli
 Result<void> recordOutage(Database &database, const QString &nodeName, Millis duration)
 {
     return database.transact([&](Transaction &) -> Result<void> {
-        // The row lock serialises nodes that reconnect at the same time.
-        TRY(hasMatchingRow(database, u"SELECT 1 FROM schema_state WHERE one = 1 {forupdate}"_s, {}));
+        TRY(lockHistory(database));
         const bool isRecorded = TRY(hasMatchingRow(
             database, u"SELECT 1 FROM cluster_history WHERE happened_at > SCANNOW - ? AND kind = 'database-outage' LIMIT 1"_s,
             {static_cast<qint64>(duration.count())}));
         return isRecorded ? Result<void>() : recordHistory(database, u"database-outage"_s, nodeName, {}, outageLengthText(duration));
     });
+}
+
+Result<void> recordTimeWithoutNodes(Database &database)
+{
+    const auto findGap = [&] {
+        return database.selectOne(u"SELECT MAX(heartbeat_at), DBNOW FROM cluster_node WHERE incarnation > 0"
+                                  " HAVING COUNT(*) > 1 AND MAX(heartbeat_at) < DBNOW - ?"_s,
+                                  {static_cast<qint64>(overdueHeartbeat.count())},
+                                  [](const Row &row) { return std::pair(row.integer(0), Millis(row.integer(1) - row.integer(0))); });
+    };
+    auto gap = TRY(findGap());
+    if (!gap)
+        return {};
+    TRY(lockHistory(database));
+    gap = TRY(findGap());
+    if (gap)
+        TRY(database.execute(
+            u"INSERT INTO cluster_history (happened_at, kind, node, subject, detail) VALUES (?, 'cluster-down', '', '', ?)"_s,
+            {gap->first, outageLengthText(gap->second)}));
+    return {};
 }
 
 } // namespace mdash

@@ -14,4 +14,8 @@ namespace mdash {
 /// Adds the event "database-outage" for an outage of @p duration that has just ended, unless another node has added it.
 Result<void> recordOutage(Database &database, const QString &nodeName, Millis duration);
 
+/// If no node of several has sent a heartbeat lately, records an event at the time of the last one. Call it in the transaction in which a
+/// node joins.
+Result<void> recordTimeWithoutNodes(Database &database);
+
 } // namespace mdash

@@ -71,6 +71,7 @@ struct EgressRequest
     std::vector<std::string> publicHeaders{};
     /// If set, the request is signed with AWS SigV4 when it is sent. The signature replaces any other Authorization header.
     std::shared_ptr<const AwsCredentials> aws{};
+    bool inspectsConnection = false; // the request has its own connection, and the response has `certificate`
 };
 
 struct EgressResponse
@@ -80,6 +81,7 @@ struct EgressResponse
     std::string body;
     bool isCut = false; // see EgressRequest::keepsBeginning
     MemoryCharge memory{}; // that of the request
+    std::string certificate{}; // the server's, as PEM; see EgressRequest::inspectsConnection
 };
 
 struct EgressOptions

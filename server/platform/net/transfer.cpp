@@ -61,6 +61,19 @@ Result<std::string> headerLine(const std::string &name, const std::string &value
     return value.empty() ? name + ';' : name + ": " + value;
 }
 
+std::string serverCertificateOf(CURL *easy)
+{
+    constexpr std::string_view prefix = "Cert:";
+    curl_certinfo *chain = nullptr;
+    if (curl_easy_getinfo(easy, CURLINFO_CERTINFO, &chain) != CURLE_OK || chain->num_of_certs == 0)
+        return {};
+    for (const curl_slist *field = chain->certinfo[0]; field; field = field->next) {
+        if (const std::string_view text = field->data; text.starts_with(prefix))
+            return std::string(text.substr(prefix.size()));
+    }
+    return {};
+}
+
 } // namespace
 
 Transfer::Transfer(EgressRequest request, QPromise<Result<EgressResponse>> promise, const AddressPolicy &policy,
@@ -303,6 +316,11 @@ void Transfer::setTls()
     blob(CURLOPT_CAINFO_BLOB, m_request.tlsCaCert);
     blob(CURLOPT_SSLCERT_BLOB, m_request.tlsClientCert);
     blob(CURLOPT_SSLKEY_BLOB, m_request.tlsClientKey);
+    if (m_request.inspectsConnection) {
+        for (const CURLoption option : {CURLOPT_CERTINFO, CURLOPT_FRESH_CONNECT, CURLOPT_FORBID_REUSE})
+            curl_easy_setopt(easy, option, 1L);
+        curl_easy_setopt(easy, CURLOPT_SSL_SESSIONID_CACHE, 0L); // a resumed session has no certificate
+    }
     if (m_request.tlsSkipVerify) {
         curl_easy_setopt(easy, CURLOPT_SSL_VERIFYPEER, 0L);
         curl_easy_setopt(easy, CURLOPT_SSL_VERIFYHOST, 0L);
@@ -550,6 +568,8 @@ void Transfer::answer()
     curl_easy_getinfo(handle(), CURLINFO_RESPONSE_CODE, &status);
     m_response.status = static_cast<int>(status);
     m_response.memory = m_request.memory;
+    if (m_request.inspectsConnection)
+        m_response.certificate = serverCertificateOf(handle());
     m_promise.addResult(Result<EgressResponse>(std::move(m_response)));
     m_promise.finish();
 }

@@ -13,6 +13,9 @@ inline std::atomic<int> openDatabaseConnections{0};
 struct ConnectionUsage
 {
     qint64 open = 0, limit = 0;
+
+    /// Another node may then fail to start.
+    [[nodiscard]] bool isNearLimit() const { return limit > 0 && open * 100 >= limit * 80; }
 };
 [[nodiscard]] Result<ConnectionUsage> readConnectionUsage(Database &database);
 

@@ -30,6 +30,16 @@ Result<DeliveryStatus> DeliveryTotals::ofAllOrganisations()
     return countUndelivered(std::nullopt, status, integrations).map([&] { return std::move(status); });
 }
 
+Result<std::vector<UndeliveredNotifications>> DeliveryTotals::problemsByOrganisation()
+{
+    using namespace outboxsql;
+    const QString select = u"SELECT org.id, org.name, COUNT(*) FROM (SELECT o.org_id FROM alert_outbox o WHERE %1 AND (%2 OR %3)"
+                           " UNION ALL SELECT g.org_id FROM alert_group g WHERE %4) AS problem JOIN org ON org.id = problem.org_id"
+                           " GROUP BY org.id, org.name ORDER BY org.name"_s.arg(isUnsent, isOverdue, isFailed, isFlushOverdueSql());
+    return m_database.select(select, {},
+                             [](const Row &row) { return UndeliveredNotifications{row.integer(0), row.text(1), row.integer(2)}; });
+}
+
 Result<void> DeliveryTotals::countUndelivered(std::optional<OrgId> orgId, DeliveryStatus &status, ByIntegration &integrations)
 {
     static constexpr Columns columns({"o.integration_uid",

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "api/deliverystatus.h"
+#include "api/survival.h"
 #include "features/alerting/delivery/currentintegrations.h"
 
 namespace mdash {
@@ -15,6 +16,8 @@ public:
     [[nodiscard]] Result<DeliveryStatus> of(OrgId orgId, bool countsHistory);
     /// Only the four top-level counts, without overdue flushes, which have their own metrics.
     [[nodiscard]] Result<DeliveryStatus> ofAllOrganisations();
+    /// DeliveryStatus::problems() of each organisation that has any, by name.
+    [[nodiscard]] Result<std::vector<UndeliveredNotifications>> problemsByOrganisation();
 
 private:
     // key: integration UID and the contact point name in the rows

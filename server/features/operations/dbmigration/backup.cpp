@@ -74,7 +74,15 @@ Result<void> requireKnownSchema(const BackupHeader &header, const QString &subje
 
 Result<void> writeBackup(Database &database, const QString &path, const TableCopy::Progress &progress)
 {
-    BackupWriter file(path);
+    NewBackupFile file(path);
+    TRY(file.open());
+    TRY(streamBackup(database, std::bind_front(&NewBackupFile::write, &file), progress));
+    return file.commit();
+}
+
+Result<void> streamBackup(Database &database, const BackupSink &sink, const TableCopy::Progress &progress)
+{
+    BackupWriter file(sink);
     BackupHeader header;
     TRY(inSnapshot(database, [&]() -> Result<void> {
         header = TRY(backupHeaderOf(database));
@@ -84,7 +92,7 @@ Result<void> writeBackup(Database &database, const QString &path, const TableCop
         return {};
     }));
     const QStringList steps = TRY(completedSchemaSteps(database, header.schema.expanded)); // MySQL's catalogue is not part of a snapshot
-    return steps == header.steps ? file.commit() : schemaIsChanging();
+    return steps == header.steps ? Result<void>() : schemaIsChanging();
 }
 
 } // namespace mdash

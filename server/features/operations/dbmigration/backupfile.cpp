@@ -64,7 +64,7 @@ bool backupMayReplace(const QString &path)
 
 } // namespace
 
-Result<void> BackupWriter::require(bool isWritten) const
+Result<void> NewBackupFile::require(bool isWritten) const
 {
     if (isWritten)
         return {};
@@ -81,15 +81,19 @@ Result<void> BackupWriter::writeBlock(const QByteArray &content)
     QByteArray block(sizeof(quint32), 0);
     qToBigEndian(static_cast<quint32>(compressed.size()), block.data());
     block.append(m_hash).append(compressed);
-    return require(m_file.write(block) == block.size());
+    return m_sink(block);
+}
+
+Result<void> NewBackupFile::open()
+{
+    if (!backupMayReplace(m_file.fileName()))
+        return fail(ErrorCode::InvalidInput, u"%1 exists and is not a backup; choose another file"_s.arg(m_file.fileName()));
+    return require(m_file.open(QIODevice::WriteOnly) && m_file.setPermissions(QFile::ReadOwner | QFile::WriteOwner));
 }
 
 Result<void> BackupWriter::begin(const BackupHeader &header)
 {
-    if (!backupMayReplace(m_file.fileName()))
-        return fail(ErrorCode::InvalidInput, u"%1 exists and is not a backup; choose another file"_s.arg(m_file.fileName()));
-    TRY(require(m_file.open(QIODevice::WriteOnly) && m_file.setPermissions(QFile::ReadOwner | QFile::WriteOwner) &&
-                m_file.write(backupFirstLine) == backupFirstLine.size()));
+    TRY(m_sink(backupFirstLine));
     QByteArray content;
     QDataStream out(&content, QIODevice::WriteOnly);
     out.setVersion(backupEncoding);
@@ -111,7 +115,7 @@ Result<void> BackupWriter::writePage(std::span<const TableRow> rows)
     return writeBlock(content);
 }
 
-Result<void> BackupWriter::commit()
+Result<void> NewBackupFile::commit()
 {
     return require(m_file.flush() && fsync(m_file.handle()) == 0 && m_file.commit()); // QSaveFile ignores a failed fsync()
 }

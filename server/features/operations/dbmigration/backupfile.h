@@ -18,23 +18,39 @@ struct BackupHeader
     SerialCounters counters;
 };
 
-/// Writes the header, then each table's pages followed by an empty page. The file appears only on commit(), readable only by its owner.
+using BackupSink = std::function<Result<void>(const QByteArray &)>;
+
+/// Writes the header, then each table's pages followed by an empty page.
 class BackupWriter
 {
 public:
-    explicit BackupWriter(const QString &path) : m_file(path) {}
+    explicit BackupWriter(BackupSink sink) : m_sink(std::move(sink)) {}
 
-    /// Refuses to replace anything but a backup or an empty file.
     Result<void> begin(const BackupHeader &header);
     Result<void> writePage(std::span<const TableRow> rows);
-    Result<void> commit();
 
 private:
     Result<void> writeBlock(const QByteArray &content);
+
+    const BackupSink m_sink;
+    QByteArray m_hash; // of all blocks so far
+};
+
+/// The file appears only on commit(), readable only by its owner.
+class NewBackupFile
+{
+public:
+    explicit NewBackupFile(const QString &path) : m_file(path) {}
+
+    /// Refuses to replace anything but a backup or an empty file.
+    Result<void> open();
+    Result<void> write(const QByteArray &bytes) { return require(m_file.write(bytes) == bytes.size()); }
+    Result<void> commit();
+
+private:
     Result<void> require(bool isWritten) const;
 
     QSaveFile m_file;
-    QByteArray m_hash; // of all blocks so far
 };
 
 /// Reads what BackupWriter wrote. Each block is verified before it is decoded.

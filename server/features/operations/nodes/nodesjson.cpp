@@ -103,6 +103,10 @@ UserText textOf(const ClusterEventRow &event)
         return userText("nodes.drained", u"%1 drained %2."_s, second, first);
     if (event.kind == "resume-ordered"_L1)
         return userText("nodes.resumed", u"%1 resumed %2."_s, second, first);
+    if (event.kind == "node-retired"_L1)
+        return userText("nodes.retired", u"%1 retired %2."_s, second, first);
+    if (event.kind == "cluster-down"_L1)
+        return userText("nodes.clusterDown", u"All nodes were down or without the database for %1 from this time."_s, first);
     if (event.kind == "database-outage"_L1)
         return userText("nodes.databaseOutage", u"The database was unavailable for %1."_s, second);
     if (event.kind == "outage-mode"_L1)
@@ -147,6 +151,8 @@ ClusterReport clusterReportOf(const ClusterOverview &overview, const QString &se
     for (const ClusterNode &node : overview.state.nodes) {
         report.nodes.push_back(reportOf(node, node.id == selfId));
         report.nodes.back().shards = overview.shards.value(u"%1/%2"_s.arg(node.id).arg(node.incarnation));
+        if (const auto detail = JsonDocument::parse(node.detail.toStdString()); detail && node.id == selfId)
+            report.publicUrl = detail->root()["publicUrl"].text();
     }
     for (const Finding &finding : overview.findings)
         report.warnings.push_back(reportOf(finding));

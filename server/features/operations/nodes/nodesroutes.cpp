@@ -101,6 +101,7 @@ void NodesRoutes::declare(Router &router)
     router.add({Method::Get, "/api/cluster/nodes/:id/config", reads, 0, handler(this, &NodesRoutes::config)}, OnCopy::Never);
     router.add({Method::Post, "/api/cluster/nodes/:id/drain", writes, changes, 1_KiB, handler(this, &NodesRoutes::drain)});
     router.add({Method::Post, "/api/cluster/nodes/:id/resume", writes, changes, 1_KiB, handler(this, &NodesRoutes::resume)});
+    router.add({Method::Post, "/api/cluster/nodes/:id/retire", writes, changes, 1_KiB, handler(this, &NodesRoutes::retire)});
     router.add(
         {Method::Post, "/api/cluster/jobs/:name/run", writes, Effect::writes({"job", "name"}), 1_KiB, handler(this, &NodesRoutes::runJob)});
 }
@@ -156,6 +157,11 @@ Result<Response> NodesRoutes::drain(const Request &request, const Principal &cal
 Result<Response> NodesRoutes::resume(const Request &request, const Principal &caller)
 {
     return m_nodes.resume(caller, request.param("id")).map([] { return accepted("The node will resume serving requests."); });
+}
+
+Result<Response> NodesRoutes::retire(const Request &request, const Principal &caller)
+{
+    return m_nodes.retire(caller, request.param("id")).map([] { return Response::message("Node retired"); });
 }
 
 Result<Response> NodesRoutes::runJob(const Request &request, const Principal &caller)

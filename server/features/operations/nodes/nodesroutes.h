@@ -25,6 +25,7 @@ private:
     [[nodiscard]] Result<Response> metrics(const Request &request, const Principal &caller);
     [[nodiscard]] Result<Response> drain(const Request &request, const Principal &caller);
     [[nodiscard]] Result<Response> resume(const Request &request, const Principal &caller);
+    [[nodiscard]] Result<Response> retire(const Request &request, const Principal &caller);
     [[nodiscard]] Result<Response> runJob(const Request &request, const Principal &caller);
 
     NodesService &m_nodes;

@@ -1,6 +1,7 @@
 #include "features/operations/nodes/nodesservice.h"
 
 #include "base/json.h"
+#include "base/try.h"
 #include "platform/cluster/nodesettings.h"
 #include "platform/cluster/nodeturnover.h"
 #include "platform/storage/sqlfailure.h"
@@ -164,6 +165,17 @@ Result<void> NodesService::order(const Principal &caller, const QString &nodeId,
         qCInfo(lcAudit).noquote() << "node" << verb << "requested"
                                   << "node" << node->name << "by" << caller.login;
     return ordered;
+}
+
+Result<void> NodesService::retire(const Principal &caller, const QString &nodeId)
+{
+    const auto node = TRY(m_store.node(nodeId));
+    if (!node)
+        return tl::unexpected(unknownNode(nodeId));
+    const bool isRetired = TRY(node->isLive() ? Result<bool>(false) : m_store.retire(*node, caller.login));
+    if (!isRetired)
+        return fail(ErrorCode::Conflict, userText("nodes.stillRunning", u"%1 is running; stop it before you retire it"_s, node->name));
+    return {};
 }
 
 Result<void> NodesService::runJob(const Principal &caller, const QString &name)

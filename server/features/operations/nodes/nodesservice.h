@@ -48,6 +48,8 @@ public:
     /// The node carries it out within seconds. Fails with NotFound, or Conflict for a node that is starting or gone.
     Result<void> drain(const Principal &caller, const QString &nodeId) { return order(caller, nodeId, true); }
     Result<void> resume(const Principal &caller, const QString &nodeId) { return order(caller, nodeId, false); }
+    /// Fails with NotFound, or Conflict for a node that is running.
+    Result<void> retire(const Principal &caller, const QString &nodeId);
     /// A ready node runs it within a second. Fails with NotFound, or Conflict while it runs.
     Result<void> runJob(const Principal &caller, const QString &name);
 

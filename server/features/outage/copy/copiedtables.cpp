@@ -42,6 +42,7 @@ std::vector<CopiedTable> listCopiedTables()
                  " database_timeline user_session"_s);
     add(Empty,
         u"alert_attempt alert_checkpoint alert_message_rule alert_transition audit_event audit_object cluster_event cluster_event_seq"
+        " cluster_expectation cluster_handled_check cluster_task"
         " cluster_finding cluster_history cluster_job cluster_lease cluster_node cluster_node_config content_deleted live_message"
         " schema_state schema_step"_s);
     return tables;

@@ -14,7 +14,7 @@ class PeerCipher
 public:
     static constexpr std::string_view challengeHeader = "x-md-challenge", requestHeader = "x-md-request";
     static constexpr std::string_view journalPath = "/api/cluster/outage/journal";
-    enum class Message { Status, JournalRequest, Journal };
+    enum class Message { Status, JournalRequest, Journal, Identity };
 
     explicit PeerCipher(const Secret &secretKey);
 

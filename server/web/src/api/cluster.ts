@@ -76,4 +76,5 @@ export async function clusterMetrics({ names, from, to, stepMs }: MetricsQuery, 
 
 export const drainNode = (id: string): Promise<Result<null>> => request(`${nodePath(id)}/drain`, ignored, { method: 'POST' })
 export const resumeNode = (id: string): Promise<Result<null>> => request(`${nodePath(id)}/resume`, ignored, { method: 'POST' })
+export const retireNode = (id: string): Promise<Result<null>> => request(`${nodePath(id)}/retire`, ignored, { method: 'POST' })
 export const runJob = (name: string): Promise<Result<null>> => request(`api/cluster/jobs/${encodeURIComponent(name)}/run`, ignored, { method: 'POST' })

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { drainNode, resumeNode, type Cluster, type ClusterNode } from '../../api/cluster'
+import { drainNode, resumeNode, retireNode, type Cluster, type ClusterNode } from '../../api/cluster'
 import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
 import { ask } from '../../ui/ask'
@@ -35,6 +35,12 @@ async function drain(node: ClusterNode, nodes: ClusterNode[]): Promise<boolean> 
   return true
 }
 
+async function retire(node: ClusterNode): Promise<boolean> {
+  const response = await retireNode(node.id)
+  toast(response.ok ? t('node.retired', node.name) : errorSentence(response.error), response.ok ? {} : { state: 'warning' })
+  return response.ok
+}
+
 async function resume(node: ClusterNode): Promise<boolean> {
   if (!await ask({ title: t('node.resumeTitle', node.name), effect: t('node.resumeEffect'), act: t('node.resume') })) return false
   const answer = await resumeNode(node.id)
@@ -54,6 +60,7 @@ export function NodesTable({ cluster, clock, isCurrent, onChanged }: Props): JSX
   const after = (done: Promise<boolean>): void => { void done.then((changed) => { if (changed) onChanged() }) }
   const acts = (node: ClusterNode): MenuItem[] => [
     { label: t('node.settings'), run: () => setConfigured(node) },
+    ...(isCurrent && node.state === 'gone' ? [{ label: t('node.retire'), run: () => after(retire(node)) }] : []),
     ...(hasNoFigures(node) ? [] : [{ kind: 'line' as const }, node.state === 'draining' ? { label: t('node.resumeAsk'), run: () => after(resume(node)) } : { label: t('node.drainAsk'), danger: true, run: () => after(drain(node, nodes)) }]),
   ]
   const columns: Column<ClusterNode>[] = [

@@ -20,6 +20,7 @@ import { Findings } from './findings'
 import { Jobs } from './jobs'
 import { NodesTable } from './nodestable'
 import { databaseState, isOverdue, markStale } from './status'
+import { Survival } from './survival'
 import { Topology } from './topology'
 import { databaseNow, health } from './words'
 import chevron from 'icon:chevron-down'
@@ -101,6 +102,7 @@ function Known(props: KnownProps): JSX.Element {
       <Health {...props} />
       <Topology cluster={cluster} clock={clock} database={databaseState(isCurrent, data.error, readiness)} />
       <NodesTable cluster={cluster} clock={clock} isCurrent={isCurrent} onChanged={data.again} />
+      <Survival live={live} isCurrent={isCurrent} />
       <div class={`cluster-three${isCurrent ? '' : ' outdated'}`}>
         <Findings findings={cluster.findings} clock={clock} isCurrent={isCurrent} />
         <Jobs jobs={cluster.jobs} clock={clock} onChanged={data.again} />

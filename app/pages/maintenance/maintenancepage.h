@@ -1,0 +1,48 @@
+#pragma once
+
+#include "api/clustertasks.h"
+#include "client/clusterstatusfeed.h"
+#include "models/jobs.h"
+#include "widgets/page.h"
+
+#include <QLabel>
+
+namespace mdash::console {
+
+class RowsView;
+
+/// Starts rolling restarts and backups, and lists the jobs of the whole cluster.
+class MaintenancePage final : public Page
+{
+    Q_OBJECT
+
+public:
+    MaintenancePage(ClusterClient &client, ClusterStatusFeed &statusFeed, Jobs &jobs, QWidget *parent = nullptr);
+
+    void refresh() override;
+    void refreshBadge() override { fetchTasks(); }
+
+private:
+    void createActions();
+    void createLayout();
+    void fetchTasks();
+    void showTasks(const ClusterTaskList &list);
+    void showSelected();
+    void confirmRestart();
+    void chooseBackupFile();
+    void submit(const QString &title, const QString &path);
+
+    ClusterClient &m_client;
+    ClusterStatusFeed &m_statusFeed;
+    Jobs &m_jobs;
+    KeyedModel m_tasks, m_periodic;
+    Banner *m_prompt;
+    RowsView *m_tasksView;
+    QLabel *m_result, *m_backupHint;
+    RowsView *m_periodicView;
+    QAction *m_restart = nullptr, *m_backUp = nullptr, *m_cancel = nullptr, *m_runNow = nullptr;
+    QTimer m_progressPoll;
+    qint64 m_runningId = 0;
+};
+
+} // namespace mdash::console

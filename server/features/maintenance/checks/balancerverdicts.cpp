@@ -1,0 +1,99 @@
+#include "features/maintenance/checks/verdicts.h"
+
+#include <QDateTime>
+
+using namespace Qt::Literals::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace mdash {
+
+namespace {
+
+constexpr Millis certificateRenewalTime = std::chrono::days(14);
+constexpr Millis balancerDiscoveryTime = 30s; // until a new node has been seen through it
+
+/// What the probes of all nodes found together.
+struct BalancerView
+{
+    QString url;
+    UserText error;
+    QStringList responding;
+    qint64 expiresAt = 0; // the earliest, since each instance of a load balancer has its own certificate
+};
+
+BalancerView balancerViewOf(const SurvivalFacts &facts)
+{
+    BalancerView view;
+    for (const CheckedNode &node : facts.nodes) {
+        if (node.publicUrl.isEmpty() || !node.network)
+            continue;
+        if (view.error.isEmpty()) {
+            view.url = node.publicUrl;
+            view.error = node.network->publicUrlError;
+        }
+        view.responding += node.network->behindPublicUrl;
+        if (const qint64 time = node.network->certificateExpiresAt; time > 0 && (view.expiresAt == 0 || time < view.expiresAt))
+            view.expiresAt = time;
+    }
+    return view;
+}
+
+CheckVerdict noPublicUrl()
+{
+    return {CheckState::Unknown, userText("checks.noPublicUrl", u"No node checks a load balancer."_s),
+            userText("checks.noPublicUrlAdvice", u"Set [server] root_url to the URL of the load balancer, and leave probe_root_url on."_s)};
+}
+
+} // namespace
+
+CheckVerdict publicUrlFailure(const QString &url, const UserText &error)
+{
+    return {CheckState::Bad, userText("checks.publicUrlFails", u"The public URL %1 leads to no node: %2"_s, url, error),
+            userText("checks.publicUrlFailsAdvice",
+                     u"Check the load balancer. If only the nodes cannot reach it, mark the check as handled elsewhere."_s)};
+}
+
+CheckVerdict judgePublicUrl(const SurvivalFacts &facts)
+{
+    const BalancerView view = balancerViewOf(facts);
+    if (view.url.isEmpty())
+        return noPublicUrl();
+    if (!view.error.isEmpty())
+        return publicUrlFailure(view.url, view.error);
+    const auto responds = [&](const CheckedNode &node) { return node.isReady && view.responding.contains(node.id); };
+    const auto isMissing = [&](const CheckedNode &node) { return node.isReady && !responds(node); };
+    const QString seen = nodeNamesWhere(facts, responds), missing = nodeNamesWhere(facts, isMissing);
+    if (seen.isEmpty())
+        return notProbedYet();
+    const UserText evidence = userText("checks.publicUrlWorks", u"%1 leads to %2."_s, view.url, seen);
+    if (missing.isEmpty())
+        return {CheckState::Good, evidence};
+    const bool isCertain = std::ranges::any_of(facts.nodes, [&](const CheckedNode &node) {
+        return isMissing(node) && node.network && Millis(facts.cluster.now - node.startedAt) > balancerDiscoveryTime;
+    });
+    return {isCertain ? CheckState::Bad : CheckState::Unknown,
+            evidence + u' ' + userText("checks.nodesNotBalanced", u"No response came from %1."_s, missing),
+            userText("checks.nodesNotBalancedAdvice",
+                     u"Add all nodes to the load balancer. If it keeps each client on one node, mark the check as handled elsewhere."_s)};
+}
+
+CheckVerdict judgeCertificate(const SurvivalFacts &facts)
+{
+    const BalancerView view = balancerViewOf(facts);
+    if (view.url.isEmpty())
+        return noPublicUrl();
+    if (!view.url.startsWith("https:"_L1))
+        return {CheckState::Good, userText("checks.noCertificate", u"The public URL uses plain HTTP, so no certificate can expire."_s)};
+    if (view.expiresAt == 0)
+        return view.error.isEmpty() ? notProbedYet()
+                                    : CheckVerdict{CheckState::Unknown, view.error, publicUrlFailure(view.url, view.error).advice};
+    const Millis left(view.expiresAt - facts.cluster.now);
+    const QString date = QDateTime::fromMSecsSinceEpoch(view.expiresAt).toUTC().date().toString(Qt::ISODate);
+    const UserText evidence = left > 0ms ? userText("checks.certificateExpires", u"The certificate expires on %1."_s, date)
+                                         : userText("checks.certificateExpired", u"The certificate expired on %1."_s, date);
+    if (left > certificateRenewalTime)
+        return {CheckState::Good, evidence};
+    return {CheckState::Bad, evidence, userText("checks.certificateAdvice", u"Renew the certificate of the load balancer."_s)};
+}
+
+} // namespace mdash

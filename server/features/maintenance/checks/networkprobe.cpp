@@ -1,0 +1,152 @@
+#include "features/maintenance/checks/networkprobe.h"
+
+#include "api/describedjson.h"
+#include "model/failurereason.h"
+#include "platform/crypto/random.h"
+#include "platform/work/executor.h"
+
+#include <openssl/pem.h>
+
+using namespace Qt::Literals::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace mdash {
+
+namespace {
+
+constexpr Millis probeInterval = 2s, probeTimeout = 2s;
+constexpr Millis surveyInterval = 15s, seenBehindBalancerFor = 50s; // a survey sends enough requests to meet each node
+constexpr Millis peerProbeInterval = 30s;
+constexpr qsizetype surveyRequestsPerNode = 3, mostSurveyRequests = 24;
+
+/// In epoch ms, or 0 if @p pem is no certificate.
+qint64 certificateExpiryOf(const std::string &pem)
+{
+    if (pem.empty())
+        return 0;
+    const std::unique_ptr<BIO, decltype(&BIO_free)> text(BIO_new_mem_buf(pem.c_str(), -1), BIO_free);
+    const std::unique_ptr<X509, decltype(&X509_free)> certificate(PEM_read_bio_X509(text.get(), nullptr, nullptr, nullptr), X509_free);
+    std::tm time{};
+    return certificate && ASN1_TIME_to_tm(X509_get0_notAfter(certificate.get()), &time) == 1 ? timegm(&time) * 1'000 : 0;
+}
+
+} // namespace
+
+NetworkProbe::NetworkProbe(const Secret &secretKey, QString nodeId, QString publicUrl, std::function<void()> onChanged)
+    : m_cipher(secretKey), m_nodeId(std::move(nodeId)), m_publicUrl(std::move(publicUrl)), m_onChanged(std::move(onChanged)),
+      m_thread(probeInterval, [this] { run(); })
+{}
+
+void NetworkProbe::setNodes(const std::vector<CheckedNode> &nodes)
+{
+    const std::lock_guard lock(m_mutex);
+    m_nodes = nodes;
+}
+
+NetworkReport NetworkProbe::report() const
+{
+    const std::lock_guard lock(m_mutex);
+    return m_report;
+}
+
+void NetworkProbe::run()
+{
+    std::unique_lock lock(m_mutex);
+    const std::vector<CheckedNode> nodes = m_nodes;
+    NetworkReport report = m_report;
+    lock.unlock();
+    if (!m_publicUrl.isEmpty() && !nodes.empty())
+        probePublicUrl(nodes, report);
+    probePeers(nodes, report);
+    lock.lock();
+    const bool hasChanged = !*m_isStopping && std::exchange(m_report, report) != report;
+    lock.unlock();
+    if (hasChanged)
+        m_onChanged();
+}
+
+/// One request can fail because the load balancer has not noticed a dead node yet, so a survey confirms a failure.
+void NetworkProbe::probePublicUrl(const std::vector<CheckedNode> &nodes, NetworkReport &report)
+{
+    const bool isSurvey = m_failedRounds == 1 || m_nextSurvey.hasExpired();
+    const qsizetype requests = isSurvey ? std::min<qsizetype>(surveyRequestsPerNode * std::ssize(nodes), mostSurveyRequests) : 1;
+    const std::vector<Responder> responders = identify(QStringList(requests, m_publicUrl), nodes);
+    if (isSurvey) {
+        m_nextSurvey.setRemainingTime(surveyInterval);
+        report.certificateExpiresAt = 0;
+    }
+    ++m_failedRounds;
+    for (const Responder &responder : responders) {
+        if (responder.nodeId) {
+            m_failedRounds = 0;
+            m_seenUntil[*responder.nodeId].setRemainingTime(seenBehindBalancerFor);
+        }
+        if (const qint64 time = certificateExpiryOf(responder.certificate); time > 0)
+            report.certificateExpiresAt = report.certificateExpiresAt == 0 ? time : std::min(time, report.certificateExpiresAt);
+    }
+    m_seenUntil.removeIf([](QMap<QString, QDeadlineTimer>::iterator seen) { return seen->hasExpired(); });
+    report.behindPublicUrl = m_seenUntil.keys();
+    if (m_failedRounds == 0)
+        report.publicUrlError = {};
+    else if (m_failedRounds > 1 && isSurvey)
+        report.publicUrlError = withFailureReason(responders.front().nodeId.error(), true).detail;
+}
+
+void NetworkProbe::probePeers(std::vector<CheckedNode> peers, NetworkReport &report)
+{
+    std::erase_if(peers, [this](const CheckedNode &node) { return node.id == m_nodeId || !node.outage || !node.network; });
+    const QStringList probed = report.reachedPeers + report.unreachedPeers;
+    if (!m_nextPeerProbe.hasExpired() && std::ranges::all_of(peers, [&](const CheckedNode &peer) { return probed.contains(peer.id); }))
+        return;
+    QStringList urls;
+    for (const CheckedNode &peer : peers)
+        urls.append(peer.url);
+    const std::vector<Responder> responders = identify(urls, peers);
+    report.reachedPeers = report.unreachedPeers = {};
+    for (std::size_t i = 0; i < peers.size(); ++i)
+        (responders[i].nodeId.value_or(QString()) == peers[i].id ? report.reachedPeers : report.unreachedPeers).append(peers[i].id);
+    m_nextPeerProbe.setRemainingTime(report.unreachedPeers.isEmpty() ? peerProbeInterval : peerProbeInterval / 5);
+}
+
+/// Certificates are not verified, because nodes need not trust the users' CA. The sealed id proves who responded.
+std::vector<NetworkProbe::Responder> NetworkProbe::identify(const QStringList &urls, const std::vector<CheckedNode> &nodes)
+{
+    const std::string challenge = randomAlphanumeric(24);
+    std::vector<QFuture<Result<EgressResponse>>> pending;
+    for (const QString &url : urls) {
+        pending.push_back(m_egress.send({.url = url.toStdString() + "readyz",
+                                         .headers = {{std::string(challengeHeader), challenge}},
+                                         .timeout = probeTimeout,
+                                         .maxBody = 64 << 10,
+                                         .tlsSkipVerify = true,
+                                         .isUnwanted = m_isStopping,
+                                         .logsFailure = false,
+                                         .proxy = url == m_publicUrl ? std::nullopt : std::optional(OutboundProxy()),
+                                         .inspectsConnection = true}));
+    }
+    std::vector<Responder> responders;
+    for (auto &future : pending) {
+        future.waitForFinished();
+        const auto response = takeResultOf(future);
+        responders.push_back(response ? Responder{nodeIdIn(*response, challenge, nodes), response->certificate}
+                                      : Responder{tl::unexpected(response.error())});
+    }
+    return responders;
+}
+
+/// Another cluster may have the same secret key, but not the same nodes.
+Result<QString> NetworkProbe::nodeIdIn(const EgressResponse &response, const std::string &challenge,
+                                       const std::vector<CheckedNode> &nodes) const
+{
+    const auto document = JsonDocument::parse(response.body);
+    const JsonValue body = document ? document->root() : JsonValue();
+    const QString id =
+        QString::fromStdString(m_cipher.open(PeerCipher::Message::Identity, challenge, body[identityField].string()).value_or(""));
+    const bool mayBeOlderNode = !body[identityField].exists() && body["database"].isString();
+    if (std::ranges::any_of(nodes, [&](const CheckedNode &node) { return node.id == id || (mayBeOlderNode && !node.network); }))
+        return id;
+    return fail(ErrorCode::BadGateway,
+                userText("outage.foreignResponse", u"The response (status %1) is not from a node of this cluster"_s, response.status));
+}
+
+} // namespace mdash

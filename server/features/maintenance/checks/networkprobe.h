@@ -1,0 +1,59 @@
+#pragma once
+
+#include "features/maintenance/checks/survivalstore.h"
+#include "features/outage/peers/peercipher.h"
+#include "platform/cluster/repeatingthread.h"
+#include "platform/net/egress.h"
+
+#include <QDeadlineTimer>
+
+namespace mdash {
+
+/// Requests /readyz through the load balancer and from the other nodes, on its own thread and without credentials. Thread-safe.
+class NetworkProbe
+{
+public:
+    /// A node responds to the challenge in this header with its sealed id in this field.
+    static constexpr std::string_view challengeHeader = "x-md-identify", identityField = "identity";
+
+    /// @p publicUrl may be empty. @p onChanged is called on the probe's thread.
+    NetworkProbe(const Secret &secretKey, QString nodeId, QString publicUrl, std::function<void()> onChanged);
+    ~NetworkProbe() { *m_isStopping = true; }
+
+    /// Nothing is probed before the first call.
+    void setNodes(const std::vector<CheckedNode> &nodes);
+    [[nodiscard]] NetworkReport report() const;
+
+private:
+    struct Responder
+    {
+        Result<QString> nodeId; // empty for a node of an earlier release
+        std::string certificate{};
+    };
+
+    void run();
+    void probePublicUrl(const std::vector<CheckedNode> &nodes, NetworkReport &report);
+    void probePeers(std::vector<CheckedNode> peers, NetworkReport &report);
+    std::vector<Responder> identify(const QStringList &urls, const std::vector<CheckedNode> &nodes);
+    [[nodiscard]] Result<QString> nodeIdIn(const EgressResponse &response, const std::string &challenge,
+                                           const std::vector<CheckedNode> &nodes) const;
+
+    const PeerCipher m_cipher;
+    const QString m_nodeId, m_publicUrl;
+    const std::function<void()> m_onChanged;
+    const std::shared_ptr<std::atomic<bool>> m_isStopping = std::make_shared<std::atomic<bool>>(false);
+    Egress m_egress{{}};
+
+    // Used only by the probe's thread:
+    QMap<QString, QDeadlineTimer> m_seenUntil; // by node id
+    QDeadlineTimer m_nextSurvey{0}, m_nextPeerProbe{0};
+    int m_failedRounds = 0;
+
+    mutable std::mutex m_mutex; // guards the next two
+    std::vector<CheckedNode> m_nodes;
+    NetworkReport m_report;
+
+    RepeatingThread m_thread;
+};
+
+} // namespace mdash

@@ -1,0 +1,103 @@
+#include "features/maintenance/checks/verdicts.h"
+
+#include "platform/cluster/clusterfindings.h"
+
+using namespace Qt::Literals::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace mdash {
+
+namespace {
+
+constexpr Millis oldestCurrentCopy = 60s;
+
+std::optional<CheckVerdict> peerProblemOf(const SurvivalFacts &facts)
+{
+    std::optional<CheckVerdict> problem;
+    for (const CheckedNode &node : facts.nodes) {
+        const NetworkReport network = node.network.value_or(NetworkReport());
+        const QString unreached = nodeNamesWhere(facts, [&](const CheckedNode &peer) { return network.unreachedPeers.contains(peer.id); });
+        if (!unreached.isEmpty())
+            return CheckVerdict{
+                CheckState::Bad, userText("checks.peersUnreached", u"%1 cannot reach %2."_s, node.name, unreached),
+                userText(
+                    "checks.peersAdvice",
+                    u"Allow connections between the nodes, and check [server] advertise_url. Otherwise an outage ends dashboards and duplicates notifications."_s)};
+        if (std::ranges::any_of(facts.nodes,
+                                [&](const CheckedNode &peer) { return peer.id != node.id && !network.reachedPeers.contains(peer.id); }))
+            problem = notProbedYet();
+    }
+    return problem;
+}
+
+} // namespace
+
+QString nodeNamesWhere(const SurvivalFacts &facts, const std::function<bool(const CheckedNode &)> &matches)
+{
+    QStringList found;
+    for (const CheckedNode &node : facts.nodes) {
+        if (matches(node))
+            found.append(node.name);
+    }
+    return found.join(u", "_s);
+}
+
+CheckVerdict notProbedYet()
+{
+    return {CheckState::Unknown, userText("checks.notProbed", u"The nodes have not checked this yet."_s),
+            userText("checks.notProbedAdvice", u"Wait a minute. All nodes must be running version 0.3.0 or later."_s)};
+}
+
+CheckVerdict judgeNodeCount(const SurvivalFacts &facts)
+{
+    const auto ready = std::ranges::count_if(facts.nodes, &CheckedNode::isReady);
+    const int expected = std::max(1, expectedNodeCount(facts.cluster));
+    const UserText evidence = userText("checks.nodeCount", u"Ready nodes: %1. Expected: %2."_s, ready, expected);
+    if (ready < expected)
+        return {CheckState::Bad, evidence, missingNodesAdvice()};
+    if (ready == 1 && facts.cluster.expectedNodes != 1)
+        return {CheckState::Bad, evidence,
+                userText("checks.oneNodeAdvice", u"Add a node that can take over, or set the expected number of nodes to 1."_s)};
+    return {CheckState::Good,
+            ready > 1 ? evidence : userText("checks.oneNodeExpected", u"One node is running, as expected. No node can take over."_s)};
+}
+
+CheckVerdict judgeOutageReadiness(const SurvivalFacts &facts)
+{
+    if (facts.nodes.empty())
+        return notProbedYet();
+    if (const QString nodes = nodeNamesWhere(facts, [](const CheckedNode &node) { return !node.outage; }); !nodes.isEmpty())
+        return {CheckState::Bad, userText("checks.outageModeOff", u"Outage mode is off on %1."_s, nodes),
+                userText("checks.outageModeOffAdvice", u"Run version 0.3.0 or later with [database] outage_mode = true."_s)};
+    const auto lacksCopy = [&](const CheckedNode &node) {
+        return node.outage && Millis(facts.cluster.now - node.outage->copiedAt) > oldestCurrentCopy;
+    };
+    if (const QString nodes = nodeNamesWhere(facts, lacksCopy); !nodes.isEmpty())
+        return {
+            CheckState::Bad, userText("checks.noCopy", u"There is no current copy of the database on %1."_s, nodes),
+            userText(
+                "checks.noCopyAdvice",
+                u"A new node needs a moment for it. Otherwise see the cluster warnings, and check the free space in the data directory."_s)};
+    return peerProblemOf(facts).value_or(CheckVerdict{
+        CheckState::Good, userText("checks.outageReady", u"Each node has a current copy of the database and reaches the others."_s)});
+}
+
+CheckVerdict judgeNotifications(const SurvivalFacts &facts)
+{
+    constexpr qsizetype mostNamed = 10;
+    qint64 total = 0;
+    QStringList organisations;
+    for (const UndeliveredNotifications &each : facts.undelivered) {
+        total += each.count;
+        if (organisations.size() <= mostNamed)
+            organisations.append(organisations.size() < mostNamed ? each.orgName : u"…"_s);
+    }
+    if (total == 0)
+        return {CheckState::Good, userText("checks.delivered", u"No organisation has a failed or overdue notification."_s)};
+    return {CheckState::Bad,
+            userText("checks.undelivered", u"Failed or overdue notifications: %1 (%2)."_s, total, organisations.join(u", "_s)),
+            userText("checks.undeliveredAdvice",
+                     u"Switch to that organisation and open its notifications. Repair the contact point, then retry or dismiss them."_s)};
+}
+
+} // namespace mdash

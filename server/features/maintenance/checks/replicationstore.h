@@ -1,0 +1,23 @@
+#pragma once
+
+#include "platform/storage/database.h"
+
+namespace mdash {
+
+/// What the primary database server says about its standbys. An absent value is unknown.
+struct Replication
+{
+    struct Lag
+    {
+        qint64 seconds = 0, bytes = 0;
+    };
+
+    std::optional<qint64> standbys;
+    std::optional<bool> isSynchronous;
+    std::optional<Lag> lag; // of the standby that is furthest behind
+    QString missingGrant; // the statement that would make more known
+};
+
+[[nodiscard]] Result<Replication> readReplication(Database &database);
+
+} // namespace mdash

@@ -1,0 +1,80 @@
+#include "features/maintenance/checks/survivalmonitor.h"
+
+#include "features/maintenance/checks/survivalreport.h"
+#include "features/maintenance/checks/verdicts.h"
+#include "platform/feature/nodebase.h"
+
+using namespace Qt::Literals::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace mdash {
+
+SurvivalMonitor::SurvivalMonitor(NodeBase &node)
+    : m_node(node), m_gauges(prometheus::BuildGauge()
+                                 .Name("md_cluster_check")
+                                 .Help("1 for the current state of each survival check: good, bad, unknown or handled.")
+                                 .Register(*node.registry))
+{
+    m_checks.insert(notificationsCheck, {});
+}
+
+void SurvivalMonitor::start(const QString &publicUrl, const std::function<void()> &sendHeartbeat)
+{
+    {
+        const std::lock_guard lock(m_mutex);
+        m_publicUrl = publicUrl;
+        m_sendHeartbeat = sendHeartbeat;
+        if (m_node.database.kind != DatabaseKind::Sqlite)
+            m_probe = std::make_unique<NetworkProbe>(m_node.secretKey, m_node.nodeId, publicUrl, sendHeartbeat);
+    }
+    publish();
+}
+
+void SurvivalMonitor::stop()
+{
+    std::unique_ptr<NetworkProbe> probe; // joined after the lock is released
+    const std::lock_guard lock(m_mutex);
+    probe.swap(m_probe);
+}
+
+void SurvivalMonitor::update(const SurvivalFacts &facts)
+{
+    const SurvivalReport report = survivalReportOf(facts);
+    const std::lock_guard lock(m_mutex);
+    m_checks[notificationsCheck] = {.state = CheckState::Good}; // on SQLite, the report omits it then
+    for (const SurvivalGroup &group : report.groups) {
+        for (const SurvivalCheck &check : group.checks)
+            m_checks[check.id] = check;
+    }
+    m_currentUntil.setRemainingTime(30s);
+    if (m_probe)
+        m_probe->setNodes(facts.nodes);
+}
+
+NetworkReport SurvivalMonitor::network() const
+{
+    const std::lock_guard lock(m_mutex);
+    return m_probe ? m_probe->report() : NetworkReport();
+}
+
+void SurvivalMonitor::publish()
+{
+    const UserText urlError = network().publicUrlError;
+    const std::lock_guard lock(m_mutex);
+    for (auto check = m_checks.cbegin(); check != m_checks.cend(); ++check) {
+        const std::string_view current =
+            check->handled ? "handled" : nameOf(m_currentUntil.hasExpired() ? CheckState::Unknown : check->state);
+        for (const char *state : {"good", "bad", "unknown", "handled"})
+            m_gauges.Add({{"check", check.key().toStdString()}, {"state", state}}).Set(state == current ? 1 : 0);
+    }
+    const SurvivalCheck delivery = m_checks.value(notificationsCheck);
+    const CheckVerdict url = publicUrlFailure(m_publicUrl, urlError);
+    const std::pair raised(!urlError.isEmpty() && !m_checks.value(publicUrlCheck).handled,
+                           delivery.state == CheckState::Bad && !delivery.handled);
+    m_node.warnings.set({u"public-url-unreachable"_s, FindingLevel::Red, {}, {}, url.evidence, url.advice}, raised.first);
+    m_node.warnings.set({u"notifications-undelivered"_s, FindingLevel::Yellow, {}, {}, delivery.evidence, delivery.advice}, raised.second);
+    if (std::exchange(m_raised, raised) != raised)
+        m_sendHeartbeat();
+}
+
+} // namespace mdash

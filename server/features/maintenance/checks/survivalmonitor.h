@@ -1,0 +1,38 @@
+#pragma once
+
+#include "features/maintenance/checks/networkprobe.h"
+
+#include <prometheus/family.h>
+#include <prometheus/gauge.h>
+
+namespace mdash {
+
+struct NodeBase;
+
+/// Turns the checks into this node's metrics and cluster warnings. Thread-safe.
+class SurvivalMonitor
+{
+public:
+    explicit SurvivalMonitor(NodeBase &node);
+
+    void start(const QString &publicUrl, const std::function<void()> &sendHeartbeat);
+    void stop();
+    void update(const SurvivalFacts &facts);
+    /// Call every second. Without updates, the checks become unknown.
+    void publish();
+    [[nodiscard]] NetworkReport network() const;
+
+private:
+    NodeBase &m_node;
+    prometheus::Family<prometheus::Gauge> &m_gauges;
+
+    mutable std::mutex m_mutex; // guards the members below
+    QString m_publicUrl;
+    std::function<void()> m_sendHeartbeat;
+    std::unique_ptr<NetworkProbe> m_probe; // null on SQLite
+    QMap<QString, SurvivalCheck> m_checks; // by id
+    QDeadlineTimer m_currentUntil{0};
+    std::pair<bool, bool> m_raised; // the two warnings
+};
+
+} // namespace mdash

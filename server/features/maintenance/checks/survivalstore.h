@@ -1,0 +1,53 @@
+#pragma once
+
+#include "api/clustertasks.h"
+#include "api/survival.h"
+#include "features/maintenance/checks/networkreport.h"
+#include "features/maintenance/checks/replicationstore.h"
+#include "features/outage/copy/clusterfacts.h"
+#include "platform/cluster/clusterstate.h"
+#include "platform/storage/connectionusage.h"
+
+namespace mdash {
+
+/// A node that is ready or drained, and what its heartbeat says.
+struct CheckedNode
+{
+    QString id, name;
+    bool isReady = false;
+    qint64 startedAt = 0;
+    QString url, publicUrl; // the latter is empty if the node does not probe it
+    std::optional<OutageHeartbeat> outage;
+    std::optional<NetworkReport> network; // absent before release 0.3.0
+};
+template<>
+inline constexpr auto members<CheckedNode> = MemberList{sparse("url", &CheckedNode::url), sparse("publicUrl", &CheckedNode::publicUrl),
+                                                        sparse("outage", &CheckedNode::outage), sparse("network", &CheckedNode::network)};
+
+/// Everything that the checks judge. It all comes from the database, so each node and the command agree.
+struct SurvivalFacts
+{
+    QMap<QString, CheckHandling> handled; // by check id
+    std::vector<UndeliveredNotifications> undelivered;
+    bool isShared = false; // otherwise the members below are not read
+    ClusterState cluster;
+    std::vector<CheckedNode> nodes;
+    Result<Replication> replication;
+    Result<ConnectionUsage> connections;
+    std::optional<ClusterTask> lastBackup;
+};
+
+class SurvivalStore
+{
+public:
+    explicit SurvivalStore(Database &database) : m_database(database) {}
+
+    [[nodiscard]] Result<SurvivalFacts> facts();
+    Result<void> setExpectedNodes(int count);
+    Result<void> setHandled(const QString &check, const std::optional<CheckHandling> &handling);
+
+private:
+    Database &m_database;
+};
+
+} // namespace mdash

@@ -1,0 +1,34 @@
+#pragma once
+
+#include "features/maintenance/checks/survivalstore.h"
+
+namespace mdash {
+
+struct CheckVerdict
+{
+    CheckState state = CheckState::Unknown;
+    UserText evidence, advice{};
+};
+
+// nodeverdicts.cpp
+[[nodiscard]] CheckVerdict judgeNodeCount(const SurvivalFacts &facts);
+[[nodiscard]] CheckVerdict judgeOutageReadiness(const SurvivalFacts &facts);
+[[nodiscard]] CheckVerdict judgeNotifications(const SurvivalFacts &facts);
+
+// balancerverdicts.cpp
+[[nodiscard]] CheckVerdict judgePublicUrl(const SurvivalFacts &facts);
+[[nodiscard]] CheckVerdict judgeCertificate(const SurvivalFacts &facts);
+[[nodiscard]] CheckVerdict publicUrlFailure(const QString &url, const UserText &error);
+
+// databaseverdicts.cpp
+[[nodiscard]] CheckVerdict judgeStandbys(const SurvivalFacts &facts);
+[[nodiscard]] CheckVerdict judgeSynchronousCommits(const SurvivalFacts &facts);
+[[nodiscard]] CheckVerdict judgeReplicationLag(const SurvivalFacts &facts);
+[[nodiscard]] CheckVerdict judgeConnections(const SurvivalFacts &facts);
+[[nodiscard]] CheckVerdict judgeBackup(const SurvivalFacts &facts);
+
+/// The names of the nodes for which @p matches is true, separated by commas.
+[[nodiscard]] QString nodeNamesWhere(const SurvivalFacts &facts, const std::function<bool(const CheckedNode &)> &matches);
+[[nodiscard]] CheckVerdict notProbedYet();
+
+} // namespace mdash

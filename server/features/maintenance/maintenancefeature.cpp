@@ -1,0 +1,110 @@
+#include "features/maintenance/maintenancefeature.h"
+
+#include "api/describedjson.h"
+#include "base/try.h"
+#include "features/maintenance/tasks/backupdownload.h"
+#include "features/operations/health/healthfeature.h"
+#include "platform/cluster/eventbus.h"
+#include "platform/cluster/nodesstore.h"
+#include "platform/storage/databasegate.h"
+
+#include <QScopeGuard>
+
+using namespace Qt::Literals::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace mdash {
+
+MaintenanceNode::MaintenanceNode(NodeBase &node, Dependencies deps) : m_node(node)
+{
+    ReadinessExtension &extension = deps.get<HealthNode>().readinessExtension;
+    extension = [this, other = extension, cipher = PeerCipher(node.secretKey)](const RequestParser::Header &header, JsonWriter &json) {
+        if (const std::string challenge = header.list(NetworkProbe::challengeHeader); m_isStarted && !challenge.empty())
+            json.member(NetworkProbe::identityField, cipher.seal(PeerCipher::Message::Identity, challenge, m_node.nodeId.toStdString()));
+        return other(header, json);
+    };
+}
+
+void MaintenanceNode::follow(EventBus &bus)
+{
+    bus.subscribe(u"node"_s, [this](const ReceivedEvent &) { m_isRoundWanted = true; });
+}
+
+Result<void> MaintenanceNode::start()
+{
+    m_monitor.start(m_host.publicUrl, m_host.sendHeartbeat);
+    m_isStarted = true;
+    return {};
+}
+
+void MaintenanceNode::stop()
+{
+    m_isStopping = true;
+    m_monitor.stop();
+    const std::lock_guard lock(m_mutex);
+    m_downloads.clear();
+}
+
+void MaintenanceNode::report(JsonWriter &heartbeat) const
+{
+    heartbeat.member(restartableField, true).member("publicUrl", m_host.publicUrl).rawMember("network", jsonOf(m_monitor.network()));
+}
+
+void MaintenanceNode::tick()
+{
+    if (!m_isStarted)
+        return;
+    m_monitor.publish();
+    if (m_isInRound)
+        return;
+    if (!m_node.database.gate->isOpen())
+        return m_restart.release();
+    if (!m_isRoundWanted && !m_nextRound.hasExpired())
+        return;
+    m_isInRound = true;
+    if (m_post([this](Worker &worker) { runRound(worker.database); }))
+        m_nextRound.setRemainingTime(10s);
+    else
+        m_isInRound = false;
+}
+
+/// A statement that fails is logged, and the next round repeats it.
+void MaintenanceNode::runRound(Database &database)
+{
+    const auto end = qScopeGuard([this] { m_isInRound = false; });
+    m_isRoundWanted = false;
+    if (!followTask(database))
+        return m_restart.release();
+    if (const auto facts = SurvivalStore(database).facts())
+        m_monitor.update(*facts);
+}
+
+Result<void> MaintenanceNode::followTask(Database &database)
+{
+    TasksStore store(database);
+    auto task = TRY(store.running());
+    if (!task || task->kind != ClusterTask::restart)
+        m_restart.release();
+    if (!task)
+        return {};
+    const ClusterState cluster = TRY(NodesStore(database).state());
+    if (task->kind == ClusterTask::restart) {
+        m_isRoundWanted = true;
+        return m_restart.follow(store, *task, cluster);
+    }
+    if (task->kind == ClusterTask::backup && Millis(cluster.now - task->updatedAt) > backupAbandonedAfter)
+        TRY(store.end(*task, ClusterTask::failed, userText("backup.nodeStopped", u"The node that made the backup has stopped."_s)));
+    return {};
+}
+
+std::shared_ptr<BodyStream> MaintenanceNode::download(const ClusterTask &task)
+{
+    auto stream = std::make_shared<BodyStream>();
+    const std::lock_guard lock(m_mutex);
+    std::erase_if(m_downloads, [](const std::future<void> &each) { return each.wait_for(0s) == std::future_status::ready; });
+    m_downloads.push_back(std::async(std::launch::async, sendBackup, BackupDownload{m_node.database, m_host.dataDirectory, task, stream},
+                                     std::cref(m_isStopping)));
+    return stream;
+}
+
+} // namespace mdash

@@ -1,0 +1,112 @@
+#include "features/maintenance/maintenancefeature.h"
+
+#include "api/describedjson.h"
+#include "base/try.h"
+#include "features/maintenance/checks/survivalreport.h"
+#include "features/operations/dbmigration/dbmigrationstore.h"
+#include "platform/cluster/nodesstore.h"
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+
+void MaintenanceWorker::declare(Router &router)
+{
+    using Self = MaintenanceWorker;
+    const Access reads = Access::to("cluster:read"), writes = Access::to("cluster:write");
+    router.add({Method::Get, "/api/cluster/checks", reads, 0, handler(this, &Self::checks)}, OnCopy::Never);
+    for (const Method method : {Method::Put, Method::Delete})
+        router.add({method, "/api/cluster/checks/:id/handled", writes, Effect::command("cluster-check", "id"), 4_KiB,
+                    handler(this, &Self::setHandled)});
+    router.add(
+        {Method::Put, "/api/cluster/expected-nodes", writes, Effect::command("cluster"), 1_KiB, handler(this, &Self::setExpectedNodes)});
+    router.add({Method::Get, "/api/cluster/tasks", reads, 0, handler(this, &Self::tasks)}, OnCopy::Never);
+    router.add({Method::Post, "/api/cluster/tasks/:id/cancel", writes, Effect::command("job", "id"), 1_KiB, handler(this, &Self::cancel)});
+    router.add(
+        {Method::Post, "/api/cluster/restart", Access::serverAdmin(), Effect::command("cluster"), 1_KiB, handler(this, &Self::restart)});
+    router.add({Method::Post, "/api/admin/database/backup", Access::serverAdmin(), Effect::command("database"), 1_KiB,
+                handler(this, &Self::backUp)});
+}
+
+Result<Response> MaintenanceWorker::checks(const Request &, const Principal &)
+{
+    const SurvivalFacts facts = TRY(SurvivalStore(database).facts());
+    return Response::json(jsonOf(survivalReportOf(facts)));
+}
+
+Result<Response> MaintenanceWorker::setHandled(const Request &request, const Principal &caller)
+{
+    const QString id = request.param("id");
+    if (const QStringList ids = survivalCheckIds(); !ids.contains(id))
+        return fail(ErrorCode::NotFound,
+                    userText("checks.notFound", u"Check \"%1\" not found; expected one of %2"_s, id, ids.join(u", "_s)));
+    std::optional<CheckHandling> handling;
+    if (request.method == Method::Put) {
+        const JsonDocument document = TRY(request.json());
+        const CheckHandling given = TRY(readBody<CheckHandling>(document.root()));
+        handling = CheckHandling{caller.login, given.note};
+    }
+    TRY(SurvivalStore(database).setHandled(id, handling));
+    return Response::message("Check updated");
+}
+
+Result<Response> MaintenanceWorker::setExpectedNodes(const Request &request, const Principal &)
+{
+    const int most = NodesStore(database).isShared() ? ExpectedNodes::most : 1;
+    const JsonDocument document = TRY(request.json());
+    const ExpectedNodes expected = TRY(readBody<ExpectedNodes>(document.root()));
+    if (expected.count < 0 || expected.count > most)
+        return fail(ErrorCode::InvalidInput, userText("checks.invalidNodeCount", u"count is %1, expected 0 to %2"_s, expected.count, most));
+    TRY(SurvivalStore(database).setExpectedNodes(expected.count));
+    return Response::message("Expected number of nodes updated");
+}
+
+bool MaintenanceWorker::allowsBackup() const
+{
+    return m_node.settings->boolean(u"database"_s, u"backup_api_enabled"_s);
+}
+
+Result<Response> MaintenanceWorker::tasks(const Request &, const Principal &)
+{
+    auto latest = TRY(TasksStore(database).latest());
+    return Response::json(jsonOf(ClusterTaskList{std::move(latest), allowsBackup()}));
+}
+
+Result<Response> MaintenanceWorker::restart(const Request &, const Principal &caller)
+{
+    const StoredDbMigration migration = TRY(DbMigrationStore(database).find());
+    if (migration.state == StoredDbMigration::State::Copying)
+        return fail(ErrorCode::Conflict, userText("restart.migrating", u"A database migration is in progress; wait for it or cancel it"_s));
+    const auto steps = TRY(NodesStore(database).state().and_then(planRestart));
+    const ClusterTask task = TRY(TasksStore(database).begin(ClusterTask::restart, caller.login, {.steps = steps}));
+    return Response::json(jsonOf(task), 202);
+}
+
+Result<Response> MaintenanceWorker::backUp(const Request &, const Principal &caller)
+{
+    if (!allowsBackup())
+        return fail(
+            ErrorCode::Forbidden,
+            userText(
+                "backup.apiDisabled",
+                u"[database] backup_api_enabled is false; turn it on, or run metrics-dashboard-server backup on the machine of a node"_s));
+    const ClusterTask task = TRY(TasksStore(database).begin(ClusterTask::backup, caller.login, {}));
+    Response response = Response::stream(m_maintenance.download(task), "application/octet-stream");
+    response.header("Content-Disposition", R"(attachment; filename="metrics-dashboard.backup")")
+        .header("X-MD-Task", std::to_string(task.id));
+    return response;
+}
+
+Result<Response> MaintenanceWorker::cancel(const Request &request, const Principal &caller)
+{
+    TasksStore store(database);
+    for (bool isStored = false; !isStored;) { // its node may update the task at the same time
+        auto task = TRY(store.running());
+        if (!task || QString::number(task->id) != request.param("id"))
+            return fail(ErrorCode::NotFound, userText("tasks.notRunning", u"Job %1 is not running"_s, request.param("id")));
+        isStored = TRY(store.end(*task, ClusterTask::cancelled, userText("tasks.cancelledBy", u"Cancelled by %1."_s, caller.login)));
+    }
+    return Response::message("Job cancelled");
+}
+
+} // namespace mdash

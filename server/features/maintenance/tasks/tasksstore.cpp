@@ -1,0 +1,94 @@
+#include "features/maintenance/tasks/tasksstore.h"
+
+#include "api/describedjson.h"
+#include "base/try.h"
+#include "platform/storage/columns.h"
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+
+namespace {
+
+constexpr qint64 keptTasks = 200;
+constexpr Columns taskColumns({"id", "kind", "state", "login", "started_at", "updated_at", "revision", "detail"});
+
+ClusterTask readTask(const Row &row)
+{
+    const auto detail = readResponse<TaskDetail>(row.utf8(taskColumns["detail"]));
+    return {row.integer(taskColumns["id"]),         row.text(taskColumns["kind"]),
+            row.text(taskColumns["state"]),         row.text(taskColumns["login"]),
+            row.integer(taskColumns["started_at"]), row.integer(taskColumns["updated_at"]),
+            row.integer(taskColumns["revision"]),   detail ? *detail : TaskDetail{detail.error().detail}};
+}
+
+} // namespace
+
+Result<qint64> TasksStore::insert(const QString &kind, const QString &state, const QString &login, const TaskDetail &detail)
+{
+    const qint64 id = TRY(m_database.insert(u"INSERT INTO cluster_task (kind, state, login, started_at, updated_at, revision, detail)"
+                                            " VALUES (?, ?, ?, DBNOW, DBNOW, 0, ?)"_s,
+                                            {kind, state, login, SqlValue::text(jsonOf(detail))}));
+    const auto backup = TRY(lastBackup());
+    TRY(m_database.execute(u"DELETE FROM cluster_task WHERE id <= ? AND id <> ? AND state <> 'running'"_s,
+                           {id - keptTasks, backup ? backup->id : 0}));
+    return id;
+}
+
+Result<ClusterTask> TasksStore::begin(const QString &kind, const QString &login, const TaskDetail &detail)
+{
+    return m_database.transact([&](Transaction &transaction) -> Result<ClusterTask> {
+        TRY(m_database.forEach(u"SELECT 1 FROM schema_state WHERE one = 1 {forupdate}"_s, {}, [](const Row &) {}));
+        const auto other = TRY(running());
+        if (other)
+            return fail(ErrorCode::Conflict,
+                        userText("tasks.busy", u"A job that %1 started is still running; wait for it or cancel it"_s, other->startedBy));
+        TRY(insert(kind, ClusterTask::running, login, detail));
+        transaction.publish(u"node"_s, {});
+        return running().map([](const std::optional<ClusterTask> &task) { return task.value_or(ClusterTask()); });
+    });
+}
+
+Result<void> TasksStore::recordBackup(const QString &login)
+{
+    return insert(ClusterTask::backup, ClusterTask::done, login, {userText("tasks.byCommand", u"Made with the backup command."_s)})
+        .map([](qint64) {});
+}
+
+Result<bool> TasksStore::update(ClusterTask &task)
+{
+    const qint64 rows = TRY(m_database.transact([&](Transaction &transaction) {
+        if (task.kind == ClusterTask::restart)
+            transaction.publish(u"node"_s, {});
+        return m_database.execute(u"UPDATE cluster_task SET state = ?, detail = ?, updated_at = DBNOW, revision = revision + 1"
+                                  " WHERE id = ? AND revision = ?"_s,
+                                  {task.state, SqlValue::text(jsonOf(task.detail)), task.id, task.revision});
+    }));
+    task.revision += rows;
+    return rows > 0;
+}
+
+Result<bool> TasksStore::end(ClusterTask &task, const QString &state, const UserText &message)
+{
+    task.state = state;
+    task.detail.message = message;
+    return update(task);
+}
+
+Result<std::vector<ClusterTask>> TasksStore::latest()
+{
+    return m_database.select(taskColumns.select(u"FROM cluster_task ORDER BY id DESC"_s), {}, readTask);
+}
+
+Result<std::optional<ClusterTask>> TasksStore::running()
+{
+    return m_database.selectOne(taskColumns.select(u"FROM cluster_task WHERE state = 'running'"_s), {}, readTask);
+}
+
+Result<std::optional<ClusterTask>> TasksStore::lastBackup()
+{
+    return m_database.selectOne(
+        taskColumns.select(u"FROM cluster_task WHERE state = 'done' AND kind = 'backup' ORDER BY started_at DESC LIMIT 1"_s), {}, readTask);
+}
+
+} // namespace mdash

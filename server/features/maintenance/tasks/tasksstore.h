@@ -1,0 +1,32 @@
+#pragma once
+
+#include "api/clustertasks.h"
+#include "platform/storage/database.h"
+
+namespace mdash {
+
+/// The table cluster_task.
+class TasksStore
+{
+public:
+    explicit TasksStore(Database &database) : m_database(database) {}
+
+    /// Fails with Conflict while another task is running: a restart would interrupt a backup.
+    Result<ClusterTask> begin(const QString &kind, const QString &login, const TaskDetail &detail);
+    /// For the backup command.
+    Result<void> recordBackup(const QString &login);
+    /// False if the stored task has changed since it was read. A restart also makes each node send a heartbeat and read the task.
+    Result<bool> update(ClusterTask &task);
+    Result<bool> end(ClusterTask &task, const QString &state, const UserText &message = {});
+
+    [[nodiscard]] Result<std::vector<ClusterTask>> latest();
+    [[nodiscard]] Result<std::optional<ClusterTask>> running();
+    [[nodiscard]] Result<std::optional<ClusterTask>> lastBackup();
+
+private:
+    Result<qint64> insert(const QString &kind, const QString &state, const QString &login, const TaskDetail &detail);
+
+    Database &m_database;
+};
+
+} // namespace mdash

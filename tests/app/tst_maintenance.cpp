@@ -1,0 +1,64 @@
+// The survival checks and the Maintenance page. test_maintenance_page.py provides two running nodes and a stopped one.
+#include "windowkit.h"
+
+#include <QFileDialog>
+#include <QSpinBox>
+
+using namespace mdash::console;
+
+class tst_Maintenance : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase() { prepareApplication(); }
+
+    void aCheckShowsItsAdviceAndActions()
+    {
+        const Started console({.name = u"one"_s, .nodes = {nodeUrl()}}, u"overview"_s);
+        QWidget &window = console.cluster->window();
+        WAIT_TO_SEE(window, u"No standby is connected"_s);
+        RowsView &checks = part<RowsView>(window, u"Would it survive?"_s);
+        QVERIFY(checks.selectKey(u"node"_s));
+        part<QSpinBox>(window, u"Expected nodes"_s).setValue(3);
+        press(window, u"Set number"_s);
+        WAIT_TO_SEE(window, u"Ready nodes: 2. Expected: 3. Start or resume"_s);
+        saveScreenshots(window, u"survival"_s);
+        press(window, u"Retire stopped nodes"_s);
+        WAIT_TO_SEE(window, u"admin retired node-3"_s);
+        QVERIFY(checks.selectKey(u"standbys"_s));
+        enter(window, u"Where it is handled (optional)"_s, u"<b>Managed</b>"_s);
+        WAIT_TO_SEE(window, u"admin marked this as handled elsewhere. <b>Managed</b>"_s);
+    }
+
+    void aBackupIsSavedAndVerified()
+    {
+        const Started console({.name = u"one"_s, .nodes = {nodeUrl()}}, u"maintenance"_s);
+        QWidget &window = console.cluster->window();
+        WAIT_TO_SEE(window, u"audit-log"_s);
+        QTRY_COMPARE(part<Page>(window, &Page::isVisible).progress(), Page::Progress::Ready);
+        press(window, u"Back up…"_s);
+        auto &dialog = shown<QFileDialog>();
+        part<QLineEdit>(dialog, &QLineEdit::isVisible).setText(qEnvironmentVariable("MDASH_BACKUP"));
+        static_cast<QDialog &>(dialog).accept();
+        QTRY_VERIFY_WITH_TIMEOUT(QFile::exists(qEnvironmentVariable("MDASH_BACKUP")), 30'000);
+    }
+
+    void aRollingRestartGoesOnWithoutTheConsole()
+    {
+        {
+            const Started console({.name = u"one"_s, .nodes = {nodeUrl()}}, u"maintenance"_s);
+            QWidget &window = console.cluster->window();
+            WAIT_TO_SEE(window, u"Backup|"_s);
+            press(window, u"Rolling restart…"_s);
+            press(window, u"Restart nodes"_s);
+            WAIT_TO_SEE(window, u"of 2 nodes restarted"_s);
+            saveScreenshots(window, u"rolling-restart"_s);
+        }
+        const Started console({.name = u"one"_s, .nodes = {nodeUrl()}}, u"maintenance"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(visibleText(console.cluster->window()).contains(u"Done|2 of 2 nodes restarted"_s), 60'000);
+    }
+};
+
+QTEST_MAIN(tst_Maintenance)
+#include "tst_maintenance.moc"
