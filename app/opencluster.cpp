@@ -34,9 +34,16 @@ OpenCluster::OpenCluster(Profile profile, const std::optional<QSslConfiguration>
                pageSource({m_client, m_statusFeed, m_jobs, preferences, keychain, draftsFolderOf(m_profile, preferences)}))
 {
     m_client.useTls(tls);
+    m_client.setEarlierBalancer(m_knownNodes.balancer());
     connect(&m_window.connectPanel(), &ConnectPanel::entered, this, &OpenCluster::signIn);
     connect(&m_client, &ClusterClient::signedIn, this, &OpenCluster::remember);
-    connect(&m_statusFeed, &ClusterStatusFeed::changed, this, [this] { m_knownNodes.keep(m_client.nodes()); });
+    connect(&m_statusFeed, &ClusterStatusFeed::changed, this, &OpenCluster::rememberAddresses);
+    m_client.allowPlainHttp(m_profile.allowsPlainHttp);
+    connect(&m_client, &ClusterClient::plainHttpChanged, this, &OpenCluster::rememberPlainHttp);
+    connect(&store, &ProfileStore::changed, this, [this] {
+        if (const auto stored = m_store.withId(m_profile.id); stored && stored->nodes.contains(m_profile.nodes.value(0)))
+            m_client.allowPlainHttp(stored->allowsPlainHttp);
+    });
     connect(&keychain, &Keychain::failed, this, [this](const QString &id, const QString &message) {
         if (id == m_profile.id)
             m_window.notify(message);
@@ -60,6 +67,24 @@ void OpenCluster::signIn(const Credentials &typed)
         m_client.open(m_profile.addresses(), typed, m_knownNodes.addresses());
     else
         m_client.signIn(typed);
+}
+
+void OpenCluster::rememberAddresses()
+{
+    m_knownNodes.keep(m_client.addresses().advertised());
+    const BalancerStatus &balancer = m_statusFeed.balancer();
+    if (balancer.state == BalancerStatus::State::Up || (balancer.url.isEmpty() && m_statusFeed.isCurrent()))
+        m_knownNodes.keepBalancer(balancer.url);
+}
+
+void OpenCluster::rememberPlainHttp()
+{
+    const std::optional<bool> isAllowed = m_client.addresses().allowsPlainHttp();
+    auto profile = m_store.withId(m_profile.id);
+    if (!profile || !profile->nodes.contains(m_profile.nodes.value(0)) || std::exchange(profile->allowsPlainHttp, isAllowed) == isAllowed)
+        return;
+    if (const auto stored = m_store.put(*profile); !stored)
+        m_window.notify(stored.error().detail);
 }
 
 void OpenCluster::remember()

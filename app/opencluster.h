@@ -34,6 +34,8 @@ public:
 
 private:
     void remember();
+    void rememberAddresses();
+    void rememberPlainHttp();
 
     Profile m_profile;
     ProfileStore &m_store;

@@ -36,6 +36,7 @@ WindowManager::WindowManager(Command command, const QString &folder)
         m_preferences.chooseForThisRun(u"look"_s, m_command.theme);
     m_monitor.usePassphrases([this](const Profile &profile) { return m_keychain.cached(passphraseId(profile)); });
     m_monitor.useKnownNodes([folder](const Profile &profile) { return KnownNodes(profile, folder).addresses(); });
+    m_monitor.useBalancers([folder](const Profile &profile) { return KnownNodes(profile, folder).balancer(); });
     connect(&m_monitor, &ClusterMonitor::polled, this, &WindowManager::onPolled);
 }
 

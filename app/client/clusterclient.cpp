@@ -54,6 +54,9 @@ ClusterClient::~ClusterClient() = default;
 
 void ClusterClient::set(ConnectionState state)
 {
+    state.isBalancer = m_addresses.isBalancer(state.node);
+    if (state.isBalancer)
+        state.nodeName = shortAddress(state.node);
     if (state == m_state)
         return;
     m_state = std::move(state);
@@ -65,8 +68,8 @@ void ClusterClient::open(const QList<QUrl> &seeds, const Credentials &credential
     const auto calls = m_calls; // a call for one cluster must never reach another
     for (const PendingCall &pending : calls)
         finish(pending, fail(ErrorCode::Unavailable, tr("Another cluster was opened.")));
-    m_nodes = m_seeds = seeds;
-    addKnownNodes(known);
+    m_addresses.reset(seeds);
+    m_addresses.setAdvertised(known);
     m_pinned.clear();
     m_credentials = credentials;
     m_authorization = {};
@@ -127,26 +130,59 @@ void ClusterClient::updatePollInterval()
         m_watch.setInterval(pause);
 }
 
-void ClusterClient::addKnownNodes(const QStringList &addresses)
+void ClusterClient::addKnownNodes(const QStringList &addresses, const QString &publicUrl)
 {
-    const QUrl seed = m_seeds.value(0);
-    QList<QUrl> nodes = m_seeds;
-    for (const QString &address : addresses) {
-        const auto node = parseNodeAddress(address, seed.scheme());
-        if (node && isAtLeastAsSecureAs(*node, seed) && !nodes.contains(*node) && node->host() != "0.0.0.0"_L1 && node->host() != "::"_L1)
-            nodes.append(*node);
-    }
-    if (nodes.size() > m_seeds.size()) // otherwise keep the previously known nodes
-        m_nodes = nodes;
+    m_addresses.setAdvertised(addresses);
+    m_addresses.setPublicUrl(publicUrl);
+    set(m_state);
+}
+
+void ClusterClient::recordResponder(const QUrl &address, const NodeOutcome &outcome)
+{
+    m_addresses.recordResponder(address, outcome.nodeName);
+    ConnectionState state = m_state;
+    if (address == state.node && !outcome.nodeName.isEmpty())
+        state.nodeName = outcome.nodeName;
+    set(state);
+}
+
+void ClusterClient::allowPlainHttp(std::optional<bool> isAllowed)
+{
+    if (isAllowed == m_addresses.allowsPlainHttp())
+        return;
+    m_addresses.allowPlainHttp(isAllowed);
+    if (m_addresses.isWithheld(m_pinned))
+        m_pinned.clear();
+    if (m_addresses.isWithheld(m_state.node))
+        set({.phase = Phase::Searching, .nodeName = m_state.nodeName, .user = m_state.user});
+    if (m_state.phase == Phase::Searching || m_search)
+        retryNow();
+    Q_EMIT plainHttpChanged();
+}
+
+void ClusterClient::returnToBalancer()
+{
+    const bool isAway = m_state.phase == Phase::Searching || (m_state.phase == Phase::Online && !m_state.isBalancer);
+    if (isAway && !m_search && m_pinned.isEmpty() && m_addresses.isBalancer(preferredAddress()))
+        search();
+}
+
+QUrl ClusterClient::preferredAddress() const
+{
+    QUrl first = m_addresses.entered().value(0);
+    if (m_state.node.isEmpty() || m_addresses.isBalancer(first))
+        return first;
+    return m_state.phase == Phase::Online ? m_state.node : QUrl();
 }
 
 void ClusterClient::search()
 {
     m_retry.stop();
-    if (m_search)
+    if (m_search) {
+        m_search->disconnect(this);
         m_search->deleteLater();
-    const QUrl preferred = m_state.node.isEmpty() ? m_seeds.value(0) : m_state.phase == Phase::Online ? m_state.node : QUrl();
-    m_search = new NodeFinder(m_pollTimer, m_pinned.isEmpty() ? m_nodes : QList<QUrl>{m_pinned}, this, preferred);
+    }
+    m_search = new NodeFinder(m_pollTimer, m_pinned.isEmpty() ? nodes() : QList<QUrl>{m_pinned}, this, preferredAddress());
     connect(m_search, &NodeFinder::ended, this, &ClusterClient::onFound);
 }
 
@@ -174,7 +210,10 @@ void ClusterClient::onFound(const NodeFinder::Found &found)
     }
     if (found.node == state.node)
         state.databaseFault = found.databaseFault;
-    state.problem = found.isReady ? QString() : tr("%1 is not ready, and no other node is available.").arg(state.nodeName);
+    state.problem = found.isReady ? QString()
+                    : m_addresses.isBalancer(state.node)
+                        ? tr("The load balancer %1 has no node that is ready.").arg(shortAddress(state.node))
+                        : tr("%1 is not ready, and no other node is available.").arg(state.nodeName);
     const QString before = m_state.nodeName;
     set(state);
     if (m_authorization.isEmpty())
@@ -183,7 +222,7 @@ void ClusterClient::onFound(const NodeFinder::Found &found)
     set(state);
     m_watch.start();
     if (isOther)
-        Q_EMIT failedOver(before, state.nodeName);
+        Q_EMIT failedOver(before, m_state.nodeName);
     sendWaiting();
 }
 
@@ -199,6 +238,8 @@ void ClusterClient::startSession()
     const bool isRenewal = std::exchange(state.phase, Phase::SigningIn) == Phase::Online;
     set(state);
     console::signIn(m_http, m_state.node, m_credentials, this, [this, isRenewal](const Result<SignedIn> &session) {
+        if (m_state.node.isEmpty()) // plain HTTP was forbidden meanwhile
+            return;
         ConnectionState next = m_state;
         if (session) {
             m_authorization = session->authorization;
@@ -234,7 +275,7 @@ void ClusterClient::startSession()
 void ClusterClient::watch()
 {
     updatePollInterval();
-    if (m_isPolling || m_search)
+    if (m_isPolling || m_search || m_state.node.isEmpty())
         return;
     m_isPolling = true;
     m_pollTimer.send({.node = m_state.node, .path = u"/readyz"_s, .deadline = 1500ms}, this,
@@ -242,8 +283,9 @@ void ClusterClient::watch()
                          m_isPolling = false;
                          if (node != m_state.node || m_state.phase != Phase::Online)
                              return;
-                         if (outcome.kind != NodeOutcome::Kind::Responded)
-                             return leave(node, outcome.problem);
+                         if (outcome.kind != NodeOutcome::Kind::Responded || isBalancerError(outcome))
+                             return leave(node, readinessProblemIn(outcome));
+                         recordResponder(node, outcome);
                          onWatched(outcome);
                      });
 }
@@ -262,7 +304,9 @@ void ClusterClient::onWatched(const NodeOutcome &outcome)
     set(state);
     // Nodes detect a database outage up to a second apart. A node that still reports ready within that time is no better than this one.
     const bool mayBeOutage = !readiness.databaseFault.isEmpty() && !m_sinceDatabaseFault.hasExpired(1'900);
-    if (!readiness.isReady && !mayBeOutage)
+    m_unreadyPolls = readiness.isReady ? 0 : m_unreadyPolls + 1;
+    const bool mayBeOneNode = m_state.isBalancer && m_unreadyPolls < 3; // a load balancer needs two checks to take a node out
+    if (!readiness.isReady && !mayBeOutage && !mayBeOneNode)
         search(); // requests keep using this node until another one is ready
 }
 
@@ -306,19 +350,22 @@ void ClusterClient::send(const ApiCall &call, QObject *context, Done done)
 
 void ClusterClient::fetchFrom(const QString &address, const QString &path, QObject *context, HttpClient::Done done)
 {
-    const QUrl node = parseNodeAddress(address, m_seeds.value(0).scheme()).value_or(QUrl());
-    m_http.send({.node = node,
-                 .path = path,
-                 .authorization = m_nodes.contains(node) ? m_authorization : Secret(),
-                 .deadline = 8s,
-                 .orgId = m_orgId},
-                context, std::move(done));
+    const QUrl node = m_addresses.parse(address);
+    if (nodes().contains(node)) {
+        m_http.send({.node = node, .path = path, .authorization = m_authorization, .deadline = 8s, .orgId = m_orgId}, context,
+                    std::move(done));
+        return;
+    }
+    const NodeOutcome outcome{.kind = NodeOutcome::Kind::Unreachable,
+                              .problem = m_addresses.isWithheld(node) ? tr("Plain HTTP is not allowed for this connection.")
+                                                                      : tr("No running node advertises this address.")};
+    QMetaObject::invokeMethod(context, [outcome, done = std::move(done)] { done(outcome); }, Qt::QueuedConnection);
 }
 
 bool ClusterClient::probe(const QString &address, QObject *context, HttpClient::Done done)
 {
-    const QUrl node = parseNodeAddress(address, m_seeds.value(0).scheme()).value_or(QUrl());
-    if (!m_nodes.contains(node))
+    const QUrl node = m_addresses.parse(address);
+    if (node.isEmpty())
         return false;
     m_pollTimer.send({.node = node, .path = u"/readyz"_s, .deadline = 2500ms}, context, std::move(done));
     return true;
@@ -440,8 +487,7 @@ void ClusterClient::onOutcome(const PendingCall &pending, const QUrl &node, cons
     using Kind = NodeOutcome::Kind;
     if (std::find(m_calls.begin(), m_calls.end(), pending) == m_calls.end())
         return;
-    pending->requestInfo = {
-        .node = outcome.nodeName.isEmpty() ? shortAddress(node) : outcome.nodeName, .status = outcome.status, .id = requestIdIn(outcome)};
+    pending->requestInfo = {.node = outcome.responder(), .status = outcome.status, .id = requestIdIn(outcome)};
     const bool isUnavailable = outcome.kind == Kind::Unreachable || outcome.kind == Kind::ConnectionLost || outcome.kind == Kind::Untrusted;
     const bool definitelyNotApplied = outcome.kind == Kind::Unreachable || outcome.kind == Kind::Untrusted;
     if (isUnavailable && (pending->call.isRepeatable || definitelyNotApplied) && pending->left() > 0ms) {
@@ -460,6 +506,7 @@ void ClusterClient::onOutcome(const PendingCall &pending, const QUrl &node, cons
         return finish(pending,
                       fail(outcome.kind == Kind::TimedOut ? ErrorCode::Timeout : ErrorCode::Unavailable, outcome.problem + unknown));
     }
+    recordResponder(node, outcome);
     onResponse(pending, outcome);
 }
 
@@ -479,8 +526,8 @@ void ClusterClient::onResponse(const PendingCall &pending, const NodeOutcome &ou
         }
         return;
     }
-    const bool mayOthersServe = outcome.status == 503 && m_nodes.size() > 1 && !errorIn(outcome).messageId.startsWith("database."_L1);
-    if (mayOthersServe && pending->call.isRepeatable && !std::exchange(pending->hasSearchedAgain, true)) {
+    const bool mayOthersServe = outcome.status == 503 && nodes().size() > 1 && !errorIn(outcome).messageId.startsWith("database."_L1);
+    if ((mayOthersServe || isBalancerError(outcome)) && pending->call.isRepeatable && !std::exchange(pending->hasSearchedAgain, true)) {
         pending->node.clear(); // the node may just be draining
         return search();
     }

@@ -2,6 +2,7 @@
 
 #include "api/describedjson.h"
 #include "api/outage.h"
+#include "client/clusteraddresses.h"
 #include "client/nodefinder.h"
 #include "client/requestinfo.h"
 #include "client/signin.h"
@@ -54,7 +55,8 @@ struct ConnectionState
     enum class Phase { Closed, Searching, CertificateNeeded, SigningIn, SignInNeeded, Online };
     Phase phase = Phase::Closed;
     QUrl node;
-    QString nodeName;
+    QString nodeName; // for a load balancer, its address
+    bool isBalancer = false;
     QString user;
     QString problem; // message: why the client is offline, or a warning while it is online
     std::optional<CertificatePrompt> certificate;
@@ -97,10 +99,16 @@ public:
     [[nodiscard]] const ConnectionState &state() const { return m_state; }
     /// False when signed in with a token.
     [[nodiscard]] bool hasSession() const { return m_hasSession; }
-    /// The configured addresses, followed by the discovered ones.
-    [[nodiscard]] const QList<QUrl> &nodes() const { return m_nodes; }
-    /// Sets the node addresses discovered from the cluster.
-    void addKnownNodes(const QStringList &addresses);
+    /// The addresses that the client may use: the configured ones, followed by the discovered ones.
+    [[nodiscard]] QList<QUrl> nodes() const { return m_addresses.usable(); }
+    [[nodiscard]] const ClusterAddresses &addresses() const { return m_addresses; }
+    /// Sets the node addresses and the public URL that the cluster reports.
+    void addKnownNodes(const QStringList &addresses, const QString &publicUrl = {});
+    void setEarlierBalancer(const QUrl &address) { m_addresses.setEarlierBalancer(address); }
+    /// Sets whether discovered nodes may receive credentials over plain HTTP. Takes effect immediately. Empty means undecided, so no.
+    void allowPlainHttp(std::optional<bool> isAllowed);
+    /// Call this when the load balancer works. If the client has failed over from it, it switches back.
+    void returnToBalancer();
 
     /// Sends all further calls to this organisation. With 0, calls name no organisation.
     void setOrganisation(qint64 orgId);
@@ -127,10 +135,11 @@ public:
     template<class Type>
     void fetch(const ApiCall &call, QObject *context, std::function<void(const Result<Type> &)> done);
 
-    /// Sends a request only to the node at @p address, as reported by the cluster. Includes credentials only if the address is in nodes().
+    /// Sends a request only to the node at @p address, as reported by the cluster. Includes credentials, so it sends nothing unless the
+    /// address is in nodes().
     void fetchFrom(const QString &address, const QString &path, QObject *context, HttpClient::Done done);
-    /// Requests /readyz from the node at @p address, without credentials and without queueing behind other requests. If the address is not
-    /// in nodes(), returns false and does not call @p done.
+    /// Requests /readyz from the node at @p address, without credentials and without queueing behind other requests. If the address is
+    /// invalid, returns false and does not call @p done.
     bool probe(const QString &address, QObject *context, HttpClient::Done done);
     /// Builds a WebSocket request to the current node, with the credentials and the cluster's TLS configuration.
     [[nodiscard]] QNetworkRequest socketRequest(const QString &path) const;
@@ -139,6 +148,7 @@ public:
 
 Q_SIGNALS:
     void stateChanged();
+    void plainHttpChanged();
     /// Emitted for a new session or token, before any waiting call is sent.
     void signedIn();
     /// A node rejected a write because write access is not enabled for the session. The write returns to the gate.
@@ -157,6 +167,8 @@ private:
     using PendingCall = std::shared_ptr<Pending>;
 
     void set(ConnectionState state);
+    [[nodiscard]] QUrl preferredAddress() const;
+    void recordResponder(const QUrl &address, const NodeOutcome &outcome);
     void search();
     void onFound(const NodeFinder::Found &found);
     void startSession();
@@ -178,7 +190,7 @@ private:
     HttpClient m_http{m_trusted};
     HttpClient m_pollTimer{m_trusted}; // separate connections, so that polls never queue behind slow responses
     ConnectionState m_state;
-    QList<QUrl> m_seeds, m_nodes;
+    ClusterAddresses m_addresses;
     std::function<void(const Permit &)> m_gate;
     QUrl m_pinned;
     Credentials m_credentials;
@@ -188,7 +200,7 @@ private:
     NodeFinder *m_search = nullptr;
     QTimer m_retry, m_watch;
     QElapsedTimer m_sinceDatabaseFault;
-    int m_failedSearches = 0;
+    int m_failedSearches = 0, m_unreadyPolls = 0;
     bool m_isPolling = false, m_isInBackground = false;
     std::vector<PendingCall> m_calls;
 };

@@ -85,13 +85,26 @@ void ClusterMonitor::probe(Target &target)
     const auto *search = new NodeFinder(target.http, nodes, m_round.get());
     connect(search, &NodeFinder::ended, this, [this, &target](const NodeFinder::Found &found) {
         if (found.isReady)
-            report(target, target.lateMessage.isEmpty() ? HealthProblem::None : HealthProblem::LateMessage, target.lateMessage,
-                   found.roundTripMs);
+            probeBalancer(target, found);
         else if (!found.node.isEmpty())
             report(target, found.isDatabaseUnavailable ? HealthProblem::NoDatabase : HealthProblem::NotReady, {}, found.roundTripMs);
         else
             report(target, found.certificate ? HealthProblem::Untrusted : HealthProblem::NoNode, found.problem);
     });
+}
+
+void ClusterMonitor::probeBalancer(Target &target, const NodeFinder::Found &ready)
+{
+    const auto conclude = [this, &target](const NodeFinder::Found &found) {
+        if (found.node.isEmpty())
+            return report(target, found.certificate ? HealthProblem::Untrusted : HealthProblem::NoBalancer, found.problem);
+        report(target, target.lateMessage.isEmpty() ? HealthProblem::None : HealthProblem::LateMessage, target.lateMessage,
+               found.roundTripMs);
+    };
+    const QUrl balancer = m_balancerOf ? m_balancerOf(target.profile) : QUrl();
+    if (balancer.isEmpty() || balancer == ready.node)
+        return conclude(ready);
+    connect(new NodeFinder(target.http, {balancer}, m_round.get()), &NodeFinder::ended, this, conclude);
 }
 
 void ClusterMonitor::fetchDeliveryStatus(Target &target)

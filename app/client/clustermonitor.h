@@ -7,7 +7,7 @@
 
 namespace mdash::console {
 
-enum class HealthProblem { None, NoNode, NoDatabase, NotReady, Untrusted, LateMessage };
+enum class HealthProblem { None, NoNode, NoDatabase, NotReady, Untrusted, LateMessage, NoBalancer };
 
 /// The result of one probe of a cluster.
 struct ProbeResult
@@ -35,6 +35,8 @@ public:
     void usePassphrases(std::function<Secret(const Profile &)> passphraseOf) { m_passphraseOf = std::move(passphraseOf); }
     /// Sets the function that provides the discovered addresses of a profile's other nodes.
     void useKnownNodes(std::function<QStringList(const Profile &)> knownNodesOf) { m_knownNodesOf = std::move(knownNodesOf); }
+    /// Sets the function that provides the address of a profile's load balancer, or an empty URL.
+    void useBalancers(std::function<QUrl(const Profile &)> balancerOf) { m_balancerOf = std::move(balancerOf); }
     /// Replaces the monitored clusters with those of @p profiles that have monitoring enabled.
     void watch(const std::vector<Profile> &profiles);
     void poll();
@@ -47,6 +49,7 @@ private:
     struct Target;
 
     void probe(Target &target);
+    void probeBalancer(Target &target, const NodeFinder::Found &ready);
     void fetchDeliveryStatus(Target &target);
     void fetchLateMessage(Target &target, QStringList states);
     void report(const Target &target, HealthProblem problem, const QString &detail, std::optional<int> roundTripMs = {});
@@ -55,6 +58,7 @@ private:
     ClientOf m_clientOf;
     std::function<Secret(const Profile &)> m_passphraseOf;
     std::function<QStringList(const Profile &)> m_knownNodesOf;
+    std::function<QUrl(const Profile &)> m_balancerOf;
     std::vector<std::unique_ptr<Target>> m_targets;
     std::vector<ProbeResult> m_probes;
     std::unique_ptr<QObject> m_round; // owns the NodeFinders of the current poll

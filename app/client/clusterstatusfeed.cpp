@@ -16,11 +16,23 @@ QString otherVersionMessage(const QString &node, const QString &version)
         .arg(node, version, own);
 }
 
-ClusterStatusFeed::ClusterStatusFeed(ClusterClient &client, QObject *parent) : QObject(parent), m_client(client), m_watch(client)
+ClusterStatusFeed::ClusterStatusFeed(ClusterClient &client, QObject *parent)
+    : QObject(parent), m_client(client), m_watch(client), m_balancer(client)
 {
     connect(&client, &ClusterClient::failedOver, this, &ClusterStatusFeed::refresh);
     connect(&client, &ClusterClient::stateChanged, this, &ClusterStatusFeed::followConnection);
     connect(&m_watch, &NodePoller::changed, this, [this] { update(); });
+    connect(&m_balancer, &BalancerPoller::changed, this, [this] {
+        m_watch.poll();
+        if (balancer().isFailing())
+            m_faultPoll.start(2s);
+        update(true);
+    });
+    m_faultPoll.setSingleShot(true);
+    connect(&m_faultPoll, &QTimer::timeout, this, [this] {
+        pollAddresses();
+        update(hasLostAllNodes()); // views treat a problem as outdated unless it is confirmed
+    });
     connect(&m_outagePoll, &QTimer::timeout, this, &ClusterStatusFeed::checkDatabase);
     followConnection();
 }
@@ -30,17 +42,39 @@ bool ClusterStatusFeed::isCurrent() const
     return m_reported && !m_error && !m_isOutdated && m_isOnline && m_databaseFault.isEmpty();
 }
 
+bool ClusterStatusFeed::isDisconnected() const
+{
+    const ConnectionState::Phase phase = m_client.state().phase;
+    return phase == ConnectionState::Phase::Searching || phase == ConnectionState::Phase::CertificateNeeded;
+}
+
+bool ClusterStatusFeed::hasLostAllNodes() const
+{
+    const auto responds = [](const NodeProbeResult &probe) { return probe.wasReached && probe.silentSince == 0; };
+    if (!isDisconnected() || balancer().state == BalancerStatus::State::Up || std::ranges::any_of(m_watch.probes(), responds))
+        return false;
+    return balancer().state == BalancerStatus::State::NoNode || std::ranges::any_of(m_watch.probes(), &NodeProbeResult::wasReached);
+}
+
 const MemberReport *ClusterStatusFeed::respondingNode() const
 {
-    if (!m_cluster)
+    if (!m_reported)
         return nullptr;
-    const auto found = std::ranges::find(m_cluster->nodes, true, &MemberReport::self);
-    return found == m_cluster->nodes.end() ? nullptr : &*found;
+    const auto found = std::ranges::find(m_reported->nodes, true, &MemberReport::self);
+    return found == m_reported->nodes.end() ? nullptr : &*found;
+}
+
+void ClusterStatusFeed::pollAddresses()
+{
+    m_watch.poll();
+    m_balancer.poll();
+    if (isDisconnected() || balancer().isFailing())
+        m_faultPoll.start(2s);
 }
 
 void ClusterStatusFeed::refresh()
 {
-    m_watch.poll();
+    pollAddresses();
     if (std::exchange(m_isFetching, true))
         return;
     m_client.fetch<ClusterReport>({.path = u"/api/cluster"_s}, this, [this](const Result<ClusterReport> &report) {
@@ -64,7 +98,8 @@ void ClusterStatusFeed::apply(const ClusterReport &report)
         if (node.state != "gone"_L1)
             addresses.append(node.url.isEmpty() ? node.address : node.url);
     }
-    m_client.addKnownNodes(addresses);
+    m_client.addKnownNodes(addresses, report.publicUrl);
+    m_balancer.followAddress();
     m_watch.setCluster(report);
 }
 
@@ -77,6 +112,9 @@ void ClusterStatusFeed::markOutdated()
 void ClusterStatusFeed::followConnection()
 {
     const ConnectionState &state = m_client.state();
+    m_balancer.followAddress();
+    if (isDisconnected() && (m_isOnline || !m_faultPoll.isActive()))
+        pollAddresses();
     if (state.databaseFault.isEmpty()) {
         m_outagePoll.stop();
     } else if (!m_outagePoll.isActive()) {
@@ -90,7 +128,7 @@ void ClusterStatusFeed::followConnection()
         return;
     m_isOutdated = true;
     m_watch.forgetResponses();
-    if (wasOnline && state.phase == ConnectionState::Phase::Searching)
+    if (wasOnline && !state.isBalancer && !state.node.isEmpty() && state.phase == ConnectionState::Phase::Searching)
         m_watch.recordSilent(state.nodeName);
     update(true);
     if (hasReturned)
@@ -139,11 +177,28 @@ void ClusterStatusFeed::checkDatabase()
     update(!worksElsewhere);
 }
 
+ClusterReport ClusterStatusFeed::corrected(const ClusterReport &reported) const
+{
+    ClusterReport report = correctedReport(reported, m_watch.probes(), isCurrent(), m_databaseFault);
+    if (isDisconnected())
+        applyProbes(report.nodes, m_watch.probes());
+    for (MemberReport &node : report.nodes)
+        node.self = node.self && m_isOnline && !isThroughBalancer();
+    if (hasLostAllNodes()) {
+        report.health = u"down"_s;
+        report.message = {{}, tr("No node is responding."), {}};
+    } else if (balancer().isFailing() && report.health == "ok"_L1) {
+        report.health = u"degraded"_s;
+        report.message = {{}, tr("The nodes are ready, but do not respond through the load balancer."), {}};
+    }
+    return report;
+}
+
 void ClusterStatusFeed::update(bool isForced)
 {
     const auto before = m_cluster;
     if (m_reported)
-        m_cluster = correctedReport(*m_reported, m_watch.probes(), isCurrent(), m_databaseFault);
+        m_cluster = corrected(*m_reported);
     if ((m_cluster || m_error) && (isForced || m_cluster != before))
         Q_EMIT changed();
 }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "client/balancerpoller.h"
 #include "client/nodepoller.h"
 
 namespace mdash::console {
@@ -20,7 +21,7 @@ public:
     /// Call this when refreshing is paused or a response is overdue. The next response clears the mark.
     void markOutdated();
 
-    /// Empty before the first response. See correctedReport() for the additional states.
+    /// Empty before the first response. See correctedReport() for the additional states. Through a load balancer, no node is `self`.
     [[nodiscard]] const std::optional<ClusterReport> &cluster() const { return m_cluster; }
     /// Whether cluster() is up to date.
     [[nodiscard]] bool isCurrent() const;
@@ -30,6 +31,10 @@ public:
     [[nodiscard]] const QString &databaseFault() const { return m_databaseFault; }
     /// Set together with databaseFault() if the nodes are in outage mode.
     [[nodiscard]] std::optional<OutageReport> outage() const;
+    [[nodiscard]] const BalancerStatus &balancer() const { return m_balancer.status(); }
+    [[nodiscard]] bool isThroughBalancer() const { return m_isOnline && m_client.state().isBalancer; }
+    /// Whether the nodes have stopped responding, both directly and through the load balancer.
+    [[nodiscard]] bool hasLostAllNodes() const;
     /// The node that sent the report, or null. The pointer is valid until the next change.
     [[nodiscard]] const MemberReport *respondingNode() const;
     /// Why there is no current report. If it is set, cluster() holds an older report.
@@ -43,12 +48,17 @@ Q_SIGNALS:
 private:
     void apply(const ClusterReport &report);
     void followConnection();
+    void pollAddresses();
+    [[nodiscard]] bool isDisconnected() const;
+    [[nodiscard]] ClusterReport corrected(const ClusterReport &reported) const;
     void checkDatabase();
     void fetchOutageSender();
     void update(bool isForced = false);
 
     ClusterClient &m_client;
     NodePoller m_watch;
+    BalancerPoller m_balancer;
+    QTimer m_faultPoll; // runs while the client is disconnected or the load balancer fails
     std::optional<ClusterReport> m_reported, m_cluster;
     std::optional<Error> m_error;
     QString m_databaseFault;

@@ -3,6 +3,7 @@
 #include "base/json.h"
 #include "client/clusterstatusfeed.h"
 #include "client/nodeaddress.h"
+#include "client/nodeerror.h"
 #include "client/readiness.h"
 
 #include <QHostInfo>
@@ -102,7 +103,9 @@ void ConnectionTest::handleReadiness(const NodeOutcome &outcome)
     record(tr("TLS"), isEncrypted ? Outcome::Passed : Outcome::Warning,
            isEncrypted ? tr("The certificate is trusted.") : tr("None: the password is sent unencrypted."));
     const bool isNode = !outcome.nodeName.isEmpty() && (outcome.status == 200 || outcome.status == 503);
-    if (!isNode)
+    if (isBalancerError(outcome))
+        record(tr("Node"), Outcome::Failed, readinessProblemIn(outcome));
+    else if (!isNode)
         record(tr("Node"), Outcome::Failed, tr("The response has status %1 and is not from a Metrics Dashboard node.").arg(outcome.status));
     else if (outcome.status == 200)
         record(tr("Node"), Outcome::Passed, tr("%1 is ready.").arg(outcome.nodeName));
@@ -137,14 +140,27 @@ void ConnectionTest::signIn()
 void ConnectionTest::handleVersion(const NodeOutcome &outcome)
 {
     QString version;
+    QStringList advertised;
     if (const auto document = JsonDocument::parse(outcome.body.toStdString())) {
-        for (const JsonValue &node : document->root()["nodes"].elements())
+        for (const JsonValue &node : document->root()["nodes"].elements()) {
+            advertised.append(node["url"].text());
             version = node["self"].boolean() ? node["version"].text() : version;
+        }
     }
     const QString warning =
         version.isEmpty() ? tr("The node does not report its version.") : otherVersionMessage(outcome.nodeName, version);
     record(tr("Version"), warning.isEmpty() ? Outcome::Passed : Outcome::Warning, warning.isEmpty() ? version : warning);
+    checkFailover(advertised);
     fetch(u"/api/user"_s, &ConnectionTest::handleRole);
+}
+
+void ConnectionTest::checkFailover(const QStringList &advertised)
+{
+    ClusterAddresses addresses;
+    addresses.reset(m_profile.addresses());
+    addresses.setAdvertised(advertised);
+    if (advertised.size() > 1 && addresses.hasPlainHttpNodes() && m_profile.allowsPlainHttp != true)
+        record(tr("Failover"), Outcome::Warning, tr("Needs TLS on the nodes, or plain HTTP allowed under Advanced."));
 }
 
 void ConnectionTest::handleRole(const NodeOutcome &outcome)

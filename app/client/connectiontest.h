@@ -40,6 +40,7 @@ private:
     void record(const QString &name, TestStep::Outcome result, const QString &text);
     void nextNode();
     void connectToNode();
+    void checkFailover(const QStringList &advertised);
     void handleReadiness(const NodeOutcome &outcome);
     void signIn();
     void handleVersion(const NodeOutcome &outcome);

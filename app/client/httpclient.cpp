@@ -87,6 +87,7 @@ QString problemOf(const QNetworkReply &reply, const NodeRequest &request, const 
 NodeOutcome outcomeOf(QNetworkReply &reply, const NodeRequest &request, const RequestState &notes)
 {
     NodeOutcome outcome;
+    outcome.address = shortAddress(request.node);
     outcome.took = std::chrono::milliseconds(notes.since.elapsed());
     outcome.status = reply.attribute(QNetworkRequest::HttpStatusCodeAttribute).toInt();
     const auto error = reply.error();

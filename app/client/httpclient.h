@@ -52,6 +52,10 @@ struct NodeOutcome
     std::optional<int> staleSeconds; // age of the cached response, if the database is unavailable
     std::optional<CertificatePrompt> certificate;
     std::chrono::milliseconds took{0};
+    QString address; // host and port that the request was sent to
+
+    /// The node's name, or the address if no node has identified itself.
+    [[nodiscard]] QString responder() const { return nodeName.isEmpty() ? address : nodeName; }
 };
 
 /// HTTP client for nodes. It uses no cookies, follows no redirects and accepts only trusted certificates. Used on its owner's thread.

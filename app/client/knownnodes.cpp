@@ -8,6 +8,16 @@
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash::console {
+namespace {
+
+constexpr auto balancerSuffix = ".balancer"_L1;
+
+void writeInBackground(const QString &file, const QString &text)
+{
+    QThreadPool::globalInstance()->start([file, text] { std::ignore = writeAtomically(file, text.toStdString()); });
+}
+
+} // namespace
 
 KnownNodes::KnownNodes(const Profile &profile, const QString &folder) : m_typed(profile.addresses())
 {
@@ -15,6 +25,7 @@ KnownNodes::KnownNodes(const Profile &profile, const QString &folder) : m_typed(
     m_file =
         folder + "/nodes/"_L1 + QString::fromLatin1(QCryptographicHash::hash(key.toUtf8(), QCryptographicHash::Sha256).toHex().left(16));
     m_addresses = QString::fromUtf8(readSmallFile(m_file).value_or(QByteArray())).split(u'\n', Qt::SkipEmptyParts);
+    m_balancer = QUrl(QString::fromUtf8(readSmallFile(m_file + balancerSuffix).value_or(QByteArray())));
 }
 
 void KnownNodes::keep(const QList<QUrl> &nodes)
@@ -26,8 +37,13 @@ void KnownNodes::keep(const QList<QUrl> &nodes)
     }
     if (learned.isEmpty() || std::exchange(m_addresses, learned) == learned)
         return;
-    QThreadPool::globalInstance()->start(
-        [file = m_file, text = learned.join(u'\n').toStdString()] { std::ignore = writeAtomically(file, text); });
+    writeInBackground(m_file, learned.join(u'\n'));
+}
+
+void KnownNodes::keepBalancer(const QUrl &balancer)
+{
+    if (std::exchange(m_balancer, balancer) != balancer)
+        writeInBackground(m_file + balancerSuffix, balancer.toString());
 }
 
 } // namespace mdash::console

@@ -15,11 +15,15 @@ public:
     [[nodiscard]] const QStringList &addresses() const { return m_addresses; }
     /// Writes the file on another thread if @p nodes have changed. If that fails, the addresses are just missing at the next start.
     void keep(const QList<QUrl> &nodes);
+    /// The load balancer that last responded to this computer, or an empty URL.
+    [[nodiscard]] const QUrl &balancer() const { return m_balancer; }
+    void keepBalancer(const QUrl &balancer);
 
 private:
     QString m_file;
     QList<QUrl> m_typed;
     QStringList m_addresses;
+    QUrl m_balancer;
 };
 
 } // namespace mdash::console

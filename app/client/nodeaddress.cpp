@@ -34,9 +34,21 @@ Result<QUrl> parseNodeAddress(const QString &text, const QString &scheme)
     return url;
 }
 
+bool isPlainHttp(const QUrl &node)
+{
+    return node.scheme() != "https"_L1 && !isThisMachine(node.host());
+}
+
+bool isSameAddress(QUrl one, QUrl other)
+{
+    for (QUrl *url : {&one, &other})
+        url->setPort(url->port(url->scheme() == "https"_L1 ? 443 : 80));
+    return one == other;
+}
+
 bool isAtLeastAsSecureAs(const QUrl &other, const QUrl &first)
 {
-    return first.scheme() != "https"_L1 || other.scheme() == "https"_L1 || isThisMachine(other.host());
+    return first.scheme() != "https"_L1 || !isPlainHttp(other);
 }
 
 QString shortAddress(const QUrl &node)

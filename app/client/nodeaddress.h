@@ -10,6 +10,12 @@ namespace mdash::console {
 /// InvalidInput, stating the expected format.
 [[nodiscard]] Result<QUrl> parseNodeAddress(const QString &text, const QString &scheme = QStringLiteral("http"));
 
+/// Whether requests to @p node would cross the network unencrypted.
+[[nodiscard]] bool isPlainHttp(const QUrl &node);
+
+/// Compares two base URLs. A missing port equals the scheme's default port.
+[[nodiscard]] bool isSameAddress(QUrl one, QUrl other);
+
 /// Whether credentials entered for @p first may also be sent to @p other. False if that would downgrade from HTTPS to plain HTTP.
 [[nodiscard]] bool isAtLeastAsSecureAs(const QUrl &other, const QUrl &first);
 

@@ -9,6 +9,14 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash::console {
 
+bool isBalancerError(const NodeOutcome &outcome)
+{
+    if (outcome.kind != NodeOutcome::Kind::Responded || outcome.status < 502 || outcome.status > 504 || !outcome.nodeName.isEmpty())
+        return false;
+    // a proxy may have removed the header with the node's name
+    return !outcome.body.contains(R"("messageId")") && !outcome.body.contains(R"("traceID")") && !outcome.body.contains(R"("database")");
+}
+
 Error errorIn(const NodeOutcome &outcome)
 {
     const auto document = JsonDocument::parse(std::string_view(outcome.body.constData(), static_cast<std::size_t>(outcome.body.size())));
@@ -33,8 +41,13 @@ Error errorIn(const NodeOutcome &outcome)
         default: return outcome.status >= 500 ? ErrorCode::Internal : ErrorCode::BadGateway;
         }
     }();
+    if (text.isEmpty() && isBalancerError(outcome))
+        return {code,
+                ClusterClient::tr("The load balancer %1 got no response from a node (status %2).").arg(outcome.address).arg(outcome.status),
+                {},
+                {}};
     return {code,
-            text.isEmpty() ? ClusterClient::tr("%1 responded with status %2.").arg(outcome.nodeName).arg(outcome.status) : text,
+            text.isEmpty() ? ClusterClient::tr("%1 responded with status %2.").arg(outcome.responder()).arg(outcome.status) : text,
             body["messageId"].text(),
             {}};
 }

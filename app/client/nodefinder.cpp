@@ -1,6 +1,5 @@
 #include "client/nodefinder.h"
 
-#include "client/nodeaddress.h"
 #include "client/readiness.h"
 
 #include <QTimer>
@@ -24,7 +23,6 @@ void NodeFinder::handleResponse(const QUrl &node, bool isFirst, const NodeOutcom
 {
     if (m_isOver)
         return;
-    const bool isAvailable = outcome.kind == NodeOutcome::Kind::Responded;
     const bool isPreferred = node == m_awaited;
     if (isPreferred)
         m_awaited.clear();
@@ -39,10 +37,7 @@ void NodeFinder::handleResponse(const QUrl &node, bool isFirst, const NodeOutcom
             m_found.roundTripMs = static_cast<int>(outcome.took.count());
         }
     } else if (isFirst || m_found.problem.isEmpty()) {
-        m_found.problem = !isAvailable ? outcome.problem
-                          : outcome.status >= 300 && outcome.status < 400
-                              ? tr("%1 redirects to another URL. Use its public URL.").arg(shortAddress(node))
-                              : tr("The server at %1 is not a Metrics Dashboard node.").arg(shortAddress(node));
+        m_found.problem = readinessProblemIn(outcome);
     }
     if (outcome.certificate && !m_found.certificate)
         m_found.certificate = outcome.certificate;

@@ -44,6 +44,19 @@ ClusterReport correctedReport(ClusterReport report, const NodeProbeResults &prob
     return report;
 }
 
+void applyProbes(std::vector<MemberReport> &nodes, const NodeProbeResults &probes)
+{
+    for (MemberReport &node : nodes) {
+        const NodeProbeResult probe = probes.value(node.id);
+        if (probe.readiness) {
+            node.state = probe.readiness->isReady ? u"responding"_s : u"unready"_s;
+            node.waitsFor = probe.readiness->reason;
+        } else if (probe.silentSince > 0) {
+            node.state = u"unreachable"_s;
+        }
+    }
+}
+
 void NodePoller::setCluster(const ClusterReport &report)
 {
     m_nodes = report.nodes;

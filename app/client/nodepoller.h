@@ -22,6 +22,10 @@ using NodeProbeResults = QHash<QString, NodeProbeResult>; // by node id
 [[nodiscard]] ClusterReport correctedReport(ClusterReport report, const NodeProbeResults &probes, bool isCurrent,
                                             const QString &databaseFault);
 
+/// For a console that has lost its connection but keeps polling: replaces the state `unknown` with what the probes show. Adds the states
+/// `responding` (ready, but its figures are not known) and `unreachable` (stopped responding, and its heartbeat is not known).
+void applyProbes(std::vector<MemberReport> &nodes, const NodeProbeResults &probes);
+
 /// Polls /readyz on each node. This needs no database, and detects a failed node long before its heartbeat expires.
 class NodePoller final : public QObject
 {

@@ -26,6 +26,7 @@ struct Profile
     QString caFile, certificateFile, keyFile; // PEM; may be empty
     bool isReadOnly = false;
     bool isWatched = false;
+    std::optional<bool> allowsPlainHttp = {}; // for discovered nodes; empty until the user has decided
 
     [[nodiscard]] QList<QUrl> addresses() const;
     friend bool operator==(const Profile &, const Profile &) = default;

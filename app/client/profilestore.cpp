@@ -31,7 +31,8 @@ inline constexpr auto members<console::Profile> = MemberList{sparse("id", &conso
                                                              sparse("certificateFile", &console::Profile::certificateFile),
                                                              sparse("keyFile", &console::Profile::keyFile),
                                                              sparse("isReadOnly", &console::Profile::isReadOnly),
-                                                             sparse("isWatched", &console::Profile::isWatched)};
+                                                             sparse("isWatched", &console::Profile::isWatched),
+                                                             sparse("allowsPlainHttp", &console::Profile::allowsPlainHttp)};
 template<>
 inline constexpr auto members<console::ProfileFile> =
     MemberList{member("profiles", &console::ProfileFile::profiles), sparse("lastOpened", &console::ProfileFile::lastOpened)};
@@ -71,6 +72,7 @@ Profile portable(Profile profile)
 {
     profile.id.clear();
     profile.keepsSecret = profile.isWatched = false;
+    profile.allowsPlainHttp.reset();
     return profile;
 }
 

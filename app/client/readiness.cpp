@@ -2,6 +2,7 @@
 
 #include "api/describedjson.h"
 #include "base/json.h"
+#include "client/nodeerror.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -35,6 +36,8 @@ std::optional<Readiness> readinessIn(const NodeOutcome &outcome)
     if (outcome.kind != NodeOutcome::Kind::Responded || (outcome.status != 200 && outcome.status != 503))
         return std::nullopt;
     const auto document = JsonDocument::parse(outcome.body.toStdString());
+    if (isBalancerError(outcome) || (!document && outcome.nodeName.isEmpty()))
+        return std::nullopt;
     const JsonValue body = document ? document->root() : JsonValue();
     const QString state = body["state"].text();
     Readiness readiness;
@@ -48,6 +51,17 @@ std::optional<Readiness> readinessIn(const NodeOutcome &outcome)
     else if (state == "draining"_L1)
         readiness.reason = ReadinessTexts::tr("The node is draining.");
     return readiness;
+}
+
+QString readinessProblemIn(const NodeOutcome &outcome)
+{
+    if (outcome.kind != NodeOutcome::Kind::Responded)
+        return outcome.problem;
+    if (isBalancerError(outcome))
+        return errorIn(outcome).detail;
+    if (outcome.status >= 300 && outcome.status < 400)
+        return ReadinessTexts::tr("%1 redirects to another URL. Use its public URL.").arg(outcome.address);
+    return ReadinessTexts::tr("The server at %1 is not a Metrics Dashboard node.").arg(outcome.address);
 }
 
 } // namespace mdash::console

@@ -16,7 +16,9 @@ struct Readiness
     friend bool operator==(const Readiness &, const Readiness &) = default;
 };
 
-/// Empty if @p outcome is not a /readyz response.
+/// Empty if @p outcome is not a node's response to /readyz.
 [[nodiscard]] std::optional<Readiness> readinessIn(const NodeOutcome &outcome);
+/// Explains an outcome for which readinessIn() is empty.
+[[nodiscard]] QString readinessProblemIn(const NodeOutcome &outcome);
 
 } // namespace mdash::console

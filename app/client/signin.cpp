@@ -33,7 +33,7 @@ tl::unexpected<Error> rejection(const NodeOutcome &outcome, const Credentials &c
         return fail(ErrorCode::Unavailable, error.detail);
     if (outcome.status >= 500)
         return fail(ErrorCode::Unavailable,
-                    SignInTexts::tr("%1 cannot verify your credentials at the moment. Retrying.").arg(outcome.nodeName));
+                    SignInTexts::tr("%1 cannot verify your credentials at the moment. Retrying.").arg(outcome.responder()));
     switch (credentials.kind) {
     case Credentials::Kind::Password: return fail(ErrorCode::Unauthenticated, SignInTexts::tr("Incorrect user name or password."));
     case Credentials::Kind::Token: return fail(ErrorCode::Unauthenticated, SignInTexts::tr("The token is unknown or has expired."));
@@ -75,7 +75,7 @@ Result<SignedIn> sessionIn(const NodeOutcome &outcome, const Credentials &creden
     const auto document = JsonDocument::parse(std::string_view(outcome.body.constData(), static_cast<std::size_t>(outcome.body.size())));
     const std::string_view token = document ? document->root()["token"].string() : std::string_view();
     if (token.empty())
-        return fail(ErrorCode::BadGateway, SignInTexts::tr("%1 sent an unexpected response.").arg(outcome.nodeName));
+        return fail(ErrorCode::BadGateway, SignInTexts::tr("%1 sent an unexpected response.").arg(outcome.responder()));
     const QString user = document->root()["user"].text(credentials.user);
     return SignedIn{Secret("Bearer " + QByteArray(token.data(), static_cast<qsizetype>(token.size()))), user, true};
 }

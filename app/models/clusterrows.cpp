@@ -59,6 +59,11 @@ Cell stateCell(const MemberReport &node, qint64 now)
     if (node.state == "silent"_L1)
         return {ClusterRows::tr("Not responding"), 3, State::Warning,
                 ClusterRows::tr("The node stopped responding to this console, and has sent no heartbeat since.")};
+    if (node.state == "responding"_L1)
+        return {ClusterRows::tr("Ready"), 0, State::Info,
+                ClusterRows::tr("The node reports that it is ready, but the console is not connected.")};
+    if (node.state == "unreachable"_L1)
+        return {ClusterRows::tr("Not responding"), 3, State::Down};
     if (node.state == "unknown"_L1)
         return {ClusterRows::tr("Unknown"), 4, State::Unknown, ClusterRows::tr("The console has no current information about this node.")};
     return {node.state, 4, State::Unknown};
@@ -73,6 +78,10 @@ Cell nodesUpCell(const ClusterStatusFeed &statusFeed)
 {
     if (!statusFeed.databaseFault().isEmpty())
         return {ClusterRows::tr("Database unavailable"), {}, State::Down, statusFeed.databaseFault()};
+    if (statusFeed.hasLostAllNodes())
+        return {ClusterRows::tr("No node is responding"), {}, State::Down, statusFeed.balancer().problem};
+    if (statusFeed.balancer().isFailing())
+        return {ClusterRows::tr("Load balancer unavailable"), {}, State::Down, statusFeed.balancer().problem};
     if (statusFeed.isCurrent()) {
         const ClusterReport &cluster = *statusFeed.cluster();
         const auto ready = std::ranges::count(cluster.nodes, u"ready"_s, &MemberReport::state);
@@ -97,6 +106,31 @@ Cell databaseCell(const ClusterStatusFeed &statusFeed)
     if (!statusFeed.isCurrent())
         return {ClusterRows::tr("Unknown"), {}, State::Unknown};
     return {ClusterRows::tr("Up, latency %1 ms").arg(numberText(statusFeed.cluster()->database.latencyMs, 1)), {}, State::Ok};
+}
+
+Cell balancerCell(const ClusterStatusFeed &statusFeed)
+{
+    const BalancerStatus &balancer = statusFeed.balancer();
+    if (balancer.url.isEmpty())
+        return {};
+    const auto cell = [&balancer](const QString &text, State state) {
+        return Cell{text, {}, state, QString(balancer.url.toString() + u'\n' + balancer.problem).trimmed()};
+    };
+    const bool failsForNodes = statusFeed.isCurrent() && std::ranges::count(statusFeed.cluster()->warnings, u"public-url-unreachable"_s,
+                                                                            &ClusterWarningReport::kind) > 0;
+    switch (balancer.state) {
+    case BalancerStatus::State::Up:
+        if (failsForNodes)
+            return cell(ClusterRows::tr("Nodes cannot reach it"), State::Warning);
+        return cell(statusFeed.isThroughBalancer() ? ClusterRows::tr("Up, you are here") : ClusterRows::tr("Up"), State::Ok);
+    case BalancerStatus::State::NoNode: return cell(ClusterRows::tr("Reaches no node"), State::Down);
+    case BalancerStatus::State::Unknown:
+        if (!failsForNodes)
+            return cell(ClusterRows::tr("Unknown"), State::Unknown);
+        break;
+    case BalancerStatus::State::Down: break;
+    }
+    return cell(ClusterRows::tr("Not responding"), State::Down);
 }
 
 QString databaseProductText(const QString &kind, const QString &version)
@@ -138,7 +172,7 @@ std::vector<Row> nodeRows(const ClusterReport &cluster)
 {
     std::vector<Row> rows;
     for (const MemberReport &node : cluster.nodes) {
-        const bool isGone = !isReporting(node), hasHeartbeat = node.state != "unknown"_L1 && node.state != "unready"_L1;
+        const bool isGone = !isReporting(node), hasHeartbeat = !isGone || node.state == "gone"_L1 || node.state == "silent"_L1;
         const qint64 age = cluster.now - node.heartbeatAt, up = cluster.now - node.startedAt;
         Cell name{node.name, {}, State::None, node.address, static_cast<int>(rows.size())};
         if (node.self)

@@ -14,6 +14,8 @@ class ClusterStatusFeed;
 [[nodiscard]] Cell nodesUpCell(const ClusterStatusFeed &statusFeed);
 /// The database status: its latency, its failure, or unknown.
 [[nodiscard]] Cell databaseCell(const ClusterStatusFeed &statusFeed);
+/// The status of the load balancer, with its URL in the tip. The text is empty if no load balancer is known.
+[[nodiscard]] Cell balancerCell(const ClusterStatusFeed &statusFeed);
 /// Returns a text such as `PostgreSQL 15.4`.
 [[nodiscard]] QString databaseProductText(const QString &kind, const QString &version);
 

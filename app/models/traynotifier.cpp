@@ -12,6 +12,7 @@ QString problemText(HealthProblem problem)
     case HealthProblem::None: break;
     case HealthProblem::NoNode: return TrayNotifier::tr("No node is responding");
     case HealthProblem::NoDatabase: return TrayNotifier::tr("The database is unavailable");
+    case HealthProblem::NoBalancer: return TrayNotifier::tr("The load balancer is unavailable");
     case HealthProblem::NotReady: return TrayNotifier::tr("No node is ready");
     case HealthProblem::Untrusted: return TrayNotifier::tr("Certificate not trusted");
     case HealthProblem::LateMessage: return TrayNotifier::tr("Notifications are not delivered");

@@ -40,7 +40,7 @@ ClusterBar::ClusterBar(const Profile &profile, ClusterClient &client, ClusterSta
     m_node = addButton(u"server"_s, {});
     m_node->setPopupMode(QToolButton::InstantPopup);
     m_node->setMenu(new QMenu(m_node));
-    m_node->setToolTip(tr("The node that the console is connected to"));
+    m_node->setToolTip(tr("The node or load balancer that the console is connected to"));
     connect(m_node->menu(), &QMenu::aboutToShow, this, &ClusterBar::listNodes);
     m_health->setContentsMargins(10, 0, 10, 0);
     addWidget(m_health);
@@ -106,12 +106,20 @@ void ClusterBar::listNodes()
     connect(menu->addAction(tr("Any node that is ready")), &QAction::triggered, this, [this] { m_client.pin({}); });
     for (const QUrl &node : m_client.nodes())
         connect(menu->addAction(tr("Only %1").arg(shortAddress(node))), &QAction::triggered, this, [this, node] { m_client.pin(node); });
+    if (!m_client.addresses().hasPlainHttpNodes())
+        return;
+    menu->addSeparator();
+    QAction *plainHttp = menu->addAction(tr("Allow plain HTTP (sends credentials unencrypted)"));
+    plainHttp->setCheckable(true);
+    plainHttp->setChecked(m_client.addresses().allowsPlainHttp() == true);
+    connect(plainHttp, &QAction::triggered, this, [this](bool isAllowed) { m_client.allowPlainHttp(isAllowed); });
 }
 
 void ClusterBar::follow()
 {
     const ConnectionState &state = m_client.state();
-    m_node->setText(state.phase == ConnectionState::Phase::Online ? plainCaption(state.nodeName) : tr("No node"));
+    const QString name = state.isBalancer ? tr("Load balancer") : plainCaption(state.nodeName);
+    m_node->setText(state.phase == ConnectionState::Phase::Online ? name : tr("No node"));
     m_node->setEnabled(state.phase != ConnectionState::Phase::Closed);
     if (m_writing)
         m_writing->setText(m_guard.policy() == WriteGuard::Policy::Never ? tr("Read-only")

@@ -3,6 +3,7 @@
 #include "models/texts.h"
 #include "widgets/banner.h"
 
+#include <QPushButton>
 #include <QVBoxLayout>
 
 using namespace Qt::Literals::StringLiterals;
@@ -39,11 +40,18 @@ QString outageModeMessage(const OutageReport &outage)
 } // namespace
 
 ConnectionBanner::ConnectionBanner(ClusterClient &client, ClusterStatusFeed &statusFeed, QWidget *parent)
-    : QWidget(parent), m_client(client), m_statusFeed(statusFeed), m_banner(new Banner(this))
+    : QWidget(parent), m_client(client), m_statusFeed(statusFeed), m_banner(new Banner(this)), m_plainHttp(new Banner(this))
 {
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins({});
     column->addWidget(m_banner);
+    column->addWidget(m_plainHttp);
+    column->setSpacing(0);
+    auto *refuse = new QPushButton(tr("Do not allow"), m_plainHttp);
+    m_plainHttp->layout()->addWidget(refuse);
+    connect(refuse, &QPushButton::clicked, &client, [&client] { client.allowPlainHttp(false); });
+    connect(m_plainHttp, &Banner::actionTriggered, &client, [&client] { client.allowPlainHttp(true); });
+    connect(&client, &ClusterClient::plainHttpChanged, this, &ConnectionBanner::follow);
     m_showDelay.setSingleShot(true);
     m_showDelay.setInterval(1500ms);
     connect(&m_showDelay, &QTimer::timeout, this, &ConnectionBanner::showSearch);
@@ -61,6 +69,7 @@ void ConnectionBanner::follow()
     const ConnectionState &state = m_client.state();
     const bool isOnline = state.phase == ConnectionState::Phase::Online;
     m_wasOnline = m_wasOnline || isOnline;
+    askAboutPlainHttp();
     if (!m_statusFeed.databaseFault().isEmpty()) {
         m_showDelay.stop();
         return showDatabaseFault();
@@ -73,7 +82,9 @@ void ConnectionBanner::follow()
         return;
     }
     m_showDelay.stop();
-    if (isOnline && !state.problem.isEmpty())
+    if (m_statusFeed.balancer().isFailing() && m_wasOnline && (!isOnline || state.problem.isEmpty()))
+        showBalancerFault();
+    else if (isOnline && !state.problem.isEmpty())
         m_banner->showMessage(State::Warning, {}, state.problem);
     else if (const QString shadowMode = shadowModeMessage(m_statusFeed.cluster()); isOnline && !shadowMode.isEmpty())
         m_banner->showMessage(State::Warning, tr("Shadow mode."), shadowMode);
@@ -83,9 +94,37 @@ void ConnectionBanner::follow()
         m_banner->clear();
 }
 
+void ConnectionBanner::askAboutPlainHttp()
+{
+    const ClusterAddresses &addresses = m_client.addresses();
+    const bool hasAlternative = addresses.advertised().size() > 1 || !addresses.balancer().isEmpty();
+    const bool wouldHelp = hasAlternative && m_statusFeed.databaseFault().isEmpty() && !m_statusFeed.hasLostAllNodes();
+    if (!wouldHelp || !addresses.hasPlainHttpNodes() || addresses.allowsPlainHttp().has_value())
+        return m_plainHttp->clear();
+    m_plainHttp->showMessage(State::Info, tr("The console cannot fail over."),
+                             tr("It needs TLS on the nodes, or your permission to send them your credentials unencrypted."),
+                             tr("Allow plain HTTP"));
+}
+
 void ConnectionBanner::showSearch()
 {
-    m_banner->showMessage(State::Warning, tr("Connection lost. Reconnecting."), m_client.state().problem, tr("Retry now"));
+    if (m_statusFeed.hasLostAllNodes())
+        m_banner->showMessage(State::Down, tr("No node is responding."), m_client.state().problem, tr("Retry now"));
+    else if (m_statusFeed.balancer().isFailing())
+        showBalancerFault();
+    else
+        m_banner->showMessage(State::Warning, tr("Connection lost. Reconnecting."), m_client.state().problem, tr("Retry now"));
+}
+
+void ConnectionBanner::showBalancerFault()
+{
+    const ConnectionState &state = m_client.state();
+    QStringList sentences{m_statusFeed.balancer().problem, tr("Users may be unable to connect.")};
+    if (state.phase == ConnectionState::Phase::Online && !state.isBalancer)
+        sentences.append(tr("The console is connected directly to %1.").arg(state.nodeName));
+    else if (m_client.addresses().hasPlainHttpNodes() && m_client.addresses().allowsPlainHttp() == false)
+        sentences.append(tr("To fail over, allow plain HTTP in the node menu of the toolbar."));
+    m_banner->showMessage(State::Down, tr("The load balancer is unavailable."), sentences.join(u' '));
 }
 
 void ConnectionBanner::showDatabaseFault()

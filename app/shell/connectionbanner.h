@@ -8,8 +8,8 @@ namespace mdash::console {
 
 class Banner;
 
-/// The single outage banner above the page. It reports that the database is down, no node responds, or no node is ready. Otherwise it warns
-/// about shadow mode, or about a node with a different version.
+/// The single outage banner above the page. It reports that the database or the load balancer is down, no node responds, or no node is
+/// ready. Otherwise it warns about shadow mode, or about a node with a different version. Below it is the question about plain HTTP.
 class ConnectionBanner final : public QWidget
 {
     Q_OBJECT
@@ -20,11 +20,13 @@ public:
 private:
     void follow();
     void showSearch();
+    void showBalancerFault();
+    void askAboutPlainHttp();
     void showDatabaseFault();
 
     ClusterClient &m_client;
     ClusterStatusFeed &m_statusFeed;
-    Banner *m_banner;
+    Banner *m_banner, *m_plainHttp;
     QTimer m_showDelay; // delays the banner, so that a brief search shows nothing
     QString m_otherVersion; // message, if the node's version differs from the console's
     bool m_wasOnline = false;

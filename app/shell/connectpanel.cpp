@@ -183,6 +183,9 @@ void ConnectPanel::follow()
                               m_browser.isWaiting() ? tr("Cancel") : QString());
     } else if (!state.problem.isEmpty()) {
         m_banner->showMessage(State::Warning, {}, state.problem, state.phase == Phase::Searching ? tr("Retry now") : QString());
+    } else if (state.phase == Phase::SignInNeeded && isPlainHttp(state.node)) {
+        m_banner->showMessage(State::Info, {},
+                              tr("%1 uses plain HTTP. Signing in sends your credentials unencrypted.").arg(shortAddress(state.node)));
     } else {
         m_banner->clear();
     }

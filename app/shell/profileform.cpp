@@ -14,6 +14,20 @@
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash::console {
+namespace {
+
+const QList<std::optional<bool>> plainHttpChoices{std::nullopt, true, false};
+
+/// Another machine is reached by HTTPS, unless the user writes http://. Further addresses follow the first one.
+QStringList enteredAddresses(QString text)
+{
+    QStringList nodes = text.replace(u',', u' ').simplified().split(u' ', Qt::SkipEmptyParts);
+    if (!nodes.value(0).contains("://"_L1) && parseNodeAddress(nodes.value(0)).map(isPlainHttp).value_or(false))
+        nodes.first().prepend("https://"_L1);
+    return nodes;
+}
+
+} // namespace
 
 ProfileForm::ProfileForm(QWidget *parent)
     : QWidget(parent), m_basic(new QFormLayout(this)), m_layout(m_basic),
@@ -29,12 +43,14 @@ ProfileForm::ProfileForm(QWidget *parent)
       m_certificate(addFile(u"certificate"_s, tr("C&lient certificate"), tr("None"))),
       m_key(addFile(u"key"_s, tr("Private ke&y"), tr("In the certificate file"))),
       m_passphrase(addText(u"passphrase"_s, tr("Key passphrase"), tr("Only for an encrypted key"))),
+      m_plainHttp(addChoice(u"plainHttp"_s, tr("Plain HTTP to nodes"), {tr("Ask"), tr("Allow"), tr("Do not allow")})),
       m_readOnly(addSwitch(u"readOnly"_s, tr("&Read-only"))),
       m_watched(addSwitch(u"watched"_s, tr("Monitor in t&he tray and notify on failure")))
 {
     m_basic->setContentsMargins({});
     m_basic->setSpacing(10);
     m_nodes->setToolTip(tr("Separate several addresses with spaces. The console discovers the other nodes automatically."));
+    m_plainHttp->setToolTip(tr("Failover to nodes without TLS sends your credentials unencrypted."));
     m_secret->setEchoMode(QLineEdit::Password);
     m_passphrase->setEchoMode(QLineEdit::Password);
     setFocusProxy(m_nodes);
@@ -146,13 +162,14 @@ void ProfileForm::adopt(const Profile &profile)
     m_caField->setText(profile.caFile);
     m_certificate->setText(profile.certificateFile);
     m_key->setText(profile.keyFile);
+    m_plainHttp->setCurrentIndex(static_cast<int>(plainHttpChoices.indexOf(profile.allowsPlainHttp)));
     m_readOnly->setChecked(profile.isReadOnly);
     m_watched->setChecked(profile.isWatched);
 }
 
 Profile ProfileForm::profile() const
 {
-    const QStringList nodes = m_nodes->text().replace(u',', u' ').simplified().split(u' ', Qt::SkipEmptyParts);
+    const QStringList nodes = enteredAddresses(m_nodes->text());
     const QString address = parseNodeAddress(nodes.value(0), u"https"_s).map(shortAddress).value_or(nodes.value(0));
     return {.id = m_id,
             .name = m_name->text().trimmed().isEmpty() ? address : m_name->text(),
@@ -166,7 +183,8 @@ Profile ProfileForm::profile() const
             .certificateFile = m_certificate->text().trimmed(),
             .keyFile = m_key->text().trimmed(),
             .isReadOnly = m_readOnly->isChecked(),
-            .isWatched = m_watched->isChecked()};
+            .isWatched = m_watched->isChecked(),
+            .allowsPlainHttp = plainHttpChoices.value(m_plainHttp->currentIndex())};
 }
 
 Credentials ProfileForm::credentials() const

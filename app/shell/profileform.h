@@ -53,6 +53,7 @@ private:
     QLineEdit *m_name;
     QComboBox *m_environment, *m_colour, *m_kind;
     QLineEdit *m_caField, *m_certificate, *m_key, *m_passphrase;
+    QComboBox *m_plainHttp;
     QCheckBox *m_readOnly, *m_watched;
 };
 

@@ -25,12 +25,13 @@ StatusLine::StatusLine(QWidget *parent)
 
 void StatusLine::showConnection(const ConnectionState &state)
 {
+    const QString name = state.isBalancer ? tr("Load balancer %1").arg(state.nodeName) : state.nodeName;
     if (state.phase != ConnectionState::Phase::Online)
         m_node->showMessage(State::Degraded, tr("Not connected"));
     else if (!state.problem.isEmpty() || !state.databaseFault.isEmpty())
-        m_node->showMessage(State::Down, tr("%1 is not ready").arg(state.nodeName));
+        m_node->showMessage(State::Down, (state.isBalancer ? tr("No ready node behind %1") : tr("%1 is not ready")).arg(state.nodeName));
     else
-        m_node->showMessage(State::Ok, state.nodeName + (state.latencyMs ? u" %L1 ms"_s.arg(*state.latencyMs) : QString()));
+        m_node->showMessage(State::Ok, name + (state.latencyMs ? u" %L1 ms"_s.arg(*state.latencyMs) : QString()));
     m_user->setText(state.user);
 }
 

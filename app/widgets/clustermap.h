@@ -7,7 +7,7 @@
 
 namespace mdash::console {
 
-/// Diagram with the nodes on the left, the database on the right, and a line for each node that is connected to it.
+/// Diagram of the load balancer, the nodes and the database, from left to right, with lines for their connections.
 class ClusterMap final : public QWidget
 {
     Q_OBJECT
@@ -17,6 +17,8 @@ public:
 
     /// @p database provides the database's state and the text below its name.
     void show(const ClusterReport &cluster, const Cell &database);
+    /// Without a text in @p balancer, the map has no load balancer.
+    void showBalancer(const Cell &balancer);
     using QWidget::show;
     [[nodiscard]] QSize sizeHint() const override;
 
@@ -24,15 +26,21 @@ Q_SIGNALS:
     void nodeClicked(const QString &name);
 
 protected:
+    bool event(QEvent *event) override;
     void mouseReleaseEvent(QMouseEvent *event) override;
     void paintEvent(QPaintEvent *event) override;
 
 private:
     [[nodiscard]] QRectF placeOfNode(std::size_t number) const;
+    [[nodiscard]] bool hasBalancer() const { return !m_balancer.text.isEmpty(); }
+    /// The place of a box that is centred vertically in @p column.
+    [[nodiscard]] QRectF placeInColumn(int column) const;
+    void describe();
+    void drawLine(QPainter &painter, const QRectF &left, const QRectF &right, State state) const;
     void drawBox(QPainter &painter, const QRectF &place, State state, const QString &name, const QString &note) const;
 
     ClusterReport m_cluster;
-    Cell m_database;
+    Cell m_database, m_balancer;
 };
 
 } // namespace mdash::console

@@ -16,6 +16,10 @@ foreach(source IN LISTS sources)
     mdash_add_console_test(${program} ${source})
 endforeach()
 
+add_library(testhosts MODULE testhosts.cpp)
+target_link_libraries(testhosts PRIVATE ${CMAKE_DL_LIBS})
+add_dependencies(console-faults testhosts)
+
 # The test classes in shell/ compile as one batch into one program: console-shell tst_<topic> [function].
 file(GLOB sources CONFIGURE_DEPENDS shell/tst_*.cpp)
 mdash_add_console_test(console-shell ${sources})

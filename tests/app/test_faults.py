@@ -1,13 +1,15 @@
-"""The faults of tst_faults.cpp, one after the other on one cluster."""
+"""The faults of tst_faults.cpp, one after the other on one cluster: an HTTPS load balancer, and HTTP nodes with host names."""
 from alertscenario import ALERTMANAGER, AlertScenario, threshold_rule
 from cluster import Cluster, own_database_server
-from conftest import begin_step, finish
+from conftest import BUILD, begin_step, finish
 from faultproxy import FaultProxy
 from node import PASSWORD
 from outagecluster import wait_for_copies
 from ports import free_port, wait_until
 from receiver import Receiver
 from scriptedprometheus import ScriptedPrometheus
+
+TEST_HOSTS = {"LD_PRELOAD": str(BUILD / "tests/app/libtesthosts.so"), "no_proxy": "*"}
 
 # Copies of the one stuck notification, as if other groups had been notified since. Sending them would take most of the test's time.
 NEWER_NOTIFICATIONS = """
@@ -38,6 +40,7 @@ class Faults:
         self.repair()
         self.repair = lambda: None
         wait_until(self.is_healthy, 60, "the cluster is healthy again", 0.2)
+        self.cluster.balancer.wait_ready()
 
     def is_healthy(self):
         return all(node.api()("GET", "/api/cluster").json().get("health") == "ok" for node in self.cluster.nodes)
@@ -68,7 +71,45 @@ class Faults:
         self.source.down()
         self.repair = self.source.restore
 
+    def balancer_down(self):
+        self.cluster.balancer.stop()
+        self.repair = self.cluster.balancer.start
+
+    def start_stopped_nodes(self):
+        stopped = [node for node in self.cluster.nodes if not node.is_running]
+        for node in stopped:
+            node.launch()
+        for node in stopped:
+            node.wait_ready()
+
+    def all_nodes_down(self):
+        for node in self.cluster.nodes:
+            node.kill()
+        self.repair = self.start_stopped_nodes
+
+    def two_stopped_cleanly(self):
+        for node in self.cluster.nodes[1:]:
+            node.stop()
+        # skips most of the time that the cluster waits for a restart
+        self.cluster.sql("UPDATE cluster_node SET heartbeat_at = heartbeat_at - 24000 WHERE ended <> ''")
+        self.repair = self.start_stopped_nodes
+
+    def mark_delivered(self):
+        self.cluster.sql("UPDATE alert_outbox SET state = 'sent', last_error = '', finished_at = decided_at WHERE state <> 'sent'")
+
+    def another_organisation_stuck(self):
+        organisation = {"X-Grafana-Org-Id": str(self.scenario.call("POST", "/api/orgs", {"name": "Tenant"})["orgId"])}
+        pager = {"name": "tenant", "type": "webhook", "disableResolveMessage": True, "settings": {"url": f"http://127.0.0.1:{free_port()}"}}
+        for method, path, body in [("POST", "/api/v1/provisioning/contact-points", pager),
+                                   ("PUT", "/api/v1/provisioning/policies", {"receiver": "tenant", "group_wait": "1s"}),
+                                   ("POST", f"{ALERTMANAGER}/api/v2/alerts", [{"labels": {"alertname": "stuck"}}])]:
+            self.scenario.api(method, path, json=body, headers=organisation).raise_for_status()
+        wait_until(lambda: self.cluster.sql("SELECT 1 FROM alert_outbox WHERE receiver = 'tenant' AND last_error <> ''"), 30,
+                   "an attempt fails", 0.2)
+        self.repair = self.mark_delivered
+
     def receiver_dead(self):
+        self.repair = self.mark_delivered
         self.scenario.call("POST", f"{ALERTMANAGER}/api/v2/alerts", [{"labels": {"alertname": "stuck"}}])
         wait_until(self.has_pager_failed, 30, "an attempt fails", 0.2)
         self.cluster.sql(NEWER_NOTIFICATIONS)
@@ -81,13 +122,15 @@ class Faults:
 
     def node_killed(self):
         self.cluster.nodes[0].kill()
+        self.repair = self.start_stopped_nodes
 
     def enable_outage_mode(self):
         for node in self.cluster.nodes:
             if node.is_running:
                 node.kill()
             node.settings |= {"database.outage_mode": "true", "database.outage_after": "5s"}
-            node.start()
+        self.start_stopped_nodes()
+        self.cluster.balancer.wait_ready()
 
     def long_outage(self):
         wait_for_copies(self.cluster.nodes)
@@ -95,11 +138,18 @@ class Faults:
 
 
 def test_every_page_shows_every_fault(tmp_path):
-    with (own_database_server("postgres") as server, Cluster(server, balancer=None, settings={"database.outage_mode": "false"}) as cluster,
+    settings = {"database.outage_mode": "false", "server.drain_delay": "0s"}
+    with (own_database_server("postgres") as server, Cluster(server, settings=settings, start=False) as cluster,
           ScriptedPrometheus() as prometheus, FaultProxy(prometheus.port) as source, Receiver(tmp_path / "receiver") as receiver):
+        for node in cluster.nodes:
+            node.settings["server.advertise_url"] = f"http://{node.name}.test:{node.port}/"
+            node.environment |= TEST_HOSTS
+        cluster.start()
         prometheus.set(load=1, **{"1+1": 2})
         faults = Faults(cluster, source, receiver)
-        steps = begin_step("faults", "-nocrashhandler", cluster.nodes[0], tmp_path, MDASH_DEEDS=str(tmp_path))
+        log = tmp_path / "steps.log"  # a pipe would fill up and block the program
+        steps = begin_step("faults", f"-nocrashhandler -o {log},txt", cluster.nodes[0], tmp_path, MDASH_DEEDS=str(tmp_path),
+                           MDASH_BALANCER=cluster.url, MDASH_AUTHORITY=str(cluster.balancer.authority), **TEST_HOSTS)
 
         def has_ended():
             for wanted in tmp_path.glob("*.wanted"):
@@ -110,7 +160,7 @@ def test_every_page_shows_every_fault(tmp_path):
 
         try:
             wait_until(has_ended, 600, "all faults are checked", 0.05)
-        except BaseException:
+        finally:
             steps.kill()
-            raise
+            print(*(line for line in log.read_text().splitlines() if "This plugin does not support" not in line), sep="\n")
         finish(steps)

@@ -1,9 +1,12 @@
 // What the window and each page show during each fault. test_faults.py runs the cluster, and causes and ends the faults on request.
 #include "client/fileio.h"
+#include "widgets/clustermap.h"
 #include "widgets/colours.h"
 #include "windowkit.h"
 
 #include <QSignalSpy>
+#include <QStatusBar>
+#include <QTabWidget>
 #include <QTreeWidget>
 
 using namespace mdash;
@@ -19,6 +22,9 @@ enum class Shown {
     Denied, // disabled in the navigation; shows the reason when it is opened by URL
 };
 
+// Profile names
+const QString throughBalancer = u"load balancer"_s, withoutPlainHttp = u"undecided"_s, toFirstNode = u"first node"_s;
+
 struct Fault
 {
     QStringList window; // texts outside the page
@@ -29,6 +35,9 @@ struct Fault
     int withinMs = timeoutMs; // timeout for the window's texts
     QString user = u"operator"_s;
     bool precedesWindow = false; // for conditions that the console checks only once a minute
+    QString profile = throughBalancer;
+    QString map = {}; // part of its accessible name
+    std::optional<int> failovers = 0; // empty if that depends on the node that the load balancer selects
 };
 
 /// Requests an action from test_faults.py, and returns when it is done.
@@ -48,6 +57,11 @@ State badgeOf(const MainWindow &window, const QString &title)
     return static_cast<State>(entryOf(window, title).data(1, KeyedModel::StateRole).toInt());
 }
 
+QString mapText(const MainWindow &window)
+{
+    return window.findChild<ClusterMap *>()->accessibleName();
+}
+
 bool hasGreen(QWidget &widget)
 {
     const QImage image = widget.grab().toImage().convertToFormat(QImage::Format_RGB32);
@@ -59,10 +73,9 @@ bool hasGreen(QWidget &widget)
 /// A window that does not store its password, so that it cannot renew its session.
 struct Opened
 {
-    explicit Opened(const QString &user, const QString &settings)
-        : windowManager(
-              {.node = QUrl(nodeUrl()), .credentials = {.user = user, .secret = Secret(password.toUtf8()), .signsInAgain = false}},
-              settings),
+    explicit Opened(const QString &user, const QString &settings, const QString &profile = throughBalancer)
+        : windowManager({.profile = profile, .credentials = {.user = user, .secret = Secret(password.toUtf8()), .signsInAgain = false}},
+                        settings),
           cluster(*windowManager.start().value())
     {
         cluster.window().resize(1280, 720);
@@ -85,7 +98,7 @@ void expectPage(MainWindow &window, Page &page, Shown shown)
         QTRY_VERIFY2_WITH_TIMEOUT(page.progress() == Page::Progress::Ready && freshnessOf(page) == Freshness::Fresh, seen(), timeoutMs);
         break;
     case Shown::Outage:
-        if (responded.isEmpty())
+        if (responded.isEmpty() && !visibleText(*window.statusBar()).contains(u"Not connected"_s))
             responded.wait(250); // waits for the page's request to fail, if it sends one
         QVERIFY2(freshnessOf(page) != Freshness::Fresh && visibleText(page).contains(u"Last updated "_s), seen());
         QVERIFY2(!visibleText(page).contains(u"Refresh failed."_s) && !hasGreen(window), seen());
@@ -107,7 +120,15 @@ class tst_Faults : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void initTestCase() { prepareApplication(); }
+    void initTestCase()
+    {
+        prepareApplication();
+        const QString balancer = qEnvironmentVariable("MDASH_BALANCER"), authority = qEnvironmentVariable("MDASH_AUTHORITY");
+        ProfileStore store(m_settings.path());
+        QVERIFY(store.put({.name = throughBalancer, .nodes = {balancer}, .caFile = authority, .allowsPlainHttp = true}));
+        QVERIFY(store.put({.name = withoutPlainHttp, .nodes = {balancer}, .caFile = authority}));
+        QVERIFY(store.put({.name = toFirstNode, .nodes = {nodeUrl()}, .caFile = authority, .allowsPlainHttp = true}));
+    }
 
     void everyPageShowsTheFault_data()
     {
@@ -115,28 +136,61 @@ private Q_SLOTS:
         const QString allUnready = u"Not ready: node-1, node-2, node-3."_s;
         const QHash<QString, QString> unready{{u"overview"_s, u"node-3|Not ready|"_s}, {u"nodes"_s, u"node-1|Not ready|"_s}};
         const QHash<QString, State> unknown{{u"Nodes"_s, State::Down}, {u"Users"_s, State::Unknown}, {u"Dashboards"_s, State::Unknown}};
+        QTest::newRow("balancer-down without plain HTTP")
+            << Fault{.window = {u"The load balancer is unavailable."_s, u"The console cannot fail over."_s, u"Not connected"_s},
+                     .pages = Shown::Outage,
+                     .texts = {{u"nodes"_s, u"node-1|Ready|–|"_s}},
+                     .withinMs = 10'000,
+                     .profile = withoutPlainHttp,
+                     .map = u"Load balancer: Not responding, node-1: Ready, node-2: Ready, node-3: Ready"_s};
+        QTest::newRow("balancer-down") << Fault{.window = {u"Load balancer unavailable"_s, u"connected directly to node-"_s},
+                                                .texts = {{u"overview"_s, u"Degraded."_s}},
+                                                .withinMs = 10'000,
+                                                .map = u"Load balancer: Not responding"_s,
+                                                .failovers = 1};
+        QTest::newRow("all-nodes-down") << Fault{
+            .window = {u"No node is responding."_s, u"got no response from a node"_s, u"Not connected"_s},
+            .pages = Shown::Outage,
+            .texts = {{u"nodes"_s, u"node-2|Not responding|"_s}},
+            .badges = unknown,
+            .withinMs = 10'000,
+            .map = u"Load balancer: Reaches no node"_s,
+            .failovers = {}};
+        QTest::newRow("two-stopped-cleanly") << Fault{.window = {u"1 of 3 up"_s, u"Degraded."_s, u"Only 1 of 3 nodes is running"_s},
+                                                      .badges = {{u"Nodes"_s, State::Down}},
+                                                      .withinMs = 45'000,
+                                                      .failovers = {}};
+        QTest::newRow("another-organisation-stuck") << Fault{.window = {u"3 of 3 up"_s, u"notifications: 1 (Tenant)."_s},
+                                                             .texts = {{u"overview"_s, u"Undelivered notifications: 1."_s}},
+                                                             .precedesWindow = true};
         QTest::newRow("database-down") << Fault{.window = {u"The database is unreachable."_s, allUnready, u"Database unavailable"_s},
                                                 .pages = Shown::Outage,
                                                 .texts = unready,
                                                 .badges = unknown,
-                                                .withinMs = 8'000};
-        QTest::newRow("database-read-only") << Fault{.window = {u"The database is read-only."_s, allUnready, u"node-1 is not ready"_s},
-                                                     .pages = Shown::Outage,
-                                                     .texts = unready,
-                                                     .badges = unknown};
+                                                .withinMs = 8'000,
+                                                .profile = withoutPlainHttp,
+                                                .map = u"Load balancer: Up"_s};
+        QTest::newRow("database-read-only") << Fault{
+            .window = {u"The database is read-only."_s, allUnready, u"No ready node behind 127.0.0.1:"_s},
+            .pages = Shown::Outage,
+            .texts = unready,
+            .badges = unknown};
         QTest::newRow("session-expired") << Fault{.window = {u"The session has ended."_s, u"Status unknown for "_s, u"Not connected"_s},
                                                   .pages = Shown::Outage,
                                                   .texts = {{u"overview"_s, u"node-1|Unknown|"_s},
                                                             {u"nodes"_s, u"node-1|Unknown|"_s},
                                                             {u"alerting/ha"_s, u"Delivery status unknown."_s}},
                                                   .badges = {{u"Nodes"_s, State::Unknown}, {u"Users"_s, State::Unknown}}};
-        QTest::newRow("permission-missing") << Fault{.window = {u"No permission for the node status"_s},
-                                                     .denied = {u"overview"_s, u"nodes"_s, u"users"_s, u"teams"_s, u"sessions"_s,
-                                                                u"service-accounts"_s, u"organisations"_s, u"licence"_s, u"reports"_s,
-                                                                u"live"_s, u"audit"_s, u"database"_s, u"authentication"_s},
-                                                     .user = u"editor"_s};
-        QTest::newRow("node-frozen") << Fault{
-            .window = {u"2 of 3 up"_s}, .texts = {{u"overview"_s, u"Degraded."_s}}, .badges = {{u"Nodes"_s, State::Down}}};
+        QTest::newRow("permission-missing") << Fault{
+            .window = {u"No permission for the node status"_s},
+            .denied = {u"overview"_s, u"nodes"_s, u"users"_s, u"teams"_s, u"sessions"_s, u"service-accounts"_s, u"organisations"_s,
+                       u"licence"_s, u"reports"_s, u"live"_s, u"audit"_s, u"database"_s, u"authentication"_s, u"maintenance"_s},
+            .user = u"editor"_s};
+        QTest::newRow("node-frozen") << Fault{.window = {u"2 of 3 up"_s},
+                                              .texts = {{u"overview"_s, u"Degraded."_s}},
+                                              .badges = {{u"Nodes"_s, State::Down}},
+                                              .map = u"Load balancer: Up"_s,
+                                              .failovers = {}};
         QTest::newRow("data-source-down") << Fault{.window = {u"3 of 3 up"_s},
                                                    .texts = {{u"overview"_s, u"1 failing"_s}},
                                                    .badges = {{u"Data sources"_s, State::Warning}},
@@ -147,7 +201,10 @@ private Q_SLOTS:
         QTest::newRow("node-killed") << Fault{.window = {u"2 of 3 up"_s}, // the console's own node, long before its heartbeat is missed
                                               .texts = {{u"overview"_s, u"Degraded."_s}},
                                               .badges = {{u"Nodes"_s, State::Down}},
-                                              .withinMs = 8'000};
+                                              .withinMs = 8'000,
+                                              .profile = toFirstNode,
+                                              .map = u"Load balancer: Up, node-1"_s,
+                                              .failovers = 1};
     }
 
     void everyPageShowsTheFault()
@@ -156,7 +213,7 @@ private Q_SLOTS:
         const QString name = QString::fromLatin1(QTest::currentDataTag());
         QVERIFY(request(u"heal before "_s + name));
         QVERIFY(!fault.precedesWindow || request(name));
-        const Opened console(fault.user, m_settings.path());
+        const Opened console(fault.user, m_settings.path(), fault.profile);
         MainWindow &window = console.cluster.window();
         if (fault.denied.isEmpty())
             WAIT_TO_SEE(window, u"3 of 3 up"_s);
@@ -172,6 +229,7 @@ private Q_SLOTS:
             return std::ranges::all_of(fault.window, [seen = visibleText(window)](auto &text) { return seen.contains(text); });
         };
         QVERIFY2(QTest::qWaitFor(isShown, fault.withinMs), qPrintable(visibleText(window)));
+        QTRY_VERIFY2_WITH_TIMEOUT(mapText(window).contains(fault.map), qPrintable(mapText(window)), timeoutMs);
         for (const auto &[title, state] : fault.badges.asKeyValueRange())
             QTRY_VERIFY2_WITH_TIMEOUT(badgeOf(window, title) == state, qPrintable(title), timeoutMs);
         for (Page *page : window.pageRegistry().pages()) {
@@ -182,13 +240,14 @@ private Q_SLOTS:
                 saveScreenshots(window, name + u'-' + id.section(u'/', -1));
         }
         QCOMPARE(window.height(), 720); // warnings and prompts must not enlarge the window
-        QCOMPARE(switched.size(), name == "node-killed"_L1 ? 1 : 0);
+        if (fault.failovers)
+            QCOMPARE(switched.size(), *fault.failovers);
     }
 
     /// Runs after the faults above. The console is given only the address of the killed node.
     void discoveredNodesAreRemembered_andEachOutageIsListedOnce()
     {
-        const Opened console(u"operator"_s, m_settings.path());
+        const Opened console(u"operator"_s, m_settings.path(), toFirstNode);
         MainWindow &window = console.cluster.window();
         expectPage(window, *window.page(u"overview"_s), Shown::Current);
         WAIT_TO_SEE(window, u"The database was unavailable for "_s);
@@ -198,6 +257,30 @@ private Q_SLOTS:
         QCOMPARE(freshnessOf(*window.page(u"overview"_s)), Freshness::Stale);
         QVERIFY2(visibleText(window).contains(u"Status unknown for "_s) && !hasGreen(*window.page(u"overview"_s)),
                  qPrintable(visibleText(window)));
+    }
+
+    void failoverNeedsPermissionForPlainHttp_andEndsWhenTheBalancerIsBack()
+    {
+        QVERIFY(request(u"heal before the question"_s));
+        const Opened console(u"operator"_s, m_settings.path(), withoutPlainHttp);
+        MainWindow &window = console.cluster.window();
+        WAIT_TO_SEE(window, u"The console cannot fail over."_s);
+        window.go(u"nodes"_s);
+        auto &tabs = *window.page(u"nodes"_s)->findChild<QTabWidget *>();
+        for (int tab = 0; tab < tabs.count(); ++tab) {
+            if (tabs.tabText(tab).remove(u'&') == "All nodes"_L1)
+                tabs.setCurrentIndex(tab);
+        }
+        WAIT_TO_SEE(window, u"Cluster health|Plain HTTP is not allowed for this connection.|"_s);
+
+        QVERIFY(request(u"balancer-down during the question"_s));
+        WAIT_TO_SEE(window, u"Not connected"_s);
+        press(window, u"Allow plain HTTP"_s);
+        WAIT_TO_SEE(window, u"connected directly to node-"_s);
+        QCOMPARE(ProfileStore(m_settings.path()).named(withoutPlainHttp)->allowsPlainHttp, true);
+
+        QVERIFY(request(u"heal after the question"_s));
+        QTRY_VERIFY2_WITH_TIMEOUT(mapText(window).contains(u"Load balancer: Up, you are here"_s), qPrintable(mapText(window)), timeoutMs);
     }
 
     void hiddenPagesRespondToBadgeRequests()

@@ -113,6 +113,7 @@ def load_balancer_machine(root, haproxy, names):
     machine = Machine(root, names)
 
     def restart(_):
+        haproxy.stop()
         variables = {name: value for name, value in haproxy.process.environment.items() if not name.startswith("MD_NODE_")}
         variables |= dict(line.split("=") for line in (root / "etc/default/haproxy").read_text().split())
         variables["MD_CERTIFICATE"] = str(root / "etc/haproxy/metrics-dashboard.pem")
@@ -154,7 +155,8 @@ def installed(tmp_path_factory):
             node.run(start)
         load_balancer.run(*page.take("4. Start the load balancer"))
         password = (first.home / "admin-password").read_text().strip()
-        yield types.SimpleNamespace(page=page, nodes=nodes, server=server, database=database, password=password)
+        yield types.SimpleNamespace(page=page, nodes=nodes, server=server, database=database, password=password, haproxy=haproxy,
+                                    load_balancer=load_balancer)
 
 
 def test_the_nodes_open_as_many_connections_as_the_guide_says(installed, tmp_path):
@@ -183,7 +185,7 @@ def test_the_cluster_of_the_guide_survives_a_killed_node(installed):
     first.run("systemctl start metrics-dashboard-server\n")  # as Restart=on-failure does
 
     assert len(responses) == 6 and set(responses) <= {"200 node-2", "200 node-3"}
-    assert page.unused == []
+    assert {heading for heading, _ in page.unused} <= {"Console failover"}
 
 
 def test_a_postgresql_backup_restores_the_data(installed):
@@ -199,6 +201,22 @@ def test_a_postgresql_backup_restores_the_data(installed):
     installed.nodes[0].run("systemctl start metrics-dashboard-server\n")
 
     assert api("GET", "folders/kept").json()["title"] == "Kept"
+
+
+def test_the_load_balancer_reaches_nodes_that_use_tls(installed):
+    ini, commands = installed.page.take("Console failover")
+    haproxy = installed.haproxy
+    for node in installed.nodes:
+        node.server.kill()
+        for kind in ("pem", "key"):
+            shutil.copy(haproxy.folder / f"server.{kind}", node.settings / f"node.{kind}")
+        node.ini.write_text(node.ini.read_text() + node.localise(ini))
+        node.run("systemctl start metrics-dashboard-server\n")
+    shutil.copy(haproxy.authority, installed.load_balancer.home / "nodes-ca.pem")
+    installed.load_balancer.run(commands)
+
+    cluster = requests.get(f"{haproxy.url}/api/cluster", auth=("admin", installed.password), verify=haproxy.authority, timeout=30).json()
+    assert {node["url"].partition(":")[0] for node in cluster["nodes"]} == {"https"}
 
 
 def test_the_files_that_the_guide_names_are_shipped():

@@ -1,6 +1,7 @@
 #include "pages/nodes/allnodestab.h"
 
 #include "api/nodereports.h"
+#include "client/nodeerror.h"
 #include "client/readiness.h"
 #include "languages/servertexts.h"
 #include "models/clusterrows.h"
@@ -53,22 +54,25 @@ void AllNodesTab::refresh(const ClusterReport &cluster, const MemberReport &)
 void AllNodesTab::fetch(const MemberReport &node, const QString &address)
 {
     m_requested.insert(node.id);
-    m_client.fetchFrom(address, u"/readyz"_s, this, [this, id = node.id, address](const NodeOutcome &readiness) {
+    const bool isSent = m_client.probe(address, this, [this, id = node.id, address](const NodeOutcome &readiness) {
         showReadiness(id, readiness);
-        if (readiness.kind != NodeOutcome::Kind::Responded)
+        if (!readinessIn(readiness))
             return showView(id, {});
         m_client.fetchFrom(address, u"/api/cluster"_s, this, [this, id](const NodeOutcome &view) { showView(id, view); });
     });
+    if (!isSent)
+        showView(node.id, {.problem = tr("The node advertises no valid address.")});
 }
 
 void AllNodesTab::showReadiness(const QString &nodeId, const NodeOutcome &outcome)
 {
     const auto put = [&](const QString &row, const Cell &cell) { m_matrix->set(row, nodeId, cell); };
-    const bool isComplete = outcome.kind == NodeOutcome::Kind::Responded;
+    const bool isComplete = readinessIn(outcome).has_value();
     const bool isReady = readinessIn(outcome).value_or(Readiness()).isReady;
     const QString took = tr("%1 after %2 ms").arg(isReady ? tr("Ready") : tr("Not ready")).arg(outcome.took.count());
-    put(u"answer"_s, isComplete ? messageCell(took, isReady ? State::Ok : State::Degraded)
-                                : messageCell(outcome.problem, State::Unknown)); // the node may be unreachable only from this machine
+    put(u"answer"_s, isComplete
+                         ? messageCell(took, isReady ? State::Ok : State::Degraded)
+                         : messageCell(readinessProblemIn(outcome), State::Unknown)); // the node may be unreachable only from this machine
     put(u"name"_s, messageCell(outcome.nodeName));
     const auto readiness = bodyOf<ReadinessReport>(outcome);
     if (!readiness) {
@@ -99,8 +103,7 @@ void AllNodesTab::showView(const QString &nodeId, const NodeOutcome &outcome)
     if (outcome.status == 200)
         put(u"health"_s, messageCell(serverText(view.message.text), stateOfHealth(view.health)));
     else
-        put(u"health"_s, outcome.status > 0 ? messageCell(tr("Refused with status %1").arg(outcome.status), State::Unknown)
-                                            : messageCell(outcome.problem));
+        put(u"health"_s, outcome.status > 0 ? messageCell(errorIn(outcome).detail, State::Unknown) : messageCell(outcome.problem));
 }
 
 } // namespace mdash::console

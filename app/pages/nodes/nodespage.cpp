@@ -160,8 +160,8 @@ void NodesPage::selectRequested()
         return;
     const QString name = std::exchange(m_pendingSelection, {});
     auto node = std::ranges::find(cluster->nodes, name, &MemberReport::name);
-    if (node == cluster->nodes.end() && !m_view->currentIndex().isValid())
-        node = std::ranges::find(cluster->nodes, true, &MemberReport::self);
+    if (node == cluster->nodes.end() && !m_view->currentIndex().isValid() && m_statusFeed.respondingNode())
+        node = std::ranges::find(cluster->nodes, m_statusFeed.respondingNode()->id, &MemberReport::id);
     if (node != cluster->nodes.end())
         m_view->setCurrentIndex(m_view->rows().mapFromSource(m_nodes.find(node->id)));
 }

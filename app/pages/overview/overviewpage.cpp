@@ -179,6 +179,7 @@ void OverviewPage::showHealth()
 
 void OverviewPage::showCluster(const ClusterReport &cluster)
 {
+    m_map->showBalancer(balancerCell(m_statusFeed));
     m_map->show(cluster, databaseCell(m_statusFeed));
     m_nodes.setRows(nodeRows(cluster));
     if (!m_pendingSelection.isEmpty())

@@ -330,14 +330,73 @@ private Q_SLOTS:
         QVERIFY(!isNamed);
     }
 
-    void addKnownNodes_neverDowngradesFromTlsToPlainHttp()
+    void addresses_includePlainHttpOnlyWhileItIsAllowed()
     {
-        ClusterClient client;
-        client.open(QUrl(u"https://127.0.0.1:1"_s), ana);
-        client.addKnownNodes({u"http://node-b:3000"_s, u"node-c:3000"_s, u"http://127.0.0.1:3001"_s});
+        ClusterAddresses addresses;
+        addresses.reset({QUrl(u"https://a"_s)});
+        addresses.setAdvertised({u"http://b"_s, u"c"_s, u"http://127.0.0.1"_s});
+        const auto usable = [&addresses] { return QUrl::toStringList(addresses.usable()).join(u' '); };
+        QCOMPARE(usable(), u"https://a https://c http://127.0.0.1"_s);
+        addresses.allowPlainHttp(true);
+        QCOMPARE(usable(), u"https://a http://b https://c http://127.0.0.1"_s);
+        addresses.allowPlainHttp(false);
+        QCOMPARE(usable(), u"https://a https://c http://127.0.0.1"_s);
 
-        QCOMPARE(client.nodes(),
-                 (QList<QUrl>{QUrl(u"https://127.0.0.1:1"_s), QUrl(u"https://node-c:3000"_s), QUrl(u"http://127.0.0.1:3001"_s)}));
+        addresses.reset({QUrl(u"http://localhost"_s)}); // such as an SSH tunnel
+        QVERIFY(addresses.isWithheld(QUrl(u"http://b"_s)));
+        addresses.reset({QUrl(u"http://a"_s)});
+        QVERIFY(!addresses.isWithheld(QUrl(u"http://b"_s)));
+    }
+
+    void addresses_tellALoadBalancerFromANode()
+    {
+        const QUrl entered(u"http://alias"_s);
+        ClusterAddresses addresses;
+        addresses.reset({entered});
+        addresses.setAdvertised({u"http://a:80/"_s, u"http://b:80/"_s});
+        addresses.setPublicUrl(u"http://a/"_s);
+        QCOMPARE(addresses.balancer(), QUrl());
+        addresses.setPublicUrl(u"https://public/"_s);
+        QCOMPARE(addresses.balancer(), QUrl(u"https://public"_s));
+
+        for (const QString &name : {u"a"_s, u"a"_s, u"b"_s})
+            addresses.recordResponder(entered, name);
+        QVERIFY(!addresses.isBalancer(entered));
+        addresses.recordResponder(entered, u"a"_s);
+        QCOMPARE(addresses.balancer(), entered);
+
+        addresses.setEarlierBalancer(entered);
+        addresses.reset({entered});
+        QCOMPARE(addresses.balancer(), entered);
+    }
+
+    void open_doesNotSignInToALoadBalancerWithoutNodes()
+    {
+        Node balancer("unused");
+        balancer.answer("/readyz", "<html>No server is available</html>", 503);
+        ClusterClient client;
+        client.open(balancer.address(), ana);
+
+        QTRY_VERIFY(client.state().problem.endsWith(u"got no response from a node (status 503)."_s));
+        QCOMPARE(balancer.count("/api/login/console"), 0);
+    }
+
+    void otherAddresses_areProbedWithoutCredentials()
+    {
+        const Node node("node-a"), other("node-b");
+        ClusterClient client;
+        client.open(node.address(), ana);
+        QTRY_COMPARE(client.state().phase, Phase::Online);
+        int outcomes = 0;
+        const auto count = [&outcomes](const NodeOutcome &) { ++outcomes; };
+
+        QVERIFY(client.probe(other.address().toString(), this, count));
+        client.fetchFrom(other.address().toString(), u"/api/thing"_s, this, count);
+
+        QTRY_COMPARE(outcomes, 2);
+        QCOMPARE(other.count("/readyz"), 1);
+        QCOMPARE(other.count("/readyz", "Authorization"), 0);
+        QCOMPARE(other.count("/api/thing"), 0);
     }
 
     void statusFeed_passesTheOtherNodesToTheClient()

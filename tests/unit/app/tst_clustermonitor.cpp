@@ -64,6 +64,19 @@ private Q_SLOTS:
             QCOMPARE(request.path, "/readyz");
     }
 
+    void poll_reportsAFailingLoadBalancerAlthoughANodeIsReady()
+    {
+        WatchedNode node;
+        test::FakeUpstream balancer;
+        balancer.answer("/readyz", "No server is available", 503);
+        node.monitor.useBalancers([&balancer](const Profile &) { return QUrl(QString::fromStdString(balancer.url())); });
+        node.monitor.watch({{.id = u"a"_s, .nodes = {node.address()}, .isWatched = true}});
+        QCOMPARE(node.poll(), HealthProblem::NoBalancer);
+
+        balancer.answer("/readyz", R"({"database":"ok"})");
+        QCOMPARE(node.poll(), HealthProblem::None);
+    }
+
     void poll_reportsFailedAndLateNotifications()
     {
         WatchedNode node;
