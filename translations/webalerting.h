@@ -222,6 +222,8 @@ qtTrId("alerting.unnotifiedSilences");
 qtTrId("alerting.why");
 //% "Attempts"
 qtTrId("alerting.triesOf");
+//% "Waits (%1 in total)"
+qtTrId("alerting.waits");
 //% "No attempt was made."
 qtTrId("alerting.noTries");
 //% "Delivered"

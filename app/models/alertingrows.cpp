@@ -253,9 +253,9 @@ std::vector<Column> notificationColumns()
     return {{u"time"_s, AlertingTexts::tr("Time")},
             {u"group"_s, AlertingTexts::tr("Rule")},
             {u"receiver"_s, AlertingTexts::tr("Contact point")},
-            {u"integration"_s, AlertingTexts::tr("Integration")},
+            {u"integration"_s, AlertingTexts::tr("Integration"), false, true},
             {u"result"_s, AlertingTexts::tr("Result")},
-            {u"node"_s, AlertingTexts::tr("Node"), false, true},
+            {u"node"_s, AlertingTexts::tr("Node")},
             {u"tries"_s, AlertingTexts::tr("Attempts"), true, true},
             {u"kind"_s, AlertingTexts::tr("Kind"), false, true},
             {u"title"_s, AlertingTexts::tr("Title"), false, true}};

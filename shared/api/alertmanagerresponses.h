@@ -54,11 +54,14 @@ struct ListedAlert
     QString ruleUid, fingerprint, startsAt;
     std::map<std::string, std::string> labels;
     ListedStatus status;
+    bool isAcknowledged = false, isMuted = false; // only with `details=true`
 };
 template<>
 inline constexpr auto members<ListedAlert> =
-    MemberList{sparse("ruleUid", &ListedAlert::ruleUid), member("fingerprint", &ListedAlert::fingerprint),
-               member("startsAt", &ListedAlert::startsAt), member("labels", &ListedAlert::labels), member("status", &ListedAlert::status)};
+    MemberList{sparse("ruleUid", &ListedAlert::ruleUid),   member("fingerprint", &ListedAlert::fingerprint),
+               member("startsAt", &ListedAlert::startsAt), member("labels", &ListedAlert::labels),
+               member("status", &ListedAlert::status),     sparse("acknowledged", &ListedAlert::isAcknowledged),
+               sparse("muted", &ListedAlert::isMuted)};
 
 struct ListedInstance
 {

@@ -70,11 +70,13 @@ struct NotificationList
 {
     std::vector<NotificationEntry> notifications;
     std::optional<QString> next; // `cursor` of the next page; absent on the last page
+    QString query{}; // the search that was applied; older nodes apply none
     friend bool operator==(const NotificationList &, const NotificationList &) = default;
 };
 template<>
 inline constexpr auto members<NotificationList> =
-    MemberList{member("notifications", &NotificationList::notifications), member("next", &NotificationList::next)};
+    MemberList{member("notifications", &NotificationList::notifications), member("next", &NotificationList::next),
+               sparse("query", &NotificationList::query)};
 
 struct NotificationAttempt
 {
@@ -107,6 +109,19 @@ inline constexpr auto members<NotifiedAlert> =
     MemberList{member("labels", &NotifiedAlert::labels), member("startsAt", &NotifiedAlert::startsAt),
                member("resolvedAt", &NotifiedAlert::resolvedAt)};
 
+/// A period before the delivery of a notification, and its cause.
+struct NotificationWait
+{
+    qint64 from = 0, to = 0;
+    QString reason; // docs/use/notifications.md lists the reasons
+    UserText message;
+    friend bool operator==(const NotificationWait &, const NotificationWait &) = default;
+};
+template<>
+inline constexpr auto members<NotificationWait> =
+    MemberList{member("from", &NotificationWait::from), member("to", &NotificationWait::to), member("reason", &NotificationWait::reason),
+               member("message", &NotificationWait::message)};
+
 /// Everything that is known about one notification.
 struct NotificationDetails
 {
@@ -117,6 +132,8 @@ struct NotificationDetails
     RawJson payload; // what the receiver got
     std::vector<NotifiedAlert> alerts{}; // the first 50
     UserText retryRejection{}; // in state dead or unknown: why a retry would be rejected now
+    std::vector<NotificationWait> waits{}; // each starts where the one before it ends; the last ends at the delivery, failure or present
+    std::map<QString, QString> waitingAlert{}; // labels of the alert that `waits` follows; empty if they start at the creation
     friend bool operator==(const NotificationDetails &, const NotificationDetails &) = default;
 };
 template<>
@@ -126,7 +143,9 @@ inline constexpr auto members<NotificationDetails> = MemberList{member("notifica
                                                                 member("explanation", &NotificationDetails::explanation),
                                                                 member("payload", &NotificationDetails::payload),
                                                                 sparse("alerts", &NotificationDetails::alerts),
-                                                                sparse("retryRefusal", &NotificationDetails::retryRejection)};
+                                                                sparse("retryRefusal", &NotificationDetails::retryRejection),
+                                                                sparse("waits", &NotificationDetails::waits),
+                                                                sparse("waitingAlert", &NotificationDetails::waitingAlert)};
 
 /// A user's manual resolution of a notification whose delivery status is unknown.
 struct NotificationResolution

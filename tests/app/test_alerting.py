@@ -102,6 +102,7 @@ def test_failures_beyond_the_first_page_are_retried_and_dismissed(cluster, scena
     assert [each["outcome"] for each in attempts] == ["delivered", "settled", "delivered"]
     # the node that delivered the notification has recorded that, and sends no duplicate
     assert len(scenario.notified("Disk is full")) <= before + 1
+    run("notificationsAreSearchedOnTheServerAndShowTheirWaits", scenario.node, tmp_path)
 
 
 def test_contact_points_templates_policies_and_mute_timings_are_edited(scenario, tmp_path):
@@ -127,6 +128,18 @@ def test_contact_points_templates_policies_and_mute_timings_are_edited(scenario,
                        "mute_time_intervals": ["late"]}
     assert (old["routes"][0]["receiver"], old["routes"][0]["mute_time_intervals"]) == ("on call", ["late"])
     assert after["version"] == before["version"] + 4  # two saves by the other writer; the last save changed nothing
+
+
+def test_a_muted_alert_is_marked_and_acknowledged(scenario, tmp_path):
+    config = scenario.call("GET", f"{ALERTMANAGER}/config/api/v1/alerts")
+    routing = config["alertmanager_config"]
+    routing["mute_time_intervals"].append({"name": "freeze", "time_intervals": [{"years": ["2000:2200"]}]})
+    routing["route"]["routes"].insert(0, {"object_matchers": [["alertname", "=", "Disk is full"]], "mute_time_intervals": ["freeze"]})
+    scenario.call("POST", f"{ALERTMANAGER}/config/api/v1/alerts", config)
+    run("aMutedAlertIsMarkedAndAcknowledgedByKeyboard", scenario.node, tmp_path)
+    [silence] = [each for each in scenario.call("GET", f"{ALERTMANAGER}/api/v2/silences") if each.get("acknowledgement")]
+    assert (silence["comment"], silence["createdBy"]) == ("On it", "admin")
+    assert "/api/alerting/acknowledge" in repr(scenario.call("GET", "/api/audit", kind="silence")["events"])
 
 
 def test_a_node_dies_during_a_save_and_the_failover_matches_the_simulation(cluster, scenario, tmp_path):

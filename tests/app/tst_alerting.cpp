@@ -546,6 +546,47 @@ private Q_SLOTS:
         press(page, u"ops"_s); // removes the filter by contact point
     }
 
+    void notificationsAreSearchedOnTheServerAndShowTheirWaits()
+    {
+        const Opened console(u"alerting/ha"_s);
+        Page &page = console.page(u"ha"_s);
+        console.window.resize(1280, 720);
+        const auto &list = part<RowsView>(page, u"Notifications"_s);
+        WAIT_UNTIL(list.model()->rowCount() == 100);
+        enter(page, u"Search notifications"_s, u"disk FULL"_s);
+        WAIT_UNTIL(list.model()->rowCount() < 100 && choose(page, u"Notifications"_s, u"Disk is full"_s));
+        WAIT_TO_SEE(page, u"Longest wait\n"_s);
+        constexpr int nodeColumn = 5;
+        QVERIFY(!list.isColumnHidden(nodeColumn) && list.columnViewportPosition(nodeColumn) + list.columnWidth(nodeColumn) <= list.width());
+        enter(page, u"To date"_s, u"soon"_s);
+        WAIT_TO_SEE(page, u"expected 2026-12-24 or"_s);
+        enter(page, u"To date"_s, u"2001-01-01"_s);
+        WAIT_UNTIL(!visibleText(page).contains("soon"_L1));
+        QCOMPARE(list.model()->rowCount(), 0);
+    }
+
+    void aMutedAlertIsMarkedAndAcknowledgedByKeyboard()
+    {
+        const Opened console(u"alerting/rules"_s);
+        WAIT_TO_SEE(console.page(u"rules"_s), u"Muted|Disk is full|"_s);
+        Page &page = console.page(u"instances"_s);
+        console.window.resize(1280, 720);
+        console.window.go(u"alerting/instances"_s);
+        WAIT_TO_SEE(page, u"Disk is full (1)|Muted|"_s);
+        QVERIFY(!action(page, u"Acknowledge…"_s).isEnabled());
+        QVERIFY(QTest::qWaitForWindowActive(&console.window));
+        part<RowsView>(page, u"Instances of all rules"_s).setFocus();
+        QVERIFY(choose(page, u"Instances of all rules"_s, u"Disk is full (1)"_s));
+        QTest::keyClick(QApplication::focusWidget(), Qt::Key_A, Qt::ControlModifier | Qt::ShiftModifier);
+        QTest::keyClicks(QApplication::focusWidget(), u"On it"_s);
+        saveScreenshots(console.window, u"alert-acknowledge"_s);
+        QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return);
+        WAIT_TO_SEE(page, u"Disk is full (1)|Acknowledged|"_s);
+        press(page, u"Acknowledge…"_s);
+        press(page, u"Acknowledge"_s);
+        WAIT_TO_SEE(page, u"are already acknowledged"_s);
+    }
+
     void aNodeIsLost()
     {
         const Opened console(u"alerting/rules"_s);

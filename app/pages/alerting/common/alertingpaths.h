@@ -8,8 +8,8 @@ inline const QString alertmanagerPath = QStringLiteral("/api/alertmanager/grafan
 inline const QString alertRoutingPath = QStringLiteral("/api/alertmanager/grafana/config/api/v1");
 inline const QString ruleStatesPath = QStringLiteral("/api/prometheus/grafana/api/v1/rules");
 
-/// Lists the firing alerts that are silenced or inhibited.
-inline const QString quietAlertsPath = alertmanagerPath + QStringLiteral("/alerts?active=false");
+/// Lists the firing alerts that are silenced, inhibited or muted.
+inline const QString quietAlertsPath = alertmanagerPath + QStringLiteral("/alerts?active=false&includeMuted=true&details=true");
 
 [[nodiscard]] inline QString inAlertingPath(const QString &text)
 {

@@ -70,6 +70,10 @@ HaPage::HaPage(ClusterClient &client, ClusterStatusFeed &statusFeed, Jobs &jobs,
 
 void HaPage::createActions()
 {
+    addAction(tr("Search notifications"), QKeySequence::Find, this, [this] {
+        m_tabs->setCurrentWidget(m_history);
+        m_history->focusSearch();
+    })->setShortcutContext(Qt::WidgetWithChildrenShortcut);
     addAction(icon(u"unplug"_s), tr("Simulate a node failure"), this, [this] { m_tabs->setCurrentWidget(m_outage); });
     addAction(icon(u"send"_s), tr("Test a contact point from each node"), this, [this] { m_tabs->setCurrentWidget(m_test); });
     QAction *save = addAction(icon(u"download"_s), tr("Export incident…"), this, [this] {
@@ -172,7 +176,7 @@ void HaPage::showFiltered(const QString &filter)
     if (filter == problemsObject)
         showObject(filter);
     else
-        Page::showFiltered(filter);
+        m_history->search(filter);
 }
 
 void HaPage::showObject(const QString &idempotencyKey)

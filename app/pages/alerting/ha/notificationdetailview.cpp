@@ -44,9 +44,9 @@ NotificationDetailView::NotificationDetailView(ClusterClient &client, Jobs &jobs
     for (QAction *action : actions())
         m_pane->addDetailAction(action);
     m_messages->setMinimumWidth(1);
-    m_pane->addSection(tr("What happened"), m_messages);
     m_pane->addSection(tr("Timeline"), m_steps);
     m_pane->addSection(m_earlier);
+    m_pane->addSection(tr("What happened"), m_messages);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins({});
     layout->addWidget(m_notice);
@@ -103,6 +103,8 @@ void NotificationDetailView::showMessage(const NotificationDetails &message)
     const bool showsRejection = entry.kind != "test"_L1 && !m_message.retryRejection.isEmpty();
     m_pane->setDetail(notifiedRulesText(entry),
                       {{tr("Result"), deliveryStatusCell(entry)},
+                       {tr("Waited"), totalWaitCell(m_message)},
+                       {tr("Longest wait"), longestWaitCell(m_message)},
                        {tr("Kind"), notificationKindCell(entry.kind)},
                        {tr("Contact point"), {entry.receiver, {}}},
                        {tr("Integration"), {integrationText(entry), {}}},

@@ -4,8 +4,9 @@
 #include "pages/alerting/common/alertingpaths.h"
 #include "pages/alerting/common/alertingwidgets.h"
 #include "pages/alerting/ha/notificationdetailview.h"
+#include "pages/alerting/ha/notificationsearch.h"
+#include "widgets/banner.h"
 #include "widgets/detailpane.h"
-#include "widgets/filterbar.h"
 #include "widgets/freshness.h"
 #include "widgets/icons.h"
 
@@ -26,8 +27,8 @@ constexpr int problemsChoice = 1, pendingChoice = 2, firstStoredState = 3;
 } // namespace
 
 NotificationHistoryView::NotificationHistoryView(ClusterClient &client, Jobs &jobs, QWidget *parent)
-    : QWidget(parent), m_client(client), m_rows(notificationColumns()), m_state(new QComboBox(this)),
-      m_receiverFilter(new QPushButton(icon(u"x"_s), {}, this)),
+    : QWidget(parent), m_client(client), m_rows(notificationColumns()), m_search(new NotificationSearch(this)),
+      m_searchProblem(new Banner(this)), m_state(new QComboBox(this)), m_receiverFilter(new QPushButton(icon(u"x"_s), {}, this)),
       m_view(alertingTable(m_rows, tr("Notifications"), 1, tr("No notifications found among the rules that you can view."), this)),
       m_detailView(new NotificationDetailView(client, jobs, this)),
       m_newer(addAction(tr("Newer"), this, [this] { turnTo(m_cursors.mid(0, m_cursors.size() - 1)); })),
@@ -44,13 +45,19 @@ NotificationHistoryView::NotificationHistoryView(ClusterClient &client, Jobs &jo
     setTotals({});
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 10, 0, 0);
-    layout->addWidget(listAndDetail(createList(), m_detailView));
+    layout->addLayout(createBar());
+    layout->addWidget(m_searchProblem);
+    layout->addWidget(listAndDetail(m_view, m_detailView), 1);
     m_newer->setEnabled(false);
     m_older->setEnabled(false);
     m_receiverFilter->hide();
     m_receiverFilter->setToolTip(tr("Show all contact points"));
     connect(m_receiverFilter, &QPushButton::clicked, this, [this] { setReceiver({}); });
     connect(m_detailView, &NotificationDetailView::responseReceived, this, &NotificationHistoryView::loaded);
+    connect(m_search, &NotificationSearch::changed, this, [this] {
+        m_explained.clear();
+        turnTo({});
+    });
     connect(m_state, &QComboBox::currentIndexChanged, this, [this] { turnTo({}); });
     connect(m_view, &RowsView::selectionMoved, this, [this] {
         m_explained = m_view->selectedKeys().value(0);
@@ -59,19 +66,24 @@ NotificationHistoryView::NotificationHistoryView(ClusterClient &client, Jobs &jo
     });
 }
 
-QWidget *NotificationHistoryView::createList()
+QBoxLayout *NotificationHistoryView::createBar()
 {
-    auto *list = new QWidget(this);
     auto *bar = new QHBoxLayout;
-    auto *layout = new QVBoxLayout(list);
-    layout->setContentsMargins({});
-    layout->addLayout(bar);
-    bar->addWidget(new FilterBar(*m_view, tr("Filter this page"), this), 1);
+    bar->addWidget(m_search, 1);
     bar->addWidget(m_receiverFilter);
     bar->addWidget(m_state);
     addAlertingButtons(*bar, {m_newer, m_older});
-    layout->addWidget(m_view, 1);
-    return list;
+    return bar;
+}
+
+void NotificationHistoryView::search(const QString &words)
+{
+    m_search->reset(words);
+}
+
+void NotificationHistoryView::focusSearch()
+{
+    m_search->setFocus(Qt::ShortcutFocusReason);
 }
 
 void NotificationHistoryView::setTotals(const std::optional<DeliveryStatus> &totals)
@@ -92,6 +104,7 @@ void NotificationHistoryView::setTotals(const std::optional<DeliveryStatus> &tot
 
 void NotificationHistoryView::showProblems(const QString &receiver)
 {
+    m_search->reset();
     setReceiver(receiver);
     m_state->setCurrentIndex(problemsChoice);
 }
@@ -109,9 +122,10 @@ void NotificationHistoryView::setReceiver(const QString &receiver)
 QString NotificationHistoryView::query() const
 {
     const QString state = m_state->currentData().toString(), cursor = m_cursors.value(m_cursors.size() - 1);
-    if (state.isEmpty() && cursor.isEmpty() && m_receiver.isEmpty())
+    const QString search = m_search->query().value_or(QString());
+    if (search.isEmpty() && state.isEmpty() && cursor.isEmpty() && m_receiver.isEmpty())
         return {};
-    return u"?state="_s + state + u"&receiver="_s + inAlertingPath(m_receiver) + u"&cursor="_s + inAlertingPath(cursor);
+    return u"?state="_s + state + u"&receiver="_s + inAlertingPath(m_receiver) + u"&cursor="_s + inAlertingPath(cursor) + search;
 }
 
 void NotificationHistoryView::turnTo(const QStringList &cursors)
@@ -126,10 +140,14 @@ void NotificationHistoryView::turnTo(const QStringList &cursors)
 
 void NotificationHistoryView::refresh()
 {
+    if (!m_search->query())
+        return showSearchProblem(m_search->query().error().detail);
     m_client.fetch<NotificationList>({.path = u"/api/alerting/notifications"_s + query()}, this,
                                      [this, requested = query()](const Result<NotificationList> &page) {
-                                         if (requested != query())
+                                         if (requested != query() || !m_search->query())
                                              return;
+                                         if (!page && page.error().code == ErrorCode::InvalidInput)
+                                             return showSearchProblem(page.error().detail);
                                          showOutcome(*m_view, page);
                                          if (page)
                                              showPage(*page);
@@ -138,8 +156,19 @@ void NotificationHistoryView::refresh()
                                      });
 }
 
+void NotificationHistoryView::showSearchProblem(const QString &problem)
+{
+    m_searchProblem->showMessage(State::Warning, {}, problem);
+    setFreshness(*m_view, Freshness::Fresh);
+    Q_EMIT loaded();
+}
+
 void NotificationHistoryView::showPage(const NotificationList &page)
 {
+    if (m_search->hasWords() && page.query.isEmpty())
+        m_searchProblem->showMessage(State::Warning, {}, tr("This node runs an older version that ignores the search words."));
+    else
+        m_searchProblem->clear();
     m_rows.setRows(notificationRows(page.notifications));
     m_next = page.next.value_or(QString());
     m_older->setEnabled(!m_next.isEmpty());

@@ -5,12 +5,15 @@
 
 #include <QWidget>
 
+class QBoxLayout;
 class QComboBox;
 class QPushButton;
 
 namespace mdash::console {
 
+class Banner;
 class NotificationDetailView;
+class NotificationSearch;
 class RowsView;
 
 /// A paginated list of notifications, with the details of the selected one beside it.
@@ -22,6 +25,8 @@ public:
     NotificationHistoryView(ClusterClient &client, Jobs &jobs, QWidget *parent);
 
     void refresh();
+    void search(const QString &words);
+    void focusSearch();
     /// Shows the server's totals in the result filter. Without totals (older nodes), the Problems and Pending filters are disabled.
     void setTotals(const std::optional<DeliveryStatus> &totals);
     /// Shows only overdue and failed notifications. An empty @p receiver means all contact points.
@@ -37,14 +42,17 @@ Q_SIGNALS:
     void chosen(const QString &idempotencyKey, const QString &title);
 
 private:
-    [[nodiscard]] QWidget *createList();
+    [[nodiscard]] QBoxLayout *createBar();
     [[nodiscard]] QString query() const;
     void turnTo(const QStringList &cursors);
     void setReceiver(const QString &receiver);
+    void showSearchProblem(const QString &problem);
     void showPage(const NotificationList &page);
 
     ClusterClient &m_client;
     KeyedModel m_rows;
+    NotificationSearch *m_search;
+    Banner *m_searchProblem;
     QComboBox *m_state;
     QPushButton *m_receiverFilter; // shows and removes the filter by contact point
     RowsView *m_view;

@@ -1,5 +1,6 @@
 #include "pages/alerting/ha/notificationtimeline.h"
 
+#include "languages/servertexts.h"
 #include "models/alertingrows.h"
 #include "models/texts.h"
 
@@ -32,20 +33,51 @@ QStringList distinctLabelsOf(const NotifiedAlert &alert, const std::vector<Notif
     return labels;
 }
 
-std::vector<Fact> notifiedAlertSteps(const NotificationDetails &message)
+/// By time. Steps with the same time stay in the order in which they were added.
+using TimelineSteps = std::multimap<qint64, Fact>;
+
+void addTimelineStep(TimelineSteps &steps, qint64 time, const Cell &cell)
+{
+    steps.emplace(time, Fact{timeText(time), cell});
+}
+
+Cell waitCell(const NotificationWait &wait)
+{
+    return {u"%1 · %2"_s.arg(durationText(wait.to - wait.from), serverText(wait.message)),
+            {},
+            wait.reason == "unexplained"_L1 ? State::Unknown : State::Planned};
+}
+
+void addWaitSteps(TimelineSteps &steps, const NotificationDetails &message)
+{
+    constexpr std::size_t maxWaits = 200; // a flapping inhibitor can cause thousands
+    const std::vector<NotificationWait> &waits = message.waits;
+    if (!waits.empty() && !message.waitingAlert.empty() && message.notification.firing + message.notification.resolved > 1) {
+        const QString labels = distinctLabelsOf({.labels = message.waitingAlert}, message.alerts).join(u", "_s);
+        steps.emplace(0, Fact{{}, {TimelineTexts::tr("The waits are those of the alert %1.").arg(labels), {}}});
+    }
+    for (std::size_t i = 0; i < std::min(waits.size(), maxWaits); ++i)
+        addTimelineStep(steps, waits[i].from, waitCell(waits[i]));
+    if (waits.size() > maxWaits)
+        addTimelineStep(
+            steps, waits[maxWaits].from,
+            waitCell({waits[maxWaits].from, waits.back().to, {}, TimelineTexts::tr("More waits: %1").arg(waits.size() - maxWaits)}));
+}
+
+TimelineSteps notifiedAlertSteps(const NotificationDetails &message)
 {
     constexpr std::size_t maxAlerts = 10;
     const auto timeOf = [](const NotifiedAlert &alert) { return alert.resolvedAt.value_or(alert.startsAt); };
     std::vector<NotifiedAlert> alerts = message.alerts;
     std::ranges::stable_sort(alerts, {}, timeOf);
     alerts.resize(std::min(alerts.size(), maxAlerts));
-    std::vector<Fact> steps;
+    TimelineSteps steps;
     for (const NotifiedAlert &alert : alerts) {
-        steps.push_back({timeText(timeOf(alert)), notificationKindCell(alert.resolvedAt ? u"resolved"_s : u"firing"_s)});
-        steps.push_back({{}, chipCell(distinctLabelsOf(alert, message.alerts))});
+        addTimelineStep(steps, timeOf(alert), notificationKindCell(alert.resolvedAt ? u"resolved"_s : u"firing"_s));
+        steps.emplace(timeOf(alert), Fact{{}, chipCell(distinctLabelsOf(alert, message.alerts))});
     }
     if (const qint64 more = message.notification.firing + message.notification.resolved - std::ssize(alerts); more > 0 && !alerts.empty())
-        steps.push_back({{}, {TimelineTexts::tr("More alerts: %1").arg(more), {}}});
+        steps.emplace(timeOf(alerts.back()), Fact{{}, {TimelineTexts::tr("More alerts: %1").arg(more), {}}});
     return steps;
 }
 
@@ -54,16 +86,30 @@ std::vector<Fact> notifiedAlertSteps(const NotificationDetails &message)
 std::vector<Fact> notificationTimeline(const NotificationDetails &message, std::size_t maxAttempts)
 {
     const NotificationEntry &entry = message.notification;
-    std::vector<Fact> steps = notifiedAlertSteps(message);
-    steps.push_back({timeText(entry.decidedAt),
-                     {TimelineTexts::tr("Queued for %1 (%2)").arg(entry.receiver, integrationText(entry)), {}, State::Info}});
+    TimelineSteps steps = notifiedAlertSteps(message);
+    addTimelineStep(steps, entry.decidedAt,
+                    {TimelineTexts::tr("Queued for %1 (%2)").arg(entry.receiver, integrationText(entry)), {}, State::Info});
     int number = 0;
     for (std::size_t left = message.attempts.size(); const NotificationAttempt &attempt : message.attempts) {
         number += attempt.outcome == "settled"_L1 ? 0 : 1;
         if (left-- <= maxAttempts)
-            steps.push_back({timeText(attempt.armedAt.value_or(attempt.endedAt.value_or(0))), attemptCell(attempt, number)});
+            addTimelineStep(steps, attempt.endedAt.value_or(attempt.armedAt.value_or(entry.decidedAt)), attemptCell(attempt, number));
     }
-    return steps;
+    addWaitSteps(steps, message);
+    std::vector<Fact> facts;
+    std::ranges::transform(steps, std::back_inserter(facts), &TimelineSteps::value_type::second);
+    return facts;
+}
+
+Cell totalWaitCell(const NotificationDetails &message)
+{
+    return {message.waits.empty() ? QString() : durationText(message.waits.back().to - message.waits.front().from), {}};
+}
+
+Cell longestWaitCell(const NotificationDetails &message)
+{
+    const auto lengthOf = [](const NotificationWait &wait) { return wait.to - wait.from; };
+    return message.waits.empty() ? Cell() : waitCell(std::ranges::max(message.waits, {}, lengthOf));
 }
 
 } // namespace mdash::console

@@ -5,7 +5,10 @@
 
 namespace mdash::console {
 
-/// The timeline of one notification, oldest first: its alerts, its creation, and the last @p maxAttempts attempts.
+/// The timeline of one notification, oldest first: its alerts, its waits, its creation, and the last @p maxAttempts attempts.
 [[nodiscard]] std::vector<Fact> notificationTimeline(const NotificationDetails &message, std::size_t maxAttempts);
+/// Both are empty if the node reports no waits.
+[[nodiscard]] Cell totalWaitCell(const NotificationDetails &message);
+[[nodiscard]] Cell longestWaitCell(const NotificationDetails &message);
 
 } // namespace mdash::console

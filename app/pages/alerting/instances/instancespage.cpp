@@ -27,6 +27,7 @@ struct InstanceOfRule
 {
     QString ruleUid, ruleTitle;
     AlertLabels labels, annotations;
+    bool isFiring = false;
     friend bool operator==(const InstanceOfRule &, const InstanceOfRule &) = default;
 };
 
@@ -55,18 +56,24 @@ Row ruleWithInstances(const ListedRuleState &rule, const SuppressedAlerts &quiet
     std::vector<Row> instances = alertInstanceRows(rule.alerts, quiet);
     const Cell worst = alertStateCell(
         std::ranges::min(rule.alerts, {}, [](const ListedInstance &each) { return alertStateCell(each.state).order.toInt(); }).state);
+    qint64 firing = 0;
     for (Row &row : instances) {
         const ListedInstance &instance = rule.alerts.at(row.value.toUInt());
+        const bool isFiring = !instance.state.startsWith("Pending"_L1) && !instance.state.startsWith("Normal"_L1);
+        firing += isFiring ? 1 : 0;
         row.key.prepend(rule.uid + u'\n');
         std::swap(row.cells[0], row.cells[1]);
         if (row.cells[0].chips.isEmpty())
             row.cells[0] = labelsCell(instance.labels);
         row.cells.push_back({rule.title, {}});
-        row.value = QVariant::fromValue(InstanceOfRule{rule.uid, rule.title, instance.labels, instance.annotations});
+        row.value = QVariant::fromValue(InstanceOfRule{rule.uid, rule.title, instance.labels, instance.annotations, isFiring});
     }
     const Cell title{
         .text = u"%1 (%2)"_s.arg(rule.title, QString::number(instances.size())), .order = {}, .tip = rule.title, .icon = u"bell"_s};
-    return {rule.uid, {title, worst}, std::move(instances), QVariant::fromValue(InstanceOfRule{rule.uid, rule.title, {}, {}})};
+    return {rule.uid,
+            {title, withSuppression(worst, rule.uid, firing, quiet)},
+            std::move(instances),
+            QVariant::fromValue(InstanceOfRule{rule.uid, rule.title, {}, {}})};
 }
 
 AllInstances allInstancesOf(const ListedRuleStates &states, const Result<std::vector<ListedAlert>> &quiet)
@@ -108,7 +115,7 @@ InstancesPage::InstancesPage(ClusterClient &client, Jobs &jobs, QWidget *parent)
     : Page({u"alerting/instances"_s, tr("Instances"), tr("Alerting"), u"flame"_s}, parent), m_client(client), m_rows(allInstancesColumns()),
       m_view(alertingTable(m_rows, tr("Instances of all rules"), 0, tr("No alerts are firing or pending."), this)),
       m_detail(new DetailPane(tr("Select an instance to see its labels and annotations."), this)),
-      m_silence(new SilenceForm(client, jobs, this)), m_cut(new Banner(this))
+      m_silence(new SilenceForm(client, jobs, this)), m_acknowledgement(new AcknowledgeForm(client, jobs, this)), m_cut(new Banner(this))
 {
     auto *bar = new FilterBar(*m_view, tr("Filter, such as state:firing team=db"), this);
     createActions(*bar);
@@ -124,15 +131,22 @@ InstancesPage::InstancesPage(ClusterClient &client, Jobs &jobs, QWidget *parent)
     });
     body().addWidget(bar);
     body().addWidget(m_cut);
-    body().addWidget(listAndDetail(m_view, detailOrForms(m_detail, {m_silence})), 1);
+    body().addWidget(listAndDetail(m_view, detailOrForms(m_detail, {m_silence, m_acknowledgement})), 1);
     connect(m_view, &RowsView::selectionMoved, this, &InstancesPage::showSelected);
     connect(m_silence, &SilenceForm::created, this, &InstancesPage::refresh);
+    connect(m_acknowledgement, &AcknowledgeForm::acknowledged, this, [this] {
+        m_view->setFocus();
+        refresh();
+    });
     showSelected();
 }
 
 void InstancesPage::createActions(FilterBar &bar)
 {
     const auto selected = [this] { return m_view->selectedValues().value(0).value<InstanceOfRule>(); };
+    m_acknowledge = addAction(icon(u"check"_s), tr("Acknowledge…"), this, [this] { m_acknowledgement->open(selectedFiring()); });
+    m_acknowledge->setShortcut(Qt::CTRL | Qt::SHIFT | Qt::Key_A);
+    bar.add(needsPermission(changesCluster(m_acknowledge), u"alert.rules:write"_s));
     QAction *silence = addAction(icon(u"bell-off"_s), tr("Silence…"), this, [this, selected] {
         m_silence->open(matchersOfInstance(selected().ruleUid, selected().labels), selected().ruleTitle);
     });
@@ -148,11 +162,27 @@ void InstancesPage::createActions(FilterBar &bar)
 
 QStringList InstancesPage::unsavedChanges() const
 {
-    return m_silence->unsavedDraft();
+    return m_silence->unsavedDraft() + m_acknowledgement->unsavedDraft();
+}
+
+AcknowledgeForm::Instances InstancesPage::selectedFiring() const
+{
+    AcknowledgeForm::Instances instances;
+    const auto add = [&instances](const QModelIndex &row) {
+        if (const auto instance = row.data(KeyedModel::ValueRole).value<InstanceOfRule>(); instance.isFiring)
+            instances.emplace(instance.ruleUid, alertLabelsText(instance.labels));
+    };
+    for (const QModelIndex &row : m_view->selectionModel()->selectedRows()) {
+        add(row);
+        for (int child = 0; child < m_view->rows().rowCount(row); ++child) // only those that the filter shows
+            add(m_view->rows().index(child, 0, row));
+    }
+    return instances;
 }
 
 void InstancesPage::showSelected()
 {
+    m_acknowledge->setEnabled(!selectedFiring().empty());
     const bool isOne = m_view->selectionModel()->selectedRows().size() == 1;
     for (QAction *action : std::as_const(m_actionsOnOne))
         action->setEnabled(isOne);

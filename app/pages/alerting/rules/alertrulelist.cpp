@@ -38,6 +38,8 @@ std::vector<Row> groupedRuleRows(const std::vector<RuleListEntry> &rules, const 
     for (auto &[group, members] : groups) {
         Cell worst = std::ranges::min(members, {}, [](const Row &row) { return row.cells.at(0).order.toInt(); }).cells.at(0);
         worst.tip.clear();
+        if (worst.state == State::Firing) // what suppresses one rule need not suppress the others
+            worst = alertStateCell(u"firing"_s);
         const Cell title{u"%1 (%2)"_s.arg(group.second, QString::number(members.size())), {}};
         rows.push_back({u'\n' + group.first, {worst, title}, std::move(members)});
     }

@@ -101,6 +101,22 @@ Cell silencedCountCell(const RuleListEntry &rule, const SuppressedAlerts &quiet)
     return quiet ? alertCountCell(std::ranges::count_if(*quiet, isSilenced)) : Cell{u"–"_s, -1};
 }
 
+struct SuppressionTexts
+{
+    QString state, cause;
+};
+
+SuppressionTexts suppressionTextsOf(const ListedAlert &alert)
+{
+    if (alert.isAcknowledged)
+        return {RuleTexts::tr("Acknowledged"), RuleTexts::tr("Acknowledgement")};
+    if (!alert.status.silencedBy.isEmpty())
+        return {RuleTexts::tr("Suppressed"), RuleTexts::tr("Silence")};
+    if (alert.isMuted)
+        return {RuleTexts::tr("Muted"), RuleTexts::tr("Mute timing")};
+    return {RuleTexts::tr("Suppressed"), RuleTexts::tr("Inhibition")};
+}
+
 Cell evaluatorCell(const RuleListEntry &rule, const AlertRuleFacts &facts)
 {
     const auto owner = std::ranges::find_if(
@@ -143,6 +159,24 @@ QString sourceQueryText(const JsonValue &model)
 
 } // namespace
 
+Cell withSuppression(Cell state, const QString &ruleUid, qint64 firing, const SuppressedAlerts &quiet)
+{
+    if (!quiet || state.state != State::Firing)
+        return state;
+    QStringList states;
+    for (const ListedAlert &alert : *quiet) {
+        if (alert.ruleUid == ruleUid)
+            states.append(suppressionTextsOf(alert).state);
+    }
+    if (states.isEmpty())
+        return state;
+    if (states.size() < firing)
+        state.text = RuleTexts::tr("%1 (%2 suppressed)").arg(state.text).arg(states.size());
+    else
+        state.text = states.count(states.first()) == states.size() ? states.first() : RuleTexts::tr("Suppressed");
+    return state;
+}
+
 QString listedRuleState(const RuleListEntry &rule)
 {
     return rule.notEvaluated && (rule.state == "normal"_L1 || rule.state == "recording"_L1) ? u"unknown"_s : rule.state;
@@ -179,7 +213,7 @@ std::vector<Row> alertRuleRows(const std::vector<RuleListEntry> &rules, const Al
     for (const RuleListEntry &rule : rules) {
         const ListedRuleState state = knownStateOf(rule, facts);
         const Cell next = nextEvaluationCell(rule, alertingTimeOf(state.lastEvaluation));
-        Cell active = alertStateCell(listedRuleState(rule));
+        Cell active = withSuppression(alertStateCell(listedRuleState(rule)), rule.uid, rule.firing, facts.quiet);
         active.tip = rule.lastError;
         if (active.state == State::Ok && next.state == State::Warning) // the last result is stale
             active = {next.text, active.order, State::Unknown, RuleTexts::tr("The rule was not evaluated on time.")};
@@ -233,10 +267,9 @@ std::vector<Column> alertInstanceColumns()
 
 std::vector<Row> alertInstanceRows(const std::vector<ListedInstance> &instances, const SuppressedAlerts &quiet)
 {
-    QHash<QString, QString> reasons;
+    QHash<QString, SuppressionTexts> reasons;
     for (std::size_t i = 0; quiet && i < quiet->size(); ++i)
-        reasons.insert(alertLabelsText((*quiet)[i].labels),
-                       (*quiet)[i].status.silencedBy.isEmpty() ? RuleTexts::tr("Inhibition") : RuleTexts::tr("Silence"));
+        reasons.insert(alertLabelsText((*quiet)[i].labels), suppressionTextsOf((*quiet)[i]));
     const InstanceLabels shown(instances);
     std::vector<Row> rows;
     QSet<QString> seen;
@@ -251,13 +284,14 @@ std::vector<Row> alertInstanceRows(const std::vector<ListedInstance> &instances,
         const auto summary = instance.annotations.find("summary");
         Cell state = alertStateCell(instance.state);
         if (reasons.contains(labels)) // stays visible when the "Suppressed by" column is hidden
-            state.text = RuleTexts::tr("Suppressed");
-        rows.push_back({labels,
-                        {state, shown.cell(instance.labels), measuredCell(instance),
-                         quiet ? Cell{reasons.value(labels), {}} : Cell{RuleTexts::tr("Unknown"), {}, State::Unknown}, alertTimeCell(since),
-                         fullText(summary == instance.annotations.end() ? QString() : QString::fromStdString(summary->second))},
-                        {},
-                        position});
+            state.text = reasons[labels].state;
+        rows.push_back(
+            {labels,
+             {state, shown.cell(instance.labels), measuredCell(instance),
+              quiet ? Cell{reasons.value(labels).cause, {}} : Cell{RuleTexts::tr("Unknown"), {}, State::Unknown}, alertTimeCell(since),
+              fullText(summary == instance.annotations.end() ? QString() : QString::fromStdString(summary->second))},
+             {},
+             position});
     }
     return rows;
 }

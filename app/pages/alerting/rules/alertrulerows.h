@@ -14,8 +14,11 @@ namespace mdash::console {
 /// The state under which the server counts and filters the rule.
 [[nodiscard]] QString listedRuleState(const RuleListEntry &rule);
 
-/// The firing alerts that are silenced or inhibited, or nullopt if they are unknown.
+/// The firing alerts that are silenced, inhibited or muted, or nullopt if they are unknown.
 using SuppressedAlerts = std::optional<std::vector<ListedAlert>>;
+
+/// The @p state of a rule with @p firing alerts, changed to say if some or all of them are suppressed.
+[[nodiscard]] Cell withSuppression(Cell state, const QString &ruleUid, qint64 firing, const SuppressedAlerts &quiet);
 
 /// Extra data on the rules of a page, from separate requests. Any part can be missing.
 struct AlertRuleFacts

@@ -59,15 +59,15 @@ Result<FiringAlerts> AlertmanagerRoutes::wanted(const Request &request, const Pr
 {
     const auto filter = TRY(filterOf(request));
     const bool active = request.queryBoolean("active", true), silenced = request.queryBoolean("silenced", true),
-               inhibited = request.queryBoolean("inhibited", true);
+               inhibited = request.queryBoolean("inhibited", true), includesMuted = request.queryBoolean("includeMuted");
     const QString receiver = request.query("receiver").value_or(QString());
     const LabelMatcher pattern = createMatcher("receiver", LabelMatcher::Operator::Matches, receiver.toStdString());
     const bool isPattern = checkMatcher(pattern).has_value(); // a name need not be a valid pattern
     FiringAlerts firing = TRY(m_states.firing(caller));
     RegexBudget watch;
     std::erase_if(firing.alerts, [&](const ActiveAlert &alert) {
-        const bool isShown =
-            alert.isSuppressed() ? (silenced || alert.silencedBy.isEmpty()) && (inhibited || alert.inhibitedBy.empty()) : active;
+        const bool isShown = alert.isSuppressed() ? (silenced || alert.silencedBy.isEmpty()) && (inhibited || alert.inhibitedBy.empty())
+                                                  : active || (includesMuted && alert.isMuted);
         const bool isReceived = receiver.isEmpty() || std::ranges::any_of(alert.groups, [&](const AlertGroupKey &each) {
                                     return each.route->receiver == receiver ||
                                            (isPattern && matches(pattern, {{pattern.label, each.route->receiver.toStdString()}}));

@@ -1,5 +1,6 @@
 #include "features/alerting/delivery/alertdeliveryfeature.h"
 
+#include "features/alerting/delivery/notificationhistory.h"
 #include "features/alerting/routing/notificationconfigstore.h"
 #include "features/identity/people/authproxyheaders.h"
 #include "platform/storage/schemastore.h"
@@ -181,20 +182,11 @@ void AlertDeliveryNode::run()
     }
 }
 
-AlertDeliveryWorker::AlertDeliveryWorker(WorkerBase &worker, Dependencies deps)
-    : status(worker.database),
-      routes(worker.database, worker.node.clock,
-             [states = &deps.get<AlertingWorker>().states, permissions = &deps.get<PermissionsWorker>().service](const Principal &caller) {
-                 return permissions->rightsOf(caller).and_then([&](const CallerRights &all) {
-                     return all.uniform().value_or(Right::None) >= Right::View ? ReadableAlerts() : states->readable(caller);
-                 });
-             })
-{}
+AlertDeliveryWorker::AlertDeliveryWorker(WorkerBase &worker) : status(worker.database) {}
 
 void AlertDeliveryWorker::declare(Router &router)
 {
     status.declare(router);
-    routes.declare(router);
 }
 
 std::vector<PeriodicJob> AlertDeliveryWorker::jobs(NodeBase &node)

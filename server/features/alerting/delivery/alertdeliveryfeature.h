@@ -2,7 +2,6 @@
 
 #include "features/alerting/alertingfeature.h"
 #include "features/alerting/delivery/deliverystatusroutes.h"
-#include "features/alerting/delivery/notificationhistoryroutes.h"
 #include "features/alerting/delivery/notifier.h"
 #include "features/alerting/images/alertimagesfeature.h"
 #include "platform/cluster/jobs.h"
@@ -49,13 +48,11 @@ private:
 
 struct AlertDeliveryWorker final : WorkerPart, HasJobs
 {
-    using Dependencies = Uses<PermissionsWorker, AlertingWorker>;
-    AlertDeliveryWorker(WorkerBase &worker, Dependencies deps);
+    explicit AlertDeliveryWorker(WorkerBase &worker);
     void declare(Router &router) override;
     [[nodiscard]] static std::vector<PeriodicJob> jobs(NodeBase &node);
 
     DeliveryStatusRoutes status;
-    NotificationHistoryRoutes routes;
 };
 
 } // namespace mdash

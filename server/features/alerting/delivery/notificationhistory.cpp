@@ -6,6 +6,7 @@
 #include "features/alerting/outbox/flush.h"
 #include "model/failurereason.h"
 #include "platform/storage/columns.h"
+#include "platform/storage/dialect.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -89,6 +90,20 @@ std::pair<QString, SqlValues> conditionOfReceiver(const QString &name, const Cur
     return {condition, own};
 }
 
+/// Every placeholder takes the pattern of the same word.
+QString conditionOfWord(const Dialect &dialect)
+{
+    QStringList places;
+    for (const QString &column : {u"o.title"_s, u"o.receiver"_s, u"o.integration_name"_s, u"o.last_error"_s})
+        places.append(dialect.containsIgnoringCase(column));
+    places.append(
+        u"SUBSTR(o.owner, 1, 36) IN (SELECT s.node_id FROM cluster_node s WHERE %1)"_s.arg(dialect.containsIgnoringCase(u"s.name"_s)));
+    places.append(u"EXISTS (SELECT 1 FROM alert_message_rule m LEFT JOIN alert_rule r ON r.org_id = m.org_id AND r.uid = m.rule_uid"
+                  " WHERE m.nkey = o.nkey AND (%1 OR %2))"_s.arg(dialect.containsIgnoringCase(u"m.rule_title"_s),
+                                                                 dialect.containsIgnoringCase(u"r.title"_s)));
+    return u"(%1)"_s.arg(places.join(u" OR "_s));
+}
+
 void readReason(std::string_view json, NotificationGroup &group)
 {
     const auto document = JsonDocument::parse(json);
@@ -161,6 +176,10 @@ Result<std::vector<NotificationEntry>> NotificationHistory::list(OrgId orgId, co
         const auto current = TRY(readCurrentIntegrations(m_database, orgId));
         const auto [condition, with] = conditionOfReceiver(filter.receiver, current);
         fetch(true, condition, with);
+    }
+    for (const QString &word : filter.words) {
+        const QString condition = conditionOfWord(m_database.dialect());
+        fetch(true, condition, SqlValues(static_cast<std::size_t>(condition.count(u'?')), Dialect::likePattern(word)));
     }
     fetch(filter.from > TimePoint(), u"o.decided_at >= ?"_s, {epochMillisOf(filter.from)});
     fetch(filter.to > TimePoint(), u"o.decided_at <= ?"_s, {epochMillisOf(filter.to)});

@@ -25,6 +25,7 @@ public:
         QString beforeKey;
         bool showsReasons = false; // include why connections failed; for server administrators only
         QString receiver{}; // the current name of a contact point
+        QStringList words{}; // each must occur in the title, a rule, the contact point, the integration, the node or the error
     };
 
     explicit NotificationHistory(Database &database) : m_database(database) {}

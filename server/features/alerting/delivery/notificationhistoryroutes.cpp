@@ -13,6 +13,7 @@ namespace mdash {
 namespace {
 
 constexpr qint64 defaultPage = 100, maxPageSize = 500;
+constexpr qsizetype maxSearchWords = 20, maxSearchLength = 500;
 constexpr int maxPages = 20; // pages read per requested page, because the caller may not see every row
 
 } // namespace
@@ -49,6 +50,12 @@ Result<NotificationHistory::Filter> NotificationHistoryRoutes::filterOf(const Re
     filter.integration = request.query("integration").value_or(QString());
     filter.receiver = request.query("receiver").value_or(QString());
     filter.state = request.query("state").value_or(QString());
+    const QString search = request.query("query").value_or(QString()).simplified();
+    filter.words = search.split(u' ', Qt::SkipEmptyParts);
+    if (filter.words.size() > maxSearchWords || search.size() > maxSearchLength)
+        return fail(ErrorCode::InvalidInput,
+                    userText("notifications.searchTooLong", u"query is too long, expected at most %1 words and %2 characters"_s,
+                             maxSearchWords, maxSearchLength));
     const std::tuple<std::string_view, RoundTo, TimePoint &> ends[] = {{"from", RoundTo::Start, filter.from},
                                                                        {"to", RoundTo::End, filter.to}};
     for (const auto &[name, round, end] : ends) {
@@ -74,8 +81,12 @@ Result<Response> NotificationHistoryRoutes::list(const Request &request, const P
     const auto limit = static_cast<std::size_t>(std::clamp<qint64>(request.queryInteger("limit", defaultPage), 1, maxPageSize));
     filter.showsReasons = caller.isServerAdmin;
     NotificationList page;
-    for (int i = 0; i < maxPages; ++i) {
-        const auto found = TRY(m_history.list(caller.orgId, filter, static_cast<qint64>(limit)));
+    page.query = filter.words.join(u' ');
+    // The cursor of a search must not point to a hidden notification, because that would reveal which words it contains.
+    const bool mustFillPage = visible.uids && !filter.words.isEmpty();
+    const qint64 batch = mustFillPage ? maxPageSize : static_cast<qint64>(limit);
+    for (int i = 0; mustFillPage || i < maxPages; ++i) {
+        const auto found = TRY(m_history.list(caller.orgId, filter, batch));
         std::map<QString, NotificationHistory::Rules> rules;
         if (visible.uids)
             rules = TRY(m_history.rulesOf(found));
@@ -88,7 +99,7 @@ Result<Response> NotificationHistoryRoutes::list(const Request &request, const P
             if (page.notifications.size() == limit)
                 break;
         }
-        if (!found.empty() && (found.size() == limit || page.notifications.size() == limit))
+        if (!found.empty() && (std::ssize(found) == batch || page.notifications.size() == limit))
             page.next = u"%1.%2"_s.arg(epochMillisOf(filter.beforeTime)).arg(filter.beforeKey);
         if (!page.next || page.notifications.size() == limit)
             break;
@@ -120,13 +131,15 @@ Result<Response> NotificationHistoryRoutes::read(const Request &request, const P
     const NotificationEntry &entry = message.entry;
     const bool hasFailed = entry.state == "dead"_L1 || entry.state == "unknown"_L1;
     const auto rejection = TRY(hasFailed ? m_failed.retryRejection(caller.orgId, entry) : Result<UserText>());
-    return Response::json(jsonOf(NotificationDetails{.notification = entry,
-                                                     .rules = rules,
-                                                     .attempts = attempts,
-                                                     .explanation = explain(message, attempts),
-                                                     .payload = {message.payload},
-                                                     .alerts = alertsInPayload(message.payload),
-                                                     .retryRejection = rejection}));
+    NotificationDetails details{.notification = entry,
+                                .rules = rules,
+                                .attempts = attempts,
+                                .explanation = explain(message, attempts),
+                                .payload = {message.payload},
+                                .alerts = alertsInPayload(message.payload),
+                                .retryRejection = rejection};
+    TRY(m_addWaits(caller, details));
+    return Response::json(jsonOf(details));
 }
 
 Result<Response> NotificationHistoryRoutes::resolve(const Request &request, const Principal &caller)

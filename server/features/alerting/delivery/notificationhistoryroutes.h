@@ -19,9 +19,10 @@ class NotificationHistoryRoutes
 {
 public:
     using VisibleRules = std::function<Result<ReadableAlerts>(const Principal &)>;
+    using AddWaits = std::function<Result<void>(const Principal &, NotificationDetails &)>;
 
-    NotificationHistoryRoutes(Database &database, const Clock &clock, VisibleRules visibleRules)
-        : m_history(database), m_failed(database), m_clock(clock), m_visibleRules(std::move(visibleRules))
+    NotificationHistoryRoutes(Database &database, const Clock &clock, VisibleRules visibleRules, AddWaits addWaits)
+        : m_history(database), m_failed(database), m_clock(clock), m_visibleRules(std::move(visibleRules)), m_addWaits(std::move(addWaits))
     {}
     void declare(Router &router);
 
@@ -41,6 +42,7 @@ private:
     FailedNotifications m_failed;
     const Clock &m_clock;
     const VisibleRules m_visibleRules;
+    const AddWaits m_addWaits;
 };
 
 } // namespace mdash

@@ -95,6 +95,29 @@ ExplainedReceiver withoutRoute(const AlertInstance &instance, const QString &rec
 
 } // namespace
 
+ExplainedReceiver suppressionBy(const Silence &silence)
+{
+    const QString comment = silence.comment.isEmpty() ? QString() : u" (%1)"_s.arg(silence.comment.left(200));
+    if (silence.acknowledgement)
+        return reasonSuffix("acknowledged", userText("history.acknowledged", u"acknowledged by %1 at %2"_s, silence.createdBy,
+                                                     formatTimeOfDay(silence.startsAt) + comment));
+    return reasonSuffix("silenced", userText("history.silenced", u"silenced by %1 until %2"_s, silence.createdBy,
+                                             formatTimeOfDay(silence.endsAt) + comment));
+}
+
+ExplainedReceiver suppressionBy(const AlertInstance &inhibitor, bool mayName)
+{
+    return reasonSuffix("inhibited", mayName ? userText("history.inhibitedBy", u"inhibited by %1"_s, alertNameOf(inhibitor.labels))
+                                             : userText("history.inhibited", u"inhibited by another alert"_s));
+}
+
+ExplainedReceiver suppressionBy(const MutingInterval &interval)
+{
+    return interval.isMute ? reasonSuffix("muted", userText("history.muted", u"muted by the time interval \"%1\""_s, interval.name))
+                           : reasonSuffix("inactive", userText("history.outsideActiveInterval",
+                                                               u"outside the active time interval \"%1\""_s, interval.name));
+}
+
 struct AlertExplainer::Case
 {
     const AlertInstance &instance;
@@ -129,31 +152,18 @@ AlertExplainer::AlertExplainer(OrgId orgId, const PastAlerting &past, std::funct
     }
 }
 
-/// The explanation is a clause: "silenced by kim until …".
 std::optional<ExplainedReceiver> AlertExplainer::suppressionReason(const Case &which, TimePoint timestamp) const
 {
     for (const Silence &each : m_past.silences) {
-        if (!each.isActiveAt(timestamp) || !each.covers(which.instance))
-            continue;
-        const QString comment = each.comment.isEmpty() ? QString() : u" (%1)"_s.arg(each.comment.left(200));
-        if (each.acknowledgement)
-            return reasonSuffix("acknowledged", userText("history.acknowledged", u"acknowledged by %1 at %2"_s, each.createdBy,
-                                                         formatTimeOfDay(each.startsAt) + comment));
-        return reasonSuffix(
-            "silenced", userText("history.silenced", u"silenced by %1 until %2"_s, each.createdBy, formatTimeOfDay(each.endsAt) + comment));
+        if (each.isActiveAt(timestamp) && each.covers(which.instance))
+            return suppressionBy(each);
     }
     for (const std::size_t position : m_inhibitors->of(which.instance)) {
         if (const AlertInstance &source = *m_firing[position]; source.since <= timestamp)
-            return reasonSuffix("inhibited", m_mayName(source.ruleUid)
-                                                 ? userText("history.inhibitedBy", u"inhibited by %1"_s, alertNameOf(source.labels))
-                                                 : userText("history.inhibited", u"inhibited by another alert"_s));
+            return suppressionBy(source, m_mayName(source.ruleUid));
     }
-    if (const auto muteTiming = mutingInterval(m_config, which.route, timestamp)) {
-        return muteTiming->isMute
-                   ? reasonSuffix("muted", userText("history.muted", u"muted by the time interval \"%1\""_s, muteTiming->name))
-                   : reasonSuffix("inactive", userText("history.outsideActiveInterval", u"outside the active time interval \"%1\""_s,
-                                                       muteTiming->name));
-    }
+    if (const auto muteTiming = mutingInterval(m_config, which.route, timestamp))
+        return suppressionBy(*muteTiming);
     return std::nullopt;
 }
 
@@ -181,6 +191,13 @@ ExplainedReceiver AlertExplainer::ofFiring(const Case &which) const
                                               deliveryStatus.message, quiet->message);
         } else if (deliveryStatus.isNotified) {
             deliveryStatus.message = userText("history.unchangedSince", u"%1, and unchanged since"_s, deliveryStatus.message);
+            const auto ended = std::ranges::find_if(m_past.silences, [&](const Silence &each) {
+                return std::max(each.startsAt, which.instance.since) < each.endsAt && each.endsAt <= notified->decidedAt &&
+                       each.covers(which.instance);
+            });
+            if (ended != m_past.silences.end())
+                deliveryStatus.message = userText("history.suppressedBefore", u"%1. Before that, it was %2"_s, deliveryStatus.message,
+                                                  suppressionBy(*ended).message);
         }
         return deliveryStatus;
     }

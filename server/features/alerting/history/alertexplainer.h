@@ -6,6 +6,11 @@
 
 namespace mdash {
 
+// The message of each of these is a clause: "silenced by kim until …".
+[[nodiscard]] ExplainedReceiver suppressionBy(const Silence &silence);
+[[nodiscard]] ExplainedReceiver suppressionBy(const AlertInstance &inhibitor, bool mayName);
+[[nodiscard]] ExplainedReceiver suppressionBy(const MutingInterval &interval);
+
 /// Explains in one sentence per integration why an alert had or had not been notified at a given time.
 class AlertExplainer
 {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "features/alerting/alertingfeature.h"
+#include "features/alerting/delivery/notificationhistoryroutes.h"
 #include "features/alerting/history/alerthistorystore.h"
 
 namespace mdash {
@@ -10,12 +11,12 @@ struct StateChangeList;
 /// Parses @p text as `now-1h`, a date or ms. Returns @p otherwise if it is empty. Fails with InvalidInput that starts with @p name.
 [[nodiscard]] Result<TimePoint> alertInstantOf(std::string_view name, const QString &text, TimePoint now, TimePoint otherwise);
 
-/// Routes for alert history, explanations and acknowledgements.
+/// Routes for alert and notification history, explanations and acknowledgements.
 class AlertHistoryWorker final : public WorkerPart
 {
 public:
-    using Dependencies = Uses<AlertingWorker>;
-    AlertHistoryWorker(WorkerBase &worker, Dependencies deps) : m_database(worker.database), m_alerting(deps.get<AlertingWorker>()) {}
+    using Dependencies = Uses<PermissionsWorker, AlertingWorker>;
+    AlertHistoryWorker(WorkerBase &worker, Dependencies deps);
     void declare(Router &router) override;
 
 private:
@@ -27,12 +28,16 @@ private:
     Result<PastAlerting> pastOf(const Request &request, const Principal &caller, const QString &ruleUid);
     Result<Response> explain(const Request &request, const Principal &caller);
     Result<Response> asOf(const Request &request, const Principal &caller);
+    Result<ReadableAlerts> visibleAlerts(const Principal &caller);
+    Result<void> addWaits(const Principal &caller, NotificationDetails &details);
     // acknowledgeroutes.cpp
     Result<Response> acknowledge(const Request &request, const Principal &caller);
 
     Database &m_database;
     AlertingWorker &m_alerting;
+    PermissionsWorker &m_permissions;
     AlertHistoryStore m_store{m_database};
+    NotificationHistoryRoutes m_notifications;
 };
 
 } // namespace mdash

@@ -50,8 +50,15 @@ Result<TimePoint> alertInstantOf(std::string_view name, const QString &text, Tim
     return *time;
 }
 
+AlertHistoryWorker::AlertHistoryWorker(WorkerBase &worker, Dependencies deps)
+    : m_database(worker.database), m_alerting(deps.get<AlertingWorker>()), m_permissions(deps.get<PermissionsWorker>()),
+      m_notifications(worker.database, worker.node.clock, std::bind_front(&AlertHistoryWorker::visibleAlerts, this),
+                      std::bind_front(&AlertHistoryWorker::addWaits, this))
+{}
+
 void AlertHistoryWorker::declare(Router &router)
 {
+    m_notifications.declare(router);
     const auto read = Access::to("alert.rules:read");
     router.add({Method::Get, "/api/alerting/history", read, 0, handler(this, &AlertHistoryWorker::history)}, OnCopy::Never);
     router.add({Method::Get, "/api/v1/rules/history", read, 0, handler(this, &AlertHistoryWorker::historyFrame)}, OnCopy::Never);

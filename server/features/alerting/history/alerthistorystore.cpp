@@ -11,6 +11,8 @@ namespace mdash {
 
 namespace {
 
+constexpr std::chrono::days endedKeptFor{1}; // see PastAlerting
+
 /// Transitions written by older releases have no labels of their own.
 constexpr Columns transitionColumns({"t.org_id",
                                      "t.rule_uid",
@@ -57,6 +59,24 @@ Result<std::vector<PastInstance>> AlertHistoryStore::transitions(OrgId orgId, co
     return m_database.select(selectTransition +
                                  u" WHERE t.org_id = ? AND t.tick > ? AND t.tick <= ?%1 ORDER BY t.tick DESC LIMIT ?"_s.arg(ofRules),
                              values, readPastInstance);
+}
+
+Result<std::vector<PastInstance>> AlertHistoryStore::lastTransitions(OrgId orgId, const QString &ruleUid, const std::string &labelsHash,
+                                                                     TimePoint to)
+{
+    return m_database.select(
+        selectTransition + u" WHERE t.org_id = ? AND t.rule_uid = ? AND t.labels_hash = ? AND t.tick <= ? ORDER BY t.tick DESC LIMIT 2"_s,
+        {orgId, ruleUid, SqlValue::text(labelsHash), epochMillisOf(to)}, readPastInstance);
+}
+
+Result<std::vector<PastInstance>> AlertHistoryStore::instancesAt(OrgId orgId, TimePoint at, const QString &ruleUid)
+{
+    return m_database.select(
+        selectTransition + u" JOIN (SELECT rule_uid, labels_hash, MAX(tick) AS tick FROM alert_transition WHERE org_id = ? AND tick <= ?"
+                           " GROUP BY rule_uid, labels_hash) AS l ON l.rule_uid = t.rule_uid AND l.labels_hash = t.labels_hash"
+                           " AND l.tick = t.tick WHERE t.org_id = ? AND (t.to_state <> 'Normal' OR t.tick > ? OR t.rule_uid = ?)"
+                           " ORDER BY t.tick DESC, t.rule_uid, t.labels_hash"_s,
+        {orgId, epochMillisOf(at), orgId, epochMillisOf(at - endedKeptFor), ruleUid}, readPastInstance);
 }
 
 Result<void> AlertHistoryStore::readDocument(OrgId orgId, PastAlerting &past)
@@ -115,14 +135,8 @@ Result<std::vector<PastNotification>> AlertHistoryStore::messages(OrgId orgId, T
 
 Result<PastAlerting> AlertHistoryStore::asOf(OrgId orgId, TimePoint at, const QString &ruleUid)
 {
-    constexpr std::chrono::days oneDay{1};
-    auto instances = TRY(m_database.select(
-        selectTransition + u" JOIN (SELECT rule_uid, labels_hash, MAX(tick) AS tick FROM alert_transition WHERE org_id = ? AND tick <= ?"
-                           " GROUP BY rule_uid, labels_hash) AS l ON l.rule_uid = t.rule_uid AND l.labels_hash = t.labels_hash"
-                           " AND l.tick = t.tick WHERE t.org_id = ? AND (t.to_state <> 'Normal' OR t.tick > ? OR t.rule_uid = ?)"
-                           " ORDER BY t.tick DESC, t.rule_uid, t.labels_hash"_s,
-        {orgId, epochMillisOf(at), orgId, epochMillisOf(at - oneDay), ruleUid}, readPastInstance));
-    auto silences = TRY(SilencesStore(m_database).list(orgId, at - oneDay));
+    auto instances = TRY(instancesAt(orgId, at, ruleUid));
+    auto silences = TRY(SilencesStore(m_database).list(orgId, at - endedKeptFor));
     auto notified = TRY(messages(orgId, at, ruleUid));
     PastAlerting past{.at = at, .instances = std::move(instances), .silences = std::move(silences), .messages = std::move(notified)};
     // A flush that keeps failing is scheduled in the future, so it is only known to be overdue at present.

@@ -57,6 +57,11 @@ public:
     /// Transitions after @p after up to @p to, newest first. An empty @p ruleUids means all rules.
     [[nodiscard]] Result<std::vector<PastInstance>> transitions(OrgId orgId, const QStringList &ruleUids, TimePoint after, TimePoint to,
                                                                 qint64 limit);
+    /// The last two transitions of one instance up to @p to, newest first.
+    [[nodiscard]] Result<std::vector<PastInstance>> lastTransitions(OrgId orgId, const QString &ruleUid, const std::string &labelsHash,
+                                                                    TimePoint to);
+    /// PastAlerting::instances of asOf().
+    [[nodiscard]] Result<std::vector<PastInstance>> instancesAt(OrgId orgId, TimePoint at, const QString &ruleUid = {});
     /// If @p ruleUid is given, the result has all instances that this rule ever had, and its last notifications instead of those of all
     /// groups.
     [[nodiscard]] Result<PastAlerting> asOf(OrgId orgId, TimePoint at, const QString &ruleUid = {});

@@ -6,6 +6,7 @@
 #include "features/alerting/delivery/notificationhistoryroutes.h"
 #include "features/alerting/history/alertexplainer.h"
 #include "features/alerting/history/alerthistoryfeature.h"
+#include "features/alerting/history/notificationwaits.h"
 #include "features/alerting/routing/matchertext.h"
 #include "features/alerting/routing/policyjson.h"
 #include "features/alerting/states/fingerprint.h"
@@ -78,6 +79,26 @@ Result<PastAlerting> AlertHistoryWorker::pastOf(const Request &request, const Pr
         anonymiseOtherSilences(past.silences, allowed);
         return std::move(past);
     });
+}
+
+Result<ReadableAlerts> AlertHistoryWorker::visibleAlerts(const Principal &caller)
+{
+    const auto rights = TRY(m_permissions.service.rightsOf(caller));
+    return rights.uniform().value_or(Right::None) >= Right::View ? ReadableAlerts() : m_alerting.states.readable(caller);
+}
+
+Result<void> AlertHistoryWorker::addWaits(const Principal &caller, NotificationDetails &details)
+{
+    NotificationPast past = TRY(NotificationPastStore(m_database, caller.orgId).read(details));
+    const auto allowed = TRY(m_alerting.access.allowed(caller, past.silences, Right::View));
+    anonymiseOtherSilences(past.silences, allowed);
+    const auto visible = TRY(past.sources.empty() ? Result<ReadableAlerts>(ReadableAlerts()) : visibleAlerts(caller));
+    for (NotificationPast::Source &source : past.sources)
+        source.isReadable = visible.has(source.instance);
+    details.waits = waitsOf(details, past);
+    if (past.change)
+        details.waitingAlert = notifiedLabelsOf(past.change->instance);
+    return {};
 }
 
 Result<Response> AlertHistoryWorker::explain(const Request &request, const Principal &caller)

@@ -2,14 +2,13 @@
 
 #include "base/try.h"
 #include "features/alerting/alerts/silencesstore.h"
+#include "features/alerting/states/transitionsql.h"
 #include "platform/storage/batchwrite.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
-
-const QString changesFiringSql = u"(t.from_state IN ('Normal', 'Pending')) <> (t.to_state IN ('Normal', 'Pending'))"_s;
 
 /// Adds a transition that starts or ends firing. A period whose start has not been read begins at @p knownStart.
 void extendPeriods(std::vector<FiringPeriod> &periods, TimePoint tick, QStringView state, TimePoint knownStart)

@@ -177,6 +177,8 @@ const detailsDecoder = object({
   payload: optional(unknown),
   alerts: listOf(object({ labels, startsAt: number, resolvedAt: optional(number) })),
   retryRefusal: textOrEmpty,
+  waits: listOf(object({ from: number, to: number, reason: string, message: string })),
+  waitingAlert: withDefault(labels, {}),
 } satisfies Reads<NotificationDetails>)
 const decisionDecoder = object({
   integration: withDefault(string, ''),

@@ -62,6 +62,8 @@ function LoadedNotification({
   notification,
   attempts,
   explanation,
+  waits,
+  waitingAlert,
   alerts,
   retryRefusal,
   payload,
@@ -86,6 +88,7 @@ function LoadedNotification({
           <li key={line}>{line}</li>
         ))}
       </ul>
+      {waits.length > 0 && <Waits {...{ waits, waitingAlert }} />}
       <h3 class="alert-heading">{t('alerting.triesOf')}</h3>
       {attempts.length === 0 ? <p class="card-body soft">{t('alerting.noTries')}</p> : <Attempts attempts={attempts} />}
       {alerts.length > 0 && <Alerts alerts={alerts} total={notification.firing + notification.resolved} />}
@@ -133,6 +136,29 @@ function FailureActions({
         )}
       </p>
       {(retryBlockedReason || isUnknown) && <p class="soft caption">{retryBlockedReason ?? t('alerting.retryMayDuplicate')}</p>}
+    </>
+  )
+}
+
+function Waits({ waits, waitingAlert }: Pick<NotificationDetail, 'waits' | 'waitingAlert'>): JSX.Element {
+  return (
+    <>
+      <h3 class="alert-heading">{t('alerting.waits', lengthText(waits.reduce((sum, wait) => sum + wait.to - wait.from, 0)))}</h3>
+      <ol class="alert-reasons">
+        {Object.keys(waitingAlert).length > 0 && (
+          <li>
+            <Labels of={waitingAlert} />
+          </li>
+        )}
+        {waits.map((wait) => (
+          <li key={wait.from}>
+            <span class="muted">
+              <Timestamp at={wait.from} />
+            </span>{' '}
+            <b class="strong">{lengthText(wait.to - wait.from)}</b> {wait.message}
+          </li>
+        ))}
+      </ol>
     </>
   )
 }
