@@ -24,10 +24,11 @@ LicenceSummary summariseLicence(const LicenceReport &licence, qint64 now)
         return {State::Info, LicenceTexts::tr("No licence."), {}};
     if (licence.state == "valid"_L1) {
         const qint64 days = licence.daysLeft.value_or((licence.exp * 1000 - now + dayMs - 1) / dayMs);
-        const QString word = licence.graceUntil > 0       ? LicenceTexts::tr("Host renamed.")
-                             : days <= licenceWarningDays ? LicenceTexts::tr("Expires soon.")
-                                                          : LicenceTexts::tr("Valid.");
-        return {days <= licenceWarningDays ? State::Warning : State::Ok, word,
+        const bool endsSoon = days <= licenceWarningDays && !(licence.next && licence.next->isSeamless);
+        const QString word = licence.graceUntil > 0 ? LicenceTexts::tr("Host renamed.")
+                             : endsSoon             ? LicenceTexts::tr("Expires soon.")
+                                                    : LicenceTexts::tr("Valid.");
+        return {endsSoon ? State::Warning : State::Ok, word,
                 days == 1 ? LicenceTexts::tr("1 day left") : LicenceTexts::tr("%1 days left").arg(days),
                 LicenceTexts::tr("%1 d").arg(days)};
     }

@@ -6,6 +6,7 @@
 #include "widgets/card.h"
 #include "widgets/filechoice.h"
 #include "widgets/icons.h"
+#include "widgets/placement.h"
 #include "widgets/rowsview.h"
 
 #include <QApplication>
@@ -55,7 +56,7 @@ ClustersWindow::ClustersWindow(ProfileStore &store, Keychain &keychain)
     layout->setContentsMargins(14, 14, 14, 14);
     layout->addWidget(m_alarm);
     layout->addLayout(sides, 1);
-    resize(store.all().empty() ? 760 : 1200, 710);
+    resizeWithinScreen(*this, {store.all().empty() ? 760 : 1200, 710});
     connect(new QShortcut(QKeySequence::Quit, this), &QShortcut::activated, this, &QApplication::quit);
     connect(&store, &ProfileStore::changed, this, &ClustersWindow::list);
     connect(&keychain, &Keychain::failed, this, [this](const QString &, const QString &message) { showError(message); });

@@ -9,23 +9,37 @@
 #include <QBoxLayout>
 #include <QClipboard>
 #include <QGuiApplication>
+#include <QPlainTextEdit>
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash::console {
+namespace {
+
+bool hasJobFailed(const Jobs::Job &job)
+{
+    return job.state == State::Down;
+}
+
+} // namespace
 
 JobsDock::JobsDock(Jobs &jobs, QWidget *parent)
     : QDockWidget(tr("Jobs"), parent), m_jobs(jobs), m_view(new RowsView(jobs.rows(), this)), m_buttons(new ActionBar(this))
 {
     setObjectName(u"jobs"_s);
-    m_view->setWideColumn(1);
+    m_view->setWideColumn(2);
+    m_view->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored); // its size hint grows with each job
+    m_view->setMinimumHeight(m_view->sizeHint().height());
     m_view->sortByColumn(0, Qt::DescendingOrder);
     m_view->setAccessibleName(tr("Jobs"));
     m_view->setEmptyText(tr("Your changes and their results appear here."));
     auto *content = new QWidget(this);
     auto *column = new QVBoxLayout(content);
     column->setContentsMargins(6, 4, 6, 6);
-    column->addWidget(m_buttons, 0, Qt::AlignRight);
+    auto *head = new QHBoxLayout;
+    head->addWidget(createReason(), 1);
+    head->addWidget(m_buttons);
+    column->addLayout(head);
     column->addWidget(m_view, 1);
     addJobAction(
         u"circle-x"_s, tr("Cancel job"), [](const Jobs::Job &job) { return bool(job.cancel); },
@@ -39,16 +53,39 @@ JobsDock::JobsDock(Jobs &jobs, QWidget *parent)
             for (const Jobs::Job &job : chosen)
                 jobs.retry(job.number);
         });
-    addJobAction(
-        u"copy"_s, tr("Copy details"), [](const Jobs::Job &job) { return job.state == State::Down; },
-        [](const Chosen &chosen) {
-            QStringList texts;
-            for (const Jobs::Job &job : chosen)
-                texts.append(job.title + u'\n' + errorDetails(job.error));
-            QGuiApplication::clipboard()->setText(texts.join(u"\n\n"_s));
-        });
+    addJobAction(u"copy"_s, tr("Copy details"), &hasJobFailed, [](const Chosen &chosen) {
+        QStringList texts;
+        for (const Jobs::Job &job : chosen)
+            texts.append(job.title + u'\n' + errorDetails(job.error));
+        QGuiApplication::clipboard()->setText(texts.join(u"\n\n"_s));
+    });
     setWidget(content);
     connect(&jobs, &Jobs::changed, this, &JobsDock::report);
+}
+
+/// Shows in full why the chosen jobs failed, because a cell may be too narrow for that.
+QWidget *JobsDock::createReason()
+{
+    auto *reason = new QPlainTextEdit(this);
+    reason->setAccessibleName(tr("Why the job failed"));
+    reason->setReadOnly(true);
+    reason->setTabChangesFocus(true);
+    reason->setFrameShape(QFrame::NoFrame);
+    reason->viewport()->setAutoFillBackground(false);
+    reason->document()->setDocumentMargin(1);
+    reason->setFixedHeight(2 * fontMetrics().lineSpacing() + 8);
+    const auto follow = [this, reason] {
+        QStringList lines;
+        for (const Jobs::Job &job : chosen([](const Jobs::Job &) { return true; })) {
+            if (hasJobFailed(job))
+                lines.append(tr("%1: %2").arg(job.title, job.result));
+        }
+        if (const QString text = lines.join(u'\n'); text != reason->toPlainText())
+            reason->setPlainText(text);
+    };
+    connect(m_view, &RowsView::selectionMoved, reason, follow);
+    connect(&m_jobs, &Jobs::changed, reason, follow);
+    return reason;
 }
 
 void JobsDock::report()

@@ -27,6 +27,7 @@ private:
     using Fits = bool (*)(const Jobs::Job &);
 
     void report();
+    [[nodiscard]] QWidget *createReason();
     [[nodiscard]] Chosen chosen(Fits fits) const;
     void addJobAction(const QString &iconName, const QString &text, Fits fits, std::function<void(const Chosen &)> action);
 

@@ -16,9 +16,12 @@
 #include "shell/shortcutsheet.h"
 #include "shell/statusline.h"
 #include "shell/tablecommands.h"
+#include "shell/taborder.h"
 #include "shell/writebar.h"
 #include "widgets/banner.h"
 #include "widgets/filechoice.h"
+#include "widgets/placement.h"
+#include "widgets/rowsview.h"
 
 #include <QApplication>
 #include <QClipboard>
@@ -50,7 +53,7 @@ MainWindow::MainWindow(const Profile &profile, ClusterClient &client, WriteGuard
     createToolBar(profile, guard, statusFeed);
     createDocks();
     setStatusBar(m_status);
-    resize(1280, 800);
+    resizeWithinScreen(*this, {1280, 800});
     m_layouts = std::make_unique<Layouts>(*this, centre, m_pageRegistry, *m_tabs, preferences.folder());
     m_layouts->connectTo(m_menus);
     connectWindowCommands(guard);
@@ -67,12 +70,13 @@ QSplitter &MainWindow::createCentre(WriteGuard &guard, ClusterStatusFeed &status
     column->setContentsMargins({});
     column->setSpacing(0);
     column->addWidget(new ConnectionBanner(m_client, statusFeed, this));
+    m_tabs->setMinimumHeight(100); // overrides the page's minimum, so that a prompt or a dock does not enlarge the window
+    column->addWidget(m_tabs, 1);
     column->addWidget(m_notice);
     m_organisation = new OrganisationButton(m_client, m_jobs, *this);
     column->addWidget(m_organisation->banner());
     column->addWidget(new WriteBar(guard, m_jobs, m_profile.name, this));
     column->addWidget(m_connect);
-    column->addWidget(m_tabs, 1);
     auto *splitter = new QSplitter(this);
     splitter->addWidget(m_navigation);
     splitter->addWidget(right);
@@ -103,6 +107,10 @@ void MainWindow::createDocks()
         toggle.setCheckable(true);
         connect(&toggle, &QAction::triggered, dock, &QWidget::setVisible);
         connect(&toggle, &QAction::triggered, dock, &QWidget::raise);
+        connect(&toggle, &QAction::triggered, dock, [area, dock](bool isShown) {
+            if (auto *list = dock->findChild<RowsView *>(); list && isShown && area == Qt::BottomDockWidgetArea)
+                list->setFocus();
+        });
         connect(dock->toggleViewAction(), &QAction::toggled, &toggle, &QAction::setChecked);
     };
     auto *jobs = new JobsDock(m_jobs, this);
@@ -146,6 +154,7 @@ void MainWindow::connectNavigationCommands()
     const auto returnTo = [this](const std::optional<PageUrl> &place) {
         if (place)
             m_tabs->go(*place);
+        m_tabs->focusPage();
         followNavigation();
     };
     m_menus.on(u"back"_s, [this, returnTo] { returnTo(m_history.back(m_tabs->url())); });
@@ -161,7 +170,8 @@ void MainWindow::connectNavigationCommands()
         QApplication::clipboard()->setText(url().text());
         m_status->showMessage(tr("Copied %1").arg(url().text()), 4'000);
     });
-    connect(&m_menus, &WindowMenus::pageChosen, this, &MainWindow::go);
+    connect(&m_menus, &WindowMenus::pageChosen, this, [this](const QString &id) { navigateTo({.page = id}, false); });
+    connect(m_navigation, &Navigation::pageEntered, m_tabs, &PageTabs::focusPage);
     connect(&m_search, &WindowSearch::placeChosen, this, &MainWindow::navigateTo);
     connect(m_navigation, &Navigation::chosen, &m_pageRegistry, [this](const QString &id) { go(id); });
     connect(m_navigation, &Navigation::badgeChosen, &m_pageRegistry, [this](const QString &id, const QString &filter) {
@@ -241,8 +251,7 @@ void MainWindow::guardPage(const QString &id, int rank)
 void MainWindow::renewPages()
 {
     const QString shown = m_tabs->url().page;
-    for (const Page *page : m_pageRegistry.pages())
-        m_navigation->setBadge(page->place().id, {});
+    m_navigation->forgetBadges();
     m_pageRegistry.discard();
     m_history = {};
     go(shown);
@@ -264,6 +273,7 @@ void MainWindow::navigateTo(const PageUrl &url, bool inTab)
         m_tabs->open(url);
     else
         visit(url);
+    m_tabs->focusPage();
 }
 
 void MainWindow::visit(const PageUrl &url)
@@ -287,7 +297,7 @@ void MainWindow::followNavigation()
         m_menus.action(id).setEnabled(!m_tabs->further().isEmpty());
 }
 
-/// Shows the sign-in or certificate prompt above the current page, which stays open.
+/// Shows the sign-in or certificate prompt below the current page, which stays open.
 void MainWindow::followConnection()
 {
     ConnectionState state = m_client.state();
@@ -297,9 +307,8 @@ void MainWindow::followConnection()
     m_wasOnline = m_wasOnline || state.phase == Phase::Online;
     const bool showsPrompt =
         state.phase == Phase::Closed || state.phase == Phase::SignInNeeded || state.phase == Phase::CertificateNeeded || !m_wasOnline;
-    if (!showsPrompt && m_connect->isAncestorOf(focusWidget()))
+    if (!showsPrompt && m_tabs->isHidden() && m_connect->isAncestorOf(focusWidget()))
         m_navigation->setFocus();
-    m_tabs->setMinimumHeight(showsPrompt ? 1 : 0); // 1 overrides the page's minimum, so that the prompt does not enlarge the window
     m_connect->setVisible(showsPrompt);
     m_tabs->setVisible(m_wasOnline);
     showStatus();
@@ -355,6 +364,17 @@ void MainWindow::closeEvent(QCloseEvent *event)
     m_layouts->saveWindow();
     QMainWindow::closeEvent(event);
     Q_EMIT closed();
+}
+
+bool MainWindow::focusNextPrevChild(bool isNext)
+{
+    return moveFocusByLayout(*this, isNext) || QMainWindow::focusNextPrevChild(isNext);
+}
+
+/// Ctrl+F arrives here if the focus is outside the part of the page that has the filter.
+void MainWindow::keyPressEvent(QKeyEvent *event)
+{
+    event->matches(QKeySequence::Find) ? m_tabs->focusFilter() : QMainWindow::keyPressEvent(event);
 }
 
 void MainWindow::changeEvent(QEvent *event)

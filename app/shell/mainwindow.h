@@ -6,6 +6,7 @@
 #include "models/clientlog.h"
 #include "models/jobs.h"
 #include "shell/activetable.h"
+#include "shell/focusreturn.h"
 #include "shell/history.h"
 #include "shell/layouts.h"
 #include "shell/refreshscheduler.h"
@@ -42,7 +43,7 @@ public:
     [[nodiscard]] RefreshScheduler &clock() { return m_clock; }
     [[nodiscard]] Layouts &layouts() { return *m_layouts; }
     [[nodiscard]] ConnectPanel &connectPanel() { return *m_connect; }
-    /// Shows a local error above the page until the user dismisses it.
+    /// Shows a local error below the page until the user dismisses it.
     void notify(const QString &message);
     void saveSupportBundle(const QString &path);
 
@@ -56,6 +57,8 @@ Q_SIGNALS:
 protected:
     void showEvent(QShowEvent *event) override;
     void closeEvent(QCloseEvent *event) override;
+    bool focusNextPrevChild(bool isNext) override;
+    void keyPressEvent(QKeyEvent *event) override;
     void changeEvent(QEvent *event) override;
 
 private:
@@ -91,6 +94,7 @@ private:
     ActiveTable m_table;
     WindowSearch m_search;
     NavigationHistory m_history;
+    FocusReturn m_focusReturn{*this};
     QSet<int> m_listedRanks; // ranks of the pages already added to the navigation and menus
     std::unique_ptr<Layouts> m_layouts; // created after the docks
     std::optional<ConnectionState> m_followed;

@@ -7,6 +7,7 @@
 #include <QHeaderView>
 #include <QKeyEvent>
 #include <QScopedValueRollback>
+#include <QStatusBar>
 
 namespace mdash::console {
 
@@ -29,11 +30,19 @@ public:
     [[nodiscard]] QSize sizeHint(const QStyleOptionViewItem &option, const QModelIndex &index) const override
     {
         const QSize defaultValue = RowDelegate::sizeHint(option, index);
-        const int fitting = m_view.viewport()->height() / std::max(1, m_view.topLevelItemCount());
+        const int fitting = heightWithoutDocks() / std::max(1, m_view.topLevelItemCount());
         return {defaultValue.width(), std::min(defaultValue.height(), std::max(fitting, option.fontMetrics.height() + 6))};
     }
 
 private:
+    /// A dock at the bottom covers the last rows, but does not move the others.
+    [[nodiscard]] int heightWithoutDocks() const
+    {
+        const QWidget *window = m_view.window();
+        const auto *status = window->findChild<QStatusBar *>(QString(), Qt::FindDirectChildrenOnly);
+        return status ? window->height() - status->height() - m_view.viewport()->mapTo(window, QPoint()).y() : m_view.viewport()->height();
+    }
+
     const QTreeWidget &m_view;
 };
 
@@ -81,9 +90,10 @@ void Navigation::resizeEvent(QResizeEvent *event)
 
 void Navigation::keyPressEvent(QKeyEvent *event)
 {
-    if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter)
-        chooseBadge(currentItem());
-    QTreeWidget::keyPressEvent(event);
+    if (event->key() != Qt::Key_Return && event->key() != Qt::Key_Enter)
+        return QTreeWidget::keyPressEvent(event);
+    chooseBadge(currentItem());
+    Q_EMIT pageEntered();
 }
 
 void Navigation::add(const PagePlacement &place, int rank)
@@ -137,6 +147,12 @@ void Navigation::setBadge(const QString &id, const Badge &badge)
 {
     m_tracked[id].set(badge, QDateTime::currentMSecsSinceEpoch());
     drawBadge(id);
+}
+
+void Navigation::forgetBadges()
+{
+    for (const QString &id : std::exchange(m_tracked, {}).keys())
+        drawBadge(id);
 }
 
 void Navigation::expectBadge(const QString &id)

@@ -17,6 +17,7 @@ public:
     /// Pages can be added in any order. @p rank is the page's position in the list.
     void add(const PagePlacement &place, int rank);
     void setBadge(const QString &id, const Badge &badge);
+    void forgetBadges();
     void expectBadge(const QString &id);
     void markBadgeStale(const QString &id);
     /// While the connection is lost or refreshing is paused, badges are drawn as unknown. Call this regularly, because it also updates
@@ -30,6 +31,8 @@ public:
 
 Q_SIGNALS:
     void chosen(const QString &id);
+    /// The user pressed Enter on the current page.
+    void pageEntered();
     /// Emitted when the user clicks a badge that has a filter, or presses Enter on its page.
     void badgeChosen(const QString &id, const QString &filter);
 

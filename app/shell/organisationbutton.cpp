@@ -20,6 +20,7 @@ OrganisationButton::OrganisationButton(ClusterClient &client, Jobs &jobs, QWidge
     setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     setPopupMode(InstantPopup);
     setMenu(new QMenu(this));
+    window.addAction(tr("Switch organisation…"), this, &QToolButton::showMenu); // for the command search
     connect(menu(), &QMenu::aboutToShow, this, &OrganisationButton::listOrganisations);
     connect(&m_account, &UserAccount::changed, this, &OrganisationButton::follow);
     connect(&m_account, &UserAccount::switched, this, &OrganisationButton::switched);

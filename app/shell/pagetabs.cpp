@@ -7,11 +7,23 @@
 #include "widgets/rowsview.h"
 
 #include <QApplication>
+#include <QLineEdit>
 #include <QTabBar>
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash::console {
+namespace {
+
+template<class Part>
+Part *firstUsableIn(const QWidget &page)
+{
+    const QList<Part *> parts = page.findChildren<Part *>();
+    const auto found = std::ranges::find_if(parts, [&page](const Part *each) { return each->isVisibleTo(&page) && each->isEnabled(); });
+    return found == parts.end() ? nullptr : *found;
+}
+
+} // namespace
 
 // QStackedWidget is not used, because it takes the size of its largest page and lays out hidden pages to compute it.
 PageTabs::PageTabs(PageRegistry &pageRegistry, QWidget *parent) : QWidget(parent), m_pageRegistry(pageRegistry), m_bar(new QTabBar(this))
@@ -184,6 +196,25 @@ void PageTabs::reopen()
     }
 }
 
+void PageTabs::focusPage()
+{
+    if (!m_shown || isHidden())
+        return;
+    QWidget *wanted = m_shown->focusWidget();
+    if (!wanted || wanted == m_shown || !wanted->isVisibleTo(m_shown) || !wanted->isEnabled())
+        wanted = firstUsableIn<RowsView>(*m_shown);
+    (wanted ? wanted : m_shown)->setFocus();
+}
+
+void PageTabs::focusFilter()
+{
+    if (!m_shown || isHidden())
+        return;
+    const QWidget *bar = firstUsableIn<FilterBar>(*m_shown);
+    if (auto *field = firstUsableIn<QLineEdit>(bar ? *bar : *m_shown))
+        field->setFocus(Qt::ShortcutFocusReason);
+}
+
 void PageTabs::showCurrent()
 {
     Page *page = m_tabs.value(m_bar->currentIndex());
@@ -196,8 +227,8 @@ void PageTabs::showCurrent()
     if (before)
         before->hide();
     page->show();
-    if (QWidget *wanted = page->focusWidget() ? page->focusWidget() : page->findChild<RowsView *>(); hadFocus && wanted)
-        wanted->setFocus();
+    if (hadFocus)
+        focusPage();
     Q_EMIT currentChanged();
     Q_EMIT tabsChanged();
 }

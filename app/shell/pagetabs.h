@@ -34,6 +34,10 @@ public:
     void closeCurrent();
     /// Reopens the last closed tab, unless its changes were discarded.
     void reopen();
+    /// Moves the focus into the current page: to where it last was, or else to its first list.
+    void focusPage();
+    /// Moves the focus to the current page's filter bar, or else to its first text field.
+    void focusFilter();
 
 Q_SIGNALS:
     void currentChanged();

@@ -5,6 +5,7 @@
 #include "widgets/colours.h"
 #include "widgets/freshness.h"
 #include "widgets/icons.h"
+#include "widgets/placement.h"
 #include "widgets/readonly.h"
 
 #include <QAccessible>
@@ -92,6 +93,8 @@ void Banner::confirm(const QString &prompt, const QString &impact, const QString
     const bool isUpdate = !isHidden() && !m_cancel->isHidden() && !prompt.isEmpty() && prompt == m_prompt;
     const bool takesFocus = !isUpdate || m_cancel->hasFocus();
     m_prompt = prompt;
+    placeBelowContent(*this);
+    window()->setAttribute(Qt::WA_KeyboardFocusChange); // shows which button has the focus
     showMessage(State::Warning, prompt, impact, actionText);
     primary(m_actionButton);
     m_cancel->show();

@@ -55,6 +55,7 @@ public:
     void show(const ChartContent &content);
     using QWidget::show;
 
+    void resetZoom() { zoom(0, 0); }
     /// The content after applying the zoom and removing hidden lines.
     [[nodiscard]] const ChartContent &visible() const { return m_visible; }
     /// Saves as SVG or CSV, depending on the extension of @p path, and otherwise as PNG. An error names the path.

@@ -3,12 +3,59 @@
 #include "widgets/actionbar.h"
 #include "widgets/emptystate.h"
 
+#include <QEvent>
 #include <QScrollArea>
 #include <QSplitter>
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash::console {
+namespace {
+
+/// Hides its parent while that has nothing to show.
+class EmptySideHider final : public QObject
+{
+public:
+    explicit EmptySideHider(QWidget &side) : QObject(&side), m_side(side) { follow(); }
+
+protected:
+    bool eventFilter(QObject *watched, QEvent *event) override
+    {
+        if (event->type() == QEvent::ChildAdded)
+            static_cast<QChildEvent *>(event)->child()->installEventFilter(this);
+        else if (watched != &m_side && (event->type() == QEvent::ShowToParent || event->type() == QEvent::HideToParent))
+            follow();
+        return false;
+    }
+
+private:
+    void follow()
+    {
+        if (const bool isEmpty = !watchContent(m_side); std::exchange(m_isEmpty, isEmpty) != isEmpty)
+            m_side.setHidden(isEmpty);
+    }
+
+    /// Returns whether @p part shows anything, and watches the widgets that this depends on.
+    bool watchContent(QWidget &part)
+    {
+        if (!part.property(watchedProperty).toBool()) {
+            part.setProperty(watchedProperty, true);
+            part.installEventFilter(this);
+        }
+        if (!qobject_cast<DetailPane *>(&part) && !part.findChild<DetailPane *>())
+            return true;
+        bool hasContent = false;
+        for (QWidget *child : part.findChildren<QWidget *>(Qt::FindDirectChildrenOnly))
+            hasContent = (watchContent(*child) && !child->isHidden()) || hasContent;
+        return hasContent;
+    }
+
+    static constexpr const char *watchedProperty = "decidesSideVisibility"; // installing a filter again would reorder the running ones
+    QWidget &m_side;
+    bool m_isEmpty = false;
+};
+
+} // namespace
 
 DetailPane::DetailPane(QString emptyText, QWidget *parent)
     : Card({}, parent), m_emptyText(std::move(emptyText)), m_area(new QScrollArea(this)), m_content(new QVBoxLayout(new QWidget(this))),
@@ -80,6 +127,7 @@ QSplitter *listAndDetail(QWidget *list, QWidget *detail)
     splitter->addWidget(detail);
     splitter->setSizes({2'000, 1'000}); // scaled to the actual width
     splitter->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Expanding);
+    new EmptySideHider(*detail);
     return splitter;
 }
 

@@ -16,7 +16,7 @@ class DetailPane final : public Card
     Q_OBJECT
 
 public:
-    /// @p emptyText is shown while nothing is selected.
+    /// @p emptyText is shown while nothing is selected, except in listAndDetail().
     explicit DetailPane(QString emptyText, QWidget *parent = nullptr);
 
     void setDetail(const QString &title, const std::vector<Fact> &facts);
@@ -43,7 +43,8 @@ private:
     FactList *m_facts;
 };
 
-/// Creates a splitter with @p list in the left two thirds and @p detail on the right.
+/// Creates a splitter with @p list in the left two thirds and @p detail on the right. @p detail is a DetailPane, or contains one
+/// beside forms. It is hidden while it would show only an empty pane.
 [[nodiscard]] QSplitter *listAndDetail(QWidget *list, QWidget *detail);
 
 } // namespace mdash::console

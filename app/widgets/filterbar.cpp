@@ -85,6 +85,8 @@ bool FilterBar::eventFilter(QObject *watched, QEvent *event)
         }
         if (key == Qt::Key_Down) {
             m_view.setFocus();
+            if (!m_view.selectionModel()->hasSelection())
+                m_view.setCurrentIndex(m_view.rows().index(0, 0));
             return true;
         }
     }

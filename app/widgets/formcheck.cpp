@@ -1,7 +1,7 @@
 #include "widgets/formcheck.h"
 
 #include "base/duration.h"
-#include "widgets/card.h"
+#include "widgets/formlabels.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -15,7 +15,7 @@
 namespace mdash::console {
 
 FormCheck::FormCheck(QPushButton &submit, std::function<QString()> problem)
-    : QObject(&submit), m_submit(submit), m_problem(std::move(problem)), m_hint(hintLabel({}, submit.parentWidget()))
+    : QObject(&submit), m_submit(submit), m_problem(std::move(problem)), m_hint(problemLabel(submit.parentWidget()))
 {
     m_hint->hide();
 }

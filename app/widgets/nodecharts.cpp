@@ -4,6 +4,7 @@
 #include "models/texts.h"
 #include "widgets/card.h"
 #include "widgets/chart.h"
+#include "widgets/rangechoice.h"
 #include "widgets/statelabel.h"
 
 #include <QDateTime>
@@ -16,11 +17,16 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 namespace {
 
-constexpr qint64 chartedMs = 3'600'000, chartStepMs = 15'000;
-constexpr double maxGapMs = 3.5 * chartStepMs;
+constexpr std::chrono::hours storedByNodes{24};
+
+qint64 chartStepMs(qint64 rangeMs)
+{
+    constexpr qint64 sampleIntervalMs = 15'000, maxPoints = 480;
+    return std::max(sampleIntervalMs, rangeMs / maxPoints);
+}
 
 /// Builds one node's line, with gaps where samples are missing.
-ChartLine lineOfNode(const QString &name, const QString &colour, const std::vector<QPointF> &points, double factor)
+ChartLine lineOfNode(const QString &name, const QString &colour, const std::vector<QPointF> &points, double factor, double maxGapMs)
 {
     ChartLine line{.name = name, .colour = colour, .points = {}};
     for (const QPointF &point : points) {
@@ -63,14 +69,22 @@ NodePoints pointsOfMetric(const MetricReport &metrics, const NodeMetric &metric)
 
 } // namespace
 
-NodeCharts::NodeCharts(ClusterClient &client, Choice choice, QWidget *parent) : QWidget(parent), m_client(client)
+NodeCharts::NodeCharts(ClusterClient &client, Choice choice, QWidget *parent)
+    : QWidget(parent), m_client(client), m_range(createRangeChoice(this, storedByNodes))
 {
     auto *grid = new QGridLayout(this);
     grid->setContentsMargins({});
     grid->setSpacing(10);
     const int columns = choice == Choice::Node ? 3 : 4;
+    m_range->setCurrentIndex(m_range->findData(u"now-60m"_s));
+    connect(m_range, &QComboBox::currentIndexChanged, this, [this] {
+        for (const Tile &card : m_cards)
+            card.chart->resetZoom();
+        refresh();
+    });
+    grid->addWidget(m_range, 0, 0, 1, columns, Qt::AlignRight);
     for (int position = 0; const NodeMetric &metric : metricsFor(choice)) {
-        grid->addWidget(createCard(metric), position / columns, position % columns);
+        grid->addWidget(createCard(metric), 1 + position / columns, position % columns);
         grid->setColumnStretch(position++ % columns, 1);
     }
     std::vector<Chart *> charts;
@@ -103,7 +117,8 @@ QWidget *NodeCharts::createCard(const NodeMetric &metric)
 void NodeCharts::refresh()
 {
     const qint64 to = QDateTime::currentMSecsSinceEpoch();
-    if (to - m_respondedAt < chartStepMs)
+    constexpr qint64 maxAgeMs = 60'000;
+    if (m_rangeMs == chosenRangeMs(*m_range) && to - m_respondedAt < std::min(chartStepMs(m_rangeMs), maxAgeMs))
         return;
     QStringList names;
     for (const Tile &card : m_cards)
@@ -114,14 +129,18 @@ void NodeCharts::refresh()
 
 void NodeCharts::fetch(const QStringList &names, qint64 to)
 {
+    const qint64 rangeMs = chosenRangeMs(*m_range);
     const QString path =
-        u"/api/cluster/metrics?names=%1&from=%2&to=%3&step=%4"_s.arg(names.join(u',')).arg(to - chartedMs).arg(to).arg(chartStepMs);
-    m_client.fetch<MetricReport>({.path = path}, this, [this, names, to](const Result<MetricReport> &metrics) {
+        u"/api/cluster/metrics?names=%1&from=%2&to=%3&step=%4"_s.arg(names.join(u',')).arg(to - rangeMs).arg(to).arg(chartStepMs(rangeMs));
+    m_client.fetch<MetricReport>({.path = path}, this, [this, names, to, rangeMs](const Result<MetricReport> &metrics) {
+        if (rangeMs != chosenRangeMs(*m_range))
+            return;
         if (QStringList older = names; !metrics && metrics.error().code == ErrorCode::InvalidInput && older.removeOne(messagesMetric))
             return fetch(older, to);
         if (!metrics)
             return showUnavailable(metrics.error());
         m_respondedAt = to;
+        m_rangeMs = rangeMs;
         m_metrics = *metrics;
         drawIncrementally();
     });
@@ -171,8 +190,9 @@ void NodeCharts::draw(const Tile &card)
 {
     const NodeMetric &metric = card.metric;
     const NodePoints nodes = pointsOfMetric(m_metrics, metric);
+    const double maxGapMs = 3.5 * static_cast<double>(chartStepMs(m_rangeMs));
     const bool addsUp = metric.kind == NodeMetric::Kind::Level || metric.kind == NodeMetric::Kind::Counter;
-    ChartContent content{.from = m_respondedAt - chartedMs, .to = m_respondedAt, .lines = {}, .unit = {.id = "locale"}, .min = 0};
+    ChartContent content{.from = m_respondedAt - m_rangeMs, .to = m_respondedAt, .lines = {}, .unit = {.id = "locale"}, .min = 0};
     std::optional<double> newest;
     const auto headline = [&](const std::vector<QPointF> &points) {
         if (!points.empty() && static_cast<double>(m_respondedAt) - points.back().x() < maxGapMs)
@@ -180,7 +200,7 @@ void NodeCharts::draw(const Tile &card)
     };
     for (const auto &[name, points] : nodes) {
         const auto number = std::max<qsizetype>(0, m_order.indexOf(name));
-        ChartLine &line = content.lines.emplace_back(lineOfNode(name, u"series-%1"_s.arg(number + 1), points, metric.factor));
+        ChartLine &line = content.lines.emplace_back(lineOfNode(name, u"series-%1"_s.arg(number + 1), points, metric.factor, maxGapMs));
         if (!m_chosen.isEmpty())
             line.width = name == m_chosen ? 2.5 : 0.75;
         if (!m_down.contains(name) && (m_chosen.isEmpty() || name == m_chosen))
@@ -189,7 +209,7 @@ void NodeCharts::draw(const Tile &card)
     const bool isOfSeveral = m_chosen.isEmpty() && nodes.size() > 1;
     if (isOfSeveral && addsUp) { // the total is a line too, so that the axis covers the headline
         const std::vector<QPointF> total = totalOf(nodes, maxGapMs);
-        content.lines.emplace_back(lineOfNode(tr("Total"), u"text"_s, total, metric.factor)).width = 1;
+        content.lines.emplace_back(lineOfNode(tr("Total"), u"text"_s, total, metric.factor, maxGapMs)).width = 1;
         NodePoints running = nodes;
         std::erase_if(running, [this](const auto &each) { return m_down.contains(each.first); });
         headline(totalOf(running, maxGapMs));

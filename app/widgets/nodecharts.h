@@ -6,6 +6,8 @@
 #include <QTimer>
 #include <QWidget>
 
+class QComboBox;
+
 namespace mdash::console {
 
 class Chart;
@@ -24,7 +26,7 @@ struct NodeMetric
     std::string whole = {};
 };
 
-/// Key metrics of the last hour, with one chart per metric and one line per node. The charts share their crosshair and zoom.
+/// Key metrics of a chosen range, with one chart per metric and one line per node. The charts share their crosshair and zoom.
 class NodeCharts final : public QWidget
 {
     Q_OBJECT
@@ -35,7 +37,7 @@ public:
     enum class Choice { Overview, Node };
     NodeCharts(ClusterClient &client, Choice choice, QWidget *parent = nullptr);
 
-    /// Requests the metrics, unless the last response is less than 15 s old.
+    /// Requests the metrics, unless the last response is for the chosen range and still recent.
     void refresh();
     /// Whether a response has been drawn, or the request has failed.
     [[nodiscard]] bool hasResponse() const { return m_hasResponse; }
@@ -63,11 +65,13 @@ private:
     void draw(const Tile &card);
 
     ClusterClient &m_client;
+    QComboBox *m_range;
     std::vector<Tile> m_cards;
     QStringList m_order; // node names; the index is the series number
     QStringList m_down; // their last values are not current
     QString m_chosen;
     MetricReport m_metrics;
+    qint64 m_rangeMs = 0; // of m_metrics
     qint64 m_respondedAt = 0; // epoch ms
     bool m_hasResponse = false; // set once the response is drawn
     std::size_t m_drawn = 0; // cards drawn since the data last changed

@@ -205,6 +205,8 @@ void RowsView::keyPressEvent(QKeyEvent *event)
 {
     if (event->matches(QKeySequence::Copy))
         return copy(RowsFormat::Cells);
+    if (event->matches(QKeySequence::MoveToNextLine) && currentIndex().isValid() && !selectionModel()->hasSelection())
+        return setCurrentIndex(currentIndex()); // Qt would skip the first row, and never select an only one
     if (event->key() == Qt::Key_Space && event->modifiers() == Qt::NoModifier)
         Q_EMIT inspectionRequested();
     QTreeView::keyPressEvent(event);

@@ -8,6 +8,18 @@
 
 namespace mdash {
 
+/// A licence that was installed before its first day. It takes over once it is valid and the current licence is not.
+struct NextLicence
+{
+    QString jti, company;
+    qint64 nbf = 0, exp = 0;
+    bool isSeamless = false; // it is valid here when the current licence ends
+};
+template<>
+inline constexpr auto members<NextLicence> =
+    MemberList{member("jti", &NextLicence::jti), member("company", &NextLicence::company), member("nbf", &NextLicence::nbf),
+               member("exp", &NextLicence::exp), member("isSeamless", &NextLicence::isSeamless)};
+
 /// GET and POST /api/licensing/token. The claims use JSON Web Token names, with times in seconds. They are omitted without a licence.
 struct LicenceReport
 {
@@ -24,6 +36,7 @@ struct LicenceReport
     std::optional<qint64> daysLeft; // while the licence is valid: remaining days, rounded up, by the database clock
     std::vector<QString> features; // features that are enabled now: "usage-history", "reports"
     std::optional<std::vector<std::string>> trustedKeys{}; // ids of the issuer keys that this node trusts; absent on older nodes
+    std::optional<NextLicence> next{};
 };
 template<>
 inline constexpr auto members<LicenceReport> = MemberList{member("state", &LicenceReport::state),
@@ -42,7 +55,8 @@ inline constexpr auto members<LicenceReport> = MemberList{member("state", &Licen
                                                           sparse("graceUntil", &LicenceReport::graceUntil),
                                                           member("daysLeft", &LicenceReport::daysLeft),
                                                           sparse("features", &LicenceReport::features),
-                                                          member("trustedKeys", &LicenceReport::trustedKeys)};
+                                                          member("trustedKeys", &LicenceReport::trustedKeys),
+                                                          member("next", &LicenceReport::next)};
 
 /// Nodes and the console warn when this many days or fewer are left.
 inline constexpr qint64 licenceWarningDays = 30;
@@ -105,7 +119,7 @@ struct LicenceEvent
 {
     qint64 id = 0;
     qint64 at = 0; // ms
-    QString action; // "installed", "removed" or "renamed"
+    QString action; // "installed", "scheduled" (installed in advance), "removed" or "renamed"
     QString by; // a user, or a node and its setting; empty for a rename
     QString jti, company;
     QString sub; // for a rename: the new URL

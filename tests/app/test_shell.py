@@ -37,6 +37,7 @@ def own_node():
 
 
 @pytest.mark.parametrize("step", [
+    "tst_flow",
     "tst_navigation pageUrlsRoundTrip",
     "tst_tables copiedRowsContainNoFormulaOrMarkup",
     "tst_tables aFilterOverManyRowsSignalsWhenItClearsTheSelection",

@@ -1,4 +1,5 @@
 """The licence as an operator and the vendor use it. Only test builds trust the key in tests/vectors/licence."""
+import datetime
 import subprocess
 
 import pytest
@@ -47,7 +48,7 @@ def test_a_licence_is_installed_shown_and_removed(make_node):
 @pytest.mark.parametrize("change, words", [
     (lambda url: issue("https://example.org/"), "is for https://example.org/"),
     (lambda url: issue(url, days=1, begin="2020-01-01"), "expired on 2020-01-02"),
-    (lambda url: issue(url, begin="2099-01-01"), "not valid before 2099-01-01"),
+    (lambda url: issue("https://example.org/", begin="2099-01-01"), "is for https://example.org/"),
     (lambda url: issue(url)[:-9], "is incomplete"),
     (lambda url: "a licence, honestly", "Not a valid licence"),
     (lambda url: "", "Not a valid licence"),
@@ -59,6 +60,23 @@ def test_an_invalid_licence_changes_nothing(node, change, words):
     refused = api("POST", "/api/licensing/token", json={"token": change(report(node)["instance"])})
     assert refused.status_code == 400 and words in refused.json()["message"], refused.text
     assert report(node) == held
+
+
+def test_a_licence_installed_in_advance_resolves_the_warning_with_a_translatable_event(make_node):
+    node = make_node().start()
+    api = node.api()
+
+    def translations(kind):
+        events = api("GET", "/api/cluster/events").json()["events"]
+        return [each.get("textTranslation") for each in events if each["kind"] == kind and "licence is valid" in each["text"]]
+
+    assert api("POST", "/api/licensing/token", json={"token": issue_for(node, days=10, customer="Now")}).ok
+    wait_until(lambda: translations("finding-came"), 40, "the warning")
+    begin = str(datetime.date.today() + datetime.timedelta(days=5))
+    both = api("POST", "/api/licensing/token", json={"token": issue_for(node, days=365, customer="Next", begin=begin)}).json()
+    assert (both["state"], both["company"], both["next"]["company"]) == ("valid", "Now", "Next")
+    wait_until(lambda: translations("finding-went"), 40, "its end")
+    assert translations("finding-came")[0]["id"] == translations("finding-went")[0]["args"][0]["id"] == "licence.validUntil"
 
 
 def test_only_server_administrators_see_it(node):

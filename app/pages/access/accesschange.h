@@ -23,7 +23,7 @@ struct AccessChange
     QString usagePath = {}; // API path that lists the dependants of the object to delete
     bool destroys = false; // destructive changes need confirmation
     std::function<AccessChange()> inverse = {}; // builds the undo; called only after all steps have run
-    // Revokes or restores access. Runs before other changes, and a batch of urgent changes needs no confirmation unless one is destructive.
+    // Revokes or restores access. Runs before other changes, and a few urgent changes need no confirmation unless one is destructive.
     bool isUrgent = false;
     // If the server's error asks for a confirmation, returns the change to apply once the user has given it.
     std::function<std::optional<AccessChange>(const Error &)> confirmedAfter = {};

@@ -4,6 +4,7 @@
 #include "pages/access/accesschange.h"
 #include "widgets/banner.h"
 #include "widgets/buttons.h"
+#include "widgets/formlabels.h"
 
 #include <QApplication>
 #include <QCheckBox>
@@ -19,11 +20,10 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 
 AccessForm::AccessForm(const QString &actionText, QWidget *parent)
-    : Card({}, parent), m_title(new Heading({}, this, Heading::Level::Detail)), m_hint(hintLabel({}, this)), m_problem(new Banner(this)),
+    : Card({}, parent), m_title(new Heading({}, this, Heading::Level::Detail)), m_hint(problemLabel(this)), m_problem(new Banner(this)),
       m_fields(new QFormLayout), m_cancel(new QPushButton(tr("Cancel"), this)), m_actionButton(new QPushButton(actionText, this))
 {
     m_title->setWordWrap(true);
-    m_fields->setRowWrapPolicy(QFormLayout::WrapLongRows);
     body().addWidget(m_title);
     body().addWidget(m_problem);
     body().addLayout(m_fields);

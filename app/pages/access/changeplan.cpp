@@ -54,8 +54,15 @@ void ChangePlan::collect(const AccessChanges &changes)
 
 void ChangePlan::setResult(const AccessChanges &changes)
 {
-    const bool isBulk = changes.size() > 1 && !std::ranges::all_of(changes, &AccessChange::isUrgent);
-    add(changes, isBulk || std::ranges::any_of(changes, &AccessChange::destroys) ? Stage::AwaitingConfirmation : Stage::Queued);
+    constexpr std::size_t maxUrgentUnconfirmed = 5;
+    const bool isBulk = changes.size() > (std::ranges::all_of(changes, &AccessChange::isUrgent) ? maxUrgentUnconfirmed : 1);
+    const bool isRisky = std::ranges::any_of(changes, [this](const AccessChange &each) { return each.destroys || isOwn(each); });
+    add(changes, isBulk || isRisky ? Stage::AwaitingConfirmation : Stage::Queued);
+}
+
+bool ChangePlan::isOwn(const AccessChange &change) const
+{
+    return change.about.compare(m_client.state().user, Qt::CaseInsensitive) == 0;
 }
 
 void ChangePlan::keep(AccessChange change, const StepsOutcome &outcome)
@@ -146,6 +153,7 @@ std::optional<ChangePlan::Confirmation> ChangePlan::prompt() const
     constexpr qsizetype maxNamed = 3;
     QStringList messages, destroyed;
     const AccessChange *last = nullptr;
+    QString warning;
     for (const auto &[number, entry] : m_entries) {
         if (entry.stage != Stage::AwaitingConfirmation)
             continue;
@@ -154,15 +162,18 @@ std::optional<ChangePlan::Confirmation> ChangePlan::prompt() const
             return {};
         if (messages.size() < maxNamed)
             messages.append((last->title() + u". "_s + last->impact).trimmed());
+        if (isOwn(*last))
+            warning = tr("This affects your own account, so you may lose access.") + u' ';
         if (last->destroys)
             destroyed.append(last->about);
     }
     const int count = counts().requested;
     if (count <= 1)
-        return last ? std::optional(Confirmation{last->title() + u'?', last->impact, last->what, destroyed.value(0)}) : std::nullopt;
+        return last ? std::optional(Confirmation{last->title() + u'?', (warning + last->impact).trimmed(), last->what, destroyed.value(0)})
+                    : std::nullopt;
     if (count > maxNamed)
         messages.append(tr("The table below lists all of them."));
-    return Confirmation{tr("Apply %1 changes?").arg(count), messages.join(u' '), tr("Apply %1 changes").arg(count),
+    return Confirmation{tr("Apply %1 changes?").arg(count), warning + messages.join(u' '), tr("Apply %1 changes").arg(count),
                         destroyed.size() > 1 ? QString::number(destroyed.size()) : destroyed.value(0)};
 }
 
@@ -194,8 +205,12 @@ void ChangePlan::start()
 void ChangePlan::runNext()
 {
     const auto isQueued = [](const auto &each) { return each.second.stage == Stage::Queued; };
+    // The user's own account comes last, because that change may end the session.
+    const auto isQueuedForOthers = [&](const auto &each) { return isQueued(each) && !isOwn(each.second.change); };
     auto next = std::ranges::find_if(
-        m_entries, [&](const auto &each) { return isQueued(each) && each.second.change.isUrgent && !each.second.wasPending; });
+        m_entries, [&](const auto &each) { return isQueuedForOthers(each) && each.second.change.isUrgent && !each.second.wasPending; });
+    if (next == m_entries.end())
+        next = std::ranges::find_if(m_entries, isQueuedForOthers);
     if (next == m_entries.end())
         next = std::ranges::find_if(m_entries, isQueued);
     if (next == m_entries.end())

@@ -32,8 +32,8 @@ public:
 
     /// Stages @p changes as pending. A later change replaces an earlier one with the same key.
     void collect(const AccessChanges &changes);
-    /// Applies @p changes and leaves pending changes alone. Asks for confirmation first if any change is destructive, or if there are
-    /// several and not all are urgent.
+    /// Applies @p changes and leaves pending changes alone. Asks for confirmation first if any change is destructive or affects
+    /// the user's own account, or if there are several, except for a few urgent ones.
     void setResult(const AccessChanges &changes);
     /// Records the result of a change that a form applied.
     void keep(AccessChange change, const StepsOutcome &outcome);
@@ -72,6 +72,7 @@ private:
     };
 
     void add(const AccessChanges &changes, Stage stage);
+    [[nodiscard]] bool isOwn(const AccessChange &change) const;
     void drop(std::initializer_list<Stage> stages);
     void queue(Stage from);
     void start();

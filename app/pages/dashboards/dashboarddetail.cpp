@@ -73,6 +73,7 @@ void DashboardDetail::createTabs()
 void DashboardDetail::showJson()
 {
     m_tabs->setCurrentWidget(m_editor);
+    m_editor->focusText();
 }
 
 void DashboardDetail::open(const ContentHit &dashboard)

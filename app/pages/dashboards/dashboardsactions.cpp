@@ -72,10 +72,12 @@ void DashboardsPage::createFolderActions()
         const ContentHit near = tops.empty() ? ContentHit() : tops.front();
         m_naming->promptForNew(isFolderHit(near) ? near.uid : near.folderUid.value_or(QString()), m_hits);
     }));
-    QAction *rename = changesCluster(action(tr("Rename folder…"), u"pencil"_s, [this] {
-        if (const auto tops = selectedTops(); !tops.empty())
-            m_naming->promptForRename(tops.front());
-    }));
+    QAction *rename = needsPermission(changesCluster(action(tr("Rename folder…"), u"pencil"_s,
+                                                            [this] {
+                                                                if (const auto tops = selectedTops(); !tops.empty())
+                                                                    m_naming->promptForRename(tops.front());
+                                                            })),
+                                      u"folders:write"_s);
     rename->setShortcut(Qt::Key_F2);
     rename->setShortcutContext(Qt::WidgetShortcut);
     m_view->addAction(rename);
@@ -87,8 +89,11 @@ void DashboardsPage::createFolderActions()
 void DashboardsPage::createActions()
 {
     QAction *browse = action(tr("Open in browser"), u"external-link"_s, [this] { openInBrowser(); });
-    QAction *relocate = changesCluster(action(tr("Move…"), u"folder-input"_s, [this] { m_move->prompt(selectedTops(), m_hits); }));
-    QAction *remove = changesCluster(action(tr("Delete…"), u"trash-2"_s, [this] { m_deletion->prompt(selectedTops(), m_hits); }));
+    QAction *relocate = needsPermission(
+        changesCluster(action(tr("Move…"), u"folder-input"_s, [this] { m_move->prompt(selectedTops(), m_hits); })), u"dashboards:write"_s);
+    QAction *remove =
+        needsPermission(changesCluster(action(tr("Delete…"), u"trash-2"_s, [this] { m_deletion->prompt(selectedTops(), m_hits); })),
+                        u"dashboards:delete"_s);
     remove->setShortcut(QKeySequence::Delete);
     remove->setShortcutContext(Qt::WidgetShortcut);
     m_view->addAction(remove);

@@ -10,7 +10,6 @@
 #include "pages/dashboards/movebar.h"
 #include "pages/dashboards/trashpane.h"
 #include "widgets/banner.h"
-#include "widgets/detailpane.h"
 #include "widgets/filterbar.h"
 #include "widgets/rowsview.h"
 
@@ -30,8 +29,7 @@ DashboardsPage::DashboardsPage(ClusterClient &client, Jobs &jobs, const QString 
       m_move(new MoveBar(client, jobs, this)), m_deletion(new DeletionBar(client, jobs, this)), m_splitter(new QSplitter(this)),
       m_view(new RowsView(m_tree, m_splitter)), m_side(new QStackedWidget(m_splitter)),
       m_detail(new DashboardDetail(client, jobs, draftsFolder, m_side)), m_folderGrants(new GrantsPane(client, jobs, m_side)),
-      m_nothing(new DetailPane(tr("Select one dashboard or folder."), m_side)), m_import(new ImportPane(client, jobs, this)),
-      m_trash(new TrashPane(client, jobs, this))
+      m_import(new ImportPane(client, jobs, this)), m_trash(new TrashPane(client, jobs, this))
 {
     m_bar = new FilterBar(*m_view, tr("Filter, such as tag:linux node"), this);
     createFolderActions();
@@ -43,14 +41,15 @@ DashboardsPage::DashboardsPage(ClusterClient &client, Jobs &jobs, const QString 
     m_view->setEmptyText(tr("There are no dashboards that you can view. To import one, drop its file here."), u"layout-dashboard"_s);
     m_side->addWidget(m_detail);
     m_side->addWidget(m_folderGrants);
-    m_side->addWidget(m_nothing);
     m_view->setIndentation(14);
     m_splitter->setSizes({1'000, 2'100}); // proportions, scaled to the actual width
     m_splitter->setChildrenCollapsible(false);
-    for (QWidget *part : std::initializer_list<QWidget *>{m_bar, m_drafts, m_naming, m_move, m_deletion})
+    for (QWidget *part : std::initializer_list<QWidget *>{m_bar, m_drafts})
         body().addWidget(part);
     for (QWidget *part : std::initializer_list<QWidget *>{m_splitter, m_import, m_trash})
         body().addWidget(part, 1);
+    for (QWidget *question : std::initializer_list<QWidget *>{m_naming, m_move, m_deletion})
+        body().addWidget(question);
     m_import->hide();
     m_trash->hide();
     connectParts();
@@ -311,7 +310,8 @@ void DashboardsPage::onSelection()
         m_folderGrants->open(tops.front());
         m_folderGrants->refresh();
     }
-    m_side->setCurrentWidget(isFolder ? m_folderGrants : isOne ? static_cast<QWidget *>(m_detail) : m_nothing);
+    m_side->setCurrentWidget(isFolder ? m_folderGrants : static_cast<QWidget *>(m_detail));
+    m_side->setVisible(isOne || isFolder);
     const ContentHit one = tops.size() == 1 ? tops.front() : ContentHit();
     Q_EMIT objectChanged(one.uid, one.title);
 }

@@ -80,7 +80,6 @@ private:
     QStackedWidget *m_side;
     DashboardDetail *m_detail;
     GrantsPane *m_folderGrants;
-    QWidget *m_nothing;
     ImportPane *m_import;
     TrashPane *m_trash;
     QList<QAction *> m_onOne, m_onFolder, m_onDashboards, m_onAny;

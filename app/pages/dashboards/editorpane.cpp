@@ -92,8 +92,8 @@ QLayout *EditorPane::createButtons()
     m_compare = new QPushButton(tr("Show changes"), this);
     m_compare->setCheckable(true);
     m_discard = new QPushButton(tr("Discard"), this);
-    m_overwrite = changesCluster(new QPushButton(tr("Overwrite"), this));
-    m_save = changesCluster(new QPushButton(tr("Save"), this));
+    m_overwrite = needsPermission(changesCluster(new QPushButton(tr("Overwrite"), this)), u"dashboards:write"_s);
+    m_save = needsPermission(changesCluster(new QPushButton(tr("Save"), this)), u"dashboards:write"_s);
     auto *row = new QHBoxLayout;
     row->addWidget(m_message, 1);
     for (QPushButton *button : {m_compare, destructive(m_discard), destructive(m_overwrite), primary(m_save)})
@@ -115,6 +115,11 @@ QLayout *EditorPane::createButtons()
     });
     connect(m_save, &QPushButton::clicked, this, [this] { check(&DashboardDraft::save); });
     return row;
+}
+
+void EditorPane::focusText()
+{
+    m_editor->setFocus();
 }
 
 void EditorPane::keyPressEvent(QKeyEvent *event)

@@ -32,6 +32,7 @@ public:
     [[nodiscard]] std::vector<ContentHit> drafted() const;
     [[nodiscard]] DraftFiles &files() { return m_files; }
     [[nodiscard]] EditorTools &tools() { return *m_tools; }
+    void focusText();
 
 Q_SIGNALS:
     void draftsChanged();

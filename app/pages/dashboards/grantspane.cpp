@@ -116,7 +116,7 @@ QLayout *GrantsPane::createForm()
     m_right->addItem(tr("View"), u"View"_s);
     m_right->addItem(tr("Edit"), u"Edit"_s);
     m_right->addItem(tr("Admin"), u"Admin"_s);
-    m_grant = changesCluster(new QPushButton(tr("Grant"), this));
+    m_grant = needsPermission(changesCluster(new QPushButton(tr("Grant"), this)), u"dashboards.permissions:write"_s);
     m_remove = changesCluster(new QPushButton(tr("Revoke…"), this));
     auto *row = new QHBoxLayout;
     for (QWidget *part : std::initializer_list<QWidget *>{m_who, m_name, m_right, primary(m_grant), destructive(m_remove)})

@@ -62,7 +62,7 @@ ImportPane::ImportPane(ClusterClient &client, Jobs &jobs, QWidget *parent)
       m_form(new QFormLayout(m_choices)), m_folder(new QComboBox(m_choices)), m_onConflict(new QComboBox(m_choices)),
       m_rows({{u"file"_s, tr("File")}, {u"result"_s, tr("Result")}, {u"target"_s, tr("Destination")}, {u"note"_s, tr("Note")}}),
       m_view(new RowsView(m_rows, this)), m_close(new QPushButton(tr("Close"), this)),
-      m_run(changesCluster(new QPushButton(tr("Import"), this)))
+      m_run(needsPermission(changesCluster(new QPushButton(tr("Import"), this)), u"dashboards:write"_s))
 {
     m_onConflict->addItems({tr("Skip it"), tr("Replace it"), tr("Import as a copy")}); // in the order of ImportChoices::OnConflict
     m_onConflict->setAccessibleName(tr("If the dashboard exists"));

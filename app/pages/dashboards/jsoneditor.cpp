@@ -3,40 +3,16 @@
 #include "pages/dashboards/jsonfolds.h"
 #include "widgets/colours.h"
 #include "widgets/icons.h"
+#include "widgets/jsoncolours.h"
 
 #include <QFontDatabase>
 #include <QMimeData>
 #include <QPainter>
 #include <QRegularExpression>
-#include <QSyntaxHighlighter>
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash::console {
-namespace {
-
-class JsonColours final : public QSyntaxHighlighter
-{
-public:
-    explicit JsonColours(QWidget *editor) : QSyntaxHighlighter(editor), m_editor(*editor) {}
-
-protected:
-    void highlightBlock(const QString &line) override
-    {
-        static const QRegularExpression token(uR"(("(?:[^"\\]++|\\.)*+")(\s*:)?|[-\w.+]+)"_s);
-        for (const QRegularExpressionMatch &found : token.globalMatch(line.left(1'000))) {
-            const QString textColour = found.capturedLength(1) > 0 ? u"codeString"_s : u"codeNumber"_s;
-            if (found.capturedLength(2) == 0)
-                setFormat(static_cast<int>(found.capturedStart()), static_cast<int>(found.capturedLength()),
-                          colour(m_editor.palette(), textColour));
-        }
-    }
-
-private:
-    const QWidget &m_editor;
-};
-
-} // namespace
 
 JsonEditor::JsonEditor(QWidget *parent)
     : QPlainTextEdit(parent), m_gutter(new QWidget(this)), m_nothing(createDocument({}, this)), m_colours(new JsonColours(this))
@@ -169,10 +145,8 @@ bool JsonEditor::event(QEvent *event)
     const bool isHandled = QPlainTextEdit::event(event);
     if (event->type() == QEvent::Resize || event->type() == QEvent::FontChange || event->type() == QEvent::Show)
         placeGutter();
-    if (event->type() == QEvent::PaletteChange) {
-        m_colours->rehighlight();
+    if (event->type() == QEvent::PaletteChange)
         markLine(m_marked);
-    }
     return isHandled;
 }
 

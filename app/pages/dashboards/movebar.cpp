@@ -23,7 +23,7 @@ MoveBar::MoveBar(ClusterClient &client, Jobs &jobs, QWidget *parent)
     m_promptText->setWordWrap(true);
     m_folder->setAccessibleName(tr("Destination folder"));
     auto *cancel = new QPushButton(tr("Cancel"), this);
-    auto *go = changesCluster(new QPushButton(tr("Move"), this));
+    auto *go = needsPermission(changesCluster(new QPushButton(tr("Move"), this)), u"dashboards:write"_s);
     auto *layout = new QHBoxLayout(this);
     layout->setContentsMargins({});
     layout->addWidget(m_promptText, 1);

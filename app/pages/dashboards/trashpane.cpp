@@ -37,7 +37,8 @@ std::vector<ContentHit> withoutRepeatedHits(const std::vector<ContentHit> &hits)
 TrashPane::TrashPane(ClusterClient &client, Jobs &jobs, QWidget *parent)
     : QWidget(parent), m_client(client), m_jobs(jobs),
       m_rows({{u"name"_s, tr("Name")}, {u"deleted"_s, tr("Deleted at")}, {u"folder"_s, tr("Folder")}}), m_view(new RowsView(m_rows, this)),
-      m_prompt(new Banner(this)), m_restore(changesCluster(new QAction(icon(u"archive-restore"_s), tr("Restore…"), this))),
+      m_prompt(new Banner(this)),
+      m_restore(needsPermission(changesCluster(new QAction(icon(u"archive-restore"_s), tr("Restore…"), this)), u"dashboards:delete"_s)),
       m_delete(needsPermission(changesCluster(new QAction(icon(u"trash-2"_s), tr("Delete permanently…"), this)), u"orgs:write"_s))
 {
     m_view->setAccessibleName(tr("Recently deleted"));

@@ -37,8 +37,8 @@ VersionsPane::VersionsPane(ClusterClient &client, Jobs &jobs, QWidget *parent)
     : QWidget(parent), m_client(client), m_jobs(jobs),
       m_versions({{u"version"_s, tr("Version"), true}, {u"time"_s, tr("Time")}, {u"user"_s, tr("User")}, {u"message"_s, tr("Message")}}),
       m_view(new RowsView(m_versions, this)), m_compared(new QLabel(this)),
-      m_restore(changesCluster(new QAction(icon(u"history"_s), tr("Restore…"), this))), m_prompt(new Banner(this)),
-      m_diff(new DiffView(this))
+      m_restore(needsPermission(changesCluster(new QAction(icon(u"history"_s), tr("Restore…"), this)), u"dashboards:write"_s)),
+      m_prompt(new Banner(this)), m_diff(new DiffView(this))
 {
     m_view->setAccessibleName(tr("Versions"));
     m_view->setWideColumn(3);

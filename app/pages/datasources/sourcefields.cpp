@@ -1,6 +1,8 @@
 #include "pages/datasources/sourcefields.h"
 
 #include "base/utf8.h"
+#include "models/texts.h"
+#include "widgets/formlabels.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -29,7 +31,7 @@ QWidget *createSourceField(const SourceSetting &field, const JsonTree &stored, Q
 {
     const QString text = fromUtf8(stored.isNumber() ? stored.json() : std::string(stored.text()));
     if (field.form == SourceSetting::Form::Switch) {
-        auto *box = new QCheckBox(parent);
+        auto *box = new QCheckBox(plainCaption(field.label), parent);
         box->setChecked(stored.truthy());
         return box;
     }
@@ -66,7 +68,7 @@ SourceSetting storedField(SourceSetting field, const JsonTree &source)
 
 SourceFields::SourceFields(const JsonTree &source, const SourceType &type, QWidget *parent) : QWidget(parent), m_form(new QFormLayout(this))
 {
-    m_form->setRowWrapPolicy(QFormLayout::WrapLongRows);
+    m_form->setContentsMargins(1, 1, 4, 1);
     add({"name", SourceSetting::Form::Text, "", tr("Name")}, source);
     add({"isDefault", SourceSetting::Form::Switch, "", tr("Default data source")}, source);
     for (const SourceSetting &field : SourceKinds::fieldsOf(type))
@@ -93,10 +95,22 @@ void SourceFields::add(const SourceSetting &field, const JsonTree &source)
         connect(entry.removal, &QCheckBox::toggled, entry.widget, &QWidget::setDisabled);
         row->addWidget(entry.removal);
     }
-    auto *label = new QLabel(field.label, this);
-    label->setTextFormat(Qt::PlainText);
-    m_form->addRow(label, row);
+    if (field.form == SourceSetting::Form::Switch)
+        m_form->addRow(row);
+    else
+        m_form->addRow(fieldLabel(field.label, entry.widget), row);
+    if (const QCheckBox *method = switchOf(field); method && !entry.removal) { // a stored secret can always be removed
+        m_form->setRowVisible(row, method->isChecked());
+        connect(method, &QCheckBox::toggled, this, [this, row](bool isOn) { m_form->setRowVisible(row, isOn); });
+    }
     m_entries.push_back(entry);
+}
+
+const QCheckBox *SourceFields::switchOf(const SourceSetting &field) const
+{
+    const std::string_view key = field.key.starts_with("sigV4") ? "sigV4Auth" : field.key.starts_with("basicAuth") ? "basicAuth" : "";
+    const auto found = std::ranges::find_if(m_entries, [key](const Entry &each) { return each.field.key == key; });
+    return found == m_entries.end() ? nullptr : qobject_cast<QCheckBox *>(found->widget);
 }
 
 void SourceFields::inherit(const SourceFields &other)

@@ -35,6 +35,8 @@ private:
     };
 
     void add(const SourceSetting &field, const JsonTree &source);
+    /// The switch of the authentication method that @p field belongs to, if any.
+    [[nodiscard]] const QCheckBox *switchOf(const SourceSetting &field) const;
 
     QFormLayout *m_form;
     std::vector<Entry> m_entries;

@@ -12,6 +12,7 @@
 #include <QLabel>
 #include <QPushButton>
 #include <QScrollArea>
+#include <QShortcut>
 #include <QUuid>
 
 using namespace Qt::Literals::StringLiterals;
@@ -38,21 +39,22 @@ WriteRequest sourceRequest(const JsonTree &source)
 } // namespace
 
 SourceForm::SourceForm(ClusterClient &client, Jobs &jobs, const SourceKinds &kinds, QWidget *parent)
-    : QWidget(parent), m_client(client), m_jobs(jobs), m_kinds(kinds), m_banner(new Banner(this)), m_type(new QComboBox(this)),
-      m_area(new QScrollArea(this)), m_cancel(new QPushButton(tr("Cancel"), this)),
+    : Card(tr("Data source"), parent), m_client(client), m_jobs(jobs), m_kinds(kinds), m_banner(new Banner(this)),
+      m_type(new QComboBox(this)), m_area(new QScrollArea(this)), m_cancel(new QPushButton(tr("Cancel"), this)),
       m_save(changesCluster(new QPushButton(tr("Save and test"), this))),
       m_check(new FormCheck(*m_save, [this] { return m_fields ? problemOf(m_fields->appliedTo(m_base)) : QString(); }))
 {
     m_type->setAccessibleName(tr("Type"));
     m_area->setWidgetResizable(true);
     m_area->setFocusPolicy(Qt::NoFocus);
-    auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins({});
-    layout->addWidget(m_banner);
-    layout->addWidget(m_type, 0, Qt::AlignLeft);
-    layout->addWidget(m_area, 1);
-    layout->addWidget(m_check->hint());
-    layout->addLayout(buttonRow(m_save, m_cancel));
+    m_area->setFrameShape(NoFrame);
+    m_area->setBackgroundRole(QPalette::Base);
+    body().addWidget(m_type);
+    body().addWidget(m_area, 1);
+    body().addWidget(m_banner);
+    body().addWidget(m_check->hint());
+    body().addLayout(buttonRow(m_save, m_cancel));
+    new QShortcut(QKeySequence::Save, this, m_save, &QPushButton::click, Qt::WidgetWithChildrenShortcut);
     connect(m_type, &QComboBox::activated, this, [this] {
         m_base.set("type", m_type->currentData().toString().toStdString());
         showFields();
@@ -129,9 +131,13 @@ void SourceForm::showFields()
 
 void SourceForm::setBusy(bool isBusy)
 {
+    if (isBusy)
+        setFocus(); // disabling the focused field would move the focus out of the form
     for (QWidget *part : std::initializer_list<QWidget *>{m_area, m_cancel, m_save})
         part->setEnabled(!isBusy);
     m_type->setEnabled(!isBusy && !m_base.has("version"));
+    if (!isBusy && hasFocus())
+        m_save->setFocus();
 }
 
 QStringList SourceForm::unsavedDraft() const

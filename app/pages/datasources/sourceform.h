@@ -3,6 +3,7 @@
 #include "client/clusterclient.h"
 #include "models/jobs.h"
 #include "panels/upgrade/jsontree.h"
+#include "widgets/card.h"
 
 #include <QWidget>
 
@@ -18,7 +19,7 @@ class SourceFields;
 class SourceKinds;
 
 /// Adds or edits one data source. The input is kept until it is saved or cancelled.
-class SourceForm final : public QWidget
+class SourceForm final : public Card
 {
     Q_OBJECT
 

@@ -113,11 +113,17 @@ void LicenceInstallForm::showPreview(const Result<LicencePreview> &preview)
         return m_outcome->showMessage(State::Warning, {}, preview.error().detail,
                                       code == ErrorCode::InvalidInput ? QString() : tr("Try again"));
     }
-    m_install->setEnabled(preview->isAccepted && !preview->changes.empty());
+    const std::optional<NextLicence> &next = preview->present.next;
+    const bool isNext = next && next->jti == preview->offered.jti && preview->offered.state == "notYetValid"_L1;
+    const bool isInstalled = isNext || preview->changes.empty();
+    m_install->setEnabled(preview->isAccepted && !isInstalled);
     if (!preview->isAccepted)
         m_outcome->showMessage(State::Warning, tr("This licence cannot be installed."), serverText(preview->rejection));
-    else if (preview->changes.empty())
+    else if (isInstalled)
         m_outcome->showMessage(State::Ok, {}, tr("This licence is already installed."));
+    else if (preview->offered.state == "notYetValid"_L1)
+        m_outcome->showMessage(State::Info, {},
+                               tr("This becomes the next licence. It takes over once it is valid and the current one has ended."));
     else if (preview->offered.exp < preview->present.exp)
         m_outcome->showMessage(State::Warning, {}, tr("This licence expires before the current one, which it would replace on all nodes."));
     else

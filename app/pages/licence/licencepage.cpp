@@ -161,7 +161,7 @@ void LicencePage::showLicence(const LicenceReport &licence)
                          (serverText(licence.message) + u' ' + serverText(licence.warning)).trimmed(),
                          needsAnother && !trustsNoKey(licence) ? tr("Save request file…") : QString());
     m_facts->setFacts(licenceFacts(licence, summary.left));
-    m_remove->setEnabled(isInstalled);
+    m_remove->setEnabled(isInstalled || licence.next);
     showBadge(licence);
 }
 
@@ -204,9 +204,13 @@ void LicencePage::dropEvent(QDropEvent *event)
 
 void LicencePage::confirmRemove()
 {
-    m_prompt->confirmDestructive(tr("Remove the licence of %1 from all nodes?").arg(m_licence.company),
-                                 tr("Scheduled reports pause and are kept. Dashboards and alerts keep working."), tr("Remove licence"),
-                                 m_licence.company.trimmed().isEmpty() ? m_licence.instance : m_licence.company);
+    const bool hasOnlyNext = m_licence.next && m_licence.state == "none"_L1;
+    const QString company = hasOnlyNext ? m_licence.next->company : m_licence.company;
+    QString impact = tr("Scheduled reports pause and are kept. Dashboards and alerts keep working.");
+    if (m_licence.next && !hasOnlyNext)
+        impact += u' ' + tr("The next licence is removed too.");
+    m_prompt->confirmDestructive(tr("Remove the licence of %1 from all nodes?").arg(company), impact, tr("Remove licence"),
+                                 company.trimmed().isEmpty() ? m_licence.instance : company);
 }
 
 void LicencePage::remove()

@@ -50,9 +50,16 @@ QString actionText(const QString &action)
 {
     if (action == "installed"_L1)
         return LicenceRows::tr("Installed");
+    if (action == "scheduled"_L1)
+        return LicenceRows::tr("Installed in advance");
     if (action == "removed"_L1)
         return LicenceRows::tr("Removed");
     return action == "renamed"_L1 ? LicenceRows::tr("Host renamed") : action;
+}
+
+QString nextLicenceText(const NextLicence &next)
+{
+    return LicenceRows::tr("%1, from %2 to %3").arg(next.company, licenceDayText(next.nbf), licenceDayText(next.exp));
 }
 
 } // namespace
@@ -74,6 +81,7 @@ std::vector<Fact> licenceFacts(const LicenceReport &licence, const QString &left
             {LicenceRows::tr("Valid from"), day(licence.nbf)},
             {LicenceRows::tr("Valid until"), isCutShort ? day(licence.exp) : withDaysLeft(licence.exp)},
             {LicenceRows::tr("Grace period ends"), isCutShort ? withDaysLeft(licence.graceUntil) : Cell()},
+            {LicenceRows::tr("Next licence"), plain(licence.next ? nextLicenceText(*licence.next) : QString())},
             {LicenceRows::tr("Features"), chipCell(licenceFeatureNames(licence))},
             {LicenceRows::tr("Installed"),
              plain(isInstalled ? LicenceRows::tr("%1, by %2").arg(timeText(licence.installedAt), licence.installedBy) : QString())},
@@ -141,8 +149,9 @@ std::vector<Row> licenceChangeRows(const LicencePreview &preview)
     add(u"nbf"_s, LicenceRows::tr("Valid from"), day(now.nbf), day(then.nbf));
     add(u"exp"_s, LicenceRows::tr("Valid until"), day(now.exp), day(then.exp, then.exp < now.exp ? State::Warning : State::None));
     add(u"graceUntil"_s, LicenceRows::tr("Grace period ends"), day(now.graceUntil), day(then.graceUntil));
-    add(u"features"_s, LicenceRows::tr("Features"), textCell(licenceFeatureNames(now).join(u", "_s)),
-        textCell(licenceFeatureNames(then).join(u", "_s)));
+    if (then.state != "notYetValid"_L1)
+        add(u"features"_s, LicenceRows::tr("Features"), textCell(licenceFeatureNames(now).join(u", "_s)),
+            textCell(licenceFeatureNames(then).join(u", "_s)));
     add(u"jti"_s, LicenceRows::tr("Licence ID"), textCell(now.jti), textCell(then.jti));
     return rows;
 }

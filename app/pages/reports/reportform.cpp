@@ -6,6 +6,7 @@
 #include "widgets/banner.h"
 #include "widgets/buttons.h"
 #include "widgets/card.h"
+#include "widgets/formlabels.h"
 #include "widgets/page.h"
 
 #include <QCheckBox>
@@ -15,6 +16,7 @@
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QScrollArea>
+#include <QShortcut>
 #include <QTimeZone>
 
 using namespace Qt::Literals::StringLiterals;
@@ -62,12 +64,13 @@ ReportForm::ReportForm(ClusterClient &client, Jobs &jobs, QWidget *parent)
     area->setWidget(cards);
     auto *cancel = new QPushButton(tr("Cancel"), this);
     m_save = changesCluster(new QPushButton(tr("Save"), this));
-    m_hint = hintLabel({}, this);
+    m_hint = problemLabel(this);
     QHBoxLayout *buttons = buttonRow(m_save, cancel);
     buttons->insertWidget(0, m_hint, 100);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins({});
     layout->addWidget(m_title);
+    layout->addWidget(hintLabel(tr("When you save, you become the owner. The report runs with your permissions."), this));
     layout->addWidget(area, 1);
     layout->addWidget(m_outcome);
     layout->addLayout(buttons);
@@ -75,6 +78,7 @@ ReportForm::ReportForm(ClusterClient &client, Jobs &jobs, QWidget *parent)
         connect(field, &QLineEdit::textChanged, this, &ReportForm::check);
     connect(m_variables, &QPlainTextEdit::textChanged, this, &ReportForm::check);
     connect(m_save, &QPushButton::clicked, this, &ReportForm::save);
+    new QShortcut(QKeySequence::Save, this, m_save, &QPushButton::click, Qt::WidgetWithChildrenShortcut);
     connect(cancel, &QPushButton::clicked, this, &ReportForm::cancelled);
 }
 
@@ -227,7 +231,7 @@ QString ReportForm::error() const
 void ReportForm::check()
 {
     const QString problem = error();
-    m_hint->setText(problem.isEmpty() ? tr("When you save, you become the owner. The report runs with your permissions.") : problem);
+    m_hint->setText(problem);
     m_save->setEnabled(problem.isEmpty() && !m_isSaving);
 }
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "base/usertext.h"
 #include "platform/cluster/nodestate.h"
 
 #include <QMap>
@@ -64,7 +65,8 @@ struct ClusterJob
 struct ClusterEventRow
 {
     qint64 id = 0, at = 0;
-    QString kind, node, subject, detail;
+    QString kind, node, subject;
+    UserText detail;
 };
 
 struct DatabaseFacts

@@ -2,6 +2,7 @@
 
 #include "base/epochtime.h"
 #include "base/try.h"
+#include "base/usertextjson.h"
 #include "platform/cluster/clusterhistory.h"
 #include "platform/cluster/nodemembership.h"
 #include "platform/cluster/nodeturnover.h"
@@ -39,6 +40,25 @@ ClusterNode readNode(const Row &row)
         node.state = NodeState::Gone;
     node.isLost = node.state == NodeState::Gone && hasServed && row.text(7) != "left"_L1 && !isShuttingDown(node);
     return node;
+}
+
+UserText eventDetailOf(const QString &english, const QString &translation)
+{
+    const auto document = JsonDocument::parse(translation.toStdString());
+    return document ? withTranslation(english, document->root()["detail"]) : UserText(english);
+}
+
+Result<void> recordFindingEvent(Database &database, const QString &kind, const QString &node, const QString &id, const UserText &text)
+{
+    std::string translation;
+    JsonWriter json(translation);
+    writeTranslation(json.beginObject(), "detail", text);
+    json.endObject();
+    return database
+        .execute(u"INSERT INTO cluster_history (happened_at, kind, node, subject, detail, detail_translation)"
+                 " VALUES (DBNOW, ?, ?, ?, ?, ?)"_s,
+                 {kind, node, id, text.english(), QString::fromStdString(translation)})
+        .map([](qint64) {});
 }
 
 } // namespace
@@ -138,9 +158,10 @@ Result<std::vector<NodesStore::Config>> NodesStore::configsOfLiveNodes()
 Result<std::vector<ClusterEventRow>> NodesStore::events(std::optional<qint64> after, qint64 limit)
 {
     const auto read = [](const Row &row) {
-        return ClusterEventRow{row.integer(0), row.integer(1), row.text(2), row.text(3), row.text(4), row.text(5)};
+        return ClusterEventRow{row.integer(0), row.integer(1), row.text(2),
+                               row.text(3),    row.text(4),    eventDetailOf(row.text(5), row.text(6))};
     };
-    static const QString columns = u"SELECT id, happened_at, kind, node, subject, detail FROM cluster_history"_s;
+    static const QString columns = u"SELECT id, happened_at, kind, node, subject, detail, detail_translation FROM cluster_history"_s;
     if (after) {
         static const QString following = columns + u" WHERE id > ? ORDER BY id LIMIT ?"_s;
         return m_database.select(following, {*after, limit}, read);
@@ -196,14 +217,14 @@ Result<bool> NodesStore::markLost(const ClusterNode &node)
     });
 }
 
-Result<bool> NodesStore::openFinding(const QString &id, const QString &node, const QString &text)
+Result<bool> NodesStore::openFinding(const QString &id, const QString &node, const UserText &text)
 {
     return m_database.transact([&](Transaction &) -> Result<bool> {
         const auto opened = m_database.insertIfAbsent(u"cluster_finding"_s, {u"id"_s, u"since"_s}, {id, 0});
         if (!opened || !*opened)
             return opened;
         return m_database.execute(u"UPDATE cluster_finding SET since = DBNOW WHERE id = ?"_s, {id})
-            .and_then([&](qint64) { return recordHistory(m_database, u"finding-came"_s, node, id, text); })
+            .and_then([&](qint64) { return recordFindingEvent(m_database, u"finding-came"_s, node, id, text); })
             .map([] { return true; });
     });
 }
@@ -215,10 +236,10 @@ Result<bool> NodesStore::closeFinding(const QString &id, const QString &node)
         if (!closed || *closed == 0)
             return closed.map([](qint64) { return false; });
         const auto came = m_database.selectOne(
-            u"SELECT detail FROM cluster_history WHERE kind = 'finding-came' AND subject = ? ORDER BY id DESC LIMIT 1"_s, {id},
-            [](const Row &row) { return row.text(0); });
-        return came.and_then([&](const std::optional<QString> &text) {
-            return recordHistory(m_database, u"finding-went"_s, node, id, text.value_or(id)).map([] { return true; });
+            u"SELECT detail, detail_translation FROM cluster_history WHERE kind = 'finding-came' AND subject = ? ORDER BY id DESC LIMIT 1"_s,
+            {id}, [](const Row &row) { return eventDetailOf(row.text(0), row.text(1)); });
+        return came.and_then([&](const std::optional<UserText> &text) {
+            return recordFindingEvent(m_database, u"finding-went"_s, node, id, text.value_or(id)).map([] { return true; });
         });
     });
 }

@@ -55,7 +55,7 @@ public:
     /// Notes that a node has not been heard of. True if this call did it; no effect if the node has come back.
     Result<bool> markLost(const ClusterNode &node);
     /// True if this call opened or closed the finding; @p subject is for the history.
-    Result<bool> openFinding(const QString &id, const QString &node, const QString &text);
+    Result<bool> openFinding(const QString &id, const QString &node, const UserText &text);
     Result<bool> closeFinding(const QString &id, const QString &node);
 
     /// Deletes at most @p most nodes that were last heard of 7 days ago, and what is kept of them. Answers how many.

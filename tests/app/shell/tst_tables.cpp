@@ -15,7 +15,7 @@ private Q_SLOTS:
 
     void copiedRowsContainNoFormulaOrMarkup()
     {
-        const std::vector<Column> columns{{u"name"_s, u"Name"_s}, {u"n"_s, u"N"_s, true}};
+        const std::vector<console::Column> columns{{u"name"_s, u"Name"_s}, {u"n"_s, u"N"_s, true}};
         QCOMPARE(rowsText(RowsFormat::Tsv, columns, {{u"=1+1\tx"_s, u"-2.5"_s}, {u"-a"_s, u"+2"_s}}), u"Name\tN\n'=1+1 x\t-2.5\n'-a\t+2"_s);
         QCOMPARE(rowsText(RowsFormat::Markdown, columns, {{u"<b>|\n*"_s, u"1"_s}}),
                  u"| Name | N |\n| --- | ---: |\n| \\<b\\>\\| \\* | 1 |"_s);

@@ -74,12 +74,41 @@ private Q_SLOTS:
         const auto rejection = [&](const QString &text) { return node.licences.install(text, {}).error(); };
         QVERIFY(rejection(token(u"B"_s, now + 1, u"https://example.org/"_s)).detail.contains("is for https://example.org/"_L1));
         QVERIFY(rejection(token(u"B"_s, now - 31 * day)).detail.startsWith("The licence expired on"_L1));
-        QVERIFY(rejection(token(u"B"_s, now + day)).detail.startsWith("The licence is not valid before"_L1));
         QVERIFY(rejection(token(u"B"_s, now + 1).chopped(1)).detail.contains("is incomplete"_L1));
         const auto older = rejection(token(u"B"_s, now - 1));
         QCOMPARE(older.code, ErrorCode::Conflict);
         QCOMPARE(node.customer(), u"held"_s);
         QCOMPARE(node.licences.current()->version, 1);
+    }
+
+    void install_inAdvance_takesOverWhenTheCurrentOneHasEnded()
+    {
+        TEST_DATABASE(database);
+        Node node(database);
+        const qint64 now = node.store.find()->now / 1'000;
+        QVERIFY(node.licences.install(token(u"held"_s, now), {})->expiresSoon());
+        QVERIFY(node.licences.install(token(u"after a gap"_s, now + 31 * day), {})->expiresSoon());
+        QVERIFY(!node.licences.install(token(u"next"_s, now + 30 * day), u"ana"_s)->expiresSoon());
+        QCOMPARE(node.customer(), u"held"_s);
+
+        QVERIFY(database->execute(u"UPDATE licence SET token = ?, next_token = ?"_s,
+                                  {token(u"held"_s, now - 31 * day), token(u"next"_s, now - day)})); // as 31 days later
+        QCOMPARE(node.customer(), u"next"_s);
+        QCOMPARE(node.store.find()->installedBy, u"ana"_s);
+        QVERIFY(!node.licences.fresh()->next);
+    }
+
+    void offer_neverRestoresARemovedNextLicence()
+    {
+        TEST_DATABASE(database);
+        Node node(database);
+        const QString next = token(u"next"_s, node.store.find()->now / 1'000 + day);
+        QVERIFY(node.licences.installIfNewer(next, u"node-1"_s));
+        QVERIFY(node.licences.fresh()->next);
+        QCOMPARE(node.customer(), QString());
+        QVERIFY(node.licences.remove(rootUrl, u"admin"_s));
+        QVERIFY(node.licences.installIfNewer(next, u"node-1"_s));
+        QVERIFY(!node.licences.fresh()->next);
     }
 
     void offer_neverRestoresAReplacedLicence()

@@ -1,6 +1,7 @@
 #include "pages/alerting/common/alertingnotice.h"
 
 #include "widgets/banner.h"
+#include "widgets/placement.h"
 
 #include <QHBoxLayout>
 #include <QPushButton>
@@ -29,6 +30,7 @@ void AlertingNotice::confirm(const QString &impact, const QString &actionText, s
 {
     m_run = std::move(run);
     m_close->hide();
+    placeBelowContent(*this);
     show();
     m_banner->confirm({}, impact, actionText);
 }
@@ -39,6 +41,7 @@ void AlertingNotice::confirmDestructive(const QString &prompt, const QString &im
     m_run = std::move(run);
     m_close->hide();
     m_banner->clear(); // also clears a name typed for an earlier confirmation
+    placeBelowContent(*this);
     show();
     m_banner->confirmDestructive(prompt, impact, actionText, name);
 }
@@ -47,6 +50,7 @@ void AlertingNotice::showMessage(State state, const QString &message, const QStr
 {
     m_run = std::move(run);
     m_close->show();
+    placeBelowContent(*this);
     show();
     m_banner->showMessage(state, {}, message, actionText);
 }

@@ -50,7 +50,6 @@ SideForm::SideForm(const QString &title, const QString &submit, QWidget *parent)
 {
     auto *area = new QScrollArea(this);
     m_fields->setContentsMargins(1, 1, 4, 1);
-    m_fields->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
     area->setWidget(m_fields->parentWidget());
     area->widget()->setAutoFillBackground(false);
     area->setBackgroundRole(QPalette::Base);

@@ -3,6 +3,7 @@
 #include "pages/alerting/common/alertingpaths.h"
 #include "pages/alerting/common/alertingtexts.h"
 #include "pages/alerting/common/alertingwidgets.h"
+#include "pages/alerting/common/sideform.h"
 #include "pages/alerting/contactpoints/contactpointform.h"
 #include "pages/alerting/contactpoints/templateform.h"
 #include "pages/alerting/ha/deliverysummary.h"
@@ -62,8 +63,8 @@ QWidget *ContactPointsPage::createPointsTab()
     auto *layout = new QVBoxLayout(tab);
     layout->setContentsMargins(0, 10, 0, 0);
     layout->addWidget(bar);
+    layout->addWidget(listAndDetail(m_view, detailOrForms(m_detail, {})), 1);
     layout->addWidget(m_pointActions);
-    layout->addWidget(listAndDetail(m_view, m_detail), 1);
     return tab;
 }
 
@@ -73,8 +74,7 @@ QWidget *ContactPointsPage::createTemplatesTab()
     auto *tab = new QWidget(this);
     auto *layout = new QVBoxLayout(tab);
     layout->setContentsMargins(0, 10, 0, 0);
-    layout->addWidget(m_templateActions);
-    layout->addWidget(m_templatesView, 1);
+    layout->addWidget(m_templateActions->around(m_templatesView), 1);
     return tab;
 }
 

@@ -154,7 +154,7 @@ void InstancesPage::createActions(FilterBar &bar)
                               [this, selected] { Q_EMIT pageRequested(u"alerting/rules"_s, selected().ruleUid); });
     QAction *copy = addAction(icon(u"copy"_s), tr("Copy labels"), this,
                               [selected] { QGuiApplication::clipboard()->setText(alertLabelsText(selected().labels)); });
-    m_actionsOnOne = {changesCluster(silence), rule, copy};
+    m_actionsOnOne = {needsPermission(changesCluster(silence), u"alert.rules:write"_s), rule, copy};
     for (QAction *action : std::as_const(m_actionsOnOne))
         bar.add(action);
     m_view->setDefaultAction(rule);

@@ -60,8 +60,7 @@ void PoliciesPage::layOut()
     QVBoxLayout *policies = addTab(tr("Notification policies")), *muteTimings = addTab(tr("Mute timings"));
     policies->addWidget(m_tree, 1);
     policies->addWidget(test);
-    muteTimings->addWidget(m_muteTimingActions);
-    muteTimings->addWidget(m_muteTimingsView, 1);
+    muteTimings->addWidget(m_muteTimingActions->around(m_muteTimingsView), 1);
     m_muteTimingActions->attachTo(*m_muteTimingsView);
     besideEditor(body(), m_editor).addWidget(tabs);
     connect(m_tree, &PolicyTree::editing, tabs, [tabs] { tabs->setCurrentIndex(0); });

@@ -62,6 +62,12 @@ RoutingActions::RoutingActions(Kind kind, ClusterClient &client, Jobs &jobs, con
     setSelected({});
 }
 
+QWidget *RoutingActions::around(QWidget *list)
+{
+    static_cast<QVBoxLayout *>(layout())->insertWidget(1, list, 1);
+    return this;
+}
+
 void RoutingActions::attachTo(RowsView &view)
 {
     view.addRowAction(m_edit);

@@ -34,6 +34,8 @@ public:
     void attachTo(RowsView &view);
     /// Overload for a view with a filter bar. Moves Edit and Delete into @p bar.
     void attachTo(RowsView &view, FilterBar &bar);
+    /// Puts @p list between the buttons and the notices, and returns this widget.
+    [[nodiscard]] QWidget *around(QWidget *list);
 
 Q_SIGNALS:
     void changed();

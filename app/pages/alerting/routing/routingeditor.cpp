@@ -56,15 +56,15 @@ QList<QWidget *> fieldsInOrder(QWidget &part)
 } // namespace
 
 RoutingEditor::RoutingEditor(ClusterClient &client, Jobs &jobs, QWidget *parent)
-    : QWidget(parent), m_client(client), m_jobs(jobs), m_title(alertingHeading({}, this)), m_notice(new AlertingNotice(this)),
+    : Card({}, parent), m_client(client), m_jobs(jobs), m_title(alertingHeading({}, this)), m_notice(new AlertingNotice(this)),
       m_area(new QScrollArea(this))
 {
     m_steps.setUndoLimit(200);
     m_area->setWidgetResizable(true);
     m_area->setFrameShape(QFrame::NoFrame);
     m_area->setFocusPolicy(Qt::NoFocus);
-    auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins(8, 0, 0, 0);
+    m_area->setBackgroundRole(QPalette::Base);
+    QVBoxLayout *layout = &body();
     layout->addLayout(createHead());
     layout->addWidget(m_area, 1);
     layout->addWidget(m_notice);

@@ -2,6 +2,7 @@
 
 #include "pages/alerting/routing/routingform.h"
 #include "pages/alerting/routing/routingsave.h"
+#include "widgets/card.h"
 
 #include <QUndoStack>
 
@@ -15,7 +16,7 @@ class FormCheck;
 
 /// Edits one part of the routing document at a time, with undo and redo. Hidden while there is no draft. The draft is kept until it is
 /// saved or discarded.
-class RoutingEditor final : public QWidget
+class RoutingEditor final : public Card
 {
     Q_OBJECT
 

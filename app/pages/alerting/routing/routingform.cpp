@@ -4,6 +4,7 @@
 #include "pages/alerting/common/alertingwidgets.h"
 #include "pages/alerting/common/matcherfields.h"
 #include "widgets/card.h"
+#include "widgets/formlabels.h"
 #include "widgets/icons.h"
 
 #include <QCheckBox>
@@ -41,10 +42,7 @@ protected:
 
 RoutingForm::RoutingForm(QWidget *parent) : QWidget(parent), m_layout(new QFormLayout(this))
 {
-    m_layout->setRowWrapPolicy(QFormLayout::WrapAllRows);
-    m_layout->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
     m_layout->setContentsMargins(0, 0, 8, 0);
-    m_layout->setVerticalSpacing(5);
 }
 
 void RoutingForm::addHeading(const QString &text)
@@ -65,10 +63,11 @@ void RoutingForm::addField(const QString &label, QWidget *field)
 {
     if (label.isEmpty())
         return m_layout->addRow(field);
-    QLabel *title = alertingText(label, this);
-    title->setWordWrap(false);
     field->setAccessibleName(label);
-    m_layout->addRow(title, field);
+    if (!qobject_cast<QPlainTextEdit *>(field) && !field->layout())
+        return m_layout->addRow(fieldLabel(label, field), field);
+    m_layout->addRow(alertingText(label, this)); // code and groups of fields need the whole width
+    m_layout->addRow(field);
 }
 
 QLineEdit *RoutingForm::addLine(const QString &label, const QString &text, const QString &placeholder, const Store<QString> &store)

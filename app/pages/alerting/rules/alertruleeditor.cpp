@@ -9,6 +9,7 @@
 #include "pages/alerting/common/alertingwidgets.h"
 #include "widgets/buttons.h"
 #include "widgets/formcheck.h"
+#include "widgets/jsoncolours.h"
 #include "widgets/page.h"
 
 #include <QFontDatabase>
@@ -68,6 +69,7 @@ AlertRuleEditor::AlertRuleEditor(ClusterClient &client, Jobs &jobs, QWidget *par
     auto *discard = new QPushButton(tr("Cancel"), this);
     auto *store = changesCluster(new QPushButton(tr("Save"), this));
     m_text->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
+    new JsonColours(m_text, m_text->document());
     m_text->setTabChangesFocus(true);
     m_text->setAccessibleName(tr("Definition"));
     auto *layout = new QVBoxLayout(this);
@@ -81,6 +83,7 @@ AlertRuleEditor::AlertRuleEditor(ClusterClient &client, Jobs &jobs, QWidget *par
     layout->addLayout(buttonRow(store, discard));
     connect(store, &QPushButton::clicked, this, &AlertRuleEditor::save);
     connect(discard, &QPushButton::clicked, this, &AlertRuleEditor::leave);
+    new QShortcut(Qt::Key_Escape, m_text, this, &AlertRuleEditor::leave, Qt::WidgetShortcut);
     new QShortcut(QKeySequence::Save, this, store, &QPushButton::click, Qt::WidgetWithChildrenShortcut);
 }
 

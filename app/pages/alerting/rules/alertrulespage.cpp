@@ -102,7 +102,7 @@ void AlertRulesPage::createActions()
         m_search->actionBar().add(action);
         m_list->view().addRowAction(action);
     }
-    for (QAction *action : {m_edit, m_pause, m_resume})
+    for (QAction *action : {m_edit, m_pause, m_resume, m_makeSilence})
         needsPermission(action, u"alert.rules:write"_s);
     needsPermission(m_delete, u"alert.rules:delete"_s);
     m_list->view().setDefaultAction(m_edit);

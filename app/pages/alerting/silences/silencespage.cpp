@@ -85,12 +85,13 @@ void SilencesPage::createActions(FilterBar &bar)
     const std::pair<int, QString> choices[] = {
         {1, tr("Extend by an hour")}, {8, tr("Extend by 8 hours")}, {24, tr("Extend by a day")}, {168, tr("Extend by a week")}};
     for (const auto &choice : choices)
-        spans->addAction(
-            changesCluster(addAction(choice.second, this, [this, hours = choice.first] { extend(std::chrono::hours(hours)); })));
+        spans->addAction(needsPermission(
+            changesCluster(addAction(choice.second, this, [this, hours = choice.first] { extend(std::chrono::hours(hours)); })),
+            u"alert.rules:write"_s));
     m_extend->setMenu(spans);
     m_expire = addAction(icon(u"x"_s), tr("Expire…"), this, &SilencesPage::confirmExpire);
     for (QAction *action : {m_again, m_extend, destructive(m_expire)})
-        bar.add(changesCluster(action));
+        bar.add(needsPermission(changesCluster(action), u"alert.rules:write"_s));
     m_view->setDefaultAction(m_again);
 }
 

@@ -5,7 +5,7 @@ namespace mdash {
 
 void LicenceWorker::declareReferences(References &references)
 {
-    references.addColumns(References::Handling::History, {"licence.installed_by", "licence_history.actor"});
+    references.addColumns(References::Handling::History, {"licence.installed_by", "licence.next_installed_by", "licence_history.actor"});
 }
 
 } // namespace mdash

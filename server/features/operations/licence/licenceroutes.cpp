@@ -142,7 +142,8 @@ LicenceReport LicenceRoutes::reportOf(const LicenceStatus &status) const
                          .installedAt = status.installedAt,
                          .installedBy = status.installedBy,
                          .graceUntil = status.graceUntil,
-                         .daysLeft = status.daysLeft};
+                         .daysLeft = status.daysLeft,
+                         .next = status.next};
     report.trustedKeys.emplace();
     for (const VerifyingKey &key : m_licences.trustedKeys())
         report.trustedKeys->push_back(keyIdOf(key));

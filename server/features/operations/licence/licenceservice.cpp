@@ -129,6 +129,28 @@ Result<LicenceStatus> LicenceService::statusOf(const StoredLicence &stored)
     return status;
 }
 
+/// Adds the next licence to @p status, or lets it take over if it is due.
+Result<LicenceStatus> LicenceService::withNext(LicenceStatus status, StoredLicence stored)
+{
+    const auto next = readLicence(stored.nextToken.toStdString(), m_trusted);
+    if (!next)
+        return status;
+    const auto stateAt = [&](qint64 time) { return validateLicence(*next, m_rootUrl, time); };
+    if (!status.isValid() && stateAt(timeFor(stored)) == LicenceState::Valid) {
+        // On failure, as in a database outage, the licence applies all the same and the next reader retries.
+        static_cast<void>(m_store.activate({stored.nextToken, *next, stored.nextInstalledBy}, stored.version));
+        stored.token = stored.nextToken;
+        stored.installedBy = stored.nextInstalledBy;
+        stored.installedAt = stored.now;
+        return statusOf(stored);
+    }
+    const qint64 end = status.licence.value_or(Licence{}).validUntil;
+    const bool isSeamless = status.isValid() && status.graceUntil == 0 && next->validUntil > end && stateAt(end) == LicenceState::Valid;
+    if (stateAt(timeFor(stored)) != LicenceState::Expired)
+        status.next = NextLicence{next->id, next->customer, next->validFrom, next->validUntil, isSeamless};
+    return status;
+}
+
 Result<LicenceStatus> LicenceService::current()
 {
     if (auto known = m_cache.recent())
@@ -142,6 +164,8 @@ Result<LicenceStatus> LicenceService::fresh()
     if (!stored.token.isEmpty() && stored.now > stored.latestTime + hour)
         static_cast<void>(m_store.recordTime()); // on failure, the next reader retries
     auto status = statusOf(stored);
+    if (status && !stored.nextToken.isEmpty())
+        status = withNext(*status, stored);
     if (status)
         m_cache.put(*status);
     return status;
@@ -156,20 +180,21 @@ Result<LicenceInstallPreview> LicenceService::previewOf(const QString &token, co
         after.latestTime = installed.now;
     return renamedAt(licence).map([&](qint64 since) {
         LicenceInstallPreview preview{validated(licence, after, since), std::nullopt};
-        if (!preview.status.isValid())
+        const bool isInAdvance = preview.status.state == LicenceState::NotYetValid && !clockWentBack(installed);
+        if (!preview.status.isValid() && !isInAdvance)
             preview.rejection = Error{ErrorCode::InvalidInput, preview.status.message, u"licence.refused"_s, {}};
-        else if (licence.issuedAt < installed.issuedAt)
+        else if (licence.issuedAt < installed.issuedAt && !isInAdvance)
             preview.rejection = olderThanInstalled();
         return preview;
     });
 }
 
-Result<Licence> LicenceService::admit(const QString &token, const StoredLicence &installed)
+Result<LicenceStatus> LicenceService::admit(const QString &token, const StoredLicence &installed)
 {
     const LicenceInstallPreview preview = TRY(previewOf(token, installed));
     if (preview.rejection)
         return tl::unexpected(*preview.rejection);
-    return preview.status.licence.value_or(Licence{});
+    return preview.status;
 }
 
 Result<LicenceInstallPreview> LicenceService::preview(const QString &token)
@@ -185,8 +210,11 @@ Result<LicenceRequest> LicenceService::request()
 Result<LicenceStatus> LicenceService::install(const QString &token, const QString &by)
 {
     const auto held = TRY(m_store.find());
-    const auto licence = TRY(admit(token.trimmed(), held));
-    const auto installed = TRY(m_store.install({token.trimmed(), licence, by}));
+    const LicenceStatus admitted = TRY(admit(token.trimmed(), held));
+    const LicenceStore::Given given{token.trimmed(), admitted.licence.value_or(Licence{}), by};
+    if (!admitted.isValid())
+        return m_store.schedule(given).and_then([this] { return fresh(); });
+    const auto installed = TRY(m_store.install(given));
     if (!installed)
         return tl::unexpected(olderThanInstalled());
     return fresh();
@@ -198,10 +226,15 @@ Result<bool> LicenceService::installIfNewer(const QString &token, const QString 
     const auto licence = readLicence(token.trimmed().toStdString(), m_trusted);
     if (licence && installed.token == token.trimmed())
         return true;
+    if (licence && installed.nextToken == token.trimmed())
+        return false;
     if (licence && licence->issuedAt <= installed.newestIssuedAt && (!isForOtherHost(*licence) || renamedAt(*licence).value_or(0) > 0))
         return false;
-    const Licence good = TRY(admit(token.trimmed(), installed));
-    auto offered = m_store.installIfNewer({token.trimmed(), good, by});
+    const LicenceStatus admitted = TRY(admit(token.trimmed(), installed));
+    const LicenceStore::Given given{token.trimmed(), admitted.licence.value_or(Licence{}), by};
+    if (!admitted.isValid() && given.licence.issuedAt <= installed.nextIssuedAt)
+        return false;
+    auto offered = admitted.isValid() ? m_store.installIfNewer(given) : m_store.schedule(given).map([] { return false; });
     static_cast<void>(fresh()); // on failure, it is read a second later
     return offered;
 }
@@ -213,7 +246,8 @@ Result<void> LicenceService::remove(const QString &instance, const QString &by)
             ErrorCode::Unprocessable,
             userText("licence.wrongInstance", u"instance is \"%1\": expected the URL of this installation, %2"_s, instance, m_rootUrl));
     const auto installed = TRY(m_store.find());
-    const bool isRemoved = TRY(m_store.remove(claimsOf(installed.token.toStdString()).value_or(Licence{}), by));
+    const QString &token = installed.token.isEmpty() ? installed.nextToken : installed.token;
+    const bool isRemoved = TRY(m_store.remove(claimsOf(token.toStdString()).value_or(Licence{}), by));
     static_cast<void>(fresh());
     if (!isRemoved)
         return fail(ErrorCode::NotFound, userText("licence.noneInstalled", u"No licence is installed"_s));

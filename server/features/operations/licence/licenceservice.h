@@ -21,9 +21,10 @@ struct LicenceStatus
     QString installedBy;
     qint64 graceUntil = 0; // s; 0 unless the licence is for a former host of this installation
     std::optional<qint64> daysLeft; // set while it is valid
+    std::optional<NextLicence> next;
 
     [[nodiscard]] bool isValid() const { return state == LicenceState::Valid; }
-    [[nodiscard]] bool expiresSoon() const { return daysLeft && *daysLeft <= licenceWarningDays; }
+    [[nodiscard]] bool expiresSoon() const { return daysLeft && *daysLeft <= licenceWarningDays && !(next && next->isSeamless); }
     /// As in LicenceReport::state.
     [[nodiscard]] QString stateName() const;
 };
@@ -77,8 +78,8 @@ public:
     [[nodiscard]] Result<LicenceRequest> request();
     [[nodiscard]] Result<LicenceHistory> history() { return m_store.history(); }
 
-    /// Installs @p token for all nodes on behalf of @p by. Fails with InvalidInput if it is not currently valid here, and with Conflict if
-    /// a newer licence is installed. Nothing changes on failure.
+    /// Installs @p token for all nodes on behalf of @p by. One that is not valid yet becomes the next licence. Fails with
+    /// InvalidInput if it is otherwise invalid here, and with Conflict if a newer licence is installed. Nothing changes on failure.
     Result<LicenceStatus> install(const QString &token, const QString &by);
     /// Like install(), for a licence from a node's settings. Returns true if it is now the installed licence. An older licence is not an
     /// error.
@@ -89,8 +90,9 @@ public:
 
 private:
     [[nodiscard]] Result<LicenceInstallPreview> previewOf(const QString &token, const StoredLicence &installed);
-    [[nodiscard]] Result<Licence> admit(const QString &token, const StoredLicence &installed);
+    [[nodiscard]] Result<LicenceStatus> admit(const QString &token, const StoredLicence &installed);
     [[nodiscard]] Result<LicenceStatus> statusOf(const StoredLicence &stored);
+    [[nodiscard]] Result<LicenceStatus> withNext(LicenceStatus status, StoredLicence stored);
     [[nodiscard]] Result<qint64> renamedAt(const Licence &licence);
     [[nodiscard]] LicenceStatus validated(const Licence &licence, const StoredLicence &stored, qint64 renamedAt) const;
     [[nodiscard]] bool isForOtherHost(const Licence &licence) const { return licensedHost(licence.url) != licensedHost(m_rootUrl); }

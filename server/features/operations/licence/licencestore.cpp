@@ -19,8 +19,17 @@ QString renameKeyOf(const Licence &licence)
 
 Result<StoredLicence> LicenceStore::find()
 {
-    static constexpr Columns columns(
-        {"version", "token", "issued_at", "newest_issued_at", "latest_time", "installed_at", "installed_by", {"now", "DBNOW"}});
+    static constexpr Columns columns({"version",
+                                      "token",
+                                      "issued_at",
+                                      "newest_issued_at",
+                                      "latest_time",
+                                      "installed_at",
+                                      "installed_by",
+                                      "next_token",
+                                      "next_installed_by",
+                                      "next_issued_at",
+                                      {"now", "DBNOW"}});
     const auto found = TRY(m_database.selectOne(columns.select(u"FROM licence WHERE one = 1"_s), {}, [](const Row &row) {
         return StoredLicence{.version = row.integer(columns["version"]),
                              .token = row.text(columns["token"]),
@@ -29,7 +38,10 @@ Result<StoredLicence> LicenceStore::find()
                              .latestTime = row.integer(columns["latest_time"]),
                              .installedAt = row.integer(columns["installed_at"]),
                              .installedBy = row.text(columns["installed_by"]),
-                             .now = row.integer(columns["now"])};
+                             .now = row.integer(columns["now"]),
+                             .nextToken = row.text(columns["next_token"]),
+                             .nextInstalledBy = row.text(columns["next_installed_by"]),
+                             .nextIssuedAt = row.integer(columns["next_issued_at"])};
     }));
     if (!found)
         return fail(ErrorCode::Internal, u"the row of table licence is missing"_s);
@@ -38,26 +50,46 @@ Result<StoredLicence> LicenceStore::find()
 
 Result<bool> LicenceStore::install(const Given &given)
 {
-    return replace(given, u"issued_at <= ?"_s);
+    return replace(given, u"issued_at <= ?"_s, given.licence.issuedAt);
 }
 
 Result<bool> LicenceStore::installIfNewer(const Given &given)
 {
-    return replace(given, u"newest_issued_at < ?"_s);
+    return replace(given, u"newest_issued_at < ?"_s, given.licence.issuedAt);
+}
+
+Result<bool> LicenceStore::activate(const Given &next, qint64 version)
+{
+    return replace(next, u"version = ?"_s, version);
+}
+
+Result<void> LicenceStore::schedule(const Given &given)
+{
+    return m_database.transact([&](Transaction &transaction) -> Result<void> {
+        const auto changed = TRY(m_database.execute(u"UPDATE licence SET version = version + 1, next_token = ?, next_installed_by = ?,"
+                                                    " next_issued_at = CASE WHEN next_issued_at < ? THEN ? ELSE next_issued_at END"
+                                                    " WHERE one = 1 AND COALESCE(next_token, '') <> ?"_s,
+                                                    {given.token, given.by, given.licence.issuedAt, given.licence.issuedAt, given.token}));
+        if (changed == 0)
+            return {};
+        transaction.publish(licenceTopic, {});
+        return record(u"scheduled"_s, given.licence, given.by);
+    });
 }
 
 /// In MySQL, each assignment sees the results of the earlier ones, so newest_issued_at is set last. A newer licence also resets
 /// latest_time, so a clock that was once wrong does not expire it.
-Result<bool> LicenceStore::replace(const Given &given, const QString &condition)
+Result<bool> LicenceStore::replace(const Given &given, const QString &condition, qint64 operand)
 {
     const qint64 issuedAt = given.licence.issuedAt;
     return m_database.transact([&](Transaction &transaction) -> Result<bool> {
         const auto replaced = TRY(m_database.execute(
             u"UPDATE licence SET version = version + 1, token = ?, issued_at = ?, installed_at = DBNOW, installed_by = ?,"
+            " next_token = NULLIF(next_token, ?),"
             " latest_time = CASE WHEN newest_issued_at < ? THEN DBNOW ELSE latest_time END,"
             " newest_issued_at = CASE WHEN newest_issued_at < ? THEN ? ELSE newest_issued_at END WHERE one = 1 AND "_s +
                 condition,
-            {given.token, issuedAt, given.by, issuedAt, issuedAt, issuedAt, issuedAt}));
+            {given.token, issuedAt, given.by, given.token, issuedAt, issuedAt, issuedAt, operand}));
         if (replaced == 0)
             return false;
         transaction.publish(licenceTopic, {});
@@ -70,8 +102,9 @@ Result<bool> LicenceStore::remove(const Licence &installed, const QString &by)
 {
     return m_database.transact([&](Transaction &transaction) -> Result<bool> {
         const auto removed = TRY(m_database.execute(
-            u"UPDATE licence SET version = version + 1, token = '', issued_at = 0, installed_at = DBNOW, installed_by = ?"
-            " WHERE one = 1 AND token <> ''"_s,
+            u"UPDATE licence SET version = version + 1, token = '', issued_at = 0, installed_at = DBNOW, installed_by = ?,"
+            " next_token = NULL, newest_issued_at = CASE WHEN newest_issued_at < next_issued_at THEN next_issued_at ELSE newest_issued_at END"
+            " WHERE one = 1 AND (token <> '' OR next_token IS NOT NULL)"_s,
             {by}));
         if (removed == 0)
             return false;

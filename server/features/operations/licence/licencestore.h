@@ -20,6 +20,9 @@ struct StoredLicence
     qint64 installedAt = 0; // ms
     QString installedBy; // a user, or a node and its setting
     qint64 now = 0; // database time, ms
+    QString nextToken; // installed before its first day; empty: none
+    QString nextInstalledBy;
+    qint64 nextIssuedAt = 0; // of all licences ever installed in advance, s
 };
 
 class LicenceStore
@@ -39,7 +42,11 @@ public:
     Result<bool> install(const Given &given);
     /// Installs a licence from a node's settings. Does nothing and returns false unless it is newer than all earlier licences.
     Result<bool> installIfNewer(const Given &given);
-    /// Returns false if there is no licence.
+    /// Stores a licence that is not valid yet as the next one.
+    Result<void> schedule(const Given &given);
+    /// Makes @p next the current licence. Does nothing and returns false if anything has changed since @p version.
+    Result<bool> activate(const Given &next, qint64 version);
+    /// Removes the current and the next licence. Returns false if there is neither.
     Result<bool> remove(const Licence &installed, const QString &by);
     /// Records the current time, to detect a clock that is set back.
     Result<void> recordTime();
@@ -52,7 +59,7 @@ public:
     [[nodiscard]] Result<LicenceHistory> history();
 
 private:
-    Result<bool> replace(const Given &given, const QString &condition);
+    Result<bool> replace(const Given &given, const QString &condition, qint64 operand);
     Result<void> record(const QString &action, const Licence &licence, const QString &by);
 
     Database &m_database;

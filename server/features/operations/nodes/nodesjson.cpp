@@ -134,8 +134,8 @@ UserText textOf(const ClusterEventRow &event)
     if (event.kind == "licence-removed"_L1)
         return userText("nodes.licenceRemoved", u"%1 removed the licence."_s, first);
     if (event.kind == "finding-went"_L1)
-        return userText("cluster.warningResolved", u"Resolved: %1"_s, third);
-    return event.kind == "finding-came"_L1 ? third : event.kind;
+        return userText("cluster.warningResolved", u"Resolved: %1"_s, event.detail);
+    return event.kind == "finding-came"_L1 ? event.detail : UserText(event.kind);
 }
 
 } // namespace

@@ -1,0 +1,13 @@
+#pragma once
+
+#include <QWidget>
+
+namespace mdash::console {
+
+/// Moves @p question below the stretching content of its parent's column, so that showing it does not push that content down.
+void placeBelowContent(QWidget &question);
+
+/// Resizes @p window to @p wanted, or to what fits on its screen.
+void resizeWithinScreen(QWidget &window, QSize wanted);
+
+} // namespace mdash::console

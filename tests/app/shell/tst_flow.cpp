@@ -1,0 +1,100 @@
+// Focus, steady layout and the questions before risky changes.
+#include "shellkit.h"
+#include "widgets/chart.h"
+#include "widgets/detailpane.h"
+
+#include <QCheckBox>
+#include <QPlainTextEdit>
+#include <QTreeWidget>
+
+using namespace mdash;
+using namespace mdash::console;
+using namespace mdash::console::shelltest;
+
+class tst_Flow : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase()
+    {
+        prepareApplication();
+        m_window = &m_console.emplace(Profile{.name = u"lab"_s, .nodes = {nodeUrl()}}).cluster->window();
+        WAIT_TO_SEE(*m_window, u"node-a|"_s);
+    }
+
+    void cleanupTestCase() { m_console.reset(); }
+
+    void chartsOfferEveryStoredRange()
+    {
+        const Page &page = *m_window->page(u"overview"_s);
+        auto &range = part<QComboBox>(page, u"Time range"_s);
+        range.setCurrentIndex(range.count() - 1);
+        const auto &chart = part<Chart>(page, u"Requests/s"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(chart.visible().to - chart.visible().from, 24 * 3'600'000, timeoutMs);
+    }
+
+    void aJumpFocusesTheList_whichHasTheWholeWidthUntilARowIsSelected()
+    {
+        part<QTreeWidget>(*m_window, u"Pages"_s).setFocus();
+        run(*m_window, u"mdash://lab/users"_s);
+        WAIT_TO_SEE(*m_window, u"kim|"_s);
+        const RowsView &list = shownTable(*m_window, u"Users"_s);
+        QCOMPARE(m_window->focusWidget(), &list);
+        QTRY_COMPARE(list.width(), list.parentWidget()->width());
+
+        part<QTreeWidget>(*m_window, u"Pages"_s).setFocus();
+        keys(*m_window, "Ctrl+F");
+        QTest::keyClicks(m_window->focusWidget(), u"admin"_s);
+        QTest::keyClick(m_window->focusWidget(), Qt::Key_Down);
+        QCOMPARE(m_window->url().object, u"admin"_s);
+        QVERIFY(m_window->page(u"users"_s)->findChild<DetailPane *>()->isVisible());
+    }
+
+    void disablingOneselfAsks_withoutMovingTheList_andTheFocusReturns()
+    {
+        m_window->visit({.page = u"users"_s, .object = u"admin"_s});
+        RowsView &list = shownTable(*m_window, u"Users"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(list.selectedKeys().size(), 1, timeoutMs);
+        list.setFocus();
+        const QPoint before = list.mapTo(m_window, QPoint());
+        press(*m_window, u"Disable"_s);
+        WAIT_TO_SEE(*m_window, u"your own account"_s);
+        QCoreApplication::processEvents();
+        QCOMPARE(list.mapTo(m_window, QPoint()), before);
+        QTest::keyClick(m_window->focusWidget(), Qt::Key_Escape);
+        QCOMPARE(m_window->focusWidget(), &list);
+    }
+
+    void awsFieldsFollowTheirSwitch()
+    {
+        m_window->go(u"data-sources"_s);
+        press(*m_window, u"Add data source…"_s);
+        QVERIFY(!part<QLineEdit>(*m_window, u"AWS region"_s).isVisible());
+        part<QCheckBox>(*m_window, u"AWS SigV4 authentication"_s).click();
+        QVERIFY(part<QLineEdit>(*m_window, u"AWS region"_s).isVisible());
+        press(*m_window, u"Cancel"_s);
+    }
+
+    void jobsKeepTheirHeight_andShowTheWholeReason()
+    {
+        Jobs &jobs = m_console->cluster->jobs();
+        const QString reason = u"It is in use."_s.repeated(20);
+        const auto heightAfterAFailure = [&] {
+            jobs.fail(jobs.start(u"Delete"_s), {ErrorCode::Conflict, reason});
+            QCoreApplication::processEvents();
+            return shownTable(*m_window, u"Jobs"_s).height();
+        };
+        const int first = heightAfterAFailure();
+        for (int job = 0; job < 10; ++job)
+            QCOMPARE(heightAfterAFailure(), first);
+        QVERIFY(part<QPlainTextEdit>(*m_window, u"Why the job failed"_s).toPlainText().contains(reason));
+    }
+
+private:
+    std::optional<Started> m_console;
+    MainWindow *m_window = nullptr;
+};
+
+QTEST_MAIN(tst_Flow)
+#include "tst_flow.moc"
