@@ -12,12 +12,12 @@ Usage: sh resources/demo-cluster.sh [options]
 
 Builds Metrics Dashboard on Debian 12 and starts PostgreSQL, three nodes and HAProxy on this machine. If you run it again, it only
 starts what is not running, and after an update it does a rolling restart of the nodes. It creates an issuer key
-and installs a 90-day evaluation licence for its host name.
+and installs a 90-day evaluation licence for its host name. A local mail server saves reports and other e-mails as files.
 
   --console      like --alert, and also build the desktop console and open it on the cluster
   --alert        add a rule that fires every other minute, and a receiver that shows its notifications
   --fill         also add demo data: 300 users, 100 dashboards, 60 alert rules and a receiver that is down
-  --port N       port of https://localhost:N (default 8443); the next six ports are also used
+  --port N       port of https://localhost:N (default 8443); the next seven ports are also used
   --data DIR     directory for all data and logs (default: $DATA)
   --build DIR    use an existing build instead of building, such as build/dev, whose nodes accept test licences
   --kill-one     kill one node under load, report the failed requests, and restart the node; with an alert, kill the
@@ -69,12 +69,13 @@ KNOWN_PORT=$(cat "$DATA/port" 2>/dev/null)
 [ -z "$PORT" ] || [ -z "$KNOWN_PORT" ] || [ "$PORT" = "$KNOWN_PORT" ] ||
     die "--port $PORT: the cluster in $DATA uses port $KNOWN_PORT. For a second cluster, pass a different --data."
 PORT=${PORT:-${KNOWN_PORT:-8443}}
-{ is_port "$PORT" && [ "$PORT" -ge 1024 ] && [ "$PORT" -le 65529 ]; } || die "--port $PORT: expected a number from 1024 to 65529."
+{ is_port "$PORT" && [ "$PORT" -ge 1024 ] && [ "$PORT" -le 65528 ]; } || die "--port $PORT: expected a number from 1024 to 65528."
 URL=https://localhost:$PORT
 NODES="1 2 3"
 DATABASE_PORT=$((PORT + 4))
 PLAIN_PORT=$((PORT + 5))
 RECEIVER_PORT=$((PORT + 6))
+MAIL_PORT=$((PORT + 7))
 PYTHON=/usr/bin/python3
 HAPROXY=/usr/sbin/haproxy
 
@@ -108,6 +109,10 @@ receiver_pid() {
     running_pid "$DATA/receiver/pid" "$(readlink -f "$PYTHON")"
 }
 
+mail_pid() {
+    running_pid "$DATA/mail/pid" "$(readlink -f "$PYTHON")"
+}
+
 # is_ready NUMBER
 is_ready() {
     curl -sf -o /dev/null --noproxy '*' --max-time 2 "http://127.0.0.1:$(node_port "$1")/readyz"
@@ -127,15 +132,20 @@ wait_for() {
     done
 }
 
-# must_be_free PORT: nobody listens there.
+# is_in_use PORT
+is_in_use() {
+    cat /proc/net/tcp /proc/net/tcp6 2>/dev/null |
+        awk -v port=":$(printf '%04X' "$1")" '$4 == "0A" && substr($2, length($2) - 4) == port { found = 1 } END { exit !found }'
+}
+
+# must_be_free PORT
 must_be_free() {
-    awk -v port=":$(printf '%04X' "$1")" '$4 == "0A" && substr($2, length($2) - 4) == port { found = 1 } END { exit found }' \
-        /proc/net/tcp /proc/net/tcp6 2>/dev/null || die "port $1 is in use by another program. Choose another range with --port."
+    ! is_in_use "$1" || die "port $1 is in use by another program. Choose another range with --port."
 }
 
 make_secrets() {
     [ ! -f "$DATA/cluster.ini" ] || return 0
-    for above in 0 1 2 3 4 5; do must_be_free $((PORT + above)); done
+    for above in 0 1 2 3 4 5 6 7; do must_be_free $((PORT + above)); done
     echo "$PORT" >"$DATA/port"
     database_password=$(random_word)
     (umask 077
@@ -218,12 +228,24 @@ ask_database() {
     PGPASSWORD=$(cat "$DATA/database/password") psql -XqAt -v ON_ERROR_STOP=1 -h 127.0.0.1 -p "$DATABASE_PORT" -U postgres -d postgres "$@"
 }
 
-# start_node NUMBER: in a session of its own, so that Ctrl C here does not end it.
+start_mail() {
+    grep -q '^\[smtp\]' "$DATA/cluster.ini" ||
+        printf '\n[smtp]\nenabled = true\nhost = 127.0.0.1:%s\nfrom_address = metrics@example.com\n' "$MAIL_PORT" >>"$DATA/cluster.ini"
+    ! mail_pid >/dev/null || return 0
+    must_be_free "$MAIL_PORT"
+    install -d -m 700 "$DATA/mail"
+    setsid nohup $PYTHON resources/demomail.py --port "$MAIL_PORT" --directory "$DATA/mail/inbox" >>"$DATA/mail/log" 2>&1 </dev/null &
+    echo $! >"$DATA/mail/pid"
+    wait_for mail 20 is_in_use "$MAIL_PORT"
+}
+
+# start_node NUMBER: in a session of its own, so that Ctrl C here does not end it. It trusts the load balancer, to check root_url.
 start_node() {
     ! node_pid "$1" >/dev/null || return 0
     must_be_free "$(node_port "$1")"
     mkdir -p -m 700 "$DATA/node-$1"
     MD_DEFAULT_INSTANCE_NAME=node-$1 MD_SERVER_HTTP_PORT=$(node_port "$1") MD_PATHS_DATA=$DATA/node-$1 \
+        SSL_CERT_DIR=${SSL_CERT_DIR:-/etc/ssl/certs}:$DATA/trusted \
         setsid nohup "$PWD/$NODE" serve --config "$DATA/cluster.ini" >>"$DATA/node-$1/log" 2>&1 </dev/null &
     echo $! >"$DATA/node-$1/pid"
 }
@@ -252,7 +274,9 @@ start() {
     make_secrets
     make_licence
     make_certificate
+    install -D -m 644 -t "$DATA/trusted" "$DATA/balancer/certificate.pem"
     start_database
+    start_mail
     start_nodes
     start_balancer
     wait_for balancer 20 ask -o /dev/null "$URL/readyz"
@@ -317,6 +341,7 @@ Sign-in link:       $URL/login?code=$(administer admin sign-in-code)   (works on
 
 Nodes:              $(for number in $NODES; do printf 'http://localhost:%s ' "$(node_port "$number")"; done)
 Logs and data:      $DATA
+E-mails, reports:   $DATA/mail/inbox
 Licence:            $DATA/license.jwt   (signed with issuer-key.pem in the same directory)
 Status:             $SELF --status
 Kill a node:        $SELF --kill-one
@@ -345,6 +370,8 @@ status() {
     done
     if pid=$(balancer_pid); then state=running; else state=stopped; fi
     line HAProxy "$pid" $state "$URL"
+    if pid=$(mail_pid); then state=running; else state=stopped; fi
+    line "mail server" "$pid" $state "127.0.0.1:$MAIL_PORT"
     ! pid=$(receiver_pid) || line receiver "$pid" running "http://localhost:$RECEIVER_PORT"
 }
 
@@ -358,7 +385,7 @@ end_and_wait() {
 
 stop() {
     # shellcheck disable=SC2046 # no word for one that does not run
-    end_and_wait $(balancer_pid) $(receiver_pid)
+    end_and_wait $(balancer_pid) $(receiver_pid) $(mail_pid)
     echo "HAProxy stopped. Waiting for the nodes to finish their requests …"
     end_and_wait $(for number in $NODES; do node_pid "$number"; done)
     ! database_runs || as_postgres "$(postgres_bin)/pg_ctl" -D "$DATA/database/files" -m fast -w stop >/dev/null

@@ -33,9 +33,9 @@ class Api:
     def token(self) -> str:
         return self._token
 
-    def ask(self, method, path, body=None, accepted=(), provisioned=False):
+    def ask(self, method, path, body=None, accepted=(), provisioned=None):
         headers = {"Content-Type": "application/json"} | ({"Authorization": f"Bearer {self._token}"} if self._token else {})
-        if not (provisioned or self._provisioned):
+        if not (self._provisioned if provisioned is None else provisioned):
             headers["X-Disable-Provenance"] = "true"
         request = urllib.request.Request(self._node + path, json.dumps(body).encode() if body is not None else None, headers, method=method)
         try:
@@ -65,6 +65,15 @@ def rule():
                      step("C", "__expr__", {"type": "math", "expression": "$B > 0"})]}
 
 
+def update_policies(api: Api, changes: dict[str, object]) -> None:
+    """Changes fields of the root policy, and leaves the tree editable in the browser and the console."""
+    path = "/api/v1/provisioning/policies"
+    tree = api.ask("GET", path)
+    if tree.pop("provenance", ""):
+        api.ask("DELETE", path, provisioned=True)  # only a reset makes a provisioned tree editable
+    api.ask("PUT", path, tree | changes, provisioned=False)
+
+
 def set_up(api, receiver):
     """Safe to run more than once."""
     known = (409, 412)
@@ -76,9 +85,8 @@ def set_up(api, receiver):
         api.ask("PUT", f"/api/v1/provisioning/contact-points/{CONTACT_POINT}", point)
     else:
         api.ask("POST", "/api/v1/provisioning/contact-points", point)
-    routes = api.ask("GET", "/api/v1/provisioning/policies").get("routes", [])  # added by demodata.py
     root = {"receiver": CONTACT_POINT, "group_by": ["alertname"], "group_wait": "1s", "group_interval": "5s", "repeat_interval": "4h"}
-    api.ask("PUT", "/api/v1/provisioning/policies", root | {"routes": routes})
+    update_policies(api, root)
     api.ask("PUT", f"/api/v1/provisioning/folder/{FOLDER}/rule-groups/{GROUP}",
             {"title": GROUP, "folderUid": FOLDER, "interval": 10, "rules": [rule()]})
 

@@ -17,7 +17,7 @@ import urllib.parse
 
 import democontent
 from democontent import PROMETHEUS, TESTDATA, Json
-from demoalert import Api
+from demoalert import Api, update_policies
 
 EXISTS = (409, 412)
 PROVISIONING = "/api/v1/provisioning"
@@ -126,12 +126,10 @@ def add_routing(api: Api, receiver: str, dead_receiver: str) -> None:
         api.ask(method, f"{PROVISIONING}/contact-points{path}", point)
     if not any(timing["name"] == "Weekends" for timing in api.ask("GET", f"{PROVISIONING}/mute-timings")):
         api.ask("POST", f"{PROVISIONING}/mute-timings", {"name": "Weekends", "time_intervals": [{"weekdays": ["saturday", "sunday"]}]})
-    tree = api.ask("GET", f"{PROVISIONING}/policies")
-    tree["routes"] = [route("Operations chat", "origin", "demo", group_by=["alertname"], group_wait="5s", routes=[
+    routes = [route("Operations chat", "origin", "demo", group_by=["alertname"], group_wait="5s", routes=[
         route("Legacy pager", "team", "databases", repeat_interval="1h"), route("Payments on call", "team", "payments"),
         route("Operations chat", "severity", "info", mute_time_intervals=["Weekends"])])]
-    # A provisioned tree can be replaced only by another provisioned tree.
-    api.ask("PUT", f"{PROVISIONING}/policies", tree, provisioned=bool(tree.pop("provenance", "")))
+    update_policies(api, {"routes": routes})
 
 
 def add_rules(api: Api, interval: int) -> None:

@@ -1,9 +1,13 @@
-"""resources/demodata.py fills a node, and can be run again."""
+"""resources/demodata.py fills a node, and can be run again. resources/demomail.py receives its e-mails."""
+import smtplib
 import subprocess
 import sys
+from email.message import EmailMessage
 
 from httpmock import HttpMock
 from node import PASSWORD, ROOT
+from ports import accepts, free_port, wait_until
+from processes import Process
 
 
 def test_a_second_run_adds_nothing(make_node, tmp_path):
@@ -21,8 +25,26 @@ def test_a_second_run_adds_nothing(make_node, tmp_path):
             stats = node.api()("GET", "/api/admin/stats").json()
             assert [stats[name] for name in ("orgs", "users", "dashboards", "alerts")] == [2, 7, 101, 60]
         assert len(node.api()("GET", "/api/alertmanager/grafana/api/v2/silences").json()) == 3
+        policies = "/api/v1/provisioning/policies"
+        assert node.api()("PUT", policies, json=node.api()("GET", policies).json()).ok  # makes the tree read-only
         code = node.api()("POST", "/api/login/code").json()["code"]
         subprocess.run([sys.executable, "-B", ROOT / "resources/demoalert.py", "--node", node.url, "--code", code, "set-up",
                         "--receiver", f"http://127.0.0.1:{receiver.server_port}/"], check=True, timeout=60)
-        assert node.api()("GET", "/api/v1/provisioning/policies").json().get("routes"), "the demo alert must keep the routes"
+        tree = node.api()("GET", policies).json()
+        assert tree.get("routes") and not tree.get("provenance"), "the demo alert must keep the routes, and make them editable"
         node.kill()
+
+
+def test_the_mail_server_saves_a_report_with_its_pdf(tmp_path, request):
+    port, inbox = free_port(), tmp_path / "inbox"
+    command = [sys.executable, "-B", "resources/demomail.py", "--port", str(port), "--directory", str(inbox)]
+    request.addfinalizer(Process(command, tmp_path / "log", folder=ROOT).start().kill)
+    wait_until(lambda: accepts(port), 30, "the mail server listens")
+    message = EmailMessage()
+    message.add_attachment(b"%PDF", maintype="application", subtype="pdf", filename="Weekly / capacity.pdf")
+
+    with smtplib.SMTP("127.0.0.1", port, "localhost", timeout=30) as client:
+        client.send_message(message, "metrics@example.com", "ops@example.com")
+
+    mail, pdf = sorted(inbox.iterdir())
+    assert (mail.suffix, pdf.read_bytes()) == (".eml", b"%PDF")
