@@ -4,7 +4,7 @@
 set -eu
 cd "$(dirname "$0")/.."
 PARTS="elasticsearch opensearch upgrade prometheus prometheus3 clients keycloak samba backup commits galera outage pods sockets dashboards image tidy"
-PARTS="$PARTS sanitizers debian12 debian13 gcc arm64 archives models"
+PARTS="$PARTS tutorial sanitizers debian12 debian13 gcc arm64 archives models"
 export MDASH_EXTENDED="${MDASH_EXTENDED:-$PWD/build/extended}"
 
 usage() {
@@ -26,6 +26,7 @@ Runs the named parts, or all of them. Each installs what it needs; Debian packag
   sockets         idle WebSockets lose the access that an auth proxy or OAuth gave them, in real time
   dashboards      an open dashboard must equal a fresh load after each of 2,000 random steps in Chromium,
                   and keep its heap level over hours of refreshes
+  tutorial        the steps of the manual's tutorial in Chromium, with a real Prometheus
   clients         Terraform's provider and other clients of Grafana (tests/clients.sh)
   keycloak        sign-in through Keycloak 26.4.7, from Maven Central, and oauth2-proxy 7.15.1; needs micromamba
   samba           users of Samba as Active Directory, on two nodes; needs root, and the ports 389 and 3268 of 127.0.0.1
@@ -47,7 +48,7 @@ Runs the named parts, or all of them. Each installs what it needs; Debian packag
   MD_TEST_SEED      prometheus: seed of the rules, routes, silences, series and failures; dashboards: of the steps; 1
   MDASH_STEPS       dashboards: number of steps; 2000
   MDASH_HOURS       dashboards: hours of refreshes, which run without pauses; 8
-  MDASH_WEB_DIST    dashboards: the built browser UI, as for the browser tests
+  MDASH_WEB_DIST    dashboards, tutorial: the built browser UI, as for the browser tests
   MDASH_MIRROR      the Debian mirror of the minimal systems; debootstrap's default
   MDASH_EXTENDED    where downloads are kept; build/extended
 END
@@ -157,13 +158,17 @@ part_sockets() {
     /usr/bin/python3 -B -m pytest -q -rf -p no:cacheprovider tests/http/extended/try_sockets.py
 }
 
-part_dashboards() (
+# browser_tests FILE …
+browser_tests() (
     install_packages chromium-headless-shell
     . tests/web/node.sh
     export MDASH_WEB_DIST="${MDASH_WEB_DIST:-$PWD/build/release/server/web/dist}" MDASH_STEPS="${MDASH_STEPS:-2000}"
     cd tests/web && { [ -d node_modules ] || npm ci --ignore-scripts --no-audit --no-fund; } &&
-        node --test --test-concurrency=1 opendashboard.test.mjs extended/heap.test.mjs
+        node --test --test-concurrency=1 "$@"
 )
+
+part_dashboards() { browser_tests opendashboard.test.mjs extended/heap.test.mjs; }
+part_tutorial() { browser_tests extended/tutorial.test.mjs; }
 
 part_galera() {
     install_packages galera-4 haproxy mariadb-server python3-pytest python3-requests rsync

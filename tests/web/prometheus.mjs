@@ -7,13 +7,14 @@ import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import { freePort } from './node.mjs'
 
-export async function startPrometheus() {
+/** `others` maps the names of further jobs to their addresses. */
+export async function startPrometheus(others = {}) {
   const [folder, href] = [mkdtempSync(join(tmpdir(), 'mdash-prometheus-')), `127.0.0.1:${await freePort()}`]
   const url = `http://${href}`
-  writeFileSync(
-    join(folder, 'prometheus.yml'),
-    `scrape_configs: [{job_name: itself, scrape_interval: 1s, static_configs: [{targets: ["${href}"]}]}]`,
+  const jobs = Object.entries({ itself: href, ...others }).map(
+    ([name, address]) => `{job_name: ${name}, scrape_interval: 1s, static_configs: [{targets: ["${address}"]}]}`,
   )
+  writeFileSync(join(folder, 'prometheus.yml'), `scrape_configs: [${jobs.join(', ')}]`)
   // Variable queries round their time range down to whole ten seconds.
   const hasScraped = () =>
     fetch(`${url}/api/v1/query?query=up offset 11s`).then(

@@ -1,5 +1,4 @@
-// The dashboards that come with the product, on a real node that measures itself. Makes the picture of the README:
-// with MDASH_README_PICTURE it is written to that file.
+// The dashboards that come with the product, on a real node that measures itself.
 import assert from 'node:assert/strict'
 import { after, before, describe, it } from 'node:test'
 import { join } from 'node:path'
@@ -25,7 +24,6 @@ describe('ready dashboards', () => {
     await page.locator('section[data-panel-id="1"][data-state="done"]').waitFor({ timeout: 40_000 })
     assert.equal(await page.locator('section[data-panel-id]').count() >= 10, true)
     assert.equal(await page.locator('section[data-state="error"]').count(), 0)
-    if (process.env.MDASH_README_PICTURE) await page.screenshot({ path: process.env.MDASH_README_PICTURE })
     assert.deepEqual(errors, [])
     await context.close()
   })
