@@ -22,7 +22,6 @@ from node import ROOT
 from ports import accepts, free_port, wait_until
 from processes import Process
 from receiver import Receiver
-from scriptedprometheus import ScriptedPrometheus
 
 GUIDE = "docs/operate/high-availability.md"
 BACKUP = "docs/operate/backup-and-restore.md"
@@ -51,34 +50,31 @@ def start_single_node(root, cleanup, names):
     """Returns the machine and the generated admin password."""
     machine = Machine(root, names)
     cleanup.callback(machine.server.kill)
-    start = Page("docs/get-started/tutorial.md").take("Start the servers")[0]
+    start = Page("docs/get-started/install.md").take("Start the service")[0]
     return machine, re.search(r"password (\S+)", machine.run(start))[1]
 
 
-def test_the_tutorial_leads_to_a_delivered_notification(tmp_path, cleanup):
-    page, port = Page("docs/get-started/tutorial.md"), free_port()
-    prometheus = cleanup.enter_context(ScriptedPrometheus())
-    prometheus.set(up=1)
-    machine, password = start_single_node(tmp_path, cleanup, {"http://localhost:9090": prometheus.url, "8449": str(port)})
-    machine.services["prometheus-node-exporter"] = lambda _: prometheus.set(up=0)
-    _, start_receiver = page.take("Start the servers")
-    receiver = Process(shlex.split(machine.localise(start_receiver)), tmp_path / "receiver", folder=ROOT).start()
+def test_the_tutorials_receiver_prints_a_notification(tmp_path, cleanup):
+    """tests/web/extended/tutorial.test.mjs follows the steps in the browser."""
+    (command,), port = Page("docs/get-started/tutorial.md").take("Start the servers"), free_port()
+    receiver = Process(shlex.split(command.replace("8449", str(port))), tmp_path / "receiver", folder=ROOT).start()
     cleanup.callback(receiver.kill)
     wait_until(lambda: accepts(port), 10, "the receiver listens")
-    machine.profile += machine.localise(*page.take("Define a helper")).replace("YOUR-PASSWORD", password)
-    api = admin_api(machine, password)
+    api = admin_api(*start_single_node(tmp_path, cleanup, {}))
+    webhook = {"type": "webhook", "settings": {"url": f"http://127.0.0.1:{port}/"}}
 
-    assert '"status":"OK"' in machine.run(*page.take("Add a data source"))
-    machine.run(*page.take("Create a dashboard"))
-    assert api("GET", "dashboards/uid/targets").json()["meta"]["folderTitle"] == "Tutorial"
-    assert json.loads(machine.run(*page.take("Create a contact point"))).get("provenance", "") == ""
-    machine.run(*page.take("Create an alert rule"))
-    machine.run(*page.take("Trigger the alert"))
+    api("POST", "alertmanager/grafana/config/api/v1/receivers/test", json={
+        "alert": {"labels": {"alertname": "Target is down"}}, "receivers": [{"name": "a", "grafana_managed_receiver_configs": [webhook]}]})
 
-    wait_until(lambda: "firing Target is down" in receiver.text(), 60, "the receiver prints the notification")
-    (check,) = page.take("Check the delivery")
-    wait_until(lambda: [each["state"] for each in json.loads(machine.run(check))["notifications"]] == ["sent"], 10, "it is logged as sent")
-    assert page.unused == []
+    assert "firing Target is down" in receiver.text()
+
+
+def test_the_created_token_works_in_the_api_examples(tmp_path, cleanup):
+    machine, password = start_single_node(tmp_path, cleanup, {})
+    machine.environment["PASSWORD"] = password
+    machine.profile += 'curl() { command curl -sS "$@"; }\n'
+    blocks = Page("docs/reference/http-api.md").take("Create a token") + Page("docs/use/dashboards.md").take("Add annotations")
+    assert "Annotation added" in machine.run("".join(blocks))
 
 
 def test_an_sqlite_backup_restores_the_data_and_the_secret_key(tmp_path, cleanup):

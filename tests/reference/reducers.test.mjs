@@ -21,7 +21,7 @@ const COLUMNS = {
   infinity: [3, Infinity],
 }
 
-/** Intentional differences: see docs/get-started/differences-from-grafana.md. */
+/** Intentional differences: see docs/reference/grafana-compatibility.md. */
 function differsOnPurpose(reducer, values) {
   const present = values.filter((value) => value !== null && !Number.isNaN(value))
   if (reducer === 'delta') return present.some((value, row) => value < present[row - 1])

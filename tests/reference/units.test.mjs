@@ -27,7 +27,7 @@ const DATES = ['time:dddd, Do MMMM YYYY kk:mm:ss.SS', 'time:GGGG-[W]WW-E gggg wo
 /** The kind of space before AM depends on the ICU version of Node.js. */
 const spaced = (text) => text.replaceAll('\u202f', ' ')
 
-/** Intentional differences: see docs/get-started/differences-from-grafana.md. */
+/** Intentional differences: see docs/reference/grafana-compatibility.md. */
 function differsOnPurpose(unit, value) {
   if (Number.isNaN(value)) return true
   if (!Number.isFinite(value))
