@@ -12688,6 +12688,46 @@
         <source>This node reaches no other node, and sends only firing alerts.</source>
         <translation>Dieser Knoten erreicht keinen anderen Knoten und sendet nur ausgelöste Alarme.</translation>
     </message>
+    <message id="alerting.waits">
+        <source>Waits (%1 in total)</source>
+        <translation>Wartezeiten (insgesamt %1)</translation>
+    </message>
+    <message id="survival.title">
+        <source>Would it survive?</source>
+        <translation>Übersteht der Cluster einen Ausfall?</translation>
+    </message>
+    <message id="survival.good">
+        <source>Good</source>
+        <translation>In Ordnung</translation>
+    </message>
+    <message id="survival.bad">
+        <source>At risk</source>
+        <translation>Gefährdet</translation>
+    </message>
+    <message id="survival.handled">
+        <source>Handled elsewhere</source>
+        <translation>Anderweitig abgedeckt</translation>
+    </message>
+    <message id="survival.handledBy">
+        <source>%1 marked this as handled elsewhere. %2</source>
+        <translation>%1 hat dies als anderweitig abgedeckt markiert. %2</translation>
+    </message>
+    <message id="survival.mark">
+        <source>Mark as handled elsewhere</source>
+        <translation>Als anderweitig abgedeckt markieren</translation>
+    </message>
+    <message id="survival.unmark">
+        <source>Check here again</source>
+        <translation>Wieder hier prüfen</translation>
+    </message>
+    <message id="node.retire">
+        <source>Retire</source>
+        <translation>Stilllegen</translation>
+    </message>
+    <message id="node.retired">
+        <source>The cluster no longer expects %1.</source>
+        <translation>Der Cluster erwartet %1 nicht mehr.</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -13360,6 +13400,26 @@
     <message>
         <source>Explanation</source>
         <translation>Erklärung</translation>
+    </message>
+    <message>
+        <source>Acknowledged</source>
+        <translation>Quittiert</translation>
+    </message>
+    <message>
+        <source>Acknowledgement</source>
+        <translation>Quittierung</translation>
+    </message>
+    <message>
+        <source>Muted</source>
+        <translation>In Ruhezeit</translation>
+    </message>
+    <message>
+        <source>Mute timing</source>
+        <translation>Ruhezeit</translation>
+    </message>
+    <message>
+        <source>%1 (%2 suppressed)</source>
+        <translation>%1 (%2 unterdrückt)</translation>
     </message>
 </context>
 <context>
@@ -14306,6 +14366,50 @@
         <source>%1 transferred an item of %2</source>
         <translation>%1 hat ein Element von %2 übertragen</translation>
     </message>
+    <message>
+        <source>Cluster</source>
+        <translation>Cluster</translation>
+    </message>
+    <message>
+        <source>the cluster</source>
+        <translation>den Cluster</translation>
+    </message>
+    <message>
+        <source>Survival check</source>
+        <translation>Prüfung der Ausfallsicherheit</translation>
+    </message>
+    <message>
+        <source>the check %1</source>
+        <translation>die Prüfung %1</translation>
+    </message>
+    <message>
+        <source>%1 retired %6</source>
+        <translation>%1 hat %6 stillgelegt</translation>
+    </message>
+    <message>
+        <source>%1 started a rolling restart</source>
+        <translation>%1 hat einen rollierenden Neustart gestartet</translation>
+    </message>
+    <message>
+        <source>%1 set the expected number of nodes</source>
+        <translation>%1 hat die erwartete Anzahl der Knoten festgelegt</translation>
+    </message>
+    <message>
+        <source>%1 marked %6 as handled elsewhere</source>
+        <translation>%1 hat %6 als anderweitig abgedeckt markiert</translation>
+    </message>
+    <message>
+        <source>%1 started a backup</source>
+        <translation>%1 hat eine Sicherung gestartet</translation>
+    </message>
+    <message>
+        <source>%1 restored a backup</source>
+        <translation>%1 hat eine Sicherung wiederhergestellt</translation>
+    </message>
+    <message>
+        <source>%1 cancelled %6</source>
+        <translation>%1 hat %6 abgebrochen</translation>
+    </message>
 </context>
 <context>
     <name>AuditRows</name>
@@ -14542,6 +14646,29 @@
     </message>
 </context>
 <context>
+    <name>BackupDownload</name>
+    <message>
+        <source>Back up to %1</source>
+        <translation>In %1 sichern</translation>
+    </message>
+    <message>
+        <source>The download was interrupted, so no file was saved. The Maintenance page shows the node&apos;s result.</source>
+        <translation>Der Download wurde unterbrochen, daher wurde keine Datei gespeichert. Die Seite „Wartung“ zeigt das Ergebnis des Knotens.</translation>
+    </message>
+    <message>
+        <source>The checksum of the download differs from the node&apos;s, so no file was saved.</source>
+        <translation>Die Prüfsumme des Downloads weicht von der des Knotens ab, daher wurde keine Datei gespeichert.</translation>
+    </message>
+    <message>
+        <source>Saved and verified: %1. A restore also needs the secret key.</source>
+        <translation>Gespeichert und geprüft: %1. Zum Wiederherstellen wird auch der geheime Schlüssel benötigt.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be written: %2</source>
+        <translation>%1 kann nicht geschrieben werden: %2</translation>
+    </message>
+</context>
+<context>
     <name>Canvas</name>
     <message>
         <source>%1 more</source>
@@ -14709,6 +14836,34 @@
     <message>
         <source>Warning</source>
         <translation>Warnung</translation>
+    </message>
+    <message>
+        <source>The node reports that it is ready, but the console is not connected.</source>
+        <translation>Der Knoten meldet, dass er bereit ist, aber die Konsole ist nicht verbunden.</translation>
+    </message>
+    <message>
+        <source>No node is responding</source>
+        <translation>Kein Knoten antwortet</translation>
+    </message>
+    <message>
+        <source>Load balancer unavailable</source>
+        <translation>Load Balancer nicht verfügbar</translation>
+    </message>
+    <message>
+        <source>Nodes cannot reach it</source>
+        <translation>Für Knoten unerreichbar</translation>
+    </message>
+    <message>
+        <source>Up, you are here</source>
+        <translation>Läuft, Sie sind hier</translation>
+    </message>
+    <message>
+        <source>Up</source>
+        <translation>Läuft</translation>
+    </message>
+    <message>
+        <source>Reaches no node</source>
+        <translation>Erreicht keinen Knoten</translation>
     </message>
 </context>
 <context>
@@ -15444,6 +15599,14 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <source>Shadow mode: no notifications are sent.</source>
         <translation>Schattenmodus: Es werden keine Benachrichtigungen gesendet.</translation>
     </message>
+    <message>
+        <source>The waits are those of the alert %1.</source>
+        <translation>Die Wartezeiten gelten für den Alarm %1.</translation>
+    </message>
+    <message>
+        <source>More waits: %1</source>
+        <translation>Weitere Wartezeiten: %1</translation>
+    </message>
 </context>
 <context>
     <name>DependantTexts</name>
@@ -15817,6 +15980,18 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>New</source>
         <translation>Neu</translation>
+    </message>
+    <message>
+        <source>Installed in advance</source>
+        <translation>Im Voraus installiert</translation>
+    </message>
+    <message>
+        <source>%1, from %2 to %3</source>
+        <translation>%1, von %2 bis %3</translation>
+    </message>
+    <message>
+        <source>Next licence</source>
+        <translation>Nächste Lizenz</translation>
     </message>
 </context>
 <context>
@@ -16572,6 +16747,14 @@ Browser: %3</translation>
     <message>
         <source>The node is draining.</source>
         <translation>Der Knoten wird entlastet.</translation>
+    </message>
+    <message>
+        <source>%1 redirects to another URL. Use its public URL.</source>
+        <translation>%1 leitet auf eine andere URL um. Verwenden Sie die öffentliche URL.</translation>
+    </message>
+    <message>
+        <source>The server at %1 is not a Metrics Dashboard node.</source>
+        <translation>Der Server unter %1 ist kein Knoten von Metrics Dashboard.</translation>
     </message>
 </context>
 <context>
@@ -26930,6 +27113,521 @@ Browser: %3</translation>
         <comment>outage.otherNodeResponded</comment>
         <translation>Stattdessen hat %1 geantwortet; prüfen Sie [server] advertise_url</translation>
     </message>
+    <message>
+        <source>[database] backup_api_enabled is false; turn it on, or run metrics-dashboard-server backup on the machine of a node</source>
+        <comment>backup.apiDisabled</comment>
+        <translation>[database] backup_api_enabled ist false; schalten Sie es ein oder führen Sie metrics-dashboard-server backup auf dem Rechner eines Knotens aus</translation>
+    </message>
+    <message>
+        <source>The client ended the download.</source>
+        <comment>backup.clientLeft</comment>
+        <translation>Der Client hat den Download beendet.</translation>
+    </message>
+    <message>
+        <source>The node cannot buffer the backup in %1: %2</source>
+        <comment>backup.noBuffer</comment>
+        <translation>Der Knoten kann die Sicherung nicht in %1 zwischenspeichern: %2</translation>
+    </message>
+    <message>
+        <source>The node that made the backup has stopped.</source>
+        <comment>backup.nodeStopped</comment>
+        <translation>Der Knoten, der die Sicherung erstellte, wurde gestoppt.</translation>
+    </message>
+    <message>
+        <source>All checks are good or handled elsewhere.</source>
+        <comment>checks.allGood</comment>
+        <translation>Alle Prüfungen sind in Ordnung oder anderweitig abgedeckt.</translation>
+    </message>
+    <message>
+        <source>Handled elsewhere.</source>
+        <comment>checks.allHandled</comment>
+        <translation>Anderweitig abgedeckt.</translation>
+    </message>
+    <message>
+        <source>Commits do not wait for a standby, so a failover can lose the latest changes.</source>
+        <comment>checks.asynchronous</comment>
+        <translation>Commits warten nicht auf einen Standby-Server; ein Failover kann daher die letzten Änderungen verlieren.</translation>
+    </message>
+    <message>
+        <source>Set synchronous_standby_names and synchronous_commit on PostgreSQL, or use semi-synchronous replication on MySQL and MariaDB.</source>
+        <comment>checks.asynchronousAdvice</comment>
+        <translation>Setzen Sie bei PostgreSQL synchronous_standby_names und synchronous_commit, oder verwenden Sie bei MySQL und MariaDB semisynchrone Replikation.</translation>
+    </message>
+    <message>
+        <source>Run the backup command every day. If you use the database&apos;s own tools, mark the check as handled elsewhere.</source>
+        <comment>checks.backupAdvice</comment>
+        <translation>Führen Sie den Befehl backup täglich aus. Wenn Sie die Werkzeuge der Datenbank verwenden, markieren Sie die Prüfung als anderweitig abgedeckt.</translation>
+    </message>
+    <message>
+        <source>%1 made the last backup %2 h %3 min ago.</source>
+        <comment>checks.backupAge</comment>
+        <translation>%1 hat die letzte Sicherung vor %2 h %3 min erstellt.</translation>
+    </message>
+    <message>
+        <source>Renew the certificate of the load balancer.</source>
+        <comment>checks.certificateAdvice</comment>
+        <translation>Erneuern Sie das Zertifikat des Load Balancers.</translation>
+    </message>
+    <message>
+        <source>The certificate expired on %1.</source>
+        <comment>checks.certificateExpired</comment>
+        <translation>Das Zertifikat ist am %1 abgelaufen.</translation>
+    </message>
+    <message>
+        <source>The certificate expires on %1.</source>
+        <comment>checks.certificateExpires</comment>
+        <translation>Das Zertifikat läuft am %1 ab.</translation>
+    </message>
+    <message>
+        <source>%1 of %2 database connections are free.</source>
+        <comment>checks.connections</comment>
+        <translation>%1 von %2 Datenbankverbindungen sind frei.</translation>
+    </message>
+    <message>
+        <source>Checks: %1 bad, %2 unknown, %3 good.</source>
+        <comment>checks.counts</comment>
+        <translation>Prüfungen: %1 gefährdet, %2 unbekannt, %3 in Ordnung.</translation>
+    </message>
+    <message>
+        <source>No organisation has a failed or overdue notification.</source>
+        <comment>checks.delivered</comment>
+        <translation>Keine Organisation hat eine fehlgeschlagene oder überfällige Benachrichtigung.</translation>
+    </message>
+    <message>
+        <source>Load balancer</source>
+        <comment>checks.group.balancer</comment>
+        <translation>Load Balancer</translation>
+    </message>
+    <message>
+        <source>Loss of the database</source>
+        <comment>checks.group.database</comment>
+        <translation>Ausfall der Datenbank</translation>
+    </message>
+    <message>
+        <source>Delivery</source>
+        <comment>checks.group.delivery</comment>
+        <translation>Zustellung</translation>
+    </message>
+    <message>
+        <source>Loss of a node</source>
+        <comment>checks.group.node</comment>
+        <translation>Ausfall eines Knotens</translation>
+    </message>
+    <message>
+        <source>count is %1, expected 0 to %2</source>
+        <comment>checks.invalidNodeCount</comment>
+        <translation>count ist %1, erwartet wird 0 bis %2</translation>
+    </message>
+    <message>
+        <source>The slowest standby is %1 s and %2 KiB behind.</source>
+        <comment>checks.lag</comment>
+        <translation>Der langsamste Standby-Server liegt %1 s und %2 KiB zurück.</translation>
+    </message>
+    <message>
+        <source>Check the standby&apos;s log, disk and network.</source>
+        <comment>checks.lagAdvice</comment>
+        <translation>Prüfen Sie Log, Datenträger und Netzwerk des Standby-Servers.</translation>
+    </message>
+    <message>
+        <source>Monitor this with the database&apos;s own tools, and mark the check as handled elsewhere.</source>
+        <comment>checks.monitorElsewhere</comment>
+        <translation>Überwachen Sie dies mit den Werkzeugen der Datenbank und markieren Sie die Prüfung als anderweitig abgedeckt.</translation>
+    </message>
+    <message>
+        <source>No backup by the backup command or the console is recorded.</source>
+        <comment>checks.noBackup</comment>
+        <translation>Es ist keine Sicherung durch den Befehl backup oder die Konsole verzeichnet.</translation>
+    </message>
+    <message>
+        <source>The public URL uses plain HTTP, so no certificate can expire.</source>
+        <comment>checks.noCertificate</comment>
+        <translation>Die öffentliche URL verwendet unverschlüsseltes HTTP, daher kann kein Zertifikat ablaufen.</translation>
+    </message>
+    <message>
+        <source>There is no current copy of the database on %1.</source>
+        <comment>checks.noCopy</comment>
+        <translation>Auf %1 gibt es keine aktuelle Kopie der Datenbank.</translation>
+    </message>
+    <message>
+        <source>A new node needs a moment for it. Otherwise see the cluster warnings, and check the free space in the data directory.</source>
+        <comment>checks.noCopyAdvice</comment>
+        <translation>Ein neuer Knoten braucht dafür einen Moment. Prüfen Sie andernfalls die Cluster-Warnungen und den freien Platz im Datenverzeichnis.</translation>
+    </message>
+    <message>
+        <source>The database user lacks the privilege to see this.</source>
+        <comment>checks.noPrivilege</comment>
+        <translation>Dem Datenbankbenutzer fehlt die Berechtigung, dies zu sehen.</translation>
+    </message>
+    <message>
+        <source>Run this as a database administrator: %1</source>
+        <comment>checks.noPrivilegeAdvice</comment>
+        <translation>Führen Sie dies als Datenbankadministrator aus: %1</translation>
+    </message>
+    <message>
+        <source>No node checks a load balancer.</source>
+        <comment>checks.noPublicUrl</comment>
+        <translation>Kein Knoten prüft einen Load Balancer.</translation>
+    </message>
+    <message>
+        <source>Set [server] root_url to the URL of the load balancer, and leave probe_root_url on.</source>
+        <comment>checks.noPublicUrlAdvice</comment>
+        <translation>Setzen Sie [server] root_url auf die URL des Load Balancers und lassen Sie probe_root_url eingeschaltet.</translation>
+    </message>
+    <message>
+        <source>No standby is connected to the database.</source>
+        <comment>checks.noStandby</comment>
+        <translation>Mit der Datenbank ist kein Standby-Server verbunden.</translation>
+    </message>
+    <message>
+        <source>Set up or repair a standby. If the database is replicated in another way, mark the check as handled elsewhere.</source>
+        <comment>checks.noStandbyAdvice</comment>
+        <translation>Richten Sie einen Standby-Server ein oder reparieren Sie ihn. Wenn die Datenbank anders repliziert wird, markieren Sie die Prüfung als anderweitig abgedeckt.</translation>
+    </message>
+    <message>
+        <source>Ready nodes: %1. Expected: %2.</source>
+        <comment>checks.nodeCount</comment>
+        <translation>Bereite Knoten: %1. Erwartet: %2.</translation>
+    </message>
+    <message>
+        <source>No response came from %1.</source>
+        <comment>checks.nodesNotBalanced</comment>
+        <translation>Von %1 kam keine Antwort.</translation>
+    </message>
+    <message>
+        <source>Add all nodes to the load balancer. If it keeps each client on one node, mark the check as handled elsewhere.</source>
+        <comment>checks.nodesNotBalancedAdvice</comment>
+        <translation>Tragen Sie alle Knoten im Load Balancer ein. Wenn er jeden Client an einen Knoten bindet, markieren Sie die Prüfung als anderweitig abgedeckt.</translation>
+    </message>
+    <message>
+        <source>Check &quot;%1&quot; not found; expected one of %2</source>
+        <comment>checks.notFound</comment>
+        <translation>Prüfung „%1“ nicht gefunden; erwartet wird eine von %2</translation>
+    </message>
+    <message>
+        <source>The nodes have not checked this yet.</source>
+        <comment>checks.notProbed</comment>
+        <translation>Die Knoten haben dies noch nicht geprüft.</translation>
+    </message>
+    <message>
+        <source>Wait a minute. All nodes must be running version 0.3.0 or later.</source>
+        <comment>checks.notProbedAdvice</comment>
+        <translation>Warten Sie eine Minute. Alle Knoten müssen mit Version 0.3.0 oder neuer laufen.</translation>
+    </message>
+    <message>
+        <source>The primary database server does not report this.</source>
+        <comment>checks.notReported</comment>
+        <translation>Der primäre Datenbankserver meldet dies nicht.</translation>
+    </message>
+    <message>
+        <source>Add a node that can take over, or set the expected number of nodes to 1.</source>
+        <comment>checks.oneNodeAdvice</comment>
+        <translation>Fügen Sie einen Knoten hinzu, der übernehmen kann, oder setzen Sie die erwartete Anzahl der Knoten auf 1.</translation>
+    </message>
+    <message>
+        <source>One node is running, as expected. No node can take over.</source>
+        <comment>checks.oneNodeExpected</comment>
+        <translation>Wie erwartet läuft ein Knoten. Kein Knoten kann übernehmen.</translation>
+    </message>
+    <message>
+        <source>Outage mode is off on %1.</source>
+        <comment>checks.outageModeOff</comment>
+        <translation>Der Notbetrieb ist auf %1 ausgeschaltet.</translation>
+    </message>
+    <message>
+        <source>Run version 0.3.0 or later with [database] outage_mode = true.</source>
+        <comment>checks.outageModeOffAdvice</comment>
+        <translation>Verwenden Sie Version 0.3.0 oder neuer mit [database] outage_mode = true.</translation>
+    </message>
+    <message>
+        <source>Each node has a current copy of the database and reaches the others.</source>
+        <comment>checks.outageReady</comment>
+        <translation>Jeder Knoten hat eine aktuelle Kopie der Datenbank und erreicht die anderen.</translation>
+    </message>
+    <message>
+        <source>Allow connections between the nodes, and check [server] advertise_url. Otherwise an outage ends dashboards and duplicates notifications.</source>
+        <comment>checks.peersAdvice</comment>
+        <translation>Erlauben Sie Verbindungen zwischen den Knoten und prüfen Sie [server] advertise_url. Sonst fehlen bei einem Ausfall die Dashboards, und Benachrichtigungen kommen doppelt.</translation>
+    </message>
+    <message>
+        <source>%1 cannot reach %2.</source>
+        <comment>checks.peersUnreached</comment>
+        <translation>%1 erreicht %2 nicht.</translation>
+    </message>
+    <message>
+        <source>The public URL %1 leads to no node: %2</source>
+        <comment>checks.publicUrlFails</comment>
+        <translation>Die öffentliche URL %1 führt zu keinem Knoten: %2</translation>
+    </message>
+    <message>
+        <source>Check the load balancer. If only the nodes cannot reach it, mark the check as handled elsewhere.</source>
+        <comment>checks.publicUrlFailsAdvice</comment>
+        <translation>Prüfen Sie den Load Balancer. Wenn nur die Knoten ihn nicht erreichen, markieren Sie die Prüfung als anderweitig abgedeckt.</translation>
+    </message>
+    <message>
+        <source>%1 leads to %2.</source>
+        <comment>checks.publicUrlWorks</comment>
+        <translation>%1 führt zu %2.</translation>
+    </message>
+    <message>
+        <source>This is a single node on SQLite. For failover, move it to a shared database.</source>
+        <comment>checks.singleNode</comment>
+        <translation>Dies ist ein einzelner Knoten mit SQLite. Failover braucht eine gemeinsame Datenbank.</translation>
+    </message>
+    <message>
+        <source>Connected standbys: %1.</source>
+        <comment>checks.standbys</comment>
+        <translation>Verbundene Standby-Server: %1.</translation>
+    </message>
+    <message>
+        <source>Commits wait for a standby.</source>
+        <comment>checks.synchronous</comment>
+        <translation>Commits warten auf einen Standby-Server.</translation>
+    </message>
+    <message>
+        <source>Last backup</source>
+        <comment>checks.title.backup</comment>
+        <translation>Letzte Sicherung</translation>
+    </message>
+    <message>
+        <source>Certificate</source>
+        <comment>checks.title.certificate</comment>
+        <translation>Zertifikat</translation>
+    </message>
+    <message>
+        <source>Free connections</source>
+        <comment>checks.title.connections</comment>
+        <translation>Freie Verbindungen</translation>
+    </message>
+    <message>
+        <source>Replication lag</source>
+        <comment>checks.title.lag</comment>
+        <translation>Replikationsverzug</translation>
+    </message>
+    <message>
+        <source>Running nodes</source>
+        <comment>checks.title.nodes</comment>
+        <translation>Laufende Knoten</translation>
+    </message>
+    <message>
+        <source>Notifications of all organisations</source>
+        <comment>checks.title.notifications</comment>
+        <translation>Benachrichtigungen aller Organisationen</translation>
+    </message>
+    <message>
+        <source>Outage mode</source>
+        <comment>checks.title.outage</comment>
+        <translation>Notbetrieb</translation>
+    </message>
+    <message>
+        <source>Public URL</source>
+        <comment>checks.title.publicUrl</comment>
+        <translation>Öffentliche URL</translation>
+    </message>
+    <message>
+        <source>Standbys</source>
+        <comment>checks.title.standbys</comment>
+        <translation>Standby-Server</translation>
+    </message>
+    <message>
+        <source>Synchronous commits</source>
+        <comment>checks.title.synchronous</comment>
+        <translation>Synchrone Commits</translation>
+    </message>
+    <message>
+        <source>Failed or overdue notifications: %1 (%2).</source>
+        <comment>checks.undelivered</comment>
+        <translation>Fehlgeschlagene oder überfällige Benachrichtigungen: %1 (%2).</translation>
+    </message>
+    <message>
+        <source>Switch to that organisation and open its notifications. Repair the contact point, then retry or dismiss them.</source>
+        <comment>checks.undeliveredAdvice</comment>
+        <translation>Wechseln Sie zu dieser Organisation und öffnen Sie ihre Benachrichtigungen. Reparieren Sie den Kontaktpunkt und wiederholen oder verwerfen Sie sie dann.</translation>
+    </message>
+    <message>
+        <source>Start or resume the other nodes. If they were removed on purpose, retire them or set the expected number of nodes.</source>
+        <comment>cluster.missingNodesAdvice</comment>
+        <translation>Starten Sie die anderen Knoten oder nehmen Sie sie wieder in Betrieb. Wenn sie absichtlich entfernt wurden, legen Sie sie still oder legen Sie die erwartete Anzahl der Knoten fest.</translation>
+    </message>
+    <message>
+        <source>Only 1 of %1 nodes is running, so no node can take over.</source>
+        <comment>cluster.noRedundancy</comment>
+        <translation>Nur 1 von %1 Knoten läuft, daher kann kein Knoten übernehmen.</translation>
+    </message>
+    <message>
+        <source>%1. Before that, it was %2</source>
+        <comment>history.suppressedBefore</comment>
+        <translation>%1. Zuvor war er %2</translation>
+    </message>
+    <message>
+        <source>All nodes were down or without the database for %1 from this time.</source>
+        <comment>nodes.clusterDown</comment>
+        <translation>Ab diesem Zeitpunkt waren alle Knoten für %1 ausgefallen oder ohne Datenbank.</translation>
+    </message>
+    <message>
+        <source>%1 retired %2.</source>
+        <comment>nodes.retired</comment>
+        <translation>%1 hat %2 stillgelegt.</translation>
+    </message>
+    <message>
+        <source>%1 is running; stop it before you retire it</source>
+        <comment>nodes.stillRunning</comment>
+        <translation>%1 läuft; stoppen Sie den Knoten, bevor Sie ihn stilllegen</translation>
+    </message>
+    <message>
+        <source>query is too long, expected at most %1 words and %2 characters</source>
+        <comment>notifications.searchTooLong</comment>
+        <translation>query ist zu lang; erwartet werden höchstens %1 Wörter und %2 Zeichen</translation>
+    </message>
+    <message>
+        <source>%1 is not restarted, because it would not start again: %2</source>
+        <comment>restart.checkFailed</comment>
+        <translation>%1 wird nicht neu gestartet, weil der Start fehlschlagen würde: %2</translation>
+    </message>
+    <message>
+        <source>%1 stopped or lost the database during the rolling restart.</source>
+        <comment>restart.interrupted</comment>
+        <translation>%1 wurde während des rollierenden Neustarts gestoppt oder hat die Datenbank verloren.</translation>
+    </message>
+    <message>
+        <source>%1 is not restarted, because no other node is ready to take over.</source>
+        <comment>restart.lastNode</comment>
+        <translation>%1 wird nicht neu gestartet, weil kein anderer Knoten zur Übernahme bereit ist.</translation>
+    </message>
+    <message>
+        <source>A database migration is in progress; wait for it or cancel it</source>
+        <comment>restart.migrating</comment>
+        <translation>Eine Datenbankmigration läuft; warten Sie darauf oder brechen Sie sie ab</translation>
+    </message>
+    <message>
+        <source>%1 is still starting. Wait until it is ready, or stop it.</source>
+        <comment>restart.nodeStarting</comment>
+        <translation>%1 startet noch. Warten Sie, bis der Knoten bereit ist, oder stoppen Sie ihn.</translation>
+    </message>
+    <message>
+        <source>%1 runs version %2, which cannot restart itself. Upgrade it on its machine.</source>
+        <comment>restart.nodeTooOld</comment>
+        <translation>%1 läuft mit Version %2, die sich nicht selbst neu starten kann. Aktualisieren Sie den Knoten auf seinem Rechner.</translation>
+    </message>
+    <message>
+        <source>%1 has not finished its restart within %2 minutes. Check the log on its machine.</source>
+        <comment>restart.timeout</comment>
+        <translation>%1 hat den Neustart nicht innerhalb von %2 Minuten abgeschlossen. Prüfen Sie das Log auf seinem Rechner.</translation>
+    </message>
+    <message>
+        <source>A job that %1 started is still running; wait for it or cancel it</source>
+        <comment>tasks.busy</comment>
+        <translation>Ein von %1 gestarteter Job läuft noch; warten Sie darauf oder brechen Sie ihn ab</translation>
+    </message>
+    <message>
+        <source>Made with the backup command.</source>
+        <comment>tasks.byCommand</comment>
+        <translation>Mit dem Befehl backup erstellt.</translation>
+    </message>
+    <message>
+        <source>Cancelled by %1.</source>
+        <comment>tasks.cancelledBy</comment>
+        <translation>Von %1 abgebrochen.</translation>
+    </message>
+    <message>
+        <source>Job %1 is not running</source>
+        <comment>tasks.notRunning</comment>
+        <translation>Job %1 läuft nicht</translation>
+    </message>
+    <message>
+        <source>Unexplained: the system that sent the alert reports this earlier start.</source>
+        <comment>waits.beforeReceipt</comment>
+        <translation>Ungeklärt: Das System, das den Alarm gesendet hat, meldet diesen früheren Beginn.</translation>
+    </message>
+    <message>
+        <source>Unexplained: a node had stopped unexpectedly at an unknown time, and then restarted.</source>
+        <comment>waits.crash</comment>
+        <translation>Ungeklärt: Ein Knoten war zu unbekannter Zeit ausgefallen und wurde dann neu gestartet.</translation>
+    </message>
+    <message>
+        <source>The database was unavailable.</source>
+        <comment>waits.databaseOutage</comment>
+        <translation>Die Datenbank war nicht verfügbar.</translation>
+    </message>
+    <message>
+        <source>The group&apos;s previous notification was still being sent.</source>
+        <comment>waits.earlierInFlight</comment>
+        <translation>Die vorige Benachrichtigung der Gruppe wurde noch gesendet.</translation>
+    </message>
+    <message>
+        <source>An earlier notification of this alert was not delivered.</source>
+        <comment>waits.earlierUndelivered</comment>
+        <translation>Eine frühere Benachrichtigung zu diesem Alarm wurde nicht zugestellt.</translation>
+    </message>
+    <message>
+        <source>This is a fallback, and %1 was tried first.</source>
+        <comment>waits.fallback</comment>
+        <translation>Dies ist ein Ersatz; zuerst wurde %1 versucht.</translation>
+    </message>
+    <message>
+        <source>The group waited for a node to flush it.</source>
+        <comment>waits.flushDue</comment>
+        <translation>Die Gruppe wartete auf die Prüfung durch einen Knoten.</translation>
+    </message>
+    <message>
+        <source>Delivery had stopped until a user acted.</source>
+        <comment>waits.forUser</comment>
+        <translation>Die Zustellung ruhte, bis ein Benutzer eingriff.</translation>
+    </message>
+    <message>
+        <source>The group waited for its next flush (group interval %1).</source>
+        <comment>waits.groupInterval</comment>
+        <translation>Die Gruppe wartete auf die nächste Prüfung (Gruppenintervall %1).</translation>
+    </message>
+    <message>
+        <source>The group waited for more alerts (group wait %1).</source>
+        <comment>waits.groupWait</comment>
+        <translation>Die Gruppe wartete auf weitere Alarme (Gruppenwartezeit %1).</translation>
+    </message>
+    <message>
+        <source>No node was running.</source>
+        <comment>waits.noNode</comment>
+        <translation>Kein Knoten lief.</translation>
+    </message>
+    <message>
+        <source>The policies did not route the alert to this integration.</source>
+        <comment>waits.noRoute</comment>
+        <translation>Die Richtlinien leiteten den Alarm nicht an diese Integration.</translation>
+    </message>
+    <message>
+        <source>The alert was in its pending period.</source>
+        <comment>waits.pending</comment>
+        <translation>Der Alarm war noch ausstehend.</translation>
+    </message>
+    <message>
+        <source>The notification was queued, or a node was connecting.</source>
+        <comment>waits.queued</comment>
+        <translation>Die Benachrichtigung war eingereiht, oder ein Knoten baute die Verbindung auf.</translation>
+    </message>
+    <message>
+        <source>Alerting was resuming after an outage.</source>
+        <comment>waits.recovery</comment>
+        <translation>Die Alarmierung lief nach einem Ausfall wieder an.</translation>
+    </message>
+    <message>
+        <source>Delivery attempts did not succeed.</source>
+        <comment>waits.retry</comment>
+        <translation>Zustellversuche blieben erfolglos.</translation>
+    </message>
+    <message>
+        <source>The node waited for the receiver&apos;s response.</source>
+        <comment>waits.sending</comment>
+        <translation>Der Knoten wartete auf die Antwort des Empfängers.</translation>
+    </message>
+    <message>
+        <source>The alert was %1.</source>
+        <comment>waits.suppressed</comment>
+        <translation>Der Alarm war %1.</translation>
+    </message>
+    <message>
+        <source>Unexplained: no cause is recorded.</source>
+        <comment>waits.unexplained</comment>
+        <translation>Ungeklärt: Es ist keine Ursache aufgezeichnet.</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>
@@ -27083,6 +27781,97 @@ Browser: %3</translation>
     </message>
 </context>
 <context>
+    <name>TaskRows</name>
+    <message>
+        <source>Running</source>
+        <translation>Läuft</translation>
+    </message>
+    <message>
+        <source>Done</source>
+        <translation>Erledigt</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>Fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>Cancelled</source>
+        <translation>Abgebrochen</translation>
+    </message>
+    <message>
+        <source>Not started</source>
+        <translation>Nicht gestartet</translation>
+    </message>
+    <message>
+        <source>Checking the configuration</source>
+        <translation>Konfiguration wird geprüft</translation>
+    </message>
+    <message>
+        <source>Draining</source>
+        <translation>Wird entlastet</translation>
+    </message>
+    <message>
+        <source>Restarting</source>
+        <translation>Wird neu gestartet</translation>
+    </message>
+    <message>
+        <source>Waiting for the load balancer</source>
+        <translation>Wartet auf den Load Balancer</translation>
+    </message>
+    <message>
+        <source>Runs version %1</source>
+        <translation>Läuft mit Version %1</translation>
+    </message>
+    <message>
+        <source>%1 of %2 nodes restarted</source>
+        <translation>%1 von %2 Knoten neu gestartet</translation>
+    </message>
+    <message>
+        <source>Job</source>
+        <translation>Job</translation>
+    </message>
+    <message>
+        <source>Started</source>
+        <translation>Gestartet</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>Benutzer</translation>
+    </message>
+    <message>
+        <source>Duration</source>
+        <translation>Dauer</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Zustand</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>Ergebnis</translation>
+    </message>
+    <message>
+        <source>Rolling restart</source>
+        <translation>Rollierender Neustart</translation>
+    </message>
+    <message>
+        <source>Backup</source>
+        <translation>Sicherung</translation>
+    </message>
+    <message>
+        <source>Last run</source>
+        <translation>Letzter Lauf</translation>
+    </message>
+    <message>
+        <source>Next run</source>
+        <translation>Nächster Lauf</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Knoten</translation>
+    </message>
+</context>
+<context>
     <name>TemplateForm</name>
     <message>
         <source>Text</source>
@@ -27168,6 +27957,10 @@ Browser: %3</translation>
     <message>
         <source>The problem is resolved.</source>
         <translation>Das Problem ist behoben.</translation>
+    </message>
+    <message>
+        <source>The load balancer is unavailable</source>
+        <translation>Der Load Balancer ist nicht verfügbar</translation>
     </message>
 </context>
 <context>
@@ -28439,6 +29232,49 @@ Browser: %3</translation>
     </message>
 </context>
 <context>
+    <name>mdash::console::AcknowledgeForm</name>
+    <message>
+        <source>Acknowledge alerts</source>
+        <translation>Alarme quittieren</translation>
+    </message>
+    <message>
+        <source>Acknowledge</source>
+        <translation>Quittieren</translation>
+    </message>
+    <message>
+        <source>No further notifications are sent until the alert resolves or gets worse.</source>
+        <translation>Niemand wird erneut benachrichtigt, bis der Alarm behoben ist oder schlimmer wird.</translation>
+    </message>
+    <message>
+        <source>Comment</source>
+        <translation>Kommentar</translation>
+    </message>
+    <message>
+        <source>End if worse by</source>
+        <translation>Ende, wenn schlechter um</translation>
+    </message>
+    <message>
+        <source>End if missing for</source>
+        <translation>Ende, wenn fehlend für</translation>
+    </message>
+    <message>
+        <source>min</source>
+        <translation>min</translation>
+    </message>
+    <message>
+        <source>Selected alerts: %1</source>
+        <translation>Ausgewählte Alarme: %1</translation>
+    </message>
+    <message>
+        <source>The selected alerts have resolved or are already acknowledged.</source>
+        <translation>Die ausgewählten Alarme sind behoben oder bereits quittiert.</translation>
+    </message>
+    <message>
+        <source>Cancelled</source>
+        <translation>Abgebrochen</translation>
+    </message>
+</context>
+<context>
     <name>mdash::console::ActionBar</name>
     <message>
         <source>More</source>
@@ -28749,10 +29585,6 @@ Browser: %3</translation>
         <translation>Nicht bereit</translation>
     </message>
     <message>
-        <source>Refused with status %1</source>
-        <translation>Mit Status %1 abgelehnt</translation>
-    </message>
-    <message>
         <source>Queried directly</source>
         <translation>Direkt abgefragt</translation>
     </message>
@@ -28791,6 +29623,10 @@ Browser: %3</translation>
     <message>
         <source>Failing</source>
         <translation>Fehlerhaft</translation>
+    </message>
+    <message>
+        <source>The node advertises no valid address.</source>
+        <translation>Der Knoten gibt keine gültige Adresse bekannt.</translation>
     </message>
 </context>
 <context>
@@ -28921,14 +29757,6 @@ Browser: %3</translation>
     <message>
         <source>To date</source>
         <translation>Bis Datum</translation>
-    </message>
-    <message>
-        <source>Pick a day, or type a day and time such as 2026-12-24 18:00.</source>
-        <translation>Wählen Sie einen Tag, oder geben Sie Tag und Uhrzeit ein, etwa 2026-12-24 18:00.</translation>
-    </message>
-    <message>
-        <source>Pick a day</source>
-        <translation>Tag wählen</translation>
     </message>
     <message>
         <source>By %1</source>
@@ -29141,6 +29969,10 @@ Browser: %3</translation>
         <source>Nothing depends on it.</source>
         <translation>Nichts hängt davon ab.</translation>
     </message>
+    <message>
+        <source>This affects your own account, so you may lose access.</source>
+        <translation>Dies betrifft Ihr eigenes Konto. Sie können dadurch den Zugriff verlieren.</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::Chart</name>
@@ -29265,10 +30097,6 @@ Browser: %3</translation>
         <translation>Suchen oder ausführen…   %1</translation>
     </message>
     <message>
-        <source>The node that the console is connected to</source>
-        <translation>Der Knoten, mit dem die Konsole verbunden ist</translation>
-    </message>
-    <message>
         <source>Refresh interval</source>
         <translation>Aktualisierungsintervall</translation>
     </message>
@@ -29279,6 +30107,18 @@ Browser: %3</translation>
     <message>
         <source>Enable write access…</source>
         <translation>Schreibzugriff freigeben…</translation>
+    </message>
+    <message>
+        <source>The node or load balancer that the console is connected to</source>
+        <translation>Der Knoten oder Load Balancer, mit dem die Konsole verbunden ist</translation>
+    </message>
+    <message>
+        <source>Allow plain HTTP (sends credentials unencrypted)</source>
+        <translation>HTTP erlauben (sendet Zugangsdaten unverschlüsselt)</translation>
+    </message>
+    <message>
+        <source>Load balancer</source>
+        <translation>Load Balancer</translation>
     </message>
 </context>
 <context>
@@ -29315,6 +30155,22 @@ Browser: %3</translation>
         <source>The session has ended, and signing in again failed: %1</source>
         <translation>Die Sitzung ist beendet, und die erneute Anmeldung ist fehlgeschlagen: %1</translation>
     </message>
+    <message>
+        <source>The load balancer %1 has no node that is ready.</source>
+        <translation>Der Load Balancer %1 hat keinen bereiten Knoten.</translation>
+    </message>
+    <message>
+        <source>Plain HTTP is not allowed for this connection.</source>
+        <translation>Unverschlüsseltes HTTP ist für diese Verbindung nicht erlaubt.</translation>
+    </message>
+    <message>
+        <source>No running node advertises this address.</source>
+        <translation>Kein laufender Knoten gibt diese Adresse bekannt.</translation>
+    </message>
+    <message>
+        <source>The load balancer %1 got no response from a node (status %2).</source>
+        <translation>Der Load Balancer %1 hat von keinem Knoten eine Antwort erhalten (Status %2).</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::ClusterMap</name>
@@ -29325,6 +30181,14 @@ Browser: %3</translation>
     <message>
         <source>Database: %1</source>
         <translation>Datenbank: %1</translation>
+    </message>
+    <message>
+        <source>Load balancer: %1</source>
+        <translation>Load Balancer: %1</translation>
+    </message>
+    <message>
+        <source>Load balancer</source>
+        <translation>Load Balancer</translation>
     </message>
 </context>
 <context>
@@ -29343,6 +30207,14 @@ Browser: %3</translation>
     <message>
         <source>%1 runs %2, and this console is %3. Features that only one of them supports are not shown.</source>
         <translation>Auf %1 läuft %2, diese Konsole ist %3. Funktionen, die nur eine Seite unterstützt, werden nicht angezeigt.</translation>
+    </message>
+    <message>
+        <source>No node is responding.</source>
+        <translation>Kein Knoten antwortet.</translation>
+    </message>
+    <message>
+        <source>The nodes are ready, but do not respond through the load balancer.</source>
+        <translation>Die Knoten sind bereit, antworten aber nicht über den Load Balancer.</translation>
     </message>
 </context>
 <context>
@@ -29410,6 +30282,18 @@ Browser: %3</translation>
     <message>
         <source>Shadow mode</source>
         <translation>Schattenmodus</translation>
+    </message>
+    <message>
+        <source>in this organisation</source>
+        <translation>in dieser Organisation</translation>
+    </message>
+    <message>
+        <source>%L1 undelivered</source>
+        <translation>%L1 nicht zugestellt</translation>
+    </message>
+    <message>
+        <source>in several organisations</source>
+        <translation>in mehreren Organisationen</translation>
     </message>
 </context>
 <context>
@@ -29687,6 +30571,10 @@ Browser: %3</translation>
         <source>Sign in with a browser (SSO)</source>
         <translation>Im Browser anmelden (SSO)</translation>
     </message>
+    <message>
+        <source>%1 uses plain HTTP. Signing in sends your credentials unencrypted.</source>
+        <translation>%1 verwendet HTTP. Die Anmeldung sendet Ihre Zugangsdaten unverschlüsselt.</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::ConnectionBanner</name>
@@ -29741,6 +30629,42 @@ Browser: %3</translation>
     <message>
         <source>%1 sends the notifications.</source>
         <translation>%1 sendet die Benachrichtigungen.</translation>
+    </message>
+    <message>
+        <source>Do not allow</source>
+        <translation>Nicht erlauben</translation>
+    </message>
+    <message>
+        <source>The console cannot fail over.</source>
+        <translation>Die Konsole kann auf keinen Knoten ausweichen.</translation>
+    </message>
+    <message>
+        <source>It needs TLS on the nodes, or your permission to send them your credentials unencrypted.</source>
+        <translation>Sie braucht TLS auf den Knoten oder Ihre Erlaubnis, Ihre Zugangsdaten unverschlüsselt an diese zu senden.</translation>
+    </message>
+    <message>
+        <source>Allow plain HTTP</source>
+        <translation>HTTP erlauben</translation>
+    </message>
+    <message>
+        <source>No node is responding.</source>
+        <translation>Kein Knoten antwortet.</translation>
+    </message>
+    <message>
+        <source>Users may be unable to connect.</source>
+        <translation>Benutzer können sich möglicherweise nicht verbinden.</translation>
+    </message>
+    <message>
+        <source>The console is connected directly to %1.</source>
+        <translation>Die Konsole ist direkt mit %1 verbunden.</translation>
+    </message>
+    <message>
+        <source>To fail over, allow plain HTTP in the node menu of the toolbar.</source>
+        <translation>Um auf einen Knoten auszuweichen, erlauben Sie HTTP im Knotenmenü der Werkzeugleiste.</translation>
+    </message>
+    <message>
+        <source>The load balancer is unavailable.</source>
+        <translation>Der Load Balancer ist nicht verfügbar.</translation>
     </message>
 </context>
 <context>
@@ -29844,6 +30768,14 @@ Browser: %3</translation>
     <message>
         <source>Not a server administrator: some pages will be unavailable.</source>
         <translation>Kein Serveradministrator: Einige Seiten sind nicht verfügbar.</translation>
+    </message>
+    <message>
+        <source>Failover</source>
+        <translation>Failover</translation>
+    </message>
+    <message>
+        <source>Needs TLS on the nodes, or plain HTTP allowed under Advanced.</source>
+        <translation>Erfordert TLS auf den Knoten oder die Erlaubnis für HTTP unter „Erweitert“.</translation>
     </message>
 </context>
 <context>
@@ -30172,10 +31104,6 @@ Browser: %3</translation>
         <translation>Für %1 konnte kein Browser gestartet werden.</translation>
     </message>
     <message>
-        <source>Select one dashboard or folder.</source>
-        <translation>Wählen Sie ein Dashboard oder einen Ordner.</translation>
-    </message>
-    <message>
         <source>Unsaved drafts were recovered: %1.</source>
         <translation>Nicht gespeicherte Entwürfe wurden wiederhergestellt: %1.</translation>
     </message>
@@ -30448,6 +31376,17 @@ Browser: %3</translation>
     <message>
         <source>%1 rows can be migrated to %2.</source>
         <translation>%1 Zeilen können nach %2 migriert werden.</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::DayPicker</name>
+    <message>
+        <source>Pick a day, or type a day and time such as 2026-12-24 18:00.</source>
+        <translation>Wählen Sie einen Tag, oder geben Sie Tag und Uhrzeit ein, etwa 2026-12-24 18:00.</translation>
+    </message>
+    <message>
+        <source>Pick a day</source>
+        <translation>Tag wählen</translation>
     </message>
 </context>
 <context>
@@ -30998,6 +31937,10 @@ Browser: %3</translation>
         <source>Undelivered notifications: %2 (as of %1).</source>
         <translation>Nicht zugestellte Benachrichtigungen: %2 (Stand: %1).</translation>
     </message>
+    <message>
+        <source>Search notifications</source>
+        <translation>Benachrichtigungen suchen</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::IdentityConflictsView</name>
@@ -31286,6 +32229,10 @@ Browser: %3</translation>
         <source>Only the first %1 instances of each rule are listed.</source>
         <translation>Nur die ersten %1 Instanzen jeder Regel sind aufgeführt.</translation>
     </message>
+    <message>
+        <source>Acknowledge…</source>
+        <translation>Quittieren…</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::Jobs</name>
@@ -31355,6 +32302,10 @@ Browser: %3</translation>
     <message>
         <source>%1: %2</source>
         <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>Why the job failed</source>
+        <translation>Warum der Job fehlgeschlagen ist</translation>
     </message>
 </context>
 <context>
@@ -31469,6 +32420,10 @@ Browser: %3</translation>
         <source>Check again</source>
         <translation>Erneut prüfen</translation>
     </message>
+    <message>
+        <source>This becomes the next licence. It takes over once it is valid and the current one has ended.</source>
+        <translation>Dies wird die nächste Lizenz. Sie wird verwendet, sobald sie gültig und die aktuelle abgelaufen ist.</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::LicencePage</name>
@@ -31551,6 +32506,10 @@ Browser: %3</translation>
     <message>
         <source>Licence status per running node</source>
         <translation>Lizenzstatus je laufendem Knoten</translation>
+    </message>
+    <message>
+        <source>The next licence is removed too.</source>
+        <translation>Die nächste Lizenz wird ebenfalls entfernt.</translation>
     </message>
 </context>
 <context>
@@ -31769,6 +32728,77 @@ Browser: %3</translation>
     <message>
         <source>Still running: %1</source>
         <translation>Läuft noch: %1</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::MaintenancePage</name>
+    <message>
+        <source>Maintenance</source>
+        <translation>Wartung</translation>
+    </message>
+    <message>
+        <source>System</source>
+        <translation>System</translation>
+    </message>
+    <message>
+        <source>Backups hold password hashes. To download them here, set [database] backup_api_enabled = true on all nodes.</source>
+        <translation>Sicherungen enthalten Passwort-Hashes. Um sie hier herunterzuladen, setzen Sie auf allen Knoten [database] backup_api_enabled = true.</translation>
+    </message>
+    <message>
+        <source>Start a rolling restart</source>
+        <translation>Rollierenden Neustart starten</translation>
+    </message>
+    <message>
+        <source>Rolling restart…</source>
+        <translation>Rollierender Neustart…</translation>
+    </message>
+    <message>
+        <source>Back up…</source>
+        <translation>Sichern…</translation>
+    </message>
+    <message>
+        <source>Cancel running job</source>
+        <translation>Laufenden Job abbrechen</translation>
+    </message>
+    <message>
+        <source>Run now</source>
+        <translation>Starten</translation>
+    </message>
+    <message>
+        <source>Start the job %1</source>
+        <translation>Job %1 starten</translation>
+    </message>
+    <message>
+        <source>Restarts and backups</source>
+        <translation>Neustarts und Sicherungen</translation>
+    </message>
+    <message>
+        <source>The restarts and backups of all administrators will appear here.</source>
+        <translation>Hier erscheinen die Neustarts und Sicherungen aller Administratoren.</translation>
+    </message>
+    <message>
+        <source>Background jobs</source>
+        <translation>Hintergrundjobs</translation>
+    </message>
+    <message>
+        <source>Filter the background jobs</source>
+        <translation>Hintergrundjobs filtern</translation>
+    </message>
+    <message>
+        <source>Restart all nodes, one at a time?</source>
+        <translation>Alle Knoten nacheinander neu starten?</translation>
+    </message>
+    <message>
+        <source>Each node checks its configuration, drains, and starts the installed program again. The job stops at the first failure, and goes on if you close the console.</source>
+        <translation>Jeder Knoten prüft seine Konfiguration, wird entlastet und startet das installierte Programm neu. Der Job endet beim ersten Fehler und läuft weiter, wenn Sie die Konsole schließen.</translation>
+    </message>
+    <message>
+        <source>Restart nodes</source>
+        <translation>Knoten neu starten</translation>
+    </message>
+    <message>
+        <source>Save a backup</source>
+        <translation>Sicherung speichern</translation>
     </message>
 </context>
 <context>
@@ -32022,17 +33052,6 @@ Browser: %3</translation>
     </message>
 </context>
 <context>
-    <name>mdash::console::NodeFinder</name>
-    <message>
-        <source>%1 redirects to another URL. Use its public URL.</source>
-        <translation>%1 leitet auf eine andere URL um. Verwenden Sie die öffentliche URL.</translation>
-    </message>
-    <message>
-        <source>The server at %1 is not a Metrics Dashboard node.</source>
-        <translation>Der Server unter %1 ist kein Knoten von Metrics Dashboard.</translation>
-    </message>
-</context>
-<context>
     <name>mdash::console::NodePoller</name>
     <message>
         <source>The current status is unknown.</source>
@@ -32239,6 +33258,14 @@ Browser: %3</translation>
         <source>The notification was removed, or this node&apos;s version does not support the action.</source>
         <translation>Die Benachrichtigung wurde entfernt, oder die Version dieses Knotens unterstützt die Aktion nicht.</translation>
     </message>
+    <message>
+        <source>Waited</source>
+        <translation>Gewartet</translation>
+    </message>
+    <message>
+        <source>Longest wait</source>
+        <translation>Am längsten</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::NotificationHistoryView</name>
@@ -32267,10 +33294,6 @@ Browser: %3</translation>
         <translation>Keine Benachrichtigungen zu Regeln gefunden, die Sie sehen dürfen.</translation>
     </message>
     <message>
-        <source>Filter this page</source>
-        <translation>Diese Seite filtern</translation>
-    </message>
-    <message>
         <source>Problems</source>
         <translation>Probleme</translation>
     </message>
@@ -32281,6 +33304,29 @@ Browser: %3</translation>
     <message>
         <source>Show all contact points</source>
         <translation>Alle Kontaktpunkte anzeigen</translation>
+    </message>
+    <message>
+        <source>This node runs an older version that ignores the search words.</source>
+        <translation>Auf diesem Knoten läuft eine ältere Version, die die Suchwörter ignoriert.</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::NotificationSearch</name>
+    <message>
+        <source>Search notifications</source>
+        <translation>Benachrichtigungen suchen</translation>
+    </message>
+    <message>
+        <source>Searches titles, rules, contact points, integrations, nodes and errors.</source>
+        <translation>Durchsucht Titel, Regeln, Kontaktpunkte, Integrationen, Knoten und Fehler.</translation>
+    </message>
+    <message>
+        <source>From date</source>
+        <translation>Von Datum</translation>
+    </message>
+    <message>
+        <source>To date</source>
+        <translation>Bis Datum</translation>
     </message>
 </context>
 <context>
@@ -32411,6 +33457,10 @@ Browser: %3</translation>
     <message>
         <source>You are not a member of it, or it was deleted. Choose another one in the toolbar.</source>
         <translation>Sie sind dort kein Mitglied, oder sie wurde gelöscht. Wählen Sie in der Werkzeugleiste eine andere.</translation>
+    </message>
+    <message>
+        <source>Switch organisation…</source>
+        <translation>Organisation wechseln…</translation>
     </message>
 </context>
 <context>
@@ -33280,6 +34330,26 @@ Browser: %3</translation>
     <message>
         <source>Separate several addresses with spaces. The console discovers the other nodes automatically.</source>
         <translation>Trennen Sie mehrere Adressen mit Leerzeichen. Die übrigen Knoten erfährt die Konsole vom Cluster.</translation>
+    </message>
+    <message>
+        <source>Plain HTTP to nodes</source>
+        <translation>HTTP zu Knoten</translation>
+    </message>
+    <message>
+        <source>Ask</source>
+        <translation>Nachfragen</translation>
+    </message>
+    <message>
+        <source>Allow</source>
+        <translation>Erlauben</translation>
+    </message>
+    <message>
+        <source>Do not allow</source>
+        <translation>Nicht erlauben</translation>
+    </message>
+    <message>
+        <source>Failover to nodes without TLS sends your credentials unencrypted.</source>
+        <translation>Beim Ausweichen auf Knoten ohne TLS werden Ihre Zugangsdaten unverschlüsselt gesendet.</translation>
     </message>
 </context>
 <context>
@@ -34619,6 +35689,10 @@ Browser: %3</translation>
         <source>Someone else changed it in the meantime. Saving again sets only the fields that you changed.</source>
         <translation>Jemand anderes hat sie inzwischen geändert. Erneutes Speichern setzt nur die Felder, die Sie geändert haben.</translation>
     </message>
+    <message>
+        <source>Data source</source>
+        <translation>Datenquelle</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::StateTimeline</name>
@@ -34652,6 +35726,89 @@ Browser: %3</translation>
     <message>
         <source>Updated at %1</source>
         <translation>Aktualisiert um %1</translation>
+    </message>
+    <message>
+        <source>Load balancer %1</source>
+        <translation>Load Balancer %1</translation>
+    </message>
+    <message>
+        <source>No ready node behind %1</source>
+        <translation>Kein bereiter Knoten hinter %1</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::SurvivalCard</name>
+    <message>
+        <source>Good</source>
+        <translation>In Ordnung</translation>
+    </message>
+    <message>
+        <source>At risk</source>
+        <translation>Gefährdet</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>Unbekannt</translation>
+    </message>
+    <message>
+        <source>Handled elsewhere</source>
+        <translation>Anderweitig abgedeckt</translation>
+    </message>
+    <message>
+        <source>Check</source>
+        <translation>Prüfung</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Zustand</translation>
+    </message>
+    <message>
+        <source>Evidence</source>
+        <translation>Befund</translation>
+    </message>
+    <message>
+        <source>Would it survive?</source>
+        <translation>Übersteht der Cluster einen Ausfall?</translation>
+    </message>
+    <message>
+        <source>Set number</source>
+        <translation>Anzahl festlegen</translation>
+    </message>
+    <message>
+        <source>Set the expected number of nodes</source>
+        <translation>Erwartete Anzahl der Knoten festlegen</translation>
+    </message>
+    <message>
+        <source>Retire stopped nodes</source>
+        <translation>Gestoppte Knoten stilllegen</translation>
+    </message>
+    <message>
+        <source>Mark as handled elsewhere</source>
+        <translation>Als anderweitig abgedeckt markieren</translation>
+    </message>
+    <message>
+        <source>Where it is handled (optional)</source>
+        <translation>Wo es abgedeckt ist (optional)</translation>
+    </message>
+    <message>
+        <source>Expected nodes</source>
+        <translation>Erwartete Knoten</translation>
+    </message>
+    <message>
+        <source>automatic</source>
+        <translation>automatisch</translation>
+    </message>
+    <message>
+        <source>Not supported by this node</source>
+        <translation>Von diesem Knoten nicht unterstützt</translation>
+    </message>
+    <message>
+        <source>%1 marked this as handled elsewhere. %2</source>
+        <translation>%1 hat dies als anderweitig abgedeckt markiert. %2</translation>
+    </message>
+    <message>
+        <source>Check here again</source>
+        <translation>Wieder hier prüfen</translation>
     </message>
 </context>
 <context>

@@ -12627,6 +12627,46 @@
         <source>This node reaches no other node, and sends only firing alerts.</source>
         <translation>此节点无法连接其他节点，仅发送正在触发的告警。</translation>
     </message>
+    <message id="alerting.waits">
+        <source>Waits (%1 in total)</source>
+        <translation>等待（共 %1）</translation>
+    </message>
+    <message id="survival.title">
+        <source>Would it survive?</source>
+        <translation>集群能否经受故障？</translation>
+    </message>
+    <message id="survival.good">
+        <source>Good</source>
+        <translation>正常</translation>
+    </message>
+    <message id="survival.bad">
+        <source>At risk</source>
+        <translation>有风险</translation>
+    </message>
+    <message id="survival.handled">
+        <source>Handled elsewhere</source>
+        <translation>已在别处处理</translation>
+    </message>
+    <message id="survival.handledBy">
+        <source>%1 marked this as handled elsewhere. %2</source>
+        <translation>%1 已将此项标记为已在别处处理。%2</translation>
+    </message>
+    <message id="survival.mark">
+        <source>Mark as handled elsewhere</source>
+        <translation>标记为已在别处处理</translation>
+    </message>
+    <message id="survival.unmark">
+        <source>Check here again</source>
+        <translation>恢复在此检查</translation>
+    </message>
+    <message id="node.retire">
+        <source>Retire</source>
+        <translation>退役</translation>
+    </message>
+    <message id="node.retired">
+        <source>The cluster no longer expects %1.</source>
+        <translation>集群不再等待 %1。</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -13299,6 +13339,26 @@
     <message>
         <source>Explanation</source>
         <translation>说明</translation>
+    </message>
+    <message>
+        <source>Acknowledged</source>
+        <translation>已认领</translation>
+    </message>
+    <message>
+        <source>Acknowledgement</source>
+        <translation>认领</translation>
+    </message>
+    <message>
+        <source>Muted</source>
+        <translation>已屏蔽</translation>
+    </message>
+    <message>
+        <source>Mute timing</source>
+        <translation>静默时段</translation>
+    </message>
+    <message>
+        <source>%1 (%2 suppressed)</source>
+        <translation>%1（%2 个被抑制）</translation>
     </message>
 </context>
 <context>
@@ -14245,6 +14305,50 @@
         <source>%1 transferred an item of %2</source>
         <translation>%1 转移了 %2 的一个项目</translation>
     </message>
+    <message>
+        <source>Cluster</source>
+        <translation>集群</translation>
+    </message>
+    <message>
+        <source>the cluster</source>
+        <translation>集群</translation>
+    </message>
+    <message>
+        <source>Survival check</source>
+        <translation>容错检查</translation>
+    </message>
+    <message>
+        <source>the check %1</source>
+        <translation>检查 %1</translation>
+    </message>
+    <message>
+        <source>%1 retired %6</source>
+        <translation>%1 已将%6退役</translation>
+    </message>
+    <message>
+        <source>%1 started a rolling restart</source>
+        <translation>%1 启动了滚动重启</translation>
+    </message>
+    <message>
+        <source>%1 set the expected number of nodes</source>
+        <translation>%1 设置了预期节点数</translation>
+    </message>
+    <message>
+        <source>%1 marked %6 as handled elsewhere</source>
+        <translation>%1 将%6标记为已在别处处理</translation>
+    </message>
+    <message>
+        <source>%1 started a backup</source>
+        <translation>%1 启动了备份</translation>
+    </message>
+    <message>
+        <source>%1 restored a backup</source>
+        <translation>%1 恢复了备份</translation>
+    </message>
+    <message>
+        <source>%1 cancelled %6</source>
+        <translation>%1 取消了%6</translation>
+    </message>
 </context>
 <context>
     <name>AuditRows</name>
@@ -14481,6 +14585,29 @@
     </message>
 </context>
 <context>
+    <name>BackupDownload</name>
+    <message>
+        <source>Back up to %1</source>
+        <translation>备份到 %1</translation>
+    </message>
+    <message>
+        <source>The download was interrupted, so no file was saved. The Maintenance page shows the node&apos;s result.</source>
+        <translation>下载已中断，因此未保存文件。“维护”页面显示节点的结果。</translation>
+    </message>
+    <message>
+        <source>The checksum of the download differs from the node&apos;s, so no file was saved.</source>
+        <translation>下载内容的校验和与节点的不一致，因此未保存文件。</translation>
+    </message>
+    <message>
+        <source>Saved and verified: %1. A restore also needs the secret key.</source>
+        <translation>已保存并校验：%1。恢复时还需要密钥。</translation>
+    </message>
+    <message>
+        <source>%1 cannot be written: %2</source>
+        <translation>无法写入 %1：%2</translation>
+    </message>
+</context>
+<context>
     <name>Canvas</name>
     <message>
         <source>%1 more</source>
@@ -14648,6 +14775,34 @@
     <message>
         <source>Warning</source>
         <translation>警告</translation>
+    </message>
+    <message>
+        <source>The node reports that it is ready, but the console is not connected.</source>
+        <translation>节点报告已就绪，但控制台未连接。</translation>
+    </message>
+    <message>
+        <source>No node is responding</source>
+        <translation>没有节点响应</translation>
+    </message>
+    <message>
+        <source>Load balancer unavailable</source>
+        <translation>负载均衡器不可用</translation>
+    </message>
+    <message>
+        <source>Nodes cannot reach it</source>
+        <translation>节点无法访问</translation>
+    </message>
+    <message>
+        <source>Up, you are here</source>
+        <translation>正常，当前连接</translation>
+    </message>
+    <message>
+        <source>Up</source>
+        <translation>正常</translation>
+    </message>
+    <message>
+        <source>Reaches no node</source>
+        <translation>无法访问任何节点</translation>
     </message>
 </context>
 <context>
@@ -15383,6 +15538,14 @@ mdash:// 链接可打开已保存的配置，但不会打开生产环境的集�
         <source>Shadow mode: no notifications are sent.</source>
         <translation>影子模式：不会发送任何通知。</translation>
     </message>
+    <message>
+        <source>The waits are those of the alert %1.</source>
+        <translation>以下是告警 %1 的等待时间。</translation>
+    </message>
+    <message>
+        <source>More waits: %1</source>
+        <translation>更多等待：%1</translation>
+    </message>
 </context>
 <context>
     <name>DependantTexts</name>
@@ -15756,6 +15919,18 @@ mdash:// 链接可打开已保存的配置，但不会打开生产环境的集�
     <message>
         <source>New</source>
         <translation>新</translation>
+    </message>
+    <message>
+        <source>Installed in advance</source>
+        <translation>已提前安装</translation>
+    </message>
+    <message>
+        <source>%1, from %2 to %3</source>
+        <translation>%1，从 %2 到 %3</translation>
+    </message>
+    <message>
+        <source>Next licence</source>
+        <translation>下一个许可证</translation>
     </message>
 </context>
 <context>
@@ -16511,6 +16686,14 @@ IP 地址：%2
     <message>
         <source>The node is draining.</source>
         <translation>节点正在排空。</translation>
+    </message>
+    <message>
+        <source>%1 redirects to another URL. Use its public URL.</source>
+        <translation>%1 重定向到其他 URL。请使用其公开 URL。</translation>
+    </message>
+    <message>
+        <source>The server at %1 is not a Metrics Dashboard node.</source>
+        <translation>%1 上的服务器不是 Metrics Dashboard 节点。</translation>
     </message>
 </context>
 <context>
@@ -26869,6 +27052,521 @@ IP 地址：%2
         <comment>outage.otherNodeResponded</comment>
         <translation>响应来自 %1；请检查 [server] advertise_url</translation>
     </message>
+    <message>
+        <source>[database] backup_api_enabled is false; turn it on, or run metrics-dashboard-server backup on the machine of a node</source>
+        <comment>backup.apiDisabled</comment>
+        <translation>[database] backup_api_enabled 为 false；请将其开启，或在节点所在机器上运行 metrics-dashboard-server backup</translation>
+    </message>
+    <message>
+        <source>The client ended the download.</source>
+        <comment>backup.clientLeft</comment>
+        <translation>客户端终止了下载。</translation>
+    </message>
+    <message>
+        <source>The node cannot buffer the backup in %1: %2</source>
+        <comment>backup.noBuffer</comment>
+        <translation>节点无法在 %1 中缓存备份：%2</translation>
+    </message>
+    <message>
+        <source>The node that made the backup has stopped.</source>
+        <comment>backup.nodeStopped</comment>
+        <translation>执行备份的节点已停止。</translation>
+    </message>
+    <message>
+        <source>All checks are good or handled elsewhere.</source>
+        <comment>checks.allGood</comment>
+        <translation>所有检查均正常或已在别处处理。</translation>
+    </message>
+    <message>
+        <source>Handled elsewhere.</source>
+        <comment>checks.allHandled</comment>
+        <translation>已在别处处理。</translation>
+    </message>
+    <message>
+        <source>Commits do not wait for a standby, so a failover can lose the latest changes.</source>
+        <comment>checks.asynchronous</comment>
+        <translation>提交不等待备用服务器，因此故障转移可能丢失最新的更改。</translation>
+    </message>
+    <message>
+        <source>Set synchronous_standby_names and synchronous_commit on PostgreSQL, or use semi-synchronous replication on MySQL and MariaDB.</source>
+        <comment>checks.asynchronousAdvice</comment>
+        <translation>请在 PostgreSQL 上设置 synchronous_standby_names 和 synchronous_commit，或在 MySQL 和 MariaDB 上使用半同步复制。</translation>
+    </message>
+    <message>
+        <source>Run the backup command every day. If you use the database&apos;s own tools, mark the check as handled elsewhere.</source>
+        <comment>checks.backupAdvice</comment>
+        <translation>请每天运行 backup 命令。如果使用数据库自带的工具，请将此检查标记为已在别处处理。</translation>
+    </message>
+    <message>
+        <source>%1 made the last backup %2 h %3 min ago.</source>
+        <comment>checks.backupAge</comment>
+        <translation>%1 在 %2 小时 %3 分钟前进行了最近一次备份。</translation>
+    </message>
+    <message>
+        <source>Renew the certificate of the load balancer.</source>
+        <comment>checks.certificateAdvice</comment>
+        <translation>请更新负载均衡器的证书。</translation>
+    </message>
+    <message>
+        <source>The certificate expired on %1.</source>
+        <comment>checks.certificateExpired</comment>
+        <translation>证书已于 %1 过期。</translation>
+    </message>
+    <message>
+        <source>The certificate expires on %1.</source>
+        <comment>checks.certificateExpires</comment>
+        <translation>证书将于 %1 过期。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 database connections are free.</source>
+        <comment>checks.connections</comment>
+        <translation>%2 个数据库连接中有 %1 个空闲。</translation>
+    </message>
+    <message>
+        <source>Checks: %1 bad, %2 unknown, %3 good.</source>
+        <comment>checks.counts</comment>
+        <translation>检查：%1 项有风险，%2 项未知，%3 项正常。</translation>
+    </message>
+    <message>
+        <source>No organisation has a failed or overdue notification.</source>
+        <comment>checks.delivered</comment>
+        <translation>所有组织都没有失败或逾期的通知。</translation>
+    </message>
+    <message>
+        <source>Load balancer</source>
+        <comment>checks.group.balancer</comment>
+        <translation>负载均衡器</translation>
+    </message>
+    <message>
+        <source>Loss of the database</source>
+        <comment>checks.group.database</comment>
+        <translation>数据库故障</translation>
+    </message>
+    <message>
+        <source>Delivery</source>
+        <comment>checks.group.delivery</comment>
+        <translation>投递</translation>
+    </message>
+    <message>
+        <source>Loss of a node</source>
+        <comment>checks.group.node</comment>
+        <translation>节点故障</translation>
+    </message>
+    <message>
+        <source>count is %1, expected 0 to %2</source>
+        <comment>checks.invalidNodeCount</comment>
+        <translation>count 为 %1，应为 0 到 %2</translation>
+    </message>
+    <message>
+        <source>The slowest standby is %1 s and %2 KiB behind.</source>
+        <comment>checks.lag</comment>
+        <translation>最慢的备用服务器落后 %1 秒、%2 KiB。</translation>
+    </message>
+    <message>
+        <source>Check the standby&apos;s log, disk and network.</source>
+        <comment>checks.lagAdvice</comment>
+        <translation>请检查备用服务器的日志、磁盘和网络。</translation>
+    </message>
+    <message>
+        <source>Monitor this with the database&apos;s own tools, and mark the check as handled elsewhere.</source>
+        <comment>checks.monitorElsewhere</comment>
+        <translation>请使用数据库自带的工具监控此项，并将此检查标记为已在别处处理。</translation>
+    </message>
+    <message>
+        <source>No backup by the backup command or the console is recorded.</source>
+        <comment>checks.noBackup</comment>
+        <translation>没有通过 backup 命令或控制台备份的记录。</translation>
+    </message>
+    <message>
+        <source>The public URL uses plain HTTP, so no certificate can expire.</source>
+        <comment>checks.noCertificate</comment>
+        <translation>公共 URL 使用明文 HTTP，因此没有会过期的证书。</translation>
+    </message>
+    <message>
+        <source>There is no current copy of the database on %1.</source>
+        <comment>checks.noCopy</comment>
+        <translation>%1 上没有最新的数据库副本。</translation>
+    </message>
+    <message>
+        <source>A new node needs a moment for it. Otherwise see the cluster warnings, and check the free space in the data directory.</source>
+        <comment>checks.noCopyAdvice</comment>
+        <translation>新节点需要片刻来生成副本。否则请查看集群警告，并检查数据目录的可用空间。</translation>
+    </message>
+    <message>
+        <source>The database user lacks the privilege to see this.</source>
+        <comment>checks.noPrivilege</comment>
+        <translation>数据库用户没有查看此项的权限。</translation>
+    </message>
+    <message>
+        <source>Run this as a database administrator: %1</source>
+        <comment>checks.noPrivilegeAdvice</comment>
+        <translation>请以数据库管理员身份运行：%1</translation>
+    </message>
+    <message>
+        <source>No node checks a load balancer.</source>
+        <comment>checks.noPublicUrl</comment>
+        <translation>没有节点在检查负载均衡器。</translation>
+    </message>
+    <message>
+        <source>Set [server] root_url to the URL of the load balancer, and leave probe_root_url on.</source>
+        <comment>checks.noPublicUrlAdvice</comment>
+        <translation>请将 [server] root_url 设为负载均衡器的 URL，并保持 probe_root_url 开启。</translation>
+    </message>
+    <message>
+        <source>No standby is connected to the database.</source>
+        <comment>checks.noStandby</comment>
+        <translation>没有备用服务器连接到数据库。</translation>
+    </message>
+    <message>
+        <source>Set up or repair a standby. If the database is replicated in another way, mark the check as handled elsewhere.</source>
+        <comment>checks.noStandbyAdvice</comment>
+        <translation>请设置或修复备用服务器。如果数据库以其他方式复制，请将此检查标记为已在别处处理。</translation>
+    </message>
+    <message>
+        <source>Ready nodes: %1. Expected: %2.</source>
+        <comment>checks.nodeCount</comment>
+        <translation>就绪节点：%1。预期：%2。</translation>
+    </message>
+    <message>
+        <source>No response came from %1.</source>
+        <comment>checks.nodesNotBalanced</comment>
+        <translation>未收到 %1 的响应。</translation>
+    </message>
+    <message>
+        <source>Add all nodes to the load balancer. If it keeps each client on one node, mark the check as handled elsewhere.</source>
+        <comment>checks.nodesNotBalancedAdvice</comment>
+        <translation>请将所有节点加入负载均衡器。如果它将每个客户端固定到一个节点，请将此检查标记为已在别处处理。</translation>
+    </message>
+    <message>
+        <source>Check &quot;%1&quot; not found; expected one of %2</source>
+        <comment>checks.notFound</comment>
+        <translation>未找到检查“%1”；应为 %2 之一</translation>
+    </message>
+    <message>
+        <source>The nodes have not checked this yet.</source>
+        <comment>checks.notProbed</comment>
+        <translation>节点尚未检查此项。</translation>
+    </message>
+    <message>
+        <source>Wait a minute. All nodes must be running version 0.3.0 or later.</source>
+        <comment>checks.notProbedAdvice</comment>
+        <translation>请等待一分钟。所有节点都必须运行 0.3.0 或更高版本。</translation>
+    </message>
+    <message>
+        <source>The primary database server does not report this.</source>
+        <comment>checks.notReported</comment>
+        <translation>主数据库服务器不报告此项。</translation>
+    </message>
+    <message>
+        <source>Add a node that can take over, or set the expected number of nodes to 1.</source>
+        <comment>checks.oneNodeAdvice</comment>
+        <translation>请添加可接管的节点，或将预期节点数设为 1。</translation>
+    </message>
+    <message>
+        <source>One node is running, as expected. No node can take over.</source>
+        <comment>checks.oneNodeExpected</comment>
+        <translation>按预期有一个节点在运行。没有节点可以接管。</translation>
+    </message>
+    <message>
+        <source>Outage mode is off on %1.</source>
+        <comment>checks.outageModeOff</comment>
+        <translation>%1 上的应急模式已关闭。</translation>
+    </message>
+    <message>
+        <source>Run version 0.3.0 or later with [database] outage_mode = true.</source>
+        <comment>checks.outageModeOffAdvice</comment>
+        <translation>请运行 0.3.0 或更高版本，并设置 [database] outage_mode = true。</translation>
+    </message>
+    <message>
+        <source>Each node has a current copy of the database and reaches the others.</source>
+        <comment>checks.outageReady</comment>
+        <translation>每个节点都有最新的数据库副本，并能连接其他节点。</translation>
+    </message>
+    <message>
+        <source>Allow connections between the nodes, and check [server] advertise_url. Otherwise an outage ends dashboards and duplicates notifications.</source>
+        <comment>checks.peersAdvice</comment>
+        <translation>请允许节点之间互相连接，并检查 [server] advertise_url。否则故障期间仪表板将不可用，通知也会重复。</translation>
+    </message>
+    <message>
+        <source>%1 cannot reach %2.</source>
+        <comment>checks.peersUnreached</comment>
+        <translation>%1 无法连接 %2。</translation>
+    </message>
+    <message>
+        <source>The public URL %1 leads to no node: %2</source>
+        <comment>checks.publicUrlFails</comment>
+        <translation>公共 URL %1 无法到达任何节点：%2</translation>
+    </message>
+    <message>
+        <source>Check the load balancer. If only the nodes cannot reach it, mark the check as handled elsewhere.</source>
+        <comment>checks.publicUrlFailsAdvice</comment>
+        <translation>请检查负载均衡器。如果只是节点无法访问它，请将此检查标记为已在别处处理。</translation>
+    </message>
+    <message>
+        <source>%1 leads to %2.</source>
+        <comment>checks.publicUrlWorks</comment>
+        <translation>%1 可到达 %2。</translation>
+    </message>
+    <message>
+        <source>This is a single node on SQLite. For failover, move it to a shared database.</source>
+        <comment>checks.singleNode</comment>
+        <translation>这是使用 SQLite 的单个节点。如需故障转移，请迁移到共享数据库。</translation>
+    </message>
+    <message>
+        <source>Connected standbys: %1.</source>
+        <comment>checks.standbys</comment>
+        <translation>已连接的备用服务器：%1。</translation>
+    </message>
+    <message>
+        <source>Commits wait for a standby.</source>
+        <comment>checks.synchronous</comment>
+        <translation>提交会等待备用服务器。</translation>
+    </message>
+    <message>
+        <source>Last backup</source>
+        <comment>checks.title.backup</comment>
+        <translation>最近的备份</translation>
+    </message>
+    <message>
+        <source>Certificate</source>
+        <comment>checks.title.certificate</comment>
+        <translation>证书</translation>
+    </message>
+    <message>
+        <source>Free connections</source>
+        <comment>checks.title.connections</comment>
+        <translation>空闲连接</translation>
+    </message>
+    <message>
+        <source>Replication lag</source>
+        <comment>checks.title.lag</comment>
+        <translation>复制延迟</translation>
+    </message>
+    <message>
+        <source>Running nodes</source>
+        <comment>checks.title.nodes</comment>
+        <translation>运行中的节点</translation>
+    </message>
+    <message>
+        <source>Notifications of all organisations</source>
+        <comment>checks.title.notifications</comment>
+        <translation>所有组织的通知</translation>
+    </message>
+    <message>
+        <source>Outage mode</source>
+        <comment>checks.title.outage</comment>
+        <translation>应急模式</translation>
+    </message>
+    <message>
+        <source>Public URL</source>
+        <comment>checks.title.publicUrl</comment>
+        <translation>公共 URL</translation>
+    </message>
+    <message>
+        <source>Standbys</source>
+        <comment>checks.title.standbys</comment>
+        <translation>备用服务器</translation>
+    </message>
+    <message>
+        <source>Synchronous commits</source>
+        <comment>checks.title.synchronous</comment>
+        <translation>同步提交</translation>
+    </message>
+    <message>
+        <source>Failed or overdue notifications: %1 (%2).</source>
+        <comment>checks.undelivered</comment>
+        <translation>失败或逾期的通知：%1（%2）。</translation>
+    </message>
+    <message>
+        <source>Switch to that organisation and open its notifications. Repair the contact point, then retry or dismiss them.</source>
+        <comment>checks.undeliveredAdvice</comment>
+        <translation>请切换到该组织并打开其通知。修复联络点后重试或忽略这些通知。</translation>
+    </message>
+    <message>
+        <source>Start or resume the other nodes. If they were removed on purpose, retire them or set the expected number of nodes.</source>
+        <comment>cluster.missingNodesAdvice</comment>
+        <translation>请启动或恢复其他节点。如果是有意移除的，请将其退役或设置预期节点数。</translation>
+    </message>
+    <message>
+        <source>Only 1 of %1 nodes is running, so no node can take over.</source>
+        <comment>cluster.noRedundancy</comment>
+        <translation>%1 个节点中只有 1 个在运行，因此没有节点可以接管。</translation>
+    </message>
+    <message>
+        <source>%1. Before that, it was %2</source>
+        <comment>history.suppressedBefore</comment>
+        <translation>%1。此前它%2</translation>
+    </message>
+    <message>
+        <source>All nodes were down or without the database for %1 from this time.</source>
+        <comment>nodes.clusterDown</comment>
+        <translation>从此时起，所有节点宕机或无法连接数据库，持续 %1。</translation>
+    </message>
+    <message>
+        <source>%1 retired %2.</source>
+        <comment>nodes.retired</comment>
+        <translation>%1 已将 %2 退役。</translation>
+    </message>
+    <message>
+        <source>%1 is running; stop it before you retire it</source>
+        <comment>nodes.stillRunning</comment>
+        <translation>%1 正在运行；请先停止再将其退役</translation>
+    </message>
+    <message>
+        <source>query is too long, expected at most %1 words and %2 characters</source>
+        <comment>notifications.searchTooLong</comment>
+        <translation>query 过长，最多应为 %1 个词、%2 个字符</translation>
+    </message>
+    <message>
+        <source>%1 is not restarted, because it would not start again: %2</source>
+        <comment>restart.checkFailed</comment>
+        <translation>未重启 %1，因为它将无法再次启动：%2</translation>
+    </message>
+    <message>
+        <source>%1 stopped or lost the database during the rolling restart.</source>
+        <comment>restart.interrupted</comment>
+        <translation>%1 在滚动重启期间停止或与数据库断开。</translation>
+    </message>
+    <message>
+        <source>%1 is not restarted, because no other node is ready to take over.</source>
+        <comment>restart.lastNode</comment>
+        <translation>未重启 %1，因为没有其他就绪节点可以接管。</translation>
+    </message>
+    <message>
+        <source>A database migration is in progress; wait for it or cancel it</source>
+        <comment>restart.migrating</comment>
+        <translation>数据库迁移正在进行；请等待或取消</translation>
+    </message>
+    <message>
+        <source>%1 is still starting. Wait until it is ready, or stop it.</source>
+        <comment>restart.nodeStarting</comment>
+        <translation>%1 仍在启动。请等待其就绪或将其停止。</translation>
+    </message>
+    <message>
+        <source>%1 runs version %2, which cannot restart itself. Upgrade it on its machine.</source>
+        <comment>restart.nodeTooOld</comment>
+        <translation>%1 运行的版本 %2 无法自行重启。请在其所在机器上升级。</translation>
+    </message>
+    <message>
+        <source>%1 has not finished its restart within %2 minutes. Check the log on its machine.</source>
+        <comment>restart.timeout</comment>
+        <translation>%1 未在 %2 分钟内完成重启。请检查其所在机器上的日志。</translation>
+    </message>
+    <message>
+        <source>A job that %1 started is still running; wait for it or cancel it</source>
+        <comment>tasks.busy</comment>
+        <translation>%1 启动的任务仍在运行；请等待或取消</translation>
+    </message>
+    <message>
+        <source>Made with the backup command.</source>
+        <comment>tasks.byCommand</comment>
+        <translation>由 backup 命令创建。</translation>
+    </message>
+    <message>
+        <source>Cancelled by %1.</source>
+        <comment>tasks.cancelledBy</comment>
+        <translation>已由 %1 取消。</translation>
+    </message>
+    <message>
+        <source>Job %1 is not running</source>
+        <comment>tasks.notRunning</comment>
+        <translation>任务 %1 未在运行</translation>
+    </message>
+    <message>
+        <source>Unexplained: the system that sent the alert reports this earlier start.</source>
+        <comment>waits.beforeReceipt</comment>
+        <translation>原因不明：发送该告警的系统报告了这一更早的开始时间。</translation>
+    </message>
+    <message>
+        <source>Unexplained: a node had stopped unexpectedly at an unknown time, and then restarted.</source>
+        <comment>waits.crash</comment>
+        <translation>原因不明：某个节点在未知时间意外停止，随后重新启动。</translation>
+    </message>
+    <message>
+        <source>The database was unavailable.</source>
+        <comment>waits.databaseOutage</comment>
+        <translation>数据库不可用。</translation>
+    </message>
+    <message>
+        <source>The group&apos;s previous notification was still being sent.</source>
+        <comment>waits.earlierInFlight</comment>
+        <translation>该分组的上一条通知仍在发送。</translation>
+    </message>
+    <message>
+        <source>An earlier notification of this alert was not delivered.</source>
+        <comment>waits.earlierUndelivered</comment>
+        <translation>该告警的较早通知未送达。</translation>
+    </message>
+    <message>
+        <source>This is a fallback, and %1 was tried first.</source>
+        <comment>waits.fallback</comment>
+        <translation>这是备用通知，此前先尝试了 %1。</translation>
+    </message>
+    <message>
+        <source>The group waited for a node to flush it.</source>
+        <comment>waits.flushDue</comment>
+        <translation>分组等待节点刷新。</translation>
+    </message>
+    <message>
+        <source>Delivery had stopped until a user acted.</source>
+        <comment>waits.forUser</comment>
+        <translation>投递已停止，直到用户处理。</translation>
+    </message>
+    <message>
+        <source>The group waited for its next flush (group interval %1).</source>
+        <comment>waits.groupInterval</comment>
+        <translation>分组等待下次刷新（分组间隔 %1）。</translation>
+    </message>
+    <message>
+        <source>The group waited for more alerts (group wait %1).</source>
+        <comment>waits.groupWait</comment>
+        <translation>分组等待更多告警（分组等待 %1）。</translation>
+    </message>
+    <message>
+        <source>No node was running.</source>
+        <comment>waits.noNode</comment>
+        <translation>没有节点在运行。</translation>
+    </message>
+    <message>
+        <source>The policies did not route the alert to this integration.</source>
+        <comment>waits.noRoute</comment>
+        <translation>策略未将该告警路由到此集成。</translation>
+    </message>
+    <message>
+        <source>The alert was in its pending period.</source>
+        <comment>waits.pending</comment>
+        <translation>告警处于等待期。</translation>
+    </message>
+    <message>
+        <source>The notification was queued, or a node was connecting.</source>
+        <comment>waits.queued</comment>
+        <translation>通知在排队，或节点正在连接。</translation>
+    </message>
+    <message>
+        <source>Alerting was resuming after an outage.</source>
+        <comment>waits.recovery</comment>
+        <translation>告警功能正从故障中恢复。</translation>
+    </message>
+    <message>
+        <source>Delivery attempts did not succeed.</source>
+        <comment>waits.retry</comment>
+        <translation>投递尝试未成功。</translation>
+    </message>
+    <message>
+        <source>The node waited for the receiver&apos;s response.</source>
+        <comment>waits.sending</comment>
+        <translation>节点等待接收方响应。</translation>
+    </message>
+    <message>
+        <source>The alert was %1.</source>
+        <comment>waits.suppressed</comment>
+        <translation>该告警%1。</translation>
+    </message>
+    <message>
+        <source>Unexplained: no cause is recorded.</source>
+        <comment>waits.unexplained</comment>
+        <translation>原因不明：没有相关记录。</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>
@@ -27022,6 +27720,97 @@ IP 地址：%2
     </message>
 </context>
 <context>
+    <name>TaskRows</name>
+    <message>
+        <source>Running</source>
+        <translation>运行中</translation>
+    </message>
+    <message>
+        <source>Done</source>
+        <translation>已完成</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>失败</translation>
+    </message>
+    <message>
+        <source>Cancelled</source>
+        <translation>已取消</translation>
+    </message>
+    <message>
+        <source>Not started</source>
+        <translation>未开始</translation>
+    </message>
+    <message>
+        <source>Checking the configuration</source>
+        <translation>正在检查配置</translation>
+    </message>
+    <message>
+        <source>Draining</source>
+        <translation>排空中</translation>
+    </message>
+    <message>
+        <source>Restarting</source>
+        <translation>正在重启</translation>
+    </message>
+    <message>
+        <source>Waiting for the load balancer</source>
+        <translation>正在等待负载均衡器</translation>
+    </message>
+    <message>
+        <source>Runs version %1</source>
+        <translation>运行版本 %1</translation>
+    </message>
+    <message>
+        <source>%1 of %2 nodes restarted</source>
+        <translation>已重启 %1 个节点，共 %2 个</translation>
+    </message>
+    <message>
+        <source>Job</source>
+        <translation>任务</translation>
+    </message>
+    <message>
+        <source>Started</source>
+        <translation>开始时间</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>用户</translation>
+    </message>
+    <message>
+        <source>Duration</source>
+        <translation>时长</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>结果</translation>
+    </message>
+    <message>
+        <source>Rolling restart</source>
+        <translation>滚动重启</translation>
+    </message>
+    <message>
+        <source>Backup</source>
+        <translation>备份</translation>
+    </message>
+    <message>
+        <source>Last run</source>
+        <translation>上次运行</translation>
+    </message>
+    <message>
+        <source>Next run</source>
+        <translation>下次运行</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>节点</translation>
+    </message>
+</context>
+<context>
     <name>TemplateForm</name>
     <message>
         <source>Text</source>
@@ -27107,6 +27896,10 @@ IP 地址：%2
     <message>
         <source>The problem is resolved.</source>
         <translation>问题已解决。</translation>
+    </message>
+    <message>
+        <source>The load balancer is unavailable</source>
+        <translation>负载均衡器不可用</translation>
     </message>
 </context>
 <context>
@@ -28378,6 +29171,49 @@ IP 地址：%2
     </message>
 </context>
 <context>
+    <name>mdash::console::AcknowledgeForm</name>
+    <message>
+        <source>Acknowledge alerts</source>
+        <translation>认领告警</translation>
+    </message>
+    <message>
+        <source>Acknowledge</source>
+        <translation>认领</translation>
+    </message>
+    <message>
+        <source>No further notifications are sent until the alert resolves or gets worse.</source>
+        <translation>在告警恢复或恶化之前不再发送通知。</translation>
+    </message>
+    <message>
+        <source>Comment</source>
+        <translation>备注</translation>
+    </message>
+    <message>
+        <source>End if worse by</source>
+        <translation>恶化超过此值时结束</translation>
+    </message>
+    <message>
+        <source>End if missing for</source>
+        <translation>缺失超过此时长时结束</translation>
+    </message>
+    <message>
+        <source>min</source>
+        <translation>分钟</translation>
+    </message>
+    <message>
+        <source>Selected alerts: %1</source>
+        <translation>已选告警：%1</translation>
+    </message>
+    <message>
+        <source>The selected alerts have resolved or are already acknowledged.</source>
+        <translation>所选告警已恢复或已被认领。</translation>
+    </message>
+    <message>
+        <source>Cancelled</source>
+        <translation>已取消</translation>
+    </message>
+</context>
+<context>
     <name>mdash::console::ActionBar</name>
     <message>
         <source>More</source>
@@ -28688,10 +29524,6 @@ IP 地址：%2
         <translation>未就绪</translation>
     </message>
     <message>
-        <source>Refused with status %1</source>
-        <translation>被拒绝，状态码 %1</translation>
-    </message>
-    <message>
         <source>Queried directly</source>
         <translation>直接查询</translation>
     </message>
@@ -28730,6 +29562,10 @@ IP 地址：%2
     <message>
         <source>Failing</source>
         <translation>失败</translation>
+    </message>
+    <message>
+        <source>The node advertises no valid address.</source>
+        <translation>该节点未公布有效地址。</translation>
     </message>
 </context>
 <context>
@@ -28860,14 +29696,6 @@ IP 地址：%2
     <message>
         <source>To date</source>
         <translation>结束日期</translation>
-    </message>
-    <message>
-        <source>Pick a day, or type a day and time such as 2026-12-24 18:00.</source>
-        <translation>选择日期，或输入日期和时间，例如 2026-12-24 18:00。</translation>
-    </message>
-    <message>
-        <source>Pick a day</source>
-        <translation>选择日期</translation>
     </message>
     <message>
         <source>By %1</source>
@@ -29080,6 +29908,10 @@ IP 地址：%2
         <source>Nothing depends on it.</source>
         <translation>没有任何内容依赖它。</translation>
     </message>
+    <message>
+        <source>This affects your own account, so you may lose access.</source>
+        <translation>这会影响您自己的账户，您可能会失去访问权限。</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::Chart</name>
@@ -29204,10 +30036,6 @@ IP 地址：%2
         <translation>搜索或运行…   %1</translation>
     </message>
     <message>
-        <source>The node that the console is connected to</source>
-        <translation>控制台所连接的节点</translation>
-    </message>
-    <message>
         <source>Refresh interval</source>
         <translation>刷新间隔</translation>
     </message>
@@ -29218,6 +30046,18 @@ IP 地址：%2
     <message>
         <source>Enable write access…</source>
         <translation>开启写入权限…</translation>
+    </message>
+    <message>
+        <source>The node or load balancer that the console is connected to</source>
+        <translation>控制台所连接的节点或负载均衡器</translation>
+    </message>
+    <message>
+        <source>Allow plain HTTP (sends credentials unencrypted)</source>
+        <translation>允许明文 HTTP（不加密发送凭据）</translation>
+    </message>
+    <message>
+        <source>Load balancer</source>
+        <translation>负载均衡器</translation>
     </message>
 </context>
 <context>
@@ -29254,6 +30094,22 @@ IP 地址：%2
         <source>The session has ended, and signing in again failed: %1</source>
         <translation>会话已结束，重新登录失败：%1</translation>
     </message>
+    <message>
+        <source>The load balancer %1 has no node that is ready.</source>
+        <translation>负载均衡器 %1 没有就绪的节点。</translation>
+    </message>
+    <message>
+        <source>Plain HTTP is not allowed for this connection.</source>
+        <translation>此连接不允许明文 HTTP。</translation>
+    </message>
+    <message>
+        <source>No running node advertises this address.</source>
+        <translation>没有运行中的节点公布此地址。</translation>
+    </message>
+    <message>
+        <source>The load balancer %1 got no response from a node (status %2).</source>
+        <translation>负载均衡器 %1 未收到节点的响应（状态 %2）。</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::ClusterMap</name>
@@ -29264,6 +30120,14 @@ IP 地址：%2
     <message>
         <source>Database: %1</source>
         <translation>数据库：%1</translation>
+    </message>
+    <message>
+        <source>Load balancer: %1</source>
+        <translation>负载均衡器：%1</translation>
+    </message>
+    <message>
+        <source>Load balancer</source>
+        <translation>负载均衡器</translation>
     </message>
 </context>
 <context>
@@ -29282,6 +30146,14 @@ IP 地址：%2
     <message>
         <source>%1 runs %2, and this console is %3. Features that only one of them supports are not shown.</source>
         <translation>%1 运行的是 %2，本控制台为 %3。仅一方支持的功能不会显示。</translation>
+    </message>
+    <message>
+        <source>No node is responding.</source>
+        <translation>没有节点响应。</translation>
+    </message>
+    <message>
+        <source>The nodes are ready, but do not respond through the load balancer.</source>
+        <translation>节点已就绪，但通过负载均衡器访问时没有响应。</translation>
     </message>
 </context>
 <context>
@@ -29349,6 +30221,18 @@ IP 地址：%2
     <message>
         <source>Shadow mode</source>
         <translation>影子模式</translation>
+    </message>
+    <message>
+        <source>in this organisation</source>
+        <translation>仅限此组织</translation>
+    </message>
+    <message>
+        <source>%L1 undelivered</source>
+        <translation>%L1 条未送达</translation>
+    </message>
+    <message>
+        <source>in several organisations</source>
+        <translation>涉及多个组织</translation>
     </message>
 </context>
 <context>
@@ -29626,6 +30510,10 @@ IP 地址：%2
         <source>Sign in with a browser (SSO)</source>
         <translation>通过浏览器登录（SSO）</translation>
     </message>
+    <message>
+        <source>%1 uses plain HTTP. Signing in sends your credentials unencrypted.</source>
+        <translation>%1 使用明文 HTTP。登录时将不加密发送您的凭据。</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::ConnectionBanner</name>
@@ -29680,6 +30568,42 @@ IP 地址：%2
     <message>
         <source>%1 sends the notifications.</source>
         <translation>通知由 %1 发送。</translation>
+    </message>
+    <message>
+        <source>Do not allow</source>
+        <translation>不允许</translation>
+    </message>
+    <message>
+        <source>The console cannot fail over.</source>
+        <translation>控制台无法进行故障转移。</translation>
+    </message>
+    <message>
+        <source>It needs TLS on the nodes, or your permission to send them your credentials unencrypted.</source>
+        <translation>需要在节点上启用 TLS，或由您允许不加密地向节点发送凭据。</translation>
+    </message>
+    <message>
+        <source>Allow plain HTTP</source>
+        <translation>允许明文 HTTP</translation>
+    </message>
+    <message>
+        <source>No node is responding.</source>
+        <translation>没有节点响应。</translation>
+    </message>
+    <message>
+        <source>Users may be unable to connect.</source>
+        <translation>用户可能无法连接。</translation>
+    </message>
+    <message>
+        <source>The console is connected directly to %1.</source>
+        <translation>控制台已直接连接到 %1。</translation>
+    </message>
+    <message>
+        <source>To fail over, allow plain HTTP in the node menu of the toolbar.</source>
+        <translation>要进行故障转移，请在工具栏的节点菜单中允许明文 HTTP。</translation>
+    </message>
+    <message>
+        <source>The load balancer is unavailable.</source>
+        <translation>负载均衡器不可用。</translation>
     </message>
 </context>
 <context>
@@ -29783,6 +30707,14 @@ IP 地址：%2
     <message>
         <source>Not a server administrator: some pages will be unavailable.</source>
         <translation>不是服务器管理员：部分页面将不可用。</translation>
+    </message>
+    <message>
+        <source>Failover</source>
+        <translation>故障转移</translation>
+    </message>
+    <message>
+        <source>Needs TLS on the nodes, or plain HTTP allowed under Advanced.</source>
+        <translation>需要在节点上启用 TLS，或在“高级”中允许明文 HTTP。</translation>
     </message>
 </context>
 <context>
@@ -30111,10 +31043,6 @@ IP 地址：%2
         <translation>无法为 %1 启动浏览器。</translation>
     </message>
     <message>
-        <source>Select one dashboard or folder.</source>
-        <translation>请选择一个仪表板或文件夹。</translation>
-    </message>
-    <message>
         <source>Unsaved drafts were recovered: %1.</source>
         <translation>已找回未保存的草稿：%1。</translation>
     </message>
@@ -30387,6 +31315,17 @@ IP 地址：%2
     <message>
         <source>%1 rows can be migrated to %2.</source>
         <translation>可将 %1 行迁移到 %2。</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::DayPicker</name>
+    <message>
+        <source>Pick a day, or type a day and time such as 2026-12-24 18:00.</source>
+        <translation>选择日期，或输入日期和时间，例如 2026-12-24 18:00。</translation>
+    </message>
+    <message>
+        <source>Pick a day</source>
+        <translation>选择日期</translation>
     </message>
 </context>
 <context>
@@ -30937,6 +31876,10 @@ IP 地址：%2
         <source>Undelivered notifications: %2 (as of %1).</source>
         <translation>未送达的通知：%2（截至 %1）。</translation>
     </message>
+    <message>
+        <source>Search notifications</source>
+        <translation>搜索通知</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::IdentityConflictsView</name>
@@ -31225,6 +32168,10 @@ IP 地址：%2
         <source>Only the first %1 instances of each rule are listed.</source>
         <translation>每条规则仅列出前 %1 个实例。</translation>
     </message>
+    <message>
+        <source>Acknowledge…</source>
+        <translation>认领…</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::Jobs</name>
@@ -31294,6 +32241,10 @@ IP 地址：%2
     <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>Why the job failed</source>
+        <translation>任务失败的原因</translation>
     </message>
 </context>
 <context>
@@ -31408,6 +32359,10 @@ IP 地址：%2
         <source>Check again</source>
         <translation>重新检查</translation>
     </message>
+    <message>
+        <source>This becomes the next licence. It takes over once it is valid and the current one has ended.</source>
+        <translation>它将成为下一个许可证，在其生效且当前许可证到期后启用。</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::LicencePage</name>
@@ -31490,6 +32445,10 @@ IP 地址：%2
     <message>
         <source>Licence status per running node</source>
         <translation>各运行中节点的许可证状态</translation>
+    </message>
+    <message>
+        <source>The next licence is removed too.</source>
+        <translation>下一个许可证也会被移除。</translation>
     </message>
 </context>
 <context>
@@ -31708,6 +32667,77 @@ IP 地址：%2
     <message>
         <source>Still running: %1</source>
         <translation>仍在运行：%1</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::MaintenancePage</name>
+    <message>
+        <source>Maintenance</source>
+        <translation>维护</translation>
+    </message>
+    <message>
+        <source>System</source>
+        <translation>系统</translation>
+    </message>
+    <message>
+        <source>Backups hold password hashes. To download them here, set [database] backup_api_enabled = true on all nodes.</source>
+        <translation>备份包含密码哈希。若要在此下载，请在所有节点上设置 [database] backup_api_enabled = true。</translation>
+    </message>
+    <message>
+        <source>Start a rolling restart</source>
+        <translation>启动滚动重启</translation>
+    </message>
+    <message>
+        <source>Rolling restart…</source>
+        <translation>滚动重启…</translation>
+    </message>
+    <message>
+        <source>Back up…</source>
+        <translation>备份…</translation>
+    </message>
+    <message>
+        <source>Cancel running job</source>
+        <translation>取消运行中的任务</translation>
+    </message>
+    <message>
+        <source>Run now</source>
+        <translation>立即运行</translation>
+    </message>
+    <message>
+        <source>Start the job %1</source>
+        <translation>启动任务 %1</translation>
+    </message>
+    <message>
+        <source>Restarts and backups</source>
+        <translation>重启和备份</translation>
+    </message>
+    <message>
+        <source>The restarts and backups of all administrators will appear here.</source>
+        <translation>所有管理员的重启和备份将显示在此处。</translation>
+    </message>
+    <message>
+        <source>Background jobs</source>
+        <translation>后台任务</translation>
+    </message>
+    <message>
+        <source>Filter the background jobs</source>
+        <translation>筛选后台任务</translation>
+    </message>
+    <message>
+        <source>Restart all nodes, one at a time?</source>
+        <translation>要逐个重启所有节点吗？</translation>
+    </message>
+    <message>
+        <source>Each node checks its configuration, drains, and starts the installed program again. The job stops at the first failure, and goes on if you close the console.</source>
+        <translation>每个节点会检查配置、排空，然后重新启动已安装的程序。任务在首次失败时停止，关闭控制台后仍会继续。</translation>
+    </message>
+    <message>
+        <source>Restart nodes</source>
+        <translation>重启节点</translation>
+    </message>
+    <message>
+        <source>Save a backup</source>
+        <translation>保存备份</translation>
     </message>
 </context>
 <context>
@@ -31961,17 +32991,6 @@ IP 地址：%2
     </message>
 </context>
 <context>
-    <name>mdash::console::NodeFinder</name>
-    <message>
-        <source>%1 redirects to another URL. Use its public URL.</source>
-        <translation>%1 重定向到了其他 URL。请使用其公开 URL。</translation>
-    </message>
-    <message>
-        <source>The server at %1 is not a Metrics Dashboard node.</source>
-        <translation>%1 上的服务器不是 Metrics Dashboard 节点。</translation>
-    </message>
-</context>
-<context>
     <name>mdash::console::NodePoller</name>
     <message>
         <source>The current status is unknown.</source>
@@ -32178,6 +33197,14 @@ IP 地址：%2
         <source>The notification was removed, or this node&apos;s version does not support the action.</source>
         <translation>该通知已被移除，或此节点的版本不支持该操作。</translation>
     </message>
+    <message>
+        <source>Waited</source>
+        <translation>已等待</translation>
+    </message>
+    <message>
+        <source>Longest wait</source>
+        <translation>最长等待</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::NotificationHistoryView</name>
@@ -32206,10 +33233,6 @@ IP 地址：%2
         <translation>在您可查看的规则中未找到通知。</translation>
     </message>
     <message>
-        <source>Filter this page</source>
-        <translation>筛选本页</translation>
-    </message>
-    <message>
         <source>Problems</source>
         <translation>问题</translation>
     </message>
@@ -32220,6 +33243,29 @@ IP 地址：%2
     <message>
         <source>Show all contact points</source>
         <translation>显示所有联络点</translation>
+    </message>
+    <message>
+        <source>This node runs an older version that ignores the search words.</source>
+        <translation>此节点运行的旧版本会忽略搜索词。</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::NotificationSearch</name>
+    <message>
+        <source>Search notifications</source>
+        <translation>搜索通知</translation>
+    </message>
+    <message>
+        <source>Searches titles, rules, contact points, integrations, nodes and errors.</source>
+        <translation>搜索标题、规则、联络点、集成、节点和错误。</translation>
+    </message>
+    <message>
+        <source>From date</source>
+        <translation>开始日期</translation>
+    </message>
+    <message>
+        <source>To date</source>
+        <translation>结束日期</translation>
     </message>
 </context>
 <context>
@@ -32350,6 +33396,10 @@ IP 地址：%2
     <message>
         <source>You are not a member of it, or it was deleted. Choose another one in the toolbar.</source>
         <translation>您不是其成员，或它已被删除。请在工具栏中选择其他组织。</translation>
+    </message>
+    <message>
+        <source>Switch organisation…</source>
+        <translation>切换组织…</translation>
     </message>
 </context>
 <context>
@@ -33219,6 +34269,26 @@ IP 地址：%2
     <message>
         <source>Separate several addresses with spaces. The console discovers the other nodes automatically.</source>
         <translation>多个地址请用空格分隔。控制台会从集群获知其他节点。</translation>
+    </message>
+    <message>
+        <source>Plain HTTP to nodes</source>
+        <translation>以明文 HTTP 连接节点</translation>
+    </message>
+    <message>
+        <source>Ask</source>
+        <translation>询问</translation>
+    </message>
+    <message>
+        <source>Allow</source>
+        <translation>允许</translation>
+    </message>
+    <message>
+        <source>Do not allow</source>
+        <translation>不允许</translation>
+    </message>
+    <message>
+        <source>Failover to nodes without TLS sends your credentials unencrypted.</source>
+        <translation>故障转移到未启用 TLS 的节点时，将不加密发送您的凭据。</translation>
     </message>
 </context>
 <context>
@@ -34558,6 +35628,10 @@ IP 地址：%2
         <source>Someone else changed it in the meantime. Saving again sets only the fields that you changed.</source>
         <translation>其他人已在此期间更改了它。再次保存只会设置您更改过的字段。</translation>
     </message>
+    <message>
+        <source>Data source</source>
+        <translation>数据源</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::StateTimeline</name>
@@ -34591,6 +35665,89 @@ IP 地址：%2
     <message>
         <source>Updated at %1</source>
         <translation>更新于 %1</translation>
+    </message>
+    <message>
+        <source>Load balancer %1</source>
+        <translation>负载均衡器 %1</translation>
+    </message>
+    <message>
+        <source>No ready node behind %1</source>
+        <translation>%1 后没有就绪的节点</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::SurvivalCard</name>
+    <message>
+        <source>Good</source>
+        <translation>正常</translation>
+    </message>
+    <message>
+        <source>At risk</source>
+        <translation>有风险</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>Handled elsewhere</source>
+        <translation>已在别处处理</translation>
+    </message>
+    <message>
+        <source>Check</source>
+        <translation>检查</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>Evidence</source>
+        <translation>依据</translation>
+    </message>
+    <message>
+        <source>Would it survive?</source>
+        <translation>集群能否经受故障？</translation>
+    </message>
+    <message>
+        <source>Set number</source>
+        <translation>设置数量</translation>
+    </message>
+    <message>
+        <source>Set the expected number of nodes</source>
+        <translation>设置预期节点数</translation>
+    </message>
+    <message>
+        <source>Retire stopped nodes</source>
+        <translation>退役已停止的节点</translation>
+    </message>
+    <message>
+        <source>Mark as handled elsewhere</source>
+        <translation>标记为已在别处处理</translation>
+    </message>
+    <message>
+        <source>Where it is handled (optional)</source>
+        <translation>在何处处理（可选）</translation>
+    </message>
+    <message>
+        <source>Expected nodes</source>
+        <translation>预期节点数</translation>
+    </message>
+    <message>
+        <source>automatic</source>
+        <translation>自动</translation>
+    </message>
+    <message>
+        <source>Not supported by this node</source>
+        <translation>此节点不支持</translation>
+    </message>
+    <message>
+        <source>%1 marked this as handled elsewhere. %2</source>
+        <translation>%1 已将此项标记为已在别处处理。%2</translation>
+    </message>
+    <message>
+        <source>Check here again</source>
+        <translation>恢复在此检查</translation>
     </message>
 </context>
 <context>
