@@ -239,13 +239,12 @@ start_mail() {
     wait_for mail 20 is_in_use "$MAIL_PORT"
 }
 
-# start_node NUMBER: in a session of its own, so that Ctrl C here does not end it. It trusts the load balancer, to check root_url.
+# start_node NUMBER: in a session of its own, so that Ctrl C here does not end it.
 start_node() {
     ! node_pid "$1" >/dev/null || return 0
     must_be_free "$(node_port "$1")"
     mkdir -p -m 700 "$DATA/node-$1"
     MD_DEFAULT_INSTANCE_NAME=node-$1 MD_SERVER_HTTP_PORT=$(node_port "$1") MD_PATHS_DATA=$DATA/node-$1 \
-        SSL_CERT_DIR=${SSL_CERT_DIR:-/etc/ssl/certs}:$DATA/trusted \
         setsid nohup "$PWD/$NODE" serve --config "$DATA/cluster.ini" >>"$DATA/node-$1/log" 2>&1 </dev/null &
     echo $! >"$DATA/node-$1/pid"
 }
@@ -274,7 +273,6 @@ start() {
     make_secrets
     make_licence
     make_certificate
-    install -D -m 644 -t "$DATA/trusted" "$DATA/balancer/certificate.pem"
     start_database
     start_mail
     start_nodes

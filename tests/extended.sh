@@ -3,7 +3,7 @@
 # To add a part: name it in PARTS and in usage(), and write its function part_NAME.
 set -eu
 cd "$(dirname "$0")/.."
-PARTS="elasticsearch opensearch upgrade prometheus prometheus3 clients keycloak samba backup commits galera outage pods sockets dashboards image tidy"
+PARTS="elasticsearch opensearch upgrade prometheus prometheus3 clients keycloak samba backup commits standbys galera outage pods sockets dashboards image tidy"
 PARTS="$PARTS tutorial sanitizers debian12 debian13 gcc arm64 archives models"
 export MDASH_EXTENDED="${MDASH_EXTENDED:-$PWD/build/extended}"
 
@@ -20,6 +20,7 @@ Runs the named parts, or all of them. Each installs what it needs; Debian packag
   prometheus3     histograms, exemplars, UTF-8 names, variables and time comparison on Prometheus 3.16; builds it, so needs Go 1.26
   backup          backs up each kind of database under load, and restores the file into each kind
   commits         a fault at each commit, on Debian's databases and on MySQL 8.4 and PostgreSQL 18; needs micromamba
+  standbys        the survival checks against real PostgreSQL and MariaDB standbys
   galera          nodes on three Galera servers with a single writer, which fails over
   outage          a database that is down, read-only, frozen or full, with and without outage mode, in real time; needs root
   pods            the heartbeat for a dead man's switch, replaced nodes and the connection warning, in real time
@@ -169,6 +170,11 @@ browser_tests() (
 
 part_dashboards() { browser_tests opendashboard.test.mjs extended/heap.test.mjs; }
 part_tutorial() { browser_tests extended/tutorial.test.mjs; }
+
+part_standbys() {
+    install_packages mariadb-server postgresql python3-pytest python3-requests
+    /usr/bin/python3 -B -m pytest -q -rf -p no:cacheprovider tests/http/extended/try_standbys.py
+}
 
 part_galera() {
     install_packages galera-4 haproxy mariadb-server python3-pytest python3-requests rsync

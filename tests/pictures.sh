@@ -19,7 +19,7 @@ trap 'exit 130' INT TERM
 echo "Starting and filling the demo cluster …"
 MD_SECURITY_PASSWORD_HASHING=light demo --fill >/dev/null
 (umask 077; sed -n 's/^admin_password = //p' "$work/cluster.ini" >"$work/password")
-NODE_EXTRA_CA_CERTS=$work/trusted/certificate.pem MDASH_PICTURES=$work/pictures \
+NODE_EXTRA_CA_CERTS=$work/balancer/certificate.pem MDASH_PICTURES=$work/pictures \
     MDASH_WEB_DIST=$build/server/web/dist MDASH_CONSOLE=$build/app/metrics-dashboard-console node tests/web/pictures.mjs "$port" "$work"
 
 # A palette makes the files about a third as large.

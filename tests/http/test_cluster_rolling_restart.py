@@ -2,11 +2,13 @@
 import pathlib
 
 import pytest
+from alertscenario import ALERTMANAGER, AlertScenario
 from cluster import Cluster
 from crowd import Crowd
 from maintenance import finished_task, last_task
-from node import BINARY
+from node import BINARY, Node
 from ports import wait_until
+from receiver import Receiver
 
 
 @pytest.fixture(scope="module")
@@ -17,7 +19,7 @@ def cluster(database_server):
             node.binary = str(node.folder / "server")
             pathlib.Path(node.binary).symlink_to(BINARY)
             (node.folder / "node.ini").write_text("")
-            node.environment = {"GF_PATHS_CONFIG": str(node.folder / "node.ini")}
+            node.command = lambda *words, node=node: [*Node.command(node, *words), "--config", str(node.folder / "node.ini")]
         yield one.start()
 
 
@@ -32,20 +34,34 @@ def start_restart(admin):
     return response.body["id"]
 
 
-def test_it_picks_up_the_ini_file_and_the_program_without_a_failed_request(cluster):
+@pytest.fixture
+def receiver(cluster, tmp_path):
+    with Receiver(tmp_path) as one:
+        AlertScenario(cluster.nodes[0], one).configure({"ops": [{}]})
+        yield one
+
+
+def post_alert(person, number):
+    return person.request("POST", f"{ALERTMANAGER}/api/v2/alerts", json=[{"labels": {"alertname": f"alert {number}"}}])
+
+
+def test_it_picks_up_the_ini_file_and_the_program_and_no_request_or_notification_suffers(cluster, receiver):
     admin, program = cluster.person(), pathlib.Path(cluster.nodes[0].binary)
     program.unlink()
     program.write_text(f'#!/bin/sh\necho "the new program: $1"\nexec "{BINARY}" "$@"\n')
     program.chmod(0o755)
     for node in cluster.nodes:
         (node.folder / "node.ini").write_text("[database]\nbackup_api_enabled = true\n")
-    with Crowd([cluster.person()], lambda person, number: person.request("POST", "/api/annotations", json={"text": str(number)})) as crowd:
+    with Crowd([cluster.person()], post_alert, pause=0.3) as crowd:
         start_restart(admin)
         assert admin.request("POST", "/api/cluster/restart", json={}).status == 409
         task = finished_task(admin)
     assert (task["state"], task["startedBy"], crowd.failures(), nodes_of(admin, "incarnation")) == ("done", "admin", [], [2, 2]), task
     assert all(node.is_running and node.api()("GET", "/api/cluster/tasks").json()["backupAllowed"] for node in cluster.nodes)
     assert "the new program: serve" in cluster.nodes[0].process.text()
+    posted = len(crowd.answers()) - 1  # the first is the sign-in
+    names = [each["body"]["commonLabels"]["alertname"] for each in receiver.wait_for(posted, 60)]
+    assert len(names) == len(set(names)) == posted
 
 
 def test_it_stops_at_a_configuration_that_would_not_start(cluster):

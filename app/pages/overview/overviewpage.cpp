@@ -68,10 +68,10 @@ QWidget *OverviewPage::createContent()
     column->setContentsMargins({});
     column->setSpacing(10);
     column->addLayout(top);
+    column->addWidget(m_warningsView);
     column->addWidget(m_survival);
     column->addWidget(m_charts);
     column->addWidget(m_nodesView);
-    column->addWidget(m_warningsView);
     column->addWidget(m_eventsView, 1);
     auto *area = new QScrollArea(this);
     area->setFrameShape(QFrame::NoFrame);

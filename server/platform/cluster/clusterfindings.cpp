@@ -13,7 +13,6 @@ namespace mdash {
 namespace {
 
 constexpr qint64 dayMs = 86'400'000;
-constexpr auto noRedundancy = "no-redundancy"_L1;
 constexpr qint64 migrationPatienceMs = 300'000;
 constexpr qint64 yellowOffsetMs = 500, redOffsetMs = 60'000;
 
@@ -149,7 +148,7 @@ void addNoRedundancy(std::vector<Finding> &findings, const ClusterState &state)
     QStringList nodes;
     for (const ClusterNode &node : state.absent)
         nodes.append(node.name);
-    findings.push_back({noRedundancy,
+    findings.push_back({u"no-redundancy"_s,
                         FindingLevel::Yellow,
                         {},
                         nodes,
@@ -244,7 +243,7 @@ ClusterHealth healthOf(const ClusterState &state, const std::vector<Finding> &fi
     }
     if (std::any_of(findings.begin(), findings.end(), [](const Finding &finding) { return finding.level == FindingLevel::Red; }))
         health.level = ClusterHealth::Level::Degraded;
-    if (const auto alone = std::ranges::find(findings, QString(noRedundancy), &Finding::kind); alone != findings.end() && health.ready == 1)
+    if (const auto alone = std::ranges::find(findings, u"no-redundancy"_s, &Finding::kind); alone != findings.end() && health.ready == 1)
         return {ClusterHealth::Level::Degraded, u"cluster.health.alone"_s, alone->text, 1, expectedNodeCount(state), alone->nodes};
     return sentence(std::move(health));
 }

@@ -17,3 +17,4 @@ foreach(name IN ITEMS callerrights permissionsservice sessionrules sessiontoken 
         usersstore organisationsservice passwordresetsstore firststart verifiedpasswords teamsservice apitokens preferencesservice datakeysstore statistics)
     mdash_add_test(tst_${name} LINKS mdash_routes mdash_test_database)
 endforeach()
+mdash_add_test(tst_restartplan LINKS mdash_maintenance)
