@@ -48,6 +48,17 @@ describe('what it says', () => {
 })
 
 describe('what can be done', () => {
+  it('opens a check to its advice, and marks it as handled elsewhere', async () => {
+    const { page, context } = await cluster()
+    await page.getByText('Standbys: At risk').click()
+    await appears(page, 'Set up a standby.')
+    assert.deepEqual(await axe(page), [])
+    await picture(page, 'cluster-checks')
+    await page.getByRole('button', { name: 'Mark as handled elsewhere' }).click()
+    await appears(page, 'admin marked this as handled elsewhere.')
+    await context.close()
+  })
+
   it('drains a node after asking, and resumes it', async () => {
     const { page, context } = await cluster()
     await page.getByRole('button', { name: 'Actions for node-a' }).click()

@@ -86,7 +86,20 @@ const events = ({ state, query }) => {
   return { body: { events: all.slice(0, Number(query.get('limit') ?? 100)) } }
 }
 
+function checks({ state }) {
+  const standbys = { id: 'standbys', title: 'Standbys', state: 'bad', evidence: 'No standby is connected.', advice: 'Set up a standby.' }
+  const group = { ...standbys, id: 'database', checks: [{ ...standbys, handled: state.cluster.handled }] }
+  return { body: { state: 'bad', summary: 'Checks: 1 bad.', groups: [group], expectedNodes: 0, undelivered: [] } }
+}
+
+function markHandled({ state, me }) {
+  state.cluster.handled = { by: me.login }
+  return { body: { message: 'Check updated' } }
+}
+
 export const CLUSTER_ROUTES = [
+  ['GET', 'api/cluster/checks', forServerAdmins(checks)],
+  ['PUT', 'api/cluster/checks/:id/handled', forServerAdmins(markHandled)],
   ['GET', 'api/cluster', forServerAdmins(clusterBody)],
   ['GET', 'api/cluster/events', forServerAdmins(events)],
   ['GET', 'api/cluster/metrics', forServerAdmins(metrics)],
