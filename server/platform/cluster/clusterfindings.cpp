@@ -139,11 +139,10 @@ void addLost(std::vector<Finding> &findings, const ClusterState &state)
 void addNoRedundancy(std::vector<Finding> &findings, const ClusterState &state)
 {
     constexpr qint64 patienceMs = 25'000;
-    const auto isRecentOrReported = [&](const ClusterNode &node) {
-        return node.heartbeatAt > state.now - patienceMs || isMissed(node, state);
-    };
+    const bool isRecent = std::ranges::any_of(state.absent, [&](const auto &node) { return node.heartbeatAt > state.now - patienceMs; });
+    const bool isReported = std::ranges::any_of(state.nodes, [&](const auto &node) { return isMissed(node, state); });
     const int expected = expectedNodeCount(state);
-    if (liveNodes(state).size() != 1 || expected < 2 || std::ranges::any_of(state.absent, isRecentOrReported))
+    if (liveNodes(state).size() != 1 || expected < 2 || isRecent || isReported)
         return;
     QStringList nodes;
     for (const ClusterNode &node : state.absent)
