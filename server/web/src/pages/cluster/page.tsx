@@ -102,7 +102,7 @@ function Known(props: KnownProps): JSX.Element {
       <Health {...props} />
       <Topology cluster={cluster} clock={clock} database={databaseState(isCurrent, data.error, readiness)} />
       <NodesTable cluster={cluster} clock={clock} isCurrent={isCurrent} onChanged={data.again} />
-      <Survival live={live} isCurrent={isCurrent} />
+      <Survival isCurrent={isCurrent} />
       <div class={`cluster-three${isCurrent ? '' : ' outdated'}`}>
         <Findings findings={cluster.findings} clock={clock} isCurrent={isCurrent} />
         <Jobs jobs={cluster.jobs} clock={clock} onChanged={data.again} />

@@ -41,9 +41,9 @@ function CheckItem({ check, isCurrent, onChanged }: { check: Check; isCurrent: b
   )
 }
 
-/** The server's survival checks. Each opens to its advice. */
-export function Survival({ live, isCurrent }: { live: boolean; isCurrent: boolean }): JSX.Element {
-  const { value: report, error, again } = useLive(getChecks, live ? CHECKS_MS : 0)
+/** The server's survival checks. Each opens to its advice. They are polled only while the cluster's status is current. */
+export function Survival({ isCurrent }: { isCurrent: boolean }): JSX.Element {
+  const { value: report, error, again } = useLive(getChecks, isCurrent ? CHECKS_MS : 0)
   const isKnown = isCurrent && !error
   return (
     <Card title={t('survival.title')}>
