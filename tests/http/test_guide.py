@@ -162,7 +162,10 @@ def test_the_nodes_open_as_many_connections_as_the_guide_says(installed, tmp_pat
     with Receiver(tmp_path) as receiver:
         api("POST", "v1/provisioning/contact-points", json={"name": "pager", "type": "webhook", "settings": {"url": receiver.url}})
         api("PUT", "v1/provisioning/policies", json={"receiver": "pager", "group_wait": "1s"})
-        api("POST", "alertmanager/grafana/api/v2/alerts", json=[{"labels": {"alertname": "Example"}}])
+        account = api("POST", "serviceaccounts", json={"name": "prometheus", "role": "Admin"}).json()["id"]
+        token = api("POST", f"serviceaccounts/{account}/tokens", json={"name": "alerts"}).json()["key"]  # a password raises a warning
+        requests.post(f"http://127.0.0.1:{installed.nodes[0].port}/api/alertmanager/grafana/api/v2/alerts", timeout=30,
+                      json=[{"labels": {"alertname": "Example"}}], headers={"Authorization": f"Bearer {token}"}).raise_for_status()
         receiver.wait_for(1, 30)
 
     expected = per_node + 2 * (per_node - 1)
@@ -172,6 +175,8 @@ def test_the_nodes_open_as_many_connections_as_the_guide_says(installed, tmp_pat
 
 def test_the_cluster_of_the_guide_survives_a_killed_node(installed):
     page, first = installed.page, installed.nodes[0]
+    api = admin_api(first, installed.password)
+    wait_until(lambda: not api("GET", "cluster").json()["findings"], 30, "the nodes notice that the load balancer has started", 0.3)
     *readiness, cluster = map(json.loads, first.run(*page.take("5. Sign in and check the cluster")).splitlines())
     assert [each["state"] for each in readiness] == ["ready"] * 3
     assert sorted(node["name"] for node in cluster["nodes"]) == ["node-1", "node-2", "node-3"]

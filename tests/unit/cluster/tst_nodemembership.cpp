@@ -209,7 +209,7 @@ private Q_SLOTS:
         NodeMembership next(m_identity, m_facts);
         QVERIFY(next.enter(database).value_or(false));
         QVERIFY(node.look(database)->isTaken);
-        QVERIFY(!next.look(database)->isDrainWanted); // an order is for one run
+        QVERIFY(next.look(database)->isDrainWanted); // until an administrator resumes the node
         QVERIFY(database->execute(u"DELETE FROM cluster_node"_s));
         QVERIFY(next.look(database)->isForgotten);
     }
