@@ -17,10 +17,7 @@ def test_a_licence_installed_on_one_node_applies_on_all_within_two_seconds(clust
     root_url = cluster.nodes[0].api()("GET", "/api/licensing/token").json()["instance"]
     for number, node in enumerate(cluster.nodes):
         assert install(node, issue(root_url, customer=f"number {number}")).status_code == 200
-        began = time.monotonic()
-        for other in cluster.nodes:
-            wait_until(lambda other=other, number=number: customer(other) == f"number {number}", 2, "the licence on every node")
-        assert time.monotonic() - began < 2
+        wait_until(lambda number=number: set(map(customer, cluster.nodes)) == {f"number {number}"}, 2, "the licence on every node")
         time.sleep(1)  # issue times have a resolution of one second, and the next licence must be newer
 
 

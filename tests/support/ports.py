@@ -46,9 +46,11 @@ def accepts(port):
 
 
 def wait_until(condition, seconds, what, interval=0.02):
-    """Seconds until the condition holds; an AssertionError that names `what` if it does not in time."""
-    begin = time.monotonic()
+    """Seconds until the condition holds; an AssertionError that names `what` if it does not in time.
+    Only an attempt that began too late fails, because a slow response describes an earlier moment."""
+    asked = begin = time.monotonic()
     while not condition():
-        assert time.monotonic() - begin < seconds, f"{what}: not within {seconds} s"
+        assert asked - begin < seconds, f"{what}: not within {seconds} s"
         time.sleep(max(interval, min(0.4, (time.monotonic() - begin) / 15)))  # asking costs the processor time that builds wait for
+        asked = time.monotonic()
     return time.monotonic() - begin
