@@ -77,6 +77,14 @@ describe('notifications', () => {
     await context.close()
   })
 
+  it('are searched beyond the loaded page', async () => {
+    const { page, context } = await alerting('deliveries')
+    await page.getByLabel('Search notifications').fill('Certificate')
+    await row(page, 'Notifications', 'Certificate age').waitFor()
+    assert.equal(await row(page, 'Notifications', 'Batch late').count(), 0)
+    await context.close()
+  })
+
   it('with an unknown delivery status can be resolved only by an editor', async () => {
     const viewer = await alerting('notifications?message=K5', { user: 'viewer' })
     await detail(viewer.page).getByText('may have been delivered').waitFor()

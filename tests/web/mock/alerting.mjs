@@ -126,6 +126,8 @@ const entry = ({ ago, took, tries: _tries, explanation: _explanation, ...one }) 
 })
 
 function notifications({ state, query }) {
+  const all = [...state.alerting.messages, ...state.alerting.older]
+  if (query.get('query')) return { body: { notifications: all.filter((one) => one.title.includes(query.get('query'))).map(entry) } }
   const old = query.get('cursor') === 'older'
   return {
     body: {

@@ -14,11 +14,12 @@ import { FormDialog } from '../../ui/saving'
 import { Blank } from '../../ui/states'
 import { Table } from '../../ui/table'
 import { toast } from '../../ui/toast'
+import { useDebounced } from '../../ui/typing'
 import { NotificationPanel } from './notificationpanel'
-import { integrationText, notificationColumns, subjectText } from './notificationcolumns'
+import { notificationColumns } from './notificationcolumns'
 import { usePolled } from './loading'
 import type { SubpageProps } from './subpageprops'
-import { Filter, matchesSearch, Labels, Timestamp, MasterDetail, NoMatches, ListPlaceholder, useList } from './parts'
+import { Filter, Labels, Timestamp, MasterDetail, NoMatches, ListPlaceholder, useList } from './parts'
 import { deliveryTotals, reloadDeliveryTotals } from './undelivered'
 import { notificationResult } from './statelabels'
 import sendIcon from 'icon:send'
@@ -31,7 +32,7 @@ const NONE: DeliveryCounts = { pending: 0, overdue: 0, failed: 0 }
 const NOT_SENT_REASONS = new Set(['muted', 'inactive', 'suppressed', 'notWanted', 'failed'])
 
 /** Server-side filters. */
-type ServerFilter = { state: string; rule: string; receiver: string }
+type ServerFilter = { state: string; rule: string; receiver: string; query: string }
 
 /** Joins the polled newest page with the older rows that were already loaded. */
 function joinPages(newest: NotificationPage | undefined, older: LoggedNotification[]): LoggedNotification[] {
@@ -51,9 +52,10 @@ function countsOf(filter: ServerFilter): DeliveryCounts | undefined {
 /** The notification log and the details of the selected row. */
 export function Notifications({ onReady }: SubpageProps): JSX.Element {
   const { query } = place.value
-  const filter = { state: query.get('state') ?? '', rule: query.get('rule') ?? '', receiver: query.get('receiver') ?? '' }
-  const nkey = query.get('message') ?? undefined
   const [text, setText] = useState('')
+  const search = useDebounced(text.trim())
+  const filter = { state: query.get('state') ?? '', rule: query.get('rule') ?? '', receiver: query.get('receiver') ?? '', query: search }
+  const nkey = query.get('message') ?? undefined
   const [changes, setChanges] = useState(0)
   const onChanged = (): void => {
     setChanges((before) => before + 1)
@@ -63,7 +65,7 @@ export function Notifications({ onReady }: SubpageProps): JSX.Element {
     <MasterDetail detail={nkey !== undefined && <NotificationPanel key={nkey} nkey={nkey} onChanged={onChanged} />}>
       <ActiveFilters filter={filter} />
       <Toolbar filter={filter} text={text} onText={setText} onChanged={onChanged} />
-      <NotificationLog key={JSON.stringify(filter)} {...{ filter, text, nkey, changes, onReady }} onClear={() => setText('')} />
+      <NotificationLog key={JSON.stringify(filter)} {...{ filter, nkey, changes, onReady }} onClear={() => setText('')} />
       <NotNotified />
     </MasterDetail>
   )
@@ -134,44 +136,27 @@ function Toolbar({ filter, text, onText, onChanged }: ToolbarProps): JSX.Element
   )
 }
 
-type NotificationLogProps = SubpageProps & {
-  filter: ServerFilter
-  text: string
-  nkey: string | undefined
-  changes: number
-  onClear: () => void
-}
+type NotificationLogProps = SubpageProps & { filter: ServerFilter; nkey: string | undefined; changes: number; onClear: () => void }
 
-function NotificationLog({ filter, text, nkey, changes, onReady, onClear }: NotificationLogProps): JSX.Element {
+function NotificationLog({ filter, nkey, changes, onReady, onClear }: NotificationLogProps): JSX.Element {
   const newest = useList((signal) => listNotifications(filter, signal), POLL_INTERVAL_MS, onReady, String(changes))
   const { all, next, loading, more } = useOlder(newest.value, filter, changes)
   if (!newest.value) return <ListPlaceholder list={newest} />
   const isFiltered = Object.values(filter).some(Boolean)
-  const found = all.filter((one) =>
-    matchesSearch(text, [
-      subjectText(one),
-      one.title,
-      one.receiver,
-      integrationText(one),
-      one.node,
-      one.error,
-      notificationResult(one).word,
-    ]),
-  )
   return (
     <>
       <section class="card">
-        {all.length === 0 ? (
+        {all.length === 0 && !filter.query ? (
           <Blank state="unknown" icon={sendIcon} title={isFiltered ? t('alerting.noneInState') : t('alerting.noMessages')}>
             {isFiltered ? t('alerting.noneInStateAbout') : t('alerting.noMessagesDo')}
           </Blank>
-        ) : found.length === 0 ? (
+        ) : all.length === 0 ? (
           <NoMatches title={t('alerting.noMessageFits')} onClear={onClear} />
         ) : (
           <Table
             label={t('alerting.notifications')}
             columns={notificationColumns(nkey)}
-            rows={found}
+            rows={all}
             keyOf={(one) => one.nkey}
             current={nkey}
           />
