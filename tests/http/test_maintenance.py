@@ -33,6 +33,7 @@ def test_a_download_matches_its_checksum_restores_and_lacks_the_secret_key(node,
         stored = b"".join(file.read_bytes() for file in (restored.folder / "data").glob("*.db*"))
         assert b"Kept" in stored and node.settings["security.secret_key"].encode() not in stored
         assert restored.start().api()("GET", "/api/folders/kept").ok
+        assert restored.api()("GET", "/api/cluster/tasks").json()["tasks"] == [], "the job that wrote the file does not run here"
         calm = restored.run("check-cluster")
         assert calm.returncode == 0 and calm.stdout.count("\n") == 1 and "single node on SQLite" in calm.stdout
     finally:
