@@ -57,6 +57,12 @@ def test_a_rule_is_found_when_its_group_or_folder_changes(api):
     assert [len(json.loads(row["affected"])) for row in csv.DictReader(io.StringIO(exported))] == [106, 105, 105]
 
 
+def test_a_folder_has_the_same_key_in_the_resource_api(api):
+    write(api, "POST", "/apis/folder.grafana.app/v1/namespaces/default/folders", {"metadata": {"name": "db"}, "spec": {"title": "Stores"}})
+    event = events(api, kind="folder")[0]
+    assert (event["object"], event["after"]["title"]) == ("db", "Stores")
+
+
 def test_the_contents_of_a_deleted_organisation_are_found(api):
     org = write(api, "POST", "/api/orgs", {"name": "Staging"})["orgId"]
     for path, body in (("teams", {"name": "Night shift"}), ("org/invites", {"loginOrEmail": "new@example.org", "role": "Viewer"})):

@@ -66,11 +66,11 @@ QString firstOfKeys(std::string_view keys, const auto &valueOf)
 QString keyIn(const JsonValue &object, std::string_view keys)
 {
     return firstOfKeys(keys, [&](std::string_view key) {
-        for (const JsonValue &owner : {object, object["result"], object["metadata"]}) {
+        for (const JsonValue &owner : {object, object["result"]}) {
             if (const JsonValue value = owner[key]; value.exists())
                 return value.isNumber() ? QString::number(value.integer()) : value.text();
         }
-        return QString();
+        return key == "name" ? object["metadata"][key].text() : QString(); // a resource's metadata.uid is not the object's UID
     });
 }
 
