@@ -134,3 +134,19 @@ def test_a_time_without_a_running_node_is_an_outage(scenario):
     scenario.receiver.behave()
     scenario.node.start()
     assert waits_of(scenario, "interrupted")["outage"]["message"] == "No node was running."
+
+
+def test_a_notification_that_failed_without_an_attempt_waited_for_its_retry(scenario):
+    def failed():
+        return scenario.call("GET", NOTIFICATIONS, query="unaddressed", state="dead")["notifications"]
+
+    point = {"name": "mail", "type": "email", "settings": {"addresses": "<example@email.com>"}}
+    scenario.call("POST", "/api/v1/provisioning/contact-points", point)
+    scenario.call("PUT", "/api/v1/provisioning/policies", {"receiver": "mail", "group_wait": "0s", "group_by": ["alertname"]})
+    scenario.call("POST", f"{ALERTMANAGER}/api/v2/alerts", [{"labels": {"alertname": "unaddressed"}}])
+    wait_until(failed, 60, "the failure", 0.2)
+    notification = failed()[0]
+    path = f"{NOTIFICATIONS}/{notification['nkey']}"
+    scenario.call("POST", f"{path}/retry", {})
+    waits = {each["from"]: each["message"] for each in scenario.call("GET", path)["waits"]}
+    assert waits[notification["decidedAt"]] == "Delivery had stopped until a user acted."

@@ -203,12 +203,12 @@ std::vector<NotificationWait> waitsBeforeChange(const NotificationPast &past, Ti
 void addAttemptWait(WaitTimeline &timeline, TimePoint from, TimePoint to, const NotificationAttempt *attempt,
                     const NotificationAttempt *next)
 {
-    if (!attempt || attempt->outcome == "settled"_L1)
+    if (next && next->outcome == "settled"_L1) // a notification can also fail without an attempt
+        timeline.add(from, to, u"retry"_s, userText("waits.forUser", u"Delivery had stopped until a user acted."_s));
+    else if (!attempt || attempt->outcome == "settled"_L1)
         timeline.add(from, to, u"queued"_s, userText("waits.queued", u"The notification was queued, or a node was connecting."_s));
     else if (attempt->outcome == "delivered"_L1)
         timeline.add(from, to, u"sending"_s, userText("waits.sending", u"The node waited for the receiver's response."_s));
-    else if (next && next->outcome == "settled"_L1)
-        timeline.add(from, to, u"retry"_s, userText("waits.forUser", u"Delivery had stopped until a user acted."_s));
     else
         timeline.add(from, to, u"retry"_s, userText("waits.retry", u"Delivery attempts did not succeed."_s));
 }
