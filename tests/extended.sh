@@ -20,7 +20,7 @@ Runs the named parts, or all of them. Each installs what it needs; Debian packag
   prometheus3     histograms, exemplars, UTF-8 names, variables and time comparison on Prometheus 3.16; builds it, so needs Go 1.26
   backup          backs up each kind of database under load, and restores the file into each kind
   commits         a fault at each commit, on Debian's databases and on MySQL 8.4 and PostgreSQL 18; needs micromamba
-  standbys        the survival checks against real PostgreSQL and MariaDB standbys
+  standbys        the survival checks against real PostgreSQL, MariaDB and MySQL standbys; needs micromamba
   galera          nodes on three Galera servers with a single writer, which fails over
   outage          a database that is down, read-only, frozen or full, with and without outage mode, in real time; needs root
   pods            the heartbeat for a dead man's switch, replaced nodes and the connection warning, in real time
@@ -106,6 +106,11 @@ part_backup() {
     /usr/bin/python3 -B -m pytest -q -rfP -p no:cacheprovider tests/http/extended/try_backup.py
 }
 
+# from_conda_forge NAME=VERSION
+from_conda_forge() {
+    [ -d "$MDASH_EXTENDED/${1%=*}/bin" ] || micromamba create -q -y -p "$MDASH_EXTENDED/${1%=*}" -c conda-forge "$1"
+}
+
 # commit_faults DATABASE [VARIABLE=VALUE]
 commit_faults() {
     database=$1
@@ -116,10 +121,7 @@ commit_faults() {
 
 part_commits() {
     install_packages mariadb-server postgresql python3-pytest python3-requests
-    for package in mysql-server=8.4 postgresql=18; do
-        [ -d "$MDASH_EXTENDED/${package%=*}/bin" ] ||
-            micromamba create -q -y -p "$MDASH_EXTENDED/${package%=*}" -c conda-forge "$package" || return 1
-    done
+    from_conda_forge mysql-server=8.4 && from_conda_forge postgresql=18 || return 1
     commit_faults postgres && commit_faults mysql &&
         commit_faults postgres MD_TEST_POSTGRES_BIN="$MDASH_EXTENDED/postgresql/bin" &&
         commit_faults mysql MD_TEST_MYSQL_BIN="$MDASH_EXTENDED/mysql-server/bin"
@@ -172,6 +174,7 @@ part_dashboards() { browser_tests opendashboard.test.mjs extended/heap.test.mjs;
 part_tutorial() { browser_tests extended/tutorial.test.mjs; }
 
 part_standbys() {
+    from_conda_forge mysql-server=8.4 || return 1
     install_packages mariadb-server postgresql python3-pytest python3-requests
     /usr/bin/python3 -B -m pytest -q -rf -p no:cacheprovider tests/http/extended/try_standbys.py
 }
@@ -189,8 +192,7 @@ part_keycloak() {
             tar -xzf "$MDASH_EXTENDED/keycloak-quarkus-dist-$version.tar.gz" -C "$MDASH_EXTENDED" &&
             mv "$MDASH_EXTENDED/keycloak-$version" "$MDASH_EXTENDED/keycloak" || return 1
     fi
-    [ -x "$MDASH_EXTENDED/oauth2-proxy/bin/oauth2-proxy" ] ||
-        micromamba create -q -y -p "$MDASH_EXTENDED/oauth2-proxy" -c conda-forge oauth2-proxy=7.15.1 || return 1
+    from_conda_forge oauth2-proxy=7.15.1 || return 1
     MDASH_JAVA_HOME="/usr/lib/jvm/java-17-openjdk-$(dpkg --print-architecture)" \
         /usr/bin/python3 -B -m pytest -q -rf -p no:cacheprovider tests/http/extended/try_keycloak.py
 }

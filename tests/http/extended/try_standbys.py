@@ -1,4 +1,5 @@
 """The survival checks against real standbys."""
+import os
 import pathlib
 import subprocess
 
@@ -41,3 +42,19 @@ def test_a_mariadb_replica_that_appears_and_becomes_semi_synchronous():
         wait_for_check(node, "standbys", "good", "1")
         wait_for_check(node, "synchronous-commits", "good")
         wait_for_check(node, "replication-lag", "unknown", "does not report")
+
+
+def test_a_mysql_replica_is_counted_after_the_named_grant(monkeypatch):
+    monkeypatch.setenv("MD_TEST_MYSQL_BIN", f"{os.environ['MDASH_EXTENDED']}/mysql-server/bin")
+    monkeypatch.setitem(databases.SERVERS, "mysql", databases.OracleMysql)
+    with (own_database_server("mysql", ["--log-bin=changes", "--server-id=1"]) as primary,
+          own_database_server("mysql", ["--server-id=2"]) as replica, Cluster(primary, 1, None) as cluster):
+        node = cluster.nodes[0]
+        primary.sql(wait_for_check(node, "standbys", "unknown", "privilege")["advice"].split(": ")[1])
+        wait_for_check(node, "standbys", "unknown", "new connections")
+        node.stop()
+        node.start()
+        wait_for_check(node, "standbys", "bad")
+        replica.sql(f"CHANGE REPLICATION SOURCE TO SOURCE_HOST = '127.0.0.1', SOURCE_PORT = {primary.port}, SOURCE_USER = 'root';"
+                    " START REPLICA")
+        wait_for_check(node, "standbys", "good", "1")

@@ -23,6 +23,9 @@ CheckVerdict notReportedByDatabase()
 
 CheckVerdict unknownReplication(const Result<Replication> &replication)
 {
+    if (replication && replication->mayPredateGrant)
+        return {CheckState::Unknown, userText("checks.newPrivilege", u"MySQL applies a new privilege only to new connections."_s),
+                userText("checks.newPrivilegeAdvice", u"Run a rolling restart. If this remains, no standby is connected."_s)};
     if (!replication || replication->missingGrant.isEmpty())
         return notReportedByDatabase();
     return {CheckState::Unknown, userText("checks.noPrivilege", u"The database user lacks the privilege to see this."_s),

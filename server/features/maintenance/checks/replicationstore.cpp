@@ -38,20 +38,24 @@ Result<Replication> readPostgresReplication(Database &database)
     return found;
 }
 
-/// MySQL has no counter of replicas, and hides the sessions of other users without the PROCESS privilege.
+/// MySQL has no counter of replicas, and hides the sessions of other users from a connection that was opened without the PROCESS
+/// privilege. By default, the event scheduler has such a session.
 Result<void> countMysqlReplicas(Database &database, Replication &found)
 {
-    return database.forEach(u"SELECT (SELECT COUNT(*) FROM information_schema.processlist WHERE command LIKE 'Binlog Dump%'),"
+    const auto read = [&](const Row &row) {
+        enum { Replicas, OfOtherUsers, IsGranted, Account };
+        const QString account = row.text(Account);
+        if (row.truth(Replicas) || row.truth(OfOtherUsers))
+            found.standbys = row.integer(Replicas);
+        else if (row.truth(IsGranted))
+            found.mayPredateGrant = true;
+        else
+            found.missingGrant = u"GRANT PROCESS ON *.* TO '%1'@'%2';"_s.arg(account.section(u'@', 0, -2), account.section(u'@', -1));
+    };
+    return database.forEach(u"SELECT COUNT(CASE WHEN command LIKE 'Binlog Dump%' THEN 1 END), COUNT(DISTINCT user) - 1,"
                             " (SELECT COUNT(*) FROM information_schema.user_privileges WHERE privilege_type = 'PROCESS'"
-                            " AND REPLACE(grantee, '''', '') = CURRENT_USER()), CURRENT_USER()"_s,
-                            {}, [&](const Row &row) {
-                                const QString account = row.text(2);
-                                if (row.truth(0) || row.truth(1))
-                                    found.standbys = row.integer(0);
-                                else
-                                    found.missingGrant = u"GRANT PROCESS ON *.* TO '%1'@'%2';"_s.arg(account.section(u'@', 0, -2),
-                                                                                                     account.section(u'@', -1));
-                            });
+                            " AND REPLACE(grantee, '''', '') = CURRENT_USER()), CURRENT_USER() FROM information_schema.processlist"_s,
+                            {}, read);
 }
 
 /// Only a replica knows its lag.

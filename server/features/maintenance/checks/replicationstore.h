@@ -16,6 +16,7 @@ struct Replication
     std::optional<bool> isSynchronous;
     std::optional<Lag> lag; // of the standby that is furthest behind
     QString missingGrant; // the statement that would make more known
+    bool mayPredateGrant = false; // the user has the privilege, but this connection shows no sign of it
 };
 
 [[nodiscard]] Result<Replication> readReplication(Database &database);
