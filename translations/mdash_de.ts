@@ -1565,7 +1565,7 @@
     <message id="alerting.open">
         <source>Pending</source>
         <oldsource>Under way</oldsource>
-        <translation>Geplant</translation>
+        <translation>Ausstehend</translation>
     </message>
     <message id="alerting.problems">
         <source>Problems</source>
@@ -1646,7 +1646,7 @@
     <message id="alerting.waiting">
         <source>Pending</source>
         <oldsource>Waits</oldsource>
-        <translation>Geplant</translation>
+        <translation>Ausstehend</translation>
     </message>
     <message id="alerting.sending">
         <source>Sending</source>
@@ -11427,7 +11427,7 @@
     </message>
     <message id="reports.pending">
         <source>Pending</source>
-        <translation>Geplant</translation>
+        <translation>Ausstehend</translation>
     </message>
     <message id="reports.sending">
         <source>Sending</source>
@@ -11611,7 +11611,7 @@
     </message>
     <message id="reports.end">
         <source>End</source>
-        <translation>Beenden</translation>
+        <translation>Ende</translation>
     </message>
     <message id="reports.optional">
         <source>Optional</source>
@@ -13375,7 +13375,7 @@
     </message>
     <message>
         <source>Silence</source>
-        <translation>Stummschalten</translation>
+        <translation>Stummschaltung</translation>
     </message>
     <message>
         <source>Suppressed</source>
@@ -13916,7 +13916,7 @@
     </message>
     <message>
         <source>Silence</source>
-        <translation>Stummschalten</translation>
+        <translation>Stummschaltung</translation>
     </message>
     <message>
         <source>the silence %1</source>
@@ -15001,7 +15001,7 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     </message>
     <message>
         <source>&amp;Quit</source>
-        <translation>&amp;Beenden</translation>
+        <translation>Konsole &amp;beenden</translation>
     </message>
     <message>
         <source>Copy as &amp;TSV</source>
@@ -15607,6 +15607,10 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <source>More waits: %1</source>
         <translation>Weitere Wartezeiten: %1</translation>
     </message>
+    <message>
+        <source>%1 min %2 s</source>
+        <translation>%1 min %2 s</translation>
+    </message>
 </context>
 <context>
     <name>DependantTexts</name>
@@ -15907,7 +15911,7 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     </message>
     <message>
         <source>Pending</source>
-        <translation>Geplant</translation>
+        <translation>Ausstehend</translation>
     </message>
     <message>
         <source>No</source>
@@ -16781,7 +16785,7 @@ Browser: %3</translation>
     </message>
     <message>
         <source>Pending</source>
-        <translation>Geplant</translation>
+        <translation>Ausstehend</translation>
     </message>
     <message>
         <source>Sending</source>
@@ -27628,6 +27632,41 @@ Browser: %3</translation>
         <comment>waits.unexplained</comment>
         <translation>Ungeklärt: Es ist keine Ursache aufgezeichnet.</translation>
     </message>
+    <message>
+        <source>Admin</source>
+        <comment>audience.rightAdmin</comment>
+        <translation>Admin</translation>
+    </message>
+    <message>
+        <source>Edit</source>
+        <comment>audience.rightEdit</comment>
+        <translation>Bearbeiten</translation>
+    </message>
+    <message>
+        <source>View</source>
+        <comment>audience.rightView</comment>
+        <translation>Ansehen</translation>
+    </message>
+    <message>
+        <source>Editor</source>
+        <comment>audience.roleEditor</comment>
+        <translation>Bearbeiter</translation>
+    </message>
+    <message>
+        <source>Viewer</source>
+        <comment>audience.roleViewer</comment>
+        <translation>Betrachter</translation>
+    </message>
+    <message>
+        <source>MySQL applies a new privilege only to new connections.</source>
+        <comment>checks.newPrivilege</comment>
+        <translation>MySQL wendet ein neues Recht nur auf neue Verbindungen an.</translation>
+    </message>
+    <message>
+        <source>Run a rolling restart. If this remains, no standby is connected.</source>
+        <comment>checks.newPrivilegeAdvice</comment>
+        <translation>Führen Sie einen rollierenden Neustart aus. Bleibt dieser Hinweis, ist kein Standby-Server verbunden.</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>
@@ -33299,7 +33338,7 @@ Browser: %3</translation>
     </message>
     <message>
         <source>Pending</source>
-        <translation>Geplant</translation>
+        <translation>Ausstehend</translation>
     </message>
     <message>
         <source>Show all contact points</source>
@@ -34639,7 +34678,7 @@ Browser: %3</translation>
     <name>mdash::console::ReportScheduleFields</name>
     <message>
         <source>End</source>
-        <translation>Beenden</translation>
+        <translation>Ende</translation>
     </message>
     <message>
         <source>Monday to Friday only</source>
@@ -35601,7 +35640,7 @@ Browser: %3</translation>
     </message>
     <message>
         <source>Silence</source>
-        <translation>Stummschalten</translation>
+        <translation>Stummschaltung</translation>
     </message>
     <message>
         <source>Firing alerts whose notifications resume, unless something else suppresses them: %1.</source>

@@ -1558,7 +1558,7 @@
     <message id="alerting.open">
         <source>Pending</source>
         <oldsource>Under way</oldsource>
-        <translation>待生效</translation>
+        <translation>待发送</translation>
     </message>
     <message id="alerting.problems">
         <source>Problems</source>
@@ -1639,7 +1639,7 @@
     <message id="alerting.waiting">
         <source>Pending</source>
         <oldsource>Waits</oldsource>
-        <translation>待生效</translation>
+        <translation>待发送</translation>
     </message>
     <message id="alerting.sending">
         <source>Sending</source>
@@ -11366,7 +11366,7 @@
     </message>
     <message id="reports.pending">
         <source>Pending</source>
-        <translation>待生效</translation>
+        <translation>待发送</translation>
     </message>
     <message id="reports.sending">
         <source>Sending</source>
@@ -15546,6 +15546,10 @@ mdash:// 链接可打开已保存的配置，但不会打开生产环境的集�
         <source>More waits: %1</source>
         <translation>更多等待：%1</translation>
     </message>
+    <message>
+        <source>%1 min %2 s</source>
+        <translation>%1 分 %2 秒</translation>
+    </message>
 </context>
 <context>
     <name>DependantTexts</name>
@@ -16720,7 +16724,7 @@ IP 地址：%2
     </message>
     <message>
         <source>Pending</source>
-        <translation>待生效</translation>
+        <translation>待发送</translation>
     </message>
     <message>
         <source>Sending</source>
@@ -27567,6 +27571,41 @@ IP 地址：%2
         <comment>waits.unexplained</comment>
         <translation>原因不明：没有相关记录。</translation>
     </message>
+    <message>
+        <source>Admin</source>
+        <comment>audience.rightAdmin</comment>
+        <translation>管理员</translation>
+    </message>
+    <message>
+        <source>Edit</source>
+        <comment>audience.rightEdit</comment>
+        <translation>编辑</translation>
+    </message>
+    <message>
+        <source>View</source>
+        <comment>audience.rightView</comment>
+        <translation>查看</translation>
+    </message>
+    <message>
+        <source>Editor</source>
+        <comment>audience.roleEditor</comment>
+        <translation>编辑者</translation>
+    </message>
+    <message>
+        <source>Viewer</source>
+        <comment>audience.roleViewer</comment>
+        <translation>查看者</translation>
+    </message>
+    <message>
+        <source>MySQL applies a new privilege only to new connections.</source>
+        <comment>checks.newPrivilege</comment>
+        <translation>MySQL 仅对新连接应用新授予的权限。</translation>
+    </message>
+    <message>
+        <source>Run a rolling restart. If this remains, no standby is connected.</source>
+        <comment>checks.newPrivilegeAdvice</comment>
+        <translation>请执行滚动重启。如果此提示仍然存在，则没有备用服务器连接。</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>
@@ -33238,7 +33277,7 @@ IP 地址：%2
     </message>
     <message>
         <source>Pending</source>
-        <translation>待生效</translation>
+        <translation>待发送</translation>
     </message>
     <message>
         <source>Show all contact points</source>

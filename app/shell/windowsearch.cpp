@@ -150,10 +150,12 @@ std::vector<PaletteEntry> WindowSearch::actions() const
         QList<QAction *> all = page->pageActions();
         for (const ActionBar *bar : page->findChildren<ActionBar *>())
             all += bar->isVisible() ? bar->offered() : QList<QAction *>();
-        QList<QAction *> distinct;
+        QList<QAction *> distinct, inMenus;
         for (QAction *action : all + page->actions()) {
-            if (!distinct.contains(action))
+            if (!distinct.contains(action) && !inMenus.contains(action))
                 distinct.append(action);
+            if (const QMenu *menu = action->menu())
+                inMenus += menu->actions();
         }
         listActions(distinct, {}, entries);
     }

@@ -1,7 +1,12 @@
 #include "widgets/buttons.h"
 
+#include "widgets/banner.h"
+
 #include <QAction>
 #include <QHBoxLayout>
+#include <QKeyEvent>
+#include <QLineEdit>
+#include <QShortcut>
 #include <QToolButton>
 
 namespace mdash::console {
@@ -9,7 +14,35 @@ namespace {
 
 constexpr const char *emphasisProperty = "emphasis";
 
+/// A text field passes Enter on to its parents. A choice does too, but there Enter only picks an entry.
+class EnterFilter final : public QObject
+{
+public:
+    explicit EnterFilter(QAbstractButton &submit) : QObject(&submit), m_submit(submit) {}
+
+    bool eventFilter(QObject *form, QEvent *event) override
+    {
+        const int key = event->type() == QEvent::KeyPress ? static_cast<QKeyEvent *>(event)->key() : 0;
+        if (key != Qt::Key_Return && key != Qt::Key_Enter)
+            return false;
+        const QWidget *field = qobject_cast<QLineEdit *>(static_cast<QWidget *>(form)->focusWidget());
+        if (!field || qobject_cast<const Banner *>(field->parent())) // a question has its own button
+            return false;
+        m_submit.click();
+        return true;
+    }
+
+private:
+    QAbstractButton &m_submit;
+};
+
 } // namespace
+
+void submitByKeys(QWidget &form, QAbstractButton &submit)
+{
+    new QShortcut(QKeySequence::Save, &form, &submit, &QAbstractButton::click, Qt::WidgetWithChildrenShortcut);
+    form.installEventFilter(new EnterFilter(submit));
+}
 
 void setEmphasis(QObject &action, Emphasis emphasis)
 {

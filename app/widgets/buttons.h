@@ -34,4 +34,7 @@ Action *destructive(Action *action)
 /// Add other buttons on the left with insertWidget(0, …).
 [[nodiscard]] QHBoxLayout *buttonRow(QAbstractButton *confirm, QAbstractButton *cancel);
 
+/// Makes Ctrl+S in @p form, and Enter in one of its text fields, click @p submit.
+void submitByKeys(QWidget &form, QAbstractButton &submit);
+
 } // namespace mdash::console

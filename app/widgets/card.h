@@ -27,6 +27,9 @@ private:
 /// Creates a word-wrapped plain-text hint in the secondary text colour.
 [[nodiscard]] QLabel *hintLabel(const QString &text, QWidget *parent = nullptr);
 
+/// Returns a frameless area that takes @p content from its parent, and scrolls it if it does not fit.
+[[nodiscard]] QWidget *scrollable(QWidget *content);
+
 /// A framed surface that groups related widgets, with an optional title.
 class Card : public QFrame
 {

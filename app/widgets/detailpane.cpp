@@ -74,7 +74,6 @@ DetailPane::DetailPane(QString emptyText, QWidget *parent)
     m_area->setWidget(m_content->parentWidget());
     m_area->setWidgetResizable(true);
     m_area->setFrameShape(QFrame::NoFrame);
-    m_area->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_area->setBackgroundRole(QPalette::Base);
     m_area->widget()->setAutoFillBackground(false);
     m_area->setAccessibleName(tr("Details"));

@@ -22,6 +22,7 @@ FilterBar::FilterBar(RowsView &view, const QString &hint, QWidget *parent)
     m_field->setClearButtonEnabled(true);
     m_field->addAction(icon(QStringLiteral("search")), QLineEdit::LeadingPosition);
     m_field->installEventFilter(this);
+    view.enterFrom(*m_field);
     layout->addWidget(m_field, 1);
     layout->addWidget(m_count);
     layout->addWidget(m_actions);
@@ -81,12 +82,6 @@ bool FilterBar::eventFilter(QObject *watched, QEvent *event)
         const int key = static_cast<QKeyEvent *>(event)->key();
         if (key == Qt::Key_Escape && !m_field->text().isEmpty()) {
             m_field->clear();
-            return true;
-        }
-        if (key == Qt::Key_Down) {
-            m_view.setFocus();
-            if (!m_view.selectionModel()->hasSelection())
-                m_view.setCurrentIndex(m_view.rows().index(0, 0));
             return true;
         }
     }

@@ -12,6 +12,7 @@
 #include <QMenu>
 #include <QMetaMethod>
 #include <QScrollBar>
+#include <QShortcut>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -42,6 +43,13 @@ RowsView::RowsView(KeyedModel &model, QWidget *parent) : QTreeView(parent), m_ro
         scheduleFit();
     });
     connect(m_rows, &QAbstractItemModel::rowsInserted, this, &RowsView::scheduleFit);
+    const auto showFocus = [this] {
+        if (!hasFocus() || currentIndex().isValid())
+            return;
+        QFocusEvent again(QEvent::FocusIn, Qt::OtherFocusReason); // the first one arrived before there was a row to mark
+        focusInEvent(&again);
+    };
+    connect(m_rows, &QAbstractItemModel::rowsInserted, this, showFocus, Qt::QueuedConnection);
     connect(m_rows, &QAbstractItemModel::dataChanged, this, &RowsView::widenFor);
     connect(m_rows, &QAbstractItemModel::rowsRemoved, viewport(), qOverload<>(&QWidget::update));
 }
@@ -55,6 +63,16 @@ void RowsView::followLayouts()
         if (*selected > 0 && selectedKeys().size() != *selected)
             Q_EMIT selectionMoved();
     });
+}
+
+void RowsView::enterFrom(QWidget &search)
+{
+    const auto enter = [this] {
+        setFocus();
+        if (!selectionModel()->hasSelection())
+            setCurrentIndex(m_rows->index(0, 0));
+    };
+    new QShortcut(Qt::Key_Down, search.focusProxy() ? search.focusProxy() : &search, this, enter, Qt::WidgetShortcut);
 }
 
 bool RowsView::selectKey(const QString &key)

@@ -40,6 +40,8 @@ public:
     /// Sets the action for double-click and Enter. Without one, a double-click opens the inspector.
     void setDefaultAction(QAction *action);
 
+    /// Down in @p search, or in its focus proxy, then moves the focus to the rows.
+    void enterFrom(QWidget &search);
     [[nodiscard]] QSize sizeHint() const override;
 
 Q_SIGNALS:

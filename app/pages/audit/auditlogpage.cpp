@@ -64,6 +64,7 @@ void AuditLogPage::createActions()
         m_view->addRowAction(action);
     }
     m_view->setDefaultAction(m_follow);
+    m_view->enterFrom(*m_form);
     addAction(tr("Search the audit log"), QKeySequence::Find, m_form, [this] {
         m_form->setFocus();
     })->setShortcutContext(Qt::WidgetWithChildrenShortcut);

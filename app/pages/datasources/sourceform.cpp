@@ -12,7 +12,6 @@
 #include <QLabel>
 #include <QPushButton>
 #include <QScrollArea>
-#include <QShortcut>
 #include <QUuid>
 
 using namespace Qt::Literals::StringLiterals;
@@ -54,7 +53,7 @@ SourceForm::SourceForm(ClusterClient &client, Jobs &jobs, const SourceKinds &kin
     body().addWidget(m_banner);
     body().addWidget(m_check->hint());
     body().addLayout(buttonRow(m_save, m_cancel));
-    new QShortcut(QKeySequence::Save, this, m_save, &QPushButton::click, Qt::WidgetWithChildrenShortcut);
+    submitByKeys(*this, *m_save);
     connect(m_type, &QComboBox::activated, this, [this] {
         m_base.set("type", m_type->currentData().toString().toStdString());
         showFields();

@@ -19,7 +19,6 @@
 #include <QDragEnterEvent>
 #include <QGridLayout>
 #include <QMimeData>
-#include <QScrollArea>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -28,10 +27,11 @@ namespace {
 
 const QString licencePath = u"/api/licensing/token"_s;
 
-QWidget *createCard(const QString &title, QWidget *content)
+QWidget *createCard(const QString &title, QWidget *content, int stretch = 1)
 {
     auto *card = new Card(title, content->parentWidget());
-    card->body().addWidget(content, 1);
+    card->body().addWidget(content, stretch);
+    card->body().addStretch();
     return card;
 }
 
@@ -87,7 +87,7 @@ QWidget *LicencePage::createCards()
     auto *cards = new QWidget(this);
     auto *grid = new QGridLayout(cards);
     grid->setContentsMargins({});
-    grid->addWidget(createCard(tr("Current licence"), m_facts), 0, 0);
+    grid->addWidget(createCard(tr("Current licence"), m_facts, 0), 0, 0);
     grid->addWidget(createCard(tr("Install licence"), m_form), 0, 1);
     grid->addWidget(createCard(tr("Licence status per running node"), m_nodeStatusesView), 1, 0);
     grid->addWidget(createCard(tr("Active users"), m_usage), 1, 1);
@@ -95,12 +95,7 @@ QWidget *LicencePage::createCards()
     grid->setColumnStretch(0, 1);
     grid->setColumnStretch(1, 1);
     grid->setRowStretch(2, 1);
-    auto *area = new QScrollArea(this);
-    area->setFrameShape(QFrame::NoFrame);
-    area->setFocusPolicy(Qt::NoFocus);
-    area->setWidgetResizable(true);
-    area->setWidget(cards);
-    return area;
+    return scrollable(cards);
 }
 
 void LicencePage::refresh()

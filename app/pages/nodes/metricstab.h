@@ -1,6 +1,7 @@
 #pragma once
 
 #include "pages/nodes/nodetab.h"
+#include "widgets/card.h"
 #include "widgets/nodecharts.h"
 
 namespace mdash::console {
@@ -11,7 +12,7 @@ class MetricsTab final : public NodeTab
 public:
     MetricsTab(ClusterClient &client, QWidget *parent) : NodeTab(parent), m_charts(new NodeCharts(client, NodeCharts::Choice::Node, this))
     {
-        body().addWidget(m_charts, 1);
+        body().addWidget(scrollable(m_charts), 1);
         connect(m_charts, &NodeCharts::failed, this, &MetricsTab::showProblem);
         connect(m_charts, &NodeCharts::responseReceived, this, &MetricsTab::clearProblem);
     }

@@ -14,7 +14,6 @@
 
 #include <QAction>
 #include <QDateTime>
-#include <QScrollArea>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -73,12 +72,7 @@ QWidget *OverviewPage::createContent()
     column->addWidget(m_charts);
     column->addWidget(m_nodesView);
     column->addWidget(m_eventsView, 1);
-    auto *area = new QScrollArea(this);
-    area->setFrameShape(QFrame::NoFrame);
-    area->setFocusPolicy(Qt::NoFocus);
-    area->setWidgetResizable(true);
-    area->setWidget(column->parentWidget());
-    return area;
+    return scrollable(column->parentWidget());
 }
 
 void OverviewPage::addPdfAction()

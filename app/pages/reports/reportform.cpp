@@ -16,7 +16,6 @@
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QScrollArea>
-#include <QShortcut>
 #include <QTimeZone>
 
 using namespace Qt::Literals::StringLiterals;
@@ -78,7 +77,7 @@ ReportForm::ReportForm(ClusterClient &client, Jobs &jobs, QWidget *parent)
         connect(field, &QLineEdit::textChanged, this, &ReportForm::check);
     connect(m_variables, &QPlainTextEdit::textChanged, this, &ReportForm::check);
     connect(m_save, &QPushButton::clicked, this, &ReportForm::save);
-    new QShortcut(QKeySequence::Save, this, m_save, &QPushButton::click, Qt::WidgetWithChildrenShortcut);
+    submitByKeys(*this, *m_save);
     connect(cancel, &QPushButton::clicked, this, &ReportForm::cancelled);
 }
 

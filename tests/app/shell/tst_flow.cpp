@@ -1,10 +1,13 @@
 // Focus, steady layout and the questions before risky changes.
 #include "shellkit.h"
+#include "widgets/buttons.h"
 #include "widgets/chart.h"
 #include "widgets/detailpane.h"
 
 #include <QCheckBox>
 #include <QPlainTextEdit>
+#include <QPushButton>
+#include <QSignalSpy>
 #include <QTreeWidget>
 
 using namespace mdash;
@@ -74,6 +77,33 @@ private Q_SLOTS:
         part<QCheckBox>(*m_window, u"AWS SigV4 authentication"_s).click();
         QVERIFY(part<QLineEdit>(*m_window, u"AWS region"_s).isVisible());
         press(*m_window, u"Cancel"_s);
+    }
+
+    void downLeadsFromEverySearchToItsRows()
+    {
+        for (const QString &page : {u"audit"_s, u"alerting/rules"_s, u"alerting/ha"_s}) {
+            m_window->go(page);
+            keys(*m_window, "Ctrl+F");
+            QVERIFY2(qobject_cast<QLineEdit *>(m_window->focusWidget()), qPrintable(page));
+            QTest::keyClick(m_window->focusWidget(), Qt::Key_Down);
+            QVERIFY2(qobject_cast<RowsView *>(m_window->focusWidget()), qPrintable(page));
+        }
+    }
+
+    void enterSubmitsAFormFromATextField_butNotFromAChoice()
+    {
+        QWidget form;
+        QLineEdit text(&form);
+        QComboBox choice(&form);
+        choice.setEditable(true);
+        QPushButton save(&form);
+        submitByKeys(form, save);
+        const QSignalSpy saved(&save, &QPushButton::clicked);
+        for (QWidget *field : std::initializer_list<QWidget *>{&text, &choice}) {
+            field->setFocus();
+            QTest::keyClick(field, Qt::Key_Return);
+            QCOMPARE(saved.size(), 1);
+        }
     }
 
     void jobsKeepTheirHeight_andShowTheWholeReason()

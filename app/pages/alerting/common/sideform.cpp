@@ -91,7 +91,7 @@ void SideForm::addButtons()
         if (m_check->run())
             submit();
     });
-    new QShortcut(QKeySequence::Save, this, m_submit, &QPushButton::click, Qt::WidgetWithChildrenShortcut);
+    submitByKeys(*this, *m_submit);
 }
 
 void SideForm::present()

@@ -36,6 +36,7 @@ NotificationHistoryView::NotificationHistoryView(ClusterClient &client, Jobs &jo
 {
     m_view->setSelectionMode(QAbstractItemView::SingleSelection);
     m_view->sortByColumn(0, Qt::DescendingOrder);
+    m_view->enterFrom(*m_search);
     m_detailView->addActionsIn(*m_view);
     m_state->setAccessibleName(tr("Result"));
     m_state->setSizeAdjustPolicy(QComboBox::AdjustToContents);

@@ -41,9 +41,16 @@ void addTimelineStep(TimelineSteps &steps, qint64 time, const Cell &cell)
     steps.emplace(time, Fact{timeText(time), cell});
 }
 
+/// With seconds, so that the waits add up to their total.
+QString waitText(qint64 ms)
+{
+    const qint64 seconds = ms / 1'000;
+    return seconds < 60 || seconds >= 3'600 ? durationText(ms) : TimelineTexts::tr("%1 min %2 s").arg(seconds / 60).arg(seconds % 60);
+}
+
 Cell waitCell(const NotificationWait &wait)
 {
-    return {u"%1 · %2"_s.arg(durationText(wait.to - wait.from), serverText(wait.message)),
+    return {u"%1 · %2"_s.arg(waitText(wait.to - wait.from), serverText(wait.message)),
             {},
             wait.reason == "unexplained"_L1 ? State::Unknown : State::Planned};
 }
@@ -103,7 +110,7 @@ std::vector<Fact> notificationTimeline(const NotificationDetails &message, std::
 
 Cell totalWaitCell(const NotificationDetails &message)
 {
-    return {message.waits.empty() ? QString() : durationText(message.waits.back().to - message.waits.front().from), {}};
+    return {message.waits.empty() ? QString() : waitText(message.waits.back().to - message.waits.front().from), {}};
 }
 
 Cell longestWaitCell(const NotificationDetails &message)

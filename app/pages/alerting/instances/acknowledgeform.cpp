@@ -47,7 +47,6 @@ AcknowledgeForm::AcknowledgeForm(ClusterClient &client, Jobs &jobs, QWidget *par
     m_worseBy->setSuffix(u" %"_s);
     m_missingFor->setSuffix(u' ' + tr("min"));
     addButtons();
-    connect(m_comment, &QLineEdit::returnPressed, submitButton(), &QPushButton::click);
 }
 
 void AcknowledgeForm::open(const Instances &instances)

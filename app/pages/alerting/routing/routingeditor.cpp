@@ -105,7 +105,7 @@ QLayout *RoutingEditor::createButtons()
     });
     connect(store, &QPushButton::clicked, this, &RoutingEditor::save);
     connect(discard, &QPushButton::clicked, this, &RoutingEditor::leave);
-    new QShortcut(QKeySequence::Save, this, store, &QPushButton::click);
+    submitByKeys(*this, *store);
     new QShortcut(Qt::Key_Escape, this, this, &RoutingEditor::leave, Qt::WidgetWithChildrenShortcut);
     return buttonRow(store, discard);
 }

@@ -84,7 +84,7 @@ AlertRuleEditor::AlertRuleEditor(ClusterClient &client, Jobs &jobs, QWidget *par
     connect(store, &QPushButton::clicked, this, &AlertRuleEditor::save);
     connect(discard, &QPushButton::clicked, this, &AlertRuleEditor::leave);
     new QShortcut(Qt::Key_Escape, m_text, this, &AlertRuleEditor::leave, Qt::WidgetShortcut);
-    new QShortcut(QKeySequence::Save, this, store, &QPushButton::click, Qt::WidgetWithChildrenShortcut);
+    submitByKeys(*this, *store);
 }
 
 void AlertRuleEditor::open(const RuleListEntry &rule, const RuleForm &form)

@@ -29,6 +29,7 @@ AlertRuleSearch::AlertRuleSearch(QWidget *parent)
     m_words->setPlaceholderText(tr("Search titles, groups, folders and labels, such as disk team=db"));
     m_words->setAccessibleName(tr("Search"));
     m_words->setClearButtonEnabled(true);
+    setFocusProxy(m_words);
     m_words->addAction(icon(u"search"_s), QLineEdit::LeadingPosition);
     m_state->setAccessibleName(tr("State"));
     m_state->setSizeAdjustPolicy(QComboBox::AdjustToContents);

@@ -52,6 +52,7 @@ AlertRulesPage::AlertRulesPage(ClusterClient &client, Jobs &jobs, QWidget *paren
     QSplitter *splitter = listAndDetail(m_list, detailOrForms(m_detail, {m_editor, m_newRule, m_silence}));
     splitter->setSizes({1'150, 1'000});
     createActions();
+    m_list->view().enterFrom(*m_search);
     body().addWidget(m_search);
     body().addWidget(m_incomplete);
     body().addWidget(m_notice);

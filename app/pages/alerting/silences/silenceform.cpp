@@ -60,7 +60,6 @@ SilenceForm::SilenceForm(ClusterClient &client, Jobs &jobs, QWidget *parent)
     connect(m_matchers, &MatcherFields::edited, &m_typing, qOverload<>(&QTimer::start));
     connect(m_onlyRule, &QCheckBox::clicked, this, &SilenceForm::refresh);
     connect(m_start, &QComboBox::currentIndexChanged, this, [this](int choice) { showField(m_startTime, choice > 0); });
-    connect(m_comment, &QLineEdit::returnPressed, submitButton(), &QPushButton::click);
 }
 
 void SilenceForm::open(const std::vector<ListedMatcher> &matchers, const QString &ruleTitle, const QString &comment)

@@ -5,6 +5,23 @@
 using namespace Qt::StringLiterals;
 
 namespace mdash {
+namespace {
+
+UserText rightText(Right right)
+{
+    return right == Right::Admin  ? userText("audience.rightAdmin", u"Admin"_s)
+           : right == Right::Edit ? userText("audience.rightEdit", u"Edit"_s)
+                                  : userText("audience.rightView", u"View"_s);
+}
+
+UserText grantedRoleText(OrgRole role)
+{
+    return role == OrgRole::Editor   ? userText("audience.roleEditor", u"Editor"_s)
+           : role == OrgRole::Viewer ? userText("audience.roleViewer", u"Viewer"_s)
+                                     : UserText(roleName(role));
+}
+
+} // namespace
 
 AudienceBuilder::AudienceBuilder(SecuredObject object, const std::vector<TeamRoster> &teams) : m_object(std::move(object))
 {
@@ -30,7 +47,7 @@ UserText AudienceBuilder::nameOf(const Grantee &grantee) const
     if (grantee.teamId.isSet())
         return userText("audience.team", u"the team \"%1\""_s, m_teamNames.value(grantee.teamId.value));
     return grantee.userId.isSet() ? userText("audience.account", u"this account"_s)
-                                  : userText("audience.role", u"the role %1"_s, roleName(grantee.role));
+                                  : userText("audience.role", u"the role %1"_s, grantedRoleText(grantee.role));
 }
 
 void AudienceBuilder::addGrant(const ObjectGrant &grant)
@@ -48,8 +65,8 @@ void AudienceBuilder::addReason(const ObjectGrant &grant, const QString &title, 
         place = userText("audience.andMore", u"%1 and %2 more"_s, place, others);
     const UserText reason =
         grant.id == 0
-            ? userText("audience.default", u"%1 on %2, the default for %3"_s, rightName(grant.right), place, nameOf(grant.grantee))
-            : userText("audience.granted", u"%1 on %2, granted to %3"_s, rightName(grant.right), place, nameOf(grant.grantee));
+            ? userText("audience.default", u"%1 on %2, the default for %3"_s, rightText(grant.right), place, nameOf(grant.grantee))
+            : userText("audience.granted", u"%1 on %2, granted to %3"_s, rightText(grant.right), place, nameOf(grant.grantee));
     m_granted[grant.grantee].reasons.push_back(indexOf(reason));
 }
 
