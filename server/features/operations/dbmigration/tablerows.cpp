@@ -40,6 +40,11 @@ std::size_t sizeOf(std::span<const TableRow> rows)
     return size;
 }
 
+QString selectWhere(const TableSchema &table)
+{
+    return u"SELECT %1 FROM %2 WHERE "_s.arg(table.columnNames().join(", "_L1), table.name);
+}
+
 } // namespace
 
 SqlValue tableValueIn(const Row &row, int column, TableColumn::Type type)
@@ -83,11 +88,11 @@ QString RowChecksum::text() const
 }
 
 /// Pads the list to 1, 8 or 64 keys by repeating the last one, so that few distinct statements are prepared.
-TableRows::Condition TableRows::among(std::span<const RowKey> keys) const
+TableRows::Condition TableRows::among(std::span<const RowKey> keys, const QString &separator) const
 {
     const std::size_t count = keys.size() == 1 ? 1 : keys.size() <= 8 ? 8 : maxKeys;
     const QString one = u"(%1 = ?)"_s.arg(m_table.keyNames().join(" = ? AND "_L1));
-    Condition condition{QStringList(static_cast<qsizetype>(count), one).join(" OR "_L1), {}};
+    Condition condition{QStringList(static_cast<qsizetype>(count), one).join(separator), {}};
     for (std::size_t i = 0; i < count; ++i)
         std::ranges::copy(keys[std::min(i, keys.size() - 1)], std::back_inserter(condition.values));
     return condition;
@@ -112,8 +117,7 @@ TableRows::Condition TableRows::afterLast() const
 
 Result<std::vector<TableRow>> TableRows::select(const Condition &where)
 {
-    const QString sql = u"SELECT %1 FROM %2 WHERE %3"_s.arg(m_table.columnNames().join(", "_L1), m_table.name, where.sql);
-    return m_database.select(sql, where.values, [this](const Row &row) {
+    return m_database.select(selectWhere(m_table) + where.sql, where.values, [this](const Row &row) {
         TableRow values;
         values.reserve(m_table.columns.size());
         for (const TableColumn &column : m_table.columns)
@@ -158,12 +162,14 @@ Result<std::vector<TableRow>> TableRows::nextPage()
 
 Result<std::vector<TableRow>> TableRows::find(std::span<const RowKey> keys)
 {
-    return select(among(keys));
+    // Until it has analysed a table, PostgreSQL answers OR by reading all rows that share the keys' first column, such as the organisation.
+    const bool needsUnion = m_database.dialect().kind() == DatabaseKind::Postgres && m_table.key.size() > 1;
+    return select(among(keys, needsUnion ? QString(" UNION "_L1 + selectWhere(m_table)) : u" OR "_s));
 }
 
 Result<void> TableRows::remove(std::span<const RowKey> keys)
 {
-    const Condition where = among(keys);
+    const Condition where = among(keys, u" OR "_s);
     TRY(m_database.execute(u"DELETE FROM %1 WHERE %2"_s.arg(m_table.name, where.sql), where.values));
     return {};
 }

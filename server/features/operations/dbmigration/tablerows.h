@@ -49,7 +49,7 @@ private:
         QString sql;
         SqlValues values;
     };
-    [[nodiscard]] Condition among(std::span<const RowKey> keys) const;
+    [[nodiscard]] Condition among(std::span<const RowKey> keys, const QString &separator) const;
     [[nodiscard]] Condition afterLast() const;
     [[nodiscard]] Result<std::size_t> rowsThatFit(const Condition &ordered);
     [[nodiscard]] Result<std::vector<TableRow>> select(const Condition &where);

@@ -118,9 +118,9 @@ Result<void> TableSync::update(const Step &step, Total total)
         return compare(step, {});
     }
     const std::vector<qint64> ranges = TRY(changedRanges(step.source));
-    for (std::size_t first = 0; first < ranges.size(); first += maxBatchRows)
-        TRY(compare(step, std::span(ranges).subspan(first, std::min(maxBatchRows, ranges.size() - first))));
-    return {};
+    if (ranges.size() > maxBatchRows) // each further batch would make the database hash the whole table again
+        return compare(step, {});
+    return ranges.empty() ? Result<void>() : compare(step, ranges);
 }
 
 } // namespace mdash
