@@ -71,6 +71,12 @@ async function captureDashboard(browser) {
   await capture(page, 'dashboard')
 }
 
+async function captureChecks(browser) {
+  const page = await openPage(browser, '/admin/cluster', { viewport: { width: 1280, height: 900 } })
+  await page.getByText('Would it survive?').waitFor()
+  await capture(page, 'cluster')
+}
+
 function captureConsole() {
   const settings = join(directory, '.config/metrics-dashboard-console')
   const profile = { id: 'demo', name: 'Demo', nodes: [url], authorityFile: process.env.NODE_EXTRA_CA_CERTS }
@@ -94,6 +100,7 @@ async function captureAll(browser, api, targets) {
   console.log(`${VIEWERS} viewers open dashboards for ${LOAD_MINUTES} minutes …`)
   await setTimeout(LOAD_MINUTES * 60_000, undefined, { ref: false })
   await captureDashboard(browser)
+  await captureChecks(browser)
   await captureConsole()
   await captureTutorial(browser, api, targets)
 }
