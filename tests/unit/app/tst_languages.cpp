@@ -134,7 +134,7 @@ private Q_SLOTS:
         }
         const UiLanguage language({});
         const WholeConsole next;
-        QVERIFY(actionNamed(next.window, u"&Beenden"_s));
+        QVERIFY(actionNamed(next.window, u"Konsole &beenden"_s));
         QCOMPARE(QCoreApplication::translate("QPlatformTheme", "Cancel"), u"Abbrechen"_s);
     }
 
