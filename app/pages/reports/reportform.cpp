@@ -15,7 +15,6 @@
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QPushButton>
-#include <QScrollArea>
 #include <QTimeZone>
 
 using namespace Qt::Literals::StringLiterals;
@@ -44,8 +43,7 @@ QStringList filledLines(const QPlainTextEdit &edit)
 ReportForm::ReportForm(ClusterClient &client, Jobs &jobs, QWidget *parent)
     : QWidget(parent), m_client(client), m_jobs(jobs), m_title(new Heading({}, this, Heading::Level::Detail)), m_outcome(new Banner(this))
 {
-    auto *area = new QScrollArea(this);
-    auto *cards = new QWidget(area);
+    auto *cards = new QWidget(this);
     auto *grid = new QGridLayout(cards);
     grid->setContentsMargins({});
     grid->addWidget(createContentCard(), 0, 0, 2, 1);
@@ -57,10 +55,7 @@ ReportForm::ReportForm(ClusterClient &client, Jobs &jobs, QWidget *parent)
     grid->setColumnStretch(0, 1);
     grid->setColumnStretch(1, 1);
     grid->setRowStretch(1, 1);
-    area->setFrameShape(QFrame::NoFrame);
-    area->setFocusPolicy(Qt::NoFocus);
-    area->setWidgetResizable(true);
-    area->setWidget(cards);
+    QWidget *area = scrollable(cards);
     auto *cancel = new QPushButton(tr("Cancel"), this);
     m_save = changesCluster(new QPushButton(tr("Save"), this));
     m_hint = problemLabel(this);

@@ -13,7 +13,6 @@
 #include <QComboBox>
 #include <QDateTimeEdit>
 #include <QLineEdit>
-#include <QPushButton>
 
 using namespace Qt::Literals::StringLiterals;
 

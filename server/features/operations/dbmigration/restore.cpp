@@ -96,7 +96,7 @@ Result<void> restoreBackup(BackupReader &file, Database &target, const TableCopy
     }
     TRY(failPoint(FailPoint::MoveCopied));
     TRY(releaseNodes(target));
-    if (std::ranges::count(tables, u"cluster_task"_s, &TableSchema::name) > 0) // nobody is left to finish a backup or a restart
+    if (std::ranges::count(tables, u"cluster_task"_s, &TableSchema::name) > 0) // a backup or restart job cannot continue here
         TRY(target.execute(u"DELETE FROM cluster_task WHERE state = 'running'"_s));
     TRY(startNewTimeline(target));
     const bool isReleased = TRY(DbMigrationStore(target).replace(restoreClaim(), {}));
