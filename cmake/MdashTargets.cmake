@@ -100,8 +100,7 @@ function(mdash_add_feature)
 endfunction()
 
 # mdash_add_test(<name> LINKS … [LABELS …] [TIMEOUT seconds]): the Qt Test class in <name>.cpp, known to ctest. It is a program of its own,
-# or with MDASH_TEST_FOLDERS a part of its folder's. The label "concurrent" has it run under the thread sanitizer too; "timed" has
-# nothing run beside it.
+# or with MDASH_TEST_FOLDERS a part of its folder's. The label "concurrent" has it run under the thread sanitizer too.
 function(mdash_add_test name)
     cmake_parse_arguments(ARG "" "TIMEOUT" "LINKS;LABELS" ${ARGN})
     set_property(DIRECTORY APPEND PROPERTY MDASH_TESTS ${name})
@@ -127,9 +126,6 @@ function(mdash_add_test name)
         set(ARG_TIMEOUT 300)
     endif()
     set_tests_properties(${name} PROPERTIES TIMEOUT ${ARG_TIMEOUT} LABELS "${ARG_LABELS}")
-    if("timed" IN_LIST ARG_LABELS)
-        set_tests_properties(${name} PROPERTIES RUN_SERIAL ON)
-    endif()
 endfunction()
 
 # mdash_add_tests(LINKS … [LABELS …] [TIMEOUT seconds]): all tst_*.cpp of the folder that were not added by name before.

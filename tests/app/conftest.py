@@ -33,7 +33,7 @@ def begin_step(program, step, node, home, **environment):
 
 def finish(steps):
     try:
-        output = steps.communicate(timeout=120)[0]
+        output = steps.communicate(timeout=300)[0]
     finally:
         steps.kill()
     assert steps.returncode == 0, output
@@ -82,6 +82,6 @@ def console(tmp_path):
 
     def run(*arguments, language="en", **options):
         environment = {**environment_in(tmp_path), "LANGUAGE": language}
-        return subprocess.run([CONSOLE, *map(str, arguments)], env=environment, capture_output=True, text=True, timeout=40, **options)
+        return subprocess.run([CONSOLE, *map(str, arguments)], env=environment, capture_output=True, text=True, timeout=120, **options)
 
     return run

@@ -7,7 +7,7 @@ import time
 
 from cluster import Cluster, own_database_server
 from conftest import CONSOLE
-from ports import wait_until
+from ports import time_limit, wait_until
 
 
 def peers_of(pid):
@@ -35,8 +35,8 @@ def test_the_window_fails_over_to_another_node_within_3_s(tmp_path):
             first.kill()
             killed = time.monotonic()
             wait_until(lambda: peers_of(window.pid) & {node.port for node in others}, 10, "connected to another node")
-            assert time.monotonic() - killed < 3
+            assert time.monotonic() - killed < time_limit(3)
             assert window.poll() is None
         finally:
             window.terminate()
-            window.wait(10)
+            window.wait(60)

@@ -3,7 +3,7 @@ import os
 
 import pytest
 
-from ports import free_port
+from ports import free_port, time_limit
 
 PAGES = ["overview", "users", "dashboards"]
 
@@ -34,7 +34,7 @@ def test_the_first_page_takes_little_processor_time(console, node, tmp_path):
         assert done.returncode == 0, done.stderr
         return spent() - started
 
-    assert min(took() for _ in range(3)) < 2  # includes program startup and writing the file
+    assert min(took() for _ in range(3)) < time_limit(2)  # includes program startup and writing the file
 
 
 def test_a_token_signs_in(console, node, tmp_path):

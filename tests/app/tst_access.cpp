@@ -70,7 +70,7 @@ struct OnPage
         QTRY_VERIFY_WITH_TIMEOUT(
             std::ranges::any_of(page.findChildren<QPushButton *>(),
                                 [&actionText](const QPushButton *each) { return each->isVisible() && each->text() == actionText; }),
-            15'000);
+            hangLimit);
         press(page, actionText);
     }
     /// Simulates a concurrent change by another user.
@@ -79,7 +79,7 @@ struct OnPage
         const auto response = std::make_shared<std::optional<Result<ApiResponse>>>();
         console.cluster->client().send(ApiCall::submit(method, path, body), &page,
                                        [response](const Result<ApiResponse> &received) { *response = received; });
-        QTRY_VERIFY_WITH_TIMEOUT(*response, 15'000);
+        QTRY_VERIFY_WITH_TIMEOUT(*response, hangLimit);
         QVERIFY(**response);
     }
     [[nodiscard]] UsersPage &users() const { return dynamic_cast<UsersPage &>(page); }
@@ -111,7 +111,7 @@ QString readBack(const QByteArray &bytes)
 } // namespace
 
 #define WAIT_NOT_TO_SEE(window, text)                                                                                                      \
-    QTRY_VERIFY2_WITH_TIMEOUT(!visibleText(window).contains(text), qPrintable(visibleText(window)), 15'000)
+    QTRY_VERIFY2_WITH_TIMEOUT(!visibleText(window).contains(text), qPrintable(visibleText(window)), hangLimit)
 
 class tst_Access : public QObject
 {
@@ -187,7 +187,7 @@ private Q_SLOTS:
         const OnPage on(u"organisations"_s, false);
         MainWindow &window = on.window;
         auto &button = part<QToolButton>(window, u"organisation"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(button.text(), u"Main Org."_s, 15'000);
+        QTRY_COMPARE_WITH_TIMEOUT(button.text(), u"Main Org."_s, hangLimit);
         WAIT_TO_SEE(on.page, u"Main Org.|1|Current|"_s);
         press(on.page, u"Add organisation…"_s);
         on.fill({{u"Name"_s, u"Typo"_s}});
@@ -213,14 +213,14 @@ private Q_SLOTS:
                 Q_EMIT button.menu()->aboutToShow();
                 return std::ranges::count(button.menu()->actions(), entry, &QAction::text) == 1;
             };
-            QTRY_VERIFY_WITH_TIMEOUT(isListed(), 15'000);
+            QTRY_VERIFY_WITH_TIMEOUT(isListed(), hangLimit);
             part<QAction>(*button.menu(), [&entry](const QAction &each) { return each.text() == entry; }).trigger();
         };
         choose(u"Staging (Admin)"_s);
         WAIT_TO_SEE(window, u"These unsaved changes will be lost: Organisations: New organisation."_s);
         press(window, u"Discard and switch"_s); // which deletes on.page
         QCOMPARE(button.text(), u"Staging"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(window.page(u"teams"_s)->progress(), Page::Progress::Ready, 15'000);
+        QTRY_COMPARE_WITH_TIMEOUT(window.page(u"teams"_s)->progress(), Page::Progress::Ready, hangLimit);
         QVERIFY(!visibleText(window).contains(u"sre|"_s));
         QCOMPARE(on.console.cluster->client().socketRequest(u"/"_s).rawHeader("X-Grafana-Org-Id"), id.toUtf8());
 
@@ -240,13 +240,13 @@ private Q_SLOTS:
         const OnPage on(u"users"_s);
         WAIT_TO_SEE(on.page, u"kim|"_s);
         on.console.cluster->client().signIn({.user = u"org-admin"_s, .secret = Secret(password.toUtf8())});
-        QTRY_VERIFY_WITH_TIMEOUT(!on.action(u"Add user…"_s).isEnabled(), 15'000);
+        QTRY_VERIFY_WITH_TIMEOUT(!on.action(u"Add user…"_s).isEnabled(), hangLimit);
         on.select(u"Users"_s, {u"kim"_s});
         QVERIFY(on.action(u"Add user…"_s).toolTip().contains(u"users:create"_s));
         QVERIFY(!on.action(u"Disable"_s).isEnabled() && on.action(u"Set role: Editor"_s).isEnabled());
 
         on.console.cluster->client().signIn({.user = u"admin"_s, .secret = Secret(password.toUtf8())});
-        QTRY_VERIFY_WITH_TIMEOUT(on.action(u"Add user…"_s).isEnabled() && on.action(u"Disable"_s).isEnabled(), 15'000);
+        QTRY_VERIFY_WITH_TIMEOUT(on.action(u"Add user…"_s).isEnabled() && on.action(u"Disable"_s).isEnabled(), hangLimit);
     }
 
     void aUserIsAddedEditedAndExplained()
@@ -421,7 +421,7 @@ private Q_SLOTS:
         auto &events = part<RowsView>(on.page, u"Audit log"_s);
         for (const QString &line : qEnvironmentVariable("MDASH_REVERTS").split(u'\n')) {
             const QString outcome = line.section(u' ', 1);
-            QTRY_VERIFY_WITH_TIMEOUT(events.selectKey(line.section(u' ', 0, 0)), 15'000);
+            QTRY_VERIFY_WITH_TIMEOUT(events.selectKey(line.section(u' ', 0, 0)), hangLimit);
             QVERIFY2(on.action(u"Revert…"_s).isEnabled() != outcome.isEmpty(), qPrintable(visibleText(on.page)));
             if (outcome.isEmpty())
                 continue;
@@ -435,13 +435,13 @@ private Q_SLOTS:
     void aDeletedDashboardIsRestoredWithItsFolder()
     {
         const OnPage on(u"audit"_s, false);
-        QTRY_VERIFY_WITH_TIMEOUT(part<RowsView>(on.page, u"Audit log"_s).selectKey(qEnvironmentVariable("MDASH_EVENT")), 15'000);
+        QTRY_VERIFY_WITH_TIMEOUT(part<RowsView>(on.page, u"Audit log"_s).selectKey(qEnvironmentVariable("MDASH_EVENT")), hangLimit);
         press(on.page, u"Revert…"_s);
         press(on.page, u"Revert"_s);
         WAIT_TO_SEE(on.window, u"Restore Outer, Inner?"_s);
         press(on.window, u"Restore"_s);
         const auto isRestored = [](const Jobs::Job &job) { return job.title == u"Restore Outer, Inner"_s && job.state == State::Ok; };
-        QTRY_VERIFY_WITH_TIMEOUT(std::ranges::any_of(on.console.cluster->jobs().all(), isRestored), 15'000);
+        QTRY_VERIFY_WITH_TIMEOUT(std::ranges::any_of(on.console.cluster->jobs().all(), isRestored), hangLimit);
     }
 
     void sessionsAreRevoked()

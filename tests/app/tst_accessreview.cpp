@@ -34,7 +34,7 @@ struct Review
         QVERIFY(writeAtomically(file, bytes.toStdString()));
         dynamic_cast<UsersPage &>(page).importFrom(file);
     }
-    void selectContent(const QString &key) const { QTRY_VERIFY_WITH_TIMEOUT(visible<RowsView>(u"Dashboards"_s).selectKey(key), 15'000); }
+    void selectContent(const QString &key) const { QTRY_VERIFY_WITH_TIMEOUT(visible<RowsView>(u"Dashboards"_s).selectKey(key), hangLimit); }
     void openTab(const QString &title) const
     {
         for (QTabBar *bar : page.findChildren<QTabBar *>()) {
@@ -101,7 +101,7 @@ private Q_SLOTS:
         const Review on(u"users"_s);
         on.console.cluster->client().signIn({.user = u"successor"_s, .secret = Secret(password.toUtf8())});
         const auto &add = part<QAction>(on.page, [](const QAction &each) { return each.text() == u"Add user…"_s; });
-        QTRY_VERIFY_WITH_TIMEOUT(!add.isEnabled(), 15'000);
+        QTRY_VERIFY_WITH_TIMEOUT(!add.isEnabled(), hangLimit);
         on.importFile("guest@example.org\nole@example.org\n");
         WAIT_TO_SEE(on.page, u"Users in the file: 2. New: 1. Changed: 0. Invitations to send: 1."_s);
         press(on.page, u"Import users"_s);
@@ -152,7 +152,7 @@ private Q_SLOTS:
         view.setCurrentIndex(view.model()->index(view.model()->rowCount() - 2, 0));
         saveScreenshots(on.window, u"audience"_s);
         filterByKeyboard(view, u"reason:finance leaver"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(view.model()->rowCount(), 1, 15'000);
+        QTRY_COMPARE_WITH_TIMEOUT(view.model()->rowCount(), 1, hangLimit);
         on.visible<AudiencePane>().exportTo(qEnvironmentVariable("MDASH_FILE"));
         WAIT_TO_SEE(on.page, u"The whole list was saved"_s);
     }
@@ -168,7 +168,7 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(view.model()->rowCount() > 10'000, 60'000);
         saveScreenshots(on.window, u"audience-long"_s);
         filterByKeyboard(view, u"staff9999"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(view.model()->rowCount(), 1, 15'000);
+        QTRY_COMPARE_WITH_TIMEOUT(view.model()->rowCount(), 1, hangLimit);
     }
 
     void aUserIsOffboarded()
@@ -195,13 +195,13 @@ private Q_SLOTS:
             saveScreenshots(on.window, u"offboarding-wider"_s);
             press(on.page, answer);
         }
-        QTRY_COMPARE_WITH_TIMEOUT(view.model()->rowCount(), 2, 15'000);
+        QTRY_COMPARE_WITH_TIMEOUT(view.model()->rowCount(), 2, hangLimit);
 
         view.selectAll();
         press(on.page, u"Revoke…"_s);
         saveScreenshots(on.window, u"offboarding-revoke"_s);
         press(on.page, u"Apply 2 changes"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(view.model()->rowCount(), 0, 15'000);
+        QTRY_COMPARE_WITH_TIMEOUT(view.model()->rowCount(), 0, hangLimit);
         press(on.page, u"Disable account"_s);
         WAIT_TO_SEE(on.page, u"The account is disabled."_s);
     }

@@ -99,10 +99,10 @@ bool changeConcurrently(const Opened &console, const QByteArray &before, const Q
         client.send(ApiCall::submit("POST", path, body), &context,
                     [&](const Result<ApiResponse> &response) { isStored = response.has_value(); });
     });
-    return QTest::qWaitFor([&] { return isStored.has_value(); }, 15'000) && *isStored;
+    return QTest::qWaitFor([&] { return isStored.has_value(); }, hangLimit) && *isStored;
 }
 
-#define WAIT_UNTIL(condition) QTRY_VERIFY2_WITH_TIMEOUT(condition, qPrintable(visibleText(page)), 15'000)
+#define WAIT_UNTIL(condition) QTRY_VERIFY2_WITH_TIMEOUT(condition, qPrintable(visibleText(page)), hangLimit)
 
 /// Whether the button @p text is disabled, and @p page shows @p reason.
 bool isBlocked(const QWidget &page, const QString &text, const QString &reason)
@@ -155,7 +155,8 @@ private Q_SLOTS:
         showTab(page, u"Query"_s);
         WAIT_TO_SEE(page, u"C (condition)|Expression|–|threshold B gt [5]|"_s);
         showTab(page, u"YAML"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(part<QPlainTextEdit>(page, u"YAML"_s).toPlainText().contains(QRegularExpression(u"uid: .?cpu"_s)), 15'000);
+        QTRY_VERIFY_WITH_TIMEOUT(part<QPlainTextEdit>(page, u"YAML"_s).toPlainText().contains(QRegularExpression(u"uid: .?cpu"_s)),
+                                 hangLimit);
 
         press(page, u"Next"_s);
         WAIT_TO_SEE(page, u"101–104 of 104"_s);
@@ -163,13 +164,13 @@ private Q_SLOTS:
         WAIT_TO_SEE(page, u"This rule is provisioned through the API"_s);
         QVERIFY(!action(page, u"Edit"_s).isEnabled());
         enter(page, u"Search"_s, u"team=db mem"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(choose(page, u"Alert rules"_s, u"Memory"_s), 15'000);
+        QTRY_VERIFY_WITH_TIMEOUT(choose(page, u"Alert rules"_s, u"Memory"_s), hangLimit);
         press(page, u"Delete…"_s);
         press(page, u"Delete"_s);
         WAIT_TO_SEE(page, u"Deleted: Memory."_s);
-        QTRY_VERIFY_WITH_TIMEOUT(!visibleText(page).contains("|Memory|"_L1), 15'000);
+        QTRY_VERIFY_WITH_TIMEOUT(!visibleText(page).contains("|Memory|"_L1), hangLimit);
         press(page, u"Undo"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(choose(page, u"Alert rules"_s, u"Memory"_s), 15'000);
+        QTRY_VERIFY_WITH_TIMEOUT(choose(page, u"Alert rules"_s, u"Memory"_s), hangLimit);
 
         auto &editor = part<QPlainTextEdit>(page, u"Definition"_s);
         press(page, u"Edit"_s);
@@ -207,7 +208,8 @@ private Q_SLOTS:
         WAIT_TO_SEE(page, u"Matches one alert now."_s);
         saveScreenshots(console.window, u"alert-instances"_s);
         press(page, u"Go to rule"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(part<RowsView>(console.page(u"rules"_s), u"Alert rules"_s).selectedKeys(), QStringList{u"cpu"_s}, 15'000);
+        QTRY_COMPARE_WITH_TIMEOUT(part<RowsView>(console.page(u"rules"_s), u"Alert rules"_s).selectedKeys(), QStringList{u"cpu"_s},
+                                  hangLimit);
     }
 
     void instancesAreDistinguishable()
@@ -276,7 +278,7 @@ private Q_SLOTS:
         const Opened console(u"alerting/rules"_s);
         Page &rules = console.page(u"rules"_s), &page = console.page(u"silences"_s);
         rules.showObject(u"disk"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(choose(rules, u"Instances"_s, u"Firing"_s), 15'000);
+        QTRY_VERIFY_WITH_TIMEOUT(choose(rules, u"Instances"_s, u"Firing"_s), hangLimit);
         press(rules, u"Silence…"_s);
         WAIT_TO_SEE(rules, u"Matches one alert now."_s);
         auto &onlyRule = part<QCheckBox>(rules, [](const QCheckBox &each) { return each.text() == u"Only the rule Disk is full"_s; });
@@ -293,14 +295,14 @@ private Q_SLOTS:
         WAIT_TO_SEE(rules, u"Suppressed|host=a, team=db|9|Silence|"_s);
         WAIT_TO_SEE(rules, u"|1/1|Ops › disk|1|"_s);
         console.window.go(u"alerting/silences"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(choose(page, u"Silences"_s, u"Active"_s), 15'000);
+        QTRY_VERIFY_WITH_TIMEOUT(choose(page, u"Silences"_s, u"Active"_s), hangLimit);
         WAIT_TO_SEE(page, u"Active|Rule: Disk is full, alertname=Disk is full"_s);
         const auto end = [&page] {
             return part<RowsView>(page, u"Silences"_s).model()->index(0, 4).data(KeyedModel::SortRole).toLongLong();
         };
         const qint64 before = end();
         action(page, u"Extend by a day"_s).trigger();
-        QTRY_COMPARE_WITH_TIMEOUT(end(), before + 86'400'000, 15'000);
+        QTRY_COMPARE_WITH_TIMEOUT(end(), before + 86'400'000, hangLimit);
         press(page, u"Expire…"_s);
         WAIT_TO_SEE(page, u"suppresses them: 1."_s);
         saveScreenshots(console.window, u"alert-silences"_s);
@@ -487,7 +489,7 @@ private Q_SLOTS:
     {
         const Opened console(u"alerting/ha"_s);
         Page &page = console.page(u"ha"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(choose(page, u"Notifications"_s, u"Delivery unknown"_s), 15'000);
+        QTRY_VERIFY_WITH_TIMEOUT(choose(page, u"Notifications"_s, u"Delivery unknown"_s), hangLimit);
         WAIT_TO_SEE(page, u"0 notifications pending, 1 failed."_s);
         WAIT_TO_SEE(page, u"|<b>CPU</b> & more|ops|Webhook|Delivery unknown|"_s);
         WAIT_TO_SEE(page, u"|1|Firing|"_s);
@@ -501,9 +503,9 @@ private Q_SLOTS:
         auto &dialog = shown<QFileDialog>();
         Q_EMIT dialog.fileSelected(incident);
         dialog.close();
-        QTRY_VERIFY_WITH_TIMEOUT(QFile::exists(incident), 15'000);
+        QTRY_VERIFY_WITH_TIMEOUT(QFile::exists(incident), hangLimit);
         part<QComboBox>(page, u"Result"_s).setCurrentText(u"Pending (0)"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(part<RowsView>(page, u"Notifications"_s).model()->rowCount(), 0, 15'000);
+        QTRY_COMPARE_WITH_TIMEOUT(part<RowsView>(page, u"Notifications"_s).model()->rowCount(), 0, hangLimit);
 
         showTab(page, u"Nodes"_s);
         WAIT_TO_SEE(page, u"node-3|Ready"_s);
@@ -517,7 +519,7 @@ private Q_SLOTS:
 
         showTab(page, u"Test from each node"_s);
         auto &point = part<QComboBox>(page, u"Contact point"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(point.currentText(), u"ops"_s, 15'000);
+        QTRY_COMPARE_WITH_TIMEOUT(point.currentText(), u"ops"_s, hangLimit);
         press(page, u"Send a test from each node"_s);
         WAIT_TO_SEE(page, u"Test notifications delivered: 3 of 3."_s);
         point.setCurrentText(u"pager"_s);
@@ -593,7 +595,7 @@ private Q_SLOTS:
         Page &page = console.page(u"rules"_s);
         page.showObject(u"lag"_s);
         WAIT_TO_SEE(page, u"Normal|host=a, team=db|"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(console.cluster->client().nodes().size() >= 3, 15'000);
+        QTRY_VERIFY_WITH_TIMEOUT(console.cluster->client().nodes().size() >= 3, hangLimit);
         press(page, u"Edit"_s);
         WAIT_TO_SEE(page, u"Editing version 1"_s);
         retype(part<QPlainTextEdit>(page, u"Definition"_s), u"\"Lag\""_s, u"\"Lag, saved once\""_s);

@@ -321,11 +321,11 @@ private Q_SLOTS:
         auto &problems = part<RowsView>(console.page, u"Problems"_s);
         Q_EMIT problems.activated(problems.rows().match(problems.rows().index(0, 1), Qt::DisplayRole, u"Panel Hidden"_s).value(0));
         auto &panels = part<QComboBox>(console.page, u"Go to a panel"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(panels.currentText(), u"Hidden <b>"_s, 15'000);
+        QTRY_COMPARE_WITH_TIMEOUT(panels.currentText(), u"Hidden <b>"_s, hangLimit);
         console.trigger(u"Show the panel in the preview"_s);
         WAIT_TO_SEE(console.page, u"\nHidden <b>"_s);
         part<QAbstractButton>(console.page, u"Show Fine in the JSON"_s).click();
-        QTRY_COMPARE_WITH_TIMEOUT(panels.currentText(), u"Fine"_s, 15'000);
+        QTRY_COMPARE_WITH_TIMEOUT(panels.currentText(), u"Fine"_s, hangLimit);
 
         JsonEditor &editor = console.editor();
         const QTextBlock head = editor.textCursor().block();
@@ -357,7 +357,7 @@ private Q_SLOTS:
         console.select(u"dashboard/dragged"_s);
         console.trigger(u"New folder…"_s);
         enter(console.page, u"Folder name"_s, u"Draft"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(console.tree().currentIndex().data().toString(), u"Draft"_s, 15'000);
+        QTRY_COMPARE_WITH_TIMEOUT(console.tree().currentIndex().data().toString(), u"Draft"_s, hangLimit);
         const QString folder = console.tree().selectedKeys().value(0);
         console.trigger(u"Rename folder…"_s);
         console.submit("PUT", u"/api/folders/"_s + folder.section(u'/', 1), R"({"title":"Theirs","overwrite":true})");
@@ -375,7 +375,7 @@ private Q_SLOTS:
         press(console.page, u"Revoke…"_s);
         saveScreenshots(console.window, u"folder-permissions"_s);
         press(console.page, u"Revoke"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(!grants.rows().source().find(u"builtInRoles/Viewer"_s).isValid(), 15'000);
+        QTRY_VERIFY_WITH_TIMEOUT(!grants.rows().source().find(u"builtInRoles/Viewer"_s).isValid(), hangLimit);
 
         QMimeData selection, files;
         selection.setData(TreeDragging::format, {});
@@ -384,7 +384,7 @@ private Q_SLOTS:
         console.select(u"dashboard/dragged"_s);
         console.dropOn(folder, selection);
         press(console.page, u"Move"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(console.tree().currentIndex().parent().data().toString(), u"<i>Shop</i>"_s, 15'000);
+        QTRY_COMPARE_WITH_TIMEOUT(console.tree().currentIndex().parent().data().toString(), u"<i>Shop</i>"_s, hangLimit);
         files.setUrls({QUrl::fromLocalFile(qEnvironmentVariable("MDASH_FILES") + u"/dropped.json"_s)});
         console.dropOn(folder, files);
         WAIT_TO_SEE(console.page, u"|<i>Shop</i> / Dropped|"_s);
@@ -403,14 +403,14 @@ private Q_SLOTS:
         press(console.page, u"Restore…"_s);
         saveScreenshots(console.window, u"bin"_s);
         press(console.page, u"Restore"_s);
-        QTRY_VERIFY2_WITH_TIMEOUT(!visibleText(console.page).contains(u"\nDragged|"_s), qPrintable(visibleText(console.page)), 15'000);
+        QTRY_VERIFY2_WITH_TIMEOUT(!visibleText(console.page).contains(u"\nDragged|"_s), qPrintable(visibleText(console.page)), hangLimit);
 
         QVERIFY(part<RowsView>(console.page, u"Recently deleted"_s).selectKey(u"dash-db/dropped"_s));
         press(console.page, u"Delete permanently…"_s);
         WAIT_TO_SEE(console.page, u"You cannot undo this."_s);
         saveScreenshots(console.window, u"delete-permanently"_s);
         press(console.page, u"Delete permanently"_s);
-        QTRY_VERIFY2_WITH_TIMEOUT(!visibleText(console.page).contains(u"\nDropped|"_s), qPrintable(visibleText(console.page)), 15'000);
+        QTRY_VERIFY2_WITH_TIMEOUT(!visibleText(console.page).contains(u"\nDropped|"_s), qPrintable(visibleText(console.page)), hangLimit);
     }
 
     void productionRequiresTypingTheName()
@@ -464,12 +464,12 @@ private Q_SLOTS:
         QTRY_VERIFY(!tree.selectedKeys().contains(u"dashboard/hosts"_s));
         press(console.page, u"Undo"_s);
         console.page.showObject(u"hosts"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(tree.selectedKeys(), QStringList{u"dashboard/hosts"_s}, 15'000);
+        QTRY_COMPARE_WITH_TIMEOUT(tree.selectedKeys(), QStringList{u"dashboard/hosts"_s}, hangLimit);
 
         console.dashboards().exportTree(qEnvironmentVariable("MDASH_FILES") + u"/out"_s, true);
         const auto &jobs = part<RowsView>(
             console.window, [](const RowsView &each) { return each.model()->index(0, 1).data().toString().startsWith(u"Export"_s); });
-        QTRY_COMPARE_WITH_TIMEOUT(jobs.model()->index(0, 2).data().toString(), u"Done"_s, 15'000);
+        QTRY_COMPARE_WITH_TIMEOUT(jobs.model()->index(0, 2).data().toString(), u"Done"_s, hangLimit);
         console.dashboards().importFrom({qEnvironmentVariable("MDASH_FILES") + u"/out"_s});
         console.choose(u"If the dashboard exists"_s, u"Skip it"_s);
         WAIT_TO_SEE(console.page, u"New: 0. Replaced: 0."_s);
@@ -511,16 +511,16 @@ private Q_SLOTS:
         console.page.showObject(u"doomed"_s);
         console.showTab(2);
         enter(console.page, u"Query"_s, u"random_walk"_s);
-        QTRY_VERIFY2_WITH_TIMEOUT(console.page.findChild<Chart *>(), qPrintable(visibleText(console.page)), 15'000);
+        QTRY_VERIFY2_WITH_TIMEOUT(console.page.findChild<Chart *>(), qPrintable(visibleText(console.page)), hangLimit);
         saveScreenshots(console.window, u"data-source-query"_s);
         press(console.page, u"Test from all nodes"_s);
         QTRY_VERIFY2_WITH_TIMEOUT(visibleText(console.page).contains(QRegularExpression(uR"(Doomed\|.*\|\d+ ms\|0 of \d)"_s)),
-                                  qPrintable(visibleText(console.page)), 15'000);
+                                  qPrintable(visibleText(console.page)), hangLimit);
         saveScreenshots(console.window, u"data-source-load"_s);
         press(console.page, u"Delete…"_s);
         WAIT_TO_SEE(console.page, u"(Dashboards: 1)"_s);
         press(console.page, u"Delete"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(!visibleText(console.page).contains(u"Doomed|"_s), 15'000);
+        QTRY_VERIFY_WITH_TIMEOUT(!visibleText(console.page).contains(u"Doomed|"_s), hangLimit);
     }
 
     void anAlertmanagerIsAddedWithSigV4()

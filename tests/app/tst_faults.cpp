@@ -228,7 +228,7 @@ private Q_SLOTS:
         const auto isShown = [&] {
             return std::ranges::all_of(fault.window, [seen = visibleText(window)](auto &text) { return seen.contains(text); });
         };
-        QVERIFY2(QTest::qWaitFor(isShown, fault.withinMs), qPrintable(visibleText(window)));
+        QVERIFY2(QTest::qWaitFor(isShown, timeLimit(fault.withinMs)), qPrintable(visibleText(window)));
         QTRY_VERIFY2_WITH_TIMEOUT(mapText(window).contains(fault.map), qPrintable(mapText(window)), timeoutMs);
         for (const auto &[title, state] : fault.badges.asKeyValueRange())
             QTRY_VERIFY2_WITH_TIMEOUT(badgeOf(window, title) == state, qPrintable(title), timeoutMs);

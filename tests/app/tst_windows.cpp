@@ -130,7 +130,7 @@ private Q_SLOTS:
         MainWindow &window = console.cluster->window();
         auto &page = part<AuditLogPage>(window, [](const AuditLogPage &) { return true; });
         auto &events = part<RowsView>(page, u"Audit log"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(events.model()->rowCount(), 100, 15'000);
+        QTRY_COMPARE_WITH_TIMEOUT(events.model()->rowCount(), 100, hangLimit);
         press(page, u"Load older events"_s);
         QTRY_VERIFY(events.model()->rowCount() > 100);
         saveScreenshots(window, u"audit"_s);

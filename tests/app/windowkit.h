@@ -1,6 +1,7 @@
 // Drives the console's windows as a user does: by their visible text.
 #pragma once
 
+#include "support/timelimits.h"
 #include "widgets/actionbar.h"
 #include "widgets/consolestyle.h"
 #include "widgets/rowsview.h"
@@ -87,7 +88,7 @@ inline QString visibleText(const QWidget &window)
     return lines.join(u'\n');
 }
 
-#define WAIT_TO_SEE(window, text) QTRY_VERIFY2_WITH_TIMEOUT(visibleText(window).contains(text), qPrintable(visibleText(window)), 15'000)
+#define WAIT_TO_SEE(window, text) QTRY_VERIFY2_WITH_TIMEOUT(visibleText(window).contains(text), qPrintable(visibleText(window)), hangLimit)
 
 template<class Window>
 Window &shown()

@@ -8,7 +8,7 @@ import pytest
 from alertscenario import ALERTMANAGER, PROVISIONING, AlertScenario, threshold_rule
 from faultproxy import FaultProxy
 from node import PASSWORD
-from ports import free_port, wait_until
+from ports import free_port, time_limit, wait_until
 from receiver import Receiver
 from scriptedprometheus import ScriptedPrometheus, empty_prometheus
 
@@ -148,7 +148,8 @@ def test_a_backtest_matches_the_notification_log_and_writes_nothing(scenario):
     report = scenario.call("POST", "/api/alerting/rehearse", {"from": scenario.turn, "rule": threshold_rule("plain", above=-1)})
     assert [(each["integration"], each["kind"], each["title"]) for each in report["before"]] == [
         (each["integration"], each["kind"], each["title"]) for each in notification_log]
-    assert all(0 <= real["decidedAt"] - backtested["at"] < 10_000 for real, backtested in zip(notification_log, report["before"]))
+    assert all(0 <= real["decidedAt"] - backtested["at"] < time_limit(10) * 1000
+               for real, backtested in zip(notification_log, report["before"]))
     assert report["receivers"] == [{"name": "all", "before": 2, "after": 0}]
     assert len(scenario.notified("plain")) == 3
 

@@ -153,7 +153,7 @@ def test_random_bytes_on_the_socket(node):
     for seed in range(200):
         rng = random.Random(seed)
         start = rng.choice([b"", b"GET / HTTP/1.1\r\nHost: x\r\n", b"POST /api/ds/query HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n"])
-        with socket.create_connection(("127.0.0.1", node.port), timeout=5) as client:
+        with socket.create_connection(("127.0.0.1", node.port), timeout=30) as client:
             try:
                 client.sendall(start + rng.randbytes(rng.randint(1, 3000)) + b"\r\n\r\n")
                 client.shutdown(socket.SHUT_WR)

@@ -5,7 +5,7 @@ import threading
 import pytest
 
 from metrics import metric
-from ports import wait_until
+from ports import time_limit, wait_until
 
 EXPRESSION = {"datasource": {"type": "__expr__", "uid": "__expr__"}}
 
@@ -90,7 +90,7 @@ def test_a_node_that_stops_hands_over_immediately(cluster, rule):
     writer, witness = owner_and_other_node(cluster, rule.uid)
     ending = threading.Thread(target=writer.stop)
     ending.start()
-    wait_until(lambda: owner(witness, rule.uid) not in ("", writer.name), 2, "another node has the shard")
+    wait_until(lambda: owner(witness, rule.uid) not in ("", writer.name), time_limit(2), "another node has the shard")
     ending.join()
     cluster.restart(writer)
     assert rule.history() == ["Alerting"]

@@ -9,6 +9,7 @@ import requests
 from crowd import Crowd
 from history import session_problems
 from node import PASSWORD
+from ports import time_limit
 
 ROUNDS = int(os.environ.get("MD_TEST_ROUNDS", "1"))
 PEOPLE = 8
@@ -92,7 +93,7 @@ def test_a_killed_node_costs_each_user_at_most_one_request(either):
             crowd.wait_for(150)
         either.restart(victim)
         assert most_failures(crowd) <= 1
-        assert crowd.clean_after(killed_at) <= 3
+        assert crowd.clean_after(killed_at) <= time_limit(3)
         assert not logged_out(crowd)
 
 
@@ -105,7 +106,7 @@ def test_a_frozen_node_costs_each_user_at_most_one_request(cluster):
         cluster.nodes[1].thaw()
         cluster.balancer.wait_ready()
     assert most_failures(crowd) <= 1
-    assert crowd.clean_after(frozen_at) <= 5
+    assert crowd.clean_after(frozen_at) <= time_limit(5)
     assert not logged_out(crowd)
 
 

@@ -7,7 +7,7 @@ from cluster import Cluster
 from metrics import metric
 from node import PASSWORD
 from person import Person
-from ports import wait_until
+from ports import time_limit, wait_until
 from resourceclient import Resources
 
 
@@ -111,7 +111,7 @@ def test_an_event_reaches_every_node_in_time(cluster):
         before = applied()
         assert cluster.nodes[number % 3].api()("POST", "/api/folders", json={"title": f"Event {number}"}).status_code == 200
         longest = max(longest, wait_until(lambda: all(now > had for now, had in zip(applied(), before)), 5, "the event"))
-    assert longest <= 1.3  # 0.91 s where it is looked for, and two readings of three nodes' metrics
+    assert longest <= time_limit(1.3)  # 0.91 s where it is looked for, and two readings of three nodes' metrics
     assert all(metric(node, "md_events_resync_total") == 0 for node in cluster.nodes)
 
 

@@ -2,7 +2,7 @@
 import time
 
 from licences import issue
-from ports import wait_until
+from ports import time_limit, wait_until
 
 
 def customer(node):
@@ -17,7 +17,7 @@ def test_a_licence_installed_on_one_node_applies_on_all_within_two_seconds(clust
     root_url = cluster.nodes[0].api()("GET", "/api/licensing/token").json()["instance"]
     for number, node in enumerate(cluster.nodes):
         assert install(node, issue(root_url, customer=f"number {number}")).status_code == 200
-        wait_until(lambda number=number: set(map(customer, cluster.nodes)) == {f"number {number}"}, 2, "the licence on every node")
+        wait_until(lambda number=number: set(map(customer, cluster.nodes)) == {f"number {number}"}, time_limit(2), "the licence on every node")
         time.sleep(1)  # issue times have a resolution of one second, and the next licence must be newer
 
 
@@ -31,7 +31,7 @@ def test_a_licence_outlives_the_node_that_installed_it(make_cluster):
     time.sleep(1)
     assert install(one, issue(root_url, customer="new")).status_code == 200
     one.kill()
-    wait_until(lambda: customer(other) == "new", 2, "the licence on the other node")
+    wait_until(lambda: customer(other) == "new", time_limit(2), "the licence on the other node")
     cluster.restart(one)
     time.sleep(2)  # the node checks its licence file every second
     assert customer(one) == customer(other) == "new"

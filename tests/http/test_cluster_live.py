@@ -11,7 +11,7 @@ import requests
 
 from alertscenario import AlertScenario, threshold_rule
 from livesocket import Closed, LiveSocket, Refused
-from ports import wait_until
+from ports import time_limit, wait_until
 from scriptedprometheus import ScriptedPrometheus
 
 CHANNEL = "1/grafana/dashboard/uid/shared"
@@ -63,7 +63,7 @@ def test_a_save_on_any_node_reaches_who_looks_at_the_dashboard(either):
             began = time.monotonic()
             answer = api("POST", "/api/dashboards/db", json={"dashboard": {"uid": "shared", "title": title}, "overwrite": True}).json()
             assert link.publication()["data"]["version"] == answer["version"]
-            assert time.monotonic() - began < 3
+            assert time.monotonic() - began < time_limit(3)
 
 
 def test_who_loses_his_node_misses_nothing(either):
@@ -105,7 +105,7 @@ def test_a_session_that_is_revoked_on_one_node_ends_its_sockets_on_another(clust
         began = time.monotonic()
         person.request("GET", "/logout")
         assert link.wait_closed().code == 3500
-        assert time.monotonic() - began < 5
+        assert time.monotonic() - began < time_limit(5)
 
 
 def test_a_node_that_is_stopped_sends_its_clients_to_the_others(cluster):
@@ -115,7 +115,7 @@ def test_a_node_that_is_stopped_sends_its_clients_to_the_others(cluster):
     leaving = next(node for node in cluster.nodes if node.name == link.node)
     os.kill(leaving.process.pid, signal.SIGTERM)
     with link:
-        closed = link.wait_closed(20)
+        closed = link.wait_closed(time_limit(20))
     assert closed.code == 1001 and 1 <= json.loads(closed.reason)["reconnectAfter"] <= 15
     link, _ = come_back(person, {"epoch": position["epoch"], "offset": position["offset"]})
     with link:

@@ -35,7 +35,7 @@ def job(node, name):
 
 
 def readiness(node):
-    answer = requests.get(node.url + "/readyz", timeout=5)
+    answer = requests.get(node.url + "/readyz", timeout=30)
     return answer.status_code, answer.json()
 
 

@@ -261,7 +261,8 @@ def test_after_the_grace_period_no_request_passes_before_the_last_attempt(cluste
 @on_postgres
 def test_failing_refreshes_are_a_warning_until_any_node_succeeds(cluster, provider):
     def warnings():
-        return str([each for each in Admin(cluster.nodes[2])("GET", "/api/cluster")["findings"] if each["key"] == "auth.generic_oauth_own"])
+        findings = Admin(cluster.nodes[2])("GET", "/api/cluster")["findings"]  # on a busy machine, also some without a key
+        return str([each for each in findings if each.get("key") == "auth.generic_oauth_own"])
 
     provider.provider = "generic_oauth_own"
     configure(cluster, provider, use_refresh_token=True)

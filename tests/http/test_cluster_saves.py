@@ -112,4 +112,4 @@ def test_a_save_is_seen_through_every_other_node(cluster):
         assert [api("GET", "/api/dashboards/uid/seen").json()["dashboard"]["title"] for api in others] == [f"title {number}"] * 2
         hits = [api("GET", "/api/search?query=title").json() for api in others]
         assert all(any(hit["title"] == f"title {number}" for hit in found) for found in hits)
-    assert requests.get(cluster.nodes[2].url + "/readyz", timeout=5).status_code == 200
+    assert requests.get(cluster.nodes[2].url + "/readyz", timeout=30).status_code == 200

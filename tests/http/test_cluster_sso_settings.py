@@ -1,6 +1,6 @@
 """All nodes use the same sign-in settings."""
 from oauthmock import OAuthMock, account
-from ports import wait_until
+from ports import time_limit, wait_until
 from visitor import Visitor
 
 
@@ -21,8 +21,8 @@ def test_stored_settings_reach_every_node_and_differing_files_are_reported(make_
         second.start()
         assert offered() == ["Stored before the start"]
         provider.store(first, name="Changed")
-        wait_until(lambda: offered() == ["Changed"], 2, "the change")
+        wait_until(lambda: offered() == ["Changed"], time_limit(2), "the change")
         assert provider.sign_in(first, account()).is_signed_in()
     assert first.api()("DELETE", "/api/v1/sso-settings/generic_oauth").status_code == 204
-    wait_until(lambda: offered() == ["form"], 2, "the deletion")
+    wait_until(lambda: offered() == ["form"], time_limit(2), "the deletion")
     wait_until(lambda: differing() == ["[auth.generic_oauth_*]"], 10, "the warning")

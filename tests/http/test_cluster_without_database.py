@@ -12,7 +12,7 @@ import requests
 from metrics import metric
 from node import PASSWORD
 from person import COOKIE, Person
-from ports import wait_until
+from ports import time_limit, wait_until
 
 PATIENCE = 2.3  # s: two, and how often the network looks
 
@@ -81,13 +81,13 @@ def test_everybody_is_asked_to_come_back_and_nobody_is_thrown_out(pair, database
             for name, future in {name: pool.submit(timed, ask) for name, ask in asked.items()}.items():
                 answer, seconds = future.result()
                 assert_unavailable(answer)
-                assert seconds <= PATIENCE, f"{name}, turn {turn}: {seconds:.2f} s"
+                assert seconds <= time_limit(PATIENCE), f"{name}, turn {turn}: {seconds:.2f} s"
     assert node.status_of("/livez") == 200 and node.status_of("/login") == 200
     assert metric(node, "md_db_up") == 0
 
     getattr(database_server, heal)()
     took = wait_until(lambda: person.request("GET", "/api/user").status == 200, 10, "served again")
-    assert took <= 2.5
+    assert took <= time_limit(2.5)
     assert person.cookies == cookies
     assert metric(node, "md_db_up") == 1
     wait_until(lambda: metric(node, "md_db_reconnects_total") > 0, 3, "reconnects are counted")
@@ -130,7 +130,7 @@ def test_a_flood_during_an_outage_is_answered_in_time(pair, database_server):
     wait_for_outage(node)
     for _ in range(3):
         statuses, seconds = zip(*flood(node, person, 100))
-        assert set(statuses) == {503} and max(seconds) <= PATIENCE + 0.7
+        assert set(statuses) == {503} and max(seconds) <= time_limit(PATIENCE + 0.7)
     assert node.status_of("/livez") == 200
 
 
@@ -139,13 +139,13 @@ def test_health_is_told_from_memory(pair, database_server):
     assert node.status_of("/api/health") == 200
     database_server.freeze()
     wait_until(lambda: node.status_of("/api/health") == 503, 8, "/api/health")
-    assert requests.get(node.url + "/api/health", timeout=5).json()["database"] == "failing"
+    assert requests.get(node.url + "/api/health", timeout=30).json()["database"] == "failing"
     wait_until(lambda: node.status_of("/readyz") == 503, 8, "/readyz")
-    told = requests.get(node.url + "/readyz", timeout=5)
+    told = requests.get(node.url + "/readyz", timeout=30)
     assert told.json()["database"] == "failing" and told.json()["state"] == "ready"
     assert set(told.json()) >= {"state", "database", "schema", "waitingFor", "eventLagSeconds"}
     assert (told.json()["reason"], told.json()["waitingFor"]) == ("database-unreachable", "the database is unreachable")
-    assert told.elapsed.total_seconds() < 0.5
+    assert told.elapsed.total_seconds() < time_limit(0.5)
     database_server.thaw()
     wait_until(lambda: node.status_of("/readyz") == 200, 4, "/readyz again")
 
@@ -251,7 +251,7 @@ def test_a_primary_that_became_read_only_is_an_outage(make_cluster, database_ser
     try:
         wait_for_outage(node)
         assert_unavailable(person.request("GET", "/api/user"))
-        wait_until(lambda: requests.get(node.url + "/readyz", timeout=5).json()["reason"] == "database-read-only", 8, "/readyz says why",
+        wait_until(lambda: requests.get(node.url + "/readyz", timeout=30).json()["reason"] == "database-read-only", 8, "/readyz says why",
                    0.2)
     finally:
         set_read_only("off")

@@ -30,7 +30,7 @@ def save(person, title):
 
 
 def waits_for(node):
-    response = requests.get(node.url + "/readyz", timeout=5)
+    response = requests.get(node.url + "/readyz", timeout=30)
     return response.json()["waitingFor"] if response.status_code == 503 else ""
 
 

@@ -202,7 +202,7 @@ def test_a_query_waits_for_the_refresh_of_an_expired_token_without_a_worker(node
             return concurrent.futures.wait(queries, 0.5).not_done and provider.refreshes() and not upstream.requests
 
         wait_until(is_waiting, 10, "a query that waits for the refresh", 0.2)
-        assert node.api()("GET", "/api/user", timeout=5).status_code == 200
+        assert node.api()("GET", "/api/user", timeout=30).status_code == 200
     assert queries[-1].result().status == 200
     assert len(grant.issued) == 2 and tokens_of(grant) in received(upstream)
 

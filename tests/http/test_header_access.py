@@ -36,7 +36,7 @@ def watch(visitor):
 def test_a_jwt_and_its_connections_last_until_a_minute_after_its_expiry(node):
     visitor = bearer(node, claims_of(exp=int(time.time()) - 45))
     with LiveSocket(node.url, visitor.headers).connect() as link, watch(visitor) as stream:
-        assert link.wait_closed(30).code == RECONNECT and not stream.text.strip()
+        assert link.wait_closed().code == RECONNECT and not stream.text.strip()
 
 
 def test_the_latest_jwt_decides_also_for_open_connections(node):

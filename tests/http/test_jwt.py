@@ -91,9 +91,9 @@ def test_a_bad_signature_is_refused_even_after_a_good_one(node, kind):
 
 def test_a_token_that_was_accepted_still_expires(node):
     """As in Grafana, clocks may differ by a minute."""
-    visitor = bearer(node, claims_of(exp=int(time.time()) - 58))
+    visitor = bearer(node, claims_of(exp=int(time.time()) - 45))
     visitor.get("/api/user")
-    wait_until(lambda: not visitor.is_signed_in(), 10, "the expiry", interval=0.1)
+    wait_until(lambda: not visitor.is_signed_in(), 25, "the expiry", interval=0.1)
 
 
 def test_a_header_without_a_subject_is_left_to_other_methods(node):

@@ -10,7 +10,7 @@ import requests
 from livesocket import CLOSE, PING, PONG, TEXT, Closed, LiveSocket, Refused
 from node import PASSWORD
 from person import Person
-from ports import wait_until
+from ports import time_limit, wait_until
 
 
 def admin(node):
@@ -202,7 +202,7 @@ def test_the_socket_of_a_session_that_is_revoked_ends(node):
         began = time.monotonic()
         vera.request("GET", "/logout")
         assert link.wait_closed().code == 3500
-        assert time.monotonic() - began < 5
+        assert time.monotonic() - began < time_limit(5)
         assert other.ask("ping")["ping"] == {}
 
 

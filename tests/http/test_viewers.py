@@ -7,6 +7,8 @@ import time
 import pytest
 import requests
 
+from ports import time_limit
+
 
 class Source(http.server.BaseHTTPRequestHandler):
     """Answers every call with nothing, as a Prometheus without series."""
@@ -93,4 +95,4 @@ def test_a_runaway_pattern_does_not_hold_a_worker_for_minutes(node):
     begun = time.monotonic()
     shown = node.api()("POST", "/api/dashboards/uid/runaway/view", json={"from": "now-1h", "to": "now"})
     assert '"regex.limit"' in shown.text and "^(a+)+$" in shown.text
-    assert time.monotonic() - begun < 20
+    assert time.monotonic() - begun < time_limit(20)

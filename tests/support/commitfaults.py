@@ -9,7 +9,7 @@ from cluster import Cluster
 from commitproxy import CommitProxy
 from node import PASSWORD
 from person import Person
-from ports import wait_until
+from ports import time_limit, wait_until
 from receiver import Receiver
 from scriptedprometheus import ScriptedPrometheus
 
@@ -96,7 +96,7 @@ class FaultRun:
             reads += [person.request("GET", path) for path in ("/api/dashboards/uid/shared", "/api/search", "/readyz")]
         self.seconds |= {"read": max(read.seconds for read in reads), "write": max(write.result() for write in writes)}
         assert {read.status for read in reads} == {200}, self
-        assert self.seconds["read"] < READ_SECONDS and self.seconds["write"] < WRITE_SECONDS, self
+        assert self.seconds["read"] < time_limit(READ_SECONDS) and self.seconds["write"] < time_limit(WRITE_SECONDS), self
         return True
 
     def _write(self, request, *arguments):

@@ -3,6 +3,8 @@ import itertools
 import threading
 import time
 
+from ports import HANG_SECONDS
+
 SLOW = 1.0  # s; an answer that takes longer counts as noticed
 
 
@@ -45,7 +47,7 @@ class Crowd:
                    if not 200 <= answer.status < 400 or answer.seconds > SLOW]
         return max(0.0, max(noticed, default=harm_at) - harm_at)
 
-    def wait_for(self, count, seconds=30):
+    def wait_for(self, count, seconds=HANG_SECONDS):
         """Until `count` more requests are answered."""
         wanted = self._count() + count
         deadline = time.monotonic() + seconds

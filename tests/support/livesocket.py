@@ -8,6 +8,8 @@ import struct
 import time
 import urllib.parse
 
+from ports import HANG_SECONDS, time_limit
+
 TEXT, CLOSE, PING, PONG = 1, 8, 9, 10
 
 
@@ -30,7 +32,7 @@ class Closed(Exception):
 class LiveSocket:
     """Use as a context manager. `headers` carry the credentials: see of_person()."""
 
-    def __init__(self, url, headers=None, authority=None, timeout=10, path="/api/live/ws"):
+    def __init__(self, url, headers=None, authority=None, timeout=HANG_SECONDS, path="/api/live/ws"):
         parts = urllib.parse.urlsplit(url)
         self._link = socket.create_connection((parts.hostname, parts.port), timeout=timeout)
         if parts.scheme == "https":
@@ -94,7 +96,7 @@ class LiveSocket:
 
     def wait_for(self, is_wanted, timeout=10):
         """The first message that is wanted; others stay for later."""
-        until = time.monotonic() + timeout
+        until = time.monotonic() + time_limit(timeout)
         while True:
             for message in self._messages:
                 if is_wanted(message):
@@ -102,7 +104,7 @@ class LiveSocket:
                     return message
             self._messages += self._receive(until)
 
-    def wait_closed(self, timeout=10):
+    def wait_closed(self, timeout=HANG_SECONDS):
         """The Closed that ends the socket."""
         until = time.monotonic() + timeout
         try:

@@ -7,7 +7,7 @@ import tempfile
 
 import requests
 
-from ports import free_port, wait_until
+from ports import HANG_SECONDS, free_port, time_limit, wait_until
 from processes import Process
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
@@ -67,9 +67,9 @@ class Node:
         return not self.process.is_running or self.status_of("/readyz") == 200
 
     def status_of(self, path):
-        """Status of GET path; 0 if nothing answers within 2 s."""
+        """Status of GET path; 0 if nothing answers in time."""
         try:
-            return requests.get(self.url + self.prefix() + path, timeout=2, verify=False).status_code
+            return requests.get(self.url + self.prefix() + path, timeout=time_limit(2), verify=False).status_code
         except requests.RequestException:
             return 0
 
@@ -87,7 +87,7 @@ class Node:
         session = requests.Session()
         session.trust_env = False
         session.auth = (user, password)
-        return lambda method, path, timeout=30, **options: session.request(
+        return lambda method, path, timeout=HANG_SECONDS, **options: session.request(
             method, self.url + path, timeout=timeout, allow_redirects=False, **options)
 
     @property

@@ -1,9 +1,11 @@
 """Free loopback ports, and waiting for a condition with a deadline."""
+import os
 import random
 import socket
 import time
 
 FIRST, END, BLOCK = 10000, 32000, 50
+HANG_SECONDS = 60  # a wait that lasts this long is a hang, on any machine
 _claims, _unused = [], []
 
 
@@ -45,9 +47,15 @@ def accepts(port):
         return probe.connect_ex(("127.0.0.1", port)) == 0
 
 
+def time_limit(seconds: float) -> float:
+    """`seconds` in the extended part "timing", which has the machine to itself. In any other run, only a guard against a hang."""
+    return seconds if "MD_TEST_TIME_LIMITS" in os.environ else max(seconds, HANG_SECONDS)
+
+
 def wait_until(condition, seconds, what, interval=0.02):
-    """Seconds until the condition holds; an AssertionError that names `what` if it does not in time.
+    """Seconds until the condition holds; an AssertionError that names `what` if it does not within time_limit(seconds).
     Only an attempt that began too late fails, because a slow response describes an earlier moment."""
+    seconds = time_limit(seconds)
     asked = begin = time.monotonic()
     while not condition():
         assert asked - begin < seconds, f"{what}: not within {seconds} s"

@@ -40,7 +40,7 @@ def proxy(echo_port):
         yield one
 
 
-def connect(proxy, timeout=5):
+def connect(proxy, timeout=30):
     return socket.create_connection(("127.0.0.1", proxy.port), timeout=timeout)
 
 

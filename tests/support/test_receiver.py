@@ -13,7 +13,7 @@ def receiver(tmp_path):
         yield one
 
 
-def send(receiver, number, timeout=5):
+def send(receiver, number, timeout=30):
     return requests.post(receiver.url, json={"number": number}, headers={"Idempotency-Key": f"key-{number}"}, timeout=timeout)
 
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include <QTest>
+#include "support/timelimits.h"
 
 namespace mdash {
 

@@ -1,7 +1,7 @@
 // The notification log and silences, against a mock node. alertrules.test.mjs uses a real node.
 import assert from 'node:assert/strict'
 import { after, before, beforeEach, describe, it } from 'node:test'
-import { axe, open, picture, ready, stage } from './support.mjs'
+import { axe, open, picture, ready, stage, timeLimit } from './support.mjs'
 
 let set
 before(async () => {
@@ -71,7 +71,7 @@ describe('notifications', () => {
     await page.getByRole('button', { name: 'Older notifications' }).click()
     await row(page, 'Notifications', 'Certificate age').waitFor()
     set.mock.state.alerting.messages.unshift({ ...set.mock.state.alerting.messages[0], nkey: 'K0', title: 'Node gone' })
-    await row(page, 'Notifications', 'Node gone').waitFor({ timeout: 8000 })
+    await row(page, 'Notifications', 'Node gone').waitFor({ timeout: timeLimit(8000) })
     assert.equal(await row(page, 'Notifications', 'Certificate age').count(), 1)
     assert.equal(await page.getByRole('button', { name: 'Older notifications' }).count(), 0)
     await context.close()

@@ -1,7 +1,7 @@
 // The cluster page against a mock node: what it says, what can be done, how it follows and what it does when nobody answers.
 import assert from 'node:assert/strict'
 import { after, before, beforeEach, describe, it } from 'node:test'
-import { axe, open, picture, ready, stage } from './support.mjs'
+import { axe, open, picture, ready, stage, timeLimit } from './support.mjs'
 
 let set
 before(async () => { set = await stage() })
@@ -124,7 +124,7 @@ describe('how it follows', () => {
     await page.getByRole('button', { name: /^Refresh interval/ }).click()
     await page.getByRole('menuitemradio', { name: '1 s' }).click()
     set.mock.state.cluster.nodes[2].state = 'ready'
-    await row(page, 'node-c').getByText('Ready').waitFor({ timeout: 4000 })
+    await row(page, 'node-c').getByText('Ready').waitFor({ timeout: timeLimit(4000) })
     assert.match(await page.locator('.banner').textContent(), /^Up\. All nodes are up/)
     await page.getByRole('button', { name: 'Pause' }).click()
     await appears(page, /^paused, /)
@@ -140,7 +140,7 @@ describe('how it follows', () => {
     const hidden = asked('GET api/cluster')
     await page.waitForTimeout(1600)
     assert.equal(asked('GET api/cluster'), hidden)
-    const again = page.waitForRequest((request) => request.url().endsWith('/api/cluster'), { timeout: 4000 }) // no timer runs: only being seen asks
+    const again = page.waitForRequest((request) => request.url().endsWith('/api/cluster'), { timeout: timeLimit(4000) }) // no timer runs: only being seen asks
     await page.evaluate(() => { Object.defineProperty(document, 'hidden', { value: false, configurable: true }); document.dispatchEvent(new Event('visibilitychange')) })
     await again
     await context.close()
@@ -149,7 +149,7 @@ describe('how it follows', () => {
   it('shows the database as down, the nodes as unknown and the age, under one banner', async () => {
     const { page, context } = await cluster()
     set.mock.state.fault.database = true
-    await page.locator('.database-bar .st.down', { hasText: /^Unavailable$/ }).waitFor({ timeout: 8000 })
+    await page.locator('.database-bar .st.down', { hasText: /^Unavailable$/ }).waitFor({ timeout: timeLimit(8000) })
     assert.match(await row(page, 'node-a').textContent(), /Unknown/)
     await page.locator('.docked').waitFor()
     assert.equal(await page.locator('main .banner, .topology .g.ok, footer .g.ok').count(), 0)

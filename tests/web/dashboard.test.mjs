@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { after, before, describe, it } from 'node:test'
-import { DESKTOP, PHONE, axe, openDashboard, picture, ready, stage } from './support.mjs'
+import { DESKTOP, PHONE, axe, openDashboard, picture, ready, stage, timeLimit } from './support.mjs'
 
 let set
 before(async () => { set = await stage() })
@@ -221,7 +221,7 @@ describe('faults', () => {
     await page.getByRole('button', { name: 'Refresh', exact: true }).click()
     await page.waitForSelector('section.late')
     assert.equal(await state(page, 5), 'done')
-    await page.waitForSelector('section.late', { state: 'detached', timeout: 5000 })
+    await page.waitForSelector('section.late', { state: 'detached', timeout: timeLimit(5000) })
     await context.close()
   })
   it('a node that drains is asked again for what is missing', async () => {

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { after, afterEach, before, describe, it } from 'node:test'
 import { startNode } from './node.mjs'
 import { startPrometheus } from './prometheus.mjs'
-import { axe, launch, open, picture, ready } from './support.mjs'
+import { axe, launch, open, picture, ready, timeLimit } from './support.mjs'
 
 const chart = (id, targets, more) => ({
   id,
@@ -204,7 +204,7 @@ describe('a data source', () => {
     assert.deepEqual(secureJsonFields, { httpHeaderValue1: true, httpHeaderValue2: true })
     await page.fill('input[type=url]', 'http://127.0.0.2:9090')
     await page.getByLabel('Use a custom CA certificate').check()
-    await page.click('button[type=submit]', { timeout: 5000 }) // no toast may cover the button
+    await page.click('button[type=submit]', { timeout: timeLimit(5000) }) // no toast may cover the button
     await page.locator('.field-error', { hasText: 'Enter this value again' }).nth(1).waitFor()
     await picture(page, 'source-form')
     assert.deepEqual(await axe(page), [])

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict'
 import { after, before, it } from 'node:test'
 import { longestTask } from './longesttask.mjs'
-import { open, ready, stage } from './support.mjs'
+import { open, ready, stage, timeLimit } from './support.mjs'
 
 const ROUNDS = 5
 const LONGEST_MS = 50
@@ -29,6 +29,6 @@ it('draws new data of twenty panels without a task of more than 50 ms', async ()
   }
   const middle = longest.toSorted((a, b) => a - b)[Math.floor(ROUNDS / 2)]
   process.stdout.write(`# longest task of a refresh: ${middle.toFixed(1)} ms of ${LONGEST_MS} ms\n`)
-  assert.ok(middle <= LONGEST_MS, `longest tasks of ${ROUNDS} refreshes: ${longest.map((one) => one.toFixed(1)).join(', ')} ms`)
+  assert.ok(middle <= timeLimit(LONGEST_MS), `longest tasks of ${ROUNDS} refreshes: ${longest.map((one) => one.toFixed(1)).join(', ')} ms`)
   await context.close()
 })

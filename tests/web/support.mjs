@@ -12,6 +12,9 @@ export const PHONE = { width: 390, height: 844 }
 const FLAGS = ['--no-sandbox', '--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking', '--disable-component-update', '--disable-sync', '--disable-dev-shm-usage', '--hide-scrollbars',
   '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost']
 
+/** `ms` in the extended part "timing", which has the machine to itself. In any other run, only a guard against a hang. */
+export const timeLimit = (ms) => ('MD_TEST_TIME_LIMITS' in process.env ? ms : Math.max(ms, 60_000))
+
 export async function launch(flags = []) {
   if (!existsSync(join(DIST, 'index.html'))) throw new Error(`no built UI in ${DIST}: build the target mdash_web or set MDASH_WEB_DIST`)
   return chromium.launch({ executablePath: process.env.CHROMIUM ?? '/usr/lib/chromium/chromium-headless-shell', args: [...FLAGS, ...flags] })

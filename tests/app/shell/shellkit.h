@@ -7,7 +7,7 @@
 
 namespace mdash::console::shelltest {
 
-inline constexpr int timeoutMs = 20'000;
+inline constexpr int timeoutMs = hangLimit;
 inline const QString marked = u"<b>x</b> & =y|z"_s; // test_shell.py uses this text in a setting and in names
 
 inline void keys(QWidget &window, const char *sequence)

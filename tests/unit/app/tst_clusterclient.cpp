@@ -1,6 +1,7 @@
 #include "client/clusterstatusfeed.h"
 
 #include "support/fakeupstream.h"
+#include "support/timelimits.h"
 
 #include <QSignalSpy>
 #include <QTest>
@@ -131,7 +132,7 @@ private Q_SLOTS:
         Received received;
         client.send({.path = u"/api/thing"_s}, this, received.apply());
 
-        QTRY_VERIFY_WITH_TIMEOUT(received.response, 3000);
+        QTRY_VERIFY_WITH_TIMEOUT(received.response, timeLimit(3000));
         QCOMPARE((*received.response)->nodeName, u"node-b"_s);
         QCOMPARE(failedOver.value(0), (QVariantList{u"node-a"_s, u"node-b"_s}));
         QCOMPARE(second.count("/api/thing", "Bearer session-1"), 1); // no second sign-in
@@ -166,7 +167,7 @@ private Q_SLOTS:
         Received received;
         client.send({.path = u"/api/thing"_s}, this, received.apply());
 
-        QTRY_VERIFY_WITH_TIMEOUT(received.response, 3000);
+        QTRY_VERIFY_WITH_TIMEOUT(received.response, timeLimit(3000));
         QCOMPARE((*received.response)->nodeName, u"node-b"_s);
         frozen.unlock();
     }

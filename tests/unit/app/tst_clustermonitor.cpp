@@ -2,6 +2,7 @@
 
 #include "api/deliverystatus.h"
 #include "support/fakeupstream.h"
+#include "support/timelimits.h"
 
 #include <QTest>
 
@@ -27,7 +28,7 @@ struct WatchedNode : test::FakeUpstream
     {
         const int before = looks;
         monitor.poll();
-        std::ignore = QTest::qWaitFor([&] { return looks > before; });
+        std::ignore = QTest::qWaitFor([&] { return looks > before; }, hangLimit);
         return seenLast.problem;
     }
 

@@ -2,6 +2,7 @@
 
 #include "models/writerequests.h"
 #include "support/fakeupstream.h"
+#include "support/timelimits.h"
 
 #include <QTest>
 
@@ -26,7 +27,7 @@ struct GuardedNode : test::FakeUpstream
     bool signIn(Credentials::Kind kind = Credentials::Kind::Password)
     {
         client.open(QUrl(QString::fromStdString(url())), {kind, u"ana"_s, Secret("x")});
-        return QTest::qWaitFor([this] { return client.state().phase == ConnectionState::Phase::Online; });
+        return QTest::qWaitFor([this] { return client.state().phase == ConnectionState::Phase::Online; }, hangLimit);
     }
     void submit()
     {

@@ -1,6 +1,7 @@
 #include "ownredis.h"
 #include "platform/cluster/eventbus.h"
 #include "support/testdatabase.h"
+#include "support/timelimits.h"
 
 #include <mutex>
 
@@ -60,7 +61,7 @@ class tst_EventBus : public QObject
     {
         QElapsedTimer timer;
         timer.start();
-        while (!isSo() && timer.elapsed() < 8'000)
+        while (!isSo() && timer.elapsed() <= hangLimit)
             QThread::msleep(1);
         return timer.elapsed();
     }
@@ -83,7 +84,7 @@ private Q_SLOTS:
         QCOMPARE(listener.payloads(), expected);
         const bool isNotified = database.kind() == DatabaseKind::Postgres;
         std::sort(took.begin(), took.end()); // a busy machine may delay one; looks without a notification would delay each
-        QVERIFY2(took[2] < (isNotified ? 300 : 1'000), qPrintable(QString::number(took[2])));
+        VERIFY_WITHIN(took[2], isNotified ? 300 : 1'000);
         QVERIFY(!listener.bus.isListenSwallowed());
         QCOMPARE(listener.bus.lag(), 0ms);
     }
@@ -122,21 +123,25 @@ private Q_SLOTS:
         if (database.kind() != DatabaseKind::Postgres)
             return; // no notifications
         const auto run = [&](const QString &sql) { return database->execute(sql).has_value(); };
-        QVERIFY(run(u"CREATE FUNCTION takes_time() RETURNS boolean STABLE LANGUAGE sql AS 'SELECT pg_sleep(0.5) IS NOT NULL'"_s));
+        QVERIFY(run(u"CREATE FUNCTION takes_time() RETURNS boolean STABLE LANGUAGE sql"
+                    " AS 'SELECT pg_advisory_xact_lock_shared(1) IS NOT NULL'"_s));
         QVERIFY(run(u"ALTER TABLE cluster_event RENAME TO cluster_event_rows"_s));
         QVERIFY(run(u"CREATE VIEW cluster_event AS SELECT * FROM cluster_event_rows WHERE takes_time()"_s));
         const auto isLooking = [&] {
-            return database->selectOne(u"SELECT COUNT(*) FROM pg_stat_activity WHERE datname = current_database() AND wait_event = 'PgSleep'"_s, {},
-                                       [](const Row &row) { return row.truth(0); })
+            return database
+                ->selectOne(u"SELECT COUNT(*) FROM pg_stat_activity WHERE datname = current_database() AND wait_event = 'advisory'"_s, {},
+                            [](const Row &row) { return row.truth(0); })
                 ->value_or(false);
         };
         Listener listener(database.options());
         QTRY_VERIFY(listener.isPlaced());
+        QVERIFY(database->run(u"SELECT pg_advisory_lock(1)"_s));
         publish(database, u"dashboard"_s, u"wakes"_s);
-        QVERIFY(millisecondsUntil(isLooking) < 1'000);
+        VERIFY_WITHIN(millisecondsUntil(isLooking), 1'000);
         publish(database, u"dashboard"_s, u"during the look"_s);
         QCOMPARE(listener.all.load(), 0);
-        QVERIFY(millisecondsUntil([&] { return listener.all == 2; }) < 2'000);
+        QVERIFY(database->run(u"SELECT pg_advisory_unlock(1)"_s));
+        VERIFY_WITHIN(millisecondsUntil([&] { return listener.all == 2; }), 1'500);
     }
 
     void word_ofWhoAsksAnywayReplacesLooks()
@@ -160,9 +165,9 @@ private Q_SLOTS:
         tells = false;
         other.join();
         QCOMPARE(untold.size(), isNotified ? 1 : 0);
-        QVERIFY2(took < 300, qPrintable(QString::number(took)));
+        VERIFY_WITHIN(took, 300);
         publish(database, u"dashboard"_s, u"by itself again"_s);
-        QVERIFY(millisecondsUntil([&] { return listener.payloads().size() == 2; }) < 2'500);
+        VERIFY_WITHIN(millisecondsUntil([&] { return listener.payloads().size() == 2; }), 2'500);
     }
 
     /// Nobody stands before the database: it only had no connection left to try it with.
@@ -183,11 +188,13 @@ private Q_SLOTS:
             QTRY_VERIFY(listener.isPlaced());
             QVERIFY(!listener.bus.isListenSwallowed());
             QVERIFY(run(u"ALTER ROLE %1 CONNECTION LIMIT 5"_s));
-            QTRY_VERIFY_WITH_TIMEOUT([&] {
-                const auto expected = listener.payloads().size() + 1;
-                publish(database, u"dashboard"_s, u"x"_s);
-                return millisecondsUntil([&] { return listener.payloads().size() >= expected; }) < 100;
-            }(), 10'000);
+            QTRY_VERIFY_WITH_TIMEOUT(
+                [&] {
+                    const auto expected = listener.payloads().size() + 1;
+                    publish(database, u"dashboard"_s, u"x"_s);
+                    return millisecondsUntil([&] { return listener.payloads().size() >= expected; }) < timeLimit(100);
+                }(),
+                timeLimit(10'000));
             QVERIFY(!listener.bus.isListenSwallowed());
         }
         QVERIFY(run(u"DROP OWNED BY %1"_s));
@@ -205,7 +212,7 @@ private Q_SLOTS:
         const auto own = Database::open(options);
         publish(**own, u"dashboard"_s, u"mine"_s);
         const qint64 took = millisecondsUntil([&] { return !listener.payloads().isEmpty(); });
-        QVERIFY2(took < 200, qPrintable(QString::number(took)));
+        VERIFY_WITHIN(took, 200);
     }
 
     void lostHistory_isTold()
@@ -237,7 +244,7 @@ private Q_SLOTS:
         QCOMPARE(listener.resyncs.load(), 0);
         publish(database, u"dashboard"_s, u"later"_s);
         const qint64 took = millisecondsUntil([&] { return listener.payloads().size() == 2; });
-        QVERIFY2(took < 1'000, qPrintable(QString::number(took)));
+        VERIFY_WITHIN(took, 1'000);
     }
 
     void redis_wakesAndNothingIsLostWithoutIt()
@@ -256,16 +263,16 @@ private Q_SLOTS:
             publish(**connection, u"dashboard"_s, payload);
             return millisecondsUntil([&] { return reader.payloads().contains(payload); });
         };
-        QTRY_VERIFY(heard(u"warm up"_s) < 8'000); // both have subscribed by now, or the poll found it
-        QTRY_VERIFY_WITH_TIMEOUT(heard(u"woken"_s) < 200, 8'000);
+        QTRY_VERIFY(heard(u"warm up"_s) < timeLimit(8'000)); // both have subscribed by now, or the poll found it
+        QTRY_VERIFY_WITH_TIMEOUT(heard(u"woken"_s) < timeLimit(200), timeLimit(8'000));
 
         redis.kill();
         for (int i = 0; i < 3; ++i) {
             const qint64 took = heard(u"without %1"_s.arg(i));
-            QVERIFY2(took < 2'000, qPrintable(QString::number(took)));
+            VERIFY_WITHIN(took, 2'000);
         }
         redis.start();
-        QTRY_VERIFY_WITH_TIMEOUT(heard(u"back"_s) < 200, 10'000);
+        QTRY_VERIFY_WITH_TIMEOUT(heard(u"back"_s) < timeLimit(200), timeLimit(10'000));
     }
 };
 

@@ -1,6 +1,7 @@
 #include "ownredis.h"
 #include "platform/cluster/messagerelay.h"
 #include "support/testdatabase.h"
+#include "support/timelimits.h"
 
 using namespace mdash;
 using namespace Qt::Literals::StringLiterals;
@@ -70,7 +71,7 @@ class tst_messagerelay : public QObject
             std::erase_if(all, [](const std::string &one) { return one.starts_with("hello"); });
             return all;
         };
-        QTRY_VERIFY_WITH_TIMEOUT((look(), heard().size() >= expected.size()), 10'000);
+        QTRY_VERIFY_WITH_TIMEOUT((look(), heard().size() >= expected.size()), timeLimit(10'000));
         QVERIFY(heard() == expected);
         QVERIFY(here.heard().empty()); // nobody hears himself
     }

@@ -37,7 +37,7 @@ void TestProcessLock::acquire_refusesASecondHolderAndNamesTheFirst()
     QCOMPARE(second.error().code, ErrorCode::Conflict);
     QCOMPARE(second.error().detail, u"database /x/a.db is in use by process %1 on host %2"_s.arg(
                                         QString::number(QCoreApplication::applicationPid()), QSysInfo::machineHostName()));
-    QVERIFY(timer.elapsed() < 1000);
+    VERIFY_WITHIN(timer.elapsed(), 1000);
     QCOMPARE(QFileInfo(path()).permissions() & (QFile::ReadGroup | QFile::ReadOther), QFile::Permissions());
 }
 
@@ -76,3 +76,5 @@ void TestProcessLock::acquire_namesAPathThatCannotBeWritten()
 
 QTEST_GUILESS_MAIN(TestProcessLock)
 #include "tst_processlock.moc"
+
+#include "support/timelimits.h"

@@ -1,6 +1,5 @@
 foreach(name IN ITEMS bodystream continuation websocket workerpool)
     mdash_add_test(tst_${name} LINKS mdash_http LABELS concurrent)
 endforeach()
-mdash_add_test(tst_httpabuse LINKS mdash_http LABELS timed TIMEOUT 180)
 find_package(ZLIB REQUIRED)
 mdash_add_tests(LINKS mdash_http ZLIB::ZLIB Qt6::Network)

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "support/timelimits.h"
+
 #include <arpa/inet.h>
 #include <netinet/tcp.h>
 #include <poll.h>
@@ -75,7 +77,7 @@ public:
     void endSending() { shutdown(m_socket, SHUT_WR); }
 
     /// The next whole answer. @p hasBody is false for answers to HEAD.
-    RawAnswer read(std::chrono::milliseconds timeout = std::chrono::seconds(5), bool hasBody = true)
+    RawAnswer read(std::chrono::milliseconds timeout = std::chrono::milliseconds(hangLimit), bool hasBody = true)
     {
         const auto until = std::chrono::steady_clock::now() + timeout;
         RawAnswer answer;

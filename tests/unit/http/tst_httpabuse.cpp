@@ -102,10 +102,10 @@ private Q_SLOTS:
         // One byte now and then must not extend the deadline.
         QElapsedTimer elapsed;
         elapsed.start();
-        QTRY_VERIFY_WITH_TIMEOUT(!attackers.front()->send("a") || elapsed.elapsed() > 2000, 2000);
+        QTRY_VERIFY(!attackers.front()->send("a"));
         for (const auto &attacker : attackers)
-            QVERIFY(attacker->waitForEnd(1s));
-        QVERIFY2(elapsed.elapsed() < 2000, qPrintable(QString::number(elapsed.elapsed())));
+            QVERIFY(attacker->waitForEnd(timeLimit(1s)));
+        VERIFY_WITHIN(elapsed.elapsed(), 2000);
         QCOMPARE(fixture.get("/healthz").status, 200);
     }
 
@@ -113,18 +113,18 @@ private Q_SLOTS:
     {
         HttpFixture fixture(declare, impatient());
         RawClient client(fixture.port());
-        QVERIFY(client.waitForEnd(2s));
+        QVERIFY(client.waitForEnd(timeLimit(2s)));
     }
 
     void idleConnection_isClosedLater()
     {
         HttpFixture fixture(declare, impatient());
         RawClient client(fixture.port());
-        client.send("GET /healthz HTTP/1.1\r\nHost: x\r\n\r\n");
-        QCOMPARE(client.read().status, 200);
         QElapsedTimer elapsed;
         elapsed.start();
-        QVERIFY(client.waitForEnd(2s));
+        client.send("GET /healthz HTTP/1.1\r\nHost: x\r\n\r\n");
+        QCOMPARE(client.read().status, 200);
+        QVERIFY(client.waitForEnd(timeLimit(2s)));
         QVERIFY(elapsed.elapsed() >= 300);
     }
 
@@ -133,16 +133,16 @@ private Q_SLOTS:
         HttpFixture fixture(declare, impatient());
         RawClient silent(fixture.port());
         silent.send(post("/large", "Content-Length: 100\r\n", "abc"));
-        QCOMPARE(silent.read(2s).status, 408);
-        QVERIFY(silent.waitForEnd(2s));
+        QCOMPARE(silent.read(timeLimit(2s)).status, 408);
+        QVERIFY(silent.waitForEnd(timeLimit(2s)));
 
         RawClient dripping(fixture.port());
         dripping.send(post("/large", "Content-Length: 1000000\r\n"));
         QElapsedTimer elapsed;
         elapsed.start();
-        while (dripping.send("x") && elapsed.elapsed() < 3000)
+        while (dripping.send("x") && elapsed.elapsed() <= hangLimit)
             QTest::qWait(20);
-        QVERIFY2(elapsed.elapsed() < 2000, qPrintable(QString::number(elapsed.elapsed())));
+        VERIFY_WITHIN(elapsed.elapsed(), 2000);
     }
 
     void slowReader_isCutAndItsAnswerIsNotCopied()
@@ -158,7 +158,7 @@ private Q_SLOTS:
         QTest::qWait(1000);
         QVERIFY2(residentKb() - before < 48 * 1024 + sanitizerKb, qPrintable(QString::number(residentKb() - before)));
         for (const auto &reader : readers)
-            QVERIFY(reader->waitForEnd(10s));
+            QVERIFY(reader->waitForEnd(timeLimit(10s)));
     }
 
     void slowReaderOfAStream_stopsItsProducer()
@@ -168,7 +168,7 @@ private Q_SLOTS:
         const qint64 memory = residentKb();
         RawClient reader(fixture.port(), 4096);
         reader.send("GET /endless HTTP/1.1\r\nHost: x\r\n\r\n");
-        QTRY_COMPARE_WITH_TIMEOUT(cancelled->load(), before + 1, 3000);
+        QTRY_COMPARE_WITH_TIMEOUT(cancelled->load(), before + 1, timeLimit(3000));
         QVERIFY(residentKb() - memory < 8 * 1024);
     }
 
@@ -179,9 +179,9 @@ private Q_SLOTS:
         {
             RawClient reader(fixture.port());
             reader.send("GET /endless HTTP/1.1\r\nHost: x\r\n\r\n");
-            QCOMPARE(reader.read(5s, false).status, 200);
+            QCOMPARE(reader.read(timeLimit(5s), false).status, 200);
         }
-        QTRY_COMPARE_WITH_TIMEOUT(cancelled->load(), before + 1, 3000);
+        QTRY_COMPARE_WITH_TIMEOUT(cancelled->load(), before + 1, timeLimit(3000));
     }
 
     void unansweredRequest_timesOut()
@@ -230,14 +230,14 @@ private Q_SLOTS:
         QElapsedTimer elapsed;
         elapsed.start();
         client.send(bytes.toStdString());
-        const RawAnswer answer = client.read(2s);
+        const RawAnswer answer = client.read(timeLimit(2s));
 
         QCOMPARE(answer.status, status);
-        QVERIFY(elapsed.elapsed() < 500); // generous: this machine may be busy; the deadlines are seconds
+        VERIFY_WITHIN(elapsed.elapsed(), 500); // the deadlines are seconds
         QVERIFY(answer.has("Connection: close"));
         QVERIFY2(JsonDocument::parse(answer.body).has_value(), answer.body.c_str());
         client.endSending();
-        QVERIFY(client.waitForEnd(3s));
+        QVERIFY(client.waitForEnd(timeLimit(3s)));
         QVERIFY(residentKb() - memory < 4 * 1024);
     }
 
@@ -253,7 +253,7 @@ private Q_SLOTS:
         for (int i = 0; i < 16; ++i)
             QVERIFY(client.send(chunks));
         client.send("0\r\n\r\n");
-        const RawAnswer answer = client.read(20s);
+        const RawAnswer answer = client.read(timeLimit(20s));
         const double seconds = static_cast<double>(std::clock() - before) / CLOCKS_PER_SEC;
 
         QCOMPARE(answer.body, std::to_string(16 * 64 * 1024));
@@ -277,10 +277,10 @@ private Q_SLOTS:
         RawClient client(fixture.port());
         client.send(post("/small", "Transfer-Encoding: chunked\r\n"));
         client.send(bytes.toStdString());
-        const RawAnswer answer = client.read(2s);
+        const RawAnswer answer = client.read(timeLimit(2s));
         QVERIFY2(answer.status == 400 || answer.status == 413, qPrintable(QString::number(answer.status)));
         client.endSending();
-        QVERIFY(client.waitForEnd(3s));
+        QVERIFY(client.waitForEnd(timeLimit(3s)));
     }
 
     void bodiesInFlight_areBounded()
@@ -294,7 +294,7 @@ private Q_SLOTS:
 
         // Whichever came later is refused; the other goes on.
         RawClient *served = &first;
-        RawAnswer refused = second.read(1s);
+        RawAnswer refused = second.read(timeLimit(1s));
         if (refused.status == 0) {
             served = &second;
             refused = first.read();
@@ -362,3 +362,5 @@ private Q_SLOTS:
 
 QTEST_GUILESS_MAIN(tst_httpabuse)
 #include "tst_httpabuse.moc"
+
+#include "support/timelimits.h"

@@ -409,7 +409,7 @@ private Q_SLOTS:
 
         gate.isOpen = true;
         fixture.server().admitWaiting();
-        const RawAnswer answer = client.read(5s);
+        const RawAnswer answer = client.read(timeLimit(5s));
         QCOMPARE(answer.status, 200);
         QCOMPARE(answer.body, std::string("{\"login\":\"ada\"}"));
     }
@@ -421,7 +421,7 @@ private Q_SLOTS:
         RawClient client(fixture.port());
         for (int turn = 0; turn < 2; ++turn) { // the connection stays
             client.send("GET /api/user HTTP/1.1\r\nHost: localhost\r\nCookie: session=ada\r\n\r\n");
-            const RawAnswer answer = client.read(5s);
+            const RawAnswer answer = client.read(timeLimit(5s));
             QCOMPARE(answer.status, 503);
             QVERIFY(answer.has("Retry-After: 2"));
             QVERIFY(!answer.has("Set-Cookie"));
@@ -543,3 +543,5 @@ private Q_SLOTS:
 
 QTEST_GUILESS_MAIN(tst_httpserver)
 #include "tst_httpserver.moc"
+
+#include "support/timelimits.h"

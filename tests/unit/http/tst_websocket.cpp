@@ -174,7 +174,7 @@ private Q_SLOTS:
         const auto frame = client.read();
         QCOMPARE(frame.opcode, Close);
         QCOMPARE(frame.closeCode(), code);
-        QVERIFY(client.raw().waitForEnd(5s));
+        QVERIFY(client.raw().waitForEnd(timeLimit(5s)));
         QTRY_COMPARE(server.closed.load(), 1);
         bystander.sendText("still here");
         QCOMPARE(bystander.read().payload, std::string("still here"));
@@ -206,7 +206,7 @@ private Q_SLOTS:
         QCOMPARE(frame.closeCode(), 1001);
         QCOMPARE(frame.payload.substr(2), std::string("moved"));
         client.sendFrame(0x88, frame.payload);
-        QVERIFY(client.raw().waitForEnd(5s));
+        QVERIFY(client.raw().waitForEnd(timeLimit(5s)));
         QTRY_COMPARE(server.closed.load(), 1);
         socket->send(std::make_shared<const std::string>("to nobody"));
         socket->readNext();
@@ -233,7 +233,7 @@ private Q_SLOTS:
         Server server(options);
         WebSocketClient client(server.port());
         QCOMPARE(client.read().opcode, Ping);
-        QVERIFY(client.raw().waitForEnd(5s)); // it says nothing
+        QVERIFY(client.raw().waitForEnd(timeLimit(5s))); // it says nothing
         QTRY_COMPARE(server.closed.load(), 1);
     }
 
@@ -257,10 +257,12 @@ private Q_SLOTS:
             QTRY_COMPARE(server->opened.load(), 1);
             server->server().stop();
             QCOMPARE(fate->closed.load(), 1);
-            QVERIFY(client.raw().waitForEnd(5s));
+            QVERIFY(client.raw().waitForEnd(timeLimit(5s)));
         }
     }
 };
 
 QTEST_GUILESS_MAIN(tst_websocket)
 #include "tst_websocket.moc"
+
+#include "support/timelimits.h"

@@ -47,7 +47,7 @@ public:
     }
     void sendText(std::string_view text) { sendFrame(0x81, text); }
 
-    Frame read(std::chrono::milliseconds timeout = std::chrono::seconds(5))
+    Frame read(std::chrono::milliseconds timeout = std::chrono::milliseconds(hangLimit))
     {
         const auto head = m_client.takeBytes(2, timeout);
         if (head.size() < 2)

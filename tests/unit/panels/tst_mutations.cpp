@@ -8,6 +8,7 @@
 #include "panels/variables/variableresolver.h"
 #include "support/corpus.h"
 #include "support/mutations.h"
+#include "support/timelimits.h"
 
 #include <QElapsedTimer>
 #include <QTest>
@@ -17,7 +18,7 @@ using namespace mdash::test;
 
 namespace {
 
-constexpr qint64 longestAttempt = 20'000; // ms, under the sanitizers on a busy machine
+constexpr qint64 longestAttempt = 20'000; // ms
 
 /// Dashboards that are small enough to be broken often.
 std::vector<std::string> dashboards()
@@ -120,7 +121,8 @@ private Q_SLOTS:
             elapsed.start();
             if (const auto dashboard = upgradeDashboard(broken))
                 show(*dashboard, mutations);
-            QVERIFY2(elapsed.elapsed() < longestAttempt, qPrintable(QStringLiteral("seed %1 took %2 ms").arg(seed).arg(elapsed.elapsed())));
+            QVERIFY2(elapsed.elapsed() < timeLimit(longestAttempt),
+                     qPrintable(QStringLiteral("seed %1 took %2 ms").arg(seed).arg(elapsed.elapsed())));
         });
     }
 

@@ -2,6 +2,7 @@
 
 #include "support/corpus.h"
 #include "support/dashboardsummary.h"
+#include "support/timelimits.h"
 
 #include <QCryptographicHash>
 #include <QTest>
@@ -78,7 +79,7 @@ private Q_SLOTS:
             slowest = std::max(slowest, std::clock() - begun);
         }
         qInfo("slowest upgrade: %.1f ms", static_cast<double>(slowest) * 1'000 / CLOCKS_PER_SEC);
-        QVERIFY(slowest < 2 * CLOCKS_PER_SEC); // what an unoptimised build under a sanitizer may take; the aim is 15 ms
+        VERIFY_WITHIN(slowest * 1'000 / CLOCKS_PER_SEC, 2'000); // the aim is 15 ms
     }
 
     void mutatedJson_neverCrashesOrHangs()

@@ -123,7 +123,7 @@ private Q_SLOTS:
         (void)sanitisedHtml(open);
         (void)sanitisedHtml(std::string(500'000, '<'));
         (void)sanitisedHtml(std::string(500'000, '&'));
-        QVERIFY(std::clock() - begun < 5 * CLOCKS_PER_SEC);
+        VERIFY_WITHIN((std::clock() - begun) * 1'000 / CLOCKS_PER_SEC, 5'000);
     }
 
     void plain_hasTheWords()
@@ -134,3 +134,5 @@ private Q_SLOTS:
 
 QTEST_APPLESS_MAIN(tst_ViewText)
 #include "tst_viewtext.moc"
+
+#include "support/timelimits.h"

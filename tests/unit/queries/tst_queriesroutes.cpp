@@ -7,6 +7,7 @@
 #include "platform/work/bodystream.h"
 #include "support/fakeupstream.h"
 #include "support/jsontext.h"
+#include "support/timelimits.h"
 
 #include <QDeadlineTimer>
 #include <QTest>
@@ -98,7 +99,7 @@ struct Fixture
 std::string readAll(BodyStream &stream, BodyStream::State &state)
 {
     std::string all;
-    for (QDeadlineTimer deadline(10'000); state == BodyStream::State::Open && !deadline.hasExpired(); std::this_thread::yield()) {
+    for (QDeadlineTimer deadline(hangLimit); state == BodyStream::State::Open && !deadline.hasExpired(); std::this_thread::yield()) {
         all += stream.take(state);
         stream.drained();
     }

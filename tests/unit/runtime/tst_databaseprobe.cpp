@@ -1,6 +1,7 @@
 #include "runtime/databaseprobe.h"
 #include "support/ownserver.h"
 #include "support/testdatabase.h"
+#include "support/timelimits.h"
 
 #include <QElapsedTimer>
 
@@ -33,16 +34,10 @@ qint64 millisecondsUntil(const std::function<bool()> &isSo)
 {
     QElapsedTimer timer;
     timer.start();
-    while (!isSo() && timer.elapsed() < 20'000)
+    while (!isSo() && timer.elapsed() <= hangLimit)
         QThread::msleep(1);
     return timer.elapsed();
 }
-
-#define VERIFY_WITHIN(took, most)                                                                                      \
-    do {                                                                                                               \
-        const qint64 milliseconds = took;                                                                              \
-        QVERIFY2(milliseconds <= most, qPrintable(u"%1 ms"_s.arg(milliseconds)));                                      \
-    } while (false)
 
 } // namespace
 
@@ -79,7 +74,7 @@ private Q_SLOTS:
         QElapsedTimer timer;
         timer.start();
         QVERIFY(node.asks()); // a SELECT is repeated by itself
-        QVERIFY2(timer.elapsed() < 1'000, qPrintable(QString::number(timer.elapsed())));
+        VERIFY_WITHIN(timer.elapsed(), 1'000);
     }
 
     void frozenServer_endsWhatWaitsForIt()
@@ -94,7 +89,7 @@ private Q_SLOTS:
         QVERIFY(!node.asks());
         const qint64 took = timer.elapsed();
         server.thaw();
-        QVERIFY2(took <= 2'500, qPrintable(QString::number(took)));
+        VERIFY_WITHIN(took, 2'500);
         VERIFY_WITHIN(millisecondsUntil([&] { return node.asks(); }), 4'000);
     }
 

@@ -112,10 +112,12 @@ private Q_SLOTS:
         QVERIFY(last.has("Connection: close"));
         QVERIFY(last.body.find("draining") != std::string::npos);
 
-        QVERIFY(drained.wait(5000));
+        QVERIFY(drained.wait(hangLimit));
         QVERIFY(!RawClient(node.port()).isConnected());
     }
 };
 
 QTEST_GUILESS_MAIN(tst_serverruntime)
 #include "tst_serverruntime.moc"
+
+#include "support/timelimits.h"

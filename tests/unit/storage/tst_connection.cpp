@@ -1,4 +1,5 @@
 #include "support/testdatabase.h"
+#include "support/timelimits.h"
 
 #include <QElapsedTimer>
 #include <QFileInfo>
@@ -189,7 +190,7 @@ void TestConnection::open_givesUpOnASilentHostInTime()
     const auto database = Database::open(options);
     QVERIFY(!database);
     QCOMPARE(database.error().code, ErrorCode::Unavailable);
-    QVERIFY2(timer.elapsed() < 4000, qPrintable(QString::number(timer.elapsed())));
+    VERIFY_WITHIN(timer.elapsed(), 4000);
 }
 
 void TestConnection::open_acceptsPasswordsWithSpecialCharacters()
@@ -298,7 +299,7 @@ void TestConnection::execute_stopsAStatementThatTakesTooLong()
     const auto done = (*database)->forEach(sql, {}, [](const Row &) {});
     QVERIFY(!done);
     QCOMPARE(done.error().code, ErrorCode::Unavailable);
-    QVERIFY(timer.elapsed() < 5000);
+    VERIFY_WITHIN(timer.elapsed(), 5000);
 }
 
 void TestConnection::select_reconnectsAfterTheConnectionWasKilled()

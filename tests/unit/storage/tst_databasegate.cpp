@@ -27,7 +27,7 @@ private Q_SLOTS:
         QElapsedTimer timer;
         timer.start();
         QVERIFY(gate.pass());
-        QVERIFY(timer.elapsed() < 1'000);
+        VERIFY_WITHIN(timer.elapsed(), 1'000);
         probe.join();
     }
 
@@ -60,10 +60,10 @@ private Q_SLOTS:
         QElapsedTimer timer;
         timer.start();
         QVERIFY(!gate.pass());
-        QVERIFY(timer.elapsed() <= DatabaseGate::patience.count() + 500);
+        VERIFY_WITHIN(timer.elapsed(), DatabaseGate::patience.count() + 500);
         timer.restart();
         QVERIFY(!gate.pass());
-        QVERIFY(timer.elapsed() < 100);
+        VERIFY_WITHIN(timer.elapsed(), 100);
     }
 
     void pass_goesOnWhenTheDatabaseIsBack()
@@ -170,3 +170,5 @@ private Q_SLOTS:
 
 QTEST_GUILESS_MAIN(tst_databasegate)
 #include "tst_databasegate.moc"
+
+#include "support/timelimits.h"

@@ -1,5 +1,6 @@
 #include "support/ownserver.h"
 #include "support/testdatabase.h"
+#include "support/timelimits.h"
 
 #include "platform/storage/dialect.h"
 
@@ -56,20 +57,20 @@ void TestFailover::database_isBackSoonAfterACrashOfItsServer()
     QCOMPARE(count(**database), Result<qint64>(0));
 
     server.kill();
-    QTRY_VERIFY_WITH_TIMEOUT(!count(**database), 5000); // a process of the server may outlive it for a moment
+    QTRY_VERIFY_WITH_TIMEOUT(!count(**database), timeLimit(5000)); // a process of the server may outlive it for a moment
     for (int i = 0; i < 5; ++i) {
         QElapsedTimer timer;
         timer.start();
         const auto rows = count(**database);
         QVERIFY(!rows);
         QCOMPARE(rows.error().messageId, u"database.unavailable"_s);
-        QVERIFY(timer.elapsed() < 2500);
+        VERIFY_WITHIN(timer.elapsed(), 2500);
     }
     server.resume();
 
     QElapsedTimer timer;
     timer.start();
-    QTRY_VERIFY_WITH_TIMEOUT(count(**database), 5000);
+    QTRY_VERIFY_WITH_TIMEOUT(count(**database), timeLimit(5000));
     qInfo("back after %lld ms", timer.elapsed());
     QVERIFY((*database)->insert(u"INSERT INTO thing (name) VALUES (?)"_s, {u"a"_s}));
 }
@@ -100,7 +101,7 @@ void TestFailover::database_losesNoCommittedRowInACrash()
     writer.join();
     server.resume();
 
-    QTRY_VERIFY_WITH_TIMEOUT(count(**database), 5000);
+    QTRY_VERIFY_WITH_TIMEOUT(count(**database), timeLimit(5000));
     const auto rows = count(**database);
     QVERIFY2(*rows == acknowledged || *rows == acknowledged + 1, // the last answer may have been lost
              qPrintable(u"%1 rows, %2 acknowledged"_s.arg(*rows).arg(acknowledged.load())));

@@ -1,5 +1,6 @@
 #include "platform/storage/idletimeout.h"
 #include "support/testdatabase.h"
+#include "support/timelimits.h"
 
 #include <QElapsedTimer>
 #include <QtEndian>
@@ -54,7 +55,7 @@ QByteArray rawQuery(DatabaseKind kind, const QByteArray &sql)
 bool waitUntilClosed(const Database &database)
 {
     pollfd socket{database.socket(), POLLRDHUP, 0};
-    return poll(&socket, 1, 15'000) == 1;
+    return poll(&socket, 1, timeLimit(15'000)) == 1;
 }
 
 /// Pauses for too long in its first attempt. Returns the timeout in seconds that its second attempt has.
@@ -116,7 +117,7 @@ private Q_SLOTS:
         endAbandonedTransactions(database);
         for (const int row : {Idle, HalfSent, NotReading, Queued, Pooled}) {
             QVERIFY(database->transact([&](Transaction &) { return database->execute(increment, {row}); }));
-            QVERIFY2(silence.elapsed() < 15'000, qPrintable(u"row %1 after %2 ms"_s.arg(row).arg(silence.elapsed())));
+            VERIFY_WITHIN(silence.elapsed(), 15'000);
         }
         QVERIFY(!idle.transaction.commit());
         QVERIFY(extended.transaction.commit());
