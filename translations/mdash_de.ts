@@ -12728,6 +12728,14 @@
         <source>The cluster no longer expects %1.</source>
         <translation>Der Cluster erwartet %1 nicht mehr.</translation>
     </message>
+    <message id="login.cookieRejected">
+        <source>The browser did not keep the session cookie. Allow cookies for this site, and use its https address if it has one.</source>
+        <translation>Der Browser hat das Sitzungscookie nicht gespeichert. Erlauben Sie Cookies für diese Website und verwenden Sie ihre https-Adresse, falls sie eine hat.</translation>
+    </message>
+    <message id="invitation.cookieRejected">
+        <source>Your account was created, but the browser did not keep the session cookie. Allow cookies for this site, then sign in.</source>
+        <translation>Ihr Konto wurde erstellt, aber der Browser hat das Sitzungscookie nicht gespeichert. Erlauben Sie Cookies für diese Website und melden Sie sich dann an.</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -25243,11 +25251,6 @@ Browser: %3</translation>
         <translation>Diese Anmeldung ist abgelaufen, oder ihr State-Cookie fehlt. Versuchen Sie es erneut unter %1</translation>
     </message>
     <message>
-        <source>The session cookie needs HTTPS, but the request arrived over HTTP. Check the load balancer&apos;s X-Forwarded-Proto header.</source>
-        <comment>signIn.needsHttps</comment>
-        <translation>Das Sitzungscookie erfordert HTTPS, aber die Anfrage kam über HTTP. Prüfen Sie den Header X-Forwarded-Proto des Load Balancers.</translation>
-    </message>
-    <message>
         <source>The identity provider sent no e-mail address.</source>
         <comment>signIn.noEmail</comment>
         <translation>Der Identitätsanbieter hat keine E-Mail-Adresse gesendet.</translation>
@@ -27093,11 +27096,6 @@ Browser: %3</translation>
         <translation>Prüfen Sie das Datenverzeichnis des Knotens und seinen Datenträger. Ohne aktuelle Kopie kann der Knoten bei einem Datenbankausfall nicht arbeiten.</translation>
     </message>
     <message>
-        <source>The local copy of the database was damaged, unreadable or from another cluster, and was discarded.</source>
-        <comment>outage.copyDiscarded</comment>
-        <translation>Die lokale Kopie der Datenbank war beschädigt, nicht lesbar oder aus einem anderen Cluster und wurde verworfen.</translation>
-    </message>
-    <message>
         <source>The local copy of the database cannot be updated: %1</source>
         <comment>outage.copyFailed</comment>
         <translation>Die lokale Kopie der Datenbank kann nicht aktualisiert werden: %1</translation>
@@ -27666,6 +27664,21 @@ Browser: %3</translation>
         <source>Run a rolling restart. If this remains, no standby is connected.</source>
         <comment>checks.newPrivilegeAdvice</comment>
         <translation>Führen Sie einen rollierenden Neustart aus. Bleibt dieser Hinweis, ist kein Standby-Server verbunden.</translation>
+    </message>
+    <message>
+        <source>The local copy of the database was damaged or from another cluster, and was discarded.</source>
+        <comment>outage.copyDiscarded</comment>
+        <translation>Die lokale Kopie der Datenbank war beschädigt oder aus einem anderen Cluster und wurde verworfen.</translation>
+    </message>
+    <message>
+        <source>The local copy of the database cannot be read: %1</source>
+        <comment>outage.copyUnreadable</comment>
+        <translation>Die lokale Kopie der Datenbank kann nicht gelesen werden: %1</translation>
+    </message>
+    <message>
+        <source>Signing in needs HTTPS, because [server] root_url starts with https or [security] cookie_secure is true. Open the https address. If you did, correct the load balancer&apos;s X-Forwarded-Proto header.</source>
+        <comment>signIn.cookieNeedsHttps</comment>
+        <translation>Die Anmeldung erfordert HTTPS, weil [server] root_url mit https beginnt oder [security] cookie_secure true ist. Öffnen Sie die https-Adresse. Falls Sie das getan haben, korrigieren Sie den Header X-Forwarded-Proto des Load Balancers.</translation>
     </message>
 </context>
 <context>

@@ -12667,6 +12667,14 @@
         <source>The cluster no longer expects %1.</source>
         <translation>集群不再等待 %1。</translation>
     </message>
+    <message id="login.cookieRejected">
+        <source>The browser did not keep the session cookie. Allow cookies for this site, and use its https address if it has one.</source>
+        <translation>浏览器未保存会话 Cookie。请允许此站点使用 Cookie；如果站点有 https 地址，请使用该地址。</translation>
+    </message>
+    <message id="invitation.cookieRejected">
+        <source>Your account was created, but the browser did not keep the session cookie. Allow cookies for this site, then sign in.</source>
+        <translation>您的账户已创建，但浏览器未保存会话 Cookie。请允许此站点使用 Cookie，然后登录。</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -25182,11 +25190,6 @@ IP 地址：%2
         <translation>此次登录已过期，或缺少状态 Cookie。请在 %1 重试</translation>
     </message>
     <message>
-        <source>The session cookie needs HTTPS, but the request arrived over HTTP. Check the load balancer&apos;s X-Forwarded-Proto header.</source>
-        <comment>signIn.needsHttps</comment>
-        <translation>会话 Cookie 需要 HTTPS，但请求通过 HTTP 到达。请检查负载均衡器的 X-Forwarded-Proto 标头。</translation>
-    </message>
-    <message>
         <source>The identity provider sent no e-mail address.</source>
         <comment>signIn.noEmail</comment>
         <translation>身份提供商未发送电子邮件地址。</translation>
@@ -27032,11 +27035,6 @@ IP 地址：%2
         <translation>请检查节点的数据目录及其磁盘。没有最新副本，节点在数据库故障期间无法工作。</translation>
     </message>
     <message>
-        <source>The local copy of the database was damaged, unreadable or from another cluster, and was discarded.</source>
-        <comment>outage.copyDiscarded</comment>
-        <translation>数据库的本地副本已损坏、无法读取或来自其他集群，已被丢弃。</translation>
-    </message>
-    <message>
         <source>The local copy of the database cannot be updated: %1</source>
         <comment>outage.copyFailed</comment>
         <translation>无法更新数据库的本地副本：%1</translation>
@@ -27605,6 +27603,21 @@ IP 地址：%2
         <source>Run a rolling restart. If this remains, no standby is connected.</source>
         <comment>checks.newPrivilegeAdvice</comment>
         <translation>请执行滚动重启。如果此提示仍然存在，则没有备用服务器连接。</translation>
+    </message>
+    <message>
+        <source>The local copy of the database was damaged or from another cluster, and was discarded.</source>
+        <comment>outage.copyDiscarded</comment>
+        <translation>数据库的本地副本已损坏或来自其他集群，已被丢弃。</translation>
+    </message>
+    <message>
+        <source>The local copy of the database cannot be read: %1</source>
+        <comment>outage.copyUnreadable</comment>
+        <translation>无法读取数据库的本地副本：%1</translation>
+    </message>
+    <message>
+        <source>Signing in needs HTTPS, because [server] root_url starts with https or [security] cookie_secure is true. Open the https address. If you did, correct the load balancer&apos;s X-Forwarded-Proto header.</source>
+        <comment>signIn.cookieNeedsHttps</comment>
+        <translation>登录需要 HTTPS，因为 [server] root_url 以 https 开头或 [security] cookie_secure 为 true。请打开 https 地址。如果已经如此，请更正负载均衡器的 X-Forwarded-Proto 标头。</translation>
     </message>
 </context>
 <context>

@@ -23,6 +23,8 @@ qtTrId("login.notSignedIn");
 qtTrId("login.sessionEnded");
 //% "This sign-in link is no longer valid. Sign in with your password, or create a new link."
 qtTrId("login.codeUsed");
+//% "The browser did not keep the session cookie. Allow cookies for this site, and use its https address if it has one."
+qtTrId("login.cookieRejected");
 //% "Incorrect user name or password."
 qtTrId("login.wrong");
 //% "Password sign-in is disabled on this server."
@@ -89,6 +91,8 @@ qtTrId("invitation.notOpen");
 qtTrId("invitation.notAccepted");
 //% "This invitation is no longer valid. Ask the sender for a new one."
 qtTrId("invitation.gone");
+//% "Your account was created, but the browser did not keep the session cookie. Allow cookies for this site, then sign in."
+qtTrId("invitation.cookieRejected");
 
 // letting a desktop console in
 //% "Sign in to the desktop console"

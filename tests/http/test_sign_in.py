@@ -6,7 +6,7 @@ import requests
 
 from metrics import metric
 from node import PASSWORD
-from ports import wait_until
+from ports import time_limit, wait_until
 
 
 def sign_in(node, password=PASSWORD, user="admin"):
@@ -27,7 +27,7 @@ def test_tries_above_the_limit_are_answered_as_any_other(make_node):
     with concurrent.futures.ThreadPoolExecutor(16) as pool:
         answers = list(pool.map(lambda number: sign_in(node, f"wrong-{number}"), range(16)))
     assert {status for status, _ in answers} == {401}
-    assert max(seconds for _, seconds in answers) < 15
+    assert max(seconds for _, seconds in answers) < time_limit(15)
     assert sign_in(node)[0] == 401  # the right password too, for a while
 
 
@@ -56,16 +56,6 @@ def test_a_balancer_that_is_not_trusted_is_named(make_node):
     assert finding["level"] == "yellow" and finding["key"] == "trusted_proxies"
     assert "127.0.0.1" in finding["text"] and "trusted_proxies" in finding["advice"]
     wait_until(lambda: metric(node, "md_cluster_findings", kind="proxy-untrusted") == 1, 12, "the metric")
-
-
-def test_a_balancer_that_ends_tls_may_keep_silent_about_it(make_node):
-    node = make_node(**{"server.root_url": "https://metrics.example.org/"}).start()
-    body = {"user": "admin", "password": PASSWORD}
-    answer = requests.post(node.url + "/login", json=body, headers={"X-Forwarded-For": "198.51.100.7"}, timeout=20)
-    assert "; Secure" in answer.headers["Set-Cookie"]
-    cookie = answer.headers["Set-Cookie"].split(";")[0]
-    assert requests.get(node.url + "/api/user", headers={"Cookie": cookie}, timeout=20).json()["login"] == "admin"
-    assert "Set-Cookie" not in requests.post(node.url + "/login", json=body, timeout=20).headers  # nobody ended TLS here
 
 
 def bearer(node, token):

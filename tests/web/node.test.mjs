@@ -57,6 +57,17 @@ describe('a new user', () => {
     await context.close()
   })
 
+  it('is told why when the session cookie does not arrive', async () => {
+    const { page, context } = await open(set, '/login', { user: null })
+    await ready(page, 'login')
+    await page.route('**/login', (route) => route.fulfill({ json: { message: 'Logged in' } })) // as from a proxy that drops Set-Cookie
+    await page.fill('input[name=user]', 'admin')
+    await page.fill('input[name=password]', 'admin')
+    await page.keyboard.press('Enter')
+    await appears(page, 'The browser did not keep the session cookie.')
+    await context.close()
+  })
+
   it('comes in by the code of the server program, once', async () => {
     const address = `/login?code=${node.signInCode()}`
     const { page, context, errors } = await open(set, address, { user: null })

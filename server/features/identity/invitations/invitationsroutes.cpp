@@ -134,6 +134,8 @@ Reply InvitationsRoutes::accept(const Request &request, const Principal &)
     const Secret password = body.secret("password"), again = body.secret("confirmPassword");
     if (const auto readable = body.done(); !readable)
         return refusedInvitation(readable.error());
+    if (const auto deliverable = m_cookies.checkDeliverable(request); !deliverable)
+        return refusedInvitation(deliverable.error());
     if (!again.isEmpty() && again.reveal() != password.reveal())
         return refusedInvitation({ErrorCode::InvalidInput, userText("users.passwordMismatch", u"Passwords do not match"_s), {}, {}});
     if (const auto good = UsersService::checkPassword(password, userText("users.passwordMissing", u"Password is missing or too short"_s));
@@ -159,7 +161,7 @@ Result<Response> InvitationsRoutes::signIn(const User &user, const Request &requ
         Response response = Response::json(jsonBody([&](JsonWriter &json) {
             json.beginObject().member("message", "User created and logged in").member("id", user.id.value).endObject();
         }));
-        for (std::string &cookie : m_cookies.write(token, request))
+        for (std::string &cookie : m_cookies.write(token))
             response.header("Set-Cookie", std::move(cookie));
         return response;
     });

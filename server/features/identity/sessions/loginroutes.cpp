@@ -80,6 +80,8 @@ Reply LoginRoutes::signIn(const Request &request, Keeper keeper)
     const Secret password = body.secret("password"), code = body.secret("code");
     if (!body.done())
         return bad;
+    if (const auto deliverable = m_cookies.checkDeliverable(request); !deliverable && keeper == Keeper::Cookie)
+        return Result<Response>(tl::unexpected(deliverable.error()));
     if (user.isEmpty() && password.isEmpty() && !code.isEmpty()) {
         return m_codes.use(code).and_then([&](const std::optional<SignInCodesStore::Owner> &who) {
             return who ? begin(*who, request, keeper, who->grantUid)
@@ -151,7 +153,7 @@ Result<Response> LoginRoutes::beginWithCookie(UserId userId, const Request &requ
             json.member("redirectUrl", target);
         json.endObject();
     }));
-    for (std::string &cookie : m_cookies.write(*token, request))
+    for (std::string &cookie : m_cookies.write(*token))
         response.header("Set-Cookie", std::move(cookie));
     if (request.hasHeader("cookie") && !request.cookie("redirect_to").empty())
         response.header("Set-Cookie", "redirect_to=; Path=" + (m_subUrl.empty() ? "/" : m_subUrl) + "; Max-Age=0; HttpOnly; SameSite=Lax");

@@ -235,7 +235,7 @@ Authentication SessionAuthenticator::byCookie(std::string_view token, const Requ
     if (check.refusal)
         return answer;
     if (check.token)
-        answer.setCookies = m_cookies.write(*check.token, request);
+        answer.setCookies = m_cookies.write(*check.token);
     if (!request.rawQuery.empty() && isPageLoad(request))
         switchOrganisation(answer, request, check.identity);
     return answer;

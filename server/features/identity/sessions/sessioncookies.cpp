@@ -1,20 +1,26 @@
 #include "features/identity/sessions/sessioncookies.h"
 
+#include "base/utf8.h"
 #include "platform/http/request.h"
 
-#include <QLoggingCategory>
+#include <QHostAddress>
+#include <QUrl>
 
-Q_DECLARE_LOGGING_CATEGORY(lcSessions)
+using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
 
-/// A balancer may have ended TLS without saying so, or is none whose word counts: then the browser judges, which drops a
-/// Secure cookie that came over plain http.
-bool isSurelyPlain(const Request &request)
+/// The node's own connection says nothing, because a proxy may end TLS without adding a header. The browser knows best, then a trusted
+/// proxy. Browsers accept a Secure cookie from their own machine also over HTTP.
+bool dropsSecureCookies(const Request &request)
 {
-    const bool isFromBalancer = request.isFromStrangeProxy || request.hasHeader("x-forwarded-for");
-    return !request.isSecure && (!isFromBalancer || request.hasHeader("x-forwarded-proto"));
+    const QUrl origin(fromUtf8(request.header("origin")));
+    if (origin.host().isEmpty())
+        return !request.isSecure && request.hasHeader("x-forwarded-proto");
+    const bool isLocal =
+        origin.host() == "localhost"_L1 || origin.host().endsWith(".localhost"_L1) || QHostAddress(origin.host()).isLoopback();
+    return origin.scheme() == "http"_L1 && !isLocal;
 }
 
 } // namespace
@@ -29,13 +35,20 @@ std::string_view SessionCookies::read(const Request &request) const
     return request.cookie(m_name);
 }
 
-std::vector<std::string> SessionCookies::write(const IssuedToken &token, const Request &request) const
+Result<void> SessionCookies::checkDeliverable(const Request &request) const
 {
-    if (m_options.isSecure && isSurelyPlain(request)) {
-        qCWarning(lcSessions) << "the login cookie is not sent over plain HTTP, because [security] cookie_secure is true or [server] "
-                                 "root_url starts with https";
+    if (!m_options.isSecure || !dropsSecureCookies(request))
         return {};
-    }
+    return fail(
+        ErrorCode::InvalidInput,
+        userText(
+            "signIn.cookieNeedsHttps",
+            u"Signing in needs HTTPS, because [server] root_url starts with https or [security] cookie_secure is true. Open the https address. If you did, correct the load balancer's X-Forwarded-Proto header."_s),
+        u"login.needsHttps"_s);
+}
+
+std::vector<std::string> SessionCookies::write(const IssuedToken &token) const
+{
     return {cookie(m_name, token.token, m_options.maxAge, true),
             cookie(m_name + "_expiry", std::to_string(token.nextRotation), m_options.maxAge, false)};
 }

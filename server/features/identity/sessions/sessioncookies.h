@@ -28,8 +28,10 @@ public:
 
     /// The token of a request; empty if it has none.
     [[nodiscard]] std::string_view read(const struct Request &request) const;
-    /// Set-Cookie values. None, and a line in the log, if the cookie must be secure and the request surely is not.
-    [[nodiscard]] std::vector<std::string> write(const IssuedToken &token, const Request &request) const;
+    /// Call it before a sign-in has any effect. Fails with InvalidInput if the client is known to use HTTP, and would drop the cookie.
+    [[nodiscard]] Result<void> checkDeliverable(const Request &request) const;
+    /// Set-Cookie values.
+    [[nodiscard]] std::vector<std::string> write(const IssuedToken &token) const;
     [[nodiscard]] std::vector<std::string> clear() const;
 
     /// Whether a page load was repeated for a stale token just before, and the marks for that.

@@ -101,11 +101,16 @@ Result<Response> ExternalSignInWorker::signInPageFor(const Request &request, Res
         const HeaderSignInNode &methods = m_deps.get<HeaderSignInNode>();
         if (methods.jwt.tokenOf(request) || !methods.proxy.settings().boolean("enable_login_token"))
             return m_cookies.continueTo(returnPath, {});
+        const SessionCookies &sessionCookies = m_deps.get<SessionsNode>().cookies;
+        if (const auto deliverable = sessionCookies.checkDeliverable(request); !deliverable) {
+            m_cookies.setNotice(form, deliverable.error().detail);
+            return form;
+        }
         AccountSync accounts(m_worker.database, m_deps.get<AccountsNode>().options);
         TRY(accounts.recordSession({.id = caller->identity->userId, .login = caller->identity->login}, methods.proxy.settings().method(),
                                    fromUtf8(request.clientAddress)));
         const IssuedToken token = TRY(m_deps.get<SessionsWorker>().service.begin(caller->identity->userId, traitsOf(request)));
-        return m_cookies.continueTo(returnPath, m_deps.get<SessionsNode>().cookies.write(token, request));
+        return m_cookies.continueTo(returnPath, sessionCookies.write(token));
     }
     const QString provider = autoLoginProvider();
     if (provider.isEmpty() || request.query("disableAutoLogin") || m_cookies.notice(request))

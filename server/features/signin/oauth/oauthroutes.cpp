@@ -169,12 +169,8 @@ Result<Response> OAuthRoutes::startSession(Flow &flow)
     const UserId userId = TRY(m_accounts.apply(flow.user, {client.address, true}));
     const QString grant = TRY(m_deps.grants.insert(flow.origin, flow.tokens, flow.provider.boolean("use_refresh_token")));
     const IssuedToken token = TRY(m_deps.sessions.begin(userId, client, grant));
-    const auto cookies = m_deps.sessionCookies.write(token, flow.request);
-    if (cookies.empty()) // auto login would otherwise start again and again
-        return refuseSignIn(userText(
-            "signIn.needsHttps",
-            u"The session cookie needs HTTPS, but the request arrived over HTTP. Check the load balancer's X-Forwarded-Proto header."_s));
-    return m_deps.cookies.continueTo(flow.attempt.returnPath, cookies);
+    // This browser accepts the cookie: it has returned the attempt's, which has the same Secure attribute.
+    return m_deps.cookies.continueTo(flow.attempt.returnPath, m_deps.sessionCookies.write(token));
 }
 
 Response OAuthRoutes::refuse(const Flow &flow, const Error &reason)

@@ -10,6 +10,7 @@ import { TextField } from '../ui/field'
 import { t } from '../ui/i18n'
 import { Frame } from './frame'
 import { useHealth } from './nodestate'
+import { withSession } from './session'
 
 const offerDecoder = object({ email: string, name: withDefault(string, ''), invitedBy: withDefault(string, '') })
 type Offer = Decoded<typeof offerDecoder>
@@ -49,11 +50,12 @@ function Acceptance({ code, offer }: { code: string; offer: Offer }): JSX.Elemen
     if (!login.trim() || !password) return
     setBusy(true)
     const body = { inviteCode: code, email: offer.email, name: name.trim(), username: login.trim(), password, confirmPassword: password }
-    const answer = await request('api/user/invite/complete', ignored, { method: 'POST', body, anonymous: true })
+    const answer = await withSession(await request('api/user/invite/complete', ignored, { method: 'POST', body, anonymous: true }))
     if (answer.ok) return location.assign(basePath())
     setBusy(false)
-    setError(answer.error.kind === 'missing' ? t('invitation.gone') : errorSentence(answer.error))
-    announce(errorSentence(answer.error))
+    const reason = answer.error.messageId === 'login.cookieRejected' ? t('invitation.cookieRejected') : errorSentence(answer.error)
+    setError(answer.error.kind === 'missing' ? t('invitation.gone') : reason)
+    announce(reason)
   }
   return (
     <form method="post" onSubmit={(event) => void submit(event)} noValidate>

@@ -14,6 +14,7 @@ import { useHealth } from './nodestate'
 import { signInOptions } from './options'
 import { ProviderButtons } from './providers'
 import { returnPath, safePath } from './redirect'
+import { withSession } from './session'
 
 const loginDecoder = object({ message: optional(string), redirectUrl: optional(string) })
 
@@ -21,11 +22,12 @@ const loginDecoder = object({ message: optional(string), redirectUrl: optional(s
 const sendsMail = (): boolean => document.querySelector<HTMLMetaElement>('meta[name=mail]')?.content === 'on'
 
 /** Whether the server gives a reason other than a wrong password, such as a missing LDAP group or an unreachable directory. */
-const isExplained = (error: ApiError): boolean => error.messageId === 'login.refused' || (error.status === 502 && error.traceId !== undefined)
+const isExplained = (error: ApiError): boolean => error.messageId === 'login.refused' || error.messageId === 'login.needsHttps' || (error.status === 502 && error.traceId !== undefined)
 
 /** Why the last try failed, in a sentence that says what to do. */
 function sentenceOf(error: ApiError): string {
   if (error.messageId === 'login.code') return t('login.codeUsed')
+  if (error.messageId === 'login.cookieRejected') return t('login.cookieRejected')
   if (error.messageId === 'login.formDisabled') return t('login.disabled')
   if (isExplained(error)) return readable(error.message, error.translation)
   if (error.kind === 'signedOut' || error.kind === 'refused') return error.message === 'Login is disabled' ? t('login.disabled') : t('login.wrong')
@@ -47,7 +49,7 @@ export function LoginPage(): JSX.Element {
   const enter = async (credentials: Credentials): Promise<boolean> => {
     setBusy(true)
     setError(undefined)
-    const answer = await request('login', loginDecoder, { method: 'POST', body: credentials, anonymous: true })
+    const answer = await withSession(await request('login', loginDecoder, { method: 'POST', body: credentials, anonymous: true }))
     if (answer.ok) {
       location.replace(returnPath() ?? safePath(answer.value.redirectUrl, location.origin) ?? basePath())
       return true
