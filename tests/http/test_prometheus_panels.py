@@ -163,3 +163,13 @@ def test_filter_values_can_contain_variables(source, operator, value, total):
     found = {"name": "found", "type": "query", "query": 'label_values(load{env="dev"}, env)'}
     assert source.stats("sum(load)", ad_hoc_variable(("env", operator, value)), SITE, found,
                         custom_variable("both", "prod", "d.v")) == [total]
+
+
+@pytest.mark.parametrize("zone", ["utc", "Asia/Kolkata"])
+@pytest.mark.parametrize("start, end, days", [("now-1w/w", "now-1w/w", 7), ("now-1d/d", "now-1d/d", 1), ("now-3d/d", "now", 4)])
+@pytest.mark.parametrize("panel_step, query_step", [("1d", ""), ("", "1d")])
+def test_a_calendar_range_has_one_point_for_each_of_its_days(source, zone, start, end, days, panel_step, query_step):
+    dashboard = source.dashboard([{"refId": "A", "expr": "vector(1)", "interval": query_step}], kind="stat")
+    dashboard["panels"][0] |= {"interval": panel_step, "options": {"reduceOptions": {"calcs": ["sum"]}}}
+    view = source.preview(dashboard, **{"from": start, "to": end, "timezone": zone})["panel"]["view"]
+    assert view["stats"]["items"][0]["text"] == str(days)

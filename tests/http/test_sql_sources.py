@@ -66,6 +66,20 @@ def test_a_query_error_is_reported(source, sql, words):
     assert words in source.query(rawSql=sql)["error"]
 
 
+@pytest.mark.parametrize("start, end, expected", [
+    ("now-1d/d", "now-1d/d", "00:00:00 23:59:59"), ("now-1M/M", "now-1M/M", "00:00:00 23:59:59"),
+    (str(BEGIN + 7000), str(BEGIN + MINUTE + 9000), "22:15:07 22:16:09")])
+def test_panels_variables_and_annotations_get_the_exact_ends_of_a_range_that_stands_still(source, start, end, expected):
+    ends = "CONCAT(SUBSTRING($__timeFrom(), 12, 8), ' ', SUBSTRING($__timeTo(), 12, 8))"
+    dashboard = source.dashboard(
+        [{"refId": "A", "format": "table", "rawSql": f"SELECT {ends} AS ends"}], [{"name": "v", "type": "query", "query": f"SELECT {ends}"}],
+        [{"name": "Events", "enable": True, "rawQuery": f"SELECT $__unixEpochFrom() + 1 AS time, {ends} AS text"}])
+    request = {"from": start, "to": end, "timezone": "utc"}
+    source.api("POST", "/api/dashboards/db", json={"dashboard": dashboard, "overwrite": True}).raise_for_status()
+    lines = lines_of(source.api("POST", f"/api/dashboards/uid/{source.uid}/view", json=request))
+    assert [kind for kind in ("panel", "variable", "annotations") if expected not in json.dumps(lines[kind])] == []
+
+
 def test_no_query_disables_read_only_mode(source, tmp_path):
     delete = "WITH gone AS (DELETE FROM loads RETURNING 1) SELECT * FROM gone"
     own = [delete, f"SET TRANSACTION READ WRITE; {delete}", f"SET transaction_read_only TO DEFAULT; {delete}",

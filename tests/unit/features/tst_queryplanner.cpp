@@ -137,6 +137,56 @@ private Q_SLOTS:
         QCOMPARE(shortest.plan.queries[1].query.range.length(), Millis(4'000));
     }
 
+    void onlyAnEndThatFollowsTheClock_isRounded_data()
+    {
+        QTest::addColumn<QByteArray>("from");
+        QTest::addColumn<QByteArray>("to");
+        QTest::addColumn<QByteArray>("panel");
+        QTest::addColumn<qint64>("start");
+        QTest::addColumn<qint64>("end");
+        const auto row = [](const char *name, const char *from, const char *to, const char *panel, qint64 start, qint64 end) {
+            QTest::newRow(name) << QByteArray(from) << QByteArray(to) << QByteArray(panel) << start << end;
+        };
+        constexpr qint64 hour = 3'600'000, day = 24 * hour, today = 1'699'920'000'000, rounded = 1'700'000'000'000; // Tuesday 22:13:20
+        row("yesterday", "now-1d/d", "now-1d/d", "", today - day, today - 1);
+        row("previous week", "now-1w/w", "now-1w/w", "", today - 8 * day, today - day - 1);
+        row("today so far", "now/d", "now", "", today, rounded);
+        row("since a date", "1699920000123", "now", "", today + 123, rounded);
+        row("until midnight", "now-6h", "now/d", "", rounded - 6 * hour, today + day - 1);
+        row("working hours", "now/d+8h", "now/d-7h", "", today + 8 * hour, today + 17 * hour - 1);
+        row("an end within the first grain", "1700000000001", "now", "", rounded + 1, rounded + 3'456);
+        row("rolling", "now-6h", "now", "", rounded - 6 * hour, rounded);
+        row("rolling, as a duration", "6h", "now", "", rounded - 6 * hour, rounded);
+        row("the panel's today", "now-6h", "now", "'timeFrom':'now/d',", today, rounded);
+        row("the panel's hour on a calendar range", "now-1d/d", "now-1d/d", "'timeFrom':'1h',", rounded - hour, rounded);
+        row("shifted to a whole day", "now-1h", "now", "'timeShift':'1d/d',", today - day, today - 1);
+        row("today, shifted", "now/d", "now", "'timeShift':'1d',", today - day, rounded - day);
+    }
+    void onlyAnEndThatFollowsTheClock_isRounded()
+    {
+        QFETCH(QByteArray, from);
+        QFETCH(QByteArray, to);
+        QFETCH(QByteArray, panel);
+        QFETCH(qint64, start);
+        QFETCH(qint64, end);
+        for (const char *source : {"p1", "l1"}) {
+            const std::string own = "{'id':1,'type':'stat'," + panel.toStdString() + "'interval':'1d','datasource':'" + source +
+                                    "','targets':[{'refId':'A','expr':'up'}]}";
+            for (const std::string &panels : {own, "{'type':'stat','datasource':'-- Dashboard --','targets':[{'panelId':1}]}," + own}) {
+                const Planned made(panels);
+                const PanelPlan plan = planPanel({.dashboard = *made.model,
+                                                  .panel = made.model->panels.front(),
+                                                  .scope = made.scope,
+                                                  .sources = made.sources,
+                                                  .range = *parseTimeRange(from.data(), to.data(), now, QTimeZone::utc()),
+                                                  .now = now,
+                                                  .moving = {followsClock(from.data()), followsClock(to.data())}});
+                QCOMPARE(plan.queries.at(0).query.range.from.time_since_epoch().count(), start);
+                QCOMPARE(plan.queries.at(0).query.range.to.time_since_epoch().count(), end);
+            }
+        }
+    }
+
     void adHocFilters_narrowQueriesToTheirSource()
     {
         const std::string panel = "{'type':'timeseries','datasource':'-- Mixed --','targets':[{'refId':'A','expr':'up{a=\\'b\\'}','datasource':'p1'},{'refId':'B','expr':'up','datasource':'p2'},"

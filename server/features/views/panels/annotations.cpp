@@ -173,7 +173,7 @@ std::vector<qint64> panelsOf(const AnnotationModel &annotation, const DashboardM
 }
 
 std::vector<PlannedAnnotation> planAnnotations(const std::vector<const AnnotationModel *> &enabled, const Scope &scope,
-                                               const DataSourceList &sources, const TimeRange &range)
+                                               const DataSourceList &sources, const TimeRange &range, MovingEnds moving)
 {
     std::vector<PlannedAnnotation> planned;
     for (const AnnotationModel *each : enabled) {
@@ -202,8 +202,10 @@ std::vector<PlannedAnnotation> planAnnotations(const std::vector<const Annotatio
         const Millis least =
             parseMinInterval(interpolate(step.empty() ? annotation.model["step"].string() : step, scope)).value_or(Millis(60'000));
         query.interval = calculateInterval(range, points, least);
-        const auto down = [](TimePoint time) { return TimePoint(Millis(time.time_since_epoch().count() / kept.count() * kept.count())); };
-        query.range = {down(range.from), down(language == QueryLanguage::PromQl ? range.to : range.to + kept - Millis(1))};
+        // A moving end is rounded up, so that the newest events are included. Prometheus would return values for the future.
+        const bool roundsEndUp = moving.to && language != QueryLanguage::PromQl;
+        query.range = {sharedRange(range, {.from = moving.from}, kept).from,
+                       sharedRange({range.from, roundsEndUp ? range.to + kept - Millis(1) : range.to}, {.to = moving.to}, kept).to};
         planned.push_back({&annotation, {*source, std::move(query), kept, false}});
     }
     return planned;

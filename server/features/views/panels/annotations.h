@@ -37,7 +37,7 @@ struct PlannedAnnotation
 
 /// Those of the @p enabled annotations that have a query for a data source. @p scope has all variables.
 [[nodiscard]] std::vector<PlannedAnnotation> planAnnotations(const std::vector<const AnnotationModel *> &enabled, const Scope &scope,
-                                                             const DataSourceList &sources, const TimeRange &range);
+                                                             const DataSourceList &sources, const TimeRange &range, MovingEnds moving);
 
 /// What the series of @p frames say happened: each stretch of values above 0. Titles and texts take labels
 /// as `{{label}}`. Lines of logs and rows of tables are an item each. Oldest first.

@@ -40,19 +40,6 @@ qint64 pointsFor(const PlanInput &input)
     return (input.width + grain - 1) / grain * grain;
 }
 
-TimePoint alignedDown(TimePoint time, Millis step)
-{
-    const auto count = time.time_since_epoch().count();
-    return TimePoint(Millis(count - count % std::max<qint64>(step.count(), 1)));
-}
-
-/// The end of what moves with the clock goes down to a whole grain, so that viewers who come within one ask the same.
-TimeRange alignedRange(const TimeRange &range, Millis grain, Millis utcOffset)
-{
-    const TimePoint to = alignedDown(range.to + utcOffset, grain) - utcOffset;
-    return {to - range.length(), to};
-}
-
 bool hasMinStep(const JsonValue &model)
 {
     return model["interval"].isNumber() || !model["interval"].string().empty();
@@ -64,10 +51,12 @@ bool isOnPanelSteps(const JsonValue &model, QueryLanguage language)
     return language == QueryLanguage::PromQl && !asBoolean(model["instant"]).value_or(false) && !hasMinStep(model);
 }
 
-/// Series of a Prometheus stand on whole steps anyway. Else a part of the step, at most 10 s, which leaves the steps where they are.
-Millis grainOf(const JsonValue &model, QueryLanguage language, Millis interval)
+/// Prometheus's start and end are rounded down to whole steps anyway, so a moving range of whole steps can move by a step without
+/// changing the result. Any other range moves by a part of the step, at most 10 s, which leaves the steps where they are.
+Millis grainOf(const JsonValue &model, QueryLanguage language, const PanelTime &time, Millis interval)
 {
-    return isOnPanelSteps(model, language) ? interval : rangeStepOf(interval);
+    const bool movesByWholeSteps = time.moving.from && time.moving.to && time.range.length() % std::max(interval, Millis(1)) == Millis(0);
+    return movesByWholeSteps && isOnPanelSteps(model, language) ? interval : rangeStepOf(interval);
 }
 
 /// The offset that aligns the steps of a Prometheus query to the days of the dashboard's zone. As in Grafana, an absolute range in the
@@ -143,6 +132,8 @@ void applyRelativeTime(PanelTime &time, const std::string &text, const PlanInput
     if (!range || !input.isRelative)
         return;
     time.range = *range;
+    if (input.isMoving)
+        time.moving = {isAhead || followsClock(end), !isAhead || followsClock(end)};
     if (named.contains(end))
         time.info = named.at(end);
     else if (end.starts_with("now-") && end.find_first_of("/+-", 4) == std::string::npos)
@@ -167,6 +158,8 @@ void applyTimeShift(PanelTime &time, const std::string &text, const Calendar &ca
         return;
     }
     time.range = {*begin, *end};
+    if (!followsClock(math))
+        time.moving = {};
     time.info = time.info.isEmpty() ? userText("timeRange.shifted", u"shifted by %1"_s, text)
                                     : userText("timeRange.rangeShifted", u"%1, shifted by %2"_s, time.info, text);
 }
@@ -275,7 +268,10 @@ private:
                               m_input.now,
                               m_input.width,
                               m_input.reuses,
-                              m_input.isBrowserZone};
+                              m_input.isBrowserZone,
+                              {},
+                              false,
+                              hasOwnTime ? m_input.moving : m_plan.time.moving};
         BorrowedResult result{target.refId, Planning(input, m_depth + 1, m_borrowings).make(), {}, {}};
         if (result.plan.queries.empty() && !result.plan.errors.empty()) {
             m_plan.errors.emplace_back(target.refId, result.plan.errors.front().second);
@@ -440,8 +436,7 @@ private:
         if (offset != Millis(0))
             query.model =
                 withTopLevelMembers(query.model, {{"utcOffsetSec", std::to_string(offset.count() / 1'000)}}).value_or(query.model);
-        if (m_input.isMoving)
-            query.range = alignedRange(query.range, grainOf(target.model, language, query.interval), offset);
+        query.range = sharedRange(query.range, m_plan.time.moving, grainOf(target.model, language, m_plan.time, query.interval), offset);
         query.hidden = target.hidden;
         m_plan.interval = query.interval;
         return query;
@@ -473,7 +468,7 @@ PanelPlan planPanel(const PlanInput &input)
 
 PanelTime timeOf(const PlanInput &input)
 {
-    PanelTime time{input.range, {}};
+    PanelTime time{input.range, {}, {}, input.isMoving ? input.moving : MovingEnds()};
     if (const std::string from(trimmed(interpolate(input.panel.timeFrom, input.scope))); !from.empty())
         applyRelativeTime(time, from, input);
     if (const std::string shift(trimmed(interpolate(input.panel.timeShift, input.scope))); !shift.empty())

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "features/datasources/queries/datasourcequery.h"
+#include "features/views/panels/sharedrange.h"
 #include "panels/dashboardmodel.h"
 #include "panels/queries/datasourcelist.h"
 
@@ -16,6 +17,7 @@ struct PanelTime
     TimeRange range;
     UserText info; // words about a time of its own, such as "last 6 hours"; or empty
     UserTextList problems{}; // sentences about what could not be read
+    MovingEnds moving{};
 };
 
 /// What a plan is made for.
@@ -27,7 +29,7 @@ struct PlanInput
     const DataSourceList &sources;
     TimeRange range;         // of the dashboard
     bool isRelative = true;  // the range begins so long ago, whenever it is looked at
-    bool isMoving = true;    // one of its ends follows the clock
+    bool isMoving = true; // it depends on the present time
     Calendar calendar = QTimeZone::utc();
     TimePoint now;
     int width = 640; // pixels
@@ -35,6 +37,7 @@ struct PlanInput
     bool isBrowserZone = false; // the calendar's zone is the browser's, not one that somebody named
     std::string compareWith{}; // the viewer's choice, which replaces the panel's `timeCompare`
     bool showsExemplars = false;
+    MovingEnds moving{true, true}; // of `range`; counts only with isMoving
 };
 
 /// One question to one data source.

@@ -9,25 +9,13 @@ namespace {
 
 constexpr Millis optionsKept = keptForViewers;
 
-/// Whole ten seconds, so that viewers who come together ask the same.
-TimeRange alignedRange(const TimeRange &range)
-{
-    const auto down = [](TimePoint time) { return TimePoint(Millis(time.time_since_epoch().count() / optionsKept.count() * optionsKept.count())); };
-    return {down(range.from), down(range.to)};
-}
-
 } // namespace
 
 VariableRun::VariableRun(const ViewParts &parts, std::shared_ptr<RunSources> sources, OrgId orgId, DashboardModelPtr dashboard,
-                         VariableContext context)
-    : m_parts(parts), m_sources(std::move(sources)), m_orgId(orgId), m_range(alignedRange(context.range)),
+                         VariableContext context, MovingEnds moving)
+    : m_parts(parts), m_sources(std::move(sources)), m_orgId(orgId), m_range(sharedRange(context.range, moving, optionsKept)),
       m_dashboard(std::move(dashboard)), m_resolver(m_dashboard, std::move(context))
 {}
-
-void VariableRun::setLoadedRange(const TimeRange &range)
-{
-    m_loadedRange = alignedRange(range);
-}
 
 void VariableRun::begin(std::function<void()> onProgress)
 {

@@ -2,6 +2,7 @@
 
 #include "features/views/panels/answers.h"
 #include "features/views/panels/runsources.h"
+#include "features/views/panels/sharedrange.h"
 #include "features/views/panels/viewparts.h"
 #include "panels/variables/variableresolver.h"
 
@@ -16,12 +17,13 @@ namespace mdash {
 class VariableRun final : public std::enable_shared_from_this<VariableRun>
 {
 public:
-    VariableRun(const ViewParts &parts, std::shared_ptr<RunSources> sources, OrgId orgId, DashboardModelPtr dashboard, VariableContext context);
+    VariableRun(const ViewParts &parts, std::shared_ptr<RunSources> sources, OrgId orgId, DashboardModelPtr dashboard,
+                VariableContext context, MovingEnds moving);
 
     /// Answers may be as old as `keptForReuse`.
     void reuseAnswers() { m_reuses = true; }
     /// Variables that refresh only on dashboard load are queried over @p range.
-    void setLoadedRange(const TimeRange &range);
+    void setLoadedRange(const TimeRange &range) { m_loadedRange = range; }
     void showFailureReasons(bool shows) { m_showsFailureReasons = shows; }
     /// Calls @p onProgress now and each time that more is known, until every variable is done.
     void begin(std::function<void()> onProgress);

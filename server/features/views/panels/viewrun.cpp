@@ -63,8 +63,10 @@ ViewRun::ViewRun(const ViewParts &parts, ViewSubject subject, DataSourceList sou
     context.range = m_subject.range;
     context.mayQuery = m_subject.mayQuery;
     context.builtIns = &m_watchedBuiltIns;
-    m_variables = std::make_shared<VariableRun>(m_parts, m_sources, m_subject.caller.orgId, m_subject.dashboard->model, std::move(context));
-    m_variables->setLoadedRange(m_subject.request.loadedRange.value_or(m_subject.range));
+    m_variables = std::make_shared<VariableRun>(m_parts, m_sources, m_subject.caller.orgId, m_subject.dashboard->model, std::move(context),
+                                                m_subject.movingEnds());
+    if (m_subject.request.loadedRange)
+        m_variables->setLoadedRange(*m_subject.request.loadedRange);
 }
 
 void ViewRun::begin()
@@ -267,7 +269,8 @@ void ViewRun::plan(Job &job)
                           .reuses = m_subject.request.reuse,
                           .isBrowserZone = usesBrowserZone(model(), m_subject.request),
                           .compareWith = m_subject.terms.isForVisitor ? std::string() : m_subject.request.compareWith,
-                          .showsExemplars = !m_subject.isPublished()});
+                          .showsExemplars = !m_subject.isPublished(),
+                          .moving = m_subject.movingEnds()});
 }
 
 void ViewRun::findSources(Job &job)
@@ -338,7 +341,8 @@ void ViewRun::askForAnnotations()
         m_annotationNotices.push_back(annotationsFailedNotice());
     m_storedAnnotationCount = std::ssize(m_annotations);
     const auto enabled = terms.asksSources ? enabledAnnotationsOf(m_subject) : std::vector<const AnnotationModel *>();
-    for (const PlannedAnnotation &asked : planAnnotations(enabled, variables().scope(), m_dataSources, m_subject.range)) {
+    for (const PlannedAnnotation &asked :
+         planAnnotations(enabled, variables().scope(), m_dataSources, m_subject.range, m_subject.movingEnds())) {
         const auto source = asked.problem ? tl::unexpected(*asked.problem) : m_sources->find(asked.planned.source.uid);
         if (!source) {
             noteFailure(*asked.annotation, source.error());

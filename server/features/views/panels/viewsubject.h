@@ -3,6 +3,7 @@
 #include "features/views/panels/annotations.h"
 #include "features/views/panels/modelcache.h"
 #include "features/views/panels/panelsources.h"
+#include "features/views/panels/sharedrange.h"
 #include "features/views/panels/viewrequest.h"
 #include "panels/layout.h"
 #include "panels/variables/builtins.h"
@@ -36,8 +37,12 @@ struct ViewSubject
     std::vector<MissingSource> missingSources{};
     ViewTerms terms{};
 
-    /// Whether an end of the range follows the clock.
+    /// Whether the range depends on the present time.
     [[nodiscard]] bool isMoving() const { return !request.now && (rawFrom.starts_with("now") || rawTo.starts_with("now")); }
+    [[nodiscard]] MovingEnds movingEnds() const
+    {
+        return isMoving() ? MovingEnds{followsClock(rawFrom), followsClock(rawTo)} : MovingEnds();
+    }
     /// Whether this is a public dashboard or a snapshot, or becomes one.
     [[nodiscard]] bool isPublished() const { return terms.isForVisitor || terms.onAnswers; }
     /// Why a data source could not be reached. Not in views that are published, stored or mailed.
