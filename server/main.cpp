@@ -137,6 +137,7 @@ int serveAndRestart(const mdash::NodeOptions &options, mdash::StopSignals &signa
     if (!signals.unwatch())
         return 0;
     qWarning("restarting the node for a rolling restart");
+    signals.releaseHangup();
     return reportFatal(mdash::executeInstalledProgram());
 }
 

@@ -72,6 +72,8 @@ public:
         }
     }
 
+    void closeFile() { m_file.close(); }
+
 private:
     [[nodiscard]] bool takes(const LogSink &sink, QtMsgType type, const char *category) const
     {
@@ -95,6 +97,8 @@ private:
     LogFile m_file;
     std::atomic<bool> m_isFileFailing{false};
 };
+
+LogWriter *logWriter = nullptr; // never deleted: libraries log until the process has ended
 
 LogSink readSink(const Settings &settings, const QString &section)
 {
@@ -149,9 +153,17 @@ void setUpLog(const LogOptions &options)
     qSetMessagePattern(u"%{time yyyy-MM-ddTHH:mm:ss.zzzt} "
                        "%{if-debug}debug%{endif}%{if-info}info%{endif}%{if-warning}warn%{endif}%{if-critical}error%{endif}%{if-fatal}error%{endif} "
                        "%{if-category}%{category} %{endif}%{message}"_s);
-    static auto *const writer = new LogWriter(options); // never deleted: libraries log until the process has ended
+    logWriter = new LogWriter(options);
     qInstallMessageHandler(
-        [](QtMsgType type, const QMessageLogContext &context, const QString &message) { writer->write(type, context, message); });
+        [](QtMsgType type, const QMessageLogContext &context, const QString &message) { logWriter->write(type, context, message); });
+}
+
+void reopenLog()
+{
+    if (!logWriter)
+        return;
+    logWriter->closeFile();
+    qInfo("received SIGHUP, and reopened the log");
 }
 
 } // namespace mdash

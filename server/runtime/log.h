@@ -28,4 +28,7 @@ struct LogOptions
 /// file does not take goes to the console; RecentLog::ofProcess() gets what either takes. Call once.
 void setUpLog(const LogOptions &options);
 
+/// Closes the log file, if there is one, and logs that in a new one.
+void reopenLog();
+
 } // namespace mdash

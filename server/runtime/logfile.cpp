@@ -23,6 +23,12 @@ Result<void> LogFile::write(const QByteArray &line, const QDateTime &now)
     return {};
 }
 
+void LogFile::close()
+{
+    const std::lock_guard lock(m_mutex);
+    m_file.close();
+}
+
 bool LogFile::isOpenAtPath() const
 {
     struct stat opened = {}, named = {};

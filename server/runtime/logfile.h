@@ -27,6 +27,8 @@ public:
 
     /// Fails with a message that names the file. The next call retries.
     Result<void> write(const QByteArray &line, const QDateTime &now);
+    /// The next write() opens the path again.
+    void close();
 
 private:
     bool open(QDate today);

@@ -1,7 +1,11 @@
 #include "runtime/stopsignals.h"
 
+#include "runtime/log.h"
+
 #include <QSocketNotifier>
 
+#include <atomic>
+#include <cerrno>
 #include <csignal>
 #include <fcntl.h>
 #include <unistd.h>
@@ -13,28 +17,32 @@ namespace {
 // A signal handler can reach nothing else.
 int pipeEnds[2] = {-1, -1};
 enum Phase { Starting, Watching, Told, RunningCommand };
-volatile std::sig_atomic_t phase = Starting;
+std::atomic<Phase> phase = Starting; // the handler may run on any thread
+bool stopsOnHangup = false; // set before the handler
+enum Message : char { Stop, ReopenLog };
 
-void onStopSignal(int signal)
+void onSignal(int signal)
 {
-    if (phase == Told && signal == SIGHUP)
-        return; // the terminal and its shell both send one
-    if (phase != Watching)
-        _exit(phase == RunningCommand ? 128 + signal : 0);
-    phase = Told;
-    const char byte = 0;
-    [[maybe_unused]] const auto written = write(pipeEnds[1], &byte, 1);
+    const Message message = signal == SIGHUP && !stopsOnHangup ? ReopenLog : Stop;
+    if (message == Stop) {
+        if (phase == Told && signal == SIGHUP)
+            return; // the terminal and its shell both send one
+        if (phase != Watching)
+            _exit(phase == RunningCommand ? 128 + signal : 0);
+        phase = Told;
+    }
+    const int interruptedErrno = errno;
+    [[maybe_unused]] const auto written = write(pipeEnds[1], &message, 1);
+    errno = interruptedErrno;
 }
 
-/// Without SIGHUP where nohup made the process deaf to it.
-std::vector<int> heededSignals()
+/// Whether the process has a terminal, and was not started with nohup.
+bool endsWithTerminal()
 {
     struct sigaction present{};
     sigaction(SIGHUP, nullptr, &present);
-    std::vector<int> heeded{SIGTERM, SIGINT};
-    if (present.sa_handler != SIG_IGN)
-        heeded.push_back(SIGHUP);
-    return heeded;
+    const int terminal = open("/dev/tty", O_RDONLY | O_NONBLOCK | O_CLOEXEC);
+    return terminal >= 0 && close(terminal) == 0 && present.sa_handler != SIG_IGN;
 }
 
 } // namespace
@@ -43,24 +51,30 @@ StopSignals::StopSignals()
 {
     if (pipe2(pipeEnds, O_CLOEXEC | O_NONBLOCK) != 0)
         return;
+    stopsOnHangup = endsWithTerminal();
     struct sigaction action{};
-    action.sa_handler = onStopSignal;
+    action.sa_handler = onSignal;
     action.sa_flags = SA_RESTART;
-    for (const int signal : heededSignals())
+    for (const int signal : {SIGTERM, SIGINT, SIGHUP})
         sigaction(signal, &action, nullptr);
     std::signal(SIGPIPE, SIG_IGN);
     m_notifier = std::make_unique<QSocketNotifier>(pipeEnds[0], QSocketNotifier::Read);
     connect(m_notifier.get(), &QSocketNotifier::activated, this, [this] {
-        char byte = 0;
-        if (read(pipeEnds[0], &byte, 1) == 1)
+        Message message = Stop;
+        if (read(pipeEnds[0], &message, 1) != 1)
+            return;
+        if (message == ReopenLog)
+            reopenLog();
+        else
             Q_EMIT stopRequested();
     });
 }
 
 StopSignals::~StopSignals()
 {
-    for (const int signal : heededSignals())
+    for (const int signal : {SIGTERM, SIGINT})
         std::signal(signal, SIG_DFL);
+    releaseHangup();
     m_notifier.reset();
     close(pipeEnds[0]);
     close(pipeEnds[1]);
@@ -72,6 +86,11 @@ bool StopSignals::unwatch()
         return false;
     phase = Starting;
     return true;
+}
+
+void StopSignals::releaseHangup()
+{
+    std::signal(SIGHUP, stopsOnHangup ? SIG_DFL : SIG_IGN);
 }
 
 void StopSignals::treatAsFailure()

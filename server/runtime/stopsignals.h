@@ -6,8 +6,9 @@ class QSocketNotifier;
 
 namespace mdash {
 
-/// Turns SIGTERM, SIGINT and SIGHUP, by which a terminal that is closed ends its programs, into a Qt signal. The second one, or
-/// one before watch(), ends the process at once with status 0. One per process, made before the first thread.
+/// Turns SIGTERM and SIGINT into a Qt signal. The second one, or one before watch(), ends the process at once with status 0. SIGHUP counts
+/// as one of them if the process has a terminal and was not started with nohup. Otherwise it reopens the log, as in Grafana. One per
+/// process, made before the first thread.
 class StopSignals final : public QObject
 {
     Q_OBJECT
@@ -19,6 +20,8 @@ public:
     void watch();
     /// For another start: a signal ends the process at once again. False, and nothing changes, if one has come.
     [[nodiscard]] bool unwatch();
+    /// Before another program is executed: SIGHUP keeps its meaning, also while that program loads.
+    void releaseHangup();
     /// For a command: a signal ends the process with 128 plus its number, because the work is incomplete.
     void treatAsFailure();
 

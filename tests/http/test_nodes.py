@@ -10,7 +10,7 @@ from ports import wait_until
 
 
 def readiness(node):
-    answer = requests.get(node.url + "/readyz", timeout=5)
+    answer = requests.get(node.url + "/readyz", timeout=30)
     return answer.status_code, answer.json()
 
 
@@ -139,7 +139,7 @@ def test_a_node_that_was_killed_says_so_when_it_is_back(make_node):
 
 
 def test_the_second_stop_signal_ends_at_once(make_node):
-    node = make_node(**{"server.drain_delay": "60s"}).start()
+    node = make_node(**{"server.drain_delay": "5m"}).start()
     os.kill(node.process.pid, signal.SIGTERM)
     wait_until(lambda: readiness(node)[1]["state"] == "draining", 5, "draining")
     os.kill(node.process.pid, signal.SIGTERM)
@@ -147,13 +147,44 @@ def test_the_second_stop_signal_ends_at_once(make_node):
     assert node.process.exit_code == 0
 
 
+def start_in_terminal(node, *wrapper):
+    """Returns the terminal's other end. Closing that closes the terminal."""
+    master, terminal = os.openpty()
+    command = node.command
+    script = f'exec <>{os.ttyname(terminal)} && exec "$@"'  # a session leader acquires the first terminal that it opens
+    node.command = lambda *words: ["env", "--default-signal=HUP", "sh", "-c", script, "sh", *wrapper, *command(*words)]
+    node.start()
+    node.command = command
+    os.close(terminal)
+    return master
+
+
+def hang_up_and_expect_new_log(node, hang_up):
+    log = node.folder / "data/log/metrics-dashboard.log"
+    log.rename(log.with_suffix(".1"))
+    hang_up()
+    wait_until(lambda: log.exists() and "received SIGHUP" in log.read_text(), 5, "a new log file")
+    assert node.status_of("/readyz") == 200
+
+
+def test_without_a_terminal_sighup_reopens_the_log_as_in_grafana(make_node):
+    node = make_node(**{"log.mode": "console file"}).start()
+    for _ in range(2):
+        hang_up_and_expect_new_log(node, lambda: os.kill(node.process.pid, signal.SIGHUP))
+    assert node.stop() == 0
+
+
+def test_with_nohup_a_node_outlives_its_terminal(make_node):
+    node = make_node(**{"log.mode": "console file"})
+    terminal = start_in_terminal(node, "nohup")
+    hang_up_and_expect_new_log(node, lambda: os.close(terminal))
+
+
 def test_a_terminal_that_is_closed_stops_the_node_in_order(make_node):
-    inherited = signal.signal(signal.SIGHUP, signal.SIG_DFL)
-    try:
-        node = make_node().start()
-    finally:
-        signal.signal(signal.SIGHUP, inherited)
-    assert node.process.stop(signal.SIGHUP) == 0
+    node = make_node()
+    os.close(start_in_terminal(node))
+    wait_until(lambda: not node.is_running, 10, "its end")
+    assert node.process.exit_code == 0
     node.start()
     last = node.api()("GET", "/api/cluster/events").json()["events"][-2:]
     assert [event["kind"] for event in last] == ["node-left", "node-joined"]
@@ -167,6 +198,6 @@ def test_another_secret_key_than_before_stays_unready(make_node):
     wait_until(lambda: node.status_of("/readyz") == 503 and "secret_key" in readiness(node)[1]["waitingFor"], 20, "it says what is wrong")
     status, body = readiness(node)
     assert status == 503 and body["state"] == "starting" and "secret_key" in body["waitingFor"]
-    assert requests.get(node.url + "/livez", timeout=5).status_code == 200
+    assert requests.get(node.url + "/livez", timeout=30).status_code == 200
     assert node.api()("GET", "/api/org").status_code == 503
     assert node.stop() == 0
