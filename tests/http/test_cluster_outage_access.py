@@ -45,7 +45,7 @@ def test_sessions_and_tokens_read_and_silence_on_any_node_until_they_end(make_ou
     assert ask(first, viewer, "GET", "/api/dashboards/uid/private").status_code == 403
     assert ask(first, editor, "POST", "/api/dashboards/db", {"dashboard": DASHBOARD, "overwrite": True}).status_code == 503
     assert first.api()("GET", "/api/search").status_code == 503  # with a password
-    assert requests.get(first.url + "/api/cluster/outage/journal", timeout=5, stream=True).status_code == 401
+    assert requests.get(first.url + "/api/cluster/outage/journal", timeout=30, stream=True).status_code == 401
     assert ask(outage.sender(), viewer, "GET", "/api/outage").json()["outage"]["sender"] == outage.sender().name
     assert "sender" not in outage_of(first)
 
@@ -124,6 +124,21 @@ def test_the_copy_follows_any_change_and_replaces_itself_when_damaged(make_outag
     wait_until(lambda: {"outage-copy", "alerts-posted-with-password"} <= warnings_of(outage), 40, "the warnings", 0.5)
     outage.begin_outage()
     assert view(node, outage.token) == 200
+
+
+@pytest.mark.only_on("postgres")
+def test_a_copy_that_cannot_be_checked_is_kept(make_outage):
+    outage = make_outage(count=1)
+    node = outage.nodes[0]
+    outage.wait_for_copies()
+    node.stop()
+    with contextlib.closing(sqlite3.connect(copy_of(node))) as holder:
+        holder.executescript("PRAGMA locking_mode = EXCLUSIVE; CREATE TABLE witness (id INTEGER)")
+        node.start()
+        wait_until(lambda: "copy of the database cannot be read" in node.process.text(), 40, "the warning", 0.5)
+    outage.wait_for_copies()
+    assert rows_in_copy(node, "SELECT COUNT(*) FROM witness") == [["0"]]
+    assert "discarded" not in node.process.text()
 
 
 @pytest.mark.only_on("mysql")

@@ -6,6 +6,7 @@
 #include "platform/crypto/digest.h"
 #include "platform/storage/dialect.h"
 #include "platform/storage/migrator.h"
+#include "platform/storage/sqlitecopy.h"
 
 #include <QDir>
 #include <QStorageInfo>
@@ -71,10 +72,12 @@ Result<std::optional<CopyHeader>> verifyCopy(const QString &path)
 {
     if (!QFile::exists(path))
         return std::nullopt;
+    const auto damage = findSqliteDamage(localFileOptions(path));
+    if (damage && *damage)
+        return fail(ErrorCode::Unavailable, **damage, fileDamaged);
     const auto copy = TRY(Database::open(localFileOptions(path)));
-    const auto verdict = TRY(copy->selectOne(u"SELECT * FROM pragma_quick_check(1)"_s, {}, [](const Row &row) { return row.text(0); }));
-    if (verdict != u"ok"_s)
-        return fail(ErrorCode::Unavailable, verdict.value_or(QString()));
+    if (!damage)
+        qWarning().noquote() << path << "could not be checked for damage, and is used as it is:" << damage.error().detail;
     return readCopyHeader(*copy);
 }
 

@@ -41,7 +41,10 @@ void removeSqliteFile(const QString &path);
 [[nodiscard]] QString copyLayout();
 /// Creates or completes the schema.
 Result<void> migrateCopy(Database &copy);
-/// Nullopt if there is no such file, or its first copy has not finished. Fails if any part of it is damaged.
+/// messageId of the only error that justifies discarding a file.
+inline const QString fileDamaged = QStringLiteral("outage.fileDamaged");
+/// Nullopt if there is no such file, or its first copy has not finished. Fails with `fileDamaged` if any part of it is damaged, and with
+/// another messageId if it cannot be read now.
 [[nodiscard]] Result<std::optional<CopyHeader>> verifyCopy(const QString &path);
 [[nodiscard]] Result<std::optional<CopyHeader>> readCopyHeader(Database &copy);
 Result<void> writeCopyHeader(Database &copy, const CopyHeader &header);

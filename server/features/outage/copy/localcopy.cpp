@@ -52,14 +52,20 @@ void LocalCopy::warn(const UserText &problem, Millis atLeastFor)
     m_warnsUntil = std::max(m_warnsUntil, m_node.boot.now() + atLeastFor);
 }
 
-/// Finds the copy of an earlier run, which is all that the node has if it starts during an outage.
-void LocalCopy::load()
+/// Finds the copy of an earlier run, which is all that the node has if it starts during an outage. False if it cannot be read now.
+bool LocalCopy::load()
 {
-    const auto header = verifyCopy(m_files.copy).value_or(std::nullopt);
+    const auto stored = verifyCopy(m_files.copy);
+    if (!stored && stored.error().messageId != fileDamaged) {
+        warn(userText("outage.copyUnreadable", u"The local copy of the database cannot be read: %1"_s, stored.error().detail), 0ms);
+        return false;
+    }
+    const auto header = stored.value_or(std::nullopt);
     const auto isConfigured = [this](const QString &database) { return m_source.databases.contains(database); };
     if (header && header->nodeId == m_source.nodeId && std::ranges::any_of(header->databases, isConfigured) &&
         header->cluster.keyCheck == Fingerprints(m_node.secretKey).keyCheck(header->cluster.clusterId))
         setHeader(header);
+    return true;
 }
 
 /// Also removes a copy that cannot be continued.
@@ -68,11 +74,12 @@ Result<void> LocalCopy::connect(const QString &clusterId)
     TRY(m_files.createDirectory());
     auto source = TRY(Database::open(m_node.database));
     const auto stored = verifyCopy(m_files.copy);
+    if (!stored && stored.error().messageId != fileDamaged)
+        return tl::unexpected(stored.error());
     const auto header = stored.value_or(std::nullopt);
     const bool isUnusable = !stored || (header && header->cluster.clusterId != clusterId);
     if (isUnusable)
-        warn(userText("outage.copyDiscarded",
-                      u"The local copy of the database was damaged, unreadable or from another cluster, and was discarded."_s),
+        warn(userText("outage.copyDiscarded", u"The local copy of the database was damaged or from another cluster, and was discarded."_s),
              10min);
     if (isUnusable || !header || header->layout != copyLayout()) {
         setHeader(std::nullopt);
@@ -103,8 +110,10 @@ Result<void> LocalCopy::update(const QString &clusterId)
 
 void LocalCopy::run()
 {
-    if (!std::exchange(m_isLoaded, true))
-        return load();
+    if (!m_isLoaded) {
+        m_isLoaded = load();
+        return;
+    }
     const Millis startedAt = m_node.boot.now();
     const QString clusterId = m_source.readableCluster();
     if (clusterId.isEmpty()) {

@@ -29,7 +29,7 @@ public:
 
 private:
     void run();
-    void load();
+    bool load();
     Result<void> connect(const QString &clusterId);
     Result<void> update(const QString &clusterId);
     void setHeader(std::optional<CopyHeader> header);

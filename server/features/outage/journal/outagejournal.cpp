@@ -22,8 +22,8 @@ Result<qint64> journalEndOf(Database &file)
 
 Result<std::shared_ptr<OutageJournal>> OutageJournal::open(const QString &path)
 {
-    if (const auto intact = verifyCopy(path); !intact) {
-        qCritical().noquote() << "the outage journal is unreadable, and is set aside:" << intact.error().detail;
+    if (const auto intact = verifyCopy(path); !intact && intact.error().messageId == fileDamaged) {
+        qCritical().noquote() << "the outage journal is damaged, and is set aside:" << intact.error().detail;
         QFile::rename(path, path + ".damaged"_L1);
         removeSqliteFile(path);
     }
