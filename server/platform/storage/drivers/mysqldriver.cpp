@@ -5,9 +5,12 @@
 #include "platform/storage/databaseurl.h"
 #include "platform/storage/drivers/cleartextpassword.h"
 #include "platform/storage/drivers/mysqltls.h"
+#include "platform/storage/drivers/serverhandle.h"
 #include "platform/storage/idletimeout.h"
 
 #include <QSqlError>
+
+#include <mysql.h>
 
 #include <map>
 
@@ -17,7 +20,6 @@ namespace mdash {
 
 namespace {
 
-/// Qt's driver continues without TLS if the server has none; checkMysqlTls() detects that.
 void describeTls(const DatabaseOptions &options, QStringList &settings)
 {
     const auto add = [&](QLatin1StringView key, const QString &value) {
@@ -141,17 +143,14 @@ SetUpResult setUpMysql(QSqlDatabase &connection, const DatabaseOptions &options)
 
 SetUpResult checkMysqlTls(QSqlDatabase &connection, const DatabaseOptions &options)
 {
-    const bool isDemanded = options.tlsMode == "require"_L1 || options.tlsMode.startsWith("verify"_L1);
-    if (!isDemanded || connection.hostName().isEmpty()) // a UNIX socket needs none
+    if (!requiresMysqlTls(options.tlsMode) || connection.hostName().isEmpty()) // a UNIX socket needs none
         return {};
     if (options.tlsMode == "verify-full"_L1 && !wasMysqlVerificationApplied())
         return refused(userText(
             "database.verifyFullUnsupported",
             u"ssl_mode verify-full is not supported with MySQL, because its Qt driver cannot verify the server name; use verify-ca with the certificate of your own CA"_s));
-    const auto rows = ask(connection, DatabaseKind::Mysql, u"SHOW SESSION STATUS LIKE 'Ssl_cipher'"_s);
-    if (!rows)
-        return tl::unexpected(rows.error());
-    if (rows->empty() || rows->front().value(1).isEmpty())
+    // The server's Ssl_cipher would describe a proxy's connection instead of ours.
+    if (MYSQL *handle = mysqlHandleOf(connection); !handle || !mysql_get_ssl_cipher(handle))
         return refused(userText("database.tlsUnsupported", u"it does not support TLS, which ssl_mode %1 requires"_s, options.tlsMode));
     return {};
 }

@@ -45,19 +45,32 @@ int verifyMysqlServer(const MariaDbTls *tls, unsigned /*defaultChecks*/)
     return 1;
 }
 
-void replaceVerifier(MYSQL *connection, bool checksName)
+int acceptAnyMysqlServer(const MariaDbTls *tls, unsigned /*defaultChecks*/)
+{
+    static_cast<MYSQL *>(SSL_get_app_data(tls->ssl))->net.tls_verify_status = 0;
+    return 0;
+}
+
+void replaceVerifier(MYSQL *connection, const QString &tlsMode)
 {
     const char *library = "";
     mariadb_get_infov(nullptr, MARIADB_TLS_LIBRARY, &library);
+    const auto verifier = tlsMode == u"verify-full" ? &verifyMysqlServer<true>
+                          : tlsMode == u"verify-ca" ? &verifyMysqlServer<false>
+                                                    : &acceptAnyMysqlServer;
     if (std::string_view(library).starts_with("OpenSSL"))
-        mysql_optionsv(connection, MARIADB_OPT_TLS_VERIFICATION_CALLBACK,
-                       checksName ? &verifyMysqlServer<true> : &verifyMysqlServer<false>);
+        mysql_optionsv(connection, MARIADB_OPT_TLS_VERIFICATION_CALLBACK, verifier);
 }
 #else
-void replaceVerifier(MYSQL *, bool) {}
+void replaceVerifier(MYSQL *, const QString &) {}
 #endif
 
 } // namespace
+
+bool requiresMysqlTls(const QString &tlsMode)
+{
+    return tlsMode == u"require" || tlsMode.startsWith(u"verify");
+}
 
 void setMysqlVerification(st_mysql *connection, const QString &tlsMode)
 {
@@ -67,8 +80,12 @@ void setMysqlVerification(st_mysql *connection, const QString &tlsMode)
         const unsigned tcp = MYSQL_PROTOCOL_TCP; // also for the name localhost
         mysql_options(connection, MYSQL_OPT_PROTOCOL, &tcp);
     }
-    if (tlsMode.startsWith(u"verify"))
-        replaceVerifier(connection, checksName);
+    if (!requiresMysqlTls(tlsMode))
+        return;
+    // Unless it verifies the name or a fingerprint, the library signs in without TLS if the peer offers none. An empty fingerprint makes it
+    // refuse instead, and is compared with nothing.
+    mysql_options(connection, MARIADB_OPT_TLS_PEER_FP, "");
+    replaceVerifier(connection, tlsMode);
 }
 
 void prepareMysqlVerification(const QString &tlsMode)

@@ -6,8 +6,11 @@ struct st_mysql;
 
 namespace mdash {
 
+[[nodiscard]] bool requiresMysqlTls(const QString &tlsMode);
+
 /// Sets what a connection verifies in @p tlsMode, because the defaults of the client library depend on its version. Since 3.4 it checks
-/// the server's name whenever it has a CA, but never on the loopback interface.
+/// the server's name whenever it has a CA, but never on the loopback interface. If the mode requires TLS, nothing is sent to a peer without
+/// it.
 void setMysqlVerification(st_mysql *connection, const QString &tlsMode);
 
 /// Applies setMysqlVerification() to the next connection that Qt's driver opens on this thread.
