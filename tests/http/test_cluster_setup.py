@@ -10,8 +10,11 @@ import databases
 from cluster import own_database_server, roomy_folder
 from databaseserver import PASSWORD, SHIPPED
 from node import Node
+from pooler import transaction_pooler
 from ports import accepts, free_port, wait_until
 from processes import Process
+
+pytestmark = pytest.mark.starts_empty
 
 WITHIN = 12  # s: a heartbeat each 5 s, and the reader's next look
 
@@ -145,30 +148,11 @@ def test_redis_that_is_gone_is_named_until_it_is_back(make_cluster, tmp_path):
         redis.kill()
 
 
-@contextlib.contextmanager
-def transaction_pooler(server, user, password):
-    """Port of a PgBouncer in transaction mode."""
-    folder, port = roomy_folder("mdash-pooler-"), free_port()
-    (folder / "users").write_text(f'"{user}" "{password}"\n')
-    (folder / "ini").write_text(
-        f"[databases]\n* = host=127.0.0.1 port={server.port}\n[pgbouncer]\nlisten_addr = 127.0.0.1\nlisten_port = {port}\n"
-        f"unix_socket_dir =\nauth_type = plain\nauth_file = {folder}/users\npool_mode = transaction\n"
-        "ignore_startup_parameters = extra_float_digits,options\n")
-    pooler = Process(["pgbouncer", folder / "ini"], folder / "log", user=databases.account_of(databases.Postgres))
-    try:
-        pooler.start()
-        wait_until(lambda: accepts(port), 10, f"PgBouncer: {pooler.text()}")
-        yield port
-    finally:
-        pooler.kill()
-        shutil.rmtree(folder)
-
-
 @pytest.mark.only_on("postgres")
 def test_a_pooler_in_transaction_mode_is_named_and_worked_with(make_cluster, database_server):
     cluster = make_cluster(1, balancer=None)
     one = cluster.nodes[0]
-    with transaction_pooler(database_server, cluster.database, PASSWORD) as port:
+    with transaction_pooler(database_server.port, cluster.database, PASSWORD) as port:
         with stranger(database_server.url(cluster.database, port), one) as node:
             node.start()
             wait_until(lambda: "listen-unavailable" in findings(one), WITHIN, "the finding")

@@ -49,16 +49,34 @@ SetUpResult describeReadOnlyFile(QSqlDatabase &connection, const DatabaseOptions
     return {};
 }
 
-SetUpResult setUpReadOnly(QSqlDatabase &connection, const DatabaseOptions &options)
+SetUpResult setUpFileReader(QSqlDatabase &connection, const DatabaseOptions &)
 {
-    const auto run = [&](const QString &sql) { return ask(connection, options.kind, sql).map([](const auto &) {}); };
-    switch (options.kind) {
-    case DatabaseKind::Postgres: return run(u"SET default_transaction_read_only = on"_s);
-    case DatabaseKind::Mysql:
-        return checkMysqlTls(connection, options).and_then([&] { return run(u"SET SESSION TRANSACTION READ ONLY"_s); });
-    case DatabaseKind::Sqlite: break;
+    // Opening alone does not look at the file.
+    return ask(connection, DatabaseKind::Sqlite, u"SELECT COUNT(*) FROM sqlite_master"_s).map([](const auto &) {});
+}
+
+SetUpResult setUpMysqlReader(QSqlDatabase &connection, const DatabaseOptions &options)
+{
+    return checkMysqlTls(connection, options).and_then([&] {
+        return ask(connection, DatabaseKind::Mysql, u"START TRANSACTION WITH CONSISTENT SNAPSHOT, READ ONLY"_s).map([](const auto &) {});
+    });
+}
+
+Driver readOnlyDriverOf(DatabaseKind kind)
+{
+    Driver driver = driverOf(kind);
+    switch (kind) {
+    case DatabaseKind::Postgres:
+        driver.describe = describePostgresReader;
+        driver.setUp = setUpPostgresReader;
+        break;
+    case DatabaseKind::Mysql: driver.setUp = setUpMysqlReader; break;
+    case DatabaseKind::Sqlite:
+        driver.describe = describeReadOnlyFile;
+        driver.setUp = setUpFileReader;
+        break;
     }
-    return run(u"SELECT COUNT(*) FROM sqlite_master"_s); // opening alone does not look at the file
+    return driver;
 }
 
 tl::expected<QSqlDatabase, ConnectFailure> openHost(const Driver &driver, const DatabaseOptions &options, const QString &name,
@@ -127,11 +145,7 @@ tl::expected<QSqlDatabase, ConnectFailure> openConnection(const DatabaseOptions 
 
 tl::expected<QSqlDatabase, ConnectFailure> openReadOnlyConnection(const DatabaseOptions &options, const QString &name)
 {
-    Driver driver = driverOf(options.kind);
-    driver.setUp = setUpReadOnly;
-    if (options.kind == DatabaseKind::Sqlite)
-        driver.describe = describeReadOnlyFile;
-    return openFirstHost(driver, options, name);
+    return openFirstHost(readOnlyDriverOf(options.kind), options, name);
 }
 
 } // namespace mdash

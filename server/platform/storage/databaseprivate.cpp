@@ -4,6 +4,7 @@
 #include "platform/storage/connectionusage.h"
 #include "platform/storage/drivers/serverhandle.h"
 #include "platform/storage/drivers/statements.h"
+#include "platform/storage/statementlog.h"
 
 #include <QLoggingCategory>
 #include <QRegularExpression>
@@ -189,6 +190,7 @@ Result<std::shared_ptr<Statement>> Database::Private::prepare(const QString &sql
         if (!(*cached)->isBusy)
             return *cached;
     }
+    recordStatement(options, sql);
     std::shared_ptr<Statement> statement = makeStatement();
     if (!statement->prepare(dialect.expand(sql)))
         return tl::unexpected(failed(statement->error(), sql));
@@ -271,6 +273,7 @@ Result<void> Database::Private::run(const QString &sql)
     if (const auto open = ensureOpen(); !open)
         return open;
     const auto watched = watchCommit(sql);
+    recordStatement(options, sql);
     const auto error = runUnprepared(options, connection, dialect.expand(sql));
     return error ? tl::unexpected(failed(*error, sql)) : Result<void>();
 }

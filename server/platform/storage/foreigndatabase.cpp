@@ -33,6 +33,8 @@ ForeignDatabase::ForeignDatabase(DatabaseKind kind) : m_kind(kind), m_connection
 
 ForeignDatabase::~ForeignDatabase()
 {
+    if (m_kind != DatabaseKind::Sqlite && QSqlDatabase::contains(m_connection))
+        QSqlDatabase::database(m_connection, false).rollback(); // so that a pooler can reuse its connection to the server
     QSqlDatabase::removeDatabase(m_connection);
 }
 

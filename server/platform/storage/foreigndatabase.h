@@ -35,8 +35,9 @@ struct ForeignRows
     int pageSize = 1'000;
 };
 
-/// Read-only access to another program's database. No lock is held between pages, so that program can keep running. Use on the thread that
-/// opened it. Reads fail with Unavailable.
+/// Read-only access to another program's database. That program can keep running: an SQLite file is not locked between pages, and a server
+/// is read in one read-only transaction, which leaves no state on a connection that a pooler shares. Use on the thread that opened it.
+/// Reads fail with Unavailable.
 class ForeignDatabase
 {
 public:

@@ -27,8 +27,13 @@ struct Driver
 [[nodiscard]] Driver postgresDriver();
 [[nodiscard]] Driver mysqlDriver();
 
-/// Refuses an open connection without the TLS that @p options demand: Qt's driver goes on without.
+/// Refuses an open connection without the TLS that @p options require, in case setMysqlVerification() had no effect on it.
 [[nodiscard]] SetUpResult checkMysqlTls(QSqlDatabase &connection, const DatabaseOptions &options);
+
+/// Has the next connection that Qt's PostgreSQL driver opens on this thread begin a read-only transaction before the driver's own SET
+/// statements. A rollback then undoes them, and behind a pooler they reach no other client.
+[[nodiscard]] SetUpResult describePostgresReader(QSqlDatabase &connection, const DatabaseOptions &options, const HostAddress &address);
+[[nodiscard]] SetUpResult setUpPostgresReader(QSqlDatabase &connection, const DatabaseOptions &options);
 
 enum class SettingScope { Session, Transaction };
 /// A select list that sets PostgreSQL's timeouts for locks, statements and idle transactions.

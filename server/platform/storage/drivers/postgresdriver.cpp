@@ -1,22 +1,29 @@
 #include "platform/storage/drivers/driver.h"
 
 #include "platform/crypto/truststore.h"
+#include "platform/storage/drivers/serverhandle.h"
 #include "platform/storage/idletimeout.h"
 
 #include <QDeadlineTimer>
 #include <QRegularExpression>
 #include <QSqlError>
 
+#include <dlfcn.h>
 #include <libpq-fe.h>
 #include <poll.h>
 
 #include <memory>
+#include <utility>
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
 namespace {
+
+// The reader may work elsewhere for a long time between two statements.
+constexpr char beginReading[] = "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; SET LOCAL idle_in_transaction_session_timeout = 0";
+thread_local bool isOpeningReader = false;
 
 /// A value of a libpq connection string.
 QString quoted(QString value)
@@ -109,6 +116,20 @@ SqlFailure judgePostgres(const QSqlDatabase &connection)
 
 } // namespace
 
+SetUpResult describePostgresReader(QSqlDatabase &connection, const DatabaseOptions &options, const HostAddress &address)
+{
+    isOpeningReader = true;
+    return describePostgres(connection, options, address);
+}
+
+SetUpResult setUpPostgresReader(QSqlDatabase &connection, const DatabaseOptions &)
+{
+    isOpeningReader = false;
+    if (PQtransactionStatus(postgresHandleOf(connection)) == PQTRANS_INTRANS)
+        return {};
+    return ask(connection, DatabaseKind::Postgres, QString::fromLatin1(beginReading)).map([](const auto &) {});
+}
+
 QString postgresTimeouts(const DatabaseOptions &options, SettingScope scope)
 {
     return u"set_config('lock_timeout', '%1', %4), set_config('statement_timeout', '%2', %4),"
@@ -123,3 +144,13 @@ Driver postgresDriver()
 }
 
 } // namespace mdash
+
+/// Qt's driver connects and changes settings in one call. The program exports this function, so the driver calls it instead of libpq's.
+extern "C" PGconn *PQconnectdb(const char *conninfo)
+{
+    static const auto original = reinterpret_cast<decltype(&PQconnectdb)>(dlsym(RTLD_NEXT, "PQconnectdb"));
+    PGconn *connection = original(conninfo);
+    if (std::exchange(mdash::isOpeningReader, false) && PQstatus(connection) == CONNECTION_OK)
+        PQclear(PQexec(connection, mdash::beginReading)); // setUpPostgresReader() checks the result
+    return connection;
+}
