@@ -9,6 +9,7 @@ import sys
 
 from changes import BASE, RECENT, ROOT, Change, changes, git, has_history
 from tidy import clang_tidy
+from trymacro import misuses
 
 NODE_TOOLS = ROOT / "server/web/node_modules/.bin"
 MAY_USE_JSON_DEFAULTS = (
@@ -67,7 +68,14 @@ def json_defaults(_: bool) -> list[str]:
             if not line.removeprefix("server/features/alerting/").startswith(MAY_USE_JSON_DEFAULTS)]
 
 
+def try_macro(_: bool) -> list[str]:
+    paths = git("grep", "--untracked", "-lw", "TRY", "--", "*.cpp", "*.h").splitlines()
+    return [f"{path}:{line}: use TRY as a whole statement or a whole right-hand side; elsewhere it skips destructors"
+            for path in paths for line in misuses((ROOT / path).read_text())]
+
+
 CHECKS = {
+    "try-macro": try_macro,
     "json-defaults": json_defaults,
     "clang-format": clang_format,
     "prettier": prettier,

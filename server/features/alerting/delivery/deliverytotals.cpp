@@ -17,7 +17,8 @@ Result<DeliveryStatus> DeliveryTotals::of(OrgId orgId, bool countsHistory)
     TRY(m_database.forEach(u"SELECT DBNOW"_s, {}, [&](const Row &row) { status.now = row.integer(0); }));
     TRY(countUndelivered(orgId, status, integrations));
     TRY(countOverdueFlushes(orgId, status, integrations));
-    status.shadowMode = TRY(AlertOriginStore(m_database).find(orgId)).withholdsAll();
+    const AlertOrigins origins = TRY(AlertOriginStore(m_database).find(orgId));
+    status.shadowMode = origins.withholdsAll();
     if (countsHistory)
         TRY(countHistory(orgId, status, integrations));
     return sumContactPoints(orgId, status, integrations).map([&] { return std::move(status); });

@@ -147,7 +147,8 @@ Result<void> NotificationConfigStore::change(OrgId orgId, const QString &by,
         const std::string before = notificationsText(*document);
         const std::string previousPolicies = policyText(document->policies); // stored policies must not block other edits
         TRY(edit(*document));
-        followShadowMode(*document, TRY(AlertOriginStore(m_database).find(orgId)));
+        const AlertOrigins origins = TRY(AlertOriginStore(m_database).find(orgId));
+        followShadowMode(*document, origins);
         if (auto calm = checkGroupIntervals(document->policies); !calm && policyText(document->policies) != previousPolicies)
             return calm;
         const std::string after = notificationsText(*document);

@@ -39,7 +39,8 @@ ImportComparison profileComparison(Database &database, const QString &key, const
     ImportComparison comparison = userComparison(database, accountRecordId(key), theirs,
                                                  [](const User &user) { return comparedFields({user.login, user.email, user.name}); });
     comparison.update = [&database, theirs]() -> Result<void> {
-        const QString theme = TRY(UsersStore(database).find(theirs.id)).value_or(User()).theme;
+        const auto stored = TRY(UsersStore(database).find(theirs.id));
+        const QString theme = stored.value_or(User()).theme;
         return UsersStore(database).setProfile(theirs.id, {theirs.login, theirs.email, theirs.name, theme}).map([](bool) {});
     };
     return comparison;
@@ -84,7 +85,8 @@ ImportComparison roleComparison(Database &database, const ImportRecordId &id, Us
     const auto describe = [](std::optional<OrgRole> role) { return role ? ComparedValue(roleName(*role)) : std::nullopt; };
     const auto update = [&database, orgId = id.orgId, user, theirs]() -> Result<void> {
         MembersStore members(database);
-        if (!TRY(members.roleOf(orgId, user)))
+        const std::optional<OrgRole> role = TRY(members.roleOf(orgId, user));
+        if (!role)
             return theirs ? members.add(orgId, user, *theirs) : Result<void>();
         return keepingAnAdministrator(theirs ? members.setRole(orgId, user, *theirs) : members.remove(orgId, user));
     };
@@ -108,7 +110,8 @@ ImportComparison tokenComparison(Database &database, const ImportRecordId &id, U
     const auto update = [&database, orgId = id.orgId, owner, theirs, ours]() -> Result<void> {
         if (theirs)
             return insertImportedToken(database, *theirs, orgId, owner);
-        const TokenId token{TRY(ours()).value_or(QString()).toLongLong()};
+        const ComparedValue stored = TRY(ours());
+        const TokenId token{stored.value_or(QString()).toLongLong()};
         return ApiTokensStore(database).remove(orgId, owner, token).map([](bool) {});
     };
     return {.id = id,
@@ -132,7 +135,8 @@ Result<void> compareMemberships(GrafanaImportRun &run, const GrafanaImportSubjec
         ImportComparison comparison = roleComparison(database, {org.id, accountRoleKind, account.key}, account.user.id, role->second);
         comparison.presence = presence == Presence::Existing ? Presence::Link : presence;
         TRY(run.history.compare({org.name, subject.kind, subject.name}, comparison));
-        if (TRY(comparison.ours()))
+        const ComparedValue stored = TRY(comparison.ours());
+        if (stored)
             run.members.emplace(org.id, account.user.id);
     }
     return {};
@@ -204,7 +208,8 @@ Result<void> compareDeletedAccounts(GrafanaImportRun &run)
     }));
     for (const ImportRecord &record : run.history.deletedInGrafana({}, accountStatusKind)) {
         run.history.markUnreadable(record.id.key); // a disabled user keeps the memberships
-        if (TRY(UsersStore(database).find(userOf(record))))
+        const auto stored = TRY(UsersStore(database).find(userOf(record)));
+        if (stored)
             TRY(run.history.compare({{}, u"deleted user"_s, record.name},
                                     statusComparison(database, record.id.key, {.id = userOf(record), .isDisabled = true})));
     }

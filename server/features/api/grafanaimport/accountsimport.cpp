@@ -85,7 +85,8 @@ Result<ImportOutcome> importOrganisation(GrafanaImportRun &run, const ForeignRow
     run.organisations.emplace(org.sourceId, org);
     const ImportOutcome outcome = org.isFirstImport ? ImportOutcome::Added : ImportOutcome::Present;
     const auto ownName = [&]() -> Result<ComparedValue> {
-        return TRY(OrganisationsStore(run.deps.database).find(org.id)).value_or(Organisation()).name;
+        const auto stored = TRY(OrganisationsStore(run.deps.database).find(org.id));
+        return stored.value_or(Organisation()).name;
     };
     TRY(run.history.begin(org.id, org.isFirstImport));
     TRY(run.history.compare(subject, {.id = {{}, subject.kind, origin},
@@ -237,7 +238,8 @@ Result<ImportOutcome> AccountsImporter::take(const ForeignRow &row, GrafanaImpor
                     .isServiceAccount = isAccount};
     const qint64 sourceId = row.integer("id");
     SourceAccount account{keyOfSourceRow("user", row), user, passwordHashOfSourceRow(row), m_roles[sourceId], m_tokens[sourceId]};
-    UserId &id = account.user.id = TRY(m_store.userWithUid(user.uid));
+    UserId &id = account.user.id;
+    id = TRY(m_store.userWithUid(user.uid));
     const bool isImported = id.isSet();
     if (!isImported)
         id = TRY(duplicateOf(user));
@@ -327,7 +329,8 @@ Result<void> importOrganisations(GrafanaImportRun &run)
         return {};
     const QString origin = run.stableUidOf(rows.front(), u"org"_s);
     TRY(run.history.read(origin));
-    TRY(run.history.begin({}, !TRY(GrafanaImportStore(run.deps.database).organisationOf(origin)).isSet()));
+    const OrgId earlierImport = TRY(GrafanaImportStore(run.deps.database).organisationOf(origin));
+    TRY(run.history.begin({}, !earlierImport.isSet()));
     NewOrganisationIds ids;
     ids.used = TRY(GrafanaImportStore(run.deps.database).usedOrganisationIds());
     ids.highest = std::max(ids.used.empty() ? 0 : ids.used.rbegin()->value, rows.back().integer("id"));

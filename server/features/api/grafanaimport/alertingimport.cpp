@@ -188,7 +188,8 @@ private:
 /// Runs before any rule is written, so that an interrupted import cannot send notifications.
 Result<void> AlertingImporter::enterShadowMode()
 {
-    if (TRY(staysPromoted(m_run, m_org, m_origins))) {
+    const bool isPromoted = TRY(staysPromoted(m_run, m_org, m_origins));
+    if (isPromoted) {
         m_run.report.notes.push_back({m_org.name, importedShadowKind, {}, false, u"has been promoted, so notifications are sent"_s});
         return {};
     }
@@ -233,7 +234,8 @@ Result<AlertingImporter::Rule> AlertingImporter::ruleOf(const ForeignRow &row)
     if (m_origins.isShadowRunning() && present && !hasOrigin(present->labels, m_origins.ofShadow()))
         m_run.report.notes.push_back({m_org.name, importedRuleKind, row.text("title"), false,
                                       u"already exists outside shadow mode and is not changed: shadow mode evaluates a copy"_s});
-    TRY(m_changes.expect(row, fromUtf8(TRY(ruleFileOf(row, row.boolean("is_paused"))).content), present));
+    const auto asInGrafana = TRY(ruleFileOf(row, row.boolean("is_paused")));
+    TRY(m_changes.expect(row, fromUtf8(asInGrafana.content), present));
     const bool mayRun = m_run.options.activatesRules || m_run.options.startsShadow || (present && !present->isPaused);
     return ruleFileOf(row, row.boolean("is_paused") || !mayRun).map([&](AlertImportFile file) {
         return Rule{std::move(file), present.has_value()};

@@ -89,13 +89,17 @@ Result<DashboardEntry> DashboardImporter::entry()
 
 Result<DashboardText> DashboardImporter::ownText(const DashboardEntry &entry)
 {
-    return dashboardTextOf(TRY(m_store.data(entry.id, entry.version)).value_or("{}"), m_uid, entry.title);
+    const auto data = TRY(m_store.data(entry.id, entry.version));
+    return dashboardTextOf(data.value_or("{}"), m_uid, entry.title);
 }
 
 Result<ComparedValue> DashboardImporter::ours()
 {
     const std::optional<DashboardRecord> record = TRY(find());
-    return record ? ComparedValue(fromUtf8(TRY(ownText(record->entry)).json)) : std::nullopt;
+    if (!record)
+        return std::nullopt;
+    const DashboardText text = TRY(ownText(record->entry));
+    return fromUtf8(text.json);
 }
 
 Result<void> DashboardImporter::save(const DashboardText &text, const QString &folderUid, const LastStep &last, int firstVersion)
@@ -157,11 +161,12 @@ Result<void> DashboardImporter::add(const SourceContent &content, const ContentD
 
 Result<void> DashboardImporter::compare(const DashboardText &text, const ContentDestination &destination, Presence presence)
 {
-    TRY(m_run.history.compare(m_subject, {.id = m_id,
-                                          .presence = presence,
-                                          .theirs = fromUtf8(text.json),
-                                          .ours = [this] { return ours(); },
-                                          .update = [&]() -> Result<void> { return save(text, TRY(entry()).folderUid); }}));
+    const auto update = [&]() -> Result<void> {
+        const DashboardEntry present = TRY(entry());
+        return save(text, present.folderUid);
+    };
+    TRY(m_run.history.compare(
+        m_subject, {.id = m_id, .presence = presence, .theirs = fromUtf8(text.json), .ours = [this] { return ours(); }, .update = update}));
     const auto findLocal = [&]() -> Result<std::optional<LocalContent>> {
         const std::optional<DashboardRecord> record = TRY(find());
         return record ? std::optional(LocalContent{SecuredObject::Kind::Dashboard, record->entry.id.value, record->entry.folderUid})
@@ -169,7 +174,8 @@ Result<void> DashboardImporter::compare(const DashboardText &text, const Content
     };
     const auto move = [&](const BeforeCommit &last) -> Result<void> {
         const DashboardEntry present = TRY(entry());
-        return save(TRY(ownText(present)), destination.folderUid, [&](const DashboardEntry &) { return last(); });
+        const DashboardText own = TRY(ownText(present));
+        return save(own, destination.folderUid, [&](const DashboardEntry &) { return last(); });
     };
     return compareAccess(m_run, m_subject, m_id, presence, destination, {findLocal, move});
 }

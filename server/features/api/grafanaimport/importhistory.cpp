@@ -112,7 +112,9 @@ Result<void> ImportHistory::compare(const GrafanaImportSubject &subject, const I
 {
     m_compared.insert(comparison.id);
     const bool isAdded = comparison.presence == Presence::Added;
-    const ComparedValue ours = isAdded && !m_options.applies ? comparison.theirs : TRY(comparison.ours());
+    ComparedValue ours = comparison.theirs;
+    if (!isAdded || m_options.applies)
+        ours = TRY(comparison.ours());
     ImportRecord now{comparison.id, subject.name, comparison.localKey, hashOf(comparison.theirs), hashOf(ours)};
     const ImportRecord base = isAdded ? now : baseOf(comparison, now);
     TRY(put(base));
@@ -159,7 +161,8 @@ Result<void> ImportHistory::update(const GrafanaImportSubject &subject, const Im
         note(subject, comparison, u"grafana"_s, change);
         m_report.notes.back().isUpdated = true;
     }
-    now.ours = hashOf(TRY(comparison.ours()));
+    const ComparedValue updated = TRY(comparison.ours());
+    now.ours = hashOf(updated);
     return put(now);
 }
 

@@ -25,11 +25,13 @@ ImportComparison libraryComparison(Database &database, const ImportRecordId &id,
         .id = id, .theirs = describe(theirs), .ours = [&database, id, describe] { return findLibraryElement(database, id).map(describe); }};
     if (theirs) {
         comparison.update = [&database, id, theirs]() -> Result<void> {
-            const LibraryElement present = TRY(findLibraryElement(database, id)).value_or(LibraryElement());
+            const auto stored = TRY(findLibraryElement(database, id));
+            const LibraryElement present = stored.value_or(LibraryElement());
             LibraryElement wanted = *theirs;
             wanted.id = present.id;
             wanted.version = present.version;
-            return TRY(LibraryStore(database).update(wanted, {})) ? Result<void>() : skippedBecause(u"it was changed during the import"_s);
+            const bool isUpdated = TRY(LibraryStore(database).update(wanted, {}));
+            return isUpdated ? Result<void>() : skippedBecause(u"it was changed during the import"_s);
         };
     }
     return comparison;
@@ -38,7 +40,9 @@ ImportComparison libraryComparison(Database &database, const ImportRecordId &id,
 Result<void> addLibraryElement(GrafanaImportRun &run, OrgId orgId, LibraryElement element, GrafanaImportSubject &subject)
 {
     LibraryStore store(run.deps.database);
-    if (TRY(store.count(orgId, {.name = element.name, .kind = element.kind, .folderIds = std::set{element.folder.id}})) > 0)
+    const qint64 withSameName =
+        TRY(store.count(orgId, {.name = element.name, .kind = element.kind, .folderIds = std::set{element.folder.id}}));
+    if (withSameName > 0)
         element.name = renamedForImport(subject, element.uid);
     return run.write([&] { return store.insert(orgId, element, {}); });
 }
@@ -51,7 +55,8 @@ Result<ImportOutcome> importLibraryElement(GrafanaImportRun &run, const ForeignR
     const auto model = TRY(JsonDocument::parse(row.utf8("model")));
     LibraryElement element{.kind = row.integer("kind"), .folder = {.id = folder ? folder->id.value : 0}};
     TRY(applyLibraryDraft({.uid = id.key, .name = subject.name, .model = model.root()}, element));
-    const ImportOutcome outcome = TRY(findLibraryElement(run.deps.database, id)) ? ImportOutcome::Present : ImportOutcome::Added;
+    const auto present = TRY(findLibraryElement(run.deps.database, id));
+    const ImportOutcome outcome = present ? ImportOutcome::Present : ImportOutcome::Added;
     if (outcome == ImportOutcome::Added) {
         TRY(run.history.checkMayAdd(id, subject));
         TRY(addLibraryElement(run, org.id, element, subject));

@@ -17,7 +17,8 @@ ImportComparison starComparison(Database &database, const ImportRecordId &id, Us
 {
     const auto describe = [](bool starred) { return starred ? ComparedValue(importedStarKind) : std::nullopt; };
     const auto ours = [=, &database]() -> Result<ComparedValue> {
-        return describe(std::ranges::count(TRY(DashboardsStore(database).starredBy(id.orgId, user)), dashboard) > 0);
+        const auto starred = TRY(DashboardsStore(database).starredBy(id.orgId, user));
+        return describe(std::ranges::count(starred, dashboard) > 0);
     };
     const auto update = [=, &database] {
         return isStarred ? StarsStore(database).add(id.orgId, user, dashboard) : StarsStore(database).remove(id.orgId, user, dashboard);

@@ -25,7 +25,8 @@ Result<void> comparePublicLink(GrafanaImportRun &run, const ImportedOrganisation
     const auto update = [&]() -> Result<void> {
         if (!theirs)
             return links.remove(caller, dashboardUid, uid);
-        if (TRY(ours()))
+        const ComparedValue stored = TRY(ours());
+        if (stored)
             return theirs->boolean("is_enabled")
                        ? Result<void>()
                        : links.change(caller, dashboardUid, uid, {.isEnabled = false}).map([](const PublicDashboard &) {});

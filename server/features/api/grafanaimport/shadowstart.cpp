@@ -43,9 +43,13 @@ Result<QString> recipientOfAlertsIn(const GrafanaImportRun &run, OrgId orgId)
 Result<void> checkSilencesNobodyIn(const GrafanaImportRun &run, const ImportedOrganisation &org)
 {
     const AlertOrigins origins = TRY(AlertOriginStore(run.deps.database).find(org.id));
-    if (origins.hasShadowRun() || TRY(staysPromoted(run, org, origins)))
+    if (origins.hasShadowRun())
         return {};
-    const QString source = TRY(sourceOfAlertsIn(run, org.id, origins)), recipient = TRY(recipientOfAlertsIn(run, org.id));
+    const bool isPromoted = TRY(staysPromoted(run, org, origins));
+    if (isPromoted)
+        return {};
+    const QString source = TRY(sourceOfAlertsIn(run, org.id, origins));
+    const QString recipient = TRY(recipientOfAlertsIn(run, org.id));
     if (source.isEmpty() || recipient.isEmpty())
         return {};
     return fail(ErrorCode::PreconditionFailed,
@@ -59,7 +63,8 @@ Result<bool> staysPromoted(const GrafanaImportRun &run, const ImportedOrganisati
 {
     if (origins.isShadowRunning() || (!origins.hasShadowRun() && run.options.silencesExisting))
         return false;
-    return ImportOrigin(origins.ofImports(), TRY(AlertOriginStore(run.deps.database).marks(org.id))).isInstallation();
+    auto marks = TRY(AlertOriginStore(run.deps.database).marks(org.id));
+    return ImportOrigin(origins.ofImports(), std::move(marks)).isInstallation();
 }
 
 Result<void> checkShadowSilencesNobody(const GrafanaImportRun &run)

@@ -27,9 +27,14 @@ Result<void> compareSilence(GrafanaImportRun &run, const ImportedOrganisation &o
 {
     SilencesStore store(run.deps.database);
     const TimePoint now = TRY(store.now());
-    const auto ours = [&]() -> Result<ComparedValue> { return comparedSilence(TRY(store.find(org.id, id)), now); };
+    const auto ours = [&]() -> Result<ComparedValue> {
+        const std::optional<Silence> stored = TRY(store.find(org.id, id));
+        return comparedSilence(stored, now);
+    };
     const auto update = [&]() -> Result<void> {
-        std::optional<Silence> wanted = theirs ? theirs : TRY(store.find(org.id, id));
+        std::optional<Silence> wanted = theirs;
+        if (!wanted)
+            wanted = TRY(store.find(org.id, id));
         if (wanted && !theirs)
             wanted->endsAt = now;
         return wanted ? store.put(org.id, *wanted) : Result<void>();
@@ -89,7 +94,8 @@ Result<void> importAlertmanagerChoice(GrafanaImportRun &run)
         const QString choice = choices.value(row.integer("send_alerts_to"));
         if (choice.isEmpty())
             return run.recordOutcome({org->name, kind, row.text("send_alerts_to")}, skippedBecause(u"expected 0, 1 or 2"_s));
-        if (const std::optional<QString> present = TRY(store.choice(org->id)); org->isFirstImport && present && present != choice)
+        const std::optional<QString> present = TRY(store.choice(org->id));
+        if (org->isFirstImport && present && present != choice)
             TRY(run.recordOutcome({org->name, kind, choice}, skippedBecause(u"the choice here, %1, is kept"_s.arg(*present))));
         return run.history.compare({org->name, kind, choice}, {.id = {org->id, kind, kind},
                                                                .presence = Presence::Extra,

@@ -110,7 +110,7 @@ Result<ImportOutcome> importTeam(GrafanaImportRun &run, const ForeignRow &row, c
     Team team{TeamId{-row.integer("id")}, org.id, run.stableUidOf(row, u"team"_s), subject.name, row.text("email")};
     const std::optional<Team> present = TRY(TeamsStore(run.deps.database).findByUid(org.id, team.uid));
     TRY(present ? Result<void>() : run.history.checkMayAdd(id, subject));
-    team.id = present ? present->id : TRY(addImportedTeam(run, team, members, subject));
+    team.id = TRY(present ? Result<TeamId>(present->id) : addImportedTeam(run, team, members, subject));
     run.teams[row.integer("id")] = team.id;
     const ImportOutcome outcome = present ? ImportOutcome::Present : ImportOutcome::Added;
     TRY(compareTeam(run, subject, id, team, members, presenceOf(outcome)));

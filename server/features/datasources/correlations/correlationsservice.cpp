@@ -79,7 +79,9 @@ Result<Correlation> CorrelationsService::find(OrgId orgId, const QString &source
 
 Result<Correlation> CorrelationsService::correlationOf(OrgId orgId, const DataSource &from, const CorrelationDraft &draft)
 {
-    const DataSource to = draft.targetUid.isEmpty() ? DataSource{} : TRY(m_sources.byUid(orgId, draft.targetUid));
+    DataSource to{};
+    if (!draft.targetUid.isEmpty())
+        to = TRY(m_sources.byUid(orgId, draft.targetUid));
     Correlation made{.sourceId = from.id, .targetId = to.id, .sourceUid = from.uid, .targetUid = to.uid};
     made.label = draft.label.value_or(QString());
     made.description = draft.description.value_or(QString());

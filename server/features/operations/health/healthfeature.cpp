@@ -18,8 +18,11 @@ HealthNode::HealthNode(NodeBase &node)
 
 Result<void> HealthNode::onSchema(Database &database)
 {
-    if (m_version.empty() && TRY(CompatibilityStore(database).reportsVersion10()))
-        setReportedVersion(earlierGrafanaVersion);
+    if (m_version.empty()) {
+        const bool reportsVersion10 = TRY(CompatibilityStore(database).reportsVersion10());
+        if (reportsVersion10)
+            setReportedVersion(earlierGrafanaVersion);
+    }
     registerBuildInfo(m_registry, reportedVersion(), productCommit);
     return {};
 }
