@@ -9,9 +9,13 @@ import urllib.parse
 import pytest
 import requests
 
+import datadirectory
 from fakeprometheus import fake_prometheus
 from node import ROOT
+from outagecluster import DASHBOARD, V2, ask, outage_of
 from ports import wait_until
+
+pytestmark = pytest.mark.starts_empty
 
 RELEASES = ROOT / "tests/releases"
 
@@ -49,7 +53,7 @@ def in_old_format(now, then):
 
 
 def without_milliseconds(silences):
-    """The times of silences had none, unlike Alertmanager's."""
+    """Before schema release 4, the times of silences had none, unlike Alertmanager's."""
     return [each | {key: each[key][:19] + "Z" for key in ("startsAt", "endsAt", "updatedAt")} for each in silences]
 
 
@@ -69,14 +73,15 @@ def test_all_responses_are_unchanged(make_node, release):
     node = make_node(**{"quota.enabled": "true", "audit.retention": "3660d", "server.root_url": "http://recorded.example/"})
     recorded = restore(node, release)
     api = node.start().api()
+    schema_release = int(release.relative_to(RELEASES).parts[0].partition("-")[0])
     for path, then in recorded["answers"].items():
         now = api("GET", "/api/" + path).json()
-        assert in_old_format(without_milliseconds(now) if path.endswith("/silences") else now, then) == then, path
+        assert in_old_format(without_milliseconds(now) if path.endswith("/silences") and schema_release < 4 else now, then) == then, path
     for token in recorded["tokens"]:
         assert requests.get(node.url + "/api/search", headers={"Authorization": "Bearer " + token}, timeout=10).status_code == 200
 
-    assert api("GET", "/api/health").json()["version"] == "10.4.19"
-    assert api("GET", "/api/admin/compatibility").json()["legacyAlerting"] == (release.name in ("1", "2"))
+    assert api("GET", "/api/health").json()["version"] == ("10.4.19" if schema_release < 4 else "13.2.3")
+    assert api("GET", "/api/admin/compatibility").json()["legacyAlerting"] == (schema_release < 3)
     if "alerts" in recorded:
         assert_alerts_and_audit_log_are_kept(api, recorded)
 
@@ -88,3 +93,29 @@ def test_all_responses_are_unchanged(make_node, release):
         api("PUT", "/api/datasources/uid/p", json=recorded["answers"]["datasources/uid/p"] | {"url": url}).raise_for_status()
         api("GET", "/api/datasources/uid/p/health")
     assert received[0]["X-Tenant"] == "sealed-tenant"
+
+
+@pytest.mark.only_on("sqlite")
+@pytest.mark.parametrize("directory", sorted(RELEASES.glob("*/delivery")), ids=lambda path: path.parent.name)
+def test_a_notification_in_a_delivery_journal_is_not_sent_again(make_node, directory):
+    node = make_node(instance_name="recorded")
+    datadirectory.load(node, directory)
+    api = node.start().api()
+
+    def states():
+        return [each["state"] for each in api("GET", "/api/alerting/notifications").json()["notifications"]]
+
+    wait_until(lambda: states() == ["sent"], 45, "only the journal can say so, because the receiver is gone", 0.2)
+
+
+@pytest.mark.only_on("sqlite")
+@pytest.mark.parametrize("directory", sorted(RELEASES.glob("*/outage")), ids=lambda path: path.parent.name)
+def test_a_node_that_is_upgraded_during_an_outage_continues_from_the_copy_and_its_journal(make_node, directory):
+    node = make_node(**{"database.outage_after": "4s"})
+    recorded = datadirectory.load(node, directory)
+    node.settings["database.url"] = recorded["databaseUrl"]
+    node.launch()
+    wait_until(lambda: outage_of(node).get("silences"), 60, "outage mode", 0.3)
+    assert ask(node, recorded["headers"], "GET", "/api/dashboards/uid/shop").json()["dashboard"]["panels"] == DASHBOARD["panels"]
+    wait_until(lambda: [each["comment"] for each in ask(node, recorded["headers"], "GET", f"{V2}/silences").json()] == ["known: known ✓"],
+               20, "the silence of the journal", 0.3)

@@ -1,18 +1,24 @@
 #!/usr/bin/env python3
 """Fills a node of a release through its API on each database, and saves the database and the responses for tests/http/test_releases.py.
+It also saves two data directories: one with a delivery journal, and one from a database outage.
 
 Usage: MDASH_SERVER=<program of that release> record.py <directory named after its schema release, such as 4 or 3-32fee36f>"""
 import json
 import pathlib
 import re
-import sqlite3
 import subprocess
 import sys
+import tempfile
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "support"))
-from cluster import own_database_server  # noqa: E402
+import datadirectory  # noqa: E402
+from alertscenario import AlertScenario  # noqa: E402
+from cluster import Cluster, own_database_server  # noqa: E402
+from faultproxy import FaultProxy  # noqa: E402
 from node import Node  # noqa: E402
+from outagecluster import V2, OutageCluster, ask, in_seconds, silence_of  # noqa: E402
 from ports import wait_until  # noqa: E402
+from receiver import Receiver  # noqa: E402
 
 DASHBOARD = {"uid": "ovens", "title": "Öfen 烤箱 🥖", "tags": ["a", "b"], "panels": [{"id": 1, "type": "stat", "title": "it's \\ \"hot\""}]}
 HOT = {"uid": "hot", "title": "Oven is hot", "condition": "B", "labels": {"cost": "$$ high", "value": "{{ $value }}"},
@@ -99,15 +105,40 @@ def fill(node, file):
     node.stop()
 
 
+def record_delivery(target: pathlib.Path, scratch: pathlib.Path) -> None:
+    """The node dies after a receiver has accepted a notification, and before the database knows it."""
+    node = Node(settings={"instance_name": "recorded"}, environment={"MD_FAILPOINT": "notify.answered:exit@1"}).start()
+    with Receiver(scratch / "delivery") as receiver:
+        scenario = AlertScenario(node, receiver)
+        scenario.configure({"all": [{}]})
+        scenario.call("POST", f"{V2}/alerts", [{"labels": {"alertname": "delivered"}, "endsAt": in_seconds(3600)}])
+        wait_until(lambda: not node.is_running, 60, "the node dies")
+    datadirectory.save(node, target, ["*.db", "node-id", "notify*"])
+    node.remove()
+
+
+def record_outage(target: pathlib.Path, scratch: pathlib.Path) -> None:
+    """The node dies in outage mode, after it has accepted a silence. No test listens on the address of its database."""
+    with own_database_server("postgres") as server, FaultProxy(server.port, host="127.0.0.9") as link, \
+            Cluster(server, 1, None, {"database.outage_after": "4s"}, start=False) as cluster:
+        [node] = cluster.nodes
+        url = server.url(cluster.database, link.port).replace("127.0.0.1", link.host)
+        node.settings["database.url"] = url
+        with OutageCluster(cluster, scratch, has_links=False) as outage:
+            outage.wait_for_copies()
+            link.down()
+            outage.wait_for(silences=True)
+            ask(node, outage.token, "POST", f"{V2}/silences", silence_of("known")).raise_for_status()
+            node.kill()
+            datadirectory.save(node, target, ["node-id", "known*", "outage/*.db"], databaseUrl=url, headers=outage.token)
+
+
 def main(folder):
     folder.mkdir(exist_ok=True)
     settings = {"instance_name": "recorded", "server.root_url": "http://recorded.example/", "quota.enabled": "true", "paths.data": "data"}
-    forget_machine = ["DELETE FROM cluster_node_config", "DELETE FROM self_sample", "UPDATE cluster_node SET host_id = 'recorded'"]
     node = Node(settings=settings)
     fill(node, folder / "sqlite.json")
-    database = sqlite3.connect(node.folder / "data/metrics-dashboard.db")
-    database.executescript(";".join(forget_machine))
-    (folder / "sqlite.sql").write_text("\n".join(database.iterdump()) + "\n")
+    (folder / "sqlite.sql").write_text(datadirectory.dump_of(node.folder / "data/metrics-dashboard.db"))
     node.run("backup", str(folder.resolve() / "sqlite.backup")).check_returncode()
     node.remove()
     for kind in ("postgres", "mysql"):
@@ -116,11 +147,14 @@ def main(folder):
             node = Node(server.url(name), settings)
             fill(node, folder / f"{kind}.json")
             node.remove()
-            server.sql(";".join(forget_machine), name)
+            server.sql(";".join(datadirectory.FORGET_MACHINE), name)
             command = (["pg_dump", "--no-owner", "--no-privileges", "--inserts", server.url(name)] if kind == "postgres" else
                        ["mariadb-dump", "--compact", "--hex-blob", "-h", "127.0.0.1", "-P", str(server.port), "-u", "root", name])
             dump = subprocess.run(command, check=True, capture_output=True, text=True).stdout
             (folder / f"{kind}.sql").write_text(re.sub(r"^(--.*|/\*.*|\\(un)?restrict.*)?\n", "", dump, flags=re.M))
+    with tempfile.TemporaryDirectory() as scratch:
+        record_delivery(folder / "delivery", pathlib.Path(scratch))
+        record_outage(folder / "outage", pathlib.Path(scratch))
 
 
 if __name__ == "__main__":

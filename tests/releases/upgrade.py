@@ -1,6 +1,6 @@
 """Rolling upgrade of three nodes from the previous release to this one, and rollback, while alerts fire.
 
-Usage: MDASH_OLD_SERVER=<program of 32fee36f> [MDASH_SERVER=<this one>] [MD_UPGRADE_DATABASE=mysql] pytest tests/releases/upgrade.py"""
+Usage: MDASH_OLD_SERVER=<program of e63f81ea> [MDASH_SERVER=<this one>] [MD_UPGRADE_DATABASE=mysql] pytest tests/releases/upgrade.py"""
 import json
 import os
 import pathlib
@@ -24,7 +24,7 @@ PULSES = ("pulse", "ImportedPulse")
 
 
 class NamingPrometheus(ScriptedPrometheus):
-    """Its series have a metric name, which is part of an alert's identity in the previous release."""
+    """Its series have a metric name, which is part of the identity of an imported rule's alert."""
 
     def respond(self, form):
         data = super().respond(form)

@@ -1,4 +1,4 @@
-"""A database outage in the middle of an upgrade from schema release 3, whose program MDASH_OLD_SERVER names."""
+"""A database outage in the middle of an upgrade from schema release 4, whose program MDASH_OLD_SERVER names."""
 import os
 
 import pytest
@@ -16,7 +16,7 @@ def database_server():
 
 
 @pytest.mark.parametrize("count", [1, 2])
-def test_old_nodes_confirm_the_outage_and_upgraded_ones_page_and_serve(make_cluster, tmp_path, count):
+def test_old_and_upgraded_nodes_serve_and_send_each_notification_once(make_cluster, tmp_path, count):
     cluster = make_cluster(3, None, {"database.outage_after": "30s"}, start=False)
     for node in cluster.nodes:
         node.binary = os.environ["MDASH_OLD_SERVER"]
@@ -28,11 +28,11 @@ def test_old_nodes_confirm_the_outage_and_upgraded_ones_page_and_serve(make_clus
             node.stop()
             node.binary = BINARY
             node.start()
-        outage.wait_for_copies(upgraded)
+        outage.wait_for_copies()
         outage.cut_database()
         outage.source.set(ending=0, new=9)
-        outage.wait_for(upgraded, reads=True)
-        assert view(upgraded[0], session) == 200
+        outage.wait_for(reads=True)
+        assert [view(node, session) for node in cluster.nodes] == [200] * 3
         assert (outage.statuses("ending", 2), outage.statuses("new", 1)) == (["firing", "resolved"], ["firing"])
 
         outage.end_outage()
@@ -40,7 +40,4 @@ def test_old_nodes_confirm_the_outage_and_upgraded_ones_page_and_serve(make_clus
         outage.settle(upgraded[0])
         wait_until(lambda: outage.statuses("new")[-1] == "resolved", 60, "the new alert resolves")
         got = {name: outage.statuses(name) for name in ("lasting", "ending", "new")}
-        print(got)
-        assert got["lasting"] == ["firing"]
-        assert got["ending"] in (["firing", "resolved"], ["firing", "resolved", "resolved"])  # an old node does not wait for the journals
-        assert got["new"] in (["firing", "resolved"], ["firing", "firing", "resolved"])
+        assert got == {"lasting": ["firing"], "ending": ["firing", "resolved"], "new": ["firing", "resolved"]}
