@@ -13,7 +13,7 @@ from node import PASSWORD
 
 @pytest.fixture(scope="session")
 def image(tmp_path_factory):
-    assert os.geteuid() == 0, "the image tests need root for chroot and mounts"
+    assert os.geteuid() == 0, "the image tests need root for runc"
     os.umask(0o022)
     folder = tmp_path_factory.mktemp("image")
     yield Image(pathlib.Path(os.environ["MDASH_EXTENDED"], "image/metrics-dashboard.tar"), folder)

@@ -39,6 +39,14 @@ def test_it_runs_as_any_user_with_only_the_data_directory_writable(make_containe
     assert re.findall(r"UTC (?!info).*", container.process.text()) == []
 
 
+def test_the_server_is_process_1_and_goes_on_after_sighup(make_container):
+    container = make_container().start()
+    assert container.execute("readlink", "/proc/1/exe").stdout.endswith("/metrics-dashboard-server\n")
+    container.execute("sh", "-c", "kill -HUP 1").check_returncode()
+    wait_until(lambda: "received SIGHUP" in container.text(), 10, "the log line")
+    assert container.status_of("/readyz") == 200
+
+
 def test_it_renders_chinese_text(make_container):
     api = make_container().start().api()
     panels = [{"id": number, "type": "text", "title": title} for number, title in enumerate(["处理器", "处理器", "数据库"], 1)]
