@@ -139,7 +139,7 @@ Result<JsonDocument> JsonDocument::parse(std::string_view text, const JsonLimits
     if (const auto error = makeRoom(*parser, text.size(), limits))
         return fail(ErrorCode::Internal, u"JSON parser: %1"_s.arg(QLatin1StringView(simdjson::error_message(error))));
     simdjson::dom::element root;
-    auto error = parser->parse(text.data(), text.size()).get(root);
+    auto error = parser->parse(text.empty() ? "" : text.data(), text.size()).get(root); // it copies with memcpy(), which takes no null
     if (mayBeWideInteger(error)) {
         const std::string repaired = withWideIntegersAsDoubles(text);
         error = makeRoom(*parser, repaired.size(), limits);
