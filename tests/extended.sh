@@ -1,21 +1,22 @@
 #!/bin/sh
 # Tests that need a large download, a JVM or a build of their own. Not part of tests/run.sh or CI.
-# To add a part: name it in PARTS and in usage(), and write its function part_NAME.
+# To add a part: describe it in usage(), and write its function part_NAME.
 set -eu
 cd "$(dirname "$0")/.."
-PARTS="elasticsearch opensearch upgrade prometheus prometheus3 clients keycloak samba backup commits standbys galera outage pods sockets dashboards image tidy"
-PARTS="$PARTS tutorial sanitizers debian12 debian13 gcc arm64 archives models"
+PARTS=$(sed -n 's/^part_\([a-z0-9]*\)().*/\1/p' tests/extended.sh | paste -s -d ' ')
 export MDASH_EXTENDED="${MDASH_EXTENDED:-$PWD/build/extended}"
 
 usage() {
     cat <<END
-Usage: sh tests/extended.sh [PART ...]
+Usage: sh tests/extended.sh [PART ... | --oldest N | --list]
 
-Runs the named parts, or all of them. Each installs what it needs; Debian packages need root or sudo.
+Runs the named parts, the N whose last pass is the oldest, or all of them. --list shows the last passes.
+Each part installs and builds what it needs; Debian packages need root or sudo.
+A pass is recorded in tests/extended-passes.tsv if the tree is clean and no variable below, other than the last two, is set.
 
   elasticsearch   queries against Elasticsearch 8.17.0, from Maven Central
   opensearch      the same against OpenSearch 2.19.1, from Maven Central
-  upgrade         three nodes of schema release 3 upgraded, downgraded and upgraded again while alerts fire; builds that release
+  upgrade         three nodes of schema release 4 upgraded, downgraded and upgraded again while alerts fire; builds that release
   prometheus      three nodes, which are killed and frozen, must notify as Prometheus and Alertmanager do
   prometheus3     histograms, exemplars, UTF-8 names, variables and time comparison on Prometheus 3.16; builds it, so needs Go 1.26
   backup          backs up each kind of database under load, and restores the file into each kind
@@ -31,9 +32,11 @@ Runs the named parts, or all of them. Each installs what it needs; Debian packag
   clients         Terraform's provider and other clients of Grafana (tests/clients.sh)
   keycloak        sign-in through Keycloak 26.4.7, from Maven Central, and oauth2-proxy 7.15.1; needs micromamba
   samba           users of Samba as Active Directory, on two nodes; needs root, and the ports 389 and 3268 of 127.0.0.1
-  image           builds the container image and runs it in a chroot, alone and as three nodes that are replaced; needs root
+  image           builds the container image and runs it under runc, alone and as three nodes that are replaced; needs root
   tidy            clang-tidy on all code since the first release
-  sanitizers      the unit tests with the address, undefined behaviour and thread sanitizers
+  sanitizers      the unit tests and real nodes with the address, undefined behaviour and thread sanitizers
+  databases       each HTTP test on each database; checks that tests/run.sh leaves out no SQL statement
+  timing          the tests with time limits, which are enforced only here; needs an idle machine
   debian12        both commands of the README, as an ordinary user of a minimal system; tests the last commit, and needs root
   debian13        the same on Debian 13
   gcc             a plain CMake build with GCC, and some HTTP tests
@@ -41,8 +44,8 @@ Runs the named parts, or all of them. Each installs what it needs; Debian packag
   archives        builds the archives, and runs them on a minimal Debian 13; needs Debian 12 and root
   models          checks the protocol in tests/models with spin
 
-  MDASH_SERVER      the node to test, as for the HTTP tests; build it first
-  MDASH_OLD_SERVER  a node of schema release 3, instead of building one
+  MDASH_SERVER      the node to test, instead of building one
+  MDASH_OLD_SERVER  a node of schema release 4, instead of building one
   MDASH_CHART       image: directory of Grafana's Helm chart, to configure the nodes as it does; needs helm
   MDASH_RULES       prometheus: directory of rule files, instead of generated rules
   MDASH_MINUTES     prometheus: length of the run; 10
@@ -73,6 +76,14 @@ part_clients() { sh tests/clients.sh; }
 
 part_models() { install_packages gcc spin && sh tests/models/run.sh; }
 part_sanitizers() { sh tests/run.sh memory threads; }
+part_timing() { sh tests/run.sh timing; }
+
+part_databases() {
+    statements=$MDASH_EXTENDED/statements
+    rm -rf "$statements" && mkdir -p "$statements" &&
+        MD_TEST_MATRIX=full MD_TEST_SQL_DIRECTORY=$statements MD_RECORD_SQL=$statements/default.all.unit sh tests/run.sh unit http &&
+        /usr/bin/python3 -B tests/http/statements.py "$statements"
+}
 
 # in_new_root RELEASE USER COMMAND: runs it in a clone of the last commit.
 in_new_root() {
@@ -216,46 +227,77 @@ part_samba() {
 }
 
 part_image() {
-    install_packages haproxy postgresql python3-pil python3-pytest python3-requests python3-yaml
+    install_packages haproxy postgresql python3-pil python3-pytest python3-requests python3-yaml runc
     if [ -n "${MDASH_SERVER:-}" ]; then set -- --binaries "$(dirname "$MDASH_SERVER")" --allow-test-key; fi
     sh resources/build-image.sh --output "$MDASH_EXTENDED/image" "$@" &&
         /usr/bin/python3 -B -m pytest -q -rfP -p no:cacheprovider tests/image
 }
 
 part_upgrade() {
-    old=$MDASH_EXTENDED/release-3
-    MDASH_OLD_SERVER=${MDASH_OLD_SERVER:-$old/$NODE}
-    if [ ! -x "$MDASH_OLD_SERVER" ]; then
-        mkdir -p "$old" && git archive 32fee36f | tar -x -C "$old" || return 1
+    old=$MDASH_EXTENDED/release-4
+    old_server=${MDASH_OLD_SERVER:-$old/$NODE}
+    if [ ! -x "$old_server" ]; then
+        mkdir -p "$old" && git archive e63f81ea | tar -x -C "$old" || return 1
         (cd "$old" && . resources/install.sh && build_node) || return 1
     fi
     install_packages haproxy ldap-utils mariadb-server postgresql python3-cryptography python3-pytest python3-requests slapd
     for database in postgres mysql; do
-        MDASH_OLD_SERVER=$MDASH_OLD_SERVER MD_UPGRADE_DATABASE=$database \
+        MDASH_OLD_SERVER=$old_server MD_UPGRADE_DATABASE=$database \
             /usr/bin/python3 -B -m pytest -q -rf -p no:cacheprovider tests/releases/upgrade.py \
             tests/http/extended/try_sign_in_upgrade.py tests/http/extended/try_upgrade_outage.py || return 1
     done
 }
 
-for part in "$@"; do
-    case " $PARTS " in
-    *" $part "*) ;;
-    *)
-        usage
-        if [ "$part" = --help ] || [ "$part" = -h ]; then exit 0; fi
-        echo "Unknown part: $part" >&2
-        exit 2
-        ;;
-    esac
-done
+passes() { /usr/bin/python3 -B tests/support/passes.py "$@"; }
+
+# The parts that are not named here test the node of the release directory, so it must be of this source.
+build_for() {
+    case $1 in archives | arm64 | databases | debian1? | gcc | image | models | sanitizers | tidy | timing) return 0 ;; esac
+    [ -z "${MDASH_SERVER:-}" ] || return 0
+    LOGS=build/logs
+    # shellcheck disable=SC2046
+    mkdir -p "$LOGS" && install_packages $(packages_of resources/packages.build) $(npm_package) &&
+        build_preset release-tests metrics-dashboard-server metrics-dashboard-server-next metrics-dashboard-licence
+}
+
+# record_pass PART COMMIT
+record_pass() {
+    # shellcheck disable=SC2046 # the names of the variables in usage()
+    overrides=$(for name in $(usage | sed -n 's/^  \(MD[A-Z_]*\) .*/\1/p' | grep -vx -e MDASH_MIRROR -e MDASH_EXTENDED); do
+        printenv "$name" >/dev/null && printf ' %s' "$name"
+    done) || true
+    if [ -n "$overrides" ]; then echo "Not recorded, because of$overrides."; else passes add "$1" "$2"; fi
+}
+
+refuse() {
+    usage >&2
+    echo "$1" >&2
+    exit 2
+}
 
 . resources/install.sh
 . tests/platforms/roots.sh
+# shellcheck disable=SC2046,SC2086 # lists of parts
+case ${1:-} in
+--help | -h) usage; exit 0 ;;
+--list) install_packages git python3 >/dev/null; passes list $PARTS; exit 0 ;;
+--oldest)
+    case $#:${2:-} in 2:*[!0-9]* | 2:0* | 2:) refuse "--oldest is \"$2\": expected a number from 1." ;; 2:*) ;; *) refuse "--oldest takes one number." ;; esac
+    install_packages git python3 >/dev/null
+    set -- $(passes list $PARTS | awk -v count="$2" 'NR <= count { print $1 }')
+    ;;
+'') set -- $PARTS ;;
+esac
+for part in "$@"; do
+    case " $PARTS " in *" $part "*) ;; *) refuse "Unknown part: $part" ;; esac
+done
+
+install_packages git python3 >/dev/null
 failed=
-parts="$*"
-for part in ${parts:-$PARTS}; do
+for part in "$@"; do
     echo "== $part"
-    "part_$part" || failed="$failed $part"
+    commit=$(passes clean)
+    if (build_for "$part" && "part_$part"); then record_pass "$part" "$commit"; else failed="$failed $part"; fi
 done
 echo "Failed parts:${failed:- none}"
 [ -z "$failed" ]

@@ -9,14 +9,15 @@ import pytest
 import requests
 
 import licences
+import passes
 from generatedpages import check_generated_section, check_help
 from node import BINARY, ROOT
 
 pytestmark = pytest.mark.only_on("sqlite")
 
 DOCS = ROOT / "docs"
+INSTALLED = ("docs", "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md")
 GENERATED = {DOCS / "reference" / name for name in ("command-line.md", "configuration.md", "metrics.md")}
-FOR_CONTRIBUTORS = {DOCS / name for name in ("architecture.md", "dependencies.md", "testing.md", "translating.md")}
 
 
 def files_in(top, suffixes):
@@ -62,18 +63,24 @@ def test_every_relative_link_has_a_target():
     assert not broken, "\n".join(broken)
 
 
+def test_the_manual_links_only_to_what_is_installed_with_it_and_to_the_source():
+    pages = [*DOCS.rglob("*.md"), *(ROOT / name for name in INSTALLED[1:])]
+    tops = {target.relative_to(ROOT).parts[0] for page in pages for target, _ in relative_links_of(page)}
+    assert tops <= {*INSTALLED, "app", "server", "shared"}
+
+
 def test_the_contents_list_every_page():
     contents = DOCS / "README.md"
     assert set(DOCS.rglob("*.md")) - {target for target, _ in relative_links_of(contents)} == {contents}
 
 
-def test_the_user_manual_has_at_most_40000_words():
-    pages = {ROOT / "README.md", *DOCS.rglob("*.md")} - GENERATED - FOR_CONTRIBUTORS
-    assert sum(map(word_count, pages)) <= 40_000
+def test_each_page_has_at_most_2500_words():
+    pages = {ROOT / "README.md", ROOT / "CONTRIBUTING.md", *DOCS.rglob("*.md")} - GENERATED
+    assert {str(page.relative_to(ROOT)): word_count(page) for page in pages if word_count(page) > 2_500} == {}
 
 
-def test_the_architecture_page_has_at_most_2500_words():
-    assert word_count(DOCS / "architecture.md") <= 2_500
+def test_the_tested_systems_are_those_of_the_recorded_passes():
+    check_generated_section(passes.PAGE, passes.HEADING, passes.tested_systems(passes.read()))
 
 
 @pytest.mark.parametrize("heading, program", [("Server", BINARY), ("Licence tool", licences.PROGRAM)], ids=["server", "licence"])
