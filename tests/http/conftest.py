@@ -5,7 +5,6 @@ import os
 import pathlib
 import subprocess
 import sys
-import urllib.parse
 import uuid
 
 import pytest
@@ -14,23 +13,34 @@ import requests
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 from cluster import Cluster, own_database_server  # noqa: E402
+from matrix import FULL, databases_for  # noqa: E402
+from migrated import client_of, clone_on_server, clone_sqlite, with_database  # noqa: E402
 from node import Node  # noqa: E402
 from openapi import OpenApi  # noqa: E402
 from outagecluster import OutageCluster  # noqa: E402
 
 SERVER = os.environ.get("MD_HTTP_TEST_DATABASE", "")
-# SQLite means one node; the guide, the packages and the scripts are the same for all databases.
-collect_ignore_glob = ["test_files.py", "test_guide.py", "test_packages.py", "test_quickstart.py"] if SERVER else ["test_cluster_*.py"]
+KIND = SERVER.split(":")[0].replace("postgresql", "postgres") or "sqlite"
+MATRIX = os.environ.get("MD_TEST_MATRIX", FULL)
 
 
 def pytest_configure(config):
     config.addinivalue_line("filterwarnings", "ignore:Unverified HTTPS request")  # certificates of the tests are nobody's
     config.addinivalue_line("markers", "only_on(*databases): of sqlite, postgres and mysql; it is no test of the others")
+    config.addinivalue_line("markers", "once_on(database): the other databases add nothing, so only the full matrix repeats it there")
+    config.addinivalue_line("markers", "starts_empty: its nodes get a database without tables, instead of a migrated one")
 
 
 def pytest_collection_modifyitems(items):
-    kind = SERVER.split(":")[0].replace("postgresql", "postgres") or "sqlite"
-    items[:] = [item for item in items if all(kind in mark.args for mark in item.iter_markers("only_on"))]
+    items[:] = [item for item in items if KIND in databases_for(item, MATRIX)]
+
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_runtest_setup(item):
+    """For tests/http/statements.py. The nodes of a file inherit the variable."""
+    if directory := os.environ.get("MD_TEST_SQL_DIRECTORY"):
+        scope = "default" if KIND in databases_for(item, "default") else "full"
+        os.environ["MD_RECORD_SQL"] = f"{directory}/{scope}.{KIND}.{item.path.stem}"
 
 
 @pytest.fixture(scope="session")
@@ -69,31 +79,46 @@ def answers_are_as_documented(undocumented_answers):
 
 def run_sql(url, statement):
     """By the command-line client of that server."""
-    parts = urllib.parse.urlsplit(url)
-    if parts.scheme.startswith("postgres"):
-        command = ["psql", "-q", url, "-c", statement]
-    else:
-        command = ["mariadb", "-h", "127.0.0.1", "-P", str(parts.port), "-u", parts.username or "root", "-e", statement, parts.path[1:]]
-    return subprocess.run(command, capture_output=True, text=True, timeout=30)
+    command = [*client_of(url), "-c" if url.startswith("postgres") else "-e", statement]
+    return subprocess.run(command, capture_output=True, text=True, timeout=60)
 
 
 def fresh_database(server=SERVER):
-    """URL of a new database on that server, or "" for SQLite."""
+    """URL of a new, empty database on that server, or "" for SQLite."""
     if not server:
         return ""
     name = "http_" + uuid.uuid4().hex[:12]
     made = run_sql(server, f"CREATE DATABASE {name}")
     assert made.returncode == 0, made.stderr
-    return urllib.parse.urlunsplit(urllib.parse.urlsplit(server)._replace(path="/" + name))
+    return with_database(server, name)
+
+
+def starts_migrated(request):
+    """Extended tests also use other servers and other releases, which the clones do not fit."""
+    return request.path.parent.name != "extended" and not request.node.get_closest_marker("starts_empty")
+
+
+def new_node(request, settings, environment=None):
+    if not starts_migrated(request) or settings.keys() & {"database.url", "database.path", "paths.data"}:
+        return Node(fresh_database(), settings, environment=environment)
+    if SERVER and MATRIX != FULL:  # a local copy costs as much as the start itself, and the cluster tests have one
+        settings = {"database.outage_mode": "false", **settings}
+    name = "http_" + uuid.uuid4().hex[:12]
+    node = Node(SERVER and with_database(SERVER, name), settings, environment=environment)
+    if SERVER:
+        clone_on_server(SERVER, name, f"CREATE DATABASE {name}" + (" TEMPLATE template0" if KIND == "postgres" else ""))
+    else:
+        clone_sqlite(node.folder / "data/metrics-dashboard.db")
+    return node
 
 
 @pytest.fixture
-def make_node():
+def make_node(request):
     """Factory of nodes that are not started; all are killed at the end."""
     made = []
 
     def make(**settings):
-        made.append(Node(fresh_database(), settings))
+        made.append(new_node(request, settings))
         return made[-1]
 
     yield make
@@ -102,12 +127,12 @@ def make_node():
 
 
 @pytest.fixture(scope="module")
-def module_node():
+def module_node(request):
     """Factory of started nodes with settings, for all tests of a module."""
     made = []
 
     def make(environment=None, **settings):
-        made.append(Node(fresh_database(), settings, environment=environment))
+        made.append(new_node(request, settings, environment))
         return made[-1].start()
 
     yield make
@@ -139,7 +164,7 @@ def database_server():
 def cluster(request, database_server):
     """Three nodes behind HAProxy, for all tests of a module; each leaves them as it found them: running."""
     failed = request.session.testsfailed
-    with Cluster(database_server) as one:
+    with Cluster(database_server, migrated=starts_migrated(request)) as one:
         yield one
         one.keeps_logs = request.session.testsfailed > failed
 
@@ -151,7 +176,7 @@ def make_cluster(request, database_server):
     made = []
 
     def make(*arguments, **options):
-        made.append(Cluster(database_server, *arguments, **options))
+        made.append(Cluster(database_server, *arguments, migrated=starts_migrated(request), **options))
         return made[-1].__enter__()
 
     yield make

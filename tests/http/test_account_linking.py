@@ -7,6 +7,8 @@ from ports import wait_until
 from slapd import PEOPLE, Slapd, attempt, ldif, sign_in
 from visitor import Visitor
 
+pytestmark = pytest.mark.once_on("sqlite")
+
 ABROAD = f"ou=abroad,{PEOPLE}"
 PROXY = {"auth.proxy.enabled": "true", "auth.proxy.whitelist": "127.0.0.1", "auth.proxy.headers": "Email:X-Mail"}
 

@@ -1,7 +1,11 @@
 """Posted alerts: the details that the page of active alerts shows, and when they are notified."""
+import pytest
+
 from alertscenario import ALERTMANAGER, AlertScenario
 from ports import wait_until
 from receiver import Receiver
+
+pytestmark = pytest.mark.once_on("sqlite")
 
 
 def test_an_alert_is_muted_only_if_all_of_its_policies_are(node, tmp_path):

@@ -4,6 +4,8 @@ import yaml
 
 from ports import wait_until
 
+pytestmark = pytest.mark.once_on("sqlite")
+
 RULES = "/api/v1/provisioning/alert-rules"
 POINTS = "/api/v1/provisioning/contact-points"
 POLICIES = "/api/v1/provisioning/policies"

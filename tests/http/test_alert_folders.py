@@ -119,6 +119,7 @@ def test_the_label_follows_when_a_parent_folder_is_renamed_and_moved(site):
                25, "an alert with the new path", 0.2)
 
 
+@pytest.mark.starts_empty
 def test_a_database_of_release_2_has_the_legacy_behaviour_until_it_is_switched(make_node):
     node = make_node()
     node.environment = {"STAGE": "prod"}

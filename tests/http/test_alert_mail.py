@@ -9,6 +9,8 @@ from aiosmtpd.smtp import AuthResult
 from mailbox import Mailbox, html_of, text_of
 from ports import wait_until
 
+pytestmark = pytest.mark.once_on("sqlite")
+
 ADA, BOB, GONE, FULL = (f"{name}@example.org" for name in ("ada", "bob", "gone", "full"))
 
 

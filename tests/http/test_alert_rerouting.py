@@ -1,7 +1,11 @@
 """Changes of the policy tree while an alert fires."""
+import pytest
+
 from alertscenario import AlertScenario, threshold_rule
 from receiver import Receiver
 from scriptedprometheus import ScriptedPrometheus
+
+pytestmark = pytest.mark.once_on("sqlite")
 
 
 def test_an_alert_whose_route_is_removed_and_restored_fires_again(node, tmp_path):

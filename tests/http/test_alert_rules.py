@@ -3,6 +3,8 @@ import copy
 
 import pytest
 
+pytestmark = pytest.mark.once_on("sqlite")
+
 PROVISIONING = "/api/v1/provisioning"
 RULES, POINTS, POLICIES = f"{PROVISIONING}/alert-rules", f"{PROVISIONING}/contact-points", f"{PROVISIONING}/policies"
 RULER = "/api/ruler/grafana/api/v1/rules"

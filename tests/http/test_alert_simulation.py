@@ -9,6 +9,8 @@ from node import PASSWORD
 from ports import free_port, wait_until
 from receiver import Receiver
 
+pytestmark = pytest.mark.once_on("sqlite")
+
 
 @pytest.fixture(scope="module")
 def scenario(module_node, tmp_path_factory):

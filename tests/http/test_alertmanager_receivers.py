@@ -8,6 +8,8 @@ from httpmock import HttpMock
 from ports import accepts, free_port, wait_until
 from processes import Process
 
+pytestmark = pytest.mark.once_on("sqlite")
+
 NOTIFICATION_LOG = "/api/alerting/notifications"
 LABELS = [{"alertname": "Disk", "team": "db", "site": 'Köln "2"', "env": "prod", **more} for more in (
     {"instance": "b", "job": "node"}, {"instance": "a", "job": "node"}, {"instance": "c", "job": "api"}, {"instance": "a"},

@@ -11,6 +11,8 @@ from signinadmin import Admin, in_parallel
 from slapd import Slapd
 from visitor import Visitor
 
+pytestmark = pytest.mark.once_on("sqlite")
+
 on_sqlite = pytest.mark.only_on("sqlite")
 
 USER = "X-WEBAUTH-USER"

@@ -13,6 +13,8 @@ from ports import wait_until
 from processes import Process
 from receiver import Receiver
 
+pytestmark = pytest.mark.starts_empty
+
 MakeNode = Callable[..., Node]
 on_sqlite = pytest.mark.only_on("sqlite")
 

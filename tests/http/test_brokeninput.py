@@ -2,11 +2,10 @@
 import json
 import random
 import socket
-import time
 
 import pytest
 
-SECONDS = 8  # of the random part
+SEEDS = 400  # of the random part
 
 DASHBOARD = {
     "uid": "broken", "title": "Broken", "schemaVersion": 39, "tags": ["a"], "time": {"from": "now-1h", "to": "now"}, "refresh": "5s",
@@ -79,10 +78,8 @@ def test_a_wrong_value_at_every_place_of_a_dashboard(node, api, value):
     assert is_alive(node)
 
 
-def test_random_breakage_in_bounded_time(node, api):
-    deadline, seed = time.monotonic() + SECONDS, 0
-    while time.monotonic() < deadline:
-        seed += 1
+def test_random_breakage(node, api):
+    for seed in range(1, SEEDS + 1):
         rng = random.Random(seed)
         broken = json.loads(json.dumps(DASHBOARD))
         for _ in range(rng.randint(1, 5)):

@@ -7,6 +7,8 @@ import pytest
 from oauthmock import OAuthMock
 from ports import free_port
 
+pytestmark = pytest.mark.starts_empty
+
 on_sqlite = pytest.mark.only_on("sqlite")
 
 OAUTH = "enabled = true\nclient_id = id\nclient_secret = hunter2\nauth_url = http://127.0.0.1/a\ntoken_url = http://127.0.0.1/t\n"

@@ -12,6 +12,8 @@ from signinadmin import Admin
 from slapd import Slapd, attempt, group_dn, password_of
 from visitor import Visitor
 
+pytestmark = pytest.mark.once_on("postgres")
+
 RECONNECT, SESSION_ENDED = 3011, 3500
 
 

@@ -3,6 +3,8 @@ import pytest
 from cluster import Cluster
 from ports import wait_until
 
+pytestmark = pytest.mark.once_on("postgres")
+
 
 @pytest.fixture(scope="module")
 def cluster(database_server):

@@ -3,11 +3,14 @@ import base64
 import os
 import subprocess
 
+import pytest
 import requests
 
 from node import Node
 from person import COOKIE
 from receiver import Receiver
+
+pytestmark = pytest.mark.starts_empty
 
 
 def backup(server, database, file):

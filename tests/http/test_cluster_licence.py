@@ -1,8 +1,12 @@
 """One licence applies to all nodes, whichever node it was installed on."""
 import time
 
+import pytest
+
 from licences import issue
 from ports import time_limit, wait_until
+
+pytestmark = pytest.mark.once_on("postgres")
 
 
 def customer(node):
@@ -17,7 +21,8 @@ def test_a_licence_installed_on_one_node_applies_on_all_within_two_seconds(clust
     root_url = cluster.nodes[0].api()("GET", "/api/licensing/token").json()["instance"]
     for number, node in enumerate(cluster.nodes):
         assert install(node, issue(root_url, customer=f"number {number}")).status_code == 200
-        wait_until(lambda number=number: set(map(customer, cluster.nodes)) == {f"number {number}"}, time_limit(2), "the licence on every node")
+        wait_until(lambda number=number: set(map(customer, cluster.nodes)) == {f"number {number}"}, time_limit(2),
+                   "the licence on every node")
         time.sleep(1)  # issue times have a resolution of one second, and the next licence must be newer
 
 

@@ -7,6 +7,8 @@ from mailbox import Mailbox, html_of, text_of
 from node import PASSWORD
 from person import Person
 
+pytestmark = pytest.mark.once_on("postgres")
+
 
 @pytest.fixture
 def mailbox():

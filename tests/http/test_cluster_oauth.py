@@ -97,11 +97,11 @@ def test_nodes_that_see_a_new_user_at_once_create_one_account(cluster, provider)
 
 
 @on_postgres
-def test_a_load_balancer_that_does_not_report_https_is_named_in_the_refusal(cluster, provider):
+def test_a_load_balancer_need_not_report_https(cluster, provider):
     configure(cluster, provider)
     visitor = Visitor(cluster.nodes[0], {"X-Forwarded-Proto": None})
-    visitor.get(provider.callback(visitor, account()))
-    assert "X-Forwarded-Proto" in visitor.refusal()
+    visitor.get(provider.callback(visitor, account("ana")))
+    assert visitor.user()["login"] == "ana"
 
 
 def test_a_replayed_state_is_refused_by_every_node(cluster, provider):

@@ -85,7 +85,7 @@ def test_a_cleartext_password_is_sent_only_over_tls(make_node: MakeNode, tmp_pat
         assert "allowCleartextPasswords requires TLS" in node.run("check-config").stderr
 
         node.settings["database.ssl_mode"] = "skip-verify"
-        for tls, expected, message in [(context, token.encode() + b"\0", "Access denied"), (None, b"", "without TLS")]:
+        for tls, expected, message in [(context, token.encode() + b"\0", "Access denied"), (None, b"", "SSL is required")]:
             received = pool.submit(request_cleartext_password, listener, tls)
             assert message in node.run("serve").stderr
             assert received.result() == expected

@@ -9,6 +9,8 @@ from metrics import metric
 from node import ROOT, Node
 from ports import wait_until
 
+pytestmark = pytest.mark.starts_empty
+
 IMAGE = {"security.require_secret_key": "true", "provisioning.accept_outvoted_reload": "true"}
 
 

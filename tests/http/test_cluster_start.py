@@ -5,6 +5,8 @@ from faultproxy import FaultProxy
 from ports import wait_until
 from processes import state_of
 
+pytestmark = pytest.mark.starts_empty
+
 NODES = 8
 
 

@@ -5,6 +5,8 @@ from crowd import Crowd
 from node import BINARY
 from ports import wait_until
 
+pytestmark = pytest.mark.starts_empty
+
 NEXT = BINARY + "-next"
 BACKFILL, CONTRACT = "schema-backfill-5", "schema-contract-5"
 

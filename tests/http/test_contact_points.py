@@ -8,6 +8,8 @@ import pytest
 from httpmock import HttpMock
 from ports import free_port, wait_until
 
+pytestmark = pytest.mark.once_on("sqlite")
+
 POINTS = "/api/v1/provisioning/contact-points"
 CONFIG = "/api/alertmanager/grafana/config/api/v1/alerts"
 RECEIVERS = "/api/alertmanager/grafana/config/api/v1/receivers"

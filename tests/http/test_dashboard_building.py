@@ -6,6 +6,8 @@ import pytest
 
 from httpmock import HttpMock
 
+pytestmark = pytest.mark.once_on("sqlite")
+
 SHARED = {"id": 1860, "json": {"title": "Node Exporter Full", "panels": []}}
 RESPONSES = {"/api/dashboards/1860": (200, SHARED), "/api/dashboards/2": (200, "<html>"), "/api/dashboards/3": (500, "")}
 

@@ -4,10 +4,14 @@ import subprocess
 import sys
 from email.message import EmailMessage
 
+import pytest
+
 from httpmock import HttpMock
 from node import PASSWORD, ROOT
 from ports import accepts, free_port, wait_until
 from processes import Process
+
+pytestmark = pytest.mark.once_on("sqlite")
 
 
 def test_a_second_run_adds_nothing(make_node, tmp_path):

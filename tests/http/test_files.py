@@ -6,6 +6,8 @@ import requests
 
 from ports import wait_until
 
+pytestmark = pytest.mark.only_on("sqlite")
+
 ENCODINGS = ["utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "utf-32", "cp1252"]
 NAME = "Größe – Zürich"
 

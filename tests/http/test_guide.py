@@ -23,6 +23,8 @@ from ports import accepts, free_port, wait_until
 from processes import Process
 from receiver import Receiver
 
+pytestmark = pytest.mark.only_on("sqlite")
+
 GUIDE = "docs/operate/high-availability.md"
 BACKUP = "docs/operate/backup-and-restore.md"
 WORKER_THREADS = 4  # the default with two CPUs, whatever this machine has

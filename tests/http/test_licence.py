@@ -7,6 +7,8 @@ import pytest
 from licences import KEY, PROGRAM, issue
 from ports import wait_until
 
+pytestmark = pytest.mark.once_on("sqlite")
+
 
 def vendor(*words, text=""):
     return subprocess.run([PROGRAM, *map(str, words)], input=text, capture_output=True, text=True, timeout=60)

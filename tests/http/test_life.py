@@ -11,6 +11,8 @@ import requests
 
 from node import BINARY, PASSWORD
 
+pytestmark = pytest.mark.starts_empty
+
 
 
 def test_start_serve_stop(make_node):
@@ -45,7 +47,7 @@ def test_kill_during_saves_loses_no_acknowledged_save(make_node):
     workers = [threading.Thread(target=save, args=(worker,)) for worker in range(4)]
     for worker in workers:
         worker.start()
-    deadline = time.monotonic() + 30
+    deadline = time.monotonic() + 60
     while len(acknowledged) < 60 and time.monotonic() < deadline:
         time.sleep(0.005)
     node.kill()

@@ -12,6 +12,8 @@ from node import PASSWORD
 from person import Person
 from ports import time_limit, wait_until
 
+pytestmark = pytest.mark.once_on("sqlite")
+
 
 def admin(node):
     return Person(node.url).sign_in("admin", PASSWORD)

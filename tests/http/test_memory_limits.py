@@ -5,6 +5,8 @@ import pytest
 from alertscenario import PROVISIONING, threshold_rule
 from ports import wait_until
 
+pytestmark = pytest.mark.once_on("sqlite")
+
 ERROR_MESSAGE = "The request needs more than 16 MiB of memory ([memory] request_limit_mb): query less data"
 APIS = "/apis/dashboard.grafana.app/v1/namespaces/default/dashboards?dryRun=All"
 

@@ -1,6 +1,8 @@
 """Errors carry an id and arguments beside their English message, so that clients can translate them."""
 import pytest
 
+pytestmark = pytest.mark.once_on("sqlite")
+
 
 def text(text_id, *arguments):
     return {"id": text_id, "args": list(arguments)}

@@ -6,6 +6,8 @@ import pytest
 from node import PASSWORD
 from ports import free_port, wait_until
 
+pytestmark = pytest.mark.once_on("sqlite")
+
 SECRETS = {
     "security.secret_key": "key-that-seals-0123456789abcdefghij",
     "smtp.password": 'mail"pass\\word',

@@ -7,6 +7,8 @@ from test_switch import PROVISIONING, SHADOW, grafana_at, imported, uids
 from ports import wait_until
 from receiver import Receiver
 
+pytestmark = pytest.mark.once_on("sqlite")
+
 ALERTMANAGER = "/api/alertmanager/grafana"
 TIMING = {"group_by": ["alertname"], "group_wait": "0s", "group_interval": "1s"}
 ALWAYS = [{"refId": "A", "datasourceUid": "__expr__", "model": {"type": "math", "expression": "1"}}]

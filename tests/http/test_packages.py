@@ -8,7 +8,8 @@ import pytest
 from node import BINARY, ROOT
 
 EVERYWHERE = {"libc6", "libgcc-s1"}
-pytestmark = pytest.mark.skipif(platform.freedesktop_os_release().get("VERSION_ID") != "12", reason="the list is for the Debian 12 image")
+pytestmark = [pytest.mark.skipif(platform.freedesktop_os_release().get("VERSION_ID") != "12", reason="the list is for the Debian 12 image"),
+              pytest.mark.only_on("sqlite")]
 
 
 def test_every_library_of_the_node_is_in_a_package_of_the_list():

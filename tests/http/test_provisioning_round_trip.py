@@ -4,6 +4,8 @@ import random
 
 import pytest
 
+pytestmark = pytest.mark.once_on("sqlite")
+
 PROVISIONING = "/api/v1/provisioning"
 RULES = f"{PROVISIONING}/alert-rules"
 ROUNDS = 12

@@ -5,6 +5,8 @@ import pytest
 
 from node import ROOT
 
+pytestmark = pytest.mark.only_on("sqlite")
+
 SCRIPTS = [str(ROOT / "resources/quickstart.sh"), str(ROOT / "resources/demo-cluster.sh")]
 
 

@@ -106,6 +106,7 @@ def test_a_notification_in_a_delivery_journal_is_not_sent_again(make_node, direc
         return [each["state"] for each in api("GET", "/api/alerting/notifications").json()["notifications"]]
 
     wait_until(lambda: states() == ["sent"], 45, "only the journal can say so, because the receiver is gone", 0.2)
+    assert node.stop() == 0
 
 
 @pytest.mark.only_on("sqlite")
@@ -119,3 +120,4 @@ def test_a_node_that_is_upgraded_during_an_outage_continues_from_the_copy_and_it
     assert ask(node, recorded["headers"], "GET", "/api/dashboards/uid/shop").json()["dashboard"]["panels"] == DASHBOARD["panels"]
     wait_until(lambda: [each["comment"] for each in ask(node, recorded["headers"], "GET", f"{V2}/silences").json()] == ["known: known ✓"],
                20, "the silence of the journal", 0.3)
+    assert node.stop() == 0

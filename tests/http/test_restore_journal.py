@@ -6,6 +6,8 @@ from alertscenario import ALERTMANAGER, AlertScenario
 from node import ROOT
 from receiver import Receiver
 
+pytestmark = pytest.mark.starts_empty
+
 
 @pytest.mark.only_on("sqlite")
 def test_the_journal_queues_nothing_after_a_restore(make_node, tmp_path):

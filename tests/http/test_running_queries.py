@@ -8,6 +8,8 @@ import pytest
 from node import PASSWORD
 from ports import wait_until
 
+pytestmark = pytest.mark.once_on("sqlite")
+
 
 @pytest.fixture(scope="module")
 def node(module_node):

@@ -8,6 +8,8 @@ import pytest
 from fakeprometheus import fake_prometheus
 from schemav2 import auto_grid, custom, grid, kind, panel, query, repeat, resource, rows, rule, section, spec_of, tabs
 
+pytestmark = pytest.mark.once_on("sqlite")
+
 FLEET = spec_of(
     tabs(section("Overview", grid(1), variables=[custom("zone", "east,west")]),
          section("By host", rows(section("Disks", tabs(section("Read", auto_grid(2, 3)), section("Write", grid(4))))),

@@ -6,6 +6,8 @@ import pytest
 from ports import wait_until
 from receiver import Receiver
 
+pytestmark = pytest.mark.starts_empty
+
 NEW_KEY = "the-new-key-of-the-tests-0123456789"
 
 

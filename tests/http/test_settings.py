@@ -12,7 +12,7 @@ import requests
 from node import BINARY
 from ports import wait_until
 
-pytestmark = pytest.mark.only_on("sqlite")
+pytestmark = [pytest.mark.only_on("sqlite"), pytest.mark.starts_empty]
 
 
 def run(folder, *words, **environment):

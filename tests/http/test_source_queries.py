@@ -11,6 +11,8 @@ import pytest
 from alertscenario import threshold_rule
 from sourceclient import BEGIN, SourceClient, columns_of
 
+pytestmark = pytest.mark.once_on("sqlite")
+
 sqlite_only = pytest.mark.only_on("sqlite")
 OVER_TIME = {"id": "t", "type": "date_histogram", "settings": {"interval": "auto"}}
 BY_HOST = {"id": "h", "type": "terms", "field": "host", "settings": {"size": "0", "orderBy": "1"}}

@@ -72,7 +72,8 @@ def test_a_query_error_is_reported(source, sql, words):
 def test_panels_variables_and_annotations_get_the_exact_ends_of_a_range_that_stands_still(source, start, end, expected):
     ends = "CONCAT(SUBSTRING($__timeFrom(), 12, 8), ' ', SUBSTRING($__timeTo(), 12, 8))"
     dashboard = source.dashboard(
-        [{"refId": "A", "format": "table", "rawSql": f"SELECT {ends} AS ends"}], [{"name": "v", "type": "query", "query": f"SELECT {ends}"}],
+        [{"refId": "A", "format": "table", "rawSql": f"SELECT {ends} AS ends"}],
+        [{"name": "v", "type": "query", "query": f"SELECT {ends}"}],
         [{"name": "Events", "enable": True, "rawQuery": f"SELECT $__unixEpochFrom() + 1 AS time, {ends} AS text"}])
     request = {"from": start, "to": end, "timezone": "utc"}
     source.api("POST", "/api/dashboards/db", json={"dashboard": dashboard, "overwrite": True}).raise_for_status()

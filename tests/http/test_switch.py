@@ -15,6 +15,8 @@ from node import Node
 from ports import wait_until
 from receiver import Receiver
 
+pytestmark = pytest.mark.starts_empty
+
 MakeNode = Callable[..., Node]
 on_sqlite = pytest.mark.only_on("sqlite")
 SHADOW, PROVISIONING = "/api/alerting/shadow", "/api/v1/provisioning"

@@ -9,6 +9,8 @@ import requests
 
 from ports import time_limit
 
+pytestmark = pytest.mark.once_on("sqlite")
+
 
 class Source(http.server.BaseHTTPRequestHandler):
     """Answers every call with nothing, as a Prometheus without series."""

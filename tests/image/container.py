@@ -59,7 +59,8 @@ class Container(Node):
         linux["namespaces"].remove({"type": "network"})
         mounts = [each for each in specification["mounts"] if each["destination"] != DATA]
         volume = {"destination": DATA, "type": "bind", "source": f"{self.root}{DATA}", "options": ["rbind", "rw"]}
-        return specification | {"hostname": self.folder.name, "root": {"path": str(self.root), "readonly": True}, "mounts": [*mounts, volume]}
+        return specification | {"hostname": self.folder.name, "root": {"path": str(self.root), "readonly": True},
+                                "mounts": [*mounts, volume]}
 
     def _runc(self, *words: str, stdin: str = "") -> subprocess.CompletedProcess:
         return subprocess.run(["runc", *words], input=stdin, capture_output=True, text=True, timeout=60)

@@ -1,8 +1,11 @@
 """Finds uses of TRY that can skip destructors. shared/base/try.h has the rule."""
 import re
 
-NOT_CODE = re.compile(r"""//[^\n]*|/\*.*?\*/|R"(\w*)\(.*?\)\1"|"(?:\\.|[^"\\\n])*"|(?<![0-9a-fA-F])'(?:\\.|[^'\\\n])+'|^[ \t]*\#(?:\\\n|[^\n])*""",
-                      re.S | re.M)
+COMMENT = r"//[^\n]*|/\*.*?\*/"
+STRING = r'R"(\w*)\(.*?\)\1"|"(?:\\.|[^"\\\n])*"'
+CHARACTER = r"(?<![0-9a-fA-F])'(?:\\.|[^'\\\n])+'"  # not the separator in 1'000
+DIRECTIVE = r"^[ \t]*#(?:\\\n|[^\n])*"
+NOT_CODE = re.compile("|".join((COMMENT, STRING, CHARACTER, DIRECTIVE)), re.S | re.M)
 BRACKETED = re.compile(r"\([^()]*\)")
 # What may precede a statement without ending in ; { or }. The contents of parentheses are gone by then.
 STATEMENT_START = r"(?:\s*(?:(?:if|if constexpr|for|while) ?@|else\b|do\b|default:|case\b.*?[^:]:(?!:)))*\s*"

@@ -42,11 +42,12 @@ def own_database_server(kind, options=()):
 
 class Cluster:
     """`balancer` is "haproxy", "nginx" or None; `settings` go to every node, "section.key" -> value; `database_port` is that
-    of a proxy in front of the database server; `start` false leaves all nodes and the balancer to the test."""
+    of a proxy in front of the database server; `start` false leaves all nodes and the balancer to the test; `migrated` saves
+    the first node the migrations."""
 
-    def __init__(self, server, count=3, balancer="haproxy", settings=None, database_port=None, start=True):
+    def __init__(self, server, count=3, balancer="haproxy", settings=None, database_port=None, start=True, migrated=False):
         self.server = server
-        self.database = server.make_database()
+        self.database = server.make_database(migrated)
         self.folder = roomy_folder("mdash-cluster-")
         url = server.url(self.database, database_port)
         self.nodes = [self._make_node(number, url) for number in range(1, count + 1)]

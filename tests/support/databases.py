@@ -31,16 +31,21 @@ START_SECONDS = 60
 STOP_SECONDS = 20
 
 
+def postgres_program(name: str) -> str:
+    """The program itself: Debian's wrapper in /usr/bin takes longer to start than most statements take to run."""
+    directories = sorted(glob.glob(os.environ.get("MD_TEST_POSTGRES_BIN", "/usr/lib/postgresql/*/bin")))
+    if not directories:
+        sys.exit("databases.py: PostgreSQL is not installed; apt-get install postgresql")
+    return f"{directories[-1]}/{name}"
+
+
 class Postgres:
     name, account, variable, stop_signal = "postgres", "postgres", "MD_TEST_POSTGRES", signal.SIGINT
 
     def __init__(self, folder, port):
         self.data, self.port = folder / "data", port
         self.url = f"postgres://postgres@127.0.0.1:{port}/postgres?sslmode=disable"
-        bins = sorted(glob.glob(os.environ.get("MD_TEST_POSTGRES_BIN", "/usr/lib/postgresql/*/bin")))
-        if not bins:
-            sys.exit("databases.py: PostgreSQL is not installed; apt-get install postgresql")
-        self.bin = pathlib.Path(bins[-1])
+        self.bin = pathlib.Path(postgres_program("postgres")).parent
 
     def prepare(self):
         return [self.bin / "initdb", "-D", self.data, "-A", "trust", "-U", "postgres", "-E", "UTF8", "--locale=C.UTF-8",

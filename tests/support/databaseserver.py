@@ -7,6 +7,7 @@ import uuid
 
 import databases
 from certificates import make_certificates
+from migrated import clone_on_server
 from ports import wait_until
 from processes import Process
 
@@ -50,12 +51,17 @@ class DatabaseServer:
     def thaw(self):
         self.process.thaw()
 
-    def make_database(self):
-        """The name of a new, empty database, made as docs/operate/high-availability.md says, with a user of the same name."""
+    def make_database(self, migrated=False):
+        """The name of a new database, made as docs/operate/high-availability.md says, with a user of the same name. It is empty, or has
+        the schema if `migrated`."""
         name = "cluster_" + uuid.uuid4().hex[:12]
         text = (SHIPPED / ("postgresql.sql" if self.kind == "postgres" else "mariadb.sql")).read_text()
-        for statement in text.replace("metrics_dashboard", name).replace("change-me", PASSWORD).split(";")[:-1]:
-            self.sql(statement)
+        script = text.replace("metrics_dashboard", name).replace("change-me", PASSWORD)
+        if migrated:
+            clone_on_server(self._server.url, name, script, owner=name)
+        else:
+            for statement in script.split(";")[:-1]:
+                self.sql(statement)
         return name
 
     def url(self, database, port=None):
@@ -74,7 +80,8 @@ class DatabaseServer:
 
     def _ask(self, statement, database=None):
         if self.kind == "postgres":
-            command = ["psql", "-XqAt", "-F", "\t", "-v", "ON_ERROR_STOP=1", self._administrator(database or "postgres"), "-c", statement]
+            command = [databases.postgres_program("psql"), "-XqAt", "-F", "\t", "-v", "ON_ERROR_STOP=1",
+                       self._administrator(database or "postgres"), "-c", statement]
         else:
             command = ["mariadb", "--no-defaults", "-h", "127.0.0.1", "-P", str(self.port), "-u", "root", "-BN", "-e", statement,
                        *([database] if database else [])]

@@ -35,7 +35,8 @@ def save(node: Node, target: pathlib.Path, patterns: list[str], **facts: object)
 
 
 def load(node: Node, source: pathlib.Path) -> dict:
-    """Also sets the node's clock to the time of the recording, because journals and copies expire. Returns the recorded facts."""
+    """Also sets the node's clock to the time of the recording, because journals and copies expire. Returns the recorded facts.
+    Stop the node instead of killing it, or libfaketime leaves files in /dev/shm."""
     shutil.copytree(source, node.folder / "data")
     for dump in (node.folder / "data").rglob("*.sql"):
         with contextlib.closing(sqlite3.connect(dump.with_suffix(".db"))) as database:

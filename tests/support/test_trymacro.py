@@ -9,9 +9,11 @@ from trymacro import misuses
 
 
 @pytest.mark.parametrize("code", [
-    "TRY(a());", "const Rule rule = TRY(store.rule(uid));", "auto [a, b] =\n    TRY(c(\")\"));", "if (a(b))\n    TRY(c());\nelse TRY(d());",
-    "m_rows[key(1)]->value += TRY(a());", "for (int i = 0; i < 2; ++i) a = TRY(b(i));", "case Kind::A: TRY(a()); break;", "return TRY(a());",
-    "TRY(transact([&]() -> Result<void> { TRY(a()); return {}; }));", "// f(TRY(a()))", "auto s = \"f(TRY(a()))\";", "int n = 1'000; TRY(a());"])
+    "TRY(a());", "const Rule rule = TRY(store.rule(uid));", "auto [a, b] =\n    TRY(c(\")\"));",
+    "if (a(b))\n    TRY(c());\nelse TRY(d());", "m_rows[key(1)]->value += TRY(a());",
+    "for (int i = 0; i < 2; ++i) a = TRY(b(i));", "case Kind::A: TRY(a()); break;", "return TRY(a());",
+    "TRY(transact([&]() -> Result<void> { TRY(a()); return {}; }));", "// f(TRY(a()))", "auto s = \"f(TRY(a()))\";",
+    "int n = 1'000; TRY(a());"])
 def test_a_whole_statement_or_right_hand_side_is_accepted(code):
     assert misuses("void f()\n{\n" + code + "\n}") == []
 
