@@ -1,6 +1,6 @@
 #!/bin/sh
 # Installs the test tools, builds, runs the tests, and ends with the line "N passed, N failed, N skipped".
-# shellcheck disable=SC2317 # functions that run() calls by name
+# shellcheck disable=SC2317,SC2086 # functions that run() calls by name; lists of files
 set -u
 cd "$(dirname "$0")/.." || exit 1
 . resources/install.sh
@@ -8,6 +8,9 @@ cd "$(dirname "$0")/.." || exit 1
 usage() {
     cat <<EOF
 Usage: sh tests/run.sh [part …]
+       sh tests/run.sh --changed [REV]
+
+--changed builds and runs only what the changes since REV can affect, and says what it leaves out. REV is HEAD by default.
 
 Parts that run by default:
   http      a real node over HTTP on each database
@@ -19,24 +22,29 @@ Parts that run by default:
   install   the preset server-only, installed and packaged
   lint      formatters and linters on new and changed code
 
-Parts that need a build of their own, and which "tests/extended.sh sanitizers" runs:
-  memory    the unit tests with the address and undefined behaviour sanitizers
-  threads   the concurrent ones with the thread sanitizer
+Parts that tests/extended.sh runs:
+  memory    unit and HTTP tests with the address and undefined behaviour sanitizers, in a build of their own
+  threads   concurrent unit tests, and nodes that notify, lose their database and restart, with the thread sanitizer
+  timing    the tests with time limits, one at a time, with those limits enforced
 
 Options: --help. Logs go to build/logs.
 EOF
 }
 
-PARTS=
-while [ $# -gt 0 ]; do
-    case $1 in
-    unit | memory | threads | web | http | reference | browser | console | install | lint) PARTS="$PARTS $1" ;;
-    --help | -h) usage; exit 0 ;;
-    *) usage >&2; STEP=arguments; die "unknown part \"$1\"." ;;
-    esac
-    shift
-done
+is_part() {
+    case $1 in unit | memory | threads | timing | web | http | reference | browser | console | install | lint) ;; *) return 1 ;; esac
+}
+
+STEP=arguments PARTS='' SINCE=''
+case ${1:-} in
+--help | -h) usage; exit 0 ;;
+--changed) SINCE=${2:-HEAD}; [ $# -le 2 ] || die "--changed takes one revision, and no parts." ;;
+*) for part in "$@"; do is_part "$part" || { usage >&2; die "unknown part \"$part\"."; }; done; PARTS=$* ;;
+esac
 PARTS=${PARTS:-unit web http reference browser console install lint}
+# Lists of test files, or for the unit tests a pattern of names. Empty means all.
+HTTP_FILES='' CONSOLE_FILES='' BROWSER_FILES='' REFERENCE_FILES='' UNIT_TESTS='' UNIT_PROGRAMS=''
+export MD_TEST_MATRIX="${MD_TEST_MATRIX:-default}"
 PYTHON=/usr/bin/python3 # Debian's, which the packages belong to, also where another one comes first
 LOGS=$PWD/build/logs
 COUNTS=$LOGS/counts
@@ -116,6 +124,33 @@ unit_tests() {
     with_databases env QT_QPA_PLATFORM=offscreen ctest -V -j "$(($(nproc) + 1))" --preset "$@"
 }
 
+# with_sanitizer PRESET COMMAND …: with the programs of that preset. Fails if any process reported, also one whose test passed.
+with_sanitizer() (
+    reports=$LOGS/sanitizer-reports/$name
+    rm -rf "$reports" && mkdir -p "$reports" || exit 1
+    export MDASH_SERVER="$PWD/build/$1/server/metrics-dashboard-server" MD_TEST_MATRIX=once MD_TEST_SANITIZER="$1"
+    export ASAN_OPTIONS="log_path=$reports/process" UBSAN_OPTIONS="log_path=$reports/process print_stacktrace=1"
+    export LSAN_OPTIONS="suppressions=$PWD/tests/sanitizers/leaks.txt print_suppressions=0"
+    # Qt is not built for the thread sanitizer, and its children execute a program at once.
+    export TSAN_OPTIONS="log_path=$reports/process suppressions=$PWD/tests/sanitizers/threads.txt die_after_fork=0 ignore_noninstrumented_modules=1"
+    shift
+    "$@"
+    verdict=$?
+    for report in "$reports"/*; do
+        [ ! -f "$report" ] || { head -n 80 "$report"; echo "FAILED: sanitizer report $report"; verdict=1; }
+    done
+    exit $verdict
+)
+
+pytest() {
+    QT_QPA_PLATFORM=offscreen $PYTHON -m pytest -q -rf -p no:cacheprovider "$@"
+}
+
+# with_time_limits PATTERN: the test files that state a time limit.
+with_time_limits() {
+    git grep -lE 'time_limit\(|timeLimit\(|VERIFY_WITHIN\(' -- "$1"
+}
+
 wants() {
     case " $PARTS " in *" $1 "*) return 0 ;; *) return 1 ;; esac
 }
@@ -124,24 +159,36 @@ step "packages"
 # shellcheck disable=SC2046
 install_packages $(packages_of resources/packages.build resources/packages.console resources/packages.test) $(npm_package)
 
+if [ -n "$SINCE" ]; then
+    step "what the changes since $SINCE can affect"
+    selection=$($PYTHON -B tests/changed.py "$SINCE") || die "the changes could not be listed. Name a commit of this repository."
+    eval "$selection"
+    export MDASH_TIDY_SINCE="$SINCE"
+fi
+
+NODE_PROGRAMS="metrics-dashboard-server metrics-dashboard-server-next metrics-dashboard-licence"
 WITH_NODES= # process ids
-if wants http || wants reference || wants browser || wants console; then
+if wants http || wants reference || wants browser || wants console || wants timing; then
     step "build of the node"
-    build_preset console-tests metrics-dashboard-server metrics-dashboard-server-next metrics-dashboard-licence
+    build_preset console-tests $NODE_PROGRAMS
 fi
 if wants http; then
     step "a real node over HTTP (in parallel with the builds)"
-    beside http count_line with_databases $PYTHON tests/http/run.py
+    beside http count_line with_databases $PYTHON tests/http/run.py $HTTP_FILES
     WITH_NODES=$!
 fi
 if wants browser; then
     step "a real browser (in parallel with the builds)"
-    beside browser count_line sh tests/web/browser.sh
+    beside browser count_line sh tests/web/browser.sh $BROWSER_FILES
     WITH_NODES="$WITH_NODES $!"
 fi
-if wants unit || wants console || wants lint; then
-    step "build of the desktop console and the unit tests"
-    build_preset console-tests metrics-dashboard-console unit-tests console-steps mdash_web
+if wants unit || wants timing; then
+    step "build of the unit tests"
+    build_preset console-tests ${UNIT_PROGRAMS:-unit-tests}
+fi
+if wants console || wants timing; then
+    step "build of the desktop console and its tests"
+    build_preset console-tests metrics-dashboard-console console-steps
 fi
 if wants web; then
     step "browser UI: types, lint, unit tests"
@@ -150,40 +197,58 @@ if wants web; then
 fi
 if wants reference; then
     step "panels against Grafana's libraries"
-    run reference count_line sh tests/reference/run.sh
+    run reference count_line sh tests/reference/run.sh $REFERENCE_FILES
 fi
 if wants install; then
     step "server-only build, installed and packaged"
     build_preset server-only
-    run install count_pytest $PYTHON -m pytest -q -rf -p no:cacheprovider tests/install
+    run install count_pytest pytest tests/install
 fi
 if wants lint; then
     step "formatters and linters (in parallel with the remaining tests)"
+    build_preset console-tests mdash_web
     { $PYTHON -m venv build/lint && build/lint/bin/pip install -q -r tests/lint/requirements.txt; } || die "ruff could not be installed."
     beside lint count_line nice -n 19 sh -c ". tests/web/node.sh && $PYTHON tests/lint/run.py"
 fi
-for part in $WITH_NODES; do wait "$part"; done # tests that measure time would suffer beside them
+for part in $WITH_NODES; do wait "$part"; done # more at once would only make each slower
 if wants unit; then
     step "unit tests (in parallel with the remaining tests)"
-    beside unit count_qt unit_tests release-tests -LE web
+    beside unit count_qt unit_tests release-tests -LE web -R "${UNIT_TESTS:-.}"
 fi
 if wants console; then
     step "the desktop console"
-    run console count_pytest env QT_QPA_PLATFORM=offscreen $PYTHON -m pytest -q -rf -p no:cacheprovider -n 2 --dist loadfile tests/app
-fi
-if wants memory; then
-    step "unit tests with the address and undefined behaviour sanitizers"
-    build_preset asan unit-tests
-    run memory count_qt unit_tests asan
-fi
-if wants threads; then
-    step "concurrent code with the thread sanitizer"
-    build_preset tsan unit-tests
-    TSAN_OPTIONS="ignore_noninstrumented_modules=1 die_after_fork=0" # Qt is not built for it; its children exec at once
-    export TSAN_OPTIONS
-    run threads count_qt with_databases ctest --preset tsan -V -L concurrent
+    run console count_pytest pytest -n 2 --dist loadfile ${CONSOLE_FILES:-tests/app}
 fi
 wait
+if wants timing; then
+    step "time limits"
+    export MD_TEST_TIME_LIMITS=1
+    # shellcheck disable=SC2046
+    {
+        run timing-unit count_qt unit_tests release-tests -j 1 \
+            -R "^($(with_time_limits 'tests/unit/*/tst_*.cpp' | sed 's|.*/\(.*\)\.cpp|\1|' | paste -s -d '|'))$"
+        run timing-http count_line with_databases $PYTHON tests/http/run.py --serial $(with_time_limits 'tests/http/test_*.py') \
+            tests/http/test_cluster_commit_faults.py
+        run timing-console count_pytest pytest $(with_time_limits 'tests/app/test_*.py') tests/app/test_faults.py
+        run timing-browser count_line sh tests/web/browser.sh $(with_time_limits 'tests/web/*.test.mjs')
+    }
+    unset MD_TEST_TIME_LIMITS
+fi
+if wants memory || wants threads; then install_packages 'llvm-16|llvm'; fi # names the functions in reports and suppressions
+if wants memory; then
+    step "the address and undefined behaviour sanitizers"
+    build_preset asan unit-tests $NODE_PROGRAMS
+    run memory-unit count_qt with_sanitizer asan unit_tests asan
+    run memory-http count_line with_sanitizer asan with_databases $PYTHON tests/http/run.py
+fi
+if wants threads; then
+    step "the thread sanitizer"
+    build_preset tsan unit-tests $NODE_PROGRAMS
+    run threads-unit count_qt with_sanitizer tsan unit_tests tsan -L concurrent
+    run threads-http count_line with_sanitizer tsan with_databases $PYTHON tests/http/run.py \
+        tests/http/test_*notification*.py tests/http/test_*outage*.py tests/http/test_*restart*.py tests/http/test_life.py \
+        tests/http/test_cluster_alerts.py tests/http/test_cluster_without_database.py
+fi
 
 while read -r part; do show_failures "$part"; done <"$FAILED" # again, because CI services shorten long output
 [ ! -s "$FAILED" ] || printf '\nFailed parts: %s; their logs are in build/logs.\n' "$(paste -s -d ' ' "$FAILED")"

@@ -3,6 +3,7 @@
 #include "base/try.h"
 #include "platform/cluster/eventbus.h"
 #include "platform/http/httpserver.h"
+#include "platform/work/threadsanitizer.h"
 #include "runtime/clustermember.h"
 #include "runtime/knowndatabase.h"
 #include "runtime/workergraph.h"
@@ -124,7 +125,17 @@ public:
 
 private:
     /// Runs @p job on the thread, and waits for it.
-    void call(const std::function<void()> &job) { QMetaObject::invokeMethod(&m_tick, job, Qt::BlockingQueuedConnection); }
+    void call(const std::function<void()> &job)
+    {
+        const auto run = [&] {
+            reportAcquire(&m_thread);
+            job();
+            reportRelease(&m_thread);
+        };
+        reportRelease(&m_thread);
+        QMetaObject::invokeMethod(&m_tick, run, Qt::BlockingQueuedConnection);
+        reportAcquire(&m_thread);
+    }
 
     const OutageRuntime m_owner;
     QThread m_thread;

@@ -20,7 +20,7 @@ Field &fieldOf(const QWidget &form, const QString &label)
 void trigger(const QWidget &page, const QString &text)
 {
     QAction &action = part<QAction>(page, [&text](const QAction &each) { return each.text() == text; });
-    QTRY_VERIFY_WITH_TIMEOUT(action.isEnabled(), hangLimit);
+    QTRY_VERIFY_WITH_TIMEOUT(action.isEnabled(), mdash::hangLimit);
     action.trigger();
 }
 
@@ -46,7 +46,7 @@ private Q_SLOTS:
         fieldOf<QLineEdit>(form, u"Recipients"_s).setText(u"ops@example.org"_s);
         fieldOf<QComboBox>(form, u"Dashboard"_s).setCurrentText(u"Board main"_s);
         fieldOf<QPlainTextEdit>(form, u"Variables"_s).setPlainText(u"hots=two"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(save.isEnabled(), hangLimit);
+        QTRY_VERIFY_WITH_TIMEOUT(save.isEnabled(), mdash::hangLimit);
         QCOMPARE(page.unsavedChanges().size(), 1);
         saveScreenshots(*page.window(), u"reports-form"_s);
         save.click();
@@ -68,7 +68,7 @@ private Q_SLOTS:
         WAIT_TO_SEE(page, u"Renamed|Paused|"_s);
         trigger(page, u"Delete…"_s);
         press(page, u"Delete"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(!visibleText(page).contains("Renamed|"_L1), hangLimit);
+        QTRY_VERIFY_WITH_TIMEOUT(!visibleText(page).contains("Renamed|"_L1), mdash::hangLimit);
     }
 
     void failedPanelsAreMarked()

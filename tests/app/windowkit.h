@@ -88,7 +88,8 @@ inline QString visibleText(const QWidget &window)
     return lines.join(u'\n');
 }
 
-#define WAIT_TO_SEE(window, text) QTRY_VERIFY2_WITH_TIMEOUT(visibleText(window).contains(text), qPrintable(visibleText(window)), hangLimit)
+#define WAIT_TO_SEE(window, text)                                                                                                          \
+    QTRY_VERIFY2_WITH_TIMEOUT(visibleText(window).contains(text), qPrintable(visibleText(window)), mdash::hangLimit)
 
 template<class Window>
 Window &shown()

@@ -5,4 +5,4 @@ set -u
 cd "$(dirname "$0")/../.." || exit 1
 . tests/web/node.sh
 . tests/web/nodetests.sh
-run_node_tests tests/reference
+run_node_tests tests/reference "$@"

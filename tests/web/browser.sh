@@ -8,4 +8,4 @@ MDASH_WEB_DIST=${MDASH_WEB_DIST:-$PWD/build/release/server/web/dist}
 MDASH_SERVER=${MDASH_SERVER:-$PWD/build/release/server/metrics-dashboard-server}
 export MDASH_WEB_DIST MDASH_SERVER
 . tests/web/nodetests.sh
-run_node_tests tests/web
+run_node_tests tests/web "$@"

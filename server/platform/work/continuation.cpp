@@ -1,24 +1,16 @@
 #include "platform/work/continuation.h"
 
+#include "platform/work/threadsanitizer.h"
+
 #include <QDebug>
 
 #include <exception>
 #include <utility>
 
-#if defined(__has_feature)
-#if __has_feature(thread_sanitizer)
-#include <sanitizer/tsan_interface.h>
-#define MDASH_TELL_SANITIZER(what) __tsan_##what(&handOver)
-#endif
-#endif
-#ifndef MDASH_TELL_SANITIZER
-#define MDASH_TELL_SANITIZER(what)
-#endif
-
 namespace mdash {
 namespace {
 
-[[maybe_unused]] char handOver; // represents Qt's lock around a continuation, which the thread sanitizer does not see
+char handOver; // represents Qt's lock around a continuation
 
 struct Continuable : QFutureInterfaceBase
 {
@@ -32,9 +24,9 @@ void continueOnce(const QFutureInterfaceBase &future, std::function<void(const Q
 {
     // Qt's two calls never overlap, because it stores the function where only one thread can access it.
     std::function<void(const QFutureInterfaceBase &)> next = [step = std::move(step)](const QFutureInterfaceBase &finished) mutable {
-        MDASH_TELL_SANITIZER(acquire);
+        reportAcquire(&handOver);
         const auto once = std::exchange(step, nullptr);
-        MDASH_TELL_SANITIZER(release);
+        reportRelease(&handOver);
         if (!once || finished.isCanceled())
             return;
         try {
@@ -44,7 +36,7 @@ void continueOnce(const QFutureInterfaceBase &future, std::function<void(const Q
                         << "exception" << error.what();
         }
     };
-    MDASH_TELL_SANITIZER(release);
+    reportRelease(&handOver);
     Continuable(future).setContinuation(std::move(next));
 }
 

@@ -294,10 +294,10 @@ private Q_SLOTS:
 
         // Whichever came later is refused; the other goes on.
         RawClient *served = &first;
-        RawAnswer refused = second.read(timeLimit(1s));
-        if (refused.status == 0) {
-            served = &second;
-            refused = first.read();
+        RawAnswer refused;
+        for (const QDeadlineTimer deadline(hangLimit); refused.status == 0 && !deadline.hasExpired();) {
+            served = served == &first ? &second : &first;
+            refused = (served == &first ? second : first).read(50ms);
         }
         QCOMPARE(refused.status, 503);
         QCOMPARE(refused.header("Retry-After"), std::string("2"));

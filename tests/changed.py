@@ -1,0 +1,182 @@
+#!/usr/bin/env python3
+"""Usage: changed.py REV
+
+Works out which tests the changes since REV can affect, for `sh tests/run.sh --changed`. It prints shell variables, and explains them on
+standard error."""
+import ast
+import dataclasses
+import fnmatch
+import functools
+import pathlib
+import re
+import shlex
+import subprocess
+import sys
+
+ROOT = pathlib.Path(__file__).resolve().parents[1]
+PARTS = ("unit", "web", "http", "reference", "browser", "console", "install", "lint")
+# The test files of each part that can run only some of them. In these patterns, * also matches a slash.
+TEST_FILES = {"unit": ("tests/unit/*/tst_*.cpp", "tests/architecture/tst_*.cpp"),
+              "http": ("tests/http/test_*.py", "tests/support/test_*.py"),
+              "reference": ("tests/reference/*.test.mjs",), "browser": ("tests/web/*.test.mjs",), "console": ("tests/app/test_*.py",)}
+NOT_IN_THIS_RUN = ("tests/*/extended/*", "tests/http/clients/*", "tests/extended*", "tests/clients.sh", "tests/fuzz*", "tests/pictures.sh",
+                   "tests/image/*", "tests/models/*", "tests/performance/*.py", "tests/performance/*.mjs", "tests/platforms/*",
+                   "tests/sanitizers/*", "tests/releases/*.py")
+USERS, NAMESAKES = "users", "namesakes"
+# The first rule that matches a path says what it selects: whole parts, single test files, the test files that name the path (USERS), or the
+# browser and console tests that are named after its feature (NAMESAKES). A path without a rule selects everything.
+RULES = [
+    (("*.md", "docs/*"), (USERS, "tests/http/test_manual.py")),
+    (NOT_IN_THIS_RUN, (USERS, "lint")),
+    (("*CMakeLists.txt",), PARTS),
+    (("tests/lint/*", ".clang-format", ".clang-tidy"), (USERS, "lint")),
+    (("tests/http/conftest.py", "tests/http/run.py", "tests/releases/*"), ("http", "lint")),
+    (("tests/app/test_*.py", "tests/http/*.py", "tests/support/*.py", "tests/unit/*", "tests/architecture/*", "tests/web/*.mjs",
+      "tests/reference/*.mjs"), (USERS, "lint")),
+    (("tests/app/*",), ("console", "lint")),
+    (("tests/install/*",), ("install", "lint")),
+    (("app/*",), ("unit", "console", "lint")),
+    (("server/web/*",), ("web", "browser", "http", "lint")),
+    (("server/features/*.cpp", "server/features/*.h"), ("unit", "web", "http", "reference", "lint", NAMESAKES)),
+]
+# Code that can behave differently on another database.
+DATABASE_CODE = re.compile(r"\b(SELECT|INSERT|UPDATE|DELETE FROM|Transaction|transact|DatabaseKind)\b")
+
+
+@dataclasses.dataclass
+class Selection:
+    parts: set[str] = dataclasses.field(default_factory=set)  # that run whole
+    files: set[str] = dataclasses.field(default_factory=set)
+    needs_each_database: bool = False
+
+    def files_of(self, part: str) -> list[str]:
+        return [] if part in self.parts else sorted(path for path in self.files if part_of(path) == part)
+
+    def runs(self, part: str) -> bool:
+        return part in self.parts or bool(self.files_of(part))
+
+
+def git(*words: str) -> list[str]:
+    return subprocess.run(["git", "-c", "core.quotePath=false", *words], cwd=ROOT, check=True, stdout=subprocess.PIPE,
+                          text=True).stdout.splitlines()
+
+
+def matches(path: str, patterns: tuple[str, ...]) -> bool:
+    return any(fnmatch.fnmatchcase(path, pattern) for pattern in patterns)
+
+
+def part_of(path: str) -> str | None:
+    """Of a test file."""
+    return None if matches(path, NOT_IN_THIS_RUN) else next((part for part, files in TEST_FILES.items() if matches(path, files)), None)
+
+
+def names_in_python(source: str) -> str:
+    """Its strings and the files that it imports, without documentation."""
+    nodes = list(ast.walk(ast.parse(source)))
+    documentation = {node.value for node in nodes if isinstance(node, ast.Expr)}
+    strings = [str(node.value) for node in nodes if isinstance(node, ast.Constant) and node not in documentation]
+    modules = [alias.name for node in nodes if isinstance(node, ast.Import) for alias in node.names]
+    modules += [node.module or "" for node in nodes if isinstance(node, ast.ImportFrom)]
+    return "\n".join(strings + [f"/{name}.py" for module in modules for name in module.split(".")])
+
+
+@functools.cache
+def test_sources() -> dict[str, str]:
+    """The code of the tests and their helpers by path, without comments. This file and its test name paths without using them."""
+    def code(path: str) -> str:
+        text = (ROOT / path).read_text(errors="replace")
+        try:
+            return names_in_python(text) if path.endswith(".py") else re.sub(r"^\s*(//|/?\*).*", "", text, flags=re.M)
+        except SyntaxError:
+            return text
+
+    paths = git("ls-files", "--cached", "--others", "--exclude-standard", *(f"tests/*.{suffix}" for suffix in ("py", "mjs", "cpp", "h")))
+    return {path: "" if path.endswith("changed.py") else code(path) for path in paths if (ROOT / path).exists()}
+
+
+def is_named_in(path: str, code: str) -> bool:
+    """By its name or path, by its package, or by a directory of the manual to which the code appends a name."""
+    file = pathlib.PurePath(path)
+    name = path if file.name == "README.md" else file.name
+    if name in code and re.search(rf"(?<![\w.-]){re.escape(name)}(?!\w)", code):
+        return True
+    if file.parent.parent.name == "docs":
+        return f"{file.parent}/\n" in code
+    return file.parent.parent.name == "support" and f"/{file.parent.name}.py" in code
+
+
+def add_users(selection: Selection, path: str) -> None:
+    """Also through helpers. A conftest.py and a C++ helper's library serve their whole part."""
+    found, queue = {path}, [path]
+    while queue:
+        used = queue.pop()
+        users = {user for user, code in test_sources().items() if user not in found and is_named_in(used, code)}
+        found |= users
+        queue += users
+    for user in found:
+        if part_of(user) and (ROOT / user).exists():
+            selection.files.add(user)
+        elif user.endswith("conftest.py"):
+            selection.parts |= {"tests/http": {"http"}, "tests/app": {"console"}}.get(str(pathlib.PurePath(user).parent), set())
+        elif user.startswith("tests/install/") and not path.endswith(".md"):  # test_manual.py checks the same links
+            selection.parts.add("install")
+        elif user.startswith("tests/app/") and not user.endswith(".py"):
+            selection.parts.add("console")
+        elif user.endswith(".cpp") and user.startswith("tests/support/"):
+            selection.parts.add("unit")
+
+
+def add_namesakes(selection: Selection, path: str) -> None:
+    stems = [directory[:5] for directory in pathlib.PurePath(path).parts[2:-1]]
+    selection.files |= {test for test in test_sources() if part_of(test) in ("browser", "console")
+                        and any(stem in pathlib.PurePath(test).name.replace("_", "") for stem in stems)}
+
+
+def select(paths: list[str]) -> Selection:
+    selection = Selection()
+    for path in paths:
+        targets = next((targets for patterns, targets in RULES if matches(path, patterns)), PARTS)
+        selection.parts |= {target for target in targets if target in PARTS}
+        selection.files |= {target for target in targets if part_of(target)}
+        if USERS in targets:
+            add_users(selection, path)
+        if NAMESAKES in targets:
+            add_namesakes(selection, path)
+        is_plain_code = NAMESAKES in targets and (ROOT / path).exists() and not DATABASE_CODE.search((ROOT / path).read_text())
+        selection.needs_each_database |= not is_plain_code and (targets == PARTS or NAMESAKES in targets or path.startswith("tests/"))
+    return selection
+
+
+def explain(selection: Selection) -> str:
+    lines = []
+    for part in PARTS:
+        total = sum(part_of(path) == part for path in test_sources())
+        names = [pathlib.PurePath(path).name for path in selection.files_of(part)]
+        verdict = "all" if part in selection.parts else f"{', '.join(names)}; left out: {total - len(names)} files" if names else "left out"
+        lines.append(f"{part:10} {verdict}")
+    if selection.runs("http") and not selection.needs_each_database:
+        lines.append("Each HTTP test runs on one database. Left out: its repeats on the others, because no database code has changed.")
+    return "\n".join(lines)
+
+
+def variables(selection: Selection) -> dict[str, str]:
+    units = [pathlib.PurePath(path) for path in selection.files_of("unit")]
+    return {"PARTS": " ".join(filter(selection.runs, PARTS)),
+            "MD_TEST_MATRIX": "default" if selection.needs_each_database else "once",
+            "UNIT_TESTS": f"^({'|'.join(path.stem for path in units)})$" if units else "",
+            "UNIT_PROGRAMS": " ".join(sorted({"-".join(path.parent.parts[1:]) for path in units})),
+            **{f"{part.upper()}_FILES": " ".join(selection.files_of(part)) for part in ("http", "reference", "browser", "console")}}
+
+
+def main(revision: str) -> None:
+    paths = git("diff", "--name-only", "--no-renames", revision, "--") + git("ls-files", "--others", "--exclude-standard")
+    selection = select(paths)
+    print(f"Changed paths: {len(paths)}", explain(selection), sep="\n", file=sys.stderr)
+    print("\n".join(f"{name}={shlex.quote(value)}" for name, value in variables(selection).items()))
+
+
+if __name__ == "__main__":
+    try:
+        main(sys.argv[1])
+    except subprocess.CalledProcessError:
+        sys.exit(1)  # Git has printed the reason
