@@ -129,7 +129,9 @@ with_sanitizer() (
     reports=$LOGS/sanitizer-reports/$name
     rm -rf "$reports" && mkdir -p "$reports" || exit 1
     export MDASH_SERVER="$PWD/build/$1/server/metrics-dashboard-server" MD_TEST_MATRIX=once MD_TEST_SANITIZER="$1"
-    export ASAN_OPTIONS="log_path=$reports/process" UBSAN_OPTIONS="log_path=$reports/process print_stacktrace=1"
+    # To release memory, the allocator reads the clock, which crashes under libfaketime.
+    export ASAN_OPTIONS="log_path=$reports/process allocator_release_to_os_interval_ms=-1"
+    export UBSAN_OPTIONS="log_path=$reports/process print_stacktrace=1"
     export LSAN_OPTIONS="suppressions=$PWD/tests/sanitizers/leaks.txt print_suppressions=0"
     # Qt is not built for the thread sanitizer, and its children execute a program at once.
     export TSAN_OPTIONS="log_path=$reports/process suppressions=$PWD/tests/sanitizers/threads.txt die_after_fork=0 ignore_noninstrumented_modules=1"

@@ -42,16 +42,21 @@ function login(state, body, response) {
   if (state.fault.throttled) return send(response, 429, { message: 'Too many attempts', messageId: 'login.busy' }, { 'Retry-After': String(state.fault.throttled) })
   const user = state.users.find((one) => one.login === body?.user && one.password === body?.password)
   if (!user) return send(response, 401, { message: 'Invalid username or password', messageId: 'login.failed' })
+  return send(response, 200, { message: 'Logged in' }, newSession(state, user))
+}
+
+/** Returns the header with its cookie. */
+function newSession(state, user) {
   const token = randomUUID()
   state.sessions.set(token, user)
-  return send(response, 200, { message: 'Logged in' }, { 'Set-Cookie': `dashboard_session=${token}; HttpOnly; Path=/; SameSite=Lax` })
+  return { 'Set-Cookie': `dashboard_session=${token}; HttpOnly; Path=/; SameSite=Lax` }
 }
 
 /** What links of e-mails lead to: the code "good" serves, any other is too old. */
-function mailed(path, body, response) {
+function mailed(state, path, body, response) {
   if (path.endsWith('/send-reset-email')) return send(response, 200, { message: 'Email sent' })
   if (path.endsWith('/reset')) return body.code === 'good' ? send(response, 200, { message: 'User password changed' }) : send(response, 400, { message: 'Invalid or expired reset password code', messageId: 'password.code' })
-  if (path.endsWith('/complete')) return send(response, 200, { message: 'User created and logged in', id: 7 })
+  if (path.endsWith('/complete')) return send(response, 200, { message: 'User created and logged in', id: 7 }, newSession(state, state.users[1]))
   return path.endsWith('/good') ? send(response, 200, { email: 'guest@example.org', name: 'Guest', username: 'guest@example.org', invitedBy: 'Ana' }) : send(response, 404, { message: 'Invite not found' })
 }
 
@@ -88,7 +93,7 @@ async function api(state, request, response, path, query, me) {
   if (path === 'api/health') return send(response, isFailing ? 503 : 200, { commit: '', database: isFailing ? 'failing' : 'ok', version: '10.4.0', productVersion: '0.1.0', clusterName: 'prod-eu', nodes: state.nodes })
   if (path === 'api/login/options') return send(response, 200, { providers: [], showsForm: true, allowsPasswordReset: true, loginHint: '', passwordHint: '', error: '' })
   if (path === 'login') return login(state, body, response)
-  if (/^api\/user\/(invite|password)\//.test(path)) return mailed(path, body, response)
+  if (/^api\/user\/(invite|password)\//.test(path)) return mailed(state, path, body, response)
   if (state.fault.old) response.setHeader('X-MD-Stale', String(state.fault.old))
   if (state.fault.database) return send(response, 503, { message: 'The database is not responding', messageId: 'database.unavailable' }, { 'Retry-After': '1' })
   if (state.fault.stale > 0) {

@@ -160,6 +160,7 @@ export const ROUTES = [
   ['POST', 'api/dashboards/missing-datasources', () => ({ body: { missing: [] } })],
   ['GET', 'api/user/preferences', ({ state }) => ({ body: state.preferences })],
   ['PATCH', 'api/user/preferences', ({ state, body }) => { Object.assign(state.preferences, body); return said('Preferences updated') }],
+  ['GET', 'api/login/ping', () => said('Logged in')],
   ['GET', 'api/user', ({ me: { id, login, name, email } }) => ({ body: { id, login, name, email, theme: '', isGrafanaAdmin: false, isDisabled: false } })],
   ['GET', 'api/user/auth-tokens', ({ state }) => ({ body: state.logins })],
   ['POST', 'api/user/revoke-auth-token', ({ state, body }) => { state.logins = state.logins.filter((one) => one.id !== body.authTokenId); return said('User auth token revoked') }],
