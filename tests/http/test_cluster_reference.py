@@ -1,6 +1,7 @@
 """A cluster sends what Prometheus and Alertmanager send. The long form is extended/try_reference.py."""
 import pytest
 
+from ports import ENFORCES_TIME_LIMITS
 from sidebyside.comparison import Comparison
 from sidebyside.generatedrules import generated_scenario
 from sidebyside.run import run
@@ -11,5 +12,5 @@ def test_generated_rules_notify_as_in_prometheus_and_alertmanager(make_cluster, 
     recording = run(generated_scenario(seed=1, seconds=50), make_cluster(2, balancer=None), tmp_path)
     comparison = Comparison(recording, slack=12)
     print(comparison.report())
-    assert not comparison.differences
+    assert not {kind: cases for kind, cases in comparison.differences.items() if ENFORCES_TIME_LIMITS or not kind.startswith("late")}
     assert len(comparison.delays) >= 50

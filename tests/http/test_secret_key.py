@@ -56,7 +56,9 @@ def test_a_lost_key_costs_the_passwords_but_not_the_cluster(make_node, upstream)
     node.stop()
     node.settings["security.secret_key"] = NEW_KEY
     node.launch()
-    wait_until(lambda: node.status_of("/readyz") == 503 and "secret_key" in node.text(), 20, "it says what is wrong")
+    # Before this line, a stop signal ends the node at once, and it would still be listed as running.
+    wait_until(lambda: "cannot become ready" in node.text(), 20, "it says what is wrong")
+    assert node.status_of("/readyz") == 503 and "secret_key" in node.text()
     node.stop()
 
     changed = node.run("admin", "change-secret-key", stdin="lost\n")
