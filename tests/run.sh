@@ -150,7 +150,7 @@ pytest() {
 
 # with_time_limits PATTERN: the test files that state a time limit.
 with_time_limits() {
-    git grep -lE 'time_limit\(|timeLimit\(|VERIFY_WITHIN\(' -- "$1"
+    git grep -lE 'time_limit\(|ENFORCES_TIME_LIMITS|timeLimit\(|VERIFY_WITHIN\(' -- "$1"
 }
 
 wants() {

@@ -2,6 +2,8 @@
 import json
 import uuid
 
+from ports import HANG_SECONDS
+
 BEGIN = 1_700_000_100_000  # 2023-11-14 22:15:00 UTC
 MINUTE = 60_000
 
@@ -35,7 +37,8 @@ class SourceClient:
                 "templating": {"list": with_source(variables)}, "annotations": {"list": with_source(annotations)}}
 
     def preview(self, dashboard, **request):
-        return lines_of(self.api("POST", "/api/panels/preview", timeout=180, json={**self.range, "dashboard": dashboard, **request}))
+        return lines_of(self.api("POST", "/api/panels/preview", timeout=3 * HANG_SECONDS,
+                                 json={**self.range, "dashboard": dashboard, **request}))
 
     def shown(self, target, *variables):
         """The columns that a panel receives, by series name."""

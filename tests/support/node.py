@@ -80,7 +80,7 @@ class Node:
         return self.process.text()[-3000:] if self.process else ""
 
     def run(self, *words, stdin="", environment=None):
-        return subprocess.run(self.command(*words), input=stdin, capture_output=True, text=True, timeout=60,
+        return subprocess.run(self.command(*words), input=stdin, capture_output=True, text=True, timeout=HANG_SECONDS,
                               env=os.environ | (environment or {}))
 
     def api(self, user="admin", password=PASSWORD):

@@ -5,7 +5,8 @@ import socket
 import time
 
 FIRST, END, BLOCK = 10000, 32000, 50
-HANG_SECONDS = 60  # a wait that lasts this long is a hang, on any machine
+HANG_SECONDS = 300 if "MD_TEST_SANITIZER" in os.environ else 60  # a wait that lasts this long is a hang, on any machine
+ENFORCES_TIME_LIMITS = "MD_TEST_TIME_LIMITS" in os.environ
 _claims, _unused = [], []
 
 
@@ -49,7 +50,7 @@ def accepts(port):
 
 def time_limit(seconds: float) -> float:
     """`seconds` in the extended part "timing", which has the machine to itself. In any other run, only a guard against a hang."""
-    return seconds if "MD_TEST_TIME_LIMITS" in os.environ else max(seconds, HANG_SECONDS)
+    return seconds if ENFORCES_TIME_LIMITS else max(seconds, HANG_SECONDS)
 
 
 def wait_until(condition, seconds, what, interval=0.02):
