@@ -69,7 +69,7 @@ def set_up(scenario: AlertScenario, cluster: Cluster) -> None:
     scenario.call("POST", f"{ALERTMANAGER}/api/v2/silences", {
         "startsAt": "2020-01-01T00:00:00Z", "endsAt": "2099-01-01T00:00:00Z", "createdBy": "admin", "comment": "repair",
         "matchers": [{"name": "alertname", "value": "silenced"}]})
-    without_data = threshold_rule("absent", noDataState="NoData", **{"for": "1h"})
+    without_data = threshold_rule("absent", noDataState="NoData")
     scenario.put_rules([without_data, *map(threshold_rule, ("steady", "silenced", "pulse"))])
     import_prometheus_files(scenario)
     for node in cluster.nodes:
