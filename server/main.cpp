@@ -10,6 +10,7 @@
 #include "features/operations/dbmigration/tablecatalogue.h"
 #include "features/outage/outagefeature.h"
 #include "features/signin/settings/signinconfiguration.h"
+#include "platform/crypto/opensslexit.h"
 #include "platform/feature/buildinfo.h"
 #include "platform/net/outboundproxy.h"
 #include "platform/secrets/changesecretkey.h"
@@ -384,6 +385,7 @@ int run(const mdash::Command &command, mdash::StopSignals &signals)
 
 int main(int argc, char *argv[])
 {
+    mdash::keepOpenSslStateAtExit();
     const QCoreApplication application(argc, argv);
     mdash::StopSignals stopSignals;
     const auto command = mdash::parseCommandLine(QCoreApplication::arguments().mid(1), environment());
