@@ -40,9 +40,9 @@ def test_a_write_that_cannot_be_recorded_is_not_applied(cluster):
 def test_events_are_deleted_after_the_retention_period(cluster):
     admin = cluster.nodes[0].api()
     cluster.sql(f"UPDATE audit_event SET created_at = created_at - {91 * 86_400_000}")
-    for _ in range(3):  # attempts to apply provisioning files
+    for _ in range(3):  # attempts to import alerts; a node would adopt those of provisioning
         cluster.sql("INSERT INTO audit_object (event_id, object_kind, object_key, object_name, change_kind)"
-                    " VALUES (-1, 'folder', 'a', 'Pending', 'created')")
+                    " VALUES (-2, 'folder', 'a', 'Pending', 'created')")
     for uid, days in (("old", 91), ("young", 89)):
         admin("POST", "/api/playlists", json={"uid": uid, "name": uid, "interval": "5m"})
         cluster.sql(f"UPDATE audit_event SET created_at = created_at - {days * 86_400_000} WHERE object_key = '{uid}'")

@@ -1,10 +1,12 @@
 """Database passwords that change while a node runs, and those that a server requests in clear text."""
+import contextlib
 import pathlib
 import socket
+import socketserver
 import ssl
 import struct
-from collections.abc import Callable
-from concurrent.futures import ThreadPoolExecutor
+import threading
+from collections.abc import Callable, Iterator
 
 import pytest
 
@@ -46,9 +48,9 @@ def test_ssl_mode_applies_to_a_url_without_a_mode(database_server: DatabaseServe
     assert node.run("check-config", "--connect").returncode != 0
 
 
-def request_cleartext_password(listener: socket.socket, tls: ssl.SSLContext | None) -> bytes:
+def request_cleartext_password(client: socket.socket, tls: ssl.SSLContext | None) -> bytes:
     """Acts as a MySQL server that authenticates with cloud tokens. Returns what the client sends as its password, and rejects it."""
-    client, sequence = listener.accept()[0], 0
+    sequence = 0
     client.settimeout(30)
 
     def receive() -> bytes:
@@ -74,18 +76,34 @@ def request_cleartext_password(listener: socket.socket, tls: ssl.SSLContext | No
         return password
 
 
+@contextlib.contextmanager
+def cleartext_server(tls: ssl.SSLContext | None) -> Iterator[tuple[int, set[bytes]]]:
+    """Its port, and the passwords that it has received. It serves every attempt, because a node repeats one that times out."""
+    passwords: set[bytes] = set()
+
+    def respond(client: socket.socket, *_: object) -> None:
+        with contextlib.suppress(OSError):
+            passwords.add(request_cleartext_password(client, tls))
+
+    with socketserver.TCPServer(("127.0.0.1", 0), respond) as server:
+        threading.Thread(target=server.serve_forever).start()
+        try:
+            yield server.server_address[1], passwords
+        finally:
+            server.shutdown()
+
+
 @pytest.mark.only_on("mysql")
 def test_a_cleartext_password_is_sent_only_over_tls(make_node: MakeNode, tmp_path: pathlib.Path) -> None:
     make_certificates(tmp_path)
     context, token = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER), "token" * 400
     context.load_cert_chain(tmp_path / "server.pem", tmp_path / "server.key")
-    with socket.create_server(("127.0.0.1", 0)) as listener, ThreadPoolExecutor() as pool:
-        listener.settimeout(30)
-        node = make_node(**{"database.url": f"mysql://me:{token}@127.0.0.1:{listener.getsockname()[1]}/name?allowCleartextPasswords=1"})
-        assert "allowCleartextPasswords requires TLS" in node.run("check-config").stderr
+    node = make_node(**{"database.url": f"mysql://me:{token}@127.0.0.1:1/name?allowCleartextPasswords=1"})
+    assert "allowCleartextPasswords requires TLS" in node.run("check-config").stderr
 
-        node.settings["database.ssl_mode"] = "skip-verify"
-        for tls, expected, message in [(context, token.encode() + b"\0", "Access denied"), (None, b"", "SSL is required")]:
-            received = pool.submit(request_cleartext_password, listener, tls)
+    node.settings["database.ssl_mode"] = "skip-verify"
+    for tls, expected, message in [(context, {token.encode() + b"\0"}, "Access denied"), (None, set(), "SSL is required")]:
+        with cleartext_server(tls) as (port, passwords):
+            node.settings["database.url"] = f"mysql://me:{token}@127.0.0.1:{port}/name?allowCleartextPasswords=1"
             assert message in node.run("serve").stderr
-            assert received.result() == expected
+        assert passwords - {b""} == expected
