@@ -212,7 +212,8 @@ if wants lint; then
     { $PYTHON -m venv build/lint && build/lint/bin/pip install -q -r tests/lint/requirements.txt; } || die "ruff could not be installed."
     beside lint count_line nice -n 19 sh -c ". tests/web/node.sh && $PYTHON tests/lint/run.py"
 fi
-for part in $WITH_NODES; do wait "$part"; done # more at once would only make each slower
+# In a whole run, more at once would only make each slower. A selection leaves the processors partly idle.
+[ -n "$SINCE" ] || for part in $WITH_NODES; do wait "$part"; done
 if wants unit; then
     step "unit tests (in parallel with the remaining tests)"
     beside unit count_qt unit_tests release-tests -LE web -R "${UNIT_TESTS:-.}"
