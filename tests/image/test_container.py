@@ -24,9 +24,10 @@ def test_a_first_start_is_fast_and_needs_little_memory(make_container):
     container.start()
     seconds = time.monotonic() - started
     assert container.api()("GET", "/api/search").ok
-    mebibytes = int(re.search(r"VmRSS:\s+(\d+)", pathlib.Path(f"/proc/{container.pid}/status").read_text())[1]) / 1024
-    print(f"ready after {seconds:.2f} s, idle: {mebibytes:.1f} MiB")
-    assert seconds <= 1 and mebibytes <= 45
+    status = pathlib.Path(f"/proc/{container.pid}/status").read_text()
+    resident, private = (int(re.search(rf"{name}:\s+(\d+)", status)[1]) / 1024 for name in ("VmRSS", "RssAnon"))  # MiB
+    print(f"ready after {seconds:.2f} s, idle: {resident:.1f} MiB, of which {private:.1f} are not mapped files")
+    assert seconds <= 1 and resident <= 50 and private <= 15
 
 
 @pytest.mark.parametrize("user", [None, 1000680000])
