@@ -210,7 +210,7 @@ if wants lint; then
     step "formatters and linters (in parallel with the remaining tests)"
     build_preset console-tests mdash_web
     { $PYTHON -m venv build/lint && build/lint/bin/pip install -q -r tests/lint/requirements.txt; } || die "ruff could not be installed."
-    beside lint count_line nice -n 19 sh -c ". tests/web/node.sh && $PYTHON tests/lint/run.py"
+    beside lint count_line sh -c ". tests/web/node.sh && $PYTHON tests/lint/run.py"
 fi
 # In a whole run, more at once would only make each slower. A selection leaves the processors partly idle.
 [ -n "$SINCE" ] || for part in $WITH_NODES; do wait "$part"; done
