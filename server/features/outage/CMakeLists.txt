@@ -1,6 +1,6 @@
 # Builds on all other features.
 mdash_add_library(mdash_outage
-    SOURCES copy/clusterfacts.cpp copy/copiedtables.cpp copy/copyfile.cpp copy/copywriter.cpp copy/diskprobe.cpp copy/localcopy.cpp
+    SOURCES copy/clusterfacts.cpp copy/copyfile.cpp copy/copywriter.cpp copy/diskprobe.cpp copy/localcopy.cpp
             copy/tablesync.cpp copy/workingcopy.cpp
             journal/databasealert.cpp journal/deliveryentry.cpp journal/deliveryimport.cpp journal/journalimport.cpp
             journal/journallingauditor.cpp journal/journalrows.cpp journal/outagejournal.cpp journal/silenceimport.cpp

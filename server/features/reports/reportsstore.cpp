@@ -3,10 +3,14 @@
 #include "api/describedjson.h"
 #include "base/try.h"
 #include "platform/storage/columns.h"
+#include "platform/storage/tabledeclaration.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables reportTables{{.name = u"report"_s, .audited = {{"report"_L1, "id"_L1, "definition"_L1, true}}}};
+
 namespace {
 
 constexpr Columns reportColumns({"id", "org_id", "user_id", "definition", "state", "version", "next_run_at", "created_at", "updated_at"});

@@ -1,10 +1,14 @@
 #include "platform/cluster/jobs.h"
 
+#include "platform/storage/tabledeclaration.h"
+
 #include <QLoggingCategory>
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables jobTables{{u"cluster_job"_s, Copied::Empty}};
 
 Q_LOGGING_CATEGORY(lcJobs, "mdash.jobs")
 

@@ -1,10 +1,14 @@
 #include "platform/cluster/leases.h"
 
+#include "platform/storage/tabledeclaration.h"
+
 #include <QLoggingCategory>
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables leaseTables{{u"cluster_lease"_s, Copied::Empty}};
 
 Q_LOGGING_CATEGORY(lcLeases, "mdash.cluster")
 

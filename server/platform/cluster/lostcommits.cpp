@@ -3,12 +3,15 @@
 #include "base/timestamp.h"
 #include "base/try.h"
 #include "platform/storage/dialect.h"
+#include "platform/storage/tabledeclaration.h"
 
 #include <QLoggingCategory>
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables timelineTables{{u"database_timeline"_s, Copied::Writable, AlertingUse::Reads}};
 
 Q_LOGGING_CATEGORY(lcLostCommits, "mdash.cluster")
 

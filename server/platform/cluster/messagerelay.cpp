@@ -1,5 +1,7 @@
 #include "platform/cluster/messagerelay.h"
 
+#include "platform/storage/tabledeclaration.h"
+
 #include <QLoggingCategory>
 #include <QUuid>
 
@@ -12,6 +14,8 @@ using namespace Qt::Literals::StringLiterals;
 using namespace std::chrono_literals;
 
 namespace mdash {
+
+const DeclaredTables liveMessageTables{{u"live_message"_s, Copied::Empty}};
 
 Q_LOGGING_CATEGORY(lcRelay, "mdash.relay", QtInfoMsg)
 

@@ -7,10 +7,19 @@
 #include "platform/cluster/nodemembership.h"
 #include "platform/cluster/nodeturnover.h"
 #include "platform/storage/dialect.h"
+#include "platform/storage/tabledeclaration.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables nodeTables{
+    {.name = u"cluster_node"_s, .copied = Copied::Empty, .audited = {{"node"_L1, "node_id"_L1, "name"_L1}}},
+    {u"cluster_node_config"_s, Copied::Empty},
+    {u"cluster_finding"_s, Copied::Empty},
+    {u"cluster_history"_s, Copied::Empty},
+};
+
 namespace {
 
 constexpr qint64 oneDayMs = 86'400'000;

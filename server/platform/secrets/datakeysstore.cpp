@@ -1,8 +1,13 @@
 #include "platform/secrets/datakeysstore.h"
 
+#include "platform/storage/tabledeclaration.h"
+
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables dataKeyTables{{u"data_key"_s, Copied::ReadOnly}};
+
 namespace {
 
 const QString columns = u"SELECT id, org_id, generation, wrapped, DBNOW - created_at FROM data_key"_s;

@@ -13,23 +13,16 @@ namespace {
 
 thread_local qint64 auditedEventId = 0;
 
-constexpr AuditedTable auditedTables[] = {{"alert-rule"_L1, "alert_rule"_L1, "uid"_L1, "title"_L1},
-                                          {"api-key"_L1, "api_token"_L1, "id"_L1, "name"_L1},
-                                          {"dashboard"_L1, "dashboard"_L1, "uid"_L1, "title"_L1},
-                                          {"data-source"_L1, "data_source"_L1, "uid"_L1, "name"_L1},
-                                          {"folder"_L1, "folder"_L1, "uid"_L1, "title"_L1},
-                                          {"invitation"_L1, "invitation"_L1, "code"_L1, "email"_L1},
-                                          {"library-element"_L1, "library_element"_L1, "uid"_L1, "name"_L1},
-                                          {"node"_L1, "cluster_node"_L1, "node_id"_L1, "name"_L1},
-                                          {"organisation"_L1, "org"_L1, "id"_L1, "name"_L1},
-                                          {"playlist"_L1, "playlist"_L1, "uid"_L1, "name"_L1},
-                                          {"public-dashboard"_L1, "dashboard"_L1, "uid"_L1, "title"_L1},
-                                          {"report"_L1, "report"_L1, "id"_L1, "definition"_L1, true},
-                                          {"service-account"_L1, "user_account"_L1, "id"_L1, "name"_L1},
-                                          {"silence"_L1, "alert_silence"_L1, "alert_silence.id"_L1, "comment"_L1}, // not a number
-                                          {"snapshot"_L1, "dashboard_snapshot"_L1, "id"_L1, "name"_L1},
-                                          {"team"_L1, "team"_L1, "id"_L1, "name"_L1},
-                                          {"user"_L1, "user_account"_L1, "id"_L1, "login"_L1}};
+std::vector<AuditedTable> listAuditedTables()
+{
+    std::vector<AuditedTable> tables;
+    for (const TableDeclaration &table : declaredTables()) {
+        for (const AuditedAs &audited : table.audited)
+            tables.push_back({audited, table.name});
+    }
+    std::ranges::sort(tables, {}, &AuditedTable::kind);
+    return tables;
+}
 
 QString objectChangeName(ObjectChange change)
 {
@@ -57,13 +50,14 @@ ColumnValues affectedRowOf(const char *kind, ObjectChange change, const QString 
 
 std::span<const AuditedTable> AuditedTable::all()
 {
-    return auditedTables;
+    static const std::vector<AuditedTable> tables = listAuditedTables();
+    return tables;
 }
 
 const AuditedTable *AuditedTable::of(const QString &kind)
 {
-    const auto *found = std::ranges::find_if(auditedTables, [&](const AuditedTable &each) { return each.kind == kind; });
-    return found == std::end(auditedTables) ? nullptr : found;
+    const auto found = std::ranges::find_if(all(), [&](const AuditedTable &each) { return each.kind == kind; });
+    return found == all().end() ? nullptr : &*found;
 }
 
 QString AuditedTable::nameAt(const Row &row, int column) const

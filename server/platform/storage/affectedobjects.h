@@ -1,6 +1,7 @@
 #pragma once
 
 #include "platform/storage/database.h"
+#include "platform/storage/tabledeclaration.h"
 
 #include <QScopedValueRollback>
 
@@ -8,12 +9,10 @@
 
 namespace mdash {
 
-/// Where the objects of an audit kind are stored. A key called "uid" is unique only within an organisation, and one called "id" is a
-/// number.
-struct AuditedTable
+/// Where the objects of an audit kind are stored, according to the declarations of the tables.
+struct AuditedTable : AuditedAs
 {
-    QLatin1StringView kind, table, key, name;
-    bool isNameInJson = false; // the column `name` holds an object with the field "name"
+    QString table;
 
     [[nodiscard]] static std::span<const AuditedTable> all();
     /// Null if @p kind has no table.

@@ -2,12 +2,18 @@
 
 #include "platform/storage/database.h"
 #include "platform/storage/dialect.h"
+#include "platform/storage/tabledeclaration.h"
 
 #include <QRandomGenerator>
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables eventTables{
+    {u"cluster_event"_s, Copied::Empty},
+    {u"cluster_event_seq"_s, Copied::Empty},
+};
 
 namespace {
 

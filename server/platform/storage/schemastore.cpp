@@ -1,10 +1,17 @@
 #include "platform/storage/schemastore.h"
 
 #include "platform/storage/dialect.h"
+#include "platform/storage/tabledeclaration.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables schemaTables{
+    {u"schema_state"_s, Copied::Empty},
+    {u"schema_step"_s, Copied::Empty},
+};
+
 namespace {
 
 const QString stepColumns = u"SELECT release_no, step, phase, checksum, state, progress, node FROM schema_step"_s;

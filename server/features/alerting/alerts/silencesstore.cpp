@@ -6,10 +6,18 @@
 #include "platform/storage/affectedobjects.h"
 #include "platform/storage/columns.h"
 #include "platform/storage/dialect.h"
+#include "platform/storage/tabledeclaration.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+// The key is qualified because it is not a number.
+const DeclaredTables silenceTables{{.name = u"alert_silence"_s,
+                                    .copied = Copied::Writable,
+                                    .alerting = AlertingUse::Reads,
+                                    .audited = {{"silence"_L1, "alert_silence.id"_L1, "comment"_L1}}}};
+
 template<>
 inline constexpr auto members<Acknowledgement> =
     MemberList{member("ruleUid", &Acknowledgement::ruleUid),     member("labelsHash", &Acknowledgement::labelsHash),

@@ -5,6 +5,7 @@
 #include "platform/cluster/lostcommits.h"
 #include "platform/cluster/nodemembership.h"
 #include "platform/storage/batchwrite.h"
+#include "platform/storage/tabledeclaration.h"
 
 #include <QLoggingCategory>
 
@@ -12,6 +13,8 @@ using namespace Qt::Literals::StringLiterals;
 using namespace std::chrono_literals;
 
 namespace mdash {
+
+const DeclaredTables checkpointTables{{u"alert_checkpoint"_s, Copied::Empty, AlertingUse::Inserts}};
 
 Q_LOGGING_CATEGORY(lcReconciler, "mdash.notify")
 

@@ -5,12 +5,21 @@
 #include "features/alerting/outbox/notificationlogstore.h"
 #include "platform/storage/batchwrite.h"
 #include "platform/storage/columns.h"
+#include "platform/storage/tabledeclaration.h"
 
 #include <algorithm>
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables alertGroupTables{
+    {.name = u"alert_group"_s,
+     .copied = Copied::Writable,
+     .alerting = AlertingUse::Updates,
+     .unhashed = {u"group_labels"_s, u"last_why"_s}},
+    {u"alert_group_member"_s, Copied::Writable, AlertingUse::Inserts},
+};
 
 void AlertGrouping::record(const std::vector<AlertGroupKey> &keys)
 {

@@ -5,10 +5,14 @@
 #include "platform/cluster/nodemembership.h"
 #include "platform/crypto/digest.h"
 #include "platform/storage/columns.h"
+#include "platform/storage/tabledeclaration.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables shardTables{{u"alert_shard"_s, Copied::Writable, AlertingUse::Updates}};
+
 namespace {
 
 constexpr Millis othersAfter{2'000}; // how long a free shard is reserved for its preferred owner

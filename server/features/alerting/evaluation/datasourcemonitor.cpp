@@ -2,10 +2,13 @@
 
 #include "platform/storage/batchwrite.h"
 #include "platform/storage/dialect.h"
+#include "platform/storage/tabledeclaration.h"
 
 using namespace Qt::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables sourceReachTables{{u"alert_source_reach"_s, Copied::Writable, AlertingUse::Inserts}};
 
 namespace {
 

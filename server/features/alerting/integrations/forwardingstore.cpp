@@ -6,10 +6,13 @@
 #include "features/alerting/outbox/flush.h"
 #include "features/alerting/states/alertstatesstore.h"
 #include "platform/storage/dialect.h"
+#include "platform/storage/tabledeclaration.h"
 
 using namespace Qt::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables forwardingTables{{u"alert_forwarding"_s, Copied::ReadOnly}};
 
 Result<std::optional<QString>> ForwardingStore::choice(OrgId orgId)
 {

@@ -3,12 +3,16 @@
 #include "base/try.h"
 #include "platform/crypto/digest.h"
 #include "platform/storage/columns.h"
+#include "platform/storage/tabledeclaration.h"
 
 #include <algorithm>
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables alertChannelTables{{u"alert_channel"_s, Copied::ReadOnly, AlertingUse::Definitions}};
+
 namespace {
 
 constexpr qint64 firstDerivedChannelId = 1'000'000'000;

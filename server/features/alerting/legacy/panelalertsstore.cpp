@@ -3,10 +3,14 @@
 #include "base/try.h"
 #include "platform/storage/columns.h"
 #include "platform/storage/dialect.h"
+#include "platform/storage/tabledeclaration.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables panelAlertTables{{u"dashboard_alert"_s, Copied::AfterEvents}};
+
 namespace {
 
 constexpr qint64 dashboardsInAlertBatch = 25;

@@ -2,10 +2,13 @@
 
 #include "base/try.h"
 #include "platform/storage/batchwrite.h"
+#include "platform/storage/tabledeclaration.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables notificationLogTables{{u"alert_told"_s, Copied::Writable, AlertingUse::Updates}};
 
 Result<NotificationLogStore::ByGroup> NotificationLogStore::ofGroups(const SqlValues &groupIds)
 {

@@ -3,6 +3,7 @@
 #include "base/try.h"
 #include "features/alerting/outbox/queuesql.h"
 #include "platform/storage/batchwrite.h"
+#include "platform/storage/tabledeclaration.h"
 
 #include <QRandomGenerator>
 
@@ -10,6 +11,19 @@ using namespace Qt::Literals::StringLiterals;
 using namespace std::chrono_literals;
 
 namespace mdash {
+
+const DeclaredTables outboxTables{
+    {.name = u"alert_outbox"_s,
+     .copied = Copied::Writable,
+     .alerting = AlertingUse::Inserts,
+     .unhashed = {u"payload"_s},
+     .rows = u"JOIN (SELECT DISTINCT COALESCE(w.open_nkey, (SELECT o.nkey FROM alert_outbox o WHERE o.group_id = w.group_id"
+             " AND o.integration_uid = w.integration_uid ORDER BY o.seq DESC LIMIT 1)) AS latest FROM alert_told w) l"
+             " ON l.latest = t.nkey"_s},
+    {u"alert_attempt"_s, Copied::Empty, AlertingUse::Inserts},
+    {u"alert_message_rule"_s, Copied::Empty, AlertingUse::Inserts},
+};
+
 namespace {
 
 constexpr Millis retryDeadline = 24h;

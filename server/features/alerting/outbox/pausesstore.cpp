@@ -1,10 +1,13 @@
 #include "features/alerting/outbox/pausesstore.h"
 
 #include "platform/storage/batchwrite.h"
+#include "platform/storage/tabledeclaration.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables pauseTables{{u"alert_pause"_s, Copied::Writable, AlertingUse::Inserts}};
 
 Result<std::map<std::string, Millis>> PausesStore::remaining(const SqlValues &targets)
 {

@@ -4,10 +4,17 @@
 #include "features/alerting/states/alertinstance.h"
 #include "platform/storage/batchwrite.h"
 #include "platform/storage/columns.h"
+#include "platform/storage/tabledeclaration.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables receivedAlertTables{{.name = u"alert_received"_s,
+                                          .copied = Copied::Writable,
+                                          .alerting = AlertingUse::Inserts,
+                                          .unhashed = {u"labels"_s, u"ends_at"_s, u"look_at"_s}}};
+
 namespace {
 
 SqlValues receivedHashesOf(const ReceivedAlerts &alerts)

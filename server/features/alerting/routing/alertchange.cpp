@@ -1,10 +1,14 @@
 #include "features/alerting/routing/alertchange.h"
 
 #include "base/try.h"
+#include "platform/storage/tabledeclaration.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables alertChangeTables{{u"alert_change"_s, Copied::Writable}};
+
 namespace {
 
 QString rowOf(AlertChange kind)

@@ -3,10 +3,13 @@
 #include "base/try.h"
 #include "platform/storage/batchwrite.h"
 #include "platform/storage/columns.h"
+#include "platform/storage/tabledeclaration.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables alertOriginTables{{u"alert_origin"_s, Copied::Writable, AlertingUse::Inserts}};
 
 bool AlertOrigins::wasReceiving() const
 {

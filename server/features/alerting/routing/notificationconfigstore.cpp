@@ -10,10 +10,19 @@
 #include "features/alerting/routing/policyjson.h"
 #include "features/alerting/routing/policyroutes.h"
 #include "features/alerting/routing/routingproblems.h"
+#include "platform/storage/tabledeclaration.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables notificationConfigTables{{.name = u"alert_config"_s,
+                                               .copied = Copied::ReadOnly,
+                                               .alerting = AlertingUse::Definitions,
+                                               .unhashed = {u"config"_s},
+                                               .rows = u"JOIN (SELECT org_id, MAX(version) AS latest FROM alert_config GROUP BY org_id) l"
+                                                       " ON l.org_id = t.org_id AND l.latest = t.version"_s}};
+
 namespace {
 
 constexpr Millis versionsRetention = std::chrono::days(30); // as long as the notification log that refers to them

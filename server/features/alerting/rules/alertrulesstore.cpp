@@ -9,12 +9,20 @@
 #include "features/dashboards/content/foldersstore.h"
 #include "features/operations/compatibility/compatibilitystore.h"
 #include "platform/storage/affectedobjects.h"
+#include "platform/storage/tabledeclaration.h"
 
 #include <map>
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables alertRuleTables{{.name = u"alert_rule"_s,
+                                      .copied = Copied::AfterEvents,
+                                      .alerting = AlertingUse::Definitions,
+                                      .audited = {{"alert-rule"_L1, "uid"_L1, "title"_L1}},
+                                      .unhashed = {u"definition"_s}}};
+
 namespace {
 
 const QString inOrder = u" ORDER BY r.org_id, r.folder_uid, r.rule_group, r.group_index, r.id"_s;

@@ -3,12 +3,18 @@
 #include "base/try.h"
 #include "features/alerting/rules/rulerows.h"
 #include "platform/storage/affectedobjects.h"
+#include "platform/storage/tabledeclaration.h"
 
 #include <algorithm>
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+// Deleted rules keep their permissions.
+const DeclaredTables ruleVersionTables{
+    {.name = u"alert_rule_version"_s, .copied = Copied::AfterEvents, .unhashed = {u"definition"_s}, .rows = u"WHERE t.deleted_at <> 0"_s}};
+
 namespace {
 
 constexpr qint64 ruleVersionsKept = 100;

@@ -4,6 +4,7 @@
 #include "base/try.h"
 #include "features/alerting/states/uidcondition.h"
 #include "platform/storage/columns.h"
+#include "platform/storage/tabledeclaration.h"
 
 #include <QSet>
 
@@ -12,6 +13,19 @@
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables alertStateTables{
+    {.name = u"alert_instance"_s,
+     .copied = Copied::Writable,
+     .alerting = AlertingUse::Updates,
+     .unhashed = {u"labels"_s, u"annotations"_s, u"value"_s}},
+    {.name = u"alert_rule_state"_s,
+     .copied = Copied::Writable,
+     .alerting = AlertingUse::Updates,
+     .unhashed = {u"normal"_s, u"last_error"_s, u"error_reason"_s}},
+    {u"alert_transition"_s, Copied::Empty, AlertingUse::Inserts},
+};
+
 namespace {
 
 constexpr std::size_t maxNormalBytes = 1u << 20; // as text

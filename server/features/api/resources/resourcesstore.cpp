@@ -3,12 +3,16 @@
 #include "base/try.h"
 #include "platform/storage/columns.h"
 #include "platform/storage/dialect.h"
+#include "platform/storage/tabledeclaration.h"
 
 #include <algorithm>
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables resourceTables{{u"resource_metadata"_s, Copied::AfterEvents}};
+
 namespace {
 
 ResourceLabels storedResourceLabels(const std::string &json)

@@ -3,10 +3,17 @@
 #include "base/json.h"
 #include "features/dashboards/content/contentrows.h"
 #include "platform/storage/dialect.h"
+#include "platform/storage/tabledeclaration.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables contentChangeTables{
+    {u"content_seq"_s, Copied::ReadOnly},
+    {u"content_deleted"_s, Copied::Empty},
+};
+
 Result<qint64> ContentStore::sequence(OrgId orgId)
 {
     return m_database.selectOne(u"SELECT seq FROM content_seq WHERE org_id = ?"_s, {orgId}, [](const Row &row) { return row.integer(0); })

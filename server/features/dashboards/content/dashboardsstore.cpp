@@ -4,10 +4,23 @@
 #include "features/dashboards/content/contentrows.h"
 #include "platform/storage/affectedobjects.h"
 #include "platform/storage/dialect.h"
+#include "platform/storage/tabledeclaration.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables dashboardTables{
+    {.name = u"dashboard"_s,
+     .copied = Copied::AfterEvents,
+     .audited = {{"dashboard"_L1, "uid"_L1, "title"_L1}, {"public-dashboard"_L1, "uid"_L1, "title"_L1}}},
+    {.name = u"dashboard_version"_s,
+     .copied = Copied::AfterEvents,
+     .unhashed = {u"data"_s},
+     .rows = u"JOIN dashboard d ON d.id = t.dashboard_id AND d.version = t.version"_s},
+    {u"dashboard_provisioning"_s, Copied::AfterEvents},
+};
+
 namespace {
 
 DashboardRecord readRecordToSave(const Row &row)
@@ -36,8 +49,15 @@ DashboardRecord readRecord(const Row &row)
 
 DashboardVersion readVersion(const Row &row)
 {
-    return {row.integer(0), row.id<DashboardId>(1), static_cast<int>(row.integer(2)), static_cast<int>(row.integer(3)),
-            static_cast<int>(row.integer(4)), row.integer(5), row.id<UserId>(6), row.text(7), row.text(8)};
+    return {row.integer(0),
+            row.id<DashboardId>(1),
+            static_cast<int>(row.integer(2)),
+            static_cast<int>(row.integer(3)),
+            static_cast<int>(row.integer(4)),
+            row.integer(5),
+            row.id<UserId>(6),
+            row.text(7),
+            row.text(8)};
 }
 
 DashboardsStore::Provisioned readProvisioned(const Row &row)
@@ -136,7 +156,8 @@ Result<void> DashboardsStore::renameFolder(OrgId orgId, const QString &formerUid
 {
     TRY(noteAffected(m_database, "dashboard", ObjectChange::Changed, u"org_id = ? AND folder_uid = ?"_s, {orgId, formerUid}));
     return m_database
-        .execute(u"UPDATE dashboard SET folder_uid = ?, changed_seq = ? WHERE org_id = ? AND folder_uid = ?"_s, {uid, seq, orgId, formerUid})
+        .execute(u"UPDATE dashboard SET folder_uid = ?, changed_seq = ? WHERE org_id = ? AND folder_uid = ?"_s,
+                 {uid, seq, orgId, formerUid})
         .map([](qint64) {});
 }
 
@@ -223,12 +244,13 @@ Result<bool> DashboardsStore::hasFileMissingFor(qint64 milliseconds)
 
 Result<std::vector<DashboardsStore::Provider>> DashboardsStore::providers()
 {
-    return m_database.select(u"SELECT DISTINCT d.org_id, p.provider FROM dashboard_provisioning p JOIN dashboard d ON d.id = p.dashboard_id"_s, {},
-                             [](const Row &row) { return Provider{row.id<OrgId>(0), row.text(1)}; });
+    return m_database.select(
+        u"SELECT DISTINCT d.org_id, p.provider FROM dashboard_provisioning p JOIN dashboard d ON d.id = p.dashboard_id"_s, {},
+        [](const Row &row) { return Provider{row.id<OrgId>(0), row.text(1)}; });
 }
 
-Result<void> DashboardsStore::setProvisioned(DashboardId id, const QString &provider, const QString &externalId,
-                                             const QString &checksum, bool allowsChanges)
+Result<void> DashboardsStore::setProvisioned(DashboardId id, const QString &provider, const QString &externalId, const QString &checksum,
+                                             bool allowsChanges)
 {
     return clearProvisioned(id)
         .and_then([&] {

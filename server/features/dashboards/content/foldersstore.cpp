@@ -3,10 +3,14 @@
 #include "base/try.h"
 #include "features/dashboards/content/contentrows.h"
 #include "platform/storage/affectedobjects.h"
+#include "platform/storage/tabledeclaration.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables folderTables{{.name = u"folder"_s, .copied = Copied::AfterEvents, .audited = {{"folder"_L1, "uid"_L1, "title"_L1}}}};
+
 namespace {
 
 const QString selectFolder = u"SELECT id, uid, parent_uid, title, description, version, created_at, updated_at, created_by, updated_by FROM folder WHERE org_id = ? AND "_s;

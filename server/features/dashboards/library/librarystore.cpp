@@ -4,10 +4,20 @@
 #include "platform/storage/affectedobjects.h"
 #include "platform/storage/columns.h"
 #include "platform/storage/dialect.h"
+#include "platform/storage/tabledeclaration.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables libraryTables{
+    {.name = u"library_element"_s,
+     .copied = Copied::ReadOnly,
+     .audited = {{"library-element"_L1, "uid"_L1, "name"_L1}},
+     .unhashed = {u"model"_s}},
+    {u"library_connection"_s, Copied::AfterEvents},
+};
+
 namespace {
 
 const QString liveConnections = u"library_connection c JOIN dashboard d ON d.id = c.dashboard_id AND d.version = c.dashboard_version"_s;

@@ -4,10 +4,14 @@
 #include "base/try.h"
 #include "platform/storage/columns.h"
 #include "platform/storage/dialect.h"
+#include "platform/storage/tabledeclaration.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables playlistTables{{.name = u"playlist"_s, .copied = Copied::ReadOnly, .audited = {{"playlist"_L1, "uid"_L1, "name"_L1}}}};
+
 namespace {
 
 constexpr Columns playlistColumns({"id", "uid", "name", "shown_for", "items", "version", "created_at", "updated_at"});

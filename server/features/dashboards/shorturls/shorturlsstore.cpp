@@ -1,8 +1,12 @@
 #include "features/dashboards/shorturls/shorturlsstore.h"
 
+#include "platform/storage/tabledeclaration.h"
+
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables shortUrlTables{{.name = u"short_url"_s, .copied = Copied::ReadOnly, .unhashed = {u"path"_s, u"used_at"_s}}};
 
 Result<void> ShortUrlsStore::insert(OrgId orgId, const QString &uid, const QString &path, UserId creator)
 {
@@ -21,10 +25,8 @@ Result<std::optional<QString>> ShortUrlsStore::follow(OrgId orgId, const QString
     if (!*found)
         return std::nullopt;
     const auto &[path, usedAt] = **found;
-    if (usedAt == 0) {
-        if (const auto noted = m_database.execute(u"UPDATE short_url SET used_at = DBNOW WHERE org_id = ? AND uid = ?"_s, {orgId, uid}); !noted)
-            return tl::unexpected(noted.error());
-    }
+    if (usedAt == 0) // the link must also work on the local copy, and while the database accepts no writes
+        static_cast<void>(m_database.execute(u"UPDATE short_url SET used_at = DBNOW WHERE org_id = ? AND uid = ?"_s, {orgId, uid}));
     return path;
 }
 

@@ -1,8 +1,12 @@
 #include "features/dashboards/stars/starsstore.h"
 
+#include "platform/storage/tabledeclaration.h"
+
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables starTables{{u"star"_s, Copied::AfterEvents}};
 
 Result<std::vector<QString>> StarsStore::uidsOf(OrgId orgId, UserId userId)
 {

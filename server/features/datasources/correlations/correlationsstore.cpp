@@ -1,8 +1,13 @@
 #include "features/datasources/correlations/correlationsstore.h"
 
+#include "platform/storage/tabledeclaration.h"
+
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables correlationTables{{u"correlation"_s, Copied::ReadOnly}};
+
 namespace {
 
 const QString selectCorrelation = u"SELECT c.uid, c.source_id, c.target_id, s.uid, t.uid, c.label, c.description, c.config FROM correlation c"

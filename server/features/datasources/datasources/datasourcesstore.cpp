@@ -3,10 +3,20 @@
 #include "base/try.h"
 #include "platform/storage/affectedobjects.h"
 #include "platform/storage/dialect.h"
+#include "platform/storage/tabledeclaration.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables dataSourceTables{
+    {.name = u"data_source"_s,
+     .copied = Copied::ReadOnly,
+     .alerting = AlertingUse::Definitions,
+     .audited = {{"data-source"_L1, "uid"_L1, "name"_L1}}},
+    {u"data_source_secret"_s, Copied::ReadOnly, AlertingUse::Definitions},
+};
+
 namespace {
 
 const QString selectSource =

@@ -1,10 +1,14 @@
 #include "features/identity/invitations/invitationsstore.h"
 
 #include "features/identity/people/namesstore.h"
+#include "platform/storage/tabledeclaration.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables invitationTables{{.name = u"invitation"_s, .audited = {{"invitation"_L1, "code"_L1, "email"_L1}}}};
+
 namespace {
 
 const QString invitationColumns = u"SELECT i.id, i.code, i.org_id, i.email, i.name, i.role, i.invited_by, u.login, u.email, u.name, i.created_at, i.mailed_at"

@@ -2,10 +2,14 @@
 
 #include "base/try.h"
 #include "platform/crypto/digest.h"
+#include "platform/storage/tabledeclaration.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables identityTables{{u"user_identity"_s, Copied::ReadOnly}};
+
 namespace {
 
 /// Many users can have a link without a subject. Its key is not hexadecimal, so no subject matches it.

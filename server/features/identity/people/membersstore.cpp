@@ -2,10 +2,13 @@
 
 #include "base/try.h"
 #include "platform/storage/affectedobjects.h"
+#include "platform/storage/tabledeclaration.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables memberTables{{u"org_user"_s, Copied::ReadOnly}};
 
 Result<ListPage<OrgMember>> MembersStore::list(OrgId orgId, const ListFilter &filter)
 {

@@ -2,6 +2,7 @@
 
 #include "base/try.h"
 #include "platform/crypto/random.h"
+#include "platform/storage/tabledeclaration.h"
 
 #include <QStringList>
 
@@ -11,6 +12,9 @@
 using namespace Qt::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables nameChangeTables{{u"name_change"_s, Copied::ReadOnly}};
+
 namespace {
 
 constexpr std::size_t maxIdsPerStatement = 256;

@@ -3,10 +3,15 @@
 #include "base/try.h"
 #include "platform/storage/affectedobjects.h"
 #include "platform/storage/dialect.h"
+#include "platform/storage/tabledeclaration.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables organisationTables{
+    {.name = u"org"_s, .copied = Copied::ReadOnly, .audited = {{"organisation"_L1, "id"_L1, "name"_L1}}}};
+
 namespace {
 
 const QString orgColumns = u"SELECT id, name, address1, address2, city, zip_code, state, country FROM org"_s;

@@ -3,12 +3,23 @@
 #include "base/try.h"
 #include "platform/crypto/random.h"
 #include "platform/storage/affectedobjects.h"
+#include "platform/storage/tabledeclaration.h"
 
 #include <QSet>
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables userTables{
+    {.name = u"user_account"_s,
+     .copied = Copied::ReadOnly,
+     .audited = {{"service-account"_L1, "id"_L1, "name"_L1}, {"user"_L1, "id"_L1, "login"_L1}},
+     .unhashed = {u"last_seen_at"_s},
+     .withheld = {u"password_hash"_s}},
+    {u"user_identifier"_s, Copied::ReadOnly},
+};
+
 namespace {
 
 const QString userColumns = u"SELECT u.id, u.uid, u.login, u.email, u.name, u.theme, u.org_id, u.is_admin, u.is_disabled,"

@@ -1,12 +1,16 @@
 #include "features/identity/permissions/permissionsstore.h"
 
 #include "platform/storage/dialect.h"
+#include "platform/storage/tabledeclaration.h"
 
 #include <tuple>
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables permissionTables{{u"object_grant"_s, Copied::AfterEvents}};
+
 namespace {
 
 QString kindText(SecuredObject::Kind kind)

@@ -1,10 +1,14 @@
 #include "features/identity/preferences/preferencesstore.h"
 
 #include "platform/storage/dialect.h"
+#include "platform/storage/tabledeclaration.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables preferenceTables{{u"preference"_s, Copied::ReadOnly}};
+
 namespace {
 
 const QString preferenceColumns = u"SELECT p.theme, p.timezone, p.week_start, p.language, p.home_dashboard_id, d.uid, p.navbar, p.query_history"

@@ -1,10 +1,14 @@
 #include "features/identity/quotas/quotasstore.h"
 
 #include "platform/storage/dialect.h"
+#include "platform/storage/tabledeclaration.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables quotaTables{{u"quota"_s, Copied::ReadOnly}};
+
 namespace {
 
 /// Where the things of a kind are, with a condition that holds for all that count.

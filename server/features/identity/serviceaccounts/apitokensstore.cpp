@@ -1,8 +1,14 @@
 #include "features/identity/serviceaccounts/apitokensstore.h"
 
+#include "platform/storage/tabledeclaration.h"
+
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables apiTokenTables{
+    {.name = u"api_token"_s, .copied = Copied::Writable, .audited = {{"api-key"_L1, "id"_L1, "name"_L1}}, .unhashed = {u"last_used_at"_s}}};
+
 namespace {
 
 ApiToken readToken(const Row &row)

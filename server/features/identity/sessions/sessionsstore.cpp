@@ -3,10 +3,14 @@
 #include "base/try.h"
 #include "features/identity/sessions/sessionnoticesstore.h"
 #include "platform/cluster/clusterhistory.h"
+#include "platform/storage/tabledeclaration.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables sessionTables{{u"user_session"_s, Copied::Writable}};
+
 namespace {
 
 const QString findSession =

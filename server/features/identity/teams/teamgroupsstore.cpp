@@ -2,12 +2,15 @@
 
 #include "base/try.h"
 #include "features/identity/teams/teamsyncstore.h"
+#include "platform/storage/tabledeclaration.h"
 
 #include <algorithm>
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables teamGroupTables{{u"team_group"_s, Copied::ReadOnly}};
 
 Result<void> TeamGroupsStore::validate(const QString &group)
 {

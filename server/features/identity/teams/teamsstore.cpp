@@ -4,12 +4,19 @@
 #include "features/identity/people/externalaccount.h"
 #include "platform/crypto/random.h"
 #include "platform/storage/affectedobjects.h"
+#include "platform/storage/tabledeclaration.h"
 
 #include <set>
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables teamTables{
+    {.name = u"team"_s, .copied = Copied::ReadOnly, .audited = {{"team"_L1, "id"_L1, "name"_L1}}},
+    {u"team_member"_s, Copied::ReadOnly},
+};
+
 namespace {
 
 const QString teamColumns = u"SELECT t.id, t.org_id, t.uid, t.name, t.email,"

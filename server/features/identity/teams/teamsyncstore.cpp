@@ -5,12 +5,16 @@
 #include "features/identity/teams/teamgroupsstore.h"
 #include "platform/storage/affectedobjects.h"
 #include "platform/storage/batchwrite.h"
+#include "platform/storage/tabledeclaration.h"
 
 #include <set>
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables teamSyncTables{{u"identity_group"_s, Copied::ReadOnly}};
+
 namespace {
 
 /// Only LDAP ignores the letter case. The prefix keeps its hashes apart from those of the other methods.

@@ -6,10 +6,16 @@
 #include "features/maintenance/tasks/tasksstore.h"
 #include "platform/cluster/nodeturnover.h"
 #include "platform/storage/dialect.h"
+#include "platform/storage/tabledeclaration.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables survivalTables{
+    {u"cluster_expectation"_s, Copied::Empty},
+    {u"cluster_handled_check"_s, Copied::Empty},
+};
 
 namespace {
 

@@ -3,10 +3,13 @@
 #include "api/describedjson.h"
 #include "base/try.h"
 #include "platform/storage/columns.h"
+#include "platform/storage/tabledeclaration.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables taskTables{{u"cluster_task"_s, Copied::Empty}};
 
 namespace {
 

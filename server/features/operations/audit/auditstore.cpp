@@ -7,10 +7,17 @@
 #include "features/operations/audit/auditnamesstore.h"
 #include "features/operations/audit/statecredentials.h"
 #include "platform/storage/columns.h"
+#include "platform/storage/tabledeclaration.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables auditTables{
+    {u"audit_event"_s, Copied::Empty},
+    {u"audit_object"_s, Copied::Empty},
+};
+
 namespace {
 
 SqlValue auditStateValue(const std::optional<RawJson> &state)

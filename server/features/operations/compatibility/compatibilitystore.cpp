@@ -1,10 +1,13 @@
 #include "features/operations/compatibility/compatibilitystore.h"
 
 #include "base/try.h"
+#include "platform/storage/tabledeclaration.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables compatibilityTables{{u"compatibility"_s, Copied::ReadOnly}};
 
 Result<Behaviour> CompatibilityStore::behaviour()
 {

@@ -4,10 +4,14 @@
 #include "platform/cluster/clusterhistory.h"
 #include "platform/crypto/digest.h"
 #include "platform/storage/columns.h"
+#include "platform/storage/tabledeclaration.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables licenceTables{{u"licence"_s, Copied::ReadOnly}};
+
 namespace {
 
 QString renameKeyOf(const Licence &licence)

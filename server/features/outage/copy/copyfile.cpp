@@ -2,11 +2,11 @@
 
 #include "api/describedjson.h"
 #include "base/try.h"
-#include "features/outage/copy/copiedtables.h"
 #include "platform/crypto/digest.h"
 #include "platform/storage/dialect.h"
 #include "platform/storage/migrator.h"
 #include "platform/storage/sqlitecopy.h"
+#include "platform/storage/tabledeclaration.h"
 
 #include <QDir>
 #include <QStorageInfo>
@@ -48,8 +48,8 @@ void removeSqliteFile(const QString &path)
 QString copyLayout()
 {
     QStringList parts = QDir(MigrationOptions().folder).entryList();
-    for (const CopiedTable &table : copiedTables())
-        parts << table.name << QString::number(static_cast<int>(table.use)) << table.withheld;
+    for (const TableDeclaration &table : declaredTables())
+        parts << table.name << QString::number(static_cast<int>(table.copied)) << table.withheld;
     return QString::fromLatin1(sha256Hex(parts.join(u' ').toUtf8()));
 }
 

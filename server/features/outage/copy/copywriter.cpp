@@ -21,8 +21,8 @@ Result<std::unique_ptr<Database>> CopyWriter::openCopy()
         m_storedTime = 0;
         TRY(copy->run(u"PRAGMA synchronous = OFF"_s));
         TRY(migrateCopy(*copy));
-        for (const CopiedTable &table : copiedTables()) {
-            if (table.use != CopiedTable::Use::Empty)
+        for (const TableDeclaration &table : declaredTables()) {
+            if (table.hasCopiedRows())
                 TRY(TableSync::prepare(*copy, table));
         }
     }
@@ -43,8 +43,8 @@ Result<void> CopyWriter::readSchemas(Database &copy)
 {
     const auto inSource = TRY(readMigratedTables(*m_source));
     const auto inCopy = TRY(readMigratedTables(copy));
-    for (const CopiedTable &table : copiedTables()) {
-        if (table.use == CopiedTable::Use::Empty)
+    for (const TableDeclaration &table : declaredTables()) {
+        if (!table.hasCopiedRows())
             continue;
         const auto from = std::ranges::find(inSource, table.name, &TableSchema::name);
         const auto to = std::ranges::find(inCopy, table.name, &TableSchema::name);
@@ -64,7 +64,7 @@ Result<void> CopyWriter::copyTables(Database &copy, const ClusterFacts &cluster)
         std::tie(m_comparedEvent, m_comparedAt) = std::pair(cluster.lastEvent, cluster.time);
     QStringList selects;
     for (std::size_t i = 0; i < m_tables.size(); ++i) {
-        if (comparesAll || m_tables[i].table().use != CopiedTable::Use::Announced)
+        if (comparesAll || m_tables[i].table().copied != Copied::AfterEvents)
             selects.append(m_tables[i].totalSql(i));
     }
     const auto totals = TRY(m_source->select(selects.join(" UNION ALL "_L1), {}, [](const Row &row) {

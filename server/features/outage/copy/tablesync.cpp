@@ -19,7 +19,7 @@ const QString hashSumSql = u"COALESCE(SUM((%1) & 68719476735), 0)"_s; // 36 bits
 
 } // namespace
 
-TableSync::TableSync(const CopiedTable &table, const TableSchema &source, const TableSchema &copy, const Dialect &sourceDialect)
+TableSync::TableSync(const TableDeclaration &table, const TableSchema &source, const TableSchema &copy, const Dialect &sourceDialect)
     : m_table(table), m_selected{.name = table.name + u" t"_s}
 {
     QStringList hashed;
@@ -39,7 +39,7 @@ TableSync::TableSync(const CopiedTable &table, const TableSchema &source, const 
     m_hashes = u"(SELECT %1 AS copy_hash, t.%2 FROM %3 t %4) h"_s.arg(hash, m_selected.keyNames().join(", t."_L1), table.name, table.rows);
 }
 
-Result<void> TableSync::prepare(Database &copy, const CopiedTable &table)
+Result<void> TableSync::prepare(Database &copy, const TableDeclaration &table)
 {
     TRY(copy.run(u"DELETE FROM "_s + table.name));
     TRY(copy.run(u"ALTER TABLE %1 ADD COLUMN copy_hash BIGINT"_s.arg(table.name)));

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "features/operations/dbmigration/tablerows.h"
-#include "features/outage/copy/copiedtables.h"
+#include "platform/storage/tabledeclaration.h"
 
 #include <span>
 
@@ -13,12 +13,12 @@ class TableSync
 {
 public:
     /// Copies the columns that both schemas have.
-    TableSync(const CopiedTable &table, const TableSchema &source, const TableSchema &copy, const Dialect &sourceDialect);
+    TableSync(const TableDeclaration &table, const TableSchema &source, const TableSchema &copy, const Dialect &sourceDialect);
 
     /// Adds the column for the hashes, and removes the rows that the migrations inserted.
-    static Result<void> prepare(Database &copy, const CopiedTable &table);
+    static Result<void> prepare(Database &copy, const TableDeclaration &table);
 
-    [[nodiscard]] const CopiedTable &table() const { return m_table; }
+    [[nodiscard]] const TableDeclaration &table() const { return m_table; }
     /// Selects @p tag and the fields of Total.
     [[nodiscard]] QString totalSql(std::size_t tag) const;
     struct Total
@@ -38,7 +38,7 @@ private:
     Result<void> compare(const Step &step, std::span<const qint64> ranges);
     Result<void> copyRows(const Step &step, std::span<const RowKey> keys);
 
-    const CopiedTable &m_table;
+    const TableDeclaration &m_table;
     TableSchema m_selected; // its last column is the hash
     QString m_hashes; // a derived table with the hash and the key of each row
     QString m_replace;

@@ -1,8 +1,7 @@
 #include "features/outage/copy/workingcopy.h"
 
 #include "base/try.h"
-#include "features/operations/dbmigration/tablecatalogue.h"
-#include "features/outage/copy/copiedtables.h"
+#include "platform/storage/tabledeclaration.h"
 
 #include <QDir>
 
@@ -52,14 +51,16 @@ Result<CopyHeader> createWorkingCopy(const OutageFiles &files)
 Result<CopyRestrictions> restrictionsOf(Database &copy, const CopyHeader &header)
 {
     CopyRestrictions restrictions{.clockOffset = Millis(header.cluster.clockOffset)};
-    const QStringList names = TRY(readTableNames(copy));
-    for (const QString &name : names) {
-        const auto table = std::ranges::find(copiedTables(), name, &CopiedTable::name);
-        if (table == copiedTables().end())
-            restrictions.omitted.insert(name.toStdString());
-        else if (table->use == CopiedTable::Use::Read || table->use == CopiedTable::Use::Announced)
-            restrictions.readOnly.insert(name.toStdString());
-    }
+    // An earlier release may have made the copy without the rows of a table.
+    const auto restrict = [&](const Row &row) {
+        const Copied copied = declarationOf(row.text(0)).copied;
+        if (copied != Copied::Empty && (copied == Copied::No || !row.truth(1)))
+            restrictions.omitted.insert(row.utf8(0));
+        else if (copied == Copied::ReadOnly || copied == Copied::AfterEvents)
+            restrictions.readOnly.insert(row.utf8(0));
+    };
+    TRY(copy.forEach(u"SELECT name, sql LIKE '%copy_hash%' FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite_%'"_s, {},
+                     restrict));
     return restrictions;
 }
 

@@ -2,10 +2,14 @@
 
 #include "base/try.h"
 #include "platform/storage/dialect.h"
+#include "platform/storage/tabledeclaration.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables signInSettingTables{{u"sign_in_setting"_s, Copied::ReadOnly}};
+
 namespace {
 
 SecretPlace signInSettingsPlace(const QString &provider)

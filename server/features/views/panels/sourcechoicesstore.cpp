@@ -2,10 +2,13 @@
 
 #include "base/try.h"
 #include "platform/storage/dialect.h"
+#include "platform/storage/tabledeclaration.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables sourceChoiceTables{{u"source_choice"_s, Copied::ReadOnly}};
 
 Result<std::optional<QString>> SourceChoicesStore::find(DashboardId id)
 {

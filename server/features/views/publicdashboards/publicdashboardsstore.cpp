@@ -2,10 +2,14 @@
 
 #include "platform/storage/columns.h"
 #include "platform/storage/dialect.h"
+#include "platform/storage/tabledeclaration.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables publicDashboardTables{{u"public_dashboard"_s, Copied::ReadOnly}};
+
 namespace {
 
 constexpr Columns publicDashboardColumns({{"dashboard_id", "d.id"},

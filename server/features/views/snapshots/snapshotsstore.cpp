@@ -4,10 +4,14 @@
 #include "platform/storage/affectedobjects.h"
 #include "platform/storage/columns.h"
 #include "platform/storage/dialect.h"
+#include "platform/storage/tabledeclaration.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables snapshotTables{{.name = u"dashboard_snapshot"_s, .audited = {{"snapshot"_L1, "id"_L1, "name"_L1}}}};
+
 namespace {
 
 constexpr Columns snapshotColumns({"id", "org_id", "user_id", "dashboard_id", "name", "key_hash", "sealed_key", "created_at",
