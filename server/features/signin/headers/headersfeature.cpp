@@ -5,7 +5,6 @@
 #include "base/try.h"
 #include "base/utf8.h"
 #include "features/signin/accounts/orgmapping.h"
-#include "platform/storage/sqlfailure.h"
 
 using namespace Qt::Literals::StringLiterals;
 using namespace std::chrono_literals;
@@ -134,11 +133,14 @@ Result<HeaderAuthentication> HeaderSignInWorker::authenticateProxy(const Request
     return HeaderAuthentication{.wait = continueOn(m_worker.worker, m_deps.get<LdapNode>().find(caller.user.subject, m_worker), apply)};
 }
 
+/// A read must not depend on a write, so an unchanged user stays synced while nothing can be stored.
 Result<bool> HeaderSignInWorker::isSynced(Caller &caller, const MethodSettings &settings, Millis ttl)
 {
     caller.hash = syncHashOf(caller.user, settings);
     caller.linked = TRY(m_store.find(caller.user.method, caller.user.subject, caller.wantedOrg));
-    return caller.isUnchanged() && caller.linked->now - caller.linked->syncedAt < ttl;
+    const NodeBase &node = m_worker.node;
+    const bool cannotSync = node.outage.isOnCopy() || node.database.gate->writes.state() != WriteMonitor::State::Ok;
+    return caller.isUnchanged() && (cannotSync || caller.linked->now - caller.linked->syncedAt < ttl);
 }
 
 Result<void> HeaderSignInWorker::sync(const Caller &caller)
@@ -152,7 +154,7 @@ Result<void> HeaderSignInWorker::sync(const Caller &caller)
 Result<HeaderAuthentication> HeaderSignInWorker::syncAndAccept(Caller &caller)
 {
     const auto synced = sync(caller);
-    if (!synced && caller.isUnchanged() && isUnwritable(synced.error()))
+    if (!synced && caller.isUnchanged() && synced.error().code == ErrorCode::Unavailable)
         return caller.accept();
     TRY(synced);
     caller.linked = TRY(m_store.find(caller.user.method, caller.user.subject, caller.wantedOrg));

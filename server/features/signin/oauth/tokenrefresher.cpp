@@ -4,6 +4,7 @@
 #include "base/try.h"
 #include "features/signin/oauth/tokenendpoint.h"
 #include "model/failurereason.h"
+#include "platform/storage/sqlfailure.h"
 
 #include <QLoggingCategory>
 
@@ -218,6 +219,10 @@ void TokenRefresher::poll(const std::shared_ptr<TokenWait> &wait)
         const auto tokens = validTokens(grants, *wait);
         if (tokens && !*tokens)
             whenFinished(m_delay.after(200ms), [this, wait](const Result<void> &) { poll(wait); });
+        else if (!tokens && tokens.error().detail == toError(SqlFailure::NotInCopy).detail)
+            wait->finish(fail(ErrorCode::Unavailable,
+                              userText("oauth.noTokensInOutage",
+                                       u"This data source forwards your OAuth token, which is not available during a database outage"_s)));
         else
             wait->finish(tokens.map([](const std::optional<ForwardedTokens> &found) { return *found; }));
     });
