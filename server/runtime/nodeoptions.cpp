@@ -143,6 +143,9 @@ Result<DatabaseOptions> readDatabase(const Settings &settings, const QString &da
     }
     database.allowsGalera = settings.boolean(u"database"_s, u"galera_single_writer"_s);
     database.pipelines = settings.boolean(u"database"_s, u"pipelining"_s);
+    const QString poolMode = settings.text(u"database"_s, u"pool_mode"_s);
+    database.isPoolModeKnown = poolMode != "auto"_L1;
+    *database.isPooled = database.kind == DatabaseKind::Postgres && poolMode == "transaction"_L1;
     database.statementTimeout = settings.duration(u"database"_s, u"statement_timeout"_s);
     if (database.kind == DatabaseKind::Sqlite && database.path != ":memory:"_L1)
         database.path = QDir::cleanPath(QDir(dataPath).absoluteFilePath(database.path));

@@ -214,10 +214,7 @@ Result<std::unique_ptr<Database>> ServerRuntime::Private::migrateSchema()
     DatabaseOptions unhurried = database;
     unhurried.gate = nullptr;
     unhurried.statementTimeout = std::chrono::milliseconds(0); // a large table takes its time to change
-    const auto isPooled = isPooledByTransaction(unhurried);
-    if (!isPooled)
-        return tl::unexpected(isPooled.error());
-    database.preparesStatements = unhurried.preparesStatements = !*isPooled;
+    TRY(detectPoolMode(unhurried));
     auto connection = Database::open(unhurried);
     if (!connection)
         return connection;

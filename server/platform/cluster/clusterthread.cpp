@@ -49,6 +49,7 @@ Result<bool> ClusterThread::roundWithConnection()
     if (m_nextTransactionCheck.hasExpired()) {
         m_nextTransactionCheck.setRemainingTime(transactionCheckInterval);
         endAbandonedTransactions(*m_database);
+        m_pooler.check(*m_database, m_options);
     }
     return m_rounds.run(*m_database);
 }

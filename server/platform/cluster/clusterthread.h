@@ -3,6 +3,7 @@
 #include "platform/cluster/clusterrounds.h"
 #include "platform/cluster/jobs.h"
 #include "platform/cluster/repeatingthread.h"
+#include "platform/storage/pooler.h"
 
 #include <QDeadlineTimer>
 
@@ -29,6 +30,7 @@ private:
     std::unique_ptr<Database> m_database;       // of the thread
     bool m_isAway = false, m_isTaken = false;   // of the thread
     QDeadlineTimer m_nextTransactionCheck{0}; // of the thread
+    PoolerWatch m_pooler; // of the thread
     RepeatingThread m_thread;
 };
 

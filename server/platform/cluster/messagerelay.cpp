@@ -64,8 +64,7 @@ QString toText(std::string_view utf8)
 
 MessageRelay::MessageRelay(DatabaseOptions database, std::optional<RedisOptions> redis, Callback callback, std::function<bool()> isAwaited)
     : m_options(withShortStatements(std::move(database))), m_callback(std::move(callback)), m_isAwaited(std::move(isAwaited)),
-      m_origin(QUuid::createUuid().toString(QUuid::WithoutBraces).toStdString()),
-      m_notifies(m_options.kind == DatabaseKind::Postgres && m_options.preparesStatements) // a pooler would swallow notifications
+      m_origin(QUuid::createUuid().toString(QUuid::WithoutBraces).toStdString())
 {
     if (redis)
         m_redis = std::make_unique<RedisBell>(*std::move(redis), "messages");
@@ -143,7 +142,7 @@ void MessageRelay::work()
         static_cast<void>(readRows());
     if (m_cleansAt && *m_cleansAt <= m_workedAt && isConnected() && removeOldRows())
         m_cleansAt.reset();
-    if (m_notifies && isConnected())
+    if (notifies() && isConnected())
         takeNotifications(); // last: those that came with an answer make the socket ready no more
 }
 
@@ -156,7 +155,7 @@ bool MessageRelay::isConnected()
             return false;
         m_database = *std::move(opened);
     }
-    if (!m_notifies || (m_listenedOpening == m_database->openings() && m_database->socket() >= 0))
+    if (!notifies() || (m_listenedOpening == m_database->openings() && m_database->socket() >= 0))
         return true;
     if (!m_database->listen(relayChannel))
         return false;
@@ -185,7 +184,7 @@ Result<void> MessageRelay::sendBatch(const std::string &batch)
         return {};
     if (!isConnected())
         return fail(ErrorCode::Unavailable, userText("cluster.databaseNotResponding", u"the database is not responding"_s));
-    if (m_notifies)
+    if (notifies())
         return notify(batch);
     if (!m_cleansAt)
         m_cleansAt = m_workedAt + rowsKeptFor;
@@ -279,19 +278,19 @@ void MessageRelay::waitForWork()
     std::chrono::milliseconds patience = m_redis ? redisCheck : longest;
     if (m_heardAt + eagerFor > m_workedAt && m_isAwaited())
         patience = betweenRows;
-    const bool isDeaf = m_notifies && (!m_database || m_database->socket() < 0);
+    const bool isDeaf = notifies() && (!m_database || m_database->socket() < 0);
     if (isDeaf)
         patience = std::min(patience, reconnect);
     if (m_cleansAt)
         patience = std::min(patience, std::max(reconnect, std::chrono::ceil<std::chrono::milliseconds>(*m_cleansAt - SteadyClock::now())));
     std::array<pollfd, 3> descriptors{pollfd{m_wakeup.descriptor(), POLLIN, 0},
-                                      pollfd{m_notifies && m_database ? m_database->socket() : -1, POLLIN, 0},
+                                      pollfd{notifies() && m_database ? m_database->socket() : -1, POLLIN, 0},
                                       pollfd{m_redis ? m_redis->descriptor() : -1, POLLIN, 0}};
     ::poll(descriptors.data(), descriptors.size(), static_cast<int>(patience.count()));
     m_wakeup.clear();
     if (descriptors[2].revents != 0)
         takeFromRedis();
-    const bool writesRows = !m_notifies && !(m_redis && m_redis->isConnected());
+    const bool writesRows = !notifies() && !(m_redis && m_redis->isConnected());
     if (!m_isStopping)
         std::this_thread::sleep_until(m_workedAt + (writesRows ? betweenRows : betweenNotifications));
 }

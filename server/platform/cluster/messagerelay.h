@@ -42,6 +42,8 @@ public:
     [[nodiscard]] qint64 lostCount() const { return m_lostCount; }
 
 private:
+    /// A pooler would swallow notifications.
+    [[nodiscard]] bool notifies() const { return m_options.kind == DatabaseKind::Postgres && !*m_options.isPooled; }
     struct Message
     {
         std::string topic, text;
@@ -64,7 +66,6 @@ private:
     const Callback m_callback;
     const std::function<bool()> m_isAwaited;
     const std::string m_origin; // of this process
-    const bool m_notifies;
 
     // The thread's own
     std::unique_ptr<RedisBell> m_redis;

@@ -220,6 +220,11 @@ int Database::socket() const
     return d->socket;
 }
 
+qint64 Database::announcedServerProcess() const
+{
+    return d->connection.isValid() ? announcedProcessOf(d->connection) : 0;
+}
+
 int Database::openings() const
 {
     return d->openings;

@@ -114,6 +114,8 @@ public:
     Result<std::vector<QByteArray>> takeNotifications();
     /// Descriptor to wait on for them; -1 without a connection, and on SQLite.
     [[nodiscard]] int socket() const;
+    /// The process id that PostgreSQL has announced for the connection. A pooler makes one up. Otherwise 0.
+    [[nodiscard]] qint64 announcedServerProcess() const;
     /// How often the connection was opened. What was set in the session before, as by listen(), is gone when it grows.
     [[nodiscard]] int openings() const;
 

@@ -9,6 +9,7 @@
 #include <QString>
 #include <QStringList>
 
+#include <atomic>
 #include <chrono>
 #include <functional>
 #include <memory>
@@ -57,10 +58,13 @@ struct DatabaseOptions
     bool isProbe = false; // waits for nobody
     bool probesWrites = false; // goes on writing while writes are stalled: somebody has to find out when that ends
     bool pipelines = true; // where the server takes them, see takesPipelines()
-    bool preparesStatements = true; // PostgreSQL; false behind a pooler that forgets them, see isPooledByTransaction()
+    bool isPoolModeKnown = false; // from the settings
+    /// PostgreSQL is behind a pooler in transaction mode; see pooler.h. Shared, because any connection can find that out.
+    std::shared_ptr<std::atomic<bool>> isPooled = std::make_shared<std::atomic<bool>>(false);
     /// Told the id of the last event of a commit that published, on the committing thread. Must be quick.
     std::function<void(qint64)> onPublished;
 
+    [[nodiscard]] bool preparesStatements() const { return !*isPooled; }
     [[nodiscard]] bool usesTrustStore() const { return tlsMode.startsWith(u"verify") && caCertPath.isEmpty(); }
     /// The client libraries parse the whole trust store for each connection, which takes seconds on a node that is short of CPU.
     [[nodiscard]] std::chrono::milliseconds timeToConnect() const { return connectTimeout * (usesTrustStore() ? 5 : 1); }

@@ -4,6 +4,7 @@
 #include "platform/storage/connectionusage.h"
 #include "platform/storage/drivers/serverhandle.h"
 #include "platform/storage/drivers/statements.h"
+#include "platform/storage/pooler.h"
 #include "platform/storage/statementlog.h"
 
 #include <QLoggingCategory>
@@ -73,6 +74,8 @@ Error Database::Private::failed(const QSqlError &error, const QString &sql)
     const SqlFailure failure = failureOfStatement(options, error, sql);
     if (failure == SqlFailure::Full && options.gate)
         options.gate->writes.recordFull();
+    if (options.kind == DatabaseKind::Postgres && error.nativeErrorCode() == "26000"_L1)
+        notePooler(options, "a prepared statement has vanished");
     lastDriverText = driverText(error);
     doomed = inTransaction;
     if (failure == SqlFailure::Mistake)
@@ -131,8 +134,24 @@ void Database::Private::close()
     QSqlDatabase::removeDatabase(name);
 }
 
+void Database::Private::followPoolMode()
+{
+    if (!isPreparing || options.preparesStatements() || inTransaction)
+        return;
+    readsAhead.clear();
+    if (std::ranges::any_of(std::as_const(statements), [](const auto &statement) { return statement->isBusy; }))
+        return;
+    for (const auto &statement : std::as_const(statements))
+        statement->close(); // another server process may have it
+    statements.clear();
+    isPreparing = isPipelined = false;
+    if (connection.isValid())
+        makeStatement = statementsOf(options, connection);
+}
+
 Result<void> Database::Private::ensureOpen()
 {
+    followPoolMode();
     if (connection.isValid())
         return {};
     DatabaseGate *const gate = options.isProbe ? nullptr : options.gate.get();
@@ -162,6 +181,7 @@ Result<void> Database::Private::ensureOpen()
 void Database::Private::use(const QSqlDatabase &opened)
 {
     connection = opened;
+    isPreparing = options.preparesStatements();
     makeStatement = statementsOf(options, connection);
     isPipelined = takesPipelines(options, connection);
     needsWaitTimeout = options.kind == DatabaseKind::Mysql && !isMariadb(connection);

@@ -33,6 +33,7 @@ struct Database::Private
     int openings = 0;
     QMultiHash<QString, std::shared_ptr<Statement>> statements; // by the text as the store wrote it, tokens not expanded
     bool isPipelined = false;
+    bool isPreparing = true; // follows DatabaseOptions::isPooled between transactions
     bool needsWaitTimeout = false; // MySQL, unlike MariaDB, has no timeout that applies only to transactions
     bool isNotingReads = false; // within Database::readAhead()
     bool isAutocommitOff = false; // MariaDB, to the end of the transaction
@@ -64,6 +65,7 @@ struct Database::Private
     /// Opens the connection anew if it was lost and its back-off is over.
     Result<void> ensureOpen();
     void close();
+    void followPoolMode();
     /// Waits for the right to write, where @p sql writes and needs one and this connection does not have it. Fails at once
     /// while writes are stalled.
     Result<WriterQueue::Turn> waitForTurn(const QString &sql);

@@ -9,11 +9,11 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-QString beginStatementFor(const DatabaseOptions &options)
+QString beginStatementFor(const DatabaseOptions &options, bool isPreparing)
 {
     if (options.kind == DatabaseKind::Sqlite)
         return u"BEGIN IMMEDIATE"_s;
-    if (options.kind == DatabaseKind::Mysql || options.preparesStatements)
+    if (options.kind == DatabaseKind::Mysql || isPreparing)
         return u"BEGIN"_s;
     // A pooler may run the transaction in a session that has none of our settings.
     return u"BEGIN ISOLATION LEVEL READ COMMITTED; SELECT "_s + postgresTimeouts(options, SettingScope::Transaction);
@@ -48,7 +48,8 @@ Result<Transaction> Transaction::begin(Database &database)
     if (!turn)
         return tl::unexpected(turn.error());
     state.turn = *std::move(turn);
-    const QString sql = beginStatementFor(state.options);
+    state.followPoolMode();
+    const QString sql = beginStatementFor(state.options, state.isPreparing);
     const bool hasCompany = state.hasReadsToSend() || !state.deferred.empty();
     auto begun = hasCompany ? state.execute(sql, {}, false).map([](const auto &) {}) : database.run(sql);
     if (!begun && state.lastFailure == SqlFailure::ConnectionLost)

@@ -97,7 +97,7 @@ private Q_SLOTS:
         createCounters(database);
         const DatabaseOptions &options = database.options();
         DatabaseOptions behindPooler = options;
-        behindPooler.preparesStatements = false;
+        behindPooler.isPooled = std::make_shared<std::atomic<bool>>(true);
         const auto unused = database.connect();
         QVERIFY(unused->transact([](Transaction &) { return Result<void>(); }));
         Holder extended(options, Extended);

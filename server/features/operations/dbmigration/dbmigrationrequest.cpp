@@ -121,8 +121,7 @@ Result<std::unique_ptr<Database>> openForDbMigration(DatabaseOptions options, st
 {
     options.gate = nullptr;
     options.statementTimeout = statementTimeout;
-    const bool isPooled = TRY(isPooledByTransaction(options));
-    options.preparesStatements = !isPooled;
+    TRY(detectPoolMode(options));
     return Database::open(options);
 }
 

@@ -55,6 +55,11 @@ void enableKeepalive(const QSqlDatabase &connection)
     set(IPPROTO_TCP, TCP_USER_TIMEOUT, 10'000); // ms
 }
 
+int announcedProcessOf(const QSqlDatabase &connection)
+{
+    return PQbackendPID(postgresHandleOf(connection));
+}
+
 int socketOf(const QSqlDatabase &connection)
 {
     if (const PGconn *postgres = postgresHandleOf(connection))

@@ -20,6 +20,9 @@ namespace mdash {
 /// Makes a TCP connection fail when the server's machine has vanished, also during a statement without a timeout.
 void enableKeepalive(const QSqlDatabase &connection);
 
+/// PQbackendPID(), or 0 for another driver.
+[[nodiscard]] int announcedProcessOf(const QSqlDatabase &connection);
+
 /// Descriptor of the connection's socket; -1 if it has none, as SQLite.
 [[nodiscard]] int socketOf(const QSqlDatabase &connection);
 

@@ -32,7 +32,7 @@ std::function<std::shared_ptr<Statement>()> statementsOf(const DatabaseOptions &
             return [sqlite] { return std::make_shared<SqliteStatement>(sqlite); };
     } else if (options.kind == DatabaseKind::Postgres) {
         if (PGconn *postgres = postgresHandleOf(connection))
-            return [postgres, isPrepared = options.preparesStatements, timeout = responseTimeoutOf(options)] {
+            return [postgres, isPrepared = options.preparesStatements(), timeout = responseTimeoutOf(options)] {
                 return std::make_shared<PostgresStatement>(postgres, isPrepared, timeout);
             };
     } else if (MYSQL *mysql = mysqlHandleOf(connection)) {
@@ -53,7 +53,7 @@ std::optional<QSqlError> runUnprepared(const DatabaseOptions &options, const QSq
 
 bool takesPipelines(const DatabaseOptions &options, const QSqlDatabase &connection)
 {
-    return options.pipelines && (isMariadb(connection) || (postgresHandleOf(connection) && options.preparesStatements));
+    return options.pipelines && (isMariadb(connection) || (postgresHandleOf(connection) && options.preparesStatements()));
 }
 
 } // namespace mdash
