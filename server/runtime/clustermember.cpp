@@ -1,6 +1,7 @@
 #include "runtime/clustermember.h"
 
 #include "base/json.h"
+#include "features/operations/dbmigration/tablecatalogue.h"
 #include "platform/cluster/clusterfindings.h"
 #include "platform/cluster/clusterhistory.h"
 #include "platform/cluster/clusterkey.h"
@@ -193,6 +194,8 @@ void ClusterMember::followSchema(int neededRelease)
 void ClusterMember::watch(Database &database)
 {
     m_connections.check(database);
+    if (m_options.gate->hasLaggingSequence.exchange(false))
+        advanceLaggingSequences(database);
     NodesStore store(database);
     const auto seen = watchCluster(store, m_membership.name());
     if (seen)

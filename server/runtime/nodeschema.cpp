@@ -1,5 +1,6 @@
 #include "runtime/nodeschema.h"
 
+#include "features/operations/dbmigration/tablecatalogue.h"
 #include "platform/cluster/schemaupgrade.h"
 #include "platform/storage/dialect.h"
 #include "runtime/databaserights.h"
@@ -29,6 +30,8 @@ Result<void> prepareSchema(NodeBase &node, NodeFeatures &features, const QString
     const auto hasTables = database.selectOne(database.dialect().tableExists(), {u"org"_s}, [](const Row &) { return true; });
     if (hasTables && !*hasTables)
         features.onNewDatabase();
+    else
+        advanceLaggingSequences(database);
     MigrationOptions migration = clusterMigration(node.name(), nodeId);
     migration.patience = patience;
     migration.report = [&node, logged = QString()](const MigrationProgress &progress) mutable {

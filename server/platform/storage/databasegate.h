@@ -3,6 +3,7 @@
 #include "platform/storage/connectionsockets.h"
 #include "platform/storage/writemonitor.h"
 
+#include <atomic>
 #include <chrono>
 #include <condition_variable>
 #include <functional>
@@ -50,6 +51,7 @@ public:
 
     ConnectionSockets sockets;
     WriteMonitor writes;
+    std::atomic<bool> hasLaggingSequence{false}; // set by SqlFailure::SequenceBehind
 
 private:
     void tell(bool isOpen);

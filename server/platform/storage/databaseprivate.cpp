@@ -48,11 +48,21 @@ bool lacksTableOfTrigger(const QSqlError &error, const QString &sql)
     return changesRows(sql) && !sql.contains(tableName.match(error.databaseText()).captured(1));
 }
 
+/// The statement left the id to the database, and that id was taken.
+bool hasDrawnTakenId(const QSqlError &error, const QString &sql)
+{
+    static const QRegularExpression namesId(uR"(\bid\b)"_s);
+    return error.nativeErrorCode() == "23505"_L1 && error.databaseText().contains("(id)="_L1) && sql.startsWith("INSERT"_L1) &&
+           !sql.section(u')', 0, 0).contains(namesId);
+}
+
 SqlFailure failureOfStatement(const DatabaseOptions &options, const QSqlError &error, const QString &sql)
 {
     const bool isTableMissing = lacksTable(options.kind, error);
     if (isTableMissing && options.kind == DatabaseKind::Mysql && lacksTableOfTrigger(error, sql))
         return SqlFailure::StalePlan;
+    if (options.kind == DatabaseKind::Postgres && hasDrawnTakenId(error, sql))
+        return SqlFailure::SequenceBehind;
     return isTableMissing && options.gate ? SqlFailure::Emptied : classify(options.kind, error);
 }
 
@@ -74,6 +84,8 @@ Error Database::Private::failed(const QSqlError &error, const QString &sql)
     const SqlFailure failure = failureOfStatement(options, error, sql);
     if (failure == SqlFailure::Full && options.gate)
         options.gate->writes.recordFull();
+    if (failure == SqlFailure::SequenceBehind && options.gate)
+        options.gate->hasLaggingSequence = true;
     if (options.kind == DatabaseKind::Postgres && error.nativeErrorCode() == "26000"_L1)
         notePooler(options, "a prepared statement has vanished");
     lastDriverText = driverText(error);

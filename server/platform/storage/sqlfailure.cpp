@@ -63,6 +63,8 @@ SqlFailure classifyPostgres(const QString &state)
         return found->failure;
     if (state.startsWith("08"_L1) || state.startsWith("57P"_L1))
         return SqlFailure::ConnectionLost;
+    if (state.startsWith("58"_L1))
+        return SqlFailure::InputOutput;
     if (state.startsWith("53"_L1))
         return SqlFailure::Crowded;
     return state.startsWith("28"_L1) ? SqlFailure::Refused : SqlFailure::Mistake;
@@ -111,6 +113,9 @@ SqlFailure classifyMysql(int code)
     case 1021: // disk full
     case 1114: // table full
         return SqlFailure::Full;
+    case 1024: // a file cannot be read or written
+    case 1026:
+    case 1030: return SqlFailure::InputOutput;
     case 1153: return SqlFailure::TooLarge;
     case 1037: // memory
     case 1040: // connections
@@ -155,6 +160,16 @@ Error toError(SqlFailure failure)
     switch (failure) {
     case SqlFailure::Conflict:
         return {ErrorCode::Conflict, userText("database.duplicateEntry", u"An entry with these values already exists"_s), {}, {}};
+    case SqlFailure::SequenceBehind:
+        return {
+            ErrorCode::Unavailable,
+            userText(
+                "database.sequenceBehind",
+                u"A sequence of the database is behind its table, as after logical replication. The nodes advance it within seconds; try again"_s),
+            u"database.sequenceBehind"_s,
+            {}};
+    case SqlFailure::InputOutput:
+        return unavailable(userText("database.inputOutput", u"The database server cannot read or write its files"_s));
     case SqlFailure::LockTimeout:
     case SqlFailure::Transient: return unavailable(userText("database.busy", u"The database is busy"_s));
     case SqlFailure::ConnectionLost: return unavailable(userText("database.notResponding", u"The database is not responding"_s));

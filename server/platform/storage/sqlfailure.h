@@ -11,6 +11,7 @@ namespace mdash {
 enum class SqlFailure {
     None,
     Conflict, // a unique index is violated
+    SequenceBehind, // PostgreSQL: the next id of a table is taken
     Transient, // serialisation failure, deadlock, busy file: a new attempt of the transaction may succeed
     LockTimeout, // another transaction holds a row or a table
     ConnectionLost, // the connection is of no use any more
@@ -19,6 +20,7 @@ enum class SqlFailure {
     Full, // no space on the database's disk
     Stalled, // commits hang, see WriteMonitor
     Emptied, // a table is gone under a node that serves
+    InputOutput, // the server cannot read or write its files
     Crowded, // no connections, no memory at the database
     TooLarge, // MySQL: more than the server takes at once
     Damaged, // SQLite: the file is damaged, or no database

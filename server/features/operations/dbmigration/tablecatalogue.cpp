@@ -4,6 +4,7 @@
 #include "platform/storage/dialect.h"
 #include "platform/storage/migrator.h"
 
+#include <QDebug>
 #include <QRegularExpression>
 
 using namespace Qt::Literals::StringLiterals;
@@ -175,6 +176,30 @@ Result<void> advanceSerialCounter(Database &database, const QString &table, qint
     if (database.dialect().kind() == DatabaseKind::Mysql)
         return database.run(u"ALTER TABLE %1 AUTO_INCREMENT = %2"_s.arg(table).arg(lastId + 1));
     return database.forEach(u"SELECT setval(pg_get_serial_sequence(?, 'id'), ?)"_s, {table, lastId}, [](const Row &) {});
+}
+
+void advanceLaggingSequences(Database &database)
+{
+    const auto advance = [&]() -> Result<void> {
+        const QSet<QString> ours = TRY(ownTableNames());
+        const SerialCounters counters = TRY(readSerialCounters(database));
+        QStringList selects;
+        for (const auto &[table, lastId] : counters) {
+            if (ours.contains(table)) {
+                selects.append(u"SELECT '%1' AS name, MAX(id) AS id, pg_get_serial_sequence('%1', 'id') AS counter FROM %1"_s.arg(table));
+            }
+        }
+        if (selects.isEmpty())
+            return {};
+        return database.forEach(u"SELECT name, setval(counter, GREATEST(id, nextval(counter))) FROM (%1) t"
+                                " WHERE id > COALESCE(pg_sequence_last_value(counter::regclass), 0)"_s.arg(selects.join(" UNION ALL "_L1)),
+                                {}, [](const Row &row) {
+                                    qWarning().noquote() << "advanced a sequence that was behind its table" << "table" << row.text(0)
+                                                         << "id" << row.integer(1);
+                                });
+    };
+    if (const auto done = database.dialect().kind() == DatabaseKind::Postgres ? advance() : Result<void>(); !done)
+        qWarning().noquote() << "failed to compare the sequences with their tables:" << done.error().detail;
 }
 
 } // namespace mdash

@@ -40,5 +40,7 @@ using SerialCounters = std::map<QString, qint64>;
 [[nodiscard]] Result<SerialCounters> readSerialCounters(Database &database);
 /// Call outside a transaction.
 [[nodiscard]] Result<void> advanceSerialCounter(Database &database, const QString &table, qint64 lastId);
+/// Logical replication of PostgreSQL copies rows, but not the values of sequences. Logs what it does, and a failure.
+void advanceLaggingSequences(Database &database);
 
 } // namespace mdash
