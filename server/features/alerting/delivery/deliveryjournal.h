@@ -2,7 +2,7 @@
 
 #include "base/clock.h"
 #include "base/error.h"
-#include "features/alerting/outbox/claimednotification.h"
+#include "features/alerting/outbox/outboxstore.h"
 
 #include <array>
 #include <map>
@@ -47,6 +47,12 @@ public:
         bool isConfirmed = true;
         std::string receipt{};
         qint64 number = 0; // rises with each entry; valid within this process
+
+        [[nodiscard]] DeliveryReport report() const
+        {
+            return {
+                .result = isConfirmed ? DeliveryResult::Delivered : DeliveryResult::Ambiguous, .armedAt = claimedAt, .endedAt = endedAt};
+        }
     };
     /// The last attempt at each notification, if its number is above @p number. Newest first.
     [[nodiscard]] std::vector<Entry> entriesAfter(qint64 number) const;

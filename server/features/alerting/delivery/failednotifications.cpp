@@ -3,6 +3,7 @@
 #include "base/try.h"
 #include "features/alerting/delivery/deliveryconditions.h"
 #include "features/alerting/outbox/notificationlogstore.h"
+#include "features/alerting/outbox/outboxstore.h"
 
 #include <set>
 
@@ -73,12 +74,8 @@ Result<void> FailedNotifications::retry(OrgId orgId, const NotificationEntry &me
         const auto rejection = TRY(retryRejection(orgId, message));
         if (!rejection.isEmpty())
             return fail(ErrorCode::Conflict, rejection);
-        // amb comes first, because MySQL assigns from left to right. The new fencing token makes a late result have no effect.
-        const auto queued = TRY(m_database.execute(
-            u"UPDATE alert_outbox SET amb = amb + (CASE WHEN state = 'unknown' THEN 1 ELSE 0 END), state = 'queued', fence = fence + 1,"
-            " finished_at = NULL, available_at = DBNOW, dismissed_at = 0 WHERE nkey = ? AND state IN ('dead', 'unknown')"_s,
-            {message.idempotencyKey}));
-        if (queued == 0)
+        const bool isQueued = TRY(OutboxStore(m_database).retry(message.idempotencyKey));
+        if (!isQueued)
             return fail(ErrorCode::Conflict, alreadyHandledReason());
         return recordAction(message.idempotencyKey, userText("notifications.retryRequested", u"%1 requested a retry"_s, who));
     });
@@ -87,10 +84,8 @@ Result<void> FailedNotifications::retry(OrgId orgId, const NotificationEntry &me
 Result<void> FailedNotifications::markDelivered(OrgId orgId, const NotificationEntry &message, const QString &who)
 {
     return m_database.transact([&](Transaction &) -> Result<void> {
-        const auto marked = TRY(m_database.execute(
-            u"UPDATE alert_outbox SET state = 'sent', fence = fence + 1 WHERE org_id = ? AND nkey = ? AND state = 'unknown'"_s,
-            {orgId, message.idempotencyKey}));
-        if (marked == 0)
+        const bool isMarked = TRY(OutboxStore(m_database).markDelivered(orgId, message.idempotencyKey));
+        if (!isMarked)
             return fail(ErrorCode::Conflict, alreadyHandledReason());
         return recordAction(message.idempotencyKey, userText("notifications.markedDelivered", u"%1 marked it as delivered"_s, who));
     });
@@ -106,16 +101,7 @@ Result<void> FailedNotifications::recordAction(const QString &idempotencyKey, co
 
 Result<qint64> FailedNotifications::dismiss(OrgId orgId, const QStringList &idempotencyKeys, const QString &who)
 {
-    if (idempotencyKeys.isEmpty())
-        return qint64(0);
-    SqlValues values{who, orgId};
-    values.insert(values.end(), idempotencyKeys.begin(), idempotencyKeys.end());
-    // Not before finished_at, even if the database's clock was set back.
-    return m_database.execute(
-        u"UPDATE alert_outbox SET dismissed_at = CASE WHEN finished_at > DBNOW THEN finished_at ELSE DBNOW END, dismissed_by = ?"
-        " WHERE org_id = ? AND state IN ('dead', 'unknown') AND dismissed_at < finished_at AND nkey IN (%1)"_s.arg(
-            QStringList(idempotencyKeys.size(), u"?"_s).join(u',')),
-        values);
+    return OutboxStore(m_database).dismiss(orgId, idempotencyKeys, who);
 }
 
 } // namespace mdash

@@ -313,12 +313,10 @@ void FlushWriter::nameRules(const ClaimedNotification &message, const FlushInput
 
 Result<FlushedGroups> FlushWriter::write()
 {
-    TRY(writeByKeys(m_database, u"UPDATE alert_outbox SET state = 'superseded', finished_at = DBNOW WHERE nkey IN %1"_s, {}, m_superseded));
-    TRY(writeByKeys(
-        m_database,
-        u"UPDATE alert_outbox SET state = 'dead', finished_at = DBNOW, last_error = ? WHERE %1 AND nkey IN %2"_s.arg(isStillQueued),
-        {userText("notifications.integrationRemoved", u"the integration was removed from its contact point"_s)}, m_cancelled));
-    TRY(insertRows(m_database, u"alert_outbox"_s, m_outboxRows));
+    OutboxStore outbox(m_database);
+    TRY(outbox.supersede(m_superseded));
+    TRY(outbox.cancel(m_cancelled, userText("notifications.integrationRemoved", u"the integration was removed from its contact point"_s)));
+    TRY(outbox.insert(m_outboxRows));
     TRY(insertRows(m_database, u"alert_message_rule"_s, m_ruleRows));
     TRY(NotificationLogStore(m_database).writeAll(m_logChanges));
     TRY(writeRows(m_database, m_removedMembers, [](const Dialect &, qsizetype count) {

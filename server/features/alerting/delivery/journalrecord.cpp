@@ -1,5 +1,6 @@
 #include "features/alerting/delivery/journalrecord.h"
 
+#include "features/alerting/outbox/outboxstore.h"
 #include "features/alerting/states/alertstatesstore.h"
 #include "platform/cluster/lostcommits.h"
 #include "platform/storage/batchwrite.h"
@@ -204,7 +205,7 @@ Result<void> prepareForJournal(Database &database, std::span<ClaimedNotification
         record.members = members.at(message.groupId);
         message.journalRecord = record.bytes();
     }));
-    return writeByKeys(database, u"UPDATE alert_outbox SET amb = 1 WHERE amb = 0 AND nkey IN %1"_s, {}, possibleDuplicates);
+    return OutboxStore(database).markPossibleDuplicates(possibleDuplicates);
 }
 
 } // namespace mdash

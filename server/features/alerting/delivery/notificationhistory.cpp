@@ -4,7 +4,9 @@
 #include "features/alerting/delivery/currentintegrations.h"
 #include "features/alerting/delivery/deliveryconditions.h"
 #include "features/alerting/outbox/flush.h"
+#include "features/alerting/outbox/outboxstore.h"
 #include "model/failurereason.h"
+#include "platform/storage/batchwrite.h"
 #include "platform/storage/columns.h"
 #include "platform/storage/dialect.h"
 
@@ -335,39 +337,33 @@ Result<std::vector<NotificationHistory::Group>> NotificationHistory::groups(OrgI
 }
 
 /// Deletes from @p tables the rows whose @p column is in the result of @p select.
-Result<qint64> NotificationHistory::removeByKey(const QString &select, const SqlValues &values, const QString &column,
-                                                const QStringList &tables)
-{
-    const auto keys = m_database.select(select, values, [](const Row &row) { return SqlValue(row.text(0)); });
-    if (!keys || keys->empty())
-        return keys.map([](const auto &) { return qint64(0); });
-    const QString marks = QStringList(static_cast<qsizetype>(keys->size()), u"?"_s).join(u',');
-    for (const QString &table : tables)
-        TRY(m_database.execute(u"DELETE FROM %1 WHERE %2 IN (%3)"_s.arg(table, column, marks), *keys));
-    return static_cast<qint64>(keys->size());
-}
-
 Result<qint64> NotificationHistory::removeMessages(Millis olderThan, qint64 limit)
 {
     // A delivered notification is kept longer than the failed ones before it, which would otherwise count as failed again.
-    return removeByKey(
+    const SqlValues keys = TRY(m_database.select(
         u"SELECT o.nkey FROM alert_outbox o WHERE o.finished_at < DBNOW - ?"
         " AND o.state IN ('sent', 'unknown', 'dead', 'superseded', 'withheld') AND NOT %1"
         " AND NOT EXISTS (SELECT 1 FROM alert_outbox f WHERE o.state = 'sent' AND f.group_id = o.group_id"
         " AND f.integration_uid = o.integration_uid AND f.state IN ('dead', 'unknown') AND f.seq < o.seq)"
         " AND NOT EXISTS (SELECT 1 FROM alert_told WHERE open_nkey = o.nkey) LIMIT %2"_s.arg(outboxsql::isFailed, QString::number(limit)),
-        {static_cast<qint64>(olderThan.count())}, u"nkey"_s, {u"alert_attempt"_s, u"alert_message_rule"_s, u"alert_outbox"_s});
+        {static_cast<qint64>(olderThan.count())}, [](const Row &row) { return SqlValue(row.text(0)); }));
+    TRY(writeByKeys(m_database, u"DELETE FROM alert_message_rule WHERE nkey IN %1"_s, {}, keys));
+    TRY(OutboxStore(m_database).remove(keys));
+    return std::ssize(keys);
 }
 
 Result<qint64> NotificationHistory::removeIdleGroups(Millis olderThan, qint64 limit)
 {
-    return removeByKey(
+    const SqlValues ids = TRY(m_database.select(
         u"SELECT group_id FROM alert_group WHERE next_flush_at = ? AND grid_from < DBNOW - ?"
         " AND NOT EXISTS (SELECT 1 FROM alert_group_member WHERE alert_group_member.group_id = alert_group.group_id)"
         " AND NOT EXISTS (SELECT 1 FROM alert_outbox WHERE alert_outbox.group_id = alert_group.group_id AND (finished_at IS NULL OR finished_at > DBNOW - ?))"
         " LIMIT %1 {forupdate} {skiplocked}"_s.arg(limit), // a transaction that wakes one of these groups waits, then recreates it
-        {epochMillisOf(neverFlushed), static_cast<qint64>(olderThan.count()), static_cast<qint64>(olderThan.count())}, u"group_id"_s,
-        {u"alert_told"_s, u"alert_group"_s});
+        {epochMillisOf(neverFlushed), static_cast<qint64>(olderThan.count()), static_cast<qint64>(olderThan.count())},
+        [](const Row &row) { return SqlValue(row.text(0)); }));
+    TRY(writeByKeys(m_database, u"DELETE FROM alert_told WHERE group_id IN %1"_s, {}, ids));
+    TRY(writeByKeys(m_database, u"DELETE FROM alert_group WHERE group_id IN %1"_s, {}, ids));
+    return std::ssize(ids);
 }
 
 } // namespace mdash

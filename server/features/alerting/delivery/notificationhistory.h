@@ -68,7 +68,6 @@ public:
 
 private:
     Result<void> addNames(OrgId orgId, std::span<NotificationEntry> messages);
-    Result<qint64> removeByKey(const QString &select, const SqlValues &values, const QString &column, const QStringList &tables);
     Database &m_database;
 };
 

@@ -1,7 +1,7 @@
 #include "features/alerting/delivery/reconciler.h"
 
 #include "features/alerting/delivery/alertstaterepair.h"
-#include "features/alerting/outbox/flush.h"
+#include "features/alerting/outbox/outboxstore.h"
 #include "platform/cluster/lostcommits.h"
 #include "platform/cluster/nodemembership.h"
 #include "platform/storage/batchwrite.h"
@@ -38,21 +38,6 @@ Result<std::map<std::string, StoredClaim>> readStoredClaims(Database &database, 
     TRY(selectByKeys(database, u"SELECT nkey, state, fence FROM alert_outbox WHERE nkey IN %1"_s, {}, keys,
                      [&](const Row &row) { claims[row.utf8(0)] = {notificationStateOf(row.text(1)), static_cast<int>(row.integer(2))}; }));
     return claims;
-}
-
-/// For an attempt whose claim the database has, but not its result.
-Result<void> storeJournalledResult(Database &database, const DeliveryJournal::Entry &entry, NotificationState stored)
-{
-    const SqlValue key = SqlValue::text(entry.idempotencyKey);
-    if (entry.isConfirmed) {
-        TRY(database.execute(u"UPDATE alert_outbox SET state = 'sent', finished_at = DBNOW, last_error = '', receipt = COALESCE(?, receipt)"
-                             " WHERE nkey = ? AND fence = ? AND state IN ('claimed', 'sending', 'unknown', 'superseded')"_s,
-                             {entry.receipt.empty() ? SqlValue(std::nullopt) : SqlValue::text(entry.receipt), key, entry.fence}));
-    } else if (stored == NotificationState::Claimed) { // whoever takes it over must know that it may have arrived
-        TRY(database.execute(u"UPDATE alert_outbox SET state = 'sending' WHERE nkey = ? AND fence = ? AND state = 'claimed'"_s,
-                             {key, entry.fence}));
-    }
-    return {};
 }
 
 } // namespace
@@ -156,8 +141,10 @@ Result<void> Reconciler::applyJournal(const Timeline &timeline, bool isComplete)
             const bool isRepaired = TRY(repair(entry, timeline));
             if (isRepaired && ++repaired == 1)
                 TRY(recordLostCommits(m_database, u"a notification that this node sent"_s));
-        } else if (stored->second.fence == entry.fence) {
-            TRY(storeJournalledResult(m_database, entry, stored->second.state));
+        } else if (stored->second.fence == entry.fence && entry.isConfirmed) { // the database has the claim, but not its result
+            TRY(OutboxStore(m_database).confirm(entry.idempotencyKey, entry.fence, entry.receipt));
+        } else if (stored->second.fence == entry.fence && stored->second.state == NotificationState::Claimed) {
+            TRY(OutboxStore(m_database).markSending(entry.idempotencyKey, entry.fence));
         }
     }
     if (repaired > 0)
@@ -177,7 +164,7 @@ Result<bool> Reconciler::repair(const DeliveryJournal::Entry &entry, const Timel
     const auto record = JournalRecord::fromBytes(m_deps.journal.recordOf(entry.idempotencyKey));
     if (!record || record->timelineId != timeline.id)
         return false;
-    const auto isRepaired = repairNotification(m_database, *record, entry);
+    const auto isRepaired = repairNotification(m_database, {*record, entry.report(), entry.receipt}, RepairCause::LostCommits);
     if (!isRepaired) {
         m_failedRepairs.insert(entry.number);
         qCCritical(lcReconciler).noquote() << "failed to repair a notification from the delivery journal"

@@ -1,6 +1,7 @@
 #include "features/alerting/integrations/testnotificationsstore.h"
 
 #include "base/try.h"
+#include "features/alerting/outbox/outboxstore.h"
 #include "platform/storage/columns.h"
 
 using namespace Qt::StringLiterals;
@@ -40,7 +41,7 @@ Result<void> recordTestNotification(Database &database, const QString &owner, co
             {"finished_at", SqlExpression("DBNOW")},
             {"firing", 1},
         };
-        TRY(database.execute(notification.insertInto(u"alert_outbox"_s), notification.values()));
+        TRY(OutboxStore(database).insert({notification}));
         const ColumnValues attempt{
             {"nkey", SqlValue::text(claim.idempotencyKey)},
             {"fence", 1},

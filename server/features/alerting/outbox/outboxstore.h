@@ -46,8 +46,8 @@ struct FinishedAttempt
     std::string_view receipt{}; // stored unless empty
 };
 
-/// The delivery steps on rows of alert_outbox. Each takes any number of rows in one commit, and checks that the node may still take the
-/// step, so a node that hung or lost its lease changes nothing.
+/// Writes alert_outbox. Each delivery step takes any number of rows in one commit, and checks that the node may still take the step, so a
+/// node that hung or lost its lease changes nothing.
 class OutboxStore
 {
 public:
@@ -57,7 +57,8 @@ public:
     using Owned = std::set<const ClaimedNotification *>; // those of the given claims that have not been lost
 
     /// @p owner is "node id/incarnation". @p queue names the tables: `alert`, or `report` for report_outbox and report_attempt.
-    OutboxStore(Database &database, QString owner, const QString &queue = QStringLiteral("alert"))
+    /// The owner may be omitted for the changes that need no claim.
+    explicit OutboxStore(Database &database, QString owner = {}, const QString &queue = QStringLiteral("alert"))
         : m_database(database), m_owner(std::move(owner)), m_messages(queue + QStringLiteral("_outbox")),
           m_attempts(queue + QStringLiteral("_attempt"))
     {}
@@ -86,6 +87,29 @@ public:
     [[nodiscard]] Result<bool> renew(const ClaimedNotification &message, Millis lease);
     [[nodiscard]] Result<bool> arm(const ClaimedNotification &message, Millis lease);
     Result<bool> finish(const ClaimedNotification &message, const DeliveryReport &report);
+
+    // Changes that need no claim. In a transaction, those that return nothing may be deferred.
+    Result<void> insert(const std::vector<ColumnValues> &rows);
+    Result<void> insertOrReplace(const ColumnValues &row);
+    Result<void> supersede(const SqlValues &keys);
+    /// Supersedes what is queued or in flight.
+    Result<void> supersedePending(const std::string &groupId, const QString &integrationUid);
+    /// Fails those that are still queued.
+    Result<void> cancel(const SqlValues &keys, const QString &reason);
+    Result<void> markPossibleDuplicates(const SqlValues &keys);
+    Result<void> setNotifiedSet(const std::string &key, const NotifiedSet &notifiedSet);
+    /// Stores that the attempt under the claim @p fence was delivered.
+    Result<void> confirm(const std::string &key, int fence, const std::string &receipt);
+    /// Stores that its body may have left, which whoever takes it over must know.
+    Result<void> markSending(const std::string &key, int fence);
+    /// Queues a failed notification again. Returns false if it is in another state.
+    Result<bool> retry(const QString &key);
+    /// Returns false unless its delivery status was unknown.
+    Result<bool> markDelivered(OrgId orgId, const QString &key);
+    /// Returns the number of failed notifications that were not dismissed yet.
+    Result<qint64> dismiss(OrgId orgId, const QStringList &keys, const QString &who);
+    /// With their attempts.
+    Result<void> remove(const SqlValues &keys);
 
 private:
     struct Claimable;

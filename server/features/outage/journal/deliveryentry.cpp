@@ -34,7 +34,7 @@ inline constexpr auto members<DeliveryBody> =
                sparse("armedAt", &DeliveryBody::armedAt), sparse("retryAfter", &DeliveryBody::retryAfter),
                sparse("receipt", &DeliveryBody::receipt), member("inOutage", &DeliveryBody::isInOutage)};
 
-Result<DeliveryEntry> DeliveryEntry::read(const OutageEntry &entry)
+Result<JournalledAttempt> attemptOfEntry(const OutageEntry &entry)
 {
     const DeliveryBody body = TRY(readResponse<DeliveryBody>(entry.body.text));
     auto record = JournalRecord::fromBytes(QByteArray::fromBase64(body.record.toLatin1()));
@@ -47,7 +47,7 @@ Result<DeliveryEntry> DeliveryEntry::read(const OutageEntry &entry)
                           .reason = body.reason};
     if (body.armedAt > 0)
         report.armedAt = fromEpochMillis(body.armedAt);
-    return DeliveryEntry{*std::move(record), std::move(report), body.receipt, body.isInOutage};
+    return JournalledAttempt{*std::move(record), std::move(report), body.receipt, body.isInOutage};
 }
 
 OutageEntries entriesOfAttempts(const std::vector<FinishedAttempt> &attempts)
@@ -83,9 +83,7 @@ OutageEntries entriesBeforeOutage(const QString &dataDirectory, const Clock &clo
             continue;
         const ClaimedNotification message{
             .idempotencyKey = each.idempotencyKey, .claimedAt = each.claimedAt, .journalRecord = journal.recordOf(each.idempotencyKey)};
-        const DeliveryReport report{.result = each.isConfirmed ? DeliveryResult::Delivered : DeliveryResult::Ambiguous,
-                                    .armedAt = each.claimedAt,
-                                    .endedAt = each.endedAt};
+        const DeliveryReport report = each.report();
         std::ranges::move(entriesOfAttempts({{message, report, each.receipt}}), std::back_inserter(entries));
     }
     std::ranges::reverse(entries);

@@ -4,7 +4,7 @@
 #include "base/try.h"
 #include "features/identity/sessions/sessionsstore.h"
 #include "features/identity/sessions/signedoutuser.h"
-#include "features/outage/journal/deliveryimport.h"
+#include "features/outage/journal/deliveryentry.h"
 #include "platform/cluster/leases.h"
 #include "platform/http/response.h"
 
@@ -68,7 +68,7 @@ Result<void> JournalImport::applyPostedAlerts(std::span<const OutageEntry> entri
 
 Result<void> JournalImport::applyDelivery(const OutageEntry &entry)
 {
-    DeliveryEntry delivery = TRY(DeliveryEntry::read(entry));
+    JournalledAttempt delivery = TRY(attemptOfEntry(entry));
     const TimePoint now = m_node.clock.now() + m_node.clockOffset();
     const Millis retention = m_node.settings->duration(u"unified_alerting"_s, u"notification_log_retention"_s);
     if ((m_isOnCopy && delivery.record.owner == m_node.leases->owner()) || delivery.report.endedAt < now - retention)
@@ -79,7 +79,7 @@ Result<void> JournalImport::applyDelivery(const OutageEntry &entry)
         if (!m_isOnCopy && each.instance.ruleUid == databaseRuleUid)
             TRY(databaseAlert.resolve(each.instance, now));
     }
-    return importDelivery(m_database, delivery, m_isOnCopy);
+    return repairNotification(m_database, delivery, m_isOnCopy ? RepairCause::OutageOnCopy : RepairCause::Outage).map([](bool) {});
 }
 
 Result<void> JournalImport::applySession(const JsonValue &row)
