@@ -41,6 +41,8 @@ const std::vector<Verb> &verbs()
         {u"admin reset-password"_s, Kind::ResetPassword, u"read a new password from standard input and revoke the user's sessions"_s},
         {u"admin sign-in-code"_s, Kind::SignInCode,
          u"print a one-time sign-in code, valid on any node for 90 seconds, for the console or a browser at /login?code=CODE"_s},
+        {u"admin authorise-outage-reads"_s, Kind::AuthoriseOutageReads,
+         u"let the node of this data directory serve users in outage mode without a majority, until any node has the database"_s},
         {u"admin end-outage-reads"_s, Kind::EndOutageReads,
          u"make the node of this data directory refuse all users until the database is back; it goes on notifying"_s},
         {u"admin change-secret-key"_s, Kind::ChangeSecretKey,
@@ -80,7 +82,7 @@ QString helpText(const QString &words)
     } else {
         text += u"Commands:\n"_s;
         for (const Verb &verb : verbs())
-            text += u"  %1 %2\n"_s.arg(verb.words, -23).arg(verb.sentence);
+            text += u"  %1 %2\n"_s.arg(verb.words, -28).arg(verb.sentence);
     }
     if (!isOne || asked->kind == Command::Kind::Move)
         text += u"\nOlder alias: move for migrate-database.\n"_s;

@@ -24,6 +24,7 @@ struct Command
         ResetPassword,
         SignInCode,
         ChangeSecretKey,
+        AuthoriseOutageReads,
         EndOutageReads,
         Version,
         Help

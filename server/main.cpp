@@ -8,7 +8,7 @@
 #include "features/maintenance/tasks/tasksstore.h"
 #include "features/operations/audit/auditstore.h"
 #include "features/operations/dbmigration/tablecatalogue.h"
-#include "features/outage/outagefeature.h"
+#include "features/outage/mode/readauthorisation.h"
 #include "features/signin/settings/signinconfiguration.h"
 #include "platform/crypto/opensslexit.h"
 #include "platform/feature/buildinfo.h"
@@ -57,6 +57,11 @@ QMap<QString, QString> environment()
     for (const QString &name : system.keys())
         variables.insert(name, system.value(name));
     return variables;
+}
+
+QString operatorName()
+{
+    return qEnvironmentVariable("SUDO_USER", qEnvironmentVariable("USER", u"command-line"_s));
 }
 
 /// Each connection is a file descriptor, and the usual soft limit is 1024.
@@ -166,7 +171,7 @@ int checkConfig(const mdash::Command &command, const mdash::NodeOptions &options
 int migrate(const mdash::Command &command, const mdash::NodeOptions &options)
 {
     if (!command.isDryRun) {
-        if (const auto done = mdash::migrateNow(options); !done)
+        if (const auto done = mdash::migrateNow(options, operatorName()); !done)
             return reportFatal(done.error());
     }
     const auto steps = mdash::pendingSteps(options);
@@ -194,11 +199,6 @@ mdash::Secret readSecret(const QString &question)
         QTextStream(stderr) << '\n';
     }
     return mdash::Secret(typed.toUtf8());
-}
-
-QString operatorName()
-{
-    return qEnvironmentVariable("SUDO_USER", qEnvironmentVariable("USER", u"command-line"_s));
 }
 
 /// The command has done its work, so it succeeds without this: the schema may be older than the audit log.
@@ -264,9 +264,16 @@ int changeSecretKey(const mdash::NodeOptions &options)
                         : u"the cluster now uses the configured secret key; all users must sign in again"_s);
 }
 
+int authoriseOutageReads(const mdash::NodeOptions &options)
+{
+    if (const auto done = mdash::authoriseOutageReads(mdash::OutageFiles(options.dataPath), operatorName()); !done)
+        return reportFatal(done.error());
+    return print(u"this node may serve users from its local copy until it or a peer has the database; /readyz shows whether it does"_s);
+}
+
 int endOutageReads(const mdash::NodeOptions &options)
 {
-    const auto ended = mdash::endOutageReads(options.dataPath);
+    const auto ended = mdash::endOutageReads(mdash::OutageFiles(options.dataPath));
     return ended ? print(u"this node serves no users from its local copy until the database is available"_s) : reportFatal(ended.error());
 }
 
@@ -323,7 +330,9 @@ void recordBackup(const mdash::NodeOptions &options)
 int backUpOrRestore(const mdash::Command &command, const mdash::NodeOptions &options)
 {
     const bool isBackup = command.kind == mdash::Command::Kind::Backup;
-    if (const auto done = (isBackup ? mdash::backUpDatabase : mdash::restoreDatabase)(options, command.backupFile); !done)
+    if (const auto done = isBackup ? mdash::backUpDatabase(options, command.backupFile)
+                                   : mdash::restoreDatabase(options, command.backupFile, operatorName());
+        !done)
         return reportFatal(done.error());
     if (isBackup)
         recordBackup(options);
@@ -359,6 +368,8 @@ int run(const mdash::Command &command, mdash::StopSignals &signals)
     auto options = mdash::readNodeOptions(*settings);
     if (const auto own = options.and_then([](const auto &read) { return mdash::refuseGrafanaFile(read.database); }); !own)
         return reportFatal(own.error());
+    if (options && command.kind == Kind::AuthoriseOutageReads)
+        return authoriseOutageReads(*options);
     if (options && command.kind == Kind::EndOutageReads)
         return endOutageReads(*options);
     if (command.kind != Kind::Serve && command.kind != Kind::CheckConfig) // a node listens first, and then asks

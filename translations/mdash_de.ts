@@ -12736,6 +12736,10 @@
         <source>Your account was created, but the browser did not keep the session cookie. Allow cookies for this site, then sign in.</source>
         <translation>Ihr Konto wurde erstellt, aber der Browser hat das Sitzungscookie nicht gespeichert. Erlauben Sie Cookies für diese Website und melden Sie sich dann an.</translation>
     </message>
+    <message id="outage.authorised">
+        <source>An operator has authorised this node to serve without a majority of the nodes.</source>
+        <translation>Ein Administrator hat diesem Knoten erlaubt, Anfragen ohne die Mehrheit der Knoten zu bedienen.</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -16745,10 +16749,6 @@ Browser: %3</translation>
         <translation>Der Datenträger der Datenbank ist voll.</translation>
     </message>
     <message>
-        <source>The database tables are missing.</source>
-        <translation>Die Tabellen der Datenbank fehlen.</translation>
-    </message>
-    <message>
         <source>The database is unavailable.</source>
         <translation>Die Datenbank ist nicht verfügbar.</translation>
     </message>
@@ -16767,6 +16767,10 @@ Browser: %3</translation>
     <message>
         <source>The server at %1 is not a Metrics Dashboard node.</source>
         <translation>Der Server unter %1 ist kein Knoten von Metrics Dashboard.</translation>
+    </message>
+    <message>
+        <source>The database does not hold this cluster.</source>
+        <translation>Die Datenbank enthält diesen Cluster nicht.</translation>
     </message>
 </context>
 <context>
@@ -18204,11 +18208,6 @@ Browser: %3</translation>
         <source>it runs with --sysdate-is-now, which freezes SYSDATE() during a statement; remove that option</source>
         <comment>database.sysdateIsNow</comment>
         <translation>der Server läuft mit --sysdate-is-now, wodurch SYSDATE() stillsteht; entfernen Sie diese Option</translation>
-    </message>
-    <message>
-        <source>The database tables are missing; the database may have been dropped and recreated. Restore a backup, or run &quot;metrics-dashboard-server migrate&quot; to start with an empty database. The nodes then recover automatically</source>
-        <comment>database.tablesMissing</comment>
-        <translation>Die Tabellen der Datenbank sind weg, als wäre sie gelöscht und neu angelegt worden. Spielen Sie eine Sicherung ein, oder beginnen Sie durch „metrics-dashboard-server migrate“ mit einer leeren Datenbank; die Knoten bedienen dann von selbst wieder</translation>
     </message>
     <message>
         <source>it does not support TLS, which ssl_mode %1 requires</source>
@@ -27666,11 +27665,6 @@ Browser: %3</translation>
         <translation>Führen Sie einen rollierenden Neustart aus. Bleibt dieser Hinweis, ist kein Standby-Server verbunden.</translation>
     </message>
     <message>
-        <source>The local copy of the database was damaged or from another cluster, and was discarded.</source>
-        <comment>outage.copyDiscarded</comment>
-        <translation>Die lokale Kopie der Datenbank war beschädigt oder aus einem anderen Cluster und wurde verworfen.</translation>
-    </message>
-    <message>
         <source>The local copy of the database cannot be read: %1</source>
         <comment>outage.copyUnreadable</comment>
         <translation>Die lokale Kopie der Datenbank kann nicht gelesen werden: %1</translation>
@@ -27679,6 +27673,121 @@ Browser: %3</translation>
         <source>Signing in needs HTTPS, because [server] root_url starts with https or [security] cookie_secure is true. Open the https address. If you did, correct the load balancer&apos;s X-Forwarded-Proto header.</source>
         <comment>signIn.cookieNeedsHttps</comment>
         <translation>Die Anmeldung erfordert HTTPS, weil [server] root_url mit https beginnt oder [security] cookie_secure true ist. Öffnen Sie die https-Adresse. Falls Sie das getan haben, korrigieren Sie den Header X-Forwarded-Proto des Load Balancers.</translation>
+    </message>
+    <message>
+        <source>There is no room for the working copy on %1.</source>
+        <comment>checks.noRoom</comment>
+        <translation>Auf %1 ist kein Platz für die Arbeitskopie.</translation>
+    </message>
+    <message>
+        <source>Free some space in the data directory. The cluster warning says how much is needed.</source>
+        <comment>checks.noRoomAdvice</comment>
+        <translation>Geben Sie Platz im Datenverzeichnis frei. Die Clusterwarnung nennt die nötige Menge.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be moved to %2</source>
+        <comment>cluster.cannotSetAside</comment>
+        <translation>%1 kann nicht nach %2 verschoben werden</translation>
+    </message>
+    <message>
+        <source>Alert rules, notification settings and data sources cannot be changed while alerting cannot use the database</source>
+        <comment>database.alertingFrozen</comment>
+        <translation>Alarmregeln, Benachrichtigungseinstellungen und Datenquellen können nicht geändert werden, solange die Alarmierung die Datenbank nicht nutzen kann</translation>
+    </message>
+    <message>
+        <source>The database server cannot read or write its files</source>
+        <comment>database.inputOutput</comment>
+        <translation>Der Datenbankserver kann seine Dateien nicht lesen oder schreiben</translation>
+    </message>
+    <message>
+        <source>A sequence of the database is behind its table, as after logical replication. The nodes advance it within seconds; try again</source>
+        <comment>database.sequenceBehind</comment>
+        <translation>Eine Sequenz der Datenbank liegt hinter ihrer Tabelle zurück, wie nach logischer Replikation. Die Knoten korrigieren sie innerhalb von Sekunden; versuchen Sie es erneut</translation>
+    </message>
+    <message>
+        <source>The database does not hold this cluster: its tables are missing, or belong to another cluster. Run &quot;metrics-dashboard-server restore FILE&quot; with a backup, or &quot;metrics-dashboard-server migrate&quot; to start again with the database as it is. The nodes then recover automatically</source>
+        <comment>database.tablesMissing</comment>
+        <translation>Die Datenbank enthält diesen Cluster nicht: Ihre Tabellen fehlen oder gehören zu einem anderen Cluster. Führen Sie „metrics-dashboard-server restore FILE“ mit einer Sicherung aus, oder „metrics-dashboard-server migrate“, um mit der Datenbank in ihrem jetzigen Zustand neu zu beginnen. Die Knoten nehmen den Betrieb dann selbst wieder auf</translation>
+    </message>
+    <message>
+        <source>%1 ran the command migrate.</source>
+        <comment>nodes.migrateRun</comment>
+        <translation>%1 hat den Befehl migrate ausgeführt.</translation>
+    </message>
+    <message>
+        <source>%1 could not store this entry of the outage journal: %2.</source>
+        <comment>nodes.outageEntryRejected</comment>
+        <translation>%1 konnte diesen Eintrag des Notbetriebsjournals nicht speichern: %2.</translation>
+    </message>
+    <message>
+        <source>%2 authorised %1 to serve users in outage mode without a majority.</source>
+        <comment>nodes.outageReadsAuthorised</comment>
+        <translation>%2 hat %1 erlaubt, Benutzer im Notbetrieb ohne Mehrheit zu bedienen.</translation>
+    </message>
+    <message>
+        <source>%1 restored the database from a backup.</source>
+        <comment>nodes.restoreRun</comment>
+        <translation>%1 hat die Datenbank aus einer Sicherung wiederhergestellt.</translation>
+    </message>
+    <message>
+        <source>This data source forwards your OAuth token, which is not available during a database outage</source>
+        <comment>oauth.noTokensInOutage</comment>
+        <translation>Diese Datenquelle leitet Ihr OAuth-Token weiter, das während eines Datenbankausfalls nicht verfügbar ist</translation>
+    </message>
+    <message>
+        <source>Alerting cannot use the database: %1.</source>
+        <comment>outage.blocked</comment>
+        <translation>Die Alarmierung kann die Datenbank nicht nutzen: %1.</translation>
+    </message>
+    <message>
+        <source>Check the database&apos;s locks, connection limit and latency. If no node can use it, notifications continue in outage mode.</source>
+        <comment>outage.blockedAdvice</comment>
+        <translation>Prüfen Sie Sperren, Verbindungslimit und Latenz der Datenbank. Kann kein Knoten sie nutzen, laufen die Benachrichtigungen im Notbetrieb weiter.</translation>
+    </message>
+    <message>
+        <source>The local copy of the database was damaged or from another cluster, and was set aside.</source>
+        <comment>outage.copySetAside</comment>
+        <translation>Die lokale Kopie der Datenbank war beschädigt oder aus einem anderen Cluster und wurde beiseitegelegt.</translation>
+    </message>
+    <message>
+        <source>a round trip takes %1 ms or more</source>
+        <comment>outage.databaseSlow</comment>
+        <translation>eine Anfrage und ihre Antwort dauern %1 ms oder länger</translation>
+    </message>
+    <message>
+        <source>Some of what happened in outage mode could not be stored.</source>
+        <comment>outage.entriesRejected</comment>
+        <translation>Ein Teil der Vorgänge aus dem Notbetrieb konnte nicht gespeichert werden.</translation>
+    </message>
+    <message>
+        <source>The cluster&apos;s events name the entries, and the node&apos;s log has the reasons. Create lost silences again.</source>
+        <comment>outage.entriesRejectedAdvice</comment>
+        <translation>Die Ereignisse des Clusters nennen die Einträge, das Protokoll des Knotens die Gründe. Legen Sie verlorene Stummschaltungen erneut an.</translation>
+    </message>
+    <message>
+        <source>no node that evaluates rules has the database</source>
+        <comment>outage.noEvaluator</comment>
+        <translation>kein Knoten, der Regeln auswertet, erreicht die Datenbank</translation>
+    </message>
+    <message>
+        <source>The data directory lacks the %1 MB that outage mode needs.</source>
+        <comment>outage.noRoom</comment>
+        <translation>Im Datenverzeichnis sind die %1 MB nicht frei, die der Notbetrieb braucht.</translation>
+    </message>
+    <message>
+        <source>Free some space, or enlarge the volume. Otherwise the node cannot work during a database outage.</source>
+        <comment>outage.noRoomAdvice</comment>
+        <translation>Geben Sie Platz frei oder vergrößern Sie den Datenträger. Sonst kann der Knoten bei einem Datenbankausfall nicht arbeiten.</translation>
+    </message>
+    <message>
+        <source>the table %1 cannot be used: %2</source>
+        <comment>outage.tableUnusable</comment>
+        <translation>die Tabelle %1 kann nicht genutzt werden: %2</translation>
+    </message>
+    <message>
+        <source>its statements or connections fail; see the node&apos;s log</source>
+        <comment>outage.workFails</comment>
+        <translation>ihre Anweisungen oder Verbindungen schlagen fehl; siehe das Protokoll des Knotens</translation>
     </message>
 </context>
 <context>
@@ -30717,6 +30826,10 @@ Browser: %3</translation>
     <message>
         <source>The load balancer is unavailable.</source>
         <translation>Der Load Balancer ist nicht verfügbar.</translation>
+    </message>
+    <message>
+        <source>An operator has authorised this node to serve without a majority of the nodes.</source>
+        <translation>Ein Administrator hat diesem Knoten erlaubt, Anfragen ohne die Mehrheit der Knoten zu bedienen.</translation>
     </message>
 </context>
 <context>

@@ -12675,6 +12675,10 @@
         <source>Your account was created, but the browser did not keep the session cookie. Allow cookies for this site, then sign in.</source>
         <translation>您的账户已创建，但浏览器未保存会话 Cookie。请允许此站点使用 Cookie，然后登录。</translation>
     </message>
+    <message id="outage.authorised">
+        <source>An operator has authorised this node to serve without a majority of the nodes.</source>
+        <translation>运维人员已授权此节点在没有多数节点的情况下提供服务。</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -16684,10 +16688,6 @@ IP 地址：%2
         <translation>数据库磁盘已满。</translation>
     </message>
     <message>
-        <source>The database tables are missing.</source>
-        <translation>数据库的表已丢失。</translation>
-    </message>
-    <message>
         <source>The database is unavailable.</source>
         <translation>数据库不可用。</translation>
     </message>
@@ -16706,6 +16706,10 @@ IP 地址：%2
     <message>
         <source>The server at %1 is not a Metrics Dashboard node.</source>
         <translation>%1 上的服务器不是 Metrics Dashboard 节点。</translation>
+    </message>
+    <message>
+        <source>The database does not hold this cluster.</source>
+        <translation>数据库中没有此集群。</translation>
     </message>
 </context>
 <context>
@@ -18143,11 +18147,6 @@ IP 地址：%2
         <source>it runs with --sysdate-is-now, which freezes SYSDATE() during a statement; remove that option</source>
         <comment>database.sysdateIsNow</comment>
         <translation>它以 --sysdate-is-now 运行，导致 SYSDATE() 停止变化；请移除该选项</translation>
-    </message>
-    <message>
-        <source>The database tables are missing; the database may have been dropped and recreated. Restore a backup, or run &quot;metrics-dashboard-server migrate&quot; to start with an empty database. The nodes then recover automatically</source>
-        <comment>database.tablesMissing</comment>
-        <translation>数据库的表已不存在，似乎数据库被删除后又重新创建。请还原备份，或运行“metrics-dashboard-server migrate”从空数据库开始；之后节点会自动恢复服务</translation>
     </message>
     <message>
         <source>it does not support TLS, which ssl_mode %1 requires</source>
@@ -27605,11 +27604,6 @@ IP 地址：%2
         <translation>请执行滚动重启。如果此提示仍然存在，则没有备用服务器连接。</translation>
     </message>
     <message>
-        <source>The local copy of the database was damaged or from another cluster, and was discarded.</source>
-        <comment>outage.copyDiscarded</comment>
-        <translation>数据库的本地副本已损坏或来自其他集群，已被丢弃。</translation>
-    </message>
-    <message>
         <source>The local copy of the database cannot be read: %1</source>
         <comment>outage.copyUnreadable</comment>
         <translation>无法读取数据库的本地副本：%1</translation>
@@ -27618,6 +27612,121 @@ IP 地址：%2
         <source>Signing in needs HTTPS, because [server] root_url starts with https or [security] cookie_secure is true. Open the https address. If you did, correct the load balancer&apos;s X-Forwarded-Proto header.</source>
         <comment>signIn.cookieNeedsHttps</comment>
         <translation>登录需要 HTTPS，因为 [server] root_url 以 https 开头或 [security] cookie_secure 为 true。请打开 https 地址。如果已经如此，请更正负载均衡器的 X-Forwarded-Proto 标头。</translation>
+    </message>
+    <message>
+        <source>There is no room for the working copy on %1.</source>
+        <comment>checks.noRoom</comment>
+        <translation>%1 上没有足够空间存放工作副本。</translation>
+    </message>
+    <message>
+        <source>Free some space in the data directory. The cluster warning says how much is needed.</source>
+        <comment>checks.noRoomAdvice</comment>
+        <translation>请释放数据目录的空间。集群警告会说明所需的大小。</translation>
+    </message>
+    <message>
+        <source>%1 cannot be moved to %2</source>
+        <comment>cluster.cannotSetAside</comment>
+        <translation>无法将 %1 移动到 %2</translation>
+    </message>
+    <message>
+        <source>Alert rules, notification settings and data sources cannot be changed while alerting cannot use the database</source>
+        <comment>database.alertingFrozen</comment>
+        <translation>告警功能无法使用数据库期间，不能更改告警规则、通知设置和数据源</translation>
+    </message>
+    <message>
+        <source>The database server cannot read or write its files</source>
+        <comment>database.inputOutput</comment>
+        <translation>数据库服务器无法读写其文件</translation>
+    </message>
+    <message>
+        <source>A sequence of the database is behind its table, as after logical replication. The nodes advance it within seconds; try again</source>
+        <comment>database.sequenceBehind</comment>
+        <translation>数据库的某个序列落后于其表，例如在逻辑复制之后。节点会在几秒内推进该序列；请重试</translation>
+    </message>
+    <message>
+        <source>The database does not hold this cluster: its tables are missing, or belong to another cluster. Run &quot;metrics-dashboard-server restore FILE&quot; with a backup, or &quot;metrics-dashboard-server migrate&quot; to start again with the database as it is. The nodes then recover automatically</source>
+        <comment>database.tablesMissing</comment>
+        <translation>数据库中没有此集群：其表已丢失或属于其他集群。请使用备份运行“metrics-dashboard-server restore FILE”，或运行“metrics-dashboard-server migrate”以数据库的现有状态重新开始。之后节点会自动恢复</translation>
+    </message>
+    <message>
+        <source>%1 ran the command migrate.</source>
+        <comment>nodes.migrateRun</comment>
+        <translation>%1 运行了 migrate 命令。</translation>
+    </message>
+    <message>
+        <source>%1 could not store this entry of the outage journal: %2.</source>
+        <comment>nodes.outageEntryRejected</comment>
+        <translation>%1 无法存储应急日志中的此条目：%2。</translation>
+    </message>
+    <message>
+        <source>%2 authorised %1 to serve users in outage mode without a majority.</source>
+        <comment>nodes.outageReadsAuthorised</comment>
+        <translation>%2 已授权 %1 在应急模式下无需多数节点即可为用户提供服务。</translation>
+    </message>
+    <message>
+        <source>%1 restored the database from a backup.</source>
+        <comment>nodes.restoreRun</comment>
+        <translation>%1 已从备份恢复数据库。</translation>
+    </message>
+    <message>
+        <source>This data source forwards your OAuth token, which is not available during a database outage</source>
+        <comment>oauth.noTokensInOutage</comment>
+        <translation>此数据源会转发您的 OAuth 令牌，而该令牌在数据库中断期间不可用</translation>
+    </message>
+    <message>
+        <source>Alerting cannot use the database: %1.</source>
+        <comment>outage.blocked</comment>
+        <translation>告警功能无法使用数据库：%1。</translation>
+    </message>
+    <message>
+        <source>Check the database&apos;s locks, connection limit and latency. If no node can use it, notifications continue in outage mode.</source>
+        <comment>outage.blockedAdvice</comment>
+        <translation>请检查数据库的锁、连接数上限和延迟。如果没有节点能使用数据库，通知将在应急模式下继续发送。</translation>
+    </message>
+    <message>
+        <source>The local copy of the database was damaged or from another cluster, and was set aside.</source>
+        <comment>outage.copySetAside</comment>
+        <translation>数据库的本地副本已损坏或来自其他集群，已被移至别处保存。</translation>
+    </message>
+    <message>
+        <source>a round trip takes %1 ms or more</source>
+        <comment>outage.databaseSlow</comment>
+        <translation>一次往返需要 %1 ms 或更久</translation>
+    </message>
+    <message>
+        <source>Some of what happened in outage mode could not be stored.</source>
+        <comment>outage.entriesRejected</comment>
+        <translation>应急模式期间的部分操作未能存储。</translation>
+    </message>
+    <message>
+        <source>The cluster&apos;s events name the entries, and the node&apos;s log has the reasons. Create lost silences again.</source>
+        <comment>outage.entriesRejectedAdvice</comment>
+        <translation>集群事件列出了这些条目，原因见节点日志。请重新创建丢失的静默。</translation>
+    </message>
+    <message>
+        <source>no node that evaluates rules has the database</source>
+        <comment>outage.noEvaluator</comment>
+        <translation>没有任何评估规则的节点能访问数据库</translation>
+    </message>
+    <message>
+        <source>The data directory lacks the %1 MB that outage mode needs.</source>
+        <comment>outage.noRoom</comment>
+        <translation>数据目录缺少应急模式所需的 %1 MB 空间。</translation>
+    </message>
+    <message>
+        <source>Free some space, or enlarge the volume. Otherwise the node cannot work during a database outage.</source>
+        <comment>outage.noRoomAdvice</comment>
+        <translation>请释放空间或扩大存储卷。否则节点在数据库中断期间无法工作。</translation>
+    </message>
+    <message>
+        <source>the table %1 cannot be used: %2</source>
+        <comment>outage.tableUnusable</comment>
+        <translation>无法使用表 %1：%2</translation>
+    </message>
+    <message>
+        <source>its statements or connections fail; see the node&apos;s log</source>
+        <comment>outage.workFails</comment>
+        <translation>其语句或连接失败；请查看节点日志</translation>
     </message>
 </context>
 <context>
@@ -30656,6 +30765,10 @@ IP 地址：%2
     <message>
         <source>The load balancer is unavailable.</source>
         <translation>负载均衡器不可用。</translation>
+    </message>
+    <message>
+        <source>An operator has authorised this node to serve without a majority of the nodes.</source>
+        <translation>运维人员已授权此节点在没有多数节点的情况下提供服务。</translation>
     </message>
 </context>
 <context>

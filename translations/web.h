@@ -103,6 +103,8 @@ qtTrId("outage.readsAndSilences");
 qtTrId("outage.reads");
 //% "This node serves no dashboards until it is back."
 qtTrId("outage.noReads");
+//% "An operator has authorised this node to serve without a majority of the nodes."
+qtTrId("outage.authorised");
 //% "%1 sends the notifications."
 qtTrId("outage.sender");
 //% "This node reaches no other node, and sends only firing alerts."

@@ -30,6 +30,8 @@ QString outageModeMessage(const OutageReport &outage)
         sentences.append(ConnectionBanner::tr("Dashboards, alerts and silences work. Saving, signing in and history do not."));
     else
         sentences.append(ConnectionBanner::tr("Dashboards work. Silences and other changes do not."));
+    if (outage.authorised)
+        sentences.append(ConnectionBanner::tr("An operator has authorised this node to serve without a majority of the nodes."));
     if (outage.isolated)
         sentences.append(ConnectionBanner::tr("This node reaches no other node, and sends only firing alerts."));
     else if (!outage.sender.isEmpty())

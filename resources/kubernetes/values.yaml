@@ -47,7 +47,8 @@ grafana.ini:
     # accepts requests for 5 s while the ingress removes it, which leaves 25 s to finish them.
     drain_delay: 5s
 
-# All durable state is in the database. A pod that is replaced during a database outage has no local copy, and waits.
+# All durable state is in the database. A pod that is replaced during a database outage has no local copy. It exits after
+# 15 s, and Kubernetes restarts it until the database is back.
 persistence:
   enabled: false
   existingClaim: ""

@@ -3,6 +3,7 @@
 #include "base/try.h"
 #include "features/operations/dbmigration/dbmigrationrequest.h"
 #include "features/signin/settings/signinsettingsfeature.h"
+#include "platform/cluster/outagehistory.h"
 #include "platform/cluster/schemaupgrade.h"
 #include "platform/storage/dialect.h"
 #include "platform/storage/schemastore.h"
@@ -40,7 +41,7 @@ Result<StoredMethods> storedSignInMethods(const NodeOptions &options, Database &
     return readStoredMethods(database, keys);
 }
 
-Result<void> migrateNow(const NodeOptions &options)
+Result<void> migrateNow(const NodeOptions &options, const QString &by)
 {
     auto database = openDatabase(options);
     if (!database)
@@ -52,7 +53,8 @@ Result<void> migrateNow(const NodeOptions &options)
     migration.report = [&out](const MigrationProgress &progress) {
         out << u"step %1 of %2 %3"_s.arg(progress.step).arg(progress.steps).arg(progress.waitingFor).trimmed() << '\n' << Qt::flush;
     };
-    return migrate(**database, migration);
+    TRY(migrate(**database, migration));
+    return options.database.kind == DatabaseKind::Sqlite ? Result<void>() : recordNewStart(**database, NewStart::Migrate, by);
 }
 
 Result<QStringList> pendingSteps(const NodeOptions &options)

@@ -12,7 +12,7 @@ namespace mdash {
 [[nodiscard]] Result<StoredMethods> storedSignInMethods(const NodeOptions &options, Database &database);
 
 /// `migrate`: brings the schema to this release, waiting for a node that does so already.
-[[nodiscard]] Result<void> migrateNow(const NodeOptions &options);
+[[nodiscard]] Result<void> migrateNow(const NodeOptions &options, const QString &by);
 /// `migrate --dry-run`: the steps that did not run yet, one line each. Those that migrateNow() leaves to the nodes say when they run.
 [[nodiscard]] Result<QStringList> pendingSteps(const NodeOptions &options);
 

@@ -4,6 +4,7 @@
 #include "features/operations/dbmigration/dbmigrationrequest.h"
 #include "features/operations/dbmigration/restore.h"
 #include "platform/cluster/mustmatch.h"
+#include "platform/cluster/outagehistory.h"
 #include "runtime/administration.h"
 #include "runtime/commandlock.h"
 #include "runtime/databaserights.h"
@@ -108,7 +109,7 @@ private:
     QTemporaryDir m_folder;
 };
 
-Result<void> restoreFromFile(const NodeOptions &options, const QString &path)
+Result<void> restoreFromFile(const NodeOptions &options, const QString &path, const QString &by)
 {
     QLoggingCategory::setFilterRules(u"mdash.migration.info=false"_s);
     BackupReader file(path);
@@ -120,7 +121,8 @@ Result<void> restoreFromFile(const NodeOptions &options, const QString &path)
     TRY(withCommandLock(options, [&]() -> Result<void> {
         const auto target = TRY(openForDbMigration(options.database, Millis(0)));
         const RowProgress progress{u"copying: %1 of "_s + QString::number(rows) + u" rows"_s};
-        return restoreBackup(file, *target, progress).map_error([&](const Error &error) { return explainRefusal(error, *target); });
+        TRY(restoreBackup(file, *target, progress).map_error([&](const Error &error) { return explainRefusal(error, *target); }));
+        return options.database.kind == DatabaseKind::Sqlite ? Result<void>() : recordNewStart(*target, NewStart::Restore, by);
     }));
     QTextStream(stdout) << "restored " << rows << " rows to " << databaseName(options.database) << ": the checksums of "
                         << header.tables.size() << " tables match\n";
@@ -148,14 +150,14 @@ Result<void> backUpDatabase(const NodeOptions &options, const QString &path)
     return {};
 }
 
-Result<void> restoreDatabase(const NodeOptions &options, const QString &path)
+Result<void> restoreDatabase(const NodeOptions &options, const QString &path, const QString &by)
 {
     if (!isBackupPipe(path))
-        return restoreFromFile(options, path);
+        return restoreFromFile(options, path, by);
     PipedBackup piped(options, path);
     TRY(piped.open(QIODevice::ReadOnly));
     TRY(piped.copy());
-    return restoreFromFile(options, piped.path());
+    return restoreFromFile(options, piped.path(), by);
 }
 
 } // namespace mdash

@@ -2,6 +2,7 @@
 
 #include "base/json.h"
 #include "features/operations/dbmigration/tablecatalogue.h"
+#include "features/outage/copy/admission.h"
 #include "platform/cluster/clusterfindings.h"
 #include "platform/cluster/clusterhistory.h"
 #include "platform/cluster/clusterkey.h"
@@ -133,9 +134,9 @@ ClusterHooks ClusterMember::hooks()
     hooks.state = [this] { return m_node.base.health.state(); };
     hooks.report = [this] { return report(); };
     hooks.onAnswered = [this](const NodeLook &look) {
-        if (m_isEmptied) { // a backup, in which versions mean something else
+        if (isEmptied()) { // a backup, in which versions mean something else
             m_node.features.forget();
-            m_isEmptied = false;
+            m_options.gate->isForeign = false;
         }
         followSchema(look.neededRelease);
         m_callbacks.onAnswered(look);
@@ -153,11 +154,12 @@ ClusterHooks ClusterMember::hooks()
     hooks.afterBeat = [this](Database &database) { watch(database); };
     hooks.onIdentityTaken = [this] { m_callbacks.onIdentityTaken(); };
     hooks.onStored = [this] { m_options.gate->writes.recordStored(); };
-    hooks.onEmptied = [this] { m_isEmptied = true; };
-    hooks.onReplaced = [this] {
-        m_isEmptied = true;
-        m_callbacks.onDatabaseReplaced();
+    hooks.onEmptied = [this] { m_options.gate->isForeign = true; };
+    hooks.onReplaced = [this](Database &database) {
+        m_options.gate->isForeign = true;
+        m_callbacks.onDatabaseReplaced(database);
     };
+    hooks.isComplete = [this](Database &database) { return !isEmptied() || holdsWholeCluster(database).value_or(false); };
     return hooks;
 }
 

@@ -27,7 +27,7 @@ public:
         std::function<void(const NodeLook &)> onAnswered; // the database, each round, on the cluster thread
         std::function<void(bool)> onDrainWanted;  // by an administrator or for isOutdated(); when it changes, on the cluster thread
         std::function<void()> onIdentityTaken;    // on the cluster thread
-        std::function<void()> onDatabaseReplaced; // by one of another cluster; on the cluster thread
+        std::function<void(Database &)> onDatabaseReplaced; // by one of another cluster; each round, on the cluster thread
     };
 
     /// Registers the node and begins its heartbeats, on a connection with @p options. Waits up to 16 s if another node has its identity.
@@ -45,13 +45,15 @@ public:
     /// The schema went on to releases that this program does not know: it must not serve. Any thread.
     [[nodiscard]] bool isOutdated() const { return m_isOutdated; }
     /// The database is not the one that this node joined, or has lost its tables: it must not serve. Any thread.
-    [[nodiscard]] bool isEmptied() const { return m_isEmptied; }
+    [[nodiscard]] bool isEmptied() const { return m_options.gate->isForeign; }
     /// Brings the metrics up to date. Any thread.
     void refreshFigures();
 
     [[nodiscard]] const QString &nodeId() const { return m_membership.identity().nodeId; }
     /// By which the database's clock is ahead of this machine's. Any thread.
     [[nodiscard]] Millis clockOffset() const { return m_rounds.clockOffset(); }
+    [[nodiscard]] const ClusterRounds &rounds() const { return m_rounds; }
+    [[nodiscard]] const QString &clusterId() const { return m_clusterId; }
     /// Since the last heartbeat was stored. Any thread.
     [[nodiscard]] Millis heartbeatAge() const { return m_rounds.heartbeatAge(); }
     /// How this node reaches the database: as the author of its events.
@@ -84,7 +86,7 @@ private:
     Leases m_leases;
     Jobs m_jobs;
     bool m_isDrainWanted = false; // of the cluster thread
-    std::atomic<bool> m_isOutdated{false}, m_isEmptied{false};
+    std::atomic<bool> m_isOutdated{false};
     std::mutex m_mutex;
     std::unique_ptr<JobThread> m_jobThread; // guarded by m_mutex
     ClusterRounds m_rounds;

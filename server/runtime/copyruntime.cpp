@@ -2,7 +2,9 @@
 
 #include "base/try.h"
 #include "platform/cluster/eventbus.h"
+#include "platform/http/copybackend.h"
 #include "platform/http/httpserver.h"
+#include "platform/storage/standin.h"
 #include "platform/work/threadsanitizer.h"
 #include "runtime/clustermember.h"
 #include "runtime/knowndatabase.h"
@@ -45,7 +47,7 @@ CopyFeatures::CopyFeatures(const OutageRuntime &owner, const DatabaseOptions &da
 {
     node.secretKey = owner.node.secretKey;
     node.url = owner.url.toString(QUrl::FullyEncoded);
-    node.clockOffset = [offset = database.restrictions->clockOffset] { return offset; };
+    node.clockOffset = [this, standIn = database.standIn] { return standIn->now() - node.clock.now(); };
     node.outage.copiedAt = copiedAt;
     node.outage.setNotifyMode(NotifyMode::Paused);
     node.database = database;
@@ -79,7 +81,7 @@ Result<void> CopyFeatures::join(const OutageRuntime &owner)
     features->follow(*bus);
     const auto onAnswered = [this](const NodeLook &) { node.health.onDatabaseAnswered(); };
     cluster = TRY(ClusterMember::join({owner.options, node, *features}, node.database, *connection, owner.identity, {},
-                                      {[] { return 0; }, onAnswered, [](bool) {}, [] {}, [] {}}));
+                                      {[] { return 0; }, onAnswered, [](bool) {}, [] {}, [](Database &) {}}));
     node.nodeId = cluster->nodeId();
     node.leases = &cluster->leases();
     node.database = cluster->databaseOptions();
@@ -120,8 +122,15 @@ public:
 
     Result<void> start(const DatabaseOptions &database, TimePoint copiedAt);
     OutageControl &control() override { return m_features->node.outage; }
-    CopyBackend &backend() override { return *m_backend; }
-    PostTo<OutageWork> workers() override { return m_features->features->parts().get<OutageNode>().workers(); }
+    PeerEvaluation &evaluation() override { return m_features->features->parts().get<EvaluationNode>().peers; }
+    RunOnWorker workers() override { return m_features->features->parts().get<OutageNode>().workers(); }
+    void forget() override { m_features->features->forget(); }
+    void setAccess(CopyAccess access) override
+    {
+        m_backend->servesReads = access.reads;
+        m_backend->servesSilences = access.silences;
+        m_backend->acceptsAlerts = access.postedAlerts;
+    }
 
 private:
     /// Runs @p job on the thread, and waits for it.

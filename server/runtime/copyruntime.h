@@ -8,6 +8,7 @@ namespace mdash {
 
 class HttpServer;
 class OutageNode;
+struct NodeBase;
 
 /// The parts of a ServerRuntime that outage mode uses. They outlive it.
 struct OutageRuntime
@@ -20,7 +21,7 @@ struct OutageRuntime
     QUrl url; // of this node
 };
 
-/// Sets all but `access` and `sendHeartbeat`.
+/// Sets all but `gate`, `status` and `sendHeartbeat`.
 [[nodiscard]] OutageHost outageHostOf(const OutageRuntime &runtime);
 
 } // namespace mdash

@@ -1,5 +1,6 @@
 #include "runtime/databaseprobe.h"
 
+#include "platform/storage/schemastore.h"
 #include "platform/storage/sqlfailure.h"
 
 #include <QLoggingCategory>
@@ -33,15 +34,15 @@ bool isDiskFull(const QString &file)
 
 DatabaseOptions optionsOfProbe(DatabaseOptions options)
 {
-    options.isProbe = true;
+    options.isProbe = options.probesWrites = true;
     return options;
 }
 
 } // namespace
 
-DatabaseProbe::DatabaseProbe(const DatabaseOptions &options, std::function<void()> onAnswered)
-    : m_options(optionsOfProbe(options)), m_gate(*m_options.gate), m_onAnswered(std::move(onAnswered)), m_patience(shortestPatience),
-      m_watching([this] { watch(); }), m_asking([this] { run(); })
+DatabaseProbe::DatabaseProbe(const DatabaseOptions &options, QString clusterId, std::function<void()> onAnswered)
+    : m_options(optionsOfProbe(options)), m_clusterId(std::move(clusterId)), m_gate(*m_options.gate), m_onAnswered(std::move(onAnswered)),
+      m_patience(shortestPatience), m_watching([this] { watch(); }), m_asking([this] { run(); })
 {
 }
 
@@ -76,6 +77,15 @@ void DatabaseProbe::run()
     m_database.reset();
 }
 
+/// Fails only if the connection does.
+Result<void> DatabaseProbe::checkCluster()
+{
+    const auto state = SchemaStore(*m_database).state();
+    if (state ? state->clusterId != m_clusterId : state.error().messageId == databaseEmptied)
+        m_gate.isForeign = true;
+    return state || m_database->socket() >= 0 ? Result<void>() : tl::unexpected(state.error());
+}
+
 bool DatabaseProbe::ask(quint64 doubts)
 {
     const Instant begun = std::chrono::steady_clock::now();
@@ -89,7 +99,17 @@ bool DatabaseProbe::ask(quint64 doubts)
         if (auto opened = Database::open(m_options))
             m_database = *std::move(opened);
     }
-    const Result<void> pinged = m_database ? m_database->ping() : tl::unexpected(toError(SqlFailure::ConnectionLost));
+    Result<void> pinged = m_database ? m_database->ping() : tl::unexpected(toError(SqlFailure::ConnectionLost));
+    if (pinged && m_options.kind != DatabaseKind::Sqlite && !m_clusterId.isEmpty() &&
+        m_checked != std::pair(doubts, m_database->openings())) {
+        {
+            const std::lock_guard lock(m_mutex);
+            m_deadline = std::chrono::steady_clock::now() + 2 * m_patience; // the statement may have to be prepared
+        }
+        m_wake.notify_one();
+        if ((pinged = checkCluster()))
+            m_checked = {doubts, m_database->openings()};
+    }
     const bool answers = pinged.has_value();
     m_isReadOnly = !answers && pinged.error().detail == toError(SqlFailure::ReadOnly).detail;
     const std::lock_guard lock(m_mutex);

@@ -19,8 +19,9 @@ namespace mdash {
 class DatabaseProbe
 {
 public:
-    /// @p options have the gate. @p onAnswered is called on the asking thread.
-    DatabaseProbe(const DatabaseOptions &options, std::function<void()> onAnswered);
+    /// @p options have the gate. @p onAnswered is called on the asking thread. After a lost connection, the gate becomes foreign
+    /// unless the database still holds @p clusterId, or that is empty.
+    DatabaseProbe(const DatabaseOptions &options, QString clusterId, std::function<void()> onAnswered);
     ~DatabaseProbe();
     DatabaseProbe(const DatabaseProbe &) = delete;
     DatabaseProbe &operator=(const DatabaseProbe &) = delete;
@@ -32,13 +33,16 @@ private:
     using Instant = std::chrono::steady_clock::time_point;
     void run();
     [[nodiscard]] bool ask(quint64 doubts);
+    Result<void> checkCluster();
     void watch();
     void watchWrites();
 
     const DatabaseOptions m_options;
+    const QString m_clusterId;
     DatabaseGate &m_gate;
     const std::function<void()> m_onAnswered;
     std::unique_ptr<Database> m_database; // of the asking thread
+    std::pair<quint64, int> m_checked{0, 1}; // likewise: the doubts, and the openings of its connection, at the last checkCluster()
     std::atomic<bool> m_isReadOnly{false};
 
     std::mutex m_mutex; // guards what follows

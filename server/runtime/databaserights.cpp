@@ -14,7 +14,7 @@ Error explainRefusal(const Error &failure, const Database &database)
     return {ErrorCode::Internal,
             u"the database user is missing a privilege: %1; grant the privileges listed in the high availability"
             " guide"_s.arg(said),
-            {},
+            databaseRefused,
             {}};
 }
 

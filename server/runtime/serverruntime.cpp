@@ -78,6 +78,7 @@ struct ServerRuntime::Private
     void prepareOutageMode(OutageHost host);
     void prepareMaintenance(ServerRuntime &runtime, const QString &publicUrl);
     [[nodiscard]] DatabaseAccess databaseAccess() const;
+    [[nodiscard]] bool isWorthWaitingFor(const Error &error, bool hasWaitedLong) const;
     [[nodiscard]] OutageNode &outage() const { return features->parts().get<OutageNode>(); }
     void startWorkers();
     void warnOfGeneratedKey();
@@ -191,20 +192,33 @@ Result<void> ServerRuntime::Private::claimFiles()
     });
 }
 
+/// A running node takes a database that refuses it for an outage, and so does one that starts with a usable copy.
+bool ServerRuntime::Private::isWorthWaitingFor(const Error &error, bool hasWaitedLong) const
+{
+    if (isAway(error, database) && (isReached || !hasWaitedLong))
+        return true;
+    return (isAway(error, database) || error.messageId == databaseRefused) && outage().hasUsableCopy();
+}
+
 /// Takes a step of the start, again and again while the database is away.
 template<class Step>
 auto ServerRuntime::Private::patiently(Step step) -> decltype(step())
 {
     const auto givesUpAt = std::chrono::steady_clock::now() + LongestFirstWait;
-    for (bool isTold = false;;) {
+    for (std::optional<QString> told;;) {
         auto done = step();
         waitsForDatabase = !done;
-        if (done || !isAway(done.error(), database) || (!isReached && std::chrono::steady_clock::now() >= givesUpAt))
+        if (done || !isWorthWaitingFor(done.error(), std::chrono::steady_clock::now() >= givesUpAt))
             return done;
-        if (!std::exchange(isTold, true))
-            qWarning().noquote() << "waiting for the database:" << done.error().detail;
-        node.health.setProgress(userText("cluster.databaseUnreachable", u"the database is unreachable"_s), {});
-        std::this_thread::sleep_for(ReopenAfter);
+        const Error &error = done.error();
+        if (std::exchange(told, error.messageId) != error.messageId)
+            qWarning().noquote() << "waiting for the database:" << error.detail;
+        node.health.setProgress(error.messageId == databaseEmptied ? error.detail
+                                : error.messageId == databaseRefused
+                                    ? toError(SqlFailure::Refused).detail
+                                    : userText("cluster.databaseUnreachable", u"the database is unreachable"_s),
+                                {});
+        std::this_thread::sleep_for(error.messageId == databaseRefused ? 4 * ReopenAfter : ReopenAfter);
     }
 }
 
@@ -219,6 +233,7 @@ Result<std::unique_ptr<Database>> ServerRuntime::Private::migrateSchema()
     if (!connection)
         return connection;
     isReached = true;
+    TRY(outage().requireJoinable(**connection));
     waitsForDatabase = false; // a migration is no outage
     rememberDatabase(options.dataPath, database);
     if (const auto isServable = requireServable(**connection, options); !isServable)
@@ -262,6 +277,7 @@ QUrl ServerRuntime::Private::url() const
 Result<void> ServerRuntime::Private::joinCluster(ServerRuntime &runtime, Database &connection)
 {
     cluster.reset(); // of a try that the database cut short
+    TRY(outage().requireJoinable(connection));
     if (const auto isServable = requireServable(connection, options); !isServable)
         return isServable;
     node.url = url().toString(QUrl::FullyEncoded);
@@ -279,7 +295,10 @@ Result<void> ServerRuntime::Private::joinCluster(ServerRuntime &runtime, Databas
                                            onMainThread([this] { followDrainOrder(); });
                                        },
                                        [&runtime, onMainThread] { onMainThread([&runtime] { Q_EMIT runtime.identityTaken(); }); },
-                                       [&runtime, onMainThread] { onMainThread([&runtime] { Q_EMIT runtime.databaseReplaced(); }); }});
+                                       [this, &runtime, onMainThread](Database &other) {
+                                           if (outage().requireJoinable(other))
+                                               onMainThread([&runtime] { Q_EMIT runtime.databaseReplaced(); });
+                                       }});
     if (!joined)
         return tl::unexpected(explainRefusal(joined.error(), connection));
     cluster = std::move(*joined);
@@ -390,7 +409,7 @@ void ServerRuntime::Private::startProbe()
         else
             wasAway = true;
     });
-    probe = std::make_unique<DatabaseProbe>(database, [this] {
+    probe = std::make_unique<DatabaseProbe>(database, cluster->clusterId(), [this] {
         node.health.onDatabaseAnswered();
         if (!wasAway.exchange(false))
             return;
@@ -409,7 +428,7 @@ DatabaseAccess ServerRuntime::Private::databaseAccess() const
     if (!isStarted)
         return DatabaseAccess::Starting;
     const bool isStalled = gate->writes.state() == WriteMonitor::State::Stalled || cluster->heartbeatAge() > overdueHeartbeat;
-    return isStalled ? DatabaseAccess::Unwritable : DatabaseAccess::Working;
+    return isStalled ? DatabaseAccess::Unwritable : DatabaseAccess::Serving;
 }
 
 void ServerRuntime::Private::prepareMaintenance(ServerRuntime &runtime, const QString &publicUrl)
@@ -434,7 +453,11 @@ void ServerRuntime::Private::prepareMaintenance(ServerRuntime &runtime, const QS
 
 void ServerRuntime::Private::prepareOutageMode(OutageHost host)
 {
-    host.access = [this] { return databaseAccess(); };
+    host.gate = gate;
+    host.status = [this] {
+        return isStarted ? DatabaseStatus{databaseAccess(), cluster->rounds().roundTrip(), cluster->rounds().databaseLead()}
+                         : DatabaseStatus{databaseAccess()};
+    };
     host.sendHeartbeat = [this] { cluster->wake(); };
     outage().begin(std::move(host));
 }

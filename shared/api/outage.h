@@ -12,13 +12,15 @@ struct OutageReport
     bool sends = false; // this node sends the notifications
     bool isolated = false; // it reaches neither a peer nor the load balancer
     QString sender{}; // the name of the node that sends; not in /readyz
+    bool authorised = false; // it serves users without a majority, after "admin authorise-outage-reads"
     friend bool operator==(const OutageReport &, const OutageReport &) = default;
 };
 template<>
 inline constexpr auto members<OutageReport> =
-    MemberList{member("since", &OutageReport::since),       member("reads", &OutageReport::reads),
-               member("silences", &OutageReport::silences), member("sends", &OutageReport::sends),
-               member("isolated", &OutageReport::isolated), sparse("sender", &OutageReport::sender)};
+    MemberList{member("since", &OutageReport::since),          member("reads", &OutageReport::reads),
+               member("silences", &OutageReport::silences),    member("sends", &OutageReport::sends),
+               member("isolated", &OutageReport::isolated),    sparse("sender", &OutageReport::sender),
+               sparse("authorised", &OutageReport::authorised)};
 
 struct OutageStatus
 {

@@ -234,6 +234,13 @@ private Q_SLOTS:
     }
 
     /// Two headers that define `mdash::X` compile, link, and run the other one's destructor.
+    void outbox_isWrittenOnlyByItsStore()
+    {
+        static const QRegularExpression write(uR"((INTO|UPDATE|DELETE FROM) alert_outbox\b|Rows\([^;]*u"alert_outbox")"_s);
+        for (const QString &path : sources())
+            QVERIFY2(path.contains("/outbox/outbox"_L1) || !textOf(path).contains(write), qPrintable(path + u": use OutboxStore"_s));
+    }
+
     void classNames_areGivenOnce()
     {
         static const QRegularExpression definition(u"^(?:class|struct|enum class) (\\w+)(?: final)?(?: :[^;]*)?\\n?\\s*\\{"_s,

@@ -21,10 +21,6 @@ def rows_in_copy(node, statement):
         return [[str(value) for value in row] for row in file.execute(statement)]
 
 
-def warnings_of(outage):
-    return {each["kind"] for each in outage.call("GET", "/api/cluster")["findings"]}
-
-
 def test_sessions_and_tokens_read_and_silence_on_any_node_until_they_end(make_outage):
     outage = make_outage(count=2)
     first, second = outage.nodes
@@ -117,11 +113,11 @@ def test_the_copy_follows_any_change_and_replaces_itself_when_damaged(make_outag
         assert rows_in_copy(node, "SELECT id, name FROM team ORDER BY id") == outage.cluster.sql("SELECT id, name FROM team ORDER BY id")
     assert rows_in_copy(node, "SELECT COUNT(password_hash), (SELECT COUNT(*) FROM audit_event) FROM user_account") == [["0", "0"]]
     assert stat.S_IMODE(copy_of(node).stat().st_mode) == 0o600
-    assert "outage-copy" not in warnings_of(outage)
+    assert "outage-copy" not in outage.warnings()
 
     copy_of(node).write_bytes(b"damaged " * 4096)
     outage.call("POST", f"{V2}/alerts", [{"labels": {"alertname": "with-password"}}])
-    wait_until(lambda: {"outage-copy", "alerts-posted-with-password"} <= warnings_of(outage), 40, "the warnings", 0.5)
+    wait_until(lambda: {"outage-copy", "alerts-posted-with-password"} <= outage.warnings(), 40, "the warnings", 0.5)
     outage.begin_outage()
     assert view(node, outage.token) == 200
 
@@ -138,7 +134,7 @@ def test_a_copy_that_cannot_be_checked_is_kept(make_outage):
         wait_until(lambda: "copy of the database cannot be read" in node.process.text(), 40, "the warning", 0.5)
     outage.wait_for_copies()
     assert rows_in_copy(node, "SELECT COUNT(*) FROM witness") == [["0"]]
-    assert "discarded" not in node.process.text()
+    assert "set files aside" not in node.process.text()
 
 
 @pytest.mark.only_on("mysql")

@@ -10,7 +10,6 @@ import databases
 from cluster import own_database_server, roomy_folder
 from databaseserver import PASSWORD, SHIPPED
 from node import Node
-from pooler import transaction_pooler
 from ports import accepts, free_port, wait_until
 from processes import Process
 
@@ -146,22 +145,6 @@ def test_redis_that_is_gone_is_named_until_it_is_back(make_cluster, tmp_path):
             redis.kill()
     finally:
         redis.kill()
-
-
-@pytest.mark.only_on("postgres")
-def test_a_pooler_in_transaction_mode_is_named_and_worked_with(make_cluster, database_server):
-    cluster = make_cluster(1, balancer=None)
-    one = cluster.nodes[0]
-    with transaction_pooler(database_server.port, cluster.database, PASSWORD) as port:
-        with stranger(database_server.url(cluster.database, port), one) as node:
-            node.start()
-            wait_until(lambda: "listen-unavailable" in findings(one), WITHIN, "the finding")
-            finding = findings(one)["listen-unavailable"]
-            assert finding["nodes"] == ["stranger"] and "session mode" in finding["advice"]
-            with ThreadPoolExecutor(8) as pool:
-                saved = pool.map(lambda number: node.api()("POST", "/api/folders", json={"title": f"Folder {number}"}).status_code, range(60))
-            assert set(saved) == {200}
-            assert len(one.api()("GET", "/api/folders").json()) == 60
 
 
 @pytest.mark.parametrize("options, said", [

@@ -149,7 +149,7 @@ def installed(tmp_path_factory):
             node.names |= names
             node.environment["CURL_CA_BUNDLE"] = str(haproxy.authority)
             shutil.copy(server.process.folder.parent / "tls/ca.pem", node.home / "database-ca.pem")
-            node.ini.write_text(node.localise(ini))
+            node.ini.write_text(node.localise(ini.replace("10.0.0.11:3000", f"127.0.0.1:{node.port}")))
             node.run(start)
         load_balancer.run(*page.take("4. Start the load balancer"))
         password = (first.home / "admin-password").read_text().strip()
@@ -213,7 +213,7 @@ def test_the_load_balancer_reaches_nodes_that_use_tls(installed):
         node.server.kill()
         for kind in ("pem", "key"):
             shutil.copy(haproxy.folder / f"server.{kind}", node.settings / f"node.{kind}")
-        node.ini.write_text(node.ini.read_text() + node.localise(ini))
+        node.ini.write_text(node.ini.read_text().replace("advertise_url = http:", "advertise_url = https:") + node.localise(ini))
         node.run("systemctl start metrics-dashboard-server\n")
     shutil.copy(haproxy.authority, installed.load_balancer.home / "nodes-ca.pem")
     installed.load_balancer.run(commands)

@@ -7,7 +7,7 @@ import pytest
 
 from conftest import fresh_database, run_sql
 from grafanadatabase import LONG_AGO, GrafanaDatabase
-from pooler import transaction_pooler
+from pooler import pgbouncer
 
 pytestmark = pytest.mark.only_on("postgres")
 SESSION = ("SELECT name, setting FROM pg_settings WHERE source = 'session' AND name <> 'application_name'"
@@ -22,7 +22,7 @@ def grafana_url():
     for number in range(60):
         grafana.add("dashboard", org_id=1, uid=f"d{number}", title=f"D{number}", folder_id=0, is_folder=False, data={})
     url = urllib.parse.urlsplit(grafana.commit().place)
-    with transaction_pooler(url.port, url.username) as port:
+    with pgbouncer(url.port, url.username) as port:
         yield url._replace(netloc=f"{url.username}@127.0.0.1:{port}").geturl()
 
 

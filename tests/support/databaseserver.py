@@ -1,4 +1,5 @@
 """A PostgreSQL or MariaDB server of the test's own, which the test may kill, freeze and start again."""
+import contextlib
 import os
 import pathlib
 import subprocess
@@ -78,11 +79,20 @@ class DatabaseServer:
         assert done.returncode == 0, f"{statement}: {done.stderr}"
         return [line.split("\t") for line in done.stdout.splitlines()]
 
-    def _ask(self, statement, database=None):
+    @contextlib.contextmanager
+    def session(self, statement, database):
+        """The administrator's session, which stays open after `statement`."""
+        with subprocess.Popen(self._client(database), stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as client:
+            client.stdin.write(f"{statement}; SELECT 'done';\n")
+            client.stdin.flush()
+            assert client.stdout.readline() == "done\n"
+            yield
+
+    def _client(self, database):
         if self.kind == "postgres":
-            command = [databases.postgres_program("psql"), "-XqAt", "-F", "\t", "-v", "ON_ERROR_STOP=1",
-                       self._administrator(database or "postgres"), "-c", statement]
-        else:
-            command = ["mariadb", "--no-defaults", "-h", "127.0.0.1", "-P", str(self.port), "-u", "root", "-BN", "-e", statement,
-                       *([database] if database else [])]
+            return [databases.postgres_program("psql"), "-XqAt", "-F", "\t", "-v", "ON_ERROR_STOP=1", self._administrator(database or "postgres")]
+        return ["mariadb", "--no-defaults", "-h", "127.0.0.1", "-P", str(self.port), "-u", "root", "-BNn", *([database] if database else [])]
+
+    def _ask(self, statement, database=None):
+        command = [*self._client(database), "-c" if self.kind == "postgres" else "-e", statement]
         return subprocess.run(command, capture_output=True, text=True, timeout=60, env={**os.environ, "PGCONNECT_TIMEOUT": "5"})

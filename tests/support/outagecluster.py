@@ -99,6 +99,28 @@ class OutageCluster(contextlib.ExitStack):
         for link in self.links.values():
             link.down()
 
+    @contextlib.contextmanager
+    def locked(self, table, blocks_reads=True):
+        """Another session holds the lock meanwhile."""
+        if self.cluster.server.kind == "postgres":
+            statement = f"BEGIN; LOCK {table} IN {'ACCESS ' * blocks_reads}EXCLUSIVE MODE"
+        else:
+            statement = f"LOCK TABLES {table} {'WRITE' if blocks_reads else 'READ'}"
+        with self.cluster.server.session(statement, self.cluster.database):
+            yield
+
+    def empty_database(self):
+        server, name = self.cluster.server, self.cluster.database
+        is_postgres = server.kind == "postgres"
+        server.sql(f"DROP DATABASE {name}" + " WITH (FORCE)" * is_postgres)
+        server.sql(f"CREATE DATABASE {name}" + f" OWNER {name}" * is_postgres)
+
+    def through_balancer(self, method, path, body=None):
+        return requests.request(method, self.cluster.url + path, json=body, headers=self.token, timeout=15, verify=self.cluster.balancer.authority)
+
+    def warnings(self):
+        return {each["kind"]: each["text"] for each in self.call("GET", "/api/cluster")["findings"]}
+
     def wait_for(self, nodes=None, **fields):
         wait_until(lambda: all(fields.items() <= outage_of(node).items() for node in nodes or self.running()), 60, f"outage: {fields}", 0.3)
 

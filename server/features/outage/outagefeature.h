@@ -2,6 +2,7 @@
 
 #include "features/operations/nodes/clusterrpcreplies.h"
 #include "features/outage/mode/outagehost.h"
+#include "platform/feature/nodebase.h"
 #include "platform/http/auditor.h"
 
 #include <prometheus/gauge.h>
@@ -9,20 +10,22 @@
 namespace mdash {
 
 class AlertDeliveryNode;
+class EvaluationNode;
 struct AlertingWorker;
 struct AuditWorker;
 struct HealthNode;
-class OutageCoordinator;
+class OutageService;
 struct OutageWorker;
 struct PermissionsWorker;
 struct ReceivedAlertsWorker;
+class SilenceAuthors;
 class StatusBoard;
 
 /// Outage mode; see README.md. The node's own set of features coordinates it. The set on the working copy only journals and reports.
 class OutageNode final : public NodePartWithWorker<OutageWorker>
 {
 public:
-    using Dependencies = Uses<HealthNode, AlertDeliveryNode, ClusterRpc>;
+    using Dependencies = Uses<HealthNode, AlertDeliveryNode, EvaluationNode, ClusterRpc>;
     OutageNode(NodeBase &node, Dependencies deps);
     ~OutageNode() override;
 
@@ -34,7 +37,10 @@ public:
     void end();
     /// For the set on the working copy. Call before its workers start.
     void workFor(const OutageNode &owner);
-    [[nodiscard]] PostTo<OutageWork> workers() const;
+    [[nodiscard]] RunOnWorker workers() const;
+    // Any thread; see OutageCoordinator:
+    [[nodiscard]] bool hasUsableCopy() const;
+    [[nodiscard]] Result<void> requireJoinable(Database &database) const;
 
     void declare(DirectRoutes &routes) override;
     void follow(EventBus &bus) override;
@@ -47,11 +53,13 @@ private:
 
     NodeBase &m_node;
     AlertDeliveryNode &m_delivery;
+    PeerEvaluation &m_evaluation;
     ClusterRpc &m_rpc;
     PostTo<Worker> m_post;
     prometheus::Gauge &m_modeGauge, &m_copiedAtGauge;
     std::shared_ptr<StatusBoard> m_board;
-    std::unique_ptr<OutageCoordinator> m_coordinator; // null if outage mode is off, and on the working copy
+    Millis m_cleansUpAt{0}; // by the boot clock
+    std::unique_ptr<OutageService> m_service; // null if outage mode is off, and on the working copy
 };
 
 struct OutageWorker final : WorkerPart
@@ -72,12 +80,10 @@ private:
 
     OutageNode &m_outage;
     ClusterRpcReplies m_replies;
+    const std::unique_ptr<SilenceAuthors> m_authors;
     const std::unique_ptr<JournalImport> m_import;
     OutageWork m_work;
     std::unique_ptr<Auditor> m_auditor;
 };
-
-/// Implements "admin end-outage-reads".
-Result<void> endOutageReads(const QString &dataDirectory);
 
 } // namespace mdash

@@ -1,6 +1,7 @@
 #include "base/try.h"
-#include "features/outage/mode/outagecoordinator.h"
 #include "features/outage/outagefeature.h"
+#include "features/outage/outageservice.h"
+#include "features/outage/peers/peerclient.h"
 #include "model/failurereason.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -19,14 +20,14 @@ void OutageWorker::declare(Router &router)
 Reply OutageWorker::readiness(const Request &request, const Principal &)
 {
     const ClusterFacts facts = TRY(readClusterFacts(m_work.database, {}));
-    OutageReadiness report{m_work.node.outage.isEnabled};
+    OutageReadiness report{m_outage.m_node.outage.isEnabled};
     ClusterRequest check{.kind = ClusterRequest::Kind::PeerConnectivity};
     for (const ListedNode &node : facts.nodes) {
         if (!node.isRunning)
             continue;
         report.nodes.push_back({node.id, node.name});
-        const bool isSelf = node.id == m_work.node.nodeId && m_outage.m_coordinator;
-        if (const qint64 copiedAt = (isSelf ? m_outage.m_coordinator->heartbeat() : node.outage.value_or(OutageHeartbeat())).copiedAt)
+        const bool isSelf = node.id == m_outage.m_node.nodeId && m_outage.m_service;
+        if (const qint64 copiedAt = (isSelf ? m_outage.m_service->heartbeat() : node.outage.value_or(OutageHeartbeat())).copiedAt)
             report.nodes.back().copyAgeSeconds = std::max<qint64>(0, facts.time - copiedAt) / 1'000;
         if (node.outage)
             check.to.append(node.id);
@@ -44,14 +45,14 @@ Reply OutageWorker::readiness(const Request &request, const Principal &)
 void OutageWorker::checkPeers(const RespondCallback &respond)
 {
     auto facts = readClusterFacts(m_work.database, {});
-    if (!facts || !m_outage.m_coordinator)
+    if (!facts || !m_outage.m_service)
         return;
     std::vector<ListedNode> &targets = facts->nodes;
-    std::erase_if(targets, [this](const ListedNode &node) { return !node.isRunning || node.id == m_work.node.nodeId; });
+    std::erase_if(targets, [this](const ListedNode &node) { return !node.isRunning || node.id == m_outage.m_node.nodeId; });
     std::ranges::sort(targets, {}, &ListedNode::name);
-    if (const QString &url = m_outage.m_coordinator->host().balancerUrl; !url.isEmpty())
+    if (const QString &url = m_outage.m_service->host().balancerUrl; !url.isEmpty())
         targets.push_back(PeerClient::balancerAt(url));
-    const auto results = PeerClient(m_work.node.secretKey, facts->clusterId).statusOf(targets);
+    const auto results = PeerClient(m_outage.m_node.secretKey).statusOf(targets, {.clusterId = facts->clusterId});
     std::vector<PeerCheck> checks;
     for (std::size_t i = 0; i < targets.size(); ++i) {
         UserText error = results[i] ? UserText() : withFailureReason(results[i].error(), true).detail;

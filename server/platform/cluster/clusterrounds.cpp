@@ -3,10 +3,10 @@
 #include "base/failpoint.h"
 #include "platform/cluster/clusterhistory.h"
 #include "platform/cluster/outagehistory.h"
+#include "platform/storage/backoff.h"
 #include "platform/storage/sqlfailure.h"
 
 #include <QLoggingCategory>
-#include <QRandomGenerator>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -36,14 +36,20 @@ Result<NodeLook> ClusterRounds::look(Database &database)
     const Millis bootBefore = m_boot.now();
     auto look = m_membership.look(database);
     const Millis tookHalf = (m_boot.now() - bootBefore) / 2;
-    if (!look || look->isReadOnly || look->isTaken || tookHalf > longestTrip / 2)
+    if (look) {
+        std::shift_right(m_roundTrips.begin(), m_roundTrips.end(), 1);
+        m_roundTrips.front() = 2 * tookHalf;
+        m_roundTrip = std::ranges::min(m_roundTrips);
+        m_isElsewhere = !m_clusterId.isEmpty() && look->clusterId != m_clusterId;
+    }
+    if (!look || look->isReadOnly || look->isTaken || m_isElsewhere || tookHalf > longestTrip / 2)
         return look;
     const Millis databaseTime(look->databaseTime);
     m_clockOffset = databaseTime - (before.time_since_epoch() + tookHalf);
     const Millis lead = databaseTime - (bootBefore + tookHalf);
-    if (m_databaseLead && std::chrono::abs(lead - *m_databaseLead) > clockJump) {
-        qCWarning(lcCluster) << "the database clock jumped by" << (lead - *m_databaseLead).count()
-                             << "ms; lease takeovers are suspended for" << suspension.count() << "ms";
+    if (const auto known = databaseLead(); known && std::chrono::abs(lead - *known) > clockJump) {
+        qCWarning(lcCluster) << "the database clock jumped by" << (lead - *known).count() << "ms; lease takeovers are suspended for"
+                             << suspension.count() << "ms";
         m_leases.suspendTakeOvers(suspension);
     }
     m_databaseLead = lead;
@@ -79,7 +85,7 @@ Result<void> ClusterRounds::beat(Database &database, const NodeLook &look)
     m_hooks.onStored();
     const Millis silence = heartbeatAge();
     m_beatAt = m_boot.now();
-    m_nextBeat = m_boot.now() + beatEvery * QRandomGenerator::global()->bounded(90, 111) / 100;
+    m_nextBeat = m_boot.now() + withJitter(beatEvery, 10);
     if (look.isDeclaredGone) {
         if (const auto done = recordHistory(database, u"node-returned"_s, m_membership.name()); !done)
             return done;
@@ -120,9 +126,12 @@ Result<bool> ClusterRounds::runOnce(Database &database)
     }
     if (m_clusterId.isEmpty())
         m_clusterId = seen->clusterId;
-    if (seen->clusterId != m_clusterId) {
+    if (m_isElsewhere || !m_hooks.isComplete(database)) {
         m_leases.abandon();
-        (seen->clusterId.isEmpty() ? m_hooks.onEmptied : m_hooks.onReplaced)(); // empty while a backup is read in
+        if (m_isElsewhere && !seen->clusterId.isEmpty()) // it is empty while a backup is read in
+            m_hooks.onReplaced(database);
+        else
+            m_hooks.onEmptied();
         return true;
     }
     if (seen->isTaken)
@@ -151,6 +160,8 @@ Result<bool> ClusterRounds::runOnce(Database &database)
 
 Result<void> ClusterRounds::leave(Database &database)
 {
+    if (m_isElsewhere)
+        return {};
     const auto released = m_leases.stopTaking(database);
     const auto left = m_membership.leave(database);
     return released ? left : released;

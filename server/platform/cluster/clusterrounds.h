@@ -4,6 +4,8 @@
 #include "platform/cluster/leases.h"
 #include "platform/cluster/nodemembership.h"
 
+#include <array>
+
 namespace mdash {
 
 /// What the cluster thread tells the node, and asks of it. Called on that thread.
@@ -18,7 +20,8 @@ struct ClusterHooks
     std::function<void()> onIdentityTaken;       // another process is this node now: end with status 5
     std::function<void()> onStored = [] {}; // a heartbeat
     std::function<void()> onEmptied = [] {}; // the database has lost its tables; called each round
-    std::function<void()> onReplaced = [] {}; // it is another cluster's now; called each round
+    std::function<void(Database &)> onReplaced = [](Database &) {}; // it is another cluster's now; called each round
+    std::function<bool(Database &)> isComplete = [](Database &) { return true; }; // false while a restore of this cluster goes on
 };
 
 /// What a node does in the cluster again and again: looks at its row, renews its leases, writes its heartbeat each 5 s ± 10 %.
@@ -43,6 +46,14 @@ public:
 
     /// Of the last round that the database answered; any thread.
     [[nodiscard]] Millis clockOffset() const { return m_clockOffset.load(); }
+    /// The database's clock minus the boot clock, as of the same round. Any thread.
+    [[nodiscard]] std::optional<Millis> databaseLead() const
+    {
+        const Millis lead = m_databaseLead;
+        return lead == Millis(0) ? std::nullopt : std::optional(lead);
+    }
+    /// The shortest of the last three. Any thread.
+    [[nodiscard]] Millis roundTrip() const { return m_roundTrip; }
     /// Since the last heartbeat that was written; any thread.
     [[nodiscard]] Millis heartbeatAge() const { return m_boot.now() - m_beatAt.load(); }
 
@@ -64,7 +75,9 @@ private:
     Millis m_nextBeat{0};
     std::optional<Millis> m_failingSince; // the first of the rounds in a row that could not write
     QString m_clusterId; // of the first look
-    std::optional<Millis> m_databaseLead; // of the database's clock before m_boot
+    std::atomic<Millis> m_databaseLead{Millis(0)}, m_roundTrip{Millis(0)};
+    std::array<Millis, 3> m_roundTrips{};
+    bool m_isElsewhere = false; // the last look found another cluster
 };
 
 } // namespace mdash

@@ -2,6 +2,7 @@
 
 #include "base/clock.h"
 #include "platform/cluster/bootclock.h"
+#include "platform/cluster/workmonitor.h"
 
 #include <atomic>
 #include <mutex>
@@ -46,6 +47,7 @@ public:
     std::atomic<int> deliveriesInProgress{0};
     std::atomic<bool> isReplacedByCopy{false}; // another set of features runs on the local copy
     std::atomic<bool> mayMissPostedAlerts{false}; // they must not expire meanwhile
+    const std::shared_ptr<WorkMonitor> work = std::make_shared<WorkMonitor>();
 
 private:
     const BootClock &m_clock;

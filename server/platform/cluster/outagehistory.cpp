@@ -1,5 +1,6 @@
 #include "platform/cluster/outagehistory.h"
 
+#include "base/epochtime.h"
 #include "base/try.h"
 #include "platform/cluster/clusterhistory.h"
 #include "platform/cluster/clusterstate.h"
@@ -69,6 +70,17 @@ Result<void> recordTimeWithoutNodes(Database &database)
             u"INSERT INTO cluster_history (happened_at, kind, node, subject, detail) VALUES (?, 'cluster-down', '', '', ?)"_s,
             {gap->first, outageLengthText(gap->second)}));
     return {};
+}
+
+Result<void> recordNewStart(Database &database, NewStart command, const QString &operatorName)
+{
+    return recordHistory(database, command == NewStart::Restore ? u"restore-run"_s : u"migrate-run"_s, {}, operatorName.left(190));
+}
+
+Result<bool> hasNewStartSince(Database &database, TimePoint time)
+{
+    return hasMatchingRow(database, u"SELECT 1 FROM cluster_history WHERE happened_at >= ? AND kind IN ('restore-run', 'migrate-run')"_s,
+                          {epochMillisOf(time)});
 }
 
 } // namespace mdash

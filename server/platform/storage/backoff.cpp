@@ -3,10 +3,30 @@
 #include <QRandomGenerator>
 
 #include <algorithm>
+#include <random>
 
 using namespace std::chrono_literals;
 
 namespace mdash {
+namespace {
+
+std::minstd_rand &jitterGenerator()
+{
+    thread_local std::minstd_rand generator(QRandomGenerator::global()->generate());
+    return generator;
+}
+
+} // namespace
+
+std::chrono::milliseconds withJitter(std::chrono::milliseconds time, int percent)
+{
+    return time * std::uniform_int_distribution(100 - percent, 100 + percent)(jitterGenerator()) / 100;
+}
+
+void seedJitter(unsigned seed)
+{
+    jitterGenerator().seed(seed);
+}
 
 bool Backoff::mayTry() const
 {

@@ -18,4 +18,9 @@ private:
     std::chrono::steady_clock::time_point m_next{};
 };
 
+/// @p time, changed at random by up to @p percent, so that nodes do not act at the same moment.
+[[nodiscard]] std::chrono::milliseconds withJitter(std::chrono::milliseconds time, int percent);
+/// Makes withJitter() repeatable on this thread.
+void seedJitter(unsigned seed);
+
 } // namespace mdash

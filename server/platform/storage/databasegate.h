@@ -52,6 +52,11 @@ public:
     ConnectionSockets sockets;
     WriteMonitor writes;
     std::atomic<bool> hasLaggingSequence{false}; // set by SqlFailure::SequenceBehind
+    std::atomic<quint64> refusals{0}; // statements that failed in a way that may concern a whole table
+    /// The database is empty, half restored or another cluster's. Statements fail with SqlFailure::Emptied.
+    std::atomic<bool> isForeign{false};
+    /// Alerting runs on copies, or soon will. Changes of tables with AlertingUse::Definitions fail with SqlFailure::Frozen.
+    std::atomic<bool> freezesAlerting{false};
 
 private:
     void tell(bool isOpen);

@@ -20,12 +20,7 @@ namespace mdash {
 
 enum class DatabaseKind { Sqlite, Postgres, Mysql };
 
-/// Makes a SQLite file stand in for the shared database during an outage.
-struct CopyRestrictions
-{
-    std::set<std::string, std::less<>> omitted, readOnly; // tables; a statement that ignores this fails with Unavailable
-    std::chrono::milliseconds clockOffset{0}; // added to DBNOW
-};
+struct StandIn;
 
 /// How to reach the database; made from the `[database]` section.
 struct DatabaseOptions
@@ -54,9 +49,9 @@ struct DatabaseOptions
     /// What a node's probe knows of the database; lost connections wait for its word. Null: each tries by itself.
     std::shared_ptr<DatabaseGate> gate;
     bool isAuxiliary = false; // a file beside the configured database, which does not count as a connection
-    std::shared_ptr<const CopyRestrictions> restrictions; // SQLite; usually null
+    std::shared_ptr<const StandIn> standIn; // SQLite; usually null
     bool isProbe = false; // waits for nobody
-    bool probesWrites = false; // goes on writing while writes are stalled: somebody has to find out when that ends
+    bool probesWrites = false; // ignores what the gate refuses, because somebody has to find out when that ends
     bool pipelines = true; // where the server takes them, see takesPipelines()
     bool isPoolModeKnown = false; // from the settings
     /// PostgreSQL is behind a pooler in transaction mode; see pooler.h. Shared, because any connection can find that out.

@@ -1,11 +1,14 @@
 #include "platform/storage/databaseprivate.h"
 
+#include "base/try.h"
 #include "platform/storage/connection.h"
 #include "platform/storage/connectionusage.h"
 #include "platform/storage/drivers/serverhandle.h"
 #include "platform/storage/drivers/statements.h"
 #include "platform/storage/pooler.h"
+#include "platform/storage/standin.h"
 #include "platform/storage/statementlog.h"
+#include "platform/storage/tabledeclaration.h"
 
 #include <QLoggingCategory>
 #include <QRegularExpression>
@@ -38,6 +41,19 @@ private:
 bool changesRows(const QString &sql)
 {
     return sql.startsWith("INSERT"_L1) || sql.startsWith("UPDATE"_L1) || sql.startsWith("DELETE"_L1);
+}
+
+bool changesDefinitions(const QString &sql)
+{
+    static const QRegularExpression table(uR"(^(?:INSERT [A-Z ]*?INTO|UPDATE|DELETE FROM) (\w+))"_s);
+    return declarationOf(table.match(sql).capturedView(1)).alerting == AlertingUse::Definitions;
+}
+
+bool mayConcernTable(SqlFailure failure)
+{
+    using enum SqlFailure;
+    constexpr std::array failures{LockTimeout, Timeout, Full, Emptied, InputOutput, Refused, Mistake};
+    return std::ranges::count(failures, failure) > 0;
 }
 
 /// MariaDB does not notice a trigger whose creation began before a statement was prepared and ended after it. The statement then reports
@@ -76,6 +92,8 @@ Database::Private::Private(const DatabaseOptions &databaseOptions)
 Error Database::Private::failed(SqlFailure failure)
 {
     lastFailure = failure;
+    if (options.gate && mayConcernTable(failure))
+        ++options.gate->refusals;
     return toError(failure);
 }
 
@@ -205,8 +223,8 @@ void Database::Private::use(const QSqlDatabase &opened)
         heldSocket = options.gate->sockets.hold(socket);
     if (options.kind == DatabaseKind::Sqlite)
         watchDeadline(connection, deadline);
-    if (options.restrictions)
-        restrictToCopy(connection, *options.restrictions);
+    if (options.standIn)
+        useAsStandIn(connection, *options.standIn);
 }
 
 void Database::Private::beginStatement()
@@ -250,12 +268,37 @@ Result<Database::Private::Running> Database::Private::executeOnce(const QString 
     return Running(*std::move(statement), std::move(mine));
 }
 
+SqlFailure Database::Private::refusalOf(const QString &sql) const
+{
+    if (sql == "ROLLBACK"_L1)
+        return SqlFailure::None;
+    if (options.standIn && options.standIn->failureOf) {
+        if (const SqlFailure failure = options.standIn->failureOf(sql, inTransaction || turn); failure != SqlFailure::None)
+            return failure;
+    }
+    if (!options.gate || options.probesWrites)
+        return SqlFailure::None;
+    if (options.gate->isForeign)
+        return SqlFailure::Emptied;
+    if ((changesRows(sql) || sql == "BEGIN"_L1) && areWritesStalled())
+        return SqlFailure::Stalled;
+    return options.gate->freezesAlerting && changesDefinitions(sql) ? SqlFailure::Frozen : SqlFailure::None;
+}
+
+Result<void> Database::Private::requireAllowed(const QString &sql)
+{
+    const SqlFailure refusal = refusalOf(sql);
+    if (refusal == SqlFailure::None)
+        return {};
+    doomed = inTransaction;
+    if (refusal == SqlFailure::ConnectionLost)
+        close();
+    return tl::unexpected(failed(refusal));
+}
+
 Result<WriterQueue::Turn> Database::Private::waitForTurn(const QString &sql)
 {
-    if (!options.probesWrites && (changesRows(sql) || sql == "BEGIN"_L1) && areWritesStalled()) {
-        doomed = inTransaction;
-        return tl::unexpected(failed(SqlFailure::Stalled));
-    }
+    TRY(requireAllowed(sql));
     const bool onlyReads = sql.startsWith("SELECT"_L1) || sql.startsWith("VACUUM INTO"_L1);
     if (options.kind != DatabaseKind::Sqlite || turn || onlyReads)
         return WriterQueue::Turn{};

@@ -67,7 +67,7 @@ struct Database::Private
     void close();
     void followPoolMode();
     /// Waits for the right to write, where @p sql writes and needs one and this connection does not have it. Fails at once
-    /// while writes are stalled.
+    /// with what the gate refuses.
     Result<WriterQueue::Turn> waitForTurn(const QString &sql);
     /// Runs a statement, prepared once per connection. It is repeated after a reconnect only if @p repeatable.
     Result<Running> execute(const QString &sql, const SqlValues &values, bool repeatable);
@@ -95,6 +95,8 @@ private:
     void logOnce(const QString &failure);
     void beginStatement();
     [[nodiscard]] bool areWritesStalled() const;
+    [[nodiscard]] SqlFailure refusalOf(const QString &sql) const;
+    Result<void> requireAllowed(const QString &sql);
     /// Null unless @p sql commits.
     [[nodiscard]] std::shared_ptr<void> watchCommit(const QString &sql) const;
     Result<std::shared_ptr<Statement>> prepare(const QString &sql);

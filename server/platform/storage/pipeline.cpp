@@ -32,6 +32,7 @@ Result<void> Database::Private::defer(Queued write)
     constexpr std::size_t maxDeferred = 12;
     readsAhead.clear();
     if (isPipelined && inTransaction && deferred.size() < maxDeferred && std::ranges::none_of(write.values, &SqlValue::hasNul)) {
+        TRY(requireAllowed(write.sql));
         deferred.push_back(std::move(write));
         return {};
     }

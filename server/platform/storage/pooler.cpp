@@ -16,14 +16,16 @@ Result<qint64> serverProcessOf(Database &database)
         .map([](const std::optional<qint64> &process) { return process.value_or(0); });
 }
 
-/// The transaction keeps the server's connection that was free, perhaps that of @p first, from all others.
+/// The transaction keeps the server's connection that was free, perhaps that of @p first, from all others. If that was another one, the
+/// pool hands it out next.
 Result<bool> sharesServerProcesses(Database &first, Database &second, qint64 processOfFirst)
 {
-    return second.transact([&](Transaction &) -> Result<bool> {
+    const bool isShared = TRY(second.transact([&](Transaction &) -> Result<bool> {
         const qint64 other = TRY(serverProcessOf(second));
         const qint64 now = TRY(serverProcessOf(first));
         return other == processOfFirst || now != processOfFirst;
-    });
+    }));
+    return isShared ? true : serverProcessOf(first).map([&](qint64 now) { return now != processOfFirst; });
 }
 
 } // namespace

@@ -175,6 +175,12 @@ Error toError(SqlFailure failure)
     case SqlFailure::ConnectionLost: return unavailable(userText("database.notResponding", u"The database is not responding"_s));
     case SqlFailure::NotInCopy:
         return unavailable(userText("database.notInCopy", u"This is not possible until the database is available again"_s));
+    case SqlFailure::Frozen:
+        return {ErrorCode::Unavailable,
+                userText("database.alertingFrozen",
+                         u"Alert rules, notification settings and data sources cannot be changed while alerting cannot use the database"_s),
+                u"database.alertingFrozen"_s,
+                {}};
     case SqlFailure::ReadOnly: return unavailable(userText("database.readOnly", u"The database is currently read-only"_s));
     case SqlFailure::Timeout: return unavailable(userText("database.statementTimeout", u"A database statement timed out"_s));
     case SqlFailure::Full:
@@ -195,7 +201,7 @@ Error toError(SqlFailure failure)
             ErrorCode::Unavailable,
             userText(
                 "database.tablesMissing",
-                u"The database tables are missing; the database may have been dropped and recreated. Restore a backup, or run \"metrics-dashboard-server migrate\" to start with an empty database. The nodes then recover automatically"_s),
+                u"The database does not hold this cluster: its tables are missing, or belong to another cluster. Run \"metrics-dashboard-server restore FILE\" with a backup, or \"metrics-dashboard-server migrate\" to start again with the database as it is. The nodes then recover automatically"_s),
             databaseEmptied,
             {}};
     case SqlFailure::Crowded:

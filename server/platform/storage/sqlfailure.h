@@ -25,7 +25,8 @@ enum class SqlFailure {
     TooLarge, // MySQL: more than the server takes at once
     Damaged, // SQLite: the file is damaged, or no database
     Moved, // SQLite: the file was deleted or replaced while it was open
-    NotInCopy, // SQLite: see CopyRestrictions
+    NotInCopy, // SQLite: see StandIn
+    Frozen, // see DatabaseGate::freezesAlerting
     Refused, // password, database name or rights are wrong: trying again does not help
     StalePlan, // the prepared statement does not fit the table any more, or is unknown
     Mistake, // everything else: the SQL is wrong

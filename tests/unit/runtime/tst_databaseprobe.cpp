@@ -20,7 +20,7 @@ struct Probed
     {
         options.gate = std::make_shared<DatabaseGate>();
         connection = Database::open(options).value();
-        probe = std::make_unique<DatabaseProbe>(options, [this] { ++answers; });
+        probe = std::make_unique<DatabaseProbe>(options, QString(), [this] { ++answers; });
     }
     [[nodiscard]] bool asks() const { return connection->selectOne(u"SELECT 1"_s, {}, [](const Row &row) { return row.integer(0); }).has_value(); }
 

@@ -6,7 +6,6 @@
 #include "platform/storage/schemastore.h"
 
 #include <QLoggingCategory>
-#include <QScopeGuard>
 
 #include <pthread.h>
 
@@ -85,7 +84,8 @@ Result<void> AlertDeliveryNode::start()
                            .secretKey = m_node.secretKey,
                            .onProgress = [this] { wake(); },
                            .onAttempts = m_onAttempts,
-                           .countInProgress = [this](int change) { m_node.outage.deliveriesInProgress += change; }});
+                           .countInProgress = [this](int change) { m_node.outage.deliveriesInProgress += change; },
+                           .work = m_node.outage.work});
     m_thread = std::thread([this] { run(); });
     return {};
 }
@@ -128,33 +128,33 @@ std::unique_ptr<AlertDeliveryNode::Context> AlertDeliveryNode::connect()
                    .takeSlot = {},
                    .imageUrlOf = std::bind_front(&AlertImagesNode::urlOf, &m_images, std::ref(created.images))};
     context->notifier = std::make_unique<Notifier>(
-        *context->database, *m_sender, NotifierDependencies{.node = std::move(node), .boot = m_node.boot, .metrics = m_metrics});
+        *context->database, *m_sender,
+        NotifierDependencies{.node = std::move(node), .boot = m_node.boot, .metrics = m_metrics, .control = m_node.outage});
     return context;
 }
 
 /// Returns true if more work is due immediately.
 bool AlertDeliveryNode::poll(std::unique_ptr<Context> &context)
 {
-    ++m_node.outage.deliveriesInProgress;
-    const auto ended = qScopeGuard([this] { --m_node.outage.deliveriesInProgress; });
-    const NotifyMode mode = m_node.outage.notifyMode();
-    if (m_node.health.state() != NodeState::Ready || mode == NotifyMode::Paused)
-        return false;
-    if (!context)
+    const bool isReady = m_node.health.state() == NodeState::Ready;
+    if (!context && isReady)
         context = connect();
+    m_connecting.report(context || !isReady);
+    if (!context && !isReady)
+        return false;
     const auto polled =
-        context ? context->notifier->run(mode)
+        context ? context->notifier->poll(isReady)
                 : fail(ErrorCode::Unavailable, userText("notifications.databaseUnreachable", u"the database cannot be reached"_s));
     if (!polled && !std::exchange(m_wasUnavailable, true))
         qCWarning(lcNotify).noquote() << "notifications are paused until the database is available:" << polled.error().detail;
-    if (polled && std::exchange(m_wasUnavailable, false))
+    if (!m_node.outage.work->isFailing(WorkMonitor::Work::Flushes) && std::exchange(m_wasUnavailable, false))
         qCInfo(lcNotify) << "notifications have resumed";
     return polled.value_or(false);
 }
 
 void AlertDeliveryNode::countUndelivered(Context *context)
 {
-    if (!context || m_wasUnavailable || m_node.health.state() != NodeState::Ready) {
+    if (!context || m_wasUnavailable || m_node.outage.work->isSuspended || m_node.health.state() != NodeState::Ready) {
         m_nextCountAt = {};
         return m_metrics.setUndelivered(nullptr);
     }

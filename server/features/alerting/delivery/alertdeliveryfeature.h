@@ -2,6 +2,7 @@
 
 #include "features/alerting/alertingfeature.h"
 #include "features/alerting/delivery/deliverystatusroutes.h"
+#include "features/alerting/delivery/notificationsender.h"
 #include "features/alerting/delivery/notifier.h"
 #include "features/alerting/images/alertimagesfeature.h"
 #include "platform/cluster/jobs.h"
@@ -38,6 +39,7 @@ private:
     QString m_journalFolder;
     AttemptListener m_onAttempts;
     std::unique_ptr<NotificationSender> m_sender; // from start() to stop()
+    WorkMonitor::Reporter m_connecting{m_node.outage.work, WorkMonitor::Work::Flushes}; // until there is a Notifier
     Millis m_nextCountAt{0}; // by the boot clock
     bool m_wasUnavailable = false; // the database was unavailable at the last poll
     std::mutex m_mutex;

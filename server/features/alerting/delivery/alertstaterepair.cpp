@@ -1,5 +1,6 @@
 #include "features/alerting/delivery/alertstaterepair.h"
 
+#include "features/alerting/routing/alertoriginstore.h"
 #include "features/alerting/states/alertstatesstore.h"
 #include "platform/storage/batchwrite.h"
 
@@ -135,8 +136,10 @@ Result<void> AlertStateRepair::lockRules()
 Result<bool> AlertStateRepair::lockRule(const QString &ruleUid, TimePoint changedAt)
 {
     const OrgId orgId = m_record.message.orgId;
-    if (ruleUid == receivedRuleUid)
+    if (ruleUid == receivedRuleUid) {
+        TRY(AlertOriginStore(m_database).lock(orgId)); // creates the row, which is missing if this was the first post
         return m_database.execute(u"UPDATE alert_origin SET config_version = -1 WHERE org_id = ?"_s, {orgId}).map(anyRow);
+    }
     const auto ruleVersion = TRY(m_database.selectOne(u"SELECT version FROM alert_rule WHERE org_id = ? AND uid = ?"_s, {orgId, ruleUid},
                                                       [](const Row &row) { return row.integer(0); }));
     if (!ruleVersion)

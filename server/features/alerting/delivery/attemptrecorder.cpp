@@ -41,6 +41,10 @@ std::vector<FinishedAttempt> resultsOfAttempts(const DeliveryAttempts &attempts)
 
 } // namespace
 
+AttemptRecorder::AttemptRecorder(const SenderDependencies &deps, DeliveryJournal &journal)
+    : m_deps(deps), m_journal(journal), m_reporter(deps.work, WorkMonitor::Work::Attempts)
+{}
+
 Result<OutboxStore> AttemptRecorder::connect()
 {
     if (!m_database) {
@@ -95,15 +99,18 @@ Result<void> AttemptRecorder::prepare(const DeliveryAttempts &attempts)
     return {};
 }
 
-Result<OutboxStore::Owned> AttemptRecorder::announce(OutboxStore::Owned armed, TimePoint now)
+Result<OutboxStore::Owned> AttemptRecorder::announce(const DeliveryAttempts &attempts, OutboxStore::Owned armed, Millis now)
 {
     if (!m_deps.onAttempts)
         return armed;
-    const DeliveryReport report{.result = DeliveryResult::Ambiguous, .armedAt = now, .endedAt = now};
-    std::vector<FinishedAttempt> attempts;
-    for (const ClaimedNotification *message : armed)
-        attempts.push_back({*message, report});
-    TRY(m_deps.onAttempts(attempts));
+    const TimePoint time = attempts.front()->databaseTime(now);
+    const DeliveryReport report{.result = DeliveryResult::Ambiguous, .armedAt = time, .endedAt = time};
+    std::vector<FinishedAttempt> announced;
+    for (const DeliveryAttemptPtr &attempt : attempts) {
+        if (armed.contains(&attempt->message))
+            announced.push_back({attempt->message, report});
+    }
+    TRY(m_deps.onAttempts(announced));
     return armed;
 }
 
@@ -115,7 +122,7 @@ void AttemptRecorder::arm(const DeliveryAttempts &attempts)
     const auto armed =
         connect()
             .and_then([&](OutboxStore outbox) { return outbox.armAll(claimsOfAttempts(attempts), OutboxStore::claimDuration); })
-            .and_then([&](OutboxStore::Owned owned) { return announce(std::move(owned), attempts.front()->databaseTime(requestedAt)); });
+            .and_then([&](OutboxStore::Owned owned) { return announce(attempts, std::move(owned), requestedAt); });
     for (const DeliveryAttemptPtr &attempt : attempts) {
         const bool isOwned = armed && armed->contains(&attempt->message);
         if (isOwned)
@@ -150,9 +157,8 @@ DeliveryAttempts AttemptRecorder::record(const DeliveryAttempts &ended)
         static_cast<void>(m_deps.onAttempts(resultsOfAttempts(ended))); // after a failure they stay ambiguous
     m_deps.countInProgress(-static_cast<int>(ended.size()));
     m_unstored.insert(m_unstored.end(), ended.begin(), ended.end());
-    if (m_unstored.empty() || !storeOrLog(m_unstored))
-        return {};
-    return std::exchange(m_unstored, {});
+    m_reporter.report(m_unstored.empty() || storeOrLog(m_unstored));
+    return m_reporter.isFailing() ? DeliveryAttempts() : std::exchange(m_unstored, {});
 }
 
 void AttemptRecorder::writeJournal(const DeliveryAttempts &ended)

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "features/alerting/delivery/deliveryattempt.h"
+#include "platform/cluster/workmonitor.h"
 
 #include <set>
 
@@ -18,7 +19,7 @@ public:
     /// A pause is checked again after this time, because the integration may have got another URL.
     static constexpr Millis pauseCheckInterval{30'000};
 
-    AttemptRecorder(const SenderDependencies &deps, DeliveryJournal &journal) : m_deps(deps), m_journal(journal) {}
+    AttemptRecorder(const SenderDependencies &deps, DeliveryJournal &journal);
 
     /// Reads the stored data that the requests depend on, and marks the attempts that must be skipped.
     Result<void> prepare(const DeliveryAttempts &attempts);
@@ -34,7 +35,7 @@ public:
 private:
     [[nodiscard]] Result<OutboxStore> connect();
     [[nodiscard]] bool isLeftToOthers(OrgId orgId);
-    Result<OutboxStore::Owned> announce(OutboxStore::Owned armed, TimePoint now);
+    Result<OutboxStore::Owned> announce(const DeliveryAttempts &attempts, OutboxStore::Owned armed, Millis now);
     void writeJournal(const DeliveryAttempts &ended);
     Result<void> storePauses(const DeliveryAttempts &attempts);
     Result<void> storeSkipped(OutboxStore &outbox, const DeliveryAttempts &attempts);
@@ -44,6 +45,7 @@ private:
 
     const SenderDependencies &m_deps;
     DeliveryJournal &m_journal;
+    WorkMonitor::Reporter m_reporter;
     std::unique_ptr<Database> m_database;
     std::set<DeliveryAttemptPtr> m_leased;
     Millis m_renewAt{0};

@@ -1,5 +1,7 @@
 #include "features/alerting/delivery/deliveryjournal.h"
 
+#include "platform/cluster/setaside.h"
+
 #include <QFile>
 #include <QFileInfo>
 #include <QSaveFile>
@@ -199,9 +201,11 @@ bool DeliveryJournal::has(const std::string &idempotencyKey) const
     return found != m_entries.end() && found->second.entry.isConfirmed;
 }
 
-void DeliveryJournal::clear()
+void DeliveryJournal::setAside()
 {
     const std::lock_guard lock(m_mutex);
+    if (!m_entries.empty()) // if that fails, it is more important that they are not replayed
+        static_cast<void>(mdash::setAside(m_folder, {pathOf(0), pathOf(1), m_keysPath}, u"the database was restored or replaced"_s));
     switchFiles();
     switchFiles();
 }

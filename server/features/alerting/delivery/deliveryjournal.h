@@ -36,7 +36,8 @@ public:
     Result<void> add(std::span<const Delivery> deliveries);
     /// Whether the notification's delivery was confirmed.
     [[nodiscard]] bool has(const std::string &idempotencyKey) const;
-    void clear();
+    /// Continues with empty files.
+    void setAside();
 
     struct Entry
     {

@@ -2,95 +2,42 @@
 
 #include "features/alerting/outbox/outboxstore.h"
 #include "features/alerting/states/alertstatesstore.h"
+#include "features/alerting/states/fieldstream.h"
 #include "platform/cluster/lostcommits.h"
 #include "platform/storage/batchwrite.h"
-
-#include <QDataStream>
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+template<>
+struct FieldsOf<JournalRecord::Member>
+{
+    static void visit(auto &member, auto &stream)
+    {
+        auto &alert = member.instance;
+        stream.all(alert.orgId.value, alert.ruleUid, alert.labelsHash, alert.labels, alert.annotations, alert.state, alert.reason,
+                   alert.value, alert.startsAt, alert.since, alert.resolvedAt, alert.lastTick, member.previousState, member.routes);
+    }
+};
+
+template<>
+struct FieldsOf<JournalRecord>
+{
+    static constexpr int format = 1; // raise it when one of the two lists changes
+    static void visit(auto &record, auto &stream)
+    {
+        auto &message = record.message;
+        stream.all(record.timelineId, message.idempotencyKey, message.orgId.value, message.groupId, message.integrationUid, message.seq,
+                   message.isAtMostOnce, message.payload, message.fence, message.attempt, message.ambiguousAttempts, message.decidedAt,
+                   message.claimedAt, message.configVersion, record.kind, record.owner, record.decidedBy, record.receiver, record.title,
+                   record.fallbackFor, record.integrationName, record.firing, record.resolved, record.notifiedSet, record.ruleUids,
+                   record.previousSet, record.previousAt, record.routeUid, record.groupLabels, record.ownRoute, record.scheduleOrigin,
+                   record.members);
+    }
+};
+
 namespace {
-
-/// Raise it when the two lists below change.
-constexpr int journalFormat = 1;
-
-void visitRecordFields(auto &record, auto &visitor)
-{
-    auto &message = record.message;
-    visitor.all(record.timelineId, message.idempotencyKey, message.orgId.value, message.groupId, message.integrationUid, message.seq,
-                message.isAtMostOnce, message.payload, message.fence, message.attempt, message.ambiguousAttempts, message.decidedAt,
-                message.claimedAt, message.configVersion, record.kind, record.owner, record.decidedBy, record.receiver, record.title,
-                record.fallbackFor, record.integrationName, record.firing, record.resolved, record.notifiedSet, record.ruleUids,
-                record.previousSet, record.previousAt, record.routeUid, record.groupLabels, record.ownRoute, record.scheduleOrigin,
-                record.members);
-}
-
-void visitMemberFields(auto &member, auto &visitor)
-{
-    auto &alert = member.instance;
-    visitor.all(alert.orgId.value, alert.ruleUid, alert.labelsHash, alert.labels, alert.annotations, alert.state, alert.reason, alert.value,
-                alert.startsAt, alert.since, alert.resolvedAt, alert.lastTick, member.previousState, member.routes);
-}
-
-class JournalRecordWriter
-{
-public:
-    explicit JournalRecordWriter(QByteArray &bytes) : m_stream(&bytes, QDataStream::WriteOnly) { m_stream.setVersion(QDataStream::Qt_6_0); }
-    void all(const auto &...fields) { (write(fields), ...); }
-
-private:
-    void write(const auto &value) { m_stream << value; }
-    void write(const std::string &text) { m_stream << QByteArray::fromStdString(text); }
-    void write(TimePoint time) { m_stream << epochMillisOf(time); }
-    void write(std::optional<TimePoint> time) { write(time.value_or(TimePoint())); }
-    void write(AlertState state) { m_stream << nameOf(state); }
-    void write(const Labels &labels) { write(writeLabels(labels)); }
-    void write(const NotifiedSet &set) { m_stream << set.bytes(); }
-    void write(const std::vector<JournalRecord::Member> &members)
-    {
-        m_stream << static_cast<qint64>(members.size());
-        for (const JournalRecord::Member &member : members)
-            visitMemberFields(member, *this);
-    }
-
-    QDataStream m_stream;
-};
-
-class JournalRecordReader
-{
-public:
-    explicit JournalRecordReader(const QByteArray &bytes) : m_stream(bytes) { m_stream.setVersion(QDataStream::Qt_6_0); }
-    void all(auto &...fields) { (read(fields), ...); }
-    [[nodiscard]] bool isValid() const { return m_stream.status() == QDataStream::Ok; }
-    template<class T>
-    T next()
-    {
-        T value{};
-        read(value);
-        return value;
-    }
-
-private:
-    void read(auto &value) { m_stream >> value; }
-    void read(std::string &text) { text = next<QByteArray>().toStdString(); }
-    void read(TimePoint &time) { time = fromEpochMillis(next<qint64>()); }
-    void read(std::optional<TimePoint> &time)
-    {
-        if (const auto stored = next<TimePoint>(); stored != TimePoint())
-            time = stored;
-    }
-    void read(AlertState &state) { state = alertStateOf(next<QString>()); }
-    void read(Labels &labels) { labels = readLabels(next<std::string>()); }
-    void read(NotifiedSet &set) { set = NotifiedSet::fromBytes(next<QByteArray>()); }
-    void read(std::vector<JournalRecord::Member> &members)
-    {
-        for (auto left = next<qint64>(); left > 0 && isValid(); --left)
-            visitMemberFields(members.emplace_back(), *this);
-    }
-
-    QDataStream m_stream;
-};
 
 constexpr Columns journalColumns({"o.nkey",
                                   "o.kind",
@@ -163,23 +110,12 @@ Result<JournalMembers> readJournalMembers(Database &database, std::span<const Cl
 QByteArray JournalRecord::bytes() const
 {
     constexpr int fastest = 1;
-    QByteArray plain;
-    JournalRecordWriter writer(plain);
-    writer.all(journalFormat);
-    visitRecordFields(*this, writer);
-    return qCompress(plain, fastest);
+    return qCompress(bytesOfFields(*this), fastest);
 }
 
 std::optional<JournalRecord> JournalRecord::fromBytes(const QByteArray &bytes)
 {
-    if (bytes.isEmpty())
-        return std::nullopt;
-    JournalRecordReader reader(qUncompress(bytes));
-    if (reader.next<int>() != journalFormat)
-        return std::nullopt;
-    JournalRecord record;
-    visitRecordFields(record, reader);
-    return reader.isValid() ? std::optional(std::move(record)) : std::nullopt;
+    return bytes.isEmpty() ? std::nullopt : fieldsFromBytes<JournalRecord>(qUncompress(bytes));
 }
 
 Result<void> prepareForJournal(Database &database, std::span<ClaimedNotification> messages)

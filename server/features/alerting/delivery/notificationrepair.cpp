@@ -34,6 +34,7 @@ private:
     {
         NotificationState state = NotificationState::Queued;
         qint64 seq = 0, fence = 0;
+        QString owner;
     };
 
     Result<qint64> number(const QString &sql, const SqlValues &values);
@@ -128,7 +129,9 @@ Result<JournalPosition> NotificationRepair::findPosition()
         const bool mayPrecede =
             m_attempt.isInOutage ? began < m_message.claimedAt : began <= m_message.claimedAt && row.integer(5) < m_message.seq;
         hasPredecessor = mayPrecede && ended + margin <= m_message.claimedAt;
-        const bool follows = !hasPredecessor && row.text(4) == "sent"_L1 && began >= m_report.endedAt + margin;
+        // A copy lacks finished notifications, so it takes a retained journal's for new, even while a later one is in flight.
+        const bool counts = row.text(4) == "sent"_L1 || m_cause == RepairCause::OutageOnCopy;
+        const bool follows = !hasPredecessor && counts && began >= m_report.endedAt + margin;
         isOverlapped |= !hasPredecessor;
         isFollowed |= follows;
         isKnown |= follows && row.truth(6) && m_cause == RepairCause::LostCommits; // it was lost together with this one
@@ -297,8 +300,9 @@ Result<bool> NotificationRepair::run()
     const bool isStillNeeded = TRY(isNeeded());
     const NotificationLogEntry log = TRY(readLog());
     const auto stored =
-        TRY(m_database.selectOne(u"SELECT state, seq, fence FROM alert_outbox WHERE nkey = ?"_s, {m_key},
-                                 [](const Row &row) { return Stored{notificationStateOf(row.text(0)), row.integer(1), row.integer(2)}; }));
+        TRY(m_database.selectOne(u"SELECT state, seq, fence, owner FROM alert_outbox WHERE nkey = ?"_s, {m_key}, [](const Row &row) {
+            return Stored{notificationStateOf(row.text(0)), row.integer(1), row.integer(2), row.text(3)};
+        }));
     const bool isOlderThanCopy = !isLoss && !m_attempt.isInOutage && !stored && log.seq >= m_message.seq;
     if (!isStillNeeded || isOlderThanCopy)
         return false;
@@ -306,8 +310,9 @@ Result<bool> NotificationRepair::run()
     const bool isLast = log.last && log.last->idempotencyKey == m_message.idempotencyKey;
     // The other side of a partition may have delivered the same notification again after a newer one.
     const bool isDelivered = m_report.result == DeliveryResult::Delivered;
-    const bool isPlaced =
-        !stored || (stored->state == NotificationState::Sent ? isDelivered && !isLast : isDelivered || stored->fence <= m_message.fence);
+    const bool isStoredAttempt = stored && stored->owner == m_record.owner && stored->fence == m_message.fence;
+    const bool isPlaced = !stored || (stored->state == NotificationState::Sent ? isDelivered && !isLast && !isStoredAttempt
+                                                                               : isDelivered || stored->fence <= m_message.fence);
     if (isPlaced)
         TRY(place(log, stored));
     TRY(addAttempt());

@@ -1,13 +1,13 @@
 #pragma once
 
 #include "features/alerting/delivery/deliveryattempt.h"
-#include "features/alerting/delivery/deliveryjournal.h"
 #include "features/alerting/delivery/deliverymetrics.h"
-#include "features/alerting/delivery/sendslots.h"
+#include "features/alerting/delivery/notificationoutlet.h"
 #include "features/alerting/integrations/serviceclient.h"
 #include "features/alerting/outbox/outboxstore.h"
 #include "features/alerting/templates/templatelibrary.h"
 #include "platform/cluster/bootclock.h"
+#include "platform/cluster/workmonitor.h"
 #include "platform/crypto/digest.h"
 #include "platform/net/egress.h"
 #include "platform/net/mailer.h"
@@ -42,32 +42,25 @@ struct SenderDependencies
     std::function<void()> onProgress = [] {}; // called on the sender's thread when attempts have ended
     AttemptListener onAttempts{};
     std::function<void(int change)> countInProgress = [](int) {}; // attempts whose result is not journalled yet
+    std::shared_ptr<WorkMonitor> work = std::make_shared<WorkMonitor>();
 };
 
 /// Delivers claimed notifications. A request body is released only after the database has recorded that it may arrive. One thread with its
 /// own database connection records progress, and network I/O runs on other threads. A hanging or failing receiver is limited to a few
 /// in-flight notifications, so that it does not delay others. Thread-safe.
-class NotificationSender
+class NotificationSender final : public NotificationOutlet
 {
 public:
     explicit NotificationSender(SenderDependencies deps);
-    ~NotificationSender();
+    ~NotificationSender() override;
     NotificationSender(const NotificationSender &) = delete;
     NotificationSender &operator=(const NotificationSender &) = delete;
 
-    /// The reason why @p integration cannot send as configured, or empty if it can.
-    [[nodiscard]] UserText unsendableReason(const Integration &integration) const;
-    [[nodiscard]] SendSlots currentSlots();
-    /// Whether the sender has the notification and has not stored its result yet.
-    [[nodiscard]] bool isSending(const std::string &idempotencyKey) const;
-    [[nodiscard]] DeliveryJournal &journal() { return m_journal; }
-
-    struct Order
-    {
-        ClaimedNotification message;
-        NotificationConfigPtr config; // the current one, so that a corrected URL or credential also applies to queued notifications
-    };
-    void send(const std::vector<Order> &orders);
+    [[nodiscard]] UserText unsendableReason(const Integration &integration) const override;
+    [[nodiscard]] SendSlots currentSlots() override;
+    [[nodiscard]] bool isSending(const std::string &idempotencyKey) const override;
+    [[nodiscard]] DeliveryJournal &journal() override { return m_journal; }
+    void send(const std::vector<Order> &orders) override;
 
     /// Waits briefly for in-flight notifications, then aborts the rest. Other nodes take them over.
     void stop();

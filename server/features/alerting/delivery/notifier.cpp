@@ -3,9 +3,10 @@
 #include "base/try.h"
 #include "features/alerting/delivery/journalrecord.h"
 #include "features/alerting/states/outagerecovery.h"
+#include "platform/storage/backoff.h"
 
 #include <QLoggingCategory>
-#include <QRandomGenerator>
+#include <QScopeGuard>
 
 using namespace std::chrono_literals;
 
@@ -30,7 +31,7 @@ Millis queueStaleAt(Millis readFrom, Millis readUntil)
 
 } // namespace
 
-Notifier::Notifier(Database &database, NotificationSender &sender, NotifierDependencies deps)
+Notifier::Notifier(Database &database, NotificationOutlet &sender, NotifierDependencies deps)
     : m_database(database), m_sender(sender), m_deps(std::move(deps)), m_flusher(database, withSender(m_deps.node)),
       m_outbox(database, m_deps.node.owner),
       m_reconciler(database,
@@ -56,6 +57,40 @@ bool Notifier::takeSlot(OrgId orgId, const Integration &integration)
     return isFree;
 }
 
+Result<bool> Notifier::poll(bool isReady)
+{
+    OutageControl &control = m_deps.control;
+    {
+        ++control.deliveriesInProgress;
+        const auto ended = qScopeGuard([&] { --control.deliveriesInProgress; });
+        const NotifyMode mode = control.notifyMode();
+        // A node that cannot record attempts must leave the notifications to others.
+        if (isReady && mode != NotifyMode::Paused && !control.work->isSuspended && !control.work->isFailing(WorkMonitor::Work::Attempts)) {
+            auto isMore = run(mode);
+            m_reporter.report(isMore.has_value());
+            return isMore;
+        }
+    }
+    control.work->isCatchingUp = isReady;
+    if (m_reporter.isFailing())
+        m_reporter.report(rehearse().has_value());
+    return false;
+}
+
+/// The reads of a poll, which show whether a failure has ended.
+Result<void> Notifier::rehearse()
+{
+    TRY(m_flusher.findDue());
+    TRY(m_outbox.findDue(false));
+    return {};
+}
+
+/// On a slow database, a poll can last longer than its mode.
+bool Notifier::mayGoOn() const
+{
+    return m_deps.control.notifyMode() == m_mode;
+}
+
 Result<bool> Notifier::run(NotifyMode mode)
 {
     if (std::exchange(m_mode, mode) != mode)
@@ -63,6 +98,7 @@ Result<bool> Notifier::run(NotifyMode mode)
     m_pollBy = Millis::max();
     const auto isMore = processDue();
     if (!isMore) {
+        m_deps.control.work->isCatchingUp = true;
         m_healthySince.reset();
         m_groups.clear();
         m_notifications.clear();
@@ -72,7 +108,7 @@ Result<bool> Notifier::run(NotifyMode mode)
 
 Millis Notifier::takeIdleTime()
 {
-    const Millis longest = interval * QRandomGenerator::global()->bounded(70, 131) / 100; // keeps nodes from polling at the same time
+    const Millis longest = withJitter(interval, 30);
     return std::clamp<Millis>(std::exchange(m_pollBy, Millis::max()) - m_deps.boot.now(), 10ms, longest);
 }
 
@@ -87,14 +123,16 @@ Result<bool> Notifier::processDue()
     const bool mayProceed = TRY(m_reconciler.run());
     if (!m_healthySince)
         m_healthySince = m_deps.boot.now();
-    if (!mayProceed)
+    if (!mayProceed || !mayGoOn())
         return false;
     TRY(findGroups());
     TRY(findNotifications());
     if (m_openings != m_database.openings()) // a read has reconnected, so reconciliation must come first
         return true;
-    const bool hasMoreGroups = TRY(flushBatch()); // first, because it may supersede queued notifications
-    const bool hasMoreNotifications = TRY(claimBatch());
+    const bool hasMoreGroups = TRY(mayGoOn() ? flushBatch() : false); // first, because it may supersede queued notifications
+    const bool hasMoreNotifications = TRY(mayGoOn() ? claimBatch() : false);
+    if (!m_areStatesStale)
+        m_deps.control.work->isCatchingUp = false;
     return hasMoreGroups || hasMoreNotifications;
 }
 
@@ -114,11 +152,11 @@ Result<void> Notifier::findGroups()
     m_isClockSteady = now - before < ClockJumpGuard::tolerance && m_clockJumps.allowsTakeover(due.now, before);
     m_deps.metrics.oldestPending.Set(std::chrono::duration<double>(due.longestDelay).count());
     const bool wasDisconnected = m_checkedOpenings != m_database.openings();
-    if (m_groups.empty() && !wasDisconnected)
+    if (m_groups.empty() && !wasDisconnected && !m_areStatesStale)
         return {};
-    const bool areStatesStale = TRY(OutageRecovery(m_database).isInProgress(wasDisconnected));
+    m_areStatesStale = TRY(OutageRecovery(m_database).isInProgress(wasDisconnected));
     m_checkedOpenings = m_database.openings();
-    if (areStatesStale)
+    if (m_areStatesStale)
         m_groups.clear();
     return {};
 }
@@ -238,7 +276,7 @@ Result<bool> Notifier::claimBatch()
 Result<void> Notifier::send(std::vector<ClaimedNotification> messages)
 {
     TRY(prepareForJournal(m_database, messages));
-    std::vector<NotificationSender::Order> orders;
+    std::vector<NotificationOutlet::Order> orders;
     for (ClaimedNotification &message : messages) {
         message.isInOutage = m_mode != NotifyMode::Normal;
         auto config = m_deps.node.configOf(message.orgId, message.configVersion);

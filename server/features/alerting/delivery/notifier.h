@@ -1,7 +1,8 @@
 #pragma once
 
+#include "features/alerting/delivery/deliverymetrics.h"
 #include "features/alerting/delivery/groupflusher.h"
-#include "features/alerting/delivery/notificationsender.h"
+#include "features/alerting/delivery/notificationoutlet.h"
 #include "features/alerting/delivery/reconciler.h"
 #include "platform/cluster/clockjumpguard.h"
 
@@ -12,6 +13,7 @@ struct NotifierDependencies
     FlushNode node; // the sender supplies capacity and sendability
     const BootClock &boot;
     DeliveryMetrics &metrics;
+    OutageControl &control;
 };
 
 /// Polls for due work: flushes groups, and claims notifications that are queued or whose claim has expired. It reads the front of both
@@ -22,16 +24,20 @@ public:
     static constexpr Millis interval{1'000};
     static constexpr Millis minHealthyTime{10'000}; // uninterrupted connection time before taking over from other nodes
 
-    Notifier(Database &database, NotificationSender &sender, NotifierDependencies deps);
+    Notifier(Database &database, NotificationOutlet &sender, NotifierDependencies deps);
 
-    /// Polls once. Returns true if more work is due immediately. Fails if the database is unavailable; call again later.
-    Result<bool> run(NotifyMode mode = NotifyMode::Normal);
+    /// Polls once, unless outage mode forbids that or the node is not ready. Returns true if more work is due immediately. Fails if the
+    /// database is unavailable; call again later.
+    Result<bool> poll(bool isReady);
     /// How long to wait if no more work is due, unless the sender makes progress.
     [[nodiscard]] Millis takeIdleTime();
 
 private:
     [[nodiscard]] FlushNode withSender(FlushNode node);
     [[nodiscard]] bool takeSlot(OrgId orgId, const Integration &integration);
+    Result<bool> run(NotifyMode mode);
+    Result<void> rehearse();
+    [[nodiscard]] bool mayGoOn() const;
     Result<bool> processDue();
     Result<void> findGroups();
     Result<void> findNotifications();
@@ -43,11 +49,12 @@ private:
     Result<void> send(std::vector<ClaimedNotification> messages);
 
     Database &m_database;
-    NotificationSender &m_sender;
+    NotificationOutlet &m_sender;
     const NotifierDependencies m_deps;
     GroupFlusher m_flusher;
     OutboxStore m_outbox;
     Reconciler m_reconciler;
+    WorkMonitor::Reporter m_reporter{m_deps.control.work, WorkMonitor::Work::Flushes};
     NotifyMode m_mode = NotifyMode::Normal;
     SendSlots m_slots; // the sender's, and those taken for the current batch
 
@@ -63,6 +70,7 @@ private:
     std::optional<Millis> m_healthySince; // nullopt before the first poll and after a failure
     ClockJumpGuard m_clockJumps;
     bool m_isClockSteady = false;
+    bool m_areStatesStale = false; // as of the last findGroups()
     bool m_hasRecovered = false; // previous incarnations have no claims left
     int m_unavailableFlushes = 0; // batches in a row that found the database unavailable
 };

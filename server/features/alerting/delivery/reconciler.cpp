@@ -106,12 +106,11 @@ Result<Reconciler::Timeline> Reconciler::readTimeline()
     return timeline;
 }
 
-/// Records a loss. On another timeline, empties the journal instead, because new notifications can get the keys of its entries.
+/// Records a loss. On another timeline, sets the journal aside instead, because new notifications can get the keys of its entries.
 Result<bool> Reconciler::hasLostCheckpoint(const Timeline &timeline)
 {
     if (!m_checkpoint.timelineId.isEmpty() && m_checkpoint.timelineId != timeline.id) {
-        qCInfo(lcReconciler) << "the database was restored or replaced; discarding the delivery journal";
-        m_deps.journal.clear();
+        m_deps.journal.setAside();
         m_checkpoint = {};
     }
     if (m_checkpoint.nodeId != m_nodeId || m_checkpoint.writtenAt <= std::max(timeline.ownCheckpoint, timeline.now - maxRepairedAge))

@@ -11,10 +11,17 @@ constexpr std::size_t maxWaitingJobs = 100'000;
 } // namespace
 
 AlertEvaluation::AlertEvaluation(EvaluationOptions options, EvaluationEnvironment environment)
-    : m_options(options), m_environment(std::move(environment)),
-      m_shared{m_environment.owner, m_environment.keys,    m_environment.sourceSettings, m_environment.backendsOn(m_idle.executor()),
-               m_idle.executor(),   &m_environment.egress, options.recordingTarget,      m_environment.recorded,
-               m_environment.copy},
+    : m_options(options), m_environment(std::move(environment)), m_shared{m_environment.owner,
+                                                                          m_environment.keys,
+                                                                          m_environment.sourceSettings,
+                                                                          m_environment.backendsOn(m_idle.executor()),
+                                                                          m_idle.executor(),
+                                                                          &m_environment.egress,
+                                                                          options.recordingTarget,
+                                                                          m_environment.recorded,
+                                                                          m_environment.copy,
+                                                                          m_environment.peers,
+                                                                          m_environment.work},
       m_shards(m_environment.owner, options.mode, m_environment.clock), m_time(m_environment.clock), m_metrics(m_environment.registry),
       m_scheduler({m_shared, m_ruleRegistry, m_shards, m_time, m_metrics}, options.mode, options.limits, m_environment.clock,
                   [this](std::function<void(EvaluationContext &)> job) { post(std::move(job)); }),
@@ -49,7 +56,7 @@ std::shared_ptr<EvaluationContext> AlertEvaluation::connect(Millis statementTime
 {
     DatabaseOptions options = m_environment.database;
     options.statementTimeout = statementTimeout;
-    for (;;) {
+    for (WorkMonitor::Reporter states(m_environment.work, WorkMonitor::Work::States);; states.report(false)) {
         if (auto connection = Database::open(options))
             return std::make_shared<EvaluationContext>(m_shared, std::move(*connection));
         if (m_isStopping)
@@ -71,8 +78,24 @@ void AlertEvaluation::post(std::function<void(EvaluationContext &)> job)
     worker.post([shared, &worker] { (*shared)(worker.graph<EvaluationContext>()); });
 }
 
+void AlertEvaluation::checkConnections()
+{
+    if (!m_environment.work->isFailing(WorkMonitor::Work::States)) {
+        if (std::exchange(m_nextCheckAt, std::nullopt))
+            m_keeping->wake();
+        return;
+    }
+    if (m_nextCheckAt > m_environment.clock.now() || m_checks.use_count() > 1)
+        return;
+    m_nextCheckAt = m_environment.clock.now() + reconnectDelay;
+    const std::lock_guard lock(m_mutex);
+    for (Worker *worker : m_spare)
+        worker->post([worker, inProgress = m_checks] { worker->graph<EvaluationContext>().checkConnection(); });
+}
+
 void AlertEvaluation::schedule()
 {
+    checkConnections();
     const bool mayHold = this->mayHold();
     if (m_heldLast.exchange(mayHold) != mayHold)
         m_keeping->wake();

@@ -31,6 +31,8 @@ struct EvaluationEnvironment
     Egress &egress;
     AlertRecorder::Listener recorded{};
     const OutageControl *copy = nullptr; // set on the local copy
+    PeerEvaluation *peers = nullptr;
+    std::shared_ptr<WorkMonitor> work;
 };
 
 /// Evaluates alert rules during its lifetime, on threads and connections that serve no requests. Two or more threads evaluate and record,
@@ -54,6 +56,7 @@ public:
 private:
     void post(std::function<void(EvaluationContext &)> job);
     void schedule();
+    void checkConnections();
     void keep();
     void leave();
     [[nodiscard]] std::shared_ptr<EvaluationContext> connect(Millis statementTimeout);
@@ -63,7 +66,7 @@ private:
     const EvaluationEnvironment m_environment;
     IdleWorker m_idle; // parses data source responses
     EvaluationSharedState m_shared;
-    RuleRegistry m_ruleRegistry{m_options.minInterval};
+    RuleRegistry m_ruleRegistry{m_options.minInterval, m_environment.copy != nullptr};
     AlertShards m_shards;
     DatabaseTime m_time;
     EvaluationMetrics m_metrics;
@@ -71,6 +74,8 @@ private:
     ShardCoordinator m_coordinator;
     std::shared_ptr<EvaluationContext> m_coordinatorContext; // used by the coordinator's thread
     std::atomic<bool> m_isStopping{false}, m_heldLast{false};
+    std::optional<Millis> m_nextCheckAt; // of the connections, while one fails; used by the scheduling thread
+    const std::shared_ptr<int> m_checks = std::make_shared<int>(); // each check in progress holds it
     std::mutex m_mutex; // guards m_spare
     std::vector<Worker *> m_spare; // all threads; for jobs that must not be rejected
     std::size_t m_nextSpare = 0;

@@ -2,6 +2,7 @@
 
 #include "base/commontexts.h"
 #include "features/alerting/evaluation/grouporder.h"
+#include "features/alerting/evaluation/peerevaluation.h"
 #include "features/alerting/evaluation/remotewrite.h"
 #include "features/alerting/evaluation/serieswriter.h"
 
@@ -56,9 +57,20 @@ void AlertScheduler::followRuns()
     }
 }
 
+void AlertScheduler::adoptPeerResults()
+{
+    for (PeerEvaluation::Evaluated &result : m_caches.shared.peers->takeReceived()) {
+        auto rule = m_caches.ruleRegistry.find(result.orgId, result.ruleUid);
+        if (rule && rule->adopt(result.ruleVersion, std::move(result.outcome)))
+            schedulePersist(std::move(rule));
+    }
+}
+
 void AlertScheduler::run()
 {
     followRuns();
+    if (m_caches.shared.peers)
+        adoptPeerResults();
     const auto now = m_caches.time.now();
     if (!now || std::chrono::floor<std::chrono::seconds>(*now) == std::chrono::floor<std::chrono::seconds>(m_polledAt))
         return; // rules are due at whole seconds
@@ -213,14 +225,16 @@ void AlertScheduler::scheduleEvaluation(const EvaluationRun::Rule &rule, TimePoi
 
 void AlertScheduler::diagnose(const EvaluationRun::Rule &rule, AlertOutcome outcome)
 {
-    m_caches.shared.watch.reportFailure({rule.rule->rule.orgId, outcome.error->datasourceUid}, outcome.tick,
-                                        [this, rule, outcome](DataSourceMonitor::FailureCause cause) mutable {
-                                            outcome.error->isUnreachable = cause == DataSourceMonitor::FailureCause::Source;
-                                            if (cause == DataSourceMonitor::FailureCause::Node)
-                                                dropEvaluation(rule);
-                                            else
-                                                scheduleFinish(rule, std::move(outcome));
-                                        });
+    const AlertSource source{rule.rule->rule.orgId, outcome.error->datasourceUid};
+    if (m_caches.shared.peers && m_caches.shared.peers->isLeftToPeers(source))
+        return dropEvaluation(rule);
+    m_caches.shared.watch.reportFailure(source, outcome.tick, [this, rule, outcome](DataSourceMonitor::FailureCause cause) mutable {
+        outcome.error->isUnreachable = cause == DataSourceMonitor::FailureCause::Source;
+        if (cause == DataSourceMonitor::FailureCause::Node)
+            dropEvaluation(rule);
+        else
+            scheduleFinish(rule, std::move(outcome));
+    });
 }
 
 void AlertScheduler::writeSamples(const EvaluationRun::Rule &rule, const AlertOutcome &outcome, std::set<TimePoint> past,
@@ -257,6 +271,8 @@ void AlertScheduler::finish(const EvaluationRun::Rule &rule, AlertOutcome outcom
     } else {
         rule.onDone();
     }
+    if (m_caches.shared.peers)
+        m_caches.shared.peers->offer(*rule.rule, outcome);
     rule.tracked->add(rule.rule, std::move(outcome));
     persistResults(*rule.tracked, context);
     if (writesAlerts)
@@ -284,8 +300,12 @@ void AlertScheduler::persistResults(TrackedRule &rule, EvaluationContext &contex
     const bool isAvoided = shared.isDatabaseAvoided;
     const auto config = isAvoided ? shared.configs.lastKnown(orgId) : shared.configs.find(orgId, context.configs);
     const bool isUnavailable = !config && config.error().code == ErrorCode::Unavailable;
-    if (isUnavailable)
+    const auto avoidDatabase = [&] {
         shared.isDatabaseAvoided = true;
+        context.checkConnection();
+    };
+    if (isUnavailable)
+        avoidDatabase();
     const auto now = m_caches.time.now();
     const ShardLease lease{rule.shard(), m_caches.shards.epochOf(rule.shard())};
     if (isAvoided || isUnavailable || !now || !rule.isHeld() || lease.epoch == 0) {
@@ -295,8 +315,8 @@ void AlertScheduler::persistResults(TrackedRule &rule, EvaluationContext &contex
     const auto persistResult =
         config ? rule.persistResults(lease, context.recorder, **config, *now) : rule.reject(lease, context.recorder, config.error());
     if (persistResult == TrackedRule::PersistResult::RetryLater) {
-        shared.isDatabaseAvoided = true;
         rule.putOff();
+        avoidDatabase();
     }
     if (persistResult == TrackedRule::PersistResult::Failed)
         m_caches.metrics.countRecordFailure();

@@ -40,6 +40,7 @@ private:
     [[nodiscard]] std::size_t catchUpAllowance() const;
     /// Retries and times out the queries of running evaluations.
     void followRuns();
+    void adoptPeerResults();
     /// Marks @p rule as running. Returns false if it was not idle.
     [[nodiscard]] bool claim(TrackedRule &rule, TimePoint tick);
     /// Claims the rules of @p group that this node evaluates, and appends those that can start now to @p ready. Returns how many it

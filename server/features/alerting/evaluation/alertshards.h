@@ -3,6 +3,7 @@
 #include "features/alerting/rules/evaluationschedule.h"
 #include "platform/cluster/bootclock.h"
 #include "platform/cluster/clockjumpguard.h"
+#include "platform/cluster/outagetimers.h"
 #include "platform/storage/database.h"
 
 #include <array>
@@ -69,7 +70,7 @@ struct ConnectedSince
 class AlertShards
 {
 public:
-    static constexpr Millis leaseDuration{15'000}, renewInterval{5'000}, pollInterval{2'000};
+    static constexpr Millis leaseDuration = timers::shardLease, renewInterval = timers::shardRenewal, pollInterval = timers::shardPoll;
     static constexpr Millis membershipStableTime{30'000}; // how long membership must be unchanged before shards move
     static constexpr Millis resultsWaitTime{20'000}; // after an outage, how long a shard is reserved for nodes that kept evaluating it
     static constexpr std::size_t maxMoves = 8; // per 5 s

@@ -13,6 +13,7 @@
 namespace mdash {
 
 class Egress;
+class PeerEvaluation;
 
 /// Caches policies and contact points by organisation. Thread-safe.
 class NotificationConfigCache
@@ -49,6 +50,8 @@ struct EvaluationSharedState
     std::string recordingTarget{}; // UID of the data source for recording rules that name none
     AlertRecorder::Listener recorded{};
     const OutageControl *copy = nullptr; // set on the local copy
+    PeerEvaluation *peers = nullptr;
+    std::shared_ptr<WorkMonitor> work = std::make_shared<WorkMonitor>();
     DataSourceMonitor watch{};
     SourceSettingsCache sources{};
     NotificationConfigCache configs{};
@@ -68,8 +71,11 @@ struct EvaluationContext
         : database(std::move(connection)), dataKeys(*database), secrets(shared.keys, dataKeys), sourcesStore(*database),
           sources(*database, sourcesStore, secrets, shared.sourceSettings), registry(sources, shared.sources),
           queries(registry, shared.backends, shared.executor), configs(*database, secrets),
-          recorder(*database, shared.owner, shared.recorded)
+          recorder(*database, shared.owner, shared.recorded), states(shared.work, WorkMonitor::Work::States)
     {}
+
+    /// Call after a write has failed, and then until it succeeds. It is the connection that counts, because one rule may be at fault.
+    void checkConnection() { states.report(database->ping().has_value()); }
 
     const std::unique_ptr<Database> database;
     DataKeysStore dataKeys;
@@ -80,6 +86,7 @@ struct EvaluationContext
     QueryService queries;
     NotificationConfigStore configs;
     AlertRecorder recorder;
+    WorkMonitor::Reporter states;
 };
 
 } // namespace mdash

@@ -91,11 +91,12 @@ Result<void> EvaluationNode::start()
 {
     if (!m_isEnabled)
         return {};
+    const bool isOnCopy = m_node.outage.isOnCopy();
     auto running = std::make_unique<AlertEvaluation>(
         m_options, EvaluationEnvironment{
                        m_node.database, m_node.leases->owner(), m_node.boot, [this] { return m_node.health.state() == NodeState::Ready; },
                        [this](const Executor &executor) { return m_queries.backendsOn(executor); }, m_keys, m_sourceSettings,
-                       *m_node.registry, m_queries.egress(), m_recorded, m_node.outage.isOnCopy() ? &m_node.outage : nullptr});
+                       *m_node.registry, m_queries.egress(), m_recorded, isOnCopy ? &m_node.outage : nullptr, &peers, m_node.outage.work});
     const std::lock_guard lock(m_mutex);
     m_evaluation = std::move(running);
     return {};

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "features/alerting/evaluation/alertevaluation.h"
+#include "features/alerting/evaluation/peerevaluation.h"
 #include "features/alerting/evaluation/shardsroutes.h"
 #include "features/datasources/queries/queriesfeature.h"
 #include "features/operations/nodes/nodesfeature.h"
@@ -32,6 +33,8 @@ public:
     void onRecorded(AlertRecorder::Listener listener) { m_recorded = std::move(listener); }
     /// TrackedRule::durationMs() by UID, for those of @p uids that this node has evaluated. Callable from any thread.
     [[nodiscard]] QHash<QString, qint64> durations(OrgId orgId, const QStringList &uids);
+
+    PeerEvaluation peers; // used in outage mode
 
 private:
     /// Calls @p job with the evaluation if it is running.

@@ -1,5 +1,6 @@
 #include "features/alerting/evaluation/ruleregistry.h"
 
+#include "base/json.h"
 #include "base/try.h"
 #include "features/alerting/rules/alertrulesstore.h"
 #include "platform/crypto/digest.h"
@@ -12,6 +13,17 @@ bool isSameRule(const AlertRule &a, const AlertRule &b)
     return a.id == b.id && a.version == b.version && a.updatedAt == b.updatedAt && a.folderTitle == b.folderTitle &&
            a.interval == b.interval && a.isPaused == b.isPaused && a.behaviour == b.behaviour && a.folderPath == b.folderPath &&
            a.ignoresPending == b.ignoresPending;
+}
+
+/// The rule of resources/heartbeat, or a duplicate. It must stop in an outage, so that its receiver reports that if nothing else arrives.
+bool isShippedHeartbeat(const AlertRule &rule)
+{
+    return std::ranges::any_of(rule.data, [&](const AlertQuery &query) {
+        if (rule.uid != u"heartbeat" && query.datasourceUid != "heartbeat")
+            return false;
+        const auto model = JsonDocument::parse(query.model);
+        return model && model->root()["scenarioId"].string() == "predictable_pulse";
+    });
 }
 
 } // namespace
@@ -28,6 +40,7 @@ Result<QHash<RuleRegistry::Key, PreparedRulePtr>> RuleRegistry::loadChanged(Data
         auto rules = TRY(AlertRulesStore(database).list(orgId, {.amongUids = uids}));
         for (AlertRule &rule : rules) {
             rule.interval = std::max(rule.interval, m_minimum);
+            rule.isPaused = rule.isPaused || (m_isOnCopy && isShippedHeartbeat(rule));
             const Key key(orgId.value, rule.uid);
             if (const auto tracked = find(orgId, rule.uid); !tracked || !isSameRule(tracked->rule()->rule, rule))
                 changed.insert(key, std::make_shared<const PreparedRule>(std::move(rule)));

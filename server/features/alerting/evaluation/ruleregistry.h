@@ -13,8 +13,10 @@ class RuleRegistry
 public:
     using Rules = std::vector<std::shared_ptr<TrackedRule>>;
 
-    /// Rules with an interval below @p minimum are evaluated at that interval.
-    explicit RuleRegistry(std::chrono::seconds minimum = {}) : m_minimum(minimum), m_rules(std::make_shared<const Rules>()) {}
+    /// Rules with an interval below @p minimum are evaluated at that interval. On the local copy, the shipped heartbeat counts as paused.
+    explicit RuleRegistry(std::chrono::seconds minimum = {}, bool isOnCopy = false)
+        : m_minimum(minimum), m_isOnCopy(isOnCopy), m_rules(std::make_shared<const Rules>())
+    {}
 
     /// Loads the rules that are new or changed, and drops the deleted ones. Changed rules keep their tracked state.
     Result<void> update(Database &database);
@@ -34,6 +36,7 @@ private:
     [[nodiscard]] Result<QHash<Key, PreparedRulePtr>> loadChanged(Database &database, const std::vector<RuleStamp> &stamps) const;
 
     const std::chrono::seconds m_minimum;
+    const bool m_isOnCopy;
     std::atomic<quint32> m_hash{0};
     mutable std::mutex m_mutex; // guards the members below; the updating thread reads them without it
     QHash<Key, Entry> m_byUid;

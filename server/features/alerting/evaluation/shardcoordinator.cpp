@@ -1,6 +1,7 @@
 #include "features/alerting/evaluation/shardcoordinator.h"
 
 #include "base/try.h"
+#include "features/alerting/evaluation/peerevaluation.h"
 #include "features/alerting/states/outagerecovery.h"
 #include "platform/cluster/lostcommits.h"
 
@@ -45,21 +46,38 @@ Result<AlertClusterSnapshot> ShardCoordinator::sync(EvaluationContext &context, 
     return snapshot;
 }
 
+Result<void> ShardCoordinator::readOnly(EvaluationContext &context)
+{
+    const AlertClusterSnapshot snapshot = TRY(readAlertClusterSnapshot(*context.database));
+    return syncRules(context, snapshot);
+}
+
+void ShardCoordinator::setDisconnected(bool isDisconnected)
+{
+    m_caches.shared.isDatabaseAvoided = isDisconnected;
+    m_caches.shared.watch.setIsolated(isDisconnected);
+    if (isDisconnected)
+        m_caches.shards.markDisconnected();
+}
+
 Result<void> ShardCoordinator::run(EvaluationContext &context, bool mayHold)
 {
+    reportBacklog();
+    if (const WorkMonitor &work = *m_caches.shared.work; work.isSuspended || work.isFailing(WorkMonitor::Work::States)) {
+        setDisconnected(true);
+        auto read = readOnly(context);
+        m_reporter.report(read.has_value());
+        return read;
+    }
     auto synced = sync(context, mayHold);
+    m_reporter.report(synced.has_value());
     const int held = m_caches.shards.heldCount();
     m_caches.metrics.setShards(held, m_caches.shards.highestEpoch());
-    reportBacklog();
-    const bool isUnavailable = !synced && synced.error().code == ErrorCode::Unavailable;
-    m_caches.shared.isDatabaseAvoided = isUnavailable;
-    m_caches.shared.watch.setIsolated(isUnavailable);
-    if (isUnavailable)
-        m_caches.shards.markDisconnected();
+    setDisconnected(!synced && synced.error().code == ErrorCode::Unavailable);
     const AlertClusterSnapshot snapshot = TRY(std::move(synced));
     TRY(catchUp(context, snapshot));
-    if (mayHold)
-        TRY(m_unreachable.run(context, snapshot));
+    if (const EvaluationSharedState &shared = m_caches.shared; mayHold)
+        TRY(m_unreachable.run(context, shared.copy && shared.peers ? shared.peers->merge(snapshot, shared.owner) : snapshot));
     if (held < EvaluationSchedule::shards)
         TRY(compare(context, snapshot.now));
     if (held == 0 || m_clock.now() < m_deletedCheckedAt + deletedCheckInterval)

@@ -36,6 +36,9 @@ public:
 private:
     /// Updates the leases, the rules and their states.
     Result<AlertClusterSnapshot> sync(EvaluationContext &context, bool mayHold);
+    /// What is left of a round while this node cannot or must not store states.
+    Result<void> readOnly(EvaluationContext &context);
+    void setDisconnected(bool isDisconnected);
     Result<void> syncRules(EvaluationContext &context, const AlertClusterSnapshot &snapshot);
     /// Releases the rules whose stored state is not the one that this node wrote, so that they are loaded again.
     Result<void> verifyStates(EvaluationContext &context, const AlertClusterSnapshot &snapshot);
@@ -58,6 +61,7 @@ private:
     const BootClock &m_clock;
     const SchedulePersist m_schedulePersist;
     UnreachableDataSources m_unreachable{m_caches.shared, m_caches.ruleRegistry, m_caches.shards};
+    WorkMonitor::Reporter m_reporter{m_caches.shared.work, WorkMonitor::Work::Shards};
     std::atomic<bool> m_areRulesStale{true};
     qint64 m_rulesChange = 0, m_configChange = 0;
     bool m_areStatesVerified = false, m_hasWarnedOfDrops = false;

@@ -86,6 +86,16 @@ void TrackedRule::add(const PreparedRulePtr &rule, AlertOutcome outcome)
     m_results.push_back({std::move(outcome), m_busyToAtStart});
 }
 
+bool TrackedRule::adopt(int ruleVersion, AlertOutcome outcome)
+{
+    const std::lock_guard lock(m_mutex);
+    if (ruleVersion != m_rule->rule.version || m_rule->rule.isPaused || outcome.tick <= m_newestResult.load())
+        return false;
+    m_newestResult = outcome.tick;
+    m_results.push_back({std::move(outcome), m_busyTo});
+    return true;
+}
+
 void TrackedRule::drop()
 {
     const std::lock_guard lock(m_mutex);

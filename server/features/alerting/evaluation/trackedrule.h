@@ -39,6 +39,8 @@ public:
     [[nodiscard]] Begin begin(TimePoint tick);
     void add(const PreparedRulePtr &rule, AlertOutcome outcome);
     void drop();
+    /// Adds the result of a peer. Returns false if this node has one of that time or later.
+    [[nodiscard]] bool adopt(int ruleVersion, AlertOutcome outcome);
     /// How long the latest evaluation waited for its data, in ms. Negative before the first evaluation.
     [[nodiscard]] qint64 durationMs() const { return m_durationMs; }
     void setDuration(Millis duration) { m_durationMs = duration.count(); }

@@ -94,11 +94,13 @@ Result<void> UnreachableDataSources::run(EvaluationContext &context, const Alert
     auto done = m_shared.watch.run(*context.database, context.queries, snapshot, m_shared.owner,
                                    [this](const AlertSource &source) { return !rulesOf(source).empty(); });
     std::map<AlertSource, std::set<int>> shards;
+    m_startedAt = m_startedAt.value_or(snapshot.now);
+    const bool knowsPeers = !m_shared.copy || snapshot.now - *m_startedAt >= notifyAfter; // one of them may still fail
     for (const auto &[source, connectivity] : snapshot.sources) {
         const Rules rules = rulesOf(source);
         for (const PreparedRulePtr &rule : rules)
             shards[source].insert(rule->schedule.shard);
-        if (done && m_shards.epochOf(sourcesShard) > 0)
+        if (done && knowsPeers && m_shards.epochOf(sourcesShard) > 0)
             done = report(context, snapshot, source, rules);
     }
     m_shards.setShardsOfSources(std::move(shards));

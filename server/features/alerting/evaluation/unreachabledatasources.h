@@ -31,6 +31,7 @@ private:
     RuleRegistry &m_ruleRegistry;
     AlertShards &m_shards;
     std::map<AlertSource, std::array<qint64, 6>> m_written; // the inputs from which each alert was last written
+    std::optional<TimePoint> m_startedAt;
 };
 
 } // namespace mdash

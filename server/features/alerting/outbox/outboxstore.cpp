@@ -2,10 +2,9 @@
 
 #include "base/try.h"
 #include "features/alerting/outbox/queuesql.h"
+#include "platform/storage/backoff.h"
 #include "platform/storage/batchwrite.h"
 #include "platform/storage/tabledeclaration.h"
-
-#include <QRandomGenerator>
 
 using namespace Qt::Literals::StringLiterals;
 using namespace std::chrono_literals;
@@ -110,7 +109,7 @@ Millis deliveryBackoff(int attempts)
 {
     constexpr int maxDoublings = 6;
     const auto wait = std::min<Millis>(1'000ms * (1 << std::clamp(attempts - 1, 0, maxDoublings)), 60'000ms);
-    return wait * QRandomGenerator::global()->bounded(80, 121) / 100;
+    return withJitter(wait, 20);
 }
 
 Result<std::vector<PendingNotification>> OutboxStore::find(const QString &where, const QString &condition, const SqlValues &values)

@@ -8,8 +8,6 @@ namespace mdash {
 
 Result<bool> OutageRecovery::isInProgress(bool wasDisconnected)
 {
-    // A lease lasts 15 s, is renewed at least every 7 s, and is taken over within 4 s of its end.
-    constexpr Millis lease{15'000}, renewalTime{7'000}, takeoverTime{4'000};
     TimePoint now, leaseUntil, resumedAt, unfinishedSince;
     // Owners of an earlier release do not call finish(), but they advance evaluated_to.
     TRY(m_database.forEach(u"SELECT DBNOW, MAX(lease_until), MAX(resumed_at),"
@@ -20,8 +18,9 @@ Result<bool> OutageRecovery::isInProgress(bool wasDisconnected)
                                resumedAt = fromEpochMillis(row.integer(2));
                                unfinishedSince = fromEpochMillis(row.integer(3));
                            }));
-    const TimePoint renewedAt = leaseUntil - lease;
-    const bool isOverdue = leaseUntil > TimePoint() && now - renewedAt > (wasDisconnected ? renewalTime : lease + takeoverTime);
+    const TimePoint renewedAt = leaseUntil - timers::shardLease;
+    const bool isOverdue = leaseUntil > TimePoint() &&
+                           now - renewedAt > (wasDisconnected ? timers::latestShardRenewal : timers::shardLease + timers::shardTakeover);
     if (!isOverdue || (resumedAt > renewedAt && !wasDisconnected))
         return std::chrono::abs(now - unfinishedSince) < maxDuration;
     TRY(m_database.execute(u"UPDATE alert_shard SET resumed_at = DBNOW"_s));

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "base/epochtime.h"
+#include "platform/cluster/outagetimers.h"
 #include "platform/storage/database.h"
 
 namespace mdash {
@@ -10,7 +11,7 @@ namespace mdash {
 class OutageRecovery
 {
 public:
-    static constexpr Millis maxDuration{30'000};
+    static constexpr Millis maxDuration = timers::stateRecovery;
 
     explicit OutageRecovery(Database &database) : m_database(database) {}
 

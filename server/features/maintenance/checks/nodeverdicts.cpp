@@ -18,11 +18,7 @@ std::optional<CheckVerdict> peerProblemOf(const SurvivalFacts &facts)
         const NetworkReport network = node.network.value_or(NetworkReport());
         const QString unreached = nodeNamesWhere(facts, [&](const CheckedNode &peer) { return network.unreachedPeers.contains(peer.id); });
         if (!unreached.isEmpty())
-            return CheckVerdict{
-                CheckState::Bad, userText("checks.peersUnreached", u"%1 cannot reach %2."_s, node.name, unreached),
-                userText(
-                    "checks.peersAdvice",
-                    u"Allow connections between the nodes, and check [server] advertise_url. Otherwise an outage ends dashboards and duplicates notifications."_s)};
+            return peersUnreached(node.name, unreached);
         if (std::ranges::any_of(facts.nodes,
                                 [&](const CheckedNode &peer) { return peer.id != node.id && !network.reachedPeers.contains(peer.id); }))
             problem = notProbedYet();
@@ -40,6 +36,15 @@ QString nodeNamesWhere(const SurvivalFacts &facts, const std::function<bool(cons
             found.append(node.name);
     }
     return found.join(u", "_s);
+}
+
+CheckVerdict peersUnreached(const QString &node, const QString &peers)
+{
+    return {
+        CheckState::Bad, userText("checks.peersUnreached", u"%1 cannot reach %2."_s, node, peers),
+        userText(
+            "checks.peersAdvice",
+            u"Allow connections between the nodes, and check [server] advertise_url. Otherwise an outage ends dashboards and duplicates notifications."_s)};
 }
 
 CheckVerdict notProbedYet()
@@ -78,6 +83,10 @@ CheckVerdict judgeOutageReadiness(const SurvivalFacts &facts)
             userText(
                 "checks.noCopyAdvice",
                 u"A new node needs a moment for it. Otherwise see the cluster warnings, and check the free space in the data directory."_s)};
+    const auto lacksRoom = [](const CheckedNode &node) { return node.outage && node.outage->lacksRoom; };
+    if (const QString nodes = nodeNamesWhere(facts, lacksRoom); !nodes.isEmpty())
+        return {CheckState::Bad, userText("checks.noRoom", u"There is no room for the working copy on %1."_s, nodes),
+                userText("checks.noRoomAdvice", u"Free some space in the data directory. The cluster warning says how much is needed."_s)};
     return peerProblemOf(facts).value_or(CheckVerdict{
         CheckState::Good, userText("checks.outageReady", u"Each node has a current copy of the database and reaches the others."_s)});
 }

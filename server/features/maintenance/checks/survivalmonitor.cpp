@@ -2,6 +2,7 @@
 
 #include "features/maintenance/checks/survivalreport.h"
 #include "features/maintenance/checks/verdicts.h"
+#include "platform/cluster/nodemembership.h"
 #include "platform/feature/nodebase.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -47,8 +48,22 @@ void SurvivalMonitor::update(const SurvivalFacts &facts)
             m_checks[check.id] = check;
     }
     m_currentUntil.setRemainingTime(30s);
-    if (m_probe)
-        m_probe->setNodes(facts.nodes);
+    if (!m_probe)
+        return;
+    m_probe->setNodes(facts.nodes);
+    warnOfUnreachedPeers(facts);
+}
+
+/// A node that has just failed counts as running for a while, so a peer must stay unreached for longer than that.
+void SurvivalMonitor::warnOfUnreachedPeers(const SurvivalFacts &facts)
+{
+    const QStringList ids = m_node.outage.isEnabled ? m_probe->report().unreachedPeers : QStringList();
+    const QString unreached = nodeNamesWhere(facts, [&](const CheckedNode &peer) { return ids.contains(peer.id); });
+    if (unreached.isEmpty())
+        m_allReachedAt = m_node.boot.now();
+    const CheckVerdict verdict = peersUnreached(m_node.name(), unreached);
+    m_node.warnings.set({u"peers-unreachable"_s, FindingLevel::Yellow, {}, {}, verdict.evidence, verdict.advice},
+                        m_node.boot.now() - m_allReachedAt > NodeMembership::goneAfter + 5s && !m_checks.value(u"outage-mode"_s).handled);
 }
 
 NetworkReport SurvivalMonitor::network() const

@@ -23,6 +23,8 @@ public:
     [[nodiscard]] NetworkReport network() const;
 
 private:
+    void warnOfUnreachedPeers(const SurvivalFacts &facts);
+
     NodeBase &m_node;
     prometheus::Family<prometheus::Gauge> &m_gauges;
 
@@ -32,6 +34,7 @@ private:
     std::unique_ptr<NetworkProbe> m_probe; // null on SQLite
     QMap<QString, SurvivalCheck> m_checks; // by id
     QDeadlineTimer m_currentUntil{0};
+    Millis m_allReachedAt{0}; // by the boot clock
     std::pair<bool, bool> m_raised; // the two warnings
 };
 

@@ -12,6 +12,7 @@ struct CheckVerdict
 
 // nodeverdicts.cpp
 [[nodiscard]] CheckVerdict judgeNodeCount(const SurvivalFacts &facts);
+[[nodiscard]] CheckVerdict peersUnreached(const QString &node, const QString &peers);
 [[nodiscard]] CheckVerdict judgeOutageReadiness(const SurvivalFacts &facts);
 [[nodiscard]] CheckVerdict judgeNotifications(const SurvivalFacts &facts);
 

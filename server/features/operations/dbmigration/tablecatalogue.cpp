@@ -99,7 +99,7 @@ QStringList TableSchema::keyNames() const
 Result<QSet<QString>> ownTableNames()
 {
     static const QRegularExpression creation(u"^CREATE TABLE (?:IF NOT EXISTS )?(\\w+)"_s);
-    return readMigrations(MigrationOptions().folder).map([](const std::vector<MigrationStep> &steps) {
+    static const auto own = readMigrations(MigrationOptions().folder).map([](const std::vector<MigrationStep> &steps) {
         QSet<QString> names;
         for (const MigrationStep &step : steps) {
             for (const QString &statement : step.statements)
@@ -107,6 +107,7 @@ Result<QSet<QString>> ownTableNames()
         }
         return names;
     });
+    return own;
 }
 
 Result<QStringList> readTableNames(Database &database)

@@ -116,6 +116,15 @@ UserText textOf(const ClusterEventRow &event)
     if (event.kind == "outage-silence-ended"_L1)
         return userText("nodes.outageSilenceEnded", u"The silence %1 from the outage was ended, because %2 no longer has access."_s, first,
                         second);
+    if (event.kind == "outage-reads-authorised"_L1)
+        return userText("nodes.outageReadsAuthorised", u"%2 authorised %1 to serve users in outage mode without a majority."_s, first,
+                        second);
+    if (event.kind == "outage-entry-rejected"_L1)
+        return userText("nodes.outageEntryRejected", u"%1 could not store this entry of the outage journal: %2."_s, first, second);
+    if (event.kind == "migrate-run"_L1)
+        return userText("nodes.migrateRun", u"%1 ran the command migrate."_s, first);
+    if (event.kind == "restore-run"_L1)
+        return userText("nodes.restoreRun", u"%1 restored the database from a backup."_s, first);
     if (event.kind == "lease-taken-over"_L1)
         return userText("nodes.leaseTakenOver", u"%1 took over %2."_s, first, second);
     if (event.kind == "schema-made"_L1)

@@ -12,11 +12,14 @@ struct OutageHeartbeat
     qint64 copiedAt = 0; // 0: it has no usable copy
     bool isWritingBack = false; // it has been in outage mode, and the database may lack what it did
     bool isDiskFull = false; // the database's
+    bool isBlocked = false; // it has the database, but cannot use it for alerting
+    bool lacksRoom = false; // for the working copy
 };
 template<>
 inline constexpr auto members<OutageHeartbeat> =
     MemberList{sparse("copiedAt", &OutageHeartbeat::copiedAt), sparse("writingBack", &OutageHeartbeat::isWritingBack),
-               sparse("diskFull", &OutageHeartbeat::isDiskFull)};
+               sparse("diskFull", &OutageHeartbeat::isDiskFull), sparse("blocked", &OutageHeartbeat::isBlocked),
+               sparse("lacksRoom", &OutageHeartbeat::lacksRoom)};
 
 /// A node that has not left the cluster.
 struct ListedNode
@@ -25,6 +28,10 @@ struct ListedNode
     bool isRunning = false; // no other node has declared it lost
     bool hasDatabase = false; // its last heartbeat was on time
     std::optional<OutageHeartbeat> outage{}; // absent if it has no outage mode
+    bool isAlerting = false; // it is ready, evaluates rules, and can use the database for that
+    qint64 heartbeatAt = 0;
+
+    [[nodiscard]] bool isWritingBack() const { return hasDatabase && outage && outage->isWritingBack; }
 };
 template<>
 inline constexpr auto members<ListedNode> = MemberList{member("id", &ListedNode::id),
@@ -32,7 +39,9 @@ inline constexpr auto members<ListedNode> = MemberList{member("id", &ListedNode:
                                                        member("url", &ListedNode::url),
                                                        member("running", &ListedNode::isRunning),
                                                        member("hasDatabase", &ListedNode::hasDatabase),
-                                                       sparse("outage", &ListedNode::outage)};
+                                                       sparse("outage", &ListedNode::outage),
+                                                       sparse("alerting", &ListedNode::isAlerting),
+                                                       sparse("heartbeatAt", &ListedNode::heartbeatAt)};
 
 /// The cluster at one time.
 struct ClusterFacts

@@ -2,6 +2,7 @@
 
 #include "api/describedjson.h"
 #include "base/try.h"
+#include "platform/cluster/setaside.h"
 #include "platform/crypto/digest.h"
 #include "platform/storage/dialect.h"
 #include "platform/storage/migrator.h"
@@ -10,6 +11,9 @@
 
 #include <QDir>
 #include <QStorageInfo>
+#include <QTemporaryFile>
+
+#include <fcntl.h>
 
 using namespace Qt::Literals::StringLiterals;
 using namespace std::chrono_literals;
@@ -28,6 +32,23 @@ bool OutageFiles::isDiskFull() const
     constexpr qint64 leastRoom = 1 << 20;
     const QStorageInfo disk(directory);
     return disk.bytesTotal() > 0 && disk.bytesAvailable() < leastRoom;
+}
+
+qint64 OutageFiles::roomNeeded() const
+{
+    constexpr qint64 forChanges = 8 << 20; // the log of the working copy grows to 4 MB
+    return (QFile::exists(workingCopy) ? 0 : QFileInfo(copy).size()) + forChanges;
+}
+
+bool OutageFiles::hasRoom(bool allocates) const
+{
+    const qint64 needed = roomNeeded();
+    if (const QStorageInfo disk(directory); disk.bytesTotal() > 0 && disk.bytesAvailable() < needed)
+        return false;
+    if (!allocates)
+        return true;
+    QTemporaryFile trial(directory + "/room-XXXXXX"_L1);
+    return trial.open() && (::fallocate(trial.handle(), 0, 0, needed) == 0 || (errno != ENOSPC && errno != EDQUOT));
 }
 
 DatabaseOptions localFileOptions(const QString &path)
@@ -79,6 +100,20 @@ Result<std::optional<CopyHeader>> verifyCopy(const QString &path)
     if (!damage)
         qWarning().noquote() << path << "could not be checked for damage, and is used as it is:" << damage.error().detail;
     return readCopyHeader(*copy);
+}
+
+Result<bool> makeWayForCopy(const OutageFiles &files, const QString &clusterId)
+{
+    const auto stored = verifyCopy(files.copy);
+    if (!stored && stored.error().messageId != fileDamaged)
+        return tl::unexpected(stored.error());
+    const auto header = stored.value_or(std::nullopt);
+    const bool isUnusable = !stored || (header && header->cluster.clusterId != clusterId);
+    if (isUnusable)
+        TRY(setAside(files.dataDirectory, {files.copy}, stored ? u"the copy is of another cluster"_s : u"the copy is damaged"_s));
+    else if (!header || header->layout != copyLayout())
+        removeSqliteFile(files.copy);
+    return isUnusable;
 }
 
 Result<void> writeCopyHeader(Database &copy, const CopyHeader &header)

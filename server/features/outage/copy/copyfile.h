@@ -13,25 +13,34 @@ struct CopyHeader
     QStringList databases; // "host/name"
     bool isMigrating = false; // the schema or the database
     QString layout; // the tables and columns; see copyLayout()
+    qint64 partlyUpdatedAt = 0; // when all but the alert states were copied, if that was later; otherwise 0
 
-    [[nodiscard]] TimePoint copiedAt() const { return fromEpochMillis(cluster.time); }
+    /// Its users, permissions and rules are of this time.
+    [[nodiscard]] TimePoint copiedAt() const { return fromEpochMillis(std::max(cluster.time, partlyUpdatedAt)); }
+    [[nodiscard]] bool isUsable(TimePoint now, Millis maxAge) const { return !isMigrating && now - copiedAt() < maxAge; }
 };
 template<>
 inline constexpr auto members<CopyHeader> =
-    MemberList{member("cluster", &CopyHeader::cluster), member("nodeId", &CopyHeader::nodeId), member("databases", &CopyHeader::databases),
-               member("migrating", &CopyHeader::isMigrating), member("layout", &CopyHeader::layout)};
+    MemberList{member("cluster", &CopyHeader::cluster),     member("nodeId", &CopyHeader::nodeId),
+               member("databases", &CopyHeader::databases), member("migrating", &CopyHeader::isMigrating),
+               member("layout", &CopyHeader::layout),       sparse("partlyUpdatedAt", &CopyHeader::partlyUpdatedAt)};
 
 /// The files of outage mode, in a directory that only the owner can read.
 struct OutageFiles
 {
-    explicit OutageFiles(const QString &dataDirectory) : directory(dataDirectory + QStringLiteral("/outage")) {}
+    explicit OutageFiles(QString data) : dataDirectory(std::move(data)) {}
     Result<void> createDirectory() const;
     [[nodiscard]] bool isDiskFull() const;
+    /// In bytes, for the working copy and the journal.
+    [[nodiscard]] qint64 roomNeeded() const;
+    /// A quota shows only if it @p allocates that room for a moment.
+    [[nodiscard]] bool hasRoom(bool allocates) const;
 
-    const QString directory;
+    const QString dataDirectory, directory = dataDirectory + QStringLiteral("/outage");
     const QString copy = directory + QStringLiteral("/copy.db");
     const QString workingDirectory = directory + QStringLiteral("/working"), workingCopy = workingDirectory + QStringLiteral("/copy.db");
     const QString readsEnded = directory + QStringLiteral("/reads-ended"); // exists after "admin end-outage-reads"
+    const QString readsAuthorised = workingDirectory + QStringLiteral("/reads-authorised"); // holds the operator's name
 };
 
 [[nodiscard]] DatabaseOptions localFileOptions(const QString &path);
@@ -41,11 +50,14 @@ void removeSqliteFile(const QString &path);
 [[nodiscard]] QString copyLayout();
 /// Creates or completes the schema.
 Result<void> migrateCopy(Database &copy);
-/// messageId of the only error that justifies discarding a file.
+/// messageId of the only error that justifies setting a file aside.
 inline const QString fileDamaged = QStringLiteral("outage.fileDamaged");
 /// Nullopt if there is no such file, or its first copy has not finished. Fails with `fileDamaged` if any part of it is damaged, and with
 /// another messageId if it cannot be read now.
 [[nodiscard]] Result<std::optional<CopyHeader>> verifyCopy(const QString &path);
+/// Call before the copy is updated from the cluster @p clusterId. Sets it aside if it is damaged or of another cluster, and returns true
+/// then. Removes one of that cluster which this program cannot continue.
+[[nodiscard]] Result<bool> makeWayForCopy(const OutageFiles &files, const QString &clusterId);
 [[nodiscard]] Result<std::optional<CopyHeader>> readCopyHeader(Database &copy);
 Result<void> writeCopyHeader(Database &copy, const CopyHeader &header);
 

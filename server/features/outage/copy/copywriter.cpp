@@ -56,7 +56,7 @@ Result<void> CopyWriter::readSchemas(Database &copy)
     return {};
 }
 
-Result<void> CopyWriter::copyTables(Database &copy, const ClusterFacts &cluster)
+Result<void> CopyWriter::copyTables(Database &copy, const ClusterFacts &cluster, bool omitsAlertStates)
 {
     constexpr qint64 minute = 60'000;
     const bool comparesAll = cluster.lastEvent != m_comparedEvent || std::abs(cluster.time - m_comparedAt) >= minute;
@@ -64,7 +64,8 @@ Result<void> CopyWriter::copyTables(Database &copy, const ClusterFacts &cluster)
         std::tie(m_comparedEvent, m_comparedAt) = std::pair(cluster.lastEvent, cluster.time);
     QStringList selects;
     for (std::size_t i = 0; i < m_tables.size(); ++i) {
-        if (comparesAll || m_tables[i].table().copied != Copied::AfterEvents)
+        const TableDeclaration &table = m_tables[i].table();
+        if ((comparesAll || table.copied != Copied::AfterEvents) && !(omitsAlertStates && table.isAlertState()))
             selects.append(m_tables[i].totalSql(i));
     }
     const auto totals = TRY(m_source->select(selects.join(" UNION ALL "_L1), {}, [](const Row &row) {
@@ -75,11 +76,11 @@ Result<void> CopyWriter::copyTables(Database &copy, const ClusterFacts &cluster)
     return {};
 }
 
-Result<std::optional<CopyHeader>> CopyWriter::update(CopyHeader header)
+Result<std::optional<CopyHeader>> CopyWriter::update(CopyHeader header, bool omitsAlertStates)
 {
     const auto copy = TRY(openCopy());
     auto stored = TRY(readCopyHeader(*copy));
-    if (m_storedTime != 0 && (!stored || stored->cluster.time != m_storedTime))
+    if ((omitsAlertStates && !stored) || (m_storedTime != 0 && (!stored || stored->cluster.time != m_storedTime)))
         return tl::unexpected(toError(SqlFailure::Moved));
     const bool mustWait = TRY(isMigrating());
     if (mustWait) { // a snapshot would block the migration
@@ -98,9 +99,11 @@ Result<std::optional<CopyHeader>> CopyWriter::update(CopyHeader header)
         if (cluster.clusterId != header.cluster.clusterId)
             return tl::unexpected(toError(SqlFailure::Emptied));
         header.cluster = std::move(cluster);
-        return copyTables(*copy, header.cluster);
+        return copyTables(*copy, header.cluster, omitsAlertStates);
     };
     TRY(inSnapshot(*m_source, copySnapshot, idleTransactionTimeout));
+    if (omitsAlertStates)
+        header.partlyUpdatedAt = std::exchange(header.cluster.time, stored->cluster.time);
     TRY(writeCopyHeader(*copy, header));
     TRY(transaction.commit());
     m_storedTime = header.cluster.time;

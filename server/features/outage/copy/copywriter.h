@@ -14,14 +14,15 @@ public:
     {}
 
     /// @p header names the node, the databases, the cluster and its clock offset. Fails if the source has another cluster's data. Returns
-    /// the stored header, which is missing only if a migration prevents the first copy.
-    Result<std::optional<CopyHeader>> update(CopyHeader header);
+    /// the stored header, which is missing only if a migration prevents the first copy. With @p omitsAlertStates, which requires an earlier
+    /// copy, those tables are neither read nor changed.
+    Result<std::optional<CopyHeader>> update(CopyHeader header, bool omitsAlertStates);
 
 private:
     [[nodiscard]] Result<std::unique_ptr<Database>> openCopy();
     [[nodiscard]] Result<bool> isMigrating();
     Result<void> readSchemas(Database &copy);
-    Result<void> copyTables(Database &copy, const ClusterFacts &cluster);
+    Result<void> copyTables(Database &copy, const ClusterFacts &cluster, bool omitsAlertStates);
 
     const std::unique_ptr<Database> m_source;
     const QString m_path;

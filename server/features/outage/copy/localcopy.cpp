@@ -68,50 +68,65 @@ bool LocalCopy::load()
     return true;
 }
 
-/// Also removes a copy that cannot be continued.
 Result<void> LocalCopy::connect(const QString &clusterId)
 {
     TRY(m_files.createDirectory());
     auto source = TRY(Database::open(m_node.database));
-    const auto stored = verifyCopy(m_files.copy);
-    if (!stored && stored.error().messageId != fileDamaged)
-        return tl::unexpected(stored.error());
-    const auto header = stored.value_or(std::nullopt);
-    const bool isUnusable = !stored || (header && header->cluster.clusterId != clusterId);
-    if (isUnusable)
-        warn(userText("outage.copyDiscarded", u"The local copy of the database was damaged or from another cluster, and was discarded."_s),
+    const bool isSetAside = TRY(makeWayForCopy(m_files, clusterId));
+    if (isSetAside)
+        warn(userText("outage.copySetAside", u"The local copy of the database was damaged or from another cluster, and was set aside."_s),
              10min);
-    if (isUnusable || !header || header->layout != copyLayout()) {
+    if (!QFile::exists(m_files.copy))
         setHeader(std::nullopt);
-        removeSqliteFile(m_files.copy);
-    }
     m_verifiedAt = m_node.boot.now();
     m_writer = std::make_unique<CopyWriter>(std::move(source), m_files.copy, [this] { return m_isStopping.load(); });
     return {};
 }
 
-Result<void> LocalCopy::update(const QString &clusterId)
+Result<void> LocalCopy::update(const QString &clusterId, bool omitsAlertStates)
 {
     if (m_files.isDiskFull())
         return fail(ErrorCode::Unavailable, userText("outage.diskFull", u"the disk is full"_s));
     if (!m_writer || m_node.boot.now() > m_verifiedAt + 1h)
         TRY(connect(clusterId));
     static const QString layout = copyLayout();
-    auto stored = TRY(m_writer->update({.cluster = {.clusterId = clusterId, .clockOffset = m_node.clockOffset().count()},
-                                        .nodeId = m_node.nodeId,
-                                        .databases = m_source.databases,
-                                        .layout = layout}));
-    if (header() || !stored || !stored->isMigrating)
-        setHeader(std::move(stored));
+    auto stored = m_writer->update({.cluster = {.clusterId = clusterId, .clockOffset = m_node.clockOffset().count()},
+                                    .nodeId = m_node.nodeId,
+                                    .databases = m_source.databases,
+                                    .layout = layout},
+                                   omitsAlertStates);
+    if (!stored) {
+        m_writer.reset();
+        return tl::unexpected(stored.error());
+    }
+    if (header() || !*stored || !(*stored)->isMigrating)
+        setHeader(*std::move(stored));
     if (m_node.health.isReady())
         QFile::remove(m_files.readsEnded);
     return {};
+}
+
+void LocalCopy::checkRoom()
+{
+    const bool allocates = m_lacksRoom || m_node.boot.now() >= m_allocatesAt;
+    if (allocates)
+        m_allocatesAt = m_node.boot.now() + 1min;
+    m_lacksRoom = header() && !m_files.hasRoom(allocates);
+    m_node.warnings.set(
+        {.kind = u"outage-room"_s,
+         .text = userText("outage.noRoom", u"The data directory lacks the %1 MB that outage mode needs."_s,
+                          m_files.roomNeeded() / 1'000'000 + 1),
+         .advice = userText("outage.noRoomAdvice",
+                            u"Free some space, or enlarge the volume. Otherwise the node cannot work during a database outage."_s)},
+        m_lacksRoom);
 }
 
 void LocalCopy::run()
 {
     if (!m_isLoaded) {
         m_isLoaded = load();
+        m_hasTriedToLoad = true;
+        m_hasTriedToLoad.notify_all();
         return;
     }
     const Millis startedAt = m_node.boot.now();
@@ -122,14 +137,15 @@ void LocalCopy::run()
     }
     if (clusterId.isEmpty() || startedAt < m_earliestAt || (!m_isWanted.exchange(false) && startedAt < m_dueAt))
         return;
-    const auto updated = update(clusterId);
+    const auto updated = update(clusterId, false);
+    const bool isPartlyUpdated = !updated && header() && !m_source.readableCluster().isEmpty() && update(clusterId, true);
+    checkRoom();
     const Millis now = m_node.boot.now();
     m_failures = updated ? 0 : m_failures + 1;
     // Early updates take at most a twentieth of the time. After failures, the pause grows to 30 s.
-    m_earliestAt = now + (updated ? std::min<Millis>(20 * (now - startedAt), interval - 1s) : std::min(m_failures, 15) * 2s);
-    m_dueAt = updated ? startedAt + interval - 500ms : now;
-    if (!updated)
-        m_writer.reset();
+    m_earliestAt = now + (updated ? std::min<Millis>(20 * (now - startedAt), timers::copyInterval - 1s)
+                                  : std::min(m_failures, isPartlyUpdated ? 1 : 15) * 2s);
+    m_dueAt = updated ? startedAt + timers::copyInterval - 500ms : now;
     if (m_failures > 1 && !m_isStopping) // the first failure may be the beginning of an outage
         warn(userText("outage.copyFailed", u"The local copy of the database cannot be updated: %1"_s, updated.error().detail), 0ms);
     else if (updated && now >= m_warnsUntil)

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "features/outage/copy/copywriter.h"
+#include "platform/cluster/outagetimers.h"
 #include "platform/cluster/repeatingthread.h"
 #include "platform/feature/nodebase.h"
 
@@ -10,8 +11,6 @@ namespace mdash {
 class LocalCopy
 {
 public:
-    static constexpr Millis interval{5'000};
-
     struct Source
     {
         QString nodeId; // as known before the node has joined
@@ -24,6 +23,9 @@ public:
 
     /// Null unless there is a complete copy that this node made of the configured database.
     [[nodiscard]] std::shared_ptr<const CopyHeader> header() const;
+    /// Returns once header() shows what an earlier run has left.
+    void waitUntilLoaded() const { m_hasTriedToLoad.wait(false); }
+    [[nodiscard]] bool lacksRoom() const { return m_lacksRoom; }
     /// Updates it within a second.
     void updateSoon();
 
@@ -31,7 +33,8 @@ private:
     void run();
     bool load();
     Result<void> connect(const QString &clusterId);
-    Result<void> update(const QString &clusterId);
+    Result<void> update(const QString &clusterId, bool omitsAlertStates);
+    void checkRoom();
     void setHeader(std::optional<CopyHeader> header);
     void warn(const UserText &problem, Millis atLeastFor);
 
@@ -40,12 +43,12 @@ private:
     const Source m_source;
     mutable std::mutex m_mutex; // guards m_header
     std::shared_ptr<const CopyHeader> m_header;
-    std::atomic<bool> m_isWanted{false}, m_isStopping{false};
+    std::atomic<bool> m_isWanted{false}, m_isStopping{false}, m_hasTriedToLoad{false}, m_lacksRoom{false};
     // The thread's own. Times are by the boot clock.
     std::unique_ptr<CopyWriter> m_writer;
     bool m_isLoaded = false;
     int m_failures = 0; // in a row
-    Millis m_earliestAt{0}, m_dueAt{0}, m_verifiedAt{0}, m_warnsUntil{0};
+    Millis m_earliestAt{0}, m_dueAt{0}, m_verifiedAt{0}, m_warnsUntil{0}, m_allocatesAt{0};
     RepeatingThread m_thread;
 };
 

@@ -1,6 +1,8 @@
 #include "features/outage/copy/workingcopy.h"
 
+#include "api/describedjson.h"
 #include "base/try.h"
+#include "platform/storage/standin.h"
 #include "platform/storage/tabledeclaration.h"
 
 #include <QDir>
@@ -11,24 +13,21 @@ namespace mdash {
 
 namespace {
 
-Result<void> adaptToOneNode(Database &copy, const CopyHeader &header)
+Result<void> adaptToOneNode(Database &copy, const CopyHeader &header, TimePoint now)
 {
     TRY(copy.execute(u"UPDATE schema_state SET cluster_id = ?, key_check = ?"_s, {header.cluster.clusterId, header.cluster.keyCheck}));
     TRY(copy.execute(u"UPDATE cluster_event_seq SET last_id = ?"_s, {header.cluster.lastEvent}));
     // The journal tells attempts apart by their owner, so this incarnation must differ from all others of the node.
-    TRY(copy.execute(
-        u"INSERT INTO cluster_node (node_id, incarnation, host_id, name, address, release_no, version, state, started_at,"
-        " heartbeat_at, clock_offset, last_event, fingerprints, detail) VALUES (?, DBNOW, '', '', '', 0, '', 'gone', 0, 0, 0, 0,"
-        " '{}', '{}')"_s,
-        {header.nodeId}));
+    TRY(copy.execute(u"INSERT INTO cluster_node (node_id, incarnation, host_id, name, address, release_no, version, state, started_at,"
+                     " heartbeat_at, clock_offset, last_event, fingerprints, detail) VALUES (?, ?, '', '', '', 0, '', 'gone', 0, 0, 0, 0,"
+                     " '{}', '{}')"_s,
+                     {header.nodeId, epochMillisOf(now)}));
     // Posted alerts expire again once a post has shown that their sender reaches outage mode.
     TRY(copy.execute(u"UPDATE alert_received SET look_at = ?"_s, {epochMillisOf(TimePoint::max())}));
-    // The heartbeat of resources/heartbeat must stop, so that its receiver reports the outage even if nothing else arrives.
-    return copy.run(u"UPDATE alert_rule SET is_paused = 1 WHERE definition LIKE '%predictable_pulse%'"
-                    " AND (uid = 'heartbeat' OR definition LIKE '%\"datasourceUid\":\"heartbeat\"%')"_s);
+    return {};
 }
 
-Result<CopyHeader> createWorkingCopy(const OutageFiles &files)
+Result<CopyHeader> createWorkingCopy(const OutageFiles &files, TimePoint now)
 {
     const QString unfinished = files.workingCopy + ".new"_L1;
     const auto cannotCreate = fail(ErrorCode::Unavailable, userText("outage.cannotCreate", u"%1 cannot be created"_s, files.workingCopy));
@@ -41,16 +40,16 @@ Result<CopyHeader> createWorkingCopy(const OutageFiles &files)
     const auto header = TRY(readCopyHeader(*file));
     if (!header)
         return cannotCreate;
-    TRY(file->transact([&](Transaction &) { return adaptToOneNode(*file, *header); }));
+    TRY(file->transact([&](Transaction &) { return adaptToOneNode(*file, *header, now); }));
     file.reset();
     if (!QFile::rename(unfinished, files.workingCopy))
         return cannotCreate;
     return *header;
 }
 
-Result<CopyRestrictions> restrictionsOf(Database &copy, const CopyHeader &header)
+Result<StandIn> restrictionsOf(Database &copy)
 {
-    CopyRestrictions restrictions{.clockOffset = Millis(header.cluster.clockOffset)};
+    StandIn restrictions;
     // An earlier release may have made the copy without the rows of a table.
     const auto restrict = [&](const Row &row) {
         const Copied copied = declarationOf(row.text(0)).copied;
@@ -66,10 +65,10 @@ Result<CopyRestrictions> restrictionsOf(Database &copy, const CopyHeader &header
 
 } // namespace
 
-Result<WorkingCopy> WorkingCopy::open(const OutageFiles &files, const CopyHeader &current)
+Result<WorkingCopy> WorkingCopy::open(const OutageFiles &files, const CopyHeader &current, std::function<TimePoint()> now)
 {
     const auto earlier = verifyCopy(files.workingCopy).value_or(std::nullopt);
-    CopyHeader header = TRY(earlier && earlier->cluster.time == current.cluster.time ? *earlier : createWorkingCopy(files));
+    CopyHeader header = TRY(earlier && earlier->copiedAt() == current.copiedAt() ? *earlier : createWorkingCopy(files, now()));
     if (header.cluster.clusterId != current.cluster.clusterId)
         return fail(ErrorCode::Internal, u"%1 is from another cluster"_s.arg(files.copy));
     DatabaseOptions options = localFileOptions(files.workingCopy);
@@ -77,9 +76,34 @@ Result<WorkingCopy> WorkingCopy::open(const OutageFiles &files, const CopyHeader
     TRY(migrateCopy(*copy)); // the program may have been upgraded during the outage
     TRY(copy->run(u"UPDATE cluster_node SET state = 'gone', ended = 'left'"_s));
     TRY(copy->run(u"UPDATE alert_shard SET owner = '', lease_until = 1, resumed_at = 0"_s)); // long expired, so OutageRecovery begins
-    CopyRestrictions restrictions = TRY(restrictionsOf(*copy, header));
-    options.restrictions = std::make_shared<const CopyRestrictions>(std::move(restrictions));
+    StandIn standIn = TRY(restrictionsOf(*copy));
+    standIn.now = std::move(now);
+    options.standIn = std::make_shared<const StandIn>(std::move(standIn));
     return WorkingCopy{std::move(header), std::move(options)};
+}
+
+Result<CopyHeader> WorkingCopy::refresh(const OutageFiles &files, const CopyHeader &present)
+{
+    const auto file = TRY(Database::open(localFileOptions(files.workingCopy))); // closing it rolls back
+    TRY(file->execute(u"ATTACH DATABASE ? AS newer"_s, {files.copy}));
+    TRY(file->run(u"BEGIN"_s)); // a Transaction would lock the local copy too
+    TRY(writeCopyHeader(*file, present)); // waits for the lock
+    const auto text = TRY(file->selectOne(u"SELECT body FROM newer.copy_header"_s, {}, [](const Row &row) { return row.utf8(0); }));
+    CopyHeader header = TRY(readResponse<CopyHeader>(text.value_or(std::string())));
+    if (header.cluster.clusterId != present.cluster.clusterId || header.layout != present.layout)
+        return fail(ErrorCode::Conflict, u"the local copy is of another cluster or release"_s);
+    for (const TableDeclaration &table : declaredTables()) {
+        if (!table.hasCopiedRows() || (table.alerting != AlertingUse::None && table.alerting != AlertingUse::Definitions))
+            continue;
+        TRY(file->run(u"DELETE FROM main.%1 WHERE copy_hash NOT IN (SELECT copy_hash FROM newer.%1)"_s.arg(table.name)));
+        TRY(file->run(u"INSERT OR REPLACE INTO main.%1 SELECT * FROM newer.%1"
+                      " WHERE copy_hash NOT IN (SELECT copy_hash FROM main.%1 WHERE copy_hash IS NOT NULL)"_s.arg(table.name)));
+    }
+    header.partlyUpdatedAt = epochMillisOf(header.copiedAt());
+    header.cluster.time = present.cluster.time;
+    TRY(writeCopyHeader(*file, header));
+    TRY(file->run(u"COMMIT"_s));
+    return header;
 }
 
 void WorkingCopy::remove(const OutageFiles &files)

@@ -3,12 +3,27 @@
 #include "base/timestamp.h"
 #include "base/try.h"
 #include "features/alerting/evaluation/alertrecorder.h"
+#include "features/alerting/outbox/outboxstore.h"
 #include "features/alerting/states/alertstatesstore.h"
 
 using namespace Qt::Literals::StringLiterals;
 using namespace std::chrono_literals;
 
 namespace mdash {
+
+namespace {
+
+/// The last outage's resolution may be claimed but not sent, and no flush would replace it.
+Result<void> withdrawResolutions(Database &database)
+{
+    SqlValues keys;
+    TRY(database.forEach(u"SELECT nkey FROM alert_outbox WHERE state = 'claimed' AND amb = 0 AND resolved > 0"
+                         " AND group_id IN (SELECT group_id FROM alert_group_member WHERE rule_uid = ?)"_s,
+                         {QString(databaseRuleUid)}, [&](const Row &row) { keys.push_back(SqlValue::text(row.utf8(0))); }));
+    return OutboxStore(database).supersede(keys);
+}
+
+} // namespace
 
 Result<void> DatabaseAlert::write(const AlertInstance &alert)
 {
@@ -22,7 +37,11 @@ Result<void> DatabaseAlert::write(const AlertInstance &alert)
         TRY(m_database.forEach(u"SELECT 1 FROM schema_state {forupdate}"_s, {}, [](const Row &) {}));
         const auto stored = TRY(AlertStatesStore(m_database).instance(alert.orgId, alert.ruleUid, alert.labelsHash));
         const bool isWritten = stored && (alert.isFiring() ? stored->isFiring() : stored->since >= alert.startsAt);
-        return isWritten ? Result<void>() : AlertRecorder(m_database, {}).write(record, *config);
+        if (isWritten)
+            return {};
+        if (alert.isFiring())
+            TRY(withdrawResolutions(m_database));
+        return AlertRecorder(m_database, {}).write(record, *config);
     });
 }
 
@@ -41,6 +60,13 @@ Result<void> DatabaseAlert::fire(TimePoint unavailableSince, TimePoint now)
                   .startsAt = now,
                   .since = now,
                   .lastTick = now});
+}
+
+Result<bool> DatabaseAlert::isStillOpen()
+{
+    const auto member = TRY(m_database.selectOne(u"SELECT 1 FROM alert_group_member WHERE rule_uid = ? LIMIT 1"_s,
+                                                 {QString(databaseRuleUid)}, [](const Row &) { return true; }));
+    return member.has_value();
 }
 
 Result<void> DatabaseAlert::resolve(const AlertInstance &firing, TimePoint now)

@@ -9,12 +9,12 @@ namespace mdash {
 class DatabaseAlert
 {
 public:
-    static constexpr Millis firesAfter{60'000};
-
     DatabaseAlert(Database &database, NotificationConfigStore &configs) : m_database(database), m_configs(configs) {}
 
     /// On the working copy. Does nothing if it is firing.
     Result<void> fire(TimePoint unavailableSince, TimePoint now);
+    /// On the working copy. Whether its receivers may not know yet that an earlier outage has ended.
+    [[nodiscard]] Result<bool> isStillOpen();
     /// In the database, which has never seen @p firing. Does nothing if another node was faster.
     Result<void> resolve(const AlertInstance &firing, TimePoint now);
 

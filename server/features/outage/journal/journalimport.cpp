@@ -5,50 +5,11 @@
 #include "features/identity/sessions/sessionsstore.h"
 #include "features/identity/sessions/signedoutuser.h"
 #include "features/outage/journal/deliveryentry.h"
-#include "platform/cluster/leases.h"
-#include "platform/http/response.h"
+#include "platform/cluster/clusterhistory.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
-
-OutageEntries entriesOfPostedAlerts(OrgId orgId, const ReceivedAlerts &alerts, TimePoint postedAt)
-{
-    OutageEntries entries;
-    for (const auto &[hash, alert] : alerts) {
-        std::string body;
-        JsonWriter json(body);
-        json.beginObject().member("labels", writeLabels(alert.labels)).member("annotations", writeLabels(alert.annotations));
-        json.member("startsAt", epochMillisOf(alert.startsAt)).member("endsAt", epochMillisOf(alert.endsAt)).endObject();
-        entries.push_back({OutageEntry::postedAlert,
-                           u"%1/%2"_s.arg(orgId.value).arg(QString::fromStdString(hash)),
-                           epochMillisOf(postedAt),
-                           {std::move(body)}});
-    }
-    return entries;
-}
-
-OutageEntry entryOfEvent(const QString &kind, const QString &nodeName, TimePoint time)
-{
-    std::string row = jsonBody([&](JsonWriter &json) {
-        json.beginObject().member("happened_at", epochMillisOf(time)).member("kind", kind).member("node", nodeName);
-        json.member("subject", "").member("detail", "").endObject();
-    });
-    return {
-        OutageEntry::event, u"%1/%2/%3"_s.arg(kind, nodeName, QString::number(epochMillisOf(time))), epochMillisOf(time), {std::move(row)}};
-}
-
-OutageEntry entryOfRevocation(qint64 eventId, const QString &payload, TimePoint time)
-{
-    return {OutageEntry::revocation, QString::number(eventId), epochMillisOf(time), {jsonBody([&](JsonWriter &json) {
-                json.beginObject().member("payload", payload).endObject();
-            })}};
-}
-
-JournalImport::JournalImport(WorkerBase &worker, Services services)
-    : databaseAlert(worker.database, services.configs), m_node(worker.node), m_database(worker.database),
-      m_silences(worker.database, services.silences, services.authorizer), m_received(services.received)
-{}
 
 /// @p entries are from one post.
 Result<void> JournalImport::applyPostedAlerts(std::span<const OutageEntry> entries)
@@ -62,16 +23,15 @@ Result<void> JournalImport::applyPostedAlerts(std::span<const OutageEntry> entri
             fromEpochMillis(body["endsAt"].integer())};
     }
     for (const auto &[orgId, alerts] : byOrganisation)
-        TRY(m_received.replay(orgId, alerts, fromEpochMillis(entries.front().time)));
+        TRY(m_services.received.replay(orgId, alerts, fromEpochMillis(entries.front().time)));
     return {};
 }
 
 Result<void> JournalImport::applyDelivery(const OutageEntry &entry)
 {
     JournalledAttempt delivery = TRY(attemptOfEntry(entry));
-    const TimePoint now = m_node.clock.now() + m_node.clockOffset();
-    const Millis retention = m_node.settings->duration(u"unified_alerting"_s, u"notification_log_retention"_s);
-    if ((m_isOnCopy && delivery.record.owner == m_node.leases->owner()) || delivery.report.endedAt < now - retention)
+    const TimePoint now = m_services.now();
+    if (delivery.record.owner == m_services.ownerOnCopy || delivery.report.endedAt < now - m_services.logRetention)
         return {};
     for (JournalRecord::Member &each : delivery.record.members) {
         if (each.instance.ruleUid == receivedRuleUid && each.instance.isFiring())
@@ -80,6 +40,32 @@ Result<void> JournalImport::applyDelivery(const OutageEntry &entry)
             TRY(databaseAlert.resolve(each.instance, now));
     }
     return repairNotification(m_database, delivery, m_isOnCopy ? RepairCause::OutageOnCopy : RepairCause::Outage).map([](bool) {});
+}
+
+Result<void> JournalImport::endSilence(const OutageEntry &entry, const QString &author)
+{
+    return m_database.transact([&](Transaction &) -> Result<void> {
+        const qint64 ended = TRY(m_database.execute(
+            u"UPDATE alert_silence SET starts_at = CASE WHEN starts_at > SCANNOW THEN SCANNOW ELSE starts_at END, ends_at = SCANNOW,"
+            " updated_at = updated_at + 1 WHERE id = ? AND updated_at = ? AND ends_at > SCANNOW"_s,
+            {entry.key, entry.time}));
+        return ended > 0 ? recordHistory(m_database, u"outage-silence-ended"_s, {}, entry.key, author) : Result<void>();
+    });
+}
+
+/// Keeps a later change. In the shared database, ends the silence if its author is no longer allowed to write it.
+Result<void> JournalImport::applySilence(const OutageEntry &entry, const JsonValue &body)
+{
+    TRY(m_database.transact([&](Transaction &) -> Result<void> {
+        const auto found = [](const Row &) { return true; };
+        const auto organisation =
+            TRY(m_database.selectOne(u"SELECT 1 FROM org WHERE id = ? {forupdate}"_s, {OrgId{body["row"]["org_id"].integer()}}, found));
+        const auto stored =
+            TRY(m_database.selectOne(u"SELECT 1 FROM alert_silence WHERE id = ? AND updated_at >= ?"_s, {entry.key, entry.time}, found));
+        return organisation && !stored ? m_rows.write(u"alert_silence"_s, body["row"]) : Result<void>();
+    }));
+    auto allowed = m_isOnCopy ? Result<void>() : m_services.requireAuthor(entry, body);
+    return allowed || allowed.error().code == ErrorCode::Unavailable ? allowed : endSilence(entry, body["author"].text());
 }
 
 Result<void> JournalImport::applySession(const JsonValue &row)
@@ -125,7 +111,7 @@ Result<void> JournalImport::applyOne(const OutageEntry &entry)
     const JsonDocument document = TRY(JsonDocument::parse(entry.body.text));
     const JsonValue body = document.root();
     if (entry.kind == OutageEntry::silence)
-        return m_silences.apply(entry, body, !m_isOnCopy);
+        return applySilence(entry, body);
     if (entry.kind == OutageEntry::session)
         return applySession(body);
     if (m_isOnCopy)
@@ -138,8 +124,9 @@ Result<void> JournalImport::applyOne(const OutageEntry &entry)
     return {};
 }
 
-Result<void> JournalImport::apply(const OutageEntries &entries)
+Result<OutageEntries> JournalImport::apply(const OutageEntries &entries)
 {
+    OutageEntries rejected;
     for (auto first = entries.begin(); first != entries.end();) {
         const bool isPost = first->kind == OutageEntry::postedAlert;
         const auto end = std::find_if(first + 1, entries.end(), [&](const OutageEntry &each) {
@@ -147,13 +134,15 @@ Result<void> JournalImport::apply(const OutageEntries &entries)
         });
         auto applied = isPost ? applyPostedAlerts({first, end}) : applyOne(*first);
         if (!applied && applied.error().code == ErrorCode::Unavailable)
-            return applied;
-        if (!applied)
+            return tl::unexpected(applied.error());
+        if (!applied) {
             qCritical().noquote() << "failed to apply an entry of the outage journal" << "kind" << first->kind << "key" << first->key
                                   << "reason" << applied.error().detail;
+            rejected.push_back(*first);
+        }
         first = end;
     }
-    return {};
+    return rejected;
 }
 
 } // namespace mdash

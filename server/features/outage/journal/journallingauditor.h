@@ -17,9 +17,7 @@ public:
     [[nodiscard]] Reply serve(const Route &route, const Request &request, const Principal &caller, const Handler &result) override;
 
 private:
-    Result<void> addSilences(OutageEntries &entries, const Route &route, const Principal &caller, qint64 since);
-    Result<void> addSession(OutageEntries &entries, const Principal &caller);
-    Result<void> addAuditEvent(OutageEntries &entries, const Request &request);
+    Result<OutageEntries> entriesOfSession(const Principal &caller);
 
     Auditor &m_auditor;
     Database &m_database;

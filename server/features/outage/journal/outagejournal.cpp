@@ -2,9 +2,8 @@
 
 #include "base/try.h"
 #include "features/outage/copy/copyfile.h"
+#include "platform/cluster/setaside.h"
 #include "platform/crypto/random.h"
-
-#include <QFile>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -20,12 +19,11 @@ Result<qint64> journalEndOf(Database &file)
 
 } // namespace
 
-Result<std::shared_ptr<OutageJournal>> OutageJournal::open(const QString &path)
+Result<std::shared_ptr<OutageJournal>> OutageJournal::open(const QString &path, const QString &dataDirectory)
 {
     if (const auto intact = verifyCopy(path); !intact && intact.error().messageId == fileDamaged) {
         qCritical().noquote() << "the outage journal is damaged, and is set aside:" << intact.error().detail;
-        QFile::rename(path, path + ".damaged"_L1);
-        removeSqliteFile(path);
+        TRY(setAside(dataDirectory, {path}, u"the journal is damaged"_s));
     }
     const auto file = TRY(Database::open(localFileOptions(path)));
     TRY(file->run(u"CREATE TABLE IF NOT EXISTS entry (id {serial}, kind TEXT, name TEXT, time BIGINT, body TEXT, UNIQUE (kind, name))"_s));

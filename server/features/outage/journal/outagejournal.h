@@ -13,7 +13,7 @@ struct OutageEntry
 {
     // A node passes on kinds that it does not know.
     static constexpr QLatin1StringView delivery{"delivery"}, postedAlert{"alert"}, silence{"silence"}, session{"session"};
-    static constexpr QLatin1StringView revocation{"revocation"}, audit{"audit"}, event{"event"};
+    static constexpr QLatin1StringView revocation{"revocation"}, audit{"audit"}, event{"event"}, result{"result"};
 
     QString kind, key;
     qint64 time = 0; // epoch ms by the database's clock
@@ -39,8 +39,8 @@ inline constexpr auto members<JournalPage> =
 class OutageJournal
 {
 public:
-    /// Replaces a damaged file.
-    [[nodiscard]] static Result<std::shared_ptr<OutageJournal>> open(const QString &path);
+    /// Sets a damaged file aside.
+    [[nodiscard]] static Result<std::shared_ptr<OutageJournal>> open(const QString &path, const QString &dataDirectory);
     OutageJournal(DatabaseOptions file, qint64 end);
 
     /// Ignores entries that are known or outdated. The others are on disk when this returns.
@@ -50,6 +50,8 @@ public:
     [[nodiscard]] qint64 end() const { return m_end; }
     /// Positions are valid together with this.
     [[nodiscard]] const QString &id() const { return m_id; }
+
+    std::atomic<bool> hasRejectedEntries{false}; // a database could not apply them
 
 private:
     const DatabaseOptions m_file;

@@ -1,37 +1,87 @@
 #include "features/outage/mode/databasewatch.h"
 
-#include "features/outage/copy/diskprobe.h"
-#include "platform/storage/databasegate.h"
-
-using namespace std::chrono_literals;
+using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
-void DatabaseWatch::update(bool isFullElsewhere)
+/// A healthy node never probes.
+void DatabaseWatch::probeTables(const Hints &hints)
 {
-    const Millis now = m_node.boot.now();
-    m_access = m_host.access();
-    const bool mayBeFull =
-        isWorking() && (isFullElsewhere || m_probe->isFull || m_node.database.gate->writes.state() == WriteMonitor::State::Full);
-    if (mayBeFull && now >= m_probeAt && !m_probe->isRunning.exchange(true)) {
-        m_probeAt = now + 2s;
-        const auto check = [probe = m_probe](OutageWork &work) {
-            probe->isFull = isDatabaseFull(work.database);
-            probe->isRunning = false;
-        };
-        if (!m_workers(check))
-            m_probe->isRunning = false;
+    DatabaseGate &gate = *m_context.host.gate;
+    const bool mayBeFull = hints.isFullElsewhere || m_tables.isDiskFull || gate.writes.state() == WriteMonitor::State::Full;
+    const bool isSuspect = mayBeFull || hints.isBlockedElsewhere || !m_tables.text.isEmpty() || gate.refusals != m_probedRefusals;
+    if (!m_probe.isPending()) {
+        if (!isSuspect || now() < m_probeAt || (m_isSlow && m_tables.text.isEmpty()))
+            return;
+        m_probedRefusals = gate.refusals;
     }
-    if (isWorking() && m_probe->isFull)
+    const auto probed =
+        m_probe.poll(m_context.workers, [mayBeFull](OutageWork &work) { return probeAlertingTables(work.database, mayBeFull); });
+    if (!probed)
+        return;
+    m_probeAt = now() + 2 * timers::outageRound;
+    if (*probed)
+        m_tables = **probed;
+    else
+        --m_probedRefusals; // another worker may have a connection
+    m_isDiskFull = m_tables.isDiskFull;
+}
+
+UserText DatabaseWatch::findObstacle(const Hints &hints) const
+{
+    if (!m_tables.text.isEmpty())
+        return m_tables.text;
+    if (m_isSlow && hints.hasCopy)
+        return userText("outage.databaseSlow", u"a round trip takes %1 ms or more"_s, timers::slowRoundTrip.count());
+    if (m_context.control.work->isFailing() && now() - m_lostAt >= timers::reconnection)
+        return userText("outage.workFails", u"its statements or connections fail; see the node's log"_s);
+    return hints.isYielding ? userText("outage.noEvaluator", u"no node that evaluates rules has the database"_s) : UserText();
+}
+
+void DatabaseWatch::warn()
+{
+    const bool isLasting = m_blockedSince && now() - *m_blockedSince >= 2 * timers::outageRound;
+    m_context.warnings.set(
+        {.kind = u"alerting-blocked"_s,
+         .level = FindingLevel::Red,
+         .text = userText("outage.blocked", u"Alerting cannot use the database: %1."_s, m_obstacle),
+         .advice = userText(
+             "outage.blockedAdvice",
+             u"Check the database's locks, connection limit and latency. If no node can use it, notifications continue in outage mode."_s)},
+        isLasting);
+    if (m_reportsBlocked.exchange(isLasting) == isLasting)
+        return;
+    if (isLasting)
+        qWarning().noquote() << "alerting cannot use the database:" << m_obstacle;
+    if (isServing())
+        m_context.host.sendHeartbeat();
+}
+
+void DatabaseWatch::update(const DatabaseStatus &status, const Hints &hints)
+{
+    m_access = status.access;
+    m_isSlow = status.roundTrip >= timers::slowRoundTrip;
+    if (isServing())
+        probeTables(hints);
+    if (isServing() && m_tables.isDiskFull)
         m_access = DatabaseAccess::Unwritable;
+    m_obstacle = findObstacle(hints);
+
+    if (m_access == DatabaseAccess::Starting)
+        m_startedAt = now();
     if (m_access == DatabaseAccess::Unreadable)
-        m_unreadableAt = now;
-    if (!isWorking())
-        m_failedAt = now;
-    if (isLost() && !m_lostAt)
-        m_lostAt = now;
-    if (workingFor() >= stableAfter)
-        m_lostAt.reset();
+        m_unreadableAt = now();
+    if (isLost())
+        m_lostAt = now();
+    if (isFailing()) {
+        m_failedAt = now();
+        m_failingSince = m_failingSince.value_or(now());
+    }
+    m_blockedSince = isBlocked() ? std::optional(m_blockedSince.value_or(now())) : std::nullopt;
+    // A database that fails again before the notifications have caught up would otherwise delay them without end.
+    if (workingFor() >= (m_context.control.work->isCatchingUp ? timers::maxPeerWait : timers::stableDatabase))
+        m_failingSince.reset();
+    warn();
 }
 
 } // namespace mdash

@@ -1,52 +1,73 @@
 #pragma once
 
-#include "features/outage/mode/outagehost.h"
+#include "features/outage/copy/tableprobe.h"
+#include "features/outage/mode/workercall.h"
+#include "platform/cluster/outagetimers.h"
 
 namespace mdash {
 
-/// For how long the node has had, or lacked, a working database. It counts only what it has observed, so a process that was frozen does not
-/// mistake that for an outage. Use from one thread, unless noted.
+/// Judges the database by the heartbeats and by the work of alerting, and keeps the time of its failure. It counts only what it has
+/// observed, so a process that was frozen does not mistake that for an outage. Use from one thread, unless noted.
 class DatabaseWatch
 {
 public:
-    /// A database that works for less than this does not end an outage.
-    static constexpr Millis stableAfter{5'000};
+    explicit DatabaseWatch(const OutageContext &context) : m_context(context) {}
 
-    DatabaseWatch(NodeBase &node, const OutageHost &host, PostTo<OutageWork> workers)
-        : m_node(node), m_host(host), m_workers(std::move(workers))
-    {}
+    struct Hints
+    {
+        bool isBlockedElsewhere = false, isFullElsewhere = false; // as other nodes say
+        bool isYielding = false; // see mustYield()
+        bool hasCopy = false; // without one, a slow database is better than none
+    };
+    /// Call in each round.
+    void update(const DatabaseStatus &status, const Hints &hints);
+    /// Call while another node does the alerting. An outage of the cluster begins only when that ends.
+    void restartFailure() { m_failingSince = now(); }
 
-    /// Call every second. @p isFullElsewhere: another node says that the disk is full.
-    void update(bool isFullElsewhere);
-    /// Call while a peer has the database. An outage of the cluster begins only when that ends.
-    void restartLoss() { m_lostAt = m_node.boot.now(); }
-
-    [[nodiscard]] DatabaseAccess access() const { return m_access; }
+    // While the node runs, it is one of these three:
     [[nodiscard]] bool isLost() const { return m_access == DatabaseAccess::Unreadable || m_access == DatabaseAccess::Unwritable; }
-    [[nodiscard]] bool isWorking() const { return m_access == DatabaseAccess::Working; }
+    /// Requests can use the database, but alerting cannot.
+    [[nodiscard]] bool isBlocked() const { return isServing() && !m_obstacle.isEmpty(); }
+    [[nodiscard]] bool isWorking() const { return isServing() && m_obstacle.isEmpty(); }
+
+    [[nodiscard]] bool isServing() const { return m_access == DatabaseAccess::Serving; }
+    [[nodiscard]] bool isFailing() const { return isLost() || isBlocked(); }
+    /// Short recoveries count as part of the failure. A single failed statement does not continue it.
+    [[nodiscard]] bool isFailingFor(Millis time) const
+    {
+        return (isLost() || m_reportsBlocked) && m_failingSince && now() - *m_failingSince >= time;
+    }
+    [[nodiscard]] bool isServingSteadily() const { return isServing() && now() - m_lostAt >= timers::stableDatabase; }
+    [[nodiscard]] bool isWorkingSteadily() const { return isWorking() && now() - m_failedAt >= timers::stableDatabase; }
+    [[nodiscard]] Millis workingFor() const { return now() - std::max(m_failedAt, m_startedAt); }
     /// False in the moment between a reconnection and the first heartbeat.
     [[nodiscard]] bool isOnlyReadable() const
     {
-        return m_access == DatabaseAccess::Unwritable && m_node.boot.now() - m_unreadableAt >= stableAfter;
+        return m_access == DatabaseAccess::Unwritable && now() - m_unreadableAt >= timers::stableDatabase;
     }
-    [[nodiscard]] bool isStable() const { return isWorking() && !m_lostAt; }
-    [[nodiscard]] bool isLostFor(Millis time) const { return isLost() && m_lostAt && m_node.boot.now() - *m_lostAt >= time; }
-    [[nodiscard]] Millis workingFor() const { return m_node.boot.now() - m_failedAt; }
-    [[nodiscard]] bool isDiskFull() const { return m_probe->isFull; } // any thread
+    // For the heartbeat. Any thread.
+    [[nodiscard]] bool isDiskFull() const { return m_isDiskFull; }
+    [[nodiscard]] bool reportsBlocked() const { return m_reportsBlocked; }
 
 private:
-    struct Probe
-    {
-        std::atomic<bool> isRunning{false}, isFull{false};
-    };
+    static constexpr Millis longAgo = -timers::stableDatabase;
 
-    NodeBase &m_node;
-    const OutageHost &m_host;
-    const PostTo<OutageWork> m_workers;
-    const std::shared_ptr<Probe> m_probe = std::make_shared<Probe>();
+    [[nodiscard]] Millis now() const { return m_context.boot.now(); }
+    void probeTables(const Hints &hints);
+    [[nodiscard]] UserText findObstacle(const Hints &hints) const;
+    void warn();
+
+    const OutageContext &m_context;
     DatabaseAccess m_access = DatabaseAccess::Starting;
-    std::optional<Millis> m_lostAt;
-    Millis m_failedAt = m_node.boot.now(), m_unreadableAt{0}, m_probeAt{0};
+    bool m_isSlow = false;
+    UserText m_obstacle;
+    WorkerCall<TableProblem> m_probe;
+    TableProblem m_tables;
+    quint64 m_probedRefusals = 0;
+    std::optional<Millis> m_failingSince, m_blockedSince;
+    Millis m_startedAt = now(), m_lostAt = longAgo, m_failedAt = longAgo, m_unreadableAt = longAgo; // when it was last so
+    Millis m_probeAt{0};
+    std::atomic<bool> m_isDiskFull{false}, m_reportsBlocked{false};
 };
 
 } // namespace mdash

@@ -1,9 +1,10 @@
 #include "features/outage/mode/journalkeeper.h"
 
 #include "base/try.h"
-#include "features/outage/journal/journalimport.h"
+#include "features/outage/journal/outageentries.h"
+#include "platform/cluster/setaside.h"
 
-#include <QFile>
+#include <QDir>
 
 using namespace Qt::Literals::StringLiterals;
 using namespace std::chrono_literals;
@@ -12,7 +13,7 @@ namespace mdash {
 
 QString JournalKeeper::pathOf(const QString &clusterId) const
 {
-    return u"%1/journal-%2.db"_s.arg(m_files.directory, clusterId);
+    return u"%1/journal-%2.db"_s.arg(m_context.files.directory, clusterId);
 }
 
 bool JournalKeeper::exists(const QString &clusterId) const
@@ -25,22 +26,58 @@ Result<void> JournalKeeper::open(const QString &clusterId)
     if (std::exchange(m_clusterId, clusterId) == clusterId && m_journal)
         return {};
     m_journal.reset();
-    TRY(m_files.createDirectory());
-    m_journal = TRY(OutageJournal::open(pathOf(clusterId)));
+    TRY(m_context.files.createDirectory());
+    m_journal = TRY(OutageJournal::open(pathOf(clusterId), m_context.files.dataDirectory));
     return {};
 }
 
 void JournalKeeper::remove()
 {
-    if (std::exchange(m_journal, nullptr))
+    warnOfRejectedEntries();
+    const auto journal = std::exchange(m_journal, nullptr);
+    if (journal && journal->hasRejectedEntries)
+        static_cast<void>(setAside(m_context.files.dataDirectory, {pathOf(m_clusterId)}, u"the database has rejected entries"_s));
+    else if (journal)
         removeSqliteFile(pathOf(m_clusterId));
+}
+
+void JournalKeeper::setOthersAside(const QString &clusterId)
+{
+    const OutageFiles &files = m_context.files;
+    m_journal.reset();
+    QStringList paths{files.workingDirectory};
+    for (const QFileInfo &file : QDir(files.directory).entryInfoList({u"journal-*.db"_s}, QDir::Files)) {
+        if (file != QFileInfo(pathOf(clusterId)))
+            paths.append(file.filePath());
+    }
+    if (const auto moved = setAside(files.dataDirectory, paths, u"the node has joined another cluster, or has lost its copy"_s); !moved)
+        qWarning().noquote() << moved.error().detail;
+}
+
+void JournalKeeper::warnOfRejectedEntries()
+{
+    if (m_journal && m_journal->hasRejectedEntries)
+        m_warnsUntil = m_context.boot.now() + 1h;
+    if (m_warnsUntil == 0ms)
+        return;
+    m_context.warnings.set(
+        {.kind = u"outage-entries-rejected"_s,
+         .text = userText("outage.entriesRejected", u"Some of what happened in outage mode could not be stored."_s),
+         .advice = userText("outage.entriesRejectedAdvice",
+                            u"The cluster's events name the entries, and the node's log has the reasons. Create lost silences again."_s)},
+        m_context.boot.now() < m_warnsUntil);
+}
+
+bool JournalKeeper::writeBack(JournalCursor &cursor, Millis time)
+{
+    return !m_journal || cursor.advance(*m_journal, m_context.workers, time).value_or(false);
 }
 
 void JournalKeeper::noteRevocation(const ReceivedEvent &event, TimePoint time)
 {
     const std::lock_guard lock(m_mutex);
     m_revocations.erase(m_revocations.begin(), std::ranges::find_if(m_revocations, [&](const OutageEntry &each) {
-                            return fromEpochMillis(each.time) > time - 1min;
+                            return fromEpochMillis(each.time) > time - m_context.settings.beginsAfter - 1min;
                         }));
     m_revocations.push_back(entryOfRevocation(event.id, event.payload, time));
 }

@@ -1,6 +1,5 @@
 #pragma once
 
-#include "features/outage/copy/copyfile.h"
 #include "features/outage/mode/journalcursor.h"
 #include "platform/cluster/eventlog.h"
 
@@ -11,35 +10,46 @@ namespace mdash {
 class JournalKeeper
 {
 public:
-    JournalKeeper(const OutageFiles &files, PostTo<OutageWork> workers) : m_files(files), m_workers(std::move(workers)) {}
+    explicit JournalKeeper(const OutageContext &context) : m_context(context) {}
 
     /// Null until open() has succeeded.
     [[nodiscard]] const std::shared_ptr<OutageJournal> &journal() const { return m_journal; }
     [[nodiscard]] bool exists(const QString &clusterId) const;
-    /// Closes the journal of another cluster, and leaves its file.
     Result<void> open(const QString &clusterId);
+    /// Call when the database has all entries. If it has rejected one, the file is set aside.
     void remove();
+    /// Closes the journal, and sets aside the working copy and the journals of all clusters except @p clusterId.
+    void setOthersAside(const QString &clusterId);
+    /// Call in each round.
+    void warnOfRejectedEntries();
 
-    /// Keeps an event of the topic "session" for a minute, in case the database fails before it is copied. Any thread.
+    /// Keeps an event of the topic "session" for a while, in case the database fails before it is copied. Any thread.
     void noteRevocation(const ReceivedEvent &event, TimePoint time);
     Result<void> addRevocations();
 
     // Each returns true when the database has all such entries. Call it again otherwise.
-    /// Everything except deliveries. Requests may use the database afterwards.
-    bool writeBackChanges() { return writeBack(m_changes); }
+    /// Those that need no table of the alert states. Requests may use the database afterwards.
+    bool writeBackChanges(Millis time = usualTime) { return writeBack(m_changes, time); }
+    bool writeBackPosts() { return writeBack(m_posts, usualTime); }
     /// Call once the alert states in the database are current.
-    bool writeBackDeliveries() { return writeBack(m_deliveries); }
+    bool writeBackAll() { return writeBackChanges() && writeBackPosts() && writeBack(m_deliveries, usualTime); }
 
 private:
-    [[nodiscard]] QString pathOf(const QString &clusterId) const;
-    bool writeBack(JournalCursor &cursor) { return !m_journal || cursor.advance(*m_journal, m_workers).value_or(false); }
+    static constexpr Millis usualTime{1'500};
 
-    const OutageFiles &m_files;
-    const PostTo<OutageWork> m_workers;
+    [[nodiscard]] QString pathOf(const QString &clusterId) const;
+    bool writeBack(JournalCursor &cursor, Millis time);
+
+    const OutageContext &m_context;
     QString m_clusterId;
     std::shared_ptr<OutageJournal> m_journal;
-    JournalCursor m_changes{[](const OutageEntry &entry) { return entry.kind != OutageEntry::delivery; }};
-    JournalCursor m_deliveries{[](const OutageEntry &entry) { return entry.kind == OutageEntry::delivery; }};
+    JournalCursor m_changes{m_context, [](const OutageEntry &entry) {
+                                return entry.kind != OutageEntry::delivery && entry.kind != OutageEntry::postedAlert &&
+                                       entry.kind != OutageEntry::result;
+                            }};
+    JournalCursor m_posts{m_context, [](const OutageEntry &entry) { return entry.kind == OutageEntry::postedAlert; }};
+    JournalCursor m_deliveries{m_context, [](const OutageEntry &entry) { return entry.kind == OutageEntry::delivery; }};
+    Millis m_warnsUntil{0};
     std::mutex m_mutex; // guards m_revocations
     OutageEntries m_revocations;
 };

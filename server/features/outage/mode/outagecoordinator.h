@@ -1,81 +1,53 @@
 #pragma once
 
-#include "features/outage/copy/localcopy.h"
-#include "features/outage/mode/databasewatch.h"
-#include "features/outage/mode/journalkeeper.h"
-#include "features/outage/mode/outagemode.h"
-#include "features/outage/peers/statusboard.h"
+#include "features/outage/mode/outageincident.h"
 
 namespace mdash {
 
-/// Takes the node into outage mode and back, on a thread of its own. The node's ordinary notifications are paused from its start, and
-/// whenever a peer may be in outage mode, until the database has all journals. The public functions are thread-safe.
+/// Takes the node into outage mode and back. Its ordinary notifications are paused from its start, and whenever a peer may be in outage
+/// mode, until the database has all journals. It has no thread or clock of its own. Use from one thread, unless noted.
 class OutageCoordinator
 {
 public:
-    OutageCoordinator(NodeBase &node, OutageHost host, StatusBoard &board, PostTo<OutageWork> workers);
+    OutageCoordinator(OutageContext context, StatusBoard &board);
 
-    void wake();
-    /// Returns when outage mode has stopped. The working copy and the journal stay for the next start.
-    void stop();
+    /// One round. Call it again after timers::outageRound.
+    void run();
+    /// Ends outage mode. The working copy and the journal stay for the next start.
+    void stop() { m_incident.reset(); }
+    [[nodiscard]] OutagePhase phase() const;
+
+    // Any thread:
+    [[nodiscard]] const OutageContext &context() const { return m_context; }
     void onEvent(const ReceivedEvent &event);
     [[nodiscard]] OutageHeartbeat heartbeat() const;
-    [[nodiscard]] const OutageHost &host() const { return m_host; }
+    /// The id of the node's cluster, while it has joined that and the database responds. Otherwise empty.
+    [[nodiscard]] QString readableCluster() const;
+    /// Null unless the node could enter outage mode with it.
+    [[nodiscard]] std::shared_ptr<const CopyHeader> usableCopy() const;
+    /// Fails as Unavailable if the node must neither initialise nor join @p database, because its cluster may live on in copies.
+    [[nodiscard]] Result<void> requireJoinable(Database &database);
 
 private:
-    /// From the first poll of the peers until notifications use the database again.
-    struct Incident
-    {
-        Incident(const Peers::Options &options, const BootClock &clock) : peers(options, clock), beganAt(clock.now()) {}
-
-        Peers peers;
-        const Millis beganAt;
-        std::vector<ListedNode> nodes; // as the database listed them last
-        bool areStatesCurrent = false; // in the database
-        bool hasJournalledDeliveries = false; // those that this node began with the database
-        bool hasWrittenChanges = false;
-        Millis startsAt{0}; // the next attempt to enter outage mode
-    };
-
-    void run();
+    void observe(const StatusBoard::Callers &callers);
     void join();
+    [[nodiscard]] bool needsIncident(const StatusBoard::Callers &callers) const;
     void beginIncident();
-    void describeSelf();
-    void publish();
-    void runIncident();
-    void readDatabase();
-    bool exchangeJournals();
-    [[nodiscard]] bool hasUsableCopy() const;
-    [[nodiscard]] bool isOutageModeDue() const;
-    Result<void> enterOutageMode();
-    void leaveOutageMode();
-    void writeBackChanges();
-    void returnToDatabase(bool hasPeerJournals);
+    void runNormally();
+    void greet(const std::vector<ListedNode> &nodes);
     void removeJournalIfDue();
-    [[nodiscard]] QString readableCluster() const;
 
-    NodeBase &m_node;
-    const OutageHost m_host;
-    StatusBoard &m_board;
-    const PostTo<OutageWork> m_workers;
-    const OutageSettings m_settings{*m_node.settings};
-    const OutageFiles m_files{m_settings.dataDirectory};
-    DatabaseWatch m_database{m_node, m_host, m_workers};
-    JournalKeeper m_journals{m_files, m_workers};
-    std::atomic<bool> m_isWritingBack{false};
-
-    // The thread's own:
-    PeerStatus m_self;
-    std::shared_ptr<const CopyHeader> m_header;
-    std::unique_ptr<Incident> m_incident;
-    std::unique_ptr<OutageMode> m_mode;
-    bool m_hasJoined = false;
+    const OutageContext m_context;
+    OutageState m_state;
+    std::unique_ptr<OutageIncident> m_incident;
+    WorkerCall<std::pair<ClusterFacts, QString>> m_joining; // with the node's id
+    StatusBoard::Callers m_callers; // since the node last had a working database; its copy may not list them
+    std::vector<ListedNode> m_ungreeted;
+    Millis m_greetsAt{0};
     qint64 m_returnedAt = 0; // epoch ms
-
-    mutable std::mutex m_mutex; // guards the members below
+    std::atomic<Millis> m_mayInitialiseAt{Millis(0)};
+    mutable std::mutex m_mutex; // guards m_joinedCluster
     QString m_joinedCluster;
-    std::unique_ptr<LocalCopy> m_copy;
-    std::unique_ptr<RepeatingThread> m_thread;
 };
 
 } // namespace mdash

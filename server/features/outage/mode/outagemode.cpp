@@ -1,9 +1,10 @@
 #include "features/outage/mode/outagemode.h"
 
 #include "base/try.h"
+#include "features/outage/copy/workingcopy.h"
 #include "features/outage/journal/journalimport.h"
+#include "features/outage/journal/outageentries.h"
 #include "features/outage/peers/outagedecision.h"
-#include "platform/cluster/leases.h"
 
 #include <QFile>
 
@@ -17,27 +18,37 @@ namespace {
 /// Counts the data sources and the integrations at which this node keeps failing.
 Result<qint64> countOwnFaults(OutageWork &work)
 {
-    const QString owner = work.node.leases->owner();
     const auto count = TRY(work.database.selectOne(
         u"SELECT (SELECT COUNT(*) FROM alert_source_reach WHERE owner = ? AND failing_since > 0) + (SELECT COUNT(DISTINCT integration_uid)"
         " FROM alert_outbox o WHERE state IN ('queued', 'claimed', 'sending') AND fence > 1"
         " AND (SELECT COUNT(*) FROM alert_attempt a WHERE a.nkey = o.nkey AND a.node = ?) > 1)"_s,
-        {owner, owner}, [](const Row &row) { return row.integer(0); }));
+        {work.owner, work.owner}, [](const Row &row) { return row.integer(0); }));
     return count.value_or(0);
+}
+
+/// It fires at once if the last outage's resolution is still waiting, which would otherwise be sent in this outage.
+Result<void> fireDatabaseAlertIfDue(DatabaseAlert &alert, TimePoint since, TimePoint now)
+{
+    const bool isDue = TRY(now - since >= timers::databaseAlertDelay ? true : alert.isStillOpen());
+    return isDue ? alert.fire(since, now) : Result<void>();
 }
 
 } // namespace
 
-OutageMode::OutageMode(Context context, CopyHeader header, std::unique_ptr<CopyServer> server)
-    : m_context(context), m_header(std::move(header)), m_server(std::move(server)), m_cursor([this](const OutageEntry &entry) {
-          return entry.kind != OutageEntry::revocation || entry.key.toLongLong() > m_header.cluster.lastEvent;
-      })
+Result<std::unique_ptr<OutageMode>> OutageMode::start(const OutageContext &context, OutageJournal &journal, const CopyHeader &current,
+                                                      const QString &nodeId, Millis lead)
 {
-    for (const ListedNode &node : m_header.cluster.nodes) {
-        if (node.isRunning || node.id == m_header.nodeId)
-            m_runningNodes.append(node.id);
-    }
-    m_context.node.outage.isReplacedByCopy = true;
+    WorkingCopy copy =
+        TRY(WorkingCopy::open(context.files, current, [&boot = context.boot, lead] { return TimePoint(lead + boot.now()); }));
+    auto server = TRY(context.host.startCopyServer(copy.database, nodeId, copy.header.copiedAt()));
+    return std::unique_ptr<OutageMode>(new OutageMode(context, journal, std::move(copy.header), std::move(server), lead));
+}
+
+OutageMode::OutageMode(const OutageContext &context, OutageJournal &journal, CopyHeader header, std::unique_ptr<CopyServer> server,
+                       Millis lead)
+    : m_context(context), m_journal(journal), m_header(std::move(header)), m_server(std::move(server)), m_lead(lead)
+{
+    m_context.control.isReplacedByCopy = true;
     qWarning() << "entering outage mode" << "copy_age_seconds" << age() / 1s;
     recordEvent(u"outage-mode"_s);
 }
@@ -45,68 +56,149 @@ OutageMode::OutageMode(Context context, CopyHeader header, std::unique_ptr<CopyS
 OutageMode::~OutageMode()
 {
     m_server->control().setNotifyMode(NotifyMode::Paused);
-    m_context.node.outage.isReplacedByCopy = false;
+    m_context.control.isReplacedByCopy = false;
+    m_context.evaluation.leaveToPeers({});
     qWarning() << "leaving outage mode";
 }
 
 void OutageMode::recordEvent(const QString &kind)
 {
-    static_cast<void>(m_context.journal.add({entryOfEvent(kind, m_context.node.name(), now())})); // the failed statement is logged
+    static_cast<void>(m_journal.add({entryOfEvent(kind, m_context.settings.nodeName, now())})); // the failed statement is logged
 }
 
-/// Returns PeerStatus::faults.
-Result<qint64> OutageMode::checkAlerting(bool isOutageOver)
+/// Returns true for the entries that JournalImport must apply.
+bool OutageMode::takeEntry(const OutageEntry &entry)
+{
+    if (entry.kind == OutageEntry::revocation) {
+        m_lastRevocation = std::max(m_lastRevocation, entry.key.toLongLong());
+        return entry.key.toLongLong() > m_header.cluster.lastEvent;
+    }
+    if (entry.kind != OutageEntry::result)
+        return true;
+    auto result = m_context.settings.evaluates ? resultOfEntry(entry) : std::nullopt;
+    if (result && m_ownFeaturesNeedResults)
+        m_context.evaluation.receive(*result);
+    if (result)
+        m_server->evaluation().receive(*std::move(result));
+    return false;
+}
+
+void OutageMode::checkAlerting(bool isOutageOver, PeerStatus &self)
 {
     constexpr qint64 lastResort = 1'000'000;
-    const TimePoint since = fromEpochMillis(m_report.since);
-    if (!m_hasFired && !isOutageOver && now() - since >= DatabaseAlert::firesAfter) {
-        const auto fire = [since, time = now()](OutageWork &work) { return work.import.databaseAlert.fire(since, time); };
-        m_hasFired = runOnWorker(m_server->workers(), fire).has_value();
+    const auto check = [isOutageOver, since = fromEpochMillis(m_report.since), time = now()](OutageWork &work) -> Result<qint64> {
+        if (!isOutageOver) // a full disk must not keep the node from sending
+            static_cast<void>(fireDatabaseAlertIfDue(work.import.databaseAlert, since, time));
+        return countOwnFaults(work);
+    };
+    const auto faults = m_check.poll(m_server->workers(), check);
+    if (!faults || !*faults)
+        return;
+    m_isChecked = true;
+    const bool isDraining = m_context.health.state() == NodeState::Draining;
+    self.faults =
+        **faults + (isDraining ? lastResort : 0) + (m_context.settings.evaluates && !m_context.files.isDiskFull() ? 0 : 2 * lastResort);
+}
+
+void OutageMode::shareEvaluation(const Round &round, PeerStatus &self)
+{
+    if (!m_context.settings.evaluates)
+        return;
+    PeerEvaluation &evaluation = m_server->evaluation();
+    std::map<QString, PeerEvaluation::Reach> reaches;
+    for (const PeerStatus &peer : round.peers.statuses()) {
+        if (!peer.sources)
+            continue;
+        PeerEvaluation::Reach &reach = reaches[peer.id];
+        for (const SourceReach &each : *peer.sources)
+            reach[{OrgId{each.orgId}, each.uid}] = fromEpochMillis(each.failingSince);
     }
-    const qint64 faults = TRY(runOnWorker(m_server->workers(), countOwnFaults));
-    const bool isDraining = m_context.node.health.state() == NodeState::Draining;
-    return faults + (isDraining ? lastResort : 0) + (m_context.settings.evaluates && !m_context.files.isDiskFull() ? 0 : 2 * lastResort);
+    evaluation.setPeers(std::move(reaches));
+    auto leftToPeers = evaluation.reachedOnlyByPeers();
+    m_ownFeaturesNeedResults = round.hasOwnFeatures && !leftToPeers.empty();
+    m_context.evaluation.leaveToPeers(std::move(leftToPeers));
+    self.sources.emplace();
+    for (const auto &[source, failingSince] : evaluation.ownReach())
+        self.sources->push_back({source.first.value, source.second, epochMillisOf(failingSince)});
+    OutageEntries results;
+    std::ranges::transform(evaluation.takeOffered(), std::back_inserter(results), entryOfResult);
+    static_cast<void>(m_journal.add(results)); // the next evaluation replaces them
 }
 
 void OutageMode::setAccess(const Round &round, const PeerStatus &self, bool hasMajority)
 {
     const OutageSettings &settings = m_context.settings;
-    const bool isRecent = self.databaseSeenAt - m_header.cluster.time <= maxCopyLag.count();
+    if (round.isDatabaseServing || round.peers.any(&PeerStatus::hasDatabase))
+        m_authorisation.end();
+    else
+        m_authorisation.update(m_journal, m_server->workers());
+    const bool isConfirmed = hasMajority || m_authorisation.isGiven();
+    m_wasConfirmed = m_wasConfirmed || isConfirmed;
+    const bool isRecent = fromEpochMillis(self.databaseSeenAt) - m_header.copiedAt() <= timers::maxCopyLag;
     const bool admitsUsers =
-        hasMajority && m_hasCaughtUp && isRecent && age() < settings.readLimit && !QFile::exists(m_context.files.readsEnded);
-    CopyBackend &backend = m_server->backend();
-    backend.servesReads = admitsUsers && settings.servesStale && !round.readsUseDatabase;
-    backend.servesSilences = admitsUsers && !round.writesUseDatabase;
-    backend.acceptsAlerts = m_hasCaughtUp && !round.writesUseDatabase && !round.peers.any(&PeerStatus::hasDatabase);
-    m_server->control().mayMissPostedAlerts = !hasMajority || !backend.acceptsAlerts;
-    m_report.reads = backend.servesReads || round.readsUseDatabase;
-    m_report.silences = backend.servesSilences || round.writesUseDatabase;
+        isConfirmed && m_hasCaughtUp && isRecent && age() < settings.readLimit && !QFile::exists(m_context.files.readsEnded);
+    const auto takesPosts = [](const PeerStatus &peer) { return peer.hasDatabase && !peer.isBlocked; };
+    const bool knowsRevocations = !round.isDatabaseServing || age() <= timers::maxCopyLag;
+    const CopyAccess &left = round.leftToDatabase;
+    const CopyAccess access{.reads = admitsUsers && settings.servesStale && !left.reads,
+                            .silences = admitsUsers && !left.silences,
+                            .postedAlerts = m_hasCaughtUp && !left.postedAlerts && knowsRevocations && !round.peers.any(takesPosts)};
+    m_server->setAccess(access);
+    m_server->control().mayMissPostedAlerts = !hasMajority || !access.postedAlerts;
+    m_report.reads = access.reads || left.reads;
+    m_report.silences = access.silences || left.silences;
+    m_report.authorised = m_authorisation.isGiven();
+}
+
+void OutageMode::refresh(const CopyHeader &current)
+{
+    const bool isNewer = current.copiedAt() > m_header.copiedAt() && current.cluster.lastEvent >= m_lastRevocation;
+    if (!isNewer || std::exchange(m_triedCopy, current.copiedAt()) == current.copiedAt())
+        return;
+    m_isOfOtherRelease = current.layout != m_header.layout;
+    auto refreshed = WorkingCopy::refresh(m_context.files, m_header);
+    if (!refreshed) {
+        qWarning().noquote() << "failed to update the working copy:" << refreshed.error().detail;
+        return;
+    }
+    m_header = *std::move(refreshed);
+    m_server->forget();
+}
+
+QStringList OutageMode::runningNodes() const
+{
+    QStringList ids;
+    for (const ListedNode &node : m_header.cluster.nodes) {
+        if (node.isRunning || node.id == m_header.nodeId)
+            ids.append(node.id);
+    }
+    return ids;
 }
 
 void OutageMode::update(const Round &round, PeerStatus &self)
 {
     if (m_report.since == 0)
-        m_report.since = self.databaseSeenAt;
-    const auto applied = m_cursor.advance(m_context.journal, m_server->workers());
+        m_report.since = self.alertedAt;
+    shareEvaluation(round, self);
+    const auto applied = m_cursor.advance(m_journal, m_server->workers(), 2 * timers::outageRound);
     const bool isCurrent = round.hasPeerJournals && applied.value_or(false);
     m_hasCaughtUp = m_hasCaughtUp || isCurrent;
-    const auto faults = checkAlerting(round.writesUseDatabase);
-    self.faults = faults.value_or(self.faults);
-    self.isCandidate = m_context.settings.hasAlerting && applied && m_hasCaughtUp && !isExpired() && !m_context.node.health.isEnding();
-    self.copiedAt = self.isCandidate ? m_header.cluster.time : 0;
+    checkAlerting(round.leftToDatabase.postedAlerts, self);
+    self.isCandidate = m_context.settings.hasAlerting && round.maySend && applied && m_hasCaughtUp && m_isChecked && !isExpired() &&
+                       !m_context.health.isEnding();
+    self.copiedAt = self.isCandidate ? epochMillisOf(m_header.copiedAt()) : 0;
 
     OutageControl &control = m_server->control();
     const OutageDecision decision = decideOutage({.self = self,
                                                   .peers = round.peers.statuses(),
-                                                  .runningNodes = m_runningNodes,
+                                                  .runningNodes = runningNodes(),
                                                   .reachesBalancer = round.peers.reachesBalancer(),
                                                   .isSending = self.isSender && control.deliveriesInProgress > 0,
                                                   .isCurrent = isCurrent});
-    control.setNotifyMode(decision.mode, round.polledAt + Peers::permitTime);
+    control.setNotifyMode(decision.mode, round.polledAt + timers::sendPermit);
     self.isSender = decision.wantsToSend || (self.isSender && control.deliveriesInProgress > 0); // read after the mode is set
 
     setAccess(round, self, decision.hasMajority);
-    m_wasConfirmed = m_wasConfirmed || decision.hasMajority;
     m_report.sends = decision.mode == NotifyMode::Sender || decision.mode == NotifyMode::Isolated;
     m_report.isolated = decision.isIsolated;
     m_report.sender = decision.sender;

@@ -1,25 +1,19 @@
 #pragma once
 
 #include "api/outage.h"
-#include "features/outage/copy/workingcopy.h"
 #include "features/outage/mode/journalcursor.h"
-#include "features/outage/mode/outagesettings.h"
+#include "features/outage/mode/readauthorisation.h"
 #include "features/outage/peers/peers.h"
 
 namespace mdash {
 
-/// Exists while the node is in outage mode. Decides after each poll what the features on the working copy may do. Use from one thread.
+/// Exists while the features run on a working copy. Decides after each poll what they may do. Use from one thread.
 class OutageMode
 {
 public:
-    struct Context
-    {
-        NodeBase &node;
-        const OutageSettings &settings;
-        const OutageFiles &files;
-        OutageJournal &journal;
-    };
-    OutageMode(Context context, CopyHeader header, std::unique_ptr<CopyServer> server);
+    /// @p lead is the database's clock minus the boot clock.
+    [[nodiscard]] static Result<std::unique_ptr<OutageMode>> start(const OutageContext &context, OutageJournal &journal,
+                                                                   const CopyHeader &current, const QString &nodeId, Millis lead);
     ~OutageMode();
     Q_DISABLE_COPY_MOVE(OutageMode)
 
@@ -28,30 +22,47 @@ public:
         const Peers &peers;
         Millis polledAt{0}; // by the boot clock, before the poll
         bool hasPeerJournals = true;
-        bool readsUseDatabase = false, writesUseDatabase = false;
+        bool maySend = true;
+        bool isDatabaseServing = false;
+        CopyAccess leftToDatabase{};
+        bool hasOwnFeatures = false; // they start with the database
     };
     /// Updates the fields of @p self that concern the sender.
     void update(const Round &round, PeerStatus &self);
+    /// Follows the local copy, so that the working copy does not hide what the database has accepted since it was made.
+    void refresh(const CopyHeader &current);
 
     [[nodiscard]] const OutageReport &report() const { return m_report; }
-    /// Whether a majority has confirmed the outage at some time.
+    /// Whether a majority or an operator has confirmed the outage at some time.
     [[nodiscard]] bool wasConfirmed() const { return m_wasConfirmed; }
-    [[nodiscard]] bool isExpired() const { return age() >= m_context.settings.pagingLimit; }
+    /// It is too old, or cannot follow the local copy of a new release.
+    [[nodiscard]] bool isExpired() const { return m_isOfOtherRelease || age() >= m_context.settings.pagingLimit; }
 
 private:
-    [[nodiscard]] TimePoint now() const { return m_context.node.clock.now() + Millis(m_header.cluster.clockOffset); }
+    OutageMode(const OutageContext &context, OutageJournal &journal, CopyHeader header, std::unique_ptr<CopyServer> server, Millis lead);
+
+    [[nodiscard]] TimePoint now() const { return TimePoint(m_lead + m_context.boot.now()); }
     [[nodiscard]] Millis age() const { return now() - m_header.copiedAt(); }
-    Result<qint64> checkAlerting(bool isOutageOver);
+    [[nodiscard]] QStringList runningNodes() const;
+    [[nodiscard]] bool takeEntry(const OutageEntry &entry);
+    void checkAlerting(bool isOutageOver, PeerStatus &self);
+    void shareEvaluation(const Round &round, PeerStatus &self);
     void setAccess(const Round &round, const PeerStatus &self, bool hasMajority);
     void recordEvent(const QString &kind);
 
-    const Context m_context;
-    const CopyHeader m_header;
+    const OutageContext &m_context;
+    OutageJournal &m_journal;
+    CopyHeader m_header;
     const std::unique_ptr<CopyServer> m_server;
-    QStringList m_runningNodes;
-    JournalCursor m_cursor;
+    const Millis m_lead;
+    TimePoint m_triedCopy{}; // the local copy of the last refresh()
+    qint64 m_lastRevocation = 0; // its event; an older copy would undo it
+    JournalCursor m_cursor{m_context, std::bind_front(&OutageMode::takeEntry, this)};
+    WorkerCall<qint64> m_check;
+    ReadAuthorisation m_authorisation{m_context};
     OutageReport m_report;
-    bool m_hasCaughtUp = false, m_hasFired = false, m_hasSent = false, m_wasConfirmed = false;
+    bool m_ownFeaturesNeedResults = false;
+    bool m_hasCaughtUp = false, m_isChecked = false, m_hasSent = false, m_wasConfirmed = false, m_isOfOtherRelease = false;
 };
 
 } // namespace mdash

@@ -7,19 +7,22 @@ namespace mdash {
 
 struct OutageSettings
 {
-    explicit OutageSettings(const Settings &settings)
-        : beginsAfter(settings.duration(QStringLiteral("database"), QStringLiteral("outage_after"))),
-          readLimit(settings.duration(QStringLiteral("database"), QStringLiteral("outage_read_limit"))),
-          pagingLimit(settings.duration(QStringLiteral("database"), QStringLiteral("outage_paging_limit"))),
-          servesStale(settings.boolean(QStringLiteral("database"), QStringLiteral("serve_stale"))),
-          hasAlerting(settings.boolean(QStringLiteral("unified_alerting"), QStringLiteral("enabled"))),
-          evaluates(settings.boolean(QStringLiteral("unified_alerting"), QStringLiteral("execute_alerts"))),
-          dataDirectory(settings.path(QStringLiteral("paths"), QStringLiteral("data")))
-    {}
+    [[nodiscard]] static OutageSettings of(const Settings &settings)
+    {
+        const QString database = QStringLiteral("database"), alerting = QStringLiteral("unified_alerting");
+        return {.beginsAfter = settings.duration(database, QStringLiteral("outage_after")),
+                .readLimit = settings.duration(database, QStringLiteral("outage_read_limit")),
+                .pagingLimit = settings.duration(database, QStringLiteral("outage_paging_limit")),
+                .servesStale = settings.boolean(database, QStringLiteral("serve_stale")),
+                .hasAlerting = settings.boolean(alerting, QStringLiteral("enabled")),
+                .evaluates = settings.boolean(alerting, QStringLiteral("execute_alerts")),
+                .dataDirectory = settings.path(QStringLiteral("paths"), QStringLiteral("data")),
+                .nodeName = settings.text(QStringLiteral("DEFAULT"), QStringLiteral("instance_name"))};
+    }
 
     Millis beginsAfter, readLimit, pagingLimit;
     bool servesStale, hasAlerting, evaluates;
-    QString dataDirectory;
+    QString dataDirectory, nodeName;
 };
 
 } // namespace mdash

@@ -1,5 +1,7 @@
 #include "features/outage/peers/outagedecision.h"
 
+#include "platform/cluster/outagetimers.h"
+
 #include <algorithm>
 
 namespace mdash {
@@ -9,17 +11,39 @@ namespace {
 /// The candidate with the fewest faults. Among equals the sender stays, because each change is a pause.
 const PeerStatus *bestCandidate(const std::vector<PeerStatus> &nodes, bool countsFaults)
 {
-    const qint64 newestCopy = std::ranges::max(nodes, {}, &PeerStatus::copiedAt).copiedAt;
+    const auto freshness = [](const PeerStatus &node) { return std::pair(node.copiedAt > 0 && !node.lacksEvaluation, node.copiedAt); };
+    const qint64 newestCopy = std::ranges::max(nodes, {}, freshness).copiedAt;
     const auto rank = [&](const PeerStatus &node) { return std::tuple(countsFaults ? node.faults : 0, !node.isSender, node.id); };
     const PeerStatus *best = nullptr;
     for (const PeerStatus &node : nodes) {
-        if (node.isCandidate && node.copiedAt >= newestCopy - maxCopyLag.count() && (!best || rank(node) < rank(*best)))
+        if (node.isCandidate && node.copiedAt >= newestCopy - timers::maxCopyLag.count() && (!best || rank(node) < rank(*best)))
             best = &node;
     }
     return best;
 }
 
+bool isListedAsAlerting(const PeerStatus &self, const std::vector<PeerStatus> &peers, const std::vector<ListedNode> &listed)
+{
+    return std::ranges::any_of(listed, [&](const ListedNode &node) {
+        return node.isAlerting && node.id != self.id && std::ranges::count(peers, node.id, &PeerStatus::id) == 0;
+    });
+}
+
 } // namespace
+
+bool isAlertingElsewhere(const PeerStatus &self, const std::vector<PeerStatus> &peers, const std::vector<ListedNode> &listed)
+{
+    return std::ranges::any_of(peers, &PeerStatus::notifiesNormally) || isListedAsAlerting(self, peers, listed);
+}
+
+bool mustYield(const PeerStatus &self, const std::vector<PeerStatus> &peers, const std::vector<ListedNode> &listed)
+{
+    const auto isHindered = [](const PeerStatus &peer) { return peer.hasLostDatabase || peer.isBlocked; };
+    const auto needsCopy = [&](const PeerStatus &peer) { return !peer.lacksEvaluation && isHindered(peer) && peer.copiedAt > 0; };
+    const auto usesDatabase = [&](const PeerStatus &peer) { return !peer.lacksEvaluation && peer.hasDatabase && !isHindered(peer); };
+    return self.lacksEvaluation && self.hasDatabase && std::ranges::any_of(peers, needsCopy) && std::ranges::none_of(peers, usesDatabase) &&
+           !isListedAsAlerting(self, peers, listed);
+}
 
 OutageDecision decideOutage(const OutageView &view)
 {

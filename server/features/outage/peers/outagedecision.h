@@ -1,14 +1,12 @@
 #pragma once
 
+#include "features/outage/copy/clusterfacts.h"
 #include "features/outage/peers/peerstatus.h"
 #include "platform/cluster/outagecontrol.h"
 
 #include <QStringList>
 
 namespace mdash {
-
-/// A copy that is older than a peer's by more than this neither notifies nor serves.
-constexpr Millis maxCopyLag{30'000};
 
 /// What a node in outage mode knows after a poll.
 struct OutageView
@@ -33,5 +31,10 @@ struct OutageDecision
 /// Pure. A node sends only if it announced that before the poll, and the poll found no other sender. Of two connected nodes, at least one
 /// therefore sees the other.
 [[nodiscard]] OutageDecision decideOutage(const OutageView &view);
+
+/// Whether another node does the alerting through the database. A peer's response counts before its heartbeat in @p listed.
+[[nodiscard]] bool isAlertingElsewhere(const PeerStatus &self, const std::vector<PeerStatus> &peers, const std::vector<ListedNode> &listed);
+/// Whether @p self must leave the notifications to the copies of @p peers, because it has the database but no node with it evaluates rules.
+[[nodiscard]] bool mustYield(const PeerStatus &self, const std::vector<PeerStatus> &peers, const std::vector<ListedNode> &listed);
 
 } // namespace mdash

@@ -12,9 +12,9 @@ namespace mdash {
 class PeerCipher
 {
 public:
-    static constexpr std::string_view challengeHeader = "x-md-challenge", requestHeader = "x-md-request";
+    static constexpr std::string_view challengeHeader = "x-md-challenge", requestHeader = "x-md-request", callerHeader = "x-md-caller";
     static constexpr std::string_view journalPath = "/api/cluster/outage/journal";
-    enum class Message { Status, JournalRequest, Journal, Identity };
+    enum class Message { Status, JournalRequest, Journal, Identity, Caller };
 
     explicit PeerCipher(const Secret &secretKey);
 

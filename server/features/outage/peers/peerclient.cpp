@@ -2,11 +2,11 @@
 
 #include "api/describedjson.h"
 #include "base/try.h"
+#include "platform/cluster/outagetimers.h"
 #include "platform/crypto/random.h"
 #include "platform/work/executor.h"
 
 using namespace Qt::Literals::StringLiterals;
-using namespace std::chrono_literals;
 
 namespace mdash {
 
@@ -19,7 +19,7 @@ EgressRequest peerRequest(const QString &baseUrl, std::string_view path, const s
 {
     return {.url = baseUrl.toStdString() + std::string(path.substr(1)),
             .headers = {{std::string(PeerCipher::challengeHeader), challenge}},
-            .timeout = 1'500ms,
+            .timeout = timers::peerTimeout,
             .tlsSkipVerify = true,
             .logsFailure = false,
             .proxy = OutboundProxy()};
@@ -33,12 +33,13 @@ Result<EgressResponse> awaitResponse(QFuture<Result<EgressResponse>> future)
 
 } // namespace
 
-Result<PeerStatus> PeerClient::readStatus(const ListedNode &target, const std::string &challenge, const EgressResponse &response) const
+Result<PeerStatus> PeerClient::readStatus(const ListedNode &target, const QString &clusterId, const std::string &challenge,
+                                          const EgressResponse &response) const
 {
     const auto document = JsonDocument::parse(response.body);
     const JsonValue body = document ? document->root() : JsonValue();
     auto status = m_cipher.open(PeerCipher::Message::Status, challenge, body["peer"].string()).and_then(readResponse<PeerStatus>);
-    if (status && (status->clusterId == m_clusterId || (status->clusterId.isEmpty() && status->id == target.id)))
+    if (status && (clusterId.isEmpty() || status->clusterId == clusterId || (status->clusterId.isEmpty() && status->id == target.id)))
         return status;
     if (target.outage || body["peer"].exists() || !body["database"].isString())
         return fail(ErrorCode::BadGateway,
@@ -51,13 +52,16 @@ Result<PeerStatus> PeerClient::readStatus(const ListedNode &target, const std::s
                       .notifiesNormally = hasDatabase && response.status == 200};
 }
 
-std::vector<Result<PeerStatus>> PeerClient::statusOf(const std::vector<ListedNode> &targets)
+std::vector<Result<PeerStatus>> PeerClient::statusOf(const std::vector<ListedNode> &targets, PeerStatus caller)
 {
+    caller.sources.reset(); // too long for a header
     const std::string challenge = randomAlphanumeric(challengeLength);
     std::vector<QFuture<Result<EgressResponse>>> responses;
     for (const ListedNode &target : targets) {
         EgressRequest request = peerRequest(target.url, "/readyz", challenge);
-        request.maxBody = 64 << 10;
+        request.maxBody = 1 << 20;
+        if (!caller.id.isEmpty())
+            request.headers.emplace_back(PeerCipher::callerHeader, m_cipher.seal(PeerCipher::Message::Caller, challenge, jsonOf(caller)));
         if (target.id.isEmpty())
             request.proxy.reset(); // the public URL may be reachable only through the environment's proxy
         responses.push_back(m_egress.send(std::move(request)));
@@ -66,7 +70,7 @@ std::vector<Result<PeerStatus>> PeerClient::statusOf(const std::vector<ListedNod
     results.reserve(targets.size());
     for (std::size_t i = 0; i < targets.size(); ++i)
         results.push_back(awaitResponse(responses[i]).and_then([&](const EgressResponse &response) {
-            return readStatus(targets[i], challenge, response);
+            return readStatus(targets[i], caller.clusterId, challenge, response);
         }));
     return results;
 }
@@ -75,7 +79,7 @@ Result<JournalPage> PeerClient::journalOf(const QString &url, qint64 after)
 {
     const std::string challenge = randomAlphanumeric(challengeLength);
     EgressRequest request = peerRequest(url, PeerCipher::journalPath, challenge);
-    request.timeout = 3s;
+    request.timeout = 2 * timers::peerTimeout;
     request.headers.emplace_back(PeerCipher::requestHeader,
                                  m_cipher.seal(PeerCipher::Message::JournalRequest, challenge, std::to_string(after)));
     const EgressResponse response = TRY(awaitResponse(m_egress.send(std::move(request))));

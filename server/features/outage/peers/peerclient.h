@@ -1,31 +1,25 @@
 #pragma once
 
-#include "features/outage/copy/clusterfacts.h"
-#include "features/outage/journal/outagejournal.h"
 #include "features/outage/peers/peercipher.h"
-#include "features/outage/peers/peerstatus.h"
+#include "features/outage/peers/peernetwork.h"
 #include "platform/net/egress.h"
 
 namespace mdash {
 
-/// The requests to other nodes. Each call blocks until its responses have arrived or timed out.
-class PeerClient
+/// Reaches the peers over HTTP, with sealed messages.
+class PeerClient final : public PeerNetwork
 {
 public:
-    PeerClient(const Secret &secretKey, QString clusterId) : m_cipher(secretKey), m_clusterId(std::move(clusterId)) {}
+    explicit PeerClient(const Secret &secretKey) : m_cipher(secretKey) {}
 
-    /// The target for the load balancer at @p url.
-    [[nodiscard]] static ListedNode balancerAt(const QString &url) { return {.url = url, .outage = OutageHeartbeat()}; }
-    /// Requests /readyz of all @p targets at once. Any node of this cluster may respond for a target.
-    [[nodiscard]] std::vector<Result<PeerStatus>> statusOf(const std::vector<ListedNode> &targets);
-    [[nodiscard]] Result<JournalPage> journalOf(const QString &url, qint64 after);
+    [[nodiscard]] std::vector<Result<PeerStatus>> statusOf(const std::vector<ListedNode> &targets, PeerStatus caller) override;
+    [[nodiscard]] Result<JournalPage> journalOf(const QString &url, qint64 after) override;
 
 private:
-    [[nodiscard]] Result<PeerStatus> readStatus(const ListedNode &target, const std::string &challenge,
+    [[nodiscard]] Result<PeerStatus> readStatus(const ListedNode &target, const QString &clusterId, const std::string &challenge,
                                                 const EgressResponse &response) const;
 
     const PeerCipher m_cipher;
-    const QString m_clusterId;
     Egress m_egress{{}};
 };
 

@@ -1,16 +1,17 @@
 #include "features/outage/peers/peers.h"
 
 #include "base/try.h"
+#include "platform/cluster/outagetimers.h"
 
 using namespace Qt::Literals::StringLiterals;
 using namespace std::chrono_literals;
 
 namespace mdash {
 
-Peers::Peers(const Options &options, const BootClock &clock)
-    : m_ownId(options.ownId), m_clock(clock), m_client(options.secretKey, options.clusterId)
+Peers::Peers(std::unique_ptr<PeerNetwork> network, QString ownId, const QString &balancerUrl, const BootClock &clock)
+    : m_ownId(std::move(ownId)), m_clock(clock), m_network(std::move(network))
 {
-    add({PeerClient::balancerAt(options.balancerUrl)});
+    add(std::vector{PeerNetwork::balancerAt(balancerUrl)});
 }
 
 void Peers::add(const std::vector<ListedNode> &nodes)
@@ -21,9 +22,14 @@ void Peers::add(const std::vector<ListedNode> &nodes)
     }
 }
 
+void Peers::add(const PeerStatus &node)
+{
+    add(std::vector<ListedNode>{{.id = node.id, .name = node.name, .url = node.url, .outage = OutageHeartbeat()}});
+}
+
 void Peers::remember(PeerStatus status, const QString &url)
 {
-    add({{.id = status.id, .name = status.name, .url = status.url, .outage = OutageHeartbeat()}}); // it may be new, or have moved
+    add(status);
     Responder &known = m_responders[status.id];
     if (known.status.journalId != status.journalId)
         known.position = 0;
@@ -32,7 +38,7 @@ void Peers::remember(PeerStatus status, const QString &url)
     known.respondedAt = m_clock.now();
 }
 
-void Peers::poll()
+void Peers::poll(const PeerStatus &self)
 {
     std::vector<ListedNode> targets; // the load balancer first, so that a direct response replaces its response
     for (const auto &[id, target] : m_targets)
@@ -40,10 +46,10 @@ void Peers::poll()
     for (auto &[id, known] : m_responders)
         known.status.isOverdue = true;
     const Millis startedAt = m_clock.now();
-    auto results = m_client.statusOf(targets);
+    auto results = m_network->statusOf(targets, self);
     // If this process was frozen, its timeouts say nothing about the peers.
-    if (m_clock.now() - startedAt > permitTime)
-        results = m_client.statusOf(targets);
+    if (m_clock.now() - startedAt > timers::sendPermit)
+        results = m_network->statusOf(targets, self);
     m_reachesBalancer = !targets.empty() && targets.front().id.isEmpty() && results.front();
     for (std::size_t i = 0; i < targets.size(); ++i) {
         if (results[i])
@@ -55,14 +61,14 @@ void Peers::poll()
     }
     m_statuses.clear();
     for (const auto &[id, known] : m_responders) {
-        if (m_clock.now() - known.respondedAt < memoryTime)
+        if (m_clock.now() - known.respondedAt < timers::peerMemory)
             m_statuses.push_back(known.status);
     }
 }
 
 Result<void> Peers::fetchPage(Responder &peer, OutageJournal &journal)
 {
-    const JournalPage page = TRY(m_client.journalOf(peer.url, peer.position));
+    const JournalPage page = TRY(m_network->journalOf(peer.url, peer.position));
     if (page.journalId != peer.status.journalId)
         return fail(ErrorCode::Internal, u"another process responded"_s);
     TRY(journal.add(page.entries));

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/outage/peers/peerclient.h"
+#include "features/outage/peers/peernetwork.h"
 #include "platform/cluster/bootclock.h"
 
 #include <map>
@@ -12,21 +12,14 @@ namespace mdash {
 class Peers
 {
 public:
-    /// How long a poll allows its node to send, and how long the last response of a silent peer counts. The second is longer, so that a
-    /// sender that was frozen has stopped before another begins.
-    static constexpr Millis permitTime{5'000}, memoryTime{6'000};
-
-    struct Options
-    {
-        Secret secretKey;
-        QString clusterId, ownId;
-        QString balancerUrl; // may be empty
-    };
-    Peers(const Options &options, const BootClock &clock);
+    /// @p balancerUrl may be empty.
+    Peers(std::unique_ptr<PeerNetwork> network, QString ownId, const QString &balancerUrl, const BootClock &clock);
 
     /// Adds nodes to poll.
     void add(const std::vector<ListedNode> &nodes);
-    void poll();
+    /// Adds a node that has described itself. It may be new, or have moved.
+    void add(const PeerStatus &node);
+    void poll(const PeerStatus &self);
     /// Adds the peers' new entries to @p journal. Returns false if there are more. A peer that keeps failing is not waited for.
     bool fetchJournals(OutageJournal &journal);
 
@@ -52,7 +45,7 @@ private:
 
     const QString m_ownId;
     const BootClock &m_clock;
-    PeerClient m_client;
+    const std::unique_ptr<PeerNetwork> m_network;
     std::map<QString, ListedNode> m_targets; // by id; the load balancer has none
     std::map<QString, Responder> m_responders; // by id
     std::vector<PeerStatus> m_statuses;

@@ -4,6 +4,17 @@
 
 namespace mdash {
 
+/// Whether a node in outage mode reaches a data source.
+struct SourceReach
+{
+    qint64 orgId = 0;
+    std::string uid;
+    qint64 failingSince = 0; // 0: it responds
+};
+template<>
+inline constexpr auto members<SourceReach> =
+    MemberList{member("orgId", &SourceReach::orgId), member("uid", &SourceReach::uid), sparse("failingSince", &SourceReach::failingSince)};
+
 /// What a node tells its peers. Times are epoch ms by the database's clock.
 struct PeerStatus
 {
@@ -20,6 +31,10 @@ struct PeerStatus
     qint64 copiedAt = 0; // 0 unless it is or may become a candidate
     QString journalId{};
     qint64 journalEnd = 0;
+    bool isBlocked = false; // it has the database, but cannot use it for alerting
+    bool lacksEvaluation = false; // by its settings, or because it drains
+    qint64 alertedAt = 0; // when a node last could use the database for alerting
+    std::optional<std::vector<SourceReach>> sources{}; // while it evaluates on its copy; those that some node has failed to reach
     bool isOverdue = false; // not sent: it did not respond to the last poll, so this is an earlier response
 };
 template<>
@@ -38,6 +53,10 @@ inline constexpr auto members<PeerStatus> = MemberList{sparse("clusterId", &Peer
                                                        sparse("databaseSeenAt", &PeerStatus::databaseSeenAt),
                                                        sparse("copiedAt", &PeerStatus::copiedAt),
                                                        sparse("journalId", &PeerStatus::journalId),
-                                                       sparse("journalEnd", &PeerStatus::journalEnd)};
+                                                       sparse("journalEnd", &PeerStatus::journalEnd),
+                                                       sparse("isBlocked", &PeerStatus::isBlocked),
+                                                       sparse("lacksEvaluation", &PeerStatus::lacksEvaluation),
+                                                       sparse("alertedAt", &PeerStatus::alertedAt),
+                                                       sparse("sources", &PeerStatus::sources)};
 
 } // namespace mdash

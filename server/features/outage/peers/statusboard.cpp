@@ -1,6 +1,7 @@
 #include "features/outage/peers/statusboard.h"
 
 #include "api/describedjson.h"
+#include "platform/cluster/outagetimers.h"
 #include "platform/http/uri.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -11,8 +12,14 @@ void StatusBoard::publish(const PeerStatus &status, std::optional<OutageReport> 
 {
     const std::lock_guard lock(m_mutex);
     m_status = status;
-    m_publishedAt = m_node.boot.now();
+    m_publishedAt = m_boot.now();
     m_report = std::move(report);
+    m_journal = std::move(journal);
+}
+
+void StatusBoard::setJournal(std::shared_ptr<OutageJournal> journal)
+{
+    const std::lock_guard lock(m_mutex);
     m_journal = std::move(journal);
 }
 
@@ -28,12 +35,19 @@ std::shared_ptr<OutageJournal> StatusBoard::journal() const
     return m_journal;
 }
 
-PeerStatus StatusBoard::statusForPeer()
+StatusBoard::Callers StatusBoard::takeCallers()
 {
-    constexpr Millis stuckAfter{20'000}; // as on a disk that hangs; the peers must not wait for this node then
     const std::lock_guard lock(m_mutex);
+    return std::exchange(m_callers, {});
+}
+
+PeerStatus StatusBoard::statusFor(const std::optional<PeerStatus> &caller)
+{
+    const std::lock_guard lock(m_mutex);
+    if (caller && caller->clusterId == m_status.clusterId && caller->id != m_status.id)
+        m_callers.insert_or_assign(caller->id, *caller);
     PeerStatus status = m_status;
-    if (m_node.boot.now() - m_publishedAt > stuckAfter) {
+    if (m_boot.now() - m_publishedAt > timers::stuckRound) {
         status.isCandidate = status.isSender = status.isFinishing = false;
         status.copiedAt = 0;
     }
@@ -41,10 +55,10 @@ PeerStatus StatusBoard::statusForPeer()
         status.journalId = m_journal->id();
         status.journalEnd = m_journal->end();
     }
-    if (status.hasLostDatabase) {
-        m_node.outage.setNotifyMode(NotifyMode::Paused);
+    if (status.hasLostDatabase)
+        m_control.setNotifyMode(NotifyMode::Paused);
+    if (status.hasLostDatabase || (status.isBlocked && (!caller || caller->isInOutageMode)))
         m_hasConfirmed = true;
-    }
     return status;
 }
 
@@ -52,8 +66,12 @@ bool StatusBoard::extendReadiness(const RequestParser::Header &header, JsonWrite
 {
     auto outage = report();
     json.member("outageMode", outage.has_value());
-    if (const std::string challenge = header.list(PeerCipher::challengeHeader); m_node.outage.isEnabled && !challenge.empty())
-        json.member("peer", m_cipher.seal(PeerCipher::Message::Status, challenge, jsonOf(statusForPeer())));
+    if (const std::string challenge = header.list(PeerCipher::challengeHeader); m_control.isEnabled && !challenge.empty()) {
+        const auto caller =
+            m_cipher.open(PeerCipher::Message::Caller, challenge, header.list(PeerCipher::callerHeader)).and_then(readResponse<PeerStatus>);
+        const PeerStatus status = statusFor(caller ? std::optional(*caller) : std::nullopt);
+        json.member("peer", m_cipher.seal(PeerCipher::Message::Status, challenge, jsonOf(status)));
+    }
     if (!outage)
         return false;
     outage->sender.clear(); // usually a host name

@@ -4,7 +4,7 @@
 #include "features/outage/journal/outagejournal.h"
 #include "features/outage/peers/peercipher.h"
 #include "features/outage/peers/peerstatus.h"
-#include "platform/feature/nodebase.h"
+#include "platform/cluster/outagecontrol.h"
 #include "platform/http/directroutes.h"
 
 namespace mdash {
@@ -15,26 +15,34 @@ class JsonWriter;
 class StatusBoard
 {
 public:
-    explicit StatusBoard(NodeBase &node) : m_node(node), m_cipher(node.secretKey) {}
+    StatusBoard(OutageControl &control, const BootClock &boot, const Secret &secretKey)
+        : m_control(control), m_boot(boot), m_cipher(secretKey)
+    {}
 
     void publish(const PeerStatus &status, std::optional<OutageReport> report, std::shared_ptr<OutageJournal> journal);
-    /// Whether a peer has heard since the last call that this node lacks the database. That peer may begin to send, so the response has
-    /// paused this node's notifications.
+    void setJournal(std::shared_ptr<OutageJournal> journal);
+    /// Whether a peer has heard since the last call that this node cannot notify through the database, and may begin to send. If the node
+    /// lacks the database, that response has paused its notifications.
     [[nodiscard]] bool takeConfirmation() { return m_hasConfirmed.exchange(false); }
+    /// The peers that have polled this node since the last call, by id. An eavesdropper could repeat a poll, so they are only hints.
+    using Callers = std::map<QString, PeerStatus>;
+    [[nodiscard]] Callers takeCallers();
     [[nodiscard]] std::optional<OutageReport> report() const;
     [[nodiscard]] std::shared_ptr<OutageJournal> journal() const;
 
+    /// Nodes of earlier releases do not name the @p caller.
+    [[nodiscard]] PeerStatus statusFor(const std::optional<PeerStatus> &caller);
     /// A ReadinessExtension.
     bool extendReadiness(const RequestParser::Header &header, JsonWriter &json);
     void serveJournal(const RequestParser::Header &header, DirectAnswer &response) const;
 
 private:
-    [[nodiscard]] PeerStatus statusForPeer();
-
-    NodeBase &m_node;
+    OutageControl &m_control;
+    const BootClock &m_boot;
     const PeerCipher m_cipher;
     std::atomic<bool> m_hasConfirmed{false};
     mutable std::mutex m_mutex; // guards the members below
+    Callers m_callers;
     PeerStatus m_status;
     Millis m_publishedAt{0};
     std::optional<OutageReport> m_report;

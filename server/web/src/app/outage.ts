@@ -15,6 +15,7 @@ const outageDecoder = object({
   silences: boolean,
   isolated: boolean,
   sender: withDefault(string, ''),
+  authorised: withDefault(boolean, false),
 } satisfies Reads<OutageReport>)
 const statusDecoder = object({ outage: optional(outageDecoder) })
 type Outage = Decoded<typeof outageDecoder>
@@ -50,8 +51,9 @@ export function useOutage(mayBegin: boolean): Outage | undefined {
   return outage
 }
 
-export function outageSentence({ since, reads, silences, isolated, sender }: Outage): string {
+export function outageSentence({ since, reads, silences, isolated, sender, authorised }: Outage): string {
   const access = !reads ? t('outage.noReads') : silences ? t('outage.readsAndSilences') : t('outage.reads')
   const sending = isolated ? t('outage.isolated') : sender && t('outage.sender', sender)
-  return `${t('outage.since', exactText(since, timeZone.value))} ${access} ${sending}`.trim()
+  const sentences = [t('outage.since', exactText(since, timeZone.value)), access, authorised && t('outage.authorised'), sending]
+  return sentences.filter(Boolean).join(' ')
 }

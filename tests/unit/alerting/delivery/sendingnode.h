@@ -1,6 +1,7 @@
 #pragma once
 
 #include "alertrows.h"
+#include "features/alerting/delivery/notificationsender.h"
 #include "features/alerting/delivery/notifier.h"
 #include "support/fakeupstream.h"
 #include "support/testclock.h"
@@ -33,7 +34,7 @@ struct SendingNode
     [[nodiscard]] bool pollUntil(const std::function<bool()> &isReached)
     {
         for (const QDeadlineTimer deadline(60'000); !isReached(); QTest::qWait(10)) {
-            if (deadline.hasExpired() || !notifier.run())
+            if (deadline.hasExpired() || !notifier.poll(true))
                 return false;
         }
         return true;
@@ -52,6 +53,7 @@ struct SendingNode
     QTemporaryDir folder;
     SystemClock clock;
     AdvanceableBootClock boot;
+    OutageControl control{boot};
     prometheus::Registry registry;
     DeliveryMetrics metrics{registry};
     Mailer mailer{{}, clock};
@@ -63,7 +65,7 @@ struct SendingNode
                                .clock = clock,
                                .boot = boot,
                                .metrics = metrics}};
-    Notifier notifier{database, sender, {.node = rows.node(owner), .boot = boot, .metrics = metrics}};
+    Notifier notifier{database, sender, {.node = rows.node(owner), .boot = boot, .metrics = metrics, .control = control}};
 };
 
 } // namespace mdash::test

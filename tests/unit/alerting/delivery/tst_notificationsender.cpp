@@ -20,12 +20,12 @@ private Q_SLOTS:
         SendingNode node(database);
         FlushNode broken = node.rows.node(u"a/1"_s);
         broken.configOf = [](OrgId, qint64) -> Result<NotificationConfigPtr> { return fail(ErrorCode::Internal, u"unreadable"_s); };
-        Notifier notifier(database, node.sender, {.node = broken, .boot = node.boot, .metrics = node.metrics});
+        Notifier notifier(database, node.sender, {.node = broken, .boot = node.boot, .metrics = node.metrics, .control = node.control});
         node.rows.fire("x");
         const auto pause = [&] { return node.rows.number(u"SELECT next_flush_at - DBNOW FROM alert_group"_s); };
         for (int failures = 1; failures <= 8; ++failures) {
             node.rows.advanceTime();
-            QCOMPARE(notifier.run(), Result<bool>(false));
+            QCOMPARE(notifier.poll(true), Result<bool>(false));
             QCOMPARE(node.metrics.flushFailures.Value(), failures);
             QVERIFY(pause() <= std::min(300'000, 2'500 << failures));
         }
@@ -146,8 +146,9 @@ private Q_SLOTS:
                                    .clock = clock,
                                    .boot = boot,
                                    .metrics = metrics});
-        Notifier notifier(database, sender, {.node = rows.node(u"a/2"_s), .boot = boot, .metrics = metrics});
-        QVERIFY(notifier.run());
+        OutageControl control(boot);
+        Notifier notifier(database, sender, {.node = rows.node(u"a/2"_s), .boot = boot, .metrics = metrics, .control = control});
+        QVERIFY(notifier.poll(true));
         QCOMPARE(rows.states(), QStringList{u"sent"_s});
         QVERIFY(receiver.seen().empty());
     }

@@ -79,7 +79,7 @@ private Q_SLOTS:
         const qint64 before = database->statementCount();
         fireGroups(node, u"chat"_s, 160);
         fireGroups(node, u"pager"_s, 1);
-        QCOMPARE(node.notifier.run(), Result<bool>(true));
+        QCOMPARE(node.notifier.poll(true), Result<bool>(true));
         QVERIFY2(database->statementCount() - before < 100, qPrintable(QString::number(database->statementCount() - before)));
         QCOMPARE(count(node, "integration_uid = 'pager' AND fence = 1"), 1);
         QVERIFY(node.pollUntil([&] { return count(node, "state = 'sent'") == 161; }));
@@ -119,7 +119,7 @@ private Q_SLOTS:
         node.rows.advanceTime();
         addPoint(node, u"chat"_s, node.receiver.url() + "/hook");
         fireGroups(node, u"chat"_s, 7);
-        QVERIFY(node.notifier.run());
+        QVERIFY(node.notifier.poll(true));
         QCOMPARE(count(node, "integration_uid = 'chat'"), 7);
         QCOMPARE(node.metrics.flushFailures.Value(), 1);
     }

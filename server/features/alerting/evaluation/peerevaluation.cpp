@@ -1,0 +1,142 @@
+#include "features/alerting/evaluation/peerevaluation.h"
+
+#include "features/alerting/states/fieldstream.h"
+
+namespace mdash {
+
+template<>
+struct FieldsOf<AlertValue>
+{
+    static void visit(auto &value, auto &stream) { stream.all(value.refId, value.labels, value.value, value.metric); }
+};
+template<>
+struct FieldsOf<AlertOutcome::Series>
+{
+    static void visit(auto &one, auto &stream)
+    {
+        stream.all(one.labelsHash, one.labels, one.values, one.condition, one.isRecovered, one.value, one.replaced);
+    }
+};
+template<>
+struct FieldsOf<AlertOutcome::EvaluationError> // only "no data" is passed on
+{
+    static void visit(auto &error, auto &stream) { stream.all(error.refId, error.datasourceUid); }
+};
+template<>
+struct FieldsOf<PeerEvaluation::Evaluated>
+{
+    static constexpr int format = 1; // raise it when one of these lists changes
+    static void visit(auto &one, auto &stream)
+    {
+        stream.all(one.orgId.value, one.ruleUid, one.ruleVersion, one.outcome.tick, one.outcome.series, one.outcome.error);
+    }
+};
+
+QByteArray PeerEvaluation::Evaluated::bytes() const
+{
+    return bytesOfFields(*this);
+}
+
+std::optional<PeerEvaluation::Evaluated> PeerEvaluation::Evaluated::fromBytes(const QByteArray &bytes)
+{
+    return fieldsFromBytes<Evaluated>(bytes);
+}
+
+void PeerEvaluation::setPeers(std::map<QString, Reach> peers)
+{
+    const std::lock_guard lock(m_mutex);
+    m_peers = std::move(peers);
+    m_failingAtPeers.clear();
+    for (const auto &[id, reach] : m_peers) {
+        for (const auto &[source, failingSince] : reach) {
+            if (failingSince > TimePoint())
+                m_failingAtPeers.insert(source);
+        }
+    }
+}
+
+PeerEvaluation::Reach PeerEvaluation::ownReach() const
+{
+    const std::lock_guard lock(m_mutex);
+    return m_own;
+}
+
+std::vector<PeerEvaluation::Evaluated> PeerEvaluation::takeOffered()
+{
+    const std::lock_guard lock(m_mutex);
+    return std::exchange(m_offered, {});
+}
+
+void PeerEvaluation::receive(Evaluated result)
+{
+    const std::lock_guard lock(m_mutex);
+    m_received.push_back(std::move(result));
+}
+
+std::set<AlertSource> PeerEvaluation::reachedOnlyByPeers() const
+{
+    const std::lock_guard lock(m_mutex);
+    std::set<AlertSource> sources;
+    for (const auto &[id, reach] : m_peers) {
+        for (const auto &[source, failingSince] : reach) {
+            if (failingSince == TimePoint() && m_own.contains(source) && m_own.at(source) > TimePoint())
+                sources.insert(source);
+        }
+    }
+    return sources;
+}
+
+void PeerEvaluation::leaveToPeers(std::set<AlertSource> sources)
+{
+    const std::lock_guard lock(m_mutex);
+    m_leftToPeers = std::move(sources);
+}
+
+bool PeerEvaluation::isLeftToPeers(const AlertSource &source) const
+{
+    const std::lock_guard lock(m_mutex);
+    return m_leftToPeers.contains(source);
+}
+
+std::vector<PeerEvaluation::Evaluated> PeerEvaluation::takeReceived()
+{
+    const std::lock_guard lock(m_mutex);
+    return std::exchange(m_received, {});
+}
+
+/// A peer's success counts only while some node fails. Each node forgets a data source by itself, and would otherwise learn it again.
+AlertClusterSnapshot PeerEvaluation::merge(AlertClusterSnapshot snapshot, const QString &owner)
+{
+    const std::lock_guard lock(m_mutex);
+    m_own.clear();
+    for (const auto &[source, connectivity] : snapshot.sources) {
+        if (connectivity.failing.contains(owner))
+            m_own[source] = connectivity.failing.at(owner);
+        else if (connectivity.responded.contains(owner))
+            m_own[source] = TimePoint();
+    }
+    for (const auto &[id, reach] : m_peers) {
+        snapshot.evaluators.push_back(id);
+        for (const auto &[source, failingSince] : reach) {
+            if (failingSince > TimePoint())
+                snapshot.sources[source].failing[id] = failingSince;
+            else if (m_failingAtPeers.contains(source) || (m_own.contains(source) && m_own.at(source) > TimePoint()))
+                snapshot.sources[source].responded.insert(id);
+        }
+    }
+    return snapshot;
+}
+
+void PeerEvaluation::offer(const PreparedRule &rule, const AlertOutcome &outcome)
+{
+    if (rule.settings.recording || (outcome.error && outcome.error->isError))
+        return;
+    const std::lock_guard lock(m_mutex);
+    const auto failsAtPeer = [&](const PreparedRule::Query &each) {
+        return m_failingAtPeers.contains({rule.rule.orgId, each.query.datasourceUid});
+    };
+    if (std::ranges::any_of(rule.queries, failsAtPeer))
+        m_offered.push_back({rule.rule.orgId, rule.rule.uid, rule.rule.version, outcome});
+}
+
+} // namespace mdash

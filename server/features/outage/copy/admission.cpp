@@ -1,0 +1,38 @@
+#include "features/outage/copy/admission.h"
+
+#include "base/try.h"
+#include "features/operations/dbmigration/restore.h"
+#include "platform/cluster/outagehistory.h"
+#include "platform/storage/schemastore.h"
+#include "platform/storage/sqlfailure.h"
+
+namespace mdash {
+
+Result<bool> holdsWholeCluster(Database &database)
+{
+    const bool hasSchema = TRY(SchemaStore(database).exists());
+    const bool isRestoring = TRY(hasSchema ? hasUnfinishedRestore(database) : true);
+    if (isRestoring)
+        return false;
+    const auto tables = readMigratedTables(database); // pg_restore creates the keys after it has written the rows
+    if (!tables && tables.error().code != ErrorCode::PreconditionFailed)
+        return tl::unexpected(tables.error());
+    return tables.has_value();
+}
+
+Result<void> requireJoinable(Database &database, const CopyHeader &header)
+{
+    const auto isJoinable = [&]() -> Result<bool> {
+        const bool hasSchema = TRY(SchemaStore(database).exists());
+        const SchemaState state = TRY(hasSchema ? SchemaStore(database).state() : SchemaState());
+        if (state.clusterId.isEmpty())
+            return false;
+        const bool isWanted = TRY(state.clusterId == header.cluster.clusterId ? true : hasNewStartSince(database, header.copiedAt()));
+        return isWanted ? holdsWholeCluster(database) : false;
+    }();
+    if (!isJoinable && isJoinable.error().code == ErrorCode::Unavailable)
+        return tl::unexpected(isJoinable.error());
+    return isJoinable.value_or(false) ? Result<void>() : tl::unexpected(toError(SqlFailure::Emptied)); // tables may be missing yet
+}
+
+} // namespace mdash

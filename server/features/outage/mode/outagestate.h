@@ -1,0 +1,49 @@
+#pragma once
+
+#include "features/outage/mode/databasewatch.h"
+#include "features/outage/mode/journalkeeper.h"
+#include "features/outage/peers/statusboard.h"
+
+namespace mdash {
+
+/// What a node knows in every phase. Use from the coordinator's thread, unless noted.
+struct OutageState
+{
+    OutageState(const OutageContext &given, StatusBoard &statusBoard) : context(given), board(statusBoard) {}
+
+    /// The database's clock, which goes on evenly while the database is away and the machine's is set. Any thread.
+    [[nodiscard]] TimePoint now() const { return TimePoint(lead.load() + context.boot.now()); }
+    [[nodiscard]] bool hasUsableCopy() const
+    {
+        return header && header->cluster.clusterId == self.clusterId && header->isUsable(now(), context.settings.pagingLimit);
+    }
+    /// Sets `self` as for a node without an incident.
+    void describeSelf()
+    {
+        const OutageSettings &settings = context.settings;
+        const NodeState state = context.health.state();
+        self.hasDatabase = database.isServing();
+        self.hasLostDatabase = database.isLost();
+        self.isBlocked = database.isBlocked();
+        self.lacksEvaluation = !settings.hasAlerting || !settings.evaluates || state == NodeState::Draining;
+        self.notifiesNormally =
+            database.isWorking() && !context.control.work->isFailing() && settings.hasAlerting && state == NodeState::Ready;
+        self.isFinishing = database.isFailing() && !self.clusterId.isEmpty();
+        if (database.isServingSteadily())
+            self.databaseSeenAt = epochMillisOf(now());
+        if (database.isWorkingSteadily())
+            self.alertedAt = epochMillisOf(now());
+    }
+
+    const OutageContext &context;
+    StatusBoard &board;
+    DatabaseWatch database{context};
+    JournalKeeper journals{context};
+    PeerStatus self{.id = context.host.nodeId, .name = context.settings.nodeName, .url = context.host.url};
+    std::shared_ptr<const CopyHeader> header; // as of this round
+    bool hasJoined = false;
+    std::atomic<Millis> lead{context.clock.now().time_since_epoch() - context.boot.now()};
+    std::atomic<bool> isWritingBack{false}; // see OutageHeartbeat
+};
+
+} // namespace mdash
