@@ -33,6 +33,7 @@ RULES = [
     (("tests/http/conftest.py", "tests/http/run.py", "tests/releases/*"), ("http", "lint")),
     (("tests/app/test_*.py", "tests/http/*.py", "tests/support/*.py", "tests/unit/*", "tests/architecture/*", "tests/web/*.mjs",
       "tests/reference/*.mjs"), (USERS, "lint")),
+    (("tests/simulator/*",), ("unit", "lint")),
     (("tests/app/*",), ("console", "lint")),
     (("tests/install/*",), ("install", "lint")),
     (("app/*",), ("unit", "console", "lint")),

@@ -24,6 +24,7 @@ A pass is recorded in tests/extended-passes.tsv if the tree is clean and no vari
   standbys        the survival checks against real PostgreSQL, MariaDB and MySQL standbys; needs micromamba
   galera          nodes on three Galera servers with a single writer, which fails over
   outage          a database that is down, read-only, frozen or full, with and without outage mode, in real time; needs root
+  simulator       2,000 seeds of the cluster simulator, on all processors; about three CPU hours
   pods            the heartbeat for a dead man's switch, replaced nodes and the connection warning, in real time
   sockets         idle WebSockets lose the access that an auth proxy or OAuth gave them, in real time
   dashboards      an open dashboard must equal a fresh load after each of 2,000 random steps in Chromium,
@@ -139,9 +140,16 @@ part_commits() {
 }
 
 part_outage() {
-    install_packages faketime haproxy postgresql mariadb-server prometheus prometheus-alertmanager python3-pytest-xdist python3-requests \
-        python3-yaml
+    install_packages faketime haproxy postgresql mariadb-server prometheus prometheus-alertmanager python3-cryptography python3-pytest-xdist \
+        python3-requests python3-yaml
     /usr/bin/python3 -B -m pytest -q -rfP -n 5 -p no:cacheprovider tests/http/extended/try_outage*.py
+}
+
+part_simulator() {
+    LOGS=build/logs
+    mkdir -p "$LOGS" && build_preset release-tests mdash-simulator || return 1
+    count=$(((2000 + $(nproc) - 1) / $(nproc)))
+    seq 1 "$count" 2000 | xargs -P "$(nproc)" -I FIRST build/release/tests/simulator/mdash-simulator --seed FIRST --count "$count"
 }
 
 part_prometheus() {

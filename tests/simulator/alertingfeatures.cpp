@@ -1,0 +1,185 @@
+#include "simulator/alertingfeatures.h"
+
+#include "simulator/databaseserver.h"
+
+namespace mdash::simulator {
+namespace {
+
+/// Responds with the value that a signal had at the time of the query.
+class SignalSource final : public DataSourceBackend
+{
+public:
+    SignalSource(World &world, int node, std::function<TimePoint()> now) : m_world(world), m_node(node), m_now(std::move(now)) {}
+
+    QFuture<QueryResults> query(const DataSourceSettings &source, std::vector<DataQuery> queries) override
+    {
+        QueryResults results;
+        for (const DataQuery &query : queries) {
+            const auto model = must(JsonDocument::parse(query.model));
+            const Signal &signal = *std::ranges::find(m_world.series, model.root()["expr"].string(), &Signal::name);
+            const double value = signal.valueAt(m_world.now() - std::max(0ms, std::min(m_now(), m_world.databaseTime()) - query.range.to));
+            if (const auto health = healthOf(source); !health)
+                results[query.refId].error = health.error();
+            else
+                results[query.refId].frames = {frameOf(query, value)};
+        }
+        return readyFuture(std::move(results));
+    }
+    QFuture<Result<UserText>> checkHealth(const DataSourceSettings &source) override { return readyFuture(healthOf(source)); }
+    QFuture<Result<std::vector<std::string>>> variableValues(const DataSourceSettings &, std::string, TimeRange) override { return {}; }
+
+private:
+    [[nodiscard]] Result<UserText> healthOf(const DataSourceSettings &source) const
+    {
+        return m_world.reachesSource(m_node, source.name) ? Result<UserText>() : fail(ErrorCode::BadGateway, u"connection refused"_s);
+    }
+    [[nodiscard]] static Frame frameOf(const DataQuery &query, double value)
+    {
+        Frame frame{.refId = query.refId, .meta = {.type = "timeseries-multi"}};
+        frame.fields = {{.name = "Time", .values = Column::times({epochMillisOf(query.range.to)})},
+                        {.name = "Value", .labels = Labels(), .values = Column::numbers({value})}};
+        return frame;
+    }
+
+    World &m_world;
+    const int m_node;
+    const std::function<TimePoint()> m_now;
+};
+
+Mailer &unusedMailer()
+{
+    static const SystemClock clock;
+    static Mailer mailer({}, clock);
+    return mailer;
+}
+
+} // namespace
+
+Services::Services(std::unique_ptr<Database> connection) : context(shared, std::move(connection)) {}
+
+struct AlertingFeatures::Worker
+{
+    explicit Worker(AlertingFeatures &features)
+        : services(features.connect(Purpose::Requests)),
+          import(services.database, {.configs = services.context.configs,
+                                     .received = services.received,
+                                     .requireAuthor = [](const OutageEntry &, const JsonValue &) { return Result<void>(); },
+                                     .now = features.m_host.databaseTime,
+                                     .logRetention = 24h,
+                                     .ownerOnCopy = features.m_host.control.isOnCopy() ? features.m_host.owner : QString()}),
+          fiber(features.m_world.scheduler, features.m_host.isFrozen, [this, &features] { features.work(*this); })
+    {}
+
+    Services services;
+    JournalImport import;
+    Fiber fiber;
+};
+
+AlertingFeatures::AlertingFeatures(World &world, Host host) : m_world(world), m_host(std::move(host))
+{
+    OutageControl &control = m_host.control;
+    m_outlet =
+        std::make_unique<Outlet>(m_world, m_host.node, m_host.isFrozen,
+                                 SenderDependencies{.database = m_host.optionsFor(Purpose::Attempts),
+                                                    .owner = m_host.owner,
+                                                    .dataFolder = m_host.folder,
+                                                    .egress = {},
+                                                    .mailer = unusedMailer(),
+                                                    .clock = m_host.clock,
+                                                    .boot = m_host.boot,
+                                                    .metrics = m_deliveryMetrics,
+                                                    .onProgress = [this] { m_notifying.wake(); },
+                                                    .onAttempts = m_host.onAttempts,
+                                                    .countInProgress = [&control](int change) { control.deliveriesInProgress += change; },
+                                                    .work = control.work});
+    const auto configOf = [this](OrgId orgId, qint64) -> Result<NotificationConfigPtr> {
+        return m_config ? m_config : m_flushing.context.configs.find(orgId).map([this](const auto &found) { return m_config = found; });
+    };
+    const FlushNode node{.owner = m_host.owner, .clusterId = m_host.clusterId, .rootUrl = "http://dashboards/", .configOf = configOf};
+    m_notifier =
+        std::make_unique<Notifier>(m_flushing.database, *m_outlet, NotifierDependencies{node, m_host.boot, m_deliveryMetrics, control});
+    for (int i = 0; i < (control.isOnCopy() ? 1 : 3); ++i)
+        m_workers.push_back(std::make_unique<Worker>(*this));
+}
+
+AlertingFeatures::~AlertingFeatures() = default;
+
+std::unique_ptr<Database> AlertingFeatures::connect(Purpose purpose) const
+{
+    return must(Database::open(m_host.optionsFor(purpose)));
+}
+
+EvaluationSharedState &AlertingFeatures::sharedState()
+{
+    m_shared.backends.add({"testdata"}, std::make_shared<SignalSource>(m_world, m_host.node, [this] { return *m_time.now(); }));
+    m_shared.work = m_host.control.work;
+    m_shared.peers = &m_host.peers;
+    m_shared.copy = m_host.control.isOnCopy() ? &m_host.control : nullptr;
+    return m_shared;
+}
+
+void AlertingFeatures::evaluate()
+{
+    for (Millis keepsAt{0};; m_world.scheduler.sleep(500ms)) {
+        if (m_storing.states.isFailing())
+            m_storing.checkConnection();
+        if (m_world.now() >= keepsAt) {
+            static_cast<void>(m_coordinator.run(m_keeping, m_host.evaluates));
+            keepsAt = m_world.now() + AlertShards::pollInterval;
+        }
+        if (m_host.evaluates)
+            m_scheduler.run();
+        for (; !m_evaluations.empty(); m_evaluations.pop_front())
+            m_evaluations.front()(m_storing);
+    }
+}
+
+void AlertingFeatures::notify()
+{
+    for (;;) {
+        const bool isMore = m_notifier->poll(true).value_or(false);
+        m_world.scheduler.wait(isMore ? 1ms : m_notifier->takeIdleTime());
+    }
+}
+
+void AlertingFeatures::work(Worker &worker)
+{
+    for (OutageWork work{worker.services.database, worker.import, m_host.owner};; m_world.scheduler.wait(1h)) {
+        while (!m_jobs.empty()) {
+            const auto job = std::move(m_jobs.front());
+            m_jobs.pop_front();
+            job(work);
+        }
+    }
+}
+
+RunOnWorker AlertingFeatures::workers()
+{
+    return [this](std::function<void(OutageWork &)> job, Millis patience) {
+        Scheduler &scheduler = m_world.scheduler;
+        const auto waiting = std::make_shared<Fiber *>(scheduler.current()); // null once the job has ended
+        m_jobs.emplace_back([job = std::move(job), caller = std::weak_ptr(waiting), &scheduler](OutageWork &work) {
+            job(work);
+            if (const auto fiber = caller.lock())
+                std::exchange(*fiber, nullptr)->wake();
+            scheduler.sleep(0ms);
+        });
+        for (const auto &worker : m_workers)
+            worker->fiber.wake();
+        for (const Millis deadline = scheduler.now() + patience; *waiting && scheduler.now() < deadline;)
+            scheduler.wait(deadline - scheduler.now());
+    };
+}
+
+void AlertingFeatures::forget()
+{
+    m_shared.configs.forget();
+    m_coordinator.reloadRules();
+}
+
+void AlertingFeatures::releaseShards()
+{
+    static_cast<void>(m_shards.releaseAll(m_requests.database));
+}
+
+} // namespace mdash::simulator

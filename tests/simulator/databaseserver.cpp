@@ -1,0 +1,236 @@
+#include "simulator/databaseserver.h"
+
+#include "features/alerting/rules/alertrulesstore.h"
+#include "features/identity/people/organisationsstore.h"
+#include "features/outage/copy/copyfile.h"
+#include "platform/cluster/lostcommits.h"
+#include "platform/cluster/outagehistory.h"
+#include "platform/storage/schemastore.h"
+#include "platform/storage/standin.h"
+#include "platform/storage/tabledeclaration.h"
+#include "simulator/alertingfeatures.h"
+#include "unit/alerting/evaluation/alertrules.h"
+
+#include <QFile>
+
+#include <sqlite3.h>
+
+namespace mdash::simulator {
+namespace {
+
+constexpr Millis lockTimeout = 5s;
+
+sqlite3 *openFile(const QString &path)
+{
+    sqlite3 *file = nullptr;
+    sqlite3_open(qPrintable(path), &file);
+    return file;
+}
+
+Image imageOf(sqlite3 *file)
+{
+    sqlite3_int64 size = 0;
+    unsigned char *bytes = sqlite3_serialize(file, "main", &size, 0);
+    auto image = std::make_shared<const QByteArray>(reinterpret_cast<const char *>(bytes), size);
+    sqlite3_free(bytes);
+    return image;
+}
+
+/// The schema and an organisation. It has the columns of a local copy too, so that an image of it can become one.
+Image makeNewDatabase(const QString &path)
+{
+    auto database = must(Database::open(localFileOptions(path)));
+    must(migrateCopy(*database));
+    for (const TableDeclaration &table : declaredTables()) {
+        if (table.hasCopiedRows())
+            must(database->run(u"ALTER TABLE %1 ADD COLUMN copy_hash BIGINT"_s.arg(table.name)));
+    }
+    must(OrganisationsStore(*database).insertRow(u"Main"_s));
+    database.reset();
+    sqlite3 *file = openFile(path);
+    Image image = imageOf(file);
+    sqlite3_close(file);
+    return image;
+}
+
+AlertRule ruleOf(const Signal &signal)
+{
+    AlertRule rule = loadRule();
+    rule.uid = rule.title = rule.group = QString::fromStdString(signal.name);
+    rule.pendingFor = std::chrono::duration_cast<std::chrono::seconds>(signal.pendingFor);
+    rule.execErrState = ExecErrState::KeepLast;
+    rule.data[0].datasourceUid = signal.source;
+    rule.data[0].model = R"({"expr":")" + signal.name + "\"}";
+    rule.data[2].model = R"({"type":"math","expression":"$B % 2 == 1"})";
+    return rule;
+}
+
+} // namespace
+
+struct DatabaseServer::Connection
+{
+    int node;
+    Purpose purpose;
+    std::shared_ptr<DatabaseGate> gate;
+    int content;
+    QString clusterId; // that it found first
+    std::size_t faults; // of the world, at its last statement
+};
+
+DatabaseServer::DatabaseServer(World &world) : m_world(world), m_options(localFileOptions(world.directory + "/shared.db"_L1))
+{
+    m_options.isProbe = true; // no thread opens the gate
+    m_options.lockTimeout = 0ms; // a fiber that held the lock could not run meanwhile
+    m_options.standIn = std::make_shared<const StandIn>(StandIn{.now = [&world] { return world.databaseTime(); }});
+    m_admin = must(Database::open(m_options));
+    m_file = openFile(m_options.path);
+    initialise(true);
+}
+
+DatabaseServer::~DatabaseServer()
+{
+    sqlite3_close(m_file);
+}
+
+bool DatabaseServer::isReachable(int node) const
+{
+    return !m_world.active(Fault::Kind::Down, node) && !m_world.active(Fault::Kind::ReadOnly);
+}
+
+bool DatabaseServer::serves(int node, const QString &clusterId) const
+{
+    return isReachable(node) && !m_world.active(Fault::Kind::Stalled) && clusterId == m_clusterId && !clusterId.isEmpty();
+}
+
+bool DatabaseServer::worksFor(int node, const QString &clusterId) const
+{
+    using enum Fault::Kind;
+    return serves(node, clusterId) && !m_world.active(Slow, node) && !m_world.active(LockedTable) && !m_world.active(NoConnections, node);
+}
+
+bool DatabaseServer::areStatesReadable() const
+{
+    const Fault *lock = m_world.active(Fault::Kind::LockedTable);
+    return !lock || !lock->blocksReads;
+}
+
+SqlFailure DatabaseServer::refusalOf(const Connection &connection, const QString &sql) const
+{
+    const bool writes = !sql.startsWith("SELECT"_L1) || sql.contains("{forupdate}"_L1);
+    const Fault *limit = m_world.active(Fault::Kind::NoConnections, connection.node), *lock = m_world.active(Fault::Kind::LockedTable);
+    if (!isReachable(connection.node) || (limit && limit->purposes.contains(connection.purpose)))
+        return SqlFailure::ConnectionLost;
+    if (m_clusterId.isEmpty() && sql.contains("FROM"_L1) && !sql.contains("sqlite_master"_L1))
+        return SqlFailure::Emptied;
+    if (writes && m_world.active(Fault::Kind::Stalled))
+        return SqlFailure::Stalled;
+    return lock && (writes || lock->blocksReads) && sql.contains(lock->table) ? SqlFailure::LockTimeout : SqlFailure::None;
+}
+
+SqlFailure DatabaseServer::failureOf(Connection &connection, const QString &sql, bool isInTransaction)
+{
+    const auto pass = [&](Millis time) { isInTransaction ? m_world.scheduler.owe(time) : m_world.scheduler.sleep(time); };
+    const Fault *slow = m_world.active(Fault::Kind::Slow, connection.node);
+    pass(slow ? slow->delay : 0ms);
+    const auto isCut = [&](const Fault &fault) {
+        return fault.kind == Fault::Kind::Down && (fault.nodes.empty() || fault.nodes.contains(connection.node));
+    };
+    const auto newFaults = std::span(m_world.faults).subspan(std::exchange(connection.faults, m_world.faults.size()));
+    const bool isReplaced = std::exchange(connection.content, m_content) != m_content;
+    if (isReplaced && connection.gate && connection.purpose != Purpose::Heartbeat && connection.clusterId != m_clusterId)
+        connection.gate->isForeign = true; // as DatabaseProbe does
+    if (isReplaced || std::ranges::any_of(newFaults, isCut))
+        return SqlFailure::ConnectionLost;
+    const SqlFailure failure = refusalOf(connection, sql);
+    if (failure == SqlFailure::LockTimeout)
+        pass(lockTimeout);
+    return failure;
+}
+
+DatabaseOptions DatabaseServer::optionsFor(int node, Purpose purpose, std::shared_ptr<DatabaseGate> gate)
+{
+    DatabaseOptions options = m_options;
+    options.gate = gate;
+    options.probesWrites = purpose == Purpose::Heartbeat;
+    const auto connection =
+        std::make_shared<Connection>(Connection{node, purpose, std::move(gate), m_content, m_clusterId, m_world.faults.size()});
+    options.standIn = std::make_shared<const StandIn>(
+        StandIn{.now = m_options.standIn->now, .failureOf = [this, connection](const QString &sql, bool isInTransaction) {
+                    return failureOf(*connection, sql, isInTransaction);
+                }});
+    return options;
+}
+
+Image DatabaseServer::image() const
+{
+    return imageOf(m_file);
+}
+
+void DatabaseServer::replace(const Image &image)
+{
+    const QString path = m_world.directory + "/replacement.db"_L1;
+    writeImage(image ? image : std::make_shared<const QByteArray>(), path);
+    sqlite3 *source = openFile(path);
+    sqlite3_exec(source, "PRAGMA user_version = 1", nullptr, nullptr, nullptr); // gives an empty file a page
+    sqlite3_backup *backup = sqlite3_backup_init(m_file, "main", source, "main");
+    if (sqlite3_backup_step(backup, -1) != SQLITE_DONE)
+        qFatal("the database could not be replaced: %s", sqlite3_errmsg(m_file));
+    sqlite3_backup_finish(backup);
+    sqlite3_close(source);
+    ++m_content;
+    m_clusterId = image ? must(SchemaStore(*m_admin).state()).clusterId : QString();
+}
+
+void DatabaseServer::initialise(bool hasRules)
+{
+    static const Image newDatabase = makeNewDatabase(m_world.directory + "/new.db"_L1);
+    replace(newDatabase);
+    m_clusterId = u"%1"_s.arg(++m_clusters, 32, 16, QChar(u'0'));
+    must(m_admin->execute(u"UPDATE schema_state SET cluster_id = ?"_s, {m_clusterId}));
+    must(m_admin->execute(u"UPDATE database_timeline SET started_at = DBNOW"_s));
+    if (hasRules)
+        addRules();
+}
+
+void DatabaseServer::addRules()
+{
+    usersCluster = m_clusterId;
+    Services services(must(Database::open(m_options)));
+    for (const QString &uid : {u"near"_s, u"far"_s}) {
+        DataSourceDraft draft;
+        draft.source.uid = draft.source.name = uid;
+        draft.source.type = u"testdata"_s;
+        must(services.context.sources.create(mainOrg, draft));
+    }
+    must(services.context.configs.change(mainOrg, {}, [](NotificationDocument &document) {
+        document.contactPoints = {{u"pager"_s, {{.uid = u"pager"_s, .type = "webhook", .settings = R"({"url":"http://pager/"})"}}}};
+        document.policies = {.receiver = u"pager"_s, .groupBy = {"alertname"}, .groupWait = 2s, .groupInterval = 10s, .repeatInterval = 4h};
+        return Result<void>();
+    }));
+    must(m_admin->transact([&](Transaction &transaction) {
+        AlertRulesStore store(*m_admin);
+        const qint64 change = must(store.nextChange(transaction, mainOrg));
+        for (const Signal &signal : m_world.series) {
+            if (signal.kind != Signal::Kind::Posted)
+                must(store.insert(ruleOf(signal), change, u"user"_s));
+        }
+        return Result<void>();
+    }));
+}
+
+void DatabaseServer::recordCommand(bool isRestore)
+{
+    if (isRestore)
+        must(startNewTimeline(*m_admin));
+    must(recordNewStart(*m_admin, isRestore ? NewStart::Restore : NewStart::Migrate, u"operator"_s));
+}
+
+void writeImage(const Image &image, const QString &path)
+{
+    removeSqliteFile(path);
+    QFile file(path);
+    if (!file.open(QIODevice::WriteOnly) || file.write(*image) != image->size())
+        qFatal("%s cannot be written", qPrintable(path));
+}
+
+} // namespace mdash::simulator

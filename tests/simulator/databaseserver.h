@@ -1,0 +1,66 @@
+#pragma once
+
+#include "platform/storage/database.h"
+#include "simulator/world.h"
+
+struct sqlite3;
+
+namespace mdash::simulator {
+
+using Image = std::shared_ptr<const QByteArray>; // of a SQLite file
+
+/// The shared database: a SQLite file on the simulated clock, whose statements are delayed and refused as the faults demand.
+class DatabaseServer
+{
+public:
+    explicit DatabaseServer(World &world);
+    ~DatabaseServer();
+
+    /// For one connection of @p node.
+    [[nodiscard]] DatabaseOptions optionsFor(int node, Purpose purpose, std::shared_ptr<DatabaseGate> gate);
+    /// Whether @p node gets a connection to a server that accepts writes, whatever that holds.
+    [[nodiscard]] bool isReachable(int node) const;
+    /// Whether a node of @p clusterId can store heartbeats.
+    [[nodiscard]] bool serves(int node, const QString &clusterId) const;
+    /// Whether it can also do its alerting there.
+    [[nodiscard]] bool worksFor(int node, const QString &clusterId) const;
+    [[nodiscard]] bool areStatesReadable() const;
+
+    [[nodiscard]] Image image() const;
+    /// Ends all connections. Null empties the database.
+    void replace(const Image &image);
+    /// Puts a new cluster there, with the users' rules if @p hasRules.
+    void initialise(bool hasRules);
+    /// As the command `migrate` or `restore` does at its end.
+    void recordCommand(bool isRestore);
+
+    /// Empty without tables.
+    [[nodiscard]] const QString &clusterId() const { return m_clusterId; }
+    QString usersCluster; // the one that has their rules
+
+private:
+    struct Connection;
+    [[nodiscard]] SqlFailure failureOf(Connection &connection, const QString &sql, bool isInTransaction);
+    [[nodiscard]] SqlFailure refusalOf(const Connection &connection, const QString &sql) const;
+    void addRules();
+
+    World &m_world;
+    DatabaseOptions m_options;
+    std::unique_ptr<Database> m_admin; // without faults
+    sqlite3 *m_file = nullptr;
+    QString m_clusterId;
+    int m_content = 0, m_clusters = 0; // counters
+};
+
+void writeImage(const Image &image, const QString &path);
+/// Ends the simulator if @p result is an error: the set-up has failed, not the product.
+template<class T>
+T must(Result<T> result)
+{
+    if (!result)
+        qFatal("%s", qPrintable(result.error().detail));
+    if constexpr (!std::is_void_v<T>)
+        return *std::move(result);
+}
+
+} // namespace mdash::simulator

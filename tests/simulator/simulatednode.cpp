@@ -1,0 +1,364 @@
+#include "simulator/simulatednode.h"
+
+#include "api/describedjson.h"
+#include "base/try.h"
+#include "features/outage/copy/admission.h"
+#include "features/outage/journal/deliveryentry.h"
+#include "features/outage/journal/outageentries.h"
+#include "platform/cluster/clusterwatch.h"
+#include "platform/storage/migrator.h"
+#include "platform/storage/schemastore.h"
+#include "platform/storage/standin.h"
+
+#include <QDir>
+
+namespace mdash::simulator {
+namespace {
+
+const QString balancerUrl = u"balancer"_s;
+
+/// A node's URL is its name. Messages pass through their JSON form.
+class SimulatedNetwork final : public PeerNetwork
+{
+public:
+    SimulatedNetwork(World &world, int node) : m_world(world), m_node(node) {}
+
+    std::vector<Result<PeerStatus>> statusOf(const std::vector<ListedNode> &targets, PeerStatus caller) override
+    {
+        m_world.scheduler.sleep(m_world.pick(1ms, 10ms));
+        std::vector<Result<PeerStatus>> results;
+        bool hasTimeout = false;
+        for (const ListedNode &target : targets) {
+            Process *process = responderAt(target.url, hasTimeout);
+            results.push_back(process ? respond(*process, caller) : fail(ErrorCode::BadGateway, u"no response"_s));
+        }
+        m_world.scheduler.sleep(hasTimeout ? timers::peerTimeout : m_world.pick(1ms, 10ms));
+        return results;
+    }
+
+    Result<JournalPage> journalOf(const QString &url, qint64 after) override
+    {
+        bool hasTimeout = false;
+        Process *process = responderAt(url, hasTimeout);
+        const auto journal = process ? process->board.journal() : nullptr;
+        auto page = journal ? journal->after(after) : fail(ErrorCode::BadGateway, u"no response"_s);
+        m_world.scheduler.sleep(hasTimeout ? 2 * timers::peerTimeout : 5ms);
+        return page;
+    }
+
+private:
+    Process *responderAt(const QString &url, bool &hasTimeout)
+    {
+        std::vector<SimulatedNode *> candidates;
+        for (const auto &node : m_world.nodes) {
+            const bool isInRotation = node->isRunning() && (node->hasDatabase() || (node->copyAccess() && node->copyAccess()->reads));
+            if (url == balancerUrl ? isInRotation : url == node->name())
+                candidates.push_back(node.get());
+        }
+        SimulatedNode *node = candidates.empty() ? nullptr : candidates.at(m_world.random() % candidates.size());
+        const bool isSilent = node && (node->isFrozen || !m_world.reaches(m_node, url == balancerUrl ? balancer : node->number));
+        hasTimeout |= isSilent;
+        return node && !isSilent ? node->process.get() : nullptr;
+    }
+
+    Result<PeerStatus> respond(Process &process, PeerStatus caller) const
+    {
+        const QString &without = m_world.options.without;
+        if (without == "yielding"_L1)
+            caller.copiedAt = 0;
+        const bool isNamed = !caller.id.isEmpty() && without != "callers"_L1;
+        PeerStatus status = TRY(readResponse<PeerStatus>(jsonOf(process.board.statusFor(isNamed ? std::optional(caller) : std::nullopt))));
+        if (without == "yielding"_L1 && caller.lacksEvaluation)
+            status.copiedAt = 0;
+        if (without == "peer-results"_L1)
+            status.sources.reset();
+        if (status.id.isEmpty() || (!caller.clusterId.isEmpty() && !status.clusterId.isEmpty() && status.clusterId != caller.clusterId))
+            return fail(ErrorCode::BadGateway, u"not a node of this cluster"_s);
+        return status;
+    }
+
+    World &m_world;
+    const int m_node;
+};
+
+} // namespace
+
+Member::Member(SimulatedNode &node, NodeMembership membership, AlertingFeatures::Host host)
+    : m_node(node), m_membership(std::move(membership)), m_leases(m_membership.owner(), node.name(), node.clock.boot),
+      m_database(must(Database::open(host.optionsFor(Purpose::Heartbeat)))), clusterId(host.clusterId),
+      rounds(m_membership, m_leases, node.clock, node.clock.boot, hooks()), features(node.world, std::move(host)),
+      m_fiber(node.world.scheduler, node.isFrozen, [this] {
+          for (;; m_node.world.scheduler.wait(750ms))
+              static_cast<void>(rounds.run(*m_database));
+      })
+{}
+
+NodeReport Member::report() const
+{
+    std::string detail;
+    JsonWriter json(detail);
+    json.beginObject().member("url", m_node.name()).member("evaluates", m_node.evaluates);
+    json.rawMember("outage", jsonOf(m_node.process->coordinator->heartbeat())).endObject();
+    return {.fingerprints = u"{}"_s, .detail = QString::fromStdString(detail)};
+}
+
+ClusterHooks Member::hooks()
+{
+    Process &process = *m_node.process;
+    return {.state = [] { return NodeState::Ready; },
+            .report = [this] { return report(); },
+            .onAnswered =
+                [this, &process](const NodeLook &) {
+                    if (process.gate->isForeign.exchange(false))
+                        features.forget();
+                },
+            .onDrainWanted = [](bool) {},
+            .onJobsDue = [] {},
+            .afterBeat =
+                [this](Database &database) {
+                    NodesStore store(database);
+                    static_cast<void>(watchCluster(store, m_node.name()));
+                },
+            .onIdentityTaken = [&process] { process.isReplaced = true; },
+            .onEmptied = [&process] { process.gate->isForeign = true; },
+            .onReplaced =
+                [this, &process](Database &database) {
+                    process.gate->isForeign = true;
+                    process.isReplaced |= m_node.world.options.without == "admission"_L1 || process.coordinator->requireJoinable(database);
+                }};
+}
+
+void Member::wake()
+{
+    rounds.beatSoon();
+    m_fiber.wake();
+}
+
+void Member::leave()
+{
+    features.releaseShards();
+    static_cast<void>(rounds.leave(*m_database));
+}
+
+SimulatedCopyServer::SimulatedCopyServer(SimulatedNode &node, const DatabaseOptions &database, TimePoint time)
+    : m_node(node), m_control(node.clock.boot), copiedAt(time)
+{
+    m_control.copiedAt = copiedAt;
+    m_control.setNotifyMode(NotifyMode::Paused);
+    const auto connection = must(Database::open(database));
+    NodeMembership membership({node.id(), u"host"_s}, {.name = node.name(), .release = schemaRelease, .settings = u"{}"_s});
+    must(membership.enter(*connection));
+    must(membership.beat(*connection, {.state = NodeState::Ready, .fingerprints = u"{}"_s, .detail = u"{}"_s}));
+    must(connection->run(u"UPDATE cluster_node SET heartbeat_at = DBNOW + 86400000"_s)); // in place of its heartbeats
+    const auto journal = node.process->board.journal();
+    features = std::make_unique<AlertingFeatures>(
+        node.world,
+        AlertingFeatures::Host{.node = node.number,
+                               .isFrozen = node.isFrozen,
+                               .clock = node.clock,
+                               .boot = node.clock.boot,
+                               .control = m_control,
+                               .peers = peers,
+                               .owner = membership.owner(),
+                               .clusterId = must(SchemaStore(*connection).state()).clusterId,
+                               .folder = OutageFiles(node.dataDirectory()).workingDirectory,
+                               .evaluates = node.evaluates,
+                               .optionsFor = [database](Purpose) { return database; },
+                               .databaseTime = database.standIn->now,
+                               .onAttempts = [journal](const auto &attempts) { return journal->add(entriesOfAttempts(attempts)); }});
+    features->requests().received.onPosted = [journal](OrgId orgId, const ReceivedAlerts &alerts, TimePoint postedAt) {
+        return journal->add(entriesOfPostedAlerts(orgId, alerts, postedAt));
+    };
+    node.process->copyServer = this;
+}
+
+void SimulatedCopyServer::forget()
+{
+    copiedAt = m_node.copy->header()->copiedAt();
+    features->forget();
+}
+
+SimulatedCopyServer::~SimulatedCopyServer()
+{
+    if (m_node.process)
+        m_node.process->copyServer = nullptr;
+}
+
+Process::Process(SimulatedNode &node) : control(node.clock.boot), health(node.clock.boot), board(control, node.clock.boot, Secret("key"))
+{
+    control.isEnabled = true;
+}
+
+Process::~Process()
+{
+    fibers.clear();
+    member.reset();
+}
+
+SimulatedNode::SimulatedNode(World &given, int ownNumber, bool isEvaluating) : world(given), number(ownNumber), evaluates(isEvaluating)
+{
+    clock.error = world.pick(-3s, 3s);
+    loseData();
+}
+
+SimulatedNode::~SimulatedNode()
+{
+    crash();
+}
+
+void SimulatedNode::loseData()
+{
+    ++m_identity;
+    QDir().mkpath(dataDirectory());
+    copy = std::make_unique<NodeCopy>(world, dataDirectory());
+}
+
+bool SimulatedNode::hasDatabase() const
+{
+    return process && process->member && world.database->serves(number, process->member->clusterId);
+}
+
+bool SimulatedNode::isAstray() const
+{
+    const QString &users = world.database->usersCluster;
+    return process && process->member ? process->member->clusterId != users : copy->header() && copy->header()->cluster.clusterId != users;
+}
+
+bool SimulatedNode::hasWorkingDatabase() const
+{
+    return isRunning() && world.database->worksFor(number, world.database->usersCluster);
+}
+
+DatabaseStatus SimulatedNode::status() const
+{
+    const Member *member = process->member.get();
+    if (!member)
+        return {process->waitsForDatabase ? DatabaseAccess::Unreadable : DatabaseAccess::Starting};
+    const DatabaseAccess access = !world.database->isReachable(number) || process->gate->isForeign ? DatabaseAccess::Unreadable
+                                  : member->rounds.heartbeatAge() > overdueHeartbeat               ? DatabaseAccess::Unwritable
+                                                                                                   : DatabaseAccess::Serving;
+    return {access, world.options.without == "table-probe"_L1 ? 0ms : member->rounds.roundTrip(), member->rounds.databaseLead()};
+}
+
+std::shared_ptr<const CopyHeader> SimulatedNode::offerCopy()
+{
+    if (world.options.without != "refresh"_L1 || !process->copyServer)
+        m_offered = copy->header();
+    return m_offered;
+}
+
+OutageContext SimulatedNode::outageContext()
+{
+    const auto startCopyServer = [this](const DatabaseOptions &database, const QString &, TimePoint copiedAt) {
+        return Result<std::unique_ptr<CopyServer>>(std::make_unique<SimulatedCopyServer>(*this, database, copiedAt));
+    };
+    return {.host = {.nodeId = id(),
+                     .url = name(),
+                     .balancerUrl = world.hasBalancer ? balancerUrl : QString(),
+                     .databases = {},
+                     .gate = world.options.without == "table-probe"_L1 ? std::make_shared<DatabaseGate>() : process->gate,
+                     .status = [this] { return status(); },
+                     .sendHeartbeat = [this] { process->member->wake(); },
+                     .startCopyServer = startCopyServer},
+            .settings = {30s, 12h, 24h, true, true, evaluates, dataDirectory(), name()},
+            .clock = clock,
+            .boot = clock.boot,
+            .control = process->control,
+            .evaluation = process->peers,
+            .health = process->health,
+            .warnings = process->warnings,
+            .workers = [this](auto job, Millis patience) { process->member->features.workers()(std::move(job), patience); },
+            .copy = [this] { return offerCopy(); },
+            .openNetwork =
+                [this] {
+                    copy->write(); // an incident may enter outage mode in its first round
+                    return std::make_unique<SimulatedNetwork>(world, number);
+                }};
+}
+
+bool SimulatedNode::tryToJoin(Database &database)
+{
+    DatabaseServer &server = *world.database;
+    if (!database.ping() || (world.options.without != "admission"_L1 && !process->coordinator->requireJoinable(database)))
+        return false;
+    if (server.clusterId().isEmpty()) {
+        world.note(name() + u" initialises the database"_s);
+        server.initialise(false);
+    }
+    const QString clusterId = server.clusterId();
+    NodeMembership membership({id(), u"host"_s}, {.name = name(), .release = schemaRelease, .settings = u"{}"_s});
+    if (!membership.enter(database).value_or(false) || clusterId != server.clusterId())
+        return false;
+    AlertingFeatures::Host host{
+        .node = number,
+        .isFrozen = isFrozen,
+        .clock = clock,
+        .boot = clock.boot,
+        .control = process->control,
+        .peers = process->peers,
+        .owner = membership.owner(),
+        .clusterId = clusterId,
+        .folder = dataDirectory(),
+        .evaluates = evaluates,
+        .optionsFor = [this, &server](Purpose purpose) { return server.optionsFor(number, purpose, process->gate); },
+        .databaseTime = [this] { return world.databaseTime(); }};
+    process->member = std::make_unique<Member>(*this, std::move(membership), std::move(host));
+    process->health.setState(NodeState::Ready);
+    process->fibers.front()->wake();
+    return true;
+}
+
+void SimulatedNode::coordinate()
+{
+    for (;; world.scheduler.wait(timers::outageRound)) {
+        process->coordinator->run();
+        const OutagePhase phase = process->coordinator->phase(), before = std::exchange(process->phase, phase);
+        if (phase == before)
+            continue;
+        ++world.statistics.phases[phase];
+        ++world.statistics.transitions[{before, phase}];
+        world.note(u"%1: %2"_s.arg(name(), nameOf(phase)));
+    }
+}
+
+void SimulatedNode::keepCopy()
+{
+    for (const auto first = must(Database::open(world.database->optionsFor(number, Purpose::Requests, nullptr))); !tryToJoin(*first);) {
+        process->waitsForDatabase = true;
+        world.scheduler.sleep(500ms);
+    }
+    const auto source = must(Database::open(world.database->optionsFor(number, Purpose::Copy, process->gate)));
+    for (Millis dueAt{0};; world.scheduler.sleep(1s)) {
+        const QString clusterId = process->coordinator->readableCluster();
+        if (clusterId.isEmpty() || world.now() < dueAt)
+            continue;
+        dueAt = world.now() + timers::copyInterval;
+        copy->update(*source, {.cluster = {.clockOffset = process->member->rounds.clockOffset().count()}, .nodeId = id()}, clusterId);
+        if (process->coordinator->phase() != OutagePhase::Normal)
+            copy->write();
+    }
+}
+
+void SimulatedNode::start()
+{
+    process = std::make_unique<Process>(*this);
+    process->coordinator = std::make_unique<OutageCoordinator>(outageContext(), process->board);
+    process->fibers.push_back(std::make_unique<Fiber>(world.scheduler, isFrozen, [this] { coordinate(); }));
+    process->fibers.push_back(std::make_unique<Fiber>(world.scheduler, isFrozen, [this] { keepCopy(); }));
+    ++world.statistics.phases[OutagePhase::Starting];
+}
+
+void SimulatedNode::stop()
+{
+    if (process && process->member && !isFrozen)
+        process->member->leave();
+    crash();
+}
+
+void SimulatedNode::crash()
+{
+    process.reset();
+    isFrozen = false;
+}
+
+} // namespace mdash::simulator

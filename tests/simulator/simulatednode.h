@@ -1,0 +1,142 @@
+#pragma once
+
+#include "features/outage/mode/outagecoordinator.h"
+#include "platform/cluster/clusterrounds.h"
+#include "simulator/alertingfeatures.h"
+#include "simulator/nodecopy.h"
+
+namespace mdash::simulator {
+
+class SimulatedNode;
+
+/// A node's heartbeats and its features, once it has joined a cluster. In place of ClusterMember.
+class Member
+{
+public:
+    Member(SimulatedNode &node, NodeMembership membership, AlertingFeatures::Host host);
+    void wake();
+    void leave();
+
+private:
+    [[nodiscard]] ClusterHooks hooks();
+    [[nodiscard]] NodeReport report() const;
+
+    SimulatedNode &m_node;
+    NodeMembership m_membership;
+    Leases m_leases;
+    const std::unique_ptr<Database> m_database;
+
+public:
+    const QString clusterId;
+    ClusterRounds rounds;
+    AlertingFeatures features;
+
+private:
+    Fiber m_fiber;
+};
+
+/// The features on the working copy. In place of CopyRuntime.
+class SimulatedCopyServer final : public CopyServer
+{
+public:
+    SimulatedCopyServer(SimulatedNode &node, const DatabaseOptions &database, TimePoint copiedAt);
+    ~SimulatedCopyServer() override;
+
+    [[nodiscard]] OutageControl &control() override { return m_control; }
+    [[nodiscard]] PeerEvaluation &evaluation() override { return peers; }
+    [[nodiscard]] RunOnWorker workers() override { return features->workers(); }
+    void setAccess(CopyAccess given) override { access = given; }
+    void forget() override;
+
+private:
+    SimulatedNode &m_node;
+    OutageControl m_control;
+
+public:
+    TimePoint copiedAt; // of the local copy that it has last taken over
+    CopyAccess access;
+    PeerEvaluation peers;
+    std::unique_ptr<AlertingFeatures> features;
+};
+
+/// One run of a node, from its start to its stop or crash. In place of ServerRuntime.
+struct Process
+{
+    explicit Process(SimulatedNode &node);
+    ~Process();
+
+    OutageControl control;
+    PeerEvaluation peers;
+    HealthService health;
+    OwnFindings warnings;
+    const std::shared_ptr<DatabaseGate> gate = std::make_shared<DatabaseGate>();
+    StatusBoard board;
+    bool waitsForDatabase = false, isReplaced = false;
+    SimulatedCopyServer *copyServer = nullptr;
+    std::unique_ptr<Member> member;
+    std::unique_ptr<OutageCoordinator> coordinator;
+    std::vector<std::unique_ptr<Fiber>> fibers; // the coordinator's first
+    OutagePhase phase = OutagePhase::Starting; // after the last round
+};
+
+/// A machine with its clocks and its data directory.
+class SimulatedNode
+{
+public:
+    SimulatedNode(World &given, int ownNumber, bool isEvaluating);
+    ~SimulatedNode();
+
+    void start();
+    void stop();
+    void crash();
+    /// Call while it is down.
+    void loseData();
+
+    [[nodiscard]] QString name() const { return QChar(u'a' + number); }
+    [[nodiscard]] QString id() const { return name() + QString::number(m_identity); }
+    [[nodiscard]] QString dataDirectory() const { return world.directory + u'/' + id(); }
+    [[nodiscard]] bool isRunning() const { return process && !isFrozen; }
+    [[nodiscard]] bool hasDatabase() const;
+    /// It belongs to another cluster than that of the users' rules.
+    [[nodiscard]] bool isAstray() const;
+    /// Whether nothing keeps its alerting from using the users' database.
+    [[nodiscard]] bool hasWorkingDatabase() const;
+    [[nodiscard]] const CopyAccess *copyAccess() const { return process && process->copyServer ? &process->copyServer->access : nullptr; }
+
+    struct Clocks final : Clock
+    {
+        struct Boot final : BootClock
+        {
+            explicit Boot(const World &given) : world(given) {}
+            [[nodiscard]] Millis now() const override { return 1h + world.now(); }
+            const World &world;
+        };
+        explicit Clocks(const World &world) : boot(world) {}
+        [[nodiscard]] TimePoint now() const override { return startOfTime + boot.world.now() + error; }
+
+        Boot boot;
+        Millis error{0};
+    };
+
+    World &world;
+    const int number;
+    const bool evaluates;
+    Clocks clock{world};
+    bool isFrozen = false;
+    bool isAuthorised = false; // by an operator, since it last had the database
+    std::unique_ptr<NodeCopy> copy;
+    std::unique_ptr<Process> process;
+
+private:
+    [[nodiscard]] OutageContext outageContext();
+    [[nodiscard]] DatabaseStatus status() const;
+    [[nodiscard]] std::shared_ptr<const CopyHeader> offerCopy();
+    [[nodiscard]] bool tryToJoin(Database &database);
+    void coordinate();
+    void keepCopy();
+
+    int m_identity = 0;
+    std::shared_ptr<const CopyHeader> m_offered;
+};
+
+} // namespace mdash::simulator

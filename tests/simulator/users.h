@@ -1,0 +1,36 @@
+#pragma once
+
+#include "simulator/world.h"
+
+namespace mdash::simulator {
+
+struct Services;
+
+/// A program that posts an alert, and a user who silences a rule before it fires. Each tries one node after the other.
+class Users
+{
+public:
+    explicit Users(World &world) : m_world(world) {}
+
+    /// Call every second.
+    void step();
+
+    struct Accepted
+    {
+        Millis at;
+        int value; // of the signal
+        bool isOnCopy = false;
+    };
+    std::vector<Accepted> silences;
+    /// The first post of the signal's present value, while each later one was accepted too.
+    std::optional<Accepted> post;
+
+private:
+    void postAlert(const Signal &signal);
+    void silence(const Signal &signal, std::size_t change);
+
+    World &m_world;
+    Millis m_postsAt{0};
+};
+
+} // namespace mdash::simulator
