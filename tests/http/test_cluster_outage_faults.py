@@ -32,7 +32,8 @@ def test_with_a_locked_table_the_copies_page_and_requests_use_the_database(make_
         other = second if outage.sender() is first else first
         assert ask(other, outage.token, "POST", f"{V2}/silences", silence_of("silenced")).ok
         assert ask(other, outage.token, "POST", "/api/dashboards/db", {"dashboard": {"title": "Saved"}}).ok
-        refused = ask(other, outage.token, "PUT", f"{PROVISIONING}/folder/ops/rule-groups/more", {"interval": 10, "rules": [threshold_rule("more")]})
+        group = {"interval": 10, "rules": [threshold_rule("more")]}
+        refused = ask(other, outage.token, "PUT", f"{PROVISIONING}/folder/ops/rule-groups/more", group)
         assert (refused.status_code, refused.json()["messageId"]) == (503, "database.alertingFrozen")
         account = outage.call("GET", "/api/serviceaccounts/search", query="dismissed")["serviceAccounts"][0]["id"]
         outage.call("DELETE", f"/api/serviceaccounts/{account}")
@@ -62,7 +63,8 @@ def test_no_node_initialises_an_emptied_database_until_an_operator_does(make_out
     for link in outage.links.values():
         link.restore()
     replaced.launch()
-    wait_until(lambda: all("restore FILE" in waits_for(node) and "migrate" in waits_for(node) for node in outage.nodes), 30, "the advice", 0.3)
+    wait_until(lambda: all("restore FILE" in waits_for(node) and "migrate" in waits_for(node) for node in outage.nodes),
+               30, "the advice", 0.3)
     outage.post(restarted, "inside")
     assert (outage.statuses("inside", 1), outage.cluster.sql("SHOW TABLES")) == (["firing"], [])
 
@@ -108,7 +110,8 @@ def test_an_authorised_survivor_serves_known_users_until_the_database_is_back(ma
     key = SigningKey("survivor")
     (tmp_path / "key.pem").write_text(key.pem())
     outage = make_outage(count=2, settings={
-        "auth.jwt.enabled": "true", "auth.jwt.header_name": "X-JWT", "auth.jwt.key_file": tmp_path / "key.pem", "auth.jwt.username_claim": "sub",
+        "auth.jwt.enabled": "true", "auth.jwt.header_name": "X-JWT", "auth.jwt.key_file": tmp_path / "key.pem",
+        "auth.jwt.username_claim": "sub",
         "auth.jwt.auto_sign_up": "true", "auth.proxy.enabled": "true", "auth.proxy.whitelist": "127.0.0.1", "auth.proxy.sync_ttl": "0"})
     survivor, lost = outage.nodes
     users = [outage.token, {"X-WEBAUTH-USER": "proxied"}, {"X-JWT": key.sign({"sub": "signed", "exp": int(time.time()) + 900})}]

@@ -17,7 +17,8 @@ pytestmark = pytest.mark.only_on("postgres")
 def other_clients(url):
     """Three clients that keep taking and returning the pool's connections."""
     script = "SELECT pg_sleep(0.002) \\watch 0.003\n"
-    clients = [subprocess.Popen([databases.postgres_program("psql"), "-Xq", url], stdin=subprocess.PIPE, stdout=subprocess.DEVNULL, text=True)
+    psql = [databases.postgres_program("psql"), "-Xq", url]
+    clients = [subprocess.Popen(psql, stdin=subprocess.PIPE, stdout=subprocess.DEVNULL, text=True)
                for _ in range(3)]
     try:
         for client in clients:

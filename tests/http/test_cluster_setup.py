@@ -8,7 +8,7 @@ import pytest
 
 import databases
 from cluster import own_database_server, roomy_folder
-from databaseserver import PASSWORD, SHIPPED
+from databaseserver import SHIPPED
 from node import Node
 from ports import accepts, free_port, wait_until
 from processes import Process

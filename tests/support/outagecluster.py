@@ -116,7 +116,8 @@ class OutageCluster(contextlib.ExitStack):
         server.sql(f"CREATE DATABASE {name}" + f" OWNER {name}" * is_postgres)
 
     def through_balancer(self, method, path, body=None):
-        return requests.request(method, self.cluster.url + path, json=body, headers=self.token, timeout=15, verify=self.cluster.balancer.authority)
+        return requests.request(method, self.cluster.url + path, json=body, headers=self.token, timeout=15,
+                                verify=self.cluster.balancer.authority)
 
     def warnings(self):
         return {each["kind"]: each["text"] for each in self.call("GET", "/api/cluster")["findings"]}
