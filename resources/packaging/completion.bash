@@ -4,7 +4,7 @@ _metrics_dashboard_server() {
     --config | --homepath | --user | --login | --datasource | --folder | --org | --from | --secret-key-file | import-alerts | backup | restore) return ;;
     --routes) words="separate merge replace" ;;
     config) words="show defaults docs" ;;
-    admin) words="reset-password sign-in-code end-outage-reads change-secret-key" ;;
+    admin) words="reset-password sign-in-code authorise-outage-reads end-outage-reads change-secret-key" ;;
     *) words="--config --homepath --strict --connect --dry-run --to --datasource --folder --routes --org --from --secret-key-file --without-secrets --activate-rules --shadow --silence-existing --update --if-empty --apply --json --user --login --help --version" ;;
     esac
     [ "$COMP_CWORD" -gt 1 ] || words="serve check-config check-cluster config migrate migrate-database import-alerts import-database backup restore admin version $words"

@@ -13,5 +13,5 @@ _arguments '--config[configuration file]:file:_files' '--homepath[base directory
 case $line[1] in
 config) compadd show defaults docs ;;
 import-alerts | backup | restore) _files ;;
-admin) compadd reset-password sign-in-code end-outage-reads change-secret-key ;;
+admin) compadd reset-password sign-in-code authorise-outage-reads end-outage-reads change-secret-key ;;
 esac

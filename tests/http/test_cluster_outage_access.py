@@ -117,7 +117,7 @@ def test_the_copy_follows_any_change_and_replaces_itself_when_damaged(make_outag
 
     copy_of(node).write_bytes(b"damaged " * 4096)
     outage.call("POST", f"{V2}/alerts", [{"labels": {"alertname": "with-password"}}])
-    wait_until(lambda: {"outage-copy", "alerts-posted-with-password"} <= outage.warnings(), 40, "the warnings", 0.5)
+    wait_until(lambda: {"outage-copy", "alerts-posted-with-password"} <= set(outage.warnings()), 40, "the warnings", 0.5)
     outage.begin_outage()
     assert view(node, outage.token) == 200
 

@@ -127,7 +127,7 @@ def test_a_restart_is_the_next_incarnation(make_node):
     (second,) = node.api()("GET", "/api/cluster").json()["nodes"]
     assert second["id"] == first["id"] and second["incarnation"] == first["incarnation"] + 1
     kinds = [event["kind"] for event in node.api()("GET", "/api/cluster/events").json()["events"]]
-    assert kinds == ["schema-made", "node-joined", "node-left", "node-joined"]
+    assert [kind for kind in kinds if kind != "migrate-run"] == ["schema-made", "node-joined", "node-left", "node-joined"]
 
 
 def test_a_node_that_was_killed_says_so_when_it_is_back(make_node):

@@ -14,6 +14,7 @@ Result<void> recordTestNotification(Database &database, const QString &owner, co
     const ClaimedNotification &claim = message.claim;
     const bool hasArrived = message.report.result == DeliveryResult::Delivered;
     return database.transact([&](Transaction &) -> Result<void> {
+        const auto now = TRY(database.selectOne(u"SELECT DBNOW"_s, {}, [](const Row &row) { return row.integer(0); }));
         const ColumnValues notification{
             {"nkey", SqlValue::text(claim.idempotencyKey)},
             {"org_id", claim.orgId},
@@ -38,7 +39,7 @@ Result<void> recordTestNotification(Database &database, const QString &owner, co
             {"attempt", 1},
             {"amb", 0},
             {"available_at", 0},
-            {"finished_at", SqlExpression("DBNOW")},
+            {"finished_at", now.value_or(0)},
             {"firing", 1},
         };
         TRY(OutboxStore(database).insert({notification}));
@@ -48,7 +49,7 @@ Result<void> recordTestNotification(Database &database, const QString &owner, co
             {"attempt", 1},
             {"node", owner},
             {"armed_at", claim.decidedAt},
-            {"ended_at", SqlExpression("DBNOW")},
+            {"ended_at", now.value_or(0)},
             {"outcome", hasArrived ? u"delivered"_s : u"failed"_s},
             {"detail", message.report.detail},
             {"reason", message.report.reason},
