@@ -5,7 +5,7 @@ mdash_add_library(mdash_runtime
             importalerts.cpp secretkey.cpp serverruntime.cpp stopsignals.cpp workergraph.cpp
             checkconfig.cpp commandnode.cpp confignotices.cpp importdatabase.cpp migrateddatabase.cpp dbmigrationwatcher.cpp
             backupcommands.cpp commandlock.cpp databasecredentials.cpp
-            connectionmonitor.cpp knowndatabase.cpp sharedsecretkey.cpp copyruntime.cpp ownprogram.cpp
+            connectionmonitor.cpp knowndatabase.cpp sharedsecretkey.cpp copyruntime.cpp ownprogram.cpp eventbuswarnings.cpp nodeaddress.cpp
     LINKS mdash_feature mdash_maintenance mdash_outage mdash_routes mdash_http)
 set_target_properties(mdash_runtime PROPERTIES AUTOMOC ON)
 # This library includes every feature part, so a hook without `override` fails here (see platform/feature/part.h).

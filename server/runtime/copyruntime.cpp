@@ -4,7 +4,7 @@
 #include "platform/cluster/eventbus.h"
 #include "platform/http/copybackend.h"
 #include "platform/http/httpserver.h"
-#include "platform/storage/standin.h"
+#include "platform/storage/sqlitesubstitute.h"
 #include "platform/work/threadsanitizer.h"
 #include "runtime/clustermember.h"
 #include "runtime/knowndatabase.h"
@@ -47,7 +47,7 @@ CopyFeatures::CopyFeatures(const OutageRuntime &owner, const DatabaseOptions &da
 {
     node.secretKey = owner.node.secretKey;
     node.url = owner.url.toString(QUrl::FullyEncoded);
-    node.clockOffset = [this, standIn = database.standIn] { return standIn->now() - node.clock.now(); };
+    node.clockOffset = [this, substitute = database.substitute] { return substitute->now() - node.clock.now(); };
     node.outage.copiedAt = copiedAt;
     node.outage.setNotifyMode(NotifyMode::Paused);
     node.database = database;
@@ -185,7 +185,7 @@ CopyRuntime::~CopyRuntime()
 }
 
 /// Empty if root_url is the node itself, whose response would say nothing about the network.
-QString balancerUrlOf(const OutageRuntime &runtime)
+QString loadBalancerUrlOf(const OutageRuntime &runtime)
 {
     const ServerOptions &server = runtime.options.server;
     const QString host = server.rootUrl.host();
@@ -201,7 +201,7 @@ QString balancerUrlOf(const OutageRuntime &runtime)
 OutageHost outageHostOf(const OutageRuntime &runtime)
 {
     OutageHost host{
-        .nodeId = runtime.identity.nodeId, .url = runtime.url.toString(QUrl::FullyEncoded), .balancerUrl = balancerUrlOf(runtime)};
+        .nodeId = runtime.identity.nodeId, .url = runtime.url.toString(QUrl::FullyEncoded), .loadBalancerUrl = loadBalancerUrlOf(runtime)};
     for (const QByteArray &address : databaseAddresses(runtime.options.database))
         host.databases.append(QString::fromUtf8(address));
     host.startCopyServer = [runtime](const DatabaseOptions &database, const QString &nodeId,

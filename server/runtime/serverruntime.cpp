@@ -18,16 +18,17 @@
 #include "runtime/databaserights.h"
 #include "runtime/datafolder.h"
 #include "runtime/dbmigrationwatcher.h"
+#include "runtime/eventbuswarnings.h"
 #include "runtime/httpoptionsof.h"
 #include "runtime/knowndatabase.h"
 #include "runtime/migrateddatabase.h"
+#include "runtime/nodeaddress.h"
 #include "runtime/nodefigures.h"
 #include "runtime/nodeschema.h"
 #include "runtime/ownprogram.h"
 #include "runtime/sharedsecretkey.h"
 #include "runtime/workergraph.h"
 
-#include <QHostAddress>
 #include <QTimer>
 
 #include <future>
@@ -68,8 +69,7 @@ struct ServerRuntime::Private
     Result<std::unique_ptr<Database>> migrateSchema();
     Result<void> joinCluster(ServerRuntime &runtime, Database &connection);
     void followDrainOrder();
-    [[nodiscard]] QString address() const;
-    [[nodiscard]] QUrl url() const;
+    [[nodiscard]] QUrl url() const { return urlOf(options.server, http->port()); }
     void makeEventBus();
     void watchMoves(ServerRuntime &runtime);
     void pause(ServerRuntime &runtime);
@@ -82,7 +82,6 @@ struct ServerRuntime::Private
     [[nodiscard]] OutageNode &outage() const { return features->parts().get<OutageNode>(); }
     void startWorkers();
     void warnOfGeneratedKey();
-    void tellOwnFindings();
     void tellDatabaseProblem();
     [[nodiscard]] std::shared_ptr<void> makeGraph(Worker &worker);
 
@@ -126,7 +125,7 @@ ServerRuntime::ServerRuntime(NodeOptions options) : d(std::make_unique<Private>(
         d->cluster->refreshFigures();
         d->node.health.setEventLag(d->bus->lag());
         d->databaseMetrics->refresh();
-        d->tellOwnFindings();
+        reportEventBusWarnings(*d->bus, d->node.warnings);
         d->tellDatabaseProblem();
         if (d->bus->position() >= 0 && !std::exchange(d->hasBusLooked, true))
             d->moveWatch->wake(); // the bus tells of no move that began before its first look
@@ -244,35 +243,6 @@ Result<std::unique_ptr<Database>> ServerRuntime::Private::migrateSchema()
     });
 }
 
-/// Where people reach this node itself.
-QString ServerRuntime::Private::address() const
-{
-    if (options.server.socket)
-        return QSysInfo::machineHostName() + u':' + options.server.socket->path;
-    const QString &configured = options.server.address;
-    return u"%1:%2"_s.arg(configured.isEmpty() ? QSysInfo::machineHostName() : configured).arg(http->port());
-}
-
-/// Where programs on other machines reach it.
-QUrl ServerRuntime::Private::url() const
-{
-    const ServerOptions &server = options.server;
-    QUrl url = server.advertisedUrl;
-    if (url.isEmpty() && server.socket) {
-        url = server.rootUrl; // only its proxy can reach it
-    } else if (url.isEmpty()) {
-        const QHostAddress listened(server.address);
-        const bool isEverywhere = server.address.isEmpty() || listened == QHostAddress::AnyIPv4 || listened == QHostAddress::AnyIPv6;
-        url.setScheme(server.isHttps ? u"https"_s : u"http"_s);
-        url.setHost(isEverywhere ? QSysInfo::machineHostName() : server.address);
-        url.setPort(http->port());
-        url.setPath(server.subPath);
-    }
-    if (!url.path().endsWith(u'/'))
-        url.setPath(url.path() + u'/');
-    return url;
-}
-
 /// Leaves the node starting if its secret key is not the cluster's.
 Result<void> ServerRuntime::Private::joinCluster(ServerRuntime &runtime, Database &connection)
 {
@@ -282,7 +252,7 @@ Result<void> ServerRuntime::Private::joinCluster(ServerRuntime &runtime, Databas
         return isServable;
     node.url = url().toString(QUrl::FullyEncoded);
     const auto onMainThread = [&runtime](auto job) { QMetaObject::invokeMethod(&runtime, job, Qt::QueuedConnection); };
-    auto joined = ClusterMember::join({options, node, *features}, database, connection, identity, address(),
+    auto joined = ClusterMember::join({options, node, *features}, database, connection, identity, addressOf(options.server, http->port()),
                                       {[this] { return std::max<qint64>(0, bus->position()); },
                                        [this](const NodeLook &look) {
                                            node.health.onDatabaseAnswered();
@@ -482,33 +452,6 @@ void ServerRuntime::Private::warnOfGeneratedKey()
     }
 }
 
-/// What this node sees wrong with its own surroundings.
-void ServerRuntime::Private::tellOwnFindings()
-{
-    node.warnings.set(
-        {u"listen-unavailable"_s,
-         FindingLevel::Yellow,
-         {},
-         {},
-         userText(
-             "cluster.listenNotifyUnavailable",
-             u"This node receives no LISTEN/NOTIFY messages from PostgreSQL, so it sees changes from other nodes up to a second later."_s),
-         userText("cluster.listenNotifyAdvice",
-                  u"Connect the nodes to PostgreSQL directly, or through a pooler in session mode instead of transaction mode."_s),
-         0},
-        bus->isListenSwallowed());
-    node.warnings.set(
-        {u"redis-unavailable"_s,
-         FindingLevel::Yellow,
-         u"ha_engine_address"_s,
-         {},
-         userText("cluster.redisUnreachable",
-                  u"Redis is unreachable from this node, so it sees changes from other nodes up to a second later."_s),
-         userText("cluster.redisAdvice", u"Start Redis, or correct [live] ha_engine_address. No data is lost in the meantime."_s),
-         0},
-        bus->isRedisAway());
-}
-
 /// No finding, since findings travel by the database.
 void ServerRuntime::Private::tellDatabaseProblem()
 {
@@ -544,7 +487,7 @@ Result<void> ServerRuntime::start(const std::vector<int> &sockets)
     if (auto done = d->http->takeOver(sockets, LongestHoldBack); !done)
         return done;
     const OutageHost host = outageHostOf({options, d->node, d->outage(), *d->http, d->identity, d->url()});
-    d->prepareMaintenance(*this, host.balancerUrl);
+    d->prepareMaintenance(*this, host.loadBalancerUrl);
     d->prepareOutageMode(host);
     if (options.server.isHttps)
         d->certificateWatch = std::make_unique<CertificateWatch>(options.server, [this] { return d->http->reloadCertificate(); });

@@ -119,6 +119,7 @@ def test_run_a_job_now(node):
     assert api("POST", "/api/cluster/jobs/no-such/run").status_code == 404
 
 
+@pytest.mark.starts_empty
 def test_a_restart_is_the_next_incarnation(make_node):
     node = make_node().start()
     first = node.api()("GET", "/api/cluster").json()["nodes"][0]
@@ -127,7 +128,7 @@ def test_a_restart_is_the_next_incarnation(make_node):
     (second,) = node.api()("GET", "/api/cluster").json()["nodes"]
     assert second["id"] == first["id"] and second["incarnation"] == first["incarnation"] + 1
     kinds = [event["kind"] for event in node.api()("GET", "/api/cluster/events").json()["events"]]
-    assert [kind for kind in kinds if kind != "migrate-run"] == ["schema-made", "node-joined", "node-left", "node-joined"]
+    assert kinds == ["schema-made", "node-joined", "node-left", "node-joined"]
 
 
 def test_a_node_that_was_killed_says_so_when_it_is_back(make_node):

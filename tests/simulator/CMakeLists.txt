@@ -10,7 +10,7 @@ set_target_properties(mdash-simulator PROPERTIES UNITY_BUILD OFF)
 add_dependencies(unit-tests mdash-simulator)
 target_include_directories(mdash-simulator PRIVATE ${PROJECT_SOURCE_DIR}/tests)
 target_link_libraries(mdash-simulator PRIVATE mdash_options mdash_outage SQLite::SQLite3)
-mdash_compile_as_test(mdash-simulator)
+target_precompile_headers(mdash-simulator REUSE_FROM mdash_base) # optimised, unlike other tests
 
 function(mdash_simulate name)
     add_test(NAME simulator_${name} COMMAND mdash-simulator ${ARGN})

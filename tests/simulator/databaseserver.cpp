@@ -6,7 +6,7 @@
 #include "platform/cluster/lostcommits.h"
 #include "platform/cluster/outagehistory.h"
 #include "platform/storage/schemastore.h"
-#include "platform/storage/standin.h"
+#include "platform/storage/sqlitesubstitute.h"
 #include "platform/storage/tabledeclaration.h"
 #include "simulator/alertingfeatures.h"
 #include "unit/alerting/evaluation/alertrules.h"
@@ -27,6 +27,14 @@ sqlite3 *openFile(const QString &path)
     return file;
 }
 
+/// Its pages are small, because most tables are empty and the file is copied often.
+void createFile(const QString &path)
+{
+    sqlite3 *file = openFile(path);
+    sqlite3_exec(file, "PRAGMA page_size = 1024; PRAGMA user_version = 1", nullptr, nullptr, nullptr);
+    sqlite3_close(file);
+}
+
 Image imageOf(sqlite3 *file)
 {
     sqlite3_int64 size = 0;
@@ -39,6 +47,7 @@ Image imageOf(sqlite3 *file)
 /// The schema and an organisation. It has the columns of a local copy too, so that an image of it can become one.
 Image makeNewDatabase(const QString &path)
 {
+    createFile(path);
     auto database = must(Database::open(localFileOptions(path)));
     must(migrateCopy(*database));
     for (const TableDeclaration &table : declaredTables()) {
@@ -81,7 +90,8 @@ DatabaseServer::DatabaseServer(World &world) : m_world(world), m_options(localFi
 {
     m_options.isProbe = true; // no thread opens the gate
     m_options.lockTimeout = 0ms; // a fiber that held the lock could not run meanwhile
-    m_options.standIn = std::make_shared<const StandIn>(StandIn{.now = [&world] { return world.databaseTime(); }});
+    m_options.substitute = std::make_shared<const SqliteSubstitute>(SqliteSubstitute{.now = [&world] { return world.databaseTime(); }});
+    createFile(m_options.path);
     m_admin = must(Database::open(m_options));
     m_file = openFile(m_options.path);
     initialise(true);
@@ -154,10 +164,10 @@ DatabaseOptions DatabaseServer::optionsFor(int node, Purpose purpose, std::share
     options.probesWrites = purpose == Purpose::Heartbeat;
     const auto connection =
         std::make_shared<Connection>(Connection{node, purpose, std::move(gate), m_content, m_clusterId, m_world.faults.size()});
-    options.standIn = std::make_shared<const StandIn>(
-        StandIn{.now = m_options.standIn->now, .failureOf = [this, connection](const QString &sql, bool isInTransaction) {
-                    return failureOf(*connection, sql, isInTransaction);
-                }});
+    options.substitute = std::make_shared<const SqliteSubstitute>(
+        SqliteSubstitute{.now = m_options.substitute->now, .failureOf = [this, connection](const QString &sql, bool isInTransaction) {
+                             return failureOf(*connection, sql, isInTransaction);
+                         }});
     return options;
 }
 
@@ -170,8 +180,8 @@ void DatabaseServer::replace(const Image &image)
 {
     const QString path = m_world.directory + "/replacement.db"_L1;
     writeImage(image ? image : std::make_shared<const QByteArray>(), path);
+    createFile(path);
     sqlite3 *source = openFile(path);
-    sqlite3_exec(source, "PRAGMA user_version = 1", nullptr, nullptr, nullptr); // gives an empty file a page
     sqlite3_backup *backup = sqlite3_backup_init(m_file, "main", source, "main");
     if (sqlite3_backup_step(backup, -1) != SQLITE_DONE)
         qFatal("the database could not be replaced: %s", sqlite3_errmsg(m_file));

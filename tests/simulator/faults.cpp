@@ -11,7 +11,7 @@ QString nodesText(const std::set<int> &nodes)
 {
     QString text;
     for (const int node : nodes)
-        text += node == balancer ? u" balancer"_s : u" "_s + QChar(u'a' + node);
+        text += node == loadBalancer ? u" load-balancer"_s : u" "_s + QChar(u'a' + node);
     return text;
 }
 
@@ -165,7 +165,7 @@ void Faults::partition(Millis duration)
     if (m_world.chance(65))
         begin({.kind = Partition, .nodes = fault.others, .others = fault.nodes}, duration);
     if (m_world.chance(50))
-        fault.others.insert(balancer);
+        fault.others.insert(loadBalancer);
     begin(std::move(fault), duration);
 }
 

@@ -10,6 +10,7 @@
 #include <QTemporaryDir>
 #include <QTextStream>
 
+#include <malloc.h>
 #include <sqlite3.h>
 
 namespace mdash::simulator {
@@ -34,7 +35,13 @@ struct Outcome
 
 Outcome simulate(unsigned seed, const Options &options, Statistics &statistics)
 {
-    const QTemporaryDir directory(QFileInfo(u"/dev/shm"_s).isWritable() ? u"/dev/shm/mdash-simulator-XXXXXX"_s : QString());
+    const QString parent = !options.keepsFilesIn.isEmpty()         ? options.keepsFilesIn
+                           : QFileInfo(u"/dev/shm"_s).isWritable() ? u"/dev/shm"_s
+                                                                   : QDir::tempPath();
+    QTemporaryDir directory(u"%1/mdash-simulator-%2-XXXXXX"_s.arg(parent).arg(seed));
+    if (!directory.isValid())
+        qFatal("no directory can be created in %s: %s", qPrintable(parent), qPrintable(directory.errorString()));
+    directory.setAutoRemove(options.keepsFilesIn.isEmpty());
     World world(seed, options, statistics, directory.path());
     runningWorld = &world;
     Users users(world);
@@ -86,6 +93,7 @@ Options optionsOf(const QCommandLineParser &parser)
                     .deadline = parser.value(u"deadline"_s).toInt() * 1s,
                     .kinds = {},
                     .without = parser.value(u"without"_s),
+                    .keepsFilesIn = parser.value(u"keep"_s),
                     .printsTrace = parser.isSet(u"trace"_s)};
     for (const QString &name : parser.value(u"faults"_s).split(u',', Qt::SkipEmptyParts)) {
         if (!faultNames().contains(name))
@@ -158,11 +166,15 @@ int main(int argc, char *argv[])
          {u"without"_s,
           u"Takes out a fix, and succeeds only if a seed needs it: admission, table-probe, refresh, yielding, peer-results or callers."_s,
           u"fix"_s},
+         {u"keep"_s, u"Keeps the database and the nodes' files there, as they are at the end or the violation."_s, u"directory"_s},
          {u"twice"_s, u"Runs each seed twice, and compares the traces."_s},
          {u"trace"_s, u"Prints what happens."_s}});
     parser.process(application);
     qInstallMessageHandler(keepLogLine);
     sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
+    sqlite3_config(SQLITE_CONFIG_SINGLETHREAD);
+    mallopt(M_TRIM_THRESHOLD, 1 << 28); // stacks and images come and go
+    mallopt(M_MMAP_THRESHOLD, 1 << 24);
     sqlite3_vfs_register(sqlite3_vfs_find("unix-excl"), 1); // one process needs no file locks
     return runSeeds(parser) ? 0 : 1;
 }

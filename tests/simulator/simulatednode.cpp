@@ -8,14 +8,14 @@
 #include "platform/cluster/clusterwatch.h"
 #include "platform/storage/migrator.h"
 #include "platform/storage/schemastore.h"
-#include "platform/storage/standin.h"
+#include "platform/storage/sqlitesubstitute.h"
 
 #include <QDir>
 
 namespace mdash::simulator {
 namespace {
 
-const QString balancerUrl = u"balancer"_s;
+const QString loadBalancerUrl = u"load-balancer"_s;
 
 /// A node's URL is its name. Messages pass through their JSON form.
 class SimulatedNetwork final : public PeerNetwork
@@ -52,11 +52,11 @@ private:
         std::vector<SimulatedNode *> candidates;
         for (const auto &node : m_world.nodes) {
             const bool isInRotation = node->isRunning() && (node->hasDatabase() || (node->copyAccess() && node->copyAccess()->reads));
-            if (url == balancerUrl ? isInRotation : url == node->name())
+            if (url == loadBalancerUrl ? isInRotation : url == node->name())
                 candidates.push_back(node.get());
         }
         SimulatedNode *node = candidates.empty() ? nullptr : candidates.at(m_world.random() % candidates.size());
-        const bool isSilent = node && (node->isFrozen || !m_world.reaches(m_node, url == balancerUrl ? balancer : node->number));
+        const bool isSilent = node && (node->isFrozen || !m_world.reaches(m_node, url == loadBalancerUrl ? loadBalancer : node->number));
         hasTimeout |= isSilent;
         return node && !isSilent ? node->process.get() : nullptr;
     }
@@ -164,7 +164,7 @@ SimulatedCopyServer::SimulatedCopyServer(SimulatedNode &node, const DatabaseOpti
                                .folder = OutageFiles(node.dataDirectory()).workingDirectory,
                                .evaluates = node.evaluates,
                                .optionsFor = [database](Purpose) { return database; },
-                               .databaseTime = database.standIn->now,
+                               .databaseTime = database.substitute->now,
                                .onAttempts = [journal](const auto &attempts) { return journal->add(entriesOfAttempts(attempts)); }});
     features->requests().received.onPosted = [journal](OrgId orgId, const ReceivedAlerts &alerts, TimePoint postedAt) {
         return journal->add(entriesOfPostedAlerts(orgId, alerts, postedAt));
@@ -254,7 +254,7 @@ OutageContext SimulatedNode::outageContext()
     };
     return {.host = {.nodeId = id(),
                      .url = name(),
-                     .balancerUrl = world.hasBalancer ? balancerUrl : QString(),
+                     .loadBalancerUrl = world.hasLoadBalancer ? loadBalancerUrl : QString(),
                      .databases = {},
                      .gate = world.options.without == "table-probe"_L1 ? std::make_shared<DatabaseGate>() : process->gate,
                      .status = [this] { return status(); },

@@ -12,7 +12,7 @@ World::World(unsigned seed, const Options &given, Statistics &counts, const QStr
     : options(given), statistics(counts), directory(temporaryDirectory), random(seed)
 {
     seedJitter(seed);
-    hasBalancer = chance(50);
+    hasLoadBalancer = chance(50);
     series = {{"first", "near"},
               {"second", "far"},
               {"pending", "near", Signal::Kind::Rule, 20s},

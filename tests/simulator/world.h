@@ -20,7 +20,7 @@ class SimulatedNode;
 
 constexpr TimePoint startOfTime{Millis(1'800'000'000'000)};
 constexpr OrgId mainOrg{1};
-constexpr int balancer = -1; // in place of a node's number
+constexpr int loadBalancer = -1; // in place of a node's number
 
 /// What a node uses a connection for.
 enum class Purpose { Heartbeat, Shards, States, Flushes, Attempts, Requests, Copy };
@@ -95,6 +95,7 @@ struct Options
     Millis deadline = 120s; // for progress, from the last change or fault
     std::set<Fault::Kind> kinds; // empty: all
     QString without; // the fix that is taken out; see README.md
+    QString keepsFilesIn; // empty: they are deleted
     bool printsTrace = false;
 };
 
@@ -144,7 +145,7 @@ struct World
     Scheduler scheduler;
     Millis databaseClockError{0}, databaseClockSetAt = -1h;
     Millis startedAgainAt = -1h; // by `restore` or `migrate`
-    bool hasBalancer = false;
+    bool hasLoadBalancer = false;
     std::vector<Fault> faults; // past and present
     Millis disturbedAt{0}; // when a fault last began or ended
     std::vector<Signal> series;

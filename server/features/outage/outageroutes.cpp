@@ -50,8 +50,8 @@ void OutageWorker::checkPeers(const RespondCallback &respond)
     std::vector<ListedNode> &targets = facts->nodes;
     std::erase_if(targets, [this](const ListedNode &node) { return !node.isRunning || node.id == m_outage.m_node.nodeId; });
     std::ranges::sort(targets, {}, &ListedNode::name);
-    if (const QString &url = m_outage.m_service->host().balancerUrl; !url.isEmpty())
-        targets.push_back(PeerClient::balancerAt(url));
+    if (const QString &url = m_outage.m_service->host().loadBalancerUrl; !url.isEmpty())
+        targets.push_back(PeerClient::loadBalancerAt(url));
     const auto results = PeerClient(m_outage.m_node.secretKey).statusOf(targets, {.clusterId = facts->clusterId});
     std::vector<PeerCheck> checks;
     for (std::size_t i = 0; i < targets.size(); ++i) {

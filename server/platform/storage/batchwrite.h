@@ -54,11 +54,10 @@ inline Result<void> writeRows(Database &database, const QString &table, OnConfli
                      [&](const Dialect &dialect, qsizetype count) { return rows.front().upsertInto(dialect, table, onConflict, count); });
 }
 
-/// As above, but an existing row is an error.
+/// As above, but an existing row is an error, and columns may be expressions.
 inline Result<void> insertRows(Database &database, const QString &table, const std::vector<ColumnValues> &rows)
 {
-    return writeRows(database, valuesOfRows(rows),
-                     [&](const Dialect &dialect, qsizetype count) { return dialect.insert(table, rows.front().names(), count); });
+    return writeRows(database, valuesOfRows(rows), [&](const Dialect &, qsizetype count) { return rows.front().insertInto(table, count); });
 }
 
 /// Calls @p use with lists such as `(?,?)` and their values, which together cover @p keys. @p leading comes first in the values.

@@ -26,7 +26,7 @@ ColumnValues ColumnValues::with(std::initializer_list<Entry> more) const
     return all;
 }
 
-QString ColumnValues::insertInto(const QString &table) const
+QString ColumnValues::insertInto(const QString &table, qsizetype rows) const
 {
     QString columns, expressions;
     for (const Entry &entry : m_entries) {
@@ -34,7 +34,7 @@ QString ColumnValues::insertInto(const QString &table) const
         columns.append(separator).append(QLatin1StringView(entry.name));
         expressions.append(separator).append(QLatin1StringView(entry.sql));
     }
-    return u"INSERT INTO %1 (%2) VALUES (%3)"_s.arg(table, columns, expressions);
+    return u"INSERT INTO %1 (%2) VALUES %3"_s.arg(table, columns, QStringList(rows, u'(' + expressions + u')').join(", "_L1));
 }
 
 QString ColumnValues::upsertInto(const Dialect &dialect, const QString &table, OnConflict onConflict, qsizetype rows) const

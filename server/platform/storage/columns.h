@@ -103,7 +103,7 @@ public:
     /// These columns, followed by @p more.
     [[nodiscard]] ColumnValues with(std::initializer_list<Entry> more) const;
 
-    [[nodiscard]] QString insertInto(const QString &table) const;
+    [[nodiscard]] QString insertInto(const QString &table, qsizetype rows = 1) const;
     /// An INSERT of @p rows rows with these columns, none of which may be an expression.
     [[nodiscard]] QString upsertInto(const Dialect &dialect, const QString &table, OnConflict onConflict, qsizetype rows = 1) const;
     /// `UPDATE table SET … WHERE condition`. MySQL assigns from left to right, so an expression sees the new values of earlier columns.

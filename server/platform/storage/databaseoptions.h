@@ -20,7 +20,7 @@ namespace mdash {
 
 enum class DatabaseKind { Sqlite, Postgres, Mysql };
 
-struct StandIn;
+struct SqliteSubstitute;
 
 /// How to reach the database; made from the `[database]` section.
 struct DatabaseOptions
@@ -49,7 +49,7 @@ struct DatabaseOptions
     /// What a node's probe knows of the database; lost connections wait for its word. Null: each tries by itself.
     std::shared_ptr<DatabaseGate> gate;
     bool isAuxiliary = false; // a file beside the configured database, which does not count as a connection
-    std::shared_ptr<const StandIn> standIn; // SQLite; usually null
+    std::shared_ptr<const SqliteSubstitute> substitute; // SQLite; usually null
     bool isProbe = false; // waits for nobody
     bool probesWrites = false; // ignores what the gate refuses, because somebody has to find out when that ends
     bool pipelines = true; // where the server takes them, see takesPipelines()

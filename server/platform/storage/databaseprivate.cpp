@@ -6,7 +6,7 @@
 #include "platform/storage/drivers/serverhandle.h"
 #include "platform/storage/drivers/statements.h"
 #include "platform/storage/pooler.h"
-#include "platform/storage/standin.h"
+#include "platform/storage/sqlitesubstitute.h"
 #include "platform/storage/statementlog.h"
 #include "platform/storage/tabledeclaration.h"
 
@@ -223,8 +223,8 @@ void Database::Private::use(const QSqlDatabase &opened)
         heldSocket = options.gate->sockets.hold(socket);
     if (options.kind == DatabaseKind::Sqlite)
         watchDeadline(connection, deadline);
-    if (options.standIn)
-        useAsStandIn(connection, *options.standIn);
+    if (options.substitute)
+        useAsSubstitute(connection, *options.substitute);
 }
 
 void Database::Private::beginStatement()
@@ -272,8 +272,8 @@ SqlFailure Database::Private::refusalOf(const QString &sql) const
 {
     if (sql == "ROLLBACK"_L1)
         return SqlFailure::None;
-    if (options.standIn && options.standIn->failureOf) {
-        if (const SqlFailure failure = options.standIn->failureOf(sql, inTransaction || turn); failure != SqlFailure::None)
+    if (options.substitute && options.substitute->failureOf) {
+        if (const SqlFailure failure = options.substitute->failureOf(sql, inTransaction || turn); failure != SqlFailure::None)
             return failure;
     }
     if (!options.gate || options.probesWrites)

@@ -25,7 +25,7 @@ enum class SqlFailure {
     TooLarge, // MySQL: more than the server takes at once
     Damaged, // SQLite: the file is damaged, or no database
     Moved, // SQLite: the file was deleted or replaced while it was open
-    NotInCopy, // SQLite: see StandIn
+    NotInCopy, // SQLite: see SqliteSubstitute
     Frozen, // see DatabaseGate::freezesAlerting
     Refused, // password, database name or rights are wrong: trying again does not help
     StalePlan, // the prepared statement does not fit the table any more, or is unknown

@@ -40,7 +40,7 @@ struct TableDeclaration
     std::vector<AuditedAs> audited{};
     QStringList unhashed{}; // columns that are large and never change alone, or whose changes do not matter to the copy
     QString rows{}; // SQL after "FROM name t" that selects the rows to copy
-    QStringList withheld{}; // nullable columns that are not copied
+    QStringList omittedColumns{}; // not copied; they must be nullable
 
     [[nodiscard]] bool hasCopiedRows() const { return copied != Copied::No && copied != Copied::Empty; }
     [[nodiscard]] bool isAlertState() const { return alerting == AlertingUse::Inserts || alerting == AlertingUse::Updates; }

@@ -73,12 +73,12 @@ Result<bool> Notifier::poll(bool isReady)
     }
     control.work->isCatchingUp = isReady;
     if (m_reporter.isFailing())
-        m_reporter.report(rehearse().has_value());
+        m_reporter.report(probeQueues().has_value());
     return false;
 }
 
 /// The reads of a poll, which show whether a failure has ended.
-Result<void> Notifier::rehearse()
+Result<void> Notifier::probeQueues()
 {
     TRY(m_flusher.findDue());
     TRY(m_outbox.findDue(false));

@@ -36,7 +36,7 @@ private:
     [[nodiscard]] FlushNode withSender(FlushNode node);
     [[nodiscard]] bool takeSlot(OrgId orgId, const Integration &integration);
     Result<bool> run(NotifyMode mode);
-    Result<void> rehearse();
+    Result<void> probeQueues();
     [[nodiscard]] bool mayGoOn() const;
     Result<bool> processDue();
     Result<void> findGroups();

@@ -7,7 +7,7 @@
 
 namespace mdash {
 
-/// In outage mode, each node is the only evaluator of its working copy. This class stands in for the shared database: it tells which
+/// In outage mode, each node is the only evaluator of its working copy. This class takes the place of the shared database: it reports which
 /// peers reach a data source, and passes on their results for rules that this node cannot evaluate. Thread-safe.
 class PeerEvaluation
 {

@@ -16,7 +16,7 @@ const DeclaredTables userTables{
      .copied = Copied::ReadOnly,
      .audited = {{"service-account"_L1, "id"_L1, "name"_L1}, {"user"_L1, "id"_L1, "login"_L1}},
      .unhashed = {u"last_seen_at"_s},
-     .withheld = {u"password_hash"_s}},
+     .omittedColumns = {u"password_hash"_s}},
     {u"user_identifier"_s, Copied::ReadOnly},
 };
 

@@ -10,15 +10,27 @@
 #include "platform/storage/tabledeclaration.h"
 
 #include <QDir>
-#include <QStorageInfo>
 #include <QTemporaryFile>
 
 #include <fcntl.h>
+#include <sys/statvfs.h>
 
 using namespace Qt::Literals::StringLiterals;
 using namespace std::chrono_literals;
 
 namespace mdash {
+
+namespace {
+
+/// Without a limit if the file system does not report its size.
+qint64 availableBytes(const QString &directory)
+{
+    struct statvfs disk = {};
+    const bool isKnown = ::statvfs(QFile::encodeName(directory).constData(), &disk) == 0 && disk.f_blocks > 0;
+    return isKnown ? static_cast<qint64>(disk.f_bavail * disk.f_frsize) : std::numeric_limits<qint64>::max();
+}
+
+} // namespace
 
 Result<void> OutageFiles::createDirectory() const
 {
@@ -30,8 +42,7 @@ Result<void> OutageFiles::createDirectory() const
 bool OutageFiles::isDiskFull() const
 {
     constexpr qint64 leastRoom = 1 << 20;
-    const QStorageInfo disk(directory);
-    return disk.bytesTotal() > 0 && disk.bytesAvailable() < leastRoom;
+    return availableBytes(directory) < leastRoom;
 }
 
 qint64 OutageFiles::roomNeeded() const
@@ -43,7 +54,7 @@ qint64 OutageFiles::roomNeeded() const
 bool OutageFiles::hasRoom(bool allocates) const
 {
     const qint64 needed = roomNeeded();
-    if (const QStorageInfo disk(directory); disk.bytesTotal() > 0 && disk.bytesAvailable() < needed)
+    if (availableBytes(directory) < needed)
         return false;
     if (!allocates)
         return true;
@@ -70,7 +81,7 @@ QString copyLayout()
 {
     QStringList parts = QDir(MigrationOptions().folder).entryList();
     for (const TableDeclaration &table : declaredTables())
-        parts << table.name << QString::number(static_cast<int>(table.copied)) << table.withheld;
+        parts << table.name << QString::number(static_cast<int>(table.copied)) << table.omittedColumns;
     return QString::fromLatin1(sha256Hex(parts.join(u' ').toUtf8()));
 }
 

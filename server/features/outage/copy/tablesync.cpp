@@ -24,7 +24,7 @@ TableSync::TableSync(const TableDeclaration &table, const TableSchema &source, c
 {
     QStringList hashed;
     for (const TableColumn &column : source.columns) {
-        if (!copy.columnNames().contains(column.name) || table.withheld.contains(column.name))
+        if (!copy.columnNames().contains(column.name) || table.omittedColumns.contains(column.name))
             continue;
         if (source.keyNames().contains(column.name))
             m_selected.key.push_back(m_selected.columns.size());

@@ -2,7 +2,7 @@
 
 #include "api/describedjson.h"
 #include "base/try.h"
-#include "platform/storage/standin.h"
+#include "platform/storage/sqlitesubstitute.h"
 #include "platform/storage/tabledeclaration.h"
 
 #include <QDir>
@@ -47,9 +47,9 @@ Result<CopyHeader> createWorkingCopy(const OutageFiles &files, TimePoint now)
     return *header;
 }
 
-Result<StandIn> restrictionsOf(Database &copy)
+Result<SqliteSubstitute> restrictionsOf(Database &copy)
 {
-    StandIn restrictions;
+    SqliteSubstitute restrictions;
     // An earlier release may have made the copy without the rows of a table.
     const auto restrict = [&](const Row &row) {
         const Copied copied = declarationOf(row.text(0)).copied;
@@ -76,9 +76,9 @@ Result<WorkingCopy> WorkingCopy::open(const OutageFiles &files, const CopyHeader
     TRY(migrateCopy(*copy)); // the program may have been upgraded during the outage
     TRY(copy->run(u"UPDATE cluster_node SET state = 'gone', ended = 'left'"_s));
     TRY(copy->run(u"UPDATE alert_shard SET owner = '', lease_until = 1, resumed_at = 0"_s)); // long expired, so OutageRecovery begins
-    StandIn standIn = TRY(restrictionsOf(*copy));
-    standIn.now = std::move(now);
-    options.standIn = std::make_shared<const StandIn>(std::move(standIn));
+    SqliteSubstitute substitute = TRY(restrictionsOf(*copy));
+    substitute.now = std::move(now);
+    options.substitute = std::make_shared<const SqliteSubstitute>(std::move(substitute));
     return WorkingCopy{std::move(header), std::move(options)};
 }
 

@@ -51,12 +51,12 @@ Result<void> OutageCoordinator::requireJoinable(Database &database)
     constexpr std::size_t requests = 6; // the load balancer may send some to nodes that know nothing
     if (const auto header = usableCopy())
         return mdash::requireJoinable(database, *header);
-    const bool mayJoin = TRY(m_context.host.balancerUrl.isEmpty() ? true : SchemaStore(database).exists());
+    const bool mayJoin = TRY(m_context.host.loadBalancerUrl.isEmpty() ? true : SchemaStore(database).exists());
     if (mayJoin)
         return {};
-    const auto livesOnCopy = [](const Result<PeerStatus> &node) { return node && (node->isInOutageMode || node->copiedAt > 0); };
-    const std::vector<ListedNode> balancer(requests, PeerNetwork::balancerAt(m_context.host.balancerUrl));
-    if (std::ranges::any_of(m_context.openNetwork()->statusOf(balancer, {}), livesOnCopy))
+    const auto usesCopy = [](const Result<PeerStatus> &node) { return node && (node->isInOutageMode || node->copiedAt > 0); };
+    const std::vector<ListedNode> targets(requests, PeerNetwork::loadBalancerAt(m_context.host.loadBalancerUrl));
+    if (std::ranges::any_of(m_context.openNetwork()->statusOf(targets, {}), usesCopy))
         m_mayInitialiseAt = m_context.boot.now() + timers::maxPeerWait; // outlasts a restart of that node
     return m_context.boot.now() >= m_mayInitialiseAt.load() ? Result<void>() : tl::unexpected(toError(SqlFailure::Emptied));
 }

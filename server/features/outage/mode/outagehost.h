@@ -63,7 +63,7 @@ struct DatabaseStatus
 struct OutageHost
 {
     QString nodeId, url;
-    QString balancerUrl; // empty if it must not be requested
+    QString loadBalancerUrl; // empty if it must not be requested
     QStringList databases; // "host/name"
     std::shared_ptr<DatabaseGate> gate;
     std::function<DatabaseStatus()> status;

@@ -21,7 +21,7 @@ constexpr Millis beforeAllCopies = 4 * timers::maxCopyLag; // counted from the l
 } // namespace
 
 OutageIncident::OutageIncident(OutageState &state)
-    : m_state(state), m_peers(state.context.openNetwork(), state.self.id, state.context.host.balancerUrl, state.context.boot)
+    : m_state(state), m_peers(state.context.openNetwork(), state.self.id, state.context.host.loadBalancerUrl, state.context.boot)
 {
     if (state.header)
         m_peers.add(state.header->cluster.nodes);

@@ -192,7 +192,7 @@ void OutageMode::update(const Round &round, PeerStatus &self)
     const OutageDecision decision = decideOutage({.self = self,
                                                   .peers = round.peers.statuses(),
                                                   .runningNodes = runningNodes(),
-                                                  .reachesBalancer = round.peers.reachesBalancer(),
+                                                  .reachesLoadBalancer = round.peers.reachesLoadBalancer(),
                                                   .isSending = self.isSender && control.deliveriesInProgress > 0,
                                                   .isCurrent = isCurrent});
     control.setNotifyMode(decision.mode, round.polledAt + timers::sendPermit);

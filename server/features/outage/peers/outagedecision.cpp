@@ -55,7 +55,7 @@ OutageDecision decideOutage(const OutageView &view)
     const auto confirms = [&](const PeerStatus &node) { return node.hasLostDatabase && view.runningNodes.contains(node.id); };
 
     OutageDecision decision;
-    decision.isIsolated = !isOnlyNode && !view.reachesBalancer && std::ranges::all_of(view.peers, &PeerStatus::isOverdue);
+    decision.isIsolated = !isOnlyNode && !view.reachesLoadBalancer && std::ranges::all_of(view.peers, &PeerStatus::isOverdue);
     decision.hasMajority =
         2 * std::ranges::count_if(nodes, confirms) > view.runningNodes.size() && std::ranges::none_of(nodes, &PeerStatus::hasDatabase);
     // A sender does not give way to a better node in the middle of an attempt, which would keep all notifications waiting for it.

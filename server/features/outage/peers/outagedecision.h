@@ -14,7 +14,7 @@ struct OutageView
     PeerStatus self; // as its peers could see it before the poll began
     std::vector<PeerStatus> peers{};
     QStringList runningNodes{}; // their ids, according to the copy
-    bool reachesBalancer = false;
+    bool reachesLoadBalancer = false;
     bool isSending = false; // attempts are in progress
     bool isCurrent = true; // the peers' journals are applied
 };

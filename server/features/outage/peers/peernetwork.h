@@ -13,7 +13,7 @@ public:
     virtual ~PeerNetwork() = default;
 
     /// The target for the load balancer at @p url.
-    [[nodiscard]] static ListedNode balancerAt(const QString &url) { return {.url = url, .outage = OutageHeartbeat()}; }
+    [[nodiscard]] static ListedNode loadBalancerAt(const QString &url) { return {.url = url, .outage = OutageHeartbeat()}; }
     /// Asks all @p targets at once, and tells them of @p caller if that has an id. Any node of the caller's cluster may respond for a
     /// target, or any node with the same secret key if the caller has no cluster.
     [[nodiscard]] virtual std::vector<Result<PeerStatus>> statusOf(const std::vector<ListedNode> &targets, PeerStatus caller) = 0;

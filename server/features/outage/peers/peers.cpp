@@ -8,10 +8,10 @@ using namespace std::chrono_literals;
 
 namespace mdash {
 
-Peers::Peers(std::unique_ptr<PeerNetwork> network, QString ownId, const QString &balancerUrl, const BootClock &clock)
+Peers::Peers(std::unique_ptr<PeerNetwork> network, QString ownId, const QString &loadBalancerUrl, const BootClock &clock)
     : m_ownId(std::move(ownId)), m_clock(clock), m_network(std::move(network))
 {
-    add(std::vector{PeerNetwork::balancerAt(balancerUrl)});
+    add(std::vector{PeerNetwork::loadBalancerAt(loadBalancerUrl)});
 }
 
 void Peers::add(const std::vector<ListedNode> &nodes)
@@ -50,7 +50,7 @@ void Peers::poll(const PeerStatus &self)
     // If this process was frozen, its timeouts say nothing about the peers.
     if (m_clock.now() - startedAt > timers::sendPermit)
         results = m_network->statusOf(targets, self);
-    m_reachesBalancer = !targets.empty() && targets.front().id.isEmpty() && results.front();
+    m_reachesLoadBalancer = !targets.empty() && targets.front().id.isEmpty() && results.front();
     for (std::size_t i = 0; i < targets.size(); ++i) {
         if (results[i])
             m_failing.erase(targets[i].url);

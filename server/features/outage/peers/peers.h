@@ -12,8 +12,8 @@ namespace mdash {
 class Peers
 {
 public:
-    /// @p balancerUrl may be empty.
-    Peers(std::unique_ptr<PeerNetwork> network, QString ownId, const QString &balancerUrl, const BootClock &clock);
+    /// @p loadBalancerUrl may be empty.
+    Peers(std::unique_ptr<PeerNetwork> network, QString ownId, const QString &loadBalancerUrl, const BootClock &clock);
 
     /// Adds nodes to poll.
     void add(const std::vector<ListedNode> &nodes);
@@ -24,7 +24,7 @@ public:
     bool fetchJournals(OutageJournal &journal);
 
     [[nodiscard]] const std::vector<PeerStatus> &statuses() const { return m_statuses; }
-    [[nodiscard]] bool reachesBalancer() const { return m_reachesBalancer; }
+    [[nodiscard]] bool reachesLoadBalancer() const { return m_reachesLoadBalancer; }
     template<class Predicate>
     [[nodiscard]] bool any(Predicate predicate) const
     {
@@ -50,7 +50,7 @@ private:
     std::map<QString, Responder> m_responders; // by id
     std::vector<PeerStatus> m_statuses;
     std::set<QString> m_failing; // URLs whose failure has been logged
-    bool m_reachesBalancer = false;
+    bool m_reachesLoadBalancer = false;
 };
 
 } // namespace mdash

@@ -1,6 +1,6 @@
 #include "platform/storage/drivers/sqlitehandle.h"
 
-#include "platform/storage/standin.h"
+#include "platform/storage/sqlitesubstitute.h"
 
 #include <QSqlDatabase>
 #include <QSqlDriver>
@@ -41,18 +41,18 @@ void lower(sqlite3_context *context, int /*count*/, sqlite3_value **values)
 
 int authoriseOnCopy(void *data, int action, const char *table, const char *, const char *, const char *)
 {
-    const auto &standIn = *static_cast<const StandIn *>(data);
+    const auto &substitute = *static_cast<const SqliteSubstitute *>(data);
     const bool isWrite = action == SQLITE_INSERT || action == SQLITE_UPDATE || action == SQLITE_DELETE;
     if ((!isWrite && action != SQLITE_READ) || !table)
         return SQLITE_OK;
-    return standIn.omitted.contains(table) || (isWrite && standIn.readOnly.contains(table)) ? SQLITE_DENY : SQLITE_OK;
+    return substitute.omitted.contains(table) || (isWrite && substitute.readOnly.contains(table)) ? SQLITE_DENY : SQLITE_OK;
 }
 
 /// Replaces julianday('now'), from which Dialect computes DBNOW.
 void shiftedJulianDay(sqlite3_context *context, int /*count*/, sqlite3_value ** /*values*/)
 {
     constexpr double unixEpoch = 2'440'587.5;
-    const TimePoint now = static_cast<const StandIn *>(sqlite3_user_data(context))->now();
+    const TimePoint now = static_cast<const SqliteSubstitute *>(sqlite3_user_data(context))->now();
     const std::chrono::duration<double, std::chrono::days::period> days = now.time_since_epoch();
     sqlite3_result_double(context, unixEpoch + days.count());
 }
@@ -97,12 +97,12 @@ void keepToFile(QSqlDatabase &connection)
         sqlite3_commit_hook(sqlite, hasMoved, sqlite);
 }
 
-void useAsStandIn(QSqlDatabase &connection, const StandIn &standIn)
+void useAsSubstitute(QSqlDatabase &connection, const SqliteSubstitute &substitute)
 {
     sqlite3 *sqlite = sqliteHandleOf(connection);
     if (!sqlite)
         return;
-    void *data = const_cast<StandIn *>(&standIn);
+    void *data = const_cast<SqliteSubstitute *>(&substitute);
     sqlite3_set_authorizer(sqlite, authoriseOnCopy, data);
     // As a deterministic function it runs once per execution of a statement, and can bound an index scan.
     sqlite3_create_function_v2(sqlite, "julianday", 1, SQLITE_UTF8 | SQLITE_DETERMINISTIC, data, shiftedJulianDay, nullptr, nullptr,

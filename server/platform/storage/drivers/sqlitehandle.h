@@ -26,8 +26,8 @@ void keepToFile(QSqlDatabase &connection);
 /// connection's thread whenever a statement has done some work; it must outlive the connection.
 void watchDeadline(QSqlDatabase &connection, const Deadline &deadline);
 
-struct StandIn;
-/// @p standIn must outlive the connection.
-void useAsStandIn(QSqlDatabase &connection, const StandIn &standIn);
+struct SqliteSubstitute;
+/// @p substitute must outlive the connection.
+void useAsSubstitute(QSqlDatabase &connection, const SqliteSubstitute &substitute);
 
 } // namespace mdash

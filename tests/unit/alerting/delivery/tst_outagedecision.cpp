@@ -75,7 +75,7 @@ private Q_SLOTS:
     {
         OutageView view = viewOfThree(candidateNamed(u"a"_s, true), {});
         QCOMPARE(decideOutage(view).mode, NotifyMode::Isolated);
-        view.reachesBalancer = true;
+        view.reachesLoadBalancer = true;
         QCOMPARE(decideOutage(view).mode, NotifyMode::Sender);
         QCOMPARE(decideOutage({.self = view.self, .runningNodes = {u"a"_s}}).mode, NotifyMode::Sender);
     }

@@ -8,8 +8,8 @@
 
 namespace mdash {
 
-/// Makes a SQLite file stand in for the shared database: in outage mode, and in the cluster simulator.
-struct StandIn
+/// Makes a SQLite file a substitute for the shared database: in outage mode, and in the cluster simulator.
+struct SqliteSubstitute
 {
     std::set<std::string, std::less<>> omitted, readOnly; // tables; a statement that ignores this fails with Unavailable
     std::function<TimePoint()> now; // for DBNOW; any thread
