@@ -34,7 +34,7 @@ void Oracle::checkDuplicate(const Delivery &earlier, const QString &name)
     const bool hasSenderFailed = m_world.hadFault({Crash, DataLoss, Restart, Freeze}, earlier.at, earlier.node);
     // What a side has sent, or an older database lacks, is corrected when the nodes have the database again.
     const bool isPartitioned = m_incidents[name.toStdString()].partitionedAt >= earlier.at - 6min || m_splitAt >= earlier.at;
-    if (hasFailedInDelivery || hasSenderFailed || isPartitioned || m_world.hadFault({Older}, earlier.at - 6min))
+    if (hasFailedInDelivery || hasSenderFailed || isPartitioned || m_world.hadFault({Older}, earlier.at))
         ++m_world.statistics.allowedDuplicates;
     else
         m_world.violate(u"%1 is a duplicate of %2"_s.arg(name, timeText(earlier.at)));

@@ -29,13 +29,17 @@ void JournalCursor::noteRejected(OutageJournal &journal, const OutageEntries &re
     static_cast<void>(journal.add(events)); // the failed statement is logged
 }
 
+void JournalCursor::rewind()
+{
+    m_position = 0;
+    m_waiting.clear();
+    m_call.forget();
+}
+
 Result<bool> JournalCursor::advance(OutageJournal &journal, const RunOnWorker &workers, Millis time)
 {
-    if (std::exchange(m_journalId, journal.id()) != journal.id()) {
-        m_position = 0;
-        m_waiting.clear();
-        m_call.forget();
-    }
+    if (std::exchange(m_journalId, journal.id()) != journal.id())
+        rewind();
     const qint64 end = journal.end();
     for (const Millis deadline = m_context.boot.now() + time; m_position < end || !m_waiting.empty();) {
         if (m_context.boot.now() >= deadline)
@@ -43,6 +47,8 @@ Result<bool> JournalCursor::advance(OutageJournal &journal, const RunOnWorker &w
         if (m_waiting.empty()) {
             JournalPage page = TRY(journal.after(m_position));
             std::erase_if(page.entries, std::not_fn(m_isWanted));
+            // A peer's older notification would look like a conflict after a newer one, which would then be repeated.
+            std::ranges::stable_sort(page.entries, {}, &OutageEntry::time);
             m_waiting = std::move(page.entries);
             m_position = page.end;
             continue;

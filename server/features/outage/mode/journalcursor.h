@@ -16,6 +16,7 @@ public:
     /// Applies entries for about the given @p time. Returns true if it has reached what was the end of @p journal. Adds an event to the
     /// journal for each entry that the database rejects.
     Result<bool> advance(OutageJournal &journal, const RunOnWorker &workers, Millis time);
+    void rewind();
 
 private:
     [[nodiscard]] OutageEntries nextBatch() const;

@@ -73,6 +73,12 @@ bool JournalKeeper::writeBack(JournalCursor &cursor, Millis time)
     return !m_journal || cursor.advance(*m_journal, m_context.workers, time).value_or(false);
 }
 
+void JournalKeeper::rewind()
+{
+    for (JournalCursor *cursor : {&m_changes, &m_posts, &m_deliveries})
+        cursor->rewind();
+}
+
 void JournalKeeper::noteRevocation(const ReceivedEvent &event, TimePoint time)
 {
     const std::lock_guard lock(m_mutex);

@@ -27,6 +27,8 @@ public:
     void noteRevocation(const ReceivedEvent &event, TimePoint time);
     Result<void> addRevocations();
 
+    /// Writes all entries back again, because the database may return without what it had.
+    void rewind();
     // Each returns true when the database has all such entries. Call it again otherwise.
     /// Those that need no table of the alert states. Requests may use the database afterwards.
     bool writeBackChanges(Millis time = usualTime) { return writeBack(m_changes, time); }

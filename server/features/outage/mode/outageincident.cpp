@@ -23,6 +23,7 @@ constexpr Millis beforeAllCopies = 4 * timers::maxCopyLag; // counted from the l
 OutageIncident::OutageIncident(OutageState &state)
     : m_state(state), m_peers(state.context.openNetwork(), state.self.id, state.context.host.loadBalancerUrl, state.context.boot)
 {
+    state.journals.rewind();
     if (state.header)
         m_peers.add(state.header->cluster.nodes);
 }
