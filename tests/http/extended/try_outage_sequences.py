@@ -1,4 +1,6 @@
-"""Seeded mixes of database outages, partitions, kills, freezes and restarts, checked against the README's guarantee."""
+"""A seeded mix of database outages, partitions, kills, freezes and restarts on each database, checked against the README's guarantee.
+
+tests/simulator runs many more, on a test clock."""
 import itertools
 import os
 import random
@@ -83,7 +85,7 @@ def problem_of(requests, start, end, allowance):
     return "not marked" if len(unmarked) > len(set(unmarked)) else None
 
 
-@pytest.mark.parametrize("seed", range(FIRST_SEED, FIRST_SEED + 20))
+@pytest.mark.parametrize("seed", [FIRST_SEED, FIRST_SEED + 1])
 def test_nothing_is_lost_or_false_and_each_duplicate_has_a_cause_and_a_mark(make_outage, seed):
     chance = random.Random(seed)
     outage = make_outage(rules=NAMES, settings={"unified_alerting.evaluation_mode": chance.choice(("all", "all", "shard", "single"))})
@@ -94,8 +96,7 @@ def test_nothing_is_lost_or_false_and_each_duplicate_has_a_cause_and_a_mark(make
     for name, (start, end) in periods.items():
         outage.source.expressions[name] = lambda at, start=start, end=end: 9 if start <= at - wall < (end or 1e9) else 0
     faults = Faults(outage, chance)
-    kinds = [faults.database, faults.one_link] + [faults.kill_or_start, faults.restart, faults.freeze] * (seed % 5 > 0)
-    kinds += [faults.partition] * 2 * (seed % 5 > 2)
+    kinds = [faults.database, faults.one_link, faults.kill_or_start, faults.restart, faults.freeze, faults.partition, faults.partition]
     for fault in itertools.chain([faults.database], iter(lambda: chance.choice(kinds), None)):
         time.sleep(chance.uniform(4, 18))
         if time.monotonic() > origin + SECONDS:

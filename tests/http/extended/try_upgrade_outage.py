@@ -41,3 +41,28 @@ def test_old_and_upgraded_nodes_serve_and_send_each_notification_once(make_clust
         wait_until(lambda: outage.statuses("new")[-1] == "resolved", 60, "the new alert resolves")
         got = {name: outage.statuses(name) for name in ("lasting", "ending", "new")}
         assert got == {"lasting": ["firing"], "ending": ["firing", "resolved"], "new": ["firing", "resolved"]}
+
+
+def test_a_rollback_during_an_outage_loses_and_repeats_nothing(make_cluster, tmp_path):
+    cluster = make_cluster(2, None, {"database.outage_after": "30s"}, start=False)
+    with OutageCluster(cluster, tmp_path, rules=("lasting", "ending", "new")) as outage:
+        outage.source.set(lasting=9, ending=9)
+        outage.statuses("lasting", 1), outage.statuses("ending", 1)
+        outage.wait_for_copies()
+        outage.cut_database()
+        outage.source.set(ending=0, new=9)
+        outage.statuses("ending", 2), outage.statuses("new", 1)
+        for node in cluster.nodes:
+            node.stop()
+            node.binary = os.environ["MDASH_OLD_SERVER"]
+            node.launch()
+        outage.wait_for(reads=True)
+        outage.source.set(new=0)
+        outage.statuses("new", 2)
+
+        outage.end_outage()
+        outage.settle(cluster.nodes[0])
+        got = {name: outage.statuses(name) for name in ("lasting", "ending", "new")}
+        assert got == {"lasting": ["firing"], "ending": ["firing", "resolved"], "new": ["firing", "resolved"]}
+        logged = {key for key, in cluster.sql("SELECT nkey FROM alert_outbox")}
+        assert {each["headers"]["Idempotency-Key"].strip('"') for each in outage.receiver.requests()} <= logged
