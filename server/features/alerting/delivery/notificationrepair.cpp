@@ -35,11 +35,13 @@ private:
         NotificationState state = NotificationState::Queued;
         qint64 seq = 0, fence = 0;
         QString owner;
+        TimePoint deliveredAt{};
     };
 
     Result<qint64> number(const QString &sql, const SqlValues &values);
     Result<void> lockGroup();
     Result<NotificationLogEntry> readLog();
+    Result<std::optional<Stored>> readStored();
     Result<void> scheduleFlush(Millis delay);
     Result<JournalPosition> findPosition();
     Result<qint64> freeSeq(JournalPosition position, const NotificationLogEntry &log);
@@ -103,6 +105,16 @@ Result<NotificationLogEntry> NotificationRepair::readLog()
     return found == entries.end() ? NotificationLogEntry() : *found;
 }
 
+Result<std::optional<NotificationRepair::Stored>> NotificationRepair::readStored()
+{
+    return m_database.selectOne(
+        u"SELECT state, seq, fence, owner, COALESCE((SELECT MAX(a.ended_at) FROM alert_attempt a WHERE a.nkey = alert_outbox.nkey"
+        " AND a.outcome = 'delivered'), 0) FROM alert_outbox WHERE nkey = ?"_s,
+        {m_key}, [](const Row &row) {
+            return Stored{notificationStateOf(row.text(0)), row.integer(1), row.integer(2), row.text(3), fromEpochMillis(row.integer(4))};
+        });
+}
+
 /// Without a delay, a flush that is overdue keeps its place in the queue.
 Result<void> NotificationRepair::scheduleFlush(Millis delay)
 {
@@ -126,8 +138,9 @@ Result<JournalPosition> NotificationRepair::findPosition()
         // Neither one node nor the shared database lets notifications overlap.
         const Millis margin = row.text(3) == m_record.owner || !m_attempt.isInOutage ? -clockError : clockError;
         const TimePoint began = fromEpochMillis(row.integer(0)), ended = fromEpochMillis(row.integer(1));
-        const bool mayPrecede =
-            m_attempt.isInOutage ? began < m_message.claimedAt : began <= m_message.claimedAt && row.integer(5) < m_message.seq;
+        const bool isRenumbered = row.truth(6) && m_cause != RepairCause::LostCommits;
+        const bool mayPrecede = m_attempt.isInOutage || isRenumbered ? began < m_message.claimedAt
+                                                                     : began <= m_message.claimedAt && row.integer(5) < m_message.seq;
         hasPredecessor = mayPrecede && ended + margin <= m_message.claimedAt;
         // A copy lacks finished notifications, so it takes a retained journal's for new, even while a later one is in flight.
         const bool counts = row.text(4) == "sent"_L1 || m_cause == RepairCause::OutageOnCopy;
@@ -299,10 +312,7 @@ Result<bool> NotificationRepair::run()
     TRY(lockGroup());
     const bool isStillNeeded = TRY(isNeeded());
     const NotificationLogEntry log = TRY(readLog());
-    const auto stored =
-        TRY(m_database.selectOne(u"SELECT state, seq, fence, owner FROM alert_outbox WHERE nkey = ?"_s, {m_key}, [](const Row &row) {
-            return Stored{notificationStateOf(row.text(0)), row.integer(1), row.integer(2), row.text(3)};
-        }));
+    const auto stored = TRY(readStored());
     const bool isOlderThanCopy = !isLoss && !m_attempt.isInOutage && !stored && log.seq >= m_message.seq;
     if (!isStillNeeded || isOlderThanCopy)
         return false;
@@ -311,8 +321,9 @@ Result<bool> NotificationRepair::run()
     // The other side of a partition may have delivered the same notification again after a newer one.
     const bool isDelivered = m_report.result == DeliveryResult::Delivered;
     const bool isStoredAttempt = stored && stored->owner == m_record.owner && stored->fence == m_message.fence;
-    const bool isPlaced = !stored || (stored->state == NotificationState::Sent ? isDelivered && !isLast && !isStoredAttempt
-                                                                               : isDelivered || stored->fence <= m_message.fence);
+    const bool isDeliveredAgain = stored && isDelivered && !isLast && !isStoredAttempt && m_report.endedAt > stored->deliveredAt;
+    const bool isPlaced =
+        !stored || (stored->state == NotificationState::Sent ? isDeliveredAgain : isDelivered || stored->fence <= m_message.fence);
     if (isPlaced)
         TRY(place(log, stored));
     TRY(addAttempt());

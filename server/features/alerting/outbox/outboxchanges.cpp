@@ -20,7 +20,10 @@ Result<void> OutboxStore::insertOrReplace(const ColumnValues &row)
 
 Result<void> OutboxStore::supersede(const SqlValues &keys)
 {
-    return writeByKeys(m_database, u"UPDATE %1 SET state = 'superseded', finished_at = DBNOW WHERE nkey IN %2"_s.arg(m_messages), {}, keys);
+    return writeByKeys(m_database,
+                       u"UPDATE %1 SET amb = amb + CASE WHEN state = 'sending' THEN 1 ELSE 0 END, state = 'superseded', finished_at = DBNOW"
+                       " WHERE nkey IN %2"_s.arg(m_messages),
+                       {}, keys);
 }
 
 Result<void> OutboxStore::supersedePending(const std::string &groupId, const QString &integrationUid)

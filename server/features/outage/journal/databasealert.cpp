@@ -13,11 +13,11 @@ namespace mdash {
 
 namespace {
 
-/// The last outage's resolution may be claimed but not sent, and no flush would replace it.
+/// The last outage's resolution may be in flight in the copy, where no flush would replace it.
 Result<void> withdrawResolutions(Database &database)
 {
     SqlValues keys;
-    TRY(database.forEach(u"SELECT nkey FROM alert_outbox WHERE state = 'claimed' AND amb = 0 AND resolved > 0"
+    TRY(database.forEach(u"SELECT nkey FROM alert_outbox WHERE state IN ('claimed', 'sending') AND resolved > 0"
                          " AND group_id IN (SELECT group_id FROM alert_group_member WHERE rule_uid = ?)"_s,
                          {QString(databaseRuleUid)}, [&](const Row &row) { keys.push_back(SqlValue::text(row.utf8(0))); }));
     return OutboxStore(database).supersede(keys);
