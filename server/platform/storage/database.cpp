@@ -79,6 +79,22 @@ Result<qint64> Database::insert(const QString &sql, const SqlValues &values)
     return analysed || !d->inTransaction ? id : tl::unexpected(analysed.error());
 }
 
+Result<void> Database::writeUnlessLocked(const QString &table, const std::function<Result<void>()> &write)
+{
+    DatabaseGate *const gate = d->options.gate.get();
+    if (gate && !gate->lockedTables.mayTry(table, std::chrono::steady_clock::now()))
+        return tl::unexpected(toError(SqlFailure::LockTimeout));
+    auto written = write();
+    if (gate)
+        gate->lockedTables.record(table, !written && d->lastFailure == SqlFailure::LockTimeout, std::chrono::steady_clock::now());
+    return written;
+}
+
+bool Database::hasMissedTable() const
+{
+    return d->hasMissedTable;
+}
+
 Result<bool> Database::insertIfAbsent(const QString &table, const QStringList &columns, const SqlValues &values)
 {
     // MySQL counts a row that is left alone as one row, so there the unique index itself has to tell.

@@ -42,6 +42,10 @@ public:
     Result<bool> insertIfAbsent(const QString &table, const QStringList &columns, const SqlValues &values);
     /// As execute(), in a transaction of its own that publishes @p event.
     Result<void> executePublishing(const ClusterEvent &event, const QString &sql, const SqlValues &values);
+    /// For a write to @p table that a read causes and can do without. Fails at once if such a write has lately found the table locked.
+    Result<void> writeUnlessLocked(const QString &table, const std::function<Result<void>()> &write);
+    /// Whether the last statement that the server rejected named a table that does not exist.
+    [[nodiscard]] bool hasMissedTable() const;
     /// Runs a statement without parameters once, unprepared: DDL and settings. Tokens are expanded.
     Result<void> run(const QString &sql);
     /// Runs INSERT into a table with an `id {serial}` column; answers the new id.

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "platform/storage/connectionsockets.h"
+#include "platform/storage/lockedtables.h"
 #include "platform/storage/writemonitor.h"
 
 #include <atomic>
@@ -19,6 +20,8 @@ class DatabaseGate
 public:
     /// How long a request may wait for a database that is away.
     static constexpr std::chrono::milliseconds patience{2'000};
+
+    static constexpr std::chrono::milliseconds slowWrite{2'000};
 
     // For the probe:
 
@@ -51,8 +54,9 @@ public:
 
     ConnectionSockets sockets;
     WriteMonitor writes;
+    LockedTables lockedTables;
     std::atomic<bool> hasLaggingSequence{false}; // set by SqlFailure::SequenceBehind
-    std::atomic<quint64> refusals{0}; // statements that failed in a way that may concern a whole table
+    std::atomic<quint64> refusals{0}; // slow writes, and failures that may concern a whole table
     /// The database is empty, half restored or another cluster's. Statements fail with SqlFailure::Emptied.
     std::atomic<bool> isForeign{false};
     /// Alerting runs on copies, or soon will. Changes of tables with AlertingUse::Definitions fail with SqlFailure::Frozen.

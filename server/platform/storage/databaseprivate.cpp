@@ -24,23 +24,36 @@ namespace {
 
 constexpr qsizetype maxCachedStatements = 256; // a list of parameters of varying length makes many texts of one statement
 
-/// Adds the time of its own life.
+/// Adds the time of its own life. A slow write makes the node probe its tables; @p gate is null for reads.
 class Stopwatch
 {
 public:
-    explicit Stopwatch(std::atomic<qint64> &total) : m_total(total) {}
-    ~Stopwatch() { m_total.fetch_add((std::chrono::steady_clock::now() - m_start).count(), std::memory_order_relaxed); }
+    Stopwatch(std::atomic<qint64> &total, DatabaseGate *gate) : m_total(total), m_gate(gate) {}
+    ~Stopwatch()
+    {
+        const auto took = std::chrono::steady_clock::now() - m_start;
+        m_total.fetch_add(took.count(), std::memory_order_relaxed);
+        if (m_gate && took >= DatabaseGate::slowWrite)
+            ++m_gate->refusals;
+    }
     Stopwatch(const Stopwatch &) = delete;
     Stopwatch &operator=(const Stopwatch &) = delete;
 
 private:
     std::atomic<qint64> &m_total;
+    DatabaseGate *const m_gate;
     std::chrono::steady_clock::time_point m_start = std::chrono::steady_clock::now();
 };
 
 bool changesRows(const QString &sql)
 {
     return sql.startsWith("INSERT"_L1) || sql.startsWith("UPDATE"_L1) || sql.startsWith("DELETE"_L1);
+}
+
+/// PostgreSQL logs row locks, so that their commit waits for a standby too.
+bool needsCommit(const QString &sql)
+{
+    return changesRows(sql) || sql.endsWith("{forupdate}"_L1) || sql.endsWith("{skiplocked}"_L1);
 }
 
 bool changesDefinitions(const QString &sql)
@@ -107,6 +120,7 @@ Error Database::Private::failed(const QSqlError &error, const QString &sql)
     if (options.kind == DatabaseKind::Postgres && error.nativeErrorCode() == "26000"_L1)
         notePooler(options, "a prepared statement has vanished");
     lastDriverText = driverText(error);
+    hasMissedTable = lacksTable(options.kind, error);
     doomed = inTransaction;
     if (failure == SqlFailure::Mistake)
         qCWarning(lcStorage) << "statement failed" << "error" << lastDriverText << "sql" << sql.simplified();
@@ -118,7 +132,7 @@ Error Database::Private::failed(const QSqlError &error, const QString &sql)
         logOnce(failure == SqlFailure::Moved ? toError(failure).detail : lastDriverText);
     if (failure == SqlFailure::ConnectionLost || failure == SqlFailure::ReadOnly)
         close();
-    const bool wasCut = failure == SqlFailure::ConnectionLost && (committing || changesRows(sql)) && areWritesStalled();
+    const bool wasCut = failure == SqlFailure::ConnectionLost && (committing || needsCommit(sql)) && areWritesStalled();
     return failed(wasCut ? SqlFailure::Stalled : failure);
 }
 
@@ -129,7 +143,7 @@ bool Database::Private::areWritesStalled() const
 
 std::shared_ptr<void> Database::Private::watchCommit(const QString &sql) const
 {
-    if (!options.gate || options.statementTimeout.count() == 0 || !(inTransaction ? sql == "COMMIT"_L1 : changesRows(sql)))
+    if (!options.gate || options.statementTimeout.count() == 0 || !(inTransaction ? sql == "COMMIT"_L1 : needsCommit(sql)))
         return nullptr;
     const auto withItsWork = std::chrono::ceil<std::chrono::seconds>(options.statementTimeout) + std::chrono::seconds(1);
     return options.gate->writes.watch(socket,
@@ -280,7 +294,7 @@ SqlFailure Database::Private::refusalOf(const QString &sql) const
         return SqlFailure::None;
     if (options.gate->isForeign)
         return SqlFailure::Emptied;
-    if ((changesRows(sql) || sql == "BEGIN"_L1) && areWritesStalled())
+    if ((needsCommit(sql) || sql == "BEGIN"_L1) && areWritesStalled())
         return SqlFailure::Stalled;
     return options.gate->freezesAlerting && changesDefinitions(sql) ? SqlFailure::Frozen : SqlFailure::None;
 }
@@ -320,7 +334,7 @@ Result<Database::Private::Running> Database::Private::execute(const QString &sql
     auto mine = waitForTurn(sql);
     if (!mine)
         return tl::unexpected(mine.error());
-    const Stopwatch stopwatch(statementNanoseconds);
+    const Stopwatch stopwatch(statementNanoseconds, inTransaction || changesRows(sql) ? options.gate.get() : nullptr);
     beginStatement();
     for (bool again = !inTransaction;; again = false) {
         if (const auto open = ensureOpen(); !open)
@@ -343,7 +357,7 @@ Result<void> Database::Private::run(const QString &sql)
     const auto mine = waitForTurn(sql);
     if (!mine)
         return tl::unexpected(mine.error());
-    const Stopwatch stopwatch(statementNanoseconds);
+    const Stopwatch stopwatch(statementNanoseconds, inTransaction || changesRows(sql) ? options.gate.get() : nullptr);
     beginStatement();
     if (const auto open = ensureOpen(); !open)
         return open;

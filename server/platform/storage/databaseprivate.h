@@ -43,6 +43,7 @@ struct Database::Private
     Backoff backoff;
     SqlFailure lastFailure = SqlFailure::None;
     QString lastDriverText;
+    bool hasMissedTable = false;
     SqlFailure openFailure = SqlFailure::ConnectionLost; // reported while closed; only a probe distinguishes a read-only server
     QString loggedProblem; // why the connection could not be opened; empty once it is
     QString loggedFailure; // of a statement; told again after a minute

@@ -121,6 +121,7 @@ SqlFailure classifyMysql(int code)
     case 1040: // connections
     case 1041:
     case 1203:
+    case 1461: // prepared statements
         return SqlFailure::Crowded;
     case 1044: // rights, password, database name
     case 1045:
@@ -232,9 +233,14 @@ bool lacksTable(DatabaseKind kind, const QSqlError &error)
     return kind != DatabaseKind::Sqlite && error.nativeErrorCode() == (kind == DatabaseKind::Postgres ? "42P01"_L1 : "1146"_L1);
 }
 
+bool isLocked(const Error &error)
+{
+    return error.detail == toError(SqlFailure::LockTimeout).detail;
+}
+
 bool isUnwritable(const Error &error)
 {
-    return error.messageId == databaseStalled || error.messageId == databaseFull;
+    return error.messageId == databaseStalled || error.messageId == databaseFull || isLocked(error);
 }
 
 bool isAway(const Error &error, const DatabaseOptions &database)

@@ -49,6 +49,7 @@ inline const QString databaseEmptied = QStringLiteral("database.emptied");
 /// Whether a database server says that a table does not exist.
 [[nodiscard]] bool lacksTable(DatabaseKind kind, const QSqlError &error);
 
+[[nodiscard]] bool isLocked(const Error &error);
 /// Whether @p error says that the database can be read, but not written.
 [[nodiscard]] bool isUnwritable(const Error &error);
 

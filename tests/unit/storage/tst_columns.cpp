@@ -43,6 +43,7 @@ private Q_SLOTS:
         const ColumnValues row =
             ColumnValues{{"a", 1}, {"b", SqlExpression("DBNOW")}}.with({{"c", SqlExpression("DBNOW + ?"), 2}, {"d", std::nullopt}});
         QCOMPARE(row.insertInto(u"t"_s), u"INSERT INTO t (a, b, c, d) VALUES (?, DBNOW, DBNOW + ?, ?)"_s);
+        QVERIFY(row.insertInto(u"t"_s, 2).endsWith(u"VALUES (?, DBNOW, DBNOW + ?, ?), (?, DBNOW, DBNOW + ?, ?)"_s));
         QCOMPARE(row.update(u"t"_s, u"id = ?"_s), u"UPDATE t SET a = ?, b = DBNOW, c = DBNOW + ?, d = ? WHERE id = ?"_s);
         QVERIFY(row.values({3}) == (SqlValues{1, 2, std::nullopt, 3}));
     }

@@ -31,6 +31,20 @@ private Q_SLOTS:
         probe.join();
     }
 
+    void lockedTable_isTriedByOneCallerPerPause()
+    {
+        LockedTables tables;
+        const QString locked = QStringLiteral("locked");
+        const LockedTables::Instant start{}, later = start + LockedTables::pause;
+        tables.record(locked, true, start);
+        QVERIFY(!tables.mayTry(locked, later - 1s));
+        QVERIFY(tables.mayTry(QStringLiteral("other"), start));
+        QVERIFY(tables.mayTry(locked, later));
+        QVERIFY(!tables.mayTry(locked, later));
+        tables.record(locked, false, later);
+        QVERIFY(tables.mayTry(locked, later));
+    }
+
     void heard_putsTheNextQuestionOff()
     {
         DatabaseGate gate;

@@ -56,10 +56,12 @@ StoredToken readStoredToken(const Row &row)
 Result<void> touchUnlessLocked(Database &database, const QString &table, const QString &column, qint64 id, std::chrono::milliseconds age)
 {
     const QString sql = u"UPDATE %1 SET %2 = DBNOW WHERE id = ?"_s.arg(table, column);
-    return database
-        .selectOne(u"SELECT 1 FROM %1 WHERE id = ? AND (%2 IS NULL OR %2 < DBNOW - ?) {forupdate} {skiplocked}"_s.arg(table, column),
-                   {id, static_cast<qint64>(age.count())}, [](const Row &) { return true; })
-        .and_then([&](std::optional<bool> due) { return due ? database.execute(sql, {id}).map([](qint64) {}) : Result<void>(); });
+    return database.writeUnlessLocked(table, [&] {
+        return database
+            .selectOne(u"SELECT 1 FROM %1 WHERE id = ? AND (%2 IS NULL OR %2 < DBNOW - ?) {forupdate} {skiplocked}"_s.arg(table, column),
+                       {id, static_cast<qint64>(age.count())}, [](const Row &) { return true; })
+            .and_then([&](std::optional<bool> due) { return due ? database.execute(sql, {id}).map([](qint64) {}) : Result<void>(); });
+    });
 }
 
 } // namespace

@@ -1,6 +1,7 @@
 #include "features/identity/sessions/sessionsservice.h"
 
 #include "base/failpoint.h"
+#include "base/try.h"
 #include "platform/storage/sqlfailure.h"
 
 #include <QLoggingCategory>
@@ -168,23 +169,28 @@ SessionCheck SessionsService::serve(qint64 k, SessionVerdict verdict, const std:
     if (session.state.n == 0)
         return serveBearer(verdict, session, client);
     SessionCheck check = servedTo(session);
-    Result<qint64> current = session.state.n;
-    qint64 rotatedAt = session.state.rotatedAt;
-    if (verdict == SessionVerdict::ServedSeen) {
-        current = m_store.markSeen(session.id, k).map([k] { return k; });
-    } else if (verdict == SessionVerdict::ServedAhead) {
+    qint64 current = session.state.n, rotatedAt = session.state.rotatedAt;
+    const auto advance = [&]() -> Result<void> {
+        if (verdict == SessionVerdict::ServedRotate) {
+            current = TRY(rotated(session, client));
+            rotatedAt = session.state.now;
+            return {};
+        }
+        current = k;
+        if (verdict == SessionVerdict::ServedSeen)
+            return m_store.markSeen(session.id, k);
         ++m_counters.ahead;
-        current = m_store.moveAhead(session.id, k).map([k] { return k; });
-    } else if (verdict == SessionVerdict::ServedRotate) {
-        current = rotated(session, client);
-        rotatedAt = session.state.now;
-    }
-    if (!current) // reading goes on with the token that is there
-        return isUnwritable(current.error()) ? check : failed(current.error());
-    if (*current == 0)
+        return m_store.moveAhead(session.id, k);
+    };
+    const bool writes =
+        verdict == SessionVerdict::ServedSeen || verdict == SessionVerdict::ServedAhead || verdict == SessionVerdict::ServedRotate;
+    if (const auto advanced = writes ? m_store.unlessLocked(advance) : Result<void>();
+        !advanced) // reading goes on with the token that is there
+        return isUnwritable(advanced.error()) ? check : failed(advanced.error());
+    if (current == 0)
         return revoked(); // meanwhile
-    if (*current > k)
-        check.token = IssuedToken{m_tokens.write(sid, *current), (rotatedAt + m_lifetimes.rotation.count()) / 1'000};
+    if (current > k)
+        check.token = IssuedToken{m_tokens.write(sid, current), (rotatedAt + m_lifetimes.rotation.count()) / 1'000};
     return check;
 }
 
@@ -193,10 +199,12 @@ SessionCheck SessionsService::serveBearer(SessionVerdict verdict, const StoredSe
 {
     if (verdict == SessionVerdict::Served)
         return servedTo(session);
-    const auto lives = m_store.renew(session.id, client.address, client.userAgent);
-    if (!lives)
-        return isUnwritable(lives.error()) ? servedTo(session) : failed(lives.error());
-    return *lives ? servedTo(session) : revoked();
+    bool lives = true;
+    const auto renewed = m_store.unlessLocked(
+        [&] { return m_store.renew(session.id, client.address, client.userAgent).map([&](bool isAlive) { lives = isAlive; }); });
+    if (!renewed && !isUnwritable(renewed.error()))
+        return failed(renewed.error());
+    return lives ? servedTo(session) : revoked();
 }
 
 Result<qint64> SessionsService::rotated(const StoredSession &session, const ClientTraits &client)

@@ -77,6 +77,11 @@ public:
     [[nodiscard]] Result<std::vector<SessionCount>> countByUser(const SessionLifetimes &lifetimes);
     /// Deletes at most @p most sessions that ended more than @p keptFor ago. Answers how many.
     Result<qint64> removeEnded(const SessionLifetimes &lifetimes, std::chrono::milliseconds keptFor, qint64 most);
+    /// For the writes that a read causes.
+    Result<void> unlessLocked(const std::function<Result<void>()> &write)
+    {
+        return m_database.writeUnlessLocked(QStringLiteral("user_session"), write);
+    }
 
 private:
     Result<void> attachGrant(SessionId id, const QString &grantUid);

@@ -11,6 +11,7 @@
 #include <dlfcn.h>
 #include <libpq-fe.h>
 #include <poll.h>
+#include <sys/socket.h>
 
 #include <memory>
 #include <utility>
@@ -24,6 +25,21 @@ namespace {
 // The reader may work elsewhere for a long time between two statements.
 constexpr char beginReading[] = "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; SET LOCAL idle_in_transaction_session_timeout = 0";
 thread_local bool isOpeningReader = false;
+thread_local std::chrono::milliseconds firstResponseTimeout{0}; // for the connection that is being opened; 0: none
+
+/// A pooler that is paused or full accepts the login, and holds the first statement for minutes. Breaks @p connection in that case.
+void awaitFirstResponse(PGconn *connection, std::chrono::milliseconds timeout)
+{
+    if (!PQsendQuery(connection, "SELECT 1"))
+        return;
+    for (const QDeadlineTimer deadline(timeout); PQconsumeInput(connection) && PQisBusy(connection);) {
+        pollfd socket{PQsocket(connection), POLLIN, 0};
+        if (poll(&socket, 1, static_cast<int>(deadline.remainingTime())) == 0)
+            shutdown(socket.fd, SHUT_RDWR);
+    }
+    while (PGresult *result = PQgetResult(connection))
+        PQclear(result);
+}
 
 /// A value of a libpq connection string.
 QString quoted(QString value)
@@ -48,6 +64,7 @@ SetUpResult describePostgres(QSqlDatabase &connection, const DatabaseOptions &op
     connection.setHostName(address.host);
     connection.setPort(address.port);
     connection.setConnectOptions(settings.join(u' '));
+    firstResponseTimeout = std::max(options.timeToConnect(), options.lockTimeout);
     return {};
 }
 
@@ -150,7 +167,13 @@ extern "C" PGconn *PQconnectdb(const char *conninfo)
 {
     static const auto original = reinterpret_cast<decltype(&PQconnectdb)>(dlsym(RTLD_NEXT, "PQconnectdb"));
     PGconn *connection = original(conninfo);
-    if (std::exchange(mdash::isOpeningReader, false) && PQstatus(connection) == CONNECTION_OK)
+    const auto timeout = std::exchange(mdash::firstResponseTimeout, {});
+    const bool isReader = std::exchange(mdash::isOpeningReader, false);
+    if (PQstatus(connection) != CONNECTION_OK)
+        return connection;
+    if (isReader)
         PQclear(PQexec(connection, mdash::beginReading)); // setUpPostgresReader() checks the result
+    else if (timeout.count() > 0)
+        mdash::awaitFirstResponse(connection, timeout);
     return connection;
 }
