@@ -12740,6 +12740,14 @@
         <source>An operator has authorised this node to serve without a majority of the nodes.</source>
         <translation>Ein Administrator hat diesem Knoten erlaubt, Anfragen ohne die Mehrheit der Knoten zu bedienen.</translation>
     </message>
+    <message id="outage.alertingSince">
+        <source>Alerting has been unable to use the database since %1.</source>
+        <translation>Die Alarmierung kann die Datenbank seit %1 nicht nutzen.</translation>
+    </message>
+    <message id="outage.alertingOnly">
+        <source>Dashboards, silences and signing in work. Changes to alert rules, notification settings and data sources do not.</source>
+        <translation>Dashboards, Stummschaltungen und Anmeldungen funktionieren, Änderungen an Alarmregeln, Benachrichtigungseinstellungen und Datenquellen nicht.</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -16769,8 +16777,8 @@ Browser: %3</translation>
         <translation>Der Server unter %1 ist kein Knoten von Metrics Dashboard.</translation>
     </message>
     <message>
-        <source>The database does not hold this cluster.</source>
-        <translation>Die Datenbank enthält diesen Cluster nicht.</translation>
+        <source>The database does not hold this cluster. Run the command restore or migrate on a node.</source>
+        <translation>Die Datenbank enthält diesen Cluster nicht. Führen Sie auf einem Knoten den Befehl restore oder migrate aus.</translation>
     </message>
 </context>
 <context>
@@ -27090,11 +27098,6 @@ Browser: %3</translation>
         <translation>%1 kann nicht erstellt werden</translation>
     </message>
     <message>
-        <source>Check the node&apos;s data directory and its disk. Without a current copy, the node cannot work during a database outage.</source>
-        <comment>outage.copyAdvice</comment>
-        <translation>Prüfen Sie das Datenverzeichnis des Knotens und seinen Datenträger. Ohne aktuelle Kopie kann der Knoten bei einem Datenbankausfall nicht arbeiten.</translation>
-    </message>
-    <message>
         <source>The local copy of the database cannot be updated: %1</source>
         <comment>outage.copyFailed</comment>
         <translation>Die lokale Kopie der Datenbank kann nicht aktualisiert werden: %1</translation>
@@ -27788,6 +27791,16 @@ Browser: %3</translation>
         <source>its statements or connections fail; see the node&apos;s log</source>
         <comment>outage.workFails</comment>
         <translation>ihre Anweisungen oder Verbindungen schlagen fehl; siehe das Protokoll des Knotens</translation>
+    </message>
+    <message>
+        <source>Check the database&apos;s locks and connections, and the node&apos;s data directory. Without a current copy, the node cannot work during a database outage.</source>
+        <comment>outage.copyAdvice</comment>
+        <translation>Prüfen Sie Sperren und Verbindungen der Datenbank sowie das Datenverzeichnis des Knotens. Ohne aktuelle Kopie kann der Knoten bei einem Datenbankausfall nicht arbeiten.</translation>
+    </message>
+    <message>
+        <source>a write takes %1 ms or more</source>
+        <comment>outage.writeSlow</comment>
+        <translation>ein Schreibvorgang dauert %1 ms oder länger</translation>
     </message>
 </context>
 <context>
@@ -30830,6 +30843,18 @@ Browser: %3</translation>
     <message>
         <source>An operator has authorised this node to serve without a majority of the nodes.</source>
         <translation>Ein Administrator hat diesem Knoten erlaubt, Anfragen ohne die Mehrheit der Knoten zu bedienen.</translation>
+    </message>
+    <message>
+        <source>Dashboards, silences and signing in work. Changes to alert rules, notification settings and data sources do not.</source>
+        <translation>Dashboards, Stummschaltungen und Anmeldungen funktionieren, Änderungen an Alarmregeln, Benachrichtigungseinstellungen und Datenquellen nicht.</translation>
+    </message>
+    <message>
+        <source>Alerting has been unable to use the database since %1.</source>
+        <translation>Die Alarmierung kann die Datenbank seit %1 nicht nutzen.</translation>
+    </message>
+    <message>
+        <source>Outage mode.</source>
+        <translation>Notbetrieb.</translation>
     </message>
 </context>
 <context>

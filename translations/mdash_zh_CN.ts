@@ -12679,6 +12679,14 @@
         <source>An operator has authorised this node to serve without a majority of the nodes.</source>
         <translation>运维人员已授权此节点在没有多数节点的情况下提供服务。</translation>
     </message>
+    <message id="outage.alertingSince">
+        <source>Alerting has been unable to use the database since %1.</source>
+        <translation>告警功能自 %1 起无法使用数据库。</translation>
+    </message>
+    <message id="outage.alertingOnly">
+        <source>Dashboards, silences and signing in work. Changes to alert rules, notification settings and data sources do not.</source>
+        <translation>仪表板、静默和登录可用。无法更改告警规则、通知设置和数据源。</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -16708,8 +16716,8 @@ IP 地址：%2
         <translation>%1 上的服务器不是 Metrics Dashboard 节点。</translation>
     </message>
     <message>
-        <source>The database does not hold this cluster.</source>
-        <translation>数据库中没有此集群。</translation>
+        <source>The database does not hold this cluster. Run the command restore or migrate on a node.</source>
+        <translation>数据库中没有此集群。请在某个节点上运行 restore 或 migrate 命令。</translation>
     </message>
 </context>
 <context>
@@ -27029,11 +27037,6 @@ IP 地址：%2
         <translation>无法创建 %1</translation>
     </message>
     <message>
-        <source>Check the node&apos;s data directory and its disk. Without a current copy, the node cannot work during a database outage.</source>
-        <comment>outage.copyAdvice</comment>
-        <translation>请检查节点的数据目录及其磁盘。没有最新副本，节点在数据库故障期间无法工作。</translation>
-    </message>
-    <message>
         <source>The local copy of the database cannot be updated: %1</source>
         <comment>outage.copyFailed</comment>
         <translation>无法更新数据库的本地副本：%1</translation>
@@ -27727,6 +27730,16 @@ IP 地址：%2
         <source>its statements or connections fail; see the node&apos;s log</source>
         <comment>outage.workFails</comment>
         <translation>其语句或连接失败；请查看节点日志</translation>
+    </message>
+    <message>
+        <source>Check the database&apos;s locks and connections, and the node&apos;s data directory. Without a current copy, the node cannot work during a database outage.</source>
+        <comment>outage.copyAdvice</comment>
+        <translation>请检查数据库的锁和连接，以及节点的数据目录。没有最新副本，节点在数据库故障期间无法工作。</translation>
+    </message>
+    <message>
+        <source>a write takes %1 ms or more</source>
+        <comment>outage.writeSlow</comment>
+        <translation>一次写入需要 %1 ms 或更久</translation>
     </message>
 </context>
 <context>
@@ -30769,6 +30782,18 @@ IP 地址：%2
     <message>
         <source>An operator has authorised this node to serve without a majority of the nodes.</source>
         <translation>运维人员已授权此节点在没有多数节点的情况下提供服务。</translation>
+    </message>
+    <message>
+        <source>Dashboards, silences and signing in work. Changes to alert rules, notification settings and data sources do not.</source>
+        <translation>仪表板、静默和登录可用。无法更改告警规则、通知设置和数据源。</translation>
+    </message>
+    <message>
+        <source>Alerting has been unable to use the database since %1.</source>
+        <translation>告警功能自 %1 起无法使用数据库。</translation>
+    </message>
+    <message>
+        <source>Outage mode.</source>
+        <translation>应急模式。</translation>
     </message>
 </context>
 <context>

@@ -97,6 +97,10 @@ qtTrId("connection.old");
 qtTrId("outage.word");
 //% "The database has been unavailable since %1."
 qtTrId("outage.since");
+//% "Alerting has been unable to use the database since %1."
+qtTrId("outage.alertingSince");
+//% "Dashboards, silences and signing in work. Changes to alert rules, notification settings and data sources do not."
+qtTrId("outage.alertingOnly");
 //% "Dashboards, alerts and silences work. Saving, signing in and history do not."
 qtTrId("outage.readsAndSilences");
 //% "Dashboards work. Silences and other changes do not."

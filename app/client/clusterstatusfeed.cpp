@@ -117,6 +117,7 @@ void ClusterStatusFeed::followConnection()
         pollAddresses();
     if (state.databaseFault.isEmpty()) {
         m_outagePoll.stop();
+        fetchOutageSender();
     } else if (!m_outagePoll.isActive()) {
         m_watch.forgetResponses();
         m_watch.poll();
@@ -137,9 +138,9 @@ void ClusterStatusFeed::followConnection()
 
 std::optional<OutageReport> ClusterStatusFeed::outage() const
 {
-    std::optional<OutageReport> outage = m_databaseFault.isEmpty() ? std::nullopt : m_client.state().outage;
-    if (!outage)
-        return outage;
+    std::optional<OutageReport> outage = m_client.state().outage;
+    if (!outage || (m_databaseFault.isEmpty() && !outage->alertingOnly))
+        return std::nullopt;
     QStringList senders;
     for (const MemberReport &node : m_reported.value_or(ClusterReport()).nodes) {
         if (m_watch.probes().value(node.id).readiness.value_or(Readiness()).outage.value_or(OutageReport()).sends)
@@ -158,7 +159,9 @@ void ClusterStatusFeed::fetchOutageSender()
         return;
     m_client.fetch<OutageStatus>({.path = u"/api/outage"_s}, this, [this](const Result<OutageStatus> &status) {
         m_isFetchingSender = false;
-        m_outageSender = status.value_or(OutageStatus()).outage.value_or(OutageReport()).sender;
+        const QString sender = status.value_or(OutageStatus()).outage.value_or(OutageReport()).sender;
+        if (std::exchange(m_outageSender, sender) != sender)
+            update();
     });
 }
 

@@ -29,7 +29,7 @@ public:
     [[nodiscard]] qint64 respondedAt() const { return m_respondedAt; }
     /// A message with the cause while no node has a working database. Otherwise empty.
     [[nodiscard]] const QString &databaseFault() const { return m_databaseFault; }
-    /// Set together with databaseFault() if the nodes are in outage mode.
+    /// Set if the nodes are in outage mode: together with databaseFault(), unless only alerting is affected.
     [[nodiscard]] std::optional<OutageReport> outage() const;
     [[nodiscard]] const BalancerStatus &balancer() const { return m_balancer.status(); }
     [[nodiscard]] bool isThroughBalancer() const { return m_isOnline && m_client.state().isBalancer; }

@@ -21,15 +21,22 @@ QString shadowModeMessage(const std::optional<ClusterReport> &cluster)
     return found == cluster->warnings.end() ? QString() : QString(found->text + u' ' + found->advice);
 }
 
+QString outageAccessMessage(const OutageReport &outage)
+{
+    if (outage.alertingOnly)
+        return ConnectionBanner::tr(
+            "Dashboards, silences and signing in work. Changes to alert rules, notification settings and data sources do not.");
+    if (!outage.reads)
+        return ConnectionBanner::tr("This node serves no dashboards until it is back.");
+    return outage.silences ? ConnectionBanner::tr("Dashboards, alerts and silences work. Saving, signing in and history do not.")
+                           : ConnectionBanner::tr("Dashboards work. Silences and other changes do not.");
+}
+
 QString outageModeMessage(const OutageReport &outage)
 {
-    QStringList sentences{ConnectionBanner::tr("Outage mode: the database has been unavailable since %1.").arg(timeText(outage.since))};
-    if (!outage.reads)
-        sentences.append(ConnectionBanner::tr("This node serves no dashboards until it is back."));
-    else if (outage.silences)
-        sentences.append(ConnectionBanner::tr("Dashboards, alerts and silences work. Saving, signing in and history do not."));
-    else
-        sentences.append(ConnectionBanner::tr("Dashboards work. Silences and other changes do not."));
+    const QString since = outage.alertingOnly ? ConnectionBanner::tr("Alerting has been unable to use the database since %1.")
+                                              : ConnectionBanner::tr("Outage mode: the database has been unavailable since %1.");
+    QStringList sentences{since.arg(timeText(outage.since)), outageAccessMessage(outage)};
     if (outage.authorised)
         sentences.append(ConnectionBanner::tr("An operator has authorised this node to serve without a majority of the nodes."));
     if (outage.isolated)
@@ -86,6 +93,8 @@ void ConnectionBanner::follow()
     m_showDelay.stop();
     if (m_statusFeed.balancer().isFailing() && m_wasOnline && (!isOnline || state.problem.isEmpty()))
         showBalancerFault();
+    else if (const auto outage = m_statusFeed.outage(); isOnline && outage)
+        m_banner->showMessage(State::Warning, tr("Outage mode."), outageModeMessage(*outage));
     else if (isOnline && !state.problem.isEmpty())
         m_banner->showMessage(State::Warning, {}, state.problem);
     else if (const QString shadowMode = shadowModeMessage(m_statusFeed.cluster()); isOnline && !shadowMode.isEmpty())

@@ -130,6 +130,7 @@ public:
         m_backend->servesReads = access.reads;
         m_backend->servesSilences = access.silences;
         m_backend->acceptsAlerts = access.postedAlerts;
+        m_backend->hasAlertStates = access.alertStates;
     }
 
 private:

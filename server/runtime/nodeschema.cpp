@@ -25,7 +25,8 @@ QString withoutNodeNames(const MigrationProgress &progress)
 
 } // namespace
 
-Result<void> prepareSchema(NodeBase &node, NodeFeatures &features, const QString &nodeId, std::chrono::seconds patience, Database &database)
+Result<void> prepareSchema(NodeBase &node, NodeFeatures &features, const QString &nodeId, std::chrono::seconds patience, Database &database,
+                           const std::function<void()> &onMigration)
 {
     const auto hasTables = database.selectOne(database.dialect().tableExists(), {u"org"_s}, [](const Row &) { return true; });
     if (hasTables && !*hasTables)
@@ -34,7 +35,8 @@ Result<void> prepareSchema(NodeBase &node, NodeFeatures &features, const QString
         advanceLaggingSequences(database);
     MigrationOptions migration = clusterMigration(node.name(), nodeId);
     migration.patience = patience;
-    migration.report = [&node, logged = QString()](const MigrationProgress &progress) mutable {
+    migration.report = [&, logged = QString()](const MigrationProgress &progress) mutable {
+        onMigration();
         if (std::exchange(logged, progress.waitingFor) != progress.waitingFor && !logged.isEmpty())
             qWarning().noquote() << "the node is not ready:" << logged;
         node.health.onDatabaseAnswered();

@@ -49,6 +49,8 @@ constexpr std::chrono::milliseconds IdleAfter{100}; // in a pause: by then busy 
 constexpr std::chrono::seconds Tick{1};
 constexpr std::chrono::milliseconds ReopenAfter{500};
 constexpr std::chrono::seconds LongestFirstWait{15}; // for a database that was never reached: its address may be wrong
+constexpr std::chrono::seconds LongestStartStep{10}; // unless it migrates; its connection has no time limits
+constexpr auto never = std::chrono::steady_clock::time_point::max();
 constexpr std::chrono::milliseconds AdmissionPatience{1'500}; // the network looks each half second
 
 } // namespace
@@ -107,6 +109,7 @@ struct ServerRuntime::Private
     std::unique_ptr<DbMigrationWatcher> moveWatch;
     std::atomic<bool> wasAway{false}; // the database, and those who wait have not been told that it is back
     std::atomic<bool> waitsForDatabase{false}, isStarted{false};
+    std::atomic<std::chrono::steady_clock::time_point> stepHangsAt{never}; // the database then counts as failed
     bool isReached = false; // the database, in this run or an earlier one
     bool hasBusLooked = false;
     std::atomic<bool> isDrainOrdered{false}; // by an administrator, or by the schema
@@ -205,8 +208,10 @@ auto ServerRuntime::Private::patiently(Step step) -> decltype(step())
 {
     const auto givesUpAt = std::chrono::steady_clock::now() + LongestFirstWait;
     for (std::optional<QString> told;;) {
+        stepHangsAt = std::chrono::steady_clock::now() + LongestStartStep;
         auto done = step();
         waitsForDatabase = !done;
+        stepHangsAt = never;
         if (done || !isWorthWaitingFor(done.error(), std::chrono::steady_clock::now() >= givesUpAt))
             return done;
         const Error &error = done.error();
@@ -233,14 +238,13 @@ Result<std::unique_ptr<Database>> ServerRuntime::Private::migrateSchema()
         return connection;
     isReached = true;
     TRY(outage().requireJoinable(**connection));
-    waitsForDatabase = false; // a migration is no outage
+    waitsForDatabase = false;
     rememberDatabase(options.dataPath, database);
     if (const auto isServable = requireServable(**connection, options); !isServable)
         return tl::unexpected(isServable.error());
     TRY(requireKeyForNewCluster(options, **connection));
-    return prepareSchema(node, *features, identity.nodeId, options.migrationPatience, **connection).map([&] {
-        return std::move(*connection);
-    });
+    TRY(prepareSchema(node, *features, identity.nodeId, options.migrationPatience, **connection, [this] { stepHangsAt = never; }));
+    return connection;
 }
 
 /// Leaves the node starting if its secret key is not the cluster's.
@@ -393,7 +397,8 @@ DatabaseAccess ServerRuntime::Private::databaseAccess() const
 {
     if (isStarted && cluster->isOutdated())
         return DatabaseAccess::Starting;
-    if (waitsForDatabase || !gate->isOpen() || (isStarted && cluster->isEmptied()))
+    if (waitsForDatabase || std::chrono::steady_clock::now() >= stepHangsAt.load() || !gate->isOpen() ||
+        (isStarted && cluster->isEmptied()))
         return DatabaseAccess::Unreadable;
     if (!isStarted)
         return DatabaseAccess::Starting;

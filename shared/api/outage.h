@@ -13,14 +13,15 @@ struct OutageReport
     bool isolated = false; // it reaches neither a peer nor the load balancer
     QString sender{}; // the name of the node that sends; not in /readyz
     bool authorised = false; // it serves users without a majority, after "admin authorise-outage-reads"
+    bool alertingOnly = false; // requests still use the database
     friend bool operator==(const OutageReport &, const OutageReport &) = default;
 };
 template<>
 inline constexpr auto members<OutageReport> =
-    MemberList{member("since", &OutageReport::since),          member("reads", &OutageReport::reads),
-               member("silences", &OutageReport::silences),    member("sends", &OutageReport::sends),
-               member("isolated", &OutageReport::isolated),    sparse("sender", &OutageReport::sender),
-               sparse("authorised", &OutageReport::authorised)};
+    MemberList{member("since", &OutageReport::since),           member("reads", &OutageReport::reads),
+               member("silences", &OutageReport::silences),     member("sends", &OutageReport::sends),
+               member("isolated", &OutageReport::isolated),     sparse("sender", &OutageReport::sender),
+               sparse("authorised", &OutageReport::authorised), sparse("alertingOnly", &OutageReport::alertingOnly)};
 
 struct OutageStatus
 {

@@ -1,4 +1,6 @@
 """The faults of tst_faults.cpp, one after the other on one cluster: an HTTPS load balancer, and HTTP nodes with host names."""
+import contextlib
+
 from alertscenario import ALERTMANAGER, AlertScenario, threshold_rule
 from cluster import Cluster, own_database_server
 from conftest import BUILD, begin_step, finish
@@ -135,6 +137,11 @@ class Faults:
     def long_outage(self):
         wait_for_copies(self.cluster.nodes)
         self.database_down()
+
+    def table_locked(self):
+        held = contextlib.ExitStack()
+        held.enter_context(self.server.session("BEGIN; LOCK alert_outbox", self.cluster.database))
+        self.repair = held.close
 
 
 def test_every_page_shows_every_fault(tmp_path):

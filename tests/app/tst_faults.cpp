@@ -316,6 +316,12 @@ private Q_SLOTS:
         QTRY_VERIFY2_WITH_TIMEOUT(!visibleText(window).contains(u"Outage mode:"_s), qPrintable(visibleText(window)), 2 * timeoutMs);
         expectPage(window, *window.page(u"overview"_s), Shown::Current);
         saveScreenshots(window, u"outage-after"_s);
+
+        QVERIFY(request(u"table-locked"_s));
+        for (const QString &text : {u"Alerting has been unable to use "_s, u"signing in work."_s, u" sends the notifications."_s})
+            QTRY_VERIFY2_WITH_TIMEOUT(visibleText(window).contains(text), qPrintable(visibleText(window)), 2 * timeoutMs);
+        QVERIFY(request(u"heal after the lock"_s));
+        QTRY_VERIFY2_WITH_TIMEOUT(!visibleText(window).contains(u"Outage mode."_s), qPrintable(visibleText(window)), 2 * timeoutMs);
     }
 
 private:

@@ -37,14 +37,20 @@ def test_with_a_locked_table_the_copies_page_and_requests_use_the_database(make_
         assert (refused.status_code, refused.json()["messageId"]) == (503, "database.alertingFrozen")
         account = outage.call("GET", "/api/serviceaccounts/search", query="dismissed")["serviceAccounts"][0]["id"]
         outage.call("DELETE", f"/api/serviceaccounts/{account}")
-        assert view(other, dismissed) == 401
+        assert (view(other, dismissed), ask(other, dismissed, "POST", f"{V2}/silences", silence_of("new")).status_code) == (401, 401)
         wait_until(lambda: ask(other, dismissed, "POST", f"{V2}/alerts", []).status_code == 401, 20, "the revocation reaches the copy")
         outage.post(other, "inside")
         outage.source.set(new=9, silenced=9)
         assert [outage.statuses(name, 1) for name in ("before", "inside", "new")] == [["firing"]] * 3
+        (alert,) = outage.scenario.notified("new")[0]["alerts"]
+        wait_until(lambda: all(alert["fingerprint"] in ask(node, outage.token, "GET", f"{V2}/alerts").text for node in outage.nodes), 15,
+                   "both nodes list the alert")
+        acknowledgement = {"ruleUid": "new", "fingerprint": alert["fingerprint"], "comment": "on it"}
+        assert ask(other, outage.token, "POST", "/api/alerting/acknowledge", acknowledgement).ok
     outage.end_outage()
     outage.settle(first)
     assert [outage.statuses(name) for name in ("before", "inside", "new", "silenced")] == [["firing"]] * 3 + [[]]
+    assert ["on it"] in outage.cluster.sql("SELECT comment FROM alert_silence")
     outage.scenario.put_rules([threshold_rule("more")], "more")
 
 

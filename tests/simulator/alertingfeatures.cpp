@@ -5,7 +5,7 @@
 namespace mdash::simulator {
 namespace {
 
-/// Responds with the value that a signal had at the time of the query.
+/// Responds with the value that a signal had at the time of the query. The present is the earlier of the true time and the node's.
 class SignalSource final : public DataSourceBackend
 {
 public:
@@ -17,7 +17,8 @@ public:
         for (const DataQuery &query : queries) {
             const auto model = must(JsonDocument::parse(query.model));
             const Signal &signal = *std::ranges::find(m_world.series, model.root()["expr"].string(), &Signal::name);
-            const double value = signal.valueAt(m_world.now() - std::max(0ms, std::min(m_now(), m_world.databaseTime()) - query.range.to));
+            const TimePoint present = std::min(m_now(), startOfTime + m_world.now());
+            const double value = signal.valueAt(m_world.now() - std::max(0ms, present - query.range.to));
             if (const auto health = healthOf(source); !health)
                 results[query.refId].error = health.error();
             else

@@ -12,6 +12,7 @@
 #include "unit/alerting/evaluation/alertrules.h"
 
 #include <QFile>
+#include <QRegularExpression>
 
 #include <sqlite3.h>
 
@@ -72,6 +73,25 @@ AlertRule ruleOf(const Signal &signal)
     rule.data[0].model = R"({"expr":")" + signal.name + "\"}";
     rule.data[2].model = R"({"type":"math","expression":"$B % 2 == 1"})";
     return rule;
+}
+
+/// The probe of a half-working database knows only the declared tables. Returns one that @p sql uses beyond its declaration.
+QString undeclaredTableIn(const QString &sql)
+{
+    static QSet<QString> checked;
+    static const QStringList polled{u"schema_state"_s, u"alert_change"_s, u"database_timeline"_s}; // a failure shows without the probe
+    static const QRegularExpression use(uR"((INTO|UPDATE|DELETE FROM|FROM|JOIN) (\w+))"_s);
+    if (checked.contains(sql))
+        return {};
+    for (const QRegularExpressionMatch &match : use.globalMatch(sql)) {
+        const TableDeclaration &table = declarationOf(match.capturedView(2));
+        const bool reads = match.capturedView(1) == u"FROM" || match.capturedView(1) == u"JOIN";
+        const bool isPolled = table.name.startsWith("cluster_"_L1) || polled.contains(table.name);
+        if (!table.name.isEmpty() && !isPolled && (reads ? table.alerting == AlertingUse::None : !table.isAlertState()))
+            return match.captured();
+    }
+    checked.insert(sql);
+    return {};
 }
 
 } // namespace
@@ -140,6 +160,9 @@ SqlFailure DatabaseServer::refusalOf(const Connection &connection, const QString
 SqlFailure DatabaseServer::failureOf(Connection &connection, const QString &sql, bool isInTransaction)
 {
     const auto pass = [&](Millis time) { isInTransaction ? m_world.scheduler.owe(time) : m_world.scheduler.sleep(time); };
+    const bool isAlerting = connection.purpose >= Purpose::Shards && connection.purpose <= Purpose::Attempts;
+    if (const QString use = isAlerting ? undeclaredTableIn(sql) : QString(); !use.isEmpty())
+        m_world.violate(u"alerting runs \"%1\", which the table's AlertingUse does not declare"_s.arg(use));
     const Fault *slow = m_world.active(Fault::Kind::Slow, connection.node);
     pass(slow ? slow->delay : 0ms);
     const auto isCut = [&](const Fault &fault) {

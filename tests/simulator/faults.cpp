@@ -91,7 +91,8 @@ void Faults::begin(Fault fault, Millis duration, std::function<void()> onEnd)
 
 void Faults::breakDatabase(Fault fault, Millis duration)
 {
-    static const QStringList tables{u"alert_outbox"_s, u"alert_instance"_s, u"alert_group"_s, u"alert_shard"_s, u"alert_transition"_s};
+    static const QStringList tables{u"alert_outbox"_s,     u"alert_instance"_s,   u"alert_group"_s,   u"alert_shard"_s,
+                                    u"alert_transition"_s, u"alert_rule_state"_s, u"alert_attempt"_s, u"alert_told"_s};
     if (fault.kind != Down && isActive(fault.kind))
         return;
     if ((fault.kind == Down || fault.kind == Slow || fault.kind == NoConnections) && m_world.chance(40))
@@ -103,7 +104,7 @@ void Faults::breakDatabase(Fault fault, Millis duration)
         fault.blocksReads = m_world.chance(50);
     }
     while (fault.kind == NoConnections && (fault.purposes.empty() || m_world.chance(40)))
-        fault.purposes.insert(static_cast<Purpose>(m_world.pick(static_cast<int>(Purpose::Shards), static_cast<int>(Purpose::Attempts))));
+        fault.purposes.insert(static_cast<Purpose>(m_world.pick(static_cast<int>(Purpose::Shards), static_cast<int>(Purpose::Requests))));
     begin(std::move(fault), duration);
 }
 

@@ -25,15 +25,31 @@ void NodeCopy::update(Database &source, CopyHeader header, const QString &cluste
     if (m_header && m_header->cluster.clusterId != clusterId)
         makeWay(clusterId);
     header.cluster = *std::move(facts);
-    if (m_world.database->areStatesReadable())
-        m_image = m_world.database->image();
-    else if (m_header)
-        header.partlyUpdatedAt = std::exchange(header.cluster.time, m_header->cluster.time);
-    else
+    const bool hasStates = m_world.database->areStatesReadable();
+    if (!hasStates && !m_header)
         return;
+    m_image = m_world.database->image();
+    if (hasStates)
+        m_imageOfStates = m_image;
+    else
+        header.partlyUpdatedAt = std::exchange(header.cluster.time, m_header->cluster.time);
     m_header = std::make_shared<const CopyHeader>(std::move(header));
     m_isWritten = false;
     updatedAt = m_world.now();
+}
+
+void NodeCopy::keepOlderStates(Database &file)
+{
+    const QString older = m_world.directory + "/older.db"_L1;
+    writeImage(m_imageOfStates, older);
+    must(file.run(u"PRAGMA foreign_keys = OFF"_s));
+    must(file.execute(u"ATTACH DATABASE ? AS older"_s, {older}));
+    for (const TableDeclaration &table : declaredTables()) {
+        if (!table.isAlertState())
+            continue;
+        must(file.run(u"DELETE FROM main."_s + table.name));
+        must(file.run(u"INSERT INTO main.%1 SELECT * FROM older.%1"_s.arg(table.name)));
+    }
 }
 
 void NodeCopy::write()
@@ -43,6 +59,8 @@ void NodeCopy::write()
     must(m_files.createDirectory());
     writeImage(m_image, m_files.copy);
     const auto file = must(Database::open(localFileOptions(m_files.copy)));
+    if (m_imageOfStates != m_image)
+        keepOlderStates(*file);
     auto transaction = must(Transaction::begin(*file));
     for (const TableDeclaration &table : declaredTables()) {
         const bool isFilledByMigrations = table.name.startsWith("schema_"_L1) || table.name == "cluster_event_seq"_L1;

@@ -21,11 +21,12 @@ public:
 
 private:
     void makeWay(const QString &clusterId);
+    void keepOlderStates(Database &file);
 
     World &m_world;
     const OutageFiles m_files;
     std::shared_ptr<const CopyHeader> m_header;
-    Image m_image;
+    Image m_image, m_imageOfStates; // they differ while the alert states cannot be read
     bool m_isWritten = true;
 };
 

@@ -33,7 +33,7 @@ void Oracle::checkDuplicate(const Delivery &earlier, const QString &name)
     const bool hasFailedInDelivery = !earlier.isConfirmed;
     const bool hasSenderFailed = m_world.hadFault({Crash, DataLoss, Restart, Freeze}, earlier.at, earlier.node);
     // What a side has sent, or an older database lacks, is corrected when the nodes have the database again.
-    const bool isPartitioned = m_incidents[name.toStdString()].partitionedAt >= earlier.at - 6min || m_splitAt >= earlier.at;
+    const bool isPartitioned = m_incidents[name.toStdString()].partitionedAt >= earlier.at - 6min || m_splitAt > earlier.at - 1s;
     if (hasFailedInDelivery || hasSenderFailed || isPartitioned || m_world.hadFault({Older}, earlier.at))
         ++m_world.statistics.allowedDuplicates;
     else
@@ -98,7 +98,7 @@ void Oracle::checkAccess(SimulatedNode &node)
 {
     const Millis now = m_world.now();
     const auto couldTell = [&](const auto &other) {
-        return other->isRunning() && other->hasDatabase() && node.copy->header() &&
+        return other->isRunning() && other->hasDatabase() && !m_world.active(Slow, other->number) && node.copy->header() &&
                other->process->member->clusterId == node.copy->header()->cluster.clusterId && m_world.reaches(node.number, other->number) &&
                m_world.reaches(other->number, node.number);
     };

@@ -271,7 +271,8 @@ OutageContext SimulatedNode::outageContext()
             .copy = [this] { return offerCopy(); },
             .openNetwork =
                 [this] {
-                    copy->write(); // an incident may enter outage mode in its first round
+                    if (!hasWorkingDatabase()) // an incident may enter outage mode in its first round
+                        copy->write();
                     return std::make_unique<SimulatedNetwork>(world, number);
                 }};
 }
@@ -313,6 +314,8 @@ void SimulatedNode::coordinate()
     for (;; world.scheduler.wait(timers::outageRound)) {
         process->coordinator->run();
         const OutagePhase phase = process->coordinator->phase(), before = std::exchange(process->phase, phase);
+        if (phase != OutagePhase::Normal)
+            copy->write();
         if (phase == before)
             continue;
         ++world.statistics.phases[phase];

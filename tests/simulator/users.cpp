@@ -8,6 +8,12 @@
 namespace mdash::simulator {
 namespace {
 
+bool usesCopyFor(const SimulatedNode &node, bool CopyAccess::*kind)
+{
+    const CopyAccess *access = node.copyAccess();
+    return access && (access->*kind || (kind == &CopyAccess::silences && access->alertStates && node.hasDatabase()));
+}
+
 /// @p request is told whether it runs on the working copy. Returns the node that has accepted it, or null.
 SimulatedNode *sendRequest(World &world, bool CopyAccess::*kind,
                            const std::function<Result<void>(SimulatedNode &, Services &, bool)> &request)
@@ -15,7 +21,7 @@ SimulatedNode *sendRequest(World &world, bool CopyAccess::*kind,
     const std::size_t first = world.random() % world.nodes.size();
     for (std::size_t i = 0; i < world.nodes.size(); ++i) {
         SimulatedNode &node = *world.nodes[(first + i) % world.nodes.size()];
-        const bool usesCopy = node.copyAccess() && node.copyAccess()->*kind;
+        const bool usesCopy = usesCopyFor(node, kind);
         if (!node.isRunning() || !(usesCopy || node.hasDatabase()))
             continue;
         Services &services = usesCopy ? node.process->copyServer->features->requests() : node.process->member->features.requests();
@@ -35,7 +41,8 @@ void Users::postAlert(const Signal &signal)
         return;
     const Millis endsIn = value % 2 == 1 ? 10min : signal.changes.at(static_cast<std::size_t>(value - 1)) - m_world.now();
     const auto request = [&](SimulatedNode &, Services &services, bool) -> Result<void> {
-        const TimePoint now = TRY(SilencesStore(services.database).now());
+        const TimePoint ownTime = TRY(SilencesStore(services.database).now()), trueTime = startOfTime + m_world.now();
+        const TimePoint now = value % 2 == 1 ? std::max(ownTime, trueTime) : std::min(ownTime, trueTime); // clear on both clocks
         const ReceivedAlert alert{
             .labels = {{"alertname", signal.name}}, .annotations = {{"value", std::to_string(value)}}, .endsAt = now + endsIn};
         return services.received.receive(mainOrg, {alert}, ReceivedAlertsService::Address::Default);
@@ -62,7 +69,7 @@ void Users::silence(const Signal &signal, std::size_t change)
         return isOnCopy ? node.process->board.journal()->add(must(entriesOfSilences(services.database, mainOrg, now))) : Result<void>();
     };
     if (const SimulatedNode *node = sendRequest(m_world, &CopyAccess::silences, request)) {
-        silences.push_back({m_world.now(), static_cast<int>(change) + 1, node->copyAccess() && node->copyAccess()->silences});
+        silences.push_back({m_world.now(), static_cast<int>(change) + 1, usesCopyFor(*node, &CopyAccess::silences)});
         m_world.note(u"%1 accepts the silence for the value %2"_s.arg(node->name()).arg(change + 1));
     }
 }

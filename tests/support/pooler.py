@@ -9,14 +9,14 @@ from processes import Process
 
 
 @contextlib.contextmanager
-def pgbouncer(server_port, user, password="", mode="transaction"):
+def pgbouncer(server_port, user, password="", mode="transaction", size=40):
     """Its port."""
     folder, port = roomy_folder("mdash-pooler-"), free_port()
     (folder / "users").write_text(f'"{user}" "{password}"\n')
     (folder / "ini").write_text(
         f"[databases]\n* = host=127.0.0.1 port={server_port}\n[pgbouncer]\nlisten_addr = 127.0.0.1\nlisten_port = {port}\n"
         f"unix_socket_dir =\nauth_type = {'plain' if password else 'trust'}\nauth_file = {folder}/users\npool_mode = {mode}\n"
-        "default_pool_size = 40\nignore_startup_parameters = extra_float_digits,options\n")
+        f"default_pool_size = {size}\nignore_startup_parameters = extra_float_digits,options\n")
     pooler = Process(["pgbouncer", folder / "ini"], folder / "log", user=databases.account_of(databases.Postgres))
     try:
         pooler.start()

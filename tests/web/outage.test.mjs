@@ -91,3 +91,10 @@ it('removes the banner and keeps the silence when the database is back', async (
   await see('A disk is being added')
   await picture(page, 'outage-after')
 })
+
+it('says that only alerting is affected by a locked table', async (test) => {
+  test.after(postgres.lock('alert_outbox'))
+  await page.goto(`${node.url}/d/shop?refresh=5s`)
+  await see(/Alerting has been unable to use the database since .*signing in work\..*node-a sends the notifications\./)
+  await picture(page, 'outage-locked')
+})

@@ -1,5 +1,5 @@
-// A PostgreSQL server that a test can crash.
-import { execFileSync } from 'node:child_process'
+// A PostgreSQL server that a test can crash or lock.
+import { execFileSync, spawn } from 'node:child_process'
 import { randomUUID } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -14,6 +14,12 @@ export function startPostgres() {
   return {
     url,
     crash: () => process.kill(Number(readFileSync(join(folder, 'postgres/pid'), 'utf8')), 'SIGQUIT'),
+    /** Returns the function that ends the lock. */
+    lock(table) {
+      const client = spawn('psql', ['-Xq', url], { stdio: ['pipe', 'ignore', 'inherit'] })
+      client.stdin.write(`BEGIN; LOCK ${table};\n`)
+      return () => client.stdin.end()
+    },
     resume: () => databases('resume', folder),
     stop: () => databases('stop', folder),
   }

@@ -18,6 +18,7 @@ struct CopyBackend
     {
         switch (route.onCopy) {
         case OnCopy::Reads: return servesReads && route.effect.kind() != Effect::Kind::Write;
+        case OnCopy::AlertStates:
         case OnCopy::OwnSession: return servesReads;
         case OnCopy::Silences: return servesSilences;
         case OnCopy::PostedAlerts: return acceptsAlerts;
@@ -25,10 +26,15 @@ struct CopyBackend
         }
         return false;
     }
+    /// Whether it runs the handler for a caller that the database has admitted.
+    [[nodiscard]] bool completes(const Route &route) const
+    {
+        return hasAlertStates && (route.onCopy == OnCopy::AlertStates || route.onCopy == OnCopy::Silences);
+    }
 
     WorkerPool &workers;
     const Router &router;
-    std::atomic<bool> servesReads{false}, servesSilences{false}, acceptsAlerts{false};
+    std::atomic<bool> servesReads{false}, servesSilences{false}, acceptsAlerts{false}, hasAlertStates{false};
     std::atomic<bool> isClosing{false}; // connections that still use it are closed
 };
 

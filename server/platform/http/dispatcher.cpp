@@ -239,6 +239,8 @@ void Dispatcher::authenticate(Worker &worker, const std::shared_ptr<Job> &job, i
                                userText("auth.tooManySignIns", u"Too many sign-ins at once, please try again"_s),
                                u"login.busy"_s,
                                {}});
+    if (!who.wait && passToCopy(context, job, who))
+        return;
     if (!who.wait)
         return serveAs(context, job, std::move(who));
     whenFinished(*who.wait, [this, &worker, job, waits](const Result<void> &done) {
@@ -249,6 +251,19 @@ void Dispatcher::authenticate(Worker &worker, const std::shared_ptr<Job> &job, i
                 serveAs(worker.graph<HandlerContext>(), job, unauthenticated(done.error()));
         });
     });
+}
+
+/// The database has decided who calls, and what they may do, so its revocations apply at once.
+bool Dispatcher::passToCopy(HandlerContext &context, const std::shared_ptr<Job> &job, const Authentication &who) const
+{
+    const auto copy = job->offeredCopy.lock();
+    const auto match = copy ? copy->router.match(job->request.method, job->request.path) : std::nullopt;
+    if (!match || who.error || refusal(context, routeOf(context, *job), who.principal))
+        return false;
+    job->copy = copy;
+    job->route = match->index;
+    static_cast<void>(copy->workers.post([this, job, who](Worker &worker) { serveAs(worker.graph<HandlerContext>(), job, who); }));
+    return true; // the sink of a job that was not taken responds by itself
 }
 
 void Dispatcher::serveAs(HandlerContext &context, const std::shared_ptr<Job> &job, Authentication who) const

@@ -10,6 +10,7 @@
 
 namespace mdash {
 
+struct CopyBackend;
 class HttpMetrics;
 class Worker;
 
@@ -28,6 +29,8 @@ struct Job
     std::optional<std::size_t> route; // index in the router; none: nothing matches
     std::shared_ptr<ReplySink> reply;
     std::chrono::steady_clock::time_point arrival = std::chrono::steady_clock::now(); // all of the request was there by then
+    std::weak_ptr<const CopyBackend> offeredCopy{}; // see CopyBackend::completes()
+    std::shared_ptr<const CopyBackend> copy{}; // once the job has passed to it; `route` is then from its router
 };
 
 /// Takes a request through authentication, the cross-site check, the audit and the route's access rule to its handler, on a worker.
@@ -44,6 +47,7 @@ public:
 private:
     [[nodiscard]] static const Route &routeOf(HandlerContext &context, const Job &job);
     void authenticate(Worker &worker, const std::shared_ptr<Job> &job, int waits) const;
+    [[nodiscard]] bool passToCopy(HandlerContext &context, const std::shared_ptr<Job> &job, const Authentication &who) const;
     void serveAs(HandlerContext &context, const std::shared_ptr<Job> &job, Authentication who) const;
     [[nodiscard]] Result<Reply> reply(HandlerContext &context, const Job &job, Authentication &who) const;
     [[nodiscard]] Reply run(HandlerContext &context, const Route &route, const Request &request, const Principal &caller) const;

@@ -294,6 +294,8 @@ void HttpSession::hand(const std::shared_ptr<Job> &job)
     const Dispatcher &dispatcher = m_context.dispatcher;
     const ServerContext::Backend *backend = m_context.backend();
     const auto serve = [&dispatcher, job](Worker &worker) { dispatcher.serve(worker, job); };
+    if (const auto copy = m_copy || !job->route ? nullptr : m_context.copy(); copy && copy->completes(backend->router.at(*job->route)))
+        job->offeredCopy = copy;
     const bool isLimited = !m_copy && job->route && mayWrite(backend->router.at(*job->route));
     const bool isTaken = isLimited ? backend->writes->post(serve) : (m_copy ? m_copy->workers : backend->workers).post(serve);
     if (!isTaken)

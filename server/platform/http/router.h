@@ -52,8 +52,9 @@ enum class WithoutDatabase {
 enum class OnCopy {
     Reads, // if the request changes nothing; it fails with 503 if it needs a table that the copy omits
     Never, // it is about this process, has outside effects, or reads a table of which the copy has only a part
+    AlertStates, // as Reads, and also while only alerting runs on the copy, because the states in the database are old then
     OwnSession, // it changes the caller's session
-    Silences, // it reads or changes them, also while the database responds to reads
+    Silences, // it reads or changes them, also while the database responds to reads or only alerting runs on the copy
     PostedAlerts, // whatever the limits on reads, but not with a session
 };
 

@@ -46,8 +46,8 @@ void AlertmanagerRoutes::declare(Router &router)
 {
     const auto read = Access::to("alert.instances:read");
     const std::string base = "/api/alertmanager/grafana/api/v2";
-    router.add({Method::Get, base + "/alerts", read, 1_KiB, handler(this, &AlertmanagerRoutes::alerts)});
-    router.add({Method::Get, base + "/alerts/groups", read, 1_KiB, handler(this, &AlertmanagerRoutes::groups)});
+    router.add({Method::Get, base + "/alerts", read, 1_KiB, handler(this, &AlertmanagerRoutes::alerts)}, OnCopy::AlertStates);
+    router.add({Method::Get, base + "/alerts/groups", read, 1_KiB, handler(this, &AlertmanagerRoutes::groups)}, OnCopy::AlertStates);
     router.add({Method::Get, base + "/receivers", read, 1_KiB, handler(this, &AlertmanagerRoutes::receivers)});
     router.add({Method::Get, "/api/alertmanager/grafana/config/api/v1/receivers", Access::to("alert.notifications:read"), 1_KiB,
                 handler(this, &AlertmanagerRoutes::contactPoints)},

@@ -100,7 +100,10 @@ Result<void> SilencesStore::updateAcknowledged(OrgId orgId, const QString &ruleU
 {
     if (changed.empty())
         return {};
-    auto silences = TRY(select(u" AND ends_at > SCANNOW AND acknowledged_rule = ? {forupdate}"_s, {orgId, ruleUid}));
+    const QString ofRule = u" AND ends_at > SCANNOW AND acknowledged_rule = ?"_s;
+    auto silences = TRY(select(ofRule, {orgId, ruleUid})); // without a lock, so that a locked table does not stop all rules
+    if (!silences.empty())
+        silences = TRY(select(ofRule + u" {forupdate}"_s, {orgId, ruleUid}));
     if (silences.empty())
         return {};
     const auto time = TRY(now());

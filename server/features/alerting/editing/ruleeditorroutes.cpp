@@ -71,7 +71,7 @@ void RuleEditorRoutes::declare(Router &router)
     const auto create = Access::to("alert.rules:create"), erase = Access::to("alert.rules:delete");
     const std::string rules = "/api/alerting/rules", deleted = "/api/alerting/bin";
     const Effect changes = Effect::writes({"alert-rule", "uid", "/api/v1/provisioning/alert-rules/:uid"});
-    router.add({Method::Get, rules, read, 1_KiB, handler(this, &RuleEditorRoutes::list)});
+    router.add({Method::Get, rules, read, 1_KiB, handler(this, &RuleEditorRoutes::list)}, OnCopy::AlertStates);
     router.add({Method::Post, rules, create, changes, 2_MiB, handler(this, &RuleEditorRoutes::save), WithoutDatabase::Fails, "alert_rule"});
     router.add({Method::Get, rules + "/:uid", read, 1_KiB, handler(this, &RuleEditorRoutes::get)});
     router.add({Method::Put, rules + "/:uid", write, changes, 2_MiB, handler(this, &RuleEditorRoutes::save)});

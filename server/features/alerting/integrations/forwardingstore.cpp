@@ -12,7 +12,7 @@ using namespace Qt::StringLiterals;
 
 namespace mdash {
 
-const DeclaredTables forwardingTables{{u"alert_forwarding"_s, Copied::ReadOnly}};
+const DeclaredTables forwardingTables{{u"alert_forwarding"_s, Copied::ReadOnly, AlertingUse::Reads}};
 
 Result<std::optional<QString>> ForwardingStore::choice(OrgId orgId)
 {

@@ -102,9 +102,10 @@ Response legacyAlertsResponse(const std::vector<LegacyAlert> &alerts, const std:
 void LegacyAlertsRoutes::declare(Router &router)
 {
     const auto read = Access::to("alert.rules:read"), write = Access::to("alert.rules:write");
-    router.add({Method::Get, "/api/alerts", read, 1_KiB, handler(this, &LegacyAlertsRoutes::list)});
-    router.add({Method::Get, "/api/alerts/states-for-dashboard", read, 1_KiB, handler(this, &LegacyAlertsRoutes::states)});
-    router.add({Method::Get, "/api/alerts/:alertId", read, 1_KiB, handler(this, &LegacyAlertsRoutes::get)});
+    router.add({Method::Get, "/api/alerts", read, 1_KiB, handler(this, &LegacyAlertsRoutes::list)}, OnCopy::AlertStates);
+    router.add({Method::Get, "/api/alerts/states-for-dashboard", read, 1_KiB, handler(this, &LegacyAlertsRoutes::states)},
+               OnCopy::AlertStates);
+    router.add({Method::Get, "/api/alerts/:alertId", read, 1_KiB, handler(this, &LegacyAlertsRoutes::get)}, OnCopy::AlertStates);
     router.add({Method::Post, "/api/alerts/:alertId/pause", write, Effect::command("alert-rule", "alertId"), 1_KiB,
                 handler(this, &LegacyAlertsRoutes::pause)});
     router.add({Method::Post, "/api/admin/pause-all-alerts", Access::serverAdmin(), Effect::command("alerting"), 1_KiB,

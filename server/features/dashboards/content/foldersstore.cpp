@@ -9,7 +9,8 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
-const DeclaredTables folderTables{{.name = u"folder"_s, .copied = Copied::AfterEvents, .audited = {{"folder"_L1, "uid"_L1, "title"_L1}}}};
+const DeclaredTables folderTables{
+    {.name = u"folder"_s, .copied = Copied::AfterEvents, .alerting = AlertingUse::Reads, .audited = {{"folder"_L1, "uid"_L1, "title"_L1}}}};
 
 namespace {
 

@@ -7,7 +7,7 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
-const DeclaredTables compatibilityTables{{u"compatibility"_s, Copied::ReadOnly}};
+const DeclaredTables compatibilityTables{{u"compatibility"_s, Copied::ReadOnly, AlertingUse::Reads}};
 
 Result<Behaviour> CompatibilityStore::behaviour()
 {

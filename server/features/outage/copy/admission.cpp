@@ -30,9 +30,13 @@ Result<void> requireJoinable(Database &database, const CopyHeader &header)
         const bool isWanted = TRY(state.clusterId == header.cluster.clusterId ? true : hasNewStartSince(database, header.copiedAt()));
         return isWanted ? holdsWholeCluster(database) : false;
     }();
-    if (!isJoinable && isJoinable.error().code == ErrorCode::Unavailable)
-        return tl::unexpected(isJoinable.error());
-    return isJoinable.value_or(false) ? Result<void>() : tl::unexpected(toError(SqlFailure::Emptied)); // tables may be missing yet
+    if (isJoinable ? !*isJoinable : database.hasMissedTable())
+        return tl::unexpected(toError(SqlFailure::Emptied));
+    if (isJoinable)
+        return {};
+    Error error = isJoinable.error();
+    error.code = ErrorCode::Unavailable; // whatever it is, a node with a copy waits
+    return tl::unexpected(error);
 }
 
 } // namespace mdash

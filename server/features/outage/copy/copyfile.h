@@ -13,7 +13,7 @@ struct CopyHeader
     QStringList databases; // "host/name"
     bool isMigrating = false; // the schema or the database
     QString layout; // the tables and columns; see copyLayout()
-    qint64 partlyUpdatedAt = 0; // when all but the alert states were copied, if that was later; otherwise 0
+    qint64 partlyUpdatedAt = 0; // when all but the alert states and locked tables were copied, if that was later; otherwise 0
 
     /// Its users, permissions and rules are of this time.
     [[nodiscard]] TimePoint copiedAt() const { return fromEpochMillis(std::max(cluster.time, partlyUpdatedAt)); }

@@ -56,7 +56,35 @@ Result<void> CopyWriter::readSchemas(Database &copy)
     return {};
 }
 
-Result<void> CopyWriter::copyTables(Database &copy, const ClusterFacts &cluster, bool omitsAlertStates)
+Result<void> CopyWriter::readSource(const std::function<Result<void>()> &read)
+{
+    const auto withSettings = [&]() -> Result<void> {
+        if (m_source->dialect().kind() == DatabaseKind::Postgres) { // compiling and parallel workers cost more than the scans
+            TRY(m_source->run(u"SET LOCAL jit = off; SET LOCAL max_parallel_workers_per_gather = 0; SET LOCAL lock_timeout = %1"_s.arg(
+                lockTimeout.count())));
+        }
+        return read();
+    };
+    return inSnapshot(*m_source, withSettings, idleTransactionTimeout);
+}
+
+/// Nobody else can change a table that is locked against reads, so the copy's rows stay nearly current. The alert states belong together.
+Result<QSet<QString>> CopyWriter::tablesToOmit()
+{
+    QSet<QString> omitted;
+    for (const TableSync &each : m_tables) {
+        const QString &name = each.table().name;
+        const auto read = [&] { return m_source->forEach(u"SELECT 1 FROM %1 LIMIT 1"_s.arg(name), {}, [](const Row &) {}); };
+        const auto readable = each.table().isAlertState() ? Result<void>() : readSource(read);
+        if (!readable && !isLocked(readable.error()))
+            return tl::unexpected(readable.error());
+        if (!readable || each.table().isAlertState())
+            omitted.insert(name);
+    }
+    return omitted;
+}
+
+Result<void> CopyWriter::copyTables(Database &copy, const ClusterFacts &cluster, const QSet<QString> &omitted)
 {
     constexpr qint64 minute = 60'000;
     const bool comparesAll = cluster.lastEvent != m_comparedEvent || std::abs(cluster.time - m_comparedAt) >= minute;
@@ -65,7 +93,7 @@ Result<void> CopyWriter::copyTables(Database &copy, const ClusterFacts &cluster,
     QStringList selects;
     for (std::size_t i = 0; i < m_tables.size(); ++i) {
         const TableDeclaration &table = m_tables[i].table();
-        if ((comparesAll || table.copied != Copied::AfterEvents) && !(omitsAlertStates && table.isAlertState()))
+        if ((comparesAll || table.copied != Copied::AfterEvents) && !omitted.contains(table.name))
             selects.append(m_tables[i].totalSql(i));
     }
     const auto totals = TRY(m_source->select(selects.join(" UNION ALL "_L1), {}, [](const Row &row) {
@@ -76,11 +104,11 @@ Result<void> CopyWriter::copyTables(Database &copy, const ClusterFacts &cluster,
     return {};
 }
 
-Result<std::optional<CopyHeader>> CopyWriter::update(CopyHeader header, bool omitsAlertStates)
+Result<std::optional<CopyHeader>> CopyWriter::update(CopyHeader header, bool isPartial)
 {
     const auto copy = TRY(openCopy());
     auto stored = TRY(readCopyHeader(*copy));
-    if ((omitsAlertStates && !stored) || (m_storedTime != 0 && (!stored || stored->cluster.time != m_storedTime)))
+    if ((isPartial && !stored) || (m_storedTime != 0 && (!stored || stored->cluster.time != m_storedTime)))
         return tl::unexpected(toError(SqlFailure::Moved));
     const bool mustWait = TRY(isMigrating());
     if (mustWait) { // a snapshot would block the migration
@@ -91,18 +119,17 @@ Result<std::optional<CopyHeader>> CopyWriter::update(CopyHeader header, bool omi
     }
     if (m_tables.empty())
         TRY(readSchemas(*copy));
+    const auto omitted = TRY(isPartial ? tablesToOmit() : QSet<QString>());
     auto transaction = TRY(Transaction::begin(*copy));
     const auto copySnapshot = [&]() -> Result<void> {
-        if (m_source->dialect().kind() == DatabaseKind::Postgres) // either costs more than the scans
-            TRY(m_source->run(u"SET LOCAL jit = off; SET LOCAL max_parallel_workers_per_gather = 0"_s));
         ClusterFacts cluster = TRY(readClusterFacts(*m_source, Millis(header.cluster.clockOffset)));
         if (cluster.clusterId != header.cluster.clusterId)
             return tl::unexpected(toError(SqlFailure::Emptied));
         header.cluster = std::move(cluster);
-        return copyTables(*copy, header.cluster, omitsAlertStates);
+        return copyTables(*copy, header.cluster, omitted);
     };
-    TRY(inSnapshot(*m_source, copySnapshot, idleTransactionTimeout));
-    if (omitsAlertStates)
+    TRY(readSource(copySnapshot));
+    if (isPartial)
         header.partlyUpdatedAt = std::exchange(header.cluster.time, stored->cluster.time);
     TRY(writeCopyHeader(*copy, header));
     TRY(transaction.commit());

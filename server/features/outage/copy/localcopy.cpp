@@ -45,7 +45,7 @@ void LocalCopy::warn(const UserText &problem, Millis atLeastFor)
         .text = problem,
         .advice = userText(
             "outage.copyAdvice",
-            u"Check the node's data directory and its disk. Without a current copy, the node cannot work during a database outage."_s)};
+            u"Check the database's locks and connections, and the node's data directory. Without a current copy, the node cannot work during a database outage."_s)};
     if (std::ranges::count(m_node.warnings.all(), warning) == 0)
         qWarning().noquote() << problem;
     m_node.warnings.raise(warning);
@@ -71,7 +71,10 @@ bool LocalCopy::load()
 Result<void> LocalCopy::connect(const QString &clusterId)
 {
     TRY(m_files.createDirectory());
-    auto source = TRY(Database::open(m_node.database));
+    DatabaseOptions options = m_node.database;
+    if (options.kind == DatabaseKind::Mysql) // a pooler would pass it on to other connections
+        options.lockTimeout = CopyWriter::lockTimeout;
+    auto source = TRY(Database::open(options));
     const bool isSetAside = TRY(makeWayForCopy(m_files, clusterId));
     if (isSetAside)
         warn(userText("outage.copySetAside", u"The local copy of the database was damaged or from another cluster, and was set aside."_s),
@@ -83,7 +86,7 @@ Result<void> LocalCopy::connect(const QString &clusterId)
     return {};
 }
 
-Result<void> LocalCopy::update(const QString &clusterId, bool omitsAlertStates)
+Result<void> LocalCopy::update(const QString &clusterId, bool isPartial)
 {
     if (m_files.isDiskFull())
         return fail(ErrorCode::Unavailable, userText("outage.diskFull", u"the disk is full"_s));
@@ -94,7 +97,7 @@ Result<void> LocalCopy::update(const QString &clusterId, bool omitsAlertStates)
                                     .nodeId = m_node.nodeId,
                                     .databases = m_source.databases,
                                     .layout = layout},
-                                   omitsAlertStates);
+                                   isPartial);
     if (!stored) {
         m_writer.reset();
         return tl::unexpected(stored.error());

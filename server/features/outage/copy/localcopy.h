@@ -33,7 +33,7 @@ private:
     void run();
     bool load();
     Result<void> connect(const QString &clusterId);
-    Result<void> update(const QString &clusterId, bool omitsAlertStates);
+    Result<void> update(const QString &clusterId, bool isPartial);
     void checkRoom();
     void setHeader(std::optional<CopyHeader> header);
     void warn(const UserText &problem, Millis atLeastFor);

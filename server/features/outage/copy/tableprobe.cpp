@@ -31,47 +31,58 @@ TableRow probeRowOf(const TableSchema &table, bool isLarge)
     return row;
 }
 
-Result<void> tryWrites(Database &database, const TableSchema &table, bool isLarge)
+Result<void> tryWrites(Database &database, const TableSchema &table, bool isLarge, const BootClock &clock)
 {
     const TableRow row = probeRowOf(table, isLarge);
     const auto rolledBack = TRY(Transaction::begin(database));
-    TRY(TableRows(database, table).insert({&row, 1}));
+    const auto inTime = [&](const auto &write) -> Result<void> {
+        const Millis slowAt = clock.now() + DatabaseGate::slowWrite;
+        TRY(write());
+        if (clock.now() < slowAt)
+            return {};
+        return fail(ErrorCode::Unavailable,
+                    userText("outage.writeSlow", u"a write takes %1 ms or more"_s, DatabaseGate::slowWrite.count()));
+    };
+    TRY(inTime([&] { return TableRows(database, table).insert({&row, 1}); }));
     RowKey key;
     for (const std::size_t column : table.key)
         key.push_back(row[column]);
     const QString condition = table.keyNames().join(" = ? AND "_L1) + " = ?"_L1;
-    TRY(database.execute(u"UPDATE %1 SET %2 = %2 WHERE %3"_s.arg(table.name, table.keyNames().back(), condition), key));
-    return {};
+    return inTime(
+        [&] { return database.execute(u"UPDATE %1 SET %2 = %2 WHERE %3"_s.arg(table.name, table.keyNames().back(), condition), key); });
 }
 
-/// A single locked row is one rule's problem.
-Result<void> requireUnlockedRow(Database &database, const QString &table)
+/// A few locked rows are the problem of their rules. Half of a small table must be free, and enough of a large one.
+Result<void> requireUnlockedRows(Database &database, const QString &table)
 {
-    const auto isFound = [&](const QString &rest) {
-        return database.selectOne(u"SELECT 1 FROM %1 LIMIT 1 %2"_s.arg(table, rest), {}, [](const Row &) { return true; });
+    constexpr qint64 enough = 256;
+    const auto count = [&](qint64 limit, const QString &lock) {
+        return database.select(u"SELECT 1 FROM %1 LIMIT ? %2"_s.arg(table, lock), {limit}, [](const Row &) { return 0; })
+            .map([](const auto &rows) { return static_cast<qint64>(rows.size()); });
     };
     const auto rolledBack = TRY(Transaction::begin(database));
-    const auto second = TRY(isFound(u"OFFSET 1"_s));
-    const auto unlocked = TRY(isFound(u"{forupdate} {skiplocked}"_s));
-    return unlocked || !second ? Result<void>() : tl::unexpected(toError(SqlFailure::LockTimeout));
+    const qint64 rows = TRY(count(2 * enough, {})), needed = rows < 2 ? 0 : (rows + 1) / 2;
+    const qint64 unlocked = TRY(count(needed, u"{forupdate} {skiplocked}"_s));
+    return unlocked == needed ? Result<void>() : tl::unexpected(toError(SqlFailure::LockTimeout));
 }
 
-Result<void> tryTable(Database &database, const TableDeclaration &table, const std::vector<TableSchema> &schemas, bool isLarge)
+Result<void> tryTable(Database &database, const TableDeclaration &table, const std::vector<TableSchema> &schemas, bool isLarge,
+                      const BootClock &clock)
 {
     TRY(database.forEach(u"SELECT 1 FROM %1 LIMIT 1"_s.arg(table.name), {}, [](const Row &) {}));
     const auto schema = std::ranges::find(schemas, table.name, &TableSchema::name);
     if (table.isAlertState() && schema != schemas.end())
-        TRY(tryWrites(database, *schema, isLarge));
-    return table.alerting == AlertingUse::Updates ? requireUnlockedRow(database, table.name) : Result<void>();
+        TRY(tryWrites(database, *schema, isLarge, clock));
+    return table.alerting == AlertingUse::Updates ? requireUnlockedRows(database, table.name) : Result<void>();
 }
 
 } // namespace
 
-Result<TableProblem> probeAlertingTables(Database &database, bool triesLargeRows)
+Result<TableProblem> probeAlertingTables(Database &database, bool triesLargeRows, const BootClock &clock)
 {
     const auto schemas = TRY(readMigratedTables(database));
     for (const TableDeclaration &table : declaredTables()) {
-        const auto tried = table.alerting == AlertingUse::None ? Result<void>() : tryTable(database, table, schemas, triesLargeRows);
+        const auto tried = table.alerting == AlertingUse::None ? Result<void>() : tryTable(database, table, schemas, triesLargeRows, clock);
         if (tried || tried.error().code == ErrorCode::Conflict)
             continue;
         const Error &error = tried.error();

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "platform/cluster/bootclock.h"
 #include "platform/storage/database.h"
 
 namespace mdash {
@@ -12,6 +13,6 @@ struct TableProblem
 
 /// Tries on each table what alerting does with it, and rolls that back. Heartbeats may work while this fails, and one failed write does
 /// not show whether all would fail. With @p triesLargeRows it also finds a disk that is nearly full. Fails if it cannot tell.
-[[nodiscard]] Result<TableProblem> probeAlertingTables(Database &database, bool triesLargeRows);
+[[nodiscard]] Result<TableProblem> probeAlertingTables(Database &database, bool triesLargeRows, const BootClock &clock);
 
 } // namespace mdash

@@ -93,7 +93,7 @@ Result<CopyHeader> WorkingCopy::refresh(const OutageFiles &files, const CopyHead
     if (header.cluster.clusterId != present.cluster.clusterId || header.layout != present.layout)
         return fail(ErrorCode::Conflict, u"the local copy is of another cluster or release"_s);
     for (const TableDeclaration &table : declaredTables()) {
-        if (!table.hasCopiedRows() || (table.alerting != AlertingUse::None && table.alerting != AlertingUse::Definitions))
+        if (!table.hasCopiedRows() || table.isAlertState() || (table.alerting == AlertingUse::Reads && table.copied == Copied::Writable))
             continue;
         TRY(file->run(u"DELETE FROM main.%1 WHERE copy_hash NOT IN (SELECT copy_hash FROM newer.%1)"_s.arg(table.name)));
         TRY(file->run(u"INSERT OR REPLACE INTO main.%1 SELECT * FROM newer.%1"

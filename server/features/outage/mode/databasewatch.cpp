@@ -1,5 +1,7 @@
 #include "features/outage/mode/databasewatch.h"
 
+#include "platform/storage/sqlfailure.h"
+
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
@@ -9,14 +11,16 @@ void DatabaseWatch::probeTables(const Hints &hints)
 {
     DatabaseGate &gate = *m_context.host.gate;
     const bool mayBeFull = hints.isFullElsewhere || m_tables.isDiskFull || gate.writes.state() == WriteMonitor::State::Full;
-    const bool isSuspect = mayBeFull || hints.isBlockedElsewhere || !m_tables.text.isEmpty() || gate.refusals != m_probedRefusals;
+    const bool isSuspect = mayBeFull || hints.isBlockedElsewhere || !m_tables.text.isEmpty() || gate.refusals != m_probedRefusals ||
+                           m_context.control.work->isFailing() || m_workerFailures > 0;
     if (!m_probe.isPending()) {
         if (!isSuspect || now() < m_probeAt || (m_isSlow && m_tables.text.isEmpty()))
             return;
         m_probedRefusals = gate.refusals;
     }
-    const auto probed =
-        m_probe.poll(m_context.workers, [mayBeFull](OutageWork &work) { return probeAlertingTables(work.database, mayBeFull); });
+    const auto probed = m_probe.poll(m_context.workers, [mayBeFull, &clock = m_context.boot](OutageWork &work) {
+        return probeAlertingTables(work.database, mayBeFull, clock);
+    });
     if (!probed)
         return;
     m_probeAt = now() + 2 * timers::outageRound;
@@ -25,6 +29,15 @@ void DatabaseWatch::probeTables(const Hints &hints)
     else
         --m_probedRefusals; // another worker may have a connection
     m_isDiskFull = m_tables.isDiskFull;
+    countWorker(*probed || probed->error().detail != toError(SqlFailure::ConnectionLost).detail);
+}
+
+/// Each probe gets another worker, and only some may have a connection. Failures weigh more, so that the verdict does not alternate.
+void DatabaseWatch::countWorker(bool isConnected)
+{
+    constexpr int perFailure = 2, limit = 3 * perFailure;
+    m_workerFailures = std::clamp(m_workerFailures + (isConnected ? -1 : perFailure), 0, limit);
+    m_lacksWorkers = m_workerFailures == limit || (m_lacksWorkers && m_workerFailures > 0);
 }
 
 UserText DatabaseWatch::findObstacle(const Hints &hints) const
@@ -63,6 +76,10 @@ void DatabaseWatch::update(const DatabaseStatus &status, const Hints &hints)
     m_isSlow = status.roundTrip >= timers::slowRoundTrip;
     if (isServing())
         probeTables(hints);
+    else if (m_access == DatabaseAccess::Unreadable && !m_lacksWorkers)
+        m_workerFailures = 0;
+    if (isServing() && m_lacksWorkers)
+        m_access = DatabaseAccess::Unreadable;
     if (isServing() && m_tables.isDiskFull)
         m_access = DatabaseAccess::Unwritable;
     m_obstacle = findObstacle(hints);

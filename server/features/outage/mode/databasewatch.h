@@ -54,6 +54,7 @@ private:
 
     [[nodiscard]] Millis now() const { return m_context.boot.now(); }
     void probeTables(const Hints &hints);
+    void countWorker(bool isConnected);
     [[nodiscard]] UserText findObstacle(const Hints &hints) const;
     void warn();
 
@@ -64,6 +65,8 @@ private:
     WorkerCall<TableProblem> m_probe;
     TableProblem m_tables;
     quint64 m_probedRefusals = 0;
+    int m_workerFailures = 0;
+    bool m_lacksWorkers = false; // with a connection, so that requests fail
     std::optional<Millis> m_failingSince, m_blockedSince;
     Millis m_startedAt = now(), m_lostAt = longAgo, m_failedAt = longAgo, m_unreadableAt = longAgo; // when it was last so
     Millis m_probeAt{0};

@@ -28,6 +28,7 @@ using RunOnWorker = std::function<void(std::function<void(OutageWork &)>, Millis
 struct CopyAccess
 {
     bool reads = false, silences = false, postedAlerts = false;
+    bool alertStates = false; // and silences, for callers that the database admits
 };
 
 /// The ordinary features, running on the working copy. Destroying it ends their requests and stops them.

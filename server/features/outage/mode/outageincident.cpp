@@ -4,6 +4,7 @@
 #include "features/alerting/states/outagerecovery.h"
 #include "features/outage/copy/workingcopy.h"
 #include "features/outage/journal/deliveryentry.h"
+#include "features/outage/journal/outageentries.h"
 #include "features/outage/peers/outagedecision.h"
 #include "platform/cluster/clusterstate.h"
 #include "platform/cluster/outagehistory.h"
@@ -17,6 +18,13 @@ namespace mdash {
 namespace {
 
 constexpr Millis beforeAllCopies = 4 * timers::maxCopyLag; // counted from the last use of the database
+
+/// The sender's copy may be older.
+Result<OutageEntries> silencesInCopy(const OutageFiles &files, TimePoint since)
+{
+    const auto copy = TRY(Database::open(localFileOptions(files.copy)));
+    return entriesOfSilences(*copy, {}, since);
+}
 
 } // namespace
 
@@ -184,8 +192,12 @@ void OutageIncident::journalEarlierDeliveries(bool isOpen, TimePoint since)
     if (!isDue)
         return;
     m_journalledSince = since;
-    if (isOpen) // a failure causes duplicates at worst
-        static_cast<void>(m_state.journals.journal()->add(entriesBeforeOutage(m_context.settings.dataDirectory, m_context.clock, since)));
+    if (!isOpen)
+        return;
+    OutageJournal &journal = *m_state.journals.journal(); // a failure causes duplicates at worst
+    static_cast<void>(journal.add(entriesBeforeOutage(m_context.settings.dataDirectory, m_context.clock, since)));
+    if (m_state.hasUsableCopy() && QFile::exists(m_context.files.copy))
+        static_cast<void>(silencesInCopy(m_context.files, since).and_then([&](const auto &entries) { return journal.add(entries); }));
 }
 
 /// Returns false while the peers have more entries. A node whose disk fails goes on without a journal.

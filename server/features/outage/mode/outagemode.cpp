@@ -142,11 +142,13 @@ void OutageMode::setAccess(const Round &round, const PeerStatus &self, bool hasM
     const CopyAccess &left = round.leftToDatabase;
     const CopyAccess access{.reads = admitsUsers && settings.servesStale && !left.reads,
                             .silences = admitsUsers && !left.silences,
-                            .postedAlerts = m_hasCaughtUp && !left.postedAlerts && knowsRevocations && !round.peers.any(takesPosts)};
+                            .postedAlerts = m_hasCaughtUp && !left.postedAlerts && knowsRevocations && !round.peers.any(takesPosts),
+                            .alertStates = m_hasCaughtUp && round.isDatabaseServing && !left.postedAlerts};
     m_server->setAccess(access);
     m_server->control().mayMissPostedAlerts = !hasMajority || !access.postedAlerts;
     m_report.reads = access.reads || left.reads;
     m_report.silences = access.silences || left.silences;
+    m_report.alertingOnly = round.isDatabaseServing && left.silences;
     m_report.authorised = m_authorisation.isGiven();
 }
 

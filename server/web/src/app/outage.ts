@@ -16,6 +16,7 @@ const outageDecoder = object({
   isolated: boolean,
   sender: withDefault(string, ''),
   authorised: withDefault(boolean, false),
+  alertingOnly: withDefault(boolean, false),
 } satisfies Reads<OutageReport>)
 const statusDecoder = object({ outage: optional(outageDecoder) })
 type Outage = Decoded<typeof outageDecoder>
@@ -51,9 +52,11 @@ export function useOutage(mayBegin: boolean): Outage | undefined {
   return outage
 }
 
-export function outageSentence({ since, reads, silences, isolated, sender, authorised }: Outage): string {
+export function outageSentence({ since, reads, silences, isolated, sender, authorised, alertingOnly }: Outage): string {
   const access = !reads ? t('outage.noReads') : silences ? t('outage.readsAndSilences') : t('outage.reads')
   const sending = isolated ? t('outage.isolated') : sender && t('outage.sender', sender)
-  const sentences = [t('outage.since', exactText(since, timeZone.value)), access, authorised && t('outage.authorised'), sending]
+  const time = exactText(since, timeZone.value)
+  const effect = alertingOnly ? [t('outage.alertingSince', time), t('outage.alertingOnly')] : [t('outage.since', time), access]
+  const sentences = [...effect, authorised && t('outage.authorised'), sending]
   return sentences.filter(Boolean).join(' ')
 }
