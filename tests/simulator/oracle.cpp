@@ -12,6 +12,17 @@ using enum Fault::Kind;
 const std::string databaseAlert = "DatabaseUnavailable";
 constexpr Millis noticeTime = 25s; // a greeting, a poll, and the time for which a database must work
 
+/// A database that is slow, or refuses its requests, may count as down for it.
+bool hasUndoubtedDatabase(const SimulatedNode &node)
+{
+    const auto refusesRequests = [&](const Fault &fault) {
+        return fault.kind == NoConnections && fault.to > node.world.now() && fault.purposes.contains(Purpose::Requests) &&
+               (fault.nodes.empty() || fault.nodes.contains(node.number));
+    };
+    return node.isRunning() && node.hasDatabase() && !node.world.active(Slow, node.number) &&
+           std::ranges::none_of(node.world.faults, refusesRequests);
+}
+
 /// An alert that is pending again has the value of the next episode when its resolution is sent.
 int episodeOf(const Delivery::Alert &alert, const Signal &signal, int lastFired)
 {
@@ -98,7 +109,7 @@ void Oracle::checkAccess(SimulatedNode &node)
 {
     const Millis now = m_world.now();
     const auto couldTell = [&](const auto &other) {
-        return other->isRunning() && other->hasDatabase() && !m_world.active(Slow, other->number) && node.copy->header() &&
+        return hasUndoubtedDatabase(*other) && node.copy->header() &&
                other->process->member->clusterId == node.copy->header()->cluster.clusterId && m_world.reaches(node.number, other->number) &&
                m_world.reaches(other->number, node.number);
     };
@@ -197,7 +208,7 @@ void Oracle::checkOutageProgress()
 void Oracle::check()
 {
     for (const auto &node : m_world.nodes) {
-        if (!node->isRunning() || !node->hasDatabase() || m_world.active(Slow, node->number))
+        if (!hasUndoubtedDatabase(*node))
             m_lackedDatabaseAt[node->number] = m_world.now();
         if (node->isRunning() && node->hasDatabase() && node->process->member->clusterId == m_world.database->usersCluster)
             m_servedAt = m_world.now();

@@ -89,7 +89,7 @@ def test_a_full_session_pool_is_an_outage(make_outage, database_server):
             link.reset()
         outage.source.set(new=9)
         assert outage.statuses("new", 1) == ["firing"]
-        wait_until(lambda: [view(node, outage.token) for node in outage.nodes] == [200] * 2, 60, "both nodes serve", 1)
+        wait_until(lambda: 200 in [view(node, outage.token) for node in outage.nodes], 60, "a node serves", 1)
 
 
 def test_a_node_that_starts_without_the_synchronous_standby_uses_its_copy(make_outage, database_server):

@@ -163,8 +163,8 @@ Result<void> MissedAlertsStore::addTo(FlushInput &input, const std::string &grou
         std::erase_if(unseen.periods, [&](const FiringPeriod &each) { return each.start <= missed.journalledTo; });
         const bool isUnseen =
             unseen.periods.size() == missed.periods.size() || suppression->wouldHaveNotified(input.route, instance, unseen);
-        input.missed.emplace(found->first,
-                             isUnseen ? missed.storedAt : missed.periods[missed.periods.size() - unseen.periods.size() - 1].start);
+        const std::size_t seen = missed.periods.size() - unseen.periods.size(); // a copy has no history of the first one's start
+        input.missed.emplace(found->first, isUnseen ? missed.storedAt : seen == 1 ? instance.startsAt : missed.periods[seen - 1].start);
     }
     return {};
 }

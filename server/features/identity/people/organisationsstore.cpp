@@ -10,7 +10,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 
 const DeclaredTables organisationTables{
-    {.name = u"org"_s, .copied = Copied::ReadOnly, .audited = {{"organisation"_L1, "id"_L1, "name"_L1}}}};
+    {.name = u"org"_s, .copied = Copied::ReadOnly, .alerting = AlertingUse::Reads, .audited = {{"organisation"_L1, "id"_L1, "name"_L1}}}};
 
 namespace {
 

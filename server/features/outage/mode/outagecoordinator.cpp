@@ -115,7 +115,8 @@ void OutageCoordinator::join()
     m_state.hasJoined = true;
     std::erase_if(facts.nodes, [&](const ListedNode &node) { return node.id == self.id || !node.outage; });
     const bool isFirst = !facts.nodes.empty() && std::ranges::none_of(facts.nodes, &ListedNode::hasDatabase);
-    if (isFirst || std::ranges::any_of(facts.nodes, &ListedNode::isWritingBack) || m_state.journals.exists(self.clusterId))
+    const auto mayUseCopy = [](const ListedNode &node) { return node.isWritingBack() || (node.hasDatabase && node.outage->isBlocked); };
+    if (isFirst || std::ranges::any_of(facts.nodes, mayUseCopy) || m_state.journals.exists(self.clusterId))
         beginIncident();
     m_ungreeted = std::move(facts.nodes);
     const std::lock_guard lock(m_mutex);

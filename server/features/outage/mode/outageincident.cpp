@@ -141,6 +141,8 @@ void OutageIncident::enterOutageMode()
     m_mode = *std::move(mode);
     m_phase = OutagePhase::OnCopy;
     m_state.isWritingBack = true;
+    if (m_database.isServing()) // for a node that starts now
+        m_context.host.sendHeartbeat();
 }
 
 void OutageIncident::stopCopy()
