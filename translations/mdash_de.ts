@@ -27802,6 +27802,21 @@ Browser: %3</translation>
         <comment>outage.writeSlow</comment>
         <translation>ein Schreibvorgang dauert %1 ms oder länger</translation>
     </message>
+    <message>
+        <source>it has no primary key</source>
+        <comment>outage.noPrimaryKey</comment>
+        <translation>sie hat keinen Primärschlüssel</translation>
+    </message>
+    <message>
+        <source>The table %1 has no primary key. Wait until a restore has ended, or create the key again</source>
+        <comment>outage.primaryKeyMissing</comment>
+        <translation>Die Tabelle %1 hat keinen Primärschlüssel. Warten Sie das Ende einer Wiederherstellung ab oder legen Sie den Schlüssel erneut an</translation>
+    </message>
+    <message>
+        <source>the journal of the outage cannot be stored; see the node&apos;s log</source>
+        <comment>outage.writeBackFails</comment>
+        <translation>das Journal des Notbetriebs kann nicht gespeichert werden; siehe das Protokoll des Knotens</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>

@@ -27741,6 +27741,21 @@ IP 地址：%2
         <comment>outage.writeSlow</comment>
         <translation>一次写入需要 %1 ms 或更久</translation>
     </message>
+    <message>
+        <source>it has no primary key</source>
+        <comment>outage.noPrimaryKey</comment>
+        <translation>该表没有主键</translation>
+    </message>
+    <message>
+        <source>The table %1 has no primary key. Wait until a restore has ended, or create the key again</source>
+        <comment>outage.primaryKeyMissing</comment>
+        <translation>表 %1 没有主键。请等待恢复结束，或重新创建主键</translation>
+    </message>
+    <message>
+        <source>the journal of the outage cannot be stored; see the node&apos;s log</source>
+        <comment>outage.writeBackFails</comment>
+        <translation>无法存储应急日志；请查看节点日志</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>

@@ -199,7 +199,8 @@ bool ServerRuntime::Private::isWorthWaitingFor(const Error &error, bool hasWaite
 {
     if (isAway(error, database) && (isReached || !hasWaitedLong))
         return true;
-    return (isAway(error, database) || error.messageId == databaseRefused) && outage().hasUsableCopy();
+    const bool isRefused = error.messageId == databaseRefused || error.detail == toError(SqlFailure::Mistake).detail;
+    return (isAway(error, database) || isRefused) && outage().hasUsableCopy();
 }
 
 /// Takes a step of the start, again and again while the database is away.
@@ -222,7 +223,7 @@ auto ServerRuntime::Private::patiently(Step step) -> decltype(step())
                                     ? toError(SqlFailure::Refused).detail
                                     : userText("cluster.databaseUnreachable", u"the database is unreachable"_s),
                                 {});
-        std::this_thread::sleep_for(error.messageId == databaseRefused ? 4 * ReopenAfter : ReopenAfter);
+        std::this_thread::sleep_for(isAway(error, database) ? ReopenAfter : 4 * ReopenAfter);
     }
 }
 

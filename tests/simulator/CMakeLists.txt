@@ -21,7 +21,7 @@ mdash_simulate(seeds --seed 1 --count 14)
 mdash_simulate(repeats_exactly --seed 15 --twice)
 # Each begins at a seed that needs the fix. The further seeds are for when a change shifts what happens.
 mdash_simulate(needs_admission --without admission --faults empty,crash --seed 2 --count 30)
-mdash_simulate(needs_table_probe --without table-probe --faults locked-table --deadline 90 --seed 2 --count 30)
+mdash_simulate(needs_table_probe --without table-probe --faults locked-table --deadline 90 --seed 5 --count 30)
 mdash_simulate(needs_refresh --without refresh --faults relapse --deadline 90 --seed 3 --count 30)
 mdash_simulate(needs_yielding --without yielding --faults down --deadline 90 --seed 10 --count 30)
 mdash_simulate(needs_peer_results --without peer-results --faults source-unreachable --deadline 90 --seed 1 --count 30)

@@ -42,7 +42,9 @@ bool Oracle::wasConfused(Millis since) const
 void Oracle::checkDuplicate(const Delivery &earlier, const QString &name)
 {
     const bool hasFailedInDelivery = !earlier.isConfirmed;
-    const bool hasSenderFailed = m_world.hadFault({Crash, DataLoss, Restart, Freeze}, earlier.at, earlier.node);
+    const auto hasFailed = [&](const Delivery &each) { return m_world.hadFault({Crash, DataLoss, Restart, Freeze}, each.at, each.node); };
+    const Delivery &last = m_world.deliveries[m_incidents[name.toStdString()].lastDelivery];
+    const bool hasSenderFailed = hasFailed(earlier) || (!last.isConfirmed && hasFailed(last));
     // What a side has sent, or an older database lacks, is corrected when the nodes have the database again.
     const bool isPartitioned = m_incidents[name.toStdString()].partitionedAt >= earlier.at - 6min || m_splitAt > earlier.at - 1s;
     if (hasFailedInDelivery || hasSenderFailed || isPartitioned || m_world.hadFault({Older}, earlier.at))
@@ -100,7 +102,7 @@ void Oracle::checkDelivery(std::size_t index)
             checkResolution(delivery, alert, *signal);
         else if (signal->kind == Signal::Kind::SilencedRule)
             checkSilence(delivery, alert, *signal);
-        incident.deliveries[key] = index;
+        incident.deliveries[key] = incident.lastDelivery = index;
         incident.episode = std::max(incident.episode, alert.isFiring ? key.first : 0);
     }
 }
@@ -212,7 +214,8 @@ void Oracle::check()
             m_lackedDatabaseAt[node->number] = m_world.now();
         if (node->isRunning() && node->hasDatabase() && node->process->member->clusterId == m_world.database->usersCluster)
             m_servedAt = m_world.now();
-        if (node->process && node->isAstray())
+        if (node->process &&
+            (node->isAstray() || (node->copyAccess() && node->process->copyServer->clusterId != m_world.database->usersCluster)))
             m_splitAt = m_world.now();
     }
     for (; m_checked < m_world.deliveries.size(); ++m_checked)

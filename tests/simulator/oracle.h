@@ -24,6 +24,7 @@ private:
         Millis notifiedAt{0};
         std::optional<int> copyOf; // the node whose copy sent the last notification
         Millis partitionedAt = -1h; // when a copy last sent it during a partition
+        std::size_t lastDelivery = 0;
         std::map<std::pair<int, bool>, std::size_t> deliveries; // the last, by episode and status
     };
     void checkDelivery(std::size_t index);

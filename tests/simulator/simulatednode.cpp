@@ -150,6 +150,7 @@ SimulatedCopyServer::SimulatedCopyServer(SimulatedNode &node, const DatabaseOpti
     must(membership.enter(*connection));
     must(membership.beat(*connection, {.state = NodeState::Ready, .fingerprints = u"{}"_s, .detail = u"{}"_s}));
     must(connection->run(u"UPDATE cluster_node SET heartbeat_at = DBNOW + 86400000"_s)); // in place of its heartbeats
+    clusterId = must(SchemaStore(*connection).state()).clusterId;
     const auto journal = node.process->board.journal();
     features = std::make_unique<AlertingFeatures>(
         node.world,
@@ -160,7 +161,7 @@ SimulatedCopyServer::SimulatedCopyServer(SimulatedNode &node, const DatabaseOpti
                                .control = m_control,
                                .peers = peers,
                                .owner = membership.owner(),
-                               .clusterId = must(SchemaStore(*connection).state()).clusterId,
+                               .clusterId = clusterId,
                                .folder = OutageFiles(node.dataDirectory()).workingDirectory,
                                .evaluates = node.evaluates,
                                .optionsFor = [database](Purpose) { return database; },

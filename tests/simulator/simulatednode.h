@@ -54,6 +54,7 @@ private:
 
 public:
     TimePoint copiedAt; // of the local copy that it has last taken over
+    QString clusterId;
     CopyAccess access;
     PeerEvaluation peers;
     std::unique_ptr<AlertingFeatures> features;

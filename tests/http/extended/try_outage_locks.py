@@ -31,7 +31,16 @@ def slow_writes(outage):
     outage.cluster.sql("DROP TRIGGER slow ON alert_outbox")
 
 
-FAULTS = {"silences locked for writes": lambda outage: outage.locked("alert_silence", blocks_reads=False),
+@contextlib.contextmanager
+def changed(outage, statement, undo):
+    outage.cluster.sql(statement)
+    yield
+    outage.cluster.sql(undo)
+
+
+FAULTS = {"no primary key": lambda outage: changed(outage, "ALTER TABLE alert_instance DROP CONSTRAINT alert_instance_pkey",
+                                                   "ALTER TABLE alert_instance ADD PRIMARY KEY (org_id, rule_uid, labels_hash)"),
+          "silences locked for writes": lambda outage: outage.locked("alert_silence", blocks_reads=False),
           "most rows locked": lambda outage: held(outage, "UPDATE alert_rule_state SET health = health WHERE rule_uid <> 'idle'"),
           "slow writes": slow_writes}
 
@@ -67,6 +76,23 @@ def test_the_copies_follow_all_tables_but_a_locked_one(make_outage, table):
         time.sleep(2)
         statuses = [ask(node, user, "POST", f"{V2}/silences", silence_of("a")).status_code for user in (demoted, outage.token)]
         assert (statuses, view(node, demoted)) == ([403, 202], 200)
+
+
+@pytest.mark.parametrize("table", ["audit_event", "cluster_history", "alert_silence"])
+def test_pages_go_on_while_the_journal_cannot_be_written_back(make_outage, table):
+    outage = make_outage(count=2, settings=SETTINGS, rules=("new",))
+    outage.begin_outage()
+    assert ask(outage.nodes[0], outage.token, "POST", f"{V2}/silences", silence_of("a")).ok
+    with outage.locked(table, blocks_reads=False):
+        for link in outage.links.values():
+            link.restore()
+        time.sleep(15)
+        outage.source.set(new=9)
+        outage.statuses("new", 1)
+    outage.end_outage()
+    outage.settle(outage.nodes[0])
+    assert (outage.statuses("new"), outage.cluster.sql("SELECT comment FROM alert_silence")) == (["firing"], [["known: a ✓"]])
+    wait_until(lambda: outage.cluster.sql("SELECT 1 FROM audit_event WHERE operation LIKE '%silences'"), 60, "the audit event", 1)
 
 
 def test_reads_wait_at_most_once_for_tables_that_are_locked_against_writes(make_outage):

@@ -122,7 +122,7 @@ Result<QStringList> readTableNames(Database &database)
     return names;
 }
 
-Result<std::vector<TableSchema>> readMigratedTables(Database &database)
+Result<std::vector<TableSchema>> describeMigratedTables(Database &database)
 {
     auto ours = TRY(ownTableNames());
     ours.subtract({u"schema_state"_s, u"schema_step"_s, u"database_move"_s, u"move_change"_s, u"move_fence"_s});
@@ -132,10 +132,19 @@ Result<std::vector<TableSchema>> readMigratedTables(Database &database)
             described[row.text(0)][row.text(1)] = {columnTypeOf(row.text(2)), row.integer(3), row.truth(4)};
     }));
     std::vector<TableSchema> tables;
-    for (const auto &[name, columns] : described) {
-        if (tables.emplace_back(tableSchemaOf(name, columns)).key.empty())
-            return fail(ErrorCode::PreconditionFailed,
-                        userText("dbMigration.primaryKeyMissing", u"table %1 has no primary key, which the migration requires"_s, name));
+    for (const auto &[name, columns] : described)
+        tables.push_back(tableSchemaOf(name, columns));
+    return tables;
+}
+
+Result<std::vector<TableSchema>> readMigratedTables(Database &database)
+{
+    auto tables = TRY(describeMigratedTables(database));
+    for (const TableSchema &table : tables) {
+        if (table.key.empty())
+            return fail(
+                ErrorCode::PreconditionFailed,
+                userText("dbMigration.primaryKeyMissing", u"table %1 has no primary key, which the migration requires"_s, table.name));
     }
     return tables;
 }

@@ -32,6 +32,8 @@ struct TableSchema
 [[nodiscard]] Result<QStringList> readTableNames(Database &database);
 /// The tables to copy, sorted by name: all that the schema migrations created, except those specific to one database.
 [[nodiscard]] Result<std::vector<TableSchema>> readMigratedTables(Database &database);
+/// Likewise, but a table may lack its primary key.
+[[nodiscard]] Result<std::vector<TableSchema>> describeMigratedTables(Database &database);
 /// Fails with PreconditionFailed, naming the first table or column that differs.
 [[nodiscard]] Result<void> requireSameTables(const std::vector<TableSchema> &source, const std::vector<TableSchema> &target);
 

@@ -6,7 +6,25 @@
 #include "platform/storage/schemastore.h"
 #include "platform/storage/sqlfailure.h"
 
+using namespace Qt::Literals::StringLiterals;
+
 namespace mdash {
+
+namespace {
+
+Result<void> requirePrimaryKeys(Database &database)
+{
+    const auto tables = TRY(describeMigratedTables(database));
+    const auto found = std::ranges::find_if(tables, [](const TableSchema &table) { return table.key.empty(); });
+    if (found == tables.end())
+        return {};
+    return fail(ErrorCode::Unavailable,
+                userText("outage.primaryKeyMissing",
+                         u"The table %1 has no primary key. Wait until a restore has ended, or create the key again"_s, found->name),
+                databaseEmptied);
+}
+
+} // namespace
 
 Result<bool> holdsWholeCluster(Database &database)
 {
@@ -28,6 +46,8 @@ Result<void> requireJoinable(Database &database, const CopyHeader &header)
         if (state.clusterId.isEmpty())
             return false;
         const bool isWanted = TRY(state.clusterId == header.cluster.clusterId ? true : hasNewStartSince(database, header.copiedAt()));
+        if (isWanted)
+            TRY(requirePrimaryKeys(database));
         return isWanted ? holdsWholeCluster(database) : false;
     }();
     if (isJoinable ? !*isJoinable : database.hasMissedTable())

@@ -41,7 +41,7 @@ Result<bool> CopyWriter::isMigrating()
 
 Result<void> CopyWriter::readSchemas(Database &copy)
 {
-    const auto inSource = TRY(readMigratedTables(*m_source));
+    const auto inSource = TRY(describeMigratedTables(*m_source));
     const auto inCopy = TRY(readMigratedTables(copy));
     for (const TableDeclaration &table : declaredTables()) {
         if (!table.hasCopiedRows())

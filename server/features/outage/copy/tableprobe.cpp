@@ -33,6 +33,8 @@ TableRow probeRowOf(const TableSchema &table, bool isLarge)
 
 Result<void> tryWrites(Database &database, const TableSchema &table, bool isLarge, const BootClock &clock)
 {
+    if (table.key.empty())
+        return fail(ErrorCode::PreconditionFailed, userText("outage.noPrimaryKey", u"it has no primary key"_s));
     const TableRow row = probeRowOf(table, isLarge);
     const auto rolledBack = TRY(Transaction::begin(database));
     const auto inTime = [&](const auto &write) -> Result<void> {
@@ -48,8 +50,9 @@ Result<void> tryWrites(Database &database, const TableSchema &table, bool isLarg
     for (const std::size_t column : table.key)
         key.push_back(row[column]);
     const QString condition = table.keyNames().join(" = ? AND "_L1) + " = ?"_L1;
-    return inTime(
-        [&] { return database.execute(u"UPDATE %1 SET %2 = %2 WHERE %3"_s.arg(table.name, table.keyNames().back(), condition), key); });
+    TRY(inTime(
+        [&] { return database.execute(u"UPDATE %1 SET %2 = %2 WHERE %3"_s.arg(table.name, table.keyNames().back(), condition), key); }));
+    return inTime([&] { return database.execute(u"DELETE FROM %1 WHERE %2"_s.arg(table.name, condition), key); });
 }
 
 /// A few locked rows are the problem of their rules. Half of a small table must be free, and enough of a large one.
@@ -78,18 +81,27 @@ Result<void> tryTable(Database &database, const TableDeclaration &table, const s
 
 } // namespace
 
+bool lacksConnection(const Error &error)
+{
+    return error.detail == toError(SqlFailure::ConnectionLost).detail || error.detail == toError(SqlFailure::Crowded).detail;
+}
+
 Result<TableProblem> probeAlertingTables(Database &database, bool triesLargeRows, const BootClock &clock)
 {
-    const auto schemas = TRY(readMigratedTables(database));
-    for (const TableDeclaration &table : declaredTables()) {
-        const auto tried = table.alerting == AlertingUse::None ? Result<void>() : tryTable(database, table, schemas, triesLargeRows, clock);
-        if (tried || tried.error().code == ErrorCode::Conflict)
-            continue;
-        const Error &error = tried.error();
-        if (error.detail == toError(SqlFailure::ConnectionLost).detail || error.messageId == databaseStalled)
+    const auto problemOf = [](const Error &error, UserText text) -> Result<TableProblem> {
+        if (lacksConnection(error) || error.messageId == databaseStalled)
             return tl::unexpected(error);
-        return TableProblem{userText("outage.tableUnusable", u"the table %1 cannot be used: %2"_s, table.name, error.detail),
-                            error.messageId == databaseFull};
+        return TableProblem{std::move(text), error.messageId == databaseFull};
+    };
+    const auto schemas = describeMigratedTables(database);
+    if (!schemas)
+        return problemOf(schemas.error(), schemas.error().detail);
+    for (const TableDeclaration &table : declaredTables()) {
+        const auto tried =
+            table.alerting == AlertingUse::None ? Result<void>() : tryTable(database, table, *schemas, triesLargeRows, clock);
+        if (!tried && tried.error().code != ErrorCode::Conflict)
+            return problemOf(tried.error(),
+                             userText("outage.tableUnusable", u"the table %1 cannot be used: %2"_s, table.name, tried.error().detail));
     }
     return TableProblem();
 }

@@ -15,4 +15,7 @@ struct TableProblem
 /// not show whether all would fail. With @p triesLargeRows it also finds a disk that is nearly full. Fails if it cannot tell.
 [[nodiscard]] Result<TableProblem> probeAlertingTables(Database &database, bool triesLargeRows, const BootClock &clock);
 
+/// Whether the database has no connection, or no resources, for any statement of this thread.
+[[nodiscard]] bool lacksConnection(const Error &error);
+
 } // namespace mdash

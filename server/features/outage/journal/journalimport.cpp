@@ -96,10 +96,15 @@ Result<void> JournalImport::applyRevocation(const OutageEntry &entry, const QStr
 
 Result<void> JournalImport::insertOnce(const QString &table, const JsonValue &row, const QString &condition, const SqlValues &values)
 {
+    const auto find = [&] {
+        return m_database.selectOne(u"SELECT 1 FROM %1 WHERE %2"_s.arg(table, condition), values, [](const Row &) { return true; });
+    };
+    const auto earlier = TRY(find()); // waits for a locked table before others wait for this transaction
+    if (earlier)
+        return {};
     return m_database.transact([&](Transaction &) -> Result<void> {
         TRY(m_database.forEach(u"SELECT 1 FROM schema_state {forupdate}"_s, {}, [](const Row &) {}));
-        const auto stored =
-            TRY(m_database.selectOne(u"SELECT 1 FROM %1 WHERE %2"_s.arg(table, condition), values, [](const Row &) { return true; }));
+        const auto stored = TRY(find());
         return stored ? Result<void>() : m_rows.write(table, row);
     });
 }

@@ -10,7 +10,7 @@ namespace mdash {
 Result<const TableSchema *> JournalRows::schemaOf(const QString &table)
 {
     if (!m_schemas.contains(table)) {
-        const auto all = TRY(readMigratedTables(m_database));
+        const auto all = TRY(describeMigratedTables(m_database));
         const auto found = std::ranges::find(all, table, &TableSchema::name);
         if (found == all.end())
             return fail(ErrorCode::Internal, u"the table %1 is missing"_s.arg(table));

@@ -1,7 +1,5 @@
 #include "features/outage/mode/databasewatch.h"
 
-#include "platform/storage/sqlfailure.h"
-
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
@@ -29,7 +27,7 @@ void DatabaseWatch::probeTables(const Hints &hints)
     else
         --m_probedRefusals; // another worker may have a connection
     m_isDiskFull = m_tables.isDiskFull;
-    countWorker(*probed || probed->error().detail != toError(SqlFailure::ConnectionLost).detail);
+    countWorker(*probed || !lacksConnection(probed->error()));
 }
 
 /// Each probe gets another worker, and only some may have a connection. Failures weigh more, so that the verdict does not alternate.
@@ -48,6 +46,8 @@ UserText DatabaseWatch::findObstacle(const Hints &hints) const
         return userText("outage.databaseSlow", u"a round trip takes %1 ms or more"_s, timers::slowRoundTrip.count());
     if (m_context.control.work->isFailing() && now() - m_lostAt >= timers::reconnection)
         return userText("outage.workFails", u"its statements or connections fail; see the node's log"_s);
+    if (hints.cannotWriteBack && hints.hasCopy)
+        return userText("outage.writeBackFails", u"the journal of the outage cannot be stored; see the node's log"_s);
     return hints.isYielding ? userText("outage.noEvaluator", u"no node that evaluates rules has the database"_s) : UserText();
 }
 

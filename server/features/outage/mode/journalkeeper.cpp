@@ -1,7 +1,9 @@
 #include "features/outage/mode/journalkeeper.h"
 
 #include "base/try.h"
+#include "features/outage/copy/tableprobe.h"
 #include "features/outage/journal/outageentries.h"
+#include "platform/cluster/outagetimers.h"
 #include "platform/cluster/setaside.h"
 
 #include <QDir>
@@ -70,13 +72,34 @@ void JournalKeeper::warnOfRejectedEntries()
 
 bool JournalKeeper::writeBack(JournalCursor &cursor, Millis time)
 {
-    return !m_journal || cursor.advance(*m_journal, m_context.workers, time).value_or(false);
+    const auto isDone = m_journal ? cursor.advance(*m_journal, m_context.workers, time) : true;
+    const Millis now = m_context.boot.now();
+    if (isDone.value_or(false) && m_failure.cursor == &cursor)
+        m_failure = {};
+    if (isDone || lacksConnection(isDone.error()))
+        return isDone.value_or(false);
+    if (m_failure.cursor != &cursor)
+        m_failure = {&cursor, now};
+    else if (now - m_failure.since >= timers::reconnection)
+        m_failure.countsUntil = now + m_context.settings.beginsAfter + timers::maxFinishingTime;
+    return false;
+}
+
+bool JournalKeeper::writeBackRecords()
+{
+    if (!m_journal || m_context.boot.now() < m_recordsDueAt)
+        return !m_journal;
+    const auto isDone = m_records.advance(*m_journal, m_context.workers, 200ms);
+    if (!isDone) // each attempt holds a lock for which others wait
+        m_recordsDueAt = m_context.boot.now() + 30s;
+    return isDone.value_or(false);
 }
 
 void JournalKeeper::rewind()
 {
-    for (JournalCursor *cursor : {&m_changes, &m_posts, &m_deliveries})
+    for (JournalCursor *cursor : {&m_changes, &m_posts, &m_deliveries, &m_records})
         cursor->rewind();
+    m_failure = {};
 }
 
 void JournalKeeper::noteRevocation(const ReceivedEvent &event, TimePoint time)

@@ -33,8 +33,12 @@ public:
     /// Those that need no table of the alert states. Requests may use the database afterwards.
     bool writeBackChanges(Millis time = usualTime) { return writeBack(m_changes, time); }
     bool writeBackPosts() { return writeBack(m_posts, usualTime); }
-    /// Call once the alert states in the database are current.
+    /// All that notifications need. Call once the alert states in the database are current.
     bool writeBackAll() { return writeBackChanges() && writeBackPosts() && writeBack(m_deliveries, usualTime); }
+    /// The audit log and the cluster's events, for which nothing waits.
+    bool writeBackRecords();
+    /// True for a while after a part of writeBackAll() has kept failing, so that the copies can notify until the next attempt.
+    [[nodiscard]] bool isFailing() const { return m_context.boot.now() < m_failure.countsUntil; }
 
 private:
     static constexpr Millis usualTime{1'500};
@@ -45,13 +49,18 @@ private:
     const OutageContext &m_context;
     QString m_clusterId;
     std::shared_ptr<OutageJournal> m_journal;
-    JournalCursor m_changes{m_context, [](const OutageEntry &entry) {
-                                return entry.kind != OutageEntry::delivery && entry.kind != OutageEntry::postedAlert &&
-                                       entry.kind != OutageEntry::result;
-                            }};
+    JournalCursor m_changes{
+        m_context, [](const OutageEntry &entry) { return entry.kind == OutageEntry::silence || entry.kind == OutageEntry::session; }};
+    JournalCursor m_records{m_context,
+                            [](const OutageEntry &entry) { return entry.kind == OutageEntry::audit || entry.kind == OutageEntry::event; }};
     JournalCursor m_posts{m_context, [](const OutageEntry &entry) { return entry.kind == OutageEntry::postedAlert; }};
     JournalCursor m_deliveries{m_context, [](const OutageEntry &entry) { return entry.kind == OutageEntry::delivery; }};
-    Millis m_warnsUntil{0};
+    struct
+    {
+        const JournalCursor *cursor = nullptr;
+        Millis since{0}, countsUntil{0};
+    } m_failure;
+    Millis m_warnsUntil{0}, m_recordsDueAt{0};
     std::mutex m_mutex; // guards m_revocations
     OutageEntries m_revocations;
 };

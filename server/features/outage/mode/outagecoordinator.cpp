@@ -74,7 +74,9 @@ void OutageCoordinator::observe(const StatusBoard::Callers &callers)
     }
     m_state.lead = status.lead.value_or(m_state.lead);
 
-    DatabaseWatch::Hints hints{.isYielding = m_incident && m_incident->isYielding(), .hasCopy = m_state.hasUsableCopy()};
+    DatabaseWatch::Hints hints{.isYielding = m_incident && m_incident->isYielding(),
+                               .cannotWriteBack = m_incident && m_state.journals.isFailing(),
+                               .hasCopy = m_state.hasUsableCopy()};
     if (m_state.database.isWorkingSteadily())
         m_callers.clear();
     for (const auto &[id, caller] : callers) {
@@ -159,7 +161,7 @@ void OutageCoordinator::greet(const std::vector<ListedNode> &nodes)
 void OutageCoordinator::removeJournalIfDue()
 {
     const qint64 copiedAt = m_state.header ? m_state.header->cluster.time : m_state.self.databaseSeenAt;
-    if (m_state.journals.writeBackAll() && copiedAt > m_returnedAt + timers::maxCopyLag.count())
+    if (m_state.journals.writeBackAll() && m_state.journals.writeBackRecords() && copiedAt > m_returnedAt + timers::maxCopyLag.count())
         m_state.journals.remove();
 }
 

@@ -86,7 +86,21 @@ void OutageIncident::addPeers(const StatusBoard::Callers &callers)
         m_peers.add(caller);
 }
 
-OutageIncident::Poll OutageIncident::pollPeers()
+/// A peer that this node cannot reach may still call it, though not in each round.
+bool OutageIncident::mustYieldTo(const StatusBoard::Callers &callers)
+{
+    std::vector<PeerStatus> known = m_peers.statuses();
+    const bool yieldsToPeers = mustYield(m_self, known, m_listed);
+    for (const auto &[id, caller] : callers) {
+        if (std::ranges::count(known, id, &PeerStatus::id) == 0)
+            known.push_back(caller);
+    }
+    if (!yieldsToPeers && mustYield(m_self, known, m_listed))
+        m_yieldsUntil = m_context.boot.now() + timers::peerMemory;
+    return m_context.settings.hasAlerting && (yieldsToPeers || m_context.boot.now() < m_yieldsUntil);
+}
+
+OutageIncident::Poll OutageIncident::pollPeers(const StatusBoard::Callers &callers)
 {
     Poll poll{m_context.boot.now()};
     m_peers.poll(m_self);
@@ -94,7 +108,7 @@ OutageIncident::Poll OutageIncident::pollPeers()
         m_self.databaseSeenAt = std::max(m_self.databaseSeenAt, peer.databaseSeenAt);
         m_self.alertedAt = std::max(m_self.alertedAt, peer.alertedAt > 0 ? peer.alertedAt : peer.databaseSeenAt);
     }
-    m_isYielding = m_context.settings.hasAlerting && mustYield(m_self, m_peers.statuses(), m_listed);
+    m_isYielding = mustYieldTo(callers);
     poll.isCutOff = m_database.isFailing() && isAlertingElsewhere(m_self, m_peers.statuses(), m_listed);
     if (poll.isCutOff)
         m_database.restartFailure();
@@ -104,11 +118,11 @@ OutageIncident::Poll OutageIncident::pollPeers()
     return poll;
 }
 
-/// A node that does not evaluate must not stay the sender for peers that reach it although it cannot reach them.
+/// A node that does not evaluate, or holds alerts back, must not stay the sender for peers that reach it although it cannot reach them.
 bool OutageIncident::givesWayTo(const StatusBoard::Callers &callers)
 {
     const auto isBetter = [](const auto &caller) { return caller.second.isCandidate && !caller.second.lacksEvaluation; };
-    if (m_self.lacksEvaluation && std::ranges::any_of(callers, isBetter))
+    if ((m_self.lacksEvaluation || (m_mode && m_mode->report().isolated)) && std::ranges::any_of(callers, isBetter))
         m_givesWayUntil = m_context.boot.now() + timers::peerMemory;
     return m_context.boot.now() < m_givesWayUntil;
 }
@@ -229,6 +243,8 @@ CopyAccess OutageIncident::writeBack()
         return m_leftToDatabase = {.reads = m_database.isOnlyReadable()};
     const bool isWorking = m_database.isWorking();
     const bool hasChanges = isWorking ? m_state.journals.writeBackChanges() : m_state.journals.writeBackChanges(200ms);
+    if (hasChanges)
+        m_state.journals.writeBackRecords();
     if (hasChanges && !m_leftToDatabase.silences && m_mode && m_mode->wasConfirmed()) {
         const Millis duration = m_state.now() - fromEpochMillis(m_mode->report().since);
         const auto record = [duration, name = m_self.name](OutageWork &work) {
@@ -263,7 +279,7 @@ void OutageIncident::run(const StatusBoard::Callers &callers)
     pauseOwnNotifications(m_database.isLost());
     readDatabase();
     publish(); // before the poll: see decideOutage()
-    Poll poll = pollPeers();
+    Poll poll = pollPeers(callers);
     if (m_phase == OutagePhase::OnCopy && mayUseCopy())
         m_mode->refresh(*m_state.header);
     else if (!m_mode && !poll.isCutOff && isOutageModeDue())

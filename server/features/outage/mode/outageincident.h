@@ -36,7 +36,8 @@ private:
 
     void readDatabase();
     void publish();
-    [[nodiscard]] Poll pollPeers();
+    [[nodiscard]] bool mustYieldTo(const StatusBoard::Callers &callers);
+    [[nodiscard]] Poll pollPeers(const StatusBoard::Callers &callers);
     [[nodiscard]] bool givesWayTo(const StatusBoard::Callers &callers);
     [[nodiscard]] bool mayUseCopy() const;
     [[nodiscard]] bool isOutageModeDue() const;
@@ -65,7 +66,7 @@ private:
     std::optional<TimePoint> m_journalledSince; // the deliveries that this node began with the database
     // By the boot clock:
     std::optional<Millis> m_pausedAt; // of the ordinary notifications; they stay paused until the incident is over
-    Millis m_givesWayUntil{0}, m_listedAt{0}, m_startsAt{0}; // the last: the next attempt to enter outage mode
+    Millis m_givesWayUntil{0}, m_yieldsUntil{0}, m_listedAt{0}, m_startsAt{0}; // the last: the next attempt to enter outage mode
 };
 
 } // namespace mdash

@@ -96,8 +96,7 @@ void OutageMode::checkAlerting(bool isOutageOver, PeerStatus &self)
         return;
     m_isChecked = true;
     const bool isDraining = m_context.health.state() == NodeState::Draining;
-    self.faults =
-        **faults + (isDraining ? lastResort : 0) + (m_context.settings.evaluates && !m_context.files.isDiskFull() ? 0 : 2 * lastResort);
+    self.faults = **faults + (isDraining ? lastResort : 0) + (m_context.settings.evaluates && m_canStore ? 0 : 2 * lastResort);
 }
 
 void OutageMode::shareEvaluation(const Round &round, PeerStatus &self)
@@ -135,15 +134,17 @@ void OutageMode::setAccess(const Round &round, const PeerStatus &self, bool hasM
     const bool isConfirmed = hasMajority || m_authorisation.isGiven();
     m_wasConfirmed = m_wasConfirmed || isConfirmed;
     const bool isRecent = fromEpochMillis(self.databaseSeenAt) - m_header.copiedAt() <= timers::maxCopyLag;
+    const bool hearsPeers = m_canStore || round.peers.statuses().empty(); // their sign-outs and silences
     const bool admitsUsers =
-        isConfirmed && m_hasCaughtUp && isRecent && age() < settings.readLimit && !QFile::exists(m_context.files.readsEnded);
+        hearsPeers && isConfirmed && m_hasCaughtUp && isRecent && age() < settings.readLimit && !QFile::exists(m_context.files.readsEnded);
     const auto takesPosts = [](const PeerStatus &peer) { return peer.hasDatabase && !peer.isBlocked; };
     const bool knowsRevocations = !round.isDatabaseServing || age() <= timers::maxCopyLag;
     const CopyAccess &left = round.leftToDatabase;
     const CopyAccess access{.reads = admitsUsers && settings.servesStale && !left.reads,
-                            .silences = admitsUsers && !left.silences,
-                            .postedAlerts = m_hasCaughtUp && !left.postedAlerts && knowsRevocations && !round.peers.any(takesPosts),
-                            .alertStates = m_hasCaughtUp && round.isDatabaseServing && !left.postedAlerts};
+                            .silences = admitsUsers && m_canStore && !left.silences,
+                            .postedAlerts =
+                                m_hasCaughtUp && m_canStore && !left.postedAlerts && knowsRevocations && !round.peers.any(takesPosts),
+                            .alertStates = m_hasCaughtUp && m_canStore && round.isDatabaseServing && !left.postedAlerts};
     m_server->setAccess(access);
     m_server->control().mayMissPostedAlerts = !hasMajority || !access.postedAlerts;
     m_report.reads = access.reads || left.reads;
@@ -185,6 +186,7 @@ void OutageMode::update(const Round &round, PeerStatus &self)
     const auto applied = m_cursor.advance(m_journal, m_server->workers(), 2 * timers::outageRound);
     const bool isCurrent = round.hasPeerJournals && applied.value_or(false);
     m_hasCaughtUp = m_hasCaughtUp || isCurrent;
+    m_canStore = applied && !m_context.files.isDiskFull();
     checkAlerting(round.leftToDatabase.postedAlerts, self);
     self.isCandidate = m_context.settings.hasAlerting && round.maySend && applied && m_hasCaughtUp && m_isChecked && !isExpired() &&
                        !m_context.health.isEnding();
@@ -201,9 +203,9 @@ void OutageMode::update(const Round &round, PeerStatus &self)
     self.isSender = decision.wantsToSend || (self.isSender && control.deliveriesInProgress > 0); // read after the mode is set
 
     setAccess(round, self, decision.hasMajority);
-    m_report.sends = decision.mode == NotifyMode::Sender || decision.mode == NotifyMode::Isolated;
+    m_report.sends = m_canStore && (decision.mode == NotifyMode::Sender || decision.mode == NotifyMode::Isolated);
     m_report.isolated = decision.isIsolated;
-    m_report.sender = decision.sender;
+    m_report.sender = m_canStore || decision.sender != self.name ? decision.sender : QString();
     if (m_report.sends && !m_hasSent) {
         qWarning() << "this node sends the notifications in outage mode";
         recordEvent(u"outage-sender"_s);

@@ -62,7 +62,8 @@ private:
     ReadAuthorisation m_authorisation{m_context};
     OutageReport m_report;
     bool m_ownFeaturesNeedResults = false;
-    bool m_hasCaughtUp = false, m_isChecked = false, m_hasSent = false, m_wasConfirmed = false, m_isOfOtherRelease = false;
+    bool m_hasCaughtUp = false, m_canStore = true, m_isChecked = false, m_hasSent = false, m_wasConfirmed = false,
+         m_isOfOtherRelease = false;
 };
 
 } // namespace mdash

@@ -153,8 +153,10 @@ Result<void> HeaderSignInWorker::sync(const Caller &caller)
 
 Result<HeaderAuthentication> HeaderSignInWorker::syncAndAccept(Caller &caller)
 {
-    const auto synced = sync(caller);
-    if (!synced && caller.isUnchanged() && synced.error().code == ErrorCode::Unavailable)
+    const auto write = [&] { return sync(caller); };
+    const auto synced = caller.isUnchanged() ? m_worker.database.writeUnlessLocked(u"user_account"_s, write) : write();
+    const bool isDatabaseAtFault = !synced && (synced.error().code == ErrorCode::Unavailable || synced.error().code == ErrorCode::Internal);
+    if (isDatabaseAtFault && caller.isUnchanged())
         return caller.accept();
     TRY(synced);
     caller.linked = TRY(m_store.find(caller.user.method, caller.user.subject, caller.wantedOrg));
