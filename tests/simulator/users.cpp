@@ -41,7 +41,8 @@ void Users::postAlert(const Signal &signal)
         return;
     const Millis endsIn = value % 2 == 1 ? 10min : signal.changes.at(static_cast<std::size_t>(value - 1)) - m_world.now();
     const auto request = [&](SimulatedNode &, Services &services, bool) -> Result<void> {
-        const TimePoint ownTime = TRY(SilencesStore(services.database).now()), sharedTime = m_world.databaseTime();
+        const TimePoint ownTime = TRY(SilencesStore(services.database).now());
+        const TimePoint sharedTime = m_world.databaseTime();
         const TimePoint now = value % 2 == 1 ? std::max(ownTime, sharedTime) : std::min(ownTime, sharedTime); // clear on both clocks
         const ReceivedAlert alert{
             .labels = {{"alertname", signal.name}}, .annotations = {{"value", std::to_string(value)}}, .endsAt = now + endsIn};

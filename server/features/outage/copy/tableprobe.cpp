@@ -64,7 +64,8 @@ Result<void> requireUnlockedRows(Database &database, const QString &table)
             .map([](const auto &rows) { return static_cast<qint64>(rows.size()); });
     };
     const auto rolledBack = TRY(Transaction::begin(database));
-    const qint64 rows = TRY(count(2 * enough, {})), needed = rows < 2 ? 0 : (rows + 1) / 2;
+    const qint64 rows = TRY(count(2 * enough, {}));
+    const qint64 needed = rows < 2 ? 0 : (rows + 1) / 2;
     const qint64 unlocked = TRY(count(needed, u"{forupdate} {skiplocked}"_s));
     return unlocked == needed ? Result<void>() : tl::unexpected(toError(SqlFailure::LockTimeout));
 }
