@@ -2,6 +2,7 @@
 
 #include "features/alerting/rules/alertrulesstore.h"
 #include "features/identity/people/organisationsstore.h"
+#include "features/operations/dbmigration/tablecatalogue.h"
 #include "features/outage/copy/copyfile.h"
 #include "platform/cluster/lostcommits.h"
 #include "platform/cluster/outagehistory.h"
@@ -45,17 +46,33 @@ Image imageOf(sqlite3 *file)
     return image;
 }
 
+/// Each new connection parses the schema, so the tables that the simulated features do not use lose their columns and indexes.
+void reduceUnusedTables(Database &database)
+{
+    static const QRegularExpression used(u"^(alert|cluster|compatibility|copy|data|folder|live|move|org$|schema)"_s);
+    must(database.run(u"PRAGMA foreign_keys = OFF"_s));
+    for (const QString &table : must(readTableNames(database))) {
+        if (used.match(table).hasMatch() || declarationOf(table).alerting != AlertingUse::None)
+            continue;
+        must(database.run(u"DROP TABLE "_s + table));
+        if (declarationOf(table).copied != Copied::No)
+            must(database.run(u"CREATE TABLE %1 (id INTEGER PRIMARY KEY)"_s.arg(table)));
+    }
+    must(database.run(u"VACUUM"_s));
+}
+
 /// The schema and an organisation. It has the columns of a local copy too, so that an image of it can become one.
 Image makeNewDatabase(const QString &path)
 {
     createFile(path);
     auto database = must(Database::open(localFileOptions(path)));
     must(migrateCopy(*database));
+    must(OrganisationsStore(*database).insertRow(u"Main"_s));
+    reduceUnusedTables(*database);
     for (const TableDeclaration &table : declaredTables()) {
         if (table.hasCopiedRows())
             must(database->run(u"ALTER TABLE %1 ADD COLUMN copy_hash BIGINT"_s.arg(table.name)));
     }
-    must(OrganisationsStore(*database).insertRow(u"Main"_s));
     database.reset();
     sqlite3 *file = openFile(path);
     Image image = imageOf(file);

@@ -257,7 +257,8 @@ void Dispatcher::authenticate(Worker &worker, const std::shared_ptr<Job> &job, i
 bool Dispatcher::passToCopy(HandlerContext &context, const std::shared_ptr<Job> &job, const Authentication &who) const
 {
     const auto copy = job->offeredCopy.lock();
-    const auto match = copy ? copy->router.match(job->request.method, job->request.path) : std::nullopt;
+    const bool isOffered = copy && copy->completes(routeOf(context, *job)); // the outage may have ended since
+    const auto match = isOffered ? copy->router.match(job->request.method, job->request.path) : std::nullopt;
     if (!match || who.error || refusal(context, routeOf(context, *job), who.principal))
         return false;
     job->copy = copy;

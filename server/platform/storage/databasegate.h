@@ -56,7 +56,7 @@ public:
     WriteMonitor writes;
     LockedTables lockedTables;
     std::atomic<bool> hasLaggingSequence{false}; // set by SqlFailure::SequenceBehind
-    std::atomic<quint64> refusals{0}; // slow writes, and failures that may concern a whole table
+    std::atomic<quint64> tableProblems{0}; // slow writes, and failures that may concern a whole table
     /// The database is empty, half restored or another cluster's. Statements fail with SqlFailure::Emptied.
     std::atomic<bool> isForeign{false};
     /// Alerting runs on copies, or soon will. Changes of tables with AlertingUse::Definitions fail with SqlFailure::Frozen.

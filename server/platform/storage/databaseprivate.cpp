@@ -34,7 +34,7 @@ public:
         const auto took = std::chrono::steady_clock::now() - m_start;
         m_total.fetch_add(took.count(), std::memory_order_relaxed);
         if (m_gate && took >= DatabaseGate::slowWrite)
-            ++m_gate->refusals;
+            ++m_gate->tableProblems;
     }
     Stopwatch(const Stopwatch &) = delete;
     Stopwatch &operator=(const Stopwatch &) = delete;
@@ -106,7 +106,7 @@ Error Database::Private::failed(SqlFailure failure)
 {
     lastFailure = failure;
     if (options.gate && mayConcernTable(failure))
-        ++options.gate->refusals;
+        ++options.gate->tableProblems;
     return toError(failure);
 }
 

@@ -240,7 +240,8 @@ bool isLocked(const Error &error)
 
 bool isUnwritable(const Error &error)
 {
-    return error.messageId == databaseStalled || error.messageId == databaseFull || isLocked(error);
+    const bool isUnknown = error.detail == toError(SqlFailure::Mistake).detail; // such as a trigger's, or a transaction ID wraparound
+    return error.messageId == databaseStalled || error.messageId == databaseFull || isLocked(error) || isUnknown;
 }
 
 bool isAway(const Error &error, const DatabaseOptions &database)

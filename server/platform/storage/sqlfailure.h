@@ -50,7 +50,7 @@ inline const QString databaseEmptied = QStringLiteral("database.emptied");
 [[nodiscard]] bool lacksTable(DatabaseKind kind, const QSqlError &error);
 
 [[nodiscard]] bool isLocked(const Error &error);
-/// Whether @p error says that the database can be read, but not written.
+/// Whether a write that failed with @p error leaves the database readable.
 [[nodiscard]] bool isUnwritable(const Error &error);
 
 /// Whether @p error may heal by itself, since the database is only away; a file does not come back.

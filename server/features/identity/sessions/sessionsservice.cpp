@@ -184,8 +184,8 @@ SessionCheck SessionsService::serve(qint64 k, SessionVerdict verdict, const std:
     };
     const bool writes =
         verdict == SessionVerdict::ServedSeen || verdict == SessionVerdict::ServedAhead || verdict == SessionVerdict::ServedRotate;
-    if (const auto advanced = writes ? m_store.unlessLocked(advance) : Result<void>();
-        !advanced) // reading goes on with the token that is there
+    const auto advanced = writes ? m_store.unlessLocked(advance) : Result<void>();
+    if (!advanced) // reading goes on with the token that is there
         return isUnwritable(advanced.error()) ? check : failed(advanced.error());
     if (current == 0)
         return revoked(); // meanwhile

@@ -68,7 +68,8 @@ Result<void> CopyWriter::readSource(const std::function<Result<void>()> &read)
     return inSnapshot(*m_source, withSettings, idleTransactionTimeout);
 }
 
-/// Nobody else can change a table that is locked against reads, so the copy's rows stay nearly current. The alert states belong together.
+/// A table that is locked against reads cannot change either, so its rows in the copy stay nearly current. The alert states belong
+/// together.
 Result<QSet<QString>> CopyWriter::tablesToOmit()
 {
     QSet<QString> omitted;

@@ -9,12 +9,12 @@ void DatabaseWatch::probeTables(const Hints &hints)
 {
     DatabaseGate &gate = *m_context.host.gate;
     const bool mayBeFull = hints.isFullElsewhere || m_tables.isDiskFull || gate.writes.state() == WriteMonitor::State::Full;
-    const bool isSuspect = mayBeFull || hints.isBlockedElsewhere || !m_tables.text.isEmpty() || gate.refusals != m_probedRefusals ||
+    const bool isSuspect = mayBeFull || hints.isBlockedElsewhere || !m_tables.text.isEmpty() || gate.tableProblems != m_probedProblems ||
                            m_context.control.work->isFailing() || m_workerFailures > 0;
     if (!m_probe.isPending()) {
         if (!isSuspect || now() < m_probeAt || (m_isSlow && m_tables.text.isEmpty()))
             return;
-        m_probedRefusals = gate.refusals;
+        m_probedProblems = gate.tableProblems;
     }
     const auto probed = m_probe.poll(m_context.workers, [mayBeFull, &clock = m_context.boot](OutageWork &work) {
         return probeAlertingTables(work.database, mayBeFull, clock);
@@ -25,7 +25,7 @@ void DatabaseWatch::probeTables(const Hints &hints)
     if (*probed)
         m_tables = **probed;
     else
-        --m_probedRefusals; // another worker may have a connection
+        --m_probedProblems; // another worker may have a connection
     m_isDiskFull = m_tables.isDiskFull;
     countWorker(*probed || !lacksConnection(probed->error()));
 }

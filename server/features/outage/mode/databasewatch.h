@@ -65,7 +65,7 @@ private:
     UserText m_obstacle;
     WorkerCall<TableProblem> m_probe;
     TableProblem m_tables;
-    quint64 m_probedRefusals = 0;
+    quint64 m_probedProblems = 0;
     int m_workerFailures = 0;
     bool m_lacksWorkers = false; // with a connection, so that requests fail
     std::optional<Millis> m_failingSince, m_blockedSince;

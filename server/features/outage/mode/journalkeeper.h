@@ -34,10 +34,10 @@ public:
     bool writeBackChanges(Millis time = usualTime) { return writeBack(m_changes, time); }
     bool writeBackPosts() { return writeBack(m_posts, usualTime); }
     /// All that notifications need. Call once the alert states in the database are current.
-    bool writeBackAll() { return writeBackChanges() && writeBackPosts() && writeBack(m_deliveries, usualTime); }
+    bool writeBackAlerting() { return writeBackChanges() && writeBackPosts() && writeBack(m_deliveries, usualTime); }
     /// The audit log and the cluster's events, for which nothing waits.
     bool writeBackRecords();
-    /// True for a while after a part of writeBackAll() has kept failing, so that the copies can notify until the next attempt.
+    /// True for a while after a part of writeBackAlerting() has kept failing, so that the copies can notify until the next attempt.
     [[nodiscard]] bool isFailing() const { return m_context.boot.now() < m_failure.countsUntil; }
 
 private:

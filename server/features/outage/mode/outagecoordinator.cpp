@@ -161,7 +161,7 @@ void OutageCoordinator::greet(const std::vector<ListedNode> &nodes)
 void OutageCoordinator::removeJournalIfDue()
 {
     const qint64 copiedAt = m_state.header ? m_state.header->cluster.time : m_state.self.databaseSeenAt;
-    if (m_state.journals.writeBackAll() && m_state.journals.writeBackRecords() && copiedAt > m_returnedAt + timers::maxCopyLag.count())
+    if (m_state.journals.writeBackAlerting() && m_state.journals.writeBackRecords() && copiedAt > m_returnedAt + timers::maxCopyLag.count())
         m_state.journals.remove();
 }
 

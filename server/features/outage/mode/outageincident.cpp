@@ -195,7 +195,7 @@ void OutageIncident::steerOwnFeatures(const Poll &poll)
 }
 
 /// A node that does not evaluate goes back further for a peer with an older copy, because that peer will be the sender.
-void OutageIncident::journalEarlierDeliveries(bool isOpen, TimePoint since)
+void OutageIncident::journalEarlierWork(bool isOpen, TimePoint since)
 {
     bool isDue = !m_journalledSince;
     for (const PeerStatus &peer : m_peers.statuses()) {
@@ -226,7 +226,7 @@ bool OutageIncident::exchangeJournals(const Poll &poll)
     const bool hasFinished =
         poll.isOutage && (m_context.control.deliveriesInProgress == 0 || m_pausedAt < m_context.boot.now() - timers::maxFinishingTime);
     if (hasFinished)
-        journalEarlierDeliveries(isOpen, since);
+        journalEarlierWork(isOpen, since);
     if (isOpen && poll.isOutage) {
         static_cast<void>(journals.addRevocations()); // tried again in the next round
         if (m_database.isServing() && m_state.hasJoined)
@@ -264,7 +264,7 @@ OutagePhase OutageIncident::returnToDatabase(bool hasPeerJournals)
     const bool waitsForPeers = m_database.workingFor() < timers::maxPeerWait;
     if (waitsForPeers && (m_self.isSender || m_peers.any(&PeerStatus::isSender) || !hasPeerJournals))
         return OutagePhase::AwaitingSender;
-    if (!m_state.journals.writeBackAll() && m_database.workingFor() < timers::maxWriteBackTime)
+    if (!m_state.journals.writeBackAlerting() && m_database.workingFor() < timers::maxWriteBackTime)
         return OutagePhase::WritingBack;
     if (m_state.isWritingBack.exchange(false))
         m_context.host.sendHeartbeat();

@@ -45,7 +45,7 @@ private:
     void leaveOutageMode();
     void pauseOwnNotifications(bool isNeeded);
     void steerOwnFeatures(const Poll &poll);
-    void journalEarlierDeliveries(bool isOpen, TimePoint since);
+    void journalEarlierWork(bool isOpen, TimePoint since);
     [[nodiscard]] bool exchangeJournals(const Poll &poll);
     [[nodiscard]] CopyAccess writeBack();
     [[nodiscard]] OutagePhase returnToDatabase(bool hasPeerJournals);

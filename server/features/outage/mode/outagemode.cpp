@@ -134,9 +134,9 @@ void OutageMode::setAccess(const Round &round, const PeerStatus &self, bool hasM
     const bool isConfirmed = hasMajority || m_authorisation.isGiven();
     m_wasConfirmed = m_wasConfirmed || isConfirmed;
     const bool isRecent = fromEpochMillis(self.databaseSeenAt) - m_header.copiedAt() <= timers::maxCopyLag;
-    const bool hearsPeers = m_canStore || round.peers.statuses().empty(); // their sign-outs and silences
-    const bool admitsUsers =
-        hearsPeers && isConfirmed && m_hasCaughtUp && isRecent && age() < settings.readLimit && !QFile::exists(m_context.files.readsEnded);
+    const bool canFollowPeers = m_canStore || round.peers.statuses().empty(); // their sign-outs and silences
+    const bool admitsUsers = canFollowPeers && isConfirmed && m_hasCaughtUp && isRecent && age() < settings.readLimit &&
+                             !QFile::exists(m_context.files.readsEnded);
     const auto takesPosts = [](const PeerStatus &peer) { return peer.hasDatabase && !peer.isBlocked; };
     const bool knowsRevocations = !round.isDatabaseServing || age() <= timers::maxCopyLag;
     const CopyAccess &left = round.leftToDatabase;
@@ -168,6 +168,13 @@ void OutageMode::refresh(const CopyHeader &current)
     m_server->forget();
 }
 
+/// refresh() leaves the alert states alone. If they are from long before the outage, they lack notifications that no journal has.
+TimePoint OutageMode::completeUntil() const
+{
+    const bool lacksNotifications = Millis(m_report.since - m_header.cluster.time) > timers::maxCopyLag;
+    return lacksNotifications ? fromEpochMillis(m_header.cluster.time) : m_header.copiedAt();
+}
+
 QStringList OutageMode::runningNodes() const
 {
     QStringList ids;
@@ -190,7 +197,7 @@ void OutageMode::update(const Round &round, PeerStatus &self)
     checkAlerting(round.leftToDatabase.postedAlerts, self);
     self.isCandidate = m_context.settings.hasAlerting && round.maySend && applied && m_hasCaughtUp && m_isChecked && !isExpired() &&
                        !m_context.health.isEnding();
-    self.copiedAt = self.isCandidate ? epochMillisOf(m_header.copiedAt()) : 0;
+    self.copiedAt = self.isCandidate ? epochMillisOf(completeUntil()) : 0;
 
     OutageControl &control = m_server->control();
     const OutageDecision decision = decideOutage({.self = self,

@@ -43,6 +43,7 @@ private:
 
     [[nodiscard]] TimePoint now() const { return TimePoint(m_lead + m_context.boot.now()); }
     [[nodiscard]] Millis age() const { return now() - m_header.copiedAt(); }
+    [[nodiscard]] TimePoint completeUntil() const;
     [[nodiscard]] QStringList runningNodes() const;
     [[nodiscard]] bool takeEntry(const OutageEntry &entry);
     void checkAlerting(bool isOutageOver, PeerStatus &self);
