@@ -1289,6 +1289,7 @@ QT_TRANSLATE_NOOP3("Server", "The data directory lacks the %1 MB that outage mod
 QT_TRANSLATE_NOOP3("Server", "Free some space, or enlarge the volume. Otherwise the node cannot work during a database outage.", "outage.noRoomAdvice"),
 QT_TRANSLATE_NOOP3("Server", "%1 responded instead; check [server] advertise_url", "outage.otherNodeResponded"),
 QT_TRANSLATE_NOOP3("Server", "The table %1 has no primary key. Wait until a restore has ended, or create the key again", "outage.primaryKeyMissing"),
+QT_TRANSLATE_NOOP3("Server", "The table %1 is missing. Wait until a restore has ended, or restore a backup again", "outage.tableMissing"),
 QT_TRANSLATE_NOOP3("Server", "the table %1 cannot be used: %2", "outage.tableUnusable"),
 QT_TRANSLATE_NOOP3("Server", "its statements or connections fail; see the node's log", "outage.workFails"),
 QT_TRANSLATE_NOOP3("Server", "the journal of the outage cannot be stored; see the node's log", "outage.writeBackFails"),

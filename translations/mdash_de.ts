@@ -27817,6 +27817,11 @@ Browser: %3</translation>
         <comment>outage.writeBackFails</comment>
         <translation>das Journal des Notbetriebs kann nicht gespeichert werden; siehe das Protokoll des Knotens</translation>
     </message>
+    <message>
+        <source>The table %1 is missing. Wait until a restore has ended, or restore a backup again</source>
+        <comment>outage.tableMissing</comment>
+        <translation>Die Tabelle %1 fehlt. Warten Sie das Ende einer Wiederherstellung ab oder stellen Sie eine Sicherung erneut wieder her</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>

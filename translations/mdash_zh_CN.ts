@@ -27756,6 +27756,11 @@ IP 地址：%2
         <comment>outage.writeBackFails</comment>
         <translation>无法存储应急日志；请查看节点日志</translation>
     </message>
+    <message>
+        <source>The table %1 is missing. Wait until a restore has ended, or restore a backup again</source>
+        <comment>outage.tableMissing</comment>
+        <translation>缺少表 %1。请等待恢复结束，或重新恢复备份</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>

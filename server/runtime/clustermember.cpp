@@ -159,7 +159,7 @@ ClusterHooks ClusterMember::hooks()
         m_options.gate->isForeign = true;
         m_callbacks.onDatabaseReplaced(database);
     };
-    hooks.isComplete = [this](Database &database) { return !isEmptied() || holdsWholeCluster(database).value_or(false); };
+    hooks.isComplete = [this](Database &database) { return !isEmptied() || requireWholeCluster(database).has_value(); };
     return hooks;
 }
 

@@ -55,8 +55,7 @@ void reduceUnusedTables(Database &database)
         if (used.match(table).hasMatch() || declarationOf(table).alerting != AlertingUse::None)
             continue;
         must(database.run(u"DROP TABLE "_s + table));
-        if (declarationOf(table).copied != Copied::No)
-            must(database.run(u"CREATE TABLE %1 (id INTEGER PRIMARY KEY)"_s.arg(table)));
+        must(database.run(u"CREATE TABLE %1 (id INTEGER PRIMARY KEY)"_s.arg(table)));
     }
     must(database.run(u"VACUUM"_s));
 }

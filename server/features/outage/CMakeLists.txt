@@ -5,7 +5,7 @@ mdash_add_library(mdash_outage
             journal/databasealert.cpp journal/deliveryentry.cpp journal/journalimport.cpp journal/journallingauditor.cpp
             journal/journalrows.cpp journal/outageentries.cpp journal/outagejournal.cpp journal/silenceauthors.cpp
             peers/outagedecision.cpp peers/peercipher.cpp peers/peerclient.cpp peers/peers.cpp peers/statusboard.cpp
-            mode/databaserelay.cpp mode/databasewatch.cpp mode/journalcursor.cpp mode/journalkeeper.cpp mode/outagecoordinator.cpp
+            mode/databasewatch.cpp mode/journalcursor.cpp mode/journalfeed.cpp mode/journalkeeper.cpp mode/outagecoordinator.cpp
             mode/outageincident.cpp mode/outagemode.cpp mode/readauthorisation.cpp
             outagefeature.cpp outageroutes.cpp outageservice.cpp
     LINKS mdash_routes)

@@ -7,6 +7,7 @@ import time
 import pytest
 
 from cluster import own_database_server
+from metrics import metric
 from outagecluster import V2, VIEW, ask, outage_of, silence_of, view
 from ports import wait_until
 
@@ -151,3 +152,57 @@ def test_an_entry_that_the_database_rejects_is_reported_and_kept(make_outage):
     wait_until(lambda: "outage-entries-rejected" in outage.warnings(), 20, "the warning", 0.5)
     assert f"silence {silence}" in str(outage.call("GET", "/api/cluster/events"))
     wait_until(lambda: list(node.folder.glob("data/set-aside/*/journal-*.db")), 60, "the journal is set aside", 1)
+
+
+def test_an_acknowledgement_from_an_outage_ends_with_its_alert(make_outage):
+    outage = make_outage(count=1, rules=("ends", "stays"))
+    node = outage.nodes[0]
+    outage.begin_outage()
+    node.kill()  # so that only the working copy evaluates
+    node.launch()
+    outage.wait_for(silences=True)
+    outage.source.set(ends=9, stays=9)
+    for name in ("ends", "stays"):
+        (alert,) = outage.scenario.notified(name, 1, 75)[0]["alerts"]
+        acknowledgement = {"ruleUid": name, "fingerprint": alert["fingerprint"], "comment": name}
+        assert ask(node, outage.token, "POST", "/api/alerting/acknowledge", acknowledgement).ok
+
+    def acknowledged():
+        return [each["comment"] for each in ask(node, outage.token, "GET", f"{V2}/silences").json() if each["status"]["state"] == "active"]
+
+    outage.source.set(ends=0)
+    assert outage.statuses("ends", 2) == ["firing", "resolved"]
+    assert acknowledged() == ["stays"]
+    outage.end_outage()
+    assert acknowledged() == ["stays"]
+    outage.source.set(ends=9)
+    assert outage.statuses("ends", 3) == ["firing", "resolved", "firing"]
+
+
+@pytest.mark.only_on("mysql")
+def test_nodes_stay_in_outage_mode_while_a_restore_lacks_tables(make_outage):
+    outage = make_outage(count=1)
+    node = outage.nodes[0]
+    outage.wait_for_copies()
+    outage.cluster.sql("RENAME TABLE schema_state TO not_restored_1, team_group TO not_restored_2")
+    outage.wait_for(reads=True)
+    outage.cluster.sql("RENAME TABLE not_restored_1 TO schema_state")
+    outage.settle(node)
+    assert (node.status_of("/readyz"), view(node, outage.token)) == (503, 200)
+    outage.cluster.sql("RENAME TABLE not_restored_2 TO team_group")
+    outage.end_outage()
+
+
+def test_a_restart_does_not_let_an_outdated_copy_serve_users(make_outage):
+    outage = make_outage(count=2)
+    survivor, lost = outage.nodes
+    outage.wait_for_copies()
+    outage.links[survivor].down()
+    wait_until(lambda: metric(survivor, "md_outage_copy_timestamp_seconds") < time.time() - 35, 60, "the copy is outdated", 1)
+    lost.kill()
+    outage.wait_for(sends=True)
+    assert survivor.run("admin", "authorise-outage-reads").returncode == 0
+    survivor.kill()
+    survivor.launch()
+    outage.wait_for(sends=True, authorised=True)
+    assert view(survivor, outage.token) == 503

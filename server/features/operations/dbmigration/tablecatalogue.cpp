@@ -96,18 +96,32 @@ QStringList TableSchema::keyNames() const
     return names;
 }
 
-Result<QSet<QString>> ownTableNames()
+Result<QSet<QString>> tableNamesOfRelease(int release)
 {
     static const QRegularExpression creation(u"^CREATE TABLE (?:IF NOT EXISTS )?(\\w+)"_s);
-    static const auto own = readMigrations(MigrationOptions().folder).map([](const std::vector<MigrationStep> &steps) {
-        QSet<QString> names;
+    static const auto releases = readMigrations(MigrationOptions().folder).map([](const std::vector<MigrationStep> &steps) {
+        std::map<QString, int> byTable;
         for (const MigrationStep &step : steps) {
-            for (const QString &statement : step.statements)
-                names.insert(creation.match(statement).captured(1));
+            for (const QString &statement : step.statements) {
+                if (const auto match = creation.match(statement); match.hasMatch())
+                    byTable.try_emplace(match.captured(1), step.release);
+            }
         }
-        return names;
+        return byTable;
     });
-    return own;
+    if (!releases)
+        return tl::unexpected(releases.error());
+    QSet<QString> names;
+    for (const auto &[name, createdBy] : *releases) {
+        if (createdBy <= release)
+            names.insert(name);
+    }
+    return names;
+}
+
+Result<QSet<QString>> ownTableNames()
+{
+    return tableNamesOfRelease(std::numeric_limits<int>::max());
 }
 
 Result<QStringList> readTableNames(Database &database)

@@ -28,6 +28,8 @@ struct TableSchema
 
 /// All tables that the schema migrations create.
 [[nodiscard]] Result<QSet<QString>> ownTableNames();
+/// Those that a database has once it is expanded to @p release.
+[[nodiscard]] Result<QSet<QString>> tableNamesOfRelease(int release);
 /// All tables of @p database, including those of other applications.
 [[nodiscard]] Result<QStringList> readTableNames(Database &database);
 /// The tables to copy, sorted by name: all that the schema migrations created, except those specific to one database.

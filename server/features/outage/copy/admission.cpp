@@ -12,6 +12,22 @@ namespace mdash {
 
 namespace {
 
+/// mariadb-dump writes one table after the other.
+Result<void> requireTables(Database &database)
+{
+    const SchemaState state = TRY(SchemaStore(database).state());
+    const QStringList present = TRY(readTableNames(database));
+    QSet<QString> missing = TRY(tableNamesOfRelease(state.expanded));
+    missing.subtract({present.begin(), present.end()});
+    if (missing.isEmpty())
+        return {};
+    return fail(ErrorCode::Unavailable,
+                userText("outage.tableMissing", u"The table %1 is missing. Wait until a restore has ended, or restore a backup again"_s,
+                         *std::ranges::min_element(missing)),
+                databaseEmptied);
+}
+
+/// pg_restore creates the keys after it has written the rows.
 Result<void> requirePrimaryKeys(Database &database)
 {
     const auto tables = TRY(describeMigratedTables(database));
@@ -24,37 +40,34 @@ Result<void> requirePrimaryKeys(Database &database)
                 databaseEmptied);
 }
 
-} // namespace
-
-Result<bool> holdsWholeCluster(Database &database)
+Result<void> requireWantedCluster(Database &database, const CopyHeader &header)
 {
     const bool hasSchema = TRY(SchemaStore(database).exists());
+    const SchemaState state = TRY(hasSchema ? SchemaStore(database).state() : SchemaState());
+    if (state.clusterId.isEmpty())
+        return tl::unexpected(toError(SqlFailure::Emptied));
+    const bool isWanted = TRY(state.clusterId == header.cluster.clusterId ? true : hasNewStartSince(database, header.copiedAt()));
+    return isWanted ? requireWholeCluster(database) : tl::unexpected(toError(SqlFailure::Emptied));
+}
+
+} // namespace
+
+Result<void> requireWholeCluster(Database &database)
+{
+    const bool hasSchema = TRY(SchemaStore(database).exists());
+    if (hasSchema)
+        TRY(requireTables(database));
     const bool isRestoring = TRY(hasSchema ? hasUnfinishedRestore(database) : true);
-    if (isRestoring)
-        return false;
-    const auto tables = readMigratedTables(database); // pg_restore creates the keys after it has written the rows
-    if (!tables && tables.error().code != ErrorCode::PreconditionFailed)
-        return tl::unexpected(tables.error());
-    return tables.has_value();
+    return isRestoring ? tl::unexpected(toError(SqlFailure::Emptied)) : requirePrimaryKeys(database);
 }
 
 Result<void> requireJoinable(Database &database, const CopyHeader &header)
 {
-    const auto isJoinable = [&]() -> Result<bool> {
-        const bool hasSchema = TRY(SchemaStore(database).exists());
-        const SchemaState state = TRY(hasSchema ? SchemaStore(database).state() : SchemaState());
-        if (state.clusterId.isEmpty())
-            return false;
-        const bool isWanted = TRY(state.clusterId == header.cluster.clusterId ? true : hasNewStartSince(database, header.copiedAt()));
-        if (isWanted)
-            TRY(requirePrimaryKeys(database));
-        return isWanted ? holdsWholeCluster(database) : false;
-    }();
-    if (isJoinable ? !*isJoinable : database.hasMissedTable())
-        return tl::unexpected(toError(SqlFailure::Emptied));
-    if (isJoinable)
+    const auto joinable = requireWantedCluster(database, header);
+    if (joinable)
         return {};
-    Error error = isJoinable.error();
+    Error error =
+        joinable.error().messageId != databaseEmptied && database.hasMissedTable() ? toError(SqlFailure::Emptied) : joinable.error();
     error.code = ErrorCode::Unavailable; // whatever it is, a node with a copy waits
     return tl::unexpected(error);
 }

@@ -40,6 +40,7 @@ struct OutageFiles
     const QString copy = directory + QStringLiteral("/copy.db");
     const QString workingDirectory = directory + QStringLiteral("/working"), workingCopy = workingDirectory + QStringLiteral("/copy.db");
     const QString readsEnded = directory + QStringLiteral("/reads-ended"); // exists after "admin end-outage-reads"
+    const QString databaseSeen = directory + QStringLiteral("/database-seen"); // its time shows that an older copy lacks changes
     const QString readsAuthorised = workingDirectory + QStringLiteral("/reads-authorised"); // holds the operator's name
 };
 

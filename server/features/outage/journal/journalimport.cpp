@@ -68,6 +68,16 @@ Result<void> JournalImport::applySilence(const OutageEntry &entry, const JsonVal
     return allowed || allowed.error().code == ErrorCode::Unavailable ? allowed : endSilence(entry, body["author"].text());
 }
 
+/// It never revives one that a user, or its author's loss of access, has ended.
+Result<void> JournalImport::applyAcknowledgement(const OutageEntry &entry, const JsonValue &body)
+{
+    TRY(m_database.execute(
+        u"UPDATE alert_silence SET ends_at = ?, acknowledgement = ?, updated_at = ?"
+        " WHERE id = ? AND updated_at < ? AND ends_at > SCANNOW AND acknowledged_rule <> ''"_s,
+        {static_cast<qint64>(body["endsAt"].integer()), body["acknowledgement"].text(), entry.time, entry.key, entry.time}));
+    return {};
+}
+
 Result<void> JournalImport::applySession(const JsonValue &row)
 {
     const auto id = TRY(m_database.selectOne(u"SELECT id FROM user_session WHERE sid_hash = ?"_s, {row["sid_hash"].text()},
@@ -117,6 +127,8 @@ Result<void> JournalImport::applyOne(const OutageEntry &entry)
     const JsonValue body = document.root();
     if (entry.kind == OutageEntry::silence)
         return applySilence(entry, body);
+    if (entry.kind == OutageEntry::acknowledgement)
+        return applyAcknowledgement(entry, body);
     if (entry.kind == OutageEntry::session)
         return applySession(body);
     if (m_isOnCopy)

@@ -74,6 +74,18 @@ Result<OutageEntries> entriesOfSilences(Database &database, OrgId orgId, TimePoi
     return changed;
 }
 
+Result<OutageEntries> entriesOfAcknowledgements(Database &database, TimePoint since)
+{
+    const auto read = [](const Row &row) {
+        return OutageEntry{OutageEntry::acknowledgement, row.text(0), row.integer(1), {jsonBody([&](JsonWriter &json) {
+                               json.beginObject().member("endsAt", row.integer(2)).member("acknowledgement", row.text(3)).endObject();
+                           })}};
+    };
+    return database.select(
+        u"SELECT id, updated_at, ends_at, acknowledgement FROM alert_silence WHERE acknowledged_rule <> '' AND updated_at >= ?"_s,
+        {epochMillisOf(since)}, read);
+}
+
 Result<OutageEntries> entriesOfStoredPosts(Database &database, TimePoint since)
 {
     OutageEntries entries;

@@ -28,6 +28,8 @@ struct SilenceAuthor
 };
 /// The silences that were changed at @p since or later, in @p orgId if that is set.
 [[nodiscard]] Result<OutageEntries> entriesOfSilences(Database &database, OrgId orgId, TimePoint since, const SilenceAuthor &author = {});
+/// The acknowledgements that were changed at @p since or later.
+[[nodiscard]] Result<OutageEntries> entriesOfAcknowledgements(Database &database, TimePoint since);
 /// The posted alerts that started, changed or ended at @p since or later.
 [[nodiscard]] Result<OutageEntries> entriesOfStoredPosts(Database &database, TimePoint since);
 /// Empty if there is no such event.

@@ -14,6 +14,7 @@ struct OutageEntry
     // A node passes on kinds that it does not know.
     static constexpr QLatin1StringView delivery{"delivery"}, postedAlert{"alert"}, silence{"silence"}, session{"session"};
     static constexpr QLatin1StringView revocation{"revocation"}, audit{"audit"}, event{"event"}, result{"result"};
+    static constexpr QLatin1StringView acknowledgement{"acknowledgement"}; // an evaluation has changed its end
 
     QString kind, key;
     qint64 time = 0; // epoch ms by the database's clock

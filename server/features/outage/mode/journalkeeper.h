@@ -49,8 +49,10 @@ private:
     const OutageContext &m_context;
     QString m_clusterId;
     std::shared_ptr<OutageJournal> m_journal;
-    JournalCursor m_changes{
-        m_context, [](const OutageEntry &entry) { return entry.kind == OutageEntry::silence || entry.kind == OutageEntry::session; }};
+    JournalCursor m_changes{m_context, [](const OutageEntry &entry) {
+                                return entry.kind == OutageEntry::silence || entry.kind == OutageEntry::acknowledgement ||
+                                       entry.kind == OutageEntry::session;
+                            }};
     JournalCursor m_records{m_context,
                             [](const OutageEntry &entry) { return entry.kind == OutageEntry::audit || entry.kind == OutageEntry::event; }};
     JournalCursor m_posts{m_context, [](const OutageEntry &entry) { return entry.kind == OutageEntry::postedAlert; }};

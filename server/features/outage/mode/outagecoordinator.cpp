@@ -6,6 +6,9 @@
 #include "platform/storage/schemastore.h"
 #include "platform/storage/sqlfailure.h"
 
+#include <QDateTime>
+#include <QFileInfo>
+
 using namespace Qt::Literals::StringLiterals;
 using namespace std::chrono_literals;
 
@@ -70,7 +73,8 @@ void OutageCoordinator::observe(const StatusBoard::Callers &callers)
         m_state.lead = m_state.lead.load() + Millis(header->cluster.clockOffset);
         self.clusterId = header->cluster.clusterId;
         self.alertedAt = header->cluster.time;
-        self.databaseSeenAt = epochMillisOf(header->copiedAt());
+        const QFileInfo seen(m_context.files.databaseSeen);
+        self.databaseSeenAt = std::max(epochMillisOf(header->copiedAt()), seen.exists() ? seen.lastModified().toMSecsSinceEpoch() : 0);
     }
     m_state.lead = status.lead.value_or(m_state.lead);
 
@@ -157,6 +161,18 @@ void OutageCoordinator::greet(const std::vector<ListedNode> &nodes)
         static_cast<void>(m_context.openNetwork()->statusOf(targets, m_state.self));
 }
 
+/// A restart must not make the node forget that its copy is too old to serve users. The file is empty, because the disk may be full.
+void OutageCoordinator::noteOutdatedCopy()
+{
+    const auto isOutdatedBy = [this](qint64 time) { return fromEpochMillis(time) - m_state.header->copiedAt() > timers::maxCopyLag; };
+    if (!m_state.header || !isOutdatedBy(m_state.self.databaseSeenAt) || isOutdatedBy(m_notedSeenAt))
+        return;
+    QFile file(m_context.files.databaseSeen);
+    if (file.open(QIODevice::WriteOnly) &&
+        file.setFileTime(QDateTime::fromMSecsSinceEpoch(m_state.self.databaseSeenAt), QFile::FileModificationTime))
+        m_notedSeenAt = m_state.self.databaseSeenAt;
+}
+
 /// Until then, a second outage would need it.
 void OutageCoordinator::removeJournalIfDue()
 {
@@ -203,6 +219,7 @@ void OutageCoordinator::run()
     }
     if (!m_incident)
         runNormally();
+    noteOutdatedCopy();
     m_state.journals.warnOfRejectedEntries();
 }
 

@@ -35,6 +35,7 @@ private:
     void beginIncident();
     void runNormally();
     void greet(const std::vector<ListedNode> &nodes);
+    void noteOutdatedCopy();
     void removeJournalIfDue();
 
     const OutageContext m_context;
@@ -44,7 +45,7 @@ private:
     StatusBoard::Callers m_callers; // since the node last had a working database; its copy may not list them
     std::vector<ListedNode> m_ungreeted;
     Millis m_greetsAt{0};
-    qint64 m_returnedAt = 0; // epoch ms
+    qint64 m_returnedAt = 0, m_notedSeenAt = 0; // epoch ms
     std::atomic<Millis> m_mayInitialiseAt{Millis(0)};
     mutable std::mutex m_mutex; // guards m_joinedCluster
     QString m_joinedCluster;

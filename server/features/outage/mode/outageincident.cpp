@@ -216,6 +216,17 @@ void OutageIncident::journalEarlierWork(bool isOpen, TimePoint since)
         static_cast<void>(silencesInCopy(m_context.files, since).and_then([&](const auto &entries) { return journal.add(entries); }));
 }
 
+/// The feeds are separate, because the table of one may be locked.
+void OutageIncident::journalDatabaseChanges(TimePoint since)
+{
+    if (m_feeds.empty()) {
+        m_feeds.emplace_back([](Database &database, TimePoint from) { return entriesOfSilences(database, {}, from); }, since);
+        m_feeds.emplace_back(entriesOfStoredPosts, since);
+    }
+    for (JournalFeed &feed : m_feeds)
+        feed.update(m_context.workers, *m_state.journals.journal(), m_state.now());
+}
+
 /// Returns false while the peers have more entries. A node whose disk fails goes on without a journal.
 bool OutageIncident::exchangeJournals(const Poll &poll)
 {
@@ -230,7 +241,7 @@ bool OutageIncident::exchangeJournals(const Poll &poll)
     if (isOpen && poll.isOutage) {
         static_cast<void>(journals.addRevocations()); // tried again in the next round
         if (m_database.isServing() && m_state.hasJoined)
-            (m_relay ? *m_relay : m_relay.emplace(m_context, since)).update(*journals.journal(), m_state.now());
+            journalDatabaseChanges(since);
     }
     return !isOpen || m_peers.fetchJournals(*journals.journal());
 }
@@ -280,6 +291,8 @@ void OutageIncident::run(const StatusBoard::Callers &callers)
     readDatabase();
     publish(); // before the poll: see decideOutage()
     Poll poll = pollPeers(callers);
+    if (m_mode)
+        m_mode->followClock(m_state.lead);
     if (m_phase == OutagePhase::OnCopy && mayUseCopy())
         m_mode->refresh(*m_state.header);
     else if (!m_mode && !poll.isCutOff && isOutageModeDue())

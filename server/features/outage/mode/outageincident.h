@@ -1,6 +1,5 @@
 #pragma once
 
-#include "features/outage/mode/databaserelay.h"
 #include "features/outage/mode/outagemode.h"
 #include "features/outage/mode/outagephase.h"
 #include "features/outage/mode/outagestate.h"
@@ -46,6 +45,7 @@ private:
     void pauseOwnNotifications(bool isNeeded);
     void steerOwnFeatures(const Poll &poll);
     void journalEarlierWork(bool isOpen, TimePoint since);
+    void journalDatabaseChanges(TimePoint since);
     [[nodiscard]] bool exchangeJournals(const Poll &poll);
     [[nodiscard]] CopyAccess writeBack();
     [[nodiscard]] OutagePhase returnToDatabase(bool hasPeerJournals);
@@ -57,7 +57,7 @@ private:
     Peers m_peers;
     OutagePhase m_phase = OutagePhase::Waiting;
     std::unique_ptr<OutageMode> m_mode; // null in Waiting; may be set in any later phase
-    std::optional<DatabaseRelay> m_relay;
+    std::vector<JournalFeed> m_feeds; // of what the database accepts while the notifications come from copies
     WorkerCall<Reading> m_reading;
     std::vector<ListedNode> m_listed; // by the database
     CopyAccess m_leftToDatabase; // since it has what the journal had for them

@@ -38,15 +38,17 @@ Result<void> fireDatabaseAlertIfDue(DatabaseAlert &alert, TimePoint since, TimeP
 Result<std::unique_ptr<OutageMode>> OutageMode::start(const OutageContext &context, OutageJournal &journal, const CopyHeader &current,
                                                       const QString &nodeId, Millis lead)
 {
-    WorkingCopy copy =
-        TRY(WorkingCopy::open(context.files, current, [&boot = context.boot, lead] { return TimePoint(lead + boot.now()); }));
+    const auto shared = std::make_shared<std::atomic<Millis>>(lead);
+    const auto now = [&boot = context.boot, shared] { return TimePoint(shared->load() + boot.now()); };
+    WorkingCopy copy = TRY(WorkingCopy::open(context.files, current, now));
     auto server = TRY(context.host.startCopyServer(copy.database, nodeId, copy.header.copiedAt()));
-    return std::unique_ptr<OutageMode>(new OutageMode(context, journal, std::move(copy.header), std::move(server), lead));
+    return std::unique_ptr<OutageMode>(new OutageMode(context, journal, std::move(copy.header), std::move(server), shared));
 }
 
 OutageMode::OutageMode(const OutageContext &context, OutageJournal &journal, CopyHeader header, std::unique_ptr<CopyServer> server,
-                       Millis lead)
-    : m_context(context), m_journal(journal), m_header(std::move(header)), m_server(std::move(server)), m_lead(lead)
+                       Lead lead)
+    : m_context(context), m_journal(journal), m_header(std::move(header)), m_server(std::move(server)), m_lead(std::move(lead)),
+      m_acknowledgements(entriesOfAcknowledgements, fromEpochMillis(m_header.cluster.time))
 {
     m_context.control.isReplacedByCopy = true;
     qWarning() << "entering outage mode" << "copy_age_seconds" << age() / 1s;
@@ -168,6 +170,13 @@ void OutageMode::refresh(const CopyHeader &current)
     m_server->forget();
 }
 
+void OutageMode::followClock(Millis lead)
+{
+    constexpr Millis smallestJump = 5s; // less can be the error of a slow heartbeat
+    if (lead - m_lead->load() >= smallestJump)
+        *m_lead = lead;
+}
+
 /// refresh() leaves the alert states alone. If they are from long before the outage, they lack notifications that no journal has.
 TimePoint OutageMode::completeUntil() const
 {
@@ -209,6 +218,8 @@ void OutageMode::update(const Round &round, PeerStatus &self)
     control.setNotifyMode(decision.mode, round.polledAt + timers::sendPermit);
     self.isSender = decision.wantsToSend || (self.isSender && control.deliveriesInProgress > 0); // read after the mode is set
 
+    if (decision.mode != NotifyMode::Standby) // a standby may lack a data source that the sender reaches
+        m_acknowledgements.update(m_server->workers(), m_journal, now());
     setAccess(round, self, decision.hasMajority);
     m_report.sends = m_canStore && (decision.mode == NotifyMode::Sender || decision.mode == NotifyMode::Isolated);
     m_report.isolated = decision.isIsolated;

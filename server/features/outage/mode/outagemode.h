@@ -2,6 +2,7 @@
 
 #include "api/outage.h"
 #include "features/outage/mode/journalcursor.h"
+#include "features/outage/mode/journalfeed.h"
 #include "features/outage/mode/readauthorisation.h"
 #include "features/outage/peers/peers.h"
 
@@ -31,6 +32,8 @@ public:
     void update(const Round &round, PeerStatus &self);
     /// Follows the local copy, so that the working copy does not hide what the database has accepted since it was made.
     void refresh(const CopyHeader &current);
+    /// Follows a database clock that has jumped ahead, so that the database's states do not seem newer than the journal's.
+    void followClock(Millis lead);
 
     [[nodiscard]] const OutageReport &report() const { return m_report; }
     /// Whether a majority or an operator has confirmed the outage at some time.
@@ -39,9 +42,11 @@ public:
     [[nodiscard]] bool isExpired() const { return m_isOfOtherRelease || age() >= m_context.settings.pagingLimit; }
 
 private:
-    OutageMode(const OutageContext &context, OutageJournal &journal, CopyHeader header, std::unique_ptr<CopyServer> server, Millis lead);
+    using Lead = std::shared_ptr<std::atomic<Millis>>; // also read by the working copy's connections
 
-    [[nodiscard]] TimePoint now() const { return TimePoint(m_lead + m_context.boot.now()); }
+    OutageMode(const OutageContext &context, OutageJournal &journal, CopyHeader header, std::unique_ptr<CopyServer> server, Lead lead);
+
+    [[nodiscard]] TimePoint now() const { return TimePoint(m_lead->load() + m_context.boot.now()); }
     [[nodiscard]] Millis age() const { return now() - m_header.copiedAt(); }
     [[nodiscard]] TimePoint completeUntil() const;
     [[nodiscard]] QStringList runningNodes() const;
@@ -55,10 +60,11 @@ private:
     OutageJournal &m_journal;
     CopyHeader m_header;
     const std::unique_ptr<CopyServer> m_server;
-    const Millis m_lead;
+    const Lead m_lead;
     TimePoint m_triedCopy{}; // the local copy of the last refresh()
     qint64 m_lastRevocation = 0; // its event; an older copy would undo it
     JournalCursor m_cursor{m_context, std::bind_front(&OutageMode::takeEntry, this)};
+    JournalFeed m_acknowledgements;
     WorkerCall<qint64> m_check;
     ReadAuthorisation m_authorisation{m_context};
     OutageReport m_report;
