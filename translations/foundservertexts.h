@@ -1276,6 +1276,7 @@ QT_TRANSLATE_NOOP3("Server", "Check the database's locks, connection limit and l
 QT_TRANSLATE_NOOP3("Server", "%1 cannot be created", "outage.cannotCreate"),
 QT_TRANSLATE_NOOP3("Server", "Check the database's locks and connections, and the node's data directory. Without a current copy, the node cannot work during a database outage.", "outage.copyAdvice"),
 QT_TRANSLATE_NOOP3("Server", "The local copy of the database cannot be updated: %1", "outage.copyFailed"),
+QT_TRANSLATE_NOOP3("Server", "The local copy was newer than the database, but could not be set aside: %1", "outage.copyNotKept"),
 QT_TRANSLATE_NOOP3("Server", "The local copy of the database was damaged or from another cluster, and was set aside.", "outage.copySetAside"),
 QT_TRANSLATE_NOOP3("Server", "The local copy of the database cannot be read: %1", "outage.copyUnreadable"),
 QT_TRANSLATE_NOOP3("Server", "a round trip takes %1 ms or more", "outage.databaseSlow"),

@@ -27822,6 +27822,11 @@ Browser: %3</translation>
         <comment>outage.tableMissing</comment>
         <translation>Die Tabelle %1 fehlt. Warten Sie das Ende einer Wiederherstellung ab oder stellen Sie eine Sicherung erneut wieder her</translation>
     </message>
+    <message>
+        <source>The local copy was newer than the database, but could not be set aside: %1</source>
+        <comment>outage.copyNotKept</comment>
+        <translation>Die lokale Kopie war neuer als die Datenbank, konnte aber nicht beiseitegelegt werden: %1</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>

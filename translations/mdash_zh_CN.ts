@@ -27761,6 +27761,11 @@ IP 地址：%2
         <comment>outage.tableMissing</comment>
         <translation>缺少表 %1。请等待恢复结束，或重新恢复备份</translation>
     </message>
+    <message>
+        <source>The local copy was newer than the database, but could not be set aside: %1</source>
+        <comment>outage.copyNotKept</comment>
+        <translation>本地副本比数据库新，但无法另行保存：%1</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>

@@ -22,6 +22,8 @@ void keepLogLine(QtMsgType type, const QMessageLogContext &, const QString &text
 {
     if (type == QtFatalMsg)
         QTextStream(stderr) << (runningWorld ? runningWorld->trace.join(u'\n') : QString()) << '\n' << text << '\n';
+    else if (runningWorld && text.contains("no such column"_L1))
+        runningWorld->violate(u"reduceUnusedTables() has removed too much: "_s + text);
     else if (runningWorld && type != QtDebugMsg && type != QtInfoMsg)
         runningWorld->log(u"    "_s + text.left(240));
 }

@@ -38,8 +38,25 @@ bool Oracle::wasConfused(Millis since) const
     return m_world.hadFault({Partition, Older, Crash, DataLoss, Restart, Freeze}, since) || m_splitAt >= since;
 }
 
+/// A result that is stored late may have overtaken a newer notification, so the group is notified once more.
+bool Oracle::takeInterruptedDelivery(Incident &incident)
+{
+    const auto found = std::ranges::find_if(incident.unused, [&](std::size_t index) {
+        const Delivery &delivery = m_world.deliveries[index];
+        const auto blocksResult = [&](const Fault &fault) {
+            return fault.kind == LockedTable && !delivery.isFromCopy && fault.from <= delivery.respondsAt &&
+                   fault.to >= delivery.respondsAt;
+        };
+        return !delivery.isConfirmed || std::ranges::any_of(m_world.faults, blocksResult);
+    });
+    if (found == incident.unused.end())
+        return false;
+    incident.unused.erase(found);
+    return true;
+}
+
 /// The causes that the README names.
-void Oracle::checkDuplicate(const Delivery &earlier, const QString &name)
+void Oracle::checkDuplicate(const Delivery &duplicate, const Delivery &earlier, const QString &name)
 {
     const bool hasFailedInDelivery = !earlier.isConfirmed;
     const auto hasFailed = [&](const Delivery &each) { return m_world.hadFault({Crash, DataLoss, Restart, Freeze}, each.at, each.node); };
@@ -47,7 +64,10 @@ void Oracle::checkDuplicate(const Delivery &earlier, const QString &name)
     const bool hasSenderFailed = hasFailed(earlier) || (!last.isConfirmed && hasFailed(last));
     // What a side has sent, or an older database lacks, is corrected when the nodes have the database again.
     const bool isPartitioned = m_incidents[name.toStdString()].partitionedAt >= earlier.at - 6min || m_splitAt > earlier.at - 1s;
-    if (hasFailedInDelivery || hasSenderFailed || isPartitioned || m_world.hadFault({Older}, earlier.at))
+    const auto wasFrozen = [&](const Delivery &each) { return m_world.hadFault({Freeze}, earlier.at - noticeTime, each.node); };
+    const bool wasCutOff = earlier.isFromCopy && earlier.node != duplicate.node && (wasFrozen(earlier) || wasFrozen(duplicate));
+    if (hasFailedInDelivery || hasSenderFailed || isPartitioned || wasCutOff || m_world.hadFault({Older}, earlier.at) ||
+        takeInterruptedDelivery(m_incidents[name.toStdString()]))
         ++m_world.statistics.allowedDuplicates;
     else
         m_world.violate(u"%1 is a duplicate of %2"_s.arg(name, timeText(earlier.at)));
@@ -97,11 +117,12 @@ void Oracle::checkDelivery(std::size_t index)
             incident.partitionedAt = delivery.at;
         const std::pair key(episodeOf(alert, *signal, incident.episode), alert.isFiring);
         if (const auto earlier = incident.deliveries.find(key); earlier != incident.deliveries.end())
-            checkDuplicate(m_world.deliveries[earlier->second], QString::fromStdString(alert.name));
+            checkDuplicate(delivery, m_world.deliveries[earlier->second], QString::fromStdString(alert.name));
         if (!alert.isFiring)
             checkResolution(delivery, alert, *signal);
         else if (signal->kind == Signal::Kind::SilencedRule)
             checkSilence(delivery, alert, *signal);
+        incident.unused.push_back(index);
         incident.deliveries[key] = incident.lastDelivery = index;
         incident.episode = std::max(incident.episode, alert.isFiring ? key.first : 0);
     }

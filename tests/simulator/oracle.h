@@ -25,10 +25,12 @@ private:
         std::optional<int> copyOf; // the node whose copy sent the last notification
         Millis partitionedAt = -1h; // when a copy last sent it during a partition
         std::size_t lastDelivery = 0;
+        std::vector<std::size_t> unused; // the deliveries that have not explained a duplicate yet
         std::map<std::pair<int, bool>, std::size_t> deliveries; // the last, by episode and status
     };
     void checkDelivery(std::size_t index);
-    void checkDuplicate(const Delivery &earlier, const QString &name);
+    [[nodiscard]] bool takeInterruptedDelivery(Incident &incident);
+    void checkDuplicate(const Delivery &duplicate, const Delivery &earlier, const QString &name);
     void checkResolution(const Delivery &delivery, const Delivery::Alert &alert, const Signal &signal);
     void checkSilence(const Delivery &delivery, const Delivery::Alert &alert, const Signal &signal);
     void checkAccess(SimulatedNode &node);

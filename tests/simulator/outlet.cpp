@@ -49,7 +49,8 @@ void Outlet::deliver(const DeliveryAttemptPtr &attempt)
     }
     m_world.note(text);
     const Fault *slow = m_world.active(Fault::Kind::SlowReceiver);
-    m_open.push_back({attempt, m_world.now() + (slow ? slow->delay : 50ms), m_world.deliveries.size()});
+    delivery.respondsAt = m_world.now() + (slow ? slow->delay : 50ms);
+    m_open.push_back({attempt, delivery.respondsAt, m_world.deliveries.size()});
     m_world.deliveries.push_back(std::move(delivery));
 }
 

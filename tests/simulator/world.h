@@ -86,6 +86,7 @@ struct Delivery
     int node = 0;
     bool isFromCopy = false;
     bool isConfirmed = false; // the sender has stored the response without a failure
+    Millis respondsAt{0};
     std::vector<Alert> alerts{};
 };
 

@@ -1,6 +1,7 @@
 """Two nodes behind HAProxy, with the default timers, through databases that half work. Prints how long each page took."""
 import contextlib
 import shutil
+import sqlite3
 import subprocess
 import time
 
@@ -206,3 +207,26 @@ def test_a_restart_does_not_let_an_outdated_copy_serve_users(make_outage):
     survivor.launch()
     outage.wait_for(sends=True, authorised=True)
     assert view(survivor, outage.token) == 503
+
+
+def test_a_restore_sets_the_newer_copy_aside_and_a_new_node_waits_for_it(make_outage, tmp_path):
+    outage = make_outage(count=2, balancer="haproxy", settings={"database.outage_after": "60s"})
+    survivor, replaced = outage.nodes
+    assert survivor.run("backup", str(tmp_path / "backup")).returncode == 0
+    outage.call("POST", "/api/dashboards/db", {"dashboard": {"title": "After the backup"}})
+    outage.wait_for_copies()
+    replaced.kill()
+    shutil.rmtree(replaced.folder / "data")
+    outage.empty_database()
+    wait_until(lambda: survivor.status_of("/readyz") == 503, 30, "the survivor notices", 0.3)
+    replaced.launch()
+    wait_until(lambda: "restore FILE" in replaced.text(), 30, "the new node waits", 0.3)
+    assert not outage_of(survivor)
+
+    assert survivor.run("restore", str(tmp_path / "backup")).returncode == 0
+    outage.end_outage()
+    assert replaced.is_running
+    outage.wait_for_copies()
+    (kept,) = (survivor.folder / "data/set-aside").glob("*/copy-before-restore.db")
+    with contextlib.closing(sqlite3.connect(kept)) as copy:
+        assert ("After the backup",) in copy.execute("SELECT title FROM dashboard").fetchall()

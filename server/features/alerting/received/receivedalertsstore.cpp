@@ -60,11 +60,16 @@ Result<ReceivedAlerts> ReceivedAlertsStore::due(OrgId orgId, TimePoint from, Tim
 Result<std::set<std::string>> ReceivedAlertsStore::changedAfter(OrgId orgId, const ReceivedAlerts &wanted, TimePoint time)
 {
     std::set<std::string> hashes;
-    TRY(selectByKeys(m_database,
-                     u"SELECT labels_hash FROM alert_instance WHERE org_id = ? AND rule_uid = ?"
-                     " AND COALESCE(resolved_at, starts_at) > ? AND labels_hash IN %1"_s,
-                     {orgId, QString(receivedRuleUid), epochMillisOf(time)}, receivedHashesOf(wanted),
-                     [&](const Row &row) { hashes.insert(row.utf8(0)); }));
+    const QString stored = u"SELECT labels_hash FROM alert_instance WHERE org_id = ? AND rule_uid = ?"
+                           " AND COALESCE(resolved_at, starts_at) > ? AND labels_hash IN %1"_s;
+    // The instance is deleted once its resolution is sent.
+    const QString deleted = u"SELECT labels_hash FROM alert_transition t WHERE org_id = ? AND rule_uid = ? AND tick > ?"
+                            " AND to_state = 'Normal' AND NOT EXISTS (SELECT 1 FROM alert_instance i WHERE i.org_id = t.org_id"
+                            " AND i.rule_uid = t.rule_uid AND i.labels_hash = t.labels_hash) AND labels_hash IN %1"_s;
+    for (const QString &sql : {stored, deleted}) {
+        TRY(selectByKeys(m_database, sql, {orgId, QString(receivedRuleUid), epochMillisOf(time)}, receivedHashesOf(wanted),
+                         [&](const Row &row) { hashes.insert(row.utf8(0)); }));
+    }
     return hashes;
 }
 

@@ -16,6 +16,8 @@ namespace {
 Result<void> requireTables(Database &database)
 {
     const SchemaState state = TRY(SchemaStore(database).state());
+    if (state.clusterId.isEmpty())
+        return tl::unexpected(toError(SqlFailure::Emptied));
     const QStringList present = TRY(readTableNames(database));
     QSet<QString> missing = TRY(tableNamesOfRelease(state.expanded));
     missing.subtract({present.begin(), present.end()});

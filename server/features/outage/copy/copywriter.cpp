@@ -39,6 +39,14 @@ Result<bool> CopyWriter::isMigrating()
     return migration.state == StoredDbMigration::State::Copying || migration.state == StoredDbMigration::State::MigratedAway;
 }
 
+Result<bool> CopyWriter::isSourceOlderThan(const CopyHeader &header)
+{
+    const QString sql = u"SELECT 1 FROM database_timeline t, cluster_event_seq e WHERE t.started_at > ? OR e.last_id < ?"_s;
+    const auto found =
+        TRY(m_source->selectOne(sql, {epochMillisOf(header.copiedAt()), header.cluster.lastEvent}, [](const Row &) { return true; }));
+    return found.has_value();
+}
+
 Result<void> CopyWriter::readSchemas(Database &copy)
 {
     const auto inSource = TRY(describeMigratedTables(*m_source));

@@ -21,6 +21,8 @@ public:
     /// the stored header, which is missing only if a migration prevents the first copy. With @p isPartial, which requires an earlier
     /// copy, the alert states and the locked tables are neither read nor changed.
     Result<std::optional<CopyHeader>> update(CopyHeader header, bool isPartial);
+    /// Whether the database has been restored, or has lost commits, since the copy with @p header was made.
+    Result<bool> isSourceOlderThan(const CopyHeader &header);
 
 private:
     [[nodiscard]] Result<std::unique_ptr<Database>> openCopy();

@@ -2,6 +2,7 @@
 
 #include "base/try.h"
 #include "platform/cluster/mustmatch.h"
+#include "platform/cluster/setaside.h"
 
 #include <QFile>
 
@@ -86,12 +87,34 @@ Result<void> LocalCopy::connect(const QString &clusterId)
     return {};
 }
 
+/// After a restore, the copies hold the only record of what has changed since the backup.
+Result<void> LocalCopy::keepCopyIfNewer()
+{
+    const auto present = header();
+    const bool isNewer = TRY(present ? m_writer->isSourceOlderThan(*present) : false);
+    m_mayBeRestored = false;
+    if (!isNewer)
+        return {};
+    const QString duplicate = m_files.directory + "/copy-before-restore.db"_L1;
+    const auto kept = Database::open(localFileOptions(m_files.copy))
+                          .and_then([&](const auto &copy) { return copy->execute(u"VACUUM INTO ?"_s, {duplicate}); })
+                          .and_then([&](qint64) { return setAside(m_files.dataDirectory, {duplicate}, u"the database is older"_s); });
+    removeSqliteFile(duplicate);
+    if (!kept) // the node needs a current copy more
+        warn(userText("outage.copyNotKept", u"The local copy was newer than the database, but could not be set aside: %1"_s,
+                      kept.error().detail),
+             10min);
+    return {};
+}
+
 Result<void> LocalCopy::update(const QString &clusterId, bool isPartial)
 {
     if (m_files.isDiskFull())
         return fail(ErrorCode::Unavailable, userText("outage.diskFull", u"the disk is full"_s));
     if (!m_writer || m_node.boot.now() > m_verifiedAt + 1h)
         TRY(connect(clusterId));
+    if (m_mayBeRestored)
+        TRY(keepCopyIfNewer());
     static const QString layout = copyLayout();
     auto stored = m_writer->update({.cluster = {.clusterId = clusterId, .clockOffset = m_node.clockOffset().count()},
                                     .nodeId = m_node.nodeId,
@@ -100,6 +123,7 @@ Result<void> LocalCopy::update(const QString &clusterId, bool isPartial)
                                    isPartial);
     if (!stored) {
         m_writer.reset();
+        m_mayBeRestored = true;
         return tl::unexpected(stored.error());
     }
     if (header() || !*stored || !(*stored)->isMigrating)
@@ -136,6 +160,7 @@ void LocalCopy::run()
     const QString clusterId = m_source.readableCluster();
     if (clusterId.isEmpty()) {
         m_failures = 0;
+        m_mayBeRestored = true;
         m_earliestAt = m_dueAt = {};
     }
     if (clusterId.isEmpty() || startedAt < m_earliestAt || (!m_isWanted.exchange(false) && startedAt < m_dueAt))

@@ -33,6 +33,7 @@ private:
     void run();
     bool load();
     Result<void> connect(const QString &clusterId);
+    Result<void> keepCopyIfNewer();
     Result<void> update(const QString &clusterId, bool isPartial);
     void checkRoom();
     void setHeader(std::optional<CopyHeader> header);
@@ -46,7 +47,7 @@ private:
     std::atomic<bool> m_isWanted{false}, m_isStopping{false}, m_hasTriedToLoad{false}, m_lacksRoom{false};
     // The thread's own. Times are by the boot clock.
     std::unique_ptr<CopyWriter> m_writer;
-    bool m_isLoaded = false;
+    bool m_isLoaded = false, m_mayBeRestored = true; // the database, since the last update
     int m_failures = 0; // in a row
     Millis m_earliestAt{0}, m_dueAt{0}, m_verifiedAt{0}, m_warnsUntil{0}, m_allocatesAt{0};
     RepeatingThread m_thread;

@@ -10,7 +10,7 @@ void DatabaseWatch::probeTables(const Hints &hints)
     DatabaseGate &gate = *m_context.host.gate;
     const bool mayBeFull = hints.isFullElsewhere || m_tables.isDiskFull || gate.writes.state() == WriteMonitor::State::Full;
     const bool isSuspect = mayBeFull || hints.isBlockedElsewhere || !m_tables.text.isEmpty() || gate.tableProblems != m_probedProblems ||
-                           m_context.control.work->isFailing() || m_workerFailures > 0;
+                           m_context.control.work->isFailing() || m_workerFailures > 0 || hints.isWritingBack;
     if (!m_probe.isPending()) {
         if (!isSuspect || now() < m_probeAt || (m_isSlow && m_tables.text.isEmpty()))
             return;

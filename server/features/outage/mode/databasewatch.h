@@ -17,7 +17,7 @@ public:
     {
         bool isBlockedElsewhere = false, isFullElsewhere = false; // as other nodes say
         bool isYielding = false; // see mustYield()
-        bool cannotWriteBack = false;
+        bool isWritingBack = false, cannotWriteBack = false;
         bool hasCopy = false; // without one, a slow database is better than none
     };
     /// Call in each round.

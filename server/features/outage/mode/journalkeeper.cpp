@@ -85,6 +85,13 @@ bool JournalKeeper::writeBack(JournalCursor &cursor, Millis time)
     return false;
 }
 
+/// An alert that the database has had since before the outage is not changed by its last post, but by an earlier resolution among the
+/// deliveries. So the posts come last too.
+bool JournalKeeper::writeBackAlerting()
+{
+    return writeBackChanges() && writeBackPosts() && writeBack(m_deliveries, usualTime) && writeBack(m_postsAgain, usualTime);
+}
+
 bool JournalKeeper::writeBackRecords()
 {
     if (!m_journal || m_context.boot.now() < m_recordsDueAt)
@@ -97,7 +104,7 @@ bool JournalKeeper::writeBackRecords()
 
 void JournalKeeper::rewind()
 {
-    for (JournalCursor *cursor : {&m_changes, &m_posts, &m_deliveries, &m_records})
+    for (JournalCursor *cursor : {&m_changes, &m_posts, &m_deliveries, &m_postsAgain, &m_records})
         cursor->rewind();
     m_failure = {};
 }

@@ -34,7 +34,7 @@ public:
     bool writeBackChanges(Millis time = usualTime) { return writeBack(m_changes, time); }
     bool writeBackPosts() { return writeBack(m_posts, usualTime); }
     /// All that notifications need. Call once the alert states in the database are current.
-    bool writeBackAlerting() { return writeBackChanges() && writeBackPosts() && writeBack(m_deliveries, usualTime); }
+    bool writeBackAlerting();
     /// The audit log and the cluster's events, for which nothing waits.
     bool writeBackRecords();
     /// True for a while after a part of writeBackAlerting() has kept failing, so that the copies can notify until the next attempt.
@@ -43,6 +43,7 @@ public:
 private:
     static constexpr Millis usualTime{1'500};
 
+    static bool isPost(const OutageEntry &entry) { return entry.kind == OutageEntry::postedAlert; }
     [[nodiscard]] QString pathOf(const QString &clusterId) const;
     bool writeBack(JournalCursor &cursor, Millis time);
 
@@ -55,7 +56,7 @@ private:
                             }};
     JournalCursor m_records{m_context,
                             [](const OutageEntry &entry) { return entry.kind == OutageEntry::audit || entry.kind == OutageEntry::event; }};
-    JournalCursor m_posts{m_context, [](const OutageEntry &entry) { return entry.kind == OutageEntry::postedAlert; }};
+    JournalCursor m_posts{m_context, isPost}, m_postsAgain{m_context, isPost};
     JournalCursor m_deliveries{m_context, [](const OutageEntry &entry) { return entry.kind == OutageEntry::delivery; }};
     struct
     {

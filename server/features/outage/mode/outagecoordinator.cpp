@@ -54,10 +54,15 @@ Result<void> OutageCoordinator::requireJoinable(Database &database)
     constexpr std::size_t requests = 6; // the load balancer may send some to nodes that know nothing
     if (const auto header = usableCopy())
         return mdash::requireJoinable(database, *header);
-    const bool mayJoin = TRY(m_context.host.loadBalancerUrl.isEmpty() ? true : SchemaStore(database).exists());
+    if (m_context.host.loadBalancerUrl.isEmpty())
+        return {};
+    const bool isWaiting = m_context.boot.now() < m_mayInitialiseAt.load(); // also for the end of a restore
+    const bool mayJoin = TRY(isWaiting ? requireWholeCluster(database).has_value() : SchemaStore(database).exists());
     if (mayJoin)
         return {};
-    const auto usesCopy = [](const Result<PeerStatus> &node) { return node && (node->isInOutageMode || node->copiedAt > 0); };
+    const auto usesCopy = [](const Result<PeerStatus> &node) { // or will, once `outage_after` has passed
+        return node && (node->isInOutageMode || node->copiedAt > 0 || (node->hasLostDatabase && !node->clusterId.isEmpty()));
+    };
     const std::vector<ListedNode> targets(requests, PeerNetwork::loadBalancerAt(m_context.host.loadBalancerUrl));
     if (std::ranges::any_of(m_context.openNetwork()->statusOf(targets, {}), usesCopy))
         m_mayInitialiseAt = m_context.boot.now() + timers::maxPeerWait; // outlasts a restart of that node
@@ -79,6 +84,7 @@ void OutageCoordinator::observe(const StatusBoard::Callers &callers)
     m_state.lead = status.lead.value_or(m_state.lead);
 
     DatabaseWatch::Hints hints{.isYielding = m_incident && m_incident->isYielding(),
+                               .isWritingBack = phase() == OutagePhase::WritingBack,
                                .cannotWriteBack = m_incident && m_state.journals.isFailing(),
                                .hasCopy = m_state.hasUsableCopy()};
     if (m_state.database.isWorkingSteadily())
@@ -96,7 +102,7 @@ void OutageCoordinator::observe(const StatusBoard::Callers &callers)
     m_state.database.update(status, hints);
 }
 
-/// A node that starts asks its peers only if they may be in outage mode: if none has the database, or one says so in its heartbeat.
+/// A node that starts asks its peers only if they may be in outage mode: if none does the alerting, or one says so in its heartbeat.
 void OutageCoordinator::join()
 {
     const auto read = [](OutageWork &work) {
@@ -113,15 +119,20 @@ void OutageCoordinator::join()
         if (m_incident)
             std::exchange(m_incident, nullptr)->stopCopy();
         m_state.journals.setOthersAside(facts.clusterId);
+        m_state.changedClusterAt = self.clusterId.isEmpty() ? TimePoint() : fromEpochMillis(facts.time);
         m_state.isWritingBack = false;
         m_callers.clear();
     }
     self.clusterId = facts.clusterId;
     self.id = nodeId;
     m_state.hasJoined = true;
-    std::erase_if(facts.nodes, [&](const ListedNode &node) { return node.id == self.id || !node.outage; });
-    const bool isFirst = !facts.nodes.empty() && std::ranges::none_of(facts.nodes, &ListedNode::hasDatabase);
-    const auto mayUseCopy = [](const ListedNode &node) { return node.isWritingBack() || (node.hasDatabase && node.outage->isBlocked); };
+    std::erase_if(facts.nodes, [&](const ListedNode &node) { return node.id == self.id; });
+    // A node that has only just entered does not know yet whether there is an outage.
+    const auto isSettled = [](const ListedNode &node) { return node.isAlerting && (!node.outage || node.outage->copiedAt > 0); };
+    const bool isFirst = !facts.nodes.empty() && std::ranges::none_of(facts.nodes, isSettled);
+    const auto mayUseCopy = [](const ListedNode &node) {
+        return node.isWritingBack() || (node.hasDatabase && node.outage && node.outage->isBlocked);
+    };
     if (isFirst || std::ranges::any_of(facts.nodes, mayUseCopy) || m_state.journals.exists(self.clusterId))
         beginIncident();
     m_ungreeted = std::move(facts.nodes);
@@ -173,11 +184,14 @@ void OutageCoordinator::noteOutdatedCopy()
         m_notedSeenAt = m_state.self.databaseSeenAt;
 }
 
-/// Until then, a second outage would need it.
+/// Until then, a second outage would need it. So would a node that evaluates and is away, because it sends then, even with an old copy.
 void OutageCoordinator::removeJournalIfDue()
 {
     const qint64 copiedAt = m_state.header ? m_state.header->cluster.time : m_state.self.databaseSeenAt;
-    if (m_state.journals.writeBackAlerting() && m_state.journals.writeBackRecords() && copiedAt > m_returnedAt + timers::maxCopyLag.count())
+    const bool hasEvaluator =
+        !m_state.self.lacksEvaluation || !m_state.header || std::ranges::any_of(m_state.header->cluster.nodes, &ListedNode::isAlerting);
+    const bool isStored = m_state.journals.writeBackAlerting() && m_state.journals.writeBackRecords();
+    if (isStored && hasEvaluator && copiedAt > m_returnedAt + timers::maxCopyLag.count())
         m_state.journals.remove();
 }
 

@@ -211,7 +211,8 @@ void OutageIncident::journalEarlierWork(bool isOpen, TimePoint since)
     if (!isOpen)
         return;
     OutageJournal &journal = *m_state.journals.journal(); // a failure causes duplicates at worst
-    static_cast<void>(journal.add(entriesBeforeOutage(m_context.settings.dataDirectory, m_context.clock, since)));
+    static_cast<void>(
+        journal.add(entriesBeforeOutage(m_context.settings.dataDirectory, m_context.clock, std::max(since, m_state.changedClusterAt))));
     if (m_state.hasUsableCopy() && QFile::exists(m_context.files.copy))
         static_cast<void>(silencesInCopy(m_context.files, since).and_then([&](const auto &entries) { return journal.add(entries); }));
 }
@@ -280,7 +281,8 @@ OutagePhase OutageIncident::returnToDatabase(bool hasPeerJournals)
     if (m_state.isWritingBack.exchange(false))
         m_context.host.sendHeartbeat();
     const auto isAwaited = [&](const ListedNode &node) {
-        return node.id != m_self.id && node.isWritingBack() && !m_peers.any([&](const PeerStatus &peer) { return peer.id == node.id; });
+        const bool mayHaveJournal = node.isWritingBack() || (node.hasDatabase && node.url.isEmpty()); // or has not reported yet
+        return node.id != m_self.id && mayHaveJournal && !m_peers.any([&](const PeerStatus &peer) { return peer.id == node.id; });
     };
     return waitsForPeers && std::ranges::any_of(m_listed, isAwaited) ? OutagePhase::AwaitingPeers : OutagePhase::Normal;
 }

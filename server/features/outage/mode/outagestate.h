@@ -42,6 +42,7 @@ struct OutageState
     PeerStatus self{.id = context.host.nodeId, .name = context.settings.nodeName, .url = context.host.url};
     std::shared_ptr<const CopyHeader> header; // as of this round
     bool hasJoined = false;
+    TimePoint changedClusterAt{}; // its earlier deliveries were for another cluster
     std::atomic<Millis> lead{context.clock.now().time_since_epoch() - context.boot.now()};
     std::atomic<bool> isWritingBack{false}; // see OutageHeartbeat
 };
