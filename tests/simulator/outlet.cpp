@@ -24,7 +24,8 @@ void Outlet::send(const std::vector<Order> &orders)
 
 void Outlet::begin(const DeliveryAttempts &attempts)
 {
-    if (m_recorder.prepare(attempts)) {
+    const auto prepare = [&](const Error & = {}) { return m_recorder.prepare(attempts); };
+    if (prepare().or_else(prepare)) { // a real connection that was cut while idle repeats its read
         m_world.scheduler.sleep(20ms); // connects
         m_recorder.arm(attempts);
         m_world.scheduler.sleep(5ms);
