@@ -15,26 +15,28 @@ void DatabaseWatch::probeTables(const Hints &hints)
         if (!isSuspect || now() < m_probeAt || (m_isSlow && m_tables.text.isEmpty()))
             return;
         m_probedProblems = gate.tableProblems;
+        m_probeAt = now();
     }
     const auto probed = m_probe.poll(m_context.workers, [mayBeFull, &clock = m_context.boot](OutageWork &work) {
         return probeAlertingTables(work.database, mayBeFull, clock);
     });
     if (!probed)
         return;
-    m_probeAt = now() + 2 * timers::outageRound;
+    const Millis beganAt = std::exchange(m_probeAt, now() + probePause);
     if (*probed)
         m_tables = **probed;
     else
         --m_probedProblems; // another worker may have a connection
     m_isDiskFull = m_tables.isDiskFull;
-    countWorker(*probed || !lacksConnection(probed->error()));
+    countWorker(*probed || !lacksConnection(probed->error()), now() - beganAt);
 }
 
 /// Each probe gets another worker, and only some may have a connection. Failures weigh more, so that the verdict does not alternate.
-void DatabaseWatch::countWorker(bool isConnected)
+/// A success counts for its @p duration, or a locked table would keep the node from using its connections again.
+void DatabaseWatch::countWorker(bool isConnected, Millis duration)
 {
     constexpr int perFailure = 2, limit = 3 * perFailure;
-    m_workerFailures = std::clamp(m_workerFailures + (isConnected ? -1 : perFailure), 0, limit);
+    m_workerFailures = std::clamp(m_workerFailures + (isConnected ? -1 - static_cast<int>(duration / probePause) : perFailure), 0, limit);
     m_lacksWorkers = m_workerFailures == limit || (m_lacksWorkers && m_workerFailures > 0);
 }
 

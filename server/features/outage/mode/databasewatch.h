@@ -51,11 +51,11 @@ public:
     [[nodiscard]] bool reportsBlocked() const { return m_reportsBlocked; }
 
 private:
-    static constexpr Millis longAgo = -timers::stableDatabase;
+    static constexpr Millis longAgo = -timers::stableDatabase, probePause = 2 * timers::outageRound;
 
     [[nodiscard]] Millis now() const { return m_context.boot.now(); }
     void probeTables(const Hints &hints);
-    void countWorker(bool isConnected);
+    void countWorker(bool isConnected, Millis duration);
     [[nodiscard]] UserText findObstacle(const Hints &hints) const;
     void warn();
 
@@ -70,7 +70,7 @@ private:
     bool m_lacksWorkers = false; // with a connection, so that requests fail
     std::optional<Millis> m_failingSince, m_blockedSince;
     Millis m_startedAt = now(), m_lostAt = longAgo, m_failedAt = longAgo, m_unreadableAt = longAgo; // when it was last so
-    Millis m_probeAt{0};
+    Millis m_probeAt{0}; // when the next probe is due, or the pending one began
     std::atomic<bool> m_isDiskFull{false}, m_reportsBlocked{false};
 };
 
