@@ -93,14 +93,14 @@ Result<void> LocalCopy::keepCopyIfNewer()
     const auto present = header();
     const bool isNewer = TRY(present ? m_writer->isSourceOlderThan(*present) : false);
     m_mayBeRestored = false;
-    if (!isNewer)
+    if (!isNewer || std::exchange(m_keptCopy, present->copiedAt()) == present->copiedAt())
         return {};
     const QString duplicate = m_files.directory + "/copy-before-restore.db"_L1;
     const auto kept = Database::open(localFileOptions(m_files.copy))
                           .and_then([&](const auto &copy) { return copy->execute(u"VACUUM INTO ?"_s, {duplicate}); })
                           .and_then([&](qint64) { return setAside(m_files.dataDirectory, {duplicate}, u"the database is older"_s); });
     removeSqliteFile(duplicate);
-    if (!kept) // the node needs a current copy more
+    if (!kept) // a current copy matters more
         warn(userText("outage.copyNotKept", u"The local copy was newer than the database, but could not be set aside: %1"_s,
                       kept.error().detail),
              10min);

@@ -48,6 +48,7 @@ private:
     // The thread's own. Times are by the boot clock.
     std::unique_ptr<CopyWriter> m_writer;
     bool m_isLoaded = false, m_mayBeRestored = true; // the database, since the last update
+    TimePoint m_keptCopy{}; // the time of the last one that was set aside, so that failing updates do not fill the disk
     int m_failures = 0; // in a row
     Millis m_earliestAt{0}, m_dueAt{0}, m_verifiedAt{0}, m_warnsUntil{0}, m_allocatesAt{0};
     RepeatingThread m_thread;

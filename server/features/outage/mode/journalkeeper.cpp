@@ -85,8 +85,7 @@ bool JournalKeeper::writeBack(JournalCursor &cursor, Millis time)
     return false;
 }
 
-/// An alert that the database has had since before the outage is not changed by its last post, but by an earlier resolution among the
-/// deliveries. So the posts come last too.
+/// The posts are applied twice, because a delivery can restore the resolution of an alert that has been posted again since.
 bool JournalKeeper::writeBackAlerting()
 {
     return writeBackChanges() && writeBackPosts() && writeBack(m_deliveries, usualTime) && writeBack(m_postsAgain, usualTime);
