@@ -60,11 +60,11 @@ Result<void> OutageCoordinator::requireJoinable(Database &database)
     const bool mayJoin = TRY(isWaiting ? requireWholeCluster(database).has_value() : SchemaStore(database).exists());
     if (mayJoin)
         return {};
-    const auto usesCopy = [](const Result<PeerStatus> &node) { // or will, once `outage_after` has passed
+    const auto isInOutage = [](const Result<PeerStatus> &node) { // also before `outage_after` has passed
         return node && (node->isInOutageMode || node->copiedAt > 0 || (node->hasLostDatabase && !node->clusterId.isEmpty()));
     };
     const std::vector<ListedNode> targets(requests, PeerNetwork::loadBalancerAt(m_context.host.loadBalancerUrl));
-    if (std::ranges::any_of(m_context.openNetwork()->statusOf(targets, {}), usesCopy))
+    if (std::ranges::any_of(m_context.openNetwork()->statusOf(targets, {}), isInOutage))
         m_mayInitialiseAt = m_context.boot.now() + timers::maxPeerWait; // outlasts a restart of that node
     return m_context.boot.now() >= m_mayInitialiseAt.load() ? Result<void>() : tl::unexpected(toError(SqlFailure::Emptied));
 }
@@ -184,7 +184,8 @@ void OutageCoordinator::noteOutdatedCopy()
         m_notedSeenAt = m_state.self.databaseSeenAt;
 }
 
-/// Until then, a second outage would need it. So would a node that evaluates and is away, because it sends then, even with an old copy.
+/// A second outage needs the journal until the copies have its entries. If the only evaluating node is down, it is kept for that node,
+/// which would become the sender even with an old copy.
 void OutageCoordinator::removeJournalIfDue()
 {
     const qint64 copiedAt = m_state.header ? m_state.header->cluster.time : m_state.self.databaseSeenAt;
