@@ -37,7 +37,10 @@ class DatabaseServer:
             if not self.process.is_running:
                 self.process.start()
             return self._ask("SELECT 1").returncode == 0
-        wait_until(answers, START_SECONDS, f"{self.kind} answers, log: {self.process.log}", 0.1)
+        try:
+            wait_until(answers, START_SECONDS, f"{self.kind} answers", 0.1)
+        except AssertionError as error:  # its log is deleted with it
+            raise AssertionError(f"{error}; its log ends with:\n{self.process.text()[-1500:]}") from None
         return self
 
     def stop(self):

@@ -1,5 +1,6 @@
 """Child processes that are logged, can be killed and frozen, and never outlive the program that started them."""
 import concurrent.futures
+import contextlib
 import os
 import pathlib
 import signal
@@ -48,7 +49,8 @@ class Process:
 
     def kill(self):
         """SIGKILL to the process and all below it, as a power cut ends them."""
-        self._tell_all(signal.SIGKILL)
+        for pid in self._stop_all():
+            _tell(pid, signal.SIGKILL)
         if self._child:
             self._child.wait()
 
@@ -64,29 +66,38 @@ class Process:
 
     def freeze(self):
         """SIGSTOP: it stands still with its connections open, like a virtual machine that is moved."""
-        self._tell_all(signal.SIGSTOP)
+        self._stop_all()
 
     def thaw(self):
-        self._tell_all(signal.SIGCONT)
+        for pid in self._family():
+            _tell(pid, signal.SIGCONT)
 
-    def _tell_all(self, number):
-        if not self.is_running:
-            return
-        for pid in [self.pid, *descendants(self.pid)]:
-            try:
-                os.kill(pid, number)
-            except ProcessLookupError:
-                pass
+    def _family(self) -> list[int]:
+        return [self.pid, *descendants(self.pid)] if self.is_running else []
+
+    def _stop_all(self) -> list[int]:
+        """Also children that are born meanwhile: one that outlives a killed PostgreSQL can wait for a lock for ever, and prevent a restart."""
+        stopped: list[int] = []
+        while born := [pid for pid in self._family() if pid not in stopped]:
+            for pid in born:
+                _tell(pid, signal.SIGSTOP)
+            stopped += born
+        return stopped
 
     def text(self):
         return self.log.read_text(errors="replace") if self.log.exists() else ""
+
+
+def _tell(pid: int, number: signal.Signals) -> None:
+    with contextlib.suppress(ProcessLookupError):
+        os.kill(pid, number)
 
 
 def state_of(pid):
     """The letter of proc(5): T stands still, Z and "" are dead."""
     try:
         return pathlib.Path(f"/proc/{pid}/stat").read_text().rsplit(")", 1)[1].split()[0]
-    except FileNotFoundError:
+    except (FileNotFoundError, ProcessLookupError):
         return ""
 
 

@@ -30,6 +30,14 @@ def test_kill_takes_what_is_below(tmp_path):
     wait_until(lambda: all(state_of(pid) in ("", "Z") for pid in below), 5, "all ended")
 
 
+def test_kill_takes_children_that_are_born_meanwhile(tmp_path):
+    script = "for i in $(seq 500); do sleep 600 & echo $!; done; wait"
+    process = Process(["sh", "-c", script], tmp_path / "log").start()
+    wait_until(lambda: process.text(), 5, "the first child", 0.001)
+    process.kill()
+    wait_until(lambda: all(state_of(pid) in ("", "Z") for pid in process.text().split()), 5, "all ended")
+
+
 def test_freeze_and_thaw(tmp_path):
     process = Process(["sleep", "600"], tmp_path / "log").start()
     process.freeze()
