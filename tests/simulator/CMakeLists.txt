@@ -19,6 +19,7 @@ endfunction()
 
 mdash_simulate(seeds --seed 1 --count 14)
 mdash_simulate(repeats_exactly --seed 15 --twice)
+mdash_simulate(takes_over_from_a_sender_with_an_older_copy --seed 1095)
 # Each begins at a seed that needs the fix. The further seeds are for when a change shifts what happens.
 mdash_simulate(needs_admission --without admission --faults empty,crash --seed 2 --count 30)
 mdash_simulate(needs_table_probe --without table-probe --faults locked-table --deadline 90 --seed 5 --count 30)

@@ -66,7 +66,9 @@ void Oracle::checkDuplicate(const Delivery &duplicate, const Delivery &earlier, 
     const bool isPartitioned = m_incidents[name.toStdString()].partitionedAt >= earlier.at - 6min || m_splitAt > earlier.at - 1s;
     const auto wasFrozen = [&](const Delivery &each) { return m_world.hadFault({Freeze}, earlier.at - noticeTime, each.node); };
     const bool wasCutOff = earlier.isFromCopy && earlier.node != duplicate.node && (wasFrozen(earlier) || wasFrozen(duplicate));
-    if (hasFailedInDelivery || hasSenderFailed || isPartitioned || wasCutOff || m_world.hadFault({Older}, earlier.at) ||
+    const auto signal = std::ranges::find(m_world.series, name.toStdString(), &Signal::name);
+    const bool isMisdated = signal->kind == Signal::Kind::Posted && m_users.misdatedUntil >= duplicate.at - 1min;
+    if (hasFailedInDelivery || hasSenderFailed || isPartitioned || wasCutOff || isMisdated || m_world.hadFault({Older}, earlier.at) ||
         takeInterruptedDelivery(m_incidents[name.toStdString()]))
         ++m_world.statistics.allowedDuplicates;
     else

@@ -44,6 +44,8 @@ void Users::postAlert(const Signal &signal)
         const TimePoint ownTime = TRY(SilencesStore(services.database).now());
         const TimePoint sharedTime = m_world.databaseTime();
         const TimePoint now = value % 2 == 1 ? std::max(ownTime, sharedTime) : std::min(ownTime, sharedTime); // clear on both clocks
+        if (ownTime > sharedTime + 5s)
+            misdatedUntil = std::max(misdatedUntil, m_world.now() + (ownTime - sharedTime));
         const ReceivedAlert alert{
             .labels = {{"alertname", signal.name}}, .annotations = {{"value", std::to_string(value)}}, .endsAt = now + endsIn};
         return services.received.receive(mainOrg, {alert}, ReceivedAlertsService::Address::Default);

@@ -24,6 +24,8 @@ public:
     std::vector<Accepted> silences;
     /// The first post of the signal's present value, while each later one was accepted too.
     std::optional<Accepted> post;
+    /// The latest date that a node whose clock is ahead of the database's has given to a post, in the world's time.
+    Millis misdatedUntil{0};
 
 private:
     void postAlert(const Signal &signal);

@@ -152,10 +152,12 @@ Result<JournalPosition> NotificationRepair::findPosition()
         for (const auto &[alert, isConfirmed] : notified.entries())
             unknown.remove(alert);
     };
-    // finished_at is when the result was stored, which can be after the outage.
+    // finished_at is when the result was stored, which can be after the outage. A node other than the owner may have repeated it.
     TRY(m_database.forEach(
         u"SELECT decided_at, CASE WHEN state IN ('sent', 'unknown') THEN COALESCE((SELECT MAX(a.ended_at) FROM alert_attempt a"
-        " WHERE a.nkey = alert_outbox.nkey), finished_at) ELSE decided_at END AS ended_at, tells, owner, state, seq, from_journal"
+        " WHERE a.nkey = alert_outbox.nkey), finished_at) ELSE decided_at END AS ended_at, tells,"
+        " COALESCE((SELECT a.node FROM alert_attempt a WHERE a.nkey = alert_outbox.nkey AND alert_outbox.state = 'sent'"
+        " ORDER BY a.ended_at DESC LIMIT 1), owner), state, seq, from_journal"
         " FROM alert_outbox WHERE group_id = ? AND integration_uid = ? AND nkey <> ?"
         " AND (state IN ('claimed', 'sending', 'sent', 'unknown') OR amb > 0) ORDER BY decided_at DESC, seq DESC LIMIT 32"_s,
         {m_groupId, m_message.integrationUid, m_key}, compare));
