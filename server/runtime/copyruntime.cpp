@@ -131,6 +131,7 @@ public:
         m_backend->servesSilences = access.silences;
         m_backend->acceptsAlerts = access.postedAlerts;
         m_backend->hasAlertStates = access.alertStates;
+        m_backend->confirmedUntil = access.confirmedUntil;
     }
 
 private:
@@ -167,7 +168,7 @@ Result<void> CopyRuntime::start(const DatabaseOptions &database, TimePoint copie
             m_tick.start(1s);
     });
     TRY(std::move(started));
-    m_backend = std::make_shared<CopyBackend>(*m_features->workers, *m_features->router);
+    m_backend = std::make_shared<CopyBackend>(*m_features->workers, *m_features->router, m_features->node.boot);
     m_owner.http.serveFromCopy(m_backend);
     return {};
 }

@@ -219,6 +219,14 @@ bool SimulatedNode::hasDatabase() const
     return process && process->member && world.database->serves(number, process->member->clusterId);
 }
 
+std::optional<CopyAccess> SimulatedNode::copyAccess() const
+{
+    auto access = process && process->copyServer ? std::optional(process->copyServer->access) : std::nullopt;
+    if (access && clock.boot.now() >= access->confirmedUntil) // as CopyBackend does
+        access->reads = access->silences = false;
+    return access;
+}
+
 bool SimulatedNode::isAstray() const
 {
     const QString &users = world.database->usersCluster;

@@ -102,7 +102,7 @@ public:
     [[nodiscard]] bool isAstray() const;
     /// Whether nothing keeps its alerting from using the users' database.
     [[nodiscard]] bool hasWorkingDatabase() const;
-    [[nodiscard]] const CopyAccess *copyAccess() const { return process && process->copyServer ? &process->copyServer->access : nullptr; }
+    [[nodiscard]] std::optional<CopyAccess> copyAccess() const;
 
     struct Clocks final : Clock
     {

@@ -10,8 +10,8 @@ namespace {
 
 bool usesCopyFor(const SimulatedNode &node, bool CopyAccess::*kind)
 {
-    const CopyAccess *access = node.copyAccess();
-    return access && (access->*kind || (kind == &CopyAccess::silences && access->alertStates && node.hasDatabase()));
+    const auto access = node.copyAccess();
+    return access && ((*access).*kind || (kind == &CopyAccess::silences && access->alertStates && node.hasDatabase()));
 }
 
 /// @p request is told whether it runs on the working copy. Returns the node that has accepted it, or null.

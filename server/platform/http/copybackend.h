@@ -1,5 +1,6 @@
 #pragma once
 
+#include "platform/cluster/bootclock.h"
 #include "platform/http/router.h"
 #include "platform/work/workers.h"
 
@@ -12,15 +13,16 @@ namespace mdash {
 /// may stop once the owner holds the last reference.
 struct CopyBackend
 {
-    CopyBackend(WorkerPool &pool, const Router &routes) : workers(pool), router(routes) {}
+    CopyBackend(WorkerPool &pool, const Router &routes, const BootClock &clock) : workers(pool), router(routes), boot(clock) {}
 
     [[nodiscard]] bool serves(const Route &route) const
     {
+        const bool isConfirmed = boot.now() < confirmedUntil.load();
         switch (route.onCopy) {
-        case OnCopy::Reads: return servesReads && route.effect.kind() != Effect::Kind::Write;
+        case OnCopy::Reads: return isConfirmed && servesReads && route.effect.kind() != Effect::Kind::Write;
         case OnCopy::AlertStates:
-        case OnCopy::OwnSession: return servesReads;
-        case OnCopy::Silences: return servesSilences;
+        case OnCopy::OwnSession: return isConfirmed && servesReads;
+        case OnCopy::Silences: return isConfirmed && servesSilences;
         case OnCopy::PostedAlerts: return acceptsAlerts;
         case OnCopy::Never: break;
         }
@@ -34,7 +36,9 @@ struct CopyBackend
 
     WorkerPool &workers;
     const Router &router;
+    const BootClock &boot;
     std::atomic<bool> servesReads{false}, servesSilences{false}, acceptsAlerts{false}, hasAlertStates{false};
+    std::atomic<std::chrono::milliseconds> confirmedUntil{}; // see CopyAccess
     std::atomic<bool> isClosing{false}; // connections that still use it are closed
 };
 

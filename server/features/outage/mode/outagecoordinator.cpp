@@ -87,9 +87,10 @@ void OutageCoordinator::observe(const StatusBoard::Callers &callers)
                                .isWritingBack = phase() == OutagePhase::WritingBack,
                                .cannotWriteBack = m_incident && m_state.journals.isFailing(),
                                .hasCopy = m_state.hasUsableCopy()};
-    if (m_state.database.isWorkingSteadily())
+    if (m_state.database.isWorkingSteadily() && (!header || header->copiedAt() > m_calledAt))
         m_callers.clear();
     for (const auto &[id, caller] : callers) {
+        m_calledAt = m_state.now();
         m_callers.insert_or_assign(id, caller);
         hints.isBlockedElsewhere |= caller.isBlocked;
     }

@@ -42,7 +42,8 @@ private:
     OutageState m_state;
     std::unique_ptr<OutageIncident> m_incident;
     WorkerCall<std::pair<ClusterFacts, QString>> m_joining; // with the node's id
-    StatusBoard::Callers m_callers; // since the node last had a working database; its copy may not list them
+    StatusBoard::Callers m_callers; // until the database works, and the copy is new enough to list them
+    TimePoint m_calledAt{};
     std::vector<ListedNode> m_ungreeted;
     Millis m_greetsAt{0};
     qint64 m_returnedAt = 0, m_notedSeenAt = 0; // epoch ms

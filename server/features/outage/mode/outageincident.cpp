@@ -71,7 +71,7 @@ void OutageIncident::publish()
         m_self.hasLostDatabase = true;
     }
     m_self.notifiesNormally &= !m_isYielding && (!m_pausedAt || m_phase >= OutagePhase::AwaitingSender);
-    m_self.isFinishing &= !m_journalledSince;
+    m_self.isFinishing = (m_self.isFinishing || m_pausedAt) && !m_journalledSince; // an attempt can outlast the fault
     m_self.isInOutageMode = m_mode != nullptr;
     if (!m_mode) {
         const bool mayBecomeCandidate = m_database.isFailing() && m_context.settings.hasAlerting && mayUseCopy() && m_startsAt == 0ms;

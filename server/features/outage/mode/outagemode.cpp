@@ -146,7 +146,8 @@ void OutageMode::setAccess(const Round &round, const PeerStatus &self, bool hasM
                             .silences = admitsUsers && m_canStore && !left.silences,
                             .postedAlerts =
                                 m_hasCaughtUp && m_canStore && !left.postedAlerts && knowsRevocations && !round.peers.any(takesPosts),
-                            .alertStates = m_hasCaughtUp && m_canStore && round.isDatabaseServing && !left.postedAlerts};
+                            .alertStates = m_hasCaughtUp && m_canStore && round.isDatabaseServing && !left.postedAlerts,
+                            .confirmedUntil = round.polledAt + timers::stuckRound};
     m_server->setAccess(access);
     m_server->control().mayMissPostedAlerts = !hasMajority || !access.postedAlerts;
     m_report.reads = access.reads || left.reads;
