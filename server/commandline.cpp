@@ -63,6 +63,11 @@ bool takesBackupFile(const QString &verb)
     return verb == "backup"_L1 || verb == "restore"_L1;
 }
 
+bool takesJson(Command::Kind kind)
+{
+    return kind == Command::Kind::CheckConfig || kind == Command::Kind::ImportDatabase;
+}
+
 bool takesUser(Command::Kind kind)
 {
     return kind == Command::Kind::ResetPassword || kind == Command::Kind::SignInCode;
@@ -114,8 +119,9 @@ QString helpText(const QString &words)
                 "  --silence-existing     import-database: allow --shadow in organisations that already send notifications\n"
                 "  --update               import-database: follow what has changed in Grafana since an earlier import\n"
                 "  --if-empty             import-database: do nothing if an import has already completed\n"
-                "  --apply                import-database: write the changes; default: dry run\n"
-                "  --json                 import-database: print the report as JSON\n"_s;
+                "  --apply                import-database: write the changes; default: dry run\n"_s;
+    if (!isOne || takesJson(asked->kind))
+        text += u"  --json                 check-config, import-database: print the report as JSON\n"_s;
     if (!isOne || takesUser(asked->kind))
         text += u"  --user NAME, --login NAME\n"
                 "                         admin reset-password, sign-in-code: the user; default: the first server administrator,\n"
@@ -180,8 +186,7 @@ const QList<QCommandLineOption> takeoverOptions{{u"from"_s, {}, u"PLACE"_s},
                                                 QCommandLineOption(u"silence-existing"_s),
                                                 QCommandLineOption(u"update"_s),
                                                 QCommandLineOption(u"if-empty"_s),
-                                                QCommandLineOption(u"apply"_s),
-                                                QCommandLineOption(u"json"_s)};
+                                                QCommandLineOption(u"apply"_s)};
 
 Result<void> readTakeoverOptions(Command &command, const QCommandLineParser &parser)
 {
@@ -190,10 +195,9 @@ Result<void> readTakeoverOptions(Command &command, const QCommandLineParser &par
         if (!isTakeover && parser.isSet(option))
             return fail(ErrorCode::InvalidInput, u"--%1 is valid only with import-database"_s.arg(option.names().value(0)));
     }
-    command.takeover = {parser.value(u"from"_s),           parser.value(u"secret-key-file"_s), parser.isSet(u"apply"_s),
-                        parser.isSet(u"activate-rules"_s), parser.isSet(u"without-secrets"_s), parser.isSet(u"json"_s),
-                        parser.isSet(u"shadow"_s),         parser.isSet(u"if-empty"_s),        parser.isSet(u"silence-existing"_s),
-                        parser.isSet(u"update"_s)};
+    command.takeover = {parser.value(u"from"_s),           parser.value(u"secret-key-file"_s),  parser.isSet(u"apply"_s),
+                        parser.isSet(u"activate-rules"_s), parser.isSet(u"without-secrets"_s),  parser.isSet(u"shadow"_s),
+                        parser.isSet(u"if-empty"_s),       parser.isSet(u"silence-existing"_s), parser.isSet(u"update"_s)};
     if (command.takeover.silencesExisting && !command.takeover.startsShadow)
         return fail(ErrorCode::InvalidInput, u"import-database: expected --silence-existing only with --shadow"_s);
     if (command.takeover.startsShadow && command.takeover.activatesRules)
@@ -209,6 +213,9 @@ Result<void> readCheckOptions(Command &command, const QCommandLineParser &parser
     command.connects = parser.isSet(u"connect"_s);
     if ((command.isStrict || command.connects) && command.kind != Command::Kind::CheckConfig)
         return fail(ErrorCode::InvalidInput, u"--strict and --connect are valid only with check-config"_s);
+    command.printsJson = parser.isSet(u"json"_s);
+    if (command.printsJson && !takesJson(command.kind))
+        return fail(ErrorCode::InvalidInput, u"--json is valid only with import-database and check-config"_s);
     return {};
 }
 
@@ -225,7 +232,7 @@ Result<Command> parseCommandLine(const QStringList &arguments, const QMap<QStrin
     const QCommandLineOption version(QStringList{u"v"_s, u"version"_s});
     const QCommandLineOption target(u"to"_s, {}, u"URL"_s);
     parser.addOptions({config, home, dryRun, target, login, help, version});
-    parser.addOptions({QCommandLineOption(u"strict"_s), QCommandLineOption(u"connect"_s)});
+    parser.addOptions({QCommandLineOption(u"strict"_s), QCommandLineOption(u"connect"_s), QCommandLineOption(u"json"_s)});
     parser.addOptions(takeoverOptions);
     for (const QString &option : importOptions)
         parser.addOption({option, {}, u"VALUE"_s});

@@ -34,6 +34,7 @@ struct Command
     SettingSources sources;
     bool isDryRun = false; // migrate, move and import-alerts
     bool isStrict = false, connects = false; // check-config
+    bool printsJson = false; // check-config and import-database
     Secret moveTo; // an URL, or "-"
     QString backupFile; // backup and restore
     QStringList files; // import-alerts, as the next three
@@ -43,7 +44,7 @@ struct Command
     struct
     {
         QString from, keyFile;
-        bool applies = false, activatesRules = false, leavesSecrets = false, printsJson = false;
+        bool applies = false, activatesRules = false, leavesSecrets = false;
         bool startsShadow = false, isOnlyOnce = false, silencesExisting = false, updates = false;
     } takeover; // import-database
     QString helpText;

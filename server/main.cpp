@@ -22,6 +22,7 @@
 #include "runtime/log.h"
 #include "runtime/migrateddatabase.h"
 #include "runtime/ownprogram.h"
+#include "runtime/restarthost.h"
 #include "runtime/secretkey.h"
 #include "runtime/serverruntime.h"
 #include "runtime/stopsignals.h"
@@ -85,12 +86,12 @@ QString addressOf(const mdash::ServerOptions &server, quint16 port)
 
 constexpr int startsAgain = -2, executesAgain = -3; // no exit status
 
-int serveOnce(mdash::ServerRuntime &runtime, const mdash::NodeOptions &options, const std::vector<int> &sockets,
-              mdash::StopSignals &signals)
+mdash::Result<int> serveOnce(mdash::ServerRuntime &runtime, const mdash::NodeOptions &options, const std::vector<int> &sockets,
+                             mdash::StopSignals &signals)
 {
     runtime.onMessage([](const QString &text) { print(text); });
     if (const auto started = runtime.start(sockets); !started)
-        return started.error().messageId == mdash::databaseMigratedAway ? startsAgain : reportFatal(started.error());
+        return started.error().messageId == mdash::databaseMigratedAway ? mdash::Result<int>(startsAgain) : tl::unexpected(started.error());
     QObject::connect(&signals, &mdash::StopSignals::stopRequested, &runtime, &mdash::ServerRuntime::drain);
     QObject::connect(&runtime, &mdash::ServerRuntime::drained, &runtime,
                      [&runtime] { QCoreApplication::exit(runtime.isRestarting() ? executesAgain : 0); });
@@ -108,7 +109,7 @@ int serveOnce(mdash::ServerRuntime &runtime, const mdash::NodeOptions &options, 
     return QCoreApplication::exec();
 }
 
-int serve(const mdash::NodeOptions &options, mdash::StopSignals &signals)
+mdash::Result<int> serve(const mdash::NodeOptions &options, mdash::StopSignals &signals)
 {
     if (mdash::failPointsAreOn)
         QTextStream(stderr) << "metrics-dashboard-server: MD_FAILPOINT is set, so this node will fail on purpose\n";
@@ -122,13 +123,13 @@ int serve(const mdash::NodeOptions &options, mdash::StopSignals &signals)
     for (mdash::NodeOptions present = options;;) {
         {
             mdash::ServerRuntime runtime(present);
-            if (const int status = serveOnce(runtime, present, sockets, signals); status != startsAgain)
+            if (auto status = serveOnce(runtime, present, sockets, signals); status != startsAgain)
                 return status;
             sockets = runtime.releaseSockets();
         }
         auto next = mdash::followDbMigrations(present);
         if (!next)
-            return reportFatal(next.error());
+            return tl::unexpected(next.error());
         qWarning(next->followedMoves == present.followedMoves ? "the database was recreated; restarting the node"
                                                               : "the database was migrated; restarting the node on the new database");
         present = *std::move(next);
@@ -138,13 +139,18 @@ int serve(const mdash::NodeOptions &options, mdash::StopSignals &signals)
 /// A stop signal wins over a rolling restart.
 int serveAndRestart(const mdash::NodeOptions &options, mdash::StopSignals &signals)
 {
-    if (const int status = serve(options, signals); status != executesAgain)
-        return status;
+    const auto status = serve(options, signals);
+    if (!status && mdash::isRestartedProgram())
+        mdash::recordFailedRestart(options, status.error());
+    if (status != executesAgain)
+        return status ? *status : reportFatal(status.error());
     if (!signals.unwatch())
         return 0;
     qWarning("restarting the node for a rolling restart");
     signals.releaseHangup();
-    return reportFatal(mdash::executeInstalledProgram());
+    const mdash::Error error = mdash::executeInstalledProgram();
+    mdash::recordFailedRestart(options, error);
+    return reportFatal(error);
 }
 
 int checkCluster(const mdash::NodeOptions &options)
@@ -164,7 +170,10 @@ int checkConfig(const mdash::Command &command, const mdash::NodeOptions &options
     const auto report = mdash::checkConfiguration(options, command.connects);
     if (!report)
         return reportFatal(report.error());
-    print(report->text());
+    const auto text = command.printsJson ? mdash::configReportJson(options, *report) : report->text();
+    if (!text)
+        return reportFatal(text.error());
+    print(*text);
     return command.isStrict && report->hasErrors() ? 1 : 0;
 }
 
@@ -311,7 +320,7 @@ int importDatabase(const mdash::Command &command, const mdash::NodeOptions &opti
     if (report.applied)
         audit(options, u"import-database"_s, u"other"_s);
     if (done || report.applied)
-        print(wanted.printsJson ? mdash::grafanaImportReportJson(report) : mdash::grafanaImportReportText(report));
+        print(command.printsJson ? mdash::grafanaImportReportJson(report) : mdash::grafanaImportReportText(report));
     return done ? 0 : reportFatal(done.error());
 }
 

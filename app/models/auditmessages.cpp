@@ -171,6 +171,7 @@ constexpr AuditWording auditWordings[] = {
     {"node", ".*/resume", QT_TRANSLATE_NOOP("AuditMessages", "%1 resumed %6")},
     {"node", ".*/cancel", QT_TRANSLATE_NOOP("AuditMessages", "%1 cancelled a query on the node %2")},
     {"node", ".*/retire", QT_TRANSLATE_NOOP("AuditMessages", "%1 retired %6")},
+    {"node", ".*/restart", QT_TRANSLATE_NOOP("AuditMessages", "%1 restarted %6")},
     {"cluster", ".*/restart", QT_TRANSLATE_NOOP("AuditMessages", "%1 started a rolling restart")},
     {"cluster", ".*/expected-nodes", QT_TRANSLATE_NOOP("AuditMessages", "%1 set the expected number of nodes")},
     {"cluster-check", "PUT .*", QT_TRANSLATE_NOOP("AuditMessages", "%1 marked %6 as handled elsewhere")},

@@ -9,7 +9,7 @@ for name in $(env | sed -n 's/^\(GF_[A-Za-z0-9_]*\)__FILE=..*/\1/p'); do
     [ -z "$(printenv "$name")" ] || continue
     file=$(printenv "${name}__FILE") || continue
     value=$(cat -- "$file") || { echo "${name}__FILE: expected a readable file, got \"$file\"" >&2; exit 1; }
-    export "$name=$value"
+    export "$name=$value" "MDASH_ORIGINAL_$name=" "MDASH_ORIGINAL_${name}__FILE=$file"
     unset "${name}__FILE"
 done
 
@@ -33,5 +33,7 @@ for argument; do
 done
 [ -z "$pending" ] || { echo "${pending%=}: expected a value, got none" >&2; exit 2; }
 
+# A rolling restart runs this script again, so that it rereads the files.
+export MDASH_LAUNCHER="$0" MDASH_LAUNCHER_ARGUMENTS=2
 export HOME="${GF_PATHS_HOME:-/usr/share/grafana}"
 exec metrics-dashboard-server --homepath="$HOME" --config="${GF_PATHS_CONFIG:-/etc/grafana/grafana.ini}" "$@"

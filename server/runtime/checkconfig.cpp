@@ -9,6 +9,7 @@
 #include "features/signin/settings/signinconfiguration.h"
 #include "features/signin/settings/signinwarnings.h"
 #include "platform/cluster/nodeidentity.h"
+#include "platform/cluster/nodesstore.h"
 #include "platform/http/httpserver.h"
 #include "platform/storage/foreigndatabase.h"
 #include "platform/storage/migrator.h"
@@ -27,11 +28,12 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-/// What the sign-in checks know of the database.
+/// What the checks know of the database.
 struct CheckedDatabase
 {
     StoredMethods methods;
     SignInAccounts accounts;
+    qint64 heartbeatAt = 0;
 };
 
 bool isMissingDatabaseFile(const DatabaseOptions &database)
@@ -43,7 +45,7 @@ Result<void> checkLocalFiles(const NodeOptions &options)
 {
     TRY(HttpServer::check(httpOptionsOf(options)));
     TRY(checkDataFolder(options.dataPath));
-    TRY(checkNodeIdentity(options.dataPath));
+    TRY(existingNodeId(options.dataPath));
     TRY(checkRequiredKey(options));
     if (options.database.kind == DatabaseKind::Sqlite && !isMissingDatabaseFile(options.database))
         TRY(ForeignDatabase::open(options.database));
@@ -72,6 +74,9 @@ Result<void> checkConnectedDatabase(const NodeOptions &configured, CheckedDataba
     if (!hasSchema)
         return {};
     TRY(checkClusterKey(*database, options));
+    const QString nodeId = TRY(existingNodeId(options.dataPath));
+    const auto node = TRY(NodesStore(*database).node(nodeId));
+    checked.heartbeatAt = node && node->isLive() ? node->heartbeatAt : 0;
     checked.methods = TRY(storedSignInMethods(options, *database));
     const bool hasStarted = TRY(OrganisationsStore(*database).hasAny());
     if (hasStarted)
@@ -163,6 +168,7 @@ Result<ConfigReport> checkConfiguration(const NodeOptions &options, bool connect
     if (connects && !isMissingDatabaseFile(options.database)) {
         TRY(checkConnectedDatabase(options, database));
         report.reached.append(u"the database"_s);
+        report.heartbeatAt = database.heartbeatAt;
     }
     const SignInSettings signIn = signInSettingsOf(settings, database.methods);
     for (const SignInWarning &warning : signInWarningsOf(settings, signIn, database.accounts))

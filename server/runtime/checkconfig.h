@@ -10,6 +10,7 @@ struct ConfigReport
 {
     ConfigNotices notices;
     QStringList reached; // with --connect
+    qint64 heartbeatAt = 0; // likewise, if the node of the data directory is running in that database
 
     [[nodiscard]] bool hasErrors() const;
     [[nodiscard]] QString text() const;

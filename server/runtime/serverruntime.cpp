@@ -25,7 +25,7 @@
 #include "runtime/nodeaddress.h"
 #include "runtime/nodefigures.h"
 #include "runtime/nodeschema.h"
-#include "runtime/ownprogram.h"
+#include "runtime/restarthost.h"
 #include "runtime/sharedsecretkey.h"
 #include "runtime/workergraph.h"
 
@@ -409,22 +409,21 @@ DatabaseAccess ServerRuntime::Private::databaseAccess() const
 
 void ServerRuntime::Private::prepareMaintenance(ServerRuntime &runtime, const QString &publicUrl)
 {
-    const auto setDraining = [this, &runtime](bool isWanted) {
+    RestartHost process = restartHostOf(options);
+    process.setDraining = [this, &runtime](bool isWanted) {
         QMetaObject::invokeMethod(&runtime, [this, isWanted] {
             isDrainedForRestart = isWanted;
             followDrainOrder();
         });
     };
-    const auto restart = [this, &runtime] {
+    process.restart = [this, &runtime] {
         QMetaObject::invokeMethod(&runtime, [this, &runtime] {
             if (!node.health.isEnding() && !std::exchange(isRestarting, true))
                 runtime.drain();
         });
     };
-    features->parts().get<MaintenanceNode>().setHost({database.kind == DatabaseKind::Sqlite ? QString() : publicUrl,
-                                                      options.dataPath,
-                                                      [this] { cluster->wake(); },
-                                                      {checkInstalledProgram, setDraining, restart}});
+    features->parts().get<MaintenanceNode>().setHost(
+        {database.kind == DatabaseKind::Sqlite ? QString() : publicUrl, options.dataPath, [this] { cluster->wake(); }, process});
 }
 
 void ServerRuntime::Private::prepareOutageMode(OutageHost host)

@@ -9,7 +9,7 @@ namespace mdash {
 
 // GET /api/cluster/tasks: the jobs that administrators started. Times are epoch ms by the database's clock.
 
-/// Settling: the node is ready again, and load balancers get time to notice.
+/// Settling: the node is ready again, and waits until the load balancer leads to it.
 enum class RestartPhase { Waiting, Checking, Draining, Drained, Restarting, Settling, Done };
 template<>
 inline constexpr auto names<RestartPhase> = std::array{
@@ -23,11 +23,18 @@ struct RestartStep
     RestartPhase phase = RestartPhase::Waiting;
     qint64 incarnation = 0; // of the process that is replaced
     QString version{}; // after the restart
+    // From the node's plan. A node of version 0.3.0 drops these when it updates the task.
+    QString digest{}, publicUrl{};
+    QStringList changedSettings{}, findings{};
+    bool isOnlyNode = false; // and the downtime is confirmed
 };
 template<>
 inline constexpr auto members<RestartStep> =
-    MemberList{member("nodeId", &RestartStep::nodeId), member("name", &RestartStep::name), member("phase", &RestartStep::phase),
-               sparse("incarnation", &RestartStep::incarnation), sparse("version", &RestartStep::version)};
+    MemberList{member("nodeId", &RestartStep::nodeId),       member("name", &RestartStep::name),
+               member("phase", &RestartStep::phase),         sparse("incarnation", &RestartStep::incarnation),
+               sparse("version", &RestartStep::version),     sparse("digest", &RestartStep::digest),
+               sparse("publicUrl", &RestartStep::publicUrl), sparse("changedSettings", &RestartStep::changedSettings),
+               sparse("findings", &RestartStep::findings),   sparse("onlyNode", &RestartStep::isOnlyNode)};
 
 struct TaskDetail
 {

@@ -26,6 +26,7 @@
 #include "api/people.h"
 #include "api/queryreports.h"
 #include "api/reports.h"
+#include "api/restartplan.h"
 #include "api/routereport.h"
 #include "api/signin.h"
 #include "api/sourcereports.h"
@@ -56,7 +57,7 @@ int main(int count, char *arguments[])
     types.add<SourceHealthReport, SourceUsage>();
     types.add<ClusterConnectivity, ClusterLive, NodeLogReport, NodeSettingsReport, NodeDiagnostics>();
     types.add<ClusterQueries, OutageReadiness, OutageStatus>();
-    types.add<SurvivalReport, ExpectedNodes, ClusterTaskList>();
+    types.add<SurvivalReport, ExpectedNodes, ClusterTaskList, RestartPlan, RestartRequest>();
     types.add<AlertShardsResponse, MetricReport, LicenceReport, NewLicence, LicenceRemoval, OrgUserReport, RouteReport>();
     types.add<LicencePreview, LicenceNodeStatusList, LicenceHistory, LicenceUsage>();
     types.add<ContentExport, ContentImport, ContentImportResult>();

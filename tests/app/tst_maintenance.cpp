@@ -47,11 +47,13 @@ private Q_SLOTS:
     void aRollingRestartGoesOnWithoutTheConsole()
     {
         {
-            const Started console({.name = u"one"_s, .nodes = {nodeUrl()}}, u"maintenance"_s);
+            const Started console({.name = u"one"_s, .nodes = {nodeUrl()}}, u"nodes"_s);
             QWidget &window = console.cluster->window();
-            WAIT_TO_SEE(window, u"Backup|"_s);
+            WAIT_TO_SEE(window, u"node-2"_s);
             press(window, u"Rolling restart…"_s);
-            press(window, u"Restart nodes"_s);
+            WAIT_TO_SEE(window, u"No setting changes."_s);
+            saveScreenshots(window, u"restart-plan"_s);
+            press(window, u"Restart now"_s);
             WAIT_TO_SEE(window, u"of 2 nodes restarted"_s);
             saveScreenshots(window, u"rolling-restart"_s);
         }

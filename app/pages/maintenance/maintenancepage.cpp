@@ -3,7 +3,6 @@
 #include "models/writerequests.h"
 #include "pages/maintenance/backupdownload.h"
 #include "pages/maintenance/taskrows.h"
-#include "widgets/banner.h"
 #include "widgets/card.h"
 #include "widgets/filechoice.h"
 #include "widgets/filterbar.h"
@@ -20,8 +19,8 @@ namespace mdash::console {
 
 MaintenancePage::MaintenancePage(ClusterClient &client, ClusterStatusFeed &statusFeed, Jobs &jobs, QWidget *parent)
     : Page({u"maintenance"_s, tr("Maintenance"), tr("System"), u"rotate-ccw"_s}, parent), m_client(client), m_statusFeed(statusFeed),
-      m_jobs(jobs), m_tasks(taskColumns()), m_periodic(periodicJobColumns()), m_prompt(new Banner(this)),
-      m_tasksView(new RowsView(m_tasks, this)), m_result(hintLabel({}, this)),
+      m_jobs(jobs), m_tasks(taskColumns()), m_periodic(periodicJobColumns()), m_tasksView(new RowsView(m_tasks, this)),
+      m_result(hintLabel({}, this)),
       m_backupHint(hintLabel(
           tr("Backups hold password hashes. To download them here, set [database] backup_api_enabled = true on all nodes."), this)),
       m_periodicView(new RowsView(m_periodic, this))
@@ -31,11 +30,6 @@ MaintenancePage::MaintenancePage(ClusterClient &client, ClusterStatusFeed &statu
     m_progressPoll.setSingleShot(true);
     m_progressPoll.setInterval(1s);
     connect(&m_progressPoll, &QTimer::timeout, this, &MaintenancePage::fetchTasks);
-    connect(m_prompt, &Banner::actionTriggered, this, [this] {
-        m_prompt->clear();
-        m_tasksView->setFocus();
-        submit(tr("Start a rolling restart"), u"/api/cluster/restart"_s);
-    });
     connect(&statusFeed, &ClusterStatusFeed::changed, this, [this] {
         if (const auto &cluster = m_statusFeed.cluster(); cluster && isVisible())
             m_periodic.setRows(periodicJobRows(cluster->jobs));
@@ -44,7 +38,6 @@ MaintenancePage::MaintenancePage(ClusterClient &client, ClusterStatusFeed &statu
 
 void MaintenancePage::createActions()
 {
-    m_restart = addAction(icon(u"rotate-ccw"_s), tr("Rolling restart…"), this, &MaintenancePage::confirmRestart);
     m_backUp = addAction(icon(u"download"_s), tr("Back up…"), this, &MaintenancePage::chooseBackupFile);
     m_cancel = addAction(icon(u"x"_s), tr("Cancel running job"), this,
                          [this] { submit(m_cancel->text(), u"/api/cluster/tasks/%1/cancel"_s.arg(m_runningId)); });
@@ -52,9 +45,9 @@ void MaintenancePage::createActions()
         const QString name = m_periodicView->selectedKeys().value(0);
         submit(tr("Start the job %1").arg(name), u"/api/cluster/jobs/%1/run"_s.arg(QString::fromLatin1(QUrl::toPercentEncoding(name))));
     });
-    for (QAction *action : {m_restart, m_backUp, m_cancel, m_runNow})
+    for (QAction *action : {m_backUp, m_cancel, m_runNow})
         changesCluster(action)->setEnabled(false);
-    for (QAction *action : {m_restart, m_backUp, m_cancel})
+    for (QAction *action : {m_backUp, m_cancel})
         addPageAction(action);
 }
 
@@ -74,7 +67,6 @@ void MaintenancePage::createLayout()
     m_backupHint->hide();
     auto *filter = new FilterBar(*m_periodicView, tr("Filter the background jobs"), this);
     filter->add(m_runNow);
-    body().addWidget(m_prompt);
     body().addWidget(m_backupHint);
     body().addWidget(m_tasksView, 1);
     body().addWidget(m_result);
@@ -102,7 +94,6 @@ void MaintenancePage::showTasks(const ClusterTaskList &list)
     const qint64 id = running == list.tasks.end() ? 0 : running->id;
     if (std::exchange(m_runningId, id) != id && m_tasksView->selectKey(QString::number(id)))
         m_tasksView->expand(m_tasksView->currentIndex());
-    m_restart->setEnabled(id == 0);
     m_backUp->setEnabled(id == 0 && list.backupAllowed);
     m_cancel->setEnabled(id != 0);
     m_backupHint->setVisible(!list.backupAllowed);
@@ -118,14 +109,6 @@ void MaintenancePage::showSelected()
 {
     m_result->setText(m_tasksView->selectedValues().value(0).toString());
     m_runNow->setEnabled(!m_periodicView->selectedKeys().isEmpty());
-}
-
-void MaintenancePage::confirmRestart()
-{
-    m_prompt->confirm(
-        tr("Restart all nodes, one at a time?"),
-        tr("Each node checks its configuration, drains, and starts the installed program again. The job stops at the first failure, and goes on if you close the console."),
-        tr("Restart nodes"));
 }
 
 void MaintenancePage::chooseBackupFile()

@@ -11,7 +11,7 @@ namespace mdash::console {
 
 class RowsView;
 
-/// Starts rolling restarts and backups, and lists the jobs of the whole cluster.
+/// Starts backups, and lists the jobs of the whole cluster.
 class MaintenancePage final : public Page
 {
     Q_OBJECT
@@ -28,7 +28,6 @@ private:
     void fetchTasks();
     void showTasks(const ClusterTaskList &list);
     void showSelected();
-    void confirmRestart();
     void chooseBackupFile();
     void submit(const QString &title, const QString &path);
 
@@ -36,11 +35,10 @@ private:
     ClusterStatusFeed &m_statusFeed;
     Jobs &m_jobs;
     KeyedModel m_tasks, m_periodic;
-    Banner *m_prompt;
     RowsView *m_tasksView;
     QLabel *m_result, *m_backupHint;
     RowsView *m_periodicView;
-    QAction *m_restart = nullptr, *m_backUp = nullptr, *m_cancel = nullptr, *m_runNow = nullptr;
+    QAction *m_backUp = nullptr, *m_cancel = nullptr, *m_runNow = nullptr;
     QTimer m_progressPoll;
     qint64 m_runningId = 0;
 };

@@ -44,6 +44,18 @@ QString restartPhaseText(const RestartStep &step)
     return {};
 }
 
+QString restartStepText(const RestartStep &step)
+{
+    QStringList parts{restartPhaseText(step)};
+    if (step.phase == RestartPhase::Done)
+        parts.append(step.publicUrl.isEmpty() ? TaskRows::tr("Not checked from outside")
+                                              : TaskRows::tr("Responded through %1").arg(step.publicUrl));
+    if (!step.changedSettings.isEmpty())
+        parts.append(TaskRows::tr("Changes: %1").arg(step.changedSettings.join(u", "_s)));
+    parts.removeAll(QString());
+    return (parts + step.findings).join(u" · "_s);
+}
+
 QString taskResultText(const ClusterTask &task)
 {
     const TaskDetail &detail = task.detail;
@@ -52,11 +64,15 @@ QString taskResultText(const ClusterTask &task)
         parts.append(TaskRows::tr("%1 of %2 nodes restarted")
                          .arg(std::ranges::count(detail.steps, RestartPhase::Done, &RestartStep::phase))
                          .arg(detail.steps.size()));
+    QStringList findings;
+    for (const RestartStep &step : detail.steps)
+        findings += step.findings;
+    findings.removeDuplicates();
     if (detail.bytes > 0)
         parts.append(QLocale().formattedDataSize(detail.bytes));
     if (!detail.message.isEmpty())
         parts.append(serverText(detail.message));
-    return parts.join(u" · "_s);
+    return (parts + findings).join(u" · "_s);
 }
 
 Cell jobTimeCell(qint64 time)
@@ -99,9 +115,9 @@ std::vector<Row> taskRows(const std::vector<ClusterTask> &tasks)
                                      {},
                                      {},
                                      taskStateCell(step.phase == RestartPhase::Waiting ? QString() : started),
-                                     {restartPhaseText(step)}},
+                                     {restartStepText(step)}},
                                     {},
-                                    result});
+                                    restartStepText(step)});
         }
         rows.push_back(std::move(row));
     }

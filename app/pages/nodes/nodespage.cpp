@@ -8,6 +8,7 @@
 #include "pages/nodes/connectivitytab.h"
 #include "pages/nodes/logtab.h"
 #include "pages/nodes/metricstab.h"
+#include "pages/nodes/restartprompt.h"
 #include "widgets/banner.h"
 #include "widgets/buttons.h"
 #include "widgets/filechoice.h"
@@ -48,9 +49,10 @@ Badge nodesBadge(const ClusterReport &cluster)
 NodesPage::NodesPage(ClusterClient &client, ClusterStatusFeed &statusFeed, Jobs &jobs, QWidget *parent)
     : Page({u"nodes"_s, tr("Nodes"), {}, u"server"_s}, parent), m_client(client), m_statusFeed(statusFeed), m_jobs(jobs),
       m_nodes(nodeColumns()), m_prompt(new Banner(this)), m_view(new RowsView(m_nodes, this)), m_tabs(new QTabWidget(this)),
-      m_metrics(new MetricsTab(client, this))
+      m_metrics(new MetricsTab(client, this)), m_restartPrompt(new RestartPrompt(client, jobs, this))
 {
     auto *bar = new FilterBar(*m_view, tr("Filter the nodes"), this);
+    createRestartActions(*bar);
     createActions(*bar);
     createTabs();
     m_view->setWideColumn(0);
@@ -61,6 +63,7 @@ NodesPage::NodesPage(ClusterClient &client, ClusterStatusFeed &statusFeed, Jobs 
     body().addWidget(bar);
     body().addWidget(m_view);
     body().addWidget(m_tabs, 1);
+    body().addWidget(m_restartPrompt, 1);
     connect(&statusFeed, &ClusterStatusFeed::changed, this, &NodesPage::follow);
     connect(m_prompt, &Banner::actionTriggered, this, [this] { submit(u"drain"_s, tr("Drain %1")); });
     connect(m_prompt, &Banner::cancelled, m_view, qOverload<>(&QWidget::setFocus));
@@ -93,6 +96,25 @@ void NodesPage::createActions(FilterBar &bar)
     addPageAction(reload);
     for (QAction *action : {m_drain, m_resume, m_diagnostics})
         bar.add(action);
+}
+
+void NodesPage::createRestartActions(FilterBar &bar)
+{
+    m_restart = changesCluster(addAction(icon(u"rotate-ccw"_s), tr("Restart…"), this, [this] {
+        if (const MemberReport *node = selected())
+            m_restartPrompt->open(node->id);
+    }));
+    bar.add(m_restart);
+    addPageAction(changesCluster(addAction(icon(u"rotate-ccw"_s), tr("Rolling restart…"), this, [this] { m_restartPrompt->open({}); })));
+    connect(m_restartPrompt, &RestartPrompt::openChanged, this, [this](bool isOpen) {
+        m_prompt->clear();
+        m_tabs->setVisible(!isOpen);
+        m_view->setFocus();
+    });
+    connect(m_restartPrompt, &RestartPrompt::started, this, [this] {
+        if (isVisible())
+            Q_EMIT pageRequested(u"maintenance"_s, {});
+    });
 }
 
 void NodesPage::createTabs()
@@ -180,6 +202,7 @@ void NodesPage::showSelected()
     const MemberReport *node = selected();
     m_drain->setEnabled(node && node->state == "ready"_L1);
     m_resume->setEnabled(node && node->state == "draining"_L1);
+    m_restart->setEnabled(node && (node->state == "ready"_L1 || node->state == "draining"_L1));
     m_diagnostics->setEnabled(node != nullptr);
     m_tabs->setEnabled(node != nullptr);
     refreshTab();

@@ -10,6 +10,7 @@ namespace mdash::console {
 
 class FilterBar;
 class MetricsTab;
+class RestartPrompt;
 class RowsView;
 
 /// The table of nodes with their actions, and detail tabs for the selected node.
@@ -31,6 +32,7 @@ protected:
 
 private:
     void createActions(FilterBar &bar);
+    void createRestartActions(FilterBar &bar);
     void createTabs();
     void follow();
     void selectRequested();
@@ -48,7 +50,8 @@ private:
     RowsView *m_view;
     QTabWidget *m_tabs;
     MetricsTab *m_metrics;
-    QAction *m_drain = nullptr, *m_resume = nullptr, *m_diagnostics = nullptr;
+    RestartPrompt *m_restartPrompt;
+    QAction *m_restart = nullptr, *m_drain = nullptr, *m_resume = nullptr, *m_diagnostics = nullptr;
     QString m_pendingSelection; // name of the node to select once the table is loaded
 };
 

@@ -3,7 +3,9 @@
 #include "api/describedjson.h"
 #include "base/try.h"
 #include "features/maintenance/tasks/backupdownload.h"
+#include "features/maintenance/tasks/restartplan.h"
 #include "features/operations/health/healthfeature.h"
+#include "features/operations/nodes/clusterrpc.h"
 #include "platform/cluster/eventbus.h"
 #include "platform/cluster/nodesstore.h"
 #include "platform/storage/databasegate.h"
@@ -23,6 +25,17 @@ MaintenanceNode::MaintenanceNode(NodeBase &node, Dependencies deps) : m_node(nod
             json.member(NetworkProbe::identityField, cipher.seal(PeerCipher::Message::Identity, challenge, m_node.nodeId.toStdString()));
         return other(header, json);
     };
+    deps.get<ClusterRpc>().setHandler(ClusterRequest::Kind::RestartPlan, [this](const ClusterRequest &, const RespondCallback &respond) {
+        runInBackground([this, respond] { respond(jsonOf(m_restart.plan())); });
+    });
+}
+
+void MaintenanceNode::runInBackground(std::function<void()> work)
+{
+    const std::lock_guard lock(m_mutex);
+    std::erase_if(m_background, [](const std::future<void> &each) { return each.wait_for(0s) == std::future_status::ready; });
+    if (!m_isStopping)
+        m_background.push_back(std::async(std::launch::async, std::move(work)));
 }
 
 void MaintenanceNode::follow(EventBus &bus)
@@ -42,12 +55,13 @@ void MaintenanceNode::stop()
     m_isStopping = true;
     m_monitor.stop();
     const std::lock_guard lock(m_mutex);
-    m_downloads.clear();
+    m_background.clear();
 }
 
 void MaintenanceNode::report(JsonWriter &heartbeat) const
 {
-    heartbeat.member(restartableField, true).member("publicUrl", m_host.publicUrl).rawMember("network", jsonOf(m_monitor.network()));
+    heartbeat.member(restartableField, true).member(plansRestartField, true);
+    heartbeat.member("publicUrl", m_host.publicUrl).rawMember("network", jsonOf(m_monitor.network()));
 }
 
 void MaintenanceNode::tick()
@@ -100,10 +114,7 @@ Result<void> MaintenanceNode::followTask(Database &database)
 std::shared_ptr<BodyStream> MaintenanceNode::download(const ClusterTask &task)
 {
     auto stream = std::make_shared<BodyStream>();
-    const std::lock_guard lock(m_mutex);
-    std::erase_if(m_downloads, [](const std::future<void> &each) { return each.wait_for(0s) == std::future_status::ready; });
-    m_downloads.push_back(std::async(std::launch::async, sendBackup, BackupDownload{m_node.database, m_host.dataDirectory, task, stream},
-                                     std::cref(m_isStopping)));
+    runInBackground([this, task, stream] { sendBackup({m_node.database, m_host.dataDirectory, task, stream}, m_isStopping); });
     return stream;
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "features/maintenance/checks/survivalmonitor.h"
+#include "features/maintenance/tasks/restartroutes.h"
 #include "features/maintenance/tasks/rollingrestart.h"
 #include "platform/feature/part.h"
 #include "platform/feature/partlist.h"
@@ -25,7 +26,7 @@ struct MaintenanceHost
 class MaintenanceNode final : public NodePartWithWorker<MaintenanceWorker>
 {
 public:
-    using Dependencies = Uses<HealthNode, OutageNode>; // it adds to the /readyz fields of the latter
+    using Dependencies = Uses<HealthNode, ClusterRpc, OutageNode>; // it adds to the /readyz fields of the last
     MaintenanceNode(NodeBase &node, Dependencies deps);
 
     /// Call before the node joins its cluster.
@@ -42,6 +43,8 @@ public:
     void report(JsonWriter &heartbeat) const override;
 
 private:
+    /// On a thread of its own, for which stop() waits.
+    void runInBackground(std::function<void()> work);
     void runRound(Database &database);
     Result<void> followTask(Database &database);
 
@@ -49,19 +52,20 @@ private:
     MaintenanceHost m_host;
     PostTo<Worker> m_post;
     SurvivalMonitor m_monitor{m_node};
-    RollingRestart m_restart{m_node, m_host.process}; // used by the round, and by tick() between rounds
+    RollingRestart m_restart{m_node, m_host.process, m_monitor}; // used by the round, and by tick() between rounds
     QDeadlineTimer m_nextRound{0};
     std::atomic<bool> m_isStarted{false}, m_isStopping{false}, m_isRoundWanted{false}, m_isInRound{false};
 
     std::mutex m_mutex;
-    std::vector<std::future<void>> m_downloads; // guarded by m_mutex
+    std::vector<std::future<void>> m_background; // guarded by m_mutex
 };
 
 struct MaintenanceWorker final : WorkerPart
 {
-    using Dependencies = Uses<MaintenanceNode>;
+    using Dependencies = Uses<MaintenanceNode, ClusterRpc>;
     MaintenanceWorker(WorkerBase &worker, Dependencies deps)
-        : database(worker.database), m_node(worker.node), m_maintenance(deps.get<MaintenanceNode>())
+        : database(worker.database), m_node(worker.node), m_maintenance(deps.get<MaintenanceNode>()),
+          m_restarts(worker, deps.get<ClusterRpc>())
     {}
     void declare(Router &router) override;
 
@@ -72,13 +76,13 @@ private:
     Result<Response> setHandled(const Request &request, const Principal &caller);
     Result<Response> setExpectedNodes(const Request &request, const Principal &caller);
     Result<Response> tasks(const Request &request, const Principal &caller);
-    Result<Response> restart(const Request &request, const Principal &caller);
     Result<Response> backUp(const Request &request, const Principal &caller);
     Result<Response> cancel(const Request &request, const Principal &caller);
     [[nodiscard]] bool allowsBackup() const;
 
     const NodeBase &m_node;
     MaintenanceNode &m_maintenance;
+    RestartRoutes m_restarts;
 };
 
 } // namespace mdash

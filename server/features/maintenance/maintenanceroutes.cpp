@@ -3,7 +3,6 @@
 #include "api/describedjson.h"
 #include "base/try.h"
 #include "features/maintenance/checks/survivalreport.h"
-#include "features/operations/dbmigration/dbmigrationstore.h"
 #include "platform/cluster/nodesstore.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -22,8 +21,7 @@ void MaintenanceWorker::declare(Router &router)
         {Method::Put, "/api/cluster/expected-nodes", writes, Effect::command("cluster"), 1_KiB, handler(this, &Self::setExpectedNodes)});
     router.add({Method::Get, "/api/cluster/tasks", reads, 0, handler(this, &Self::tasks)}, OnCopy::Never);
     router.add({Method::Post, "/api/cluster/tasks/:id/cancel", writes, Effect::command("job", "id"), 1_KiB, handler(this, &Self::cancel)});
-    router.add(
-        {Method::Post, "/api/cluster/restart", Access::serverAdmin(), Effect::command("cluster"), 1_KiB, handler(this, &Self::restart)});
+    m_restarts.declare(router);
     router.add({Method::Post, "/api/admin/database/backup", Access::serverAdmin(), Effect::command("database"), 1_KiB,
                 handler(this, &Self::backUp)});
 }
@@ -70,16 +68,6 @@ Result<Response> MaintenanceWorker::tasks(const Request &, const Principal &)
 {
     auto latest = TRY(TasksStore(database).latest());
     return Response::json(jsonOf(ClusterTaskList{std::move(latest), allowsBackup()}));
-}
-
-Result<Response> MaintenanceWorker::restart(const Request &, const Principal &caller)
-{
-    const StoredDbMigration migration = TRY(DbMigrationStore(database).find());
-    if (migration.state == StoredDbMigration::State::Copying)
-        return fail(ErrorCode::Conflict, userText("restart.migrating", u"A database migration is in progress; wait for it or cancel it"_s));
-    const auto steps = TRY(NodesStore(database).state().and_then(planRestart));
-    const ClusterTask task = TRY(TasksStore(database).begin(ClusterTask::restart, caller.login, {.steps = steps}));
-    return Response::json(jsonOf(task), 202);
 }
 
 Result<Response> MaintenanceWorker::backUp(const Request &, const Principal &caller)

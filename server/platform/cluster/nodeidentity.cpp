@@ -59,9 +59,9 @@ Result<NodeIdentity> renewNodeIdentity(const QString &dataFolder)
     return makeNodeId(idFile(dataFolder)).map([&](const QString &nodeId) { return NodeIdentity{nodeId, hostIdOf(dataFolder)}; });
 }
 
-Result<void> checkNodeIdentity(const QString &dataFolder)
+Result<QString> existingNodeId(const QString &dataFolder)
 {
-    return QFile::exists(idFile(dataFolder)) ? readNodeId(idFile(dataFolder)).map([](const QString &) {}) : Result<void>();
+    return QFile::exists(idFile(dataFolder)) ? readNodeId(idFile(dataFolder)) : QString();
 }
 
 } // namespace mdash

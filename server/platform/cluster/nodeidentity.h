@@ -19,7 +19,7 @@ struct NodeIdentity
 /// Makes a new identity instead of the one in @p dataFolder: the folder is a copy of one that is in use elsewhere.
 [[nodiscard]] Result<NodeIdentity> renewNodeIdentity(const QString &dataFolder);
 
-/// Fails as loadNodeIdentity() would for an existing file, but creates none.
-[[nodiscard]] Result<void> checkNodeIdentity(const QString &dataFolder);
+/// Fails as loadNodeIdentity() would for an existing file, but creates none. Empty if there is none.
+[[nodiscard]] Result<QString> existingNodeId(const QString &dataFolder);
 
 } // namespace mdash

@@ -226,6 +226,12 @@ Result<bool> NodesStore::markLost(const ClusterNode &node)
     });
 }
 
+Result<void> NodesStore::markUnreturned(const QString &nodeId)
+{
+    return m_database.executePublishing(
+        {u"node"_s, nodeId}, u"UPDATE cluster_node SET ended = 'lost', detail = '{}' WHERE node_id = ? AND state = 'gone'"_s, {nodeId});
+}
+
 Result<bool> NodesStore::openFinding(const QString &id, const QString &node, const UserText &text)
 {
     return m_database.transact([&](Transaction &) -> Result<bool> {

@@ -54,6 +54,8 @@ public:
 
     /// Notes that a node has not been heard of. True if this call did it; no effect if the node has come back.
     Result<bool> markLost(const ClusterNode &node);
+    /// A node that has stopped on request, but should have started again, counts as lost. No effect if it is running.
+    Result<void> markUnreturned(const QString &nodeId);
     /// True if this call opened or closed the finding; @p subject is for the history.
     Result<bool> openFinding(const QString &id, const QString &node, const UserText &text);
     Result<bool> closeFinding(const QString &id, const QString &node);

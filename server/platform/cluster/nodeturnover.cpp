@@ -11,12 +11,6 @@ namespace {
 constexpr Millis stoppedNodeListedFor = std::chrono::minutes(10);
 constexpr Millis stoppedNodeReplacedWithin = std::chrono::minutes(1); // later, the cluster counts as scaled down
 
-bool reportsFlag(const ClusterNode &node, std::string_view flag)
-{
-    const auto detail = JsonDocument::parse(node.detail.toStdString());
-    return detail && detail->root()[flag].boolean();
-}
-
 bool hasNeverServed(const ClusterNode &node)
 {
     const auto detail = JsonDocument::parse(node.detail.toStdString());
@@ -55,6 +49,12 @@ void removeReplaced(std::vector<ClusterNode> &nodes, const std::vector<NodesStor
 }
 
 } // namespace
+
+bool reportsFlag(const ClusterNode &node, std::string_view flag)
+{
+    const auto detail = JsonDocument::parse(node.detail.toStdString());
+    return detail && detail->root()[flag].boolean();
+}
 
 bool isShuttingDown(const ClusterNode &node)
 {

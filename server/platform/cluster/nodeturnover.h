@@ -6,6 +6,8 @@ namespace mdash {
 
 // Containers are replaced by new nodes with other names and ids. These functions tell that from a failure.
 
+/// The node's last heartbeat has this field, and it is true.
+[[nodiscard]] bool reportsFlag(const ClusterNode &node, std::string_view flag);
 /// The node's last heartbeat said that it was asked to exit.
 [[nodiscard]] bool isShuttingDown(const ClusterNode &node);
 /// The node's provisioning files have just changed, so they may differ from those of the other nodes.

@@ -51,7 +51,7 @@ Error cannotListen(const tcp::endpoint &endpoint, const error_code &error)
 }
 
 /// Sockets that share a port would share it with another program's as well: see first that nobody listens there.
-error_code probe(const tcp::endpoint &endpoint)
+error_code probe(const tcp::endpoint &endpoint, bool sharesPort = false)
 {
     asio::io_context io;
     tcp::acceptor acceptor(io);
@@ -60,6 +60,7 @@ error_code probe(const tcp::endpoint &endpoint)
     if (error)
         return error;
     acceptor.set_option(tcp::acceptor::reuse_address(true), error);
+    acceptor.set_option(asio::detail::socket_option::boolean<SOL_SOCKET, SO_REUSEPORT>(sharesPort), error);
     acceptor.bind(endpoint, error);
     return error;
 }
@@ -133,6 +134,15 @@ Result<void> HttpServer::check(const HttpOptions &options)
         return checkUnixSocket(*options.socket);
     const auto endpoint = endpointOf(options).map([](const tcp::endpoint &) {});
     return endpoint && options.useTls ? makeTlsContext(options.tls).map([](const auto &) {}) : endpoint;
+}
+
+Result<void> HttpServer::tryAddress(const HttpOptions &options, bool isOwnPort)
+{
+    if (options.socket)
+        return listenOnUnixSocket(*options.socket, 0).map([&](const auto &) { QFile::remove(options.socket->path); });
+    const tcp::endpoint endpoint = TRY(endpointOf(options));
+    const error_code error = probe(endpoint, isOwnPort);
+    return error ? tl::unexpected(cannotListen(endpoint, error)) : Result<void>();
 }
 
 Result<void> HttpServer::start()

@@ -27,6 +27,8 @@ public:
 
     /// What start() would refuse without listening: the address, the certificate.
     [[nodiscard]] static Result<void> check(const HttpOptions &options);
+    /// Binds the address of @p options, and releases it. With @p isOwnPort, this process's own listeners are no obstacle.
+    [[nodiscard]] static Result<void> tryAddress(const HttpOptions &options, bool isOwnPort);
     /// Binds and answers what needs no worker; other requests get 503 until serve(). Fails with InvalidInput (address, certificate) or Conflict (the port is in use).
     [[nodiscard]] Result<void> start();
     /// In place of start(): goes on with what releaseSockets() of a server with the same options gave, and holds back for @p time.

@@ -1,11 +1,10 @@
 #include "features/maintenance/checks/networkprobe.h"
 
 #include "api/describedjson.h"
+#include "features/maintenance/checks/certificatefacts.h"
 #include "model/failurereason.h"
 #include "platform/crypto/random.h"
 #include "platform/work/executor.h"
-
-#include <openssl/pem.h>
 
 using namespace Qt::Literals::StringLiterals;
 using namespace std::chrono_literals;
@@ -18,17 +17,6 @@ constexpr Millis probeInterval = 2s, probeTimeout = 2s;
 constexpr Millis surveyInterval = 15s, seenBehindBalancerFor = 50s; // a survey sends enough requests to meet each node
 constexpr Millis peerProbeInterval = 30s;
 constexpr qsizetype surveyRequestsPerNode = 3, mostSurveyRequests = 24;
-
-/// In epoch ms, or 0 if @p pem is no certificate.
-qint64 certificateExpiryOf(const std::string &pem)
-{
-    if (pem.empty())
-        return 0;
-    const std::unique_ptr<BIO, decltype(&BIO_free)> text(BIO_new_mem_buf(pem.c_str(), -1), BIO_free);
-    const std::unique_ptr<X509, decltype(&X509_free)> certificate(PEM_read_bio_X509(text.get(), nullptr, nullptr, nullptr), X509_free);
-    std::tm time{};
-    return certificate && ASN1_TIME_to_tm(X509_get0_notAfter(certificate.get()), &time) == 1 ? timegm(&time) * 1'000 : 0;
-}
 
 } // namespace
 
@@ -47,6 +35,20 @@ NetworkReport NetworkProbe::report() const
 {
     const std::lock_guard lock(m_mutex);
     return m_report;
+}
+
+QStringList NetworkProbe::survey(const QString &url)
+{
+    std::unique_lock lock(m_mutex);
+    std::vector<CheckedNode> nodes = m_nodes;
+    lock.unlock();
+    nodes.push_back({.id = m_nodeId, .network = NetworkReport()}); // it may not have read its own heartbeat yet
+    QStringList ids;
+    for (const Responder &responder : identify(QStringList(mostSurveyRequests, url), nodes, true)) {
+        if (responder.nodeId && responder.isReady && !ids.contains(*responder.nodeId))
+            ids.append(*responder.nodeId);
+    }
+    return ids;
 }
 
 void NetworkProbe::run()
@@ -70,7 +72,7 @@ void NetworkProbe::probePublicUrl(const std::vector<CheckedNode> &nodes, Network
 {
     const bool isSurvey = m_failedRounds == 1 || m_nextSurvey.hasExpired();
     const qsizetype requests = isSurvey ? std::min<qsizetype>(surveyRequestsPerNode * std::ssize(nodes), mostSurveyRequests) : 1;
-    const std::vector<Responder> responders = identify(QStringList(requests, m_publicUrl), nodes);
+    const std::vector<Responder> responders = identify(QStringList(requests, m_publicUrl), nodes, true);
     if (isSurvey) {
         m_nextSurvey.setRemainingTime(surveyInterval);
         report.certificateExpiresAt = 0;
@@ -81,8 +83,10 @@ void NetworkProbe::probePublicUrl(const std::vector<CheckedNode> &nodes, Network
             m_failedRounds = 0;
             m_seenUntil[*responder.nodeId].setRemainingTime(seenBehindBalancerFor);
         }
-        if (const qint64 time = certificateExpiryOf(responder.certificate); time > 0)
+        if (const auto certificate = certificateFactsOf(responder.certificate, QUrl(m_publicUrl))) {
+            const qint64 time = certificate->expiresAt;
             report.certificateExpiresAt = report.certificateExpiresAt == 0 ? time : std::min(time, report.certificateExpiresAt);
+        }
     }
     m_seenUntil.removeIf([](QMap<QString, QDeadlineTimer>::iterator seen) { return seen->hasExpired(); });
     report.behindPublicUrl = m_seenUntil.keys();
@@ -101,7 +105,7 @@ void NetworkProbe::probePeers(std::vector<CheckedNode> peers, NetworkReport &rep
     QStringList urls;
     for (const CheckedNode &peer : peers)
         urls.append(peer.url);
-    const std::vector<Responder> responders = identify(urls, peers);
+    const std::vector<Responder> responders = identify(urls, peers, false);
     report.reachedPeers = report.unreachedPeers = {};
     for (std::size_t i = 0; i < peers.size(); ++i)
         (responders[i].nodeId.value_or(QString()) == peers[i].id ? report.reachedPeers : report.unreachedPeers).append(peers[i].id);
@@ -109,7 +113,7 @@ void NetworkProbe::probePeers(std::vector<CheckedNode> peers, NetworkReport &rep
 }
 
 /// Certificates are not verified, because nodes need not trust the users' CA. The sealed id proves who responded.
-std::vector<NetworkProbe::Responder> NetworkProbe::identify(const QStringList &urls, const std::vector<CheckedNode> &nodes)
+std::vector<NetworkProbe::Responder> NetworkProbe::identify(const QStringList &urls, const std::vector<CheckedNode> &nodes, bool isPublic)
 {
     const std::string challenge = randomAlphanumeric(24);
     std::vector<QFuture<Result<EgressResponse>>> pending;
@@ -121,14 +125,14 @@ std::vector<NetworkProbe::Responder> NetworkProbe::identify(const QStringList &u
                                          .tlsSkipVerify = true,
                                          .isUnwanted = m_isStopping,
                                          .logsFailure = false,
-                                         .proxy = url == m_publicUrl ? std::nullopt : std::optional(OutboundProxy()),
+                                         .proxy = isPublic || url == m_publicUrl ? std::nullopt : std::optional(OutboundProxy()),
                                          .inspectsConnection = true}));
     }
     std::vector<Responder> responders;
     for (auto &future : pending) {
         future.waitForFinished();
         const auto response = takeResultOf(future);
-        responders.push_back(response ? Responder{nodeIdIn(*response, challenge, nodes), response->certificate}
+        responders.push_back(response ? Responder{nodeIdIn(*response, challenge, nodes), response->certificate, response->status == 200}
                                       : Responder{tl::unexpected(response.error())});
     }
     return responders;

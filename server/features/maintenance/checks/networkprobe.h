@@ -23,18 +23,21 @@ public:
     /// Nothing is probed before the first call.
     void setNodes(const std::vector<CheckedNode> &nodes);
     [[nodiscard]] NetworkReport report() const;
+    /// The ids of the nodes that respond at @p url now, and are ready. Blocks for up to 2 s.
+    [[nodiscard]] QStringList survey(const QString &url);
 
 private:
     struct Responder
     {
         Result<QString> nodeId; // empty for a node of an earlier release
         std::string certificate{};
+        bool isReady = false;
     };
 
     void run();
     void probePublicUrl(const std::vector<CheckedNode> &nodes, NetworkReport &report);
     void probePeers(std::vector<CheckedNode> peers, NetworkReport &report);
-    std::vector<Responder> identify(const QStringList &urls, const std::vector<CheckedNode> &nodes);
+    std::vector<Responder> identify(const QStringList &urls, const std::vector<CheckedNode> &nodes, bool isPublic);
     [[nodiscard]] Result<QString> nodeIdIn(const EgressResponse &response, const std::string &challenge,
                                            const std::vector<CheckedNode> &nodes) const;
 

@@ -33,6 +33,7 @@ void SurvivalMonitor::start(const QString &publicUrl, const std::function<void()
 
 void SurvivalMonitor::stop()
 {
+    const std::lock_guard surveys(m_surveys);
     std::unique_ptr<NetworkProbe> probe; // joined after the lock is released
     const std::lock_guard lock(m_mutex);
     probe.swap(m_probe);
@@ -70,6 +71,21 @@ NetworkReport SurvivalMonitor::network() const
 {
     const std::lock_guard lock(m_mutex);
     return m_probe ? m_probe->report() : NetworkReport();
+}
+
+QString SurvivalMonitor::publicUrl() const
+{
+    const std::lock_guard lock(m_mutex);
+    return m_publicUrl;
+}
+
+QStringList SurvivalMonitor::survey(const QString &url) const
+{
+    const std::shared_lock surveys(m_surveys);
+    std::unique_lock lock(m_mutex);
+    NetworkProbe *const probe = m_probe.get();
+    lock.unlock();
+    return probe && !url.isEmpty() ? probe->survey(url) : QStringList();
 }
 
 void SurvivalMonitor::publish()

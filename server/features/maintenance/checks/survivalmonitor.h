@@ -5,6 +5,8 @@
 #include <prometheus/family.h>
 #include <prometheus/gauge.h>
 
+#include <shared_mutex>
+
 namespace mdash {
 
 struct NodeBase;
@@ -21,6 +23,10 @@ public:
     /// Call every second. Without updates, the checks become unknown.
     void publish();
     [[nodiscard]] NetworkReport network() const;
+    /// Empty if it is not probed.
+    [[nodiscard]] QString publicUrl() const;
+    /// See NetworkProbe::survey().
+    [[nodiscard]] QStringList survey(const QString &url) const;
 
 private:
     void warnOfUnreachedPeers(const SurvivalFacts &facts);
@@ -28,6 +34,7 @@ private:
     NodeBase &m_node;
     prometheus::Family<prometheus::Gauge> &m_gauges;
 
+    mutable std::shared_mutex m_surveys; // stop() waits for them; locked before m_mutex
     mutable std::mutex m_mutex; // guards the members below
     QString m_publicUrl;
     std::function<void()> m_sendHeartbeat;

@@ -1,107 +1,106 @@
 #include "features/maintenance/tasks/restartplan.h"
 
-#include "base/json.h"
+#include "base/commontexts.h"
 #include "base/try.h"
+#include "features/maintenance/tasks/restartsteps.h"
 #include "platform/cluster/nodeturnover.h"
 
-#include <algorithm>
-
 using namespace Qt::Literals::StringLiterals;
-using namespace std::chrono_literals;
 
 namespace mdash {
 
 namespace {
 
-constexpr Millis restartPhaseTimeout = 2min, longestDrainDelay = 5min;
-
-/// A killed node looks ready until its heartbeat expires, so only a heartbeat from @p since on counts.
-bool hasOtherReadyNode(const ClusterState &cluster, const QString &nodeId, qint64 since)
+bool hasOnlyOneNode(const ClusterState &cluster)
 {
-    return std::ranges::any_of(cluster.nodes, [&](const ClusterNode &node) {
-        return node.id != nodeId && node.state == NodeState::Ready && node.heartbeatAt >= since;
-    });
+    return std::ranges::count_if(cluster.nodes, &ClusterNode::isLive) == 1;
 }
 
-Result<void> requireOtherReadyNode(const ClusterState &cluster, const RestartStep &step)
+NodeRestartPlan uncheckedPlanOf(const ClusterNode &node)
 {
-    if (hasOtherReadyNode(cluster, step.nodeId, cluster.now - overdueHeartbeat.count()))
-        return {};
-    return fail(ErrorCode::Conflict,
-                userText("restart.lastNode", u"%1 is not restarted, because no other node is ready to take over."_s, step.name));
-}
-
-tl::unexpected<Error> restartInterrupted(const RestartStep &step)
-{
-    return fail(ErrorCode::Conflict,
-                userText("restart.interrupted", u"%1 stopped or lost the database during the rolling restart."_s, step.name));
+    NodeRestartPlan plan;
+    if (plansOwnRestart(node))
+        plan.refusal = userText("restart.noResponse", u"It did not respond to the check. Try again."_s);
+    else
+        plan.notes.append(
+            userText("restart.olderNode", u"Its version checks only whether it would start, and only when its turn comes."_s));
+    return plan;
 }
 
 } // namespace
 
-Result<std::vector<RestartStep>> planRestart(const ClusterState &cluster)
+bool plansOwnRestart(const ClusterNode &node)
 {
-    std::vector<RestartStep> steps;
+    return reportsFlag(node, plansRestartField);
+}
+
+Result<std::vector<ClusterNode>> nodesToRestart(const ClusterState &cluster, const QString &nodeId)
+{
+    std::vector<ClusterNode> nodes;
     for (const ClusterNode &node : cluster.nodes) {
-        if (!node.isLive() || isShuttingDown(node))
+        if (!node.isLive() || isShuttingDown(node) || (!nodeId.isEmpty() && node.id != nodeId))
             continue;
         if (node.state == NodeState::Starting)
             return fail(ErrorCode::Conflict,
                         userText("restart.nodeStarting", u"%1 is still starting. Wait until it is ready, or stop it."_s, node.name));
-        if (const auto detail = JsonDocument::parse(node.detail.toStdString()); !detail || !detail->root()[restartableField].boolean())
+        if (!reportsFlag(node, restartableField))
             return fail(ErrorCode::Conflict,
                         userText("restart.nodeTooOld", u"%1 runs version %2, which cannot restart itself. Upgrade it on its machine."_s,
                                  node.name, node.version));
-        steps.push_back({node.id, node.name});
-        TRY(requireOtherReadyNode(cluster, steps.back()));
+        TRY(requireOtherReadyNode(cluster, {.nodeId = node.id, .name = node.name, .isOnlyNode = hasOnlyOneNode(cluster)}));
+        nodes.push_back(node);
     }
-    if (steps.empty())
+    if (nodes.empty() && !nodeId.isEmpty())
+        return fail(ErrorCode::NotFound,
+                    userText("restart.unknownNode", u"id is \"%1\", expected the id of a running node"_s, nodeId.left(80)));
+    if (nodes.empty())
         return fail(ErrorCode::Conflict, userText("cluster.noNodeReady", u"No node is ready."_s));
-    return steps;
+    return nodes;
 }
 
-Result<void> superviseRestart(const RestartStep &step, qint64 since, const ClusterState &cluster)
+RestartPlan restartPlanOf(const ClusterState &cluster, const std::vector<ClusterNode> &nodes,
+                          const std::map<QString, NodeRestartPlan> &checks)
 {
-    const auto node = std::ranges::find(cluster.nodes, step.nodeId, &ClusterNode::id);
-    if (node == cluster.nodes.end() || (step.phase != RestartPhase::Restarting && (!node->isLive() || isShuttingDown(*node))))
-        return restartInterrupted(step);
-    const bool waitsForBalancer = step.phase == RestartPhase::Draining || step.phase == RestartPhase::Settling;
-    const Millis timeout = restartPhaseTimeout + (waitsForBalancer ? longestDrainDelay : 0ms);
-    if (Millis(cluster.now - since) > timeout)
-        return fail(ErrorCode::Timeout,
-                    userText("restart.timeout", u"%1 has not finished its restart within %2 minutes. Check the log on its machine."_s,
-                             step.name, timeout / 1min));
-    return {};
-}
-
-Result<RestartStep> advanceRestart(RestartStep step, qint64 since, const ClusterState &cluster, const RestartingNode &self)
-{
-    using enum RestartPhase;
-    TRY(superviseRestart(step, since, cluster));
-    const ClusterNode &node = *std::ranges::find(cluster.nodes, step.nodeId, &ClusterNode::id);
-    if (step.phase < Restarting)
-        TRY(requireOtherReadyNode(cluster, step));
-    if ((step.phase == Draining || step.phase == Drained) && !self.isDrainedByTask)
-        return restartInterrupted(step);
-    const bool isPeerConfirmed = hasOtherReadyNode(cluster, step.nodeId, since);
-    const bool hasBalancerNoticed = Millis(cluster.now - since) >= self.drainDelay;
-    const auto moveIf = [&step](bool isDue, RestartPhase next) { step.phase = isDue ? next : step.phase; };
-    switch (step.phase) {
-    case Waiting: step.phase = Checking; break;
-    case Checking:
-        step.incarnation = node.incarnation;
-        moveIf(self.isConfigurationChecked && isPeerConfirmed, Draining);
-        break;
-    case Draining: moveIf(hasBalancerNoticed, Drained); break;
-    case Drained: moveIf(isPeerConfirmed, Restarting); break;
-    case Restarting:
-        step.version = node.version;
-        moveIf(node.incarnation > step.incarnation && node.state != NodeState::Starting, Settling);
-        break;
-    case Settling: moveIf(hasBalancerNoticed, Done); break;
-    case Done: break;
+    RestartPlan plan;
+    QStringList parts;
+    for (const ClusterNode &node : nodes) {
+        NodeRestartPlan &own = plan.nodes.emplace_back(checks.contains(node.id) ? checks.at(node.id) : uncheckedPlanOf(node));
+        own.nodeId = node.id;
+        own.name = node.name;
+        if (hasOnlyOneNode(cluster))
+            own.risks.prepend(userText(
+                "restart.downtime",
+                u"No other node is running, so dashboards and notifications stop until this one is back. That takes a few seconds, or longer if it upgrades the database."_s));
+        parts += QStringList{own.nodeId, own.digest} + englishOf(own.risks);
     }
-    return step;
+    plan.id = restartDigestOf(parts);
+    // The restart may be meant to bring a node back into the load balancer, and the others need it there.
+    std::ranges::stable_sort(plan.nodes, {},
+                             [](const NodeRestartPlan &node) { return !node.publicUrl.isEmpty() || node.digest.isEmpty(); });
+    return plan;
+}
+
+Result<TaskDetail> restartTaskOf(const ClusterState &cluster, const RestartPlan &plan, const QString &confirmed)
+{
+    TaskDetail detail;
+    UserTextList refusals, risks;
+    for (const NodeRestartPlan &node : plan.nodes) {
+        detail.steps.push_back(withPlan({.nodeId = node.nodeId, .name = node.name, .isOnlyNode = hasOnlyOneNode(cluster)}, node));
+        if (!node.refusal.isEmpty())
+            refusals.append(restartRefusal(node.name, node.refusal));
+        if (!node.risks.isEmpty())
+            risks.append(withLabel(node.name, joinTexts(node.risks, u" "_s)));
+    }
+    detail.message = joinTexts(refusals, u" "_s);
+    if (!refusals.isEmpty() || confirmed == plan.id || (confirmed.isEmpty() && risks.isEmpty()))
+        return detail;
+    if (!confirmed.isEmpty())
+        return fail(ErrorCode::Conflict, userText("restart.planOutdated", u"The plan has changed. Review it again."_s),
+                    u"restart.planOutdated"_s);
+    return fail(
+        ErrorCode::Conflict,
+        userText("restart.needsConfirmation", u"%1 To restart anyway, set the field plan to \"%2\"."_s, joinTexts(risks, u" "_s), plan.id),
+        u"restart.needsConfirmation"_s);
 }
 
 } // namespace mdash

@@ -1,31 +1,24 @@
 #pragma once
 
 #include "api/clustertasks.h"
-#include "base/clock.h"
+#include "api/restartplan.h"
 #include "base/error.h"
 #include "platform/cluster/clusterstate.h"
 
 namespace mdash {
 
-// The decisions of a rolling restart, without effects. README.md describes the protocol.
+// The decisions before a restart, without effects. README.md describes the protocol.
 
-/// The heartbeat field of a node that can take part.
-inline constexpr std::string_view restartableField = "restartable";
+/// Heartbeat fields: the node can restart itself, and it can check that in advance.
+inline constexpr std::string_view restartableField = "restartable", plansRestartField = "plansRestart";
 
-/// Fails with Conflict if the restart could not finish.
-[[nodiscard]] Result<std::vector<RestartStep>> planRestart(const ClusterState &cluster);
-
-/// What the node whose turn it is knows about itself.
-struct RestartingNode
-{
-    Millis drainDelay{};
-    bool isConfigurationChecked = false;
-    bool isDrainedByTask = false;
-};
-
-/// Fails if the restart must stop. Every node watches this. @p since is when the phase of @p step began.
-[[nodiscard]] Result<void> superviseRestart(const RestartStep &step, qint64 since, const ClusterState &cluster);
-/// The step in its next phase, or unchanged while it waits. Fails if the restart must stop.
-[[nodiscard]] Result<RestartStep> advanceRestart(RestartStep step, qint64 since, const ClusterState &cluster, const RestartingNode &self);
+/// The node @p nodeId, or all if that is empty. Fails if the restart could not finish.
+[[nodiscard]] Result<std::vector<ClusterNode>> nodesToRestart(const ClusterState &cluster, const QString &nodeId);
+[[nodiscard]] bool plansOwnRestart(const ClusterNode &node);
+/// @p checks has the plans of those @p nodes that have responded, by id.
+[[nodiscard]] RestartPlan restartPlanOf(const ClusterState &cluster, const std::vector<ClusterNode> &nodes,
+                                        const std::map<QString, NodeRestartPlan> &checks);
+/// Has a message if a node is refused. Fails with Conflict unless @p confirmed is the plan's id, or is empty for a plan without risks.
+[[nodiscard]] Result<TaskDetail> restartTaskOf(const ClusterState &cluster, const RestartPlan &plan, const QString &confirmed);
 
 } // namespace mdash

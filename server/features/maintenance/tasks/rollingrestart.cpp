@@ -1,6 +1,7 @@
 #include "features/maintenance/tasks/rollingrestart.h"
 
 #include "base/try.h"
+#include "features/maintenance/checks/survivalmonitor.h"
 #include "platform/feature/nodebase.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -14,24 +15,53 @@ void RollingRestart::setDraining(bool isWanted)
         m_host.setDraining(isWanted);
 }
 
-Result<bool> RollingRestart::checkConfiguration(qint64 taskId)
+PublicReach RollingRestart::reachOf(const QString &url, const QStringList &nodeIds) const
 {
-    if (m_check.valid() && m_check.wait_for(0s) != std::future_status::ready)
-        return false;
-    if (std::exchange(m_checkedTask, taskId) != taskId) {
-        m_check = std::async(std::launch::async, m_host.checkConfiguration);
-        return false;
-    }
-    if (const Result<void> &checked = m_check.get(); !checked)
-        return fail(ErrorCode::InvalidInput, userText("restart.checkFailed", u"%1 is not restarted, because it would not start again: %2"_s,
-                                                      m_node.name(), checked.error().detail));
-    return true;
+    return {url, nodeIds.contains(m_node.nodeId), nodeIds.count(m_node.nodeId) < nodeIds.size()};
 }
 
-Result<RestartStep> RollingRestart::nextOwnStep(const ClusterTask &task, const RestartStep &step, const ClusterState &cluster)
+/// A load balancer may send no probe to a busy node, so earlier responses count too.
+NodeRestartPlan RollingRestart::plan() const
 {
-    const bool isChecked = TRY(step.phase == RestartPhase::Checking ? checkConfiguration(task.id) : Result<bool>(false));
-    return advanceRestart(step, task.updatedAt, cluster, {m_node.drainDelay, isChecked, m_isDraining});
+    const QString url = m_monitor.publicUrl();
+    return checkOwnRestart(m_host, reachOf(url, m_monitor.survey(url) + m_monitor.network().behindPublicUrl));
+}
+
+const NodeRestartPlan *RollingRestart::pollPlan(qint64 taskId)
+{
+    if (m_check.valid() && m_check.wait_for(0s) != std::future_status::ready)
+        return nullptr;
+    if (std::exchange(m_checkedTask, taskId) == taskId)
+        return &m_check.get();
+    m_check = std::async(std::launch::async, &RollingRestart::plan, this);
+    return nullptr;
+}
+
+PublicReach RollingRestart::pollReach(const ClusterTask &task, const QString &url)
+{
+    const std::pair phase(task.id, task.revision);
+    if (m_survey.valid() && m_survey.wait_for(0s) == std::future_status::ready)
+        m_reached += m_survey.get();
+    if (!m_survey.valid()) {
+        if (std::exchange(m_surveyedPhase, phase) != phase)
+            m_reached.clear();
+        m_survey = std::async(std::launch::async, &SurvivalMonitor::survey, &m_monitor, url);
+    }
+    return reachOf(url, m_surveyedPhase == phase ? m_reached : QStringList());
+}
+
+Result<RestartStep> RollingRestart::nextOwnStep(const ClusterTask &task, RestartStep step, const ClusterState &cluster)
+{
+    const NodeRestartPlan *checked = step.phase == RestartPhase::Checking ? pollPlan(task.id) : nullptr;
+    if (checked)
+        step = TRY(recheckRestart(step, *checked));
+    RestartingNode self{m_node.drainDelay, checked != nullptr, m_isDraining};
+    if (!step.publicUrl.isEmpty() && (step.phase == RestartPhase::Drained || step.phase == RestartPhase::Settling)) {
+        if (const QString url = m_monitor.publicUrl(); !url.isEmpty()) // the restart may have changed it
+            step.publicUrl = url;
+        self.reach = pollReach(task, step.publicUrl);
+    }
+    return advanceRestart(step, task.updatedAt, cluster, self);
 }
 
 Result<void> RollingRestart::follow(TasksStore &store, ClusterTask task, const ClusterState &cluster)
@@ -58,6 +88,18 @@ Result<void> RollingRestart::follow(TasksStore &store, ClusterTask task, const C
         m_host.restart();
     else
         setDraining(isOwn && (step->phase == Draining || step->phase == Drained));
+    return {};
+}
+
+Result<void> reportFailedRestart(Database &database, const QString &nodeId, const QString &reason)
+{
+    TasksStore store(database);
+    auto task = TRY(store.running());
+    for (const RestartStep &step : task ? task->detail.steps : std::vector<RestartStep>()) {
+        if (step.nodeId == nodeId && step.phase == RestartPhase::Restarting)
+            TRY(store.end(*task, ClusterTask::failed,
+                          userText("restart.startFailed", u"%1 has not started again. Its log ends with: %2"_s, step.name, reason)));
+    }
     return {};
 }
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/maintenance/tasks/restartplan.h"
+#include "features/maintenance/tasks/restartsteps.h"
 #include "features/maintenance/tasks/tasksstore.h"
 
 #include <future>
@@ -8,39 +8,44 @@
 namespace mdash {
 
 struct NodeBase;
-
-/// What a rolling restart needs from the process. Any thread.
-struct RestartHost
-{
-    /// Checks the configuration on disk with the program on disk. Blocks.
-    std::function<Result<void>()> checkConfiguration;
-    std::function<void(bool)> setDraining;
-    /// Further calls have no effect.
-    std::function<void()> restart;
-};
+class SurvivalMonitor;
 
 /// This node's part in a rolling restart. Used by one thread at a time.
 class RollingRestart
 {
 public:
-    RollingRestart(const NodeBase &node, const RestartHost &host) : m_node(node), m_host(host) {}
+    RollingRestart(const NodeBase &node, const RestartHost &host, const SurvivalMonitor &monitor)
+        : m_node(node), m_host(host), m_monitor(monitor)
+    {}
 
+    /// Any thread. Blocks.
+    [[nodiscard]] NodeRestartPlan plan() const;
     /// Call every second while @p task is running.
     Result<void> follow(TasksStore &store, ClusterTask task, const ClusterState &cluster);
     /// Ends this node's drain. Call when no restart is running, or when that is unknown.
     void release() { setDraining(false); }
 
 private:
-    Result<RestartStep> nextOwnStep(const ClusterTask &task, const RestartStep &step, const ClusterState &cluster);
-    /// False while the check is running.
-    Result<bool> checkConfiguration(qint64 taskId);
+    Result<RestartStep> nextOwnStep(const ClusterTask &task, RestartStep step, const ClusterState &cluster);
+    /// Null while the check is running.
+    const NodeRestartPlan *pollPlan(qint64 taskId);
+    /// Nothing is reached while the first requests of a phase are running.
+    PublicReach pollReach(const ClusterTask &task, const QString &url);
+    [[nodiscard]] PublicReach reachOf(const QString &url, const QStringList &nodeIds) const;
     void setDraining(bool isWanted);
 
     const NodeBase &m_node;
     const RestartHost &m_host;
-    std::shared_future<Result<void>> m_check;
+    const SurvivalMonitor &m_monitor;
+    std::shared_future<NodeRestartPlan> m_check;
     qint64 m_checkedTask = 0;
+    std::future<QStringList> m_survey;
+    std::pair<qint64, qint64> m_surveyedPhase; // the task's id and revision
+    QStringList m_reached; // in that phase
     bool m_isDraining = false;
 };
+
+/// For a process that a restart has begun, and that cannot serve. Ends the job with @p reason, if it waits for the node @p nodeId.
+Result<void> reportFailedRestart(Database &database, const QString &nodeId, const QString &reason);
 
 } // namespace mdash

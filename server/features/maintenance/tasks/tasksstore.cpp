@@ -2,6 +2,7 @@
 
 #include "api/describedjson.h"
 #include "base/try.h"
+#include "platform/cluster/nodesstore.h"
 #include "platform/storage/columns.h"
 #include "platform/storage/tabledeclaration.h"
 
@@ -38,17 +39,29 @@ Result<qint64> TasksStore::insert(const QString &kind, const QString &state, con
     return id;
 }
 
+Result<void> TasksStore::requireNoneRunning()
+{
+    const auto other = TRY(running());
+    if (!other)
+        return {};
+    return fail(ErrorCode::Conflict,
+                userText("tasks.busy", u"A job that %1 started is still running; wait for it or cancel it"_s, other->startedBy));
+}
+
+Result<ClusterTask> TasksStore::get(qint64 id)
+{
+    const auto task = TRY(m_database.selectOne(taskColumns.select(u"FROM cluster_task WHERE id = ?"_s), {id}, readTask));
+    return task ? Result<ClusterTask>(*task) : fail(ErrorCode::NotFound, userText("tasks.notFound", u"Job %1 not found"_s, id));
+}
+
 Result<ClusterTask> TasksStore::begin(const QString &kind, const QString &login, const TaskDetail &detail)
 {
     return m_database.transact([&](Transaction &transaction) -> Result<ClusterTask> {
         TRY(m_database.forEach(u"SELECT 1 FROM schema_state WHERE one = 1 {forupdate}"_s, {}, [](const Row &) {}));
-        const auto other = TRY(running());
-        if (other)
-            return fail(ErrorCode::Conflict,
-                        userText("tasks.busy", u"A job that %1 started is still running; wait for it or cancel it"_s, other->startedBy));
-        TRY(insert(kind, ClusterTask::running, login, detail));
+        TRY(requireNoneRunning());
+        const qint64 id = TRY(insert(kind, detail.message.isEmpty() ? ClusterTask::running : ClusterTask::failed, login, detail));
         transaction.publish(u"node"_s, {});
-        return running().map([](const std::optional<ClusterTask> &task) { return task.value_or(ClusterTask()); });
+        return get(id);
     });
 }
 
@@ -75,7 +88,11 @@ Result<bool> TasksStore::end(ClusterTask &task, const QString &state, const User
 {
     task.state = state;
     task.detail.message = message;
-    return update(task);
+    const bool isStored = TRY(update(task));
+    const auto step = std::ranges::find(task.detail.steps, RestartPhase::Restarting, &RestartStep::phase);
+    if (isStored && step != task.detail.steps.end())
+        TRY(NodesStore(m_database).markUnreturned(step->nodeId));
+    return isStored;
 }
 
 Result<std::vector<ClusterTask>> TasksStore::latest()

@@ -12,13 +12,17 @@ public:
     explicit TasksStore(Database &database) : m_database(database) {}
 
     /// Fails with Conflict while another task is running: a restart would interrupt a backup.
+    Result<void> requireNoneRunning();
+    /// Fails likewise. If @p detail has a message, the task is recorded as failed.
     Result<ClusterTask> begin(const QString &kind, const QString &login, const TaskDetail &detail);
     /// For the backup command.
     Result<void> recordBackup(const QString &login);
     /// False if the stored task has changed since it was read. A restart also makes each node send a heartbeat and read the task.
     Result<bool> update(ClusterTask &task);
+    /// A node that has left for this task, and is not back, counts as lost from then on.
     Result<bool> end(ClusterTask &task, const QString &state, const UserText &message = {});
 
+    [[nodiscard]] Result<ClusterTask> get(qint64 id);
     [[nodiscard]] Result<std::vector<ClusterTask>> latest();
     [[nodiscard]] Result<std::optional<ClusterTask>> running();
     [[nodiscard]] Result<std::optional<ClusterTask>> lastBackup();

@@ -24,7 +24,8 @@ struct ClusterRequest
         ReceiverTest,
         ReceiverConnectivity,
         SignInConnectivity,
-        PeerConnectivity
+        PeerConnectivity,
+        RestartPlan
     };
 
     Kind kind = Kind::Ping;
@@ -49,7 +50,8 @@ inline constexpr auto names<ClusterRequest::Kind> = std::array{named(ClusterRequ
                                                                named(ClusterRequest::Kind::ReceiverTest, "receiver-test"),
                                                                named(ClusterRequest::Kind::ReceiverConnectivity, "receiver-reach"),
                                                                named(ClusterRequest::Kind::SignInConnectivity, "sign-in-connectivity"),
-                                                               named(ClusterRequest::Kind::PeerConnectivity, "peer-connectivity")};
+                                                               named(ClusterRequest::Kind::PeerConnectivity, "peer-connectivity"),
+                                                               named(ClusterRequest::Kind::RestartPlan, "restart-plan")};
 template<>
 inline constexpr auto names<LogLevel> = std::array{named(LogLevel::Debug, logLevelNames[0]), named(LogLevel::Info, logLevelNames[1]),
                                                    named(LogLevel::Warn, logLevelNames[2]), named(LogLevel::Error, logLevelNames[3])};

@@ -18,6 +18,7 @@ std::chrono::seconds rpcTimeoutOf(ClusterRequest::Kind kind)
     case ClusterRequest::Kind::SignInConnectivity: return std::chrono::seconds(12); // each takes at most 10 s
     case ClusterRequest::Kind::ReceiverConnectivity:
     case ClusterRequest::Kind::ReceiverTest: return std::chrono::seconds(55); // each takes at most 50 s
+    case ClusterRequest::Kind::RestartPlan: return std::chrono::seconds(75); // check-config takes at most 60 s
     default: return std::chrono::seconds(5);
     }
 }

@@ -20,16 +20,21 @@ std::string healthResponseOf(bool isHealthy, const UserText &message, std::optio
                                      load.p95Ms});
 }
 
-Reply ClusterRpcReplies::after(ClusterRequest rpcRequest, std::function<Result<Response>(const ClusterRpc::Responses &)> respond)
+QFuture<ClusterRpc::Responses> responsesTo(ClusterRpc &rpc, ClusterRequest rpcRequest)
 {
     const auto promise = std::make_shared<QPromise<ClusterRpc::Responses>>();
     promise->start();
-    const auto reply = thenOn(m_node.workers.executor(), promise->future(), std::move(respond));
-    m_rpc.call(std::move(rpcRequest), [promise](ClusterRpc::Responses responses) {
+    auto future = promise->future();
+    rpc.call(std::move(rpcRequest), [promise](ClusterRpc::Responses responses) {
         promise->addResult(std::move(responses));
         promise->finish();
     });
-    return reply;
+    return future;
+}
+
+Reply ClusterRpcReplies::after(ClusterRequest rpcRequest, std::function<Result<Response>(const ClusterRpc::Responses &)> respond)
+{
+    return thenOn(m_node.workers.executor(), responsesTo(m_rpc, std::move(rpcRequest)), std::move(respond));
 }
 
 Reply ClusterRpcReplies::afterAll(ClusterRequest rpcRequest, WriteReport write)

@@ -18,6 +18,9 @@ template<class NodeResponse>
     return result ? std::optional(*std::move(result)) : std::nullopt;
 }
 
+/// Finishes on any thread.
+[[nodiscard]] QFuture<ClusterRpc::Responses> responsesTo(ClusterRpc &rpc, ClusterRequest rpcRequest);
+
 /// A node's response to a request to test another server. Includes @p ms if the test was timed.
 [[nodiscard]] std::string healthResponseOf(bool isHealthy, const UserText &message, std::optional<double> ms = {},
                                            const SourceLoads::Load &load = {});

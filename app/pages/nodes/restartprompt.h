@@ -1,0 +1,43 @@
+#pragma once
+
+#include "api/restartplan.h"
+#include "client/clusterclient.h"
+#include "models/jobs.h"
+
+#include <QWidget>
+
+namespace mdash::console {
+
+class Banner;
+class FactList;
+
+/// Shows the plan of a restart, and starts it once the user agrees. Hidden otherwise.
+class RestartPrompt final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    RestartPrompt(ClusterClient &client, Jobs &jobs, QWidget *parent);
+
+    /// For the node @p nodeId, or for all if that is empty.
+    void open(const QString &nodeId);
+
+Q_SIGNALS:
+    void openChanged(bool isOpen);
+    void started();
+
+private:
+    void showPlan(const Result<RestartPlan> &plan);
+    void start();
+    void dismiss();
+
+    ClusterClient &m_client;
+    Jobs &m_jobs;
+    FactList *m_facts;
+    Banner *m_question;
+    QString m_nodeId, m_title;
+    QString m_planId; // empty unless the restart can start
+    std::unique_ptr<QObject> m_request; // deleting it discards the response
+};
+
+} // namespace mdash::console
