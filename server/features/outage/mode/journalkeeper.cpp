@@ -37,6 +37,8 @@ void JournalKeeper::remove()
 {
     warnOfRejectedEntries();
     const auto journal = std::exchange(m_journal, nullptr);
+    if (journal && !journal->hasRejectedEntries)
+        static_cast<void>(m_stored.add(*journal, m_context.boot.now())); // the failed statement is logged
     if (journal && journal->hasRejectedEntries)
         static_cast<void>(setAside(m_context.files.dataDirectory, {pathOf(m_clusterId)}, u"the database has rejected entries"_s));
     else if (journal)
@@ -47,6 +49,7 @@ void JournalKeeper::setOthersAside(const QString &clusterId)
 {
     const OutageFiles &files = m_context.files;
     m_journal.reset();
+    m_stored = {};
     QStringList paths{files.workingDirectory};
     for (const QFileInfo &file : QDir(files.directory).entryInfoList({u"journal-*.db"_s}, QDir::Files)) {
         if (file != QFileInfo(pathOf(clusterId)))
@@ -106,6 +109,26 @@ void JournalKeeper::rewind()
     for (JournalCursor *cursor : {&m_changes, &m_posts, &m_deliveries, &m_postsAgain, &m_records})
         cursor->rewind();
     m_failure = {};
+}
+
+void JournalKeeper::followLostCommits()
+{
+    const Millis now = m_context.boot.now();
+    m_stored.prune(now);
+    if ((!m_journal && m_stored.isEmpty()) || now < m_lossCheckDueAt)
+        return;
+    const auto read = [](OutageWork &work) {
+        return work.database
+            .selectOne(u"SELECT commits_lost_at FROM database_timeline"_s, {}, [](const Row &row) { return row.integer(0); })
+            .map([](std::optional<qint64> time) { return time.value_or(0); });
+    };
+    const auto lostAt = m_lossCheck.poll(m_context.workers, read, 0ms);
+    if (lostAt)
+        m_lossCheckDueAt = now + timers::reconnection;
+    if (!lostAt || lostAt->value_or(0) == 0 || *lostAt == m_commitsLostAt || !open(m_clusterId) || !m_stored.moveTo(*m_journal))
+        return;
+    m_commitsLostAt = **lostAt;
+    rewind();
 }
 
 void JournalKeeper::noteRevocation(const ReceivedEvent &event, TimePoint time)

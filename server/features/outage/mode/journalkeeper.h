@@ -1,6 +1,7 @@
 #pragma once
 
 #include "features/outage/mode/journalcursor.h"
+#include "features/outage/mode/storeddeliveries.h"
 #include "platform/cluster/eventlog.h"
 
 namespace mdash {
@@ -29,6 +30,8 @@ public:
 
     /// Writes all entries back again, because the database may return without what it had.
     void rewind();
+    /// Call in each round while the database works. If it has lost commits, the entries of recent outages are due again.
+    void followLostCommits();
     // Each returns true when the database has all such entries. Call it again otherwise.
     /// Those that need no table of the alert states. Requests may use the database afterwards.
     bool writeBackChanges(Millis time = usualTime) { return writeBack(m_changes, time); }
@@ -63,7 +66,10 @@ private:
         const JournalCursor *cursor = nullptr;
         Millis since{0}, countsUntil{0};
     } m_failure;
-    Millis m_warnsUntil{0}, m_recordsDueAt{0};
+    StoredDeliveries m_stored;
+    WorkerCall<qint64> m_lossCheck;
+    qint64 m_commitsLostAt = 0; // as last read
+    Millis m_lossCheckDueAt{0}, m_warnsUntil{0}, m_recordsDueAt{0};
     std::mutex m_mutex; // guards m_revocations
     OutageEntries m_revocations;
 };

@@ -205,8 +205,10 @@ void OutageCoordinator::runNormally()
         return;
     m_context.control.setNotifyMode(NotifyMode::Normal);
     m_context.control.mayMissPostedAlerts = false;
-    if (database.isWorking())
+    if (database.isWorking()) {
+        m_state.journals.followLostCommits();
         removeJournalIfDue();
+    }
     if (m_ungreeted.empty() && m_state.header && m_context.boot.now() >= m_greetsAt)
         std::ranges::remove_copy_if(m_state.header->cluster.nodes, std::back_inserter(m_ungreeted), &ListedNode::hasDatabase);
     if (!m_ungreeted.empty())
