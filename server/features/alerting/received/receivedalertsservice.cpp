@@ -114,7 +114,8 @@ Result<AlertOrigins> ReceivedAlertsService::begin(OrgId orgId)
     return readConfig(orgId).map([&] { return origins; });
 }
 
-Result<void> ReceivedAlertsService::write(OrgId orgId, AlertOrigins &origins, const ReceivedAlerts &stored, ReceivedAlerts alerts)
+Result<void> ReceivedAlertsService::write(OrgId orgId, AlertOrigins &origins, const ReceivedAlerts &stored, ReceivedAlerts alerts,
+                                          std::optional<TimePoint> postedAt)
 {
     TRY(hold(orgId, stored, alerts, origins.now));
     ReceivedStep step{origins.now, std::max(origins.now, origins.lastTick + Millis(1))}; // the history has one row per timestamp
@@ -132,6 +133,7 @@ Result<void> ReceivedAlertsService::write(OrgId orgId, AlertOrigins &origins, co
     record.isRegrouped = std::exchange(origins.configVersion, config.version) != config.version;
     for (AlertInstance &instance : step.instances) {
         instance.orgId = orgId;
+        instance.lastTick = postedAt.value_or(step.tick); // the outage journal takes it for the time of the post
         record.instances.push_back(&instance);
     }
     if (step.changed.empty() && step.ended.empty() && !record.isRegrouped)
@@ -179,7 +181,7 @@ Result<void> ReceivedAlertsService::replay(OrgId orgId, const ReceivedAlerts &po
             const TimePoint coveredTo = known == stored.end() ? origins.now : std::max(origins.now, known->second.endsAt);
             return changed.contains(each.first) || (each.second.endsAt > postedAt && each.second.endsAt <= coveredTo);
         });
-        return write(orgId, origins, stored, std::move(alerts));
+        return write(orgId, origins, stored, std::move(alerts), postedAt);
     });
 }
 

@@ -52,7 +52,8 @@ private:
     Result<void> readConfig(OrgId orgId);
     Result<void> readRules(OrgId orgId);
     Result<void> hold(OrgId orgId, const ReceivedAlerts &stored, ReceivedAlerts &alerts, TimePoint now);
-    Result<void> write(OrgId orgId, AlertOrigins &origins, const ReceivedAlerts &stored, ReceivedAlerts alerts);
+    Result<void> write(OrgId orgId, AlertOrigins &origins, const ReceivedAlerts &stored, ReceivedAlerts alerts,
+                       std::optional<TimePoint> postedAt = {});
 
     Database &m_database;
     ReceivedAlertsStore m_store;
