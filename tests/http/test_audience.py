@@ -83,6 +83,18 @@ def test_csv_has_the_same_entries_and_no_formulas(admin, salaries):
     assert rows["user", "clerk"]["fullName"] == "'=1+1;'@A1"
 
 
+def test_only_an_admin_learns_which_dashboards_share_a_library_panel(admin, salaries):
+    admin("POST", "library-elements", {"uid": "pay", "folderUid": "salaries", "name": "Pay", "kind": 1, "model": {"type": "text"}})
+    admin.save("wall", panels=[{"id": 1, "libraryPanel": {"uid": "pay"}}])
+    admin.publish("wall")
+    reasons = audience(admin, "folders/salaries")["publicLink", "wall"][1]
+    assert reasons == ['Anyone who has the public link to "wall" (through a library panel)']
+    text = salaries[0].send("GET", "access-control/folders/salaries/audience").text
+    assert "wall" not in text and "library panels are also shared" in text
+    admin.save("wall")
+    assert ("publicLink", "wall") not in audience(admin, "folders/salaries")
+
+
 def test_snapshots_of_unknown_dashboards_are_mentioned(admin, salaries):
     key = admin.snapshot("elsewhere", "Uploaded")["key"]
     assert "The organisation has 1." in admin("GET", "access-control/dashboards/pay/audience")["notes"][0]
@@ -195,3 +207,25 @@ def test_the_list_agrees_with_real_requests(admin, seed):
             assert all(any(reason.startswith((permission, "Anyone")) for reason in reasons) for permission, reasons in listed.values())
             outcomes |= {expected.get(key) for key in org.callers}
     assert outcomes == {None, "", "View", "Edit", "Admin"}
+
+
+@pytest.mark.only_on("sqlite")
+def test_the_public_links_of_library_panels_agree_with_what_visitors_get(admin):
+    choice, visitor, names = random.Random(1), Client(admin.node), ["lib0", "lib1", "lib2"]
+    for name, parent in zip(names, ["", *names], strict=False):  # each folder is inside the one before
+        admin("POST", "folders", {"uid": name, "title": name, "parentUid": parent})
+        model = {"type": "text", "title": f"secret of {name}"}
+        admin("POST", "library-elements", {"uid": name, "folderUid": name, "name": name, "kind": 1, "model": model})
+    links, counts = {}, set()
+    for _ in range(20):
+        uid = choice.choice(["screen0", "screen1"])
+        panels = [{"id": id, "libraryPanel": {"uid": name}} for id, name in enumerate(choice.sample(names, choice.randrange(3)), 1)]
+        admin.save(uid, panels=choice.choice([panels, [{"id": 9, "type": "row", "collapsed": True, "panels": panels}]]))
+        links[uid] = links.get(uid) or admin.publish(uid)
+        admin("PATCH", f"dashboards/uid/{uid}/public-dashboards/{links[uid]['uid']}", {"isEnabled": choice.random() < 0.8})
+        shown = {uid: visitor.send("GET", "public/dashboards/" + link["accessToken"]).text for uid, link in links.items()}
+        for depth, folder in enumerate(names):
+            expected = {uid for uid, text in shown.items() if any(f"secret of {name}" in text for name in names[depth:])}
+            assert {name for kind, name in audience(admin, f"folders/{folder}") if kind == "publicLink"} == expected
+            counts.add(len(expected))
+    assert counts == {0, 1, 2}

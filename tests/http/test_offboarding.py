@@ -1,6 +1,7 @@
 """What a user leaves behind is listed, and can be revoked or transferred."""
 import contextlib
 import json
+import random
 import sqlite3
 
 import pytest
@@ -158,11 +159,11 @@ def test_sessions_and_other_organisations_need_a_server_administrator(admin):
 def test_items_without_a_recorded_creator_say_so(admin):
     user = admin.add_user("suspect", "Admin")
     program = Client(admin.node, token=admin("POST", "auth/keys", {"name": "program", "role": "Admin"})["key"])
-    program("POST", "auth/keys", {"name": "unsigned", "role": "Viewer"})
+    program.snapshot("elsewhere", "unsigned")
     add_silence(program, "signed", "Suspect")
     assert items(admin, user)["silences", "signed"]["detail"].startswith("No creator was recorded.")
-    key = items(admin, user, unknown=True)["createdTokens", "unsigned"]
-    assert key["detail"].startswith("No creator was recorded.") and "createdTokens" not in admin.uses(f"users/{user.id}")
+    key = items(admin, user, unknown=True)["snapshots", "unsigned"]
+    assert key["detail"].startswith("No creator was recorded.") and "snapshots" not in admin.uses(f"users/{user.id}")
     change(admin, user, key)
 
 
@@ -202,3 +203,28 @@ def test_a_revoked_recipient_gets_no_run_that_is_already_waiting(admin):
         )
     change(admin, user, items(admin, user)["reportRecipients", "late"])
     assert [run["recipients"] for run in admin("GET", f"reports/{report}/history")["runs"]] == ["x@example.org"]
+
+
+def test_no_token_that_descends_from_the_leaver_survives_and_all_others_do(admin):
+    choice, people = random.Random(1), [admin.add_user(name, "Admin") for name in ("rotator", "stayer")]
+    accounts = [admin("POST", "serviceaccounts", {"name": f"rotation-{number}", "role": "Admin"})["id"] for number in range(2)]
+    paths = ["auth/keys", *(f"serviceaccounts/{account}/tokens" for account in accounts)]
+    tokens = []  # a client, the person at the start of its chain, and its path
+    for number in range(24):
+        creator, person, own = (people[number], people[number], "") if number < 2 else choice.choice(tokens)
+        path = choice.choice(paths)
+        made = creator("POST", path, {"name": f"chain-{number}", "role": "Admin"})
+        tokens.append((Client(admin.node, token=made["key"]), person, f"{path}/{made['id']}"))
+        if own and choice.random() < 0.4:
+            admin("DELETE", own)
+            tokens.remove((creator, person, own))
+    for item in items(admin, people[0]).values():
+        change(admin, people[0], item)
+    assert [client.send("GET", "org").ok for client, _, _ in tokens] == [person is people[1] for _, person, _ in tokens]
+
+
+def test_what_a_service_account_created_is_listed_as_of_an_unknown_creator(admin):
+    user, made = leave_one_of_each(admin, "scripter")
+    admin.save("by-script")
+    Client(admin.node, token=made["token"]).publish("by-script")
+    assert items(admin, user, unknown=True)["publicLinks", "by-script"]["detail"] == "It is not recorded whose token of scripter created it."

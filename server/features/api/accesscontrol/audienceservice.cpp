@@ -56,9 +56,7 @@ Result<Audience> AudienceService::of(const Principal &caller, const SecuredObjec
     if (object.kind == SecuredObject::Kind::Folder)
         TRY(addContentGrants(builder, object, targets));
 
-    DashboardShares shares;
-    for (const References::FindShares &find : m_references.shares())
-        TRY(find(caller, targets, shares));
+    DashboardShares shares = TRY(m_references.sharesOf(caller, targets));
     builder.addShares(std::move(shares));
     for (const References::FindCallers &find : m_references.callers()) {
         std::vector<PossibleCaller> callers = TRY(find(caller.orgId));

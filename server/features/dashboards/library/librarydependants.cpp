@@ -4,6 +4,19 @@
 using namespace Qt::StringLiterals;
 
 namespace mdash {
+namespace {
+
+Result<ReferenceTargets::ById> dashboardsWithPanelsOf(Database &database, const ReferenceTargets &targets)
+{
+    const QString sql = u"SELECT e.folder_id AS target, d.id, d.uid, d.title FROM library_element e"
+                        " JOIN library_connection c ON c.org_id = e.org_id AND c.element_uid = e.uid"
+                        " JOIN dashboard d ON d.id = c.dashboard_id AND d.version = c.dashboard_version WHERE e.org_id = ?"_s;
+    ReferenceTargets::ById found;
+    const auto read = [&](const Row &row) { found[row.integer(1)] = {row.text(2), row.text(3)}; };
+    return ReferencesStore(database).forEachReferring(sql, targets, Referent::Folder, read).map([&] { return found; });
+}
+
+} // namespace
 
 void LibraryWorker::declareReferences(References &references)
 {
@@ -20,6 +33,7 @@ void LibraryWorker::declareReferences(References &references)
     references.addDependants(panels, Referent::Organisation, u"SELECT org_id AS target, name FROM library_element"_s);
     references.addDependants(panels, Referent::Folder, QString(inFolder + u" = 0"_s));
     references.addDependants(used, Referent::Folder, QString(inFolder + u" > 0"_s));
+    references.addEmbedders(std::bind_front(dashboardsWithPanelsOf, std::ref(references.database())));
 }
 
 } // namespace mdash

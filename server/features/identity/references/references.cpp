@@ -1,10 +1,13 @@
 #include "features/identity/references/references.h"
 
+#include "base/commontexts.h"
 #include "base/try.h"
 
 #include <QRegularExpression>
 
 #include <algorithm>
+
+using namespace Qt::StringLiterals;
 
 namespace mdash {
 namespace {
@@ -91,6 +94,32 @@ Result<DependantsReport> References::dependantsOfUser(const std::vector<Principa
         }
     }
     return report;
+}
+
+Result<DashboardShares> References::sharesOf(const Principal &caller, const ReferenceTargets &targets) const
+{
+    ReferenceTargets embedders{targets.orgId};
+    ReferenceTargets::ById &elsewhere = embedders.objects[Referent::Dashboard];
+    for (const FindEmbedders &find : m_embedders) {
+        ReferenceTargets::ById found = TRY(find(targets));
+        elsewhere.merge(found);
+    }
+    std::erase_if(elsewhere, [&](const auto &each) { return targets.of(Referent::Dashboard).contains(each.first); });
+    DashboardShares shares, indirect;
+    for (const FindShares &find : m_shares) {
+        TRY(find(caller, targets, shares));
+        TRY(elsewhere.empty() ? Result<void>() : find(caller, embedders, indirect));
+    }
+    shares.notes = withoutDuplicates(shares.notes + indirect.notes);
+    if (!indirect.entries.empty() && caller.role != OrgRole::Admin) { // the caller may not see those dashboards
+        shares.notes.append(userText(
+            "audience.embeddersHidden",
+            u"Its library panels are also shared through dashboards in other folders. Only an Admin of the organisation can list those."_s));
+        return shares;
+    }
+    for (const auto &[member, reason] : indirect.entries)
+        shares.entries.emplace_back(member, userText("audience.embedded", u"%1 (through a library panel)"_s, reason));
+    return shares;
 }
 
 References::FindTitles jsonMentionsOfSource(Database &database, const QString &sql, const QString &member)

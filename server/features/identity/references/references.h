@@ -42,6 +42,8 @@ public:
     };
     using FindTitles = std::function<Result<QStringList>(const ReferenceTargets &)>;
     using FindCallers = std::function<Result<std::vector<PossibleCaller>>(OrgId)>;
+    /// The dashboards that show something of the targets.
+    using FindEmbedders = std::function<Result<ReferenceTargets::ById>(const ReferenceTargets &)>;
     using FindShares = std::function<Result<void>(const Principal &caller, const ReferenceTargets &, DashboardShares &)>;
 
     explicit References(Database &database) : m_database(database), m_store(database) {}
@@ -56,6 +58,7 @@ public:
     /// Implements the functions of @p kind with @p rows.
     void addOwned(OwnedKind kind, const CreatedRows &rows);
     void addCallers(FindCallers find) { m_callers.push_back(std::move(find)); }
+    void addEmbedders(FindEmbedders find) { m_embedders.push_back(std::move(find)); }
     void addShares(FindShares find) { m_shares.push_back(std::move(find)); }
 
     /// Kinds without dependants are omitted.
@@ -63,10 +66,12 @@ public:
     /// For administrators. @p memberships is one user in each organisation of interest.
     [[nodiscard]] Result<DependantsReport> dependantsOfUser(const std::vector<Principal> &memberships) const;
 
+    /// Also those of the dashboards that embed something of @p targets.
+    [[nodiscard]] Result<DashboardShares> sharesOf(const Principal &caller, const ReferenceTargets &targets) const;
+
     [[nodiscard]] const std::map<std::string_view, Handling> &columns() const { return m_columns; }
     [[nodiscard]] const std::vector<OwnedKind> &owned() const { return m_owned; }
     [[nodiscard]] const std::vector<FindCallers> &callers() const { return m_callers; }
-    [[nodiscard]] const std::vector<FindShares> &shares() const { return m_shares; }
     [[nodiscard]] Database &database() const { return m_database; }
 
 private:
@@ -84,6 +89,7 @@ private:
     std::vector<Finder> m_finders;
     std::vector<OwnedKind> m_owned;
     std::vector<FindCallers> m_callers;
+    std::vector<FindEmbedders> m_embedders;
     std::vector<FindShares> m_shares;
 };
 

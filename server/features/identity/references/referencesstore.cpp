@@ -7,12 +7,20 @@ using namespace Qt::StringLiterals;
 
 namespace mdash {
 
-void markCreatorUnknown(OffboardingItem &item, UserId creator)
+namespace {
+
+void explainUnknownCreator(OffboardingItem &item, const UserText &reason)
 {
-    const UserText reason = creator.isSet() ? userText("offboarding.creatorDeleted", u"Its creator was deleted."_s)
-                                            : userText("offboarding.noCreator", u"No creator was recorded."_s);
     item.isCreatorUnknown = true;
     item.detail = item.detail.isEmpty() ? reason : reason + u' ' + item.detail;
+}
+
+} // namespace
+
+void markCreatorUnknown(OffboardingItem &item, UserId creator)
+{
+    explainUnknownCreator(item, creator.isSet() ? userText("offboarding.creatorDeleted", u"Its creator was deleted."_s)
+                                                : userText("offboarding.noCreator", u"No creator was recorded."_s));
 }
 
 Result<void> ReferencesStore::forEachReferring(const QString &sql, const ReferenceTargets &targets, Referent type,
@@ -32,16 +40,23 @@ Result<void> ReferencesStore::forEachReferring(const QString &sql, const Referen
 
 Result<OwnedKind::Items> ReferencesStore::createdBy(const CreatedRows &rows, const Principal &user)
 {
-    SqlConditions where(u"r.org_id = ? AND (creator.id = ? OR creator.id IS NULL)"_s, {user.orgId, user.userId});
+    SqlConditions where(u"r.org_id = ? AND (creator.id = ? OR creator.id IS NULL OR creator.is_service_account = 1)"_s,
+                        {user.orgId, user.userId});
     where.add(rows.condition, rows.values);
-    const QString sql = u"SELECT r.%1, %2, r.%3, %4 FROM %5 r LEFT JOIN user_account creator ON creator.id = r.%3%6 ORDER BY 1"_s.arg(
-        rows.idColumn, rows.name, rows.creatorColumn, rows.detail, rows.table, where.sql);
+    const QString sql =
+        u"SELECT r.%1, %2, r.%3, %4, creator.name FROM %5 r LEFT JOIN user_account creator ON creator.id = r.%3%6 ORDER BY 1"_s.arg(
+            rows.idColumn, rows.name, rows.creatorColumn, rows.detail, rows.table, where.sql);
     return m_database.select(sql, where.values, [&](const Row &row) {
         OffboardingItem item{.id = QString::number(row.integer(0)), .name = row.text(1), .canTransfer = rows.canTransfer};
         if (rows.describe)
             item.detail = rows.describe(row.text(3));
-        if (row.id<UserId>(2) != user.userId)
+        if (row.id<UserId>(2) == user.userId)
+            return item;
+        if (row.isNull(4))
             markCreatorUnknown(item, row.id<UserId>(2));
+        else
+            explainUnknownCreator(
+                item, userText("offboarding.byServiceAccount", u"It is not recorded whose token of %1 created it."_s, row.text(4)));
         return item;
     });
 }

@@ -1,5 +1,6 @@
 #include "features/identity/serviceaccounts/apitokensservice.h"
 
+#include "base/try.h"
 #include "features/identity/organisations/organisationsservice.h"
 #include "features/identity/serviceaccounts/apitoken.h"
 
@@ -38,7 +39,8 @@ Result<void> ApiTokensService::checkLife(qint64 secondsToLive) const
     return {};
 }
 
-Result<IssuedApiToken> ApiTokensService::issueToken(OrgId orgId, UserId account, const QString &name, qint64 secondsToLive, UserId creator)
+Result<IssuedApiToken> ApiTokensService::issueToken(OrgId orgId, UserId account, const QString &name, qint64 secondsToLive,
+                                                    const Principal &caller)
 {
     if (const auto good = checkTokenName(name); !good)
         return tl::unexpected(good.error());
@@ -46,6 +48,7 @@ Result<IssuedApiToken> ApiTokensService::issueToken(OrgId orgId, UserId account,
         return fail(ErrorCode::InvalidInput, userText("serviceAccounts.invalidSecondsToLive", u"invalid SecondsToLive value"_s));
     if (const auto good = checkLife(secondsToLive); !good)
         return tl::unexpected(good.error());
+    const UserId creator = TRY(m_store.creatorFor(caller));
     const std::string key = newServiceAccountToken();
     const auto id = m_store.insert(orgId, account, name, OrgRole::None, tokenHash(key), secondsToLive, creator);
     if (!id && id.error().code == ErrorCode::Conflict)
@@ -64,8 +67,9 @@ Result<IssuedApiToken> ApiTokensService::issueKey(const Principal &caller, const
         return fail(ErrorCode::InvalidInput, userText("apiKeys.negativeSecondsToLive", u"negative value for SecondsToLive"_s));
     if (const auto good = checkLife(secondsToLive); !good)
         return tl::unexpected(good.error());
+    const UserId creator = TRY(m_store.creatorFor(caller));
     const std::string key = newApiKey(name, caller.orgId);
-    const auto id = m_store.insert(caller.orgId, UserId{}, name, role, tokenHash(key), secondsToLive, caller.userId);
+    const auto id = m_store.insert(caller.orgId, UserId{}, name, role, tokenHash(key), secondsToLive, creator);
     if (!id && id.error().code == ErrorCode::Conflict)
         return fail(ErrorCode::Conflict, userText("apiKeys.nameExists", u"API key, organization ID and name must be unique"_s));
     return id.map([&](TokenId made) { return IssuedApiToken{made, name, key}; });

@@ -24,7 +24,7 @@ public:
     [[nodiscard]] Result<std::vector<ApiToken>> keysOf(OrgId orgId, bool includeExpired) { return m_store.list(orgId, UserId{}, includeExpired); }
 
     /// @p secondsToLive 0: for ever. Fails with Conflict if the name is taken, InvalidInput for a life out of range.
-    Result<IssuedApiToken> issueToken(OrgId orgId, UserId account, const QString &name, qint64 secondsToLive, UserId creator = {});
+    Result<IssuedApiToken> issueToken(OrgId orgId, UserId account, const QString &name, qint64 secondsToLive, const Principal &caller = {});
     /// As issueToken(); also Forbidden if the role is above the caller's.
     Result<IssuedApiToken> issueKey(const Principal &caller, const QString &name, OrgRole role, qint64 secondsToLive);
     Result<void> removeToken(OrgId orgId, UserId account, TokenId id);

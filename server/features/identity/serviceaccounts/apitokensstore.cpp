@@ -54,4 +54,13 @@ Result<bool> ApiTokensStore::remove(OrgId orgId, UserId owner, TokenId id)
     });
 }
 
+Result<UserId> ApiTokensStore::creatorFor(const Principal &caller)
+{
+    if (!caller.tokenId.isSet())
+        return caller.userId;
+    return m_database
+        .selectOne(u"SELECT created_by FROM api_token WHERE id = ?"_s, {caller.tokenId}, [](const Row &row) { return row.id<UserId>(0); })
+        .map([](std::optional<UserId> creator) { return creator.value_or(UserId()); });
+}
+
 } // namespace mdash

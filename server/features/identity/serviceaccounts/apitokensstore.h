@@ -1,6 +1,7 @@
 #pragma once
 
 #include "features/identity/serviceaccounts/serviceaccount.h"
+#include "model/principal.h"
 #include "platform/storage/database.h"
 
 namespace mdash {
@@ -16,6 +17,9 @@ public:
     /// @p secondsToLive 0: for ever. Fails with Conflict if the organisation has a token of that name.
     Result<TokenId> insert(OrgId orgId, UserId owner, const QString &name, OrgRole role, const QString &hash, qint64 secondsToLive,
                            UserId creator = {});
+    /// Who answers for a token that @p caller creates: for a caller with a token, that token's creator. A chain of tokens thus leads to a
+    /// person even after its first has been deleted.
+    [[nodiscard]] Result<UserId> creatorFor(const Principal &caller);
     /// False if there is no such token.
     Result<bool> remove(OrgId orgId, UserId owner, TokenId id);
 

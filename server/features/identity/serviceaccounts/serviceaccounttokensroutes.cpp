@@ -45,7 +45,7 @@ Result<Response> ServiceAccountTokensRoutes::issue(const Request &request, const
     const qint64 secondsToLive = body.integer("secondsToLive");
     if (const auto readable = body.done(); !readable)
         return badAccountRequest(readable.error());
-    return m_tokens.issueToken(caller.orgId, *account, name, secondsToLive, caller.userId).map([](const IssuedApiToken &token) {
+    return m_tokens.issueToken(caller.orgId, *account, name, secondsToLive, caller).map([](const IssuedApiToken &token) {
         return Response::json(issuedTokenJson(token));
     });
 }
