@@ -114,8 +114,8 @@ part_archives() {
 }
 
 part_backup() {
-    install_packages mariadb-server postgresql python3-pytest python3-requests time
-    /usr/bin/python3 -B -m pytest -q -rfP -p no:cacheprovider tests/http/extended/try_backup.py
+    install_packages curl haproxy mariadb-server nginx-light postgresql python3-pytest python3-requests time
+    /usr/bin/python3 -B -m pytest -q -rfP -p no:cacheprovider tests/http/extended/try_backup.py tests/http/extended/try_slow_download.py
 }
 
 # from_conda_forge NAME=VERSION

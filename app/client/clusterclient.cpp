@@ -490,7 +490,8 @@ void ClusterClient::onOutcome(const PendingCall &pending, const QUrl &node, cons
     pending->requestInfo = {.node = outcome.responder(), .status = outcome.status, .id = requestIdIn(outcome)};
     const bool isUnavailable = outcome.kind == Kind::Unreachable || outcome.kind == Kind::ConnectionLost || outcome.kind == Kind::Untrusted;
     const bool definitelyNotApplied = outcome.kind == Kind::Unreachable || outcome.kind == Kind::Untrusted;
-    if (isUnavailable && (pending->call.isRepeatable || definitelyNotApplied) && pending->left() > 0ms) {
+    const bool mayRepeat = pending->call.isRepeatable && !(pending->call.onData && outcome.status == 200);
+    if (isUnavailable && (mayRepeat || definitelyNotApplied) && pending->left() > 0ms) {
         pending->node.clear();
         ++pending->failovers;
         leave(node, outcome.problem);

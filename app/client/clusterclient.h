@@ -32,7 +32,7 @@ struct ApiCall
     std::chrono::milliseconds deadline{30'000};
     std::shared_ptr<ChangeTicket> ticket = {};
     qint64 orgId = 0; // 0 uses the client's organisation at the time of send()
-    BodySink onData = {}; // for a download, which must not be repeatable
+    BodySink onData = {}; // for a download, which is not repeated once it has begun
 
     /// Creates a write request. It is never sent twice, so it can fail with an unknown outcome.
     [[nodiscard]] static ApiCall submit(QByteArray method, QString path, std::string body = "{}")

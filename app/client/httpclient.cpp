@@ -19,6 +19,7 @@ struct RequestState
 {
     QElapsedTimer since;
     bool isTimedOut = false;
+    qint64 streamedBytes = 0;
     std::optional<CertificatePrompt> certificate;
 };
 
@@ -76,12 +77,22 @@ QString problemOf(const QNetworkReply &reply, const NodeRequest &request, const 
     switch (reply.error()) {
     case QNetworkReply::ConnectionRefusedError: return HttpClient::tr("Connection refused by %1.").arg(node);
     case QNetworkReply::HostNotFoundError: return HttpClient::tr("The host name %1 could not be resolved.").arg(request.node.host());
+    case QNetworkReply::NoError: // the body is too short
     case QNetworkReply::RemoteHostClosedError: return HttpClient::tr("%1 closed the connection.").arg(node);
     case QNetworkReply::SslHandshakeFailedError:
         return notes.certificate ? HttpClient::tr("The certificate of %1 is not trusted.").arg(node)
                                  : HttpClient::tr("TLS handshake with %1 failed.").arg(node);
     default: return u"%1: %2"_s.arg(node, reply.errorString());
     }
+}
+
+/// Qt reports a reset HTTP/2 stream with the same codes as an error status, and does not compare such a stream with its length.
+bool isWholeResponse(const QNetworkReply &reply, int status, const RequestState &notes)
+{
+    if (status >= 400)
+        return reply.error() >= QNetworkReply::ContentAccessDenied;
+    const qint64 announced = reply.hasRawHeader("Content-Encoding") ? 0 : reply.rawHeader("Content-Length").toLongLong();
+    return reply.error() == QNetworkReply::NoError && notes.streamedBytes + reply.bytesAvailable() >= announced;
 }
 
 NodeOutcome outcomeOf(QNetworkReply &reply, const NodeRequest &request, const RequestState &notes)
@@ -91,9 +102,7 @@ NodeOutcome outcomeOf(QNetworkReply &reply, const NodeRequest &request, const Re
     outcome.took = std::chrono::milliseconds(notes.since.elapsed());
     outcome.status = reply.attribute(QNetworkRequest::HttpStatusCodeAttribute).toInt();
     const auto error = reply.error();
-    const bool isComplete =
-        error == QNetworkReply::NoError || error >= QNetworkReply::ContentAccessDenied; // codes from here on are HTTP errors
-    if (outcome.status > 0 && isComplete) {
+    if (outcome.status > 0 && isWholeResponse(reply, outcome.status, notes)) {
         outcome.kind = NodeOutcome::Kind::Responded;
         outcome.body = reply.readAll();
         outcome.nodeName = QString::fromUtf8(reply.rawHeader("X-Mdash-Node"));
@@ -159,7 +168,10 @@ QPointer<QNetworkReply> HttpClient::send(const NodeRequest &request, QObject *co
     notes->since.start();
     QNetworkReply *reply = start(request);
     if (request.onData)
-        streamBody(*reply, request.onData);
+        streamBody(*reply, [notes, sink = request.onData](const QByteArray &bytes) {
+            notes->streamedBytes += bytes.size();
+            return sink(bytes);
+        });
     QObject::connect(reply, &QNetworkReply::sslErrors, reply, [this, reply, notes, node = request.node](const QList<QSslError> &errors) {
         const QSslCertificate own = reply->sslConfiguration().peerCertificate();
         if (m_trusted.accepts(node, own))

@@ -179,6 +179,7 @@ constexpr AuditWording auditWordings[] = {
     {"database", ".*backup", QT_TRANSLATE_NOOP("AuditMessages", "%1 started a backup")},
     {"database", "restore", QT_TRANSLATE_NOOP("AuditMessages", "%1 restored a backup")},
     {"job", ".*/cancel", QT_TRANSLATE_NOOP("AuditMessages", "%1 cancelled %6")},
+    {"job", ".*/confirm", QT_TRANSLATE_NOOP("AuditMessages", "%1 confirmed that a backup was saved")},
     {"job", ".*", QT_TRANSLATE_NOOP("AuditMessages", "%1 started %6")},
     {"licence", "POST .*", QT_TRANSLATE_NOOP("AuditMessages", "%1 installed a licence")},
     {"database", "DELETE .*", QT_TRANSLATE_NOOP("AuditMessages", "%1 cancelled the database migration")},

@@ -42,10 +42,22 @@ struct TaskDetail
     std::vector<RestartStep> steps{};
     qint64 bytes = 0; // of a downloaded backup
     QString sha256{}; // in hex, once it is complete
+    std::optional<bool> isConfirmed{}; // by its client; absent until it is complete, and in version 0.3.0
+
+    [[nodiscard]] bool isUnconfirmedDownload() const { return !sha256.isEmpty() && isConfirmed != true; }
 };
 template<>
-inline constexpr auto members<TaskDetail> = MemberList{sparse("message", &TaskDetail::message), sparse("steps", &TaskDetail::steps),
-                                                       sparse("bytes", &TaskDetail::bytes), sparse("sha256", &TaskDetail::sha256)};
+inline constexpr auto members<TaskDetail> =
+    MemberList{sparse("message", &TaskDetail::message), sparse("steps", &TaskDetail::steps), sparse("bytes", &TaskDetail::bytes),
+               sparse("sha256", &TaskDetail::sha256), member("confirmed", &TaskDetail::isConfirmed)};
+
+/// POST /api/cluster/tasks/:id/confirm
+struct BackupReceipt
+{
+    QString sha256; // of the saved file, in hex
+};
+template<>
+inline constexpr auto members<BackupReceipt> = MemberList{member("sha256", &BackupReceipt::sha256)};
 
 struct ClusterTask
 {

@@ -57,7 +57,7 @@ int main(int count, char *arguments[])
     types.add<SourceHealthReport, SourceUsage>();
     types.add<ClusterConnectivity, ClusterLive, NodeLogReport, NodeSettingsReport, NodeDiagnostics>();
     types.add<ClusterQueries, OutageReadiness, OutageStatus>();
-    types.add<SurvivalReport, ExpectedNodes, ClusterTaskList, RestartPlan, RestartRequest>();
+    types.add<SurvivalReport, ExpectedNodes, ClusterTaskList, RestartPlan, RestartRequest, BackupReceipt>();
     types.add<AlertShardsResponse, MetricReport, LicenceReport, NewLicence, LicenceRemoval, OrgUserReport, RouteReport>();
     types.add<LicencePreview, LicenceNodeStatusList, LicenceHistory, LicenceUsage>();
     types.add<ContentExport, ContentImport, ContentImportResult>();

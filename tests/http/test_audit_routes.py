@@ -373,7 +373,7 @@ def refusals(call):
             ("POST", "/login/generic_oauth/backchannel-logout", None, 400),
             ("POST", "/api/admin/database/move", {"url": "none"}, 400), ("DELETE", "/api/admin/database/move", None, 404),
             ("POST", "/api/cluster/nodes/none/retire", None, 404), ("POST", "/api/cluster/restart", None, 409),
-            ("POST", "/api/cluster/nodes/none/restart", None, 404),
+            ("POST", "/api/cluster/nodes/none/restart", None, 404), ("POST", "/api/cluster/tasks/99/confirm", {"sha256": "0"}, 404),
             ("POST", "/api/cluster/tasks/99/cancel", None, 404), ("POST", "/api/admin/database/backup", None, 403),
             ("POST", "/api/cluster/nodes/none/queries/1/cancel", None, 404),
             ("POST", "/api/alerting/acknowledge", {"ruleUid": "none", "fingerprint": "0"}, 404),

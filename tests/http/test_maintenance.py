@@ -4,7 +4,6 @@ import hashlib
 import random
 
 import pytest
-import requests
 from maintenance import wait_for_check, warnings_of
 from node import Node
 from ports import free_port, wait_until
@@ -25,10 +24,13 @@ def test_a_download_matches_its_checksum_restores_and_lacks_the_secret_key(node,
     node.api()("POST", "/api/folders", json={"uid": "kept", "title": "Kept"})
     content = node.api()("POST", BACKUP).content
     task = last_task(node)
-    assert (task["state"], task["detail"]) == ("done", {"bytes": len(content), "sha256": hashlib.sha256(content).hexdigest()})
+    assert task["state"] == "done"
+    assert task["detail"] == {"bytes": len(content), "sha256": hashlib.sha256(content).hexdigest(), "confirmed": False}
     (tmp_path / "backup").write_bytes(content)
     restored = Node(folder=tmp_path / "restored")
     try:
+        (tmp_path / "cut").write_bytes(content[:34])
+        assert "damaged" in restored.run("restore", str(tmp_path / "cut")).stderr
         assert restored.run("restore", str(tmp_path / "backup")).returncode == 0
         stored = b"".join(file.read_bytes() for file in (restored.folder / "data").glob("*.db*"))
         assert b"Kept" in stored and node.settings["security.secret_key"].encode() not in stored
@@ -47,8 +49,8 @@ def test_a_cancelled_download_is_not_mistaken_for_a_whole_one(node):
         assert api("POST", "/api/dashboards/db", json={"dashboard": dashboard}).ok
     with api("POST", BACKUP, stream=True) as download:
         assert api("POST", f"/api/cluster/tasks/{download.headers['X-MD-Task']}/cancel").ok
-        with pytest.raises(requests.exceptions.ChunkedEncodingError):
-            list(download.iter_content(1 << 20))
+        download.raw.enforce_content_length = False
+        assert len(download.content) < int(download.headers["Content-Length"])
     api("POST", BACKUP, stream=True).close()
     wait_until(lambda: last_task(node)["state"] == "cancelled", 30, "the node notices that the client left", 0.2)
 

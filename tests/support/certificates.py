@@ -2,12 +2,12 @@
 import subprocess
 
 
-def make_certificates(folder):
+def make_certificates(folder, name="IP:127.0.0.1"):
     """Writes ca.pem, ca.key, server.pem and server.key."""
     def openssl(*arguments):
         subprocess.run(["openssl", *arguments], cwd=folder, check=True, stderr=subprocess.DEVNULL)
     new_key = ("req", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes")
-    (folder / "names").write_text("subjectAltName=IP:127.0.0.1")
+    (folder / "names").write_text(f"subjectAltName={name}")
     openssl(*new_key, "-x509", "-keyout", "ca.key", "-out", "ca.pem", "-subj", "/CN=test authority", "-days", "30",
             "-addext", "keyUsage=keyCertSign")
     openssl(*new_key, "-keyout", "server.key", "-out", "server.csr", "-subj", "/CN=test server")

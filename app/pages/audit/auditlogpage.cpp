@@ -1,8 +1,8 @@
 #include "pages/audit/auditlogpage.h"
 
-#include "client/fileio.h"
 #include "models/auditmessages.h"
 #include "models/auditrows.h"
+#include "models/filedownload.h"
 #include "models/offthread.h"
 #include "pages/audit/auditfilterform.h"
 #include "pages/audit/revertprompt.h"
@@ -207,15 +207,9 @@ void AuditLogPage::showSelected()
 
 void AuditLogPage::exportTo(const QString &path, const QString &format)
 {
-    const ApiCall call{.path = u"/api/audit/export?format="_s + format + m_query, .deadline = std::chrono::minutes(5)};
-    const Jobs::Number job = m_jobs.start(tr("Export the audit log to %1").arg(path));
-    const auto save = [path](const ApiResponse &response) {
-        return writeAtomically(path, {response.body.constData(), static_cast<std::size_t>(response.body.size())});
-    };
-    const auto report = [&jobs = m_jobs, job](const Result<void> &saved) { saved ? jobs.finish(job) : jobs.fail(job, saved.error()); };
-    m_client.send(call, &m_jobs, [&jobs = m_jobs, save, report](const Result<ApiResponse> &response) {
-        offThread(&jobs, [response, save] { return response.and_then(save); }, report);
-    });
+    const auto report = [](const std::shared_ptr<FileDownload> &file) { file->finish(file->sizeText()); };
+    std::make_shared<FileDownload>(m_client, m_jobs, tr("Export the audit log to %1").arg(path), path)
+        ->receive({.path = u"/api/audit/export?format="_s + format + m_query}, [report](const auto &file) { file->save(report); });
 }
 
 } // namespace mdash::console

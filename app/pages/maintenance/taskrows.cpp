@@ -102,7 +102,8 @@ std::vector<Row> taskRows(const std::vector<ClusterTask> &tasks)
                  jobTimeCell(task.startedAt),
                  {task.startedBy},
                  {task.revision > 0 ? durationText(duration) : QString(), duration},
-                 taskStateCell(task.state),
+                 task.detail.isUnconfirmedDownload() ? Cell{TaskRows::tr("Sent, not confirmed"), {}, State::Unknown}
+                                                     : taskStateCell(task.state),
                  {result, {}, State::None, result}},
                 {},
                 task.detail.sha256.isEmpty() ? result : u"%1 · SHA-256 %2"_s.arg(result, task.detail.sha256)};

@@ -111,11 +111,12 @@ Result<void> MaintenanceNode::followTask(Database &database)
     return {};
 }
 
-std::shared_ptr<BodyStream> MaintenanceNode::download(const ClusterTask &task)
+Response MaintenanceNode::download(const Request &request, const ClusterTask &task)
 {
-    auto stream = std::make_shared<BodyStream>();
-    runInBackground([this, task, stream] { sendBackup({m_node.database, m_host.dataDirectory, task, stream}, m_isStopping); });
-    return stream;
+    const auto file = std::make_shared<Download>(request, m_host.dataDirectory);
+    // The finished future keeps the function, which must not keep the file.
+    runInBackground([this, task, own = file]() mutable { sendBackup({m_node.database, task, std::move(own)}, m_isStopping); });
+    return file->response("application/octet-stream", "metrics-dashboard.backup").header("X-MD-Task", std::to_string(task.id));
 }
 
 } // namespace mdash

@@ -32,7 +32,7 @@ public:
     /// Call before the node joins its cluster.
     void setHost(MaintenanceHost host) { m_host = std::move(host); }
     /// Starts sending the backup of @p task.
-    std::shared_ptr<BodyStream> download(const ClusterTask &task);
+    Response download(const Request &request, const ClusterTask &task);
 
     [[nodiscard]] bool runsOnCopy() const override { return false; }
     void attach(PostTo<Worker> post) override { m_post = std::move(post); }
@@ -77,6 +77,7 @@ private:
     Result<Response> setExpectedNodes(const Request &request, const Principal &caller);
     Result<Response> tasks(const Request &request, const Principal &caller);
     Result<Response> backUp(const Request &request, const Principal &caller);
+    Result<Response> confirm(const Request &request, const Principal &caller);
     Result<Response> cancel(const Request &request, const Principal &caller);
     [[nodiscard]] bool allowsBackup() const;
 

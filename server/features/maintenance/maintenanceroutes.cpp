@@ -21,6 +21,8 @@ void MaintenanceWorker::declare(Router &router)
         {Method::Put, "/api/cluster/expected-nodes", writes, Effect::command("cluster"), 1_KiB, handler(this, &Self::setExpectedNodes)});
     router.add({Method::Get, "/api/cluster/tasks", reads, 0, handler(this, &Self::tasks)}, OnCopy::Never);
     router.add({Method::Post, "/api/cluster/tasks/:id/cancel", writes, Effect::command("job", "id"), 1_KiB, handler(this, &Self::cancel)});
+    router.add({Method::Post, "/api/cluster/tasks/:id/confirm", Access::serverAdmin(), Effect::command("job", "id"), 1_KiB,
+                handler(this, &Self::confirm)});
     m_restarts.declare(router);
     router.add({Method::Post, "/api/admin/database/backup", Access::serverAdmin(), Effect::command("database"), 1_KiB,
                 handler(this, &Self::backUp)});
@@ -70,7 +72,7 @@ Result<Response> MaintenanceWorker::tasks(const Request &, const Principal &)
     return Response::json(jsonOf(ClusterTaskList{std::move(latest), allowsBackup()}));
 }
 
-Result<Response> MaintenanceWorker::backUp(const Request &, const Principal &caller)
+Result<Response> MaintenanceWorker::backUp(const Request &request, const Principal &caller)
 {
     if (!allowsBackup())
         return fail(
@@ -79,10 +81,23 @@ Result<Response> MaintenanceWorker::backUp(const Request &, const Principal &cal
                 "backup.apiDisabled",
                 u"[database] backup_api_enabled is false; turn it on, or run metrics-dashboard-server backup on the machine of a node"_s));
     const ClusterTask task = TRY(TasksStore(database).begin(ClusterTask::backup, caller.login, {}));
-    Response response = Response::stream(m_maintenance.download(task), "application/octet-stream");
-    response.header("Content-Disposition", R"(attachment; filename="metrics-dashboard.backup")")
-        .header("X-MD-Task", std::to_string(task.id));
-    return response;
+    return m_maintenance.download(request, task);
+}
+
+Result<Response> MaintenanceWorker::confirm(const Request &request, const Principal &)
+{
+    const qint64 id = TRY(request.idParam("id"));
+    const JsonDocument document = TRY(request.json());
+    const BackupReceipt receipt = TRY(readBody<BackupReceipt>(document.root()));
+    TasksStore store(database);
+    ClusterTask task = TRY(store.get(id));
+    if (task.detail.sha256.isEmpty() || receipt.sha256.toLower() != task.detail.sha256)
+        return fail(ErrorCode::Conflict,
+                    userText("backup.otherChecksum", u"sha256 is \"%1\", expected that of a complete backup that job %2 sent"_s,
+                             receipt.sha256.left(80), id));
+    if (std::exchange(task.detail.isConfirmed, true) != true)
+        TRY(store.update(task)); // only another confirmation changes a finished task
+    return Response::message("Backup confirmed");
 }
 
 Result<Response> MaintenanceWorker::cancel(const Request &request, const Principal &caller)

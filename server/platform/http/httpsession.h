@@ -74,6 +74,7 @@ private:
     void hand(const std::shared_ptr<Job> &job);
     void refuseWaiting();
     void onAnswer(quint64 serial, Response &&response);
+    void sendOnceAnnounced(BodyStream &stream, const Response &response);
     void refuse(ErrorCode code, const UserText &sentence, int status = 0);
     void refuseLargeBody();
     void send(Response &&response);

@@ -318,10 +318,21 @@ void HttpSession::uncountRequest()
 
 void HttpSession::onAnswer(quint64 serial, Response &&response)
 {
-    if (m_state == State::Serving && serial == m_serial)
+    const bool isAwaited = m_state == State::Serving && serial == m_serial;
+    if (auto *stream = std::get_if<std::shared_ptr<BodyStream>>(&response.body))
+        isAwaited ? sendOnceAnnounced(**stream, response) : (*stream)->cancel();
+    else if (isAwaited)
         send(std::move(response));
-    else if (auto *stream = std::get_if<std::shared_ptr<BodyStream>>(&response.body))
-        (*stream)->cancel();
+}
+
+void HttpSession::sendOnceAnnounced(BodyStream &stream, const Response &response)
+{
+    const auto announcement =
+        stream.announcement([self = shared_from_this(), serial = m_serial, response] { Sink(self, serial).answer(response); });
+    if (!announcement)
+        m_deadline = NoDeadline;
+    else
+        send(*announcement ? Response(response) : toResponseAt(m_path, announcement->error(), m_traceId));
 }
 
 /// Ends the connection with an error. @p status overrides the one of @p code.
@@ -372,7 +383,9 @@ void HttpSession::sendStream(Response &&response, ResponseHead::Line line)
     const auto stream = std::get<std::shared_ptr<BodyStream>>(response.body);
     if (!m_isHttp11)
         m_keepsAlive = line.keepsAlive = false;
-    line.framing = m_isHttp11 ? Framing::Chunked : Framing::UntilClose;
+    const auto length = stream->announcement().value_or(BodyStream::Announcement()).value_or(std::nullopt);
+    line.length = length.value_or(0);
+    line.framing = length ? Framing::Length : m_isHttp11 ? Framing::Chunked : Framing::UntilClose;
     m_context.head.write(m_sender.head(), line, response);
     if (m_method == Method::Head) {
         stream->cancel();
@@ -385,7 +398,7 @@ void HttpSession::sendStream(Response &&response, ResponseHead::Line line)
                 self->onSendState(self->m_sender.resume(self));
         });
     };
-    onSendState(m_sender.sendStream(shared_from_this(), stream, m_isHttp11, wake));
+    onSendState(m_sender.sendStream(shared_from_this(), stream, line.framing == Framing::Chunked, wake));
 }
 
 void HttpSession::onSendState(ResponseSender::State state)

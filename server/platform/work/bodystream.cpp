@@ -39,14 +39,14 @@ void BodyStream::breakOff()
 
 void BodyStream::end(State state)
 {
-    std::function<void()> wake;
+    std::function<void()> wake, drained;
     {
         const std::lock_guard lock(m_mutex);
         if (m_cancelled || m_state != State::Open)
             return;
         m_state = state;
         m_onCancelled.clear();
-        m_onDrained = nullptr;
+        drained.swap(m_onDrained); // destroyed outside the lock, as in cancel()
         if (m_isStarved) {
             m_isStarved = false;
             wake = m_wake;
@@ -54,6 +54,26 @@ void BodyStream::end(State state)
     }
     if (wake)
         wake();
+}
+
+void BodyStream::announce(Announcement announcement)
+{
+    std::unique_lock lock(m_mutex);
+    if (m_announcement)
+        return;
+    m_announcement = std::move(announcement);
+    const auto wake = std::exchange(m_wake, nullptr);
+    lock.unlock();
+    if (wake)
+        wake();
+}
+
+std::optional<BodyStream::Announcement> BodyStream::announcement(std::function<void()> wake)
+{
+    const std::lock_guard lock(m_mutex);
+    if (!m_announcement)
+        m_wake = std::move(wake);
+    return m_announcement;
 }
 
 bool BodyStream::isFull() const

@@ -1,8 +1,11 @@
 #pragma once
 
+#include "base/error.h"
+
 #include <functional>
 #include <memory>
 #include <mutex>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -28,7 +31,16 @@ public:
     /// Called on the I/O thread each time the queue becomes empty.
     void onDrained(std::function<void()> callback);
 
+    /// The body's length if that is known, or the error to send instead of the response.
+    using Announcement = Result<std::optional<std::size_t>>;
+    /// The response's head waits, without a time limit, for announce(). Call before the handler returns.
+    void holdHead() { m_announcement.reset(); }
+    /// Only the first call counts.
+    void announce(Announcement announcement);
+
     // For the connection.
+    /// Empty while the head is held. @p wake is then called, from the producer's thread, when that ends.
+    [[nodiscard]] std::optional<Announcement> announcement(std::function<void()> wake = {});
     enum class State { Open, Finished, Broken };
     /// Takes what waits; @p state tells whether more will come.
     [[nodiscard]] std::string take(State &state);
@@ -42,6 +54,7 @@ private:
 
     mutable std::mutex m_mutex;
     std::string m_pending;
+    std::optional<Announcement> m_announcement = Announcement();
     State m_state = State::Open;
     bool m_cancelled = false;
     bool m_isStarved = false; // take() gave nothing: the next bytes call m_wake

@@ -1,4 +1,5 @@
 """The survival checks against real standbys."""
+import contextlib
 import os
 import pathlib
 import subprocess
@@ -6,28 +7,65 @@ import subprocess
 import databases
 from cluster import Cluster, own_database_server
 from maintenance import wait_for_check
+from ports import free_port, wait_until
 
 
-def test_a_postgres_standby_that_appears_becomes_synchronous_hangs_and_leaves():
-    with own_database_server("postgres") as primary, own_database_server("postgres") as standby, Cluster(primary, 1, None) as cluster:
-        node, data = cluster.nodes[0], pathlib.Path(standby.sql("SHOW data_directory")[0][0])
+@contextlib.contextmanager
+def standby_of(primary):
+    with own_database_server("postgres") as standby:
+        data = pathlib.Path(standby.sql("SHOW data_directory")[0][0])
         standby.stop()
         data.rename(data.with_name("unused"))
         subprocess.run(["pg_basebackup", "-h", "127.0.0.1", "-p", str(primary.port), "-U", "postgres", "-R", "-c", "fast", "-D", data],
                        user=databases.account_of(databases.Postgres), cwd=data.parent, check=True)
-        standby.start()
-        wait_for_check(node, "standbys", "good", "1")
+        yield standby.start()
+
+
+def saves(node, title):
+    return node.api()("POST", "/api/folders", json={"title": title}).ok
+
+
+def test_a_postgres_standby_that_appears_hangs_and_leaves():
+    with own_database_server("postgres") as primary, Cluster(primary, 1, None) as cluster, standby_of(primary) as standby:
+        node = cluster.nodes[0]
         wait_for_check(node, "synchronous-commits", "bad")
-        primary.sql(wait_for_check(node, "replication-lag", "unknown")["advice"].split(": ")[1])
+        primary.sql(wait_for_check(node, "replication-lag", "unknown", "privilege")["advice"].split(": ")[1])
         wait_for_check(node, "replication-lag", "good")
-        for names, state in (("*", "good"), ("", "bad")):
-            primary.sql(f"ALTER SYSTEM SET synchronous_standby_names = '{names}'")
-            primary.sql("SELECT pg_reload_conf()")
-            wait_for_check(node, "synchronous-commits", state)
         standby.freeze()
         wait_for_check(node, "replication-lag", "bad")
         standby.kill()
         wait_for_check(node, "standbys", "bad")
+
+
+def test_writes_survive_the_loss_of_a_synchronous_standby_only_if_the_check_is_good():
+    with (own_database_server("postgres") as primary, Cluster(primary, 1, None) as cluster, standby_of(primary) as first,
+          standby_of(primary) as second):
+        node = cluster.nodes[0]
+        primary.sql(f"GRANT pg_monitor TO {cluster.database}")
+        for names, state in (("*", "good"), ("ANY 2 (*)", "bad"), ("FIRST 1 (*)", "good"), ("2 (*)", "bad"), ("any 1 (*)", "good")):
+            primary.sql(f"ALTER SYSTEM SET synchronous_standby_names = '{names}'")
+            primary.sql("SELECT pg_reload_conf()")
+            wait_for_check(node, "synchronous-commits", state)
+        first.kill()
+        assert saves(node, "With one standby")
+        wait_for_check(node, "synchronous-commits", "bad", "stops all writes")
+        second.kill()
+        assert not saves(node, "With none")
+        primary.kill()
+
+
+def test_only_a_node_that_knows_the_standby_follows_its_promotion():
+    with own_database_server("postgres") as primary, Cluster(primary, 3, None, start=False) as cluster, standby_of(primary) as standby:
+        primary.sql(f"GRANT pg_monitor TO {cluster.database}")
+        cases = [([standby.port], "good", "1"), ([], "unknown", "address moves"), ([free_port()], "bad", "only 1 of its 2")]
+        for node, (ports, state, evidence) in zip(cluster.nodes, cases, strict=True):
+            hosts = ",".join(f"127.0.0.1:{port}" for port in [primary.port, *ports])
+            node.settings["database.url"] = primary.url(cluster.database).replace(f"127.0.0.1:{primary.port}", hosts)
+            wait_for_check(node.start(), "standbys", state, evidence)
+        primary.stop()
+        standby.sql("SELECT pg_promote()")
+        wait_until(lambda: saves(cluster.nodes[0], "After the failover"), 60, "the first node follows", 0.5)
+        assert not any(saves(node, node.name) for node in cluster.nodes[1:])
 
 
 def test_a_mariadb_replica_that_appears_and_becomes_semi_synchronous():
@@ -39,9 +77,19 @@ def test_a_mariadb_replica_that_appears_and_becomes_semi_synchronous():
         wait_for_check(node, "standbys", "bad")
         wait_for_check(node, "synchronous-commits", "bad")
         replica.sql(f"CHANGE MASTER TO MASTER_HOST = '127.0.0.1', MASTER_PORT = {primary.port}, MASTER_USER = 'root'; START SLAVE")
-        wait_for_check(node, "standbys", "good", "1")
+        wait_for_check(node, "standbys", "unknown", "Connected standbys: 1")
         wait_for_check(node, "synchronous-commits", "good")
         wait_for_check(node, "replication-lag", "unknown", "does not report")
+        node.stop()
+        node.settings["database.url"] = primary.url(cluster.database).replace("@", f"@127.0.0.1:{replica.port},")
+        replica.sql("SET GLOBAL read_only = ON")
+        wait_for_check(node.start(), "standbys", "good")
+        primary.sql("SET GLOBAL rpl_semi_sync_master_timeout = 3600000")
+        wait_for_check(node, "synchronous-commits", "bad", "stops all writes")
+        replica.freeze()
+        assert not saves(node, "Without the replica")
+        for server in (replica, primary):
+            server.kill()
 
 
 def test_a_mysql_replica_is_counted_after_the_named_grant(monkeypatch):
@@ -57,4 +105,4 @@ def test_a_mysql_replica_is_counted_after_the_named_grant(monkeypatch):
         wait_for_check(node, "standbys", "bad")
         replica.sql(f"CHANGE REPLICATION SOURCE TO SOURCE_HOST = '127.0.0.1', SOURCE_PORT = {primary.port}, SOURCE_USER = 'root';"
                     " START REPLICA")
-        wait_for_check(node, "standbys", "good", "1")
+        wait_for_check(node, "standbys", "unknown", "Connected standbys: 1")

@@ -1,6 +1,7 @@
 #include "features/maintenance/checks/verdicts.h"
 
 #include <QDateTime>
+#include <QUrl>
 
 using namespace Qt::Literals::StringLiterals;
 using namespace std::chrono_literals;
@@ -18,6 +19,7 @@ struct BalancerView
     QString url;
     UserText error;
     QStringList responding;
+    bool hasStranger = false, hasWrongCertificate = false;
     qint64 expiresAt = 0; // the earliest, since each instance of a load balancer has its own certificate
 };
 
@@ -31,6 +33,8 @@ BalancerView balancerViewOf(const SurvivalFacts &facts)
             view.url = node.publicUrl;
             view.error = node.network->publicUrlError;
         }
+        view.hasStranger |= node.network->hasStranger;
+        view.hasWrongCertificate |= node.network->hasWrongCertificate;
         view.responding += node.network->behindPublicUrl;
         if (const qint64 time = node.network->certificateExpiresAt; time > 0 && (view.expiresAt == 0 || time < view.expiresAt))
             view.expiresAt = time;
@@ -53,6 +57,12 @@ CheckVerdict publicUrlFailure(const QString &url, const UserText &error)
                      u"Check the load balancer. If only the nodes cannot reach it, mark the check as handled elsewhere."_s)};
 }
 
+CheckVerdict strangerAtPublicUrl(const QString &url)
+{
+    return {CheckState::Bad, userText("checks.stranger", u"Some requests to %1 reach a server that is not a node of this cluster."_s, url),
+            userText("checks.strangerAdvice", u"Remove it from the load balancer, or correct its database and secret key."_s)};
+}
+
 CheckVerdict judgePublicUrl(const SurvivalFacts &facts)
 {
     const BalancerView view = balancerViewOf(facts);
@@ -60,6 +70,8 @@ CheckVerdict judgePublicUrl(const SurvivalFacts &facts)
         return noPublicUrl();
     if (!view.error.isEmpty())
         return publicUrlFailure(view.url, view.error);
+    if (view.hasStranger)
+        return strangerAtPublicUrl(view.url);
     const auto responds = [&](const CheckedNode &node) { return node.isReady && view.responding.contains(node.id); };
     const auto isMissing = [&](const CheckedNode &node) { return node.isReady && !responds(node); };
     const QString seen = nodeNamesWhere(facts, responds), missing = nodeNamesWhere(facts, isMissing);
@@ -87,6 +99,10 @@ CheckVerdict judgeCertificate(const SurvivalFacts &facts)
     if (view.expiresAt == 0)
         return view.error.isEmpty() ? notProbedYet()
                                     : CheckVerdict{CheckState::Unknown, view.error, publicUrlFailure(view.url, view.error).advice};
+    if (view.hasWrongCertificate)
+        return {CheckState::Bad,
+                userText("checks.certificateName", u"The certificate is not for %1, so clients refuse it."_s, QUrl(view.url).host()),
+                userText("checks.certificateNameAdvice", u"Install a certificate that has this host among its alternative names."_s)};
     const Millis left(view.expiresAt - facts.cluster.now);
     const QString date = QDateTime::fromMSecsSinceEpoch(view.expiresAt).toUTC().date().toString(Qt::ISODate);
     const UserText evidence = left > 0ms ? userText("checks.certificateExpires", u"The certificate expires on %1."_s, date)

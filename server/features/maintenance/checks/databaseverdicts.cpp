@@ -39,6 +39,38 @@ CheckVerdict noStandby(CheckState state)
                      u"Set up or repair a standby. If the database is replicated in another way, mark the check as handled elsewhere."_s)};
 }
 
+/// Whether each node could find each of the @p standbys after its promotion.
+CheckVerdict judgeDatabaseHosts(const SurvivalFacts &facts, qint64 standbys)
+{
+    const UserText connected = userText("checks.standbys", u"Connected standbys: %1."_s, standbys);
+    CheckVerdict verdict = facts.nodes.empty() ? notProbedYet() : CheckVerdict{CheckState::Good, connected};
+    for (const CheckedNode &node : facts.nodes) {
+        const NetworkReport network = node.network.value_or(NetworkReport());
+        if (network.reachedDatabaseHosts > standbys)
+            continue;
+        if (network.reachedDatabaseHosts < network.databaseHosts)
+            return {
+                CheckState::Bad,
+                connected + u' ' +
+                    userText("checks.hostsUnreached", u"%1 finds this cluster on only %2 of its %3 database hosts."_s, node.name,
+                             network.reachedDatabaseHosts, network.databaseHosts),
+                userText("checks.hostsUnreachedAdvice", u"Check [database] host, and that each server accepts the nodes' connections."_s)};
+        if (network.databaseHosts == 0)
+            verdict = notProbedYet();
+        else
+            verdict = {
+                CheckState::Unknown,
+                connected + u' ' +
+                    userText("checks.hostsUnlisted",
+                             u"%1 does not list them all, so a failover works only if its database address moves to the new primary."_s,
+                             node.name),
+                userText(
+                    "checks.hostsUnlistedAdvice",
+                    u"List every server in [database] host. With a virtual address or a proxy, mark the check as handled elsewhere."_s)};
+    }
+    return verdict;
+}
+
 } // namespace
 
 CheckVerdict judgeStandbys(const SurvivalFacts &facts)
@@ -46,12 +78,18 @@ CheckVerdict judgeStandbys(const SurvivalFacts &facts)
     const auto standbys = facts.replication.value_or(Replication()).standbys;
     if (!standbys)
         return unknownReplication(facts.replication);
-    return *standbys == 0 ? noStandby(CheckState::Bad)
-                          : CheckVerdict{CheckState::Good, userText("checks.standbys", u"Connected standbys: %1."_s, *standbys)};
+    return *standbys == 0 ? noStandby(CheckState::Bad) : judgeDatabaseHosts(facts, *standbys);
 }
 
 CheckVerdict judgeSynchronousCommits(const SurvivalFacts &facts)
 {
+    if (facts.replication && facts.replication->needsEveryStandby)
+        return {
+            CheckState::Bad,
+            userText("checks.noSpareStandby", u"No synchronous standby is spare, so the failure of one stops all writes."_s),
+            userText(
+                "checks.noSpareStandbyAdvice",
+                u"Add another synchronous standby. If a tool such as Patroni then stops the waiting, mark the check as handled elsewhere."_s)};
     const auto isSynchronous = facts.replication.value_or(Replication()).isSynchronous;
     if (!isSynchronous)
         return unknownReplication(facts.replication);
@@ -71,7 +109,7 @@ CheckVerdict judgeReplicationLag(const SurvivalFacts &facts)
     if (replication.standbys == 0)
         return noStandby(CheckState::Unknown);
     if (!replication.lag)
-        return replication.standbys ? unknownReplication(facts.replication) : notReportedByDatabase();
+        return replication.canReportLag ? unknownReplication(facts.replication) : notReportedByDatabase();
     const auto [seconds, bytes] = *replication.lag;
     const UserText evidence = userText("checks.lag", u"The slowest standby is %1 s and %2 KiB behind."_s, seconds, bytes >> 10);
     if (seconds <= acceptableLag.seconds && bytes <= acceptableLag.bytes)
@@ -83,13 +121,19 @@ CheckVerdict judgeConnections(const SurvivalFacts &facts)
 {
     if (!facts.connections)
         return notReportedByDatabase();
-    const ConnectionUsage &usage = *facts.connections;
+    const ConnectionUsage &usage = facts.connections->usage;
     const UserText evidence = userText("checks.connections", u"%1 of %2 database connections are free."_s,
                                        std::max<qint64>(0, usage.limit - usage.open), usage.limit);
-    if (!usage.isNearLimit())
+    if (usage.isNearLimit())
+        return {
+            CheckState::Bad, evidence,
+            userText("checks.connectionsAdvice", u"Raise the limit (%1), or lower [server] worker_threads."_s, facts.connections->name)};
+    if (!facts.connections->isBehindPooler)
         return {CheckState::Good, evidence};
-    return {CheckState::Bad, evidence,
-            userText("cluster.connectionsHighAdvice", u"Raise the database's max_connections, or lower [server] worker_threads."_s)};
+    return {
+        CheckState::Unknown,
+        evidence + u' ' + userText("checks.pooler", u"The nodes connect through a pooler, whose own limits they cannot see."_s),
+        userText("checks.poolerAdvice", u"Make sure that the pool has room for one more node, and mark the check as handled elsewhere."_s)};
 }
 
 CheckVerdict judgeBackup(const SurvivalFacts &facts)
@@ -97,11 +141,20 @@ CheckVerdict judgeBackup(const SurvivalFacts &facts)
     const UserText advice =
         userText("checks.backupAdvice",
                  u"Run the backup command every day. If you use the database's own tools, mark the check as handled elsewhere."_s);
-    if (!facts.lastBackup)
+    const auto ageOf = [&](const ClusterTask &task) { return std::max(0ms, Millis(facts.cluster.now - task.startedAt)); };
+    const auto isCurrent = [&](const std::optional<ClusterTask> &task) { return task && ageOf(*task) <= oldestCurrentBackup; };
+    const std::optional<ClusterTask> &received = facts.backups.received;
+    if (!isCurrent(received) && isCurrent(facts.backups.unconfirmed))
+        return {CheckState::Unknown,
+                userText("checks.backupUnconfirmed", u"The last backup was sent, but its client has not confirmed that it was saved."_s),
+                userText("checks.backupUnconfirmedAdvice",
+                         u"Use the console or the backup command, or make the script confirm its download."_s)};
+    const std::optional<ClusterTask> &last = received ? received : facts.backups.unconfirmed;
+    if (!last)
         return {CheckState::Unknown, userText("checks.noBackup", u"No backup by the backup command or the console is recorded."_s), advice};
-    const Millis age = std::max(0ms, Millis(facts.cluster.now - facts.lastBackup->startedAt));
+    const Millis age = ageOf(*last);
     const UserText evidence =
-        userText("checks.backupAge", u"%1 made the last backup %2 h %3 min ago."_s, facts.lastBackup->startedBy, age / 1h, age % 1h / 1min);
+        userText("checks.backupAge", u"%1 made the last backup %2 h %3 min ago."_s, last->startedBy, age / 1h, age % 1h / 1min);
     return age > oldestCurrentBackup ? CheckVerdict{CheckState::Bad, evidence, advice} : CheckVerdict{CheckState::Good, evidence};
 }
 

@@ -20,14 +20,16 @@ constexpr qsizetype surveyRequestsPerNode = 3, mostSurveyRequests = 24;
 
 } // namespace
 
-NetworkProbe::NetworkProbe(const Secret &secretKey, QString nodeId, QString publicUrl, std::function<void()> onChanged)
-    : m_cipher(secretKey), m_nodeId(std::move(nodeId)), m_publicUrl(std::move(publicUrl)), m_onChanged(std::move(onChanged)),
-      m_thread(probeInterval, [this] { run(); })
+NetworkProbe::NetworkProbe(const Secret &secretKey, QString nodeId, QString publicUrl, DatabaseOptions database,
+                           std::function<void()> onChanged)
+    : m_cipher(secretKey), m_nodeId(std::move(nodeId)), m_publicUrl(std::move(publicUrl)), m_database(std::move(database)),
+      m_onChanged(std::move(onChanged)), m_thread(probeInterval, [this] { run(); })
 {}
 
-void NetworkProbe::setNodes(const std::vector<CheckedNode> &nodes)
+void NetworkProbe::setNodes(const QString &clusterId, const std::vector<CheckedNode> &nodes)
 {
     const std::lock_guard lock(m_mutex);
+    m_clusterId = clusterId;
     m_nodes = nodes;
 }
 
@@ -45,7 +47,7 @@ QStringList NetworkProbe::survey(const QString &url)
     nodes.push_back({.id = m_nodeId, .network = NetworkReport()}); // it may not have read its own heartbeat yet
     QStringList ids;
     for (const Responder &responder : identify(QStringList(mostSurveyRequests, url), nodes, true)) {
-        if (responder.nodeId && responder.isReady && !ids.contains(*responder.nodeId))
+        if (responder.nodeId && responder.isServing && !ids.contains(*responder.nodeId))
             ids.append(*responder.nodeId);
     }
     return ids;
@@ -55,16 +57,33 @@ void NetworkProbe::run()
 {
     std::unique_lock lock(m_mutex);
     const std::vector<CheckedNode> nodes = m_nodes;
+    const QString clusterId = m_clusterId;
     NetworkReport report = m_report;
     lock.unlock();
     if (!m_publicUrl.isEmpty() && !nodes.empty())
         probePublicUrl(nodes, report);
     probePeers(nodes, report);
+    if (!clusterId.isEmpty() && m_nextHostProbe.hasExpired()) {
+        report.databaseHosts = static_cast<int>(m_database.hosts.size());
+        report.reachedDatabaseHosts = countDatabaseHosts(m_database, clusterId);
+        m_nextHostProbe.setRemainingTime(peerProbeInterval);
+    }
     lock.lock();
     const bool hasChanged = !*m_isStopping && std::exchange(m_report, report) != report;
     lock.unlock();
     if (hasChanged)
         m_onChanged();
+}
+
+/// A node that has just joined is not listed yet, so two surveys in a row must meet the same stranger.
+bool NetworkProbe::hasLastingStranger(const std::vector<Responder> &responders)
+{
+    const QSet<QString> before = std::exchange(m_strangers, {});
+    for (const Responder &responder : responders) {
+        if (!responder.nodeId && responder.isServing)
+            m_strangers.insert(responder.claimedId);
+    }
+    return m_strangers.intersects(before);
 }
 
 /// One request can fail because the load balancer has not noticed a dead node yet, so a survey confirms a failure.
@@ -76,6 +95,8 @@ void NetworkProbe::probePublicUrl(const std::vector<CheckedNode> &nodes, Network
     if (isSurvey) {
         m_nextSurvey.setRemainingTime(surveyInterval);
         report.certificateExpiresAt = 0;
+        report.hasWrongCertificate = false;
+        report.hasStranger = hasLastingStranger(responders);
     }
     ++m_failedRounds;
     for (const Responder &responder : responders) {
@@ -84,6 +105,7 @@ void NetworkProbe::probePublicUrl(const std::vector<CheckedNode> &nodes, Network
             m_seenUntil[*responder.nodeId].setRemainingTime(seenBehindBalancerFor);
         }
         if (const auto certificate = certificateFactsOf(responder.certificate, QUrl(m_publicUrl))) {
+            report.hasWrongCertificate |= !certificate->namesHost;
             const qint64 time = certificate->expiresAt;
             report.certificateExpiresAt = report.certificateExpiresAt == 0 ? time : std::min(time, report.certificateExpiresAt);
         }
@@ -132,25 +154,26 @@ std::vector<NetworkProbe::Responder> NetworkProbe::identify(const QStringList &u
     for (auto &future : pending) {
         future.waitForFinished();
         const auto response = takeResultOf(future);
-        responders.push_back(response ? Responder{nodeIdIn(*response, challenge, nodes), response->certificate, response->status == 200}
-                                      : Responder{tl::unexpected(response.error())});
+        responders.push_back(response ? responderOf(*response, challenge, nodes) : Responder{tl::unexpected(response.error())});
     }
     return responders;
 }
 
 /// Another cluster may have the same secret key, but not the same nodes.
-Result<QString> NetworkProbe::nodeIdIn(const EgressResponse &response, const std::string &challenge,
-                                       const std::vector<CheckedNode> &nodes) const
+NetworkProbe::Responder NetworkProbe::responderOf(const EgressResponse &response, const std::string &challenge,
+                                                  const std::vector<CheckedNode> &nodes) const
 {
     const auto document = JsonDocument::parse(response.body);
     const JsonValue body = document ? document->root() : JsonValue();
     const QString id =
         QString::fromStdString(m_cipher.open(PeerCipher::Message::Identity, challenge, body[identityField].string()).value_or(""));
     const bool mayBeOlderNode = !body[identityField].exists() && body["database"].isString();
-    if (std::ranges::any_of(nodes, [&](const CheckedNode &node) { return node.id == id || (mayBeOlderNode && !node.network); }))
-        return id;
-    return fail(ErrorCode::BadGateway,
-                userText("outage.foreignResponse", u"The response (status %1) is not from a node of this cluster"_s, response.status));
+    Responder responder{id, response.certificate, response.status < 500 && response.status != 429, id};
+    if (std::ranges::none_of(nodes, [&](const CheckedNode &node) { return node.id == id || (mayBeOlderNode && !node.network); }))
+        responder.nodeId =
+            fail(ErrorCode::BadGateway,
+                 userText("outage.foreignResponse", u"The response (status %1) is not from a node of this cluster"_s, response.status));
+    return responder;
 }
 
 } // namespace mdash

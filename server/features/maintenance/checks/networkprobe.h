@@ -6,10 +6,12 @@
 #include "platform/net/egress.h"
 
 #include <QDeadlineTimer>
+#include <QSet>
 
 namespace mdash {
 
-/// Requests /readyz through the load balancer and from the other nodes, on its own thread and without credentials. Thread-safe.
+/// Requests /readyz through the load balancer and from the other nodes, on its own thread and without credentials. Also tries
+/// each configured database server. Thread-safe.
 class NetworkProbe
 {
 public:
@@ -17,11 +19,11 @@ public:
     static constexpr std::string_view challengeHeader = "x-md-identify", identityField = "identity";
 
     /// @p publicUrl may be empty. @p onChanged is called on the probe's thread.
-    NetworkProbe(const Secret &secretKey, QString nodeId, QString publicUrl, std::function<void()> onChanged);
+    NetworkProbe(const Secret &secretKey, QString nodeId, QString publicUrl, DatabaseOptions database, std::function<void()> onChanged);
     ~NetworkProbe() { *m_isStopping = true; }
 
     /// Nothing is probed before the first call.
-    void setNodes(const std::vector<CheckedNode> &nodes);
+    void setNodes(const QString &clusterId, const std::vector<CheckedNode> &nodes);
     [[nodiscard]] NetworkReport report() const;
     /// The ids of the nodes that respond at @p url now, and are ready. Blocks for up to 2 s.
     [[nodiscard]] QStringList survey(const QString &url);
@@ -31,28 +33,33 @@ private:
     {
         Result<QString> nodeId; // empty for a node of an earlier release
         std::string certificate{};
-        bool isReady = false;
+        bool isServing = false; // neither a node that is not ready, nor the load balancer's own refusal
+        QString claimedId{}; // also of a node that is not listed
     };
 
     void run();
     void probePublicUrl(const std::vector<CheckedNode> &nodes, NetworkReport &report);
     void probePeers(std::vector<CheckedNode> peers, NetworkReport &report);
     std::vector<Responder> identify(const QStringList &urls, const std::vector<CheckedNode> &nodes, bool isPublic);
-    [[nodiscard]] Result<QString> nodeIdIn(const EgressResponse &response, const std::string &challenge,
-                                           const std::vector<CheckedNode> &nodes) const;
+    [[nodiscard]] Responder responderOf(const EgressResponse &response, const std::string &challenge,
+                                        const std::vector<CheckedNode> &nodes) const;
+    bool hasLastingStranger(const std::vector<Responder> &responders);
 
     const PeerCipher m_cipher;
     const QString m_nodeId, m_publicUrl;
+    const DatabaseOptions m_database;
     const std::function<void()> m_onChanged;
     const std::shared_ptr<std::atomic<bool>> m_isStopping = std::make_shared<std::atomic<bool>>(false);
     Egress m_egress{{}};
 
     // Used only by the probe's thread:
     QMap<QString, QDeadlineTimer> m_seenUntil; // by node id
-    QDeadlineTimer m_nextSurvey{0}, m_nextPeerProbe{0};
+    QDeadlineTimer m_nextSurvey{0}, m_nextPeerProbe{0}, m_nextHostProbe{0};
+    QSet<QString> m_strangers; // the ids that they claimed in the last survey
     int m_failedRounds = 0;
 
-    mutable std::mutex m_mutex; // guards the next two
+    mutable std::mutex m_mutex; // guards the next three
+    QString m_clusterId;
     std::vector<CheckedNode> m_nodes;
     NetworkReport m_report;
 

@@ -1,9 +1,12 @@
 #include "features/maintenance/checks/replicationstore.h"
 
 #include "base/try.h"
+#include "platform/storage/columns.h"
 #include "platform/storage/dialect.h"
+#include "platform/storage/foreigndatabase.h"
 
 #include <QMap>
+#include <QRegularExpression>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -11,30 +14,45 @@ namespace mdash {
 
 namespace {
 
-/// Without the privilege, pg_stat_replication has its rows but no values. A standby that hangs reports no lag, so its silence counts.
+/// How many standbys each commit waits for, by PostgreSQL's synchronous_standby_names.
+qint64 awaitedStandbysOf(const QString &setting)
+{
+    static const QRegularExpression counted(uR"(^\s*(?:(?:ANY|FIRST)\s+)?(\d+)\s*\()"_s, QRegularExpression::CaseInsensitiveOption);
+    return setting.trimmed().isEmpty() ? 0 : std::max(1, counted.match(setting).captured(1).toInt());
+}
+
+/// Without the privilege, pg_stat_replication has its rows but no values, so an archiver looks like a standby. With it, an archiver has
+/// no replay position. A standby that hangs reports no lag, so its silence counts.
 Result<Replication> readPostgresReplication(Database &database)
 {
-    Replication found;
-    TRY(database.forEach(
-        u"SELECT COUNT(*), COUNT(state), COUNT(CASE WHEN sync_state IN ('sync', 'quorum') THEN 1 END),"
-        " CASE WHEN current_setting('synchronous_standby_names') <> '' AND current_setting('synchronous_commit') NOT IN ('off', 'local')"
-        " THEN 1 ELSE 0 END,"
-        " CAST(MAX(CASE WHEN replay_lsn < pg_current_wal_lsn() THEN EXTRACT(EPOCH FROM GREATEST(replay_lag, now() - reply_time)) END)"
-        " AS BIGINT), CAST(MAX(pg_wal_lsn_diff(pg_current_wal_lsn(), replay_lsn)) AS BIGINT), quote_ident(current_user)"
-        " FROM pg_stat_replication r WHERE application_name NOT IN ('pg_basebackup', 'pg_receivewal')"
-        " AND (state IS NULL OR replay_lsn IS NOT NULL)"
-        " AND NOT EXISTS (SELECT 1 FROM pg_replication_slots s WHERE s.active_pid = r.pid AND s.slot_type = 'logical')"_s,
-        {}, [&](const Row &row) {
-            enum { All, Visible, Synchronous, WaitsForStandby, Seconds, Bytes, User };
-            const bool isVisible = row.integer(Visible) == row.integer(All);
-            found.standbys = row.integer(All);
-            if (isVisible || !row.truth(WaitsForStandby))
-                found.isSynchronous = row.truth(WaitsForStandby) && row.truth(Synchronous);
-            if (isVisible)
-                found.lag = Replication::Lag{std::max<qint64>(0, row.integer(Seconds)), row.integer(Bytes)};
-            else
-                found.missingGrant = u"GRANT pg_monitor TO %1;"_s.arg(row.text(User));
-        }));
+    static constexpr Columns columns({{"senders", "COUNT(*)"},
+                                      {"visible", "COUNT(state)"},
+                                      {"standbys", "COUNT(replay_lsn)"},
+                                      {"synchronous", "COUNT(CASE WHEN sync_state IN ('sync', 'quorum') THEN replay_lsn END)"},
+                                      {"candidates", "COUNT(CASE WHEN COALESCE(sync_state, '') <> 'async' THEN 1 END)"},
+                                      {"awaited", "CASE WHEN current_setting('synchronous_commit') IN ('off', 'local') THEN ''"
+                                                  " ELSE current_setting('synchronous_standby_names') END"},
+                                      {"seconds", "CAST(MAX(CASE WHEN replay_lsn < pg_current_wal_lsn()"
+                                                  " THEN EXTRACT(EPOCH FROM GREATEST(replay_lag, now() - reply_time)) END) AS BIGINT)"},
+                                      {"bytes", "CAST(MAX(pg_wal_lsn_diff(pg_current_wal_lsn(), replay_lsn)) AS BIGINT)"},
+                                      {"login", "quote_ident(current_user)"}});
+    Replication found{.canReportLag = true};
+    const auto read = [&](const Row &row) {
+        const qint64 awaited = awaitedStandbysOf(row.text(columns["awaited"]));
+        found.needsEveryStandby = awaited > 0 && row.integer(columns["candidates"]) <= awaited;
+        if (awaited == 0)
+            found.isSynchronous = false;
+        if (row.integer(columns["visible"]) < row.integer(columns["senders"])) {
+            found.missingGrant = u"GRANT pg_monitor TO %1;"_s.arg(row.text(columns["login"]));
+            return;
+        }
+        found.standbys = row.integer(columns["standbys"]);
+        found.isSynchronous = awaited > 0 && row.truth(columns["synchronous"]);
+        found.lag = Replication::Lag{std::max<qint64>(0, row.integer(columns["seconds"])), row.integer(columns["bytes"])};
+    };
+    TRY(database.forEach(columns.select(u"FROM pg_stat_replication r WHERE application_name <> 'pg_basebackup' AND NOT EXISTS"
+                                        " (SELECT 1 FROM pg_replication_slots s WHERE s.active_pid = r.pid AND s.slot_type = 'logical')"_s),
+                         {}, read));
     return found;
 }
 
@@ -58,15 +76,24 @@ Result<void> countMysqlReplicas(Database &database, Replication &found)
                             {}, read);
 }
 
-/// Only a replica knows its lag.
+/// Only a replica knows its lag. Without enough replicas, commits wait once for the timeout, and are asynchronous from then on.
 Result<Replication> readMysqlReplication(Database &database)
 {
     QMap<QString, QString> status;
+    const auto keep = [&](const Row &row) {
+        status.insert(row.text(0).replace("_source_"_L1, "_master_"_L1).replace("_replica_"_L1, "_slave_"_L1), row.text(1));
+    };
     TRY(database.forEach(u"SHOW GLOBAL STATUS WHERE Variable_name = 'Slaves_connected' OR Variable_name LIKE 'Rpl_semi_sync%'"_s, {},
-                         [&](const Row &row) { status.insert(row.text(0).replace("_source_"_L1, "_master_"_L1), row.text(1)); }));
+                         keep));
     Replication found;
-    found.isSynchronous =
-        status.value(u"Rpl_semi_sync_master_status"_s) == "ON"_L1 && status.value(u"Rpl_semi_sync_master_clients"_s).toInt() > 0;
+    const int clients = status.value(u"Rpl_semi_sync_master_clients"_s).toInt();
+    found.isSynchronous = status.value(u"Rpl_semi_sync_master_status"_s) == "ON"_L1 && clients > 0;
+    if (*found.isSynchronous) {
+        constexpr qint64 defaultTimeoutMs = 10'000;
+        TRY(database.forEach(u"SHOW GLOBAL VARIABLES LIKE 'rpl_semi_sync%'"_s, {}, keep));
+        found.needsEveryStandby = clients <= status.value(u"rpl_semi_sync_master_wait_for_slave_count"_s, u"1"_s).toInt() &&
+                                  status.value(u"rpl_semi_sync_master_timeout"_s).toDouble() > defaultTimeoutMs;
+    }
     if (const auto replicas = status.constFind(u"Slaves_connected"_s); replicas != status.cend())
         found.standbys = replicas->toLongLong();
     else
@@ -79,6 +106,22 @@ Result<Replication> readMysqlReplication(Database &database)
 Result<Replication> readReplication(Database &database)
 {
     return database.dialect().kind() == DatabaseKind::Postgres ? readPostgresReplication(database) : readMysqlReplication(database);
+}
+
+int countDatabaseHosts(const DatabaseOptions &options, const QString &clusterId)
+{
+    const QSet<QString> hosts(options.hosts.begin(), options.hosts.end());
+    if (hosts.size() == 1)
+        return 1;
+    return static_cast<int>(std::ranges::count_if(hosts, [&](const QString &host) {
+        DatabaseOptions one = options;
+        one.hosts = {host};
+        one.gate = nullptr;
+        one.statementTimeout = options.connectTimeout;
+        const auto rows = ForeignDatabase::open(one).and_then(
+            [&](const auto &server) { return server->all({.table = "schema_state", .equal = {{"cluster_id", clusterId}}, .key = "one"}); });
+        return rows && !rows->empty();
+    }));
 }
 
 } // namespace mdash

@@ -14,11 +14,16 @@ struct Replication
 
     std::optional<qint64> standbys;
     std::optional<bool> isSynchronous;
+    bool needsEveryStandby = false; // commits would stop if one more failed
     std::optional<Lag> lag; // of the standby that is furthest behind
+    bool canReportLag = false; // given the privilege
     QString missingGrant; // the statement that would make more known
     bool mayPredateGrant = false; // the user has the privilege, but this connection shows no sign of it
 };
 
 [[nodiscard]] Result<Replication> readReplication(Database &database);
+
+/// Counts the database servers in @p options that a node can sign in to, and that hold the cluster @p clusterId. Blocks.
+[[nodiscard]] int countDatabaseHosts(const DatabaseOptions &options, const QString &clusterId);
 
 } // namespace mdash

@@ -26,7 +26,7 @@ void SurvivalMonitor::start(const QString &publicUrl, const std::function<void()
         m_publicUrl = publicUrl;
         m_sendHeartbeat = sendHeartbeat;
         if (m_node.database.kind != DatabaseKind::Sqlite)
-            m_probe = std::make_unique<NetworkProbe>(m_node.secretKey, m_node.nodeId, publicUrl, sendHeartbeat);
+            m_probe = std::make_unique<NetworkProbe>(m_node.secretKey, m_node.nodeId, publicUrl, m_node.database, sendHeartbeat);
     }
     publish();
 }
@@ -51,7 +51,7 @@ void SurvivalMonitor::update(const SurvivalFacts &facts)
     m_currentUntil.setRemainingTime(30s);
     if (!m_probe)
         return;
-    m_probe->setNodes(facts.nodes);
+    m_probe->setNodes(facts.cluster.clusterId, facts.nodes);
     warnOfUnreachedPeers(facts);
 }
 
@@ -90,7 +90,7 @@ QStringList SurvivalMonitor::survey(const QString &url) const
 
 void SurvivalMonitor::publish()
 {
-    const UserText urlError = network().publicUrlError;
+    const NetworkReport seen = network();
     const std::lock_guard lock(m_mutex);
     for (auto check = m_checks.cbegin(); check != m_checks.cend(); ++check) {
         const std::string_view current =
@@ -99,8 +99,9 @@ void SurvivalMonitor::publish()
             m_gauges.Add({{"check", check.key().toStdString()}, {"state", state}}).Set(state == current ? 1 : 0);
     }
     const SurvivalCheck delivery = m_checks.value(notificationsCheck);
-    const CheckVerdict url = publicUrlFailure(m_publicUrl, urlError);
-    const std::pair raised(!urlError.isEmpty() && !m_checks.value(publicUrlCheck).handled,
+    const CheckVerdict url =
+        seen.publicUrlError.isEmpty() ? strangerAtPublicUrl(m_publicUrl) : publicUrlFailure(m_publicUrl, seen.publicUrlError);
+    const std::pair raised((!seen.publicUrlError.isEmpty() || seen.hasStranger) && !m_checks.value(publicUrlCheck).handled,
                            delivery.state == CheckState::Bad && !delivery.handled);
     m_node.warnings.set({u"public-url-unreachable"_s, FindingLevel::Red, {}, {}, url.evidence, url.advice}, raised.first);
     m_node.warnings.set({u"notifications-undelivered"_s, FindingLevel::Yellow, {}, {}, delivery.evidence, delivery.advice}, raised.second);

@@ -3,7 +3,6 @@
 #include "api/describedjson.h"
 #include "base/try.h"
 #include "features/alerting/delivery/deliverytotals.h"
-#include "features/maintenance/tasks/tasksstore.h"
 #include "platform/cluster/nodeturnover.h"
 #include "platform/storage/dialect.h"
 #include "platform/storage/tabledeclaration.h"
@@ -49,9 +48,9 @@ Result<SurvivalFacts> SurvivalStore::facts()
     ClusterState cluster = TRY(nodes.state());
     facts.cluster = TRY(withoutRetiredNodes(std::move(cluster), nodes));
     facts.nodes = checkedNodesOf(facts.cluster);
-    facts.lastBackup = TRY(TasksStore(m_database).lastBackup());
+    facts.backups = TRY(TasksStore(m_database).lastBackups());
     facts.replication = readReplication(m_database);
-    facts.connections = readConnectionUsage(m_database);
+    facts.connections = readTightestConnectionLimit(m_database);
     return facts;
 }
 

@@ -1,9 +1,9 @@
 #pragma once
 
-#include "api/clustertasks.h"
 #include "api/survival.h"
 #include "features/maintenance/checks/networkreport.h"
 #include "features/maintenance/checks/replicationstore.h"
+#include "features/maintenance/tasks/tasksstore.h"
 #include "features/outage/copy/clusterfacts.h"
 #include "platform/cluster/clusterstate.h"
 #include "platform/storage/connectionusage.h"
@@ -33,8 +33,8 @@ struct SurvivalFacts
     ClusterState cluster;
     std::vector<CheckedNode> nodes;
     Result<Replication> replication;
-    Result<ConnectionUsage> connections;
-    std::optional<ClusterTask> lastBackup;
+    Result<ConnectionLimit> connections;
+    LastBackups backups;
 };
 
 class SurvivalStore

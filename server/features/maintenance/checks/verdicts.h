@@ -20,6 +20,7 @@ struct CheckVerdict
 [[nodiscard]] CheckVerdict judgePublicUrl(const SurvivalFacts &facts);
 [[nodiscard]] CheckVerdict judgeCertificate(const SurvivalFacts &facts);
 [[nodiscard]] CheckVerdict publicUrlFailure(const QString &url, const UserText &error);
+[[nodiscard]] CheckVerdict strangerAtPublicUrl(const QString &url);
 
 // databaseverdicts.cpp
 [[nodiscard]] CheckVerdict judgeStandbys(const SurvivalFacts &facts);

@@ -6,9 +6,8 @@
 #include "features/operations/dbmigration/dbmigrationrequest.h"
 
 #include <QCryptographicHash>
-#include <QDeadlineTimer>
-#include <QTemporaryFile>
 
+#include <future>
 #include <thread>
 
 using namespace Qt::Literals::StringLiterals;
@@ -18,102 +17,82 @@ namespace mdash {
 
 namespace {
 
-constexpr qint64 backupChunkBytes = 1 << 20;
-constexpr Millis backupClientTimeout = 60s;
-
-/// Buffers in a file without a name, so that a slow client holds no snapshot open and a crash leaves nothing behind.
+/// The backup is read on a second thread, so that a slow statement delays neither the task's progress nor its cancellation.
 class BackupSender
 {
 public:
-    BackupSender(BackupDownload &download, TasksStore &tasks, const std::atomic<bool> &isStopping)
-        : m_download(download), m_tasks(tasks), m_isStopping(isStopping), m_buffer(download.dataDirectory + "/backup-XXXXXX"_L1)
+    BackupSender(BackupDownload download, const std::atomic<bool> &isStopping) : m_download(std::move(download)), m_isStopping(isStopping)
     {}
+    ~BackupSender() { m_hasEnded = true; }
 
     Result<void> run()
     {
-        TRY(requireBuffer(m_buffer.open()));
-        TRY(openForDbMigration(m_download.database, 0ms).and_then([this](const std::unique_ptr<Database> &source) {
-            return streamBackup(*source, std::bind_front(&BackupSender::append, this), [](qint64) { return Result<void>(); });
-        }));
-        while (m_download.task.detail.bytes < m_size) {
-            std::this_thread::sleep_for(5ms);
-            TRY(forward(m_size));
+        const auto database = TRY(Database::open(m_download.database));
+        TasksStore tasks(*database);
+        m_reading = std::async(std::launch::async, &BackupSender::read, this);
+        auto sent = send(tasks);
+        if (sent) {
+            m_download.task.detail = {.bytes = m_file.size(), .sha256 = QString::fromLatin1(m_hash.result().toHex()), .isConfirmed = false};
+            return tasks.end(m_download.task, ClusterTask::done).and_then(requireNotCancelled);
         }
-        m_download.task.detail.sha256 = QString::fromLatin1(m_hash.result().toHex());
-        return {};
+        TRY(tasks.end(m_download.task, m_file.hasClientLeft() ? ClusterTask::cancelled : ClusterTask::failed, sent.error().detail));
+        return sent;
     }
 
 private:
-    /// Holds the last byte back, so that a backup which fails at its end cannot be restored.
-    Result<void> append(const QByteArray &bytes)
+    static Result<void> requireNotCancelled(bool isRunning)
     {
-        TRY(requireBuffer(m_buffer.seek(m_size) && m_buffer.write(bytes) == bytes.size() && m_buffer.flush()));
-        m_size += bytes.size();
-        m_hash.addData(bytes);
-        return forward(m_size - 1);
+        return isRunning ? Result<void>() : fail(ErrorCode::Conflict, userText("backup.cancelled", u"The backup was cancelled."_s));
     }
 
-    Result<void> forward(qint64 end)
+    Result<void> read()
     {
-        if (qint64 &sent = m_download.task.detail.bytes; !m_download.stream->isFull()) {
-            const QByteArray chunk = m_buffer.seek(sent) ? m_buffer.read(std::min(backupChunkBytes, end - sent)) : QByteArray();
-            TRY(requireBuffer(!chunk.isEmpty()));
-            m_download.stream->write(chunk.toStdString());
-            sent += chunk.size();
-            m_clientDeadline.setRemainingTime(backupClientTimeout);
+        const auto append = [this](const QByteArray &bytes) {
+            m_hash.addData(bytes);
+            return m_file.append(bytes).and_then([this] { return requireNotCancelled(!m_hasEnded); });
+        };
+        const auto source = TRY(openForDbMigration(m_download.database, 0ms));
+        TRY(streamBackup(*source, append, [](qint64) { return Result<void>(); }));
+        return {};
+    }
+
+    Result<void> send(TasksStore &tasks)
+    {
+        for (QDeadlineTimer nextReport(1s); !m_isStopping; std::this_thread::sleep_for(5ms)) {
+            if (m_reading.valid() && m_reading.wait_for(0s) == std::future_status::ready) {
+                TRY(m_reading.get());
+                m_file.complete();
+            }
+            const bool isSent = TRY(m_file.forward());
+            if (isSent)
+                return {};
+            if (!nextReport.hasExpired())
+                continue;
+            m_download.task.detail.bytes = m_file.size();
+            TRY(tasks.update(m_download.task).and_then(requireNotCancelled));
+            nextReport.setRemainingTime(1s);
         }
-        if (m_download.stream->isCancelled() || m_clientDeadline.hasExpired())
-            return fail(ErrorCode::Conflict, userText("backup.clientLeft", u"The client ended the download."_s));
-        if (m_isStopping)
-            return fail(ErrorCode::Conflict, userText("backup.nodeStopped", u"The node that made the backup has stopped."_s));
-        return reportProgress();
+        return fail(ErrorCode::Conflict, userText("backup.nodeStopped", u"The node that made the backup has stopped."_s));
     }
 
-    Result<void> reportProgress()
-    {
-        if (!m_nextReport.hasExpired())
-            return {};
-        m_nextReport.setRemainingTime(1s);
-        const bool isRunning = TRY(m_tasks.update(m_download.task));
-        return isRunning ? Result<void>() : fail(ErrorCode::Conflict, u"it was cancelled"_s);
-    }
-
-    Result<void> requireBuffer(bool isWorking) const
-    {
-        if (isWorking)
-            return {};
-        return fail(ErrorCode::Internal, userText("backup.noBuffer", u"The node cannot buffer the backup in %1: %2"_s,
-                                                  m_download.dataDirectory, m_buffer.errorString()));
-    }
-
-    BackupDownload &m_download;
-    TasksStore &m_tasks;
+    BackupDownload m_download;
+    Download &m_file = *m_download.file;
     const std::atomic<bool> &m_isStopping;
-    QTemporaryFile m_buffer;
-    qint64 m_size = 0;
+    std::atomic<bool> m_hasEnded{false};
     QCryptographicHash m_hash{QCryptographicHash::Sha256};
-    QDeadlineTimer m_nextReport{1s}, m_clientDeadline{backupClientTimeout};
+    std::future<Result<void>> m_reading; // last, because its destructor waits for the thread
 };
-
-Result<bool> sendAndRecordBackup(BackupDownload &download, const std::atomic<bool> &isStopping)
-{
-    const auto database = TRY(Database::open(download.database));
-    TasksStore tasks(*database);
-    const auto sent = BackupSender(download, tasks, isStopping).run();
-    if (sent)
-        return tasks.end(download.task, ClusterTask::done);
-    TRY(tasks.end(download.task, download.stream->isCancelled() ? ClusterTask::cancelled : ClusterTask::failed, sent.error().detail));
-    return tl::unexpected(sent.error());
-}
 
 } // namespace
 
-void sendBackup(BackupDownload download, const std::atomic<bool> &isStopping)
+void sendBackup(const BackupDownload &download, const std::atomic<bool> &isStopping)
 {
-    const auto isDone = sendAndRecordBackup(download, isStopping);
-    if (!isDone)
-        qWarning().noquote() << "backup download ended early:" << isDone.error().detail;
-    isDone.value_or(false) ? download.stream->finish() : download.stream->breakOff();
+    BackupSender sender(download, isStopping);
+    const auto sent = sender.run();
+    if (sent)
+        return download.file->finish();
+    qWarning().noquote() << "backup download ended early:" << sent.error().detail;
+    download.file->abort(sent.error());
 }
 
 } // namespace mdash

@@ -2,8 +2,8 @@
 
 #include "api/clustertasks.h"
 #include "base/clock.h"
+#include "platform/http/download.h"
 #include "platform/storage/databaseoptions.h"
-#include "platform/work/bodystream.h"
 
 #include <atomic>
 
@@ -15,12 +15,11 @@ inline constexpr Millis backupAbandonedAfter{120'000};
 struct BackupDownload
 {
     DatabaseOptions database;
-    QString dataDirectory;
     ClusterTask task;
-    std::shared_ptr<BodyStream> stream;
+    std::shared_ptr<Download> file;
 };
 
-/// Sends a backup and records the result in its task. The stream ends normally only if the task is done. Blocks.
-void sendBackup(BackupDownload download, const std::atomic<bool> &isStopping);
+/// Sends a backup and records the result in its task. The download ends normally only if the task is done. Blocks.
+void sendBackup(const BackupDownload &download, const std::atomic<bool> &isStopping);
 
 } // namespace mdash

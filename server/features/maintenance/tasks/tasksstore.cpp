@@ -33,9 +33,9 @@ Result<qint64> TasksStore::insert(const QString &kind, const QString &state, con
     const qint64 id = TRY(m_database.insert(u"INSERT INTO cluster_task (kind, state, login, started_at, updated_at, revision, detail)"
                                             " VALUES (?, ?, ?, DBNOW, DBNOW, 0, ?)"_s,
                                             {kind, state, login, SqlValue::text(jsonOf(detail))}));
-    const auto backup = TRY(lastBackup());
+    const LastBackups backups = TRY(lastBackups());
     TRY(m_database.execute(u"DELETE FROM cluster_task WHERE id <= ? AND id <> ? AND state <> 'running'"_s,
-                           {id - keptTasks, backup ? backup->id : 0}));
+                           {id - keptTasks, backups.received ? backups.received->id : 0}));
     return id;
 }
 
@@ -105,10 +105,19 @@ Result<std::optional<ClusterTask>> TasksStore::running()
     return m_database.selectOne(taskColumns.select(u"FROM cluster_task WHERE state = 'running'"_s), {}, readTask);
 }
 
-Result<std::optional<ClusterTask>> TasksStore::lastBackup()
+Result<LastBackups> TasksStore::lastBackups()
 {
-    return m_database.selectOne(
-        taskColumns.select(u"FROM cluster_task WHERE state = 'done' AND kind = 'backup' ORDER BY started_at DESC LIMIT 1"_s), {}, readTask);
+    LastBackups last;
+    const auto keep = [&](const Row &row) {
+        if (last.received)
+            return;
+        ClusterTask task = readTask(row);
+        if (auto &newest = task.detail.isUnconfirmedDownload() ? last.unconfirmed : last.received; !newest)
+            newest = std::move(task);
+    };
+    TRY(m_database.forEach(taskColumns.select(u"FROM cluster_task WHERE state = 'done' AND kind = 'backup' ORDER BY started_at DESC"_s), {},
+                           keep));
+    return last;
 }
 
 } // namespace mdash

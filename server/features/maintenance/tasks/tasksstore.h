@@ -5,6 +5,12 @@
 
 namespace mdash {
 
+struct LastBackups
+{
+    std::optional<ClusterTask> received; // by the command, or confirmed
+    std::optional<ClusterTask> unconfirmed; // if it is newer
+};
+
 /// The table cluster_task.
 class TasksStore
 {
@@ -25,7 +31,7 @@ public:
     [[nodiscard]] Result<ClusterTask> get(qint64 id);
     [[nodiscard]] Result<std::vector<ClusterTask>> latest();
     [[nodiscard]] Result<std::optional<ClusterTask>> running();
-    [[nodiscard]] Result<std::optional<ClusterTask>> lastBackup();
+    [[nodiscard]] Result<LastBackups> lastBackups();
 
 private:
     Result<qint64> insert(const QString &kind, const QString &state, const QString &login, const TaskDetail &detail);

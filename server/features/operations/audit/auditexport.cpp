@@ -4,7 +4,6 @@
 #include "base/csvtext.h"
 #include "base/timeformat.h"
 #include "base/try.h"
-#include "platform/work/bodystream.h"
 #include "platform/work/workers.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -44,50 +43,63 @@ std::string auditCsvLine(const AuditEvent &event)
     return csvRowText(std::move(cells)).toStdString();
 }
 
-/// Lives as long as the stream that calls it. Used on the worker's thread.
+/// Used on the worker's thread. Lives as long as its next step, or the stream that asks for that.
 struct AuditFile
 {
-    Result<void> writePage(BodyStream &stream)
+    Result<void> writePage()
     {
-        return store.page(filter, auditExportPage).map([&](const AuditPage &page) {
-            const bool isCsv = format == AuditFormat::Csv;
-            bool isFirst = filter.below == 0;
-            std::string text(!isFirst ? "" : (isCsv ? auditCsvHead : "["));
-            for (const AuditEvent &event : page.events)
-                text += isCsv ? auditCsvLine(event) : (std::exchange(isFirst, false) ? "\n" : ",\n") + jsonOf(event);
-            filter.below = page.next;
-            isComplete = page.next == 0;
-            stream.write(isComplete && !isCsv ? text + "\n]\n" : text);
-            if (isComplete)
-                stream.finish();
-        });
+        const AuditPage page = TRY(store.page(filter, auditExportPage));
+        const bool isCsv = format == AuditFormat::Csv;
+        bool isFirst = filter.below == 0;
+        std::string text(!isFirst ? "" : (isCsv ? auditCsvHead : "["));
+        for (const AuditEvent &event : page.events)
+            text += isCsv ? auditCsvLine(event) : (std::exchange(isFirst, false) ? "\n" : ",\n") + jsonOf(event);
+        filter.below = page.next;
+        return download->append(page.next == 0 && !isCsv ? text + "\n]\n" : text);
+    }
+
+    /// Returns false once the download has ended.
+    bool forward()
+    {
+        const auto isSent = download->forward();
+        if (!isSent)
+            download->abort(isSent.error());
+        else if (*isSent)
+            download->finish();
+        return !isSent.value_or(true);
     }
 
     AuditStore &store;
+    Worker &worker;
     AuditFilter filter;
     AuditFormat format;
-    bool isComplete = false;
+    std::unique_ptr<Download> download;
 };
+
+/// One page per job, so that the worker's other jobs go on.
+void writeAuditPages(const std::shared_ptr<AuditFile> &file)
+{
+    if (const auto written = file->writePage(); !written)
+        return file->download->abort(written.error());
+    const bool isComplete = file->filter.below == 0;
+    if (isComplete) {
+        file->download->stream().onDrained([file] { file->worker.post([file] { file->forward(); }); });
+        file->download->complete();
+    }
+    if (file->forward() && !isComplete)
+        file->worker.post([file] { writeAuditPages(file); });
+}
 
 } // namespace
 
-Result<Response> auditExport(AuditStore &store, Worker &worker, const AuditFilter &filter, AuditFormat format)
+Response auditExport(AuditStore &store, Worker &worker, const AuditFilter &filter, AuditFormat format, std::unique_ptr<Download> download)
 {
-    const auto file = std::make_shared<AuditFile>(AuditFile{store, filter, format});
-    const auto stream = std::make_shared<BodyStream>();
+    const auto file = std::make_shared<AuditFile>(AuditFile{store, worker, filter, format, std::move(download)});
     file->filter.below = 0;
     file->filter.listsAllAffected = true;
-    TRY(file->writePage(*stream));
-    stream->onDrained([&worker, file, weak = std::weak_ptr(stream)] {
-        worker.post([file, weak] {
-            if (const auto open = weak.lock(); open && !file->isComplete && !file->writePage(*open))
-                open->breakOff();
-        });
-    });
-    const bool isCsv = format == AuditFormat::Csv;
-    Response response = Response::stream(stream, isCsv ? "text/csv; charset=utf-8" : "application/json");
-    response.header("Content-Disposition", isCsv ? R"(attachment; filename="audit.csv")" : R"(attachment; filename="audit.json")");
-    return response;
+    writeAuditPages(file);
+    return format == AuditFormat::Csv ? file->download->response("text/csv; charset=utf-8", "audit.csv")
+                                      : file->download->response("application/json", "audit.json");
 }
 
 } // namespace mdash

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "features/operations/audit/auditstore.h"
-#include "platform/http/response.h"
+#include "platform/http/download.h"
 
 namespace mdash {
 
@@ -9,8 +9,8 @@ class Worker;
 
 enum class AuditFormat { Csv, Json };
 
-/// Streams a file with all events that match @p filter, newest first. Pages are read on @p worker, which owns @p store, as the client
-/// consumes them.
-[[nodiscard]] Result<Response> auditExport(AuditStore &store, Worker &worker, const AuditFilter &filter, AuditFormat format);
+/// Sends all events that match @p filter as @p download, newest first. Pages are read on @p worker, which owns @p store.
+[[nodiscard]] Response auditExport(AuditStore &store, Worker &worker, const AuditFilter &filter, AuditFormat format,
+                                   std::unique_ptr<Download> download);
 
 } // namespace mdash

@@ -6,7 +6,7 @@ namespace mdash {
 
 AuditWorker::AuditWorker(WorkerBase &worker, Dependencies deps)
     : auditor(worker.database, deps.get<PeopleWorker>().users, worker.worker, worker.node.clock, worker.node.name()),
-      routes(worker.database, worker.worker), windows(worker.database)
+      routes(worker.database, worker.worker, worker.node.settings->path(u"paths"_s, u"data"_s)), windows(worker.database)
 {
     deps.get<DashboardsWorker>().service.add(auditor);
 }

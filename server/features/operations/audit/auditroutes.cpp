@@ -68,7 +68,8 @@ Result<Response> AuditRoutes::download(const Request &request, const Principal &
         return badRequestData(
             withLabel(u"format"_s, userText("audit.invalidFormat", u"expected csv or json, got \"%1\""_s, format.left(80))));
     const AuditFilter filter = TRY(auditFilterOf(request));
-    return auditExport(m_store, m_worker, filter, format == "csv"_L1 ? AuditFormat::Csv : AuditFormat::Json);
+    return auditExport(m_store, m_worker, filter, format == "csv"_L1 ? AuditFormat::Csv : AuditFormat::Json,
+                       std::make_unique<Download>(request, m_dataDirectory));
 }
 
 } // namespace mdash

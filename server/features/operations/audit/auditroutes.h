@@ -11,7 +11,9 @@ class Worker;
 class AuditRoutes
 {
 public:
-    AuditRoutes(Database &database, Worker &worker) : m_store(database), m_worker(worker) {}
+    AuditRoutes(Database &database, Worker &worker, QString dataDirectory)
+        : m_store(database), m_worker(worker), m_dataDirectory(std::move(dataDirectory))
+    {}
     void declare(Router &router);
 
 private:
@@ -20,6 +22,7 @@ private:
 
     AuditStore m_store;
     Worker &m_worker;
+    const QString m_dataDirectory;
 };
 
 } // namespace mdash

@@ -149,7 +149,10 @@ Result<BackupHeader> BackupReader::begin()
         return fail(ErrorCode::InvalidInput, u"%1 does not exist or is not a regular file"_s.arg(m_file.fileName()));
     if (!(m_file.isOpen() ? m_file.seek(0) : m_file.open(QIODevice::ReadOnly)))
         return fail(ErrorCode::InvalidInput, u"%1 cannot be read: %2"_s.arg(m_file.fileName(), m_file.errorString()));
-    if (const QByteArray line = m_file.read(backupFirstLine.size()); line != backupFirstLine)
+    const QByteArray line = m_file.read(backupFirstLine.size());
+    if (!line.isEmpty() && line != backupFirstLine && backupFirstLine.startsWith(line))
+        return damaged();
+    if (line != backupFirstLine)
         return fail(ErrorCode::InvalidInput,
                     m_file.fileName() + (line.startsWith(backupSignature)
                                              ? u" has the format of a newer release; restore it with that release"_s
