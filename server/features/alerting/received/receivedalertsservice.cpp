@@ -181,6 +181,10 @@ Result<void> ReceivedAlertsService::replay(OrgId orgId, const ReceivedAlerts &po
             const TimePoint coveredTo = known == stored.end() ? origins.now : std::max(origins.now, known->second.endsAt);
             return changed.contains(each.first) || (each.second.endsAt > postedAt && each.second.endsAt <= coveredTo);
         });
+        for (auto &[hash, alert] : alerts) {
+            if (alert.endsAt <= postedAt) // a resolution stays one, even if the node that accepted it had a later time
+                alert.endsAt = std::min(alert.endsAt, origins.now);
+        }
         return write(orgId, origins, stored, std::move(alerts), postedAt);
     });
 }
