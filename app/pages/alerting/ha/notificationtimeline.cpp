@@ -115,8 +115,11 @@ Cell totalWaitCell(const NotificationDetails &message)
 
 Cell longestWaitCell(const NotificationDetails &message)
 {
-    const auto lengthOf = [](const NotificationWait &wait) { return wait.to - wait.from; };
-    return message.waits.empty() ? Cell() : waitCell(std::ranges::max(message.waits, {}, lengthOf));
+    std::map<QString, NotificationWait> totals; // by cause; each begins at 0
+    for (const NotificationWait &wait : message.waits)
+        totals.try_emplace(wait.message, NotificationWait{0, 0, wait.reason, wait.message}).first->second.to += wait.to - wait.from;
+    return totals.empty() ? Cell()
+                          : waitCell(std::ranges::max_element(totals, {}, [](const auto &each) { return each.second.to; })->second);
 }
 
 } // namespace mdash::console

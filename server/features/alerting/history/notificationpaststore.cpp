@@ -178,8 +178,9 @@ Result<NotificationPast> NotificationPastStore::read(const NotificationDetails &
         const AlertInstance &alert = changes.front().instance;
         past.change = changes.front();
         if (alert.isFiring() && changes.back().instance.state == AlertState::Pending)
-            past.pendingSince = changes.back().instance.since;
-        past.start = past.pendingSince.value_or(startOfChange(details, alert));
+            past.pending = TRY(readPendingPast(m_database, alert, changes.back().instance.since));
+        past.start =
+            past.pending.empty() ? startOfChange(details, alert) : std::ranges::min(past.pending, {}, &PendingPeriodPart::from).from;
         past.policies = TRY(policies(row.configVersion, std::max(alert.since, createdAt - AlertHistoryStore::retention), createdAt));
         past.earlier = TRY(earlier(entry, alert));
         if (alert.isFiring()) {

@@ -3,6 +3,7 @@
 #include "api/alertnotifications.h"
 #include "features/alerting/history/alerthistorystore.h"
 #include "features/alerting/history/pastoutages.h"
+#include "features/alerting/history/pendingpast.h"
 
 namespace mdash {
 
@@ -33,7 +34,7 @@ struct NotificationPast
     TimePoint start{}, now{}; // start: the first breach, the resolution, or else the creation
     TimePoint scheduleOrigin{}; // of the group; zero if unknown
     std::optional<PastInstance> change; // the oldest state change that this notification is the first to report
-    std::optional<TimePoint> pendingSince;
+    std::vector<PendingPeriodPart> pending;
     std::vector<Policies> policies; // newest first
     std::vector<Silence> silences; // that cover the alert
     std::vector<Source> sources;

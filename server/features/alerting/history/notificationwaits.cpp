@@ -184,6 +184,19 @@ void WaitsBeforeCreation::addRecoveries()
     }
 }
 
+void addPendingWait(WaitTimeline &timeline, const PendingPeriodPart &part)
+{
+    using enum PendingPeriodPart::Cause;
+    const auto add = std::bind_front(&WaitTimeline::add, &timeline, part.from, part.to);
+    switch (part.cause) {
+    case Pending: return add(u"pending"_s, userText("waits.pending", u"The alert was in its pending period."_s));
+    case Paused: return add(u"paused"_s, userText("waits.paused", u"The rule was paused, so its pending period began again afterwards."_s));
+    case Edited: return add(u"edited"_s, userText("waits.edited", u"The rule was edited, so its pending period began again."_s));
+    case SourceFailed: return add(u"blind"_s, userText("waits.sourceFailed", u"The rule's query to the data source failed."_s));
+    case NoData: return add(u"noData"_s, userText("waits.noData", u"The rule's query returned no data."_s));
+    }
+}
+
 std::vector<NotificationWait> waitsBeforeChange(const NotificationPast &past, TimePoint changedAt)
 {
     WaitTimeline timeline(past.start, changedAt);
@@ -191,9 +204,9 @@ std::vector<NotificationWait> waitsBeforeChange(const NotificationPast &past, Ti
         if (outage.kind == PastOutage::Kind::AllNodes) // rules are evaluated without the database
             addOutageWait(timeline, outage);
     }
-    if (past.pendingSince)
-        timeline.add(*past.pendingSince, changedAt, u"pending"_s, userText("waits.pending", u"The alert was in its pending period."_s));
-    else if (past.change && past.change->instance.ruleUid == receivedRuleUid)
+    for (const PendingPeriodPart &part : past.pending)
+        addPendingWait(timeline, part);
+    if (past.change && past.change->instance.ruleUid == receivedRuleUid)
         timeline.add(past.start, changedAt, u"unexplained"_s,
                      userText("waits.beforeReceipt", u"Unexplained: the system that sent the alert reports this earlier start."_s));
     return timeline.finish();

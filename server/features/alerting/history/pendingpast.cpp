@@ -1,0 +1,135 @@
+#include "features/alerting/history/pendingpast.h"
+
+#include "base/try.h"
+#include "features/alerting/evaluation/alertstateupdate.h"
+#include "features/alerting/rules/alertrulesstore.h"
+#include "features/alerting/rules/ruleversionsstore.h"
+
+namespace mdash {
+
+namespace {
+
+class PendingPastReader
+{
+public:
+    using enum PendingPeriodPart::Cause;
+
+    /// @p versions are those before the firing, newest first, and at least one.
+    PendingPastReader(Database &database, const AlertInstance &alert, std::vector<PastRule> versions)
+        : m_history(database), m_alert(alert), m_versions(std::move(versions))
+    {}
+
+    Result<std::vector<PendingPeriodPart>> read(TimePoint pendingSince)
+    {
+        constexpr int maxRestarts = 20;
+        TRY(addLastPeriod(pendingSince));
+        std::optional<AlertInstance> pending = m_alert;
+        pending->since = pendingSince;
+        for (int i = 0; pending && i < maxRestarts; ++i)
+            pending = TRY(addPeriodBefore(*pending));
+        return m_parts;
+    }
+
+private:
+    static constexpr qint64 maxTransitions = 50'000;
+
+    /// An edit restarts the period without a transition. A failing query lets it run, but delays the firing.
+    Result<void> addLastPeriod(TimePoint since)
+    {
+        const TimePoint firedAt = m_alert.since;
+        const bool isLate = firedAt - since >= m_rule.pendingFor + m_rule.interval;
+        const std::vector<PendingPeriodPart> failures = TRY(isLate ? readFailures(since) : std::vector<PendingPeriodPart>());
+        const auto explainsDelay = [&](const PastRule &each) {
+            const Millis afterEdit = firedAt - m_rule.pendingFor - each.rule.updatedAt; // an evaluation can run after its time
+            return each.rule.version > 1 && each.rule.updatedAt > since && afterEdit > -m_rule.interval && afterEdit <= 2 * m_rule.interval;
+        };
+        const bool hasFailedToTheEnd = std::ranges::count(failures, firedAt, &PendingPeriodPart::to) > 0;
+        if (isLate && !hasFailedToTheEnd && std::ranges::any_of(m_versions, explainsDelay))
+            m_parts.push_back({std::exchange(since, firedAt - m_rule.pendingFor), firedAt - m_rule.pendingFor, Edited});
+        const TimePoint dueAt = since + m_rule.pendingFor;
+        m_parts.push_back({since, dueAt, Pending});
+        std::ranges::copy(failures, std::back_inserter(m_parts));
+        m_parts.push_back({dueAt, dueAt + m_rule.interval, Pending}); // until the next evaluation
+        return {};
+    }
+
+    Result<std::vector<PendingPeriodPart>> readFailures(TimePoint since)
+    {
+        std::vector<PendingPeriodPart> failures;
+        const auto changes = TRY(m_history.transitions(m_alert.orgId, {m_alert.ruleUid}, since, m_alert.since, maxTransitions));
+        std::map<std::string, TimePoint> nextChange;
+        for (const PastInstance &change : changes) {
+            const AlertInstance &each = change.instance;
+            const TimePoint end = std::exchange(nextChange.try_emplace(each.labelsHash, m_alert.since).first->second, each.since);
+            const std::string name = alertNameOf(each.labels).toStdString();
+            if (each.state != AlertState::Normal && each.labels.contains("ref_id") && (name == errorAlertName || name == noDataAlertName))
+                failures.push_back({each.since, end, name == errorAlertName ? SourceFailed : NoData});
+        }
+        return failures;
+    }
+
+    /// The end of a pending period of the same series, if an edit has changed the rule's labels or title at @p pending's start.
+    Result<std::optional<AlertInstance>> findRelabelled(const AlertInstance &pending)
+    {
+        const auto seriesOf = [this](Labels labels) {
+            std::erase_if(labels, [this](const auto &label) {
+                return label.first == "alertname" || label.first == "grafana_folder" ||
+                       std::ranges::any_of(m_versions, [&](const PastRule &each) { return each.rule.labels.contains(label.first); });
+            });
+            return withoutInternal(labels);
+        };
+        const auto changes =
+            TRY(m_history.transitions(m_alert.orgId, {m_alert.ruleUid}, pending.since - Millis(1), pending.since, maxTransitions));
+        const auto found = std::ranges::find_if(changes, [&](const PastInstance &each) {
+            return each.from == AlertState::Pending && each.instance.reason == "Updated" &&
+                   seriesOf(each.instance.labels) == seriesOf(pending.labels);
+        });
+        return found == changes.end() ? std::nullopt : std::optional(found->instance);
+    }
+
+    /// The end of a pending period by a pause, if @p pending began as soon as the rule was resumed.
+    Result<std::optional<AlertInstance>> findPaused(const AlertInstance &pending)
+    {
+        const auto changes = TRY(m_history.lastTransitions(m_alert.orgId, m_alert.ruleUid, pending.labelsHash, pending.since - Millis(1)));
+        const auto resumption = std::ranges::adjacent_find(m_versions, [&](const PastRule &newer, const PastRule &older) {
+            return older.rule.isPaused && std::chrono::abs(pending.since - newer.rule.updatedAt) <= 2 * m_rule.interval;
+        });
+        const bool wasPaused =
+            !changes.empty() && changes.front().from == AlertState::Pending && changes.front().instance.reason == "Paused";
+        return wasPaused && resumption != m_versions.end() ? std::optional(changes.front().instance) : std::nullopt;
+    }
+
+    /// Returns the start of the pending period that @p pending continues, if there is one.
+    Result<std::optional<AlertInstance>> addPeriodBefore(const AlertInstance &pending)
+    {
+        const auto paused = TRY(findPaused(pending));
+        const auto ended = TRY(paused || m_versions.size() == 1 ? paused : findRelabelled(pending));
+        if (!ended)
+            return std::nullopt;
+        const auto before = TRY(m_history.lastTransitions(m_alert.orgId, m_alert.ruleUid, ended->labelsHash, ended->since - Millis(1)));
+        if (before.empty())
+            return std::nullopt;
+        m_parts.push_back({before.front().instance.since, pending.since, paused ? Paused : Edited});
+        return before.front().instance;
+    }
+
+    AlertHistoryStore m_history;
+    const AlertInstance &m_alert;
+    const std::vector<PastRule> m_versions;
+    const AlertRule &m_rule = m_versions.front().rule;
+    std::vector<PendingPeriodPart> m_parts;
+};
+
+} // namespace
+
+Result<std::vector<PendingPeriodPart>> readPendingPast(Database &database, const AlertInstance &alert, TimePoint pendingSince)
+{
+    const auto rule = TRY(AlertRulesStore(database).find(alert.orgId, alert.ruleUid));
+    std::vector<PastRule> versions = TRY(rule ? RuleVersionsStore(database).of(rule->id) : std::vector<PastRule>());
+    std::erase_if(versions, [&](const PastRule &each) { return each.rule.updatedAt > alert.since; });
+    if (versions.empty())
+        return std::vector<PendingPeriodPart>{{pendingSince, alert.since}};
+    return PendingPastReader(database, alert, std::move(versions)).read(pendingSince);
+}
+
+} // namespace mdash
