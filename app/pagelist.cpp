@@ -52,7 +52,7 @@ const std::vector<PageKind> &pageKinds()
         {u"licence"_s, [](const PageNeeds &of) -> Page * { return new LicencePage(of.client, of.jobs); }},
         {u"live"_s, [](const PageNeeds &of) -> Page * { return new LivePage(of.client, of.jobs); }},
         {u"audit"_s, [](const PageNeeds &of) -> Page * { return new AuditLogPage(of.client, of.jobs); }},
-        {u"database"_s, [](const PageNeeds &of) -> Page * { return new DatabasePage(of.client); }},
+        {u"database"_s, [](const PageNeeds &of) -> Page * { return new DatabasePage(of.client, of.statusFeed, of.jobs); }},
         {u"maintenance"_s, [](const PageNeeds &of) -> Page * { return new MaintenancePage(of.client, of.statusFeed, of.jobs); }},
         {u"settings"_s,
          [](const PageNeeds &of) -> Page * { return new SettingsPage(of.client, of.statusFeed, of.preferences, of.keychain); }},
@@ -73,7 +73,7 @@ static QHash<QString, QString> pagePermissions()
 {
     return {{u"overview"_s, u"cluster:read"_s},
             {u"nodes"_s, u"cluster:read"_s},
-            {u"users"_s, u"users:read"_s},
+            {u"users"_s, u"users:read|org.users:read"_s},
             {u"teams"_s, u"teams:read"_s},
             {u"sessions"_s, u"users.authtoken:read"_s},
             {u"service-accounts"_s, u"serviceaccounts:read"_s},

@@ -215,6 +215,10 @@ void MainWindow::adopt(Page *page, int rank)
     connect(page, &Page::pageRequested, &m_pageRegistry,
             [this](const QString &id, const QString &object) { navigateTo({{}, id, object}, false); });
     connect(page, &Page::badgeChanged, &m_pageRegistry, [this, page](const Badge &badge) { m_status->showDrafts(*page, badge.drafts); });
+    QList<PagePlacement> places;
+    std::ranges::transform(m_pageRegistry.pages(), std::back_inserter(places), &Page::place);
+    for (Page *each : m_tabs->findChildren<Page *>(Qt::FindDirectChildrenOnly))
+        each->showSections(places);
     if (rank < 0)
         return;
     if (!m_listedRanks.contains(rank)) {
@@ -222,6 +226,7 @@ void MainWindow::adopt(Page *page, int rank)
         m_navigation->add(page->place(), rank);
         m_menus.addPage(page->place(), rank);
         guardPage(page->place().id, rank);
+        m_navigation->setCurrent(m_tabs->url().page); // a section may have opened before its page was listed
     }
     connect(page, &Page::badgeChanged, &m_pageRegistry,
             [this, id = page->place().id](const Badge &badge) { m_navigation->setBadge(id, badge); });
@@ -320,7 +325,7 @@ void MainWindow::showStatus()
     const bool isOutage = m_wasOnline && (m_client.state().phase != Phase::Online || !m_statusFeed.databaseFault().isEmpty());
     if (shown) {
         shown->setOutage(isOutage);
-        if (m_clock.isOutdated(shown->respondedAt()))
+        if (m_clock.isOutdated(shown->respondedAt() + shown->refreshPauseMs()))
             shown->markStale();
         if (shown->progress() == Page::Progress::Failed)
             m_navigation->markBadgeStale(shown->place().id);

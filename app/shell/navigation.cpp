@@ -79,7 +79,7 @@ void Navigation::chooseBadge(const QTreeWidgetItem *item)
 {
     const QString id = item ? item->data(0, KeyedModel::KeyRole).toString() : QString();
     if (const QString filter = m_badges.value(id).filter; !filter.isEmpty())
-        Q_EMIT badgeChosen(id, filter);
+        Q_EMIT badgeChosen(badgeSourceOf(id), filter);
 }
 
 void Navigation::resizeEvent(QResizeEvent *event)
@@ -98,6 +98,10 @@ void Navigation::keyPressEvent(QKeyEvent *event)
 
 void Navigation::add(const PagePlacement &place, int rank)
 {
+    if (!place.sectionOf.isEmpty()) {
+        m_entryOfSection.insert(place.id, place.sectionOf);
+        return;
+    }
     const QScopedValueRollback following(m_isFollowing, true);
     int row = 0;
     for (int each = topLevelItemCount() - 1; each >= 0; --each) {
@@ -189,13 +193,26 @@ void Navigation::setForbidden(const QString &id, const QString &reason)
     }
 }
 
-void Navigation::drawBadge(const QString &id)
+/// A section's badge shows while its page has nothing to report.
+QString Navigation::badgeSourceOf(const QString &entry) const
 {
+    const qint64 now = QDateTime::currentMSecsSinceEpoch();
+    const QStringList ids = QStringList{entry} + m_entryOfSection.keys(entry);
+    const auto found = std::ranges::find_if(ids, [&](const QString &id) {
+        const console::State shown = m_tracked.value(id).shown(now, m_outdatedSince > 0).state;
+        return shown != console::State::None && (id == entry || shown != console::State::Unknown);
+    });
+    return found == ids.end() ? entry : *found;
+}
+
+void Navigation::drawBadge(const QString &page)
+{
+    const QString id = m_entryOfSection.value(page, page);
     QTreeWidgetItem *item = find(id);
     if (!item)
         return;
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
-    const TrackedBadge tracked = m_tracked.value(id);
+    const TrackedBadge tracked = m_tracked.value(badgeSourceOf(id));
     const Badge badge = item->isDisabled() ? Badge() : tracked.shown(now, m_outdatedSince > 0);
     if (badge.state != console::State::Unknown)
         item->setToolTip(1, badge.filter.isEmpty() ? QString() : tr("Click or press Enter to show only these."));
@@ -214,7 +231,7 @@ void Navigation::drawBadge(const QString &id)
 void Navigation::setCurrent(const QString &id)
 {
     const QScopedValueRollback following(m_isFollowing, true);
-    QTreeWidgetItem *item = find(id);
+    QTreeWidgetItem *item = find(m_entryOfSection.value(id, id));
     if (item && item->isDisabled()) // a link can open a page whose entry cannot be selected
         clearSelection();
     else if (item)

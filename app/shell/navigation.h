@@ -43,12 +43,14 @@ protected:
 private:
     [[nodiscard]] QTreeWidgetItem *find(const QString &id) const;
     void placeHeadings();
-    void drawBadge(const QString &id);
+    [[nodiscard]] QString badgeSourceOf(const QString &entry) const;
+    void drawBadge(const QString &page);
     void chooseBadge(const QTreeWidgetItem *item);
 
     QHash<QString, TrackedBadge> m_tracked; // by page id
     QHash<QString, Badge> m_badges; // as currently drawn
     qint64 m_outdatedSince = 0; // epoch ms; 0 while up to date
+    QMap<QString, QString> m_entryOfSection; // by page id
     bool m_isFollowing = false; // set during changes that the user did not make
 };
 

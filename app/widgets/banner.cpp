@@ -146,6 +146,9 @@ void Banner::keyPressEvent(QKeyEvent *event)
 {
     if (event->matches(QKeySequence::Cancel) && m_cancel->isVisible())
         return m_cancel->click();
+    auto *button = qobject_cast<QPushButton *>(focusWidget());
+    if (button && button->hasFocus() && (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter) && !event->isAutoRepeat())
+        return button->click();
     QFrame::keyPressEvent(event);
 }
 

@@ -18,13 +18,25 @@ FormCheck::FormCheck(QPushButton &submit, std::function<QString()> problem)
     : QObject(&submit), m_submit(submit), m_problem(std::move(problem)), m_hint(problemLabel(submit.parentWidget()))
 {
     m_hint->hide();
+    submit.installEventFilter(this);
+}
+
+bool FormCheck::eventFilter(QObject *, QEvent *event)
+{
+    if (event->type() == QEvent::Show && !event->spontaneous())
+        m_hint->setForegroundRole(QPalette::PlaceholderText);
+    return false;
 }
 
 void FormCheck::watch(const QWidget &form)
 {
     const auto follow = [&]<class Field, class Signal>(Signal Field::*changed) {
         for (const Field *field : form.findChildren<Field *>())
-            connect(field, changed, this, &FormCheck::run);
+            connect(field, changed, this, [this, field] {
+                if (field->hasFocus())
+                    m_hint->setForegroundRole(QPalette::WindowText);
+                run();
+            });
     };
     follow(&QLineEdit::textChanged);
     follow(&QPlainTextEdit::textChanged);

@@ -10,7 +10,8 @@ class QWidget;
 
 namespace mdash::console {
 
-/// Keeps the submit button of a form disabled while the input is invalid, and shows the reason. The button owns it.
+/// Keeps the submit button of a form disabled while the input is invalid, and shows the reason. Until the user has changed a field, that
+/// is a hint and not an error. The button owns it.
 class FormCheck final : public QObject
 {
 public:
@@ -23,6 +24,9 @@ public:
     void watch(const QWidget &form);
     /// Returns whether the input is valid.
     bool run();
+
+protected:
+    bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
     QPushButton &m_submit;

@@ -17,7 +17,8 @@ protected:
     void paintEvent(QPaintEvent *) override
     {
         QPainter painter(this);
-        painter.setPen(stateColours(palette(), State::Down).text);
+        painter.setPen(foregroundRole() == QPalette::PlaceholderText ? palette().placeholderText().color()
+                                                                     : stateColours(palette(), State::Down).text);
         painter.drawText(contentsRect(), Qt::AlignVCenter | Qt::TextWordWrap, text());
     }
 };

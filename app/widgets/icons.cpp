@@ -57,6 +57,7 @@ public:
         QPixmapCache::insert(key, drawn);
         return drawn;
     }
+    QString iconName() override { return lineIconName; }
     [[nodiscard]] QIconEngine *clone() const override { return new LineIcon(*this); }
 
 private:

@@ -8,6 +8,9 @@ class QPainter;
 
 namespace mdash::console {
 
+/// QIcon::name() of the console's own icons, which have one colour and can be tinted.
+inline constexpr QLatin1StringView lineIconName{"mdash-line"};
+
 /// Returns an icon from resources/icons in the text colour. It follows palette changes.
 [[nodiscard]] QIcon icon(const QString &name);
 

@@ -5,21 +5,24 @@
 #include "widgets/banner.h"
 #include "widgets/card.h"
 #include "widgets/filterbar.h"
+#include "widgets/icons.h"
 #include "widgets/statelabel.h"
 
 #include <QDateTime>
+#include <QPushButton>
 
 namespace mdash::console {
 
 Page::Page(PagePlacement place, QWidget *parent)
-    : QWidget(parent), m_place(std::move(place)), m_body(new QVBoxLayout(this)), m_age(new StateLabel(this)),
+    : QWidget(parent), m_place(std::move(place)), m_body(new QVBoxLayout(this)), m_titles(new QHBoxLayout), m_age(new StateLabel(this)),
       m_actions(new ActionBar(this)), m_banner(new Banner(this))
 {
     auto *title = new Heading(m_place.title, this, Heading::Level::Page);
     title->setMinimumHeight(30); // the height of a button, so that titles do not move between pages
     auto *header = new QHBoxLayout;
     header->setSpacing(14);
-    header->addWidget(title);
+    m_titles->addWidget(title);
+    header->addLayout(m_titles);
     header->addWidget(m_age);
     header->addStretch(1);
     header->addWidget(m_actions);
@@ -30,6 +33,23 @@ Page::Page(PagePlacement place, QWidget *parent)
     m_body->addLayout(header);
     m_body->addWidget(m_banner);
     connect(m_banner, &Banner::actionTriggered, this, &Page::refresh);
+}
+
+void Page::showSections(const QList<PagePlacement> &places)
+{
+    int position = -1;
+    for (const PagePlacement &other : places) {
+        if (other.entryId() != m_place.entryId())
+            continue;
+        ++position;
+        if (m_sections.contains(other.id))
+            continue;
+        m_sections.append(other.id);
+        auto *button = new QPushButton(icon(other.icon), other.title, this);
+        button->setFlat(true);
+        connect(button, &QPushButton::clicked, this, [this, id = other.id] { Q_EMIT pageRequested(id, {}); });
+        m_titles->insertWidget(std::min(position, m_titles->count()), button);
+    }
 }
 
 void Page::showFiltered(const QString &filter)

@@ -21,6 +21,9 @@ struct PagePlacement
     QString title;
     QString group; // navigation heading; may be empty
     QString icon;
+    QString sectionOf = {}; // the id of the page whose entry and title bar it shares
+
+    [[nodiscard]] const QString &entryId() const { return sectionOf.isEmpty() ? id : sectionOf; }
 };
 
 /// The status that the navigation shows next to a page.
@@ -71,6 +74,10 @@ public:
     /// The visible actions added with addPageAction().
     [[nodiscard]] QList<QAction *> pageActions() const;
 
+    /// Shows a button beside the title for each other section of the same page. @p places are all known pages, in order.
+    void showSections(const QList<PagePlacement> &places);
+    /// How long the page waits between two loads, in ms, if that is longer than the window's interval.
+    [[nodiscard]] virtual qint64 refreshPauseMs() const { return 0; }
     /// Marks the data as stale and shows its age until the next response. Call it again to update the age.
     virtual void markStale();
     /// While the window reports an outage, the page does not show its own error as well.
@@ -103,6 +110,8 @@ private:
     Error m_error;
     qint64 m_respondedAt = 0;
     QVBoxLayout *m_body;
+    QHBoxLayout *m_titles;
+    QStringList m_sections{m_place.id}; // those in m_titles
     StateLabel *m_age;
     ActionBar *m_actions;
     Banner *m_banner;

@@ -31,9 +31,11 @@ QString disabledReason(const QObject &action)
         return reason.toString();
     const QString needed = action.property(neededPermission).toString();
     const QVariant granted = inheritedProperty(action, grantedPermissions);
-    if (needed.isEmpty() || !granted.isValid() || granted.toStringList().contains(needed))
+    const QStringList sufficient = needed.split(u'|'); // as routes declare them
+    const auto isGranted = [all = granted.toStringList()](const QString &each) { return all.contains(each); };
+    if (needed.isEmpty() || !granted.isValid() || std::ranges::any_of(sufficient, isGranted))
         return {};
-    return QCoreApplication::translate("Permissions", "You need the permission %1 for this. Ask an administrator.").arg(needed);
+    return QCoreApplication::translate("Permissions", "You need the permission %1 for this. Ask an administrator.").arg(sufficient.front());
 }
 
 /// Keeps its parent disabled even if the page enables it on a selection change. Restores the parent's state once the reason no longer

@@ -2,6 +2,7 @@
 
 #include "widgets/buttons.h"
 #include "widgets/colours.h"
+#include "widgets/icons.h"
 
 #include <QAbstractSpinBox>
 #include <QToolBar>
@@ -95,7 +96,8 @@ void StylePainter::buttonLabel(QRect place, const QIcon &icon, const QSize &icon
         QPixmap shape = icon.pixmap(iconSize, m_painter.device()->devicePixelRatio());
         QPainter tint(&shape);
         tint.setCompositionMode(QPainter::CompositionMode_SourceIn);
-        tint.fillRect(shape.rect(), textColour);
+        if (icon.name() == lineIconName)
+            tint.fillRect(shape.rect(), textColour);
         tint.end();
         m_painter.drawPixmap(QRect(QPoint(place.left(), place.top() + (place.height() - iconSize.height()) / 2), iconSize), shape);
     }

@@ -497,7 +497,7 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(users.model()->rowCount(), 5101, 60000);
         QCOMPARE(users.currentIndex().siblingAtColumn(3).data().toString(), u"Editor"_s);
 
-        QVERIFY(part<QLabel>(on.page, [](const QLabel &each) { return each.text().contains(u"reloaded every 30 s"_s); }).isVisible());
+        QVERIFY(part<QAction>(on.page, [](const QAction &each) { return each.toolTip().contains(u"reloaded every 30 s"_s); }).isVisible());
         on.submit("POST", u"/api/admin/users"_s, R"({"login":"late","password":"a-password"})");
         press(on.page, u"Reload now"_s);
         QTRY_COMPARE_WITH_TIMEOUT(users.model()->rowCount(), 5102, 60000);

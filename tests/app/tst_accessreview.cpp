@@ -165,10 +165,12 @@ private Q_SLOTS:
         on.openTab(u"Permissions"_s);
         on.openTab(u"Who can see this?"_s);
         auto &view = on.visible<RowsView>(u"Who can see this?"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(view.model()->rowCount() > 10'000, 60'000);
+        WAIT_TO_SEE(on.page, u" with the same reason|"_s);
+        QVERIFY(view.model()->rowCount() < 20);
         saveScreenshots(on.window, u"audience-long"_s);
         filterByKeyboard(view, u"staff9999"_s);
         QTRY_COMPARE_WITH_TIMEOUT(view.model()->rowCount(), 1, hangLimit);
+        QTRY_VERIFY(view.indexBelow(view.model()->index(0, 0)).data().toString().startsWith(u"staff9999"));
     }
 
     void aUserIsOffboarded()

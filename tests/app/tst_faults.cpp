@@ -92,7 +92,8 @@ void expectPage(MainWindow &window, Page &page, Shown shown)
     const auto seen = [&] { return QString(page.place().id + u": "_s + visibleText(page)).toUtf8(); };
     QSignalSpy responded(&page, &Page::progressChanged);
     window.go(page.place().id);
-    QCOMPARE(entryOf(window, page.place().title).isDisabled(), shown == Shown::Denied);
+    const QTreeWidgetItem &entry = entryOf(window, window.page(page.place().entryId())->place().title);
+    QCOMPARE(entry.isDisabled(), shown == Shown::Denied);
     switch (shown) {
     case Shown::Current:
         QTRY_VERIFY2_WITH_TIMEOUT(page.progress() == Page::Progress::Ready && freshnessOf(page) == Freshness::Fresh, seen(), timeoutMs);
@@ -106,7 +107,7 @@ void expectPage(MainWindow &window, Page &page, Shown shown)
     case Shown::Denied:
         QTRY_VERIFY2_WITH_TIMEOUT(freshnessOf(page) == Freshness::Forbidden, seen(), timeoutMs);
         QVERIFY2(visibleText(page).contains(u"Permission denied."_s) && !hasGreen(page), seen());
-        QVERIFY(entryOf(window, page.place().title).toolTip(0).contains(u"You need the permission"_s));
+        QVERIFY(entry.toolTip(0).contains(u"You need the permission"_s));
         QVERIFY(part<QTreeWidget>(window, u"Pages"_s).selectedItems().isEmpty());
     }
 }

@@ -1,4 +1,5 @@
-// The survival checks and the Maintenance page. test_maintenance_page.py provides two running nodes and a stopped one.
+// The survival checks, backups and restarts. test_maintenance_page.py provides the nodes.
+#include "pages/audit/auditlogpage.h"
 #include "windowkit.h"
 
 #include <QFileDialog>
@@ -33,15 +34,28 @@ private Q_SLOTS:
 
     void aBackupIsSavedAndVerified()
     {
-        const Started console({.name = u"one"_s, .nodes = {nodeUrl()}}, u"maintenance"_s);
+        const Started console({.name = u"one"_s, .nodes = {nodeUrl()}}, u"database"_s);
         QWidget &window = console.cluster->window();
-        WAIT_TO_SEE(window, u"audit-log"_s);
+        WAIT_TO_SEE(window, u"Last backup|Unknown|"_s);
         QTRY_COMPARE(part<Page>(window, &Page::isVisible).progress(), Page::Progress::Ready);
         press(window, u"Back up…"_s);
         auto &dialog = shown<QFileDialog>();
         part<QLineEdit>(dialog, &QLineEdit::isVisible).setText(qEnvironmentVariable("MDASH_BACKUP"));
         static_cast<QDialog &>(dialog).accept();
-        QTRY_VERIFY_WITH_TIMEOUT(QFile::exists(qEnvironmentVariable("MDASH_BACKUP")), 30'000);
+        WAIT_TO_SEE(window, u"Last backup|Good|"_s);
+        QVERIFY(QFile::exists(qEnvironmentVariable("MDASH_BACKUP")));
+        saveScreenshots(window, u"database"_s);
+    }
+
+    void aCutExportIsNotSaved()
+    {
+        const Started console({.name = u"one"_s, .nodes = {nodeUrl()}, .caFile = qEnvironmentVariable("MDASH_AUTHORITY")}, u"audit"_s);
+        QWidget &window = console.cluster->window();
+        auto &page = part<AuditLogPage>(window, &Page::isVisible);
+        QTRY_COMPARE(page.progress(), Page::Progress::Ready);
+        page.exportTo(qEnvironmentVariable("MDASH_FILE"), u"json"_s);
+        WAIT_TO_SEE(window, u"The download was interrupted, so no file was saved."_s);
+        QVERIFY(!QFile::exists(qEnvironmentVariable("MDASH_FILE")));
     }
 
     void aRollingRestartGoesOnWithoutTheConsole()

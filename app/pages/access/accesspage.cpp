@@ -26,7 +26,7 @@ namespace mdash::console {
 
 AccessPage::AccessPage(PagePlacement place, const Listing &listing, ClusterClient &client, Jobs &jobs, QWidget *parent)
     : Page(std::move(place), parent), m_client(client), m_jobs(jobs), m_path(listing.path), m_rows(listing.columns), m_plan(client, jobs),
-      m_restNote(new Banner(this)), m_view(new RowsView(m_rows, this)), m_bar(new FilterBar(*m_view, listing.filterHint, this)),
+      m_view(new RowsView(m_rows, this)), m_bar(new FilterBar(*m_view, listing.filterHint, this)),
       m_rowActions(new RowActions(*m_view, *this, [this](QAction *action) { m_bar->add(action); })),
       m_pane(new DetailPane(tr("Select one row to see its details."), this)), m_lists(new QTabWidget(this)), m_tabs(new QTabWidget(this)),
       m_side(new QVBoxLayout(new QWidget(this)))
@@ -58,7 +58,6 @@ AccessPage::AccessPage(PagePlacement place, const Listing &listing, ClusterClien
     m_lists->setFocusPolicy(Qt::NoFocus);
     m_lists->addTab(first->parentWidget(), Page::place().title);
     auto *prompt = new Banner(this);
-    body().addWidget(m_restNote);
     body().addWidget(prompt);
     body().addWidget(m_lists, 1);
     body().addWidget(new PlanPanel(m_plan, *this, *prompt));
@@ -66,7 +65,8 @@ AccessPage::AccessPage(PagePlacement place, const Listing &listing, ClusterClien
     for (const QTabWidget *tabs : {m_lists, m_tabs})
         connect(tabs, &QTabWidget::currentChanged, this, &AccessPage::showDetails);
     connect(m_rowActions, &RowActions::requested, &m_plan, &ChangePlan::setResult);
-    connect(m_restNote, &Banner::actionTriggered, this, &AccessPage::reload);
+    m_reload = addListAction(u"refresh-cw"_s, tr("Reload now"), [this] { reload(); });
+    m_reload->setVisible(false);
     connect(&m_plan, &ChangePlan::ended, this, &AccessPage::reload);
 }
 
@@ -141,13 +141,9 @@ void AccessPage::showRows(std::function<std::vector<Row>()> create)
         showFacts();
         if (!m_isOutdated)
             m_pendingSelection.clear();
-        if (refreshPauseMs() > 0)
-            m_restNote->showMessage(State::Info, {},
-                                    tr("This long list is reloaded every %1 and after your own changes. The status bar shows its age.")
-                                        .arg(durationText(refreshPauseMs())),
-                                    tr("Reload now"));
-        else
-            m_restNote->clear();
+        m_reload->setVisible(refreshPauseMs() > 0);
+        m_reload->setToolTip(tr("This long list is reloaded every %1 and after your own changes. The status bar shows its age.")
+                                 .arg(durationText(refreshPauseMs())));
         Q_EMIT badgeChanged(badgeOf(rows));
         setReady();
         loadEnded();

@@ -28,6 +28,7 @@ public:
 
     void refresh() override;
     void refreshBadge() override;
+    [[nodiscard]] qint64 refreshPauseMs() const override;
     void showObject(const QString &object) override;
     [[nodiscard]] QStringList unsavedChanges() const override;
 
@@ -89,8 +90,6 @@ private:
     /// Shows @p view instead of the lists, or the lists if it is null.
     void showTaskView(TaskView *view);
     void loadEnded();
-    /// Minimum time between two loads of the list, in ms. 0 reloads it on every refresh.
-    [[nodiscard]] qint64 refreshPauseMs() const;
     void onSelection();
     void showFacts();
     void showDetails();
@@ -102,7 +101,7 @@ private:
     QString m_path;
     KeyedModel m_rows;
     ChangePlan m_plan;
-    Banner *m_restNote;
+    QAction *m_reload = nullptr; // for a long list
     RowsView *m_view;
     FilterBar *m_bar;
     RowActions *m_rowActions;

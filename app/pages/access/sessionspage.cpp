@@ -9,7 +9,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 
 SessionsPage::SessionsPage(ClusterClient &client, Jobs &jobs, QWidget *parent)
-    : AccessPage({u"sessions"_s, tr("Sessions"), tr("Access"), u"log-in"_s},
+    : AccessPage({u"sessions"_s, tr("Sessions"), tr("Access"), u"log-in"_s, u"users"_s},
                  {u"/api/admin/sessions"_s, sessionColumns(true), tr("Filter, for example client:firefox"), tr("No session matches.")},
                  client, jobs, parent)
 {

@@ -16,12 +16,34 @@
 
 #include <QAction>
 #include <QDateTime>
+#include <QLineEdit>
 #include <QShowEvent>
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash::console {
 namespace {
+
+/// Folds many entries that differ only in their names into one row.
+std::vector<Row> foldedByReason(std::vector<Row> rows)
+{
+    constexpr std::size_t mostUnfolded = 10;
+    std::map<QStringList, std::vector<Row>> groups;
+    for (Row &row : rows)
+        groups[{row.cells[1].text, row.cells[2].text, row.cells[3].text}].push_back(std::move(row));
+    rows.clear();
+    for (auto &[key, members] : groups) {
+        if (members.size() <= mostUnfolded) {
+            std::ranges::move(members, std::back_inserter(rows));
+            continue;
+        }
+        Row &group = rows.emplace_back(members.front());
+        group.key = key.join(u'|');
+        group.cells[0] = {AudiencePane::tr("%L1 with the same reason").arg(members.size())};
+        group.children = std::move(members);
+    }
+    return rows;
+}
 
 /// Each row's value is the list of its reasons. Kinds sort with users last, so that thousands of them do not hide a public link.
 std::vector<Row> audienceRows(const Audience &audience)
@@ -53,7 +75,7 @@ std::vector<Row> audienceRows(const Audience &audience)
                         {},
                         reasons});
     }
-    return rows;
+    return foldedByReason(std::move(rows));
 }
 
 } // namespace
@@ -70,12 +92,15 @@ AudiencePane::AudiencePane(ClusterClient &client, QWidget *parent)
       m_message(new Banner(this)), m_view(new RowsView(m_rows, this)), m_reasons(hintLabel({}, this)), m_notes(hintLabel({}, this))
 {
     m_view->setAccessibleName(tr("Who can see this?"));
-    m_view->setWideColumn(0);
+    m_view->setWideColumn(3);
+    m_view->setRootIsDecorated(true);
     m_view->sortByColumn(1, Qt::AscendingOrder);
     m_reasons->setForegroundRole(QPalette::WindowText);
     m_reasons->hide();
     auto *bar = new FilterBar(*m_view, tr("Filter by name, kind or reason"), this);
     bar->takeFindKey();
+    connect(bar->findChild<QLineEdit *>(), &QLineEdit::textChanged, this,
+            [this, bar] { bar->text().isEmpty() ? m_view->collapseAll() : m_view->expandAll(); });
     bar->add(addAction(icon(u"refresh-cw"_s), tr("Reload"), this, &AudiencePane::reload));
     bar->add(addAction(icon(u"download"_s), tr("Save as CSV…"), this, [this] {
         chooseFileToWrite(this, tr("Who can see this?"), u"access.csv"_s, [this](const QString &path) { exportTo(path); });

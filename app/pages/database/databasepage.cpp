@@ -2,6 +2,7 @@
 
 #include "models/clusterrows.h"
 #include "models/texts.h"
+#include "pages/database/databasesafety.h"
 #include "pages/database/targetfields.h"
 #include "widgets/banner.h"
 #include "widgets/buttons.h"
@@ -11,6 +12,7 @@
 
 #include <QProgressBar>
 #include <QPushButton>
+#include <QTabWidget>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -74,26 +76,36 @@ int percentOf(const DbMigrationReport &migration)
 
 } // namespace
 
-DatabasePage::DatabasePage(ClusterClient &client, QWidget *parent)
+DatabasePage::DatabasePage(ClusterClient &client, const ClusterStatusFeed &statusFeed, Jobs &jobs, QWidget *parent)
     : Page({u"database"_s, tr("Database"), tr("System"), u"database"_s}, parent), m_client(client),
       m_tables({{u"table"_s, tr("Table")}, {u"rows"_s, tr("Rows"), true}, {u"checksum"_s, tr("Checksum in both databases")}}),
       m_facts(new FactList(this)), m_target(new TargetFields(this)), m_check(changesCluster(new QPushButton(tr("Check"), this))),
       m_migration(primary(changesCluster(new QPushButton(tr("Migrate now…"), this)))),
       m_cancel(destructive(changesCluster(new QPushButton(tr("Cancel migration"), this)))), m_result(new Banner(this)),
-      m_prompt(new Banner(this)), m_statusFeed(new Banner(this)), m_bar(new QProgressBar(this))
+      m_prompt(new Banner(this)), m_statusFeed(new Banner(this)), m_bar(new QProgressBar(this)),
+      m_safety(new DatabaseSafety(client, statusFeed, jobs, this)), m_tabs(new QTabWidget(this))
 {
     auto *current = new Card(tr("Current database"), this);
     current->body().addWidget(m_facts);
     m_bar->setAccessibleName(tr("Migration progress"));
     m_bar->hide();
     body().addWidget(current);
-    body().addWidget(createForm());
+    auto *migration = new QVBoxLayout(new QWidget(this));
+    migration->setContentsMargins(0, 8, 0, 0);
+    migration->addWidget(createForm());
     auto *view = new RowsView(m_tables, this);
     view->setWideColumn(0);
     view->sortByColumn(1, Qt::DescendingOrder);
     view->setAccessibleName(tr("Migrated tables"));
     view->setEmptyText(tr("After a migration, each table will appear here with its checksum."));
-    body().addWidget(view, 1);
+    migration->addWidget(view, 1);
+    m_tabs->setDocumentMode(true);
+    m_tabs->setUsesScrollButtons(false);
+    m_tabs->setAccessibleName(place().title);
+    m_tabs->addTab(scrollable(m_safety), tr("Standbys and backups"));
+    m_tabs->addTab(migration->parentWidget(), tr("Migration"));
+    body().addWidget(m_tabs, 1);
+    addPageAction(m_safety->backupAction());
     m_soon.setSingleShot(true);
     connect(&m_soon, &QTimer::timeout, this, &DatabasePage::refresh);
     enableActions();
@@ -142,8 +154,12 @@ void DatabasePage::enableActions()
 
 void DatabasePage::refresh()
 {
+    m_safety->refresh();
     m_client.fetch<DatabaseInUse>({.path = u"/api/admin/database"_s}, this, [this](const Result<DatabaseInUse> &database) {
         if (database) {
+            const bool isSqlite = database->usage && database->usage->maxConnections == 0; // which has no standbys
+            if (respondedAt() == 0 && (isSqlite || (database->migration && database->migration->state == "running"_L1)))
+                m_tabs->setCurrentIndex(1);
             m_database = *database;
             m_facts->setFacts(databaseFacts(*database));
             if (database->migration)

@@ -1,24 +1,27 @@
 #pragma once
 
 #include "api/dbmigration.h"
-#include "client/clusterclient.h"
+#include "client/clusterstatusfeed.h"
+#include "models/jobs.h"
 #include "widgets/page.h"
 
 class QProgressBar;
 class QPushButton;
+class QTabWidget;
 
 namespace mdash::console {
 
+class DatabaseSafety;
 class FactList;
 class TargetFields;
 
-/// Shows the cluster's database and runs an online migration to another one.
+/// Shows the cluster's database with its standbys and backups, and runs an online migration to another one.
 class DatabasePage final : public Page
 {
     Q_OBJECT
 
 public:
-    explicit DatabasePage(ClusterClient &client, QWidget *parent = nullptr);
+    DatabasePage(ClusterClient &client, const ClusterStatusFeed &statusFeed, Jobs &jobs, QWidget *parent = nullptr);
 
     void refresh() override;
 
@@ -38,6 +41,8 @@ private:
     QPushButton *m_check, *m_migration, *m_cancel;
     Banner *m_result, *m_prompt, *m_statusFeed;
     QProgressBar *m_bar;
+    DatabaseSafety *m_safety;
+    QTabWidget *m_tabs;
     QTimer m_soon; // polls every second during a migration
     QString m_checked; // the target URL without its password, once it has passed the check
     int m_edits = 0; // counts edits of the target, to detect a stale check result

@@ -29,7 +29,7 @@ QWidget *headedSection(const QString &heading, QWidget *content)
 } // namespace
 
 LivePage::LivePage(ClusterClient &client, Jobs &jobs, QWidget *parent)
-    : Page({u"live"_s, tr("Live"), tr("System"), u"radio"_s}, parent), m_client(client),
+    : Page({u"live"_s, tr("Live"), {}, u"radio"_s, u"nodes"_s}, parent), m_client(client),
       m_socket(client, {alertStatesChannel, allSavesChannel, allEditorsChannel}), m_connections(connectionColumns()),
       m_connectionsView(new RowsView(m_connections, this)), m_notice(new Banner(this)),
       m_tail(new TailView(liveEventColumns(), tr("Filter the activity"), this)), m_queries(new RunningQueriesView(client, jobs, this))

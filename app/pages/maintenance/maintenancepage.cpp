@@ -1,10 +1,8 @@
 #include "pages/maintenance/maintenancepage.h"
 
 #include "models/writerequests.h"
-#include "pages/maintenance/backupdownload.h"
 #include "pages/maintenance/taskrows.h"
 #include "widgets/card.h"
-#include "widgets/filechoice.h"
 #include "widgets/filterbar.h"
 #include "widgets/freshness.h"
 #include "widgets/icons.h"
@@ -18,37 +16,42 @@ using namespace std::chrono_literals;
 namespace mdash::console {
 
 MaintenancePage::MaintenancePage(ClusterClient &client, ClusterStatusFeed &statusFeed, Jobs &jobs, QWidget *parent)
-    : Page({u"maintenance"_s, tr("Maintenance"), tr("System"), u"rotate-ccw"_s}, parent), m_client(client), m_statusFeed(statusFeed),
+    : Page({u"maintenance"_s, tr("Cluster jobs"), {}, u"rotate-ccw"_s, u"nodes"_s}, parent), m_client(client), m_statusFeed(statusFeed),
       m_jobs(jobs), m_tasks(taskColumns()), m_periodic(periodicJobColumns()), m_tasksView(new RowsView(m_tasks, this)),
-      m_result(hintLabel({}, this)),
-      m_backupHint(hintLabel(
-          tr("Backups hold password hashes. To download them here, set [database] backup_api_enabled = true on all nodes."), this)),
-      m_periodicView(new RowsView(m_periodic, this))
+      m_result(hintLabel({}, this)), m_periodicView(new RowsView(m_periodic, this)),
+      m_showsAll(new QCheckBox(tr("Also show background jobs that have not failed"), this))
 {
     createActions();
     createLayout();
     m_progressPoll.setSingleShot(true);
     m_progressPoll.setInterval(1s);
     connect(&m_progressPoll, &QTimer::timeout, this, &MaintenancePage::fetchTasks);
-    connect(&statusFeed, &ClusterStatusFeed::changed, this, [this] {
-        if (const auto &cluster = m_statusFeed.cluster(); cluster && isVisible())
-            m_periodic.setRows(periodicJobRows(cluster->jobs));
-    });
+    connect(&statusFeed, &ClusterStatusFeed::changed, this, &MaintenancePage::showPeriodicJobs);
+    connect(m_showsAll, &QCheckBox::toggled, this, &MaintenancePage::showPeriodicJobs);
+    showPeriodicJobs();
+}
+
+void MaintenancePage::showPeriodicJobs()
+{
+    const auto &cluster = m_statusFeed.cluster();
+    std::vector<JobReport> jobs = cluster && isVisible() ? cluster->jobs : std::vector<JobReport>();
+    std::erase_if(jobs, [this](const JobReport &job) { return !m_showsAll->isChecked() && job.result != ClusterTask::failed; });
+    m_periodic.setRows(periodicJobRows(jobs));
+    m_filter->setVisible(!jobs.empty());
+    m_periodicView->setVisible(!jobs.empty());
 }
 
 void MaintenancePage::createActions()
 {
-    m_backUp = addAction(icon(u"download"_s), tr("Back up…"), this, &MaintenancePage::chooseBackupFile);
     m_cancel = addAction(icon(u"x"_s), tr("Cancel running job"), this,
                          [this] { submit(m_cancel->text(), u"/api/cluster/tasks/%1/cancel"_s.arg(m_runningId)); });
     m_runNow = addAction(icon(u"play"_s), tr("Run now"), this, [this] {
         const QString name = m_periodicView->selectedKeys().value(0);
         submit(tr("Start the job %1").arg(name), u"/api/cluster/jobs/%1/run"_s.arg(QString::fromLatin1(QUrl::toPercentEncoding(name))));
     });
-    for (QAction *action : {m_backUp, m_cancel, m_runNow})
+    for (QAction *action : {m_cancel, m_runNow})
         changesCluster(action)->setEnabled(false);
-    for (QAction *action : {m_backUp, m_cancel})
-        addPageAction(action);
+    addPageAction(m_cancel);
 }
 
 void MaintenancePage::createLayout()
@@ -64,14 +67,12 @@ void MaintenancePage::createLayout()
         connect(view, &RowsView::selectionMoved, this, &MaintenancePage::showSelected);
     }
     m_result->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    m_backupHint->hide();
-    auto *filter = new FilterBar(*m_periodicView, tr("Filter the background jobs"), this);
-    filter->add(m_runNow);
-    body().addWidget(m_backupHint);
+    m_filter = new FilterBar(*m_periodicView, tr("Filter the background jobs"), this);
+    m_filter->add(m_runNow);
     body().addWidget(m_tasksView, 1);
     body().addWidget(m_result);
-    body().addWidget(new Heading(m_periodicView->accessibleName(), this));
-    body().addWidget(filter);
+    body().addWidget(m_showsAll);
+    body().addWidget(m_filter);
     body().addWidget(m_periodicView, 1);
 }
 
@@ -94,9 +95,7 @@ void MaintenancePage::showTasks(const ClusterTaskList &list)
     const qint64 id = running == list.tasks.end() ? 0 : running->id;
     if (std::exchange(m_runningId, id) != id && m_tasksView->selectKey(QString::number(id)))
         m_tasksView->expand(m_tasksView->currentIndex());
-    m_backUp->setEnabled(id == 0 && list.backupAllowed);
     m_cancel->setEnabled(id != 0);
-    m_backupHint->setVisible(!list.backupAllowed);
     if (id != 0 && isVisible())
         m_progressPoll.start();
     const bool hasLastFailed = !list.tasks.empty() && list.tasks.front().state == ClusterTask::failed;
@@ -109,15 +108,6 @@ void MaintenancePage::showSelected()
 {
     m_result->setText(m_tasksView->selectedValues().value(0).toString());
     m_runNow->setEnabled(!m_periodicView->selectedKeys().isEmpty());
-}
-
-void MaintenancePage::chooseBackupFile()
-{
-    const QString name = u"metrics-dashboard-%1.backup"_s.arg(QDate::currentDate().toString(Qt::ISODate));
-    chooseFileToWrite(this, tr("Save a backup"), name, [this](const QString &path) {
-        downloadBackup(m_client, m_jobs, path);
-        m_progressPoll.start();
-    });
 }
 
 void MaintenancePage::submit(const QString &title, const QString &path)

@@ -5,13 +5,15 @@
 #include "models/jobs.h"
 #include "widgets/page.h"
 
+#include <QCheckBox>
 #include <QLabel>
 
 namespace mdash::console {
 
+class FilterBar;
 class RowsView;
 
-/// Starts backups, and lists the jobs of the whole cluster.
+/// Lists the jobs of the whole cluster.
 class MaintenancePage final : public Page
 {
     Q_OBJECT
@@ -27,8 +29,8 @@ private:
     void createLayout();
     void fetchTasks();
     void showTasks(const ClusterTaskList &list);
+    void showPeriodicJobs();
     void showSelected();
-    void chooseBackupFile();
     void submit(const QString &title, const QString &path);
 
     ClusterClient &m_client;
@@ -36,9 +38,11 @@ private:
     Jobs &m_jobs;
     KeyedModel m_tasks, m_periodic;
     RowsView *m_tasksView;
-    QLabel *m_result, *m_backupHint;
+    QLabel *m_result;
     RowsView *m_periodicView;
-    QAction *m_backUp = nullptr, *m_cancel = nullptr, *m_runNow = nullptr;
+    QCheckBox *m_showsAll;
+    FilterBar *m_filter = nullptr;
+    QAction *m_cancel = nullptr, *m_runNow = nullptr;
     QTimer m_progressPoll;
     qint64 m_runningId = 0;
 };

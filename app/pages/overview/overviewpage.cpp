@@ -4,13 +4,13 @@
 #include "models/clusterrows.h"
 #include "pages/overview/clustersummary.h"
 #include "pages/overview/printablereport.h"
-#include "pages/overview/survivalcard.h"
 #include "widgets/banner.h"
 #include "widgets/clustermap.h"
 #include "widgets/filechoice.h"
 #include "widgets/icons.h"
 #include "widgets/nodecharts.h"
 #include "widgets/rowsview.h"
+#include "widgets/survivalcard.h"
 
 #include <QAction>
 #include <QDateTime>

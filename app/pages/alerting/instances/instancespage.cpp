@@ -112,7 +112,8 @@ std::vector<Fact> factsOfInstance(const InstanceOfRule &instance, const std::vec
 } // namespace
 
 InstancesPage::InstancesPage(ClusterClient &client, Jobs &jobs, QWidget *parent)
-    : Page({u"alerting/instances"_s, tr("Instances"), tr("Alerting"), u"flame"_s}, parent), m_client(client), m_rows(allInstancesColumns()),
+    : Page({u"alerting/instances"_s, tr("Instances"), tr("Alerting"), u"flame"_s, u"alerting/rules"_s}, parent), m_client(client),
+      m_rows(allInstancesColumns()),
       m_view(alertingTable(m_rows, tr("Instances of all rules"), 0, tr("No alerts are firing or pending."), this)),
       m_detail(new DetailPane(tr("Select an instance to see its labels and annotations."), this)),
       m_silence(new SilenceForm(client, jobs, this)), m_acknowledgement(new AcknowledgeForm(client, jobs, this)), m_cut(new Banner(this))

@@ -1,4 +1,4 @@
-#include "pages/maintenance/backupdownload.h"
+#include "pages/database/backupdownload.h"
 
 #include "api/clustertasks.h"
 #include "models/filedownload.h"

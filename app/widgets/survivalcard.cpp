@@ -1,4 +1,4 @@
-#include "pages/overview/survivalcard.h"
+#include "widgets/survivalcard.h"
 
 #include "languages/servertexts.h"
 #include "models/writerequests.h"

@@ -1,0 +1,64 @@
+#include "pages/database/databasesafety.h"
+
+#include "api/clustertasks.h"
+#include "pages/database/backupdownload.h"
+#include "widgets/filechoice.h"
+#include "widgets/icons.h"
+#include "widgets/page.h"
+#include "widgets/survivalcard.h"
+
+#include <QAction>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash::console {
+namespace {
+
+/// Makes each check of the database a group of its own. A node on SQLite has none, and its summary says why.
+SurvivalReport databaseChecksOf(SurvivalReport report)
+{
+    const std::vector<SurvivalGroup> groups = std::exchange(report.groups, {});
+    const auto database = std::ranges::find(groups, u"database"_s, &SurvivalGroup::id);
+    if (database == groups.end())
+        return report;
+    report.state = database->state;
+    report.summary = database->title;
+    for (const SurvivalCheck &check : database->checks)
+        report.groups.push_back({check.id, check.title, {check}, check.state, check.evidence});
+    return report;
+}
+
+} // namespace
+
+DatabaseSafety::DatabaseSafety(ClusterClient &client, const ClusterStatusFeed &statusFeed, Jobs &jobs, QWidget *parent)
+    : QWidget(parent), m_client(client), m_checks(new SurvivalCard(client, statusFeed, jobs, this)),
+      m_backupHint(hintLabel(
+          tr("Backups hold password hashes. To download them here, set [database] backup_api_enabled = true on all nodes."), this)),
+      m_backUp(changesCluster(parent->addAction(icon(u"download"_s), tr("Back up…"))))
+{
+    auto *column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 8, 0, 0);
+    column->addWidget(m_checks);
+    column->addWidget(m_backupHint);
+    column->addStretch(1);
+    m_backupHint->hide();
+    connect(m_checks, &SurvivalCard::changeStored, this, &DatabaseSafety::refresh);
+    connect(m_backUp, &QAction::triggered, this, [this, &jobs] {
+        const QString name = u"metrics-dashboard-%1.backup"_s.arg(QDate::currentDate().toString(Qt::ISODate));
+        chooseFileToWrite(this, tr("Save a backup"), name, [this, &jobs](const QString &path) { downloadBackup(m_client, jobs, path); });
+    });
+}
+
+void DatabaseSafety::refresh()
+{
+    m_client.fetch<SurvivalReport>({.path = u"/api/cluster/checks"_s}, this,
+                                   [this](const Result<SurvivalReport> &report) { m_checks->showReport(report.map(databaseChecksOf)); });
+    m_client.fetch<ClusterTaskList>({.path = u"/api/cluster/tasks"_s}, this, [this](const Result<ClusterTaskList> &list) {
+        m_backUp->setEnabled(list && list->backupAllowed);
+        m_backupHint->setVisible(list && !list->backupAllowed);
+    });
+}
+
+} // namespace mdash::console
+
+#include "moc_databasesafety.cpp"
