@@ -251,7 +251,7 @@ part_upgrade() {
     install_packages haproxy ldap-utils mariadb-server postgresql python3-cryptography python3-pytest python3-requests slapd
     for database in postgres mysql; do
         MDASH_OLD_SERVER=$old_server MD_UPGRADE_DATABASE=$database \
-            /usr/bin/python3 -B -m pytest -q -rf -p no:cacheprovider tests/releases/upgrade.py \
+            /usr/bin/python3 -B -m pytest -q -rf -p no:cacheprovider tests/releases/upgrade.py tests/http/extended/try_restart_upgrade.py \
             tests/http/extended/try_sign_in_upgrade.py tests/http/extended/try_upgrade_outage.py || return 1
     done
 }

@@ -14430,6 +14430,14 @@
         <source>%1 cancelled %6</source>
         <translation>%1 hat %6 abgebrochen</translation>
     </message>
+    <message>
+        <source>%1 restarted %6</source>
+        <translation>%1 hat %6 neu gestartet</translation>
+    </message>
+    <message>
+        <source>%1 confirmed that a backup was saved</source>
+        <translation>%1 hat bestätigt, dass eine Sicherung gespeichert wurde</translation>
+    </message>
 </context>
 <context>
     <name>AuditRows</name>
@@ -14672,20 +14680,16 @@
         <translation>In %1 sichern</translation>
     </message>
     <message>
-        <source>The download was interrupted, so no file was saved. The Maintenance page shows the node&apos;s result.</source>
-        <translation>Der Download wurde unterbrochen, daher wurde keine Datei gespeichert. Die Seite „Wartung“ zeigt das Ergebnis des Knotens.</translation>
-    </message>
-    <message>
-        <source>The checksum of the download differs from the node&apos;s, so no file was saved.</source>
-        <translation>Die Prüfsumme des Downloads weicht von der des Knotens ab, daher wurde keine Datei gespeichert.</translation>
-    </message>
-    <message>
         <source>Saved and verified: %1. A restore also needs the secret key.</source>
         <translation>Gespeichert und geprüft: %1. Zum Wiederherstellen wird auch der geheime Schlüssel benötigt.</translation>
     </message>
     <message>
-        <source>%1 cannot be written: %2</source>
-        <translation>%1 kann nicht geschrieben werden: %2</translation>
+        <source>The download is incomplete or damaged, so no file was saved.</source>
+        <translation>Der Download ist unvollständig oder beschädigt, daher wurde keine Datei gespeichert.</translation>
+    </message>
+    <message>
+        <source>The backup is saved, but the cluster could not be told: %1</source>
+        <translation>Die Sicherung ist gespeichert, aber das konnte dem Cluster nicht gemeldet werden: %1</translation>
     </message>
 </context>
 <context>
@@ -15707,6 +15711,17 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>Console version</source>
         <translation>Version der Konsole</translation>
+    </message>
+</context>
+<context>
+    <name>FileDownload</name>
+    <message>
+        <source>%1 cannot be written: %2</source>
+        <translation>%1 kann nicht geschrieben werden: %2</translation>
+    </message>
+    <message>
+        <source>The download was interrupted, so no file was saved.</source>
+        <translation>Der Download wurde unterbrochen, daher wurde keine Datei gespeichert.</translation>
     </message>
 </context>
 <context>
@@ -27128,11 +27143,6 @@ Browser: %3</translation>
         <translation>Der Client hat den Download beendet.</translation>
     </message>
     <message>
-        <source>The node cannot buffer the backup in %1: %2</source>
-        <comment>backup.noBuffer</comment>
-        <translation>Der Knoten kann die Sicherung nicht in %1 zwischenspeichern: %2</translation>
-    </message>
-    <message>
         <source>The node that made the backup has stopped.</source>
         <comment>backup.nodeStopped</comment>
         <translation>Der Knoten, der die Sicherung erstellte, wurde gestoppt.</translation>
@@ -27483,11 +27493,6 @@ Browser: %3</translation>
         <translation>query ist zu lang; erwartet werden höchstens %1 Wörter und %2 Zeichen</translation>
     </message>
     <message>
-        <source>%1 is not restarted, because it would not start again: %2</source>
-        <comment>restart.checkFailed</comment>
-        <translation>%1 wird nicht neu gestartet, weil der Start fehlschlagen würde: %2</translation>
-    </message>
-    <message>
         <source>%1 stopped or lost the database during the rolling restart.</source>
         <comment>restart.interrupted</comment>
         <translation>%1 wurde während des rollierenden Neustarts gestoppt oder hat die Datenbank verloren.</translation>
@@ -27827,6 +27832,236 @@ Browser: %3</translation>
         <comment>outage.copyNotKept</comment>
         <translation>Die lokale Kopie war neuer als die Datenbank, konnte aber nicht beiseitegelegt werden: %1</translation>
     </message>
+    <message>
+        <source>%1 (through a library panel)</source>
+        <comment>audience.embedded</comment>
+        <translation>%1 (über ein Bibliothekspanel)</translation>
+    </message>
+    <message>
+        <source>Its library panels are also shared through dashboards in other folders. Only an Admin of the organisation can list those.</source>
+        <comment>audience.embeddersHidden</comment>
+        <translation>Seine Bibliothekspanels werden auch über Dashboards in anderen Ordnern geteilt. Nur ein Admin der Organisation kann diese auflisten.</translation>
+    </message>
+    <message>
+        <source>The backup was cancelled.</source>
+        <comment>backup.cancelled</comment>
+        <translation>Die Sicherung wurde abgebrochen.</translation>
+    </message>
+    <message>
+        <source>sha256 is &quot;%1&quot;, expected that of a complete backup that job %2 sent</source>
+        <comment>backup.otherChecksum</comment>
+        <translation>sha256 ist „%1“, erwartet wird der Wert einer vollständigen Sicherung, die Job %2 gesendet hat</translation>
+    </message>
+    <message>
+        <source>The last backup was sent, but its client has not confirmed that it was saved.</source>
+        <comment>checks.backupUnconfirmed</comment>
+        <translation>Die letzte Sicherung wurde gesendet, aber ihr Client hat das Speichern nicht bestätigt.</translation>
+    </message>
+    <message>
+        <source>Use the console or the backup command, or make the script confirm its download.</source>
+        <comment>checks.backupUnconfirmedAdvice</comment>
+        <translation>Verwenden Sie die Konsole oder den Befehl backup, oder lassen Sie das Skript seinen Download bestätigen.</translation>
+    </message>
+    <message>
+        <source>The certificate is not for %1, so clients refuse it.</source>
+        <comment>checks.certificateName</comment>
+        <translation>Das Zertifikat gilt nicht für %1, daher lehnen Clients es ab.</translation>
+    </message>
+    <message>
+        <source>Install a certificate that has this host among its alternative names.</source>
+        <comment>checks.certificateNameAdvice</comment>
+        <translation>Installieren Sie ein Zertifikat, das diesen Host als alternativen Namen enthält.</translation>
+    </message>
+    <message>
+        <source>Raise the limit (%1), or lower [server] worker_threads.</source>
+        <comment>checks.connectionsAdvice</comment>
+        <translation>Erhöhen Sie die Grenze (%1) oder verringern Sie [server] worker_threads.</translation>
+    </message>
+    <message>
+        <source>%1 does not list them all, so a failover works only if its database address moves to the new primary.</source>
+        <comment>checks.hostsUnlisted</comment>
+        <translation>%1 kennt nicht alle, daher gelingt ein Failover nur, wenn seine Datenbankadresse zum neuen Primärserver wechselt.</translation>
+    </message>
+    <message>
+        <source>List every server in [database] host. With a virtual address or a proxy, mark the check as handled elsewhere.</source>
+        <comment>checks.hostsUnlistedAdvice</comment>
+        <translation>Tragen Sie jeden Server in [database] host ein. Bei einer virtuellen Adresse oder einem Proxy markieren Sie die Prüfung als anderweitig abgedeckt.</translation>
+    </message>
+    <message>
+        <source>%1 finds this cluster on only %2 of its %3 database hosts.</source>
+        <comment>checks.hostsUnreached</comment>
+        <translation>%1 findet diesen Cluster nur auf %2 seiner %3 Datenbank-Hosts.</translation>
+    </message>
+    <message>
+        <source>Check [database] host, and that each server accepts the nodes&apos; connections.</source>
+        <comment>checks.hostsUnreachedAdvice</comment>
+        <translation>Prüfen Sie [database] host und ob jeder Server die Verbindungen der Knoten annimmt.</translation>
+    </message>
+    <message>
+        <source>No synchronous standby is spare, so the failure of one stops all writes.</source>
+        <comment>checks.noSpareStandby</comment>
+        <translation>Kein synchroner Standby-Server ist in Reserve, daher stoppt der Ausfall eines einzigen alle Schreibvorgänge.</translation>
+    </message>
+    <message>
+        <source>Add another synchronous standby. If a tool such as Patroni then stops the waiting, mark the check as handled elsewhere.</source>
+        <comment>checks.noSpareStandbyAdvice</comment>
+        <translation>Fügen Sie einen weiteren synchronen Standby-Server hinzu. Wenn ein Werkzeug wie Patroni das Warten dann beendet, markieren Sie die Prüfung als anderweitig abgedeckt.</translation>
+    </message>
+    <message>
+        <source>The nodes connect through a pooler, whose own limits they cannot see.</source>
+        <comment>checks.pooler</comment>
+        <translation>Die Knoten verbinden sich über einen Pooler, dessen eigene Grenzen sie nicht sehen.</translation>
+    </message>
+    <message>
+        <source>Make sure that the pool has room for one more node, and mark the check as handled elsewhere.</source>
+        <comment>checks.poolerAdvice</comment>
+        <translation>Stellen Sie sicher, dass der Pool für einen weiteren Knoten reicht, und markieren Sie die Prüfung als anderweitig abgedeckt.</translation>
+    </message>
+    <message>
+        <source>Some requests to %1 reach a server that is not a node of this cluster.</source>
+        <comment>checks.stranger</comment>
+        <translation>Einige Anfragen an %1 erreichen einen Server, der kein Knoten dieses Clusters ist.</translation>
+    </message>
+    <message>
+        <source>Remove it from the load balancer, or correct its database and secret key.</source>
+        <comment>checks.strangerAdvice</comment>
+        <translation>Entfernen Sie ihn aus dem Load Balancer oder korrigieren Sie seine Datenbank und seinen geheimen Schlüssel.</translation>
+    </message>
+    <message>
+        <source>The node cannot buffer the download in %1: %2</source>
+        <comment>download.noBuffer</comment>
+        <translation>Der Knoten kann den Download nicht in %1 zwischenspeichern: %2</translation>
+    </message>
+    <message>
+        <source>It is not recorded whose token of %1 created it.</source>
+        <comment>offboarding.byServiceAccount</comment>
+        <translation>Es ist nicht erfasst, wessen Token von %1 dies erstellt hat.</translation>
+    </message>
+    <message>
+        <source>Requests will fail unless the load balancer fits the change of %1.</source>
+        <comment>restart.addressChanges</comment>
+        <translation>Anfragen schlagen fehl, wenn der Load Balancer nicht zur Änderung von %1 passt.</translation>
+    </message>
+    <message>
+        <source>The node would have no valid certificate for the host of root_url.</source>
+        <comment>restart.certificateChanges</comment>
+        <translation>Der Knoten hätte kein gültiges Zertifikat für den Host von root_url.</translation>
+    </message>
+    <message>
+        <source>Its program or settings have changed since the job began.</source>
+        <comment>restart.changedSincePlan</comment>
+        <translation>Sein Programm oder seine Einstellungen haben sich seit Beginn des Jobs geändert.</translation>
+    </message>
+    <message>
+        <source>The client left during the checks, so nothing is restarted.</source>
+        <comment>restart.clientLeft</comment>
+        <translation>Der Client hat die Verbindung während der Prüfungen beendet, daher wird nichts neu gestartet.</translation>
+    </message>
+    <message>
+        <source>No other node is running, so dashboards and notifications stop until this one is back. That takes a few seconds, or longer if it upgrades the database.</source>
+        <comment>restart.downtime</comment>
+        <translation>Kein anderer Knoten läuft, daher fallen Dashboards und Benachrichtigungen aus, bis dieser zurück ist. Das dauert einige Sekunden, oder länger, wenn er die Datenbank aktualisiert.</translation>
+    </message>
+    <message>
+        <source>%1 has restarted, but no longer responds through %2. It listens on %3. Correct its settings or the load balancer.</source>
+        <comment>restart.leftBalancer</comment>
+        <translation>%1 wurde neu gestartet, antwortet aber nicht mehr über %2. Er lauscht auf %3. Korrigieren Sie seine Einstellungen oder den Load Balancer.</translation>
+    </message>
+    <message>
+        <source>Nothing can check that users reach the node after the change of %1.</source>
+        <comment>restart.listenerChanges</comment>
+        <translation>Es lässt sich nicht prüfen, ob Benutzer den Knoten nach der Änderung von %1 erreichen.</translation>
+    </message>
+    <message>
+        <source>%1 To restart anyway, set the field plan to &quot;%2&quot;.</source>
+        <comment>restart.needsConfirmation</comment>
+        <translation>%1 Um trotzdem neu zu starten, setzen Sie das Feld plan auf „%2“.</translation>
+    </message>
+    <message>
+        <source>It did not respond to the check. Try again.</source>
+        <comment>restart.noResponse</comment>
+        <translation>Er hat auf die Prüfung nicht geantwortet. Versuchen Sie es erneut.</translation>
+    </message>
+    <message>
+        <source>No other node responds through %1.</source>
+        <comment>restart.noTakeover</comment>
+        <translation>Kein anderer Knoten antwortet über %1.</translation>
+    </message>
+    <message>
+        <source>The node does not respond through %1 now, so its return is not checked there.</source>
+        <comment>restart.notBalanced</comment>
+        <translation>Der Knoten antwortet derzeit nicht über %1, daher wird seine Rückkehr dort nicht geprüft.</translation>
+    </message>
+    <message>
+        <source>No load balancer is probed, so the node&apos;s return is not checked from outside.</source>
+        <comment>restart.notProbed</comment>
+        <translation>Kein Load Balancer wird abgefragt, daher wird die Rückkehr des Knotens nicht von außen geprüft.</translation>
+    </message>
+    <message>
+        <source>Its version checks only whether it would start, and only when its turn comes.</source>
+        <comment>restart.olderNode</comment>
+        <translation>Seine Version prüft nur, ob er starten würde, und erst, wenn er an der Reihe ist.</translation>
+    </message>
+    <message>
+        <source>The installed program is of an older version, which cannot report its settings.</source>
+        <comment>restart.olderProgram</comment>
+        <translation>Das installierte Programm hat eine ältere Version, die ihre Einstellungen nicht melden kann.</translation>
+    </message>
+    <message>
+        <source>It would use another data directory, and so be another node. Check [paths] data.</source>
+        <comment>restart.otherDataDirectory</comment>
+        <translation>Er würde ein anderes Datenverzeichnis verwenden und wäre damit ein anderer Knoten. Prüfen Sie [paths] data.</translation>
+    </message>
+    <message>
+        <source>It would not rejoin this cluster: its [database] settings lead to an empty database, a copy or another cluster.</source>
+        <comment>restart.otherDatabase</comment>
+        <translation>Er würde diesem Cluster nicht wieder beitreten: Seine Einstellungen in [database] führen zu einer leeren Datenbank, einer Kopie oder einem anderen Cluster.</translation>
+    </message>
+    <message>
+        <source>The plan has changed. Review it again.</source>
+        <comment>restart.planOutdated</comment>
+        <translation>Der Plan hat sich geändert. Prüfen Sie ihn erneut.</translation>
+    </message>
+    <message>
+        <source>%1 is not restarted: %2</source>
+        <comment>restart.refused</comment>
+        <translation>%1 wird nicht neu gestartet: %2</translation>
+    </message>
+    <message>
+        <source>%1 has not started again. Its log ends with: %2</source>
+        <comment>restart.startFailed</comment>
+        <translation>%1 ist nicht wieder gestartet. Sein Protokoll endet mit: %2</translation>
+    </message>
+    <message>
+        <source>id is &quot;%1&quot;, expected the id of a running node</source>
+        <comment>restart.unknownNode</comment>
+        <translation>id ist „%1“, erwartet wird die ID eines laufenden Knotens</translation>
+    </message>
+    <message>
+        <source>Job %1 not found</source>
+        <comment>tasks.notFound</comment>
+        <translation>Job %1 nicht gefunden</translation>
+    </message>
+    <message>
+        <source>The rule was edited, so its pending period began again.</source>
+        <comment>waits.edited</comment>
+        <translation>Die Regel wurde bearbeitet, daher begann ihre Wartezeit von vorn.</translation>
+    </message>
+    <message>
+        <source>The rule&apos;s query returned no data.</source>
+        <comment>waits.noData</comment>
+        <translation>Die Abfrage der Regel lieferte keine Daten.</translation>
+    </message>
+    <message>
+        <source>The rule was paused, so its pending period began again afterwards.</source>
+        <comment>waits.paused</comment>
+        <translation>Die Regel war pausiert, daher begann ihre Wartezeit danach von vorn.</translation>
+    </message>
+    <message>
+        <source>The rule&apos;s query to the data source failed.</source>
+        <comment>waits.sourceFailed</comment>
+        <translation>Die Abfrage der Regel an die Datenquelle schlug fehl.</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>
@@ -28068,6 +28303,22 @@ Browser: %3</translation>
     <message>
         <source>Node</source>
         <translation>Knoten</translation>
+    </message>
+    <message>
+        <source>Not checked from outside</source>
+        <translation>Nicht von außen geprüft</translation>
+    </message>
+    <message>
+        <source>Responded through %1</source>
+        <translation>Hat über %1 geantwortet</translation>
+    </message>
+    <message>
+        <source>Changes: %1</source>
+        <translation>Änderungen: %1</translation>
+    </message>
+    <message>
+        <source>Sent, not confirmed</source>
+        <translation>Gesendet, nicht bestätigt</translation>
     </message>
 </context>
 <context>
@@ -29922,6 +30173,10 @@ Browser: %3</translation>
         <source>Nothing was exported.</source>
         <translation>Nichts wurde exportiert.</translation>
     </message>
+    <message>
+        <source>%L1 with the same reason</source>
+        <translation>%L1 mit demselben Grund</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::AuditFilterForm</name>
@@ -31592,6 +31847,29 @@ Browser: %3</translation>
         <source>%1 rows can be migrated to %2.</source>
         <translation>%1 Zeilen können nach %2 migriert werden.</translation>
     </message>
+    <message>
+        <source>Standbys and backups</source>
+        <translation>Standby-Server und Sicherungen</translation>
+    </message>
+    <message>
+        <source>Migration</source>
+        <translation>Migration</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::DatabaseSafety</name>
+    <message>
+        <source>Backups hold password hashes. To download them here, set [database] backup_api_enabled = true on all nodes.</source>
+        <translation>Sicherungen enthalten Passwort-Hashes. Um sie hier herunterzuladen, setzen Sie auf allen Knoten [database] backup_api_enabled = true.</translation>
+    </message>
+    <message>
+        <source>Back up…</source>
+        <translation>Sichern…</translation>
+    </message>
+    <message>
+        <source>Save a backup</source>
+        <translation>Sicherung speichern</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::DayPicker</name>
@@ -32745,10 +33023,6 @@ Browser: %3</translation>
         <translation>Live</translation>
     </message>
     <message>
-        <source>System</source>
-        <translation>System</translation>
-    </message>
-    <message>
         <source>Connections and channels</source>
         <translation>Verbindungen und Kanäle</translation>
     </message>
@@ -32948,30 +33222,6 @@ Browser: %3</translation>
 <context>
     <name>mdash::console::MaintenancePage</name>
     <message>
-        <source>Maintenance</source>
-        <translation>Wartung</translation>
-    </message>
-    <message>
-        <source>System</source>
-        <translation>System</translation>
-    </message>
-    <message>
-        <source>Backups hold password hashes. To download them here, set [database] backup_api_enabled = true on all nodes.</source>
-        <translation>Sicherungen enthalten Passwort-Hashes. Um sie hier herunterzuladen, setzen Sie auf allen Knoten [database] backup_api_enabled = true.</translation>
-    </message>
-    <message>
-        <source>Start a rolling restart</source>
-        <translation>Rollierenden Neustart starten</translation>
-    </message>
-    <message>
-        <source>Rolling restart…</source>
-        <translation>Rollierender Neustart…</translation>
-    </message>
-    <message>
-        <source>Back up…</source>
-        <translation>Sichern…</translation>
-    </message>
-    <message>
         <source>Cancel running job</source>
         <translation>Laufenden Job abbrechen</translation>
     </message>
@@ -33000,20 +33250,12 @@ Browser: %3</translation>
         <translation>Hintergrundjobs filtern</translation>
     </message>
     <message>
-        <source>Restart all nodes, one at a time?</source>
-        <translation>Alle Knoten nacheinander neu starten?</translation>
+        <source>Cluster jobs</source>
+        <translation>Cluster-Jobs</translation>
     </message>
     <message>
-        <source>Each node checks its configuration, drains, and starts the installed program again. The job stops at the first failure, and goes on if you close the console.</source>
-        <translation>Jeder Knoten prüft seine Konfiguration, wird entlastet und startet das installierte Programm neu. Der Job endet beim ersten Fehler und läuft weiter, wenn Sie die Konsole schließen.</translation>
-    </message>
-    <message>
-        <source>Restart nodes</source>
-        <translation>Knoten neu starten</translation>
-    </message>
-    <message>
-        <source>Save a backup</source>
-        <translation>Sicherung speichern</translation>
+        <source>Also show background jobs that have not failed</source>
+        <translation>Auch Hintergrundjobs ohne Fehler anzeigen</translation>
     </message>
 </context>
 <context>
@@ -33385,6 +33627,14 @@ Browser: %3</translation>
     <message>
         <source>Drain node</source>
         <translation>Knoten entlasten</translation>
+    </message>
+    <message>
+        <source>Restart…</source>
+        <translation>Neu starten…</translation>
+    </message>
+    <message>
+        <source>Rolling restart…</source>
+        <translation>Rollierender Neustart…</translation>
     </message>
 </context>
 <context>
@@ -35018,6 +35268,81 @@ Browser: %3</translation>
     <message>
         <source>Delete</source>
         <translation>Löschen</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::RestartPrompt</name>
+    <message>
+        <source>The program stays at version %1.</source>
+        <translation>Das Programm bleibt bei Version %1.</translation>
+    </message>
+    <message>
+        <source>Program: %1 → %2</source>
+        <translation>Programm: %1 → %2</translation>
+    </message>
+    <message>
+        <source>%1 gets another secret.</source>
+        <translation>%1 erhält einen anderen geheimen Wert.</translation>
+    </message>
+    <message>
+        <source>(empty)</source>
+        <translation>(leer)</translation>
+    </message>
+    <message>
+        <source>No setting changes.</source>
+        <translation>Keine Einstellung ändert sich.</translation>
+    </message>
+    <message>
+        <source>Afterwards, it must respond through %1.</source>
+        <translation>Danach muss er über %1 antworten.</translation>
+    </message>
+    <message>
+        <source>Restart plan</source>
+        <translation>Plan für den Neustart</translation>
+    </message>
+    <message>
+        <source>Checking the installed programs and their settings…</source>
+        <translation>Die installierten Programme und ihre Einstellungen werden geprüft…</translation>
+    </message>
+    <message>
+        <source>The restart cannot start.</source>
+        <translation>Der Neustart kann nicht beginnen.</translation>
+    </message>
+    <message>
+        <source>Check again</source>
+        <translation>Erneut prüfen</translation>
+    </message>
+    <message>
+        <source>Correct the problem on %1 first.</source>
+        <translation>Beheben Sie zuerst das Problem auf %1.</translation>
+    </message>
+    <message>
+        <source>Begin the restart of %1</source>
+        <translation>Neustart von %1 beginnen</translation>
+    </message>
+    <message>
+        <source>Restart %1?</source>
+        <translation>%1 neu starten?</translation>
+    </message>
+    <message>
+        <source>Restart all nodes, one at a time?</source>
+        <translation>Alle Knoten nacheinander neu starten?</translation>
+    </message>
+    <message>
+        <source>The job stops at the first failure, and goes on if you close the console.</source>
+        <translation>Der Job endet beim ersten Fehler und läuft weiter, wenn Sie die Konsole schließen.</translation>
+    </message>
+    <message>
+        <source>Restart now</source>
+        <translation>Jetzt neu starten</translation>
+    </message>
+    <message>
+        <source>The plan warns of downtime for %1.</source>
+        <translation>Der Plan warnt bei %1 vor einem Ausfall.</translation>
+    </message>
+    <message>
+        <source>Restart anyway</source>
+        <translation>Trotzdem neu starten</translation>
     </message>
 </context>
 <context>

@@ -14369,6 +14369,14 @@
         <source>%1 cancelled %6</source>
         <translation>%1 取消了%6</translation>
     </message>
+    <message>
+        <source>%1 restarted %6</source>
+        <translation>%1 重启了%6</translation>
+    </message>
+    <message>
+        <source>%1 confirmed that a backup was saved</source>
+        <translation>%1 确认备份已保存</translation>
+    </message>
 </context>
 <context>
     <name>AuditRows</name>
@@ -14611,20 +14619,16 @@
         <translation>备份到 %1</translation>
     </message>
     <message>
-        <source>The download was interrupted, so no file was saved. The Maintenance page shows the node&apos;s result.</source>
-        <translation>下载已中断，因此未保存文件。“维护”页面显示节点的结果。</translation>
-    </message>
-    <message>
-        <source>The checksum of the download differs from the node&apos;s, so no file was saved.</source>
-        <translation>下载内容的校验和与节点的不一致，因此未保存文件。</translation>
-    </message>
-    <message>
         <source>Saved and verified: %1. A restore also needs the secret key.</source>
         <translation>已保存并校验：%1。恢复时还需要密钥。</translation>
     </message>
     <message>
-        <source>%1 cannot be written: %2</source>
-        <translation>无法写入 %1：%2</translation>
+        <source>The download is incomplete or damaged, so no file was saved.</source>
+        <translation>下载不完整或已损坏，因此未保存文件。</translation>
+    </message>
+    <message>
+        <source>The backup is saved, but the cluster could not be told: %1</source>
+        <translation>备份已保存，但无法通知集群：%1</translation>
     </message>
 </context>
 <context>
@@ -15646,6 +15650,17 @@ mdash:// 链接可打开已保存的配置，但不会打开生产环境的集�
     <message>
         <source>Console version</source>
         <translation>控制台版本</translation>
+    </message>
+</context>
+<context>
+    <name>FileDownload</name>
+    <message>
+        <source>%1 cannot be written: %2</source>
+        <translation>无法写入 %1：%2</translation>
+    </message>
+    <message>
+        <source>The download was interrupted, so no file was saved.</source>
+        <translation>下载已中断，因此未保存文件。</translation>
     </message>
 </context>
 <context>
@@ -27067,11 +27082,6 @@ IP 地址：%2
         <translation>客户端终止了下载。</translation>
     </message>
     <message>
-        <source>The node cannot buffer the backup in %1: %2</source>
-        <comment>backup.noBuffer</comment>
-        <translation>节点无法在 %1 中缓存备份：%2</translation>
-    </message>
-    <message>
         <source>The node that made the backup has stopped.</source>
         <comment>backup.nodeStopped</comment>
         <translation>执行备份的节点已停止。</translation>
@@ -27422,11 +27432,6 @@ IP 地址：%2
         <translation>query 过长，最多应为 %1 个词、%2 个字符</translation>
     </message>
     <message>
-        <source>%1 is not restarted, because it would not start again: %2</source>
-        <comment>restart.checkFailed</comment>
-        <translation>未重启 %1，因为它将无法再次启动：%2</translation>
-    </message>
-    <message>
         <source>%1 stopped or lost the database during the rolling restart.</source>
         <comment>restart.interrupted</comment>
         <translation>%1 在滚动重启期间停止或与数据库断开。</translation>
@@ -27766,6 +27771,236 @@ IP 地址：%2
         <comment>outage.copyNotKept</comment>
         <translation>本地副本比数据库新，但无法另行保存：%1</translation>
     </message>
+    <message>
+        <source>%1 (through a library panel)</source>
+        <comment>audience.embedded</comment>
+        <translation>%1（通过库面板）</translation>
+    </message>
+    <message>
+        <source>Its library panels are also shared through dashboards in other folders. Only an Admin of the organisation can list those.</source>
+        <comment>audience.embeddersHidden</comment>
+        <translation>其库面板还通过其他文件夹中的仪表板共享。只有组织管理员可以列出这些仪表板。</translation>
+    </message>
+    <message>
+        <source>The backup was cancelled.</source>
+        <comment>backup.cancelled</comment>
+        <translation>备份已取消。</translation>
+    </message>
+    <message>
+        <source>sha256 is &quot;%1&quot;, expected that of a complete backup that job %2 sent</source>
+        <comment>backup.otherChecksum</comment>
+        <translation>sha256 为“%1”，应为任务 %2 所发送的完整备份的值</translation>
+    </message>
+    <message>
+        <source>The last backup was sent, but its client has not confirmed that it was saved.</source>
+        <comment>checks.backupUnconfirmed</comment>
+        <translation>上次备份已发送，但客户端尚未确认已保存。</translation>
+    </message>
+    <message>
+        <source>Use the console or the backup command, or make the script confirm its download.</source>
+        <comment>checks.backupUnconfirmedAdvice</comment>
+        <translation>请使用控制台或 backup 命令，或让脚本确认其下载。</translation>
+    </message>
+    <message>
+        <source>The certificate is not for %1, so clients refuse it.</source>
+        <comment>checks.certificateName</comment>
+        <translation>证书不适用于 %1，因此客户端会拒绝它。</translation>
+    </message>
+    <message>
+        <source>Install a certificate that has this host among its alternative names.</source>
+        <comment>checks.certificateNameAdvice</comment>
+        <translation>请安装备用名称中包含此主机的证书。</translation>
+    </message>
+    <message>
+        <source>Raise the limit (%1), or lower [server] worker_threads.</source>
+        <comment>checks.connectionsAdvice</comment>
+        <translation>请提高限制（%1）或降低 [server] worker_threads。</translation>
+    </message>
+    <message>
+        <source>%1 does not list them all, so a failover works only if its database address moves to the new primary.</source>
+        <comment>checks.hostsUnlisted</comment>
+        <translation>%1 未列出全部服务器，因此只有其数据库地址转移到新的主服务器时，故障转移才会成功。</translation>
+    </message>
+    <message>
+        <source>List every server in [database] host. With a virtual address or a proxy, mark the check as handled elsewhere.</source>
+        <comment>checks.hostsUnlistedAdvice</comment>
+        <translation>请在 [database] host 中列出每台服务器。如果使用虚拟地址或代理，请将此检查标记为已在别处处理。</translation>
+    </message>
+    <message>
+        <source>%1 finds this cluster on only %2 of its %3 database hosts.</source>
+        <comment>checks.hostsUnreached</comment>
+        <translation>%1 在其 %3 台数据库主机中，仅在 %2 台上找到此集群。</translation>
+    </message>
+    <message>
+        <source>Check [database] host, and that each server accepts the nodes&apos; connections.</source>
+        <comment>checks.hostsUnreachedAdvice</comment>
+        <translation>请检查 [database] host，以及每台服务器是否接受节点的连接。</translation>
+    </message>
+    <message>
+        <source>No synchronous standby is spare, so the failure of one stops all writes.</source>
+        <comment>checks.noSpareStandby</comment>
+        <translation>没有多余的同步备用服务器，任何一台故障都会使所有写入停止。</translation>
+    </message>
+    <message>
+        <source>Add another synchronous standby. If a tool such as Patroni then stops the waiting, mark the check as handled elsewhere.</source>
+        <comment>checks.noSpareStandbyAdvice</comment>
+        <translation>请再添加一台同步备用服务器。如果 Patroni 等工具届时会停止等待，请将此检查标记为已在别处处理。</translation>
+    </message>
+    <message>
+        <source>The nodes connect through a pooler, whose own limits they cannot see.</source>
+        <comment>checks.pooler</comment>
+        <translation>节点通过连接池连接，无法看到连接池自身的限制。</translation>
+    </message>
+    <message>
+        <source>Make sure that the pool has room for one more node, and mark the check as handled elsewhere.</source>
+        <comment>checks.poolerAdvice</comment>
+        <translation>请确保连接池还能容纳一个节点，并将此检查标记为已在别处处理。</translation>
+    </message>
+    <message>
+        <source>Some requests to %1 reach a server that is not a node of this cluster.</source>
+        <comment>checks.stranger</comment>
+        <translation>发往 %1 的部分请求到达了不属于此集群的服务器。</translation>
+    </message>
+    <message>
+        <source>Remove it from the load balancer, or correct its database and secret key.</source>
+        <comment>checks.strangerAdvice</comment>
+        <translation>请将其从负载均衡器中移除，或更正其数据库和密钥。</translation>
+    </message>
+    <message>
+        <source>The node cannot buffer the download in %1: %2</source>
+        <comment>download.noBuffer</comment>
+        <translation>节点无法在 %1 中缓存下载内容：%2</translation>
+    </message>
+    <message>
+        <source>It is not recorded whose token of %1 created it.</source>
+        <comment>offboarding.byServiceAccount</comment>
+        <translation>未记录是谁的 %1 令牌创建了它。</translation>
+    </message>
+    <message>
+        <source>Requests will fail unless the load balancer fits the change of %1.</source>
+        <comment>restart.addressChanges</comment>
+        <translation>如果负载均衡器与 %1 的更改不匹配，请求将会失败。</translation>
+    </message>
+    <message>
+        <source>The node would have no valid certificate for the host of root_url.</source>
+        <comment>restart.certificateChanges</comment>
+        <translation>节点将没有适用于 root_url 主机的有效证书。</translation>
+    </message>
+    <message>
+        <source>Its program or settings have changed since the job began.</source>
+        <comment>restart.changedSincePlan</comment>
+        <translation>自任务开始以来，其程序或设置已更改。</translation>
+    </message>
+    <message>
+        <source>The client left during the checks, so nothing is restarted.</source>
+        <comment>restart.clientLeft</comment>
+        <translation>客户端在检查期间断开，因此不会重启任何节点。</translation>
+    </message>
+    <message>
+        <source>No other node is running, so dashboards and notifications stop until this one is back. That takes a few seconds, or longer if it upgrades the database.</source>
+        <comment>restart.downtime</comment>
+        <translation>没有其他节点在运行，因此在此节点恢复之前，仪表板和通知将停止。这需要几秒钟；如需升级数据库，则时间更长。</translation>
+    </message>
+    <message>
+        <source>%1 has restarted, but no longer responds through %2. It listens on %3. Correct its settings or the load balancer.</source>
+        <comment>restart.leftBalancer</comment>
+        <translation>%1 已重启，但不再通过 %2 响应。它正在监听 %3。请更正其设置或负载均衡器。</translation>
+    </message>
+    <message>
+        <source>Nothing can check that users reach the node after the change of %1.</source>
+        <comment>restart.listenerChanges</comment>
+        <translation>无法检查更改 %1 后用户能否访问该节点。</translation>
+    </message>
+    <message>
+        <source>%1 To restart anyway, set the field plan to &quot;%2&quot;.</source>
+        <comment>restart.needsConfirmation</comment>
+        <translation>%1 如仍要重启，请将字段 plan 设为“%2”。</translation>
+    </message>
+    <message>
+        <source>It did not respond to the check. Try again.</source>
+        <comment>restart.noResponse</comment>
+        <translation>它未响应检查。请重试。</translation>
+    </message>
+    <message>
+        <source>No other node responds through %1.</source>
+        <comment>restart.noTakeover</comment>
+        <translation>没有其他节点通过 %1 响应。</translation>
+    </message>
+    <message>
+        <source>The node does not respond through %1 now, so its return is not checked there.</source>
+        <comment>restart.notBalanced</comment>
+        <translation>该节点目前未通过 %1 响应，因此不会在那里检查其是否恢复。</translation>
+    </message>
+    <message>
+        <source>No load balancer is probed, so the node&apos;s return is not checked from outside.</source>
+        <comment>restart.notProbed</comment>
+        <translation>未探测负载均衡器，因此不会从外部检查节点是否恢复。</translation>
+    </message>
+    <message>
+        <source>Its version checks only whether it would start, and only when its turn comes.</source>
+        <comment>restart.olderNode</comment>
+        <translation>其版本只检查能否启动，且仅在轮到它时检查。</translation>
+    </message>
+    <message>
+        <source>The installed program is of an older version, which cannot report its settings.</source>
+        <comment>restart.olderProgram</comment>
+        <translation>已安装的程序版本较旧，无法报告其设置。</translation>
+    </message>
+    <message>
+        <source>It would use another data directory, and so be another node. Check [paths] data.</source>
+        <comment>restart.otherDataDirectory</comment>
+        <translation>它将使用另一个数据目录，从而成为另一个节点。请检查 [paths] data。</translation>
+    </message>
+    <message>
+        <source>It would not rejoin this cluster: its [database] settings lead to an empty database, a copy or another cluster.</source>
+        <comment>restart.otherDatabase</comment>
+        <translation>它不会重新加入此集群：其 [database] 设置指向空数据库、副本或另一个集群。</translation>
+    </message>
+    <message>
+        <source>The plan has changed. Review it again.</source>
+        <comment>restart.planOutdated</comment>
+        <translation>计划已更改。请重新查看。</translation>
+    </message>
+    <message>
+        <source>%1 is not restarted: %2</source>
+        <comment>restart.refused</comment>
+        <translation>不会重启 %1：%2</translation>
+    </message>
+    <message>
+        <source>%1 has not started again. Its log ends with: %2</source>
+        <comment>restart.startFailed</comment>
+        <translation>%1 未能再次启动。其日志结尾为：%2</translation>
+    </message>
+    <message>
+        <source>id is &quot;%1&quot;, expected the id of a running node</source>
+        <comment>restart.unknownNode</comment>
+        <translation>id 为“%1”，应为正在运行的节点的 ID</translation>
+    </message>
+    <message>
+        <source>Job %1 not found</source>
+        <comment>tasks.notFound</comment>
+        <translation>未找到任务 %1</translation>
+    </message>
+    <message>
+        <source>The rule was edited, so its pending period began again.</source>
+        <comment>waits.edited</comment>
+        <translation>规则已被编辑，因此其等待期重新开始。</translation>
+    </message>
+    <message>
+        <source>The rule&apos;s query returned no data.</source>
+        <comment>waits.noData</comment>
+        <translation>规则的查询未返回数据。</translation>
+    </message>
+    <message>
+        <source>The rule was paused, so its pending period began again afterwards.</source>
+        <comment>waits.paused</comment>
+        <translation>规则曾被暂停，因此其等待期随后重新开始。</translation>
+    </message>
+    <message>
+        <source>The rule&apos;s query to the data source failed.</source>
+        <comment>waits.sourceFailed</comment>
+        <translation>规则对数据源的查询失败。</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>
@@ -28007,6 +28242,22 @@ IP 地址：%2
     <message>
         <source>Node</source>
         <translation>节点</translation>
+    </message>
+    <message>
+        <source>Not checked from outside</source>
+        <translation>未从外部检查</translation>
+    </message>
+    <message>
+        <source>Responded through %1</source>
+        <translation>已通过 %1 响应</translation>
+    </message>
+    <message>
+        <source>Changes: %1</source>
+        <translation>更改：%1</translation>
+    </message>
+    <message>
+        <source>Sent, not confirmed</source>
+        <translation>已发送，未确认</translation>
     </message>
 </context>
 <context>
@@ -29861,6 +30112,10 @@ IP 地址：%2
         <source>Nothing was exported.</source>
         <translation>未导出任何内容。</translation>
     </message>
+    <message>
+        <source>%L1 with the same reason</source>
+        <translation>%L1 个，原因相同</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::AuditFilterForm</name>
@@ -31531,6 +31786,29 @@ IP 地址：%2
         <source>%1 rows can be migrated to %2.</source>
         <translation>可将 %1 行迁移到 %2。</translation>
     </message>
+    <message>
+        <source>Standbys and backups</source>
+        <translation>备用服务器和备份</translation>
+    </message>
+    <message>
+        <source>Migration</source>
+        <translation>迁移</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::DatabaseSafety</name>
+    <message>
+        <source>Backups hold password hashes. To download them here, set [database] backup_api_enabled = true on all nodes.</source>
+        <translation>备份包含密码哈希。若要在此下载，请在所有节点上设置 [database] backup_api_enabled = true。</translation>
+    </message>
+    <message>
+        <source>Back up…</source>
+        <translation>备份…</translation>
+    </message>
+    <message>
+        <source>Save a backup</source>
+        <translation>保存备份</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::DayPicker</name>
@@ -32684,10 +32962,6 @@ IP 地址：%2
         <translation>实时</translation>
     </message>
     <message>
-        <source>System</source>
-        <translation>系统</translation>
-    </message>
-    <message>
         <source>Connections and channels</source>
         <translation>连接和频道</translation>
     </message>
@@ -32887,30 +33161,6 @@ IP 地址：%2
 <context>
     <name>mdash::console::MaintenancePage</name>
     <message>
-        <source>Maintenance</source>
-        <translation>维护</translation>
-    </message>
-    <message>
-        <source>System</source>
-        <translation>系统</translation>
-    </message>
-    <message>
-        <source>Backups hold password hashes. To download them here, set [database] backup_api_enabled = true on all nodes.</source>
-        <translation>备份包含密码哈希。若要在此下载，请在所有节点上设置 [database] backup_api_enabled = true。</translation>
-    </message>
-    <message>
-        <source>Start a rolling restart</source>
-        <translation>启动滚动重启</translation>
-    </message>
-    <message>
-        <source>Rolling restart…</source>
-        <translation>滚动重启…</translation>
-    </message>
-    <message>
-        <source>Back up…</source>
-        <translation>备份…</translation>
-    </message>
-    <message>
         <source>Cancel running job</source>
         <translation>取消运行中的任务</translation>
     </message>
@@ -32939,20 +33189,12 @@ IP 地址：%2
         <translation>筛选后台任务</translation>
     </message>
     <message>
-        <source>Restart all nodes, one at a time?</source>
-        <translation>要逐个重启所有节点吗？</translation>
+        <source>Cluster jobs</source>
+        <translation>集群任务</translation>
     </message>
     <message>
-        <source>Each node checks its configuration, drains, and starts the installed program again. The job stops at the first failure, and goes on if you close the console.</source>
-        <translation>每个节点会检查配置、排空，然后重新启动已安装的程序。任务在首次失败时停止，关闭控制台后仍会继续。</translation>
-    </message>
-    <message>
-        <source>Restart nodes</source>
-        <translation>重启节点</translation>
-    </message>
-    <message>
-        <source>Save a backup</source>
-        <translation>保存备份</translation>
+        <source>Also show background jobs that have not failed</source>
+        <translation>同时显示未失败的后台任务</translation>
     </message>
 </context>
 <context>
@@ -33324,6 +33566,14 @@ IP 地址：%2
     <message>
         <source>Drain node</source>
         <translation>排空节点</translation>
+    </message>
+    <message>
+        <source>Restart…</source>
+        <translation>重启…</translation>
+    </message>
+    <message>
+        <source>Rolling restart…</source>
+        <translation>滚动重启…</translation>
     </message>
 </context>
 <context>
@@ -34957,6 +35207,81 @@ IP 地址：%2
     <message>
         <source>Delete</source>
         <translation>删除</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::RestartPrompt</name>
+    <message>
+        <source>The program stays at version %1.</source>
+        <translation>程序保持版本 %1。</translation>
+    </message>
+    <message>
+        <source>Program: %1 → %2</source>
+        <translation>程序：%1 → %2</translation>
+    </message>
+    <message>
+        <source>%1 gets another secret.</source>
+        <translation>%1 将使用另一个机密值。</translation>
+    </message>
+    <message>
+        <source>(empty)</source>
+        <translation>（空）</translation>
+    </message>
+    <message>
+        <source>No setting changes.</source>
+        <translation>没有设置会更改。</translation>
+    </message>
+    <message>
+        <source>Afterwards, it must respond through %1.</source>
+        <translation>之后它必须通过 %1 响应。</translation>
+    </message>
+    <message>
+        <source>Restart plan</source>
+        <translation>重启计划</translation>
+    </message>
+    <message>
+        <source>Checking the installed programs and their settings…</source>
+        <translation>正在检查已安装的程序及其设置…</translation>
+    </message>
+    <message>
+        <source>The restart cannot start.</source>
+        <translation>无法开始重启。</translation>
+    </message>
+    <message>
+        <source>Check again</source>
+        <translation>重新检查</translation>
+    </message>
+    <message>
+        <source>Correct the problem on %1 first.</source>
+        <translation>请先解决 %1 上的问题。</translation>
+    </message>
+    <message>
+        <source>Begin the restart of %1</source>
+        <translation>开始重启 %1</translation>
+    </message>
+    <message>
+        <source>Restart %1?</source>
+        <translation>重启 %1？</translation>
+    </message>
+    <message>
+        <source>Restart all nodes, one at a time?</source>
+        <translation>要逐个重启所有节点吗？</translation>
+    </message>
+    <message>
+        <source>The job stops at the first failure, and goes on if you close the console.</source>
+        <translation>任务会在第一次失败时停止；关闭控制台后仍会继续。</translation>
+    </message>
+    <message>
+        <source>Restart now</source>
+        <translation>立即重启</translation>
+    </message>
+    <message>
+        <source>The plan warns of downtime for %1.</source>
+        <translation>计划警告 %1 可能导致停机。</translation>
+    </message>
+    <message>
+        <source>Restart anyway</source>
+        <translation>仍然重启</translation>
     </message>
 </context>
 <context>

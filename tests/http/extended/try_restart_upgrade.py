@@ -1,0 +1,43 @@
+"""Rolling restarts from the previous release (MDASH_OLD_SERVER) into this one, back for one node, and forward in the mixed cluster."""
+import os
+import pathlib
+
+from cluster import Cluster, own_database_server
+from crowd import Crowd
+from maintenance import finished_task
+from node import BINARY
+from ports import wait_until
+
+OLD = os.environ["MDASH_OLD_SERVER"]
+
+
+def install(node, program):
+    node.binary = str(node.folder / "server")
+    pathlib.Path(node.binary).unlink(missing_ok=True)
+    pathlib.Path(node.binary).symlink_to(program)
+
+
+def test_a_rolling_restart_crosses_releases():
+    def finish(response, programs):
+        assert response.status_code == 202, response.text
+        assert finished_task(admin)["state"] == "done"
+        assert all(pathlib.Path(f"/proc/{node.process.pid}/exe").samefile(each) for node, each in zip(cluster.nodes, programs, strict=True))
+
+    with own_database_server(os.environ.get("MD_UPGRADE_DATABASE", "postgres")) as server, Cluster(server, 2, start=False) as cluster:
+        for node in cluster.nodes:
+            install(node, OLD)
+        admin, api = cluster.start().person(), cluster.nodes[1].api()
+        wait_until(lambda: api("GET", "/api/cluster").json()["health"] == "ok", 30, "both are ready", 0.2)
+        with Crowd([cluster.person()], lambda person, _: person.request("GET", "/api/user"), pause=0.1) as crowd:
+            for node in cluster.nodes:
+                install(node, BINARY)
+            finish(api("POST", "/api/cluster/restart"), [BINARY, BINARY])
+
+            install(cluster.nodes[0], OLD)
+            path = f"/api/cluster/nodes/{api('GET', '/api/cluster').json()['nodes'][0]['id']}/restart"
+            assert "older version" in api("POST", path).json()["message"]
+            finish(api("POST", path, json={"plan": api("GET", path + "/plan").json()["id"]}), [OLD, BINARY])
+
+            install(cluster.nodes[0], BINARY)
+            finish(api("POST", "/api/cluster/restart"), [BINARY, BINARY])
+        assert crowd.failures() == []
