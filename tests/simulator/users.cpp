@@ -68,7 +68,7 @@ void Users::silence(const Signal &signal, std::size_t change)
         TRY(store.put(mainOrg, {.id = QString::number(change),
                                 .matchers = {{.label = "alertname", .value = signal.name}},
                                 .startsAt = now,
-                                .endsAt = now + (endsAt - m_world.now())}));
+                                .endsAt = std::max(now, m_world.databaseTime()) + (endsAt - m_world.now())})); // on both clocks
         return isOnCopy ? node.process->board.journal()->add(must(entriesOfSilences(services.database, mainOrg, now))) : Result<void>();
     };
     if (const SimulatedNode *node = sendRequest(m_world, &CopyAccess::silences, request)) {

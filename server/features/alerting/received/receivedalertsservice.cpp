@@ -133,7 +133,8 @@ Result<void> ReceivedAlertsService::write(OrgId orgId, AlertOrigins &origins, co
     record.isRegrouped = std::exchange(origins.configVersion, config.version) != config.version;
     for (AlertInstance &instance : step.instances) {
         instance.orgId = orgId;
-        instance.lastTick = postedAt.value_or(step.tick); // the outage journal takes it for the time of the post
+        instance.lastTick = postedAt.value_or(step.tick); // the journals order changes by these two times
+        instance.since = instance.isFiring() ? instance.since : instance.lastTick;
         record.instances.push_back(&instance);
     }
     if (step.changed.empty() && step.ended.empty() && !record.isRegrouped)
