@@ -27863,16 +27863,6 @@ Browser: %3</translation>
         <translation>Verwenden Sie die Konsole oder den Befehl backup, oder lassen Sie das Skript seinen Download bestätigen.</translation>
     </message>
     <message>
-        <source>The certificate is not for %1, so clients refuse it.</source>
-        <comment>checks.certificateName</comment>
-        <translation>Das Zertifikat gilt nicht für %1, daher lehnen Clients es ab.</translation>
-    </message>
-    <message>
-        <source>Install a certificate that has this host among its alternative names.</source>
-        <comment>checks.certificateNameAdvice</comment>
-        <translation>Installieren Sie ein Zertifikat, das diesen Host als alternativen Namen enthält.</translation>
-    </message>
-    <message>
         <source>Raise the limit (%1), or lower [server] worker_threads.</source>
         <comment>checks.connectionsAdvice</comment>
         <translation>Erhöhen Sie die Grenze (%1) oder verringern Sie [server] worker_threads.</translation>
@@ -27886,16 +27876,6 @@ Browser: %3</translation>
         <source>List every server in [database] host. With a virtual address or a proxy, mark the check as handled elsewhere.</source>
         <comment>checks.hostsUnlistedAdvice</comment>
         <translation>Tragen Sie jeden Server in [database] host ein. Bei einer virtuellen Adresse oder einem Proxy markieren Sie die Prüfung als anderweitig abgedeckt.</translation>
-    </message>
-    <message>
-        <source>%1 finds this cluster on only %2 of its %3 database hosts.</source>
-        <comment>checks.hostsUnreached</comment>
-        <translation>%1 findet diesen Cluster nur auf %2 seiner %3 Datenbank-Hosts.</translation>
-    </message>
-    <message>
-        <source>Check [database] host, and that each server accepts the nodes&apos; connections.</source>
-        <comment>checks.hostsUnreachedAdvice</comment>
-        <translation>Prüfen Sie [database] host und ob jeder Server die Verbindungen der Knoten annimmt.</translation>
     </message>
     <message>
         <source>No synchronous standby is spare, so the failure of one stops all writes.</source>
@@ -28061,6 +28041,41 @@ Browser: %3</translation>
         <source>The rule&apos;s query to the data source failed.</source>
         <comment>waits.sourceFailed</comment>
         <translation>Die Abfrage der Regel an die Datenquelle schlug fehl.</translation>
+    </message>
+    <message>
+        <source>The certificate is not for %1, or not valid yet, so clients refuse it.</source>
+        <comment>checks.certificateName</comment>
+        <translation>Das Zertifikat gilt nicht für %1 oder ist noch nicht gültig, daher lehnen Clients es ab.</translation>
+    </message>
+    <message>
+        <source>Install a current certificate that has this host among its alternative names.</source>
+        <comment>checks.certificateNameAdvice</comment>
+        <translation>Installieren Sie ein gültiges Zertifikat, das diesen Host als alternativen Namen enthält.</translation>
+    </message>
+    <message>
+        <source>%1 finds the primary or a current, read-only standby on only %2 of its %3 database hosts.</source>
+        <comment>checks.hostsUnreached</comment>
+        <translation>%1 findet nur auf %2 seiner %3 Datenbank-Hosts den Primärserver oder einen aktuellen, schreibgeschützten Standby-Server.</translation>
+    </message>
+    <message>
+        <source>Check [database] host, and that each standby replicates and accepts the nodes&apos; connections.</source>
+        <comment>checks.hostsUnreachedAdvice</comment>
+        <translation>Prüfen Sie [database] host und ob jeder Standby-Server repliziert und die Verbindungen der Knoten annimmt.</translation>
+    </message>
+    <message>
+        <source>Its creator was deleted, or is a service account.</source>
+        <comment>offboarding.creatorNoPerson</comment>
+        <translation>Der Ersteller wurde gelöscht oder ist ein Dienstkonto.</translation>
+    </message>
+    <message>
+        <source>%1 is not responding, and is not restarted.</source>
+        <comment>restart.nodeLeftOut</comment>
+        <translation>%1 antwortet nicht und wird nicht neu gestartet.</translation>
+    </message>
+    <message>
+        <source>enforce_domain would turn users away, because domain is not the host of root_url.</source>
+        <comment>restart.otherDomain</comment>
+        <translation>enforce_domain würde Benutzer abweisen, weil domain nicht der Host von root_url ist.</translation>
     </message>
 </context>
 <context>

@@ -27802,16 +27802,6 @@ IP 地址：%2
         <translation>请使用控制台或 backup 命令，或让脚本确认其下载。</translation>
     </message>
     <message>
-        <source>The certificate is not for %1, so clients refuse it.</source>
-        <comment>checks.certificateName</comment>
-        <translation>证书不适用于 %1，因此客户端会拒绝它。</translation>
-    </message>
-    <message>
-        <source>Install a certificate that has this host among its alternative names.</source>
-        <comment>checks.certificateNameAdvice</comment>
-        <translation>请安装备用名称中包含此主机的证书。</translation>
-    </message>
-    <message>
         <source>Raise the limit (%1), or lower [server] worker_threads.</source>
         <comment>checks.connectionsAdvice</comment>
         <translation>请提高限制（%1）或降低 [server] worker_threads。</translation>
@@ -27825,16 +27815,6 @@ IP 地址：%2
         <source>List every server in [database] host. With a virtual address or a proxy, mark the check as handled elsewhere.</source>
         <comment>checks.hostsUnlistedAdvice</comment>
         <translation>请在 [database] host 中列出每台服务器。如果使用虚拟地址或代理，请将此检查标记为已在别处处理。</translation>
-    </message>
-    <message>
-        <source>%1 finds this cluster on only %2 of its %3 database hosts.</source>
-        <comment>checks.hostsUnreached</comment>
-        <translation>%1 在其 %3 台数据库主机中，仅在 %2 台上找到此集群。</translation>
-    </message>
-    <message>
-        <source>Check [database] host, and that each server accepts the nodes&apos; connections.</source>
-        <comment>checks.hostsUnreachedAdvice</comment>
-        <translation>请检查 [database] host，以及每台服务器是否接受节点的连接。</translation>
     </message>
     <message>
         <source>No synchronous standby is spare, so the failure of one stops all writes.</source>
@@ -28000,6 +27980,41 @@ IP 地址：%2
         <source>The rule&apos;s query to the data source failed.</source>
         <comment>waits.sourceFailed</comment>
         <translation>规则对数据源的查询失败。</translation>
+    </message>
+    <message>
+        <source>The certificate is not for %1, or not valid yet, so clients refuse it.</source>
+        <comment>checks.certificateName</comment>
+        <translation>证书不适用于 %1 或尚未生效，因此客户端会拒绝它。</translation>
+    </message>
+    <message>
+        <source>Install a current certificate that has this host among its alternative names.</source>
+        <comment>checks.certificateNameAdvice</comment>
+        <translation>请安装备用名称中包含此主机的有效证书。</translation>
+    </message>
+    <message>
+        <source>%1 finds the primary or a current, read-only standby on only %2 of its %3 database hosts.</source>
+        <comment>checks.hostsUnreached</comment>
+        <translation>%1 在其 %3 台数据库主机中，仅在 %2 台上找到主服务器或最新的只读备用服务器。</translation>
+    </message>
+    <message>
+        <source>Check [database] host, and that each standby replicates and accepts the nodes&apos; connections.</source>
+        <comment>checks.hostsUnreachedAdvice</comment>
+        <translation>请检查 [database] host，以及每台备用服务器是否在复制并接受节点的连接。</translation>
+    </message>
+    <message>
+        <source>Its creator was deleted, or is a service account.</source>
+        <comment>offboarding.creatorNoPerson</comment>
+        <translation>其创建者已被删除，或是服务账户。</translation>
+    </message>
+    <message>
+        <source>%1 is not responding, and is not restarted.</source>
+        <comment>restart.nodeLeftOut</comment>
+        <translation>%1 无响应，不会被重启。</translation>
+    </message>
+    <message>
+        <source>enforce_domain would turn users away, because domain is not the host of root_url.</source>
+        <comment>restart.otherDomain</comment>
+        <translation>enforce_domain 会拒绝用户，因为 domain 不是 root_url 的主机。</translation>
     </message>
 </context>
 <context>

@@ -139,7 +139,8 @@ void ClusterStatusFeed::followConnection()
 std::optional<OutageReport> ClusterStatusFeed::outage() const
 {
     std::optional<OutageReport> outage = m_client.state().outage;
-    if (!outage || (m_databaseFault.isEmpty() && !outage->alertingOnly))
+    // Nodes whose workers get no connection stay ready, so only the failed status shows it.
+    if (!outage || (m_databaseFault.isEmpty() && !outage->alertingOnly && !(outage->reads && m_error)))
         return std::nullopt;
     QStringList senders;
     for (const MemberReport &node : m_reported.value_or(ClusterReport()).nodes) {

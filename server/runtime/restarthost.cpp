@@ -30,7 +30,7 @@ bool hasPublicCertificate(const ServerOptions &server)
     if (!server.isHttps || !file.open(QIODevice::ReadOnly))
         return false;
     const auto certificate = certificateFactsOf(file.readAll().toStdString(), server.rootUrl);
-    return certificate && certificate->namesHost && certificate->expiresAt > QDateTime::currentMSecsSinceEpoch();
+    return certificate && certificate->namesHost && certificate->hasBegun && certificate->expiresAt > QDateTime::currentMSecsSinceEpoch();
 }
 
 Result<StartDescription> describeStart(const NodeOptions &options, const QString &programPath)
@@ -46,6 +46,7 @@ Result<StartDescription> describeStart(const NodeOptions &options, const QString
     }
     start.listener = server.socket ? StartListener{{}, 0, server.socket->path} : StartListener{server.address, server.port, {}};
     start.hasPublicCertificate = hasPublicCertificate(server);
+    start.refusesPublicHost = server.enforceDomain && server.rootUrl.host() != QUrl("//"_L1 + server.domain).host();
     start.nodeId = TRY(existingNodeId(options.dataPath));
     return start;
 }

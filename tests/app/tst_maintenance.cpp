@@ -51,7 +51,7 @@ private Q_SLOTS:
     {
         const Started console({.name = u"one"_s, .nodes = {nodeUrl()}, .caFile = qEnvironmentVariable("MDASH_AUTHORITY")}, u"audit"_s);
         QWidget &window = console.cluster->window();
-        auto &page = part<AuditLogPage>(window, &Page::isVisible);
+        auto &page = *window.findChild<AuditLogPage *>();
         QTRY_COMPARE(page.progress(), Page::Progress::Ready);
         page.exportTo(qEnvironmentVariable("MDASH_FILE"), u"json"_s);
         WAIT_TO_SEE(window, u"The download was interrupted, so no file was saved."_s);

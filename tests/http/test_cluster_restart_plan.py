@@ -83,6 +83,7 @@ def test_no_node_is_touched_if_the_last_would_not_rejoin(cluster, admin, tmp_pat
             ([f"database.url={server.url(server.make_database())}"], "would not rejoin"),
             ([f"database.url={server.url(server.make_database(True))}"], "would not rejoin"),
             (["security.secret_key=another-key-0123456789abcdef-0123456789"], "secret_key"),
+            (["server.enforce_domain=true"], "not the host of root_url"),
             ([f"paths.data={tmp_path}"], "another data directory"),
         ]:
             install(cluster.nodes[1], *overrides)
@@ -106,6 +107,17 @@ def test_a_change_that_health_checks_would_miss_needs_a_confirmation(cluster, ad
     refusal = start(cluster)
     assert refusal.status_code == 409 and "serve_from_sub_path" in refusal.json()["message"]
     assert plan_of(cluster)["id"] in refusal.json()["message"]
+
+
+def test_a_drained_node_cannot_prove_a_new_port(cluster, admin):
+    node, path = cluster.nodes[0], f"/api/cluster/nodes/{members(admin)['node-1']['id']}"
+    assert start(cluster, path + "/drain").ok
+    wait_until(lambda: node.status_of("/readyz") == 503, 30, "the drain", 0.1)
+    install(node, f"server.http_port={free_port()}")
+    assert start(cluster, path + "/restart").json()["messageId"] == "restart.needsConfirmation"
+    assert start(cluster, path + "/resume").ok
+    wait_for_check(node, "public-url", "good", "node-1, node-2")
+    cluster.balancer.wait_ready()
 
 
 def test_a_node_that_leaves_the_load_balancer_stops_the_job_and_can_be_brought_back(cluster, admin):

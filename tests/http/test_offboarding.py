@@ -226,5 +226,9 @@ def test_no_token_that_descends_from_the_leaver_survives_and_all_others_do(admin
 def test_what_a_service_account_created_is_listed_as_of_an_unknown_creator(admin):
     user, made = leave_one_of_each(admin, "scripter")
     admin.save("by-script")
-    Client(admin.node, token=made["token"]).publish("by-script")
-    assert items(admin, user, unknown=True)["publicLinks", "by-script"]["detail"] == "It is not recorded whose token of scripter created it."
+    script = Client(admin.node, token=made["token"])
+    script.publish("by-script")
+    add_silence(script, "by-script", "a script")
+    listed = items(admin, user, unknown=True)
+    assert "service account" in listed["silences", "by-script"]["detail"]
+    assert listed["publicLinks", "by-script"]["detail"] == "It is not recorded whose token of scripter created it."

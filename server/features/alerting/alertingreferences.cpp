@@ -39,9 +39,11 @@ Result<OwnedKind::Items> silenceItemsOf(SilencesStore &store, const Principal &u
                              .name = silence.comment.isEmpty() ? silence.id : silence.comment,
                              .detail = userText("offboarding.silence", u"Ends at %1. Stated author: %2"_s,
                                                 formatTimestamp(epochMillisOf(silence.endsAt)), silence.createdBy)};
-        if (creator != user.userId) {
+        if (creator.isSet() && creator != user.userId) {
+            explainUnknownCreator(item, userText("offboarding.creatorNoPerson", u"Its creator was deleted, or is a service account."_s));
+        } else if (!creator.isSet()) {
             markCreatorUnknown(item, creator);
-            item.isCreatorUnknown = creator.isSet() || !isAddressOf(user, silence.createdBy);
+            item.isCreatorUnknown = !isAddressOf(user, silence.createdBy);
         }
         items.push_back(std::move(item));
     }

@@ -4,9 +4,9 @@ import pathlib
 
 from cluster import Cluster, own_database_server
 from crowd import Crowd
-from maintenance import finished_task
+from maintenance import finished_task, wait_for_check
 from node import BINARY
-from ports import wait_until
+from ports import free_port, wait_until
 
 OLD = os.environ["MDASH_OLD_SERVER"]
 
@@ -41,3 +41,17 @@ def test_a_rolling_restart_crosses_releases():
             install(cluster.nodes[0], BINARY)
             finish(api("POST", "/api/cluster/restart"), [BINARY, BINARY])
         assert crowd.failures() == []
+
+
+def test_an_upgrade_with_a_wrong_port_stops_at_the_first_node():
+    with own_database_server(os.environ.get("MD_UPGRADE_DATABASE", "postgres")) as server, Cluster(server, 2, start=False) as cluster:
+        for node in cluster.nodes:
+            install(node, OLD)
+            (node.folder / "metrics-dashboard.ini").write_text(f"[server]\nhttp_port = {node.settings.pop('server.http_port')}\n")
+        admin = cluster.start().person()
+        wait_for_check(cluster.nodes[0], "public-url", "good", "node-1, node-2")
+        for node in cluster.nodes:
+            install(node, BINARY)
+            (node.folder / "metrics-dashboard.ini").write_text(f"[server]\nhttp_port = {free_port()}\n")
+        assert admin.request("POST", "/api/cluster/restart", json={}).status == 202
+        assert "node-1 has restarted, but no longer responds" in finished_task(admin, 240)["detail"]["message"]

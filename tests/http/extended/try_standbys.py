@@ -8,6 +8,7 @@ import databases
 from cluster import Cluster, own_database_server
 from maintenance import wait_for_check
 from ports import free_port, wait_until
+from processes import Process
 
 
 @contextlib.contextmanager
@@ -66,6 +67,26 @@ def test_only_a_node_that_knows_the_standby_follows_its_promotion():
         standby.sql("SELECT pg_promote()")
         wait_until(lambda: saves(cluster.nodes[0], "After the failover"), 60, "the first node follows", 0.5)
         assert not any(saves(node, node.name) for node in cluster.nodes[1:])
+
+
+def test_neither_an_archiver_in_the_quorum_nor_a_second_name_nor_a_paused_standby_counts(tmp_path):
+    with own_database_server("postgres") as primary, Cluster(primary, 1, None, start=False) as cluster, standby_of(primary) as standby:
+        node = cluster.nodes[0]
+        primary.sql(f"GRANT pg_monitor TO {cluster.database}")
+        node.settings["database.url"] = primary.url(cluster.database).replace("@", f"@localhost:{primary.port},127.0.0.1:{standby.port},")
+        wait_for_check(node.start(), "standbys", "bad", "only 2 of its 3")
+        standby.sql("SELECT pg_wal_replay_pause()")
+        wait_for_check(node, "standbys", "bad", "only 1 of its 3", 90)
+        primary.sql("ALTER SYSTEM SET synchronous_standby_names = 'ANY 1 (*)'")
+        primary.sql("SELECT pg_reload_conf()")
+        wait_for_check(node, "synchronous-commits", "bad", "stops all writes")
+        source = f"host=127.0.0.1 port={primary.port} user=postgres"
+        archiver = Process(["pg_receivewal", "--synchronous", "-D", tmp_path, "-d", source], tmp_path / "log").start()
+        wait_for_check(node, "synchronous-commits", "bad", "do not wait for a standby")
+        standby.kill()
+        assert saves(node, "On no standby")
+        archiver.kill()
+        primary.kill()
 
 
 def test_a_mariadb_replica_that_appears_and_becomes_semi_synchronous():

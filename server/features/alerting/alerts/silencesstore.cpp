@@ -153,8 +153,8 @@ Result<void> SilencesStore::setCreator(const QString &id, UserId creator, const 
 
 Result<std::vector<std::pair<Silence, UserId>>> SilencesStore::possiblyCreatedBy(OrgId orgId, UserId user)
 {
-    const QString conditions =
-        u" AND ends_at > SCANNOW AND creator_id NOT IN (SELECT u.id FROM user_account u WHERE u.id <> ?) ORDER BY ends_at, id"_s;
+    const QString conditions = u" AND ends_at > SCANNOW AND creator_id NOT IN (SELECT u.id FROM user_account u WHERE u.id <> ?"
+                               " AND u.is_service_account = 0) ORDER BY ends_at, id"_s;
     return m_database.select(selectSilence + conditions, {orgId, user},
                              [](const Row &row) { return std::pair(readSilence(row), row.id<UserId>(silenceColumns["creator_id"])); });
 }

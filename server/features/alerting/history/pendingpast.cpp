@@ -38,7 +38,7 @@ private:
     {
         const TimePoint firedAt = m_alert.since;
         const bool isLate = firedAt - since >= m_rule.pendingFor + m_rule.interval;
-        const std::vector<PendingPeriodPart> failures = TRY(isLate ? readFailures(since) : std::vector<PendingPeriodPart>());
+        const std::vector<PendingPeriodPart> failures = TRY(isLate ? readFailures(since, firedAt) : std::vector<PendingPeriodPart>());
         const auto explainsDelay = [&](const PastRule &each) {
             const Millis afterEdit = firedAt - m_rule.pendingFor - each.rule.updatedAt; // an evaluation can run after its time
             return each.rule.version > 1 && each.rule.updatedAt > since && afterEdit > -m_rule.interval && afterEdit <= 2 * m_rule.interval;
@@ -53,14 +53,14 @@ private:
         return {};
     }
 
-    Result<std::vector<PendingPeriodPart>> readFailures(TimePoint since)
+    Result<std::vector<PendingPeriodPart>> readFailures(TimePoint since, TimePoint until)
     {
         std::vector<PendingPeriodPart> failures;
-        const auto changes = TRY(m_history.transitions(m_alert.orgId, {m_alert.ruleUid}, since, m_alert.since, maxTransitions));
+        const auto changes = TRY(m_history.transitions(m_alert.orgId, {m_alert.ruleUid}, since - Millis(1), until, maxTransitions));
         std::map<std::string, TimePoint> nextChange;
         for (const PastInstance &change : changes) {
             const AlertInstance &each = change.instance;
-            const TimePoint end = std::exchange(nextChange.try_emplace(each.labelsHash, m_alert.since).first->second, each.since);
+            const TimePoint end = std::exchange(nextChange.try_emplace(each.labelsHash, until).first->second, each.since);
             const std::string name = alertNameOf(each.labels).toStdString();
             if (each.state != AlertState::Normal && each.labels.contains("ref_id") && (name == errorAlertName || name == noDataAlertName))
                 failures.push_back({each.since, end, name == errorAlertName ? SourceFailed : NoData});
@@ -87,29 +87,41 @@ private:
         return found == changes.end() ? std::nullopt : std::optional(found->instance);
     }
 
-    /// The end of a pending period by a pause, if @p pending began as soon as the rule was resumed.
-    Result<std::optional<AlertInstance>> findPaused(const AlertInstance &pending)
+    /// The end of an earlier pending period, if only a pause or failing queries lie between that and @p pending. Adds those failures.
+    Result<std::optional<AlertInstance>> findInterrupted(const AlertInstance &pending)
     {
         const auto changes = TRY(m_history.lastTransitions(m_alert.orgId, m_alert.ruleUid, pending.labelsHash, pending.since - Millis(1)));
+        if (changes.empty() || changes.front().from != AlertState::Pending || changes.front().instance.reason.empty())
+            return std::nullopt;
+        const AlertInstance &ended = changes.front().instance;
+        const auto failures = TRY(readFailures(ended.since - 3 * m_rule.interval, pending.since)); // a missing series ends that much later
+        TimePoint failingSince = pending.since;
+        for (const PendingPeriodPart &failure : failures)
+            failingSince = failure.to >= failingSince ? std::min(failingSince, failure.from) : failingSince;
         const auto resumption = std::ranges::adjacent_find(m_versions, [&](const PastRule &newer, const PastRule &older) {
-            return older.rule.isPaused && std::chrono::abs(pending.since - newer.rule.updatedAt) <= 2 * m_rule.interval;
+            return older.rule.isPaused && std::chrono::abs(failingSince - newer.rule.updatedAt) <= 2 * m_rule.interval;
         });
-        const bool wasPaused =
-            !changes.empty() && changes.front().from == AlertState::Pending && changes.front().instance.reason == "Paused";
-        return wasPaused && resumption != m_versions.end() ? std::optional(changes.front().instance) : std::nullopt;
+        if (ended.reason == "Paused" ? resumption == m_versions.end() : failingSince > ended.since)
+            return std::nullopt;
+        for (const PendingPeriodPart &failure : failures) {
+            if (failure.from >= failingSince)
+                m_parts.push_back(failure);
+        }
+        return ended;
     }
 
     /// Returns the start of the pending period that @p pending continues, if there is one.
     Result<std::optional<AlertInstance>> addPeriodBefore(const AlertInstance &pending)
     {
-        const auto paused = TRY(findPaused(pending));
-        const auto ended = TRY(paused || m_versions.size() == 1 ? paused : findRelabelled(pending));
+        const auto interrupted = TRY(findInterrupted(pending));
+        const auto ended = TRY(interrupted || m_versions.size() == 1 ? interrupted : findRelabelled(pending));
         if (!ended)
             return std::nullopt;
         const auto before = TRY(m_history.lastTransitions(m_alert.orgId, m_alert.ruleUid, ended->labelsHash, ended->since - Millis(1)));
         if (before.empty())
             return std::nullopt;
-        m_parts.push_back({before.front().instance.since, pending.since, paused ? Paused : Edited});
+        const auto cause = ended->reason == "Updated" ? Edited : Pending;
+        m_parts.push_back({before.front().instance.since, pending.since, ended->reason == "Paused" ? Paused : cause});
         return before.front().instance;
     }
 

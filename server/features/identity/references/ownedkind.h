@@ -40,7 +40,9 @@ struct OwnedKind
 };
 
 [[nodiscard]] bool isAddressOf(const Principal &user, const QString &address);
-/// Sets isCreatorUnknown and adds the reason to the detail. @p creator is 0 if none was recorded, and otherwise a deleted account.
+/// Sets isCreatorUnknown and adds the reason to the detail.
+void explainUnknownCreator(OffboardingItem &item, const UserText &reason);
+/// Likewise. @p creator is 0 if none was recorded, and otherwise a deleted account.
 void markCreatorUnknown(OffboardingItem &item, UserId creator);
 
 } // namespace mdash

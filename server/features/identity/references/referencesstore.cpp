@@ -7,15 +7,11 @@ using namespace Qt::StringLiterals;
 
 namespace mdash {
 
-namespace {
-
 void explainUnknownCreator(OffboardingItem &item, const UserText &reason)
 {
     item.isCreatorUnknown = true;
     item.detail = item.detail.isEmpty() ? reason : reason + u' ' + item.detail;
 }
-
-} // namespace
 
 void markCreatorUnknown(OffboardingItem &item, UserId creator)
 {

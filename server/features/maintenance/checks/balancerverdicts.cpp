@@ -100,9 +100,11 @@ CheckVerdict judgeCertificate(const SurvivalFacts &facts)
         return view.error.isEmpty() ? notProbedYet()
                                     : CheckVerdict{CheckState::Unknown, view.error, publicUrlFailure(view.url, view.error).advice};
     if (view.hasWrongCertificate)
-        return {CheckState::Bad,
-                userText("checks.certificateName", u"The certificate is not for %1, so clients refuse it."_s, QUrl(view.url).host()),
-                userText("checks.certificateNameAdvice", u"Install a certificate that has this host among its alternative names."_s)};
+        return {
+            CheckState::Bad,
+            userText("checks.certificateName", u"The certificate is not for %1, or not valid yet, so clients refuse it."_s,
+                     QUrl(view.url).host()),
+            userText("checks.certificateNameAdvice", u"Install a current certificate that has this host among its alternative names."_s)};
     const Millis left(view.expiresAt - facts.cluster.now);
     const QString date = QDateTime::fromMSecsSinceEpoch(view.expiresAt).toUTC().date().toString(Qt::ISODate);
     const UserText evidence = left > 0ms ? userText("checks.certificateExpires", u"The certificate expires on %1."_s, date)

@@ -20,7 +20,7 @@ std::optional<CertificateFacts> certificateFactsOf(const std::string &pem, const
     int match = X509_check_ip_asc(certificate.get(), host.c_str(), 0);
     if (match == notAnAddress)
         match = X509_check_host(certificate.get(), host.c_str(), host.size() - (host.ends_with('.') ? 1 : 0), flags, nullptr);
-    return CertificateFacts{timegm(&time) * 1'000, match == 1};
+    return CertificateFacts{timegm(&time) * 1'000, match == 1, X509_cmp_current_time(X509_get0_notBefore(certificate.get())) < 0};
 }
 
 } // namespace mdash

@@ -11,6 +11,7 @@ struct CertificateFacts
 {
     qint64 expiresAt = 0; // epoch ms
     bool namesHost = false;
+    bool hasBegun = false; // its period of validity
 };
 
 /// Of the first certificate in @p pem, for the host of @p url. Like browsers, it ignores the common name.

@@ -46,18 +46,17 @@ CheckVerdict judgeDatabaseHosts(const SurvivalFacts &facts, qint64 standbys)
     CheckVerdict verdict = facts.nodes.empty() ? notProbedYet() : CheckVerdict{CheckState::Good, connected};
     for (const CheckedNode &node : facts.nodes) {
         const NetworkReport network = node.network.value_or(NetworkReport());
-        if (network.reachedDatabaseHosts > standbys)
-            continue;
         if (network.reachedDatabaseHosts < network.databaseHosts)
-            return {
-                CheckState::Bad,
-                connected + u' ' +
-                    userText("checks.hostsUnreached", u"%1 finds this cluster on only %2 of its %3 database hosts."_s, node.name,
-                             network.reachedDatabaseHosts, network.databaseHosts),
-                userText("checks.hostsUnreachedAdvice", u"Check [database] host, and that each server accepts the nodes' connections."_s)};
+            return {CheckState::Bad,
+                    connected + u' ' +
+                        userText("checks.hostsUnreached",
+                                 u"%1 finds the primary or a current, read-only standby on only %2 of its %3 database hosts."_s, node.name,
+                                 network.reachedDatabaseHosts, network.databaseHosts),
+                    userText("checks.hostsUnreachedAdvice",
+                             u"Check [database] host, and that each standby replicates and accepts the nodes' connections."_s)};
         if (network.databaseHosts == 0)
             verdict = notProbedYet();
-        else
+        else if (network.databaseHosts <= standbys)
             verdict = {
                 CheckState::Unknown,
                 connected + u' ' +

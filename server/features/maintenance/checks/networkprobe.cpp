@@ -105,7 +105,7 @@ void NetworkProbe::probePublicUrl(const std::vector<CheckedNode> &nodes, Network
             m_seenUntil[*responder.nodeId].setRemainingTime(seenBehindBalancerFor);
         }
         if (const auto certificate = certificateFactsOf(responder.certificate, QUrl(m_publicUrl))) {
-            report.hasWrongCertificate |= !certificate->namesHost;
+            report.hasWrongCertificate |= !certificate->namesHost || !certificate->hasBegun;
             const qint64 time = certificate->expiresAt;
             report.certificateExpiresAt = report.certificateExpiresAt == 0 ? time : std::min(time, report.certificateExpiresAt);
         }

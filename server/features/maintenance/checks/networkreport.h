@@ -13,7 +13,7 @@ struct NetworkReport
     qint64 certificateExpiresAt = 0; // epoch ms; 0 if unknown
     QStringList reachedPeers{}, unreachedPeers{}; // ids
     bool hasStranger = false; // something else than a node of this cluster also responds at the public URL
-    bool hasWrongCertificate = false; // for another host
+    bool hasWrongCertificate = false; // for another host, or not valid yet
     int databaseHosts = 0, reachedDatabaseHosts = 0; // the former is 0 until they have been tried
     friend bool operator==(const NetworkReport &, const NetworkReport &) = default;
 };

@@ -25,17 +25,19 @@ qint64 awaitedStandbysOf(const QString &setting)
 /// no replay position. A standby that hangs reports no lag, so its silence counts.
 Result<Replication> readPostgresReplication(Database &database)
 {
-    static constexpr Columns columns({{"senders", "COUNT(*)"},
-                                      {"visible", "COUNT(state)"},
-                                      {"standbys", "COUNT(replay_lsn)"},
-                                      {"synchronous", "COUNT(CASE WHEN sync_state IN ('sync', 'quorum') THEN replay_lsn END)"},
-                                      {"candidates", "COUNT(CASE WHEN COALESCE(sync_state, '') <> 'async' THEN 1 END)"},
-                                      {"awaited", "CASE WHEN current_setting('synchronous_commit') IN ('off', 'local') THEN ''"
-                                                  " ELSE current_setting('synchronous_standby_names') END"},
-                                      {"seconds", "CAST(MAX(CASE WHEN replay_lsn < pg_current_wal_lsn()"
-                                                  " THEN EXTRACT(EPOCH FROM GREATEST(replay_lag, now() - reply_time)) END) AS BIGINT)"},
-                                      {"bytes", "CAST(MAX(pg_wal_lsn_diff(pg_current_wal_lsn(), replay_lsn)) AS BIGINT)"},
-                                      {"login", "quote_ident(current_user)"}});
+    static constexpr Columns columns(
+        {{"senders", "COUNT(*)"},
+         {"visible", "COUNT(state)"},
+         {"standbys", "COUNT(replay_lsn)"},
+         {"synchronous", "COUNT(CASE WHEN sync_state IN ('sync', 'quorum') THEN replay_lsn END)"},
+         {"candidates", "COUNT(CASE WHEN state IS NULL OR (sync_state <> 'async' AND replay_lsn IS NOT NULL) THEN 1 END)"},
+         {"archivers", "COUNT(CASE WHEN sync_state IN ('sync', 'quorum') AND replay_lsn IS NULL THEN 1 END)"},
+         {"awaited", "CASE WHEN current_setting('synchronous_commit') IN ('off', 'local') THEN ''"
+                     " ELSE current_setting('synchronous_standby_names') END"},
+         {"seconds", "CAST(MAX(CASE WHEN replay_lsn < pg_current_wal_lsn()"
+                     " THEN EXTRACT(EPOCH FROM GREATEST(replay_lag, now() - reply_time)) END) AS BIGINT)"},
+         {"bytes", "CAST(MAX(pg_wal_lsn_diff(pg_current_wal_lsn(), replay_lsn)) AS BIGINT)"},
+         {"login", "quote_ident(current_user)"}});
     Replication found{.canReportLag = true};
     const auto read = [&](const Row &row) {
         const qint64 awaited = awaitedStandbysOf(row.text(columns["awaited"]));
@@ -47,7 +49,9 @@ Result<Replication> readPostgresReplication(Database &database)
             return;
         }
         found.standbys = row.integer(columns["standbys"]);
-        found.isSynchronous = awaited > 0 && row.truth(columns["synchronous"]);
+        const bool canArchiversConfirm = row.integer(columns["archivers"]) >= awaited;
+        found.needsEveryStandby &= !canArchiversConfirm;
+        found.isSynchronous = !canArchiversConfirm && row.truth(columns["synchronous"]);
         found.lag = Replication::Lag{std::max<qint64>(0, row.integer(columns["seconds"])), row.integer(columns["bytes"])};
     };
     TRY(database.forEach(columns.select(u"FROM pg_stat_replication r WHERE application_name <> 'pg_basebackup' AND NOT EXISTS"
@@ -101,6 +105,19 @@ Result<Replication> readMysqlReplication(Database &database)
     return found;
 }
 
+/// 0 unless the server responds, and holds that cluster.
+qint64 newestHeartbeatOn(const DatabaseOptions &host, const QString &clusterId)
+{
+    const auto server = ForeignDatabase::open(host);
+    const auto rowsOf = [&](const ForeignRows &wanted) { return (*server)->all(wanted).value_or(std::vector<ForeignRow>()); };
+    if (!server || rowsOf({.table = "schema_state", .equal = {{"cluster_id", clusterId}}, .key = "one"}).empty())
+        return 0;
+    qint64 newest = 0;
+    for (const ForeignRow &node : rowsOf({.table = "cluster_node", .equal = {{"ended", u""_s}}, .key = "node_id"}))
+        newest = std::max(newest, node.integer("heartbeat_at"));
+    return newest;
+}
+
 } // namespace
 
 Result<Replication> readReplication(Database &database)
@@ -110,18 +127,23 @@ Result<Replication> readReplication(Database &database)
 
 int countDatabaseHosts(const DatabaseOptions &options, const QString &clusterId)
 {
-    const QSet<QString> hosts(options.hosts.begin(), options.hosts.end());
-    if (hosts.size() == 1)
+    constexpr qint64 acceptableLagMs = 30'000;
+    if (options.hosts.size() == 1)
         return 1;
-    return static_cast<int>(std::ranges::count_if(hosts, [&](const QString &host) {
+    qint64 primary = 0;
+    std::vector<qint64> standbys;
+    for (const QString &host : QSet(options.hosts.begin(), options.hosts.end())) {
         DatabaseOptions one = options;
         one.hosts = {host};
         one.gate = nullptr;
         one.statementTimeout = options.connectTimeout;
-        const auto rows = ForeignDatabase::open(one).and_then(
-            [&](const auto &server) { return server->all({.table = "schema_state", .equal = {{"cluster_id", clusterId}}, .key = "one"}); });
-        return rows && !rows->empty();
-    }));
+        if (const qint64 heartbeat = newestHeartbeatOn(one, clusterId); heartbeat > 0 && Database::open(one))
+            primary = std::max(primary, heartbeat);
+        else
+            standbys.push_back(heartbeat);
+    }
+    const auto isCurrent = [&](qint64 heartbeat) { return heartbeat >= primary - acceptableLagMs; };
+    return primary == 0 ? 0 : 1 + static_cast<int>(std::ranges::count_if(standbys, isCurrent));
 }
 
 } // namespace mdash

@@ -23,7 +23,8 @@ struct Replication
 
 [[nodiscard]] Result<Replication> readReplication(Database &database);
 
-/// Counts the database servers in @p options that a node can sign in to, and that hold the cluster @p clusterId. Blocks.
+/// Counts the database servers in @p options that have recent data of the cluster @p clusterId. Only one writable server counts,
+/// because any other is a second name of the primary, or a danger. Blocks.
 [[nodiscard]] int countDatabaseHosts(const DatabaseOptions &options, const QString &clusterId);
 
 } // namespace mdash

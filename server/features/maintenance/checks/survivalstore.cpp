@@ -16,8 +16,6 @@ const DeclaredTables survivalTables{
     {u"cluster_handled_check"_s, Copied::Empty},
 };
 
-namespace {
-
 std::vector<CheckedNode> checkedNodesOf(const ClusterState &cluster)
 {
     std::vector<CheckedNode> nodes;
@@ -32,8 +30,6 @@ std::vector<CheckedNode> checkedNodesOf(const ClusterState &cluster)
     }
     return nodes;
 }
-
-} // namespace
 
 Result<SurvivalFacts> SurvivalStore::facts()
 {

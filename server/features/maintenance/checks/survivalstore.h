@@ -24,6 +24,8 @@ template<>
 inline constexpr auto members<CheckedNode> = MemberList{sparse("url", &CheckedNode::url), sparse("publicUrl", &CheckedNode::publicUrl),
                                                         sparse("outage", &CheckedNode::outage), sparse("network", &CheckedNode::network)};
 
+[[nodiscard]] std::vector<CheckedNode> checkedNodesOf(const ClusterState &cluster);
+
 /// Everything that the checks judge. It all comes from the database, so each node and the command agree.
 struct SurvivalFacts
 {

@@ -112,6 +112,9 @@ Result<void> compareWithInstalled(const RestartHost &host, NodeRestartPlan &plan
         parts += {setting.section, setting.key, setting.value, setting.print};
     plan.digest = restartDigestOf(parts);
     addListenerRisks(plan, running, *installed);
+    if (installed->refusesPublicHost && !running.refusesPublicHost)
+        return fail(ErrorCode::Conflict, userText("restart.otherDomain",
+                                                  u"enforce_domain would turn users away, because domain is not the host of root_url."_s));
     if (installed->listener != running.listener)
         TRY(host.tryListener(installed->listener));
     return requireRejoin(host, plan, *installed);

@@ -5,7 +5,7 @@
 #include "features/maintenance/tasks/tasksstore.h"
 #include "features/operations/dbmigration/dbmigrationstore.h"
 #include "features/operations/nodes/clusterrpcreplies.h"
-#include "platform/cluster/nodesstore.h"
+#include "platform/cluster/nodeturnover.h"
 #include "platform/work/workers.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -28,7 +28,9 @@ Reply RestartRoutes::afterPlan(const Request &request, UsePlan use)
     if (migration.state == StoredDbMigration::State::Copying)
         return fail(ErrorCode::Conflict, userText("restart.migrating", u"A database migration is in progress; wait for it or cancel it"_s));
     TRY(TasksStore(m_database).requireNoneRunning());
-    const ClusterState cluster = TRY(NodesStore(m_database).state());
+    NodesStore store(m_database);
+    ClusterState cluster = TRY(store.state());
+    cluster = TRY(withoutRetiredNodes(cluster, store));
     const std::vector<ClusterNode> nodes = TRY(nodesToRestart(cluster, request.param("id")));
     ClusterRequest question{ClusterRequest::Kind::RestartPlan};
     for (const ClusterNode &node : nodes) {

@@ -9,6 +9,20 @@ using namespace std::chrono_literals;
 
 namespace mdash {
 
+namespace {
+
+/// For a step that version 0.3.0 has begun without a plan. The peers remember for 50 s whom they have met there.
+QString urlThatLedTo(const QString &nodeId, const ClusterState &cluster)
+{
+    for (const CheckedNode &peer : checkedNodesOf(cluster)) {
+        if (peer.network && peer.network->behindPublicUrl.contains(nodeId))
+            return peer.publicUrl;
+    }
+    return {};
+}
+
+} // namespace
+
 void RollingRestart::setDraining(bool isWanted)
 {
     if (std::exchange(m_isDraining, isWanted) != isWanted)
@@ -24,7 +38,8 @@ PublicReach RollingRestart::reachOf(const QString &url, const QStringList &nodeI
 NodeRestartPlan RollingRestart::plan() const
 {
     const QString url = m_monitor.publicUrl();
-    return checkOwnRestart(m_host, reachOf(url, m_monitor.survey(url) + m_monitor.network().behindPublicUrl));
+    const bool isDrained = m_node.health.state() == NodeState::Draining;
+    return checkOwnRestart(m_host, reachOf(url, isDrained ? QStringList() : m_monitor.survey(url) + m_monitor.network().behindPublicUrl));
 }
 
 const NodeRestartPlan *RollingRestart::pollPlan(qint64 taskId)
@@ -55,6 +70,8 @@ Result<RestartStep> RollingRestart::nextOwnStep(const ClusterTask &task, Restart
     const NodeRestartPlan *checked = step.phase == RestartPhase::Checking ? pollPlan(task.id) : nullptr;
     if (checked)
         step = TRY(recheckRestart(step, *checked));
+    if (step.phase == RestartPhase::Restarting && step.digest.isEmpty())
+        step.publicUrl = urlThatLedTo(step.nodeId, cluster);
     RestartingNode self{m_node.drainDelay, checked != nullptr, m_isDraining};
     if (!step.publicUrl.isEmpty() && (step.phase == RestartPhase::Drained || step.phase == RestartPhase::Settling)) {
         if (const QString url = m_monitor.publicUrl(); !url.isEmpty()) // the restart may have changed it

@@ -33,15 +33,19 @@ struct StartDescription
     std::vector<StartSetting> settings;
     StartListener listener;
     bool hasPublicCertificate = false; // it serves a current one for the host of root_url
+    bool refusesPublicHost = false; // by enforce_domain
     QStringList findings{};
     QString nodeId{}; // in its data directory
     qint64 heartbeatAt = 0; // with --connect, if that node is running in its database
 };
 template<>
-inline constexpr auto members<StartDescription> = MemberList{
-    member("program", &StartDescription::program),        member("settings", &StartDescription::settings),
-    member("listener", &StartDescription::listener),      sparse("hasPublicCertificate", &StartDescription::hasPublicCertificate),
-    member("findings", &StartDescription::findings),      sparse("nodeId", &StartDescription::nodeId),
-    sparse("heartbeatAt", &StartDescription::heartbeatAt)};
+inline constexpr auto members<StartDescription> = MemberList{member("program", &StartDescription::program),
+                                                             member("settings", &StartDescription::settings),
+                                                             member("listener", &StartDescription::listener),
+                                                             sparse("hasPublicCertificate", &StartDescription::hasPublicCertificate),
+                                                             sparse("refusesPublicHost", &StartDescription::refusesPublicHost),
+                                                             member("findings", &StartDescription::findings),
+                                                             sparse("nodeId", &StartDescription::nodeId),
+                                                             sparse("heartbeatAt", &StartDescription::heartbeatAt)};
 
 } // namespace mdash
