@@ -27,6 +27,7 @@ mdash_simulate(stores_an_outage_again_after_lost_commits --seed 1909)
 mdash_simulate(keeps_the_time_of_a_replayed_post --seed 1672)
 mdash_simulate(takes_a_resolution_from_a_later_clock --seed 1479)
 mdash_simulate(keeps_the_time_of_a_replayed_resolution --seed 1018)
+mdash_simulate(waits_for_callers_after_a_long_absence --seed 931)
 # Each begins at a seed that needs the fix. The further seeds are for when a change shifts what happens.
 mdash_simulate(needs_admission --without admission --faults empty,crash --seed 2 --count 30)
 mdash_simulate(needs_table_probe --without table-probe --faults locked-table --deadline 90 --seed 5 --count 30)

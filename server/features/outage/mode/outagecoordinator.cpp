@@ -2,12 +2,10 @@
 
 #include "base/try.h"
 #include "features/outage/copy/admission.h"
+#include "features/outage/mode/timemark.h"
 #include "features/outage/peers/outagedecision.h"
 #include "platform/storage/schemastore.h"
 #include "platform/storage/sqlfailure.h"
-
-#include <QDateTime>
-#include <QFileInfo>
 
 using namespace Qt::Literals::StringLiterals;
 using namespace std::chrono_literals;
@@ -78,8 +76,7 @@ void OutageCoordinator::observe(const StatusBoard::Callers &callers)
         m_state.lead = m_state.lead.load() + Millis(header->cluster.clockOffset);
         self.clusterId = header->cluster.clusterId;
         self.alertedAt = header->cluster.time;
-        const QFileInfo seen(m_context.files.databaseSeen);
-        self.databaseSeenAt = std::max(epochMillisOf(header->copiedAt()), seen.exists() ? seen.lastModified().toMSecsSinceEpoch() : 0);
+        self.databaseSeenAt = epochMillisOf(std::max(header->copiedAt(), readTimeMark(m_context.files.databaseSeen).value_or(TimePoint())));
     }
     m_state.lead = status.lead.value_or(m_state.lead);
 
@@ -173,15 +170,13 @@ void OutageCoordinator::greet(const std::vector<ListedNode> &nodes)
         static_cast<void>(m_context.openNetwork()->statusOf(targets, m_state.self));
 }
 
-/// A restart must not make the node forget that its copy is too old to serve users. The file is empty, because the disk may be full.
+/// A restart must not make the node forget that its copy is too old to serve users.
 void OutageCoordinator::noteOutdatedCopy()
 {
     const auto isOutdatedBy = [this](qint64 time) { return fromEpochMillis(time) - m_state.header->copiedAt() > timers::maxCopyLag; };
     if (!m_state.header || !isOutdatedBy(m_state.self.databaseSeenAt) || isOutdatedBy(m_notedSeenAt))
         return;
-    QFile file(m_context.files.databaseSeen);
-    if (file.open(QIODevice::WriteOnly) &&
-        file.setFileTime(QDateTime::fromMSecsSinceEpoch(m_state.self.databaseSeenAt), QFile::FileModificationTime))
+    if (writeTimeMark(m_context.files.databaseSeen, fromEpochMillis(m_state.self.databaseSeenAt)))
         m_notedSeenAt = m_state.self.databaseSeenAt;
 }
 

@@ -5,6 +5,7 @@
 #include "features/outage/copy/workingcopy.h"
 #include "features/outage/journal/deliveryentry.h"
 #include "features/outage/journal/outageentries.h"
+#include "features/outage/mode/timemark.h"
 #include "features/outage/peers/outagedecision.h"
 #include "platform/cluster/clusterstate.h"
 #include "platform/cluster/outagehistory.h"
@@ -24,6 +25,19 @@ Result<OutageEntries> silencesInCopy(const OutageFiles &files, TimePoint since)
 {
     const auto copy = TRY(Database::open(localFileOptions(files.copy)));
     return entriesOfSilences(*copy, {}, since);
+}
+
+QString lastUseMarkOf(const OutageFiles &files)
+{
+    return files.workingDirectory + QStringLiteral("/last-use");
+}
+
+/// After a longer absence, this may be another outage, with peers that the copy does not list. They call within `outage_after`.
+bool hasJustUsedWorkingCopy(const OutageContext &context)
+{
+    const TimePoint now = context.clock.now();
+    return QFile::exists(context.files.workingCopy) &&
+           now - readTimeMark(lastUseMarkOf(context.files)).value_or(now) <= timers::maxPeerWait;
 }
 
 } // namespace
@@ -132,10 +146,10 @@ bool OutageIncident::mayUseCopy() const
     return m_state.hasUsableCopy() && m_context.boot.now() >= m_startsAt;
 }
 
-/// A node does not wait for `outage_after` again if it was in outage mode before a restart, or if a peer is.
+/// A node does not wait for `outage_after` again if it was in outage mode just before a restart, or if a peer is.
 bool OutageIncident::isOutageModeDue() const
 {
-    const bool hasBegun = m_peers.any(&PeerStatus::isInOutageMode) || (!m_state.hasJoined && QFile::exists(m_context.files.workingCopy));
+    const bool hasBegun = m_peers.any(&PeerStatus::isInOutageMode) || (!m_state.hasJoined && hasJustUsedWorkingCopy(m_context));
     return m_database.isFailingFor(hasBegun ? timers::outageRound : m_context.settings.beginsAfter) && mayUseCopy() &&
            !m_context.health.isEnding();
 }
@@ -293,8 +307,10 @@ void OutageIncident::run(const StatusBoard::Callers &callers)
     readDatabase();
     publish(); // before the poll: see decideOutage()
     Poll poll = pollPeers(callers);
-    if (m_mode)
+    if (m_mode) {
         m_mode->followClock(m_state.lead);
+        writeTimeMark(lastUseMarkOf(m_context.files), m_context.clock.now());
+    }
     if (m_phase == OutagePhase::OnCopy && mayUseCopy())
         m_mode->refresh(*m_state.header);
     else if (!m_mode && !poll.isCutOff && isOutageModeDue())
