@@ -168,7 +168,8 @@ Result<void> CopyRuntime::start(const DatabaseOptions &database, TimePoint copie
             m_tick.start(1s);
     });
     TRY(std::move(started));
-    m_backend = std::make_shared<CopyBackend>(*m_features->workers, *m_features->router, m_features->node.boot);
+    m_backend =
+        std::make_shared<CopyBackend>(*m_features->workers, *m_features->router, [&boot = m_features->node.boot] { return boot.now(); });
     m_owner.http.serveFromCopy(m_backend);
     return {};
 }

@@ -3,7 +3,7 @@
 #include "api/describedjson.h"
 #include "base/try.h"
 #include "features/maintenance/checks/certificatefacts.h"
-#include "features/maintenance/tasks/rollingrestart.h"
+#include "features/maintenance/restart/rollingrestart.h"
 #include "platform/cluster/nodeidentity.h"
 #include "platform/feature/buildinfo.h"
 #include "platform/feature/recentlog.h"

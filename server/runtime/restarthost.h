@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/maintenance/tasks/restartcheck.h"
+#include "features/maintenance/restart/restartcheck.h"
 #include "runtime/checkconfig.h"
 
 namespace mdash {

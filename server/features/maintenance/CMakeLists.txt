@@ -1,7 +1,7 @@
 find_package(OpenSSL 3 REQUIRED)
 mdash_add_library(mdash_maintenance
-    SOURCES tasks/backupdownload.cpp tasks/restartcheck.cpp tasks/restartplan.cpp tasks/restartroutes.cpp tasks/restartsteps.cpp
-            tasks/rollingrestart.cpp tasks/tasksstore.cpp
+    SOURCES tasks/backupdownload.cpp tasks/tasksstore.cpp
+            restart/restartcheck.cpp restart/restartplan.cpp restart/restartroutes.cpp restart/restartsteps.cpp restart/rollingrestart.cpp
             checks/balancerverdicts.cpp checks/certificatefacts.cpp checks/databaseverdicts.cpp checks/networkprobe.cpp checks/nodeverdicts.cpp
             checks/replicationstore.cpp checks/survivalmonitor.cpp checks/survivalreport.cpp checks/survivalstore.cpp
             maintenancefeature.cpp maintenanceroutes.cpp

@@ -2,8 +2,8 @@
 
 #include "api/describedjson.h"
 #include "base/try.h"
+#include "features/maintenance/restart/restartplan.h"
 #include "features/maintenance/tasks/backupdownload.h"
-#include "features/maintenance/tasks/restartplan.h"
 #include "features/operations/health/healthfeature.h"
 #include "features/operations/nodes/clusterrpc.h"
 #include "platform/cluster/eventbus.h"

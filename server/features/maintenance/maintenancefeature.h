@@ -1,8 +1,8 @@
 #pragma once
 
 #include "features/maintenance/checks/survivalmonitor.h"
-#include "features/maintenance/tasks/restartroutes.h"
-#include "features/maintenance/tasks/rollingrestart.h"
+#include "features/maintenance/restart/restartroutes.h"
+#include "features/maintenance/restart/rollingrestart.h"
 #include "platform/feature/part.h"
 #include "platform/feature/partlist.h"
 #include "platform/feature/workerbase.h"

@@ -1,6 +1,5 @@
 #pragma once
 
-#include "platform/cluster/bootclock.h"
 #include "platform/http/router.h"
 #include "platform/work/workers.h"
 
@@ -13,11 +12,12 @@ namespace mdash {
 /// may stop once the owner holds the last reference.
 struct CopyBackend
 {
-    CopyBackend(WorkerPool &pool, const Router &routes, const BootClock &clock) : workers(pool), router(routes), boot(clock) {}
+    using BootTime = std::function<std::chrono::milliseconds()>;
+    CopyBackend(WorkerPool &pool, const Router &routes, BootTime now) : workers(pool), router(routes), bootTime(std::move(now)) {}
 
     [[nodiscard]] bool serves(const Route &route) const
     {
-        const bool isConfirmed = boot.now() < confirmedUntil.load();
+        const bool isConfirmed = bootTime() < confirmedUntil.load();
         switch (route.onCopy) {
         case OnCopy::Reads: return isConfirmed && servesReads && route.effect.kind() != Effect::Kind::Write;
         case OnCopy::AlertStates:
@@ -36,7 +36,7 @@ struct CopyBackend
 
     WorkerPool &workers;
     const Router &router;
-    const BootClock &boot;
+    const BootTime bootTime;
     std::atomic<bool> servesReads{false}, servesSilences{false}, acceptsAlerts{false}, hasAlertStates{false};
     std::atomic<std::chrono::milliseconds> confirmedUntil{}; // see CopyAccess
     std::atomic<bool> isClosing{false}; // connections that still use it are closed

@@ -1,5 +1,5 @@
-#include "features/maintenance/tasks/restartplan.h"
-#include "features/maintenance/tasks/restartsteps.h"
+#include "features/maintenance/restart/restartplan.h"
+#include "features/maintenance/restart/restartsteps.h"
 #include "platform/cluster/nodeturnover.h"
 
 #include <QRandomGenerator>

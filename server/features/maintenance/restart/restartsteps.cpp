@@ -1,4 +1,4 @@
-#include "features/maintenance/tasks/restartsteps.h"
+#include "features/maintenance/restart/restartsteps.h"
 
 #include "base/try.h"
 #include "platform/cluster/nodeturnover.h"

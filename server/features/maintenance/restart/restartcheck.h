@@ -1,7 +1,7 @@
 #pragma once
 
 #include "base/error.h"
-#include "features/maintenance/tasks/startdescription.h"
+#include "features/maintenance/restart/startdescription.h"
 
 #include <functional>
 

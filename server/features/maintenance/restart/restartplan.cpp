@@ -1,8 +1,8 @@
-#include "features/maintenance/tasks/restartplan.h"
+#include "features/maintenance/restart/restartplan.h"
 
 #include "base/commontexts.h"
 #include "base/try.h"
-#include "features/maintenance/tasks/restartsteps.h"
+#include "features/maintenance/restart/restartsteps.h"
 #include "platform/cluster/nodeturnover.h"
 
 using namespace Qt::Literals::StringLiterals;

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/maintenance/tasks/restartsteps.h"
+#include "features/maintenance/restart/restartsteps.h"
 #include "features/maintenance/tasks/tasksstore.h"
 
 #include <future>

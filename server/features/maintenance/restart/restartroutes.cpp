@@ -1,7 +1,7 @@
-#include "features/maintenance/tasks/restartroutes.h"
+#include "features/maintenance/restart/restartroutes.h"
 
 #include "base/try.h"
-#include "features/maintenance/tasks/restartplan.h"
+#include "features/maintenance/restart/restartplan.h"
 #include "features/maintenance/tasks/tasksstore.h"
 #include "features/operations/dbmigration/dbmigrationstore.h"
 #include "features/operations/nodes/clusterrpcreplies.h"

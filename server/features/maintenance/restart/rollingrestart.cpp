@@ -1,4 +1,4 @@
-#include "features/maintenance/tasks/rollingrestart.h"
+#include "features/maintenance/restart/rollingrestart.h"
 
 #include "base/try.h"
 #include "features/maintenance/checks/survivalmonitor.h"

@@ -2,7 +2,7 @@
 
 #include "api/clustertasks.h"
 #include "base/clock.h"
-#include "features/maintenance/tasks/restartcheck.h"
+#include "features/maintenance/restart/restartcheck.h"
 #include "platform/cluster/clusterstate.h"
 
 namespace mdash {

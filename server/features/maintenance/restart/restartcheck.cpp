@@ -1,4 +1,4 @@
-#include "features/maintenance/tasks/restartcheck.h"
+#include "features/maintenance/restart/restartcheck.h"
 
 #include "base/try.h"
 #include "platform/cluster/clusterstate.h"
