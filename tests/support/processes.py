@@ -76,7 +76,7 @@ class Process:
         return [self.pid, *descendants(self.pid)] if self.is_running else []
 
     def _stop_all(self) -> list[int]:
-        """Also children that are born meanwhile: one that outlives a killed PostgreSQL can wait for a lock for ever, and prevent a restart."""
+        """Also children started meanwhile: one that outlives a killed PostgreSQL can wait for a lock for ever and prevent a restart."""
         stopped: list[int] = []
         while born := [pid for pid in self._family() if pid not in stopped]:
             for pid in born:

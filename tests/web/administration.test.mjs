@@ -216,7 +216,7 @@ describe('administration by keyboard', () => {
 
   it('does not delete a library panel that a dashboard uses', async () => {
     await go('/library-panels/new')
-    await fill({ Name: 'Load' }, page)
+    await fill({ Name: 'Load' }, page.getByRole('region', { name: 'Library panel' }))
     await checkAppearance('library')
     await sent(() => press('Save'))
     const [{ uid }] = (await api('GET', 'library-elements')).result.elements
