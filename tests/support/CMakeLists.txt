@@ -10,3 +10,7 @@ target_include_directories(mdash_test_main PUBLIC ${PROJECT_SOURCE_DIR}/tests)
 mdash_add_library(mdash_test_database SOURCES madeupmigrations.cpp testdatabase.cpp LINKS mdash_storage Qt6::Test)
 target_include_directories(mdash_test_database PUBLIC ${PROJECT_SOURCE_DIR}/tests)
 add_subdirectory(nextrelease)
+
+add_library(realtimers MODULE realtimers.cpp)
+target_compile_options(realtimers PRIVATE -fno-sanitize=all)
+add_dependencies(metrics-dashboard-server realtimers)

@@ -7,9 +7,10 @@ import shutil
 import sqlite3
 import time
 
-from node import Node
+from node import BINARY, Node
 
 FACTS = "recording.json"
+REAL_TIMERS = pathlib.Path(BINARY).parents[1] / "tests/support/librealtimers.so"
 FORGET_MACHINE = ["DELETE FROM cluster_node_config", "DELETE FROM self_sample", "UPDATE cluster_node SET host_id = 'recorded'"]
 
 
@@ -42,6 +43,7 @@ def load(node: Node, source: pathlib.Path) -> dict:
         with contextlib.closing(sqlite3.connect(dump.with_suffix(".db"))) as database:
             database.executescript(dump.read_text())
     facts = json.loads((source / FACTS).read_text())
-    node.environment |= {"LD_PRELOAD": glob.glob("/usr/lib/*/faketime/libfaketimeMT.so.1")[0], "DONT_FAKE_MONOTONIC": "1",
+    faketime = glob.glob("/usr/lib/*/faketime/libfaketimeMT.so.1")[0]
+    node.environment |= {"LD_PRELOAD": f"{REAL_TIMERS} {faketime}", "DONT_FAKE_MONOTONIC": "1",
                          "FAKETIME": f"{facts['time'] + 1 - int(time.time()):+}"}
     return facts
