@@ -21,7 +21,8 @@ MakeNode = Callable[..., Node]
 def test_a_rotated_password_is_read_from_its_file(database_server: DatabaseServer, make_node: MakeNode, tmp_path: pathlib.Path) -> None:
     server, name, file = database_server, database_server.make_database(), tmp_path / "password"
     if server.kind == "postgres":
-        (server.process.folder / "data/pg_hba.conf").write_text(f"host all {name} all scram-sha-256\nhost all all all trust\n")
+        rules = server.process.folder / "data/pg_hba.conf"
+        rules.write_text(f"host all {name} all scram-sha-256\n{rules.read_text()}")
         server.sql("SELECT pg_reload_conf()")
     file.write_text(PASSWORD + "\n")
     by_url = make_node(**{"database.url": server.url(name).replace(PASSWORD, f"$__file{{{file}}}")})
