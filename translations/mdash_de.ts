@@ -14688,7 +14688,7 @@
         <translation>Der Download ist unvollständig oder beschädigt, daher wurde keine Datei gespeichert.</translation>
     </message>
     <message>
-        <source>The backup is saved, but the cluster could not be told: %1</source>
+        <source>The backup is saved, but could not be reported to the cluster: %1</source>
         <translation>Die Sicherung ist gespeichert, aber das konnte dem Cluster nicht gemeldet werden: %1</translation>
     </message>
 </context>

@@ -14627,7 +14627,7 @@
         <translation>下载不完整或已损坏，因此未保存文件。</translation>
     </message>
     <message>
-        <source>The backup is saved, but the cluster could not be told: %1</source>
+        <source>The backup is saved, but could not be reported to the cluster: %1</source>
         <translation>备份已保存，但无法通知集群：%1</translation>
     </message>
 </context>

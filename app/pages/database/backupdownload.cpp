@@ -35,11 +35,11 @@ public:
             return file->finish(saved);
         ApiCall call = ApiCall::submit("POST", u"/api/cluster/tasks/%1/confirm"_s.arg(task.id), jsonOf(BackupReceipt{file->sha256()}));
         call.ticket = file->job().ticket;
-        sendIdempotent(client, &jobs, {.call = call, .idempotency = WriteRequest::Idempotency::Idempotent},
-                       [file, saved](const Result<void> &sent) {
-                           sent ? file->finish(saved)
-                                : file->fail(tr("The backup is saved, but the cluster could not be told: %1").arg(sent.error().detail));
-                       });
+        sendIdempotent(
+            client, &jobs, {.call = call, .idempotency = WriteRequest::Idempotency::Idempotent}, [file, saved](const Result<void> &sent) {
+                sent ? file->finish(saved)
+                     : file->fail(tr("The backup is saved, but could not be reported to the cluster: %1").arg(sent.error().detail));
+            });
     }
 
     ClusterClient &client;

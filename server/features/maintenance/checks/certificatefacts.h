@@ -6,7 +6,7 @@
 
 namespace mdash {
 
-/// What can be told about a certificate without trusting its issuer.
+/// What is known about a certificate without trusting its issuer.
 struct CertificateFacts
 {
     qint64 expiresAt = 0; // epoch ms
