@@ -187,6 +187,20 @@ bool Oracle::isAnyoneAble(const Signal &signal) const
     });
 }
 
+/// The receiver has had the current state, and then an older one from a side of the partition that cannot evaluate the rule. No node can
+/// know of both before the partition ends.
+bool Oracle::isOverwrittenByOtherSide(const Signal &signal)
+{
+    const Incident &incident = m_incidents[signal.name];
+    const int value = signal.valueAt(m_world.now());
+    if (!incident.copyOf || !incident.deliveries.contains({(value + 1) / 2, value % 2 == 1}))
+        return false;
+    const auto couldCorrect = [&](const auto &node) {
+        return node->isRunning() && node->evaluates && m_world.reaches(node->number, *incident.copyOf);
+    };
+    return m_world.active(Partition) && std::ranges::none_of(m_world.nodes, couldCorrect);
+}
+
 void Oracle::checkProgress(const Signal &signal)
 {
     const int value = signal.valueAt(m_world.now());
@@ -198,7 +212,7 @@ void Oracle::checkProgress(const Signal &signal)
     if (const Incident &incident = m_incidents[signal.name];
         incident.copyOf && m_world.hadFault({DataLoss}, incident.notifiedAt, incident.copyOf))
         return; // the only journal with the last notification may be gone
-    if ((isPosted && (!m_users.post || m_users.post->value != value)) || !isAnyoneAble(signal))
+    if ((isPosted && (!m_users.post || m_users.post->value != value)) || !isAnyoneAble(signal) || isOverwrittenByOtherSide(signal))
         return;
     const Millis changedAt = isPosted ? m_users.post->at : signal.changes.at(static_cast<std::size_t>(value - 1));
     const Millis delay = std::min(m_world.now() - changedAt, quietFor()) - signal.pendingFor;

@@ -34,6 +34,7 @@ private:
     void checkResolution(const Delivery &delivery, const Delivery::Alert &alert, const Signal &signal);
     void checkSilence(const Delivery &delivery, const Delivery::Alert &alert, const Signal &signal);
     void checkAccess(SimulatedNode &node);
+    [[nodiscard]] bool isOverwrittenByOtherSide(const Signal &signal);
     void checkProgress(const Signal &signal);
     void checkOutageProgress();
     [[nodiscard]] bool isAnyoneAble(const Signal &signal) const;

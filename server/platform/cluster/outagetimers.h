@@ -19,6 +19,7 @@ constexpr Millis reconnection = 2 * shardPoll; // in which all threads of a node
 constexpr Millis stableDatabase = reconnection + Millis(1'000); // one that works for less does not end an outage
 constexpr Millis copyInterval{5'000};
 constexpr Millis maxCopyLag = 6 * copyInterval; // a copy that is older than a peer's by more neither notifies nor serves
+constexpr Millis smallestClockJump{5'000}; // less can be the error of a slow heartbeat
 constexpr Millis databaseAlertDelay{60'000};
 
 // The peers:

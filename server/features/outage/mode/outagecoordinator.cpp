@@ -78,7 +78,9 @@ void OutageCoordinator::observe(const StatusBoard::Callers &callers)
         self.alertedAt = header->cluster.time;
         self.databaseSeenAt = epochMillisOf(std::max(header->copiedAt(), readTimeMark(m_context.files.databaseSeen).value_or(TimePoint())));
     }
-    m_state.lead = status.lead.value_or(m_state.lead);
+    m_state.isLeadFromPeer &= status.access != DatabaseAccess::Serving;
+    if (status.lead && !m_state.isLeadFromPeer)
+        m_state.lead = *status.lead;
 
     DatabaseWatch::Hints hints{.isYielding = m_incident && m_incident->isYielding(),
                                .isWritingBack = phase() == OutagePhase::WritingBack,

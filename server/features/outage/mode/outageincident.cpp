@@ -119,6 +119,7 @@ OutageIncident::Poll OutageIncident::pollPeers(const StatusBoard::Callers &calle
     Poll poll{m_context.boot.now()};
     m_peers.poll(m_self);
     for (const PeerStatus &peer : m_peers.statuses()) {
+        m_state.followClockOf(peer);
         m_self.databaseSeenAt = std::max(m_self.databaseSeenAt, peer.databaseSeenAt);
         m_self.alertedAt = std::max(m_self.alertedAt, peer.alertedAt > 0 ? peer.alertedAt : peer.databaseSeenAt);
     }

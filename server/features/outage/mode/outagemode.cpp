@@ -173,8 +173,7 @@ void OutageMode::refresh(const CopyHeader &current)
 
 void OutageMode::followClock(Millis lead)
 {
-    constexpr Millis smallestJump = 5s; // less can be the error of a slow heartbeat
-    if (lead - m_lead->load() >= smallestJump)
+    if (lead - m_lead->load() >= timers::smallestClockJump)
         *m_lead = lead;
 }
 

@@ -28,11 +28,21 @@ struct OutageState
         self.lacksEvaluation = !settings.hasAlerting || !settings.evaluates || state == NodeState::Draining;
         self.notifiesNormally =
             database.isWorking() && !context.control.work->isFailing() && settings.hasAlerting && state == NodeState::Ready;
-        self.isFinishing = database.isFailing() && !self.clusterId.isEmpty();
+        self.isFinishing = (database.isFailing() || context.control.work->isFailing()) && !self.clusterId.isEmpty();
         if (database.isServingSteadily())
             self.databaseSeenAt = epochMillisOf(now());
         if (database.isWorkingSteadily())
             self.alertedAt = epochMillisOf(now());
+    }
+
+    /// Without this, what the node sends from its copy would seem older than what @p peer has sent since the database's clock jumped.
+    void followClockOf(const PeerStatus &peer)
+    {
+        const Millis jump = fromEpochMillis(peer.databaseSeenAt) - now();
+        if (!database.isLost() || !peer.hasDatabase || jump < timers::smallestClockJump)
+            return;
+        lead = lead.load() + jump;
+        isLeadFromPeer = true;
     }
 
     const OutageContext &context;
@@ -42,6 +52,7 @@ struct OutageState
     PeerStatus self{.id = context.host.nodeId, .name = context.settings.nodeName, .url = context.host.url};
     std::shared_ptr<const CopyHeader> header; // as of this round
     bool hasJoined = false;
+    bool isLeadFromPeer = false; // until this node has the database again
     TimePoint changedClusterAt{}; // its earlier deliveries were for another cluster
     std::atomic<Millis> lead{context.clock.now().time_since_epoch() - context.boot.now()};
     std::atomic<bool> isWritingBack{false}; // see OutageHeartbeat
