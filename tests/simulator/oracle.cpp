@@ -68,7 +68,8 @@ void Oracle::checkDuplicate(const Delivery &duplicate, const Delivery &earlier, 
     const bool wasCutOff = earlier.isFromCopy && earlier.node != duplicate.node && (wasFrozen(earlier) || wasFrozen(duplicate));
     const auto signal = std::ranges::find(m_world.series, name.toStdString(), &Signal::name);
     const bool isMisdated = signal->kind == Signal::Kind::Posted && m_users.misdatedUntil >= duplicate.at - 1min;
-    if (hasFailedInDelivery || hasSenderFailed || isPartitioned || wasCutOff || isMisdated || m_world.hadFault({Older}, earlier.at) ||
+    const bool isRepaired = m_world.hadFault({Older}, earlier.at - noticeTime); // the nodes replay their journals once they notice
+    if (hasFailedInDelivery || hasSenderFailed || isPartitioned || wasCutOff || isMisdated || isRepaired ||
         takeInterruptedDelivery(m_incidents[name.toStdString()]))
         ++m_world.statistics.allowedDuplicates;
     else
