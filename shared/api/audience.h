@@ -38,4 +38,35 @@ template<>
 inline constexpr auto members<Audience> = MemberList{member("title", &Audience::title), member("entries", &Audience::entries),
                                                      member("reasons", &Audience::reasons), member("notes", &Audience::notes)};
 
+/// POST /api/content/move/preview. All are uids, and an empty destination is the top level.
+struct ContentMove
+{
+    QString folderUid;
+    std::vector<QString> folders{}, dashboards{};
+};
+template<>
+inline constexpr auto members<ContentMove> = MemberList{
+    member("folderUid", &ContentMove::folderUid), sparse("folders", &ContentMove::folders), sparse("dashboards", &ContentMove::dashboards)};
+
+/// Users, service accounts, API keys and the anonymous role.
+struct AffectedCallers
+{
+    qint64 count = 0;
+    std::vector<QString> names{}; // the first ten; none unless the caller may read all permissions that are involved
+};
+template<>
+inline constexpr auto members<AffectedCallers> =
+    MemberList{member("count", &AffectedCallers::count), sparse("names", &AffectedCallers::names)};
+
+/// Whose permission on at least one of the moved objects would change.
+struct MovePreview
+{
+    AffectedCallers gain, raised, lowered; // those who gain access have none now, and those who lose it count as lowered
+    bool opensToAnonymous = false;
+};
+template<>
+inline constexpr auto members<MovePreview> =
+    MemberList{member("gain", &MovePreview::gain), member("raised", &MovePreview::raised), member("lowered", &MovePreview::lowered),
+               member("opensToAnonymous", &MovePreview::opensToAnonymous)};
+
 } // namespace mdash

@@ -46,7 +46,7 @@ int main(int count, char *arguments[])
         qFatal("usage: mdash_write_types FILE");
     TypeScript types;
     types.add<OrganisationPage, OrganisationAccess, AccessExplanation, DependantsReport>();
-    types.add<SessionPage, GrantedAccess, Audience, Offboarding, OffboardingRequest>();
+    types.add<SessionPage, GrantedAccess, Audience, ContentMove, MovePreview, Offboarding, OffboardingRequest>();
     types.add<TeamRoster, SessionCount, TeamGrant, OnboardingStatus>();
     types.add<ClusterReport, EventList, UserPage, ProfileReport, ContentHit, DashboardReport>();
     types.add<RuleListPage, RuleForm, RuleVersionList, RuleTrash, BulkEditOutcome, LegacyImportOutcome>();

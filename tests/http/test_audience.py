@@ -1,4 +1,5 @@
 """Who can see a folder or dashboard. MD_AUDIENCE_SEEDS sets the number of random sequences."""
+import collections
 import csv
 import io
 import os
@@ -229,3 +230,34 @@ def test_the_public_links_of_library_panels_agree_with_what_visitors_get(admin):
             assert {name for kind, name in audience(admin, f"folders/{folder}") if kind == "publicLink"} == expected
             counts.add(len(expected))
     assert counts == {0, 1, 2}
+
+
+def test_the_preview_of_a_move_agrees_with_the_move(admin):
+    org, ranks, seen = RandomOrganisation(admin, 100), ["", "View", "Edit", "Admin"], set()
+
+    def permissions(uid):
+        return collections.Counter({key: ranks.index(entry[0]) for key, entry in audience(admin, org.path(uid)).items()})
+    for _ in range(40):
+        org.change()
+        request = org.move()
+        uid = request[2]["dashboard"]["uid"] if "dashboard" in request[2] else request[1].split("/")[1]
+        preview = admin("POST", "content/move/preview", {"folderUid": org.parents[uid], org.path(uid).split("/")[0]: [uid]})
+        before = permissions(uid)
+        admin(*request)
+        after = permissions(uid)
+        expected = {"gain": [key for key in after - before if not before[key]], "raised": [key for key in after - before if before[key]],
+                    "lowered": list(before - after)}
+        assert preview["opensToAnonymous"] == (("anonymous", "Viewer") in expected["gain"])
+        for change, keys in expected.items():
+            assert preview[change]["count"] == len(keys)
+            assert set(preview[change].get("names", [])) <= {name for _, name in keys}
+        seen |= {change for change, keys in expected.items() if keys}
+    assert seen >= {"gain", "lowered"}
+
+
+def test_the_preview_of_a_move_has_names_only_for_admins(admin, salaries):
+    path, move, editor = "content/move/preview", {"folderUid": "", "dashboards": ["pay"]}, Client(admin.node, "editor")
+    assert "viewer" in admin("POST", path, move)["gain"]["names"]
+    assert editor("POST", path, move)["gain"] == {"count": admin("POST", path, move)["gain"]["count"]}
+    editor("POST", path, move | {"folderUid": "salaries"}, status=403)
+    assert "got 1001" in admin("POST", path, move | {"dashboards": ["pay"] * 1001}, status=400)["message"]

@@ -90,6 +90,16 @@ std::vector<Grantee> AudienceBuilder::granteesOf(const PossibleCaller &caller) c
     return grantees;
 }
 
+CallerRights AudienceBuilder::rightsOf(const PossibleCaller &caller) const
+{
+    std::vector<AppliedGrant> grants;
+    for (const Grantee &grantee : granteesOf(caller)) {
+        if (const auto found = m_granted.find(grantee); found != m_granted.end())
+            std::ranges::copy(found->second.grants, std::back_inserter(grants));
+    }
+    return {caller.role, grants};
+}
+
 void AudienceBuilder::addCaller(PossibleCaller caller)
 {
     Granted all;
@@ -97,12 +107,11 @@ void AudienceBuilder::addCaller(PossibleCaller caller)
         const auto found = m_granted.find(grantee);
         if (found == m_granted.end())
             continue;
-        std::ranges::copy(found->second.grants, std::back_inserter(all.grants));
         std::ranges::copy(found->second.contents, std::back_inserter(all.contents));
         if (grantee.role <= caller.role)
             std::ranges::copy(found->second.reasons, std::back_inserter(all.reasons));
     }
-    const CallerRights rights(caller.role, all.grants);
+    const CallerRights rights = rightsOf(caller);
     const auto isVisible = [&](const SecuredObject &object) { return rights.allows(object, Right::View); };
     if (!isVisible(m_object) && std::ranges::none_of(all.contents, isVisible))
         return;

@@ -23,6 +23,7 @@ public:
     /// Does nothing for a caller who has no access.
     void addCaller(PossibleCaller caller);
     void addShares(DashboardShares shares);
+    [[nodiscard]] CallerRights rightsOf(const PossibleCaller &caller) const;
     [[nodiscard]] Audience take() { return std::move(m_audience); }
 
 private:

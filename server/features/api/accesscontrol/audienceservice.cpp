@@ -3,12 +3,43 @@
 #include "base/try.h"
 #include "features/api/accesscontrol/audiencebuilder.h"
 
+#include <set>
+
+using namespace Qt::Literals::StringLiterals;
+
 namespace mdash {
 namespace {
 
 const ReferenceTargets::ById &targetsOfKind(const ReferenceTargets &targets, SecuredObject::Kind kind)
 {
     return targets.of(kind == SecuredObject::Kind::Folder ? Referent::Folder : Referent::Dashboard);
+}
+
+/// What PermissionsService::keepRoles() will store. It changes nothing in the folder's present place.
+void addKeptRoles(AudienceBuilder &builder, const SecuredObject &folder)
+{
+    for (const OrgRole role : {OrgRole::Viewer, OrgRole::Editor}) {
+        const Right right = builder.rightsOf({.role = role}).on(folder);
+        builder.addGrant({.grantee = {.role = role}, .right = right, .holderKind = folder.kind, .holderId = folder.id});
+    }
+}
+
+using MovedObjects = std::vector<std::pair<SecuredObject, SecuredObject>>; // before and after
+
+void addToPreview(MovePreview &preview, const MovedObjects &moved, const CallerRights &rights, const AudienceMember &caller,
+                  std::size_t maxNames)
+{
+    std::set<AffectedCallers *> groups;
+    for (const auto &[from, to] : moved) {
+        if (const Right before = rights.on(from), after = rights.on(to); before != after)
+            groups.insert(before == Right::None ? &preview.gain : before < after ? &preview.raised : &preview.lowered);
+    }
+    preview.opensToAnonymous |= caller.kind == "anonymous"_L1 && groups.contains(&preview.gain);
+    for (AffectedCallers *group : groups) {
+        ++group->count;
+        if (group->names.size() < maxNames)
+            group->names.push_back(caller.name);
+    }
 }
 
 } // namespace
@@ -24,7 +55,7 @@ Result<void> AudienceService::addContentGrants(AudienceBuilder &builder, const S
     std::map<std::pair<Grantee, Right>, Summary> summaries;
     const auto summarise = [&](const ObjectGrant &grant) {
         const bool isOwn = grant.holderKind == folder.kind && grant.holderId == folder.id;
-        if (isOwn || !targetsOfKind(targets, grant.holderKind).contains(grant.holderId))
+        if (isOwn || grant.right == Right::None || !targetsOfKind(targets, grant.holderKind).contains(grant.holderId))
             return;
         Summary &summary = summaries[{grant.grantee, grant.right}];
         if (++summary.count == 1 || grant.id < summary.oldest.id)
@@ -66,6 +97,38 @@ Result<Audience> AudienceService::of(const Principal &caller, const SecuredObjec
     Audience audience = builder.take();
     audience.title = title;
     return audience;
+}
+
+Result<MovePreview> AudienceService::previewMove(OrgId orgId, const std::vector<SecuredObject> &objects,
+                                                 const std::vector<FolderId> &destination, bool showsNames)
+{
+    MovedObjects moved;
+    std::set<std::pair<SecuredObject::Kind, qint64>> holders;
+    for (const SecuredObject &object : objects) {
+        moved.emplace_back(object, SecuredObject{object.kind, object.id, destination});
+        holders.emplace(object.kind, object.id);
+        for (const auto *folders : {&object.folders, &destination}) {
+            for (const FolderId folder : *folders)
+                holders.emplace(SecuredObject::Kind::Folder, folder.value);
+        }
+    }
+    const auto teams = TRY(m_lists.rosters(orgId));
+    AudienceBuilder builder({}, teams);
+    TRY(m_lists.forEachGrant(orgId, [&](const ObjectGrant &grant) {
+        if (holders.contains({grant.holderKind, grant.holderId}))
+            builder.addGrant(grant);
+    }));
+    for (const SecuredObject &object : objects) {
+        if (destination.empty() && object.kind == SecuredObject::Kind::Folder)
+            addKeptRoles(builder, object);
+    }
+    MovePreview preview;
+    for (const References::FindCallers &find : m_references.callers()) {
+        const std::vector<PossibleCaller> callers = TRY(find(orgId));
+        for (const PossibleCaller &each : callers)
+            addToPreview(preview, moved, builder.rightsOf(each), each.shown, showsNames ? 10 : 0);
+    }
+    return preview;
 }
 
 } // namespace mdash

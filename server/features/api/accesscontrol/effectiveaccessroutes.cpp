@@ -59,14 +59,16 @@ void EffectiveAccessRoutes::declare(Router &router)
                 Access::to("dashboards.permissions:read|folders.permissions:read"), 0, handler(this, &EffectiveAccessRoutes::explain)});
     router.add({Method::Get, "/api/access-control/:resource/:id/teams/:teamId",
                 Access::to("dashboards.permissions:read|folders.permissions:read"), 0, handler(this, &EffectiveAccessRoutes::explainTeam)});
+    router.add({Method::Post, "/api/content/move/preview", Access::to("dashboards:write|folders:write"), Effect::reads(), 256_KiB,
+                handler(this, &EffectiveAccessRoutes::previewMove)});
     router.add({Method::Get, "/api/org/access", Access::to("orgs:read"), 0, handler(this, &EffectiveAccessRoutes::ofViewers)});
     router.add({Method::Put, "/api/org/access", Access::to("orgs:write"), Effect::writes({"organisation", {}, "/api/org/access"}), 1_KiB,
                 handler(this, &EffectiveAccessRoutes::setOfViewers)});
 }
 
-Result<EffectiveAccessRoutes::Subject> EffectiveAccessRoutes::subjectOf(const Request &request, const Principal &caller)
+Result<EffectiveAccessRoutes::Subject> EffectiveAccessRoutes::subjectOf(const QString &resource, const QString &uid,
+                                                                        const Principal &caller)
 {
-    const QString resource = request.param("resource"), uid = request.param("id");
     if (resource == "folders"_L1) {
         return m_folders.get(caller, uid).map([](const FolderView &view) {
             return Subject{SecuredObject::folder(view.folder.id, idsOf(view.parents)), view.parents};
@@ -81,7 +83,7 @@ Result<EffectiveAccessRoutes::Subject> EffectiveAccessRoutes::subjectOf(const Re
 
 Result<EffectiveAccessRoutes::Subject> EffectiveAccessRoutes::administrated(const Request &request, const Principal &caller)
 {
-    const Subject subject = TRY(subjectOf(request, caller));
+    const Subject subject = TRY(subjectOf(request.param("resource"), request.param("id"), caller));
     const QString action = request.param("resource") + u".permissions:read"_s;
     return m_permissions.require(caller, subject.secured, Right::Admin, action).map([&] { return subject; });
 }
@@ -100,6 +102,40 @@ Result<Response> EffectiveAccessRoutes::audience(const Request &request, const P
     response.contentType = "text/csv; charset=utf-8";
     response.header("Content-Disposition", R"(attachment; filename="access.csv")");
     return response;
+}
+
+Result<Response> EffectiveAccessRoutes::previewMove(const Request &request, const Principal &caller)
+{
+    constexpr std::size_t maxObjects = 1'000;
+    const JsonDocument document = TRY(request.json());
+    const ContentMove move = TRY(readBody<ContentMove>(document.root()));
+    if (const std::size_t count = move.folders.size() + move.dashboards.size(); count > maxObjects)
+        return fail(ErrorCode::InvalidInput,
+                    userText("audience.tooManyMoved", u"expected at most %1 folders and dashboards, got %2"_s, maxObjects, count));
+    bool showsNames = true;
+    const auto editable = [&](const QString &resource, const QString &uid) -> Result<SecuredObject> {
+        const Subject subject = TRY(subjectOf(resource, uid, caller));
+        if (!m_permissions.require(caller, subject.secured, Right::Admin, resource + u".permissions:read"_s)) {
+            showsNames = false;
+            TRY(m_permissions.require(caller, subject.secured, Right::Edit, resource + u":write"_s));
+        }
+        return subject.secured;
+    };
+    std::vector<SecuredObject> objects;
+    for (const auto &[resource, uids] : {std::pair(u"folders"_s, move.folders), std::pair(u"dashboards"_s, move.dashboards)}) {
+        for (const QString &uid : uids) {
+            SecuredObject object = TRY(editable(resource, uid));
+            objects.push_back(std::move(object));
+        }
+    }
+    std::vector<FolderId> destination;
+    if (!move.folderUid.isEmpty()) {
+        const SecuredObject folder = TRY(editable(u"folders"_s, move.folderUid));
+        destination = folder.folders;
+        destination.push_back(FolderId{folder.id});
+    }
+    const MovePreview preview = TRY(m_audiences.previewMove(caller.orgId, objects, destination, showsNames));
+    return Response::json(jsonOf(preview));
 }
 
 Result<Response> EffectiveAccessRoutes::explainTeam(const Request &request, const Principal &caller)

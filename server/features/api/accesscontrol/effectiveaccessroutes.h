@@ -26,10 +26,11 @@ private:
         SecuredObject secured;
         std::vector<FolderEntry> folders; // its ancestors
     };
-    Result<Subject> subjectOf(const Request &request, const Principal &caller);
+    Result<Subject> subjectOf(const QString &resource, const QString &uid, const Principal &caller);
     /// Fails unless the caller may read the object's permissions.
     Result<Subject> administrated(const Request &request, const Principal &caller);
     Result<Response> audience(const Request &request, const Principal &caller);
+    Result<Response> previewMove(const Request &request, const Principal &caller);
     Result<Response> explainTeam(const Request &request, const Principal &caller);
     Result<Response> explain(const Request &request, const Principal &caller);
     Result<Response> explanation(const Subject &subject, const User &user, const Principal &asUser);

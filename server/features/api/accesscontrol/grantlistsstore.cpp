@@ -36,7 +36,7 @@ Result<std::vector<TeamGrant>> GrantListsStore::grantsOf(OrgId orgId, TeamId tea
 Result<void> GrantListsStore::forEachGrant(OrgId orgId, const std::function<void(const ObjectGrant &)> &read)
 {
     const QString sql = u"SELECT id, user_id, team_id, role, granted, kind, object_id FROM object_grant"
-                        " WHERE org_id = ? AND granted > 0 AND kind IN ('folder', 'dashboard')"_s;
+                        " WHERE org_id = ? AND kind IN ('folder', 'dashboard')"_s;
     return m_database.forEach(sql, {orgId}, [&](const Row &row) {
         read({.id = row.integer(0),
               .grantee = {row.id<UserId>(1), row.id<TeamId>(2), parseRole(row.text(3)).value_or(OrgRole::None)},

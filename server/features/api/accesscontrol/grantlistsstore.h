@@ -16,7 +16,7 @@ public:
     [[nodiscard]] Result<std::vector<TeamRoster>> rosters(OrgId orgId);
     /// Folder grants come first. Sorted by title.
     [[nodiscard]] Result<std::vector<TeamGrant>> grantsOf(OrgId orgId, TeamId teamId);
-    /// Reads every grant that gives access to a folder or dashboard, without names.
+    /// Reads every grant on a folder or dashboard, without names. One with Right::None removes the default of a role.
     Result<void> forEachGrant(OrgId orgId, const std::function<void(const ObjectGrant &)> &read);
 
 private:
