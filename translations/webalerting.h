@@ -224,6 +224,8 @@ qtTrId("alerting.why");
 qtTrId("alerting.triesOf");
 //% "Waits (%1 in total)"
 qtTrId("alerting.waits");
+//% "Waits by cause"
+qtTrId("alerting.waitTotals");
 //% "No attempt was made."
 qtTrId("alerting.noTries");
 //% "Delivered"

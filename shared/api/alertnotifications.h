@@ -122,6 +122,18 @@ inline constexpr auto members<NotificationWait> =
     MemberList{member("from", &NotificationWait::from), member("to", &NotificationWait::to), member("reason", &NotificationWait::reason),
                member("message", &NotificationWait::message)};
 
+/// The sum of a notification's waits that have one cause.
+struct WaitTotal
+{
+    qint64 durationMs = 0;
+    QString reason;
+    UserText message;
+    friend bool operator==(const WaitTotal &, const WaitTotal &) = default;
+};
+template<>
+inline constexpr auto members<WaitTotal> =
+    MemberList{member("durationMs", &WaitTotal::durationMs), member("reason", &WaitTotal::reason), member("message", &WaitTotal::message)};
+
 /// Everything that is known about one notification.
 struct NotificationDetails
 {
@@ -134,6 +146,7 @@ struct NotificationDetails
     UserText retryRejection{}; // in state dead or unknown: why a retry would be rejected now
     std::vector<NotificationWait> waits{}; // each starts where the one before it ends; the last ends at the delivery, failure or present
     std::map<QString, QString> waitingAlert{}; // labels of the alert that `waits` follows; empty if they start at the creation
+    std::vector<WaitTotal> waitTotals{}; // the longest first
     friend bool operator==(const NotificationDetails &, const NotificationDetails &) = default;
 };
 template<>
@@ -145,7 +158,8 @@ inline constexpr auto members<NotificationDetails> = MemberList{member("notifica
                                                                 sparse("alerts", &NotificationDetails::alerts),
                                                                 sparse("retryRefusal", &NotificationDetails::retryRejection),
                                                                 sparse("waits", &NotificationDetails::waits),
-                                                                sparse("waitingAlert", &NotificationDetails::waitingAlert)};
+                                                                sparse("waitingAlert", &NotificationDetails::waitingAlert),
+                                                                sparse("waitTotals", &NotificationDetails::waitTotals)};
 
 /// A user's manual resolution of a notification whose delivery status is unknown.
 struct NotificationResolution

@@ -28,6 +28,10 @@ def waits_of(scenario, name, api=None, count=1):
     """Returns the waits by reason, after checking that they lead to the delivery without a gap."""
     details = (api or scenario.api)("GET", f"{NOTIFICATIONS}/{sent(scenario, name, count)['nkey']}").json()
     waits = details["waits"]
+    totals = [(each["durationMs"], each["message"]) for each in details["waitTotals"]]
+    assert totals == sorted(totals, key=lambda each: -each[0])
+    assert set(totals) == {(sum(each["to"] - each["from"] for each in waits if each["message"] == one["message"]), one["message"])
+                           for one in waits}
     assert [each["to"] for each in waits] == [each["from"] for each in waits[1:]] + [details["attempts"][-1]["endedAt"]]
     assert all(each["from"] < each["to"] for each in waits)
     return {each["reason"]: each for each in reversed(waits)}

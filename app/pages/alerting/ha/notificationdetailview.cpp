@@ -101,16 +101,16 @@ void NotificationDetailView::showMessage(const NotificationDetails &message)
     if (entry.idempotencyKey.isEmpty())
         return m_pane->clear();
     const bool showsRejection = entry.kind != "test"_L1 && !m_message.retryRejection.isEmpty();
-    m_pane->setDetail(notifiedRulesText(entry),
-                      {{tr("Result"), deliveryStatusCell(entry)},
-                       {tr("Waited"), totalWaitCell(m_message)},
-                       {tr("Longest wait"), longestWaitCell(m_message)},
-                       {tr("Kind"), notificationKindCell(entry.kind)},
-                       {tr("Contact point"), {entry.receiver, {}}},
-                       {tr("Integration"), {integrationText(entry), {}}},
-                       {tr("Title"), {entry.title, {}}},
-                       {tr("Attempts"), alertCountCell(entry.attempts)},
-                       {tr("Cannot retry"), {showsRejection ? serverText(m_message.retryRejection) : QString(), {}}}});
+    std::vector<Fact> facts{{tr("Result"), deliveryStatusCell(entry)},
+                            {tr("Waited"), totalWaitCell(m_message)},
+                            {tr("Kind"), notificationKindCell(entry.kind)},
+                            {tr("Contact point"), {entry.receiver, {}}},
+                            {tr("Integration"), {integrationText(entry), {}}},
+                            {tr("Title"), {entry.title, {}}},
+                            {tr("Attempts"), alertCountCell(entry.attempts)},
+                            {tr("Cannot retry"), {showsRejection ? serverText(m_message.retryRejection) : QString(), {}}}};
+    std::ranges::move(waitTotalFacts(m_message), std::inserter(facts, facts.begin() + 2));
+    m_pane->setDetail(notifiedRulesText(entry), facts);
     QStringList messages;
     std::ranges::transform(m_message.explanation, std::back_inserter(messages), serverText);
     m_messages->setText(messages.join(u' '));

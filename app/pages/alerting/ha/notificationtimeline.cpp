@@ -113,13 +113,15 @@ Cell totalWaitCell(const NotificationDetails &message)
     return {message.waits.empty() ? QString() : waitText(message.waits.back().to - message.waits.front().from), {}};
 }
 
-Cell longestWaitCell(const NotificationDetails &message)
+std::vector<Fact> waitTotalFacts(const NotificationDetails &message)
 {
-    std::map<QString, NotificationWait> totals; // by cause; each begins at 0
-    for (const NotificationWait &wait : message.waits)
-        totals.try_emplace(wait.message, NotificationWait{0, 0, wait.reason, wait.message}).first->second.to += wait.to - wait.from;
-    return totals.empty() ? Cell()
-                          : waitCell(std::ranges::max_element(totals, {}, [](const auto &each) { return each.second.to; })->second);
+    std::vector<Fact> facts;
+    for (const auto &[duration, reason, text] : message.waitTotals) {
+        if (duration < message.waitTotals.front().durationMs / 5) // the timeline has these
+            break;
+        facts.push_back({facts.empty() ? TimelineTexts::tr("By cause") : QString(), waitCell({0, duration, reason, text})});
+    }
+    return facts;
 }
 
 } // namespace mdash::console

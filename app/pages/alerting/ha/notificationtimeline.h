@@ -9,6 +9,6 @@ namespace mdash::console {
 [[nodiscard]] std::vector<Fact> notificationTimeline(const NotificationDetails &message, std::size_t maxAttempts);
 /// Both are empty if the node reports no waits.
 [[nodiscard]] Cell totalWaitCell(const NotificationDetails &message);
-[[nodiscard]] Cell longestWaitCell(const NotificationDetails &message);
+[[nodiscard]] std::vector<Fact> waitTotalFacts(const NotificationDetails &message);
 
 } // namespace mdash::console

@@ -65,7 +65,8 @@ void AlertHistoryWorker::declare(Router &router)
     router.add({Method::Get, "/api/alerting/explain", read, 0, handler(this, &AlertHistoryWorker::explain)}, OnCopy::Never);
     router.add({Method::Get, "/api/alerting/as-of", read, 0, handler(this, &AlertHistoryWorker::asOf)}, OnCopy::Never);
     router.add({Method::Post, "/api/alerting/acknowledge", Access::to("alert.instances:write|alert.rules:write"),
-                Effect::command("silence"), 16_KiB, handler(this, &AlertHistoryWorker::acknowledge)},
+                Effect::command("silence").worded(userText("auditAction.acknowledgedAlert", u"{actor} acknowledged an alert"_s)), 16_KiB,
+                handler(this, &AlertHistoryWorker::acknowledge)},
                OnCopy::Silences);
 }
 

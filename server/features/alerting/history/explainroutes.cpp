@@ -96,6 +96,7 @@ Result<void> AlertHistoryWorker::addWaits(const Principal &caller, NotificationD
     for (NotificationPast::Source &source : past.sources)
         source.isReadable = visible.has(source.instance);
     details.waits = waitsOf(details, past);
+    details.waitTotals = totalsByCause(details.waits);
     if (past.change)
         details.waitingAlert = notifiedLabelsOf(past.change->instance);
     return {};

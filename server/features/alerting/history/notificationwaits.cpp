@@ -262,4 +262,15 @@ std::vector<NotificationWait> waitsOf(const NotificationDetails &details, const 
     return waits;
 }
 
+std::vector<WaitTotal> totalsByCause(const std::vector<NotificationWait> &waits)
+{
+    std::map<QString, WaitTotal> byMessage;
+    for (const NotificationWait &wait : waits)
+        byMessage.try_emplace(wait.message, WaitTotal{0, wait.reason, wait.message}).first->second.durationMs += wait.to - wait.from;
+    std::vector<WaitTotal> totals;
+    std::ranges::transform(byMessage, std::back_inserter(totals), [](const auto &each) { return each.second; });
+    std::ranges::stable_sort(totals, std::greater(), &WaitTotal::durationMs);
+    return totals;
+}
+
 } // namespace mdash

@@ -178,6 +178,7 @@ const detailsDecoder = object({
   alerts: listOf(object({ labels, startsAt: number, resolvedAt: optional(number) })),
   retryRefusal: textOrEmpty,
   waits: listOf(object({ from: number, to: number, reason: string, message: string })),
+  waitTotals: listOf(object({ durationMs: number, reason: string, message: string })),
   waitingAlert: withDefault(labels, {}),
 } satisfies Reads<NotificationDetails>)
 const decisionDecoder = object({

@@ -64,6 +64,7 @@ function LoadedNotification({
   explanation,
   waits,
   waitingAlert,
+  waitTotals,
   alerts,
   retryRefusal,
   payload,
@@ -88,6 +89,7 @@ function LoadedNotification({
           <li key={line}>{line}</li>
         ))}
       </ul>
+      {waitTotals.length > 0 && waitTotals.length < waits.length && <WaitTotals waitTotals={waitTotals} />}
       {waits.length > 0 && <Waits {...{ waits, waitingAlert }} />}
       <h3 class="alert-heading">{t('alerting.triesOf')}</h3>
       {attempts.length === 0 ? <p class="card-body soft">{t('alerting.noTries')}</p> : <Attempts attempts={attempts} />}
@@ -136,6 +138,21 @@ function FailureActions({
         )}
       </p>
       {(retryBlockedReason || isUnknown) && <p class="soft caption">{retryBlockedReason ?? t('alerting.retryMayDuplicate')}</p>}
+    </>
+  )
+}
+
+function WaitTotals({ waitTotals }: Pick<NotificationDetail, 'waitTotals'>): JSX.Element {
+  return (
+    <>
+      <h3 class="alert-heading">{t('alerting.waitTotals')}</h3>
+      <ol class="alert-reasons">
+        {waitTotals.map(({ durationMs, message }) => (
+          <li key={message}>
+            <b class="strong">{lengthText(durationMs)}</b> {message}
+          </li>
+        ))}
+      </ol>
     </>
   )
 }
