@@ -19,6 +19,17 @@ inline constexpr auto members<AffectedObject> =
     MemberList{member("kind", &AffectedObject::kind), member("object", &AffectedObject::object), member("name", &AffectedObject::name),
                member("change", &AffectedObject::change)};
 
+/// A sentence about an event. Clients replace {actor}, {name}, {related}, {old} and {new}, and {object} by the object's kind and name.
+struct AuditWording
+{
+    UserText text;
+    QString field = {}, oldValue = {}, newValue = {};
+};
+
+template<>
+inline constexpr auto members<AuditWording> = MemberList{member("text", &AuditWording::text), sparse("field", &AuditWording::field),
+                                                         sparse("old", &AuditWording::oldValue), sparse("new", &AuditWording::newValue)};
+
 /// One write or attempted write.
 struct AuditEvent
 {
@@ -44,6 +55,7 @@ struct AuditEvent
     QString orgName = {}; // the current name; empty if the organisation was deleted
     std::vector<AffectedObject> affected = {}; // a page has the first 100, starting with those that match its filter
     qint64 affectedCount = 0;
+    std::optional<AuditWording> wording = {}; // not stored or exported
 };
 template<>
 inline constexpr auto members<AuditEvent> = MemberList{member("id", &AuditEvent::id),
@@ -68,7 +80,8 @@ inline constexpr auto members<AuditEvent> = MemberList{member("id", &AuditEvent:
                                                        sparse("relatedName", &AuditEvent::relatedName),
                                                        sparse("orgName", &AuditEvent::orgName),
                                                        sparse("affected", &AuditEvent::affected),
-                                                       sparse("affectedCount", &AuditEvent::affectedCount)};
+                                                       sparse("affectedCount", &AuditEvent::affectedCount),
+                                                       sparse("wording", &AuditEvent::wording)};
 
 /// GET /api/audit, newest first.
 struct AuditPage

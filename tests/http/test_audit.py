@@ -145,6 +145,7 @@ def test_the_log_is_paged_filtered_and_exported_in_full(admin):
     rest = admin("GET", "/api/audit", params={"object": "often", "next": first["next"]}).json()
     assert [one["after"]["version"] for one in first["events"] + rest["events"]] == list(range(520, 0, -1)) and rest["next"] == 0
     assert events(admin, object="often", to=begin["time"] - 1) == [] and events(admin, object="often", **{"from": begin["time"]})
+    assert all(each.pop("wording") for each in first["events"] + rest["events"])
     assert admin("GET", "/api/audit/export", params={"object": "often"}).json() == first["events"] + rest["events"]
     assert admin("GET", "/api/audit/export", params={"object": "nothing"}).json() == []
     assert len(admin("GET", "/api/audit/export", params={"object": "often", "format": "csv"}).text.splitlines()) == 521

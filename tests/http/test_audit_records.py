@@ -164,3 +164,36 @@ def test_repeated_header_lines_are_one_list(api):
         send_lines(api, "DELETE", "/api/folders/absent", *(f"X-Forwarded-For: {line}" for line in lines))
         assert events(api, object="absent")[0]["address"] == "198.51.100.7"
     assert send_lines(api, "POST", "/api/folders", "Content-Encoding: identity", "Content-Encoding: gzip").status == 415
+
+
+@on_sqlite
+def test_an_event_is_worded_as_its_route_declares(api):
+    user = write(api, "POST", "/api/admin/users", {"login": "night-shift", "password": "a-long-password"})["id"]
+    team = write(api, "POST", "/api/teams", {"name": "sre"})["teamId"]
+    write(api, "POST", "/api/folders", {"uid": "outer", "title": "Outer"})
+    folder = write(api, "POST", "/api/folders", {"uid": "inner", "title": "Inner"})["id"]
+    save = "POST /api/dashboards/db", {"overwrite": True, "dashboard": {"uid": "latency", "title": "Latency"}}
+    for request, body, sentence in [
+        (f"PATCH /api/orgs/1/users/{user}", {"role": "Editor"}, "changed the role of night-shift from Viewer to Editor"),
+        (f"PUT /api/admin/users/{user}/permissions", {"isGrafanaAdmin": True}, "made night-shift a server administrator"),
+        (f"POST /api/admin/users/{user}/disable", {}, "disabled night-shift"),
+        (f"POST /api/teams/{team}/members", {"userId": user}, "added night-shift to the team sre"),
+        (f"DELETE /api/teams/{team}/members/{user}", None, "removed night-shift from the team sre"),
+        (f"DELETE /api/teams/{team}/members/{user}", None, "tried to change sre"),
+        (f"PUT /api/teams/{team}", {"name": "ops"}, "renamed sre to ops"),
+        (f"PUT /api/teams/{team}", {"name": "ops", "email": "a@example.com"}, "changed ops"),
+        (f"DELETE /api/teams/{team}", None, "deleted ops"),
+        (f"DELETE /api/org/users/{user}", None, "removed night-shift from the organisation Main Org."),
+        (*save, "created Latency"),
+        (*save, "saved Latency as version 2"),
+        ("POST /api/folders/inner/move", {"parentUid": "outer"}, "moved Inner into the folder Outer"),
+        ("POST /api/folders/inner/move", {"parentUid": ""}, "moved Inner to the top level"),
+        ("DELETE /api/folders/inner", None, "deleted Inner"),
+        (f"POST /api/trash/folders/{folder}/restore", {}, "restored Inner from the trash"),
+        (f"POST {PROVISIONING}/contact-points", {"name": "Mail", "type": "email", "settings": {"addresses": "a@b.org"}}, "created Mail"),
+        ("POST /login", {"user": "admin", "password": "wrong"}, "tried to sign in"),
+    ]:
+        api.send(*request.split(), body)
+        event = events(api)[0]
+        name, wording = event.get("objectName"), event["wording"]
+        assert wording["text"].format(actor="They", name=name, object=name, related=event.get("relatedName"), **wording) == "They " + sentence

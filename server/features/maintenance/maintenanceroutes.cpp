@@ -14,17 +14,28 @@ void MaintenanceWorker::declare(Router &router)
     using Self = MaintenanceWorker;
     const Access reads = Access::to("cluster:read"), writes = Access::to("cluster:write");
     router.add({Method::Get, "/api/cluster/checks", reads, 0, handler(this, &Self::checks)}, OnCopy::Never);
-    for (const Method method : {Method::Put, Method::Delete})
-        router.add({method, "/api/cluster/checks/:id/handled", writes, Effect::command("cluster-check", "id"), 4_KiB,
-                    handler(this, &Self::setHandled)});
+    const std::string handled = "/api/cluster/checks/:id/handled";
+    const Effect changesCheck = Effect::command("cluster-check", "id");
+    router.add({Method::Put, handled, writes,
+                changesCheck.worded(userText("auditAction.markedHandledElsewhere", u"{actor} marked {object} as handled elsewhere"_s)),
+                4_KiB, handler(this, &Self::setHandled)});
+    router.add({Method::Delete, handled, writes, changesCheck.worded(userText("auditAction.resumed", u"{actor} resumed {object}"_s)), 4_KiB,
+                handler(this, &Self::setHandled)});
     router.add(
-        {Method::Put, "/api/cluster/expected-nodes", writes, Effect::command("cluster"), 1_KiB, handler(this, &Self::setExpectedNodes)});
+        {Method::Put, "/api/cluster/expected-nodes", writes,
+         Effect::command("cluster").worded(userText("auditAction.setExpectedNumberNodes", u"{actor} set the expected number of nodes"_s)),
+         1_KiB, handler(this, &Self::setExpectedNodes)});
     router.add({Method::Get, "/api/cluster/tasks", reads, 0, handler(this, &Self::tasks)}, OnCopy::Never);
-    router.add({Method::Post, "/api/cluster/tasks/:id/cancel", writes, Effect::command("job", "id"), 1_KiB, handler(this, &Self::cancel)});
-    router.add({Method::Post, "/api/cluster/tasks/:id/confirm", Access::serverAdmin(), Effect::command("job", "id"), 1_KiB,
-                handler(this, &Self::confirm)});
+    router.add({Method::Post, "/api/cluster/tasks/:id/cancel", writes,
+                Effect::command("job", "id").worded(userText("auditAction.cancelled", u"{actor} cancelled {object}"_s)), 1_KiB,
+                handler(this, &Self::cancel)});
+    router.add(
+        {Method::Post, "/api/cluster/tasks/:id/confirm", Access::serverAdmin(),
+         Effect::command("job", "id").worded(userText("auditAction.confirmedBackupSaved", u"{actor} confirmed that a backup was saved"_s)),
+         1_KiB, handler(this, &Self::confirm)});
     m_restarts.declare(router);
-    router.add({Method::Post, "/api/admin/database/backup", Access::serverAdmin(), Effect::command("database"), 1_KiB,
+    router.add({Method::Post, "/api/admin/database/backup", Access::serverAdmin(),
+                Effect::command("database").worded(userText("auditAction.startedBackup", u"{actor} started a backup"_s)), 1_KiB,
                 handler(this, &Self::backUp)});
 }
 

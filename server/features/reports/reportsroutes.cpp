@@ -16,7 +16,9 @@ void ReportsRoutes::declare(Router &router)
     router.add({Method::Get, "/api/reports", reads, 0, handler(this, &ReportsRoutes::list)});
     router.add({Method::Post, "/api/reports", Access::to("reports:create"), changes, 256_KiB, handler(this, &ReportsRoutes::create)});
     router.add({Method::Get, "/api/reports/status", reads, 0, handler(this, &ReportsRoutes::status)});
-    router.add({Method::Post, "/api/reports/email", sends, Effect::command("report", "id"), 256_KiB, handler(this, &ReportsRoutes::send)});
+    router.add({Method::Post, "/api/reports/email", sends,
+                Effect::command("report", "id").worded(userText("auditAction.sent", u"{actor} sent {object}"_s)), 256_KiB,
+                handler(this, &ReportsRoutes::send)});
     router.add({Method::Post, "/api/reports/test-email", sends, changes, 256_KiB, handler(this, &ReportsRoutes::rejectTestMail)});
     router.add({Method::Get, "/api/reports/settings", reads, 0, handler(this, &ReportsRoutes::rejectBranding)});
     router.add({Method::Post, "/api/reports/settings", writes, changes, 16_KiB, handler(this, &ReportsRoutes::rejectBranding)});

@@ -9,7 +9,12 @@ Effect Effect::reads()
 
 Effect Effect::writes(AuditedObject object)
 {
-    Effect effect(Kind::Write);
+    return Effect(Kind::Write).withObject(std::move(object));
+}
+
+Effect Effect::withObject(AuditedObject object) const
+{
+    Effect effect = *this;
     effect.m_audited = std::make_shared<const AuditedObject>(std::move(object));
     return effect;
 }
@@ -37,6 +42,20 @@ Effect Effect::evenIfReadOnly() const
     Effect effect = *this;
     effect.m_isAllowedIfReadOnly = true;
     return effect;
+}
+
+Effect Effect::worded(UserText text, std::string field, std::optional<std::string> value) const
+{
+    AuditedObject object = *m_audited;
+    object.wordings.push_back({std::move(text), std::move(field), std::move(value)});
+    return withObject(std::move(object));
+}
+
+Effect Effect::wordedAttempt(UserText text) const
+{
+    AuditedObject object = *m_audited;
+    object.attempt = std::move(text);
+    return withObject(std::move(object));
 }
 
 bool Effect::isWrite(const Request &request, const Principal &caller) const

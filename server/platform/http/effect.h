@@ -19,6 +19,13 @@ struct AuditedObject
         SignOut, // nothing if the caller has no session
     };
 
+    struct Wording
+    {
+        UserText text; // see AuditWording
+        std::string field; // if set, it fits only if the write changed this field of the state
+        std::optional<std::string> value; // and to this value
+    };
+
     std::string kind;
     /// Space-separated names of the path parameters or response fields that identify the object. If the object itself has a field with the
     /// first name, that field wins, so an object has the same key on every route.
@@ -27,6 +34,8 @@ struct AuditedObject
     /// state is recorded.
     std::string shownAt{};
     Recording recording = Recording::State;
+    std::vector<Wording> wordings{}; // the first that fits an event describes it
+    UserText attempt{}; // describes a write that is not known to have succeeded; may be empty
 };
 
 /// Whether a route changes anything, here or in another system. Read-only sessions cannot write, whether or not the write is recorded.
@@ -49,6 +58,9 @@ public:
     [[nodiscard]] Effect unless(Predicate onlyReads) const;
     /// For writes that a read-only session needs to keep reading, to enable writes or to end.
     [[nodiscard]] Effect evenIfReadOnly() const;
+    /// Adds an AuditedObject::Wording. Without one, the log says that the object was created, changed or deleted.
+    [[nodiscard]] Effect worded(UserText text, std::string field = {}, std::optional<std::string> value = {}) const;
+    [[nodiscard]] Effect wordedAttempt(UserText text) const;
 
     [[nodiscard]] Kind kind() const { return m_kind; }
     [[nodiscard]] bool isWrite(const Request &request, const Principal &caller) const;
@@ -58,6 +70,7 @@ public:
 
 private:
     explicit Effect(Kind kind) : m_kind(kind) {}
+    [[nodiscard]] Effect withObject(AuditedObject object) const;
 
     Kind m_kind;
     bool m_isAllowedIfReadOnly = false;

@@ -30,7 +30,7 @@ function extractSourceTexts(): Message[] {
 function keepsPlaceholders({ source, translation }: Message): boolean {
   const forms = [translation].flat()
   return (
-    forms.every((form) => placeholdersOf(form, /%L?\d/g) === placeholdersOf(source, /%L?\d/g)) &&
+    forms.every((form) => placeholdersOf(form, /%L?\d|\{[a-z]+\}/g) === placeholdersOf(source, /%L?\d|\{[a-z]+\}/g)) &&
     placeholdersOf(forms.at(-1) ?? '', /%n/g) === placeholdersOf(source, /%n/g)
   )
 }

@@ -60,7 +60,7 @@ private Q_SLOTS:
         QVERIFY(AuditFilter{.to = u"soon"_s}.query().error().detail.startsWith(u"To is \"soon\", expected"_s));
     }
 
-    void affectedObjects_areListedAndTellARestoreFromACreation()
+    void affectedObjects_areListed()
     {
         const AuditEvent event{
             .actor = u"admin"_s,
@@ -71,68 +71,18 @@ private Q_SLOTS:
             .objectName = u"Shop"_s,
             .affected = {{u"folder"_s, u"f"_s, u"Shop"_s, u"restored"_s}, {u"alert-rule"_s, u"r"_s, u"Errors"_s, u"restored"_s}},
             .affectedCount = 3};
-        QCOMPARE(auditMessage(event), u"admin restored the folder Shop from the trash"_s);
         const auto facts = auditFacts(event);
         QCOMPARE(std::ranges::find(facts, u"Affected"_s, &std::pair<QString, Cell>::first)->second.text,
                  u"Restored: Shop (Folder)\nRestored: Errors (Alert rule)\n3 in total. The export lists them all."_s);
     }
 
-    void message_namesActorActionAndTarget_data()
+    void message_fillsTheWordingOnce()
     {
-        QTest::addColumn<QString>("event"); // result, kind, action, name, related name, before, after
-        QTest::addColumn<QString>("sentence");
-        const std::pair<const char *, const char *> cases[] = {
-            {R"(ok|user|PATCH /api/orgs/1/users/17|night-shift|Main|[{"role":"Viewer"}]|[{"role":"Editor"}])",
-             "admin changed the role of night-shift from Viewer to Editor"},
-            {"ok|user|POST /api/admin/users/17/disable|night-shift", "admin disabled the user night-shift"},
-            {"ok|user|DELETE /api/admin/users/17|100%2", "admin deleted the user 100%2"},
-            {"ok|user|DELETE /api/org/users/17|night-shift|Main", "admin removed night-shift from the organisation Main"},
-            {"ok|user|POST /api/admin/users|night-shift", "admin created the user night-shift"},
-            {"ok|team|POST /api/teams/17/members|sre|night-shift", "admin added night-shift to the team sre"},
-            {R"(ok|team|PUT /api/teams/17|sre|ops|{"name":"sre"}|{"name":"ops"})", "admin renamed the team sre to ops"},
-            {R"(ok|team|PUT /api/teams/17|sre||{"email":""}|{"email":"a@example.com"})", "admin changed the team sre"},
-            {"ok|node|POST /api/cluster/nodes/17/drain|node-1", "admin drained the node node-1"},
-            {"ok|node|POST /api/cluster/nodes/17/resume|node-1", "admin resumed the node node-1"},
-            {R"(ok|dashboard|POST /api/dashboards/db|Latency|||{"version":1})", "admin created the dashboard Latency"},
-            {R"(ok|dashboard|POST /api/dashboards/db|Latency||{"version":1}|{"version":2})",
-             "admin saved the dashboard Latency as version 2"},
-            {"ok|folder|POST /api/trash/folders/3/restore|Ops", "admin restored the folder Ops from the trash"},
-            {R"(ok|folder|POST /api/folders/17/move|Ops||{"parentUid":"a"}|{})", "admin moved the folder Ops to the top level"},
-            {R"(ok|contact-point|POST /api/v1/provisioning/contact-points|Mail||[]|[{}])", "admin created the contact point Mail"},
-            {"ok|alert-rule|POST /api/alerts/17/pause|Disk full", "admin changed the alert rule Disk full"},
-            {"ok|team|DELETE /api/teams/17", "admin deleted the team 17"},
-            {"failed|user|POST /api/admin/users/17/disable|night-shift", "admin tried to change the user night-shift"},
-            {"unknown|team|DELETE /api/teams/17|sre", "admin tried to delete the team sre"},
-            {"ok|session|sign in with ldap", "admin signed in with ldap"},
-            {"failed|session|sign in with oauth_github", "admin tried to sign in with github"},
-            {"ok|session|sign out with oauth_okta", "The provider okta ended a session of admin"},
-            {"ok|user|sync with ldap|ann", "The user ann was synced with ldap"},
-            {R"(ok|sso-settings|PUT /api/v1/sso-settings/okta|okta||{"name":"a"}|{"name":"b"})",
-             "admin changed the sign-in settings of okta"},
-            {"ok|sso-settings|DELETE /api/v1/sso-settings/okta|okta",
-             "admin reverted the sign-in settings of okta to the configuration file"},
-            {"ok|team|DELETE /api/teams/17/groups|sre", "admin removed an external group from the team sre"},
-            {"failed|session|POST /login", "admin tried to sign in"}};
-        for (const auto &[event, message] : cases)
-            QTest::newRow(message) << QString::fromUtf8(event) << QString::fromUtf8(message);
-    }
-    void message_namesActorActionAndTarget()
-    {
-        QFETCH(const QString, event);
-        const QStringList parts = event.split(u'|');
-        const auto state = [&parts](int at) {
-            return parts.value(at).isEmpty() ? std::nullopt : std::optional(RawJson{parts[at].toStdString()});
-        };
-        QTEST(auditMessage({.actor = u"admin"_s,
-                            .action = parts[2],
-                            .kind = parts[1],
-                            .object = u"17"_s,
-                            .result = parts[0],
-                            .before = state(5),
-                            .after = state(6),
-                            .objectName = parts.value(3),
-                            .relatedName = parts.value(4)}),
-              "sentence");
+        AuditEvent event{
+            .actor = u"admin"_s, .action = u"DELETE /api/teams/17/members/2"_s, .kind = u"team"_s, .objectName = u"{new} %1"_s};
+        QCOMPARE(auditMessage(event), u"admin: DELETE /api/teams/17/members/2 (the team {new} %1)"_s); // from a node of version 0.3.0
+        event.wording = AuditWording{u"{actor} changed {object} from {old} to {new}"_s, u"name"_s, {}, u"ops"_s};
+        QCOMPARE(auditMessage(event), u"admin changed the team {new} %1 from none to ops"_s);
     }
 
     void changeRows_listDifferencesAsText()

@@ -106,9 +106,14 @@ void SilencesRoutes::declare(Router &router)
     const std::string base = "/api/alertmanager/grafana/api/v2";
     const Effect changes = Effect::writes({"silence", "id silenceID", base + "/silence/:id"});
     router.add({Method::Get, base + "/silences", read, 1_KiB, handler(this, &SilencesRoutes::list)}, OnCopy::Silences);
-    router.add({Method::Post, base + "/silences", write, changes, 256_KiB, handler(this, &SilencesRoutes::put)}, OnCopy::Silences);
+    router.add({Method::Post, base + "/silences", write, changes.worded(userText("auditAction.saved", u"{actor} saved {object}"_s)),
+                256_KiB, handler(this, &SilencesRoutes::put)},
+               OnCopy::Silences);
     router.add({Method::Get, base + "/silence/:id", read, 1_KiB, handler(this, &SilencesRoutes::get)}, OnCopy::Silences);
-    router.add({Method::Delete, base + "/silence/:id", write, changes, 1_KiB, handler(this, &SilencesRoutes::expire)}, OnCopy::Silences);
+    router.add({Method::Delete, base + "/silence/:id", write,
+                changes.worded(userText("auditAction.expired", u"{actor} expired {object}"_s)), 1_KiB,
+                handler(this, &SilencesRoutes::expire)},
+               OnCopy::Silences);
 }
 
 Result<Response> SilencesRoutes::list(const Request &request, const Principal &caller)

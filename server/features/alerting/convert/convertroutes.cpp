@@ -138,7 +138,8 @@ void ConvertRoutes::declare(Router &router)
         for (const std::string &path : {all, oneNamespace, oneGroup})
             router.add({Method::Get, path, read, 1_KiB, handler(this, &ConvertRoutes::get)});
         for (const std::string &path : {all, oneNamespace})
-            router.add({Method::Post, path, write, changes, 16_MiB, handler(this, &ConvertRoutes::post)});
+            router.add({Method::Post, path, write, changes.worded(userText("auditAction.saved", u"{actor} saved {object}"_s)), 16_MiB,
+                        handler(this, &ConvertRoutes::post)});
         for (const std::string &path : {oneNamespace, oneGroup})
             router.add({Method::Delete, path, write, changes, 1_KiB, handler(this, &ConvertRoutes::remove)});
     }

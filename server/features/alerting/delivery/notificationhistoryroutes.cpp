@@ -31,14 +31,18 @@ void NotificationHistoryRoutes::declare(Router &router)
     router.add({Method::Get, "/api/alerting/notifications", reads, 0, handler(this, &NotificationHistoryRoutes::list)}, OnCopy::Never);
     router.add({Method::Get, "/api/alerting/notifications/:nkey", reads, 0, handler(this, &NotificationHistoryRoutes::read)},
                OnCopy::Never);
-    router.add({Method::Post, "/api/alerting/notifications/:nkey/settle", writes, changes, 1_KiB,
+    router.add({Method::Post, "/api/alerting/notifications/:nkey/settle", writes,
+                changes.worded(userText("auditAction.resolvedNotificationManually", u"{actor} resolved a notification manually"_s)), 1_KiB,
                 handler(this, &NotificationHistoryRoutes::resolve)});
-    router.add({Method::Post, "/api/alerting/notifications/:nkey/retry", writes, changes, 1_KiB,
+    router.add({Method::Post, "/api/alerting/notifications/:nkey/retry", writes,
+                changes.worded(userText("auditAction.retriedFailedNotification", u"{actor} retried a failed notification"_s)), 1_KiB,
                 handler(this, &NotificationHistoryRoutes::retry)});
-    router.add({Method::Post, "/api/alerting/notifications/:nkey/dismiss", writes, changes, 1_KiB,
+    router.add({Method::Post, "/api/alerting/notifications/:nkey/dismiss", writes,
+                changes.worded(userText("auditAction.dismissedFailedNotification", u"{actor} dismissed a failed notification"_s)), 1_KiB,
                 handler(this, &NotificationHistoryRoutes::dismiss)});
-    router.add({Method::Post, "/api/alerting/notifications/dismiss", writes, changes, 1_KiB,
-                handler(this, &NotificationHistoryRoutes::dismissAll)});
+    router.add({Method::Post, "/api/alerting/notifications/dismiss", writes,
+                changes.worded(userText("auditAction.dismissedFailedNotifications", u"{actor} dismissed the failed notifications"_s)),
+                1_KiB, handler(this, &NotificationHistoryRoutes::dismissAll)});
     router.add({Method::Get, "/api/alerting/groups", reads, 0, handler(this, &NotificationHistoryRoutes::groups)}, OnCopy::Never);
 }
 

@@ -79,14 +79,22 @@ void RuleEditorRoutes::declare(Router &router)
     router.add({Method::Get, rules + "/:uid/versions", read, 1_KiB, handler(this, &RuleEditorRoutes::versions)}, OnCopy::Never);
     router.add({Method::Get, "/api/ruler/grafana/api/v1/rule/:uid/versions", read, 1_KiB, handler(this, &RuleEditorRoutes::rulerVersions)},
                OnCopy::Never);
-    router.add({Method::Post, rules + "/:uid/restore", write, changes, 1_KiB, handler(this, &RuleEditorRoutes::restore)});
-    router.add({Method::Post, "/api/alerting/bulk-edit", write, Effect::command("alert-rule").unless(hasDryRunField), 1_MiB,
-                handler(this, &RuleEditorRoutes::editMany)});
+    router.add({Method::Post, rules + "/:uid/restore", write,
+                changes.worded(userText("auditAction.restoredEarlierVersion", u"{actor} restored {object} to an earlier version"_s)), 1_KiB,
+                handler(this, &RuleEditorRoutes::restore)});
+    router.add({Method::Post, "/api/alerting/bulk-edit", write,
+                Effect::command("alert-rule")
+                    .unless(hasDryRunField)
+                    .worded(userText("auditAction.changedSeveralAlertRules", u"{actor} changed several alert rules"_s)),
+                1_MiB, handler(this, &RuleEditorRoutes::editMany)});
     router.add({Method::Get, deleted, read, 1_KiB, handler(this, &RuleEditorRoutes::trash)});
-    router.add({Method::Post, deleted + "/:uid/restore", create, changes, 1_KiB, handler(this, &RuleEditorRoutes::undelete),
-                WithoutDatabase::Fails, "alert_rule"});
-    router.add(
-        {Method::Delete, deleted + "/:uid", erase, Effect::writes({"alert-rule", "uid"}), 1_KiB, handler(this, &RuleEditorRoutes::purge)});
+    router.add({Method::Post, deleted + "/:uid/restore", create,
+                changes.worded(userText("auditAction.restoredTrash", u"{actor} restored {object} from the trash"_s)), 1_KiB,
+                handler(this, &RuleEditorRoutes::undelete), WithoutDatabase::Fails, "alert_rule"});
+    router.add({Method::Delete, deleted + "/:uid", erase,
+                Effect::writes({"alert-rule", "uid"})
+                    .worded(userText("auditAction.permanentlyDeleted", u"{actor} permanently deleted {object}"_s)),
+                1_KiB, handler(this, &RuleEditorRoutes::purge)});
 }
 
 Result<Response> RuleEditorRoutes::formOf(const Principal &caller, const Result<AlertRule> &rule)

@@ -4,12 +4,17 @@
 #include "api/describedjson.h"
 #include "base/try.h"
 
+using namespace Qt::Literals::StringLiterals;
+
 namespace mdash {
 
 void AlertImportRoutes::declare(Router &router)
 {
     router.add({Method::Post, "/api/alerting/import", Access::to("alert.provisioning:write"),
-                Effect::writes({"alerting"}).unless(hasDryRunField), bodyLimit, handler(this, &AlertImportRoutes::post)});
+                Effect::writes({"alerting"})
+                    .unless(hasDryRunField)
+                    .worded(userText("auditAction.importedAlertRulesRouting", u"{actor} imported alert rules or their routing"_s)),
+                bodyLimit, handler(this, &AlertImportRoutes::post)});
 }
 
 Result<AlertImportRequest> AlertImportRoutes::read(const Request &request)

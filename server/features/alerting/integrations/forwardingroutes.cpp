@@ -21,7 +21,8 @@ void ForwardingRoutes::declare(Router &router)
     router.add({Method::Get, "/api/v1/ngalert/alertmanagers", read, 1_KiB, handler(this, &ForwardingRoutes::alertmanagers)});
     router.add({Method::Get, config, read, 1_KiB, handler(this, &ForwardingRoutes::getChoice)});
     router.add({Method::Post, config, write, changes, 16_KiB, handler(this, &ForwardingRoutes::setChoice)});
-    router.add({Method::Delete, config, write, changes, 1_KiB, handler(this, &ForwardingRoutes::removeChoice)});
+    router.add({Method::Delete, config, write, changes.worded(userText("auditAction.reset", u"{actor} reset {object}"_s)), 1_KiB,
+                handler(this, &ForwardingRoutes::removeChoice)});
 }
 
 Result<std::vector<AlertmanagerSource>> ForwardingRoutes::sourcesOf(OrgId orgId)

@@ -110,8 +110,10 @@ void LegacyAlertsRoutes::declare(Router &router)
                 handler(this, &LegacyAlertsRoutes::pause)});
     router.add({Method::Post, "/api/admin/pause-all-alerts", Access::serverAdmin(), Effect::command("alerting"), 1_KiB,
                 handler(this, &LegacyAlertsRoutes::pauseAll)});
-    router.add({Method::Post, "/api/alerting/legacy/import", write, Effect::writes({"alerting"}), 1_KiB,
-                handler(this, &LegacyAlertsRoutes::release)});
+    router.add({Method::Post, "/api/alerting/legacy/import", write,
+                Effect::writes({"alerting"})
+                    .worded(userText("auditAction.importedAlertRulesRouting", u"{actor} imported alert rules or their routing"_s)),
+                1_KiB, handler(this, &LegacyAlertsRoutes::release)});
 }
 
 Result<Response> LegacyAlertsRoutes::list(const Request &request, const Principal &caller)

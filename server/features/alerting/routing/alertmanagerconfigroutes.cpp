@@ -17,11 +17,14 @@ void AlertmanagerConfigRoutes::declare(Router &router)
     const Effect changes = Effect::writes({"alerting", {}, config});
     router.add({Method::Get, config, read, 1_KiB, handler(this, &AlertmanagerConfigRoutes::get)});
     router.add({Method::Post, config, write, changes, 4_MiB, handler(this, &AlertmanagerConfigRoutes::replace)});
-    router.add({Method::Delete, config, write, changes, 1_KiB, handler(this, &AlertmanagerConfigRoutes::reset)});
+    router.add({Method::Delete, config, write, changes.worded(userText("auditAction.reset", u"{actor} reset {object}"_s)), 1_KiB,
+                handler(this, &AlertmanagerConfigRoutes::reset)});
     const std::string versions = "/api/alertmanager/grafana/config/history";
     router.add({Method::Get, versions, write, 1_KiB, handler(this, &AlertmanagerConfigRoutes::history)}, OnCopy::Never);
     for (const char *path : {"/:id/_activate", "/:id/activate"})
-        router.add({Method::Post, versions + path, write, changes, 1_KiB, handler(this, &AlertmanagerConfigRoutes::activate)});
+        router.add({Method::Post, versions + path, write,
+                    changes.worded(userText("auditAction.restoredEarlierVersion", u"{actor} restored {object} to an earlier version"_s)),
+                    1_KiB, handler(this, &AlertmanagerConfigRoutes::activate)});
 }
 
 Result<Response> AlertmanagerConfigRoutes::get(const Request &, const Principal &caller)

@@ -177,7 +177,8 @@ void NotificationsRoutes::declare(Router &router)
     router.add({Method::Delete, points + "/:uid", write, changesPoint, 1_KiB, handler(this, &NotificationsRoutes::removeContactPoint)});
     router.add({Method::Get, policies, read, 1_KiB, handler(this, &NotificationsRoutes::getPolicies)});
     router.add({Method::Put, policies, write, changesPolicies, 1_MiB, handler(this, &NotificationsRoutes::setPolicies)});
-    router.add({Method::Delete, policies, write, changesPolicies, 1_KiB, handler(this, &NotificationsRoutes::resetPolicies)});
+    router.add({Method::Delete, policies, write, changesPolicies.worded(userText("auditAction.reset", u"{actor} reset {object}"_s)), 1_KiB,
+                handler(this, &NotificationsRoutes::resetPolicies)});
     router.add({Method::Get, muteTimings, read, 1_KiB, handler(this, &NotificationsRoutes::listMuteTimings)});
     router.add({Method::Post, muteTimings, write, changesTiming, 256_KiB, handler(this, &NotificationsRoutes::addMuteTiming)});
     router.add({Method::Get, muteTimings + "/:name", read, 1_KiB, handler(this, &NotificationsRoutes::getMuteTiming)});

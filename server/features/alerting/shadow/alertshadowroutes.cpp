@@ -33,12 +33,18 @@ void AlertShadowRoutes::declare(Router &router)
     const auto write = Access::to("alert.provisioning:write");
     const std::string base = "/api/alerting/trial";
     const Effect changes = Effect::writes({"alerting"});
-    router.add({Method::Post, base, write, changes.unless(hasDryRunField), AlertImportRoutes::bodyLimit,
-                handler(this, &AlertShadowRoutes::start)});
+    router.add({Method::Post, base, write,
+                changes.unless(hasDryRunField).worded(userText("auditAction.startedShadowMode", u"{actor} started shadow mode"_s)),
+                AlertImportRoutes::bodyLimit, handler(this, &AlertShadowRoutes::start)});
     router.add({Method::Get, base, Access::to("alert.provisioning:read"), 1_KiB, handler(this, &AlertShadowRoutes::report)});
-    router.add({Method::Delete, base, write, changes, 1_KiB, handler(this, &AlertShadowRoutes::end)});
-    router.add({Method::Post, base + "/promote", write, changes, 1_KiB, handler(this, &AlertShadowRoutes::promote)});
-    router.add({Method::Post, base + "/revert", write, changes, 1_KiB, handler(this, &AlertShadowRoutes::revert)});
+    router.add({Method::Delete, base, write, changes.worded(userText("auditAction.endedShadowMode", u"{actor} ended shadow mode"_s)), 1_KiB,
+                handler(this, &AlertShadowRoutes::end)});
+    router.add({Method::Post, base + "/promote", write,
+                changes.worded(userText("auditAction.promotedShadowMode", u"{actor} promoted shadow mode"_s)), 1_KiB,
+                handler(this, &AlertShadowRoutes::promote)});
+    router.add({Method::Post, base + "/revert", write,
+                changes.worded(userText("auditAction.returnedShadowMode", u"{actor} returned to shadow mode"_s)), 1_KiB,
+                handler(this, &AlertShadowRoutes::revert)});
     router.add({Method::Post, base + "/:code/api/v2/alerts", Access::everyone(), Effect::writesUnrecorded(), 4_MiB,
                 handler(this, &AlertShadowRoutes::alerts)});
     router.add({Method::Post, base + "/:code/told", Access::everyone(), Effect::writesUnrecorded(), 4_MiB,

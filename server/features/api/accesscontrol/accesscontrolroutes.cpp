@@ -62,14 +62,17 @@ void AccessControlRoutes::declare(Router &router)
     router.add({Method::Get, root + "/:resource/description", anyone, 0, handler(this, &AccessControlRoutes::describe)});
     // Who may is decided on the object: its administrators.
     const Effect changes = Effect::writes({"permissions", "id", root + "/:resource/:id"});
+    const Effect changesOne = changes.worded(
+        userText("auditAction.changedPermission", u"{actor} changed the permission of {related} on {name} from {old} to {new}"_s),
+        "permission");
     router.add({Method::Get, root + "/:resource/:id", anyone, 0, handler(this, &AccessControlRoutes::list)});
     router.add({Method::Post, root + "/:resource/:id", anyone, changes, 256_KiB, handler(this, &AccessControlRoutes::setMany)});
     router.add(
-        {Method::Post, root + "/:resource/:id/users/:userId", anyone, changes, 16_KiB, handler(this, &AccessControlRoutes::setUser)});
+        {Method::Post, root + "/:resource/:id/users/:userId", anyone, changesOne, 16_KiB, handler(this, &AccessControlRoutes::setUser)});
     router.add(
-        {Method::Post, root + "/:resource/:id/teams/:teamId", anyone, changes, 16_KiB, handler(this, &AccessControlRoutes::setTeam)});
-    router.add(
-        {Method::Post, root + "/:resource/:id/builtInRoles/:role", anyone, changes, 16_KiB, handler(this, &AccessControlRoutes::setRole)});
+        {Method::Post, root + "/:resource/:id/teams/:teamId", anyone, changesOne, 16_KiB, handler(this, &AccessControlRoutes::setTeam)});
+    router.add({Method::Post, root + "/:resource/:id/builtInRoles/:role", anyone, changesOne, 16_KiB,
+                handler(this, &AccessControlRoutes::setRole)});
 }
 
 Result<Response> AccessControlRoutes::ownActions(const Request &, const Principal &caller)

@@ -3,6 +3,8 @@
 #include "api/describedjson.h"
 #include "base/try.h"
 
+using namespace Qt::Literals::StringLiterals;
+
 namespace mdash {
 
 void OffboardingRoutes::declare(Router &router)
@@ -11,9 +13,11 @@ void OffboardingRoutes::declare(Router &router)
     const Access write = Access::to("org.users:write");
     const Effect effect = Effect::command("user", "id");
     router.add({Method::Get, "/api/users/:id/offboarding", Access::to("org.users:read"), 0, handler(this, &OffboardingRoutes::view)});
-    router.add({Method::Post, "/api/users/:id/offboarding/revoke", write, effect, 1_KiB,
+    router.add({Method::Post, "/api/users/:id/offboarding/revoke", write,
+                effect.worded(userText("auditAction.revokedItem", u"{actor} revoked an item of {name}"_s)), 1_KiB,
                 std::bind_front(&OffboardingRoutes::change, this, Revoke)});
-    router.add({Method::Post, "/api/users/:id/offboarding/transfer", write, effect, 1_KiB,
+    router.add({Method::Post, "/api/users/:id/offboarding/transfer", write,
+                effect.worded(userText("auditAction.transferredItem", u"{actor} transferred an item of {name}"_s)), 1_KiB,
                 std::bind_front(&OffboardingRoutes::change, this, Transfer)});
 }
 

@@ -101,8 +101,10 @@ void AnnotationsRoutes::declare(Router &router)
     router.add({Method::Post, all, creates, changes, 128_KiB, handler(this, &AnnotationsRoutes::create)});
     router.add({Method::Get, all + "/tags", reads, 0, handler(this, &AnnotationsRoutes::tags)});
     router.add({Method::Post, all + "/graphite", creates, changes, 128_KiB, handler(this, &AnnotationsRoutes::createAsGraphite)});
-    router.add(
-        {Method::Post, all + "/mass-delete", deletes, Effect::command("annotation"), 4_KiB, handler(this, &AnnotationsRoutes::removeMany)});
+    router.add({Method::Post, all + "/mass-delete", deletes,
+                Effect::command("annotation")
+                    .worded(userText("auditAction.deletedAnnotationsPanel", u"{actor} deleted the annotations of a panel"_s)),
+                4_KiB, handler(this, &AnnotationsRoutes::removeMany)});
     router.add({Method::Get, one, reads, 0, handler(this, &AnnotationsRoutes::read)});
     router.add({Method::Put, one, writes, changes, 128_KiB, handler(this, &AnnotationsRoutes::change)});
     router.add({Method::Patch, one, writes, changes, 128_KiB, handler(this, &AnnotationsRoutes::change)});

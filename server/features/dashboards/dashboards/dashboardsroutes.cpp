@@ -98,7 +98,9 @@ void DashboardsRoutes::declare(Router &router)
     const Effect saves = Effect::writes({"dashboard", "uid id", {}, AuditedObject::Recording::DashboardSave});
     const Effect changes = Effect::writes({"dashboard", "uid id"});
     router.add({Method::Post, "/api/dashboards/db", writes, saves, 16_MiB, handler(this, &DashboardsRoutes::save)});
-    router.add({Method::Post, "/api/dashboards/import", writes, changes, 32_MiB, handler(this, &DashboardsRoutes::import)});
+    router.add({Method::Post, "/api/dashboards/import", writes,
+                changes.worded(userText("auditAction.imported", u"{actor} imported {object}"_s)), 32_MiB,
+                handler(this, &DashboardsRoutes::import)});
     router.add({Method::Post, "/api/dashboards/convert", reads, Effect::reads(), 32_MiB, handler(this, &DashboardsRoutes::convert)});
     router.add({Method::Post, "/api/dashboards/validate", writes, Effect::reads(), 16_MiB, validateDashboardText});
     router.add({Method::Post, "/api/dashboards/trim", Access::signedIn(), Effect::reads(), 16_MiB, handler(this, &DashboardsRoutes::trim)});
@@ -121,7 +123,9 @@ void DashboardsRoutes::declare(Router &router)
     for (const std::string place : {"/api/dashboards/uid/:uid", "/api/dashboards/id/:id"}) {
         router.add({Method::Get, place + "/versions", reads, 0, handler(this, &DashboardsRoutes::versions)}, OnCopy::Never);
         router.add({Method::Get, place + "/versions/:version", reads, 0, handler(this, &DashboardsRoutes::version)}, OnCopy::Never);
-        router.add({Method::Post, place + "/restore", reads, changes, 16_KiB, handler(this, &DashboardsRoutes::restore)});
+        router.add({Method::Post, place + "/restore", reads,
+                    changes.worded(userText("auditAction.restoredEarlierVersion", u"{actor} restored {object} to an earlier version"_s)),
+                    16_KiB, handler(this, &DashboardsRoutes::restore)});
     }
 }
 

@@ -43,7 +43,8 @@ void CorrelationsRoutes::declare(Router &router)
 {
     const Access reads = Access::to("datasources:read"), writes = Access::to("datasources:write");
     const std::string ofSource = "/api/datasources/uid/:uid/correlations", one = ofSource + "/:correlation";
-    const Effect changes = Effect::writes({"data-source", "uid", ofSource});
+    const Effect changes = Effect::writes({"data-source", "uid", ofSource})
+                               .worded(userText("auditAction.changedCorrelations", u"{actor} changed the correlations for {object}"_s));
     router.add({Method::Get, "/api/datasources/correlations", reads, 0, handler(this, &CorrelationsRoutes::listAll)});
     router.add({Method::Get, ofSource, reads, 0, handler(this, &CorrelationsRoutes::list)});
     router.add({Method::Post, ofSource, writes, changes, 64_KiB, handler(this, &CorrelationsRoutes::create)});

@@ -32,13 +32,18 @@ void InvitationsRoutes::declare(Router &router)
     const Access adds = Access::to("org.users:add");
     const Effect changes = Effect::writes({"invitation"});
     router.add({Method::Get, "/api/org/invites", adds, 1_KiB, handler(this, &InvitationsRoutes::list)});
-    router.add({Method::Post, "/api/org/invites", adds, changes, 16_KiB,
-                [this](const Request &request, const Principal &caller) { return invite(request, caller); }});
-    router.add({Method::Patch, "/api/org/invites/:code/revoke", adds, changes, 1_KiB, handler(this, &InvitationsRoutes::revoke)});
-    router.add({Method::Delete, "/api/org/invites/:code/revoke", adds, changes, 1_KiB, handler(this, &InvitationsRoutes::revoke)});
+    router.add({Method::Post, "/api/org/invites", adds, changes.worded(userText("auditAction.invited", u"{actor} invited {name}"_s)),
+                16_KiB, [this](const Request &request, const Principal &caller) { return invite(request, caller); }});
+    router.add({Method::Patch, "/api/org/invites/:code/revoke", adds,
+                changes.worded(userText("auditAction.revoked", u"{actor} revoked {object}"_s)), 1_KiB,
+                handler(this, &InvitationsRoutes::revoke)});
+    router.add({Method::Delete, "/api/org/invites/:code/revoke", adds,
+                changes.worded(userText("auditAction.revoked", u"{actor} revoked {object}"_s)), 1_KiB,
+                handler(this, &InvitationsRoutes::revoke)});
     router.add({Method::Get, "/api/user/invite/:code", Access::everyone(), 1_KiB, handler(this, &InvitationsRoutes::find)});
-    router.add({Method::Post, "/api/user/invite/complete", Access::everyone(), Effect::writes({"invitation", "id"}), 16_KiB,
-                [this](const Request &request, const Principal &caller) { return accept(request, caller); }});
+    router.add({Method::Post, "/api/user/invite/complete", Access::everyone(),
+                Effect::writes({"invitation", "id"}).worded(userText("auditAction.invitationAccepted", u"An invitation was accepted"_s)),
+                16_KiB, [this](const Request &request, const Principal &caller) { return accept(request, caller); }});
 }
 
 Result<Response> InvitationsRoutes::list(const Request &request, const Principal &caller)

@@ -11,7 +11,8 @@ namespace mdash {
 void OnboardingRoutes::declare(Router &router)
 {
     router.add({Method::Get, "/api/org/onboarding", Access::to("org.users:add"), 1_KiB, handler(this, &OnboardingRoutes::status)});
-    router.add({Method::Post, "/api/admin/users/:id/invite", Access::to("users.password:write"), Effect::command("user", "id"), 1_KiB,
+    router.add({Method::Post, "/api/admin/users/:id/invite", Access::to("users.password:write"),
+                Effect::command("user", "id").worded(userText("auditAction.invited", u"{actor} invited {name}"_s)), 1_KiB,
                 handler(this, &OnboardingRoutes::invite)});
 }
 

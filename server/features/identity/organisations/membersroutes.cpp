@@ -25,26 +25,32 @@ std::optional<OrgRole> roleOf(BodyReader &body)
 void MembersRoutes::declare(Router &router)
 {
     const Effect changes = Effect::writes({"user", "userId", "/api/users/:id/orgs"});
+    const Effect removes =
+        changes.worded(userText("auditAction.removedOrganisation", u"{actor} removed {name} from the organisation {related}"_s));
     const auto route = [&](Method method, const char *path, const char *action,
-                           Result<Response> (MembersRoutes::*call)(const Request &, const Principal &)) {
-        router.add({method, path, Access::to(action), method == Method::Get ? Effect::reads() : changes, 16_KiB, handler(this, call)});
+                           Result<Response> (MembersRoutes::*call)(const Request &, const Principal &),
+                           const Effect &effect = Effect::reads()) {
+        router.add({method, path, Access::to(action), effect, 16_KiB, handler(this, call)});
     };
     route(Method::Get, "/api/org/users", "org.users:read", &MembersRoutes::list);
     route(Method::Get, "/api/org/users/search", "org.users:read", &MembersRoutes::search);
     // Whoever may give rights on something must be able to name people.
     route(Method::Get, "/api/org/users/lookup",
           "org.users:read|folders.permissions:write|teams.permissions:write|serviceaccounts.permissions:write", &MembersRoutes::lookup);
-    router.add({Method::Post, "/api/org/users", Access::to("org.users:add"), changes, 16_KiB, handler(this, &MembersRoutes::add),
-                WithoutDatabase::Fails, "org_user"});
-    route(Method::Patch, "/api/org/users/:userId", "org.users:write", &MembersRoutes::setRole);
-    route(Method::Delete, "/api/org/users/:userId", "org.users:remove", &MembersRoutes::removeFromOwn);
+    router.add({Method::Post, "/api/org/users", Access::to("org.users:add"),
+                changes.worded(userText("auditAction.addedOrganisation", u"{actor} added {name} to the organisation {related}"_s)), 16_KiB,
+                handler(this, &MembersRoutes::add), WithoutDatabase::Fails, "org_user"});
+    route(Method::Patch, "/api/org/users/:userId", "org.users:write", &MembersRoutes::setRole, changes);
+    route(Method::Delete, "/api/org/users/:userId", "org.users:remove", &MembersRoutes::removeFromOwn, removes);
 
     route(Method::Get, "/api/orgs/:orgId/users", "org.users:read", &MembersRoutes::list);
     route(Method::Get, "/api/orgs/:orgId/users/search", "org.users:read", &MembersRoutes::search);
     // Others add people by the path above, where quotas count.
-    router.add({Method::Post, "/api/orgs/:orgId/users", Access::serverAdmin(), changes, 16_KiB, handler(this, &MembersRoutes::add)});
-    route(Method::Patch, "/api/orgs/:orgId/users/:userId", "org.users:write", &MembersRoutes::setRole);
-    route(Method::Delete, "/api/orgs/:orgId/users/:userId", "org.users:remove", &MembersRoutes::removeFromAny);
+    router.add({Method::Post, "/api/orgs/:orgId/users", Access::serverAdmin(),
+                changes.worded(userText("auditAction.addedOrganisation", u"{actor} added {name} to the organisation {related}"_s)), 16_KiB,
+                handler(this, &MembersRoutes::add)});
+    route(Method::Patch, "/api/orgs/:orgId/users/:userId", "org.users:write", &MembersRoutes::setRole, changes);
+    route(Method::Delete, "/api/orgs/:orgId/users/:userId", "org.users:remove", &MembersRoutes::removeFromAny, removes);
 }
 
 Result<Response> MembersRoutes::list(const Request &request, const Principal &caller)

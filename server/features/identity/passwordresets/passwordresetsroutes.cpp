@@ -10,8 +10,10 @@ void PasswordResetsRoutes::declare(Router &router)
 {
     router.add({Method::Post, "/api/user/password/send-reset-email", Access::everyone(), Effect::writesUnrecorded(), 16_KiB,
                 handler(this, &PasswordResetsRoutes::send)});
-    router.add({Method::Post, "/api/user/password/reset", Access::everyone(), Effect::writes({"user", "id"}), 16_KiB,
-                [this](const Request &request, const Principal &caller) { return reset(request, caller); }});
+    router.add({Method::Post, "/api/user/password/reset", Access::everyone(),
+                Effect::writes({"user", "id"})
+                    .worded(userText("auditAction.passwordResetMailedLink", u"A password was reset with an e-mailed link"_s)),
+                16_KiB, [this](const Request &request, const Principal &caller) { return reset(request, caller); }});
 }
 
 /// The same for everybody: whether there is such a user is looked up behind the answer.

@@ -60,15 +60,18 @@ void PreferencesRoutes::declareAt(Router &router, const AuditedObject &object, c
                                   OwnerOf writer)
 {
     const std::string &path = object.shownAt;
+    Effect changes = Effect::writes(object);
+    if (object.kind != "preferences")
+        changes = changes.worded(userText("auditAction.changedPreferences", u"{actor} changed the preferences for {object}"_s));
     router.add({Method::Get, path, read, 0, [this, reader](const Request &request, const Principal &who) -> Reply {
                     return get((this->*reader)(request, who));
                 }});
-    router.add(
-        {Method::Put, path, write, Effect::writes(object), largestBody,
-         [this, writer](const Request &request, const Principal &who) -> Reply { return put((this->*writer)(request, who), request); }});
-    router.add(
-        {Method::Patch, path, write, Effect::writes(object), largestBody,
-         [this, writer](const Request &request, const Principal &who) -> Reply { return patch((this->*writer)(request, who), request); }});
+    router.add({Method::Put, path, write, changes, largestBody, [this, writer](const Request &request, const Principal &who) -> Reply {
+                    return put((this->*writer)(request, who), request);
+                }});
+    router.add({Method::Patch, path, write, changes, largestBody, [this, writer](const Request &request, const Principal &who) -> Reply {
+                    return patch((this->*writer)(request, who), request);
+                }});
 }
 
 Result<PreferenceOwner> PreferencesRoutes::caller(const Request &, const Principal &caller)

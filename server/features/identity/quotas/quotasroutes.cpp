@@ -26,10 +26,14 @@ void QuotasRoutes::declare(Router &router)
     router.add({Method::Get, "/api/user/quotas", Access::user(), 0, read});
     router.add({Method::Get, "/api/orgs/:orgId/quotas", Access::serverAdmin(), 0, read});
     router.add({Method::Put, "/api/orgs/:orgId/quotas/:target", Access::serverAdmin(),
-                Effect::writes({"organisation", "orgId", "/api/orgs/:orgId/quotas"}), 1_KiB, write});
+                Effect::writes({"organisation", "orgId", "/api/orgs/:orgId/quotas"})
+                    .worded(userText("auditAction.changedQuota", u"{actor} changed a quota for {object}"_s)),
+                1_KiB, write});
     router.add({Method::Get, "/api/admin/users/:id/quotas", Access::to("users.quotas:read"), 0, read});
     router.add({Method::Put, "/api/admin/users/:id/quotas/:target", Access::to("users.quotas:write"),
-                Effect::writes({"user", "id", "/api/admin/users/:id/quotas"}), 1_KiB, write});
+                Effect::writes({"user", "id", "/api/admin/users/:id/quotas"})
+                    .worded(userText("auditAction.changedQuota", u"{actor} changed a quota for {object}"_s)),
+                1_KiB, write});
 }
 
 Result<Response> QuotasRoutes::list(const Request &request, const Principal &caller)

@@ -13,9 +13,13 @@ void ServiceAccountTokensRoutes::declare(Router &router)
     const auto write = Access::to("serviceaccounts:write");
     const Effect changes = Effect::writes({"service-account", "id", tokens});
     router.add({Method::Get, tokens, Access::to("serviceaccounts:read"), 1_KiB, handler(this, &ServiceAccountTokensRoutes::list)});
-    router.add({Method::Post, tokens, write, changes, 16_KiB, handler(this, &ServiceAccountTokensRoutes::issue), WithoutDatabase::Fails,
-                "api_key"});
-    router.add({Method::Delete, tokens + "/:tokenId", write, changes, 1_KiB, handler(this, &ServiceAccountTokensRoutes::remove)});
+    router.add({Method::Post, tokens, write,
+                changes.worded(userText("auditAction.createdToken", u"{actor} created the token {related} for {object}"_s)), 16_KiB,
+                handler(this, &ServiceAccountTokensRoutes::issue), WithoutDatabase::Fails, "api_key"});
+    router.add({Method::Delete, tokens + "/:tokenId", write,
+                changes.worded(userText("auditAction.revokedTokenServiceAccount",
+                                        u"{actor} revoked the token {related} of the service account {name}"_s)),
+                1_KiB, handler(this, &ServiceAccountTokensRoutes::remove)});
 }
 
 Result<UserId> ServiceAccountTokensRoutes::accountOf(const Request &request, const Principal &caller, const QString &action)

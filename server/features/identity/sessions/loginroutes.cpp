@@ -53,19 +53,28 @@ struct LoginRoutes::SignIn
 
 void LoginRoutes::declare(Router &router)
 {
-    const Effect signsIn = Effect::writes({.kind = "session", .recording = AuditedObject::Recording::SignIn}).evenIfReadOnly();
+    const Effect signsIn = Effect::writes({.kind = "session", .recording = AuditedObject::Recording::SignIn})
+                               .evenIfReadOnly()
+                               .worded(userText("auditAction.signed", u"{actor} signed in"_s))
+                               .wordedAttempt(userText("auditAction.triedSign", u"{actor} tried to sign in"_s));
     const Effect signsOut = Effect::writes({.kind = "session", .recording = AuditedObject::Recording::SignOut}).evenIfReadOnly();
     for (const auto &[path, keeper] : {std::pair("/login", Keeper::Cookie), std::pair("/api/login/console", Keeper::Program)}) {
         router.add({Method::Post, path, Access::everyone(), signsIn, 16_KiB,
                     [this, keeper = keeper](const Request &request, const Principal &) { return signIn(request, keeper); }});
     }
-    router.add({Method::Post, "/api/login/console/end", Access::user(), signsOut, 1_KiB, handler(this, &LoginRoutes::endSession)},
+    router.add({Method::Post, "/api/login/console/end", Access::user(),
+                signsOut.worded(userText("auditAction.signedOut", u"{actor} signed out"_s)), 1_KiB,
+                handler(this, &LoginRoutes::endSession)},
                OnCopy::OwnSession);
-    router.add({Method::Post, "/api/login/code", Access::user(), Effect::writes({"session"}), 1_KiB,
-                [this](const Request &, const Principal &caller) -> Reply {
-                    return m_codes.create(caller.userId, caller.sessionId).map(answerWithCode);
-                }});
-    router.add({Method::Get, "/logout", Access::everyone(), signsOut, 1_KiB, handler(this, &LoginRoutes::signOut)}, OnCopy::OwnSession);
+    router.add(
+        {Method::Post, "/api/login/code", Access::user(),
+         Effect::writes({"session"}).worded(userText("auditAction.createdTimeSignCode", u"{actor} created a one-time sign-in code"_s)),
+         1_KiB, [this](const Request &, const Principal &caller) -> Reply {
+             return m_codes.create(caller.userId, caller.sessionId).map(answerWithCode);
+         }});
+    router.add({Method::Get, "/logout", Access::everyone(), signsOut.worded(userText("auditAction.signedOut", u"{actor} signed out"_s)),
+                1_KiB, handler(this, &LoginRoutes::signOut)},
+               OnCopy::OwnSession);
     router.add({Method::Get, "/api/login/ping", Access::signedIn(), 1_KiB, handler(this, &LoginRoutes::ping)});
 }
 

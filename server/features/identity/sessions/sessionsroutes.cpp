@@ -48,8 +48,9 @@ void SessionsRoutes::declare(Router &router)
     const auto person = Access::user();
     const Effect rotates = Effect::writesUnrecorded().evenIfReadOnly();
     router.add({Method::Get, "/api/user/auth-tokens", person, 1_KiB, handler(this, &SessionsRoutes::listOwn)});
-    router.add({Method::Post, "/api/user/revoke-auth-token", person, Effect::writes({"session"}), 4_KiB,
-                handler(this, &SessionsRoutes::revokeOwn)});
+    router.add({Method::Post, "/api/user/revoke-auth-token", person,
+                Effect::writes({"session"}).worded(userText("auditAction.revokedSessions", u"{actor} revoked one of their sessions"_s)),
+                4_KiB, handler(this, &SessionsRoutes::revokeOwn)});
     router.add({Method::Post, "/api/user/auth-tokens/rotate", person, rotates, 4_KiB, handler(this, &SessionsRoutes::rotate)});
     router.add({Method::Get, "/api/user/auth-tokens/rotate", person, rotates, 1_KiB, handler(this, &SessionsRoutes::rotateAndReturn)});
 
@@ -59,9 +60,12 @@ void SessionsRoutes::declare(Router &router)
     const std::string user = "/api/admin/users/:id";
     const Effect changesUser = Effect::writes({"user", "id", "/api/users/:id"});
     router.add({Method::Get, user + "/auth-tokens", Access::to("users.authtoken:read"), 1_KiB, handler(this, &SessionsRoutes::listOf)});
-    router.add({Method::Post, user + "/revoke-auth-token", Access::to("users.authtoken:write"), changesUser, 4_KiB,
+    router.add({Method::Post, user + "/revoke-auth-token", Access::to("users.authtoken:write"),
+                changesUser.worded(userText("auditAction.revokedSession", u"{actor} revoked a session of {name}"_s)), 4_KiB,
                 handler(this, &SessionsRoutes::revokeOf)});
-    router.add({Method::Post, user + "/logout", Access::to("users:logout"), changesUser, 1_KiB, handler(this, &SessionsRoutes::endAllOf)});
+    router.add({Method::Post, user + "/logout", Access::to("users:logout"),
+                changesUser.worded(userText("auditAction.signedOutEverywhere", u"{actor} signed {name} out everywhere"_s)), 1_KiB,
+                handler(this, &SessionsRoutes::endAllOf)});
 }
 
 Result<Response> SessionsRoutes::listOwn(const Request &, const Principal &caller)

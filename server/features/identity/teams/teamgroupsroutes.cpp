@@ -28,9 +28,17 @@ void TeamGroupsRoutes::declare(Router &router)
     const Effect changes = Effect::writes({"team", "id", groups});
     router.add({Method::Get, groups, read, 1_KiB, handler(this, &TeamGroupsRoutes::list)});
     router.add({Method::Get, groups + "/search", read, 1_KiB, handler(this, &TeamGroupsRoutes::search)});
-    router.add({Method::Post, groups, write, changes, 16_KiB, handler(this, &TeamGroupsRoutes::add)});
-    router.add({Method::Delete, groups, write, changes, 1_KiB, handler(this, &TeamGroupsRoutes::remove)});
-    router.add({Method::Delete, groups + "/:groupId", write, changes, 1_KiB, handler(this, &TeamGroupsRoutes::remove)});
+    router.add({Method::Post, groups, write,
+                changes.worded(userText("auditAction.addedExternalGroupTeam", u"{actor} added an external group to the team {name}"_s)),
+                16_KiB, handler(this, &TeamGroupsRoutes::add)});
+    router.add(
+        {Method::Delete, groups, write,
+         changes.worded(userText("auditAction.removedExternalGroupTeam", u"{actor} removed an external group from the team {name}"_s)),
+         1_KiB, handler(this, &TeamGroupsRoutes::remove)});
+    router.add(
+        {Method::Delete, groups + "/:groupId", write,
+         changes.worded(userText("auditAction.removedExternalGroupTeam", u"{actor} removed an external group from the team {name}"_s)),
+         1_KiB, handler(this, &TeamGroupsRoutes::remove)});
 }
 
 Result<TeamId> TeamGroupsRoutes::managedTeam(const Request &request, const Principal &caller)

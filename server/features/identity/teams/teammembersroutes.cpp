@@ -14,10 +14,18 @@ void TeamMembersRoutes::declare(Router &router)
     const std::string members = "/api/teams/:id/members";
     const Effect changes = Effect::command("team", "id");
     router.add({Method::Get, members, Access::to("teams:read"), 1_KiB, handler(this, &TeamMembersRoutes::list)});
-    router.add({Method::Post, members, write, changes, 16_KiB, handler(this, &TeamMembersRoutes::add)});
-    router.add({Method::Put, members, write, changes, 256_KiB, handler(this, &TeamMembersRoutes::replace)});
-    router.add({Method::Put, members + "/:userId", write, changes, 16_KiB, handler(this, &TeamMembersRoutes::setPermission)});
-    router.add({Method::Delete, members + "/:userId", write, changes, 1_KiB, handler(this, &TeamMembersRoutes::remove)});
+    router.add({Method::Post, members, write,
+                changes.worded(userText("auditAction.addedTeam", u"{actor} added {related} to the team {name}"_s)), 16_KiB,
+                handler(this, &TeamMembersRoutes::add)});
+    router.add({Method::Put, members, write,
+                changes.worded(userText("auditAction.replacedMembersTeam", u"{actor} replaced the members of the team {name}"_s)), 256_KiB,
+                handler(this, &TeamMembersRoutes::replace)});
+    router.add({Method::Put, members + "/:userId", write,
+                changes.worded(userText("auditAction.changedRoleTeam", u"{actor} changed the role of {related} in the team {name}"_s)),
+                16_KiB, handler(this, &TeamMembersRoutes::setPermission)});
+    router.add({Method::Delete, members + "/:userId", write,
+                changes.worded(userText("auditAction.removedTeam", u"{actor} removed {related} from the team {name}"_s)), 1_KiB,
+                handler(this, &TeamMembersRoutes::remove)});
 }
 
 Result<Response> TeamMembersRoutes::list(const Request &request, const Principal &caller)

@@ -24,13 +24,23 @@ void AdminUsersRoutes::declare(Router &router)
     const Effect changes = Effect::writes({"user", "id", "/api/users/:id"});
     router.add({Method::Post, users, Access::to("users:create"), changes, 16_KiB, later(&AdminUsersRoutes::create), WithoutDatabase::Fails,
                 "user"});
+    router.add({Method::Put, users + "/:id/password", Access::to("users.password:write"),
+                changes.worded(userText("auditAction.setNewPassword", u"{actor} set a new password for {name}"_s)), 16_KiB,
+                later(&AdminUsersRoutes::setPassword)});
     router.add(
-        {Method::Put, users + "/:id/password", Access::to("users.password:write"), changes, 16_KiB, later(&AdminUsersRoutes::setPassword)});
-    router.add({Method::Put, users + "/:id/permissions", Access::to("users.permissions:write"), changes, 16_KiB,
-                handler(this, &AdminUsersRoutes::setAdmin)});
-    router.add(
-        {Method::Post, users + "/:id/disable", Access::to("users:disable"), changes, 1_KiB, handler(this, &AdminUsersRoutes::disable)});
-    router.add({Method::Post, users + "/:id/enable", Access::to("users:enable"), changes, 1_KiB, handler(this, &AdminUsersRoutes::enable)});
+        {Method::Put, users + "/:id/permissions", Access::to("users.permissions:write"),
+         changes
+             .worded(userText("auditAction.madeServerAdministrator", u"{actor} made {name} a server administrator"_s), "isGrafanaAdmin",
+                     "true")
+             .worded(userText("auditAction.removedServerAdministratorRole", u"{actor} removed the server administrator role from {name}"_s),
+                     "isGrafanaAdmin", "false"),
+         16_KiB, handler(this, &AdminUsersRoutes::setAdmin)});
+    router.add({Method::Post, users + "/:id/disable", Access::to("users:disable"),
+                changes.worded(userText("auditAction.disabled", u"{actor} disabled {object}"_s)), 1_KiB,
+                handler(this, &AdminUsersRoutes::disable)});
+    router.add({Method::Post, users + "/:id/enable", Access::to("users:enable"),
+                changes.worded(userText("auditAction.enabled", u"{actor} enabled {object}"_s)), 1_KiB,
+                handler(this, &AdminUsersRoutes::enable)});
     router.add({Method::Delete, users + "/:id", Access::to("users:delete"), changes, 1_KiB, handler(this, &AdminUsersRoutes::remove)});
 }
 

@@ -38,7 +38,8 @@ void SignedInUserRoutes::declare(Router &router)
     const auto person = Access::user();
     const Effect changes = Effect::writes({"user", "id", "/api/user"});
     router.add({Method::Put, "/api/user", person, changes, 16_KiB, handler(this, &SignedInUserRoutes::update)});
-    router.add({Method::Put, "/api/user/password", person, changes, 16_KiB,
+    router.add({Method::Put, "/api/user/password", person,
+                changes.worded(userText("auditAction.setNewPassword", u"{actor} set a new password for {name}"_s)), 16_KiB,
                 [this](const Request &request, const Principal &caller) { return changePassword(request, caller); }});
     router.add({Method::Post, "/api/user/using/:orgId", person, Effect::writesUnrecorded().evenIfReadOnly(), 1_KiB,
                 handler(this, &SignedInUserRoutes::setActiveOrg)});

@@ -5,6 +5,8 @@
 #include "features/identity/people/listrequest.h"
 #include "features/identity/users/usersjson.h"
 
+using namespace Qt::Literals::StringLiterals;
+
 namespace mdash {
 
 void UsersRoutes::declare(Router &router)
@@ -17,7 +19,9 @@ void UsersRoutes::declare(Router &router)
     router.add({Method::Get, "/api/users/:id", read, 1_KiB, handler(this, &UsersRoutes::get)});
     router.add({Method::Put, "/api/users/:id", write, changes, 16_KiB, handler(this, &UsersRoutes::update)});
     router.add({Method::Get, "/api/users/:id/orgs", read, 1_KiB, handler(this, &UsersRoutes::organisations)});
-    router.add({Method::Post, "/api/users/:id/using/:orgId", write, changes, 1_KiB, handler(this, &UsersRoutes::setActiveOrg)});
+    router.add({Method::Post, "/api/users/:id/using/:orgId", write,
+                changes.worded(userText("auditAction.switchedOrganisation", u"{actor} switched {name} to the organisation {related}"_s)),
+                1_KiB, handler(this, &UsersRoutes::setActiveOrg)});
 }
 
 Result<UserProfile> profileOf(const Request &request)

@@ -103,10 +103,11 @@ CheckVerdict judgeNotifications(const SurvivalFacts &facts)
     }
     if (total == 0)
         return {CheckState::Good, userText("checks.delivered", u"No organisation has a failed or overdue notification."_s)};
-    return {CheckState::Bad,
-            userText("checks.undelivered", u"Failed or overdue notifications: %1 (%2)."_s, total, organisations.join(u", "_s)),
-            userText("checks.undeliveredAdvice",
-                     u"Switch to that organisation and open its notifications. Repair the contact point, then retry or dismiss them."_s)};
+    return {
+        CheckState::Bad, userText("checks.undelivered", u"Failed or overdue notifications: %1 (%2)."_s, total, organisations.join(u", "_s)),
+        userText(
+            "checks.repairReceiverAdvice",
+            u"Switch to that organisation and open its notifications. Repair the contact point. Overdue notifications are then sent automatically; retry or dismiss the failed ones."_s)};
 }
 
 } // namespace mdash

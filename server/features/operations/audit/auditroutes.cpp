@@ -6,6 +6,7 @@
 #include "base/try.h"
 #include "base/utf8.h"
 #include "features/operations/audit/auditexport.h"
+#include "features/operations/audit/auditwording.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -47,18 +48,20 @@ Result<AuditFilter> auditFilterOf(const Request &request)
 
 void AuditRoutes::declare(Router &router)
 {
-    router.add({Method::Get, "/api/audit", Access::serverAdmin(), 0, handler(this, &AuditRoutes::list)}, OnCopy::Never);
+    router.add({Method::Get, "/api/audit", Access::serverAdmin(), 0, std::bind_front(&AuditRoutes::list, this, std::cref(router))},
+               OnCopy::Never);
     router.add({Method::Get, "/api/audit/export", Access::serverAdmin(), 0, handler(this, &AuditRoutes::download)}, OnCopy::Never);
 }
 
-Result<Response> AuditRoutes::list(const Request &request, const Principal &)
+Result<Response> AuditRoutes::list(const Router &router, const Request &request, const Principal &)
 {
     qint64 limit = 0;
     TRY(readAuditNumber(request, "limit", limit));
     const AuditFilter filter = TRY(auditFilterOf(request));
-    return m_store.page(filter, limit > 0 ? std::min(limit, maxAuditPageSize) : defaultAuditPage).map([](const AuditPage &page) {
-        return Response::json(jsonOf(page));
-    });
+    AuditPage page = TRY(m_store.page(filter, limit > 0 ? std::min(limit, maxAuditPageSize) : defaultAuditPage));
+    for (AuditEvent &event : page.events)
+        event.wording = wordingOf(event, router);
+    return Response::json(jsonOf(page));
 }
 
 Result<Response> AuditRoutes::download(const Request &request, const Principal &)

@@ -17,7 +17,7 @@ public:
     void declare(Router &router);
 
 private:
-    [[nodiscard]] Result<Response> list(const Request &request, const Principal &caller);
+    [[nodiscard]] Result<Response> list(const Router &router, const Request &request, const Principal &caller);
     [[nodiscard]] Result<Response> download(const Request &request, const Principal &caller);
 
     AuditStore m_store;

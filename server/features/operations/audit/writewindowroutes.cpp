@@ -41,8 +41,14 @@ void WriteWindowRoutes::declare(Router &router)
     const std::string path = "/api/user/write-window";
     const Effect changes = Effect::writes({"write-window", {}, path}).evenIfReadOnly();
     router.add({Method::Get, path, Access::user(), 0, handler(this, &WriteWindowRoutes::show)});
-    router.add({Method::Put, path, Access::user(), changes, 16_KiB, handler(this, &WriteWindowRoutes::open)}, OnCopy::OwnSession);
-    router.add({Method::Delete, path, Access::user(), changes, 0, handler(this, &WriteWindowRoutes::close)}, OnCopy::OwnSession);
+    router.add({Method::Put, path, Access::user(),
+                changes.worded(userText("auditAction.enabledWriteAccessSession", u"{actor} enabled write access for their session"_s)),
+                16_KiB, handler(this, &WriteWindowRoutes::open)},
+               OnCopy::OwnSession);
+    router.add({Method::Delete, path, Access::user(),
+                changes.worded(userText("auditAction.disabledWriteAccessSession", u"{actor} disabled write access for their session"_s)), 0,
+                handler(this, &WriteWindowRoutes::close)},
+               OnCopy::OwnSession);
 }
 
 Result<Response> WriteWindowRoutes::show(const Request &, const Principal &caller)

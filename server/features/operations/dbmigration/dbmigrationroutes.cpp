@@ -12,11 +12,14 @@ void DbMigrationRoutes::declare(Router &router)
 {
     const Effect changes = Effect::writes({"database", {}, "/api/admin/database"});
     router.add({Method::Get, "/api/admin/database", Access::serverAdmin(), 0, handler(this, &DbMigrationRoutes::show)}, OnCopy::Never);
-    router.add({Method::Post, "/api/admin/database/move", Access::serverAdmin(), changes.unless(hasDryRunField), 4_KiB,
-                handler(this, &DbMigrationRoutes::begin)},
+    router.add({Method::Post, "/api/admin/database/move", Access::serverAdmin(),
+                changes.unless(hasDryRunField)
+                    .worded(userText("auditAction.testedStartedDatabaseMigration", u"{actor} tested or started a database migration"_s)),
+                4_KiB, handler(this, &DbMigrationRoutes::begin)},
                OnCopy::Never);
-    router.add(
-        {Method::Delete, "/api/admin/database/move", Access::serverAdmin(), changes, 4_KiB, handler(this, &DbMigrationRoutes::cancel)});
+    router.add({Method::Delete, "/api/admin/database/move", Access::serverAdmin(),
+                changes.worded(userText("auditAction.cancelledDatabaseMigration", u"{actor} cancelled the database migration"_s)), 4_KiB,
+                handler(this, &DbMigrationRoutes::cancel)});
 }
 
 bool DbMigrationRoutes::allowsMigration() const

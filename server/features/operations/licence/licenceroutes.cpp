@@ -35,7 +35,9 @@ void LicenceRoutes::declare(Router &router)
     const Effect changes = Effect::writes({"licence", {}, token});
     router.add({Method::Get, "/api/licensing/check", Access::to("licensing:read"), 0, handler(this, &LicenceRoutes::check)});
     router.add({Method::Get, token, Access::to("licensing:read"), 0, handler(this, &LicenceRoutes::show)});
-    router.add({Method::Post, token, Access::to("licensing:write"), changes, 16_KiB, handler(this, &LicenceRoutes::install)});
+    router.add({Method::Post, token, Access::to("licensing:write"),
+                changes.worded(userText("auditAction.installedLicence", u"{actor} installed a licence"_s)), 16_KiB,
+                handler(this, &LicenceRoutes::install)});
     router.add({Method::Delete, token, Access::to("licensing:delete"), changes, 4_KiB, handler(this, &LicenceRoutes::remove)});
     router.add(
         {Method::Post, token + "/preview", Access::to("licensing:read"), Effect::reads(), 16_KiB, handler(this, &LicenceRoutes::preview)});

@@ -36,7 +36,9 @@ void NodeReportsWorker::declare(Router &router)
                 [this](const Request &, const Principal &) { return m_replies.reportOfAll<ClusterLive>({ClusterRequest::Kind::Live}); }},
                OnCopy::Never);
     router.add({Method::Get, "/api/cluster/queries", reads, 0, handler(this, &NodeReportsWorker::queries)}, OnCopy::Never);
-    router.add({Method::Post, "/api/cluster/nodes/:id/queries/:query/cancel", Access::to("cluster:write"), Effect::writes({"node", "id"}),
+    router.add({Method::Post, "/api/cluster/nodes/:id/queries/:query/cancel", Access::to("cluster:write"),
+                Effect::writes({"node", "id"})
+                    .worded(userText("auditAction.cancelledQueryNode", u"{actor} cancelled a query on the node {name}"_s)),
                 1_KiB, handler(this, &NodeReportsWorker::cancelQuery)});
     router.add({Method::Get, "/api/cluster/nodes/:id/log", reads, 0, handler(this, &NodeReportsWorker::log), WithoutDatabase::Remembers},
                OnCopy::Never);

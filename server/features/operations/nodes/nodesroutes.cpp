@@ -99,11 +99,17 @@ void NodesRoutes::declare(Router &router)
     router.add({Method::Get, "/api/cluster/events", reads, 0, handler(this, &NodesRoutes::events)}, OnCopy::Never);
     router.add({Method::Get, "/api/cluster/metrics", reads, 0, handler(this, &NodesRoutes::metrics)}, OnCopy::Never);
     router.add({Method::Get, "/api/cluster/nodes/:id/config", reads, 0, handler(this, &NodesRoutes::config)}, OnCopy::Never);
-    router.add({Method::Post, "/api/cluster/nodes/:id/drain", writes, changes, 1_KiB, handler(this, &NodesRoutes::drain)});
-    router.add({Method::Post, "/api/cluster/nodes/:id/resume", writes, changes, 1_KiB, handler(this, &NodesRoutes::resume)});
-    router.add({Method::Post, "/api/cluster/nodes/:id/retire", writes, changes, 1_KiB, handler(this, &NodesRoutes::retire)});
-    router.add(
-        {Method::Post, "/api/cluster/jobs/:name/run", writes, Effect::writes({"job", "name"}), 1_KiB, handler(this, &NodesRoutes::runJob)});
+    router.add({Method::Post, "/api/cluster/nodes/:id/drain", writes,
+                changes.worded(userText("auditAction.drained", u"{actor} drained {object}"_s)), 1_KiB, handler(this, &NodesRoutes::drain)});
+    router.add({Method::Post, "/api/cluster/nodes/:id/resume", writes,
+                changes.worded(userText("auditAction.resumed", u"{actor} resumed {object}"_s)), 1_KiB,
+                handler(this, &NodesRoutes::resume)});
+    router.add({Method::Post, "/api/cluster/nodes/:id/retire", writes,
+                changes.worded(userText("auditAction.retired", u"{actor} retired {object}"_s)), 1_KiB,
+                handler(this, &NodesRoutes::retire)});
+    router.add({Method::Post, "/api/cluster/jobs/:name/run", writes,
+                Effect::writes({"job", "name"}).worded(userText("auditAction.started", u"{actor} started {object}"_s)), 1_KiB,
+                handler(this, &NodesRoutes::runJob)});
 }
 
 Result<Response> NodesRoutes::cluster(const Request &, const Principal &)

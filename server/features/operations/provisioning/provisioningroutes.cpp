@@ -30,7 +30,9 @@ void ProvisioningRoutes::declare(Router &router)
             });
         };
         router.add({Method::Post, u"/api/admin/provisioning/%1/reload"_s.arg(kind.toLower()).toStdString(), Access::serverAdmin(),
-                    Effect::writes({"provisioning"}), 1_KiB, answer});
+                    Effect::writes({"provisioning"})
+                        .worded(userText("auditAction.appliedProvisioningFiles", u"{actor} applied the provisioning files"_s)),
+                    1_KiB, answer});
     }
 }
 

@@ -20,8 +20,12 @@ void SignInAdminWorker::declare(Router &router)
     add(Method::Get, "/providers/:provider/connectivity", Effect::reads(), &SignInAdminWorker::connectivity);
     add(Method::Post, "/providers/:provider/test", Effect::reads(), &SignInAdminWorker::test);
     add(Method::Get, "/tests/:code", Effect::reads(), &SignInAdminWorker::testResult);
-    add(Method::Post, "/conflicts/:id/link", changesUser, &SignInAdminWorker::resolveConflict);
-    add(Method::Delete, "/conflicts/:id", changesUser, &SignInAdminWorker::resolveConflict);
+    add(Method::Post, "/conflicts/:id/link",
+        changesUser.worded(userText("auditAction.linkedExternalIdentityUser", u"{actor} linked an external identity to the user {name}"_s)),
+        &SignInAdminWorker::resolveConflict);
+    add(Method::Delete, "/conflicts/:id",
+        changesUser.worded(userText("auditAction.dismissedIdentityConflict", u"{actor} dismissed an identity conflict"_s)),
+        &SignInAdminWorker::resolveConflict);
 }
 
 /// The administrator may have just saved them through another node.

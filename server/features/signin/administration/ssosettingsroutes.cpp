@@ -14,8 +14,12 @@ void SsoSettingsWorker::declare(Router &router)
     const Effect changes = Effect::writes({"sso-settings", "provider", one});
     router.add({Method::Get, "/api/v1/sso-settings", Access::to("settings:read"), 0, handler(this, &SsoSettingsWorker::list)});
     router.add({Method::Get, one, Access::to("settings:read"), 0, handler(this, &SsoSettingsWorker::get)});
-    router.add({Method::Put, one, Access::to("settings:write"), changes, 1_MiB, handler(this, &SsoSettingsWorker::put)});
-    router.add({Method::Delete, one, Access::to("settings:write"), changes, 1_KiB, handler(this, &SsoSettingsWorker::remove)});
+    router.add({Method::Put, one, Access::to("settings:write"),
+                changes.worded(userText("auditAction.changed", u"{actor} changed {object}"_s)), 1_MiB,
+                handler(this, &SsoSettingsWorker::put)});
+    router.add({Method::Delete, one, Access::to("settings:write"),
+                changes.worded(userText("auditAction.revertedConfigurationFile", u"{actor} reverted {object} to the configuration file"_s)),
+                1_KiB, handler(this, &SsoSettingsWorker::remove)});
 }
 
 Result<QString> SsoSettingsWorker::editable(const QString &provider) const

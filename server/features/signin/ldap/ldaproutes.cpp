@@ -57,10 +57,13 @@ void LdapRoutes::declare(Router &router)
 {
     router.add({Method::Get, "/api/admin/ldap/status", Access::serverAdmin(), 0, handler(this, &LdapRoutes::status)}, OnCopy::Never);
     router.add({Method::Get, "/api/admin/ldap/:username", Access::serverAdmin(), 0, handler(this, &LdapRoutes::preview)}, OnCopy::Never);
-    router.add({Method::Post, "/api/admin/ldap/sync/:id", Access::serverAdmin(), Effect::writes({"user", "id"}), 1_KiB,
+    router.add({Method::Post, "/api/admin/ldap/sync/:id", Access::serverAdmin(),
+                Effect::writes({"user", "id"}).worded(userText("auditAction.syncedLdap", u"{actor} synced {object} with LDAP"_s)), 1_KiB,
                 handler(this, &LdapRoutes::sync)});
-    router.add({Method::Post, "/api/admin/ldap/reload", Access::serverAdmin(), Effect::writes({"sso-settings"}), 1_KiB,
-                handler(this, &LdapRoutes::reload)});
+    router.add({Method::Post, "/api/admin/ldap/reload", Access::serverAdmin(),
+                Effect::writes({"sso-settings"})
+                    .worded(userText("auditAction.reloadedLdapConfiguration", u"{actor} reloaded the LDAP configuration"_s)),
+                1_KiB, handler(this, &LdapRoutes::reload)});
     router.add({Method::Get, "/api/admin/ldap-sync-status", Access::serverAdmin(), 0, handler(this, &LdapRoutes::syncStatus)},
                OnCopy::Never);
 }

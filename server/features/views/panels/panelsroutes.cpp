@@ -52,7 +52,9 @@ void PanelsRoutes::declare(Router &router)
     const Access writes = Access::to("dashboards:create|dashboards:write");
     router.add({Method::Post, "/api/dashboards/missing-datasources", writes, Effect::reads(), 16_MiB,
                 handler(this, &PanelsRoutes::missingSources)});
-    router.add({Method::Put, "/api/dashboards/uid/:uid/datasources", Access::to("dashboards:write"), Effect::writes({"dashboard", "uid"}),
+    router.add({Method::Put, "/api/dashboards/uid/:uid/datasources", Access::to("dashboards:write"),
+                Effect::writes({"dashboard", "uid"})
+                    .worded(userText("auditAction.choseDataSources", u"{actor} chose data sources for {object}"_s)),
                 16_KiB, handler(this, &PanelsRoutes::chooseSources)});
 }
 

@@ -63,7 +63,9 @@ void SnapshotsRoutes::declare(Router &router)
     router.add(
         {Method::Post, "/api/snapshots/:code/view", Access::everyone(), Effect::reads(), 256_KiB, handler(this, &SnapshotsRoutes::view)});
     router.add({Method::Delete, "/api/snapshots/:code", Access::signedIn(), changes, 1_KiB, handler(this, &SnapshotsRoutes::remove)});
-    router.add({Method::Get, "/api/snapshots-delete/:code", Access::signedIn(), changes, 0, handler(this, &SnapshotsRoutes::remove)});
+    router.add({Method::Get, "/api/snapshots-delete/:code", Access::signedIn(),
+                changes.worded(userText("auditAction.deleted", u"{actor} deleted {object}"_s)), 0,
+                handler(this, &SnapshotsRoutes::remove)});
 }
 
 Result<Response> SnapshotsRoutes::options(const Request &, const Principal &)
