@@ -29,32 +29,44 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash::console {
 
+template<class Kind>
+static Page *createPage(const PageNeeds &of)
+{
+    if constexpr (std::is_constructible_v<Kind, ClusterClient &, Jobs &>)
+        return new Kind(of.client, of.jobs);
+    else
+        return new Kind(of.client, of.statusFeed, of.jobs);
+}
+
 const std::vector<PageKind> &pageKinds()
 {
     static const std::vector<PageKind> kinds{
-        {u"overview"_s, [](const PageNeeds &of) -> Page * { return new OverviewPage(of.client, of.statusFeed, of.jobs); }},
-        {u"nodes"_s, [](const PageNeeds &of) -> Page * { return new NodesPage(of.client, of.statusFeed, of.jobs); }},
-        {u"users"_s, [](const PageNeeds &of) -> Page * { return new UsersPage(of.client, of.jobs); }},
-        {u"teams"_s, [](const PageNeeds &of) -> Page * { return new TeamsPage(of.client, of.jobs); }},
-        {u"sessions"_s, [](const PageNeeds &of) -> Page * { return new SessionsPage(of.client, of.jobs); }},
-        {u"service-accounts"_s, [](const PageNeeds &of) -> Page * { return new ServiceAccountsPage(of.client, of.jobs); }},
-        {u"organisations"_s, [](const PageNeeds &of) -> Page * { return new OrganisationsPage(of.client, of.jobs); }},
-        {u"dashboards"_s, [](const PageNeeds &of) -> Page * { return new DashboardsPage(of.client, of.jobs, of.draftsFolder); }},
-        {u"data-sources"_s, [](const PageNeeds &of) -> Page * { return new DataSourcesPage(of.client, of.jobs); }},
-        {u"reports"_s, [](const PageNeeds &of) -> Page * { return new ReportsPage(of.client, of.jobs); }},
-        {u"alerting/rules"_s, [](const PageNeeds &of) -> Page * { return new AlertRulesPage(of.client, of.jobs); }},
-        {u"alerting/instances"_s, [](const PageNeeds &of) -> Page * { return new InstancesPage(of.client, of.jobs); }},
-        {u"alerting/silences"_s, [](const PageNeeds &of) -> Page * { return new SilencesPage(of.client, of.jobs); }},
-        {u"alerting/contact-points"_s, [](const PageNeeds &of) -> Page * { return new ContactPointsPage(of.client, of.jobs); }},
-        {u"alerting/policies"_s, [](const PageNeeds &of) -> Page * { return new PoliciesPage(of.client, of.jobs); }},
-        {u"alerting/ha"_s, [](const PageNeeds &of) -> Page * { return new HaPage(of.client, of.statusFeed, of.jobs); }},
-        {u"authentication"_s, [](const PageNeeds &of) -> Page * { return new AuthenticationPage(of.client, of.jobs); }},
-        {u"licence"_s, [](const PageNeeds &of) -> Page * { return new LicencePage(of.client, of.jobs); }},
-        {u"live"_s, [](const PageNeeds &of) -> Page * { return new LivePage(of.client, of.jobs); }},
-        {u"audit"_s, [](const PageNeeds &of) -> Page * { return new AuditLogPage(of.client, of.jobs); }},
-        {u"database"_s, [](const PageNeeds &of) -> Page * { return new DatabasePage(of.client, of.statusFeed, of.jobs); }},
-        {u"maintenance"_s, [](const PageNeeds &of) -> Page * { return new MaintenancePage(of.client, of.statusFeed, of.jobs); }},
+        {u"overview"_s, {u"/api/cluster"_s}, createPage<OverviewPage>},
+        {u"nodes"_s, {u"/api/cluster"_s}, createPage<NodesPage>},
+        {u"users"_s, {u"/api/users/search"_s, u"/api/org/users/search"_s}, createPage<UsersPage>},
+        {u"teams"_s, {u"/api/teams/search"_s}, createPage<TeamsPage>},
+        {u"sessions"_s, {u"/api/admin/sessions"_s}, createPage<SessionsPage>},
+        {u"service-accounts"_s, {u"/api/serviceaccounts/search"_s}, createPage<ServiceAccountsPage>},
+        {u"organisations"_s, {u"/api/orgs/search"_s}, createPage<OrganisationsPage>},
+        {u"dashboards"_s,
+         {u"/api/search"_s},
+         [](const PageNeeds &of) -> Page * { return new DashboardsPage(of.client, of.jobs, of.draftsFolder); }},
+        {u"data-sources"_s, {u"/api/datasources"_s}, createPage<DataSourcesPage>},
+        {u"reports"_s, {u"/api/reports"_s}, createPage<ReportsPage>},
+        {u"alerting/rules"_s, {u"/api/alerting/rules"_s}, createPage<AlertRulesPage>},
+        {u"alerting/instances"_s, {u"/api/prometheus/grafana/api/v1/rules"_s}, createPage<InstancesPage>},
+        {u"alerting/silences"_s, {u"/api/alertmanager/grafana/api/v2/silences"_s}, createPage<SilencesPage>},
+        {u"alerting/contact-points"_s, {u"/api/alertmanager/grafana/config/api/v1/alerts"_s}, createPage<ContactPointsPage>},
+        {u"alerting/policies"_s, {u"/api/alertmanager/grafana/config/api/v1/alerts"_s}, createPage<PoliciesPage>},
+        {u"alerting/ha"_s, {u"/api/alerting/notifications"_s}, createPage<HaPage>},
+        {u"authentication"_s, {u"/api/admin/sign-in"_s}, createPage<AuthenticationPage>},
+        {u"licence"_s, {u"/api/licensing/token"_s}, createPage<LicencePage>},
+        {u"live"_s, {u"/api/cluster/live"_s}, createPage<LivePage>},
+        {u"audit"_s, {u"/api/audit"_s}, createPage<AuditLogPage>},
+        {u"database"_s, {u"/api/admin/database"_s}, createPage<DatabasePage>},
+        {u"maintenance"_s, {u"/api/cluster/tasks"_s}, createPage<MaintenancePage>},
         {u"settings"_s,
+         {},
          [](const PageNeeds &of) -> Page * { return new SettingsPage(of.client, of.statusFeed, of.preferences, of.keychain); }},
     };
     return kinds;
@@ -68,32 +80,6 @@ QStringList pageIds()
     return ids;
 }
 
-/// Server admin pages whose routes have no named permission are listed under cluster:read, which only server admins have.
-static QHash<QString, QString> pagePermissions()
-{
-    return {{u"overview"_s, u"cluster:read"_s},
-            {u"nodes"_s, u"cluster:read"_s},
-            {u"users"_s, u"users:read|org.users:read"_s},
-            {u"teams"_s, u"teams:read"_s},
-            {u"sessions"_s, u"users.authtoken:read"_s},
-            {u"service-accounts"_s, u"serviceaccounts:read"_s},
-            {u"organisations"_s, u"cluster:read"_s},
-            {u"data-sources"_s, u"datasources:read"_s},
-            {u"alerting/rules"_s, u"alert.rules:read"_s},
-            {u"alerting/instances"_s, u"alert.rules:read"_s},
-            {u"alerting/silences"_s, u"alert.instances:read"_s},
-            {u"alerting/contact-points"_s, u"alert.notifications:read"_s},
-            {u"alerting/policies"_s, u"alert.notifications:read"_s},
-            {u"alerting/ha"_s, u"alert.rules:read"_s},
-            {u"authentication"_s, u"settings:write"_s},
-            {u"licence"_s, u"licensing:read"_s},
-            {u"reports"_s, u"reports:read"_s},
-            {u"live"_s, u"cluster:read"_s},
-            {u"audit"_s, u"cluster:read"_s},
-            {u"database"_s, u"cluster:read"_s},
-            {u"maintenance"_s, u"cluster:read"_s}};
-}
-
 PageSource pageSource(const PageNeeds &deps)
 {
     const auto create = [deps](const QString &id) {
@@ -103,7 +89,10 @@ PageSource pageSource(const PageNeeds &deps)
         return pageKinds().at(static_cast<std::size_t>(pageIds().indexOf(id))).create(own);
     };
     const QStringList urgent{u"alerting/rules"_s, u"alerting/contact-points"_s, u"alerting/ha"_s};
-    return {pageIds(), create, searchProviders(deps.client, deps.statusFeed), urgent, pagePermissions(), u"dashboards"_s};
+    QHash<QString, QStringList> routes;
+    for (const PageKind &kind : pageKinds())
+        routes.insert(kind.id, kind.routes);
+    return {pageIds(), create, searchProviders(deps.client, deps.statusFeed), urgent, routes, u"dashboards"_s};
 }
 
 } // namespace mdash::console

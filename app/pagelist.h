@@ -22,6 +22,7 @@ struct PageNeeds
 struct PageKind
 {
     QString id; // value for --page; equals the id in the page's place()
+    QStringList routes; // from which it loads its list; they decide who can open it
     Page *(*create)(const PageNeeds &); // the caller takes ownership
 };
 

@@ -12748,6 +12748,10 @@
         <source>Dashboards, silences and signing in work. Changes to alert rules, notification settings and data sources do not.</source>
         <translation>Dashboards, Stummschaltungen und Anmeldungen funktionieren, Änderungen an Alarmregeln, Benachrichtigungseinstellungen und Datenquellen nicht.</translation>
     </message>
+    <message id="alerting.waitTotals">
+        <source>Waits by cause</source>
+        <translation>Wartezeiten nach Ursache</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -13991,324 +13995,12 @@
         <translation>sonstige Daten</translation>
     </message>
     <message>
-        <source>%1 changed the role of %2 from %4 to %5</source>
-        <translation>%1 hat die Rolle von %2 von %4 zu %5 geändert</translation>
-    </message>
-    <message>
-        <source>%1 added %2 to the organisation %3</source>
-        <translation>%1 hat %2 zur Organisation %3 hinzugefügt</translation>
-    </message>
-    <message>
-        <source>%1 removed %2 from the organisation %3</source>
-        <translation>%1 hat %2 aus der Organisation %3 entfernt</translation>
-    </message>
-    <message>
-        <source>%1 made %2 a server administrator</source>
-        <translation>%1 hat %2 zum Serveradministrator gemacht</translation>
-    </message>
-    <message>
-        <source>%1 removed the server administrator role from %2</source>
-        <translation>%1 hat %2 die Rolle Serveradministrator entzogen</translation>
-    </message>
-    <message>
-        <source>%1 signed %2 out everywhere</source>
-        <translation>%1 hat %2 überall abgemeldet</translation>
-    </message>
-    <message>
-        <source>%1 revoked a session of %2</source>
-        <translation>%1 hat eine Sitzung von %2 beendet</translation>
-    </message>
-    <message>
-        <source>A password was reset with an e-mailed link</source>
-        <translation>Ein Passwort wurde per E-Mail-Link zurückgesetzt</translation>
-    </message>
-    <message>
-        <source>%1 set a new password for %2</source>
-        <translation>%1 hat ein neues Passwort für %2 gesetzt</translation>
-    </message>
-    <message>
-        <source>%1 switched %2 to the organisation %3</source>
-        <translation>%1 hat %2 auf die Organisation %3 umgestellt</translation>
-    </message>
-    <message>
-        <source>%1 disabled %6</source>
-        <translation>%1 hat %6 deaktiviert</translation>
-    </message>
-    <message>
-        <source>%1 enabled %6</source>
-        <translation>%1 hat %6 aktiviert</translation>
-    </message>
-    <message>
-        <source>%1 signed out</source>
-        <translation>%1 hat sich abgemeldet</translation>
-    </message>
-    <message>
-        <source>%1 created a one-time sign-in code</source>
-        <translation>%1 hat einen einmaligen Anmeldecode erstellt</translation>
-    </message>
-    <message>
-        <source>%1 revoked one of their sessions</source>
-        <translation>%1 hat eine eigene Sitzung beendet</translation>
-    </message>
-    <message>
-        <source>%1 signed in</source>
-        <translation>%1 hat sich angemeldet</translation>
-    </message>
-    <message>
-        <source>%1 enabled write access for their session</source>
-        <translation>%1 hat den Schreibzugriff der eigenen Sitzung aktiviert</translation>
-    </message>
-    <message>
-        <source>%1 disabled write access for their session</source>
-        <translation>%1 hat den Schreibzugriff der eigenen Sitzung deaktiviert</translation>
-    </message>
-    <message>
-        <source>%1 revoked %6</source>
-        <translation>%1 hat %6 widerrufen</translation>
-    </message>
-    <message>
-        <source>An invitation was accepted</source>
-        <translation>Eine Einladung wurde angenommen</translation>
-    </message>
-    <message>
-        <source>%1 invited %2</source>
-        <translation>%1 hat %2 eingeladen</translation>
-    </message>
-    <message>
-        <source>%1 added %3 to the team %2</source>
-        <translation>%1 hat %3 zum Team %2 hinzugefügt</translation>
-    </message>
-    <message>
-        <source>%1 removed %3 from the team %2</source>
-        <translation>%1 hat %3 aus dem Team %2 entfernt</translation>
-    </message>
-    <message>
-        <source>%1 changed the role of %3 in the team %2</source>
-        <translation>%1 hat die Rolle von %3 im Team %2 geändert</translation>
-    </message>
-    <message>
-        <source>%1 replaced the members of the team %2</source>
-        <translation>%1 hat die Mitglieder des Teams %2 ersetzt</translation>
-    </message>
-    <message>
-        <source>%1 created the token %3 for %6</source>
-        <translation>%1 hat das Token %3 für %6 erstellt</translation>
-    </message>
-    <message>
-        <source>%1 revoked the token %3 of the service account %2</source>
-        <translation>%1 hat das Token %3 des Dienstkontos %2 widerrufen</translation>
-    </message>
-    <message>
-        <source>%1 changed the permission of %3 on %2 from %4 to %5</source>
-        <translation>%1 hat die Berechtigung von %3 für %2 von %4 zu %5 geändert</translation>
-    </message>
-    <message>
-        <source>%1 changed a quota for %6</source>
-        <translation>%1 hat ein Kontingent für %6 geändert</translation>
-    </message>
-    <message>
-        <source>%1 changed the preferences for %6</source>
-        <translation>%1 hat die Einstellungen für %6 geändert</translation>
-    </message>
-    <message>
-        <source>%1 changed the permissions for %6</source>
-        <translation>%1 hat die Berechtigungen für %6 geändert</translation>
-    </message>
-    <message>
-        <source>%1 restored %6 from the trash</source>
-        <translation>%1 hat %6 aus dem Papierkorb wiederhergestellt</translation>
-    </message>
-    <message>
-        <source>%1 restored %6 to an earlier version</source>
-        <translation>%1 hat %6 auf eine frühere Version zurückgesetzt</translation>
-    </message>
-    <message>
-        <source>%1 imported %6</source>
-        <translation>%1 hat %6 importiert</translation>
-    </message>
-    <message>
-        <source>%1 chose data sources for %6</source>
-        <translation>%1 hat Datenquellen für %6 gewählt</translation>
-    </message>
-    <message>
-        <source>%1 saved %6 as version %5</source>
-        <translation>%1 hat %6 als Version %5 gespeichert</translation>
-    </message>
-    <message>
-        <source>%1 moved %6 to the top level</source>
-        <translation>%1 hat %6 auf die oberste Ebene verschoben</translation>
-    </message>
-    <message>
-        <source>%1 moved %6 into the folder %3</source>
-        <translation>%1 hat %6 in den Ordner %3 verschoben</translation>
-    </message>
-    <message>
-        <source>%1 changed the correlations for %6</source>
-        <translation>%1 hat die Korrelationen für %6 geändert</translation>
-    </message>
-    <message>
-        <source>%1 sent a write request to %6</source>
-        <translation>%1 hat eine Schreibanfrage an %6 gesendet</translation>
-    </message>
-    <message>
-        <source>%1 deleted the annotations of a panel</source>
-        <translation>%1 hat die Annotationen eines Panels gelöscht</translation>
-    </message>
-    <message>
-        <source>%1 deleted %6</source>
-        <translation>%1 hat %6 gelöscht</translation>
-    </message>
-    <message>
-        <source>%1 sent %6</source>
-        <translation>%1 hat %6 gesendet</translation>
-    </message>
-    <message>
-        <source>%1 changed several alert rules</source>
-        <translation>%1 hat mehrere Alarmregeln geändert</translation>
-    </message>
-    <message>
-        <source>%1 permanently deleted %6</source>
-        <translation>%1 hat %6 endgültig gelöscht</translation>
-    </message>
-    <message>
-        <source>%1 paused %6</source>
-        <translation>%1 hat %6 pausiert</translation>
-    </message>
-    <message>
-        <source>%1 resumed %6</source>
-        <translation>%1 hat %6 wieder in Betrieb genommen</translation>
-    </message>
-    <message>
-        <source>%1 deleted all alert rules in the folder %3</source>
-        <translation>%1 hat alle Alarmregeln im Ordner %3 gelöscht</translation>
-    </message>
-    <message>
-        <source>%1 saved %6</source>
-        <translation>%1 hat %6 gespeichert</translation>
-    </message>
-    <message>
-        <source>%1 tested %6</source>
-        <translation>%1 hat %6 getestet</translation>
-    </message>
-    <message>
-        <source>%1 acknowledged an alert</source>
-        <translation>%1 hat einen Alarm bestätigt</translation>
-    </message>
-    <message>
-        <source>%1 expired %6</source>
-        <translation>%1 hat %6 beendet</translation>
-    </message>
-    <message>
-        <source>%1 dismissed the failed notifications</source>
-        <translation>%1 hat die fehlgeschlagenen Benachrichtigungen verworfen</translation>
-    </message>
-    <message>
-        <source>%1 dismissed a failed notification</source>
-        <translation>%1 hat eine fehlgeschlagene Benachrichtigung verworfen</translation>
-    </message>
-    <message>
-        <source>%1 retried a failed notification</source>
-        <translation>%1 hat eine fehlgeschlagene Benachrichtigung wiederholt</translation>
-    </message>
-    <message>
-        <source>%1 resolved a notification manually</source>
-        <translation>%1 hat eine Benachrichtigung manuell geklärt</translation>
-    </message>
-    <message>
-        <source>%1 imported alert rules or their routing</source>
-        <translation>%1 hat Alarmregeln oder ihr Routing importiert</translation>
-    </message>
-    <message>
-        <source>%1 promoted shadow mode</source>
-        <translation>%1 hat den Schattenmodus in den Echtbetrieb überführt</translation>
-    </message>
-    <message>
-        <source>%1 returned to shadow mode</source>
-        <translation>%1 ist zum Schattenmodus zurückgekehrt</translation>
-    </message>
-    <message>
-        <source>%1 started shadow mode</source>
-        <translation>%1 hat den Schattenmodus gestartet</translation>
-    </message>
-    <message>
-        <source>%1 ended shadow mode</source>
-        <translation>%1 hat den Schattenmodus beendet</translation>
-    </message>
-    <message>
-        <source>%1 reset %6</source>
-        <translation>%1 hat %6 zurückgesetzt</translation>
-    </message>
-    <message>
-        <source>%1 drained %6</source>
-        <translation>%1 hat %6 entlastet</translation>
-    </message>
-    <message>
-        <source>%1 cancelled a query on the node %2</source>
-        <translation>%1 hat eine Abfrage auf dem Knoten %2 abgebrochen</translation>
-    </message>
-    <message>
-        <source>%1 started %6</source>
-        <translation>%1 hat %6 gestartet</translation>
-    </message>
-    <message>
-        <source>%1 installed a licence</source>
-        <translation>%1 hat eine Lizenz installiert</translation>
-    </message>
-    <message>
-        <source>%1 cancelled the database migration</source>
-        <translation>%1 hat die Datenbankmigration abgebrochen</translation>
-    </message>
-    <message>
-        <source>%1 tested or started a database migration</source>
-        <translation>%1 hat eine Datenbankmigration getestet oder gestartet</translation>
-    </message>
-    <message>
-        <source>%1 applied the provisioning files</source>
-        <translation>%1 hat die Provisionierungsdateien angewendet</translation>
-    </message>
-    <message>
-        <source>%1 imported a Grafana database</source>
-        <translation>%1 hat eine Grafana-Datenbank importiert</translation>
-    </message>
-    <message>
-        <source>%1 renamed %6 to %5</source>
-        <translation>%1 hat %6 in %5 umbenannt</translation>
-    </message>
-    <message>
         <source>An anonymous user</source>
         <translation>Ein anonymer Benutzer</translation>
     </message>
     <message>
         <source>none</source>
         <translation>keine</translation>
-    </message>
-    <message>
-        <source>%1 created %6</source>
-        <translation>%1 hat %6 erstellt</translation>
-    </message>
-    <message>
-        <source>%1 changed %6</source>
-        <translation>%1 hat %6 geändert</translation>
-    </message>
-    <message>
-        <source>%1 tried to sign in</source>
-        <translation>%1 hat versucht, sich anzumelden</translation>
-    </message>
-    <message>
-        <source>%1 tried to save %6</source>
-        <translation>%1 hat versucht, %6 zu speichern</translation>
-    </message>
-    <message>
-        <source>%1 tried to delete %6</source>
-        <translation>%1 hat versucht, %6 zu löschen</translation>
-    </message>
-    <message>
-        <source>%1 tried to create %6</source>
-        <translation>%1 hat versucht, %6 zu erstellen</translation>
-    </message>
-    <message>
-        <source>%1 tried to change %6</source>
-        <translation>%1 hat versucht, %6 zu ändern</translation>
     </message>
     <message>
         <source>(name not recorded)</source>
@@ -14327,64 +14019,12 @@
         <translation>die Anmeldeeinstellungen von %1</translation>
     </message>
     <message>
-        <source>%1 signed in with %7</source>
-        <translation>%1 hat sich mit %7 angemeldet</translation>
-    </message>
-    <message>
-        <source>The provider %7 ended a session of %1</source>
-        <translation>Der Anbieter %7 hat eine Sitzung von %1 beendet</translation>
-    </message>
-    <message>
-        <source>The user %2 was synced with %7</source>
-        <translation>Der Benutzer %2 wurde mit %7 synchronisiert</translation>
-    </message>
-    <message>
-        <source>%1 synced %6 with LDAP</source>
-        <translation>%1 hat %6 mit LDAP synchronisiert</translation>
-    </message>
-    <message>
-        <source>%1 reloaded the LDAP configuration</source>
-        <translation>%1 hat die LDAP-Konfiguration neu geladen</translation>
-    </message>
-    <message>
-        <source>%1 dismissed an identity conflict</source>
-        <translation>%1 hat einen Identitätskonflikt verworfen</translation>
-    </message>
-    <message>
-        <source>%1 reverted %6 to the configuration file</source>
-        <translation>%1 hat %6 auf die Konfigurationsdatei zurückgesetzt</translation>
-    </message>
-    <message>
-        <source>%1 added an external group to the team %2</source>
-        <translation>%1 hat dem Team %2 eine externe Gruppe hinzugefügt</translation>
-    </message>
-    <message>
-        <source>%1 removed an external group from the team %2</source>
-        <translation>%1 hat eine externe Gruppe aus dem Team %2 entfernt</translation>
-    </message>
-    <message>
-        <source>%1 tried to sign in with %7</source>
-        <translation>%1 hat versucht, sich mit %7 anzumelden</translation>
-    </message>
-    <message>
-        <source>%1 linked an external identity to the user %2</source>
-        <translation>%1 hat eine externe Identität mit dem Benutzer %2 verknüpft</translation>
-    </message>
-    <message>
         <source>Folders and dashboards</source>
         <translation>Ordner und Dashboards</translation>
     </message>
     <message>
         <source>folders and dashboards</source>
         <translation>Ordner und Dashboards</translation>
-    </message>
-    <message>
-        <source>%1 revoked an item of %2</source>
-        <translation>%1 hat ein Element von %2 widerrufen</translation>
-    </message>
-    <message>
-        <source>%1 transferred an item of %2</source>
-        <translation>%1 hat ein Element von %2 übertragen</translation>
     </message>
     <message>
         <source>Cluster</source>
@@ -14401,42 +14041,6 @@
     <message>
         <source>the check %1</source>
         <translation>die Prüfung %1</translation>
-    </message>
-    <message>
-        <source>%1 retired %6</source>
-        <translation>%1 hat %6 stillgelegt</translation>
-    </message>
-    <message>
-        <source>%1 started a rolling restart</source>
-        <translation>%1 hat einen rollierenden Neustart gestartet</translation>
-    </message>
-    <message>
-        <source>%1 set the expected number of nodes</source>
-        <translation>%1 hat die erwartete Anzahl der Knoten festgelegt</translation>
-    </message>
-    <message>
-        <source>%1 marked %6 as handled elsewhere</source>
-        <translation>%1 hat %6 als anderweitig abgedeckt markiert</translation>
-    </message>
-    <message>
-        <source>%1 started a backup</source>
-        <translation>%1 hat eine Sicherung gestartet</translation>
-    </message>
-    <message>
-        <source>%1 restored a backup</source>
-        <translation>%1 hat eine Sicherung wiederhergestellt</translation>
-    </message>
-    <message>
-        <source>%1 cancelled %6</source>
-        <translation>%1 hat %6 abgebrochen</translation>
-    </message>
-    <message>
-        <source>%1 restarted %6</source>
-        <translation>%1 hat %6 neu gestartet</translation>
-    </message>
-    <message>
-        <source>%1 confirmed that a backup was saved</source>
-        <translation>%1 hat bestätigt, dass eine Sicherung gespeichert wurde</translation>
     </message>
 </context>
 <context>
@@ -15214,6 +14818,22 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <source>%1 is required.</source>
         <translation>%1 ist erforderlich.</translation>
     </message>
+    <message>
+        <source>Payload</source>
+        <translation>Nutzdaten</translation>
+    </message>
+    <message>
+        <source>Signature</source>
+        <translation>Signatur</translation>
+    </message>
+    <message>
+        <source>Connection</source>
+        <translation>Verbindung</translation>
+    </message>
+    <message>
+        <source>Delivery</source>
+        <translation>Zustellung</translation>
+    </message>
 </context>
 <context>
     <name>ContactPoints</name>
@@ -15634,6 +15254,10 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>%1 min %2 s</source>
         <translation>%1 min %2 s</translation>
+    </message>
+    <message>
+        <source>By cause</source>
+        <translation>Nach Ursache</translation>
     </message>
 </context>
 <context>
@@ -16287,6 +15911,13 @@ Browser: %3</translation>
     <message>
         <source>Your account is ready</source>
         <translation>Ihr Konto ist bereit</translation>
+    </message>
+</context>
+<context>
+    <name>Maintenance</name>
+    <message>
+        <source>Rows: %L1</source>
+        <translation>Zeilen: %L1</translation>
     </message>
 </context>
 <context>
@@ -27453,11 +27084,6 @@ Browser: %3</translation>
         <translation>Fehlgeschlagene oder überfällige Benachrichtigungen: %1 (%2).</translation>
     </message>
     <message>
-        <source>Switch to that organisation and open its notifications. Repair the contact point, then retry or dismiss them.</source>
-        <comment>checks.undeliveredAdvice</comment>
-        <translation>Wechseln Sie zu dieser Organisation und öffnen Sie ihre Benachrichtigungen. Reparieren Sie den Kontaktpunkt und wiederholen oder verwerfen Sie sie dann.</translation>
-    </message>
-    <message>
         <source>Start or resume the other nodes. If they were removed on purpose, retire them or set the expected number of nodes.</source>
         <comment>cluster.missingNodesAdvice</comment>
         <translation>Starten Sie die anderen Knoten oder nehmen Sie sie wieder in Betrieb. Wenn sie absichtlich entfernt wurden, legen Sie sie still oder legen Sie die erwartete Anzahl der Knoten fest.</translation>
@@ -28077,6 +27703,511 @@ Browser: %3</translation>
         <comment>restart.otherDomain</comment>
         <translation>enforce_domain würde Benutzer abweisen, weil domain nicht der Host von root_url ist.</translation>
     </message>
+    <message>
+        <source>expected at most %1 folders and dashboards, got %2</source>
+        <comment>audience.tooManyMoved</comment>
+        <translation>erwartet werden höchstens %1 Ordner und Dashboards, erhalten: %2</translation>
+    </message>
+    <message>
+        <source>{actor} acknowledged an alert</source>
+        <comment>auditAction.acknowledgedAlert</comment>
+        <translation>{actor} hat einen Alarm bestätigt</translation>
+    </message>
+    <message>
+        <source>{actor} added an external group to the team {name}</source>
+        <comment>auditAction.addedExternalGroupTeam</comment>
+        <translation>{actor} hat dem Team {name} eine externe Gruppe hinzugefügt</translation>
+    </message>
+    <message>
+        <source>{actor} added {name} to the organisation {related}</source>
+        <comment>auditAction.addedOrganisation</comment>
+        <translation>{actor} hat {name} zur Organisation {related} hinzugefügt</translation>
+    </message>
+    <message>
+        <source>{actor} added {related} to the team {name}</source>
+        <comment>auditAction.addedTeam</comment>
+        <translation>{actor} hat {related} zum Team {name} hinzugefügt</translation>
+    </message>
+    <message>
+        <source>{actor} applied the provisioning files</source>
+        <comment>auditAction.appliedProvisioningFiles</comment>
+        <translation>{actor} hat die Provisionierungsdateien angewendet</translation>
+    </message>
+    <message>
+        <source>{actor} cancelled {object}</source>
+        <comment>auditAction.cancelled</comment>
+        <translation>{actor} hat {object} abgebrochen</translation>
+    </message>
+    <message>
+        <source>{actor} cancelled the database migration</source>
+        <comment>auditAction.cancelledDatabaseMigration</comment>
+        <translation>{actor} hat die Datenbankmigration abgebrochen</translation>
+    </message>
+    <message>
+        <source>{actor} cancelled a query on the node {name}</source>
+        <comment>auditAction.cancelledQueryNode</comment>
+        <translation>{actor} hat eine Abfrage auf dem Knoten {name} abgebrochen</translation>
+    </message>
+    <message>
+        <source>{actor} changed {object}</source>
+        <comment>auditAction.changed</comment>
+        <translation>{actor} hat {object} geändert</translation>
+    </message>
+    <message>
+        <source>{actor} changed the correlations for {object}</source>
+        <comment>auditAction.changedCorrelations</comment>
+        <translation>{actor} hat die Korrelationen für {object} geändert</translation>
+    </message>
+    <message>
+        <source>{actor} changed the permission of {related} on {name} from {old} to {new}</source>
+        <comment>auditAction.changedPermission</comment>
+        <translation>{actor} hat die Berechtigung von {related} für {name} von {old} zu {new} geändert</translation>
+    </message>
+    <message>
+        <source>{actor} changed the permissions for {object}</source>
+        <comment>auditAction.changedPermissions</comment>
+        <translation>{actor} hat die Berechtigungen für {object} geändert</translation>
+    </message>
+    <message>
+        <source>{actor} changed the preferences for {object}</source>
+        <comment>auditAction.changedPreferences</comment>
+        <translation>{actor} hat die Einstellungen für {object} geändert</translation>
+    </message>
+    <message>
+        <source>{actor} changed a quota for {object}</source>
+        <comment>auditAction.changedQuota</comment>
+        <translation>{actor} hat ein Kontingent für {object} geändert</translation>
+    </message>
+    <message>
+        <source>{actor} changed the role of {name} from {old} to {new}</source>
+        <comment>auditAction.changedRole</comment>
+        <translation>{actor} hat die Rolle von {name} von {old} zu {new} geändert</translation>
+    </message>
+    <message>
+        <source>{actor} changed the role of {related} in the team {name}</source>
+        <comment>auditAction.changedRoleTeam</comment>
+        <translation>{actor} hat die Rolle von {related} im Team {name} geändert</translation>
+    </message>
+    <message>
+        <source>{actor} changed several alert rules</source>
+        <comment>auditAction.changedSeveralAlertRules</comment>
+        <translation>{actor} hat mehrere Alarmregeln geändert</translation>
+    </message>
+    <message>
+        <source>{actor} chose data sources for {object}</source>
+        <comment>auditAction.choseDataSources</comment>
+        <translation>{actor} hat Datenquellen für {object} gewählt</translation>
+    </message>
+    <message>
+        <source>{actor} confirmed that a backup was saved</source>
+        <comment>auditAction.confirmedBackupSaved</comment>
+        <translation>{actor} hat bestätigt, dass eine Sicherung gespeichert wurde</translation>
+    </message>
+    <message>
+        <source>{actor} created {object}</source>
+        <comment>auditAction.created</comment>
+        <translation>{actor} hat {object} erstellt</translation>
+    </message>
+    <message>
+        <source>{actor} created a one-time sign-in code</source>
+        <comment>auditAction.createdTimeSignCode</comment>
+        <translation>{actor} hat einen einmaligen Anmeldecode erstellt</translation>
+    </message>
+    <message>
+        <source>{actor} created the token {related} for {object}</source>
+        <comment>auditAction.createdToken</comment>
+        <translation>{actor} hat das Token {related} für {object} erstellt</translation>
+    </message>
+    <message>
+        <source>{actor} deleted {object}</source>
+        <comment>auditAction.deleted</comment>
+        <translation>{actor} hat {object} gelöscht</translation>
+    </message>
+    <message>
+        <source>{actor} deleted all alert rules in the folder {related}</source>
+        <comment>auditAction.deletedAllAlertRules</comment>
+        <translation>{actor} hat alle Alarmregeln im Ordner {related} gelöscht</translation>
+    </message>
+    <message>
+        <source>{actor} deleted the annotations of a panel</source>
+        <comment>auditAction.deletedAnnotationsPanel</comment>
+        <translation>{actor} hat die Annotationen eines Panels gelöscht</translation>
+    </message>
+    <message>
+        <source>{actor} disabled {object}</source>
+        <comment>auditAction.disabled</comment>
+        <translation>{actor} hat {object} deaktiviert</translation>
+    </message>
+    <message>
+        <source>{actor} disabled write access for their session</source>
+        <comment>auditAction.disabledWriteAccessSession</comment>
+        <translation>{actor} hat den Schreibzugriff der eigenen Sitzung deaktiviert</translation>
+    </message>
+    <message>
+        <source>{actor} dismissed a failed notification</source>
+        <comment>auditAction.dismissedFailedNotification</comment>
+        <translation>{actor} hat eine fehlgeschlagene Benachrichtigung verworfen</translation>
+    </message>
+    <message>
+        <source>{actor} dismissed the failed notifications</source>
+        <comment>auditAction.dismissedFailedNotifications</comment>
+        <translation>{actor} hat die fehlgeschlagenen Benachrichtigungen verworfen</translation>
+    </message>
+    <message>
+        <source>{actor} dismissed an identity conflict</source>
+        <comment>auditAction.dismissedIdentityConflict</comment>
+        <translation>{actor} hat einen Identitätskonflikt verworfen</translation>
+    </message>
+    <message>
+        <source>{actor} drained {object}</source>
+        <comment>auditAction.drained</comment>
+        <translation>{actor} hat {object} entlastet</translation>
+    </message>
+    <message>
+        <source>{actor} enabled {object}</source>
+        <comment>auditAction.enabled</comment>
+        <translation>{actor} hat {object} aktiviert</translation>
+    </message>
+    <message>
+        <source>{actor} enabled write access for their session</source>
+        <comment>auditAction.enabledWriteAccessSession</comment>
+        <translation>{actor} hat den Schreibzugriff der eigenen Sitzung aktiviert</translation>
+    </message>
+    <message>
+        <source>{actor} ended shadow mode</source>
+        <comment>auditAction.endedShadowMode</comment>
+        <translation>{actor} hat den Schattenmodus beendet</translation>
+    </message>
+    <message>
+        <source>{actor} expired {object}</source>
+        <comment>auditAction.expired</comment>
+        <translation>{actor} hat {object} beendet</translation>
+    </message>
+    <message>
+        <source>{actor} imported {object}</source>
+        <comment>auditAction.imported</comment>
+        <translation>{actor} hat {object} importiert</translation>
+    </message>
+    <message>
+        <source>{actor} imported alert rules or their routing</source>
+        <comment>auditAction.importedAlertRulesRouting</comment>
+        <translation>{actor} hat Alarmregeln oder ihr Routing importiert</translation>
+    </message>
+    <message>
+        <source>{actor} imported a Grafana database</source>
+        <comment>auditAction.importedGrafanaDatabase</comment>
+        <translation>{actor} hat eine Grafana-Datenbank importiert</translation>
+    </message>
+    <message>
+        <source>{actor} installed a licence</source>
+        <comment>auditAction.installedLicence</comment>
+        <translation>{actor} hat eine Lizenz installiert</translation>
+    </message>
+    <message>
+        <source>An invitation was accepted</source>
+        <comment>auditAction.invitationAccepted</comment>
+        <translation>Eine Einladung wurde angenommen</translation>
+    </message>
+    <message>
+        <source>{actor} invited {name}</source>
+        <comment>auditAction.invited</comment>
+        <translation>{actor} hat {name} eingeladen</translation>
+    </message>
+    <message>
+        <source>{actor} linked an external identity to the user {name}</source>
+        <comment>auditAction.linkedExternalIdentityUser</comment>
+        <translation>{actor} hat eine externe Identität mit dem Benutzer {name} verknüpft</translation>
+    </message>
+    <message>
+        <source>{actor} made {name} a server administrator</source>
+        <comment>auditAction.madeServerAdministrator</comment>
+        <translation>{actor} hat {name} zum Serveradministrator gemacht</translation>
+    </message>
+    <message>
+        <source>{actor} marked {object} as handled elsewhere</source>
+        <comment>auditAction.markedHandledElsewhere</comment>
+        <translation>{actor} hat {object} als anderweitig abgedeckt markiert</translation>
+    </message>
+    <message>
+        <source>{actor} moved {object} into the folder {related}</source>
+        <comment>auditAction.movedFolder</comment>
+        <translation>{actor} hat {object} in den Ordner {related} verschoben</translation>
+    </message>
+    <message>
+        <source>{actor} moved {object} to the top level</source>
+        <comment>auditAction.movedTopLevel</comment>
+        <translation>{actor} hat {object} auf die oberste Ebene verschoben</translation>
+    </message>
+    <message>
+        <source>A password was reset with an e-mailed link</source>
+        <comment>auditAction.passwordResetMailedLink</comment>
+        <translation>Ein Passwort wurde per E-Mail-Link zurückgesetzt</translation>
+    </message>
+    <message>
+        <source>{actor} paused {object}</source>
+        <comment>auditAction.paused</comment>
+        <translation>{actor} hat {object} pausiert</translation>
+    </message>
+    <message>
+        <source>{actor} permanently deleted {object}</source>
+        <comment>auditAction.permanentlyDeleted</comment>
+        <translation>{actor} hat {object} endgültig gelöscht</translation>
+    </message>
+    <message>
+        <source>{actor} promoted shadow mode</source>
+        <comment>auditAction.promotedShadowMode</comment>
+        <translation>{actor} hat den Schattenmodus in den Echtbetrieb überführt</translation>
+    </message>
+    <message>
+        <source>The provider {new} ended a session of {actor}</source>
+        <comment>auditAction.providerEndedSession</comment>
+        <translation>Der Anbieter {new} hat eine Sitzung von {actor} beendet</translation>
+    </message>
+    <message>
+        <source>{actor} reloaded the LDAP configuration</source>
+        <comment>auditAction.reloadedLdapConfiguration</comment>
+        <translation>{actor} hat die LDAP-Konfiguration neu geladen</translation>
+    </message>
+    <message>
+        <source>{actor} removed an external group from the team {name}</source>
+        <comment>auditAction.removedExternalGroupTeam</comment>
+        <translation>{actor} hat eine externe Gruppe aus dem Team {name} entfernt</translation>
+    </message>
+    <message>
+        <source>{actor} removed {name} from the organisation {related}</source>
+        <comment>auditAction.removedOrganisation</comment>
+        <translation>{actor} hat {name} aus der Organisation {related} entfernt</translation>
+    </message>
+    <message>
+        <source>{actor} removed the server administrator role from {name}</source>
+        <comment>auditAction.removedServerAdministratorRole</comment>
+        <translation>{actor} hat {name} die Rolle Serveradministrator entzogen</translation>
+    </message>
+    <message>
+        <source>{actor} removed {related} from the team {name}</source>
+        <comment>auditAction.removedTeam</comment>
+        <translation>{actor} hat {related} aus dem Team {name} entfernt</translation>
+    </message>
+    <message>
+        <source>{actor} renamed {object} to {new}</source>
+        <comment>auditAction.renamed</comment>
+        <translation>{actor} hat {object} in {new} umbenannt</translation>
+    </message>
+    <message>
+        <source>{actor} replaced the members of the team {name}</source>
+        <comment>auditAction.replacedMembersTeam</comment>
+        <translation>{actor} hat die Mitglieder des Teams {name} ersetzt</translation>
+    </message>
+    <message>
+        <source>{actor} reset {object}</source>
+        <comment>auditAction.reset</comment>
+        <translation>{actor} hat {object} zurückgesetzt</translation>
+    </message>
+    <message>
+        <source>{actor} resolved a notification manually</source>
+        <comment>auditAction.resolvedNotificationManually</comment>
+        <translation>{actor} hat eine Benachrichtigung manuell geklärt</translation>
+    </message>
+    <message>
+        <source>{actor} restarted {object}</source>
+        <comment>auditAction.restarted</comment>
+        <translation>{actor} hat {object} neu gestartet</translation>
+    </message>
+    <message>
+        <source>{actor} restored a backup</source>
+        <comment>auditAction.restoredBackup</comment>
+        <translation>{actor} hat eine Sicherung wiederhergestellt</translation>
+    </message>
+    <message>
+        <source>{actor} restored {object} to an earlier version</source>
+        <comment>auditAction.restoredEarlierVersion</comment>
+        <translation>{actor} hat {object} auf eine frühere Version zurückgesetzt</translation>
+    </message>
+    <message>
+        <source>{actor} restored {object} from the trash</source>
+        <comment>auditAction.restoredTrash</comment>
+        <translation>{actor} hat {object} aus dem Papierkorb wiederhergestellt</translation>
+    </message>
+    <message>
+        <source>{actor} resumed {object}</source>
+        <comment>auditAction.resumed</comment>
+        <translation>{actor} hat {object} wieder in Betrieb genommen</translation>
+    </message>
+    <message>
+        <source>{actor} retired {object}</source>
+        <comment>auditAction.retired</comment>
+        <translation>{actor} hat {object} stillgelegt</translation>
+    </message>
+    <message>
+        <source>{actor} retried a failed notification</source>
+        <comment>auditAction.retriedFailedNotification</comment>
+        <translation>{actor} hat eine fehlgeschlagene Benachrichtigung wiederholt</translation>
+    </message>
+    <message>
+        <source>{actor} returned to shadow mode</source>
+        <comment>auditAction.returnedShadowMode</comment>
+        <translation>{actor} ist zum Schattenmodus zurückgekehrt</translation>
+    </message>
+    <message>
+        <source>{actor} reverted {object} to the configuration file</source>
+        <comment>auditAction.revertedConfigurationFile</comment>
+        <translation>{actor} hat {object} auf die Konfigurationsdatei zurückgesetzt</translation>
+    </message>
+    <message>
+        <source>{actor} revoked {object}</source>
+        <comment>auditAction.revoked</comment>
+        <translation>{actor} hat {object} widerrufen</translation>
+    </message>
+    <message>
+        <source>{actor} revoked an item of {name}</source>
+        <comment>auditAction.revokedItem</comment>
+        <translation>{actor} hat ein Element von {name} widerrufen</translation>
+    </message>
+    <message>
+        <source>{actor} revoked a session of {name}</source>
+        <comment>auditAction.revokedSession</comment>
+        <translation>{actor} hat eine Sitzung von {name} beendet</translation>
+    </message>
+    <message>
+        <source>{actor} revoked one of their sessions</source>
+        <comment>auditAction.revokedSessions</comment>
+        <translation>{actor} hat eine eigene Sitzung beendet</translation>
+    </message>
+    <message>
+        <source>{actor} revoked the token {related} of the service account {name}</source>
+        <comment>auditAction.revokedTokenServiceAccount</comment>
+        <translation>{actor} hat das Token {related} des Dienstkontos {name} widerrufen</translation>
+    </message>
+    <message>
+        <source>{actor} saved {object}</source>
+        <comment>auditAction.saved</comment>
+        <translation>{actor} hat {object} gespeichert</translation>
+    </message>
+    <message>
+        <source>{actor} saved {object} as version {new}</source>
+        <comment>auditAction.savedVersion</comment>
+        <translation>{actor} hat {object} als Version {new} gespeichert</translation>
+    </message>
+    <message>
+        <source>{actor} sent {object}</source>
+        <comment>auditAction.sent</comment>
+        <translation>{actor} hat {object} gesendet</translation>
+    </message>
+    <message>
+        <source>{actor} sent a write request to {object}</source>
+        <comment>auditAction.sentWriteRequest</comment>
+        <translation>{actor} hat eine Schreibanfrage an {object} gesendet</translation>
+    </message>
+    <message>
+        <source>{actor} set the expected number of nodes</source>
+        <comment>auditAction.setExpectedNumberNodes</comment>
+        <translation>{actor} hat die erwartete Anzahl der Knoten festgelegt</translation>
+    </message>
+    <message>
+        <source>{actor} set a new password for {name}</source>
+        <comment>auditAction.setNewPassword</comment>
+        <translation>{actor} hat ein neues Passwort für {name} gesetzt</translation>
+    </message>
+    <message>
+        <source>{actor} signed in</source>
+        <comment>auditAction.signed</comment>
+        <translation>{actor} hat sich angemeldet</translation>
+    </message>
+    <message>
+        <source>{actor} signed in with {new}</source>
+        <comment>auditAction.signedInWith</comment>
+        <translation>{actor} hat sich mit {new} angemeldet</translation>
+    </message>
+    <message>
+        <source>{actor} signed out</source>
+        <comment>auditAction.signedOut</comment>
+        <translation>{actor} hat sich abgemeldet</translation>
+    </message>
+    <message>
+        <source>{actor} signed {name} out everywhere</source>
+        <comment>auditAction.signedOutEverywhere</comment>
+        <translation>{actor} hat {name} überall abgemeldet</translation>
+    </message>
+    <message>
+        <source>{actor} started {object}</source>
+        <comment>auditAction.started</comment>
+        <translation>{actor} hat {object} gestartet</translation>
+    </message>
+    <message>
+        <source>{actor} started a backup</source>
+        <comment>auditAction.startedBackup</comment>
+        <translation>{actor} hat eine Sicherung gestartet</translation>
+    </message>
+    <message>
+        <source>{actor} started a rolling restart</source>
+        <comment>auditAction.startedRollingRestart</comment>
+        <translation>{actor} hat einen rollierenden Neustart gestartet</translation>
+    </message>
+    <message>
+        <source>{actor} started shadow mode</source>
+        <comment>auditAction.startedShadowMode</comment>
+        <translation>{actor} hat den Schattenmodus gestartet</translation>
+    </message>
+    <message>
+        <source>{actor} switched {name} to the organisation {related}</source>
+        <comment>auditAction.switchedOrganisation</comment>
+        <translation>{actor} hat {name} auf die Organisation {related} umgestellt</translation>
+    </message>
+    <message>
+        <source>{actor} synced {object} with LDAP</source>
+        <comment>auditAction.syncedLdap</comment>
+        <translation>{actor} hat {object} mit LDAP synchronisiert</translation>
+    </message>
+    <message>
+        <source>{actor} tested or started a database migration</source>
+        <comment>auditAction.testedStartedDatabaseMigration</comment>
+        <translation>{actor} hat eine Datenbankmigration getestet oder gestartet</translation>
+    </message>
+    <message>
+        <source>{actor} transferred an item of {name}</source>
+        <comment>auditAction.transferredItem</comment>
+        <translation>{actor} hat ein Element von {name} übertragen</translation>
+    </message>
+    <message>
+        <source>{actor} tried to change {object}</source>
+        <comment>auditAction.triedChange</comment>
+        <translation>{actor} hat versucht, {object} zu ändern</translation>
+    </message>
+    <message>
+        <source>{actor} tried to create {object}</source>
+        <comment>auditAction.triedCreate</comment>
+        <translation>{actor} hat versucht, {object} zu erstellen</translation>
+    </message>
+    <message>
+        <source>{actor} tried to delete {object}</source>
+        <comment>auditAction.triedDelete</comment>
+        <translation>{actor} hat versucht, {object} zu löschen</translation>
+    </message>
+    <message>
+        <source>{actor} tried to save {object}</source>
+        <comment>auditAction.triedSave</comment>
+        <translation>{actor} hat versucht, {object} zu speichern</translation>
+    </message>
+    <message>
+        <source>{actor} tried to sign in</source>
+        <comment>auditAction.triedSign</comment>
+        <translation>{actor} hat versucht, sich anzumelden</translation>
+    </message>
+    <message>
+        <source>{actor} tried to sign in with {new}</source>
+        <comment>auditAction.triedSignInWith</comment>
+        <translation>{actor} hat versucht, sich mit {new} anzumelden</translation>
+    </message>
+    <message>
+        <source>The user {name} was synced with {new}</source>
+        <comment>auditAction.userSynced</comment>
+        <translation>Der Benutzer {name} wurde mit {new} synchronisiert</translation>
+    </message>
+    <message>
+        <source>Switch to that organisation and open its notifications. Repair the contact point. Overdue notifications are then sent automatically; retry or dismiss the failed ones.</source>
+        <comment>checks.repairReceiverAdvice</comment>
+        <translation>Wechseln Sie zu dieser Organisation und öffnen Sie ihre Benachrichtigungen. Reparieren Sie den Kontaktpunkt. Überfällige Benachrichtigungen werden dann automatisch gesendet; wiederholen oder verwerfen Sie die fehlgeschlagenen.</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>
@@ -28216,6 +28347,18 @@ Browser: %3</translation>
     <message>
         <source>AWS secret access key</source>
         <translation>Geheimer AWS-Zugriffsschlüssel</translation>
+    </message>
+    <message>
+        <source>Connection</source>
+        <translation>Verbindung</translation>
+    </message>
+    <message>
+        <source>%1 settings</source>
+        <translation>Einstellungen für %1</translation>
+    </message>
+    <message>
+        <source>Authentication</source>
+        <translation>Authentifizierung</translation>
     </message>
 </context>
 <context>
@@ -30349,6 +30492,14 @@ Browser: %3</translation>
         <source>Close</source>
         <translation>Schließen</translation>
     </message>
+    <message>
+        <source>No single sign-on method is enabled.</source>
+        <translation>Keine Methode für Single Sign-on ist aktiviert.</translation>
+    </message>
+    <message>
+        <source>Also show disabled methods</source>
+        <translation>Auch deaktivierte Methoden anzeigen</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::Banner</name>
@@ -30367,6 +30518,17 @@ Browser: %3</translation>
     <message>
         <source>Name to confirm</source>
         <translation>Name zur Bestätigung</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::BannerLine</name>
+    <message>
+        <source>Hide the others</source>
+        <translation>Weitere ausblenden</translation>
+    </message>
+    <message>
+        <source>Other messages: %1</source>
+        <translation>Weitere Meldungen: %1</translation>
     </message>
 </context>
 <context>
@@ -32358,10 +32520,6 @@ Browser: %3</translation>
 <context>
     <name>mdash::console::HaPage</name>
     <message>
-        <source>HA</source>
-        <translation>HA</translation>
-    </message>
-    <message>
         <source>Alerting</source>
         <translation>Alarmierung</translation>
     </message>
@@ -32449,16 +32607,20 @@ Browser: %3</translation>
         <source>Search notifications</source>
         <translation>Benachrichtigungen suchen</translation>
     </message>
+    <message>
+        <source>Log</source>
+        <translation>Protokoll</translation>
+    </message>
+    <message>
+        <source>HA status</source>
+        <translation>HA-Status</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::IdentityConflictsView</name>
     <message>
         <source>Identity conflicts</source>
         <translation>Identitätskonflikte</translation>
-    </message>
-    <message>
-        <source>No conflicts. A sign-in appears here if an existing user has its login or e-mail address.</source>
-        <translation>Keine Konflikte. Eine Anmeldung erscheint hier, wenn ein vorhandener Benutzer ihren Anmeldenamen oder ihre E-Mail-Adresse hat.</translation>
     </message>
     <message>
         <source>Link to user…</source>
@@ -32815,6 +32977,18 @@ Browser: %3</translation>
         <source>Why the job failed</source>
         <translation>Warum der Job fehlgeschlagen ist</translation>
     </message>
+    <message>
+        <source>Close message</source>
+        <translation>Meldung schließen</translation>
+    </message>
+    <message>
+        <source>Failed: %1.</source>
+        <translation>Fehlgeschlagen: %1.</translation>
+    </message>
+    <message>
+        <source>Show jobs</source>
+        <translation>Jobs anzeigen</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::Keychain</name>
@@ -33056,10 +33230,6 @@ Browser: %3</translation>
     <message>
         <source>Live connections</source>
         <translation>Live-Verbindungen</translation>
-    </message>
-    <message>
-        <source>What the nodes are doing right now. Use it to find and stop slow queries, and to follow alerts and dashboard edits as they happen.</source>
-        <translation>Was die Knoten gerade tun. Hier finden und beenden Sie langsame Abfragen und verfolgen Alarme und Änderungen an Dashboards.</translation>
     </message>
     <message>
         <source>Activity is not being received.</source>
@@ -33350,16 +33520,8 @@ Browser: %3</translation>
 <context>
     <name>mdash::console::MoveBar</name>
     <message>
-        <source>Cancel</source>
-        <translation>Abbrechen</translation>
-    </message>
-    <message>
         <source>Move</source>
         <translation>Verschieben</translation>
-    </message>
-    <message>
-        <source>Move %1? The permissions of the new folder replace those of the old one.</source>
-        <translation>%1 verschieben? Die Berechtigungen des neuen Ordners ersetzen die des alten.</translation>
     </message>
     <message>
         <source>Move %1 to %2</source>
@@ -33376,6 +33538,46 @@ Browser: %3</translation>
     <message>
         <source>Destination folder</source>
         <translation>Zielordner</translation>
+    </message>
+    <message>
+        <source>Anonymous visitors gain access.</source>
+        <translation>Anonyme Besucher erhalten Zugriff.</translation>
+    </message>
+    <message>
+        <source>Accounts that gain access: %1.</source>
+        <translation>Konten, die Zugriff erhalten: %1.</translation>
+    </message>
+    <message>
+        <source>Accounts with a higher permission: %1.</source>
+        <translation>Konten mit höherer Berechtigung: %1.</translation>
+    </message>
+    <message>
+        <source>Accounts with a lower permission or none: %1.</source>
+        <translation>Konten mit geringerer oder keiner Berechtigung: %1.</translation>
+    </message>
+    <message>
+        <source>Nobody&apos;s access changes.</source>
+        <translation>Der Zugriff ändert sich für niemanden.</translation>
+    </message>
+    <message>
+        <source>Type to search the folders</source>
+        <translation>Tippen, um die Ordner zu durchsuchen</translation>
+    </message>
+    <message>
+        <source>Move %1?</source>
+        <translation>%1 verschieben?</translation>
+    </message>
+    <message>
+        <source>Checking whose access would change…</source>
+        <translation>Es wird geprüft, wessen Zugriff sich ändern würde…</translation>
+    </message>
+    <message>
+        <source>Choose the destination folder.</source>
+        <translation>Wählen Sie den Zielordner.</translation>
+    </message>
+    <message>
+        <source>The permissions of the new folder will apply. Who would gain access is unknown: %1</source>
+        <translation>Es gelten die Berechtigungen des neuen Ordners. Wer Zugriff erhalten würde, ist unbekannt: %1</translation>
     </message>
 </context>
 <context>
@@ -33742,10 +33944,6 @@ Browser: %3</translation>
         <source>Waited</source>
         <translation>Gewartet</translation>
     </message>
-    <message>
-        <source>Longest wait</source>
-        <translation>Am längsten</translation>
-    </message>
 </context>
 <context>
     <name>mdash::console::NotificationHistoryView</name>
@@ -33911,14 +34109,6 @@ Browser: %3</translation>
         <translation>Kein Zugriff auf die Organisation.</translation>
     </message>
     <message>
-        <source>Switch to %1?</source>
-        <translation>Zu %1 wechseln?</translation>
-    </message>
-    <message>
-        <source>These unsaved changes will be lost: %1.</source>
-        <translation>Diese ungespeicherten Änderungen gehen verloren: %1.</translation>
-    </message>
-    <message>
         <source>Discard and switch</source>
         <translation>Verwerfen und wechseln</translation>
     </message>
@@ -33941,6 +34131,10 @@ Browser: %3</translation>
     <message>
         <source>Switch organisation…</source>
         <translation>Organisation wechseln…</translation>
+    </message>
+    <message>
+        <source>Switch to %1 and lose these unsaved changes?</source>
+        <translation>Zu %1 wechseln und diese ungespeicherten Änderungen verlieren?</translation>
     </message>
 </context>
 <context>
@@ -35803,6 +35997,10 @@ Browser: %3</translation>
     <message>
         <source>The settings of %1. Settings that differ on other running nodes: %2. A node reads its settings from file, environment and command line when it starts.</source>
         <translation>Die Einstellungen von %1. Auf anderen laufenden Knoten abweichende Einstellungen: %2. Ein Knoten liest seine Einstellungen beim Start aus Datei, Umgebung und Befehlszeile.</translation>
+    </message>
+    <message>
+        <source>Also show default settings</source>
+        <translation>Auch Standardwerte anzeigen</translation>
     </message>
 </context>
 <context>

@@ -12687,6 +12687,10 @@
         <source>Dashboards, silences and signing in work. Changes to alert rules, notification settings and data sources do not.</source>
         <translation>仪表板、静默和登录可用。无法更改告警规则、通知设置和数据源。</translation>
     </message>
+    <message id="alerting.waitTotals">
+        <source>Waits by cause</source>
+        <translation>按原因汇总的等待</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -13930,324 +13934,12 @@
         <translation>其他数据</translation>
     </message>
     <message>
-        <source>%1 changed the role of %2 from %4 to %5</source>
-        <translation>%1 将 %2 的角色从 %4 更改为 %5</translation>
-    </message>
-    <message>
-        <source>%1 added %2 to the organisation %3</source>
-        <translation>%1 将 %2 添加到了组织 %3</translation>
-    </message>
-    <message>
-        <source>%1 removed %2 from the organisation %3</source>
-        <translation>%1 将 %2 移出了组织 %3</translation>
-    </message>
-    <message>
-        <source>%1 made %2 a server administrator</source>
-        <translation>%1 将 %2 设为了服务器管理员</translation>
-    </message>
-    <message>
-        <source>%1 removed the server administrator role from %2</source>
-        <translation>%1 撤销了 %2 的服务器管理员角色</translation>
-    </message>
-    <message>
-        <source>%1 signed %2 out everywhere</source>
-        <translation>%1 让 %2 在所有设备上退出了登录</translation>
-    </message>
-    <message>
-        <source>%1 revoked a session of %2</source>
-        <translation>%1 撤销了 %2 的一个会话</translation>
-    </message>
-    <message>
-        <source>A password was reset with an e-mailed link</source>
-        <translation>有人通过邮件链接重置了密码</translation>
-    </message>
-    <message>
-        <source>%1 set a new password for %2</source>
-        <translation>%1 为 %2 设置了新密码</translation>
-    </message>
-    <message>
-        <source>%1 switched %2 to the organisation %3</source>
-        <translation>%1 将 %2 切换到了组织 %3</translation>
-    </message>
-    <message>
-        <source>%1 disabled %6</source>
-        <translation>%1 禁用了%6</translation>
-    </message>
-    <message>
-        <source>%1 enabled %6</source>
-        <translation>%1 启用了%6</translation>
-    </message>
-    <message>
-        <source>%1 signed out</source>
-        <translation>%1 退出了登录</translation>
-    </message>
-    <message>
-        <source>%1 created a one-time sign-in code</source>
-        <translation>%1 创建了一次性登录码</translation>
-    </message>
-    <message>
-        <source>%1 revoked one of their sessions</source>
-        <translation>%1 撤销了自己的一个会话</translation>
-    </message>
-    <message>
-        <source>%1 signed in</source>
-        <translation>%1 已登录</translation>
-    </message>
-    <message>
-        <source>%1 enabled write access for their session</source>
-        <translation>%1 启用了自己会话的写入权限</translation>
-    </message>
-    <message>
-        <source>%1 disabled write access for their session</source>
-        <translation>%1 禁用了自己会话的写入权限</translation>
-    </message>
-    <message>
-        <source>%1 revoked %6</source>
-        <translation>%1 撤销了%6</translation>
-    </message>
-    <message>
-        <source>An invitation was accepted</source>
-        <translation>有人接受了邀请</translation>
-    </message>
-    <message>
-        <source>%1 invited %2</source>
-        <translation>%1 邀请了 %2</translation>
-    </message>
-    <message>
-        <source>%1 added %3 to the team %2</source>
-        <translation>%1 将 %3 添加到了团队 %2</translation>
-    </message>
-    <message>
-        <source>%1 removed %3 from the team %2</source>
-        <translation>%1 将 %3 移出了团队 %2</translation>
-    </message>
-    <message>
-        <source>%1 changed the role of %3 in the team %2</source>
-        <translation>%1 更改了 %3 在团队 %2 中的角色</translation>
-    </message>
-    <message>
-        <source>%1 replaced the members of the team %2</source>
-        <translation>%1 替换了团队 %2 的成员</translation>
-    </message>
-    <message>
-        <source>%1 created the token %3 for %6</source>
-        <translation>%1 为%6 创建了令牌 %3</translation>
-    </message>
-    <message>
-        <source>%1 revoked the token %3 of the service account %2</source>
-        <translation>%1 撤销了服务账号 %2 的令牌 %3</translation>
-    </message>
-    <message>
-        <source>%1 changed the permission of %3 on %2 from %4 to %5</source>
-        <translation>%1 将 %3 对 %2 的权限从 %4 更改为 %5</translation>
-    </message>
-    <message>
-        <source>%1 changed a quota for %6</source>
-        <translation>%1 更改了%6 的配额</translation>
-    </message>
-    <message>
-        <source>%1 changed the preferences for %6</source>
-        <translation>%1 更改了%6 的偏好设置</translation>
-    </message>
-    <message>
-        <source>%1 changed the permissions for %6</source>
-        <translation>%1 更改了%6 的权限</translation>
-    </message>
-    <message>
-        <source>%1 restored %6 from the trash</source>
-        <translation>%1 从回收站恢复了%6</translation>
-    </message>
-    <message>
-        <source>%1 restored %6 to an earlier version</source>
-        <translation>%1 将%6 恢复到了较早的版本</translation>
-    </message>
-    <message>
-        <source>%1 imported %6</source>
-        <translation>%1 导入了%6</translation>
-    </message>
-    <message>
-        <source>%1 chose data sources for %6</source>
-        <translation>%1 为%6 选择了数据源</translation>
-    </message>
-    <message>
-        <source>%1 saved %6 as version %5</source>
-        <translation>%1 将%6 保存为版本 %5</translation>
-    </message>
-    <message>
-        <source>%1 moved %6 to the top level</source>
-        <translation>%1 将%6 移到了顶层</translation>
-    </message>
-    <message>
-        <source>%1 moved %6 into the folder %3</source>
-        <translation>%1 将%6 移到了文件夹 %3</translation>
-    </message>
-    <message>
-        <source>%1 changed the correlations for %6</source>
-        <translation>%1 更改了%6 的关联</translation>
-    </message>
-    <message>
-        <source>%1 sent a write request to %6</source>
-        <translation>%1 向%6 发送了写入请求</translation>
-    </message>
-    <message>
-        <source>%1 deleted the annotations of a panel</source>
-        <translation>%1 删除了一个面板的标注</translation>
-    </message>
-    <message>
-        <source>%1 deleted %6</source>
-        <translation>%1 删除了%6</translation>
-    </message>
-    <message>
-        <source>%1 sent %6</source>
-        <translation>%1 发送了%6</translation>
-    </message>
-    <message>
-        <source>%1 changed several alert rules</source>
-        <translation>%1 更改了多条告警规则</translation>
-    </message>
-    <message>
-        <source>%1 permanently deleted %6</source>
-        <translation>%1 永久删除了%6</translation>
-    </message>
-    <message>
-        <source>%1 paused %6</source>
-        <translation>%1 暂停了%6</translation>
-    </message>
-    <message>
-        <source>%1 resumed %6</source>
-        <translation>%1 恢复运行了%6</translation>
-    </message>
-    <message>
-        <source>%1 deleted all alert rules in the folder %3</source>
-        <translation>%1 删除了文件夹 %3 中的所有告警规则</translation>
-    </message>
-    <message>
-        <source>%1 saved %6</source>
-        <translation>%1 保存了%6</translation>
-    </message>
-    <message>
-        <source>%1 tested %6</source>
-        <translation>%1 测试了%6</translation>
-    </message>
-    <message>
-        <source>%1 acknowledged an alert</source>
-        <translation>%1 确认了一条告警</translation>
-    </message>
-    <message>
-        <source>%1 expired %6</source>
-        <translation>%1 结束了%6</translation>
-    </message>
-    <message>
-        <source>%1 dismissed the failed notifications</source>
-        <translation>%1 忽略了失败的通知</translation>
-    </message>
-    <message>
-        <source>%1 dismissed a failed notification</source>
-        <translation>%1 忽略了一条失败的通知</translation>
-    </message>
-    <message>
-        <source>%1 retried a failed notification</source>
-        <translation>%1 重试了一条失败的通知</translation>
-    </message>
-    <message>
-        <source>%1 resolved a notification manually</source>
-        <translation>%1 手动处理了一条通知</translation>
-    </message>
-    <message>
-        <source>%1 imported alert rules or their routing</source>
-        <translation>%1 导入了告警规则或其路由</translation>
-    </message>
-    <message>
-        <source>%1 promoted shadow mode</source>
-        <translation>%1 将影子模式转为了正式运行</translation>
-    </message>
-    <message>
-        <source>%1 returned to shadow mode</source>
-        <translation>%1 退回到了影子模式</translation>
-    </message>
-    <message>
-        <source>%1 started shadow mode</source>
-        <translation>%1 启动了影子模式</translation>
-    </message>
-    <message>
-        <source>%1 ended shadow mode</source>
-        <translation>%1 结束了影子模式</translation>
-    </message>
-    <message>
-        <source>%1 reset %6</source>
-        <translation>%1 重置了%6</translation>
-    </message>
-    <message>
-        <source>%1 drained %6</source>
-        <translation>%1 排空了%6</translation>
-    </message>
-    <message>
-        <source>%1 cancelled a query on the node %2</source>
-        <translation>%1 取消了节点 %2 上的一个查询</translation>
-    </message>
-    <message>
-        <source>%1 started %6</source>
-        <translation>%1 启动了%6</translation>
-    </message>
-    <message>
-        <source>%1 installed a licence</source>
-        <translation>%1 安装了许可证</translation>
-    </message>
-    <message>
-        <source>%1 cancelled the database migration</source>
-        <translation>%1 取消了数据库迁移</translation>
-    </message>
-    <message>
-        <source>%1 tested or started a database migration</source>
-        <translation>%1 测试或启动了数据库迁移</translation>
-    </message>
-    <message>
-        <source>%1 applied the provisioning files</source>
-        <translation>%1 应用了预配文件</translation>
-    </message>
-    <message>
-        <source>%1 imported a Grafana database</source>
-        <translation>%1 导入了 Grafana 数据库</translation>
-    </message>
-    <message>
-        <source>%1 renamed %6 to %5</source>
-        <translation>%1 将%6 重命名为 %5</translation>
-    </message>
-    <message>
         <source>An anonymous user</source>
         <translation>匿名用户</translation>
     </message>
     <message>
         <source>none</source>
         <translation>无</translation>
-    </message>
-    <message>
-        <source>%1 created %6</source>
-        <translation>%1 创建了%6</translation>
-    </message>
-    <message>
-        <source>%1 changed %6</source>
-        <translation>%1 更改了%6</translation>
-    </message>
-    <message>
-        <source>%1 tried to sign in</source>
-        <translation>%1 尝试登录</translation>
-    </message>
-    <message>
-        <source>%1 tried to save %6</source>
-        <translation>%1 尝试保存%6</translation>
-    </message>
-    <message>
-        <source>%1 tried to delete %6</source>
-        <translation>%1 尝试删除%6</translation>
-    </message>
-    <message>
-        <source>%1 tried to create %6</source>
-        <translation>%1 尝试创建%6</translation>
-    </message>
-    <message>
-        <source>%1 tried to change %6</source>
-        <translation>%1 尝试更改%6</translation>
     </message>
     <message>
         <source>(name not recorded)</source>
@@ -14266,64 +13958,12 @@
         <translation>%1 的登录设置</translation>
     </message>
     <message>
-        <source>%1 signed in with %7</source>
-        <translation>%1 使用 %7 登录</translation>
-    </message>
-    <message>
-        <source>The provider %7 ended a session of %1</source>
-        <translation>提供方 %7 结束了 %1 的一个会话</translation>
-    </message>
-    <message>
-        <source>The user %2 was synced with %7</source>
-        <translation>用户 %2 已与 %7 同步</translation>
-    </message>
-    <message>
-        <source>%1 synced %6 with LDAP</source>
-        <translation>%1 将%6与 LDAP 同步</translation>
-    </message>
-    <message>
-        <source>%1 reloaded the LDAP configuration</source>
-        <translation>%1 重新加载了 LDAP 配置</translation>
-    </message>
-    <message>
-        <source>%1 dismissed an identity conflict</source>
-        <translation>%1 忽略了一个身份冲突</translation>
-    </message>
-    <message>
-        <source>%1 reverted %6 to the configuration file</source>
-        <translation>%1 将%6恢复为配置文件中的设置</translation>
-    </message>
-    <message>
-        <source>%1 added an external group to the team %2</source>
-        <translation>%1 向团队 %2 添加了一个外部组</translation>
-    </message>
-    <message>
-        <source>%1 removed an external group from the team %2</source>
-        <translation>%1 从团队 %2 移除了一个外部组</translation>
-    </message>
-    <message>
-        <source>%1 tried to sign in with %7</source>
-        <translation>%1 尝试使用 %7 登录</translation>
-    </message>
-    <message>
-        <source>%1 linked an external identity to the user %2</source>
-        <translation>%1 将外部身份关联到了用户 %2</translation>
-    </message>
-    <message>
         <source>Folders and dashboards</source>
         <translation>文件夹和仪表板</translation>
     </message>
     <message>
         <source>folders and dashboards</source>
         <translation>文件夹和仪表板</translation>
-    </message>
-    <message>
-        <source>%1 revoked an item of %2</source>
-        <translation>%1 撤销了 %2 的一个项目</translation>
-    </message>
-    <message>
-        <source>%1 transferred an item of %2</source>
-        <translation>%1 转移了 %2 的一个项目</translation>
     </message>
     <message>
         <source>Cluster</source>
@@ -14340,42 +13980,6 @@
     <message>
         <source>the check %1</source>
         <translation>检查 %1</translation>
-    </message>
-    <message>
-        <source>%1 retired %6</source>
-        <translation>%1 已将%6退役</translation>
-    </message>
-    <message>
-        <source>%1 started a rolling restart</source>
-        <translation>%1 启动了滚动重启</translation>
-    </message>
-    <message>
-        <source>%1 set the expected number of nodes</source>
-        <translation>%1 设置了预期节点数</translation>
-    </message>
-    <message>
-        <source>%1 marked %6 as handled elsewhere</source>
-        <translation>%1 将%6标记为已在别处处理</translation>
-    </message>
-    <message>
-        <source>%1 started a backup</source>
-        <translation>%1 启动了备份</translation>
-    </message>
-    <message>
-        <source>%1 restored a backup</source>
-        <translation>%1 恢复了备份</translation>
-    </message>
-    <message>
-        <source>%1 cancelled %6</source>
-        <translation>%1 取消了%6</translation>
-    </message>
-    <message>
-        <source>%1 restarted %6</source>
-        <translation>%1 重启了%6</translation>
-    </message>
-    <message>
-        <source>%1 confirmed that a backup was saved</source>
-        <translation>%1 确认备份已保存</translation>
     </message>
 </context>
 <context>
@@ -15153,6 +14757,22 @@ mdash:// 链接可打开已保存的配置，但不会打开生产环境的集�
         <source>%1 is required.</source>
         <translation>%1为必填项。</translation>
     </message>
+    <message>
+        <source>Payload</source>
+        <translation>负载</translation>
+    </message>
+    <message>
+        <source>Signature</source>
+        <translation>签名</translation>
+    </message>
+    <message>
+        <source>Connection</source>
+        <translation>连接</translation>
+    </message>
+    <message>
+        <source>Delivery</source>
+        <translation>投递</translation>
+    </message>
 </context>
 <context>
     <name>ContactPoints</name>
@@ -15573,6 +15193,10 @@ mdash:// 链接可打开已保存的配置，但不会打开生产环境的集�
     <message>
         <source>%1 min %2 s</source>
         <translation>%1 分 %2 秒</translation>
+    </message>
+    <message>
+        <source>By cause</source>
+        <translation>按原因</translation>
     </message>
 </context>
 <context>
@@ -16226,6 +15850,13 @@ IP 地址：%2
     <message>
         <source>Your account is ready</source>
         <translation>您的账号已就绪</translation>
+    </message>
+</context>
+<context>
+    <name>Maintenance</name>
+    <message>
+        <source>Rows: %L1</source>
+        <translation>行数：%L1</translation>
     </message>
 </context>
 <context>
@@ -27392,11 +27023,6 @@ IP 地址：%2
         <translation>失败或逾期的通知：%1（%2）。</translation>
     </message>
     <message>
-        <source>Switch to that organisation and open its notifications. Repair the contact point, then retry or dismiss them.</source>
-        <comment>checks.undeliveredAdvice</comment>
-        <translation>请切换到该组织并打开其通知。修复联络点后重试或忽略这些通知。</translation>
-    </message>
-    <message>
         <source>Start or resume the other nodes. If they were removed on purpose, retire them or set the expected number of nodes.</source>
         <comment>cluster.missingNodesAdvice</comment>
         <translation>请启动或恢复其他节点。如果是有意移除的，请将其退役或设置预期节点数。</translation>
@@ -28016,6 +27642,511 @@ IP 地址：%2
         <comment>restart.otherDomain</comment>
         <translation>enforce_domain 会拒绝用户，因为 domain 不是 root_url 的主机。</translation>
     </message>
+    <message>
+        <source>expected at most %1 folders and dashboards, got %2</source>
+        <comment>audience.tooManyMoved</comment>
+        <translation>应最多为 %1 个文件夹和仪表板，实际为 %2</translation>
+    </message>
+    <message>
+        <source>{actor} acknowledged an alert</source>
+        <comment>auditAction.acknowledgedAlert</comment>
+        <translation>{actor} 确认了一条告警</translation>
+    </message>
+    <message>
+        <source>{actor} added an external group to the team {name}</source>
+        <comment>auditAction.addedExternalGroupTeam</comment>
+        <translation>{actor} 向团队 {name} 添加了一个外部组</translation>
+    </message>
+    <message>
+        <source>{actor} added {name} to the organisation {related}</source>
+        <comment>auditAction.addedOrganisation</comment>
+        <translation>{actor} 将 {name} 添加到了组织 {related}</translation>
+    </message>
+    <message>
+        <source>{actor} added {related} to the team {name}</source>
+        <comment>auditAction.addedTeam</comment>
+        <translation>{actor} 将 {related} 添加到了团队 {name}</translation>
+    </message>
+    <message>
+        <source>{actor} applied the provisioning files</source>
+        <comment>auditAction.appliedProvisioningFiles</comment>
+        <translation>{actor} 应用了预配文件</translation>
+    </message>
+    <message>
+        <source>{actor} cancelled {object}</source>
+        <comment>auditAction.cancelled</comment>
+        <translation>{actor} 取消了{object}</translation>
+    </message>
+    <message>
+        <source>{actor} cancelled the database migration</source>
+        <comment>auditAction.cancelledDatabaseMigration</comment>
+        <translation>{actor} 取消了数据库迁移</translation>
+    </message>
+    <message>
+        <source>{actor} cancelled a query on the node {name}</source>
+        <comment>auditAction.cancelledQueryNode</comment>
+        <translation>{actor} 取消了节点 {name} 上的一个查询</translation>
+    </message>
+    <message>
+        <source>{actor} changed {object}</source>
+        <comment>auditAction.changed</comment>
+        <translation>{actor} 更改了{object}</translation>
+    </message>
+    <message>
+        <source>{actor} changed the correlations for {object}</source>
+        <comment>auditAction.changedCorrelations</comment>
+        <translation>{actor} 更改了{object} 的关联</translation>
+    </message>
+    <message>
+        <source>{actor} changed the permission of {related} on {name} from {old} to {new}</source>
+        <comment>auditAction.changedPermission</comment>
+        <translation>{actor} 将 {related} 对 {name} 的权限从 {old} 更改为 {new}</translation>
+    </message>
+    <message>
+        <source>{actor} changed the permissions for {object}</source>
+        <comment>auditAction.changedPermissions</comment>
+        <translation>{actor} 更改了{object} 的权限</translation>
+    </message>
+    <message>
+        <source>{actor} changed the preferences for {object}</source>
+        <comment>auditAction.changedPreferences</comment>
+        <translation>{actor} 更改了{object} 的偏好设置</translation>
+    </message>
+    <message>
+        <source>{actor} changed a quota for {object}</source>
+        <comment>auditAction.changedQuota</comment>
+        <translation>{actor} 更改了{object} 的配额</translation>
+    </message>
+    <message>
+        <source>{actor} changed the role of {name} from {old} to {new}</source>
+        <comment>auditAction.changedRole</comment>
+        <translation>{actor} 将 {name} 的角色从 {old} 更改为 {new}</translation>
+    </message>
+    <message>
+        <source>{actor} changed the role of {related} in the team {name}</source>
+        <comment>auditAction.changedRoleTeam</comment>
+        <translation>{actor} 更改了 {related} 在团队 {name} 中的角色</translation>
+    </message>
+    <message>
+        <source>{actor} changed several alert rules</source>
+        <comment>auditAction.changedSeveralAlertRules</comment>
+        <translation>{actor} 更改了多条告警规则</translation>
+    </message>
+    <message>
+        <source>{actor} chose data sources for {object}</source>
+        <comment>auditAction.choseDataSources</comment>
+        <translation>{actor} 为{object} 选择了数据源</translation>
+    </message>
+    <message>
+        <source>{actor} confirmed that a backup was saved</source>
+        <comment>auditAction.confirmedBackupSaved</comment>
+        <translation>{actor} 确认备份已保存</translation>
+    </message>
+    <message>
+        <source>{actor} created {object}</source>
+        <comment>auditAction.created</comment>
+        <translation>{actor} 创建了{object}</translation>
+    </message>
+    <message>
+        <source>{actor} created a one-time sign-in code</source>
+        <comment>auditAction.createdTimeSignCode</comment>
+        <translation>{actor} 创建了一次性登录码</translation>
+    </message>
+    <message>
+        <source>{actor} created the token {related} for {object}</source>
+        <comment>auditAction.createdToken</comment>
+        <translation>{actor} 为{object} 创建了令牌 {related}</translation>
+    </message>
+    <message>
+        <source>{actor} deleted {object}</source>
+        <comment>auditAction.deleted</comment>
+        <translation>{actor} 删除了{object}</translation>
+    </message>
+    <message>
+        <source>{actor} deleted all alert rules in the folder {related}</source>
+        <comment>auditAction.deletedAllAlertRules</comment>
+        <translation>{actor} 删除了文件夹 {related} 中的所有告警规则</translation>
+    </message>
+    <message>
+        <source>{actor} deleted the annotations of a panel</source>
+        <comment>auditAction.deletedAnnotationsPanel</comment>
+        <translation>{actor} 删除了一个面板的标注</translation>
+    </message>
+    <message>
+        <source>{actor} disabled {object}</source>
+        <comment>auditAction.disabled</comment>
+        <translation>{actor} 禁用了{object}</translation>
+    </message>
+    <message>
+        <source>{actor} disabled write access for their session</source>
+        <comment>auditAction.disabledWriteAccessSession</comment>
+        <translation>{actor} 禁用了自己会话的写入权限</translation>
+    </message>
+    <message>
+        <source>{actor} dismissed a failed notification</source>
+        <comment>auditAction.dismissedFailedNotification</comment>
+        <translation>{actor} 忽略了一条失败的通知</translation>
+    </message>
+    <message>
+        <source>{actor} dismissed the failed notifications</source>
+        <comment>auditAction.dismissedFailedNotifications</comment>
+        <translation>{actor} 忽略了失败的通知</translation>
+    </message>
+    <message>
+        <source>{actor} dismissed an identity conflict</source>
+        <comment>auditAction.dismissedIdentityConflict</comment>
+        <translation>{actor} 忽略了一个身份冲突</translation>
+    </message>
+    <message>
+        <source>{actor} drained {object}</source>
+        <comment>auditAction.drained</comment>
+        <translation>{actor} 排空了{object}</translation>
+    </message>
+    <message>
+        <source>{actor} enabled {object}</source>
+        <comment>auditAction.enabled</comment>
+        <translation>{actor} 启用了{object}</translation>
+    </message>
+    <message>
+        <source>{actor} enabled write access for their session</source>
+        <comment>auditAction.enabledWriteAccessSession</comment>
+        <translation>{actor} 启用了自己会话的写入权限</translation>
+    </message>
+    <message>
+        <source>{actor} ended shadow mode</source>
+        <comment>auditAction.endedShadowMode</comment>
+        <translation>{actor} 结束了影子模式</translation>
+    </message>
+    <message>
+        <source>{actor} expired {object}</source>
+        <comment>auditAction.expired</comment>
+        <translation>{actor} 结束了{object}</translation>
+    </message>
+    <message>
+        <source>{actor} imported {object}</source>
+        <comment>auditAction.imported</comment>
+        <translation>{actor} 导入了{object}</translation>
+    </message>
+    <message>
+        <source>{actor} imported alert rules or their routing</source>
+        <comment>auditAction.importedAlertRulesRouting</comment>
+        <translation>{actor} 导入了告警规则或其路由</translation>
+    </message>
+    <message>
+        <source>{actor} imported a Grafana database</source>
+        <comment>auditAction.importedGrafanaDatabase</comment>
+        <translation>{actor} 导入了 Grafana 数据库</translation>
+    </message>
+    <message>
+        <source>{actor} installed a licence</source>
+        <comment>auditAction.installedLicence</comment>
+        <translation>{actor} 安装了许可证</translation>
+    </message>
+    <message>
+        <source>An invitation was accepted</source>
+        <comment>auditAction.invitationAccepted</comment>
+        <translation>有人接受了邀请</translation>
+    </message>
+    <message>
+        <source>{actor} invited {name}</source>
+        <comment>auditAction.invited</comment>
+        <translation>{actor} 邀请了 {name}</translation>
+    </message>
+    <message>
+        <source>{actor} linked an external identity to the user {name}</source>
+        <comment>auditAction.linkedExternalIdentityUser</comment>
+        <translation>{actor} 将外部身份关联到了用户 {name}</translation>
+    </message>
+    <message>
+        <source>{actor} made {name} a server administrator</source>
+        <comment>auditAction.madeServerAdministrator</comment>
+        <translation>{actor} 将 {name} 设为了服务器管理员</translation>
+    </message>
+    <message>
+        <source>{actor} marked {object} as handled elsewhere</source>
+        <comment>auditAction.markedHandledElsewhere</comment>
+        <translation>{actor} 将{object}标记为已在别处处理</translation>
+    </message>
+    <message>
+        <source>{actor} moved {object} into the folder {related}</source>
+        <comment>auditAction.movedFolder</comment>
+        <translation>{actor} 将{object} 移到了文件夹 {related}</translation>
+    </message>
+    <message>
+        <source>{actor} moved {object} to the top level</source>
+        <comment>auditAction.movedTopLevel</comment>
+        <translation>{actor} 将{object} 移到了顶层</translation>
+    </message>
+    <message>
+        <source>A password was reset with an e-mailed link</source>
+        <comment>auditAction.passwordResetMailedLink</comment>
+        <translation>有人通过邮件链接重置了密码</translation>
+    </message>
+    <message>
+        <source>{actor} paused {object}</source>
+        <comment>auditAction.paused</comment>
+        <translation>{actor} 暂停了{object}</translation>
+    </message>
+    <message>
+        <source>{actor} permanently deleted {object}</source>
+        <comment>auditAction.permanentlyDeleted</comment>
+        <translation>{actor} 永久删除了{object}</translation>
+    </message>
+    <message>
+        <source>{actor} promoted shadow mode</source>
+        <comment>auditAction.promotedShadowMode</comment>
+        <translation>{actor} 将影子模式转为了正式运行</translation>
+    </message>
+    <message>
+        <source>The provider {new} ended a session of {actor}</source>
+        <comment>auditAction.providerEndedSession</comment>
+        <translation>提供方 {new} 结束了 {actor} 的一个会话</translation>
+    </message>
+    <message>
+        <source>{actor} reloaded the LDAP configuration</source>
+        <comment>auditAction.reloadedLdapConfiguration</comment>
+        <translation>{actor} 重新加载了 LDAP 配置</translation>
+    </message>
+    <message>
+        <source>{actor} removed an external group from the team {name}</source>
+        <comment>auditAction.removedExternalGroupTeam</comment>
+        <translation>{actor} 从团队 {name} 移除了一个外部组</translation>
+    </message>
+    <message>
+        <source>{actor} removed {name} from the organisation {related}</source>
+        <comment>auditAction.removedOrganisation</comment>
+        <translation>{actor} 将 {name} 移出了组织 {related}</translation>
+    </message>
+    <message>
+        <source>{actor} removed the server administrator role from {name}</source>
+        <comment>auditAction.removedServerAdministratorRole</comment>
+        <translation>{actor} 撤销了 {name} 的服务器管理员角色</translation>
+    </message>
+    <message>
+        <source>{actor} removed {related} from the team {name}</source>
+        <comment>auditAction.removedTeam</comment>
+        <translation>{actor} 将 {related} 移出了团队 {name}</translation>
+    </message>
+    <message>
+        <source>{actor} renamed {object} to {new}</source>
+        <comment>auditAction.renamed</comment>
+        <translation>{actor} 将{object} 重命名为 {new}</translation>
+    </message>
+    <message>
+        <source>{actor} replaced the members of the team {name}</source>
+        <comment>auditAction.replacedMembersTeam</comment>
+        <translation>{actor} 替换了团队 {name} 的成员</translation>
+    </message>
+    <message>
+        <source>{actor} reset {object}</source>
+        <comment>auditAction.reset</comment>
+        <translation>{actor} 重置了{object}</translation>
+    </message>
+    <message>
+        <source>{actor} resolved a notification manually</source>
+        <comment>auditAction.resolvedNotificationManually</comment>
+        <translation>{actor} 手动处理了一条通知</translation>
+    </message>
+    <message>
+        <source>{actor} restarted {object}</source>
+        <comment>auditAction.restarted</comment>
+        <translation>{actor} 重启了{object}</translation>
+    </message>
+    <message>
+        <source>{actor} restored a backup</source>
+        <comment>auditAction.restoredBackup</comment>
+        <translation>{actor} 恢复了备份</translation>
+    </message>
+    <message>
+        <source>{actor} restored {object} to an earlier version</source>
+        <comment>auditAction.restoredEarlierVersion</comment>
+        <translation>{actor} 将{object} 恢复到了较早的版本</translation>
+    </message>
+    <message>
+        <source>{actor} restored {object} from the trash</source>
+        <comment>auditAction.restoredTrash</comment>
+        <translation>{actor} 从回收站恢复了{object}</translation>
+    </message>
+    <message>
+        <source>{actor} resumed {object}</source>
+        <comment>auditAction.resumed</comment>
+        <translation>{actor} 恢复运行了{object}</translation>
+    </message>
+    <message>
+        <source>{actor} retired {object}</source>
+        <comment>auditAction.retired</comment>
+        <translation>{actor} 已将{object}退役</translation>
+    </message>
+    <message>
+        <source>{actor} retried a failed notification</source>
+        <comment>auditAction.retriedFailedNotification</comment>
+        <translation>{actor} 重试了一条失败的通知</translation>
+    </message>
+    <message>
+        <source>{actor} returned to shadow mode</source>
+        <comment>auditAction.returnedShadowMode</comment>
+        <translation>{actor} 退回到了影子模式</translation>
+    </message>
+    <message>
+        <source>{actor} reverted {object} to the configuration file</source>
+        <comment>auditAction.revertedConfigurationFile</comment>
+        <translation>{actor} 将{object}恢复为配置文件中的设置</translation>
+    </message>
+    <message>
+        <source>{actor} revoked {object}</source>
+        <comment>auditAction.revoked</comment>
+        <translation>{actor} 撤销了{object}</translation>
+    </message>
+    <message>
+        <source>{actor} revoked an item of {name}</source>
+        <comment>auditAction.revokedItem</comment>
+        <translation>{actor} 撤销了 {name} 的一个项目</translation>
+    </message>
+    <message>
+        <source>{actor} revoked a session of {name}</source>
+        <comment>auditAction.revokedSession</comment>
+        <translation>{actor} 撤销了 {name} 的一个会话</translation>
+    </message>
+    <message>
+        <source>{actor} revoked one of their sessions</source>
+        <comment>auditAction.revokedSessions</comment>
+        <translation>{actor} 撤销了自己的一个会话</translation>
+    </message>
+    <message>
+        <source>{actor} revoked the token {related} of the service account {name}</source>
+        <comment>auditAction.revokedTokenServiceAccount</comment>
+        <translation>{actor} 撤销了服务账号 {name} 的令牌 {related}</translation>
+    </message>
+    <message>
+        <source>{actor} saved {object}</source>
+        <comment>auditAction.saved</comment>
+        <translation>{actor} 保存了{object}</translation>
+    </message>
+    <message>
+        <source>{actor} saved {object} as version {new}</source>
+        <comment>auditAction.savedVersion</comment>
+        <translation>{actor} 将{object} 保存为版本 {new}</translation>
+    </message>
+    <message>
+        <source>{actor} sent {object}</source>
+        <comment>auditAction.sent</comment>
+        <translation>{actor} 发送了{object}</translation>
+    </message>
+    <message>
+        <source>{actor} sent a write request to {object}</source>
+        <comment>auditAction.sentWriteRequest</comment>
+        <translation>{actor} 向{object} 发送了写入请求</translation>
+    </message>
+    <message>
+        <source>{actor} set the expected number of nodes</source>
+        <comment>auditAction.setExpectedNumberNodes</comment>
+        <translation>{actor} 设置了预期节点数</translation>
+    </message>
+    <message>
+        <source>{actor} set a new password for {name}</source>
+        <comment>auditAction.setNewPassword</comment>
+        <translation>{actor} 为 {name} 设置了新密码</translation>
+    </message>
+    <message>
+        <source>{actor} signed in</source>
+        <comment>auditAction.signed</comment>
+        <translation>{actor} 已登录</translation>
+    </message>
+    <message>
+        <source>{actor} signed in with {new}</source>
+        <comment>auditAction.signedInWith</comment>
+        <translation>{actor} 使用 {new} 登录</translation>
+    </message>
+    <message>
+        <source>{actor} signed out</source>
+        <comment>auditAction.signedOut</comment>
+        <translation>{actor} 退出了登录</translation>
+    </message>
+    <message>
+        <source>{actor} signed {name} out everywhere</source>
+        <comment>auditAction.signedOutEverywhere</comment>
+        <translation>{actor} 让 {name} 在所有设备上退出了登录</translation>
+    </message>
+    <message>
+        <source>{actor} started {object}</source>
+        <comment>auditAction.started</comment>
+        <translation>{actor} 启动了{object}</translation>
+    </message>
+    <message>
+        <source>{actor} started a backup</source>
+        <comment>auditAction.startedBackup</comment>
+        <translation>{actor} 启动了备份</translation>
+    </message>
+    <message>
+        <source>{actor} started a rolling restart</source>
+        <comment>auditAction.startedRollingRestart</comment>
+        <translation>{actor} 启动了滚动重启</translation>
+    </message>
+    <message>
+        <source>{actor} started shadow mode</source>
+        <comment>auditAction.startedShadowMode</comment>
+        <translation>{actor} 启动了影子模式</translation>
+    </message>
+    <message>
+        <source>{actor} switched {name} to the organisation {related}</source>
+        <comment>auditAction.switchedOrganisation</comment>
+        <translation>{actor} 将 {name} 切换到了组织 {related}</translation>
+    </message>
+    <message>
+        <source>{actor} synced {object} with LDAP</source>
+        <comment>auditAction.syncedLdap</comment>
+        <translation>{actor} 将{object}与 LDAP 同步</translation>
+    </message>
+    <message>
+        <source>{actor} tested or started a database migration</source>
+        <comment>auditAction.testedStartedDatabaseMigration</comment>
+        <translation>{actor} 测试或启动了数据库迁移</translation>
+    </message>
+    <message>
+        <source>{actor} transferred an item of {name}</source>
+        <comment>auditAction.transferredItem</comment>
+        <translation>{actor} 转移了 {name} 的一个项目</translation>
+    </message>
+    <message>
+        <source>{actor} tried to change {object}</source>
+        <comment>auditAction.triedChange</comment>
+        <translation>{actor} 尝试更改{object}</translation>
+    </message>
+    <message>
+        <source>{actor} tried to create {object}</source>
+        <comment>auditAction.triedCreate</comment>
+        <translation>{actor} 尝试创建{object}</translation>
+    </message>
+    <message>
+        <source>{actor} tried to delete {object}</source>
+        <comment>auditAction.triedDelete</comment>
+        <translation>{actor} 尝试删除{object}</translation>
+    </message>
+    <message>
+        <source>{actor} tried to save {object}</source>
+        <comment>auditAction.triedSave</comment>
+        <translation>{actor} 尝试保存{object}</translation>
+    </message>
+    <message>
+        <source>{actor} tried to sign in</source>
+        <comment>auditAction.triedSign</comment>
+        <translation>{actor} 尝试登录</translation>
+    </message>
+    <message>
+        <source>{actor} tried to sign in with {new}</source>
+        <comment>auditAction.triedSignInWith</comment>
+        <translation>{actor} 尝试使用 {new} 登录</translation>
+    </message>
+    <message>
+        <source>The user {name} was synced with {new}</source>
+        <comment>auditAction.userSynced</comment>
+        <translation>用户 {name} 已与 {new} 同步</translation>
+    </message>
+    <message>
+        <source>Switch to that organisation and open its notifications. Repair the contact point. Overdue notifications are then sent automatically; retry or dismiss the failed ones.</source>
+        <comment>checks.repairReceiverAdvice</comment>
+        <translation>切换到该组织并打开其通知。修复联系点后，逾期的通知会自动发送；请重试或忽略失败的通知。</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>
@@ -28155,6 +28286,18 @@ IP 地址：%2
     <message>
         <source>AWS secret access key</source>
         <translation>AWS 秘密访问密钥</translation>
+    </message>
+    <message>
+        <source>Connection</source>
+        <translation>连接</translation>
+    </message>
+    <message>
+        <source>%1 settings</source>
+        <translation>%1 设置</translation>
+    </message>
+    <message>
+        <source>Authentication</source>
+        <translation>身份验证</translation>
     </message>
 </context>
 <context>
@@ -30288,6 +30431,14 @@ IP 地址：%2
         <source>Close</source>
         <translation>关闭</translation>
     </message>
+    <message>
+        <source>No single sign-on method is enabled.</source>
+        <translation>未启用任何单点登录方式。</translation>
+    </message>
+    <message>
+        <source>Also show disabled methods</source>
+        <translation>同时显示已禁用的方式</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::Banner</name>
@@ -30306,6 +30457,17 @@ IP 地址：%2
     <message>
         <source>Name to confirm</source>
         <translation>用于确认的名称</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::BannerLine</name>
+    <message>
+        <source>Hide the others</source>
+        <translation>隐藏其他消息</translation>
+    </message>
+    <message>
+        <source>Other messages: %1</source>
+        <translation>其他消息：%1</translation>
     </message>
 </context>
 <context>
@@ -32297,10 +32459,6 @@ IP 地址：%2
 <context>
     <name>mdash::console::HaPage</name>
     <message>
-        <source>HA</source>
-        <translation>高可用</translation>
-    </message>
-    <message>
         <source>Alerting</source>
         <translation>告警</translation>
     </message>
@@ -32388,16 +32546,20 @@ IP 地址：%2
         <source>Search notifications</source>
         <translation>搜索通知</translation>
     </message>
+    <message>
+        <source>Log</source>
+        <translation>日志</translation>
+    </message>
+    <message>
+        <source>HA status</source>
+        <translation>高可用状态</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::IdentityConflictsView</name>
     <message>
         <source>Identity conflicts</source>
         <translation>身份冲突</translation>
-    </message>
-    <message>
-        <source>No conflicts. A sign-in appears here if an existing user has its login or e-mail address.</source>
-        <translation>没有冲突。如果某次登录的登录名或电子邮件地址已被现有用户使用，它会显示在这里。</translation>
     </message>
     <message>
         <source>Link to user…</source>
@@ -32754,6 +32916,18 @@ IP 地址：%2
         <source>Why the job failed</source>
         <translation>任务失败的原因</translation>
     </message>
+    <message>
+        <source>Close message</source>
+        <translation>关闭消息</translation>
+    </message>
+    <message>
+        <source>Failed: %1.</source>
+        <translation>失败：%1。</translation>
+    </message>
+    <message>
+        <source>Show jobs</source>
+        <translation>显示任务</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::Keychain</name>
@@ -32995,10 +33169,6 @@ IP 地址：%2
     <message>
         <source>Live connections</source>
         <translation>实时连接</translation>
-    </message>
-    <message>
-        <source>What the nodes are doing right now. Use it to find and stop slow queries, and to follow alerts and dashboard edits as they happen.</source>
-        <translation>节点当前正在做的事。可在此查找并停止慢查询，实时跟踪告警和仪表盘编辑。</translation>
     </message>
     <message>
         <source>Activity is not being received.</source>
@@ -33289,16 +33459,8 @@ IP 地址：%2
 <context>
     <name>mdash::console::MoveBar</name>
     <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
-    </message>
-    <message>
         <source>Move</source>
         <translation>移动</translation>
-    </message>
-    <message>
-        <source>Move %1? The permissions of the new folder replace those of the old one.</source>
-        <translation>移动 %1？新文件夹的权限将取代原文件夹的权限。</translation>
     </message>
     <message>
         <source>Move %1 to %2</source>
@@ -33315,6 +33477,46 @@ IP 地址：%2
     <message>
         <source>Destination folder</source>
         <translation>目标文件夹</translation>
+    </message>
+    <message>
+        <source>Anonymous visitors gain access.</source>
+        <translation>匿名访客将获得访问权限。</translation>
+    </message>
+    <message>
+        <source>Accounts that gain access: %1.</source>
+        <translation>将获得访问权限的账户：%1。</translation>
+    </message>
+    <message>
+        <source>Accounts with a higher permission: %1.</source>
+        <translation>权限将提高的账户：%1。</translation>
+    </message>
+    <message>
+        <source>Accounts with a lower permission or none: %1.</source>
+        <translation>权限将降低或取消的账户：%1。</translation>
+    </message>
+    <message>
+        <source>Nobody&apos;s access changes.</source>
+        <translation>任何人的访问权限都不会改变。</translation>
+    </message>
+    <message>
+        <source>Type to search the folders</source>
+        <translation>输入以搜索文件夹</translation>
+    </message>
+    <message>
+        <source>Move %1?</source>
+        <translation>移动 %1？</translation>
+    </message>
+    <message>
+        <source>Checking whose access would change…</source>
+        <translation>正在检查谁的访问权限会改变…</translation>
+    </message>
+    <message>
+        <source>Choose the destination folder.</source>
+        <translation>请选择目标文件夹。</translation>
+    </message>
+    <message>
+        <source>The permissions of the new folder will apply. Who would gain access is unknown: %1</source>
+        <translation>将应用新文件夹的权限。无法确定谁会获得访问权限：%1</translation>
     </message>
 </context>
 <context>
@@ -33681,10 +33883,6 @@ IP 地址：%2
         <source>Waited</source>
         <translation>已等待</translation>
     </message>
-    <message>
-        <source>Longest wait</source>
-        <translation>最长等待</translation>
-    </message>
 </context>
 <context>
     <name>mdash::console::NotificationHistoryView</name>
@@ -33850,14 +34048,6 @@ IP 地址：%2
         <translation>无权访问该组织。</translation>
     </message>
     <message>
-        <source>Switch to %1?</source>
-        <translation>切换到 %1？</translation>
-    </message>
-    <message>
-        <source>These unsaved changes will be lost: %1.</source>
-        <translation>以下未保存的更改将丢失：%1。</translation>
-    </message>
-    <message>
         <source>Discard and switch</source>
         <translation>放弃并切换</translation>
     </message>
@@ -33880,6 +34070,10 @@ IP 地址：%2
     <message>
         <source>Switch organisation…</source>
         <translation>切换组织…</translation>
+    </message>
+    <message>
+        <source>Switch to %1 and lose these unsaved changes?</source>
+        <translation>切换到 %1 并丢弃这些未保存的更改？</translation>
     </message>
 </context>
 <context>
@@ -35742,6 +35936,10 @@ IP 地址：%2
     <message>
         <source>The settings of %1. Settings that differ on other running nodes: %2. A node reads its settings from file, environment and command line when it starts.</source>
         <translation>%1 的设置。在其他运行中节点上不同的设置：%2。节点在启动时从文件、环境变量和命令行读取设置。</translation>
+    </message>
+    <message>
+        <source>Also show default settings</source>
+        <translation>同时显示默认设置</translation>
     </message>
 </context>
 <context>

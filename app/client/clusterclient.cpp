@@ -231,7 +231,8 @@ void ClusterClient::startSession()
     ConnectionState state = m_state;
     if (m_credentials.secret.isEmpty()) { // not entered yet, or discarded after a single use
         state.phase = Phase::SignInNeeded;
-        state.problem = state.user.isEmpty() ? QString() : tr("The session has ended. Sign in again; your input is kept.");
+        if (!state.user.isEmpty()) // otherwise it says why the node is not ready
+            state.problem = tr("The session has ended. Sign in again; your input is kept.");
         set(state);
         return failWaiting({ErrorCode::Unauthenticated, tr("Sign in first."), {}, {}}, false);
     }

@@ -142,7 +142,7 @@ std::vector<std::pair<QString, Cell>> auditFacts(const AuditEvent &event)
     return {
         {AuditRows::tr("Result"), auditResultCell(event)},
         {AuditRows::tr("Error"), plain(event.message)},
-        {AuditRows::tr("Time"), plain(QDateTime::fromMSecsSinceEpoch(event.time).toString(u"yyyy-MM-dd HH:mm:ss.zzz t"_s))},
+        {AuditRows::tr("Time"), plain(exactTimeText(event.time))},
         {AuditRows::tr("By"), named(event.actor, auditActorKindText(event.actorKind))},
         {AuditRows::tr("Object"), named(auditObjectName(event), auditKindText(event.kind))},
         {AuditRows::tr("Affected"), affectedCell(event)},

@@ -224,7 +224,8 @@ std::vector<Row> warningRows(const ClusterReport &cluster)
         const QString message = serverText(warning.text), advice = serverText(warning.advice);
         const QStringList nodes(warning.nodes.begin(), warning.nodes.end());
         const bool namesNodes = std::ranges::all_of(nodes, [&](const QString &node) { return message.contains(node); });
-        const QString text = namesNodes ? message : u"%1: %2"_s.arg(nodes.join(u", "_s), message);
+        const QString text =
+            namesNodes || nodes.size() == std::ssize(cluster.nodes) ? message : u"%1: %2"_s.arg(nodes.join(u", "_s), message);
         rows.push_back(
             {warning.id, {{text, isRed ? 0 : 1, isRed ? State::Down : State::Warning, text}, {advice, {}, State::None, advice}}});
     }

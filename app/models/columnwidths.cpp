@@ -12,7 +12,8 @@ std::vector<int> widthsUpTo(const std::vector<ColumnSizeHint> &needs, int limit)
     std::vector<int> widths;
     widths.reserve(needs.size());
     for (const ColumnSizeHint &need : needs)
-        widths.push_back(need.isFixed ? need.content : std::min(need.content, need.isIdentity ? limit * 5 / 2 : limit));
+        widths.push_back(need.isFixed ? need.content
+                                      : std::min(need.content, std::max(need.minimum, need.isIdentity ? limit * 5 / 2 : limit)));
     return widths;
 }
 

@@ -11,6 +11,7 @@ struct ColumnSizeHint
     bool isFixed = false; // the user resized the column to this width
     bool isOptional = false;
     bool isIdentity = false;
+    int minimum = 0; // it is never narrowed below this
 };
 
 /// Distributes @p available pixels among the columns. A width of 0 hides a column. Optional columns are hidden from the right until the

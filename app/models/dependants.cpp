@@ -37,13 +37,13 @@ QString dependantsText(const std::vector<Dependants> &uses)
         if (each.count > 0)
             sentences.append(DependantTexts::tr("%1: %2.").arg(dependantsLabel(each), dependantNames(each).join(u", "_s)));
     }
-    return sentences.join(u' ');
+    return sentences.join(u'\n');
 }
 
 QString blockingDependantsText(std::vector<Dependants> uses)
 {
     std::erase_if(uses, [](const Dependants &each) { return !each.blocksDeletion; });
-    return dependantsText(uses);
+    return dependantsText(uses).replace(u'\n', u' ');
 }
 
 void mergeDependants(std::vector<Dependants> &uses, const Dependants &more)

@@ -1,5 +1,7 @@
 #include "models/licencetexts.h"
 
+#include "models/texts.h"
+
 #include <QCoreApplication>
 #include <QDateTime>
 #include <QLocale>
@@ -41,7 +43,7 @@ LicenceSummary summariseLicence(const LicenceReport &licence, qint64 now)
 
 QString licenceDayText(qint64 epochSeconds)
 {
-    return epochSeconds > 0 ? QLocale().toString(QDateTime::fromSecsSinceEpoch(epochSeconds).date(), QLocale::LongFormat) : u"–"_s;
+    return dateText(epochSeconds * 1'000);
 }
 
 QStringList licenceFeatureNames(const LicenceReport &licence)

@@ -49,23 +49,23 @@ std::vector<SourceSetting> SourceKinds::httpFieldsOf(const SourceType &type)
     return fields;
 }
 
-std::vector<SourceSetting> SourceKinds::fieldsOf(const SourceType &type)
+std::vector<SourceKinds::FieldGroup> SourceKinds::fieldsOf(const SourceType &type)
 {
     using enum SourceSetting::Form;
-    std::vector<SourceSetting> fields;
+    std::vector<SourceSetting> connection, authentication, settings;
     if (type.connection != SourceConnection::None)
-        fields.push_back({"url", Text, "", tr("Address"), type.urlExample});
-    if (type.connection == SourceConnection::Database)
-        fields.insert(fields.end(), {{.key = "database", .container = "", .label = tr("Database"), .isDatabase = true},
-                                     {"user", Text, "", tr("User")},
-                                     {"password", Text, "secureJsonData", tr("Password")}});
+        connection.push_back({"url", Text, "", tr("Address"), type.urlExample});
+    if (type.connection == SourceConnection::Http)
+        authentication = httpFieldsOf(type);
+    if (type.connection == SourceConnection::Database) {
+        connection.push_back({.key = "database", .container = "", .label = tr("Database"), .isDatabase = true});
+        authentication = {{"user", Text, "", tr("User")}, {"password", Text, "secureJsonData", tr("Password")}};
+    }
     for (const SourceSetting &setting : type.settings) {
         if (!setting.label.isEmpty())
-            fields.emplace_back(setting).label = serverText(setting.label);
+            settings.emplace_back(setting).label = serverText(setting.label);
     }
-    if (type.connection == SourceConnection::Http)
-        std::ranges::move(httpFieldsOf(type), std::back_inserter(fields));
-    return fields;
+    return {{tr("Connection"), connection}, {tr("%1 settings").arg(type.title), settings}, {tr("Authentication"), authentication}};
 }
 
 JsonTree sourceQuery(const ListedSource &source, const SourceType &type, const QString &text, const char *format)

@@ -22,8 +22,13 @@ public:
     [[nodiscard]] const std::vector<SourceType> &all() const { return m_types; }
     /// An unknown type has no capabilities, and the fields of an HTTP connection.
     [[nodiscard]] SourceType of(const QString &id) const;
+    struct FieldGroup
+    {
+        QString title;
+        std::vector<SourceSetting> fields; // may be empty
+    };
     /// The fields of the form for @p type, with translated labels.
-    [[nodiscard]] static std::vector<SourceSetting> fieldsOf(const SourceType &type);
+    [[nodiscard]] static std::vector<FieldGroup> fieldsOf(const SourceType &type);
 
 private:
     [[nodiscard]] static std::vector<SourceSetting> httpFieldsOf(const SourceType &type);

@@ -39,7 +39,22 @@ QString timeText(qint64 epochMs)
         return u"–"_s;
     const QDateTime time = QDateTime::fromMSecsSinceEpoch(epochMs);
     const bool isToday = time.date() == QDate::currentDate();
-    return QLocale().toString(time, isToday ? u"HH:mm:ss"_s : u"d MMM HH:mm:ss"_s);
+    return (isToday ? QString() : dateText(epochMs) + u' ') + time.time().toString(Qt::ISODate);
+}
+
+QString dateText(qint64 epochMs)
+{
+    return epochMs > 0 ? QDateTime::fromMSecsSinceEpoch(epochMs).date().toString(Qt::ISODate) : u"–"_s;
+}
+
+QString exactTimeText(qint64 epochMs)
+{
+    return dateText(epochMs) + QDateTime::fromMSecsSinceEpoch(epochMs).toString(u" HH:mm:ss.zzz t"_s);
+}
+
+bool isTimeText(const QString &text)
+{
+    return text.size() >= 8 && text[text.size() - 3] == u':' && text[text.size() - 6] == u':';
 }
 
 QString numberText(std::optional<double> value, int decimals)

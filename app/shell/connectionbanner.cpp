@@ -46,6 +46,12 @@ QString outageModeMessage(const OutageReport &outage)
     return sentences.join(u' ');
 }
 
+QStringList plainHttpQuestion()
+{
+    return {ConnectionBanner::tr("The console cannot fail over."),
+            ConnectionBanner::tr("It needs TLS on the nodes, or your permission to send them your credentials unencrypted.")};
+}
+
 } // namespace
 
 ConnectionBanner::ConnectionBanner(ClusterClient &client, ClusterStatusFeed &statusFeed, QWidget *parent)
@@ -58,13 +64,15 @@ ConnectionBanner::ConnectionBanner(ClusterClient &client, ClusterStatusFeed &sta
     column->setSpacing(0);
     auto *refuse = new QPushButton(tr("Do not allow"), m_plainHttp);
     m_plainHttp->layout()->addWidget(refuse);
+    m_banner->shareLine(Banner::Subject::Window);
+    m_plainHttp->shareLine(Banner::Subject::Window);
     connect(refuse, &QPushButton::clicked, &client, [&client] { client.allowPlainHttp(false); });
     connect(m_plainHttp, &Banner::actionTriggered, &client, [&client] { client.allowPlainHttp(true); });
     connect(&client, &ClusterClient::plainHttpChanged, this, &ConnectionBanner::follow);
     m_showDelay.setSingleShot(true);
     m_showDelay.setInterval(1500ms);
     connect(&m_showDelay, &QTimer::timeout, this, &ConnectionBanner::showSearch);
-    connect(m_banner, &Banner::actionTriggered, &client, &ClusterClient::retryNow);
+    connect(m_banner, &Banner::actionTriggered, this, [this] { m_offersPlainHttp ? m_client.allowPlainHttp(true) : m_client.retryNow(); });
     connect(&client, &ClusterClient::stateChanged, this, &ConnectionBanner::follow);
     connect(&statusFeed, &ClusterStatusFeed::changed, this, [this, &statusFeed] {
         if (const MemberReport *node = statusFeed.respondingNode())
@@ -84,7 +92,7 @@ void ConnectionBanner::follow()
         return showDatabaseFault();
     }
     if (state.phase == ConnectionState::Phase::Searching && m_wasOnline) {
-        if (!m_banner->isHidden())
+        if (m_banner->hasMessage())
             showSearch();
         else if (!m_showDelay.isActive())
             m_showDelay.start();
@@ -105,20 +113,26 @@ void ConnectionBanner::follow()
         m_banner->clear();
 }
 
-void ConnectionBanner::askAboutPlainHttp()
+bool ConnectionBanner::needsPlainHttpDecision() const
 {
     const ClusterAddresses &addresses = m_client.addresses();
     const bool hasAlternative = addresses.advertised().size() > 1 || !addresses.balancer().isEmpty();
     const bool wouldHelp = hasAlternative && m_statusFeed.databaseFault().isEmpty() && !m_statusFeed.hasLostAllNodes();
-    if (!wouldHelp || !addresses.hasPlainHttpNodes() || addresses.allowsPlainHttp().has_value())
+    return wouldHelp && addresses.hasPlainHttpNodes() && !addresses.allowsPlainHttp().has_value();
+}
+
+/// While the load balancer fails, its banner has the question.
+void ConnectionBanner::askAboutPlainHttp()
+{
+    if (!needsPlainHttpDecision() || (m_wasOnline && m_statusFeed.balancer().isFailing()))
         return m_plainHttp->clear();
-    m_plainHttp->showMessage(State::Info, tr("The console cannot fail over."),
-                             tr("It needs TLS on the nodes, or your permission to send them your credentials unencrypted."),
-                             tr("Allow plain HTTP"));
+    const QStringList question = plainHttpQuestion();
+    m_plainHttp->showMessage(State::Info, question.first(), question.last(), tr("Allow plain HTTP"));
 }
 
 void ConnectionBanner::showSearch()
 {
+    m_offersPlainHttp = false;
     if (m_statusFeed.hasLostAllNodes())
         m_banner->showMessage(State::Down, tr("No node is responding."), m_client.state().problem, tr("Retry now"));
     else if (m_statusFeed.balancer().isFailing())
@@ -135,7 +149,11 @@ void ConnectionBanner::showBalancerFault()
         sentences.append(tr("The console is connected directly to %1.").arg(state.nodeName));
     else if (m_client.addresses().hasPlainHttpNodes() && m_client.addresses().allowsPlainHttp() == false)
         sentences.append(tr("To fail over, allow plain HTTP in the node menu of the toolbar."));
-    m_banner->showMessage(State::Down, tr("The load balancer is unavailable."), sentences.join(u' '));
+    m_offersPlainHttp = needsPlainHttpDecision();
+    if (m_offersPlainHttp)
+        sentences += plainHttpQuestion();
+    m_banner->showMessage(State::Down, tr("The load balancer is unavailable."), sentences.join(u' '),
+                          m_offersPlainHttp ? tr("Allow plain HTTP") : QString());
 }
 
 void ConnectionBanner::showDatabaseFault()

@@ -9,7 +9,7 @@ namespace mdash::console {
 class Banner;
 
 /// The single outage banner above the page. It reports that the database or the load balancer is down, no node responds, or no node is
-/// ready. Otherwise it warns about shadow mode, or about a node with a different version. Below it is the question about plain HTTP.
+/// ready. Otherwise it warns about shadow mode, or about a node with a different version. It also asks the question about plain HTTP.
 class ConnectionBanner final : public QWidget
 {
     Q_OBJECT
@@ -21,6 +21,7 @@ private:
     void follow();
     void showSearch();
     void showBalancerFault();
+    [[nodiscard]] bool needsPlainHttpDecision() const;
     void askAboutPlainHttp();
     void showDatabaseFault();
 
@@ -30,6 +31,7 @@ private:
     QTimer m_showDelay; // delays the banner, so that a brief search shows nothing
     QString m_otherVersion; // message, if the node's version differs from the console's
     bool m_wasOnline = false;
+    bool m_offersPlainHttp = false; // the button of m_banner allows it, instead of retrying
 };
 
 } // namespace mdash::console

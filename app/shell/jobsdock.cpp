@@ -2,6 +2,7 @@
 
 #include "models/errortext.h"
 #include "widgets/actionbar.h"
+#include "widgets/banner.h"
 #include "widgets/icons.h"
 #include "widgets/rowsview.h"
 
@@ -10,6 +11,7 @@
 #include <QClipboard>
 #include <QGuiApplication>
 #include <QPlainTextEdit>
+#include <QPushButton>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -23,8 +25,9 @@ bool hasJobFailed(const Jobs::Job &job)
 
 } // namespace
 
-JobsDock::JobsDock(Jobs &jobs, QWidget *parent)
-    : QDockWidget(tr("Jobs"), parent), m_jobs(jobs), m_view(new RowsView(jobs.rows(), this)), m_buttons(new ActionBar(this))
+JobsDock::JobsDock(Jobs &jobs, Banner &failure, QWidget *parent)
+    : QDockWidget(tr("Jobs"), parent), m_jobs(jobs), m_failure(failure), m_view(new RowsView(jobs.rows(), this)),
+      m_buttons(new ActionBar(this))
 {
     setObjectName(u"jobs"_s);
     m_view->setWideColumn(2);
@@ -61,6 +64,24 @@ JobsDock::JobsDock(Jobs &jobs, QWidget *parent)
     });
     setWidget(content);
     connect(&jobs, &Jobs::changed, this, &JobsDock::report);
+    connectFailure();
+}
+
+void JobsDock::connectFailure()
+{
+    auto *dismiss = new QPushButton(tr("Close message"), &m_failure);
+    m_failure.layout()->addWidget(dismiss);
+    m_failure.shareLine(Banner::Subject::LastAction);
+    connect(dismiss, &QPushButton::clicked, &m_failure, &Banner::clear);
+    connect(&m_failure, &Banner::actionTriggered, this, [this] {
+        show();
+        raise(); // the dock may be tabbed with the log
+        m_view->setFocus();
+    });
+    connect(this, &QDockWidget::visibilityChanged, &m_failure, [this](bool isShown) {
+        if (isShown)
+            m_failure.clear();
+    });
 }
 
 /// Shows in full why the chosen jobs failed, because a cell may be too narrow for that.
@@ -95,11 +116,15 @@ void JobsDock::report()
         results.insert(job.number, job.result);
         if (m_results.value(job.number) == job.result)
             continue;
-        Q_EMIT reported(job.state == State::Down ? QString() : tr("%1: %2").arg(job.title, job.result));
-        if (job.state == State::Down) {
-            show();
-            raise(); // the dock may be tabbed with the log
+        if (hasJobFailed(job) && visibleRegion().isEmpty()) {
+            constexpr qsizetype maxReason = 240; // the dock shows all of it
+            m_failedTitle = job.title;
+            m_failure.showMessage(State::Down, tr("Failed: %1.").arg(job.title),
+                                  job.result.size() > maxReason ? QString(job.result.left(maxReason) + u'…') : job.result, tr("Show jobs"));
+        } else if (job.title == m_failedTitle && !m_results.contains(job.number)) { // the user tries again
+            m_failure.clear();
         }
+        Q_EMIT reported(hasJobFailed(job) && m_failure.isVisible() ? QString() : tr("%1: %2").arg(job.title, job.result));
     }
     m_results = results;
 }

@@ -7,19 +7,21 @@
 namespace mdash::console {
 
 class ActionBar;
+class Banner;
 class RowsView;
 
-/// Lists the user's changes and their results. Opens automatically only when a job fails. A running job can be cancelled if it supports
-/// that, and a failed job can be retried if that is safe.
+/// Lists the user's changes and their results. A running job can be cancelled if it supports that, and a failed job can be retried if that
+/// is safe.
 class JobsDock final : public QDockWidget
 {
     Q_OBJECT
 
 public:
-    JobsDock(Jobs &jobs, QWidget *parent);
+    /// While the dock is not shown, @p failure reports the last failed job.
+    JobsDock(Jobs &jobs, Banner &failure, QWidget *parent);
 
 Q_SIGNALS:
-    /// A job has started, progressed or ended without failing.
+    /// A job has started, progressed or ended.
     void reported(const QString &text);
 
 private:
@@ -27,11 +29,14 @@ private:
     using Fits = bool (*)(const Jobs::Job &);
 
     void report();
+    void connectFailure();
     [[nodiscard]] QWidget *createReason();
     [[nodiscard]] Chosen chosen(Fits fits) const;
     void addJobAction(const QString &iconName, const QString &text, Fits fits, std::function<void(const Chosen &)> action);
 
     Jobs &m_jobs;
+    Banner &m_failure;
+    QString m_failedTitle; // of the job in m_failure
     RowsView *m_view;
     ActionBar *m_buttons;
     QHash<Jobs::Number, QString> m_results; // as last reported

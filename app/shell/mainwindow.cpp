@@ -40,9 +40,9 @@ MainWindow::MainWindow(const Profile &profile, ClusterClient &client, WriteGuard
                        Preferences &preferences, PageSource pages)
     : m_profile(profile), m_client(client), m_statusFeed(statusFeed), m_jobs(jobs), m_log(client), m_preferences(preferences),
       m_pageRegistry(std::move(pages)), m_navigation(new Navigation(this)), m_tabs(new PageTabs(m_pageRegistry, this)),
-      m_connect(new ConnectPanel(client, profile, this)), m_notice(new Banner(this)), m_status(new StatusLine(this)),
-      m_menus(*this, preferences, m_pageRegistry.source().ids), m_clock(client, statusFeed, m_pageRegistry, *m_tabs, preferences),
-      m_table(*m_tabs), m_search(m_pageRegistry, *m_tabs)
+      m_connect(new ConnectPanel(client, profile, this)), m_notice(new Banner(this)), m_failedJob(new Banner(this)),
+      m_status(new StatusLine(this)), m_menus(*this, preferences, m_pageRegistry.source().ids),
+      m_clock(client, statusFeed, m_pageRegistry, *m_tabs, preferences), m_table(*m_tabs), m_search(m_pageRegistry, *m_tabs)
 {
     setWindowTitle(tr("%1 – Metrics Dashboard Console").arg(profile.name));
     if (guard.policy() == WriteGuard::Policy::Never)
@@ -72,7 +72,9 @@ QSplitter &MainWindow::createCentre(WriteGuard &guard, ClusterStatusFeed &status
     column->addWidget(new ConnectionBanner(m_client, statusFeed, this));
     m_tabs->setMinimumHeight(100); // overrides the page's minimum, so that a prompt or a dock does not enlarge the window
     column->addWidget(m_tabs, 1);
+    column->addWidget(m_failedJob);
     column->addWidget(m_notice);
+    m_notice->shareLine(Banner::Subject::LastAction);
     m_organisation = new OrganisationButton(m_client, m_jobs, *this);
     column->addWidget(m_organisation->banner());
     column->addWidget(new WriteBar(guard, m_jobs, m_profile.name, this));
@@ -113,7 +115,7 @@ void MainWindow::createDocks()
         });
         connect(dock->toggleViewAction(), &QAction::toggled, &toggle, &QAction::setChecked);
     };
-    auto *jobs = new JobsDock(m_jobs, this);
+    auto *jobs = new JobsDock(m_jobs, *m_failedJob, this);
     auto *log = new LogDock(m_log, m_menus.action(u"support-bundle"_s), this);
     connect(jobs, &JobsDock::reported, m_status, [this](const QString &text) { m_status->showMessage(text, 8'000); });
     add(Qt::BottomDockWidgetArea, jobs);
@@ -235,10 +237,10 @@ void MainWindow::adopt(Page *page, int rank)
 /// The navigation follows the page's entry in the Go menu, which is disabled while the user lacks the permission.
 void MainWindow::guardPage(const QString &id, int rank)
 {
-    const QString permission = m_pageRegistry.source().permissions.value(id);
-    if (permission.isEmpty())
-        return;
-    QAction *entry = needsPermission(&m_menus.pageAction(rank), permission);
+    QAction *entry = &m_menus.pageAction(rank);
+    const auto require = [this, id, entry] { needsPermission(entry, m_routes.forAnyOf(m_pageRegistry.source().routes.value(id))); };
+    connect(&m_routes, &RoutePermissions::loaded, entry, require);
+    require();
     const auto follow = [this, id, entry] {
         m_navigation->setForbidden(id, entry->isEnabled() ? QString() : entry->toolTip());
         m_clock.setPermitted(id, entry->isEnabled());

@@ -2,6 +2,7 @@
 
 #include "client/clusterstatusfeed.h"
 #include "client/profile.h"
+#include "client/routepermissions.h"
 #include "client/writeguard.h"
 #include "models/clientlog.h"
 #include "models/jobs.h"
@@ -86,13 +87,14 @@ private:
     Navigation *m_navigation;
     PageTabs *m_tabs;
     ConnectPanel *m_connect;
-    Banner *m_notice;
+    Banner *m_notice, *m_failedJob;
     OrganisationButton *m_organisation = nullptr;
     StatusLine *m_status;
     WindowMenus m_menus;
     RefreshScheduler m_clock;
     ActiveTable m_table;
     WindowSearch m_search;
+    RoutePermissions m_routes{m_client};
     NavigationHistory m_history;
     FocusReturn m_focusReturn{*this};
     QSet<int> m_listedRanks; // ranks of the pages already added to the navigation and menus

@@ -88,6 +88,13 @@ void Navigation::resizeEvent(QResizeEvent *event)
     scheduleDelayedItemsLayout();
 }
 
+/// Qt makes the first entry current if none is, which must not replace a section whose entry is not listed yet.
+void Navigation::focusInEvent(QFocusEvent *event)
+{
+    const QScopedValueRollback following(m_isFollowing, true);
+    QTreeWidget::focusInEvent(event);
+}
+
 void Navigation::keyPressEvent(QKeyEvent *event)
 {
     if (event->key() != Qt::Key_Return && event->key() != Qt::Key_Enter)

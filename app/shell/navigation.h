@@ -27,7 +27,7 @@ public:
     void setForbidden(const QString &id, const QString &reason);
     void setCurrent(const QString &id);
 
-    [[nodiscard]] QSize sizeHint() const override { return {std::max(210, 30 * fontMetrics().averageCharWidth()), 400}; }
+    [[nodiscard]] QSize sizeHint() const override { return {std::max(228, 33 * fontMetrics().averageCharWidth()), 400}; }
 
 Q_SIGNALS:
     void chosen(const QString &id);
@@ -37,6 +37,7 @@ Q_SIGNALS:
     void badgeChosen(const QString &id, const QString &filter);
 
 protected:
+    void focusInEvent(QFocusEvent *event) override;
     void keyPressEvent(QKeyEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
 

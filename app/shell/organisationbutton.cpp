@@ -70,7 +70,7 @@ void OrganisationButton::choose(const MembershipReport &organisation)
     if (unsaved.isEmpty() || m_jobs.running() > 0)
         return switchTo(organisation.orgId);
     m_wanted = organisation.orgId;
-    m_banner->confirm(tr("Switch to %1?").arg(organisation.name), tr("These unsaved changes will be lost: %1.").arg(unsaved.join(u"; "_s)),
+    m_banner->confirm(tr("Switch to %1 and lose these unsaved changes?").arg(organisation.name), unsaved.join(u'\n'),
                       tr("Discard and switch"));
 }
 

@@ -26,7 +26,7 @@ struct PageSource
     std::function<Page *(const QString &id)> create;
     std::vector<SearchProvider> objects;
     QStringList urgent = {}; // pages whose badges are requested at every refresh instead of round-robin
-    QHash<QString, QString> permissions = {}; // the permission required to open a page, by page id
+    QHash<QString, QStringList> routes = {}; // by page id; a user who may call none of them cannot open the page
     QString fallback = {}; // the page for users who may not open the first one
 };
 

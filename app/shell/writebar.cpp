@@ -15,8 +15,8 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 
 WriteBar::WriteBar(WriteGuard &guard, const Jobs &jobs, QString cluster, QWidget *parent)
-    : QWidget(parent), m_guard(guard), m_jobs(jobs), m_cluster(std::move(cluster)), m_banner(new Banner(this)), m_prompt(new QWidget(this)),
-      m_reason(new QLineEdit(m_prompt))
+    : QWidget(parent), m_guard(guard), m_jobs(jobs), m_cluster(std::move(cluster)), m_banner(new Banner(this)), m_enabled(new Banner(this)),
+      m_prompt(new QWidget(this)), m_reason(new QLineEdit(m_prompt))
 {
     m_reason->setObjectName(u"reason"_s);
     m_reason->setMaxLength(WriteGuard::maxReasonLength);
@@ -33,12 +33,14 @@ WriteBar::WriteBar(WriteGuard &guard, const Jobs &jobs, QString cluster, QWidget
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins({});
     layout->setSpacing(0);
+    layout->addWidget(m_enabled);
+    m_enabled->shareLine(Banner::Subject::Window);
     layout->addWidget(m_banner);
     layout->addWidget(m_prompt);
     connect(open, &QPushButton::clicked, this, [this] { m_guard.open(m_reason->text()); });
     connect(m_reason, &QLineEdit::returnPressed, open, &QPushButton::click);
     connect(cancel, &QPushButton::clicked, &guard, &WriteGuard::decline);
-    connect(m_banner, &Banner::actionTriggered, &guard, &WriteGuard::close);
+    connect(m_enabled, &Banner::actionTriggered, &guard, &WriteGuard::close);
     connect(&guard, &WriteGuard::changed, this, &WriteBar::follow);
     follow();
 }
@@ -67,9 +69,14 @@ void WriteBar::follow()
         m_banner->showMessage(State::Down, tr("Write access was not enabled."), m_guard.problem());
     } else if (m_guard.isFetching()) {
         m_banner->showMessage(State::Warning, tr("%1 is a production cluster.").arg(m_cluster), prompt() + u' ' + keeper);
-    } else if (m_guard.isOpen()) {
-        m_banner->showMessage(State::Warning, tr("Write access is enabled until %1.").arg(timeText(m_guard.closesAt())),
-                              tr("Reason: \"%1\". %2").arg(m_guard.reason(), keeper), tr("Disable write access"));
+    } else {
+        m_banner->clear();
+    }
+    if (!m_guard.isOpen() || m_banner->hasMessage()) {
+        m_enabled->clear();
+    } else {
+        m_enabled->showMessage(State::Warning, tr("Write access is enabled until %1.").arg(timeText(m_guard.closesAt())),
+                               tr("Reason: \"%1\". %2").arg(m_guard.reason(), keeper), tr("Disable write access"));
     }
     if (begins) {
         m_reason->setFocus();

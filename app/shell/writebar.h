@@ -30,7 +30,7 @@ private:
     WriteGuard &m_guard;
     const Jobs &m_jobs;
     QString m_cluster;
-    Banner *m_banner;
+    Banner *m_banner, *m_enabled;
     QWidget *m_prompt;
     QLineEdit *m_reason;
 };

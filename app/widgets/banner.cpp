@@ -1,6 +1,7 @@
 #include "widgets/banner.h"
 
 #include "models/errortext.h"
+#include "widgets/bannerline.h"
 #include "widgets/buttons.h"
 #include "widgets/colours.h"
 #include "widgets/freshness.h"
@@ -69,7 +70,7 @@ void Banner::present(State state, const QString &word, const QString &message, c
 {
     const QString text = word.isEmpty() ? message.toHtmlEscaped() : u"<b>%1</b> %2"_s.arg(word.toHtmlEscaped(), message.toHtmlEscaped());
     const QString place = error ? errorLocation(*error) : QString();
-    const bool isNew = accessibleName() != word + u' ' + message || isHidden();
+    const bool isNew = accessibleName() != word + u' ' + message || (m_subject ? !m_hasMessage : isHidden());
     requireName({});
     addDetailsButton(error);
     m_state = state;
@@ -80,7 +81,7 @@ void Banner::present(State state, const QString &word, const QString &message, c
     m_actionButton->setText(actionText);
     m_actionButton->setVisible(!actionText.isEmpty());
     setAccessibleName(word + u' ' + message);
-    show();
+    setHasMessage(true);
     update();
     if (isNew) {
         QAccessibleEvent event(this, QAccessible::Alert);
@@ -96,6 +97,9 @@ void Banner::confirm(const QString &prompt, const QString &impact, const QString
     placeBelowContent(*this);
     window()->setAttribute(Qt::WA_KeyboardFocusChange); // shows which button has the focus
     showMessage(State::Warning, prompt, impact, actionText);
+    if (const QStringList items = impact.toHtmlEscaped().split(u'\n', Qt::SkipEmptyParts); items.size() > 1)
+        m_text->setText(u"<b>%1</b><ul style=\"margin: 4px 0 0 16px; -qt-list-indent: 0\"><li>%2</ul>"_s.arg(prompt.toHtmlEscaped(),
+                                                                                                             items.join(u"<li>"_s)));
     primary(m_actionButton);
     m_cancel->show();
     if (takesFocus)
@@ -107,7 +111,7 @@ void Banner::confirmDestructive(const QString &prompt, const QString &impact, co
     const QString wanted = isInProduction(*this) ? name.simplified() : QString();
     const QString typed = m_typed && !isHidden() && wanted == m_name ? m_typed->text() : QString();
     confirm(prompt,
-            wanted.isEmpty() ? impact : (impact + u' ' + tr("This is a production cluster. Type %1 to confirm.").arg(wanted)).trimmed(),
+            wanted.isEmpty() ? impact : (impact + u'\n' + tr("This is a production cluster. Type %1 to confirm.").arg(wanted)).trimmed(),
             actionText);
     destructive(m_actionButton);
     requireName(wanted);
@@ -139,7 +143,34 @@ void Banner::requireName(const QString &name)
 
 void Banner::clear()
 {
-    hide();
+    setHasMessage(false);
+}
+
+void Banner::setHasMessage(bool hasMessage)
+{
+    const bool hadMessage = std::exchange(m_hasMessage, hasMessage);
+    if (!m_subject)
+        setVisible(hasMessage);
+    else if (hasMessage || hadMessage)
+        BannerLine::of(*this).arrange();
+}
+
+void Banner::shareLine(Subject subject)
+{
+    m_subject = subject;
+    m_others = new QPushButton(this);
+    m_others->setObjectName(u"other-messages"_s);
+    m_others->hide();
+    layout()->addWidget(m_others);
+    connect(m_others, &QPushButton::clicked, this, [this] { BannerLine::of(*this).toggle(); });
+    parentWidget()->installEventFilter(this);
+}
+
+bool Banner::eventFilter(QObject *, QEvent *event)
+{
+    if (m_hasMessage && (event->type() == QEvent::Show || event->type() == QEvent::Hide))
+        QMetaObject::invokeMethod(this, [this] { BannerLine::of(*this).arrange(); }, Qt::QueuedConnection);
+    return false;
 }
 
 void Banner::keyPressEvent(QKeyEvent *event)

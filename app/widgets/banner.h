@@ -24,11 +24,17 @@ public:
     /// Like showMessage(), for @p error. Adds the request's node, endpoint, time and id, and a button that copies the details.
     void showError(State state, const QString &word, const Error &error, const QString &actionText = {});
     /// Asks for confirmation, with the buttons Cancel and @p actionText. Cancel and Esc clear the banner. A new question moves the focus to
-    /// Cancel, so that Enter is harmless.
+    /// Cancel, so that Enter is harmless. If @p impact has several lines, they are shown as a list.
     void confirm(const QString &prompt, const QString &impact, const QString &actionText);
     /// Like confirm(), for a destructive action. In a production window, the user must first type @p name.
     void confirmDestructive(const QString &prompt, const QString &impact, const QString &actionText, const QString &name);
     void clear();
+    [[nodiscard]] bool hasMessage() const { return m_hasMessage; }
+
+    /// What a banner is about that stays by itself, unlike a question or the result in a form.
+    enum class Subject { Page, Window, LastAction };
+    /// A window shows only the most important of these banners, with a button for the others.
+    void shareLine(Subject subject);
 
 Q_SIGNALS:
     void actionTriggered();
@@ -36,9 +42,12 @@ Q_SIGNALS:
 
 protected:
     void keyPressEvent(QKeyEvent *event) override;
+    bool eventFilter(QObject *watched, QEvent *event) override;
     void paintEvent(QPaintEvent *event) override;
 
 private:
+    friend class BannerLine;
+    void setHasMessage(bool hasMessage);
     void present(State state, const QString &word, const QString &message, const QString &actionText, const Error *error);
     void addDetailsButton(const Error *error);
     void requireName(const QString &name);
@@ -52,6 +61,9 @@ private:
     QPushButton *m_actionButton;
     QPushButton *m_copy = nullptr; // created on first use
     QString m_details;
+    bool m_hasMessage = false;
+    std::optional<Subject> m_subject;
+    QPushButton *m_others = nullptr; // created with m_subject
 };
 
 } // namespace mdash::console

@@ -25,7 +25,7 @@ FilterBar::FilterBar(RowsView &view, const QString &hint, QWidget *parent)
     view.enterFrom(*m_field);
     layout->addWidget(m_field, 1);
     layout->addWidget(m_count);
-    layout->addWidget(m_actions);
+    layout->addWidget(m_actions, 0, Qt::AlignRight);
     layout->setSpacing(10);
     m_field->setMinimumWidth(180);
     m_count->setForegroundRole(QPalette::PlaceholderText);
@@ -51,6 +51,12 @@ void FilterBar::add(QAction *action)
     m_view.addRowAction(action);
 }
 
+void FilterBar::hideFieldUpTo(int rows)
+{
+    m_rowsWithoutField = rows;
+    count();
+}
+
 QString FilterBar::text() const
 {
     return m_field->text();
@@ -65,7 +71,8 @@ void FilterBar::setText(const QString &text)
 void FilterBar::count()
 {
     const int all = m_view.rows().sourceModel()->rowCount(), shown = m_view.rows().matching();
-    m_count->setVisible(!m_view.rootIsDecorated()); // for a tree, only top-level rows would be counted
+    m_field->setVisible(all > m_rowsWithoutField || !text().isEmpty());
+    m_count->setVisible(!m_field->isHidden() && !m_view.rootIsDecorated()); // for a tree, only top-level rows would be counted
     m_count->setText(shown == all ? QString::number(all) : tr("%1 of %2").arg(shown).arg(all));
     if (all == 0) // the table says whether it is empty, loading or forbidden
         m_count->clear();

@@ -23,6 +23,8 @@ public:
     void add(QAction *action);
     /// For the second filter of a page: takes Ctrl+F while the focus is inside the parent widget, where the shortcut would be ambiguous.
     void takeFindKey() { parent()->installEventFilter(this); }
+    /// Hides the empty field while the list has at most @p rows.
+    void hideFieldUpTo(int rows);
     [[nodiscard]] QString text() const;
     void setText(const QString &text);
     [[nodiscard]] const RowsView &view() const { return m_view; }
@@ -37,6 +39,7 @@ private:
     QLineEdit *m_field;
     QLabel *m_count;
     ActionBar *m_actions;
+    int m_rowsWithoutField = -1;
 };
 
 } // namespace mdash::console

@@ -1,8 +1,11 @@
 #include "widgets/formlabels.h"
 
 #include "models/texts.h"
+#include "widgets/card.h"
 #include "widgets/colours.h"
 
+#include <QComboBox>
+#include <QCompleter>
 #include <QPainter>
 
 namespace mdash::console {
@@ -43,6 +46,24 @@ QLabel *problemLabel(QWidget *parent)
     label->setTextFormat(Qt::PlainText);
     label->setWordWrap(true);
     return label;
+}
+
+QLabel *groupHeading(const QString &text, QWidget *parent)
+{
+    auto *heading = new Heading(text, parent);
+    heading->setContentsMargins(0, 12, 0, 0);
+    return heading;
+}
+
+QComboBox *searchableChoice(QWidget *parent)
+{
+    auto *choice = new QComboBox(parent);
+    choice->setEditable(true);
+    choice->setInsertPolicy(QComboBox::NoInsert);
+    choice->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+    choice->completer()->setCompletionMode(QCompleter::PopupCompletion);
+    choice->completer()->setFilterMode(Qt::MatchContains);
+    return choice;
 }
 
 } // namespace mdash::console

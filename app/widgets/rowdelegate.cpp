@@ -11,6 +11,7 @@
 #include <QHelpEvent>
 #include <QPainter>
 #include <QToolTip>
+#include <QTreeView>
 
 namespace mdash::console {
 namespace {
@@ -43,6 +44,17 @@ int widthOfText(const QStyleOptionViewItem &cell, const QString &text)
     if (widths.size() == maxWidths)
         widths.clear();
     return *widths.insert(key, cell.fontMetrics.horizontalAdvance(text));
+}
+
+int heightOfFurtherLines(const QStyleOptionViewItem &cell, const QModelIndex &index, int margins)
+{
+    const auto *view = qobject_cast<const QTreeView *>(cell.widget);
+    if (!view || !view->wordWrap())
+        return 0;
+    const int levels = index.column() == 0 && view->rootIsDecorated() ? (index.parent().isValid() ? 2 : 1) : 0;
+    const QRect place(0, 0, view->columnWidth(index.column()) - margins - levels * view->indentation() + 2, 0);
+    return std::max(0,
+                    cell.fontMetrics.boundingRect(place, Qt::TextWordWrap, index.data().toString()).height() - cell.fontMetrics.height());
 }
 
 } // namespace
@@ -97,6 +109,8 @@ void RowDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option, c
     const auto group = option.state & QStyle::State_Enabled ? QPalette::Active : QPalette::Disabled;
     const auto role = isFresh ? QPalette::Text : QPalette::PlaceholderText;
     painter->setPen(isColoured ? stateColours(option.palette, state).text : option.palette.color(group, role));
+    if (cell.features.testFlag(QStyleOptionViewItem::WrapText))
+        return painter->drawText(place, static_cast<int>(cell.displayAlignment) | Qt::TextWordWrap, text);
     painter->drawText(place, static_cast<int>(cell.displayAlignment) | Qt::TextSingleLine,
                       widthOfText(cell, text) < place.width() ? text : cell.fontMetrics.elidedText(text, Qt::ElideRight, place.width()));
 }
@@ -107,7 +121,8 @@ QSize RowDelegate::sizeHint(const QStyleOptionViewItem &option, const QModelInde
     const int image = index.data(KeyedModel::IconRole).toString().isEmpty() ? 0 : iconSize + 8;
     const QStringList chips = index.data(KeyedModel::ChipsRole).toStringList();
     const int content = chips.isEmpty() ? widthOfText(option, index.data().toString()) : widthOfChips(option.fontMetrics, chips);
-    return {content + mark + image + 16, heightOfRows(option.fontMetrics)};
+    const int margins = mark + image + 16;
+    return {content + margins, heightOfRows(option.fontMetrics) + heightOfFurtherLines(option, index, margins)};
 }
 
 bool RowDelegate::helpEvent(QHelpEvent *event, QAbstractItemView *view, const QStyleOptionViewItem &option, const QModelIndex &index)

@@ -1,6 +1,7 @@
 #include "widgets/rowsview.h"
 
 #include "models/columnwidths.h"
+#include "models/texts.h"
 #include "widgets/columnchoice.h"
 #include "widgets/emptystate.h"
 #include "widgets/rowdelegate.h"
@@ -17,6 +18,12 @@
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash::console {
+
+/// These mean nothing when they are cut. A longer text with a state is a message.
+static bool isStateOrTime(const Cell &cell)
+{
+    return cell.text.size() <= 40 && (cell.state != State::None || isTimeText(cell.text));
+}
 
 RowsView::RowsView(KeyedModel &model, QWidget *parent) : QTreeView(parent), m_rows(new FilteredRows(model, this))
 {
@@ -150,7 +157,7 @@ void RowsView::fitColumns()
         const int title = m_omittedColumns.contains(column) ? m_contentWidths.value(column) : header()->sectionSizeHint(column);
         if (!isColumnHidden(column) || m_omittedColumns.contains(column))
             need = {chosen > 0 ? chosen : std::max(sizeHintForColumn(column) + 8, title), chosen > 0,
-                    columns[static_cast<std::size_t>(column)].isOptional, column == m_wideColumn};
+                    columns[static_cast<std::size_t>(column)].isOptional, column == m_wideColumn, widthOfStatesAndTimes(column)};
         m_contentWidths.insert(column++, need.content);
     }
     const int available = viewport()->width();
@@ -170,7 +177,42 @@ void RowsView::fitColumns()
         m_fittedRows = -1;
         scheduleFit();
     }
+    if (wordWrap())
+        fitHeight();
     updateGeometry();
+}
+
+int RowsView::widthOfStatesAndTimes(int column) const
+{
+    constexpr int rows = 30;
+    int width = 0;
+    QModelIndex row = indexAt({0, 0});
+    for (int count = 0; count < rows && row.isValid(); ++count, row = indexBelow(row)) {
+        const QModelIndex index = row.siblingAtColumn(column);
+        if (isStateOrTime(m_rows->cell(index)))
+            width = std::max(width, sizeHintForIndex(index).width());
+    }
+    return width;
+}
+
+void RowsView::showInFull()
+{
+    setWordWrap(true);
+    setUniformRowHeights(false);
+    setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    connect(this, &QTreeView::collapsed, this, &RowsView::fitHeight);
+    connect(m_rows, &QAbstractItemModel::rowsRemoved, this, &RowsView::scheduleFit);
+    connect(m_rows, &QAbstractItemModel::rowsInserted, this, [this] { m_fittedRows = -1; });
+    connect(m_rows, &QAbstractItemModel::dataChanged, this, &RowsView::fitHeight, Qt::QueuedConnection);
+}
+
+void RowsView::fitHeight()
+{
+    doItemsLayout();
+    int height = header()->sizeHint().height() + 2 * frameWidth() + 2;
+    for (QModelIndex row = m_rows->index(0, 0); row.isValid(); row = indexBelow(row))
+        height += visualRect(row).height();
+    setFixedHeight(height);
 }
 
 /// Refits the columns if a changed value would be truncated. Only visible rows count, as for the initial widths.
@@ -180,8 +222,10 @@ void RowsView::widenFor(const QModelIndex &first, const QModelIndex &last)
         return;
     for (int column = first.column(); column <= last.column(); ++column) {
         const bool isFitted = !isColumnHidden(column) && m_columns->width(column) == 0;
+        const bool isState = isStateOrTime(m_rows->cell(first.siblingAtColumn(column)));
         const int measured = m_contentWidths.value(column);
-        if (isFitted && sizeHintForIndex(first.siblingAtColumn(column)).width() > std::max(measured, columnWidth(column))) {
+        if (isFitted && sizeHintForIndex(first.siblingAtColumn(column)).width() >
+                            (isState ? columnWidth(column) : std::max(measured, columnWidth(column)))) {
             m_fittedRows = -1;
             return scheduleFit();
         }

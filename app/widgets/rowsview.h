@@ -33,6 +33,8 @@ public:
     void copy(RowsFormat format) const;
     /// Sets the column that identifies a row. It is narrowed last, and takes the remaining space.
     void setWideColumn(int column);
+    /// For a short table on a page that scrolls: wraps long texts, and is as high as its rows.
+    void showInFull();
     /// @p text is shown below the icon @p iconName while the data is fresh and there are no rows.
     void setEmptyText(const QString &text, const QString &iconName = QStringLiteral("inbox"));
     /// Adds a context menu entry. Does not take ownership.
@@ -59,6 +61,8 @@ protected:
 
 private:
     void fitColumns();
+    void fitHeight();
+    [[nodiscard]] int widthOfStatesAndTimes(int column) const;
     void widenFor(const QModelIndex &first, const QModelIndex &last);
     void refit();
     void scheduleFit();

@@ -69,6 +69,7 @@ SurvivalCard::SurvivalCard(ClusterClient &client, const ClusterStatusFeed &statu
     m_view->setRootIsDecorated(true);
     m_view->setSelectionMode(QAbstractItemView::SingleSelection);
     m_view->sortByColumn(0, Qt::AscendingOrder);
+    m_view->showInFull();
     m_view->hide();
     m_summary->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     auto *head = new QHBoxLayout;
@@ -82,8 +83,6 @@ SurvivalCard::SurvivalCard(ClusterClient &client, const ClusterStatusFeed &statu
     createDetail();
     showSelected();
     connect(m_view, &RowsView::selectionMoved, this, &SurvivalCard::showSelected);
-    connect(m_view, &RowsView::expanded, this, &SurvivalCard::fitRows);
-    connect(m_view, &RowsView::collapsed, this, &SurvivalCard::fitRows);
 }
 
 void SurvivalCard::createActions()
@@ -132,17 +131,7 @@ void SurvivalCard::showReport(const Result<SurvivalReport> &report)
     m_summary->showMessage(m_report.groups.size() > 1 ? checkStateCell(m_report.state).state : State::None, serverText(m_report.summary));
     m_rows.setRows(survivalRows(m_report));
     m_view->setVisible(!m_report.groups.empty());
-    fitRows();
     showSelected();
-}
-
-/// The page scrolls, so this table does not.
-void SurvivalCard::fitRows()
-{
-    int height = m_view->header()->sizeHint().height() + 2 * m_view->frameWidth() + 2;
-    for (QModelIndex row = m_view->model()->index(0, 0); row.isValid(); row = m_view->indexBelow(row))
-        height += m_view->visualRect(row).height();
-    m_view->setFixedHeight(height);
 }
 
 const SurvivalCheck *SurvivalCard::selected() const

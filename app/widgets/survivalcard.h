@@ -32,7 +32,6 @@ private:
     void createActions();
     void createDetail();
     void showSelected();
-    void fitRows();
     [[nodiscard]] const SurvivalCheck *selected() const;
     [[nodiscard]] std::vector<MemberReport> stoppedNodes() const;
     void toggleHandled();

@@ -5,7 +5,7 @@ import pytest
 
 from ports import free_port, time_limit
 
-PAGES = ["overview", "users", "dashboards"]
+PAGES = ["overview", "users", "dashboards", "alerting/instances"]
 
 
 def size_of(png):

@@ -176,7 +176,7 @@ private Q_SLOTS:
 
         on.select(u"Users"_s, {u"ole"_s});
         on.action(u"Delete…"_s).trigger();
-        WAIT_TO_SEE(on.page, u"ole: Delete user?</b> This cannot be undone. Teams: sre."_s);
+        WAIT_TO_SEE(on.page, u"<li>This cannot be undone.<li>Teams: sre."_s);
         WAIT_TO_SEE(on.page, u"ole@example.org|Viewer|Active|sre|0|never|"_s);
         on.confirm(u"Delete user"_s);
         WAIT_NOT_TO_SEE(on.page, u"ole@example.org"_s);
@@ -217,7 +217,7 @@ private Q_SLOTS:
             part<QAction>(*button.menu(), [&entry](const QAction &each) { return each.text() == entry; }).trigger();
         };
         choose(u"Staging (Admin)"_s);
-        WAIT_TO_SEE(window, u"These unsaved changes will be lost: Organisations: New organisation."_s);
+        WAIT_TO_SEE(window, u"and lose these unsaved changes?</b> Organisations: New organisation"_s);
         press(window, u"Discard and switch"_s); // which deletes on.page
         QCOMPARE(button.text(), u"Staging"_s);
         QTRY_COMPARE_WITH_TIMEOUT(window.page(u"teams"_s)->progress(), Page::Progress::Ready, hangLimit);
@@ -230,7 +230,7 @@ private Q_SLOTS:
         window.visit({.page = u"organisations"_s, .object = u"Staging"_s});
         WAIT_TO_SEE(window, u"kim|<h1>Kim</h1>|Viewer|"_s);
         press(window, u"Delete…"_s);
-        WAIT_TO_SEE(window, u"Members: admin, kim. Teams: staged."_s);
+        WAIT_TO_SEE(window, u"Members: admin, kim.<li>Teams: staged."_s);
         press(window, u"Delete organisation"_s);
         WAIT_NOT_TO_SEE(window, u"Staging|"_s);
     }
@@ -402,7 +402,7 @@ private Q_SLOTS:
         WAIT_TO_SEE(on.page, u"old 2|"_s);
         on.select(u"Teams"_s, {u"old 1"_s});
         press(on.page, u"Delete…"_s);
-        WAIT_TO_SEE(on.page, u"Members: admin. This is a production cluster. Type old 1 to confirm"_s);
+        WAIT_TO_SEE(on.page, u"Members: admin.<li>This is a production cluster. Type old 1 to confirm"_s);
         on.select(u"Teams"_s, {u"old 1"_s, u"old 2"_s});
         press(on.page, u"Delete…"_s);
         WAIT_TO_SEE(on.page, u"Type 2 to confirm"_s);

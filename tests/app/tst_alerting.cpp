@@ -418,7 +418,7 @@ private Q_SLOTS:
 
         markProduction(console.window);
         action(page, u"Delete the template…"_s).trigger();
-        WAIT_TO_SEE(page, u"It is used by: the contact point &lt;b&gt;chat&lt;/b&gt;. This is a production cluster. Type mine"_s);
+        WAIT_TO_SEE(page, u"It is used by: the contact point &lt;b&gt;chat&lt;/b&gt;.<li>This is a production cluster. Type mine"_s);
         enter(page, u"Name to confirm"_s, u"mine"_s);
         WAIT_UNTIL(visibleText(page).contains("Deleted: mine."_L1) && !visibleText(page).contains("mine|"_L1));
         press(page, u"Undo"_s);
@@ -464,7 +464,7 @@ private Q_SLOTS:
         saveScreenshots(console.window, u"alert-policy"_s);
         QVERIFY(tree.selectKey(u"/1/"_s));
         action(page, u"Delete policy…"_s).trigger();
-        WAIT_TO_SEE(page, u"or else to ops. Child policies that are also deleted: 1."_s);
+        WAIT_TO_SEE(page, u"or else to ops.<li>Child policies that are also deleted: 1."_s);
         press(page, u"Delete"_s);
         QCOMPARE(titleAt(1), QString());
         press(page, u"Undo"_s);
@@ -507,7 +507,7 @@ private Q_SLOTS:
         part<QComboBox>(page, u"Result"_s).setCurrentText(u"Pending (0)"_s);
         QTRY_COMPARE_WITH_TIMEOUT(part<RowsView>(page, u"Notifications"_s).model()->rowCount(), 0, hangLimit);
 
-        showTab(page, u"Nodes"_s);
+        showTab(page, u"HA status"_s);
         WAIT_TO_SEE(page, u"node-3|Ready"_s);
         showTab(page, u"Simulate"_s);
         press(page, u"node-1"_s);
@@ -557,7 +557,7 @@ private Q_SLOTS:
         WAIT_UNTIL(list.model()->rowCount() == 100);
         enter(page, u"Search notifications"_s, u"disk FULL"_s);
         WAIT_UNTIL(list.model()->rowCount() < 100 && choose(page, u"Notifications"_s, u"Disk is full"_s));
-        WAIT_TO_SEE(page, u"Longest wait\n"_s);
+        WAIT_TO_SEE(page, u"By cause\n"_s);
         constexpr int nodeColumn = 5;
         QVERIFY(!list.isColumnHidden(nodeColumn) && list.columnViewportPosition(nodeColumn) + list.columnWidth(nodeColumn) <= list.width());
         enter(page, u"To date"_s, u"soon"_s);

@@ -383,6 +383,7 @@ private Q_SLOTS:
         QVERIFY(!visibleText(console.page).contains(u"Move <i>Shop"_s));
         console.select(u"dashboard/dragged"_s);
         console.dropOn(folder, selection);
+        WAIT_TO_SEE(console.page, u"Nobody's access changes."_s);
         press(console.page, u"Move"_s);
         QTRY_COMPARE_WITH_TIMEOUT(console.tree().currentIndex().parent().data().toString(), u"<i>Shop</i>"_s, hangLimit);
         files.setUrls({QUrl::fromLocalFile(qEnvironmentVariable("MDASH_FILES") + u"/dropped.json"_s)});
@@ -449,6 +450,7 @@ private Q_SLOTS:
         WAIT_TO_SEE(console.page, u"Saved as version 2."_s);
         press(console.page, u"Move…"_s);
         console.choose(u"Destination folder"_s, u"<b>Prod</b>"_s);
+        WAIT_TO_SEE(console.page, u"Nobody's access changes."_s);
         press(console.page, u"Move"_s);
         WAIT_TO_SEE(console.page, u"Version 3"_s);
         console.showTab(2);

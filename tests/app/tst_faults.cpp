@@ -62,6 +62,12 @@ QString mapText(const MainWindow &window)
     return window.findChild<ClusterMap *>()->accessibleName();
 }
 
+QString unfoldedText(const QWidget &widget)
+{
+    showOtherMessages(*widget.window());
+    return visibleText(widget);
+}
+
 bool hasGreen(QWidget &widget)
 {
     const QImage image = widget.grab().toImage().convertToFormat(QImage::Format_RGB32);
@@ -136,7 +142,7 @@ private Q_SLOTS:
         QTest::addColumn<Fault>("fault");
         const QString allUnready = u"Not ready: node-1, node-2, node-3."_s;
         const QHash<QString, QString> unready{{u"overview"_s, u"node-3|Not ready|"_s}, {u"nodes"_s, u"node-1|Not ready|"_s}};
-        const QHash<QString, State> unknown{{u"Nodes"_s, State::Down}, {u"Users"_s, State::Unknown}, {u"Dashboards"_s, State::Unknown}};
+        const QHash<QString, State> unknown{{u"Nodes"_s, State::Down}, {u"Rules"_s, State::Unknown}};
         QTest::newRow("balancer-down without plain HTTP")
             << Fault{.window = {u"The load balancer is unavailable."_s, u"The console cannot fail over."_s, u"Not connected"_s},
                      .pages = Shown::Outage,
@@ -181,7 +187,7 @@ private Q_SLOTS:
                                                   .texts = {{u"overview"_s, u"node-1|Unknown|"_s},
                                                             {u"nodes"_s, u"node-1|Unknown|"_s},
                                                             {u"alerting/ha"_s, u"Delivery status unknown."_s}},
-                                                  .badges = {{u"Nodes"_s, State::Unknown}, {u"Users"_s, State::Unknown}}};
+                                                  .badges = {{u"Nodes"_s, State::Unknown}, {u"Rules"_s, State::Unknown}}};
         QTest::newRow("permission-missing") << Fault{
             .window = {u"No permission for the node status"_s},
             .denied = {u"overview"_s, u"nodes"_s, u"users"_s, u"teams"_s, u"sessions"_s, u"service-accounts"_s, u"organisations"_s,
@@ -198,7 +204,7 @@ private Q_SLOTS:
                                                    .precedesWindow = true};
         QTest::newRow("receiver-dead") << Fault{.window = {u"3 of 3 up"_s},
                                                 .texts = {{u"overview"_s, u"Undelivered notifications: 1."_s}},
-                                                .badges = {{u"HA"_s, State::Warning}}};
+                                                .badges = {{u"Notifications"_s, State::Warning}}};
         QTest::newRow("node-killed") << Fault{.window = {u"2 of 3 up"_s}, // the console's own node, long before its heartbeat is missed
                                               .texts = {{u"overview"_s, u"Degraded."_s}},
                                               .badges = {{u"Nodes"_s, State::Down}},
@@ -236,7 +242,7 @@ private Q_SLOTS:
         for (Page *page : window.pageRegistry().pages()) {
             const QString id = page->place().id;
             expectPage(window, *page, fault.denied.contains(id) ? Shown::Denied : fault.pages);
-            QTRY_VERIFY2_WITH_TIMEOUT(visibleText(*page).contains(fault.texts.value(id)), qPrintable(visibleText(*page)), timeoutMs);
+            QTRY_VERIFY2_WITH_TIMEOUT(unfoldedText(*page).contains(fault.texts.value(id)), qPrintable(visibleText(*page)), timeoutMs);
             if (qEnvironmentVariable("MDASH_PICTURE_PAGES").split(u',').contains(id))
                 saveScreenshots(window, name + u'-' + id.section(u'/', -1));
         }
@@ -265,7 +271,7 @@ private Q_SLOTS:
         QVERIFY(request(u"heal before the question"_s));
         const Opened console(u"operator"_s, m_settings.path(), withoutPlainHttp);
         MainWindow &window = console.cluster.window();
-        WAIT_TO_SEE(window, u"The console cannot fail over."_s);
+        QTRY_VERIFY_WITH_TIMEOUT(unfoldedText(window).contains(u"The console cannot fail over."_s), hangLimit);
         window.go(u"nodes"_s);
         auto &tabs = *window.page(u"nodes"_s)->findChild<QTabWidget *>();
         for (int tab = 0; tab < tabs.count(); ++tab) {
@@ -275,7 +281,7 @@ private Q_SLOTS:
         WAIT_TO_SEE(window, u"Cluster health|Plain HTTP is not allowed for this connection.|"_s);
 
         QVERIFY(request(u"balancer-down during the question"_s));
-        WAIT_TO_SEE(window, u"Not connected"_s);
+        WAIT_TO_SEE(window, u"The load balancer is unavailable."_s);
         press(window, u"Allow plain HTTP"_s);
         WAIT_TO_SEE(window, u"connected directly to node-"_s);
         QCOMPARE(ProfileStore(m_settings.path()).named(withoutPlainHttp)->allowsPlainHttp, true);

@@ -89,6 +89,7 @@ void AccessForm::check()
         problems.append(problem());
     problems.removeAll(QString());
     m_hint->setText(problems.join(u'\n'));
+    m_hint->setForegroundRole(unsavedTitle().isEmpty() ? QPalette::PlaceholderText : QPalette::WindowText);
     m_hint->setVisible(!problems.isEmpty());
     m_actionButton->setEnabled(problems.isEmpty());
 }

@@ -113,19 +113,6 @@ void AccessPage::reload()
         load();
 }
 
-void AccessPage::refreshBadge()
-{
-    m_client.fetch<CountedPage>({.path = m_path + u"?perpage=1"_s}, this, [this](const Result<CountedPage> &page) {
-        if (page)
-            Q_EMIT badgeChanged({QString::number(page->totalCount)});
-    });
-}
-
-Badge AccessPage::badgeOf(const std::vector<Row> &rows) const
-{
-    return {QString::number(rows.size())};
-}
-
 void AccessPage::showRows(std::function<std::vector<Row>()> create)
 {
     const auto deduplicate = [createAll = std::move(create)] {
@@ -144,7 +131,7 @@ void AccessPage::showRows(std::function<std::vector<Row>()> create)
         m_reload->setVisible(refreshPauseMs() > 0);
         m_reload->setToolTip(tr("This long list is reloaded every %1 and after your own changes. The status bar shows its age.")
                                  .arg(durationText(refreshPauseMs())));
-        Q_EMIT badgeChanged(badgeOf(rows));
+        showBadge(rows);
         setReady();
         loadEnded();
     });

@@ -27,7 +27,6 @@ public:
     ~AccessPage() override;
 
     void refresh() override;
-    void refreshBadge() override;
     [[nodiscard]] qint64 refreshPauseMs() const override;
     void showObject(const QString &object) override;
     [[nodiscard]] QStringList unsavedChanges() const override;
@@ -56,7 +55,7 @@ protected:
         });
     }
     void loadFailed(const Error &error);
-    [[nodiscard]] virtual Badge badgeOf(const std::vector<Row> &rows) const;
+    virtual void showBadge(const std::vector<Row> & /*rows*/) {}
 
     /// Adds a button beside the page title.
     QAction *addListAction(const QString &iconName, const QString &text, const std::function<void()> &run);

@@ -36,7 +36,7 @@ Cell amountCell(qint64 amount)
 Cell momentCell(const QString &isoTime)
 {
     const QDateTime time = QDateTime::fromString(isoTime, Qt::ISODate);
-    return {time.isValid() ? time.toLocalTime().toString(u"yyyy-MM-dd HH:mm"_s) : u"–"_s, time.toMSecsSinceEpoch()};
+    return {timeText(time.toMSecsSinceEpoch()), time.toMSecsSinceEpoch()};
 }
 
 std::vector<Column> organisationColumns()

@@ -161,9 +161,9 @@ std::optional<ChangePlan::Confirmation> ChangePlan::prompt() const
         if (messages.size() < maxNamed && !last->usagePath.isEmpty())
             return {};
         if (messages.size() < maxNamed)
-            messages.append((last->title() + u". "_s + last->impact).trimmed());
+            messages.append((last->title() + u". "_s + last->impact).simplified());
         if (isOwn(*last))
-            warning = tr("This affects your own account, so you may lose access.") + u' ';
+            warning = tr("This affects your own account, so you may lose access.") + u'\n';
         if (last->destroys)
             destroyed.append(last->about);
     }
@@ -173,7 +173,7 @@ std::optional<ChangePlan::Confirmation> ChangePlan::prompt() const
                     : std::nullopt;
     if (count > maxNamed)
         messages.append(tr("The table below lists all of them."));
-    return Confirmation{tr("Apply %1 changes?").arg(count), warning + messages.join(u' '), tr("Apply %1 changes").arg(count),
+    return Confirmation{tr("Apply %1 changes?").arg(count), warning + messages.join(u'\n'), tr("Apply %1 changes").arg(count),
                         destroyed.size() > 1 ? QString::number(destroyed.size()) : destroyed.value(0)};
 }
 
@@ -295,7 +295,7 @@ void ChangePlan::takeDependants(Entry &entry, const Result<DependantsReport> &re
     }
     const QString found = report ? dependantsText(report->uses) : tr("Could not check what depends on it: %1").arg(report.error().detail);
     entry.change.usagePath.clear();
-    entry.change.impact += u' ' + (found.isEmpty() ? tr("Nothing depends on it.") : found);
+    entry.change.impact += u'\n' + (found.isEmpty() ? tr("Nothing depends on it.") : found);
 }
 
 void ChangePlan::schedulePublish()
@@ -312,7 +312,7 @@ void ChangePlan::publish()
         const AccessChange &change = entry.change;
         if (entry.stage != Stage::Planned && entry.stage != Stage::AwaitingConfirmation && entry.stage != Stage::Failed)
             continue;
-        const QString open = (tr("Not applied yet.") + u' ' + change.impact).trimmed();
+        const QString open = (tr("Not applied yet.") + u' ' + change.impact).simplified();
         const Cell status =
             entry.stage == Stage::Failed ? Cell{entry.failure, 0, State::Down, entry.failure} : Cell{open, 1, State::Planned, open};
         shown.push_back({QString::number(number), {{change.about, number}, {change.what, {}, State::None, change.what}, status}});

@@ -113,9 +113,7 @@ void OffboardingView::showAccount()
 
 void OffboardingView::reload()
 {
-    const auto take = [this, requestId = ++m_requestId](const Result<Offboarding> &found) {
-        if (requestId != m_requestId)
-            return;
+    const auto take = [this](const Result<Offboarding> &found) {
         showOutcome(*m_view, found);
         if (!found)
             return m_problem->showError(State::Down, {}, found.error());
@@ -126,7 +124,7 @@ void OffboardingView::reload()
         showRows();
     };
     m_problem->clear();
-    m_client.fetch<Offboarding>({.path = u"/api/users/%1/offboarding"_s.arg(m_user.id)}, this, take);
+    m_client.fetch<Offboarding>({.path = u"/api/users/%1/offboarding"_s.arg(m_user.id)}, m_requests.restart(), take);
 }
 
 /// Items without a creator are listed only on request, so that selecting all rows does not include those of other users.

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "client/requestscope.h"
 #include "pages/access/accesschange.h"
 #include "pages/access/allpeople.h"
 #include "pages/access/taskview.h"
@@ -48,7 +49,7 @@ private:
     RowActions *m_actions = nullptr;
     QAction *m_disable = nullptr;
     UserRow m_user;
-    int m_requestId = 0; // id of the latest request; older responses are ignored
+    RequestScope m_requests;
 };
 
 } // namespace mdash::console

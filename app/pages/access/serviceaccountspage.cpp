@@ -54,16 +54,16 @@ void ServiceAccountsPage::refreshBadge()
             return;
         offThread(
             this, [first] { return serviceAccountRows(first->serviceAccounts); },
-            [this](const std::vector<Row> &rows) { Q_EMIT badgeChanged(badgeOf(rows)); });
+            [this](const std::vector<Row> &rows) { showBadge(rows); });
     });
 }
 
 /// Counts the enabled accounts with an expired or expiring token. If there are none, shows the total.
-Badge ServiceAccountsPage::badgeOf(const std::vector<Row> &rows) const
+void ServiceAccountsPage::showBadge(const std::vector<Row> &rows)
 {
     const auto expiring = std::ranges::count_if(
         rows, [](const Row &row) { return row.cells.back().state != State::None && !row.value.value<ServiceAccountReport>().isDisabled; });
-    return expiring > 0 ? Badge{QString::number(expiring), State::Warning, u"expiry:!"_s} : AccessPage::badgeOf(rows);
+    Q_EMIT badgeChanged(expiring > 0 ? Badge{QString::number(expiring), State::Warning, u"expiry:!"_s} : Badge());
 }
 
 void ServiceAccountsPage::addCreateAction()

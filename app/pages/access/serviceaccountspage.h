@@ -19,7 +19,7 @@ public:
 
 private:
     void load() override;
-    [[nodiscard]] Badge badgeOf(const std::vector<Row> &rows) const override;
+    void showBadge(const std::vector<Row> &rows) override;
     void addCreateAction();
     void addRenameAction();
     void addTokensTab();

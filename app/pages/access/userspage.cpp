@@ -29,6 +29,7 @@ UsersPage::UsersPage(ClusterClient &client, Jobs &jobs, QWidget *parent)
       m_fileNote(new Banner(this)), m_import(new UserImportView(client, this)), m_offboarding(new OffboardingView(client, m_people, this))
 {
     addAboveList(m_fileNote);
+    m_fileNote->shareLine(Banner::Subject::LastAction);
     addEditAction();
     addPasswordAction();
     addOffboardingAction();

@@ -9,6 +9,7 @@
 #include "widgets/rowsview.h"
 
 #include <QAction>
+#include <QCheckBox>
 #include <QDesktopServices>
 #include <QSplitter>
 
@@ -29,6 +30,7 @@ AuthenticationPage::AuthenticationPage(ClusterClient &client, Jobs &jobs, QWidge
     QWidget *lists = createLists(jobs);
     m_detail = new DetailPane(tr("Select a method to test it."), this);
     m_test = new SignInTestView(client, m_detail);
+    m_detail->addSection(m_connectivity->accessibleName(), m_connectivity);
     m_detail->addSection(tr("Test sign-in"), m_test);
     QSplitter *splitter = listAndDetail(lists, m_detail);
     splitter->setSizes({10'000, 10'000}); // a test result needs half of the width
@@ -56,6 +58,9 @@ QWidget *AuthenticationPage::createLists(Jobs &jobs)
     m_view = new RowsView(m_rows, lists);
     m_view->setAccessibleName(tr("Sign-in methods"));
     m_view->setSelectionMode(QAbstractItemView::SingleSelection);
+    m_view->setEmptyText(tr("No single sign-on method is enabled."), u"lock"_s);
+    m_showsAll = new QCheckBox(tr("Also show disabled methods"), lists);
+    connect(m_showsAll, &QCheckBox::toggled, this, &AuthenticationPage::showMethods);
     m_view->setWideColumn(0);
     m_view->sortByColumn(1, Qt::AscendingOrder);
     m_connectivity = new RowsView(m_connectivityRows, lists);
@@ -68,9 +73,9 @@ QWidget *AuthenticationPage::createLists(Jobs &jobs)
     layout->setContentsMargins({});
     layout->setSpacing(10);
     layout->addWidget(m_view, 4);
-    layout->addWidget(new Heading(m_connectivity->accessibleName(), lists));
-    layout->addWidget(m_connectivity, 3);
+    layout->addWidget(m_showsAll);
     layout->addWidget(m_conflicts, 3);
+    m_conflicts->hide();
     return lists;
 }
 
@@ -94,20 +99,31 @@ void AuthenticationPage::refreshBadge()
 
 void AuthenticationPage::showObject(const QString &provider)
 {
+    if (!m_rows.find(provider).isValid() && std::ranges::count(m_methods, provider, &SignInMethod::provider) > 0)
+        m_showsAll->setChecked(true);
     m_pendingSelection = m_view->selectKey(provider) ? QString() : provider;
 }
 
 void AuthenticationPage::showOverview(const SignInOverview &overview)
 {
     m_methods = overview.methods;
-    std::vector<Row> rows;
-    std::ranges::transform(m_methods, std::back_inserter(rows), signInMethodRow);
-    m_rows.setRows(rows);
+    showMethods();
+    m_conflicts->setVisible(!overview.conflicts.empty());
     m_conflicts->setConflicts(overview.conflicts);
     if (!m_pendingSelection.isEmpty())
         showObject(m_pendingSelection);
     showSelected();
     showBadge(overview);
+}
+
+void AuthenticationPage::showMethods()
+{
+    std::vector<Row> rows;
+    for (const SignInMethod &method : m_methods) {
+        if (method.isEnabled || isMisconfigured(method) || m_showsAll->isChecked())
+            rows.push_back(signInMethodRow(method));
+    }
+    m_rows.setRows(rows);
 }
 
 void AuthenticationPage::showBadge(const SignInOverview &overview)
@@ -148,7 +164,7 @@ void AuthenticationPage::showSelected()
 
 void AuthenticationPage::resetConnectivity(Freshness freshness)
 {
-    m_check.reset();
+    m_check.restart();
     m_nextCheck = {};
     m_connectivityRows.setRows({});
     setFreshness(*m_connectivity, freshness);
@@ -156,10 +172,9 @@ void AuthenticationPage::resetConnectivity(Freshness freshness)
 
 void AuthenticationPage::checkConnectivity()
 {
-    m_check = std::make_unique<QObject>();
     m_nextCheck.setRemainingTime(connectivityInterval);
     const ApiCall call{.path = u"%1/providers/%2/connectivity"_s.arg(signInAdminPath, selected()->provider)};
-    m_client.fetch<SignInConnectivity>(call, m_check.get(), [this](const Result<SignInConnectivity> &connectivity) {
+    m_client.fetch<SignInConnectivity>(call, m_check.restart(), [this](const Result<SignInConnectivity> &connectivity) {
         showOutcome(*m_connectivity, connectivity);
         if (connectivity)
             m_connectivityRows.setRows(signInConnectivityRows(*connectivity));

@@ -1,10 +1,13 @@
 #pragma once
 
 #include "api/signin.h"
+#include "client/requestscope.h"
 #include "models/writerequests.h"
 #include "widgets/page.h"
 
 #include <QDeadlineTimer>
+
+class QCheckBox;
 
 namespace mdash::console {
 
@@ -28,6 +31,7 @@ public:
 private:
     [[nodiscard]] QWidget *createLists(Jobs &jobs);
     void showOverview(const SignInOverview &overview);
+    void showMethods();
     void showBadge(const SignInOverview &overview);
     /// Null if no method is selected.
     [[nodiscard]] const SignInMethod *selected() const;
@@ -42,10 +46,11 @@ private:
     std::vector<SignInMethod> m_methods;
     QString m_pendingSelection; // a provider to select once it is listed
     QDeadlineTimer m_nextCheck;
-    std::unique_ptr<QObject> m_check; // context object of the last connectivity check
+    RequestScope m_check;
     Banner *m_note;
     RowsView *m_view = nullptr, *m_connectivity = nullptr;
     IdentityConflictsView *m_conflicts = nullptr;
+    QCheckBox *m_showsAll = nullptr;
     DetailPane *m_detail = nullptr;
     SignInTestView *m_test = nullptr;
     QAction *m_checkNow = nullptr;

@@ -28,7 +28,6 @@ IdentityConflictsView::IdentityConflictsView(ClusterClient &client, Jobs &jobs, 
 {
     m_view->setAccessibleName(tr("Identity conflicts"));
     m_view->setWideColumn(0);
-    m_view->setEmptyText(tr("No conflicts. A sign-in appears here if an existing user has its login or e-mail address."), u"user-check"_s);
     m_link = addAction(icon(u"user-check"_s), tr("Link to user…"), this, &IdentityConflictsView::confirmLink);
     m_dismiss = addAction(icon(u"x"_s), tr("Dismiss"), this, &IdentityConflictsView::dismiss);
     auto *bar = new ActionBar(this);
@@ -71,7 +70,7 @@ void IdentityConflictsView::confirmLink()
     QString impact = tr("The identity gets all permissions of this user, and the user's local password stops working. "
                         "Link them only if they are the same person.");
     if (conflict.userIsServerAdmin)
-        impact += u' ' + tr("%1 is a server administrator.").arg(conflict.userLogin);
+        impact += u'\n' + tr("%1 is a server administrator.").arg(conflict.userLogin);
     m_prompt->confirmDestructive(tr("Link the identity %1 (%2) to the user %3?").arg(conflict.subject, conflict.email, conflict.userLogin),
                                  impact, tr("Link to user"), conflict.userLogin);
 }

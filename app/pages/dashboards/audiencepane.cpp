@@ -127,7 +127,7 @@ void AudiencePane::showEvent(QShowEvent *event)
 
 void AudiencePane::reload()
 {
-    const int requestId = ++m_requestId;
+    m_requests.restart();
     m_view->clearSelection();
     m_rows.setRows({});
     m_message->clear();
@@ -135,9 +135,7 @@ void AudiencePane::reload()
     setFreshness(*m_view, Freshness::Loading);
     if (m_path.isEmpty() || !isVisible())
         return;
-    m_client.fetch<Audience>({.path = m_path}, this, [this, requestId](const Result<Audience> &audience) {
-        if (requestId != m_requestId)
-            return;
+    m_client.fetch<Audience>({.path = m_path}, m_requests.context(), [this](const Result<Audience> &audience) {
         showOutcome(*m_view, audience);
         if (!audience)
             return m_message->showMessage(State::Warning, {}, audience.error().detail);

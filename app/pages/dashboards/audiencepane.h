@@ -2,6 +2,7 @@
 
 #include "api/content.h"
 #include "client/clusterclient.h"
+#include "client/requestscope.h"
 #include "models/keyedmodel.h"
 
 #include <QWidget>
@@ -39,7 +40,7 @@ private:
     RowsView *m_view;
     QLabel *m_reasons, *m_notes;
     QString m_path;
-    int m_requestId = 0; // id of the latest request; older responses are ignored
+    RequestScope m_requests;
 };
 
 /// The API path below which the permissions of @p object are managed.

@@ -100,17 +100,14 @@ void DashboardPreview::fetch(view::ViewRequest request, const std::function<void
 {
     m_bar->fill(request);
     request.rows = m_openRows;
-    fetchViews(m_client, this, m_uid, request, [this, done, requestId = m_requestId](const Result<DashboardContent> &content) {
-        if (requestId == m_requestId)
-            done(content);
-    });
+    fetchViews(m_client, m_requests.context(), m_uid, request, done);
 }
 
 void DashboardPreview::load()
 {
     if (m_uid.isEmpty())
         return;
-    ++m_requestId;
+    m_requests.restart();
     m_reloadDue.setRemainingTime(std::chrono::minutes(1));
     const view::WindowSize window{static_cast<double>(m_area->viewport()->width()), m_area->viewport()->height() * 2.0};
     fetch({.window = window}, [this](const Result<DashboardContent> &content) {
@@ -146,7 +143,7 @@ void DashboardPreview::loadSeen()
         return;
     fetch({.panels = wanted}, [this, cards](const Result<DashboardContent> &content) {
         if (content && content->problem.isEmpty() && previewLabelsOf(*content) != m_labels) {
-            ++m_requestId;
+            m_requests.restart();
             m_bar->showVariables(*content);
             Q_EMIT loaded(*content);
             return layOut(*content);
@@ -164,7 +161,7 @@ void DashboardPreview::loadSeen()
 
 void DashboardPreview::showMessage(const QString &message)
 {
-    ++m_requestId;
+    m_requests.restart();
     m_version = 0;
     m_queriedAt->clear();
     m_panels.clear();

@@ -2,6 +2,7 @@
 
 #include "api/dashboardcontent.h"
 #include "client/clusterclient.h"
+#include "client/requestscope.h"
 
 #include <QDeadlineTimer>
 #include <QWidget>
@@ -83,7 +84,7 @@ private:
     std::vector<ToDraw> m_toDraw;
     std::optional<std::pair<qint64, std::string>> m_pendingSelection; // id and title
     QTimer m_scrolled;
-    int m_requestId = 0; // id of the latest request; older responses are ignored
+    RequestScope m_requests;
 };
 
 } // namespace mdash::console

@@ -105,7 +105,10 @@ void DashboardsPage::createActions()
     m_view->setDefaultAction(edit);
     const auto *dragging = new TreeDragging(*m_view);
     connect(dragging, &TreeDragging::filesDropped, this, [this](const QStringList &paths, const QString &uid) { importFrom(paths, uid); });
-    connect(dragging, &TreeDragging::selectionDropped, this, [this](const QString &uid) { m_move->prompt(selectedTops(), m_hits, uid); });
+    connect(dragging, &TreeDragging::selectionDropped, this, [this, relocate](const QString &uid) {
+        if (relocate->isEnabled())
+            m_move->prompt(selectedTops(), m_hits, uid);
+    });
     setAcceptDrops(true);
 }
 

@@ -52,6 +52,7 @@ DashboardsPage::DashboardsPage(ClusterClient &client, Jobs &jobs, const QString 
         body().addWidget(question);
     m_import->hide();
     m_trash->hide();
+    m_drafts->shareLine(Banner::Subject::LastAction);
     connectParts();
     connectDrafts();
     onSelection();
@@ -131,8 +132,7 @@ void DashboardsPage::refresh()
 void DashboardsPage::refreshBadge()
 {
     m_detail->editor().files().findAbandoned();
-    if (m_hasHits) // counting needs the whole list, so the badge appears only after the first visit
-        fetchHits(1, {});
+    showBadge();
 }
 
 void DashboardsPage::fetchHits(int page, std::vector<ContentHit> before)
@@ -161,14 +161,16 @@ void DashboardsPage::apply(std::vector<ContentHit> hits)
     } else {
         showBadge();
     }
-    if (isFirst && !m_openBeforeFilter)
+    constexpr std::size_t mostUnfolded = 15; // as many rows as a small screen shows
+    const bool unfolds = isFirst && !m_openBeforeFilter && m_hits.size() <= mostUnfolded;
+    if (unfolds)
         m_view->expandToDepth(0);
     if (const auto first = std::ranges::find_if_not(m_hits, isFolderHit);
-        isFirst && !m_openBeforeFilter && m_pendingSelection.isEmpty() && m_view->selectedKeys().isEmpty() && first != m_hits.end())
+        unfolds && m_pendingSelection.isEmpty() && m_view->selectedKeys().isEmpty() && first != m_hits.end())
         m_pendingSelection = first->uid;
     selectRequested();
-    const bool isBadgeOnly = !isFirst && !isVisible(); // the preview was not refreshed, so the page keeps its age
-    if (!isBadgeOnly && (m_detail->uid().isEmpty() || m_isDetailReady))
+    const bool isHiddenUpdate = !isFirst && !isVisible(); // the preview was not refreshed, so the page keeps its age
+    if (!isHiddenUpdate && (m_detail->uid().isEmpty() || m_isDetailReady))
         setReady();
 }
 
@@ -204,8 +206,7 @@ void DashboardsPage::showTree()
 void DashboardsPage::showBadge()
 {
     const auto drafts = static_cast<int>(m_detail->editor().drafted().size());
-    const QString count = QString::number(std::ssize(m_hits) - std::ranges::count_if(m_hits, isFolderHit));
-    Q_EMIT badgeChanged(drafts == 0 ? Badge{count} : Badge{QString::number(drafts), State::Info, {}, drafts});
+    Q_EMIT badgeChanged(drafts == 0 ? Badge() : Badge{QString::number(drafts), State::Info, {}, drafts});
 }
 
 void DashboardsPage::showObject(const QString &object)

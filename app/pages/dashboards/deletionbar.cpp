@@ -28,7 +28,7 @@ DeletionBar::DeletionBar(ClusterClient &client, Jobs &jobs, QWidget *parent)
     });
     connect(m_banner, &Banner::cancelled, m_close, &QPushButton::click);
     connect(m_close, &QPushButton::clicked, this, [this] {
-        ++m_requestId;
+        m_requests.restart();
         hide();
     });
     hide();
@@ -41,7 +41,7 @@ void DeletionBar::keyPressEvent(QKeyEvent *event)
 
 void DeletionBar::prompt(const std::vector<ContentHit> &toDelete, const std::vector<ContentHit> &hits)
 {
-    ++m_requestId;
+    m_requests.restart();
     m_toDelete = toDelete;
     m_hits = hits;
     m_contents.clear();
@@ -62,10 +62,7 @@ void DeletionBar::fetchContent(std::size_t next)
     if (!isFolderHit(m_toDelete[next]))
         return fetchUses(next);
     m_client.fetch<FolderContent>(
-        {.path = contentPath(m_toDelete[next]) + "/counts"_L1}, this,
-        [this, next, requestId = m_requestId](const Result<FolderContent> &content) {
-            if (requestId != m_requestId)
-                return;
+        {.path = contentPath(m_toDelete[next]) + "/counts"_L1}, m_requests.context(), [this, next](const Result<FolderContent> &content) {
             if (!content)
                 return m_banner->showMessage(
                     State::Down, {},
@@ -77,10 +74,8 @@ void DeletionBar::fetchContent(std::size_t next)
 
 void DeletionBar::fetchUses(std::size_t next)
 {
-    m_client.fetch<DependantsReport>({.path = contentPath(m_toDelete[next]) + "/usage"_L1}, this,
-                                     [this, next, requestId = m_requestId](const Result<DependantsReport> &report) {
-                                         if (requestId != m_requestId)
-                                             return;
+    m_client.fetch<DependantsReport>({.path = contentPath(m_toDelete[next]) + "/usage"_L1}, m_requests.context(),
+                                     [this, next](const Result<DependantsReport> &report) {
                                          if (!report)
                                              m_warning = tr("Its dependencies could not be checked: %1").arg(report.error().detail);
                                          for (const Dependants &each : report ? report->uses : std::vector<Dependants>())
@@ -115,11 +110,11 @@ void DeletionBar::showImpact()
     }
     if (!others.empty())
         messages.append(tr("It is still in use."));
-    const QString uses = (dependantsText(others) + u' ' + m_warning).trimmed();
+    const QString uses = (dependantsText(others) + u'\n' + m_warning).trimmed();
     messages.append(uses.isEmpty() ? tr("Nothing else depends on it.") : uses);
     messages.append(tr("You can restore it from “Recently deleted” for 30 days."));
     m_action = [this] { run(); };
-    m_banner->confirmDestructive(tr("Delete %1?").arg(titlesText(m_toDelete)), messages.join(u' ').trimmed(), tr("Delete"),
+    m_banner->confirmDestructive(tr("Delete %1?").arg(titlesText(m_toDelete)), messages.join(u'\n'), tr("Delete"),
                                  m_toDelete.size() == 1 ? m_toDelete.front().title : QString::number(m_toDelete.size()));
     m_close->hide();
 }
@@ -135,14 +130,14 @@ void DeletionBar::run()
                             .idempotency = WriteRequest::Idempotency::NotFoundOnRepeat});
     }
     runBatch(m_client, m_jobs, this, tr("Delete %1").arg(titlesText(m_toDelete)), requests,
-             [this, toDelete = m_toDelete, hits = m_hits, requestId = m_requestId](const BatchResults &results) {
+             [this, toDelete = m_toDelete, hits = m_hits, current = QPointer(m_requests.context())](const BatchResults &results) {
                  Q_EMIT done();
                  std::vector<ContentHit> deleted;
                  for (std::size_t i = 0; i < results.size(); ++i) {
                      if (results[i])
                          deleted.push_back(toDelete.at(i));
                  }
-                 if (requestId != m_requestId || results.empty())
+                 if (!current || results.empty())
                      return;
                  deleted.empty() ? m_banner->showMessage(State::Down, {}, results.front().error().detail) : showUndo(deleted, hits);
                  m_close->setText(tr("Close"));

@@ -3,6 +3,7 @@
 #include "api/administration.h"
 #include "api/content.h"
 #include "api/contentdetails.h"
+#include "client/requestscope.h"
 #include "models/writerequests.h"
 
 #include <QWidget>
@@ -46,7 +47,7 @@ private:
     std::map<QString, FolderContent> m_contents; // by uid
     std::vector<Dependants> m_uses;
     QString m_warning;
-    int m_requestId = 0; // id of the latest request; older responses are ignored
+    RequestScope m_requests;
 };
 
 } // namespace mdash::console

@@ -35,7 +35,7 @@ DiffView::DiffView(QWidget *parent)
 
 void DiffView::showMessage(const QString &message)
 {
-    ++m_requestId;
+    m_requests.restart();
     m_changes.setRows({});
     m_view->setEmptyText(message);
     m_lines->setLines({});
@@ -45,10 +45,8 @@ void DiffView::compare(std::string before, std::string after)
 {
     showMessage(tr("Comparing"));
     offThread(
-        this, [old = std::move(before), now = std::move(after)] { return changesBetween(old, now); },
-        [this, requestId = m_requestId](const Result<std::vector<PartChange>> &changes) {
-            if (requestId != m_requestId)
-                return;
+        m_requests.context(), [old = std::move(before), now = std::move(after)] { return changesBetween(old, now); },
+        [this](const Result<std::vector<PartChange>> &changes) {
             if (!changes || changes->empty())
                 return showMessage(changes ? UserText(tr("No differences.")) : changes.error().detail);
             std::vector<Row> rows;

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "client/requestscope.h"
 #include "models/keyedmodel.h"
 
 #include <QSplitter>
@@ -29,7 +30,7 @@ private:
     KeyedModel m_changes;
     RowsView *m_view;
     DiffLines *m_lines;
-    int m_requestId = 0; // id of the latest comparison; older results are ignored
+    RequestScope m_requests;
 };
 
 } // namespace mdash::console

@@ -195,7 +195,7 @@ std::vector<ContentHit> EditorPane::drafted() const
 
 void EditorPane::showDraft()
 {
-    ++m_requestId;
+    m_requests.restart();
     m_merge->end();
     m_compare->setChecked(false);
     m_editor->edit(m_open ? m_open->document() : nullptr);
@@ -246,10 +246,10 @@ void EditorPane::check(const std::function<void(DashboardDraft &)> &ifGood)
         return;
     offThread(
         this, [text = m_open->text(), uid = m_open->newest().uid] { return problemOfDraft(text.toUtf8(), uid); },
-        [this, ifGood, draft = QPointer(m_open), requestId = ++m_requestId](const std::optional<TextProblem> &problem) {
+        [this, ifGood, draft = QPointer(m_open), current = QPointer(m_requests.restart())](const std::optional<TextProblem> &problem) {
             if (DashboardDraft *checked = draft; !problem && ifGood && checked && checked->phase() != DashboardDraft::Phase::Saving)
                 ifGood(*checked);
-            if (requestId != m_requestId)
+            if (!current)
                 return;
             m_editor->markLine(problem ? problem->line : 0);
             setInvalid(problem.has_value());

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "client/requestscope.h"
 #include "pages/dashboards/dashboarddraft.h"
 
 #include <QWidget>
@@ -69,7 +70,7 @@ private:
     QPushButton *m_compare = nullptr, *m_discard = nullptr, *m_overwrite = nullptr, *m_save = nullptr;
     QTimer m_pause;
     bool m_isInvalid = false; // the text failed its check and has not changed since
-    int m_requestId = 0; // id of the latest check; older results are ignored
+    RequestScope m_requests;
 };
 
 } // namespace mdash::console

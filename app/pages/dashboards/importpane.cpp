@@ -99,7 +99,7 @@ ImportPane::ImportPane(ClusterClient &client, Jobs &jobs, QWidget *parent)
 
 void ImportPane::forget()
 {
-    ++m_requestId;
+    m_requests.restart();
     setChoosing(false);
     m_found = {};
     m_steps.clear();
@@ -117,21 +117,17 @@ void ImportPane::open(const QStringList &paths, const std::optional<QString> &fo
     if (folderUid)
         m_folder->setCurrentIndex(std::max(0, m_folder->findData(*folderUid)));
     m_summary->showMessage(State::Info, {}, tr("Reading the files…"));
-    const auto onFiles = [this, requestId = m_requestId](const Result<ImportFiles> &files) {
-        if (requestId != m_requestId)
-            return;
+    const auto onFiles = [this](const Result<ImportFiles> &files) {
         if (!files || (files->files.empty() && !files->isExport))
             return m_summary->showMessage(State::Warning, {}, files ? UserText(tr("No .json files were found.")) : files.error().detail);
         m_client.fetch<std::vector<DataSourceReport>>(
-            {.path = u"/api/datasources"_s}, this, [this, requestId, files](const Result<std::vector<DataSourceReport>> &sources) {
-                if (requestId != m_requestId)
-                    return;
+            {.path = u"/api/datasources"_s}, m_requests.context(), [this, files](const Result<std::vector<DataSourceReport>> &sources) {
                 m_sourcesProblem =
                     sources ? QString() : QString(u' ' + tr("The data sources could not be listed: %1").arg(sources.error().detail));
                 apply(*files, sources ? *sources : std::vector<DataSourceReport>());
             });
     };
-    offThread(this, [paths] { return readDashboardFiles(paths); }, onFiles);
+    offThread(m_requests.context(), [paths] { return readDashboardFiles(paths); }, onFiles);
 }
 
 void ImportPane::apply(ImportFiles found, const std::vector<DataSourceReport> &sources)
@@ -251,9 +247,7 @@ void ImportPane::previewExport()
 {
     m_run->setEnabled(false);
     m_summary->showMessage(State::Info, {}, tr("Checking permissions…"));
-    const auto onPreview = [this, requestId = ++m_requestId](const Result<ContentImportResult> &preview) {
-        if (requestId != m_requestId)
-            return;
+    const auto onPreview = [this](const Result<ContentImportResult> &preview) {
         if (!preview) {
             m_rows.setRows({});
             return m_summary->showError(State::Down, tr("The permissions could not be checked."), preview.error(), tr("Try again"));
@@ -261,7 +255,7 @@ void ImportPane::previewExport()
         applyContentPreview(m_steps, m_found.content, *preview, DashboardFolders(m_hits).pathText(m_chosen.folderUid));
         showPlan();
     };
-    m_client.fetch<ContentImportResult>(contentPreviewCall(m_steps, m_found.content, m_chosen), this, onPreview);
+    m_client.fetch<ContentImportResult>(contentPreviewCall(m_steps, m_found.content, m_chosen), m_requests.restart(), onPreview);
 }
 
 void ImportPane::showPlan()

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "client/requestscope.h"
 #include "models/dashboardimport.h"
 
 #include <QWidget>
@@ -60,7 +61,7 @@ private:
     std::map<std::size_t, Result<void>> m_outcomes; // by step
     QString m_sourcesProblem; // error from listing the data sources
     bool m_isChoosing = false, m_isRunning = false;
-    int m_requestId = 0; // id of the latest load or preview; older results are ignored
+    RequestScope m_requests;
 };
 
 } // namespace mdash::console

@@ -50,7 +50,7 @@ void MergePane::begin(DashboardDraft &draft)
 
 void MergePane::end()
 {
-    ++m_requestId;
+    m_requests.restart();
     m_settled.clear();
     m_yielded.clear();
     m_diff->showMessage({});
@@ -63,9 +63,9 @@ void MergePane::merge(bool isSettled)
     const DashboardDraft *draft = m_draft;
     if (!draft)
         return end();
-    const auto take = [this, isSettled, requestId = ++m_requestId](const Result<MergedDashboard> &merged) {
+    const auto take = [this, isSettled](const Result<MergedDashboard> &merged) {
         DashboardDraft *edited = m_draft;
-        if (requestId != m_requestId || !edited)
+        if (!edited)
             return;
         if (merged && !merged->conflicts.empty() && !isSettled) {
             m_conflicts = merged->conflicts;
@@ -82,7 +82,7 @@ void MergePane::merge(bool isSettled)
             begin(*edited);
     };
     offThread(
-        this,
+        m_requests.restart(),
         [base = draft->base().text, mine = m_mine, theirs = m_theirs.text, yielded = m_yielded] {
             return mergeDashboards(base, mine.toStdString(), theirs, yielded);
         },

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "client/requestscope.h"
 #include "pages/dashboards/dashboarddraft.h"
 #include "pages/dashboards/dashboardmerge.h"
 
@@ -39,7 +40,7 @@ private:
     StoredDashboard m_theirs;
     std::vector<MergeConflict> m_conflicts;
     QSet<QString> m_settled, m_yielded; // keys
-    int m_requestId = 0; // id of the latest merge; older results are ignored
+    RequestScope m_requests;
 };
 
 } // namespace mdash::console

@@ -1,36 +1,57 @@
 #include "pages/dashboards/movebar.h"
 
+#include "api/audience.h"
 #include "models/dashboardfolders.h"
 #include "models/dashboardrows.h"
 #include "models/dashboardtext.h"
-#include "widgets/buttons.h"
+#include "widgets/banner.h"
 #include "widgets/folderchoice.h"
-#include "widgets/page.h"
+#include "widgets/formlabels.h"
 
 #include <QComboBox>
+#include <QFormLayout>
 #include <QKeyEvent>
-#include <QLabel>
-#include <QPushButton>
+#include <QLineEdit>
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash::console {
+namespace {
+
+/// One line for each kind of change.
+QString accessChangeText(const MovePreview &preview)
+{
+    QStringList lines;
+    if (preview.opensToAnonymous)
+        lines.append(MoveBar::tr("Anonymous visitors gain access."));
+    for (const auto &[text, callers] : {std::pair(MoveBar::tr("Accounts that gain access: %1."), preview.gain),
+                                        std::pair(MoveBar::tr("Accounts with a higher permission: %1."), preview.raised),
+                                        std::pair(MoveBar::tr("Accounts with a lower permission or none: %1."), preview.lowered)}) {
+        QStringList names(callers.names.begin(), callers.names.end());
+        if (callers.count > names.size())
+            names.append(u"…"_s);
+        const QString count = QLocale().toString(callers.count);
+        if (callers.count > 0)
+            lines.append(text.arg(callers.names.empty() ? count : u"%1 (%2)"_s.arg(count, names.join(u", "_s))));
+    }
+    return lines.isEmpty() ? MoveBar::tr("Nobody's access changes.") : lines.join(u'\n');
+}
+
+} // namespace
 
 MoveBar::MoveBar(ClusterClient &client, Jobs &jobs, QWidget *parent)
-    : QWidget(parent), m_client(client), m_jobs(jobs), m_promptText(new QLabel(this)), m_folder(new QComboBox(this))
+    : QWidget(parent), m_client(client), m_jobs(jobs), m_question(new Banner(this)), m_folder(searchableChoice(this))
 {
-    m_promptText->setTextFormat(Qt::PlainText);
-    m_promptText->setWordWrap(true);
     m_folder->setAccessibleName(tr("Destination folder"));
-    auto *cancel = new QPushButton(tr("Cancel"), this);
-    auto *go = needsPermission(changesCluster(new QPushButton(tr("Move"), this)), u"dashboards:write"_s);
-    auto *layout = new QHBoxLayout(this);
+    m_folder->lineEdit()->setPlaceholderText(tr("Type to search the folders"));
+    auto *layout = new QFormLayout(this);
     layout->setContentsMargins({});
-    layout->addWidget(m_promptText, 1);
-    for (QWidget *part : std::initializer_list<QWidget *>{m_folder, cancel, primary(go)})
-        layout->addWidget(part);
-    connect(cancel, &QPushButton::clicked, this, &QWidget::hide);
-    connect(go, &QPushButton::clicked, this, &MoveBar::run);
+    layout->addRow(m_folder->accessibleName(), m_folder);
+    layout->addRow(m_question);
+    connect(m_folder, &QComboBox::currentTextChanged, this, &MoveBar::preview);
+    connect(m_folder, &QComboBox::activated, this, &MoveBar::preview); // two folders can have the same title
+    connect(m_question, &Banner::cancelled, this, &QWidget::hide);
+    connect(m_question, &Banner::actionTriggered, this, &MoveBar::run);
     hide();
 }
 
@@ -38,11 +59,43 @@ void MoveBar::prompt(const std::vector<ContentHit> &moved, const std::vector<Con
 {
     m_moved = moved;
     fillFolderChoices(*m_folder, hits);
-    if (folderUid)
-        m_folder->setCurrentIndex(std::max(0, m_folder->findData(*folderUid)));
-    m_promptText->setText(tr("Move %1? The permissions of the new folder replace those of the old one.").arg(titlesText(moved)));
+    m_folder->setCurrentIndex(folderUid ? std::max(0, m_folder->findData(*folderUid)) : -1);
     show();
+    preview();
     m_folder->setFocus();
+}
+
+std::optional<QString> MoveBar::destination() const
+{
+    const QString text = m_folder->currentText();
+    const int index = m_folder->itemText(m_folder->currentIndex()) == text ? m_folder->currentIndex() : m_folder->findText(text);
+    return index < 0 ? std::nullopt : std::optional(m_folder->itemData(index).toString());
+}
+
+void MoveBar::ask(const QString &impact, bool mayMove)
+{
+    m_question->confirm(tr("Move %1?").arg(titlesText(m_moved)), impact, mayMove ? tr("Move") : QString());
+}
+
+void MoveBar::preview()
+{
+    m_requests.restart();
+    const auto folder = destination();
+    if (isHidden())
+        return;
+    ask(folder ? tr("Checking whose access would change…") : tr("Choose the destination folder."), false);
+    if (!folder)
+        return;
+    ContentMove move{*folder};
+    for (const ContentHit &each : m_moved)
+        (isFolderHit(each) ? move.folders : move.dashboards).push_back(each.uid);
+    const ApiCall call{.path = u"/api/content/move/preview"_s, .method = "POST", .body = jsonOf(move)};
+    m_client.fetch<MovePreview>(call, m_requests.context(), [this](const Result<MovePreview> &found) {
+        if (!isHidden())
+            ask(found ? accessChangeText(*found)
+                      : tr("The permissions of the new folder will apply. Who would gain access is unknown: %1").arg(found.error().detail),
+                true);
+    });
 }
 
 void MoveBar::keyPressEvent(QKeyEvent *event)
@@ -54,8 +107,7 @@ void MoveBar::keyPressEvent(QKeyEvent *event)
 void MoveBar::run()
 {
     hide();
-    const QString folder = m_folder->currentData().toString(),
-                  title = tr("Move %1 to %2").arg(titlesText(m_moved), m_folder->currentText());
+    const QString folder = destination().value_or(QString()), title = tr("Move %1 to %2").arg(titlesText(m_moved), m_folder->currentText());
     const auto failovers = std::make_shared<std::vector<WriteRequest>>();
     std::vector<WriteRequest> readings;
     for (const ContentHit &each : m_moved) {

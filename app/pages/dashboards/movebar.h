@@ -1,16 +1,18 @@
 #pragma once
 
 #include "api/content.h"
+#include "client/requestscope.h"
 #include "models/writerequests.h"
 
 #include <QWidget>
 
 class QComboBox;
-class QLabel;
 
 namespace mdash::console {
 
-/// Prompts for a destination folder and moves dashboards and folders there.
+class Banner;
+
+/// Prompts for a destination folder, says whose access would change, and moves dashboards and folders there.
 class MoveBar final : public QWidget
 {
     Q_OBJECT
@@ -28,13 +30,17 @@ protected:
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
+    [[nodiscard]] std::optional<QString> destination() const;
+    void preview();
+    void ask(const QString &impact, bool mayMove);
     void run();
 
     ClusterClient &m_client;
     Jobs &m_jobs;
-    QLabel *m_promptText;
+    Banner *m_question;
     QComboBox *m_folder;
     std::vector<ContentHit> m_moved;
+    RequestScope m_requests;
 };
 
 } // namespace mdash::console

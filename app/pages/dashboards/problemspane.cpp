@@ -92,7 +92,7 @@ ProblemsPane::ProblemsPane(ClusterClient &client, QWidget *parent)
 
 void ProblemsPane::open(const QString &uid)
 {
-    ++m_requestId;
+    m_requests.restart();
     m_uid = uid;
     m_version = 0;
     m_status->clear();
@@ -123,9 +123,7 @@ void ProblemsPane::check()
 /// Requests only the layout until all collapsed rows are expanded, then runs the panels.
 void ProblemsPane::run(const view::ViewRequest &request)
 {
-    fetchViews(m_client, this, m_uid, request, [this, request, requestId = ++m_requestId](const Result<DashboardContent> &content) {
-        if (requestId != m_requestId)
-            return;
+    fetchViews(m_client, m_requests.restart(), m_uid, request, [this, request](const Result<DashboardContent> &content) {
         if (!content) {
             showFailure(*this, content.error());
             return m_status->setText(content.error().detail);

@@ -2,6 +2,7 @@
 
 #include "api/dashboardcontent.h"
 #include "client/clusterclient.h"
+#include "client/requestscope.h"
 #include "models/keyedmodel.h"
 
 #include <QWidget>
@@ -42,7 +43,7 @@ private:
     QLabel *m_status;
     QString m_uid;
     int m_version = 0; // last requested version
-    int m_requestId = 0; // id of the latest request; older responses are ignored
+    RequestScope m_requests;
 };
 
 } // namespace mdash::console

@@ -182,7 +182,7 @@ QString TrashPane::effectText() const
         text.append(tr("Public links that are restored: %1.").arg(links.join(u", "_s)));
     if (!rules.isEmpty())
         text.append(tr("Alert rules that are restored: %1.").arg(rules.join(u", "_s)));
-    return text.join(u' ');
+    return text.join(u'\n');
 }
 
 void TrashPane::restore()

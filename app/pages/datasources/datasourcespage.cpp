@@ -22,9 +22,9 @@ namespace mdash::console {
 DataSourcesPage::DataSourcesPage(ClusterClient &client, Jobs &jobs, QWidget *parent)
     : Page({u"data-sources"_s, tr("Data sources"), tr("Content"), u"plug"_s}, parent), m_client(client), m_jobs(jobs),
       m_health(
-          client, this, [](const QString &uid) -> QString { return dataSourcePath(uid) + "/health/nodes"_L1; }, [this] { showSources(); }),
+          client, [](const QString &uid) -> QString { return dataSourcePath(uid) + "/health/nodes"_L1; }, [this] { showSources(); }),
       m_usage(
-          client, this, [](const QString &uid) -> QString { return dataSourcePath(uid) + "/usage"_L1; }, [this] { showSources(); }),
+          client, [](const QString &uid) -> QString { return dataSourcePath(uid) + "/usage"_L1; }, [this] { showSources(); }),
       m_rows(sourceColumns()), m_usageRows(sourceUsageColumns()), m_prompt(new Banner(this)), m_view(new RowsView(m_rows, this)),
       m_tabs(new QTabWidget(this)), m_detail(new DetailPane(tr("Select a data source."), this)), m_connectivity(new FactList(this)),
       m_usageView(new RowsView(m_usageRows, this)), m_query(new QueryBox(client, this)), m_form(new SourceForm(client, jobs, m_kinds, this))
@@ -166,7 +166,7 @@ void DataSourcesPage::showSources()
     if (!wanted.isEmpty())
         showObject(wanted);
     showSelected();
-    Q_EMIT badgeChanged(failing > 0 ? Badge{QString::number(failing), State::Warning, u"health:!"_s} : Badge{QString::number(rows.size())});
+    Q_EMIT badgeChanged(failing > 0 ? Badge{QString::number(failing), State::Warning, u"health:!"_s} : Badge());
     constexpr qint64 minute = 60'000;
     if (const QString first = selected().uid; !first.isEmpty())
         uids.prepend(first);
@@ -246,7 +246,7 @@ void DataSourcesPage::showImpact(const ListedSource &source, const Result<Source
     if (source.isDefault)
         messages.append(tr("It is the default data source."));
     messages.append(tr("Its secrets are deleted too, so you cannot undo this."));
-    m_prompt->confirmDestructive(tr("Delete %1?").arg(source.name), messages.join(u' '), tr("Delete"), source.name);
+    m_prompt->confirmDestructive(tr("Delete %1?").arg(source.name), messages.join(u'\n'), tr("Delete"), source.name);
 }
 
 void DataSourcesPage::keyPressEvent(QKeyEvent *event)

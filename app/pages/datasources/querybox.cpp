@@ -45,7 +45,7 @@ void QueryBox::open(const ListedSource &source, const SourceType &type)
     const QString before = std::exchange(m_source, source).uid;
     if (std::exchange(m_type, type).id == type.id && before == source.uid)
         return;
-    ++m_requestId;
+    m_requests.restart();
     const bool hasQueries = type.has(SourceCapability::Queries);
     m_typed.insert(before, m_query->text());
     m_query->setText(m_typed.value(source.uid));
@@ -80,16 +80,13 @@ void QueryBox::run()
     const auto settings = JsonDocument::parse(m_source.jsonData.text);
     // if so, the query is sent as a write: guarded and never retried
     const bool mayWrite = settings && settings->root()["allowWrites"].boolean();
-    const auto deliver = [this, requestId = ++m_requestId](const Result<DashboardContent> &content) {
-        if (requestId == m_requestId)
-            apply(content);
-    };
+    const auto deliver = [this](const Result<DashboardContent> &content) { apply(content); };
     m_card->showMessage(tr("Loading…"), false);
     const ApiCall call{.path = u"/api/panels/preview"_s, .method = "POST", .body = requestBody(), .isRepeatable = !mayWrite};
-    m_client.send(call, this, [this, deliver](const Result<ApiResponse> &response) {
+    m_client.send(call, m_requests.restart(), [this, deliver](const Result<ApiResponse> &response) {
         if (!response)
             return deliver(tl::unexpected(response.error()));
-        offThread(this, [body = response->body] { return readDashboardContent(body); }, deliver);
+        offThread(m_requests.context(), [body = response->body] { return readDashboardContent(body); }, deliver);
     });
 }
 

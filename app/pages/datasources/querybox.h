@@ -3,6 +3,7 @@
 #include "api/contentdetails.h"
 #include "api/dashboardcontent.h"
 #include "client/clusterclient.h"
+#include "client/requestscope.h"
 #include "panels/sourcetypes/sourcetype.h"
 
 #include <QWidget>
@@ -37,7 +38,7 @@ private:
     ListedSource m_source;
     SourceType m_type;
     QHash<QString, QString> m_typed; // by uid
-    int m_requestId = 0; // id of the latest request; older responses are ignored
+    RequestScope m_requests;
 };
 
 } // namespace mdash::console

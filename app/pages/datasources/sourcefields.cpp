@@ -71,8 +71,12 @@ SourceFields::SourceFields(const JsonTree &source, const SourceType &type, QWidg
     m_form->setContentsMargins(1, 1, 4, 1);
     add({"name", SourceSetting::Form::Text, "", tr("Name")}, source);
     add({"isDefault", SourceSetting::Form::Switch, "", tr("Default data source")}, source);
-    for (const SourceSetting &field : SourceKinds::fieldsOf(type))
-        add(storedField(field, source), source);
+    for (const auto &[title, fields] : SourceKinds::fieldsOf(type)) {
+        if (!fields.empty())
+            m_form->addRow(groupHeading(title, this));
+        for (const SourceSetting &field : fields)
+            add(storedField(field, source), source);
+    }
     for (const auto &stored : source["secureJsonFields"].members()) {
         if (std::ranges::none_of(m_entries,
                                  [&](const Entry &each) { return isSecretSetting(each.field) && each.field.key == stored.first; }))

@@ -71,7 +71,7 @@ SourceForm::SourceForm(ClusterClient &client, Jobs &jobs, const SourceKinds &kin
 
 void SourceForm::forget()
 {
-    ++m_requestId;
+    m_requests.restart();
     delete std::exchange(m_fields, nullptr);
     m_type->clear();
     m_banner->clear();
@@ -105,10 +105,9 @@ void SourceForm::open(const QString &uid)
 
 void SourceForm::read(const QString &uid, const std::function<void(const Result<JsonTree> &)> &done)
 {
-    m_client.send({.path = dataSourcePath(uid)}, this, [this, done, requestId = m_requestId](const Result<ApiResponse> &response) {
-        if (requestId == m_requestId)
-            done(response.and_then([](const ApiResponse &good) { return JsonDocument::parse(good.body.toStdString()); })
-                     .map([](const JsonDocument &document) { return JsonTree(document.root()); }));
+    m_client.send({.path = dataSourcePath(uid)}, m_requests.context(), [done](const Result<ApiResponse> &response) {
+        done(response.and_then([](const ApiResponse &good) { return JsonDocument::parse(good.body.toStdString()); })
+                 .map([](const JsonDocument &document) { return JsonTree(document.root()); }));
     });
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "client/clusterclient.h"
+#include "client/requestscope.h"
 #include "models/jobs.h"
 #include "panels/upgrade/jsontree.h"
 #include "widgets/card.h"
@@ -56,7 +57,7 @@ private:
     FormCheck *m_check;
     JsonTree m_base; // has no version for a new data source
     JsonTree m_theirs; // the version that another user saved in the meantime
-    int m_requestId = 0; // id of the latest request; older responses are ignored
+    RequestScope m_requests;
 };
 
 } // namespace mdash::console

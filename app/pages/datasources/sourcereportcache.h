@@ -3,6 +3,7 @@
 #include "api/contentdetails.h"
 #include "api/sourcereports.h"
 #include "client/clusterclient.h"
+#include "client/requestscope.h"
 
 #include <QDateTime>
 
@@ -19,10 +20,9 @@ public:
         qint64 at = 0; // fetch time in epoch ms; 0 if never fetched
     };
 
-    /// @p pathOf returns the API path of the report for a uid. @p changed is called after each response, unless @p context was destroyed.
-    SourceReportCache(ClusterClient &client, QObject *context, std::function<QString(const QString &)> pathOf,
-                      std::function<void()> changed)
-        : m_client(client), m_context(context), m_pathOf(std::move(pathOf)), m_changed(std::move(changed))
+    /// @p pathOf returns the API path of the report for a uid. @p changed is called after each response.
+    SourceReportCache(ClusterClient &client, std::function<QString(const QString &)> pathOf, std::function<void()> changed)
+        : m_client(client), m_pathOf(std::move(pathOf)), m_changed(std::move(changed))
     {}
 
     [[nodiscard]] Entry of(const QString &uid) const { return m_entries.value(uid, m_rejection.value_or(Entry())); }
@@ -38,7 +38,7 @@ public:
             const Entry entry = of(uid);
             return !m_querying.contains(uid) && now - entry.at > (entry.report && *entry.report ? freshMs : freshFailure);
         });
-        if (m_querying.isEmpty() && due != uids.end())
+        if (m_querying.empty() && due != uids.end())
             submit(*due);
     }
 
@@ -52,11 +52,8 @@ public:
 private:
     void submit(const QString &uid)
     {
-        m_querying.insert(uid, ++m_requestId);
-        m_client.fetch<Report>({.path = m_pathOf(uid)}, m_context, [this, uid, requestId = m_requestId](const Result<Report> &report) {
-            if (m_querying.value(uid) != requestId)
-                return;
-            m_querying.remove(uid);
+        m_client.fetch<Report>({.path = m_pathOf(uid)}, m_querying[uid].restart(), [this, uid](const Result<Report> &report) {
+            m_querying.erase(uid);
             m_entries.insert(uid, {report, QDateTime::currentMSecsSinceEpoch()});
             m_rejection = !report && report.error().code == ErrorCode::Forbidden ? std::optional(m_entries.value(uid)) : std::nullopt;
             m_changed();
@@ -64,13 +61,11 @@ private:
     }
 
     ClusterClient &m_client;
-    QObject *m_context;
     std::function<QString(const QString &)> m_pathOf;
     std::function<void()> m_changed;
     QHash<QString, Entry> m_entries;
     std::optional<Entry> m_rejection; // a Forbidden response, which applies to all data sources
-    QHash<QString, int> m_querying; // id of the latest request, by uid
-    int m_requestId = 0;
+    std::map<QString, RequestScope> m_querying; // by uid
 };
 
 using SourceHealthEntry = SourceReportCache<SourceHealthReport>::Entry;

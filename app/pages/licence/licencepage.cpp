@@ -60,6 +60,7 @@ LicencePage::LicencePage(ClusterClient &client, Jobs &jobs, QWidget *parent)
       m_usage(new LicenceUsageView(this))
 {
     body().addWidget(m_state);
+    m_state->shareLine(Banner::Subject::Page);
     body().addWidget(m_prompt);
     body().addWidget(createCards(), 1);
     addPageAction(addAction(icon(u"download"_s), tr("Save request file…"), this, &LicencePage::chooseRequestFile));
@@ -203,7 +204,7 @@ void LicencePage::confirmRemove()
     const QString company = hasOnlyNext ? m_licence.next->company : m_licence.company;
     QString impact = tr("Scheduled reports pause and are kept. Dashboards and alerts keep working.");
     if (m_licence.next && !hasOnlyNext)
-        impact += u' ' + tr("The next licence is removed too.");
+        impact += u'\n' + tr("The next licence is removed too.");
     m_prompt->confirmDestructive(tr("Remove the licence of %1 from all nodes?").arg(company), impact, tr("Remove licence"),
                                  company.trimmed().isEmpty() ? m_licence.instance : company);
 }

@@ -52,11 +52,9 @@ LivePage::LivePage(ClusterClient &client, Jobs &jobs, QWidget *parent)
     splitter->addWidget(headedSection(tr("Activity"), m_tail));
     splitter->setChildrenCollapsible(false);
     splitter->setHandleWidth(10);
-    splitter->setSizes({240, 340});
-    body().addWidget(hintLabel(tr("What the nodes are doing right now. Use it to find and stop slow queries, and to follow alerts and "
-                                  "dashboard edits as they happen."),
-                               this));
+    splitter->setSizes({180, 380});
     body().addWidget(m_notice);
+    m_notice->shareLine(Banner::Subject::Page);
     body().addWidget(splitter, 1);
     connect(&m_tail->view(), &RowsView::activated, this, [this](const QModelIndex &index) {
         if (const QStringList link = index.data(KeyedModel::ValueRole).toStringList(); !link.isEmpty())

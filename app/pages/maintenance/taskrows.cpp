@@ -136,13 +136,16 @@ std::vector<Row> periodicJobRows(const std::vector<JobReport> &jobs)
     std::vector<Row> rows;
     for (const JobReport &job : jobs) {
         const QString state = job.startedAt > job.finishedAt ? QString(ClusterTask::running) : job.result;
+        bool isCount = false; // the node stores the result in English
+        const qint64 count = QString(job.message).remove(" rows"_L1).toLongLong(&isCount);
+        const QString result = isCount ? QCoreApplication::translate("Maintenance", "Rows: %L1").arg(count) : job.message;
         rows.push_back({job.name,
                         {{job.name},
                          jobTimeCell(job.startedAt),
                          jobTimeCell(job.dueAt),
                          {job.owner},
                          taskStateCell(state),
-                         {job.message, {}, State::None, job.message}}});
+                         {result, {}, State::None, result}}});
     }
     return rows;
 }

@@ -38,7 +38,7 @@ Badge nodesBadge(const ClusterReport &cluster)
     if (cluster.health == "unknown"_L1)
         return {{}, State::Unknown};
     if (cluster.health == "ok"_L1 || ready == std::ssize(cluster.nodes))
-        return {QString::number(ready)};
+        return {};
     const qsizetype resting = countInState(cluster, u"draining"_s) + countInState(cluster, u"starting"_s);
     return {QString::number(std::ssize(cluster.nodes) - ready),
             ready + resting == std::ssize(cluster.nodes) ? State::Degraded : State::Down, u"state:!"_s};
@@ -52,6 +52,7 @@ NodesPage::NodesPage(ClusterClient &client, ClusterStatusFeed &statusFeed, Jobs 
       m_metrics(new MetricsTab(client, this)), m_restartPrompt(new RestartPrompt(client, jobs, this))
 {
     auto *bar = new FilterBar(*m_view, tr("Filter the nodes"), this);
+    bar->hideFieldUpTo(8);
     createRestartActions(*bar);
     createActions(*bar);
     createTabs();

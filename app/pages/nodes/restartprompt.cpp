@@ -88,8 +88,7 @@ void RestartPrompt::open(const QString &nodeId)
     Q_EMIT openChanged(true);
     show();
     m_question->confirm(tr("Checking the installed programs and their settings…"), {}, {});
-    m_request = std::make_unique<QObject>();
-    m_client.fetch<RestartPlan>({.path = restartPathOf(nodeId) + "/plan"_L1, .deadline = restartCheckDeadline}, m_request.get(),
+    m_client.fetch<RestartPlan>({.path = restartPathOf(nodeId) + "/plan"_L1, .deadline = restartCheckDeadline}, m_request.restart(),
                                 std::bind_front(&RestartPrompt::showPlan, this));
 }
 
@@ -134,7 +133,7 @@ void RestartPrompt::start()
 
 void RestartPrompt::dismiss()
 {
-    m_request.reset();
+    m_request.restart();
     hide();
     Q_EMIT openChanged(false);
 }

@@ -2,6 +2,7 @@
 
 #include "api/restartplan.h"
 #include "client/clusterclient.h"
+#include "client/requestscope.h"
 #include "models/jobs.h"
 
 #include <QWidget>
@@ -37,7 +38,7 @@ private:
     Banner *m_question;
     QString m_nodeId, m_title;
     QString m_planId; // empty unless the restart can start
-    std::unique_ptr<QObject> m_request; // deleting it discards the response
+    RequestScope m_request;
 };
 
 } // namespace mdash::console

@@ -130,13 +130,11 @@ void ClusterSummary::refreshNotifications(const Result<SurvivalReport> &checks)
         qint64 total = 0;
         for (const UndeliveredNotifications &each : checks->undelivered)
             total += each.count;
-        const auto other =
-            std::ranges::find_if(checks->undelivered, [this](const auto &each) { return each.orgId != m_client.organisation(); });
-        if (total <= m_undelivered || other == checks->undelivered.end())
+        if (total <= m_undelivered)
             return own;
         m_undelivered = total;
         return Value{State::Warning, tr("%L1 undelivered").arg(total),
-                     checks->undelivered.size() == 1 ? other->orgName.left(30) : tr("in several organisations")};
+                     checks->undelivered.size() == 1 ? checks->undelivered.front().orgName.left(30) : tr("in several organisations")};
     });
 }
 

@@ -2,6 +2,7 @@
 
 #include "languages/servertexts.h"
 #include "models/clusterrows.h"
+#include "models/texts.h"
 #include "pages/overview/clustersummary.h"
 #include "pages/overview/printablereport.h"
 #include "widgets/banner.h"
@@ -32,21 +33,22 @@ OverviewPage::OverviewPage(ClusterClient &client, ClusterStatusFeed &statusFeed,
     m_eventsView->setAccessibleName(tr("Events"));
     m_eventsView->setEmptyText(tr("Cluster events will appear here."));
     m_eventsView->sortByColumn(0, Qt::DescendingOrder);
-    m_warningsView->setWideColumn(0);
+    m_warningsView->showInFull();
     m_warningsView->setAccessibleName(tr("Cluster warnings"));
-    for (RowsView *view : {m_nodesView, m_warningsView})
-        view->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
+    m_nodesView->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     m_eventsView->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
     m_eventsView->setMinimumHeight(m_eventsView->sizeHint().height());
     m_warningsView->hide();
     addPdfAction();
     body().addWidget(m_health);
+    m_health->shareLine(Banner::Subject::Page);
     body().addWidget(createContent(), 1);
     connect(&statusFeed, &ClusterStatusFeed::changed, this, &OverviewPage::follow);
     connect(m_charts, &NodeCharts::failed, this, &OverviewPage::recordResponse);
     connect(m_charts, &NodeCharts::responseReceived, this, &OverviewPage::recordResponse);
     connect(m_summary, &ClusterSummary::responseReceived, this, [this] {
         showHealth();
+        showWarnings();
         if (progress() == Progress::Loading)
             recordResponse();
     });
@@ -86,7 +88,7 @@ void OverviewPage::addPdfAction()
 
 void OverviewPage::savePdf(const QString &path)
 {
-    const QString time = QLocale().toString(QDateTime::fromMSecsSinceEpoch(respondedAt()), QLocale::LongFormat);
+    const QString time = exactTimeText(respondedAt());
     PrintableReport report(tr("Overview"));
     report.addText(respondedAt() > 0 ? tr("Reported by %1 on %2.").arg(m_client.state().nodeName, time) : tr("No data was received."));
     report.addText(m_health->accessibleName());
@@ -178,9 +180,17 @@ void OverviewPage::showCluster(const ClusterReport &cluster)
     m_nodes.setRows(nodeRows(cluster));
     if (!m_pendingSelection.isEmpty())
         showObject(std::exchange(m_pendingSelection, {}));
-    m_warnings.setRows(warningRows(cluster));
-    m_warningsView->setVisible(!cluster.warnings.empty());
+    showWarnings();
     m_charts->showNodes(cluster);
+}
+
+void OverviewPage::showWarnings()
+{
+    std::vector<Row> warnings = warningRows(m_statusFeed.cluster().value_or(ClusterReport()));
+    if (m_summary->undelivered() > 0) // the banner reports them, and a check has the advice
+        std::erase_if(warnings, [](const Row &row) { return row.key == "notifications-undelivered"_L1; });
+    m_warnings.setRows(warnings);
+    m_warningsView->setVisible(!warnings.empty());
 }
 
 } // namespace mdash::console

@@ -33,6 +33,7 @@ private:
     void recordResponse();
     void followNodes();
     void showHealth();
+    void showWarnings();
     void showCluster(const ClusterReport &cluster);
 
     ClusterClient &m_client;

@@ -225,7 +225,9 @@ QString ReportForm::error() const
 void ReportForm::check()
 {
     const QString problem = error();
+    const bool hasInput = std::ranges::any_of(findChildren<QLineEdit *>(), &QLineEdit::isModified);
     m_hint->setText(problem);
+    m_hint->setForegroundRole(hasInput ? QPalette::WindowText : QPalette::PlaceholderText);
     m_save->setEnabled(problem.isEmpty() && !m_isSaving);
 }
 

@@ -1,10 +1,10 @@
 #include "pages/reports/reportschedulefields.h"
 
 #include "pages/reports/reportrows.h"
+#include "widgets/formlabels.h"
 
 #include <QCheckBox>
 #include <QComboBox>
-#include <QCompleter>
 #include <QDateTimeEdit>
 #include <QFormLayout>
 #include <QSpinBox>
@@ -38,17 +38,6 @@ QString localTimeOf(const QDateTimeEdit &edit)
 }
 
 } // namespace
-
-QComboBox *searchableChoice(QWidget *parent)
-{
-    auto *choice = new QComboBox(parent);
-    choice->setEditable(true);
-    choice->setInsertPolicy(QComboBox::NoInsert);
-    choice->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
-    choice->completer()->setCompletionMode(QCompleter::PopupCompletion);
-    choice->completer()->setFilterMode(Qt::MatchContains);
-    return choice;
-}
 
 ReportScheduleFields::ReportScheduleFields(QWidget *parent)
     : QWidget(parent), m_form(new QFormLayout(this)), m_frequency(new QComboBox(this)), m_unit(new QComboBox(this)),

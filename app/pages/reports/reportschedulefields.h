@@ -34,7 +34,4 @@ private:
     QCheckBox *m_ends, *m_workdays;
 };
 
-/// An editable combo box with substring completion. Its text does not always match an item.
-[[nodiscard]] QComboBox *searchableChoice(QWidget *parent);
-
 } // namespace mdash::console

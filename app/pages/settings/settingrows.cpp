@@ -23,7 +23,8 @@ Cell diffCell(const NodeSettingReport &setting, const QString &name, const std::
     for (const auto &[node, value] : setting.others)
         values.append(u"%1: %2"_s.arg(node, value));
     const QString text = SettingRows::tr("Differs. %1").arg(values.join(u"; "_s));
-    const auto warning = std::ranges::find_if(warnings, [&name](const ClusterWarningReport &each) { return each.key == name; });
+    const auto warning =
+        std::ranges::find_if(warnings, [&](const ClusterWarningReport &each) { return each.key == name || each.key == setting.key; });
     if (warning == warnings.end())
         return {text, 1, State::Info, text};
     return {text, 0, State::Warning, text + u'\n' + serverText(warning->advice)};

@@ -6,7 +6,9 @@
 #include "widgets/filterbar.h"
 #include "widgets/rowsview.h"
 
+#include <QCheckBox>
 #include <QLabel>
+#include <QLineEdit>
 #include <QTabWidget>
 
 using namespace Qt::Literals::StringLiterals;
@@ -42,8 +44,13 @@ QWidget *SettingsPage::createTable()
     auto *column = new QVBoxLayout(table);
     column->setContentsMargins(0, 8, 0, 0);
     column->addWidget(m_whose);
-    column->addWidget(new FilterBar(*m_view, tr("Filter, such as section:server -origin:default"), this));
+    m_filter = new FilterBar(*m_view, tr("Filter, such as section:server -origin:default"), this);
+    m_showsAll = new QCheckBox(tr("Also show default settings"), table);
+    m_filter->layout()->addWidget(m_showsAll);
+    column->addWidget(m_filter);
     column->addWidget(m_view, 1);
+    connect(m_showsAll, &QCheckBox::toggled, this, &SettingsPage::showRows);
+    connect(m_filter->findChild<QLineEdit *>(), &QLineEdit::textChanged, this, &SettingsPage::showRows);
     return table;
 }
 
@@ -85,7 +92,8 @@ void SettingsPage::fetchFromNode()
 {
     m_client.fetch<SettingsBySection>({.path = u"/api/admin/settings"_s}, this, [this](const Result<SettingsBySection> &sections) {
         if (!sections && sections.error().code == ErrorCode::Forbidden) { // the other tabs need no permission
-            m_settings.setRows({});
+            m_compared = {};
+            showRows();
             m_whose->clear();
             showFailure(*m_view, sections.error());
             return setReady();
@@ -101,11 +109,21 @@ void SettingsPage::list(const NodeSettingsReport &compared, const QString &messa
 {
     m_whose->setText(message);
     setFreshness(*m_view, Freshness::Fresh);
-    m_settings.setRows(
-        clusterSettingRows(compared, m_statusFeed.cluster() ? m_statusFeed.cluster()->warnings : std::vector<ClusterWarningReport>()));
+    m_compared = compared;
+    showRows();
     if (!m_pendingSelection.isEmpty())
-        m_view->selectKey(std::exchange(m_pendingSelection, {}));
+        showObject(m_pendingSelection);
+    m_pendingSelection.clear();
     setReady();
+}
+
+/// A filter searches all settings.
+void SettingsPage::showRows()
+{
+    NodeSettingsReport shown = m_compared;
+    if (!m_showsAll->isChecked() && m_filter->text().isEmpty())
+        std::erase_if(shown.settings, [](const NodeSettingReport &each) { return each.origin == "default"_L1 && each.others.empty(); });
+    m_settings.setRows(clusterSettingRows(shown, m_statusFeed.cluster().value_or(ClusterReport()).warnings));
 }
 
 void SettingsPage::showFiltered(const QString &filter)
@@ -117,6 +135,8 @@ void SettingsPage::showFiltered(const QString &filter)
 void SettingsPage::showObject(const QString &object)
 {
     m_tabs->setCurrentIndex(0);
+    if (!object.isEmpty() && !m_compared.settings.empty() && !m_settings.find(object).isValid())
+        m_showsAll->setChecked(true);
     m_pendingSelection = m_view->selectKey(object) ? QString() : object;
 }
 

@@ -6,11 +6,13 @@
 #include "shell/preferences.h"
 #include "widgets/page.h"
 
+class QCheckBox;
 class QLabel;
 class QTabWidget;
 
 namespace mdash::console {
 
+class FilterBar;
 class RowsView;
 
 /// The read-only settings of the cluster's nodes, and the console's editable preferences. The page's objects are settings, as
@@ -32,6 +34,7 @@ private:
     [[nodiscard]] QWidget *createTable();
     void followStatus();
     void fetchFromNode();
+    void showRows();
     void list(const NodeSettingsReport &compared, const QString &message);
 
     ClusterClient &m_client;
@@ -40,6 +43,9 @@ private:
     QTabWidget *m_tabs;
     RowsView *m_view;
     QLabel *m_whose;
+    FilterBar *m_filter = nullptr;
+    QCheckBox *m_showsAll = nullptr;
+    NodeSettingsReport m_compared;
     QString m_pendingSelection; // setting to select once it is listed
     bool m_waitsForStatus = false;
 };

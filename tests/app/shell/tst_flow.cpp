@@ -110,6 +110,7 @@ private Q_SLOTS:
     {
         Jobs &jobs = m_console->cluster->jobs();
         const QString reason = u"It is in use."_s.repeated(20);
+        part<QWidget>(*m_window, u"jobs"_s).show();
         const auto heightAfterAFailure = [&] {
             jobs.fail(jobs.start(u"Delete"_s), {ErrorCode::Conflict, reason});
             QCoreApplication::processEvents();

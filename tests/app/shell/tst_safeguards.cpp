@@ -30,6 +30,8 @@ private Q_SLOTS:
         QVERIFY(!part<RowsView>(window, u"Jobs"_s).isVisible());
         QCOMPARE(window.statusBar()->currentMessage(), u"Disable kim: Done"_s);
         jobs.fail(jobs.start(u"Enable kim"_s), {ErrorCode::Conflict, u"No."_s});
+        QVERIFY(visibleText(window).contains(u"<b>Failed: Enable kim.</b> No."_s));
+        press(window, u"Show jobs"_s);
         QVERIFY(part<RowsView>(window, u"Jobs"_s).isVisible());
 
         static_cast<FakePage *>(window.page(u"Rules"_s))->unsaved = {u"Draft of Disk full"_s};

@@ -130,6 +130,17 @@ void addSetting(RoutingForm &form, const JsonTree &integration, std::size_t posi
     form.addHint(serverText(option.description));
 }
 
+/// Empty if the setting belongs to the group before it.
+QString groupBeginningAt(std::string_view setting)
+{
+    const std::pair<std::string_view, QString> groups[] = {
+        {"payload", PointTexts::tr("Payload")},         {"hmacConfig.", PointTexts::tr("Signature")},
+        {"http_config.oauth2.", u"OAuth 2.0"_s},        {"tlsConfig.", u"TLS"_s},
+        {"http_config.", PointTexts::tr("Connection")}, {"delivery", PointTexts::tr("Delivery")}};
+    const auto *found = std::ranges::find_if(groups, [setting](const auto &group) { return setting.starts_with(group.first); });
+    return found == std::end(groups) ? QString() : found->second;
+}
+
 void addIntegrationType(RoutingForm &form, const QString &type, std::size_t position, const std::vector<ListedNotifier> &notifiers)
 {
     RoutingForm::Choices types;
@@ -151,8 +162,12 @@ void addIntegration(RoutingForm &form, const JsonTree &integration, std::size_t 
     addIntegrationType(form, type, position, around.notifiers);
     if (const auto notifier = std::ranges::find(around.notifiers, type, &ListedNotifier::type); notifier != around.notifiers.end()) {
         form.addHint(serverText(notifier->description));
-        for (const NotifierOption &option : notifier->options)
+        QString group;
+        for (const NotifierOption &option : notifier->options) {
+            if (const QString title = groupBeginningAt(option.name); !title.isEmpty() && std::exchange(group, title) != title)
+                form.addHeading(title);
             addSetting(form, integration, position, option, around.contactPoints);
+        }
     }
     form.addSwitch(
         PointTexts::tr("Send resolved notifications"), !integration["disableResolveMessage"].boolean(),

@@ -6,9 +6,9 @@
 
 namespace mdash::console {
 
-/// Fetches and formats the server's delivery totals for the HA and Contact points pages.
+/// Fetches and formats the server's delivery totals for the Notifications and Contact points pages.
 
-/// Object name and badge filter of the HA page that shows overdue and failed notifications.
+/// Object name and badge filter of the Notifications page that shows overdue and failed notifications.
 inline const QString problemsObject = QStringLiteral("problems");
 /// Followed by a contact point name, shows only the problems of that contact point.
 inline const QString problemsOfPrefix = QStringLiteral("problems:");

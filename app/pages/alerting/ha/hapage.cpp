@@ -36,19 +36,20 @@ Badge haBadgeOf(const Result<DeliveryStatus> &totals)
 } // namespace
 
 HaPage::HaPage(ClusterClient &client, ClusterStatusFeed &statusFeed, Jobs &jobs, QWidget *parent)
-    : Page({u"alerting/ha"_s, tr("HA"), tr("Alerting"), u"network"_s}, parent), m_client(client), m_statusFeed(statusFeed), m_jobs(jobs),
-      m_summary(new Banner(this)), m_notice(new AlertingNotice(this)), m_nodes(evaluatorColumns()), m_owners(ownerColumns()),
+    : Page({u"alerting/ha"_s, tr("Notifications"), tr("Alerting"), u"network"_s}, parent), m_client(client), m_statusFeed(statusFeed),
+      m_jobs(jobs), m_summary(new Banner(this)), m_notice(new AlertingNotice(this)), m_nodes(evaluatorColumns()), m_owners(ownerColumns()),
       m_nodesView(alertingTable(m_nodes, tr("Nodes"), 0, {}, this)),
       m_ownersView(alertingTable(m_owners, tr("Rule groups"), 0, tr("There are no alert rules yet."), this)), m_mode(hintLabel({}, this)),
       m_tabs(alertingTabs(this)), m_history(new NotificationHistoryView(client, jobs, this)), m_outage(new OutageView(client, this)),
       m_test(createTest())
 {
-    m_tabs->addTab(m_history, tr("Notifications"));
-    m_tabs->addTab(createNodes(), tr("Nodes"));
+    m_tabs->addTab(m_history, tr("Log"));
+    m_tabs->addTab(createNodes(), tr("HA status"));
     m_tabs->addTab(m_ownersView, tr("Rule groups"));
     m_tabs->addTab(m_outage, tr("Simulate"));
     m_tabs->addTab(m_test, tr("Test from each node"));
     body().addWidget(m_summary);
+    m_summary->shareLine(Banner::Subject::Page);
     body().addWidget(m_notice);
     body().addWidget(m_tabs, 1);
     for (RowsView *view : {m_nodesView, m_ownersView})

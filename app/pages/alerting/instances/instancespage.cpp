@@ -127,11 +127,15 @@ InstancesPage::InstancesPage(ClusterClient &client, Jobs &jobs, QWidget *parent)
     for (int column = 3; column < m_rows.columnCount(); ++column) // leaves room for the labels; the detail pane shows these columns
         m_view->hideColumn(column);
     connect(&m_view->rows(), &QAbstractItemModel::rowsInserted, this, [this](const QModelIndex &above, int first, int last) {
-        for (int row = first; row <= last && !above.isValid(); ++row)
-            m_view->expand(m_view->rows().index(row, 0));
+        for (int row = first; row <= last && !above.isValid(); ++row) {
+            constexpr int mostUnfolded = 10;
+            if (const QModelIndex rule = m_view->rows().index(row, 0); m_view->rows().rowCount(rule) <= mostUnfolded)
+                m_view->expand(rule);
+        }
     });
     body().addWidget(bar);
     body().addWidget(m_cut);
+    m_cut->shareLine(Banner::Subject::Page);
     body().addWidget(listAndDetail(m_view, detailOrForms(m_detail, {m_silence, m_acknowledgement})), 1);
     connect(m_view, &RowsView::selectionMoved, this, &InstancesPage::showSelected);
     connect(m_silence, &SilenceForm::created, this, &InstancesPage::refresh);

@@ -186,7 +186,7 @@ void PolicyTree::confirmDelete()
     if (const qint64 count = policiesBelow(policy); count > 0)
         impact.append(tr("Child policies that are also deleted: %1.").arg(count));
     m_notice->confirmDestructive(
-        tr("Delete the policy %1?").arg(title), impact.join(u' '), tr("Delete"), title, [this, path, above, policy] {
+        tr("Delete the policy %1?").arg(title), impact.join(u'\n'), tr("Delete"), title, [this, path, above, policy] {
             if (JsonTree now = tree(); policyAt(now, path) != policy) // the path now refers to a different policy
                 return m_notice->showMessage(State::Warning, tr("The policy tree has changed in the meantime, so nothing was deleted."));
             changeBelow(above, [&path](JsonTree::Array &routes) { routes.erase(routes.begin() + path.back()); }, above);

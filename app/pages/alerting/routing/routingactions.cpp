@@ -137,7 +137,7 @@ void RoutingActions::confirmDelete(const QStringList &names, const QStringList &
     QString impact = all.isEmpty() ? tr("No use of it was found.")
                                    : tr("Templates that call it will fail. It is used by: %1.").arg(firstOfAll(all, u"; "_s));
     if (std::ranges::any_of(changes, losesSecrets))
-        impact += u' ' + tr("Its secrets are deleted too, so you cannot undo this.");
+        impact += u'\n' + tr("Its secrets are deleted too, so you cannot undo this.");
     m_notice->confirmDestructive(tr("Delete %1?").arg(firstOfAll(names)), impact, tr("Delete"), nameToConfirm(names),
                                  [this, names, changes] { remove(names, changes); });
 }

@@ -322,7 +322,7 @@ void AlertRulesPage::confirmDelete()
     QStringList impact{tr("Deleted rules are not evaluated. You can restore them for 30 days.")};
     if (firing > 0)
         impact.append(tr("Firing alerts that will be resolved: %1.").arg(firing));
-    m_notice->confirmDestructive(tr("Delete %1?").arg(titlesOf(rules)), impact.join(u' '), tr("Delete"), nameToConfirm(ruleTitles(rules)),
+    m_notice->confirmDestructive(tr("Delete %1?").arg(titlesOf(rules)), impact.join(u'\n'), tr("Delete"), nameToConfirm(ruleTitles(rules)),
                                  [this, rules] { remove(rules); });
 }
 

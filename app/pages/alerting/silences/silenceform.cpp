@@ -102,22 +102,18 @@ void SilenceForm::refresh()
     using Alerts = std::vector<ListedAlert>;
     if (isHidden())
         return;
-    const int requestId = ++m_requestId;
+    m_requests.restart();
     QString filter;
     for (const ListedMatcher &matcher : matchers())
         filter += (filter.isEmpty() ? u"?filter="_s : u"&filter="_s) + inAlertingPath(listedMatcherText(matcher));
     if (filter.isEmpty())
         return m_count->clear();
     const QString path = alertmanagerPath + u"/alerts"_s;
-    m_client.fetch<Alerts>({.path = path + filter}, this, [this, requestId, path](const Result<Alerts> &matching) {
-        if (requestId != m_requestId)
-            return;
+    m_client.fetch<Alerts>({.path = path + filter}, m_requests.context(), [this, path](const Result<Alerts> &matching) {
         if (!matching)
             return m_count->showMessage(State::Warning, {}, matching.error().detail);
-        m_client.fetch<Alerts>({.path = path}, this, [this, requestId, count = matching->size()](const Result<Alerts> &all) {
-            if (requestId == m_requestId)
-                showCount(count, all ? all->size() : 0);
-        });
+        m_client.fetch<Alerts>({.path = path}, m_requests.context(),
+                               [this, count = matching->size()](const Result<Alerts> &all) { showCount(count, all ? all->size() : 0); });
     });
 }
 

@@ -2,6 +2,7 @@
 
 #include "api/alertmanagerresponses.h"
 #include "client/clusterclient.h"
+#include "client/requestscope.h"
 #include "models/jobs.h"
 #include "pages/alerting/common/sideform.h"
 
@@ -50,7 +51,7 @@ private:
     QLineEdit *m_comment;
     Banner *m_count;
     QTimer m_typing;
-    int m_requestId = 0; // id of the latest request; older responses are ignored
+    RequestScope m_requests;
     bool m_isSending = false;
 };
 
