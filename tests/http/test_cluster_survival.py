@@ -15,8 +15,8 @@ def age_stopped_nodes(cluster, seconds):
 
 def test_the_api_the_metrics_and_the_command_agree(cluster, tmp_path):
     node, api = cluster.nodes[0], cluster.nodes[0].api()
+    wait_for_check(node, "outage-mode", "good")  # each node has then reported a probe
     wait_for_check(node, "public-url", "good", "node-1, node-2, node-3")
-    wait_for_check(node, "outage-mode", "good")
     checks = checks_of(node)
     assert {name: check["state"] for name, check in checks.items() if check["state"] != "good"} == {
         "standbys": "bad", "synchronous-commits": "bad", "replication-lag": "unknown", "backup": "unknown"}

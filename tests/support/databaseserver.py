@@ -29,7 +29,8 @@ class DatabaseServer:
         self._server = databases.prepare_one(databases.SERVERS[kind], folder)
         self.port = self._server.port
         home = folder / kind
-        self.process = Process([*self._server.serve(), *options], home / "log", folder=home, user=account)
+        self.process = Process([*self._server.serve(), *options], home / "log", folder=home, user=account,
+                               environment=databases.environment(home))
 
     def start(self):
         """Also after a kill: PostgreSQL refuses while processes of the killed one are still about to end."""
