@@ -28009,11 +28009,6 @@ Browser: %3</translation>
         <translation>{actor} hat eine Benachrichtigung manuell geklärt</translation>
     </message>
     <message>
-        <source>{actor} restarted {object}</source>
-        <comment>auditAction.restarted</comment>
-        <translation>{actor} hat {object} neu gestartet</translation>
-    </message>
-    <message>
         <source>{actor} restored a backup</source>
         <comment>auditAction.restoredBackup</comment>
         <translation>{actor} hat eine Sicherung wiederhergestellt</translation>
@@ -28139,11 +28134,6 @@ Browser: %3</translation>
         <translation>{actor} hat eine Sicherung gestartet</translation>
     </message>
     <message>
-        <source>{actor} started a rolling restart</source>
-        <comment>auditAction.startedRollingRestart</comment>
-        <translation>{actor} hat einen rollierenden Neustart gestartet</translation>
-    </message>
-    <message>
         <source>{actor} started shadow mode</source>
         <comment>auditAction.startedShadowMode</comment>
         <translation>{actor} hat den Schattenmodus gestartet</translation>
@@ -28207,6 +28197,21 @@ Browser: %3</translation>
         <source>Switch to that organisation and open its notifications. Repair the contact point. Overdue notifications are then sent automatically; retry or dismiss the failed ones.</source>
         <comment>checks.repairReceiverAdvice</comment>
         <translation>Wechseln Sie zu dieser Organisation und öffnen Sie ihre Benachrichtigungen. Reparieren Sie den Kontaktpunkt. Überfällige Benachrichtigungen werden dann automatisch gesendet; wiederholen oder verwerfen Sie die fehlgeschlagenen.</translation>
+    </message>
+    <message>
+        <source>{actor} requested a restart of the node {name}</source>
+        <comment>auditAction.requestedRestart</comment>
+        <translation>{actor} hat einen Neustart des Knotens {name} angefordert</translation>
+    </message>
+    <message>
+        <source>{actor} requested a rolling restart</source>
+        <comment>auditAction.requestedRollingRestart</comment>
+        <translation>{actor} hat einen rollierenden Neustart angefordert</translation>
+    </message>
+    <message>
+        <source>Users may be signed out, or unable to sign in, after the change of %1.</source>
+        <comment>restart.signInChanges</comment>
+        <translation>Nach der Änderung von %1 werden Benutzer möglicherweise abgemeldet oder können sich nicht anmelden.</translation>
     </message>
 </context>
 <context>
@@ -32989,6 +32994,10 @@ Browser: %3</translation>
         <source>Show jobs</source>
         <translation>Jobs anzeigen</translation>
     </message>
+    <message>
+        <source>Show jobs (%1 failed)</source>
+        <translation>Jobs anzeigen (%1 fehlgeschlagen)</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::Keychain</name>
@@ -33578,6 +33587,10 @@ Browser: %3</translation>
     <message>
         <source>The permissions of the new folder will apply. Who would gain access is unknown: %1</source>
         <translation>Es gelten die Berechtigungen des neuen Ordners. Wer Zugriff erhalten würde, ist unbekannt: %1</translation>
+    </message>
+    <message>
+        <source>Nothing was moved, because the result has changed. Check it again.</source>
+        <translation>Nichts wurde verschoben, weil sich das Ergebnis geändert hat. Prüfen Sie es erneut.</translation>
     </message>
 </context>
 <context>

@@ -27948,11 +27948,6 @@ IP 地址：%2
         <translation>{actor} 手动处理了一条通知</translation>
     </message>
     <message>
-        <source>{actor} restarted {object}</source>
-        <comment>auditAction.restarted</comment>
-        <translation>{actor} 重启了{object}</translation>
-    </message>
-    <message>
         <source>{actor} restored a backup</source>
         <comment>auditAction.restoredBackup</comment>
         <translation>{actor} 恢复了备份</translation>
@@ -28078,11 +28073,6 @@ IP 地址：%2
         <translation>{actor} 启动了备份</translation>
     </message>
     <message>
-        <source>{actor} started a rolling restart</source>
-        <comment>auditAction.startedRollingRestart</comment>
-        <translation>{actor} 启动了滚动重启</translation>
-    </message>
-    <message>
         <source>{actor} started shadow mode</source>
         <comment>auditAction.startedShadowMode</comment>
         <translation>{actor} 启动了影子模式</translation>
@@ -28146,6 +28136,21 @@ IP 地址：%2
         <source>Switch to that organisation and open its notifications. Repair the contact point. Overdue notifications are then sent automatically; retry or dismiss the failed ones.</source>
         <comment>checks.repairReceiverAdvice</comment>
         <translation>切换到该组织并打开其通知。修复联系点后，逾期的通知会自动发送；请重试或忽略失败的通知。</translation>
+    </message>
+    <message>
+        <source>{actor} requested a restart of the node {name}</source>
+        <comment>auditAction.requestedRestart</comment>
+        <translation>{actor} 请求重启节点 {name}</translation>
+    </message>
+    <message>
+        <source>{actor} requested a rolling restart</source>
+        <comment>auditAction.requestedRollingRestart</comment>
+        <translation>{actor} 请求了滚动重启</translation>
+    </message>
+    <message>
+        <source>Users may be signed out, or unable to sign in, after the change of %1.</source>
+        <comment>restart.signInChanges</comment>
+        <translation>更改 %1 后，用户可能会被登出或无法登录。</translation>
     </message>
 </context>
 <context>
@@ -32928,6 +32933,10 @@ IP 地址：%2
         <source>Show jobs</source>
         <translation>显示任务</translation>
     </message>
+    <message>
+        <source>Show jobs (%1 failed)</source>
+        <translation>显示任务（%1 个失败）</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::Keychain</name>
@@ -33517,6 +33526,10 @@ IP 地址：%2
     <message>
         <source>The permissions of the new folder will apply. Who would gain access is unknown: %1</source>
         <translation>将应用新文件夹的权限。无法确定谁会获得访问权限：%1</translation>
+    </message>
+    <message>
+        <source>Nothing was moved, because the result has changed. Check it again.</source>
+        <translation>结果已改变，因此未移动任何内容。请再次检查。</translation>
     </message>
 </context>
 <context>

@@ -3,6 +3,7 @@
 #include "base/try.h"
 #include "features/api/grafanaimport/grafanaimportfeature.h"
 #include "features/identity/people/organisationsstore.h"
+#include "features/operations/dbmigration/tablecatalogue.h"
 #include "features/signin/ldap/ldapfeature.h"
 #include "features/signin/oauth/providerclient.h"
 #include "features/signin/settings/ldapconfig.h"
@@ -63,6 +64,23 @@ Result<void> checkClusterKey(Database &database, const NodeOptions &options)
     return {};
 }
 
+/// The statements affect no row, but need the same privileges as those that do.
+Result<void> checkWriteAccess(Database &database)
+{
+    const std::vector<TableSchema> tables = TRY(describeMigratedTables(database));
+    const auto rolledBack = TRY(Transaction::begin(database));
+    for (const TableSchema &table : tables) {
+        const TableColumn &column = table.columns.front().name == "id"_L1 ? table.columns.back() : table.columns.front(); // no serial
+        for (const QString &write : {u"INSERT INTO %1 {ownid} SELECT * FROM %1"_s.arg(table.name), u"DELETE FROM %1"_s.arg(table.name),
+                                     u"UPDATE %1 SET %2 = %2"_s.arg(table.name, column.name)}) {
+            if (const auto done = database.execute(write + u" WHERE 1 = 0"_s); !done)
+                return fail(ErrorCode::PreconditionFailed, u"the [database] user cannot run %1 on the table %2: %3"_s.arg(
+                                                               write.section(u' ', 0, 0), table.name, done.error().detail));
+        }
+    }
+    return {};
+}
+
 Result<void> checkConnectedDatabase(const NodeOptions &configured, CheckedDatabase &checked)
 {
     const NodeOptions options = TRY(followDbMigrations(configured));
@@ -74,6 +92,8 @@ Result<void> checkConnectedDatabase(const NodeOptions &configured, CheckedDataba
     if (!hasSchema)
         return {};
     TRY(checkClusterKey(*database, options));
+    if (options.database.kind != DatabaseKind::Sqlite)
+        TRY(checkWriteAccess(*database));
     const QString nodeId = TRY(existingNodeId(options.dataPath));
     const auto node = TRY(NodesStore(*database).node(nodeId));
     checked.heartbeatAt = node && node->isLive() ? node->heartbeatAt : 0;

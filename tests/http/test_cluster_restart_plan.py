@@ -109,6 +109,19 @@ def test_a_change_that_health_checks_would_miss_needs_a_confirmation(cluster, ad
     assert plan_of(cluster)["id"] in refusal.json()["message"]
 
 
+def test_a_change_that_would_sign_users_out_needs_a_confirmation(cluster, admin):
+    install(cluster.nodes[1], "auth.login_cookie_name=other", "security.cookie_samesite=strict")
+    refusal = start(cluster)
+    assert refusal.status_code == 409 and "auth.login_cookie_name, security.cookie_samesite" in refusal.json()["message"]
+
+
+def test_a_database_user_that_lacks_one_privilege_is_refused(cluster, admin):
+    cluster.sql(f"REVOKE INSERT ON dashboard_version FROM {cluster.database}")
+    plan = plan_of(cluster)
+    cluster.sql(f"GRANT INSERT ON dashboard_version TO {cluster.database}")
+    assert "cannot run INSERT on the table dashboard_version" in plan["node-1"]["refusal"]
+
+
 def test_a_drained_node_cannot_prove_a_new_port(cluster, admin):
     node, path = cluster.nodes[0], f"/api/cluster/nodes/{members(admin)['node-1']['id']}"
     assert start(cluster, path + "/drain").ok

@@ -5,6 +5,7 @@
 
 #include <QCryptographicHash>
 #include <QDeadlineTimer>
+#include <QRegularExpression>
 
 #include <thread>
 
@@ -92,6 +93,20 @@ void addListenerRisks(NodeRestartPlan &plan, const StartDescription &running, co
         plan.risks.append(userText("restart.certificateChanges", u"The node would have no valid certificate for the host of root_url."_s));
 }
 
+/// The proof through the load balancer does not sign in.
+void addSignInRisks(NodeRestartPlan &plan)
+{
+    static const QRegularExpression decidesSignIn(uR"(^(security\.cookie_|auth\.(login_cookie_name|disable_login|\w+\.)))"_s);
+    QStringList names;
+    for (const PlannedSetting &setting : plan.settings) {
+        if (setting.name.contains(decidesSignIn))
+            names.append(setting.name);
+    }
+    if (!names.isEmpty())
+        plan.risks.append(userText("restart.signInChanges", u"Users may be signed out, or unable to sign in, after the change of %1."_s,
+                                   names.join(u", "_s)));
+}
+
 Result<void> compareWithInstalled(const RestartHost &host, NodeRestartPlan &plan)
 {
     const StartDescription running = TRY(host.describeRunning());
@@ -112,6 +127,7 @@ Result<void> compareWithInstalled(const RestartHost &host, NodeRestartPlan &plan
         parts += {setting.section, setting.key, setting.value, setting.print};
     plan.digest = restartDigestOf(parts);
     addListenerRisks(plan, running, *installed);
+    addSignInRisks(plan);
     if (installed->refusesPublicHost && !running.refusesPublicHost)
         return fail(ErrorCode::Conflict, userText("restart.otherDomain",
                                                   u"enforce_domain would turn users away, because domain is not the host of root_url."_s));

@@ -17,12 +17,14 @@ void RestartRoutes::declare(Router &router)
     const Access admin = Access::serverAdmin();
     for (const char *path : {"/api/cluster/restart/plan", "/api/cluster/nodes/:id/restart/plan"})
         router.add({Method::Get, path, admin, 0, handler(this, &RestartRoutes::plan)}, OnCopy::Never);
-    router.add({Method::Post, "/api/cluster/restart", admin,
-                Effect::command("cluster").worded(userText("auditAction.startedRollingRestart", u"{actor} started a rolling restart"_s)),
-                1_KiB, handler(this, &RestartRoutes::start)});
+    router.add(
+        {Method::Post, "/api/cluster/restart", admin,
+         Effect::command("cluster").worded(userText("auditAction.requestedRollingRestart", u"{actor} requested a rolling restart"_s)),
+         1_KiB, handler(this, &RestartRoutes::start)});
     router.add({Method::Post, "/api/cluster/nodes/:id/restart", admin,
-                Effect::command("node", "id").worded(userText("auditAction.restarted", u"{actor} restarted {object}"_s)), 1_KiB,
-                handler(this, &RestartRoutes::start)});
+                Effect::command("node", "id")
+                    .worded(userText("auditAction.requestedRestart", u"{actor} requested a restart of the node {name}"_s)),
+                1_KiB, handler(this, &RestartRoutes::start)});
 }
 
 Reply RestartRoutes::afterPlan(const Request &request, UsePlan use)
