@@ -1,5 +1,6 @@
 #include "shell/jobsdock.h"
 
+#include "client/clusterclient.h"
 #include "models/errortext.h"
 #include "widgets/actionbar.h"
 #include "widgets/banner.h"
@@ -109,6 +110,16 @@ QWidget *JobsDock::createReason()
     return reason;
 }
 
+void JobsDock::showFailure(const Jobs::Job &job)
+{
+    constexpr qsizetype maxReason = 240; // the dock shows all of it
+    m_failures = m_failure.hasMessage() ? m_failures + 1 : 1;
+    m_failedTitle = job.title;
+    const QString reason = job.result.size() > maxReason ? QString(job.result.left(maxReason) + u'…') : job.result;
+    m_failure.showMessage(State::Down, tr("Failed: %1.").arg(job.title), reason,
+                          m_failures == 1 ? tr("Show jobs") : tr("Show jobs (%1 failed)").arg(m_failures));
+}
+
 void JobsDock::report()
 {
     QHash<Jobs::Number, QString> results;
@@ -116,15 +127,12 @@ void JobsDock::report()
         results.insert(job.number, job.result);
         if (m_results.value(job.number) == job.result)
             continue;
-        if (hasJobFailed(job) && visibleRegion().isEmpty()) {
-            constexpr qsizetype maxReason = 240; // the dock shows all of it
-            m_failedTitle = job.title;
-            m_failure.showMessage(State::Down, tr("Failed: %1.").arg(job.title),
-                                  job.result.size() > maxReason ? QString(job.result.left(maxReason) + u'…') : job.result, tr("Show jobs"));
-        } else if (job.title == m_failedTitle && !m_results.contains(job.number)) { // the user tries again
+        const bool needsBanner = hasJobFailed(job) && job.error.messageId != ClusterClient::notSent && visibleRegion().isEmpty();
+        if (needsBanner)
+            showFailure(job);
+        else if (!m_results.contains(job.number) && job.title == m_failedTitle && m_failures == 1) // the user tries again
             m_failure.clear();
-        }
-        Q_EMIT reported(hasJobFailed(job) && m_failure.isVisible() ? QString() : tr("%1: %2").arg(job.title, job.result));
+        Q_EMIT reported(needsBanner && m_failure.isVisible() ? QString() : tr("%1: %2").arg(job.title, job.result));
     }
     m_results = results;
 }

@@ -30,6 +30,7 @@ private:
 
     void report();
     void connectFailure();
+    void showFailure(const Jobs::Job &job);
     [[nodiscard]] QWidget *createReason();
     [[nodiscard]] Chosen chosen(Fits fits) const;
     void addJobAction(const QString &iconName, const QString &text, Fits fits, std::function<void(const Chosen &)> action);
@@ -37,6 +38,7 @@ private:
     Jobs &m_jobs;
     Banner &m_failure;
     QString m_failedTitle; // of the job in m_failure
+    int m_failures = 0; // since m_failure appeared
     RowsView *m_view;
     ActionBar *m_buttons;
     QHash<Jobs::Number, QString> m_results; // as last reported

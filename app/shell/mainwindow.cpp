@@ -19,6 +19,7 @@
 #include "shell/taborder.h"
 #include "shell/writebar.h"
 #include "widgets/banner.h"
+#include "widgets/buttons.h"
 #include "widgets/filechoice.h"
 #include "widgets/placement.h"
 #include "widgets/rowsview.h"
@@ -381,7 +382,10 @@ bool MainWindow::focusNextPrevChild(bool isNext)
 /// Ctrl+F arrives here if the focus is outside the part of the page that has the filter.
 void MainWindow::keyPressEvent(QKeyEvent *event)
 {
-    event->matches(QKeySequence::Find) ? m_tabs->focusFilter() : QMainWindow::keyPressEvent(event);
+    if (event->matches(QKeySequence::Find))
+        m_tabs->focusFilter();
+    else if (!clickFocusedButton(*event))
+        QMainWindow::keyPressEvent(event);
 }
 
 void MainWindow::changeEvent(QEvent *event)

@@ -75,7 +75,7 @@ void WriteBar::follow()
     if (!m_guard.isOpen() || m_banner->hasMessage()) {
         m_enabled->clear();
     } else {
-        m_enabled->showMessage(State::Warning, tr("Write access is enabled until %1.").arg(timeText(m_guard.closesAt())),
+        m_enabled->showMessage(State::Info, tr("Write access is enabled until %1.").arg(timeText(m_guard.closesAt())),
                                tr("Reason: \"%1\". %2").arg(m_guard.reason(), keeper), tr("Disable write access"));
     }
     if (begins) {

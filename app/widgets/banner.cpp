@@ -18,6 +18,7 @@
 #include <QLineEdit>
 #include <QPainter>
 #include <QPushButton>
+#include <QTimer>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -81,6 +82,11 @@ void Banner::present(State state, const QString &word, const QString &message, c
     m_actionButton->setText(actionText);
     m_actionButton->setVisible(!actionText.isEmpty());
     setAccessibleName(word + u' ' + message);
+    if (isNew && m_subject >= Subject::LastAction) {
+        constexpr std::chrono::seconds readingTime{10};
+        m_newUntil.setRemainingTime(readingTime);
+        QTimer::singleShot(readingTime + std::chrono::seconds(1), this, [this] { BannerLine::of(*this).arrange(); });
+    }
     setHasMessage(true);
     update();
     if (isNew) {
@@ -177,10 +183,8 @@ void Banner::keyPressEvent(QKeyEvent *event)
 {
     if (event->matches(QKeySequence::Cancel) && m_cancel->isVisible())
         return m_cancel->click();
-    auto *button = qobject_cast<QPushButton *>(focusWidget());
-    if (button && button->hasFocus() && (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter) && !event->isAutoRepeat())
-        return button->click();
-    QFrame::keyPressEvent(event);
+    if (!clickFocusedButton(*event))
+        QFrame::keyPressEvent(event);
 }
 
 void Banner::paintEvent(QPaintEvent *)

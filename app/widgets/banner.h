@@ -3,6 +3,7 @@
 #include "base/error.h"
 #include "models/keyedmodel.h"
 
+#include <QDeadlineTimer>
 #include <QFrame>
 
 class QLabel;
@@ -32,7 +33,7 @@ public:
     [[nodiscard]] bool hasMessage() const { return m_hasMessage; }
 
     /// What a banner is about that stays by itself, unlike a question or the result in a form.
-    enum class Subject { Page, Window, LastAction };
+    enum class Subject { Page, Window, LastAction, OpenTask };
     /// A window shows only the most important of these banners, with a button for the others.
     void shareLine(Subject subject);
 
@@ -62,6 +63,7 @@ private:
     QPushButton *m_copy = nullptr; // created on first use
     QString m_details;
     bool m_hasMessage = false;
+    QDeadlineTimer m_newUntil; // until then, a result comes before warnings
     std::optional<Subject> m_subject;
     QPushButton *m_others = nullptr; // created with m_subject
 };

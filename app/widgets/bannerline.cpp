@@ -7,11 +7,11 @@
 namespace mdash::console {
 namespace {
 
-/// The result of the user's action gives way only to an outage.
-int importanceOf(State state, Banner::Subject subject)
+/// What the user is doing gives way only to an outage. A result that has had time to be read gives way to warnings.
+int importanceOf(State state, Banner::Subject subject, bool isNew)
 {
-    if (subject == Banner::Subject::LastAction)
-        return 4;
+    if (subject >= Banner::Subject::LastAction)
+        return isNew || (subject == Banner::Subject::OpenTask && state != State::Ok) ? 4 : 1;
     if (state == State::Down)
         return subject == Banner::Subject::Window ? 5 : 3;
     return state == State::Ok ? 0 : state == State::Info ? 1 : 2;
@@ -40,7 +40,8 @@ QList<Banner *> BannerLine::byImportance()
             current.append(banner);
     }
     std::ranges::stable_sort(current, std::greater(), [](const Banner *banner) {
-        return std::pair(importanceOf(banner->m_state, banner->m_subject.value_or(Banner::Subject::Page)), banner->m_subject);
+        return std::pair(importanceOf(banner->m_state, banner->m_subject.value_or(Banner::Subject::Page), !banner->m_newUntil.hasExpired()),
+                         banner->m_subject);
     });
     return current;
 }

@@ -3,6 +3,7 @@
 #include "widgets/banner.h"
 
 #include <QAction>
+#include <QApplication>
 #include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QLineEdit>
@@ -42,6 +43,15 @@ void submitByKeys(QWidget &form, QAbstractButton &submit)
 {
     new QShortcut(QKeySequence::Save, &form, &submit, &QAbstractButton::click, Qt::WidgetWithChildrenShortcut);
     form.installEventFilter(new EnterFilter(submit));
+}
+
+bool clickFocusedButton(const QKeyEvent &key)
+{
+    auto *button = qobject_cast<QAbstractButton *>(QApplication::focusWidget());
+    if (!button || button->isCheckable() || (key.key() != Qt::Key_Return && key.key() != Qt::Key_Enter) || key.isAutoRepeat())
+        return false;
+    button->click();
+    return true;
 }
 
 void setEmphasis(QObject &action, Emphasis emphasis)

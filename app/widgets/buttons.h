@@ -5,6 +5,8 @@ class QHBoxLayout;
 class QObject;
 class QWidget;
 
+class QKeyEvent;
+
 namespace mdash::console {
 
 enum class Emphasis { Normal, Primary, Destructive };
@@ -36,5 +38,8 @@ Action *destructive(Action *action)
 
 /// Makes Ctrl+S in @p form, and Enter in one of its text fields, click @p submit.
 void submitByKeys(QWidget &form, QAbstractButton &submit);
+
+/// If @p key is Enter and a button has the focus, clicks it and returns true. Outside dialogs, Qt does that only for Space.
+bool clickFocusedButton(const QKeyEvent &key);
 
 } // namespace mdash::console

@@ -178,7 +178,7 @@ void RowsView::fitColumns()
         scheduleFit();
     }
     if (wordWrap())
-        fitHeight();
+        verticalScrollBarPolicy() == Qt::ScrollBarAlwaysOff ? fitHeight() : scheduleDelayedItemsLayout();
     updateGeometry();
 }
 
@@ -195,10 +195,15 @@ int RowsView::widthOfStatesAndTimes(int column) const
     return width;
 }
 
-void RowsView::showInFull()
+void RowsView::wrapTexts()
 {
     setWordWrap(true);
     setUniformRowHeights(false);
+}
+
+void RowsView::showInFull()
+{
+    wrapTexts();
     setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     connect(this, &QTreeView::collapsed, this, &RowsView::fitHeight);
     connect(m_rows, &QAbstractItemModel::rowsRemoved, this, &RowsView::scheduleFit);

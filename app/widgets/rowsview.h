@@ -33,6 +33,8 @@ public:
     void copy(RowsFormat format) const;
     /// Sets the column that identifies a row. It is narrowed last, and takes the remaining space.
     void setWideColumn(int column);
+    /// Wraps long texts instead of cutting them.
+    void wrapTexts();
     /// For a short table on a page that scrolls: wraps long texts, and is as high as its rows.
     void showInFull();
     /// @p text is shown below the icon @p iconName while the data is fresh and there are no rows.

@@ -128,7 +128,8 @@ void SurvivalCard::showReport(const Result<SurvivalReport> &report)
     if (report->expectedNodes != m_report.expectedNodes)
         m_expected->setValue(report->expectedNodes);
     m_report = *report;
-    m_summary->showMessage(m_report.groups.size() > 1 ? checkStateCell(m_report.state).state : State::None, serverText(m_report.summary));
+    m_summary->showMessage(m_report.groups.size() > 1 ? checkStateCell(m_report.state).state : State::None,
+                           m_report.summary.isEmpty() ? checkStateCell(m_report.state).text : serverText(m_report.summary));
     m_rows.setRows(survivalRows(m_report));
     m_view->setVisible(!m_report.groups.empty());
     showSelected();

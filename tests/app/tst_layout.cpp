@@ -8,6 +8,7 @@
 #include <QComboBox>
 #include <QCompleter>
 #include <QSignalSpy>
+#include <QTabWidget>
 
 using namespace mdash;
 using namespace mdash::console;
@@ -70,6 +71,7 @@ private Q_SLOTS:
     void theOtherBannersAreAClickAway()
     {
         open(u"overview"_s);
+        WAIT_TO_SEE(window(), u"Beeinträchtigt."_s); // the failed job gives way
         QTRY_COMPARE(shownBanners(), 1);
         press(window(), u"Weitere Meldungen: 1"_s);
         QCOMPARE(shownBanners(), 2);
@@ -89,6 +91,24 @@ private Q_SLOTS:
             QTest::keyClick(folder.completer()->popup(), key);
         WAIT_TO_SEE(window(), u"Zugriff erhalten: 5.011 ("_s); // all users and service accounts but the one with a permission of their own
         saveScreenshots(window(), u"small-move"_s);
+
+        bool isClosed = false;
+        const ApiCall close = ApiCall::submit("POST", u"/api/folders/f47/permissions"_s, R"({"items":[]})");
+        m_console->cluster->client().send(close, this, [&](const Result<ApiResponse> &response) { isClosed = response.has_value(); });
+        QTRY_VERIFY_WITH_TIMEOUT(isClosed, hangLimit);
+        press(window(), u"Verschieben"_s);
+        WAIT_TO_SEE(window(), u"Nichts wurde verschoben"_s);
+        saveScreenshots(window(), u"small-move-again"_s);
+        press(window(), u"Abbrechen"_s);
+    }
+
+    void theReasonsOfAnAudienceAreWhole()
+    {
+        open(u"dashboards"_s).showObject(u"ops"_s);
+        part<QTabWidget>(window(), &QTabWidget::isVisible).setCurrentIndex(1);
+        WAIT_TO_SEE(window(), u"5.000 mit demselben Grund"_s);
+        saveScreenshots(window(), u"small-audience"_s);
+        QTRY_COMPARE(cutPartsOf(window()).join(u'\n'), QString());
     }
 
 private:

@@ -253,7 +253,11 @@ void AccessPage::addAboveList(QWidget *widget)
 void AccessPage::addTaskView(TaskView *view)
 {
     body().insertWidget(body().indexOf(m_lists), view, 1);
-    connect(view, &TaskView::opened, this, [this, view] { showTaskView(view); });
+    connect(view, &TaskView::opened, this, [this, view] {
+        if (const ChangePlan::Counts counts = m_plan.counts(); counts.underWay + counts.failed == 0)
+            m_plan.dismiss(); // an earlier "Done" would seem to be about this task
+        showTaskView(view);
+    });
     connect(view, &TaskView::closed, this, [this] {
         showTaskView(nullptr);
         m_view->setFocus();

@@ -38,6 +38,7 @@ UserImportView::UserImportView(ClusterClient &client, QWidget *parent)
     auto *bar = new FilterBar(*view, tr("Filter users"), this);
     bar->takeFindKey();
     body().addWidget(m_summary);
+    m_summary->shareLine(Banner::Subject::OpenTask);
     body().addWidget(bar);
     body().addWidget(view, 1);
 }

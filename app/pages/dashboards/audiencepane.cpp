@@ -92,7 +92,7 @@ AudiencePane::AudiencePane(ClusterClient &client, QWidget *parent)
       m_message(new Banner(this)), m_view(new RowsView(m_rows, this)), m_reasons(hintLabel({}, this)), m_notes(hintLabel({}, this))
 {
     m_view->setAccessibleName(tr("Who can see this?"));
-    m_view->setWideColumn(3);
+    m_view->wrapTexts();
     m_view->setRootIsDecorated(true);
     m_view->sortByColumn(1, Qt::AscendingOrder);
     m_reasons->setForegroundRole(QPalette::WindowText);

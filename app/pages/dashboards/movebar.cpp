@@ -51,7 +51,7 @@ MoveBar::MoveBar(ClusterClient &client, Jobs &jobs, QWidget *parent)
     connect(m_folder, &QComboBox::currentTextChanged, this, &MoveBar::preview);
     connect(m_folder, &QComboBox::activated, this, &MoveBar::preview); // two folders can have the same title
     connect(m_question, &Banner::cancelled, this, &QWidget::hide);
-    connect(m_question, &Banner::actionTriggered, this, &MoveBar::run);
+    connect(m_question, &Banner::actionTriggered, this, &MoveBar::confirm);
     hide();
 }
 
@@ -84,17 +84,31 @@ void MoveBar::preview()
     if (isHidden())
         return;
     ask(folder ? tr("Checking whose access would change…") : tr("Choose the destination folder."), false);
-    if (!folder)
-        return;
-    ContentMove move{*folder};
+    if (folder)
+        fetchImpact([this](const QString &impact) { ask(m_impact = impact, true); });
+}
+
+/// The permissions may have changed while the question was open.
+void MoveBar::confirm()
+{
+    fetchImpact([this](const QString &impact) {
+        if (std::exchange(m_impact, impact) == impact)
+            return run();
+        ask(tr("Nothing was moved, because the result has changed. Check it again.") + u'\n' + impact, true);
+    });
+}
+
+void MoveBar::fetchImpact(std::function<void(const QString &)> done)
+{
+    ContentMove move{destination().value_or(QString())};
     for (const ContentHit &each : m_moved)
         (isFolderHit(each) ? move.folders : move.dashboards).push_back(each.uid);
     const ApiCall call{.path = u"/api/content/move/preview"_s, .method = "POST", .body = jsonOf(move)};
-    m_client.fetch<MovePreview>(call, m_requests.context(), [this](const Result<MovePreview> &found) {
+    m_client.fetch<MovePreview>(call, m_requests.restart(), [this, done = std::move(done)](const Result<MovePreview> &found) {
         if (!isHidden())
-            ask(found ? accessChangeText(*found)
-                      : tr("The permissions of the new folder will apply. Who would gain access is unknown: %1").arg(found.error().detail),
-                true);
+            done(found
+                     ? accessChangeText(*found)
+                     : tr("The permissions of the new folder will apply. Who would gain access is unknown: %1").arg(found.error().detail));
     });
 }
 

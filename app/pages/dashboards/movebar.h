@@ -32,6 +32,8 @@ protected:
 private:
     [[nodiscard]] std::optional<QString> destination() const;
     void preview();
+    void fetchImpact(std::function<void(const QString &)> done);
+    void confirm();
     void ask(const QString &impact, bool mayMove);
     void run();
 
@@ -41,6 +43,7 @@ private:
     QComboBox *m_folder;
     std::vector<ContentHit> m_moved;
     RequestScope m_requests;
+    QString m_impact; // as the user has seen it
 };
 
 } // namespace mdash::console

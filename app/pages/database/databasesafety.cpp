@@ -22,7 +22,7 @@ SurvivalReport databaseChecksOf(SurvivalReport report)
     if (database == groups.end())
         return report;
     report.state = database->state;
-    report.summary = database->title;
+    report.summary = {};
     for (const SurvivalCheck &check : database->checks)
         report.groups.push_back({check.id, check.title, {check}, check.state, check.evidence});
     return report;
