@@ -181,9 +181,10 @@ def test_elasticsearch_gets_escaped_values_and_its_errors_are_reported(elastic, 
 
 
 @sqlite_only
-def test_a_partial_response_warns_users_and_fails_a_rule(elastic, upstream):
+@pytest.mark.parametrize("shards", [{"failed": 1}, {"total": 2, "successful": 1, "failed": 0}])
+def test_a_partial_response_warns_users_and_fails_a_rule(elastic, upstream, shards):
     buckets = {"t": {"buckets": [{"key": BEGIN, "doc_count": 2}]}}
-    upstream.response = {"responses": [{"_shards": {"failed": 1}, "aggregations": buckets}]}
+    upstream.response = {"responses": [{"_shards": shards, "aggregations": buckets}]}
     view = elastic.preview(elastic.dashboard([{"bucketAggs": [OVER_TIME]}]))["panel"]["view"]
     assert view["state"] == "done" and "Partial response" in view["notices"][0]["text"]
     assert "Partial response" in json.dumps(elastic.alerts(bucketAggs=[OVER_TIME]))

@@ -56,11 +56,19 @@ Result<Out> readElastic(const EgressResponse &response, const QString &product, 
     return read(result);
 }
 
+/// OpenSearch, and Elasticsearch up to 7.10, do not count an unavailable shard as failed. Skipped shards count as successful.
+bool lacksShards(const JsonValue &result)
+{
+    const JsonValue shards = result["_shards"];
+    const auto total = shards["total"].integer();
+    return shards["failed"].integer() > 0 || shards["successful"].integer(total) < total || result["timed_out"].boolean();
+}
+
 Result<Frames> elasticFrames(const JsonValue &result, const ElasticTarget &target, const std::string &search)
 {
     auto frames = TRY(target.wantsDocuments() ? Frames{elasticDocumentFrame(result["hits"]["hits"], target)}
                                               : elasticBucketFrames(result["aggregations"], target));
-    if (result["_shards"]["failed"].integer() > 0 || result["timed_out"].boolean()) {
+    if (lacksShards(result)) {
         const std::vector<JsonValue> failures = result["_shards"]["failures"].elements();
         const UserText words =
             failures.empty()
