@@ -10,6 +10,8 @@
 #include <protozero/pbf_writer.hpp>
 #include <snappy.h>
 
+#include <QUrl>
+
 using namespace Qt::StringLiterals;
 
 namespace mdash {
@@ -92,6 +94,22 @@ Result<EgressRequest> remoteWriteRequest(const DataSourceSettings &target, const
         {{"Content-Type", "application/x-protobuf"}, {"Content-Encoding", "snappy"}, {"X-Prometheus-Remote-Write-Version", "0.1.0"}});
     request.body = remoteWriteBody(samples, ended, time);
     return request;
+}
+
+std::string alternativeWriteUrl(const DataSourceSettings &target, const EgressRequest &request)
+{
+    const auto options = JsonDocument::parse(target.jsonData);
+    if ((options && options->root()["prometheusType"].string() == "Prometheus") || request.url.ends_with("/remote_write"))
+        return {};
+    QString path = QUrl(fromUtf8(target.url)).adjusted(QUrl::StripTrailingSlash).path(QUrl::FullyEncoded);
+    if (path.endsWith("/api/prom"_L1))
+        path += "/push"_L1;
+    else
+        path = (path.endsWith("/prometheus"_L1) ? path.section(u'/', 0, -2) : QString()) + "/api/v1/push"_L1;
+    const QUrl first(fromUtf8(request.url));
+    QUrl url = first;
+    url.setPath(path, QUrl::TolerantMode);
+    return url == first ? std::string() : url.toEncoded().toStdString();
 }
 
 Result<void> remoteWriteResult(const Result<EgressResponse> &response)

@@ -16,6 +16,7 @@ struct WrittenSeries
     std::set<std::string> labels; // of each series, encoded
     TimePoint tick{};
     UserText problem{}; // why the write failed
+    std::string url{}; // to try first for the next write
 };
 [[nodiscard]] WrittenSeries writtenSeriesOf(const std::string &targetUid, const AlertOutcome &outcome);
 
@@ -23,6 +24,8 @@ struct WrittenSeries
 /// InvalidInput for a data source that does not support remote write.
 [[nodiscard]] Result<EgressRequest> remoteWriteRequest(const DataSourceSettings &target, const std::vector<AlertOutcome::Series> &samples,
                                                        const std::vector<std::string> &ended, TimePoint time);
+/// Where Grafana writes, if that is not the URL of @p request, which remoteWriteRequest() made for @p target. Otherwise empty.
+[[nodiscard]] std::string alternativeWriteUrl(const DataSourceSettings &target, const EgressRequest &request);
 /// Fails with the error that the data source returned.
 [[nodiscard]] Result<void> remoteWriteResult(const Result<EgressResponse> &response);
 

@@ -43,6 +43,26 @@ void addToWritten(TrackedRule &rule, WrittenSeries series)
     rule.setWritten(std::make_shared<const WrittenSeries>(std::move(series)));
 }
 
+using OnWritten = std::function<void(const Result<EgressResponse> &, const std::string &url)>;
+
+/// Tries @p alternative, if there is one, after a 404. If both return that, the first response counts, because Prometheus explains it.
+void sendWrite(EvaluationSharedState &shared, const EgressRequest &request, const std::string &alternative, const OnWritten &done)
+{
+    const auto isNotFound = [](const Result<EgressResponse> &response) { return response && response->status == 404; };
+    thenOn(shared.executor, shared.egress->send(request), [=, &shared](const Result<EgressResponse> &first) {
+        if (!isNotFound(first) || alternative.empty()) {
+            done(first, request.url);
+            return true;
+        }
+        EgressRequest other = request;
+        other.url = alternative;
+        sendWrite(shared, other, {}, [=](const Result<EgressResponse> &second, const std::string &url) {
+            isNotFound(second) ? done(first, {}) : done(second, second && second->status / 100 == 2 ? url : std::string());
+        });
+        return true;
+    });
+}
+
 } // namespace
 
 SeriesWriter::SeriesWriter(EvaluationSharedState &shared, EvaluationContext &context, std::shared_ptr<TrackedRule> tracked,
@@ -61,12 +81,13 @@ void SeriesWriter::write(const AlertOutcome &outcome, Done done)
         m_tracked->setWritten(current);
         return done(std::nullopt);
     }
-    auto request = m_context.queries.source(m_rule->rule.orgId, {{}, m_targetUid}, withoutSession).and_then([&](const auto &source) {
-        return remoteWriteRequest(*source, outcome.series, ended, outcome.tick - m_rule->queryOffset());
-    });
+    const auto target = m_context.queries.source(m_rule->rule.orgId, {{}, m_targetUid}, withoutSession);
+    auto request = target.and_then(
+        [&](const auto &source) { return remoteWriteRequest(*source, outcome.series, ended, outcome.tick - m_rule->queryOffset()); });
     ended.resize(std::min(ended.size(), AlertOutcome::maxInstances)); // bounds what failed writes accumulate
     const auto end = [tracked = m_tracked, refId = m_rule->condition(), current, ended = std::move(ended),
-                      done = std::move(done)](const Result<EgressResponse> &response) {
+                      done = std::move(done)](const Result<EgressResponse> &response, const std::string &url) {
+        current->url = url;
         std::optional<AlertOutcome::EvaluationError> error;
         if (const auto result = remoteWriteResult(response); !result) {
             current->problem =
@@ -78,14 +99,16 @@ void SeriesWriter::write(const AlertOutcome &outcome, Done done)
         }
         tracked->setWritten(current);
         done(std::move(error));
-        return true;
     };
     if (request && !m_rule->settings.recording)
         request->timeout = alertsWriteTimeout;
     if (!request)
-        end(tl::unexpected(request.error()));
-    else if (m_shared.egress)
-        thenOn(m_shared.executor, m_shared.egress->send(*std::move(request)), end);
+        return end(tl::unexpected(request.error()), {});
+    std::string alternative = alternativeWriteUrl(**target, *request);
+    if (const auto previous = m_tracked->written(); previous && !alternative.empty() && previous->url == alternative)
+        request->url.swap(alternative);
+    if (m_shared.egress)
+        sendWrite(m_shared, *request, alternative, end);
 }
 
 /// The former owner can have written once more after the last evaluation that it recorded.
