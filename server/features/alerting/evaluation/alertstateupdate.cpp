@@ -166,6 +166,8 @@ private:
     void follow(const AlertOutcome::Series &series, Texts texts)
     {
         const FailurePolicy policy = failurePolicyOf(m_rule.rule, false);
+        if (series.condition == Condition::NoData && policy == FailurePolicy::OwnState)
+            m_update.health = "nodata";
         if (series.condition == Condition::NoData && policy == FailurePolicy::OwnState && m_rule.rule.behaviour != Behaviour::Legacy)
             return reportWithoutData(series, std::move(texts));
         AlertInstance &one = instance(series.labelsHash, series.labels);
@@ -379,6 +381,37 @@ private:
     AlertStateUpdate m_update;
 };
 
+/// Whether @p rule would give another title, folder or fixed label to @p one.
+bool hasOutdatedLabels(const PreparedRule &rule, const AlertInstance &one)
+{
+    return std::ranges::any_of(rule.labelsFor(one.labels, {}), [&](const auto &label) {
+        const auto declared = rule.rule.labels.find(label.first), held = one.labels.find(label.first);
+        const bool isTemplate = declared != rule.rule.labels.end() && declared->second.find("{{") != std::string::npos;
+        return !isTemplate && (held == one.labels.end() || held->second != label.second);
+    });
+}
+
+/// Removes the instances that the changed @p rule no longer creates from @p before, and returns them. A series that is only missing from
+/// @p outcome stays, unless the outcome has others and none of them is known.
+AlertInstances takeReplaced(const PreparedRule &rule, AlertInstances &before, const AlertOutcome &outcome)
+{
+    const AlertInstances created = advance(rule, {}, outcome).instances;
+    std::set<std::string_view> returned;
+    for (const AlertOutcome::Series &series : outcome.series)
+        returned.insert(series.labelsHash);
+    const bool hasOtherSeries =
+        !returned.empty() && std::ranges::none_of(before, [&](const auto &each) { return returned.contains(each.first); });
+    AlertInstances replaced;
+    for (auto it = before.begin(); it != before.end();) {
+        const auto &[hash, one] = *it++;
+        if (created.contains(hash) || returned.contains(hash))
+            continue;
+        if (rule.settings.recording || hasOtherSeries || isOfSource(one) || hasOutdatedLabels(rule, one))
+            replaced.insert(before.extract(hash));
+    }
+    return replaced;
+}
+
 } // namespace
 
 bool isOfSource(const AlertInstance &one)
@@ -416,28 +449,16 @@ AlertStateUpdate advanceChanged(const PreparedRule &rule, AlertInstances before,
 {
     if (rule.kind == RuleKind::Prometheus && !rule.settings.recording)
         return advance(rule, std::move(before), outcome);
-    AlertStateUpdate update = advance(rule, {}, outcome);
-    AlertInstances ended;
-    std::erase_if(update.transitions, [&](AlertTransition &transition) {
-        const auto old = before.find(transition.labelsHash);
-        if (old == before.end() || old->second.state == AlertState::Normal)
-            return false;
-        AlertInstance &now = update.instances.at(transition.labelsHash);
-        if (now.isFiring() && old->second.isFiring())
-            now.startsAt = old->second.startsAt;
-        else if (old->second.isFiring())
-            now.resolvedAt = outcome.tick;
-        transition.from = old->second.state;
-        if (transition.from == transition.to)
-            now.since = now.state == AlertState::Pending ? now.since : old->second.since;
-        else
-            transition.reason = now.reason = now.isFiring() ? now.reason : "Updated";
-        if (now.reason == "Updated")
-            setStateReason(now, now.reason);
-        before.erase(old);
-        return transition.from == transition.to;
-    });
-    AlertStateUpdate over = resolveAll(std::move(before), outcome.tick, "Updated");
+    AlertStateUpdate over = resolveAll(takeReplaced(rule, before, outcome), outcome.tick, "Updated");
+    AlertStateUpdate update = advance(rule, std::move(before), outcome);
+    update.hasOtherNormal = true;
+    for (AlertTransition &transition : update.transitions) {
+        if (transition.to != AlertState::Normal)
+            continue;
+        AlertInstance &ended = update.instances.at(transition.labelsHash);
+        transition.reason = ended.reason = "Updated";
+        setStateReason(ended, ended.reason);
+    }
     for (AlertTransition &transition : over.transitions) {
         update.changed.insert(transition.labelsHash);
         update.instances.insert_or_assign(transition.labelsHash, over.instances.at(transition.labelsHash));

@@ -47,9 +47,8 @@ struct AlertStateUpdate
 /// Computes the next state of @p rule from @p before and @p outcome. Missed evaluations neither start nor end a timer. Annotations over the
 /// memory budget make the evaluation an error.
 [[nodiscard]] AlertStateUpdate advance(const PreparedRule &rule, AlertInstances before, const AlertOutcome &outcome);
-/// Like advance(), for the first evaluation after the rule was changed. Timers restart, and instances that no longer fire or do not fire
-/// yet end with the reason "Updated". Instances that keep firing are not notified again.
-/// A Prometheus rule keeps its timers, as when Prometheus reloads it.
+/// Like advance(), for the first evaluation after the rule was changed. Instances with the same labels keep their states and timers. The
+/// others end at once, with the reason "Updated".
 [[nodiscard]] AlertStateUpdate advanceChanged(const PreparedRule &rule, AlertInstances before, const AlertOutcome &outcome);
 /// Resolves all instances at @p tick with @p reason: "Paused" or "RuleDeleted".
 [[nodiscard]] AlertStateUpdate resolveAll(AlertInstances before, TimePoint tick, const std::string &reason);

@@ -117,8 +117,8 @@ AlertStateUpdate advanceKeepingOrigin(const PreparedRule &rule, AlertInstances b
         }
     }
     // The file or tool that takes over an imported rule words it differently, and a node that has just started cannot compare the versions.
-    const bool restartsTimers = isRuleChanged && continued.empty() && replaced.empty();
-    AlertStateUpdate update = restartsTimers ? advanceChanged(rule, std::move(before), outcome) : advance(rule, std::move(before), outcome);
+    const bool endsOthers = isRuleChanged && continued.empty() && replaced.empty();
+    AlertStateUpdate update = endsOthers ? advanceChanged(rule, std::move(before), outcome) : advance(rule, std::move(before), outcome);
     update.hasOtherNormal |= hasOtherNormal;
     restoreFormerOrigins(update, continued);
     replaceFormerOrigins(update, replaced, outcome.tick);

@@ -142,7 +142,7 @@ private:
     std::atomic<TimePoint> m_shardEvaluatedTo{TimePoint()};
     std::atomic<qint64> m_storedVersion{0};
     std::atomic<qint64> m_durationMs{-1};
-    std::atomic<int> m_sameSemanticsSince; // since this version only texts and receivers were edited, so timers continue
+    std::atomic<int> m_sameSemanticsSince; // since this version only texts and receivers were edited
 };
 
 } // namespace mdash

@@ -33,11 +33,20 @@ public:
 private:
     static constexpr qint64 maxTransitions = 50'000;
 
-    /// An edit restarts the period without a transition. A failing query lets it run, but delays the firing.
+    /// A period that an edit has shortened lasts at least until that edit.
+    [[nodiscard]] TimePoint endOfPeriod(TimePoint since) const
+    {
+        TimePoint end = since + m_rule.pendingFor;
+        for (std::size_t older = 1; older < m_versions.size(); ++older)
+            end = std::max(end, std::min(since + m_versions[older].rule.pendingFor, m_versions[older - 1].rule.updatedAt));
+        return end;
+    }
+
+    /// Up to version 0.3.0, an edit restarted the period without a transition. A failing query lets it run, but delays the firing.
     Result<void> addLastPeriod(TimePoint since)
     {
         const TimePoint firedAt = m_alert.since;
-        const bool isLate = firedAt - since >= m_rule.pendingFor + m_rule.interval;
+        const bool isLate = firedAt >= endOfPeriod(since) + m_rule.interval;
         const std::vector<PendingPeriodPart> failures = TRY(isLate ? readFailures(since, firedAt) : std::vector<PendingPeriodPart>());
         const auto explainsDelay = [&](const PastRule &each) {
             const Millis afterEdit = firedAt - m_rule.pendingFor - each.rule.updatedAt; // an evaluation can run after its time
@@ -46,7 +55,7 @@ private:
         const bool hasFailedToTheEnd = std::ranges::count(failures, firedAt, &PendingPeriodPart::to) > 0;
         if (isLate && !hasFailedToTheEnd && std::ranges::any_of(m_versions, explainsDelay))
             m_parts.push_back({std::exchange(since, firedAt - m_rule.pendingFor), firedAt - m_rule.pendingFor, Edited});
-        const TimePoint dueAt = since + m_rule.pendingFor;
+        const TimePoint dueAt = endOfPeriod(since);
         m_parts.push_back({since, dueAt, Pending});
         std::ranges::copy(failures, std::back_inserter(m_parts));
         m_parts.push_back({dueAt, dueAt + m_rule.interval, Pending}); // until the next evaluation

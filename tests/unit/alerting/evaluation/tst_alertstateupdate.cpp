@@ -1,5 +1,6 @@
 #include "alertrules.h"
 
+#include <QRandomGenerator>
 #include <QTest>
 
 using namespace mdash;
@@ -300,18 +301,55 @@ private Q_SLOTS:
         QCOMPARE(instanceOf("host", "b")->resolvedAt, fromEpochMillis(20'000));
     }
 
-    void changedRule_restartsItsTimerAndResolvesMissingInstances()
+    void changedRule_endsTheAlertsWithItsFormerLabels()
     {
-        at(10, {"a", "b"});
-        m_rule.pendingFor = 60s;
-        const PreparedRule rule(m_rule);
-        const AlertStateUpdate update = follow(advanceChanged(rule, m_instances, found(rule, fromEpochMillis(20'000), {"a"})));
-        QCOMPARE(stateOf("a"), "Pending");
-        QCOMPARE(instanceOf("host", "a")->resolvedAt, fromEpochMillis(20'000));
-        QCOMPARE(stateOf("b"), "Normal");
-        QCOMPARE(instanceOf("host", "b")->reason, "Updated");
-        QCOMPARE(update.transitions.size(), 2u);
-        QCOMPARE(update.changed.size(), 2u);
+        for (const bool fails : {false, true}) {
+            init();
+            at(10, {"a"});
+            const std::string former = instanceOf("host", "a")->labelsHash;
+            m_rule.labels["owner"] = "storage";
+            const PreparedRule rule(m_rule);
+            const TimePoint tick = fromEpochMillis(20'000);
+            follow(advanceChanged(rule, m_instances, fails ? foundError(tick) : found(rule, tick, {"a"})));
+            QCOMPARE(m_instances.at(former).reason, "Updated");
+            QCOMPARE(m_instances.at(former).resolvedAt, tick);
+            QCOMPARE(instanceOf("owner", "storage")->startsAt, tick);
+        }
+    }
+
+    void changedRule_neverEndsOrRestartsAnAlertWhoseConditionHolds()
+    {
+        for (quint32 seed = 1; seed <= 50; ++seed) {
+            init();
+            QRandomGenerator random(seed);
+            m_rule.pendingFor = 1min;
+            at(10, {"a"});
+            for (qint64 second = 20; second < 300; second += 10) {
+                m_rule.pendingFor = random.bounded(10) * 10s;
+                m_rule.keepFiringFor = random.bounded(3) * 10s;
+                m_rule.noDataState = random.bounded(2) ? NoDataState::Ok : NoDataState::NoData;
+                m_rule.execErrState = random.bounded(2) ? ExecErrState::Error : ExecErrState::KeepLast;
+                const PreparedRule rule(m_rule);
+                const TimePoint tick = fromEpochMillis(second * 1'000);
+                const AlertInstance before = *instanceOf("host", "a");
+                const bool fails = random.bounded(4) == 0;
+                follow(advanceChanged(rule, m_instances, fails ? foundError(tick) : found(rule, tick, {"a"})));
+                const AlertInstance &after = *instanceOf("host", "a");
+                const bool isDue = !before.isFiring() && tick - before.since >= m_rule.pendingFor &&
+                                   (!fails || m_rule.execErrState == ExecErrState::KeepLast);
+                QCOMPARE(after.state, isDue ? AlertState::Alerting : before.state);
+                QCOMPARE(after.since, isDue ? tick : before.since);
+                QCOMPARE(after.startsAt, isDue ? tick : before.startsAt);
+            }
+        }
+    }
+
+    void oneSeriesWithoutAValue_showsInTheHealth()
+    {
+        m_rule.noDataState = NoDataState::NoData;
+        AlertOutcome outcome = found(PreparedRule(m_rule), fromEpochMillis(10'000), {}, {"a", "b"});
+        outcome.series.front().condition = AlertOutcome::Condition::NoData;
+        QCOMPARE(without(outcome).health, "nodata");
     }
 
     void resolveAll_resolvesInstancesThatAreNotNormal()
