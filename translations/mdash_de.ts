@@ -27720,12 +27720,12 @@ Browser: %3</translation>
     </message>
     <message>
         <source>{actor} added {name} to the organisation {related}</source>
-        <comment>auditAction.addedOrganisation</comment>
+        <comment>auditAction.addedToOrganisation</comment>
         <translation>{actor} hat {name} zur Organisation {related} hinzugefügt</translation>
     </message>
     <message>
         <source>{actor} added {related} to the team {name}</source>
-        <comment>auditAction.addedTeam</comment>
+        <comment>auditAction.addedToTeam</comment>
         <translation>{actor} hat {related} zum Team {name} hinzugefügt</translation>
     </message>
     <message>
@@ -27810,7 +27810,7 @@ Browser: %3</translation>
     </message>
     <message>
         <source>{actor} created a one-time sign-in code</source>
-        <comment>auditAction.createdTimeSignCode</comment>
+        <comment>auditAction.createdSignInCode</comment>
         <translation>{actor} hat einen einmaligen Anmeldecode erstellt</translation>
     </message>
     <message>
@@ -27975,7 +27975,7 @@ Browser: %3</translation>
     </message>
     <message>
         <source>{actor} removed {name} from the organisation {related}</source>
-        <comment>auditAction.removedOrganisation</comment>
+        <comment>auditAction.removedFromOrganisation</comment>
         <translation>{actor} hat {name} aus der Organisation {related} entfernt</translation>
     </message>
     <message>
@@ -27985,7 +27985,7 @@ Browser: %3</translation>
     </message>
     <message>
         <source>{actor} removed {related} from the team {name}</source>
-        <comment>auditAction.removedTeam</comment>
+        <comment>auditAction.removedFromTeam</comment>
         <translation>{actor} hat {related} aus dem Team {name} entfernt</translation>
     </message>
     <message>
@@ -28020,7 +28020,7 @@ Browser: %3</translation>
     </message>
     <message>
         <source>{actor} restored {object} from the trash</source>
-        <comment>auditAction.restoredTrash</comment>
+        <comment>auditAction.restoredFromTrash</comment>
         <translation>{actor} hat {object} aus dem Papierkorb wiederhergestellt</translation>
     </message>
     <message>
@@ -28065,7 +28065,7 @@ Browser: %3</translation>
     </message>
     <message>
         <source>{actor} revoked one of their sessions</source>
-        <comment>auditAction.revokedSessions</comment>
+        <comment>auditAction.revokedOwnSession</comment>
         <translation>{actor} hat eine eigene Sitzung beendet</translation>
     </message>
     <message>
@@ -28105,7 +28105,7 @@ Browser: %3</translation>
     </message>
     <message>
         <source>{actor} signed in</source>
-        <comment>auditAction.signed</comment>
+        <comment>auditAction.signedIn</comment>
         <translation>{actor} hat sich angemeldet</translation>
     </message>
     <message>
@@ -28180,7 +28180,7 @@ Browser: %3</translation>
     </message>
     <message>
         <source>{actor} tried to sign in</source>
-        <comment>auditAction.triedSign</comment>
+        <comment>auditAction.triedSignIn</comment>
         <translation>{actor} hat versucht, sich anzumelden</translation>
     </message>
     <message>

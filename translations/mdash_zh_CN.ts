@@ -27659,12 +27659,12 @@ IP 地址：%2
     </message>
     <message>
         <source>{actor} added {name} to the organisation {related}</source>
-        <comment>auditAction.addedOrganisation</comment>
+        <comment>auditAction.addedToOrganisation</comment>
         <translation>{actor} 将 {name} 添加到了组织 {related}</translation>
     </message>
     <message>
         <source>{actor} added {related} to the team {name}</source>
-        <comment>auditAction.addedTeam</comment>
+        <comment>auditAction.addedToTeam</comment>
         <translation>{actor} 将 {related} 添加到了团队 {name}</translation>
     </message>
     <message>
@@ -27749,7 +27749,7 @@ IP 地址：%2
     </message>
     <message>
         <source>{actor} created a one-time sign-in code</source>
-        <comment>auditAction.createdTimeSignCode</comment>
+        <comment>auditAction.createdSignInCode</comment>
         <translation>{actor} 创建了一次性登录码</translation>
     </message>
     <message>
@@ -27914,7 +27914,7 @@ IP 地址：%2
     </message>
     <message>
         <source>{actor} removed {name} from the organisation {related}</source>
-        <comment>auditAction.removedOrganisation</comment>
+        <comment>auditAction.removedFromOrganisation</comment>
         <translation>{actor} 将 {name} 移出了组织 {related}</translation>
     </message>
     <message>
@@ -27924,7 +27924,7 @@ IP 地址：%2
     </message>
     <message>
         <source>{actor} removed {related} from the team {name}</source>
-        <comment>auditAction.removedTeam</comment>
+        <comment>auditAction.removedFromTeam</comment>
         <translation>{actor} 将 {related} 移出了团队 {name}</translation>
     </message>
     <message>
@@ -27959,7 +27959,7 @@ IP 地址：%2
     </message>
     <message>
         <source>{actor} restored {object} from the trash</source>
-        <comment>auditAction.restoredTrash</comment>
+        <comment>auditAction.restoredFromTrash</comment>
         <translation>{actor} 从回收站恢复了{object}</translation>
     </message>
     <message>
@@ -28004,7 +28004,7 @@ IP 地址：%2
     </message>
     <message>
         <source>{actor} revoked one of their sessions</source>
-        <comment>auditAction.revokedSessions</comment>
+        <comment>auditAction.revokedOwnSession</comment>
         <translation>{actor} 撤销了自己的一个会话</translation>
     </message>
     <message>
@@ -28044,7 +28044,7 @@ IP 地址：%2
     </message>
     <message>
         <source>{actor} signed in</source>
-        <comment>auditAction.signed</comment>
+        <comment>auditAction.signedIn</comment>
         <translation>{actor} 已登录</translation>
     </message>
     <message>
@@ -28119,7 +28119,7 @@ IP 地址：%2
     </message>
     <message>
         <source>{actor} tried to sign in</source>
-        <comment>auditAction.triedSign</comment>
+        <comment>auditAction.triedSignIn</comment>
         <translation>{actor} 尝试登录</translation>
     </message>
     <message>

@@ -17,7 +17,8 @@ TEAMS = [f"{area}-{region}" for area in ("checkout", "payments", "search", "ware
 def add_objects(scenario):
     dead = {"pager": [{"url": f"http://127.0.0.1:{free_port()}"}]}
     scenario.configure({team: [{}] for team in TEAMS} | dead,
-                       [{"receiver": name, "object_matchers": [["team", "=", team]]} for name, team in zip(["pager", *TEAMS[1:]], TEAMS, strict=True)])
+                       [{"receiver": name, "object_matchers": [["team", "=", team]]}
+                        for name, team in zip(["pager", *TEAMS[1:]], TEAMS, strict=True)])
     scenario.put_rules([threshold_rule("load", uid=team, title=f"High error rate in {team}", labels={"team": team}) for team in TEAMS])
     scenario.call("POST", "/api/folders/f1/permissions", {"items": []})
     reports.save_dashboard(scenario.api, "main")
@@ -34,7 +35,7 @@ def add_objects(scenario):
 @contextlib.contextmanager
 def crowded_cluster(folder):
     """Three nodes behind HAProxy, with 5,000 users and dashboards, a dozen of everything else, and at least two warnings."""
-    with (own_database_server("postgres") as server, Cluster(server, settings={"database.backup_api_enabled": "true"}, start=False) as cluster,
+    with (own_database_server("postgres") as server, Cluster(server, start=False) as cluster,
           ScriptedPrometheus() as source, Receiver(folder) as receiver):
         cluster.nodes[2].settings |= {"auth.login_maximum_lifetime_duration": "9d", "auth.login_maximum_inactive_lifetime_duration": "2d"}
         cluster.start()

@@ -196,4 +196,5 @@ def test_an_event_is_worded_as_its_route_declares(api):
         api.send(*request.split(), body)
         event = events(api)[0]
         name, wording = event.get("objectName"), event["wording"]
-        assert wording["text"].format(actor="They", name=name, object=name, related=event.get("relatedName"), **wording) == "They " + sentence
+        shown = wording["text"].format(actor="They", name=name, object=name, related=event.get("relatedName"), **wording)
+        assert shown == "They " + sentence

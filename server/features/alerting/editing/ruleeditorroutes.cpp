@@ -89,7 +89,7 @@ void RuleEditorRoutes::declare(Router &router)
                 1_MiB, handler(this, &RuleEditorRoutes::editMany)});
     router.add({Method::Get, deleted, read, 1_KiB, handler(this, &RuleEditorRoutes::trash)});
     router.add({Method::Post, deleted + "/:uid/restore", create,
-                changes.worded(userText("auditAction.restoredTrash", u"{actor} restored {object} from the trash"_s)), 1_KiB,
+                changes.worded(userText("auditAction.restoredFromTrash", u"{actor} restored {object} from the trash"_s)), 1_KiB,
                 handler(this, &RuleEditorRoutes::undelete), WithoutDatabase::Fails, "alert_rule"});
     router.add({Method::Delete, deleted + "/:uid", erase,
                 Effect::writes({"alert-rule", "uid"})

@@ -40,7 +40,7 @@ void TrashRoutes::declare(Router &router)
             Effect::writes({kind == ContentKind::Folder ? "folder" : "dashboard", "uid id", {}, AuditedObject::Recording::TrashItem});
         router.add({Method::Get, path, member, 0, std::bind_front(&TrashRoutes::preview, this, kind)});
         router.add({Method::Post, path + "/restore", member,
-                    changes.worded(userText("auditAction.restoredTrash", u"{actor} restored {object} from the trash"_s)), 1_KiB,
+                    changes.worded(userText("auditAction.restoredFromTrash", u"{actor} restored {object} from the trash"_s)), 1_KiB,
                     std::bind_front(&TrashRoutes::restore, this, kind)});
         router.add({Method::Delete, path, Access::to("orgs:write"),
                     changes.worded(userText("auditAction.permanentlyDeleted", u"{actor} permanently deleted {object}"_s)), 0,

@@ -26,7 +26,7 @@ void MembersRoutes::declare(Router &router)
 {
     const Effect changes = Effect::writes({"user", "userId", "/api/users/:id/orgs"});
     const Effect removes =
-        changes.worded(userText("auditAction.removedOrganisation", u"{actor} removed {name} from the organisation {related}"_s));
+        changes.worded(userText("auditAction.removedFromOrganisation", u"{actor} removed {name} from the organisation {related}"_s));
     const auto route = [&](Method method, const char *path, const char *action,
                            Result<Response> (MembersRoutes::*call)(const Request &, const Principal &),
                            const Effect &effect = Effect::reads()) {
@@ -38,8 +38,8 @@ void MembersRoutes::declare(Router &router)
     route(Method::Get, "/api/org/users/lookup",
           "org.users:read|folders.permissions:write|teams.permissions:write|serviceaccounts.permissions:write", &MembersRoutes::lookup);
     router.add({Method::Post, "/api/org/users", Access::to("org.users:add"),
-                changes.worded(userText("auditAction.addedOrganisation", u"{actor} added {name} to the organisation {related}"_s)), 16_KiB,
-                handler(this, &MembersRoutes::add), WithoutDatabase::Fails, "org_user"});
+                changes.worded(userText("auditAction.addedToOrganisation", u"{actor} added {name} to the organisation {related}"_s)),
+                16_KiB, handler(this, &MembersRoutes::add), WithoutDatabase::Fails, "org_user"});
     route(Method::Patch, "/api/org/users/:userId", "org.users:write", &MembersRoutes::setRole, changes);
     route(Method::Delete, "/api/org/users/:userId", "org.users:remove", &MembersRoutes::removeFromOwn, removes);
 
@@ -47,8 +47,8 @@ void MembersRoutes::declare(Router &router)
     route(Method::Get, "/api/orgs/:orgId/users/search", "org.users:read", &MembersRoutes::search);
     // Others add people by the path above, where quotas count.
     router.add({Method::Post, "/api/orgs/:orgId/users", Access::serverAdmin(),
-                changes.worded(userText("auditAction.addedOrganisation", u"{actor} added {name} to the organisation {related}"_s)), 16_KiB,
-                handler(this, &MembersRoutes::add)});
+                changes.worded(userText("auditAction.addedToOrganisation", u"{actor} added {name} to the organisation {related}"_s)),
+                16_KiB, handler(this, &MembersRoutes::add)});
     route(Method::Patch, "/api/orgs/:orgId/users/:userId", "org.users:write", &MembersRoutes::setRole, changes);
     route(Method::Delete, "/api/orgs/:orgId/users/:userId", "org.users:remove", &MembersRoutes::removeFromAny, removes);
 }

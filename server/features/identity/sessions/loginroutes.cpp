@@ -55,8 +55,8 @@ void LoginRoutes::declare(Router &router)
 {
     const Effect signsIn = Effect::writes({.kind = "session", .recording = AuditedObject::Recording::SignIn})
                                .evenIfReadOnly()
-                               .worded(userText("auditAction.signed", u"{actor} signed in"_s))
-                               .wordedAttempt(userText("auditAction.triedSign", u"{actor} tried to sign in"_s));
+                               .worded(userText("auditAction.signedIn", u"{actor} signed in"_s))
+                               .wordedAttempt(userText("auditAction.triedSignIn", u"{actor} tried to sign in"_s));
     const Effect signsOut = Effect::writes({.kind = "session", .recording = AuditedObject::Recording::SignOut}).evenIfReadOnly();
     for (const auto &[path, keeper] : {std::pair("/login", Keeper::Cookie), std::pair("/api/login/console", Keeper::Program)}) {
         router.add({Method::Post, path, Access::everyone(), signsIn, 16_KiB,
@@ -66,12 +66,11 @@ void LoginRoutes::declare(Router &router)
                 signsOut.worded(userText("auditAction.signedOut", u"{actor} signed out"_s)), 1_KiB,
                 handler(this, &LoginRoutes::endSession)},
                OnCopy::OwnSession);
-    router.add(
-        {Method::Post, "/api/login/code", Access::user(),
-         Effect::writes({"session"}).worded(userText("auditAction.createdTimeSignCode", u"{actor} created a one-time sign-in code"_s)),
-         1_KiB, [this](const Request &, const Principal &caller) -> Reply {
-             return m_codes.create(caller.userId, caller.sessionId).map(answerWithCode);
-         }});
+    router.add({Method::Post, "/api/login/code", Access::user(),
+                Effect::writes({"session"}).worded(userText("auditAction.createdSignInCode", u"{actor} created a one-time sign-in code"_s)),
+                1_KiB, [this](const Request &, const Principal &caller) -> Reply {
+                    return m_codes.create(caller.userId, caller.sessionId).map(answerWithCode);
+                }});
     router.add({Method::Get, "/logout", Access::everyone(), signsOut.worded(userText("auditAction.signedOut", u"{actor} signed out"_s)),
                 1_KiB, handler(this, &LoginRoutes::signOut)},
                OnCopy::OwnSession);

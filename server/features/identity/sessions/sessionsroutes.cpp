@@ -49,7 +49,7 @@ void SessionsRoutes::declare(Router &router)
     const Effect rotates = Effect::writesUnrecorded().evenIfReadOnly();
     router.add({Method::Get, "/api/user/auth-tokens", person, 1_KiB, handler(this, &SessionsRoutes::listOwn)});
     router.add({Method::Post, "/api/user/revoke-auth-token", person,
-                Effect::writes({"session"}).worded(userText("auditAction.revokedSessions", u"{actor} revoked one of their sessions"_s)),
+                Effect::writes({"session"}).worded(userText("auditAction.revokedOwnSession", u"{actor} revoked one of their sessions"_s)),
                 4_KiB, handler(this, &SessionsRoutes::revokeOwn)});
     router.add({Method::Post, "/api/user/auth-tokens/rotate", person, rotates, 4_KiB, handler(this, &SessionsRoutes::rotate)});
     router.add({Method::Get, "/api/user/auth-tokens/rotate", person, rotates, 1_KiB, handler(this, &SessionsRoutes::rotateAndReturn)});

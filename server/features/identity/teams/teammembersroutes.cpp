@@ -15,7 +15,7 @@ void TeamMembersRoutes::declare(Router &router)
     const Effect changes = Effect::command("team", "id");
     router.add({Method::Get, members, Access::to("teams:read"), 1_KiB, handler(this, &TeamMembersRoutes::list)});
     router.add({Method::Post, members, write,
-                changes.worded(userText("auditAction.addedTeam", u"{actor} added {related} to the team {name}"_s)), 16_KiB,
+                changes.worded(userText("auditAction.addedToTeam", u"{actor} added {related} to the team {name}"_s)), 16_KiB,
                 handler(this, &TeamMembersRoutes::add)});
     router.add({Method::Put, members, write,
                 changes.worded(userText("auditAction.replacedMembersTeam", u"{actor} replaced the members of the team {name}"_s)), 256_KiB,
@@ -24,7 +24,7 @@ void TeamMembersRoutes::declare(Router &router)
                 changes.worded(userText("auditAction.changedRoleTeam", u"{actor} changed the role of {related} in the team {name}"_s)),
                 16_KiB, handler(this, &TeamMembersRoutes::setPermission)});
     router.add({Method::Delete, members + "/:userId", write,
-                changes.worded(userText("auditAction.removedTeam", u"{actor} removed {related} from the team {name}"_s)), 1_KiB,
+                changes.worded(userText("auditAction.removedFromTeam", u"{actor} removed {related} from the team {name}"_s)), 1_KiB,
                 handler(this, &TeamMembersRoutes::remove)});
 }
 

@@ -74,7 +74,7 @@ std::optional<AuditWording> wordingWithoutRoute(const AuditEvent &event, bool is
         {u"restore"_s, userText("auditAction.restoredBackup", u"{actor} restored a backup"_s)},
         {u"import-alerts"_s, userText("auditAction.importedAlertRulesRouting", u"{actor} imported alert rules or their routing"_s)},
         {u"import-database"_s, userText("auditAction.importedGrafanaDatabase", u"{actor} imported a Grafana database"_s)},
-        {u"admin sign-in-code"_s, userText("auditAction.createdTimeSignCode", u"{actor} created a one-time sign-in code"_s)},
+        {u"admin sign-in-code"_s, userText("auditAction.createdSignInCode", u"{actor} created a one-time sign-in code"_s)},
         {u"admin reset-password"_s, userText("auditAction.setNewPassword", u"{actor} set a new password for {name}"_s)}};
     if (!isDone && action == "sign in"_L1)
         return AuditWording{.text = userText("auditAction.triedSignInWith", u"{actor} tried to sign in with {new}"_s), .newValue = method};
@@ -112,7 +112,7 @@ AuditWording generalWording(const AuditEvent &event, const AuditedObject *object
 {
     const auto isRestored = [&](const AffectedObject &each) { return each.object == event.object && each.change == "restored"_L1; };
     if (std::ranges::any_of(event.affected, isRestored))
-        return {userText("auditAction.restoredTrash", u"{actor} restored {object} from the trash"_s)};
+        return {userText("auditAction.restoredFromTrash", u"{actor} restored {object} from the trash"_s)};
     if (object && event.action.startsWith("DELETE"_L1)) // without its route, it may have deleted only a part
         return {userText("auditAction.deleted", u"{actor} deleted {object}"_s)};
     if (createsObject(event, object))
