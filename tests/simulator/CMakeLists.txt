@@ -29,6 +29,7 @@ mdash_simulate(takes_a_resolution_from_a_later_clock --seed 1479)
 mdash_simulate(keeps_the_time_of_a_replayed_resolution --seed 1018)
 mdash_simulate(waits_for_callers_after_a_long_absence --seed 931)
 mdash_simulate(learns_of_a_clock_jump_from_a_peer --seed 124)
+mdash_simulate(ignores_the_own_clock_of_a_peer --seed 867)
 mdash_simulate(waits_for_a_node_whose_work_begins_to_fail --seed 271)
 mdash_simulate(corrects_an_outdated_alert_after_a_partition --seed 318)
 # Each begins at a seed that needs the fix. The further seeds are for when a change shifts what happens.

@@ -79,6 +79,7 @@ void OutageCoordinator::observe(const StatusBoard::Callers &callers)
         self.databaseSeenAt = epochMillisOf(std::max(header->copiedAt(), readTimeMark(m_context.files.databaseSeen).value_or(TimePoint())));
     }
     m_state.isLeadFromPeer &= status.access != DatabaseAccess::Serving;
+    m_state.isLeadMeasured = status.lead.has_value();
     if (status.lead && !m_state.isLeadFromPeer)
         m_state.lead = *status.lead;
 

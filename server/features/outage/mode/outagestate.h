@@ -29,6 +29,7 @@ struct OutageState
         self.notifiesNormally =
             database.isWorking() && !context.control.work->isFailing() && settings.hasAlerting && state == NodeState::Ready;
         self.isFinishing = (database.isFailing() || context.control.work->isFailing()) && !self.clusterId.isEmpty();
+        self.databaseTime = database.isServingSteadily() && isLeadMeasured ? epochMillisOf(now()) : 0;
         if (database.isServingSteadily())
             self.databaseSeenAt = epochMillisOf(now());
         if (database.isWorkingSteadily())
@@ -38,7 +39,7 @@ struct OutageState
     /// Without this, what the node sends from its copy would seem older than what @p peer has sent since the database's clock jumped.
     void followClockOf(const PeerStatus &peer)
     {
-        const Millis jump = fromEpochMillis(peer.databaseSeenAt) - now();
+        const Millis jump = fromEpochMillis(peer.databaseTime) - now();
         if (!database.isLost() || !peer.hasDatabase || jump < timers::smallestClockJump)
             return;
         lead = lead.load() + jump;
@@ -52,6 +53,7 @@ struct OutageState
     PeerStatus self{.id = context.host.nodeId, .name = context.settings.nodeName, .url = context.host.url};
     std::shared_ptr<const CopyHeader> header; // as of this round
     bool hasJoined = false;
+    bool isLeadMeasured = false; // a slow database does not allow that
     bool isLeadFromPeer = false; // until this node has the database again
     TimePoint changedClusterAt{}; // its earlier deliveries were for another cluster
     std::atomic<Millis> lead{context.clock.now().time_since_epoch() - context.boot.now()};

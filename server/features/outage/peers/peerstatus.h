@@ -35,6 +35,7 @@ struct PeerStatus
     bool lacksEvaluation = false; // by its settings, or because it drains
     qint64 alertedAt = 0; // when a node last could use the database for alerting
     std::optional<std::vector<SourceReach>> sources{}; // while it evaluates on its copy; those that some node has failed to reach
+    qint64 databaseTime = 0; // 0 unless it has the database, and has measured that clock
     bool isOverdue = false; // not sent: it did not respond to the last poll, so this is an earlier response
 };
 template<>
@@ -57,6 +58,7 @@ inline constexpr auto members<PeerStatus> = MemberList{sparse("clusterId", &Peer
                                                        sparse("isBlocked", &PeerStatus::isBlocked),
                                                        sparse("lacksEvaluation", &PeerStatus::lacksEvaluation),
                                                        sparse("alertedAt", &PeerStatus::alertedAt),
-                                                       sparse("sources", &PeerStatus::sources)};
+                                                       sparse("sources", &PeerStatus::sources),
+                                                       sparse("databaseTime", &PeerStatus::databaseTime)};
 
 } // namespace mdash
