@@ -141,3 +141,28 @@ def test_an_authorised_survivor_serves_known_users_until_the_database_is_back(ma
     assert outage.cluster.sql("SELECT actor FROM audit_event WHERE operation = 'admin authorise-outage-reads'") == [["on-call"]]
     assert "outage-reads-authorised" in events_of(survivor)
     assert not list((survivor.folder / "data").rglob("reads-authorised")) and not outage_of(survivor)
+
+
+@pytest.mark.only_on("postgres")
+def test_a_late_journal_of_the_other_side_of_a_partition_repeats_no_resolution(make_outage):
+    outage = make_outage(2, rules=["load"])
+    outage.begin_outage()
+    first = outage.sender()
+    [second] = set(outage.nodes) - {first}
+    second.freeze()
+    for inlet in outage.inlets.values():
+        inlet.down()
+    outage.source.set(load=9)
+    outage.statuses("load", 1)
+    second.thaw()
+    outage.statuses("load", 2)
+    second.stop()
+    outage.end_outage()
+    outage.source.set(load=0)
+    outage.statuses("load", 3)
+    for inlet in outage.inlets.values():
+        inlet.restore()
+    second.start()
+    wait_until(lambda: outage.cluster.sql("SELECT 1 FROM alert_attempt GROUP BY nkey HAVING COUNT(*) > 1"), 60, "the late journal", 0.3)
+    outage.settle(first)
+    assert outage.statuses("load") == ["firing", "firing", "resolved"]

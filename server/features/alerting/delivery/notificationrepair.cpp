@@ -36,6 +36,7 @@ private:
         qint64 seq = 0, fence = 0;
         QString owner;
         TimePoint deliveredAt{};
+        QByteArray notifiedSet;
     };
 
     Result<qint64> number(const QString &sql, const SqlValues &values);
@@ -43,7 +44,7 @@ private:
     Result<NotificationLogEntry> readLog();
     Result<std::optional<Stored>> readStored();
     Result<void> scheduleFlush(Millis delay);
-    Result<JournalPosition> findPosition();
+    Result<JournalPosition> findPosition(const std::optional<Stored> &stored);
     Result<qint64> freeSeq(JournalPosition position, const NotificationLogEntry &log);
     Result<void> writeNotification(qint64 seq, const NotifiedSet &notifiedSet, bool mayRetry);
     Result<void> writeAsLatest(const NotificationLogEntry &log, qint64 seq, bool mayRetry);
@@ -109,9 +110,10 @@ Result<std::optional<NotificationRepair::Stored>> NotificationRepair::readStored
 {
     return m_database.selectOne(
         u"SELECT state, seq, fence, owner, COALESCE((SELECT MAX(a.ended_at) FROM alert_attempt a WHERE a.nkey = alert_outbox.nkey"
-        " AND a.outcome = 'delivered'), 0) FROM alert_outbox WHERE nkey = ?"_s,
+        " AND a.outcome = 'delivered'), 0), tells FROM alert_outbox WHERE nkey = ?"_s,
         {m_key}, [](const Row &row) {
-            return Stored{notificationStateOf(row.text(0)), row.integer(1), row.integer(2), row.text(3), fromEpochMillis(row.integer(4))};
+            return Stored{notificationStateOf(row.text(0)), row.integer(1), row.integer(2), row.text(3),
+                          fromEpochMillis(row.integer(4)),  row.bytes(5)};
         });
 }
 
@@ -126,11 +128,13 @@ Result<void> NotificationRepair::scheduleFlush(Millis delay)
 /// The rule for ordering: the attempt is the latest if every other notification that may have arrived had ended before it began. Otherwise
 /// it is history only if a later one was delivered whose sender knew of all its alerts, and has therefore resolved those that ended.
 /// Sequence numbers cannot decide that, because both sides of a partition or a failover use the same ones.
-Result<JournalPosition> NotificationRepair::findPosition()
+Result<JournalPosition> NotificationRepair::findPosition(const std::optional<Stored> &stored)
 {
     constexpr Millis clockError{250};
     bool isOverlapped = false, isFollowed = false, hasPredecessor = false;
-    bool isKnown = m_cause == RepairCause::OutageOnCopy;
+    const bool isSentByOtherSide =
+        stored && stored->state == NotificationState::Sent && stored->notifiedSet == m_record.notifiedSet.bytes();
+    bool isKnown = m_cause == RepairCause::OutageOnCopy || isSentByOtherSide;
     NotifiedSet unknown = m_record.notifiedSet;
     const auto compare = [&](const Row &row) {
         if (hasPredecessor)
@@ -270,7 +274,7 @@ Result<void> NotificationRepair::writeRules()
 
 Result<void> NotificationRepair::place(const NotificationLogEntry &log, const std::optional<Stored> &stored)
 {
-    const JournalPosition position = TRY(findPosition());
+    const JournalPosition position = TRY(findPosition(stored));
     const qint64 seq = TRY(stored ? stored->seq : freeSeq(position, log));
     const bool isLoss = m_cause == RepairCause::LostCommits;
     const bool isStale = isLoss && position == JournalPosition::Latest && m_now - m_report.endedAt > recordStaleAfter;
