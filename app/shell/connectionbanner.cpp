@@ -102,7 +102,7 @@ void ConnectionBanner::follow()
     if (m_statusFeed.balancer().isFailing() && m_wasOnline && (!isOnline || state.problem.isEmpty()))
         showBalancerFault();
     else if (const auto outage = m_statusFeed.outage(); isOnline && outage)
-        m_banner->showMessage(State::Warning, tr("Outage mode."), outageModeMessage(*outage));
+        m_banner->showMessage(State::Warning, outage->alertingOnly ? tr("Outage mode.") : QString(), outageModeMessage(*outage));
     else if (isOnline && !state.problem.isEmpty())
         m_banner->showMessage(State::Warning, {}, state.problem);
     else if (const QString shadowMode = shadowModeMessage(m_statusFeed.cluster()); isOnline && !shadowMode.isEmpty())
