@@ -43,3 +43,4 @@ def test_a_failing_source_a_pause_and_edits_are_named(node, tmp_path):
         for uid, reason in REASONS.items():
             waits = scenario.call("GET", "/api/alerting/notifications/" + sent(uid)["nkey"])["waits"]
             assert {each["reason"] for each in waits[:len({"pending", reason})]} == {"pending", reason}, (uid, waits)
+            assert uid != "shortened" or "edited" not in [each["reason"] for each in waits], waits

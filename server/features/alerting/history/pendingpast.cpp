@@ -33,12 +33,13 @@ public:
 private:
     static constexpr qint64 maxTransitions = 50'000;
 
-    /// A period that an edit has shortened lasts at least until that edit.
+    /// A period that an edit has shortened lasts until the nodes have read that edit, which can be one evaluation later.
     [[nodiscard]] TimePoint endOfPeriod(TimePoint since) const
     {
         TimePoint end = since + m_rule.pendingFor;
         for (std::size_t older = 1; older < m_versions.size(); ++older)
-            end = std::max(end, std::min(since + m_versions[older].rule.pendingFor, m_versions[older - 1].rule.updatedAt));
+            end =
+                std::max(end, std::min(since + m_versions[older].rule.pendingFor, m_versions[older - 1].rule.updatedAt + m_rule.interval));
         return end;
     }
 
