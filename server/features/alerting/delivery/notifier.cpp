@@ -170,7 +170,11 @@ Result<void> Notifier::findNotifications()
         m_pollBy = std::min(m_pollBy, m_notificationsStaleAt);
         return {};
     }
-    m_notifications = TRY(m_outbox.findDue(m_isClockSteady && before - *m_healthySince >= minHealthyTime, sendableIn(m_mode)));
+    // Nobody renews a claim on a copy, so one whose body has not left is as good as queued.
+    const bool isSettled = m_isClockSteady && before - *m_healthySince >= minHealthyTime;
+    m_notifications = TRY(m_outbox.findDue(isSettled || m_mode != NotifyMode::Normal, sendableIn(m_mode)));
+    if (!isSettled)
+        std::erase_if(m_notifications, [](const PendingNotification &each) { return each.state == NotificationState::Sending; });
     if (!m_hasRecovered) {
         const auto abandoned = TRY(m_outbox.findOfPreviousIncarnations(sendableIn(m_mode)));
         m_notifications.insert(m_notifications.begin(), abandoned.begin(), abandoned.end());
