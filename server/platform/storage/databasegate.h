@@ -56,6 +56,7 @@ public:
     WriteMonitor writes;
     LockedTables lockedTables;
     std::atomic<bool> hasLaggingSequence{false}; // set by SqlFailure::SequenceBehind
+    std::atomic<bool> hasRefusedConnection{false}; // although the probe's own connection worked
     std::atomic<quint64> tableProblems{0}; // slow writes, and failures that may concern a whole table
     /// The database is empty, half restored or another cluster's. Statements fail with SqlFailure::Emptied.
     std::atomic<bool> isForeign{false};

@@ -208,6 +208,8 @@ Result<void> Database::Private::ensureOpen()
     openFailure = isReadOnly ? SqlFailure::ReadOnly : SqlFailure::ConnectionLost;
     if (!opened) {
         backoff.failed();
+        if (gate)
+            gate->hasRefusedConnection = true;
         if (loggedProblem != opened.error().sentence) {
             loggedProblem = opened.error().sentence;
             qCWarning(lcStorage).noquote() << loggedProblem;

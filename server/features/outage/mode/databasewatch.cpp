@@ -72,6 +72,23 @@ void DatabaseWatch::warn()
         m_context.host.sendHeartbeat();
 }
 
+/// Requests fail on the threads that have no connection, even while alerting has all of its own.
+void DatabaseWatch::warnOfRefusals()
+{
+    DatabaseGate &gate = *m_context.host.gate;
+    if (gate.hasRefusedConnection.exchange(false))
+        m_refusesUntil = now() + timers::maxCopyLag;
+    if (!gate.isOpen())
+        m_refusesUntil = {};
+    m_context.warnings.set(
+        {.kind = u"database-refuses-connections"_s,
+         .level = FindingLevel::Red,
+         .text = userText("outage.connectionsRefused", u"The database refuses new connections, so some requests fail."_s),
+         .advice = userText("outage.connectionsRefusedAdvice",
+                            u"Check the connection limits and the password of the database user. The node's log has the reason."_s)},
+        now() < m_refusesUntil);
+}
+
 void DatabaseWatch::update(const DatabaseStatus &status, const Hints &hints)
 {
     m_access = status.access;
@@ -100,6 +117,7 @@ void DatabaseWatch::update(const DatabaseStatus &status, const Hints &hints)
     // A database that fails again before the notifications have caught up would otherwise delay them without end.
     if (workingFor() >= (m_context.control.work->isCatchingUp ? timers::maxPeerWait : timers::stableDatabase))
         m_failingSince.reset();
+    warnOfRefusals();
     warn();
 }
 

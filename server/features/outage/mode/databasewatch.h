@@ -58,6 +58,7 @@ private:
     void countWorker(bool isConnected, Millis duration);
     [[nodiscard]] UserText findObstacle(const Hints &hints) const;
     void warn();
+    void warnOfRefusals();
 
     const OutageContext &m_context;
     DatabaseAccess m_access = DatabaseAccess::Starting;
@@ -70,6 +71,7 @@ private:
     bool m_lacksWorkers = false; // with a connection, so that requests fail
     std::optional<Millis> m_failingSince, m_blockedSince;
     Millis m_startedAt = now(), m_lostAt = longAgo, m_failedAt = longAgo, m_unreadableAt = longAgo; // when it was last so
+    Millis m_refusesUntil{0}; // the end of the warning about refused connections
     Millis m_probeAt{0}; // when the next probe is due, or the pending one began
     std::atomic<bool> m_isDiskFull{false}, m_reportsBlocked{false};
 };
