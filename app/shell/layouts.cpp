@@ -2,10 +2,10 @@
 
 #include "client/fileio.h"
 
+#include <QDockWidget>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QMainWindow>
-#include <QSplitter>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -32,8 +32,8 @@ QByteArray unpacked(const QJsonValue &text)
 
 } // namespace
 
-Layouts::Layouts(QMainWindow &window, QSplitter &splitter, PageRegistry &pageRegistry, PageTabs &tabs, const QString &folder)
-    : m_window(window), m_splitter(splitter), m_pageRegistry(pageRegistry), m_tabs(tabs), m_tables(pageRegistry),
+Layouts::Layouts(QMainWindow &window, QDockWidget &navigation, PageRegistry &pageRegistry, PageTabs &tabs, const QString &folder)
+    : m_window(window), m_navigation(navigation), m_pageRegistry(pageRegistry), m_tabs(tabs), m_tables(pageRegistry),
       m_file(folder + u"/layouts.json"_s), m_defaults(arrangement())
 {}
 
@@ -52,15 +52,17 @@ QJsonObject Layouts::arrangement() const
 {
     return {{u"version"_s, layoutVersion},
             {u"docks"_s, packed(m_window.saveState(layoutVersion))},
-            {u"navigation"_s, m_splitter.isVisible() ? m_splitter.sizes().value(0) : 0},
+            {u"navigation"_s, m_navigation.isVisible() ? m_navigation.width() : 0},
             {u"tables"_s, m_tables.state()}};
 }
 
 void Layouts::arrange(const QJsonObject &layout)
 {
     m_window.restoreState(unpacked(layout[u"docks"]), layoutVersion);
-    const int kept = layout[u"navigation"].toInt(), navigation = kept > 0 ? kept : m_splitter.widget(0)->sizeHint().width();
-    m_splitter.setSizes({navigation, std::max(1, m_splitter.width() - navigation - m_splitter.handleWidth())});
+    m_window.setCorner(Qt::BottomLeftCorner, Qt::LeftDockWidgetArea); // layouts of 0.3.0 have another
+    m_navigation.show();
+    const int kept = layout[u"navigation"].toInt();
+    m_window.resizeDocks({&m_navigation}, {kept > 0 ? kept : m_navigation.widget()->sizeHint().width()}, Qt::Horizontal);
     m_tables.restore(layout[u"tables"].toObject());
 }
 

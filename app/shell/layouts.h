@@ -5,7 +5,7 @@
 #include "shell/tablestatestore.h"
 #include "shell/windowmenus.h"
 
-class QSplitter;
+class QDockWidget;
 
 namespace mdash::console {
 
@@ -18,7 +18,7 @@ class Layouts final : public QObject
 
 public:
     /// The window's current layout becomes the default for a reset.
-    Layouts(QMainWindow &window, QSplitter &splitter, PageRegistry &pageRegistry, PageTabs &tabs, const QString &folder);
+    Layouts(QMainWindow &window, QDockWidget &navigation, PageRegistry &pageRegistry, PageTabs &tabs, const QString &folder);
 
     void connectTo(WindowMenus &menus);
     void restoreWindow(const QString &profileId);
@@ -38,7 +38,7 @@ private:
     void promptForLayout(const QString &prompt, const std::function<void(const QString &)> &run);
 
     QMainWindow &m_window;
-    QSplitter &m_splitter;
+    QDockWidget &m_navigation;
     PageRegistry &m_pageRegistry;
     PageTabs &m_tabs;
     TableStateStore m_tables;

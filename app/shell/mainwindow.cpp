@@ -29,7 +29,6 @@
 #include <QCloseEvent>
 #include <QDateTime>
 #include <QEvent>
-#include <QSplitter>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -50,12 +49,12 @@ MainWindow::MainWindow(const Profile &profile, ClusterClient &client, WriteGuard
         markReadOnly(*this, tr("This window is read-only because of its profile or the --readonly option."));
     if (profile.environment == Environment::Production)
         markProduction(*this);
-    QSplitter &centre = createCentre(guard, statusFeed);
+    QDockWidget &navigation = createCentre(guard, statusFeed);
     createToolBar(profile, guard, statusFeed);
     createDocks();
     setStatusBar(m_status);
     resizeWithinScreen(*this, {1280, 800});
-    m_layouts = std::make_unique<Layouts>(*this, centre, m_pageRegistry, *m_tabs, preferences.folder());
+    m_layouts = std::make_unique<Layouts>(*this, navigation, m_pageRegistry, *m_tabs, preferences.folder());
     m_layouts->connectTo(m_menus);
     connectWindowCommands(guard);
     connectNavigationCommands();
@@ -64,7 +63,7 @@ MainWindow::MainWindow(const Profile &profile, ClusterClient &client, WriteGuard
     followConnection();
 }
 
-QSplitter &MainWindow::createCentre(WriteGuard &guard, ClusterStatusFeed &statusFeed)
+QDockWidget &MainWindow::createCentre(WriteGuard &guard, ClusterStatusFeed &statusFeed)
 {
     auto *right = new QWidget(this);
     auto *column = new QVBoxLayout(right);
@@ -80,14 +79,17 @@ QSplitter &MainWindow::createCentre(WriteGuard &guard, ClusterStatusFeed &status
     column->addWidget(m_organisation->banner());
     column->addWidget(new WriteBar(guard, m_jobs, m_profile.name, this));
     column->addWidget(m_connect);
-    auto *splitter = new QSplitter(this);
-    splitter->addWidget(m_navigation);
-    splitter->addWidget(right);
-    splitter->setStretchFactor(1, 1);
-    splitter->setChildrenCollapsible(false);
-    splitter->setHandleWidth(1);
-    setCentralWidget(splitter);
-    return *splitter;
+    setCentralWidget(right);
+    auto *dock = new QDockWidget(m_navigation->accessibleName(), this); // so that the docks at the bottom do not cover it
+    dock->setObjectName(u"navigation"_s);
+    dock->setFeatures(QDockWidget::NoDockWidgetFeatures);
+    dock->setTitleBarWidget(new QWidget(dock));
+    new QVBoxLayout(dock->titleBarWidget());
+    dock->titleBarWidget()->layout()->setContentsMargins({});
+    dock->setWidget(m_navigation);
+    addDockWidget(Qt::LeftDockWidgetArea, dock);
+    setCorner(Qt::BottomLeftCorner, Qt::LeftDockWidgetArea);
+    return *dock;
 }
 
 void MainWindow::createToolBar(const Profile &profile, WriteGuard &guard, ClusterStatusFeed &statusFeed)
@@ -135,6 +137,7 @@ void MainWindow::connectWindowCommands(WriteGuard &guard)
 {
     m_menus.on(u"clusters"_s, [this] { Q_EMIT clustersRequested(); });
     m_menus.on(u"open-writing"_s, [&guard] { guard.fetch(); });
+    reserveShortcut(m_menus.action(u"open-writing"_s), *this);
     m_menus.on(u"close-writing"_s, [&guard] { guard.close(); });
     for (const QString &id : {u"open-writing"_s, u"close-writing"_s})
         m_menus.action(id).setVisible(guard.policy() == WriteGuard::Policy::RequiresReason);

@@ -63,7 +63,8 @@ protected:
     void changeEvent(QEvent *event) override;
 
 private:
-    QSplitter &createCentre(WriteGuard &guard, ClusterStatusFeed &statusFeed);
+    /// Returns the dock of the navigation.
+    QDockWidget &createCentre(WriteGuard &guard, ClusterStatusFeed &statusFeed);
     void createToolBar(const Profile &profile, WriteGuard &guard, ClusterStatusFeed &statusFeed);
     void createDocks();
     void connectWindowCommands(WriteGuard &guard);

@@ -7,7 +7,6 @@
 #include <QHeaderView>
 #include <QKeyEvent>
 #include <QScopedValueRollback>
-#include <QStatusBar>
 
 namespace mdash::console {
 
@@ -30,19 +29,11 @@ public:
     [[nodiscard]] QSize sizeHint(const QStyleOptionViewItem &option, const QModelIndex &index) const override
     {
         const QSize defaultValue = RowDelegate::sizeHint(option, index);
-        const int fitting = heightWithoutDocks() / std::max(1, m_view.topLevelItemCount());
+        const int fitting = m_view.viewport()->height() / std::max(1, m_view.topLevelItemCount());
         return {defaultValue.width(), std::min(defaultValue.height(), std::max(fitting, option.fontMetrics.height() + 6))};
     }
 
 private:
-    /// A dock at the bottom covers the last rows, but does not move the others.
-    [[nodiscard]] int heightWithoutDocks() const
-    {
-        const QWidget *window = m_view.window();
-        const auto *status = window->findChild<QStatusBar *>(QString(), Qt::FindDirectChildrenOnly);
-        return status ? window->height() - status->height() - m_view.viewport()->mapTo(window, QPoint()).y() : m_view.viewport()->height();
-    }
-
     const QTreeWidget &m_view;
 };
 

@@ -2,6 +2,7 @@
 
 #include "models/texts.h"
 #include "shell/discardprompt.h"
+#include "shell/taborder.h"
 #include "widgets/filterbar.h"
 #include "widgets/icons.h"
 #include "widgets/rowsview.h"
@@ -201,8 +202,11 @@ void PageTabs::focusPage()
     if (!m_shown || isHidden())
         return;
     QWidget *wanted = m_shown->focusWidget();
-    if (!wanted || wanted == m_shown || !wanted->isVisibleTo(m_shown) || !wanted->isEnabled())
-        wanted = firstUsableIn<RowsView>(*m_shown);
+    if (!wanted || wanted == m_shown || !wanted->isVisibleTo(m_shown) || !wanted->isEnabled()) {
+        const QWidgetList stops = tabStopsIn(*m_shown); // empty until the window is shown
+        const auto list = std::ranges::find_if(stops, [](QWidget *each) { return qobject_cast<RowsView *>(each) != nullptr; });
+        wanted = list == stops.end() ? firstUsableIn<RowsView>(*m_shown) : *list;
+    }
     (wanted ? wanted : m_shown)->setFocus();
 }
 

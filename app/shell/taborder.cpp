@@ -1,6 +1,10 @@
 #include "shell/taborder.h"
 
+#include <QAction>
+#include <QApplication>
+#include <QKeyEvent>
 #include <QLayout>
+#include <QScrollArea>
 #include <QWidget>
 
 #include <algorithm>
@@ -18,6 +22,31 @@ QWidgetList widgetsInLayout(const QLayout *layout)
     return widgets;
 }
 
+void scrollIntoView(QWidget &control)
+{
+    for (QWidget *above = control.parentWidget(); above; above = above->parentWidget()) {
+        if (auto *area = qobject_cast<QScrollArea *>(above))
+            area->ensureWidgetVisible(&control, 0, 0);
+    }
+}
+
+class ReservedShortcut final : public QObject
+{
+public:
+    explicit ReservedShortcut(QAction &action) : QObject(&action), m_action(action) {}
+
+    bool eventFilter(QObject *, QEvent *event) override
+    {
+        return event->type() == QEvent::ShortcutOverride && m_action.isVisible() &&
+               m_action.shortcuts().contains(QKeySequence(static_cast<QKeyEvent *>(event)->keyCombination()));
+    }
+
+private:
+    const QAction &m_action;
+};
+
+} // namespace
+
 QWidgetList tabStopsIn(QWidget &part)
 {
     QWidgetList stops;
@@ -33,7 +62,14 @@ QWidgetList tabStopsIn(QWidget &part)
     return stops;
 }
 
-} // namespace
+void reserveShortcut(QAction &action, QWidget &window)
+{
+    auto *filter = new ReservedShortcut(action);
+    QObject::connect(qApp, &QApplication::focusChanged, filter, [filter, &window](QWidget *, QWidget *now) {
+        if (now && now->window() == &window && now->testAttribute(Qt::WA_InputMethodEnabled))
+            now->installEventFilter(filter);
+    });
+}
 
 bool moveFocusByLayout(QWidget &window, bool isNext)
 {
@@ -43,7 +79,9 @@ bool moveFocusByLayout(QWidget &window, bool isNext)
     if (position < 0)
         return false;
     window.setAttribute(Qt::WA_KeyboardFocusChange);
-    stops[(position + stops.size() + (isNext ? 1 : -1)) % stops.size()]->setFocus(isNext ? Qt::TabFocusReason : Qt::BacktabFocusReason);
+    QWidget &next = *stops[(position + stops.size() + (isNext ? 1 : -1)) % stops.size()];
+    scrollIntoView(next);
+    next.setFocus(isNext ? Qt::TabFocusReason : Qt::BacktabFocusReason);
     return true;
 }
 

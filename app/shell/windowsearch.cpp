@@ -7,6 +7,7 @@
 #include <QAction>
 #include <QDockWidget>
 #include <QMenu>
+#include <QPushButton>
 #include <QTimer>
 
 #include <span>
@@ -31,6 +32,20 @@ void listActions(const QList<QAction *> &actions, const QString &above, std::vec
         entries.push_back({title, action->shortcut().toString(QKeySequence::NativeText), action->icon(), [guarded = QPointer(action)] {
                                if (QAction *still = guarded; still && still->isEnabled())
                                    still->trigger();
+                           }});
+    }
+}
+
+/// The buttons of banners and forms can be many presses of Tab away.
+void listButtons(const QWidget &page, std::vector<PaletteEntry> &entries)
+{
+    for (QPushButton *button : page.findChildren<QPushButton *>()) {
+        const QString title = bareTitle(button->text());
+        if (!button->isVisible() || !button->isEnabled() || title.isEmpty() || std::ranges::count(entries, title, &PaletteEntry::title) > 0)
+            continue;
+        entries.push_back({title, {}, button->icon(), [guarded = QPointer(button), text = button->text()] {
+                               if (QPushButton *still = guarded; still && still->isVisible() && still->text() == text)
+                                   still->click();
                            }});
     }
 }
@@ -158,6 +173,7 @@ std::vector<PaletteEntry> WindowSearch::actions() const
                 inMenus += menu->actions();
         }
         listActions(distinct, {}, entries);
+        listButtons(*page, entries);
     }
     const QWidget &window = *m_tabs.window();
     for (const QDockWidget *dock : window.findChildren<QDockWidget *>(Qt::FindDirectChildrenOnly))

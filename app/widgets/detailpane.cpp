@@ -5,6 +5,7 @@
 
 #include <QEvent>
 #include <QScrollArea>
+#include <QScrollBar>
 #include <QSplitter>
 
 using namespace Qt::Literals::StringLiterals;
@@ -84,6 +85,8 @@ DetailPane::DetailPane(QString emptyText, QWidget *parent)
 
 void DetailPane::setDetail(const QString &title, const std::vector<Fact> &facts)
 {
+    if (title != m_title->text())
+        m_area->verticalScrollBar()->setValue(0);
     m_title->setText(title);
     m_facts->setFacts(facts);
     m_area->show();

@@ -50,6 +50,10 @@ void StylePainter::focusFrame()
     m_painter.setBrush(Qt::NoBrush);
     m_painter.setPen(QPen(token("focus"), 2));
     m_painter.drawRoundedRect(QRectF(m_option.rect).adjusted(1, 1, -1, -1), 3.5, 3.5);
+    if (emphasisOf(m_widget) != Emphasis::Primary)
+        return;
+    m_painter.setPen(QPen(token("accentOn"), 2)); // the ring alone hardly differs from the fill
+    m_painter.drawRoundedRect(QRectF(m_option.rect).adjusted(3, 3, -3, -3), 2, 2);
 }
 
 QColor StylePainter::buttonTextColour() const

@@ -50,6 +50,7 @@ def own_node():
     "tst_safeguards aReadOnlyWindowDisablesWriteActions_andFetchesBadges",
     "tst_navigation aPageUrlOpensNeitherProductionNorAHost",
     "tst_keyboard everyControlIsReachableByKeyboard",
+    "tst_keyboard reservedShortcutWorksInATextField_andTabScrollsToTheNextControl",
     "tst_safeguards deletingInProductionRequiresTypingTheName",
     "tst_errors errorDetailsShowNodeAndTime_andTheSupportBundleHasNoSecret",
     "tst_navigation aBadgeLinksToTheCountedItems_andAllClustersAreListed",

@@ -2,10 +2,14 @@
 #include "keyboardreach.h"
 #include "shell/clusterswindow.h"
 #include "shell/connectpanel.h"
+#include "shell/taborder.h"
 #include "shell/uilanguage.h"
 #include "shellkit.h"
 
 #include <QDockWidget>
+#include <QLineEdit>
+#include <QScrollArea>
+#include <QSignalSpy>
 #include <QTabWidget>
 #include <QTreeWidget>
 
@@ -44,6 +48,25 @@ class tst_Keyboard : public QObject
 
 private Q_SLOTS:
     void initTestCase() { prepareApplication(); }
+
+    void reservedShortcutWorksInATextField_andTabScrollsToTheNextControl()
+    {
+        QScrollArea window;
+        auto *form = new QWidget;
+        auto *first = new QLineEdit(form), *last = new QLineEdit(form);
+        form->resize(200, 2'000);
+        last->move(0, 1'900);
+        window.setWidget(form);
+        QAction *action = window.addAction(u"Select"_s, QKeySequence::SelectAll);
+        const QSignalSpy triggered(action, &QAction::triggered);
+        reserveShortcut(*action, window);
+        window.show();
+        QVERIFY(QTest::qWaitForWindowActive(&window));
+        first->setFocus();
+        QTest::keySequence(first, QKeySequence::SelectAll);
+        QCOMPARE(triggered.size(), 1);
+        QVERIFY(moveFocusByLayout(window, true) && last->hasFocus() && !last->visibleRegion().isEmpty());
+    }
 
     void everyControlIsReachableByKeyboard_data()
     {
