@@ -149,7 +149,9 @@ bool PostgresStatement::prepare(const QString &sql)
     if (!m_connection)
         return false;
     m_sql = numbered(sql);
-    if (!m_isPrepared)
+    // A stored plan may be from when the table was small, and then compares each row with each element of a long list.
+    constexpr qsizetype longList = 300;
+    if (!m_isPrepared || (sql.startsWith(u"SELECT") && sql.count(u'?') > longList))
         return true;
     std::string name = prefix + std::to_string(++counter);
     const bool isKnown = takeAll(PQsendPrepare(m_connection, name.c_str(), m_sql.constData(), 0, nullptr));
@@ -159,26 +161,26 @@ bool PostgresStatement::prepare(const QString &sql)
     return isKnown;
 }
 
+int PostgresStatement::sendQuery(const SqlValues &values)
+{
+    const Parameters parameters(values);
+    if (m_name.empty())
+        return PQsendQueryParams(m_connection, m_sql.constData(), parameters.count(), nullptr, parameters.values(), parameters.lengths(),
+                                 parameters.formats(), textFormat);
+    return PQsendQueryPrepared(m_connection, m_name.c_str(), parameters.count(), parameters.values(), parameters.lengths(),
+                               parameters.formats(), textFormat);
+}
+
 bool PostgresStatement::execute(const SqlValues &values)
 {
     m_error = {};
-    if (!m_connection)
-        return false;
-    const Parameters parameters(values);
-    if (!m_isPrepared)
-        return takeAll(PQsendQueryParams(m_connection, m_sql.constData(), parameters.count(), nullptr, parameters.values(),
-                                         parameters.lengths(), parameters.formats(), textFormat));
-    return takeAll(PQsendQueryPrepared(m_connection, m_name.c_str(), parameters.count(), parameters.values(), parameters.lengths(),
-                                       parameters.formats(), textFormat));
+    return m_connection && takeAll(sendQuery(values));
 }
 
 bool PostgresStatement::send(const SqlValues &values, Place place)
 {
     m_error = {};
-    const Parameters parameters(values);
-    const bool isSent = (!place.isFirst || PQenterPipelineMode(m_connection) == 1) &&
-                        PQsendQueryPrepared(m_connection, m_name.c_str(), parameters.count(), parameters.values(), parameters.lengths(),
-                                            parameters.formats(), textFormat) == 1 &&
+    const bool isSent = (!place.isFirst || PQenterPipelineMode(m_connection) == 1) && sendQuery(values) == 1 &&
                         (!place.isLast || PQpipelineSync(m_connection) == 1);
     return isSent || take(nullptr);
 }

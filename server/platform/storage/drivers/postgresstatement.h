@@ -46,6 +46,7 @@ private:
     };
     bool take(PGresult *result);
     bool takeAll(int sendStatus);
+    int sendQuery(const SqlValues &values);
     [[nodiscard]] PGresult *nextResult();
     [[nodiscard]] std::string_view view(int column) const;
 
