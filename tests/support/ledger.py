@@ -112,6 +112,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
 def main():
     port, path = int(sys.argv[1]), sys.argv[2]
     server = http.server.ThreadingHTTPServer(("127.0.0.1", port), Handler)
+    server.socket.listen(512)  # several nodes connect 32 times at once
     server.daemon_threads = True
     server.ledger = Ledger(path)
     server.serve_forever()

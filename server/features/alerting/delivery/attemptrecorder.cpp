@@ -215,16 +215,19 @@ Result<void> AttemptRecorder::storePauses(const DeliveryAttempts &attempts)
 
 Result<void> AttemptRecorder::storeSkipped(OutboxStore &outbox, const DeliveryAttempts &attempts)
 {
-    OutboxStore::Claims leftToOthers;
+    OutboxStore::Claims leftToOthers, returned;
     std::map<Millis, OutboxStore::Claims> paused;
     for (const DeliveryAttemptPtr &attempt : attempts) {
         if (attempt->skipped == DeliveryAttempt::Skipped::LeftToOthers)
             leftToOthers.push_back(&attempt->message);
+        else if (attempt->skipped == DeliveryAttempt::Skipped::Returned)
+            returned.push_back(&attempt->message);
         else if (attempt->skipped == DeliveryAttempt::Skipped::Paused)
             paused[std::min(attempt->outcome.pause, pauseCheckInterval)].push_back(&attempt->message);
     }
     for (const auto &[delay, claims] : paused)
         TRY(outbox.requeue(claims, delay, userText("notifications.paused", u"the receiver has asked for a pause (Retry-After)"_s)));
+    TRY(outbox.requeue(returned, 0ms, u""_s));
     return outbox.markShadowed(leftToOthers, userText("integrations.externalOnly", u"alerts go to external Alertmanagers only"_s));
 }
 

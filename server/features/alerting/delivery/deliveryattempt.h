@@ -33,6 +33,7 @@ struct DeliveryAttempt
 
     // Set before the network is used:
     std::string target; // in PausesStore; empty if the receiver cannot ask for a pause
+    bool isClaimedAhead = false, isDispatched = false; // see SendSlots::start()
     bool hasFixedTarget = false; // all notifications of the integration have that target
     Behaviour behaviour = Behaviour::Current; // read for e-mail only
     QFuture<Result<std::string>> image; // finished without a result if no image is wanted
@@ -44,7 +45,7 @@ struct DeliveryAttempt
     std::atomic<bool> isAborted{false}; // by this node, through no fault of the receiver
 
     // Set when it ends:
-    enum class Skipped { No, Paused, LeftToOthers };
+    enum class Skipped { No, Paused, LeftToOthers, Returned };
     Skipped skipped = Skipped::No;
     SendOutcome outcome;
 };

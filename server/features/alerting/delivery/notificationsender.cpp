@@ -19,6 +19,7 @@ namespace {
 
 constexpr Millis recorderPollInterval = 250ms;
 constexpr Millis imageTimeout = 3s, imagePollInterval = 20ms;
+constexpr Millis quickResponse = 250ms, maxWaitForTurn = 3s, batchingTime = 20ms;
 constexpr Millis gracePeriod = 5s; // for in-flight notifications when the node stops
 constexpr Millis maxArmingTime = 3s; // a receiver that waited longer for the body is not to blame for a broken connection
 
@@ -33,7 +34,12 @@ SendSlots::Outcome slotOutcomeOf(const DeliveryAttempt &attempt)
 {
     if (attempt.isAborted || attempt.skipped != DeliveryAttempt::Skipped::No)
         return SendSlots::Outcome::NotAttempted;
-    return attempt.outcome.report.result == DeliveryResult::Delivered ? SendSlots::Outcome::Delivered : SendSlots::Outcome::Failed;
+    const DeliveryReport &report = attempt.outcome.report;
+    if (report.result != DeliveryResult::Delivered)
+        return SendSlots::Outcome::Failed;
+    // Outage mode must be able to end its attempts at short notice.
+    const bool isQuick = report.armedAt && report.endedAt - *report.armedAt <= quickResponse && !attempt.message.isInOutage;
+    return isQuick ? SendSlots::Outcome::DeliveredQuickly : SendSlots::Outcome::Delivered;
 }
 
 } // namespace
@@ -89,6 +95,7 @@ DeliveryAttemptPtr NotificationSender::accept(const Order &order, CheckedIntegra
         std::make_shared<DeliveryAttempt>(message, integration ? *integration : Integration(), order.config->templates, m_deps.boot.now());
     {
         const std::lock_guard lock(m_mutex);
+        attempt->isClaimedAhead = m_slots.isBusy({message.orgId, message.integrationUid});
         m_slots.take({message.orgId, message.integrationUid}, attempt->isMail());
         m_sending.insert(message.idempotencyKey);
         m_deps.metrics.open.Set(m_slots.open());
@@ -136,6 +143,19 @@ bool NotificationSender::dispatch(const DeliveryAttemptPtr &attempt)
 {
     if (!attempt->image.isFinished() && m_deps.boot.now() - attempt->startedAt < imageTimeout)
         return false;
+    const SendSlots::Key key{attempt->message.orgId, attempt->message.integrationUid};
+    std::unique_lock lock(m_mutex);
+    if (attempt->isClaimedAhead && (*m_isStopping || !m_slots.isQuick(key) || m_deps.boot.now() - attempt->startedAt > maxWaitForTurn)) {
+        lock.unlock();
+        attempt->skipped = DeliveryAttempt::Skipped::Returned;
+        end(attempt, {});
+        return true;
+    }
+    if (!m_slots.start(key))
+        return false;
+    attempt->isDispatched = true;
+    ++m_dispatched;
+    lock.unlock();
     if (attempt->image.resultCount() > 0)
         attempt->outgoing.image = attempt->image.result().value_or(std::string());
     if (attempt->isMail())
@@ -143,6 +163,11 @@ bool NotificationSender::dispatch(const DeliveryAttemptPtr &attempt)
     else
         sendRequests(attempt);
     return true;
+}
+
+void NotificationSender::dispatchStarted()
+{
+    m_started.remove_if([this](const DeliveryAttemptPtr &attempt) { return dispatch(attempt); });
 }
 
 void NotificationSender::sendRequests(const DeliveryAttemptPtr &attempt)
@@ -251,6 +276,10 @@ void NotificationSender::end(const DeliveryAttemptPtr &attempt, SendOutcome outc
     explainAbort(*attempt);
     const SendSlots::Key key{attempt->message.orgId, attempt->message.integrationUid};
     const std::lock_guard lock(m_mutex);
+    if (attempt->isDispatched) {
+        m_slots.stop(key);
+        --m_dispatched;
+    }
     m_slots.release(key, attempt->isMail(), slotOutcomeOf(*attempt), now);
     if (attempt->hasFixedTarget && attempt->outcome.pause > 0ms)
         m_slots.pause(key, now + std::min(attempt->outcome.pause, AttemptRecorder::pauseCheckInterval));
@@ -280,6 +309,8 @@ NotificationSender::Work NotificationSender::waitForWork(bool isIdle)
         m_changed.wait(lock, hasWork);
     else
         m_changed.wait_for(lock, m_started.empty() ? recorderPollInterval : imagePollInterval, hasWork);
+    if (!m_started.empty()) // in a storm, a short wait for the rest of a batch saves its commit
+        m_changed.wait_for(lock, batchingTime, [this] { return m_work.connected.size() >= m_dispatched; });
     return std::exchange(m_work, {});
 }
 
@@ -292,10 +323,11 @@ void NotificationSender::run()
         recorder.renew();
         if (!work.connected.empty())
             releaseBodies(recorder, work.connected);
+        dispatchStarted(); // they connect while the results are stored
         record(recorder, work.ended); // before new attempts begin, so that they see the pauses
         if (!work.accepted.empty())
             begin(recorder, work.accepted);
-        m_started.remove_if([this](const DeliveryAttemptPtr &attempt) { return dispatch(attempt); });
+        dispatchStarted();
         if (work.isLast)
             return;
     }

@@ -90,8 +90,9 @@ private:
     void run();
     [[nodiscard]] Work waitForWork(bool isIdle);
     void begin(AttemptRecorder &recorder, const DeliveryAttempts &attempts);
-    /// Returns false while the notification waits for its image.
+    /// Returns false while the notification waits for its image or its turn.
     bool dispatch(const DeliveryAttemptPtr &attempt);
+    void dispatchStarted();
     void sendRequests(const DeliveryAttemptPtr &attempt);
     void sendMail(const DeliveryAttemptPtr &attempt);
     void releaseBodies(AttemptRecorder &recorder, const DeliveryAttempts &attempts);
@@ -114,6 +115,7 @@ private:
     std::condition_variable m_changed;
     Work m_work;
     SendSlots m_slots;
+    std::size_t m_dispatched = 0; // and not ended
     std::multiset<std::string> m_sending; // idempotency keys
     const std::shared_ptr<std::atomic<bool>> m_isStopping = std::make_shared<std::atomic<bool>>(false); // no more bodies are released
     Egress m_egress;

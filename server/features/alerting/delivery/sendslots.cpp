@@ -10,15 +10,17 @@ bool SendSlots::isFree(const Key &key, bool isMail, Millis now) const
         return false;
     const auto found = m_integrations.find(key);
     const Usage usage = found == m_integrations.end() ? Usage() : found->second;
-    const int limit = m_open >= shared ? 1 : std::min(usage.limit, isMail ? maxPerMailIntegration : maxPerIntegration);
+    const int limit = m_open >= shared ? 1 : std::min(usage.limit, isMail ? maxPerMailIntegration : maxClaimedPerIntegration);
     return usage.open < limit && now >= usage.pausedUntil;
 }
 
 void SendSlots::count(const Key &key, bool isMail, int change)
 {
-    m_integrations[key].open += change;
-    m_organisations[key.first] += change;
-    m_open += change;
+    int &open = m_integrations[key].open;
+    const int counted = std::min(open + change, maxPerIntegration) - std::min(open, maxPerIntegration);
+    open += change;
+    m_organisations[key.first] += counted;
+    m_open += counted;
     m_openMails += isMail ? change : 0;
 }
 
@@ -27,12 +29,24 @@ void SendSlots::take(const Key &key, bool isMail)
     count(key, isMail, 1);
 }
 
+bool SendSlots::start(const Key &key)
+{
+    int &started = m_integrations[key].started;
+    if (started >= maxPerIntegration)
+        return false;
+    ++started;
+    return true;
+}
+
 void SendSlots::release(const Key &key, bool isMail, Outcome outcome, Millis now)
 {
     count(key, isMail, -1);
     Usage &usage = m_integrations[key];
     usage.releasedAt = now;
-    if (outcome != Outcome::NotAttempted)
+    constexpr int quickGrowth = 8;
+    if (outcome == Outcome::DeliveredQuickly)
+        usage.limit = std::min(usage.limit + quickGrowth, maxClaimedPerIntegration);
+    else if (outcome != Outcome::NotAttempted)
         usage.limit = outcome == Outcome::Delivered ? std::min(usage.limit + 1, maxPerIntegration) : initialPerIntegration;
 }
 

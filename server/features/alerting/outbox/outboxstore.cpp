@@ -238,9 +238,14 @@ Result<qint64> OutboxStore::updateOwned(const Claims &claims, const QString &cha
     for (const ClaimedNotification *claim : padded)
         bound.push_back(SqlValue::text(claim->idempotencyKey));
     bound.emplace_back(m_owner);
-    for (const ClaimedNotification *claim : padded)
-        bound.insert(bound.end(), {SqlValue::text(claim->idempotencyKey), claim->fence});
-    const QString fences = QStringList(std::ssize(padded), u"(nkey = ? AND fence = ?)"_s).join(" OR "_L1);
+    QString fences = u"fence = ?"_s;
+    if (std::ranges::count(claims, claims.front()->fence, &ClaimedNotification::fence) == std::ssize(claims)) {
+        bound.emplace_back(claims.front()->fence);
+    } else {
+        for (const ClaimedNotification *claim : padded)
+            bound.insert(bound.end(), {SqlValue::text(claim->idempotencyKey), claim->fence});
+        fences = QStringList(std::ssize(padded), u"(nkey = ? AND fence = ?)"_s).join(" OR "_L1);
+    }
     return m_database.execute(
         u"UPDATE %1 SET %2 WHERE nkey IN (?%3) AND %4"_s.arg(m_messages, change, u",?"_s.repeated(std::ssize(padded) - 1),
                                                              queuesql::withoutIndex(u"owner = ? AND %1 AND (%2)"_s.arg(condition, fences))),

@@ -19,6 +19,24 @@ class tst_SendSlots : public QObject
     }
 
 private Q_SLOTS:
+    void quickReceiver_isClaimedAheadButGetsNoMoreAtOnce()
+    {
+        SendSlots all;
+        const SendSlots::Key hook{OrgId{1}, u"hook"_s};
+        for (int i = 0; i < 40; ++i) {
+            all.take(hook, false);
+            all.release(hook, false, SendSlots::Outcome::DeliveredQuickly, 0ms);
+        }
+        QCOMPARE(takeAll(all, hook), 256);
+        int started = 0;
+        while (all.start(hook))
+            ++started;
+        QCOMPARE(started, 32);
+        QCOMPARE(takeAll(all, {OrgId{1}, u"other"_s}), 8);
+        all.release(hook, false, SendSlots::Outcome::Failed, 0ms);
+        QVERIFY(!all.isQuick(hook));
+    }
+
     void limit_followsTheResults()
     {
         using enum SendSlots::Outcome;
