@@ -19,6 +19,7 @@ A pass is recorded in tests/extended-passes.tsv if the tree is clean and no vari
   upgrade         three nodes of schema release 4 upgraded, downgraded and upgraded again while alerts fire; builds that release
   prometheus      three nodes, which are killed and frozen, must notify as Prometheus and Alertmanager do
   prometheus3     histograms, exemplars, UTF-8 names, variables and time comparison on Prometheus 3.16; builds it, so needs Go 1.26
+  thanos          rules on a Thanos 0.41 that loses a store; builds it, so needs Go 1.26
   backup          backs up each kind of database under load, and restores the file into each kind
   commits         a fault at each commit, on Debian's databases and on MySQL 8.4 and PostgreSQL 18; needs micromamba
   standbys        the survival checks against real PostgreSQL, MariaDB and MySQL standbys; needs micromamba
@@ -168,6 +169,18 @@ part_prometheus3() {
     [ -x "$MDASH_EXTENDED/prometheus3/prometheus" ] || build_prometheus3 || return 1
     MD_TEST_PROMETHEUS=$MDASH_EXTENDED/prometheus3/prometheus /usr/bin/python3 -B -m pytest -q -rf -p no:cacheprovider \
         tests/http/test_prometheus_panels.py tests/http/extended/try_prometheus3.py
+}
+
+# Its go.mod replaces modules, so it can be built only in its own directory.
+build_thanos() (
+    module=github.com/thanos-io/thanos@v0.41.0
+    go mod download "$module" && cd "$(go env GOMODCACHE)/$module" && go build -tags slicelabels -o "$MDASH_EXTENDED/thanos" ./cmd/thanos
+)
+
+part_thanos() {
+    install_packages prometheus python3-pytest python3-requests python3-yaml
+    [ -x "$MDASH_EXTENDED/thanos" ] || build_thanos || return 1
+    MD_TEST_THANOS=$MDASH_EXTENDED/thanos /usr/bin/python3 -B -m pytest -q -rf -p no:cacheprovider tests/http/extended/try_thanos.py
 }
 
 part_pods() {

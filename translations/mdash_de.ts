@@ -12752,6 +12752,18 @@
         <source>Waits by cause</source>
         <translation>Wartezeiten nach Ursache</translation>
     </message>
+    <message id="alerting.lateRule">
+        <source>Late</source>
+        <translation>Verspätet</translation>
+    </message>
+    <message id="alerting.stepResult">
+        <source>Result of %1: %2 series</source>
+        <translation>Ergebnis von %1: %2 Reihen</translation>
+    </message>
+    <message id="alerting.firstSeries">
+        <source>The first %1 series are shown.</source>
+        <translation>Die ersten %1 Reihen werden angezeigt.</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -13695,6 +13707,10 @@
     <message>
         <source>Not evaluated yet</source>
         <translation>Noch nicht ausgewertet</translation>
+    </message>
+    <message>
+        <source>Late</source>
+        <translation>Verspätet</translation>
     </message>
 </context>
 <context>
@@ -18169,19 +18185,9 @@ Browser: %3</translation>
         <translation>Die Abfrage der Variablen: Erwartet wird {&quot;find&quot;: &quot;terms&quot;, &quot;field&quot;: &quot;…&quot;} oder {&quot;find&quot;: &quot;fields&quot;}</translation>
     </message>
     <message>
-        <source>Partial response: %1</source>
-        <comment>elasticsearch.partialResponse</comment>
-        <translation>Die Antwort ist unvollständig: %1</translation>
-    </message>
-    <message>
         <source>Only the first 2,000,000 points or 100,000 series are shown.</source>
         <comment>elasticsearch.resultTruncated</comment>
         <translation>Nur die ersten 2.000.000 Punkte oder 100.000 Serien werden gezeigt.</translation>
-    </message>
-    <message>
-        <source>Partial response: some shards did not respond.</source>
-        <comment>elasticsearch.shardsFailed</comment>
-        <translation>Die Antwort ist unvollständig: Einige Shards haben nicht geantwortet.</translation>
     </message>
     <message>
         <source>Query %1: expected at most %2 metrics and %3 bucketAggs</source>
@@ -22182,11 +22188,6 @@ Browser: %3</translation>
         <source>Min step (interval) &quot;%1&quot; is ignored: expected a duration such as 1m.</source>
         <comment>prometheus.invalidMinStep</comment>
         <translation>Der kleinste Schritt (interval) „%1“ wird nicht angewendet: Erwartet wird eine Dauer wie 1m.</translation>
-    </message>
-    <message>
-        <source>Partial response: some of the data source&apos;s storage nodes did not respond.</source>
-        <comment>prometheus.partialResponse</comment>
-        <translation>Die Antwort ist unvollständig: Einige Speicherknoten der Datenquelle haben nicht geantwortet.</translation>
     </message>
     <message>
         <source>The data source redirects to another URL (HTTP status %1): configure the final URL</source>
@@ -28212,6 +28213,76 @@ Browser: %3</translation>
         <source>Users may be signed out, or unable to sign in, after the change of %1.</source>
         <comment>restart.signInChanges</comment>
         <translation>Nach der Änderung von %1 werden Benutzer möglicherweise abgemeldet oder können sich nicht anmelden.</translation>
+    </message>
+    <message>
+        <source>Alert rules are late, because these data sources cannot keep up: %1.</source>
+        <comment>cluster.sourceOverloaded</comment>
+        <translation>Alarmregeln sind verspätet, weil diese Datenquellen nicht nachkommen: %1.</translation>
+    </message>
+    <message>
+        <source>some shards did not respond.</source>
+        <comment>elasticsearch.shardsMissing</comment>
+        <translation>Einige Shards haben nicht geantwortet.</translation>
+    </message>
+    <message>
+        <source>%1 has no data because %2 has none, even if another condition is met. To fire then, use the operator logic-or</source>
+        <comment>evaluation.classicWithoutData</comment>
+        <translation>%1 hat keine Daten, weil %2 keine hat, auch wenn eine andere Bedingung erfüllt ist. Verwenden Sie den Operator logic-or, um dann auszulösen</translation>
+    </message>
+    <message>
+        <source>The rule has no recent result. Check that a node evaluates rules and reaches the data source.</source>
+        <comment>evaluation.late</comment>
+        <translation>Die Regel hat kein aktuelles Ergebnis. Prüfen Sie, ob ein Knoten Regeln auswertet und die Datenquelle erreicht.</translation>
+    </message>
+    <message>
+        <source>The rule is late, because its data source cannot keep up. %1</source>
+        <comment>evaluation.lateByOverload</comment>
+        <translation>Die Regel ist verspätet, weil ihre Datenquelle nicht nachkommt. %1</translation>
+    </message>
+    <message>
+        <source>Lengthen the intervals, make the queries cheaper, or set evaluation_mode = shard. If the data source has capacity left, raise [dataproxy] max_conns_per_host.</source>
+        <comment>evaluation.overloadAdvice</comment>
+        <translation>Verlängern Sie die Intervalle, vereinfachen Sie die Abfragen oder setzen Sie evaluation_mode = shard. Hat die Datenquelle noch Reserven, erhöhen Sie [dataproxy] max_conns_per_host.</translation>
+    </message>
+    <message>
+        <source>query %1 has the numeric columns %2: expected one. Labels must be text, so cast the others to text</source>
+        <comment>evaluation.severalNumericColumns</comment>
+        <translation>Abfrage %1 hat die numerischen Spalten %2: erwartet wird eine. Labels müssen Text sein; wandeln Sie die übrigen in Text um</translation>
+    </message>
+    <message>
+        <source>More than %1 state changes would have to be searched: choose a rule or a shorter time range</source>
+        <comment>history.tooManyToSearch</comment>
+        <translation>Es müssten mehr als %1 Zustandsänderungen durchsucht werden: Wählen Sie eine Regel oder einen kürzeren Zeitraum</translation>
+    </message>
+    <message>
+        <source>The database refuses new connections, so some requests fail.</source>
+        <comment>outage.connectionsRefused</comment>
+        <translation>Die Datenbank lehnt neue Verbindungen ab, daher schlagen einige Anfragen fehl.</translation>
+    </message>
+    <message>
+        <source>Check the connection limits and the password of the database user. The node&apos;s log has the reason.</source>
+        <comment>outage.connectionsRefusedAdvice</comment>
+        <translation>Prüfen Sie die Verbindungslimits und das Passwort des Datenbankbenutzers. Der Grund steht im Protokoll des Knotens.</translation>
+    </message>
+    <message>
+        <source>some of the data source&apos;s storage nodes did not respond.</source>
+        <comment>prometheus.storageMissing</comment>
+        <translation>Einige Speicherknoten der Datenquelle haben nicht geantwortet.</translation>
+    </message>
+    <message>
+        <source>The data source needs a tenant (no org id): add the header X-Scope-OrgID</source>
+        <comment>prometheus.tenantMissing</comment>
+        <translation>Die Datenquelle benötigt einen Mandanten (no org id): Fügen Sie den Header X-Scope-OrgID hinzu</translation>
+    </message>
+    <message>
+        <source>Partial response: %1</source>
+        <comment>queries.partialResponse</comment>
+        <translation>Unvollständige Antwort: %1</translation>
+    </message>
+    <message>
+        <source>Allow partial results in rules</source>
+        <comment>sourceTypes.allowPartial</comment>
+        <translation>Unvollständige Ergebnisse in Regeln zulassen</translation>
     </message>
 </context>
 <context>

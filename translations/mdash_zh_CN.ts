@@ -12691,6 +12691,18 @@
         <source>Waits by cause</source>
         <translation>按原因汇总的等待</translation>
     </message>
+    <message id="alerting.lateRule">
+        <source>Late</source>
+        <translation>延迟</translation>
+    </message>
+    <message id="alerting.stepResult">
+        <source>Result of %1: %2 series</source>
+        <translation>%1 的结果：%2 个序列</translation>
+    </message>
+    <message id="alerting.firstSeries">
+        <source>The first %1 series are shown.</source>
+        <translation>仅显示前 %1 个序列。</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -13634,6 +13646,10 @@
     <message>
         <source>Not evaluated yet</source>
         <translation>尚未评估</translation>
+    </message>
+    <message>
+        <source>Late</source>
+        <translation>延迟</translation>
     </message>
 </context>
 <context>
@@ -18108,19 +18124,9 @@ IP 地址：%2
         <translation>变量的查询：应为 {&quot;find&quot;: &quot;terms&quot;, &quot;field&quot;: &quot;…&quot;} 或 {&quot;find&quot;: &quot;fields&quot;}</translation>
     </message>
     <message>
-        <source>Partial response: %1</source>
-        <comment>elasticsearch.partialResponse</comment>
-        <translation>响应不完整：%1</translation>
-    </message>
-    <message>
         <source>Only the first 2,000,000 points or 100,000 series are shown.</source>
         <comment>elasticsearch.resultTruncated</comment>
         <translation>仅显示前 2,000,000 个点或 100,000 个序列。</translation>
-    </message>
-    <message>
-        <source>Partial response: some shards did not respond.</source>
-        <comment>elasticsearch.shardsFailed</comment>
-        <translation>响应不完整：部分分片没有响应。</translation>
     </message>
     <message>
         <source>Query %1: expected at most %2 metrics and %3 bucketAggs</source>
@@ -22121,11 +22127,6 @@ IP 地址：%2
         <source>Min step (interval) &quot;%1&quot; is ignored: expected a duration such as 1m.</source>
         <comment>prometheus.invalidMinStep</comment>
         <translation>未应用最小步长 (interval)“%1”：应为形如 1m 的时长。</translation>
-    </message>
-    <message>
-        <source>Partial response: some of the data source&apos;s storage nodes did not respond.</source>
-        <comment>prometheus.partialResponse</comment>
-        <translation>结果不完整：数据源的部分存储节点未响应。</translation>
     </message>
     <message>
         <source>The data source redirects to another URL (HTTP status %1): configure the final URL</source>
@@ -28151,6 +28152,76 @@ IP 地址：%2
         <source>Users may be signed out, or unable to sign in, after the change of %1.</source>
         <comment>restart.signInChanges</comment>
         <translation>更改 %1 后，用户可能会被登出或无法登录。</translation>
+    </message>
+    <message>
+        <source>Alert rules are late, because these data sources cannot keep up: %1.</source>
+        <comment>cluster.sourceOverloaded</comment>
+        <translation>告警规则出现延迟，因为以下数据源处理不过来：%1。</translation>
+    </message>
+    <message>
+        <source>some shards did not respond.</source>
+        <comment>elasticsearch.shardsMissing</comment>
+        <translation>部分分片未响应。</translation>
+    </message>
+    <message>
+        <source>%1 has no data because %2 has none, even if another condition is met. To fire then, use the operator logic-or</source>
+        <comment>evaluation.classicWithoutData</comment>
+        <translation>由于 %2 没有数据，即使其他条件满足，%1 也没有数据。若要在此时触发，请使用运算符 logic-or</translation>
+    </message>
+    <message>
+        <source>The rule has no recent result. Check that a node evaluates rules and reaches the data source.</source>
+        <comment>evaluation.late</comment>
+        <translation>该规则没有最新结果。请检查是否有节点在评估规则并能访问数据源。</translation>
+    </message>
+    <message>
+        <source>The rule is late, because its data source cannot keep up. %1</source>
+        <comment>evaluation.lateByOverload</comment>
+        <translation>该规则出现延迟，因为其数据源处理不过来。%1</translation>
+    </message>
+    <message>
+        <source>Lengthen the intervals, make the queries cheaper, or set evaluation_mode = shard. If the data source has capacity left, raise [dataproxy] max_conns_per_host.</source>
+        <comment>evaluation.overloadAdvice</comment>
+        <translation>请延长间隔、简化查询，或设置 evaluation_mode = shard。如果数据源仍有余量，请提高 [dataproxy] max_conns_per_host。</translation>
+    </message>
+    <message>
+        <source>query %1 has the numeric columns %2: expected one. Labels must be text, so cast the others to text</source>
+        <comment>evaluation.severalNumericColumns</comment>
+        <translation>查询 %1 含有数值列 %2：应只有一列。标签必须是文本，请将其余列转换为文本</translation>
+    </message>
+    <message>
+        <source>More than %1 state changes would have to be searched: choose a rule or a shorter time range</source>
+        <comment>history.tooManyToSearch</comment>
+        <translation>需要搜索的状态变更超过 %1 条：请选择一条规则或更短的时间范围</translation>
+    </message>
+    <message>
+        <source>The database refuses new connections, so some requests fail.</source>
+        <comment>outage.connectionsRefused</comment>
+        <translation>数据库拒绝新连接，因此部分请求失败。</translation>
+    </message>
+    <message>
+        <source>Check the connection limits and the password of the database user. The node&apos;s log has the reason.</source>
+        <comment>outage.connectionsRefusedAdvice</comment>
+        <translation>请检查数据库用户的连接数限制和密码。原因见节点日志。</translation>
+    </message>
+    <message>
+        <source>some of the data source&apos;s storage nodes did not respond.</source>
+        <comment>prometheus.storageMissing</comment>
+        <translation>数据源的部分存储节点未响应。</translation>
+    </message>
+    <message>
+        <source>The data source needs a tenant (no org id): add the header X-Scope-OrgID</source>
+        <comment>prometheus.tenantMissing</comment>
+        <translation>数据源需要租户（no org id）：请添加请求头 X-Scope-OrgID</translation>
+    </message>
+    <message>
+        <source>Partial response: %1</source>
+        <comment>queries.partialResponse</comment>
+        <translation>响应不完整：%1</translation>
+    </message>
+    <message>
+        <source>Allow partial results in rules</source>
+        <comment>sourceTypes.allowPartial</comment>
+        <translation>允许规则使用不完整的结果</translation>
     </message>
 </context>
 <context>

@@ -46,6 +46,12 @@ qtTrId("alerting.healthy");
 qtTrId("alerting.failing");
 //% "Not evaluated yet"
 qtTrId("alerting.notYet");
+//% "Late"
+qtTrId("alerting.lateRule");
+//% "Result of %1: %2 series"
+qtTrId("alerting.stepResult");
+//% "The first %1 series are shown."
+qtTrId("alerting.firstSeries");
 
 // rules
 //% "Search rules"

@@ -63,6 +63,7 @@ constexpr Word alertStates[] = {
     {"alerting"_L1, QT_TRANSLATE_NOOP("Alerting", "Firing"), State::Firing},
     {"error"_L1, QT_TRANSLATE_NOOP("Alerting", "Error"), State::Warning},
     {"nodata"_L1, QT_TRANSLATE_NOOP("Alerting", "No data"), State::Warning},
+    {"late"_L1, QT_TRANSLATE_NOOP("Alerting", "Late"), State::Warning},
     {"recovering"_L1, QT_TRANSLATE_NOOP("Alerting", "Recovering"), State::Degraded},
     {"active"_L1, QT_TRANSLATE_NOOP("Alerting", "Active"), State::Info},
     {"scheduled"_L1, QT_TRANSLATE_NOOP("Alerting", "Scheduled"), State::Planned},

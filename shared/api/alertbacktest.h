@@ -21,15 +21,39 @@ inline constexpr auto members<PreviewedInstance> =
     MemberList{member("labels", &PreviewedInstance::labels), member("annotations", &PreviewedInstance::annotations),
                member("state", &PreviewedInstance::state), member("value", &PreviewedInstance::value)};
 
+struct PreviewedValue
+{
+    std::map<std::string, std::string> labels;
+    std::string value; // the last one of a series
+};
+template<>
+inline constexpr auto members<PreviewedValue> =
+    MemberList{member("labels", &PreviewedValue::labels), member("value", &PreviewedValue::value)};
+
+/// The result of one query or expression.
+struct PreviewedStep
+{
+    std::string refId;
+    qint64 total = 0;
+    std::vector<PreviewedValue> values{}; // the first 100
+    UserText error{};
+};
+template<>
+inline constexpr auto members<PreviewedStep> = MemberList{member("refId", &PreviewedStep::refId), member("total", &PreviewedStep::total),
+                                                          member("values", &PreviewedStep::values), sparse("error", &PreviewedStep::error)};
+
 struct RulePreview
 {
     std::string health;
     UserText error;
     std::vector<PreviewedInstance> instances;
+    UserText warning{}; // such as series that an expression has dropped
+    std::vector<PreviewedStep> steps{};
 };
 template<>
 inline constexpr auto members<RulePreview> =
-    MemberList{member("health", &RulePreview::health), sparse("error", &RulePreview::error), member("instances", &RulePreview::instances)};
+    MemberList{member("health", &RulePreview::health), sparse("error", &RulePreview::error), member("instances", &RulePreview::instances),
+               sparse("warning", &RulePreview::warning), sparse("steps", &RulePreview::steps)};
 
 struct PreviewedRoute
 {

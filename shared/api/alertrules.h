@@ -14,7 +14,7 @@ struct RuleListEntry
 {
     QString uid, title, folderUid, folderTitle, group;
     qint64 intervalSeconds = 0;
-    QString state; // firing, pending, normal, error, nodata, paused or recording
+    QString state; // firing, pending, normal, error, nodata, late, paused or recording
     QString lastError;
     std::map<std::string, std::string> labels;
     qint64 firing = 0, pending = 0; // instances

@@ -17,8 +17,12 @@ from scriptedprometheus import empty_prometheus
 
 INTERVAL, GROUP_SIZE, MAX_LATENESS = 60, 20, 2
 MODELS = {"testdata": {"scenarioId": "csv_metric_values", "stringInput": "0,424242"},
+          "table": {"scenarioId": "csv_content", "csvContent": "host,value\na,0\nb,0\nc,0\nd,424242"},  # four series
+          "costly": {"expr": "max_over_time(vector(424242)[6h:1s])", "instant": True},  # more than Prometheus can keep up with
           "prometheus": {"expr": "vector(424242)", "instant": True}}
-LISTS = ["/api/alerting/rules?offset=5000", "/api/alerting/rules?state=firing", "/api/alertmanager/grafana/api/v2/alerts"]
+LISTS = ["/api/alerting/rules?offset=5000", "/api/alerting/rules?state=firing", "/api/alertmanager/grafana/api/v2/alerts",
+         "/api/alerting/history"]
+WHOLE_LISTS = ["/api/prometheus/grafana/api/v1/rules", "/api/ruler/grafana/api/v1/rules", "/api/v1/provisioning/alert-rules"]
 
 
 def seed(cluster: Cluster, scenario: AlertScenario, source: str, count: int) -> dict:
@@ -40,7 +44,7 @@ def seed(cluster: Cluster, scenario: AlertScenario, source: str, count: int) -> 
 def counters(cluster: Cluster) -> collections.Counter:
     """The alerting metrics and the CPU time, summed over the nodes."""
     totals = collections.Counter()
-    for node in cluster.nodes:
+    for node in filter(lambda each: each.is_running, cluster.nodes):
         totals["cpu"] += cpu_seconds(node.process.pid)
         for name, value in re.findall(r"^(md_alert_\S+) (\S+)$", requests.get(node.url + "/metrics", timeout=30).text, re.MULTILINE):
             totals[name] += float(value)
@@ -89,29 +93,53 @@ def measure_use(cluster: Cluster, scenario: AlertScenario, rule: dict) -> None:
         assert all(responses), path
         times = [each.elapsed.total_seconds() * 1e3 for each in responses]
         print(f"{path}: {statistics.median(times):.0f} ms, the first {times[0]:.0f} ms")
+    print_memory(cluster)
+    for path in WHOLE_LISTS:
+        response = scenario.api("GET", path)
+        assert response.ok and response.json(), path
+        print(f"{path}: {len(response.content) >> 20} MiB after {response.elapsed.total_seconds():.1f} s")
+
+
+def measure_takeover(cluster: Cluster) -> bool:
+    """Returns whether no evaluation was skipped."""
+    cluster.nodes[-1].kill()
+    killed_at, before = time.time(), counters(cluster)
+    wait_until(lambda: counters(cluster)["md_alert_shards_held"] == 64, 120, "the takeover", 0.5)
+    print(f"a killed node's shards were taken over after {time.time() - killed_at:.0f} s")
+    wait_until(lambda: int(cluster.sql("SELECT MIN(evaluated_to) FROM alert_shard")[0][0]) > (killed_at + 20) * 1e3, 600, "catching up", 1)
+    skipped = {name: count for name, count in (counters(cluster) - before).items() if "skipped" in name}
+    print(f"its evaluations were caught up after {time.time() - killed_at:.0f} s; skipped: {skipped or 'none'}")
+    return not skipped
 
 
 def print_memory(cluster: Cluster) -> None:
-    statuses = [pathlib.Path(f"/proc/{node.process.pid}/status").read_text() for node in cluster.nodes]
-    print("peak memory by node, MiB:", *(int(re.search(r"VmHWM:\s*(\d+)", each)[1]) // 1024 for each in statuses))
+    statuses = [pathlib.Path(f"/proc/{node.process.pid}/status").read_text() for node in cluster.nodes if node.is_running]
+    now, peak = ([int(re.search(rf"{name}:\s*(\d+)", each)[1]) // 1024 for each in statuses] for name in ("VmRSS", "VmHWM"))
+    print(f"memory by node, MiB: {now}; peak: {peak}")
 
 
 def many_rules(folder: pathlib.Path, mode: str, source: str, count: int) -> bool:
     """Returns whether the cluster kept up."""
+    kind = "prometheus" if "expr" in MODELS[source] else "testdata"
     with own_database_server("postgres") as server, Receiver(folder / "receiver") as receiver, \
-            empty_prometheus(folder) if source == "prometheus" else contextlib.nullcontext("") as url, \
+            empty_prometheus(folder) if kind == "prometheus" else contextlib.nullcontext("") as url, \
             Cluster(server, balancer=None, settings={"unified_alerting.evaluation_mode": mode}) as cluster:
         scenario = AlertScenario(cluster.nodes[0], receiver)
-        scenario.call("POST", "/api/datasources", {"name": source, "uid": source, "type": source, "access": "proxy", "url": url})
+        scenario.call("POST", "/api/datasources", {"name": source, "uid": source, "type": kind, "access": "proxy", "url": url})
         scenario.configure({"all": [{}]}, [{"group_wait": "1s", "group_interval": "5m"}])
+        if mode != "single":
+            wait_until(lambda: max(metric(node, "md_alert_shards_held") for node in cluster.nodes) < 32, 120, "balanced shards", 1)
+            time.sleep(15)
         rule = seed(cluster, scenario, source, count)
         seconds = wait_until(lambda: int(cluster.sql("SELECT COUNT(*) FROM alert_rule_state")[0][0]) >= count, 600, "first evaluations", 2)
         print(f"{count:,} {source} rules: all evaluated once after {seconds:.0f} s")
-        time.sleep(max(10, 75 - seconds))  # until the shards are balanced
+        time.sleep(10)
         print("shards by node:", *(int(metric(node, "md_alert_shards_held")) for node in cluster.nodes))
         has_kept_up = measure_interval(cluster, count)
         has_notified_once = check_notifications(receiver, {f"r{n}" for n in range(0, count, 100)})
         print_memory(cluster)
         measure_use(cluster, scenario, rule)
         print_memory(cluster)
-        return has_kept_up and has_notified_once
+        has_taken_over = has_kept_up and measure_takeover(cluster)
+        print_memory(cluster)
+        return has_taken_over and has_notified_once

@@ -32,13 +32,18 @@ class ScriptedPrometheus:
     def __init__(self):
         self.expressions = {}  # maps to a function of the time in seconds; None means no series
         self.failing = set()  # expressions that return status 500
+        self.delay = 0  # seconds per query
+        self.asked = []  # the parameters of each query
+        self.envelope = {}  # more members of each response
         source = self
 
         class Handler(http.server.BaseHTTPRequestHandler):
             def do_POST(self):
                 form = dict(urllib.parse.parse_qsl(self.rfile.read(int(self.headers["Content-Length"])).decode()))
+                source.asked.append(form)
+                time.sleep(source.delay)
                 is_broken = form["query"].startswith("broken") or form["query"] in source.failing
-                body = b"" if is_broken else json.dumps({"status": "success", "data": source.respond(form)}).encode()
+                body = b"" if is_broken else json.dumps({"status": "success", "data": source.respond(form), **source.envelope}).encode()
                 self.send_response(500 if is_broken else 200)
                 self.send_header("Content-Length", str(len(body)))
                 self.end_headers()

@@ -8,7 +8,7 @@ set(sources clientaddress.cpp compression.cpp directroutes.cpp dispatcher.cpp ef
     httpserver.cpp httpsession.cpp httpsessionserve.cpp httpsessionupgrade.cpp iothread.cpp listener.cpp originpolicy.cpp plaintransport.cpp
     proxymismatch.cpp request.cpp requestparser.cpp resourcestatus.cpp response.cpp responsehead.cpp responsesender.cpp router.cpp servercontext.cpp
     tlscontext.cpp tlstransport.cpp unixsocket.cpp upgradedstream.cpp uri.cpp websocket.cpp websocketconnection.cpp
-    download.cpp startingpage.cpp writelimiter.cpp)
+    download.cpp largebody.cpp startingpage.cpp writelimiter.cpp)
 mdash_add_library(mdash_http HOT
     SOURCES ${sources}
     LINKS mdash_posix mdash_model mdash_work Qt6::Core prometheus-cpp::core

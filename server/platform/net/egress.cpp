@@ -132,6 +132,7 @@ void Egress::Private::queueChecked()
         } else if (!*isChecked) {
             prepared.push_back(std::move(transfer));
         } else {
+            transfer->beginWait();
             queue.add(std::move(transfer));
         }
     }
@@ -224,7 +225,6 @@ Egress::Egress(EgressOptions options) : d(std::make_unique<Private>(std::move(op
 {
     curl_global_init(CURL_GLOBAL_DEFAULT);
     d->multi = curl_multi_init();
-    curl_multi_setopt(d->multi, CURLMOPT_MAX_HOST_CONNECTIONS, static_cast<long>(d->options.maxConnectionsPerHost));
     curl_multi_setopt(d->multi, CURLMOPT_MAXCONNECTS, 256L);
     d->thread = std::thread([this] { d->run(); });
 }

@@ -4,6 +4,7 @@
 #include "base/memorybudget.h"
 #include "base/secret.h"
 #include "platform/net/bodygate.h"
+#include "platform/net/connectionwait.h"
 #include "platform/net/outboundproxy.h"
 
 #include <QFuture>
@@ -72,6 +73,8 @@ struct EgressRequest
     /// If set, the request is signed with AWS SigV4 when it is sent. The signature replaces any other Authorization header.
     std::shared_ptr<const AwsCredentials> aws{};
     bool inspectsConnection = false; // the request has its own connection, and the response has `certificate`
+    std::string pool{}; // each name has its own limit of connections to a host
+    ConnectionWaits waits{};
 };
 
 struct EgressResponse

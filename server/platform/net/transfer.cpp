@@ -165,18 +165,20 @@ Result<bool> Transfer::checkTarget(NameLookups &lookups)
 
 std::string Transfer::destination() const
 {
-    return m_host + ' ' + std::to_string(m_port) + ' ' + m_proxyHost;
+    return m_host + ' ' + std::to_string(m_port) + ' ' + m_proxyHost + ' ' + m_request.pool;
 }
 
 void Transfer::applyTimeout()
 {
+    if (std::exchange(m_wait, nullptr))
+        m_endsAt = std::chrono::steady_clock::now() + m_timeout;
     if (!m_request.sink)
         curl_easy_setopt(handle(), CURLOPT_TIMEOUT_MS, millisecondsLeft());
 }
 
 bool Transfer::hasTimedOut() const
 {
-    return !m_request.sink && std::chrono::steady_clock::now() >= m_endsAt;
+    return !m_request.sink && !m_wait && std::chrono::steady_clock::now() >= m_endsAt;
 }
 
 /// At least 1, since 0 means no limit to curl.

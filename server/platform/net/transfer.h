@@ -31,6 +31,8 @@ public:
     [[nodiscard]] CURL *handle() const { return m_easy.get(); }
     /// After prepare(). Transfers with the same destination share the limit of connections.
     [[nodiscard]] std::string destination() const;
+    /// Call when it begins to wait for a connection. applyTimeout() ends the wait.
+    void beginWait() { m_wait = beginConnectionWait(m_request.waits); }
     /// Call when curl gets the transfer, so that its timeout includes the time that it has waited.
     void applyTimeout();
     /// Never true for a streamed response, which has no total timeout.
@@ -85,6 +87,7 @@ private:
     std::unique_ptr<CURL, FreeEasy> m_easy;
     const CurlUrl m_url;
     std::chrono::steady_clock::time_point m_endsAt; // of the whole chain of redirects
+    std::shared_ptr<void> m_wait;
     int m_redirects = 0; // followed before this transfer
     std::unique_ptr<curl_slist, FreeList> m_headers;
     std::unique_ptr<curl_slist, FreeList> m_connectTo;

@@ -230,3 +230,15 @@ def test_a_restore_sets_the_newer_copy_aside_and_a_new_node_waits_for_it(make_ou
     (kept,) = (survivor.folder / "data/set-aside").glob("*/copy-before-restore.db")
     with contextlib.closing(sqlite3.connect(kept)) as copy:
         assert ("After the backup",) in copy.execute("SELECT title FROM dashboard").fetchall()
+
+
+@pytest.mark.parametrize("database_server", ["postgres"], indirect=True)
+def test_refused_connections_are_a_warning_while_the_heartbeat_keeps_its_own(make_outage):
+    outage = make_outage(count=1, settings={"database.outage_after": "30s"})
+    server, user = outage.cluster.server, outage.cluster.database
+    server.sql(f"ALTER ROLE {user} CONNECTION LIMIT 1")
+    end_one = f"SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = '{user}' AND query LIKE '%UNION%alert_change%'"
+    wait_until(lambda: server.sql(end_one), 30, "a connection has ended", 0.3)
+    wait_until(lambda: "database-refuses-connections" in outage.warnings(), 25, "the warning", 0.5)
+    server.sql(f"ALTER ROLE {user} CONNECTION LIMIT -1")
+    wait_until(lambda: "database-refuses-connections" not in outage.warnings(), 60, "its end", 0.5)

@@ -1,3 +1,4 @@
+#include "features/datasources/queries/completeness.h"
 #include "features/datasources/queries/influx/influxanswer.h"
 #include "features/datasources/queries/influx/influxbackend.h"
 #include "features/datasources/queries/influx/influxbuilder.h"
@@ -160,7 +161,9 @@ private Q_SLOTS:
         InfluxTarget target = targetOf("");
         QCOMPARE(parseInfluxAnswer(cut, 200, target)->at(0).meta.notices.size(), std::size_t(1));
         target.mostSeries = 10;
-        QCOMPARE(parseInfluxAnswer(cut, 200, target).error().code, ErrorCode::TooLarge);
+        QueryResult result{parseInfluxAnswer(cut, 200, target).value()};
+        requireComplete(result);
+        QVERIFY(result.error && isIncomplete(*result.error));
     }
 
     void parseFluxAnswer_groupKeyIsLabels_data()

@@ -35,7 +35,7 @@ AlertRuleSearch::AlertRuleSearch(QWidget *parent)
     m_state->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     m_state->addItem(tr("Any state"), QString());
     for (const QString &state :
-         {u"firing"_s, u"pending"_s, u"error"_s, u"nodata"_s, u"unknown"_s, u"normal"_s, u"paused"_s, u"recording"_s})
+         {u"firing"_s, u"pending"_s, u"error"_s, u"nodata"_s, u"late"_s, u"unknown"_s, u"normal"_s, u"paused"_s, u"recording"_s})
         m_state->addItem(alertStateCell(state).text, state);
     m_grouping->setAccessibleName(tr("Grouping"));
     // in the order of RuleGrouping

@@ -3,6 +3,7 @@
 #include "base/try.h"
 #include "features/alerting/rules/evaluationschedule.h"
 #include "features/alerting/rules/rulesettings.h"
+#include "features/alerting/states/evaluationprogress.h"
 #include "features/alerting/states/fingerprint.h"
 #include "model/failurereason.h"
 
@@ -21,6 +22,32 @@ void hidePredecessor(AlertRuleState &state, const AlertRule &rule, const HiddenP
     const auto isHidden = [&](const Labels &labels) { return predecessor.ownsCurrent(labels, rule); };
     std::erase_if(state.instances, [&](const AlertInstance &instance) { return isHidden(instance.labels); });
     state.normal.count -= static_cast<qint64>(std::erase_if(state.normal.labels, isHidden));
+}
+
+void addProgress(AlertRuleStatus &status, const EvaluationProgress &progress)
+{
+    const AlertRule &rule = status.rule;
+    status.lastEvaluation = status.state.lastTick;
+    if (rule.isPaused)
+        return;
+    QStringList sources;
+    for (const AlertQuery &query : rule.data)
+        sources.append(QString::fromStdString(query.datasourceUid));
+    const EvaluationSchedule schedule = EvaluationSchedule::of(rule);
+    const auto known = progress.of(rule.orgId, schedule.shard, sources);
+    status.lastEvaluation = std::max(status.lastEvaluation, schedule.newest(known.evaluatedTo));
+    status.isLate = known.isLate(schedule.after(known.evaluatedTo), schedule.interval, progress.now());
+    if (status.isLate && status.state.health != "error")
+        status.state.lastError = known.explanation().toStdString();
+}
+
+AlertRuleStatus statusSeenBy(const Principal &caller, AlertRule rule, AlertRuleState state, const HiddenPredecessors &hidden)
+{
+    if (const auto predecessor = hidden.find(rule.uid); predecessor != hidden.end())
+        hidePredecessor(state, rule, predecessor->second);
+    if (const QString reason = std::exchange(state.errorReason, {}); !reason.isEmpty())
+        state.lastError = withFailureReason(QString::fromStdString(state.lastError), reason, caller.isServerAdmin).toStdString();
+    return {std::move(rule), std::move(state)};
 }
 
 } // namespace
@@ -66,7 +93,8 @@ Result<ReadableAlerts> AlertStatesService::readable(const Principal &caller, con
     for (AlertRule &rule : std::move(found).value_or(std::vector<AlertRule>())) {
         for (const AlertQuery &query : rule.data) {
             if (sources.insert(query.datasourceUid).second)
-                uids.insert(sourceRuleUid(query.datasourceUid));
+                uids.insert({sourceRuleUid(query.datasourceUid), sourceRuleUid(query.datasourceUid, overloadAlertName),
+                             sourceRuleUid(query.datasourceUid, incompleteAlertName)});
         }
         const QString &uid = *uids.insert(rule.uid).first;
         readable.rules.emplace(uid, std::move(rule));
@@ -91,34 +119,33 @@ Result<ReadableAlerts> AlertStatesService::readableAmong(const Principal &caller
 
 Result<std::vector<AlertRuleStatus>> AlertStatesService::rules(const Principal &caller, const AlertRulesStore::Filter &filter)
 {
-    auto rules = TRY(m_rules.list(caller, filter));
-    auto states = TRY(rules.empty() ? Result<std::vector<AlertRuleState>>(std::vector<AlertRuleState>())
-                                    : m_states.of(caller.orgId, uidsOfRules(rules)));
-    const auto evaluatedTo = TRY(m_states.evaluatedTo());
-    std::map<QString, AlertRuleState *> byUid;
+    std::vector<AlertRuleStatus> all;
+    TRY(forEachPage(caller, filter, [&](std::vector<AlertRuleStatus> page) { std::ranges::move(page, std::back_inserter(all)); }));
+    return all;
+}
+
+Result<void> AlertStatesService::forEachPage(const Principal &caller, const AlertRulesStore::Filter &filter,
+                                             const std::function<void(std::vector<AlertRuleStatus>)> &read)
+{
+    const auto progress = TRY(m_states.progress());
     const auto hidden = TRY(m_access.hiddenPredecessors(caller));
-    for (AlertRuleState &state : states)
-        byUid.emplace(state.ruleUid, &state);
-    std::vector<AlertRuleStatus> statuses;
-    for (AlertRule &rule : rules) {
-        AlertRuleStatus &status = statuses.emplace_back();
-        status.rule = std::move(rule);
-        const auto state = byUid.find(status.rule.uid);
-        if (state == byUid.end())
-            continue;
-        status.state = std::move(*state->second);
-        if (const auto predecessor = hidden.find(status.rule.uid); predecessor != hidden.end())
-            hidePredecessor(status.state, status.rule, predecessor->second);
-        if (const QString reason = std::exchange(status.state.errorReason, {}); !reason.isEmpty())
-            status.state.lastError =
-                withFailureReason(QString::fromStdString(status.state.lastError), reason, caller.isServerAdmin).toStdString();
-        const EvaluationSchedule schedule = EvaluationSchedule::of(status.rule);
-        const TimePoint newest =
-            status.rule.isPaused ? TimePoint() : schedule.newest(evaluatedTo[static_cast<std::size_t>(schedule.shard)]);
-        // an evaluation that changes nothing writes no row
-        status.lastEvaluation = std::max(status.state.lastTick, newest);
-    }
-    return statuses;
+    return m_rules.forEachPage(caller, filter, [&](std::vector<AlertRule> rules) -> Result<void> {
+        if (rules.empty())
+            return {};
+        auto states = TRY(m_states.of(caller.orgId, uidsOfRules(rules)));
+        std::map<QString, AlertRuleState> byUid;
+        for (AlertRuleState &state : states)
+            std::swap(byUid[state.ruleUid], state);
+        std::vector<AlertRuleStatus> statuses;
+        for (AlertRule &rule : rules) {
+            AlertRuleState &state = byUid[rule.uid];
+            AlertRuleStatus &status = statuses.emplace_back(statusSeenBy(caller, std::move(rule), std::move(state), hidden));
+            if (status.state.version > 0)
+                addProgress(status, progress);
+        }
+        read(std::move(statuses));
+        return {};
+    });
 }
 
 Result<FiringAlerts> AlertStatesService::firing(const Principal &caller)

@@ -17,6 +17,7 @@ struct AlertRuleStatus
     AlertRule rule;
     AlertRuleState state; // version 0: not evaluated yet
     TimePoint lastEvaluation{}; // zero: never
+    bool isLate = false; // it has no recent result
 };
 
 /// A firing instance and the groups that it is routed to.
@@ -67,6 +68,9 @@ public:
 
     /// Ordered by folder, group and position.
     [[nodiscard]] Result<std::vector<AlertRuleStatus>> rules(const Principal &caller, const AlertRulesStore::Filter &filter);
+    /// As rules(), in pages of whole groups.
+    Result<void> forEachPage(const Principal &caller, const AlertRulesStore::Filter &filter,
+                             const std::function<void(std::vector<AlertRuleStatus>)> &read);
     /// If @p ruleUid is given, the result may omit all other rules.
     [[nodiscard]] Result<ReadableAlerts> readable(const Principal &caller, const QString &ruleUid = {},
                                                   const AlertRulesStore::Filter &filter = {});

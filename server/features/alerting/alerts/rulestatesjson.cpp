@@ -105,7 +105,7 @@ std::string_view stateOf(const AlertRuleStatus &status)
 
 std::string healthOf(const AlertRuleStatus &status)
 {
-    return status.state.version == 0 ? std::string("unknown") : status.state.health;
+    return status.state.version == 0 || (status.isLate && status.state.health == "ok") ? std::string("unknown") : status.state.health;
 }
 
 void countStates(std::map<std::string, qint64> &totals, const AlertRuleStatus &status, const RuleStatesFilter &filter)
@@ -172,6 +172,8 @@ void writeRuleState(JsonWriter &json, const AlertRuleStatus &status, const RuleS
     json.key("alerts").beginArray();
     writeAlertsOf(json, status, format);
     json.endArray().member("health", healthOf(status));
+    if (status.isLate)
+        json.member("late", true);
     const QString problem = problemOfPanelAlert(rule);
     writeText(json, "lastError", problem.isEmpty() ? status.state.lastError : problem.toStdString());
     if (const std::string_view settings = rawMember(rule.otherSettings, "notification_settings"); !settings.empty())

@@ -6,7 +6,7 @@ namespace mdash {
 
 /// "firing", "pending" or "inactive".
 [[nodiscard]] std::string_view stateOf(const AlertRuleStatus &status);
-/// "ok", "error", "nodata", or "unknown" before the first evaluation.
+/// "ok", "error", "nodata", or "unknown" without a recent result.
 [[nodiscard]] std::string healthOf(const AlertRuleStatus &status);
 
 struct RuleStatesFormat

@@ -4,6 +4,7 @@
 #include "base/timestamp.h"
 #include "base/try.h"
 #include "features/alerting/alerts/rulestatesjson.h"
+#include "platform/http/largebody.h"
 
 #include <algorithm>
 
@@ -32,15 +33,13 @@ Error asPrometheusError(Error error)
 using Statuses = std::vector<AlertRuleStatus>;
 
 /// Counts rules by state, and those that are unhealthy or not evaluated yet also by health.
-std::map<std::string, qint64> totalsOfRules(const Statuses &statuses)
+void addTotalsOfRules(std::map<std::string, qint64> &totals, const Statuses &statuses)
 {
-    std::map<std::string, qint64> totals;
     for (const AlertRuleStatus &each : statuses) {
         ++totals[std::string(stateOf(each))];
         if (const std::string health = healthOf(each); health != "ok")
             ++totals[health];
     }
-    return totals;
 }
 
 /// Writes one group, whose rules are adjacent in the list.
@@ -83,50 +82,49 @@ Result<Response> RuleStatesRoutes::rules(const Request &request, const Principal
     if (!filter)
         return tl::unexpected(asPrometheusError(filter.error()));
     const RuleStatesFormat format{request.queryBoolean("includeInternalLabels"), limitOf(request, {"limit_alerts"}), *filter};
-    std::size_t skipped = limitOf(request, {"group_next_token"}), groupsLeft = limitOf(request, {"group_limit"});
+    std::size_t skipped = limitOf(request, {"group_next_token"}), maxGroups = limitOf(request, {"group_limit"});
     skipped = skipped == std::numeric_limits<std::size_t>::max() ? 0 : skipped;
-    Statuses statuses = TRY(m_states.rules(caller, filter->stored()));
+    std::size_t rulesLeft = limitOf(request, {"rule_limit", "limit_rules"}), groups = 0;
+    std::map<std::string, qint64> totals;
     RegexBudget watch;
-    std::erase_if(statuses, [&](const AlertRuleStatus &each) { return !filter->matches(each); });
-    const auto totals = totalsOfRules(statuses);
-    statuses.resize(std::min(statuses.size(), limitOf(request, {"rule_limit", "limit_rules"})));
-    Response response = Response::json(jsonBody([&](JsonWriter &json) {
-        std::size_t number = 0;
-        bool isCut = false;
-        json.beginObject().member("status", "success").key("data").beginObject().key("groups").beginArray();
-        for (auto first = statuses.cbegin(); first != statuses.cend();) {
+    LargeBody body;
+    JsonWriter json(body.text);
+    json.beginObject().member("status", "success").key("data").beginObject().key("groups").beginArray();
+    TRY(m_states.forEachPage(caller, filter->stored(), [&](Statuses statuses) {
+        std::erase_if(statuses, [&](const AlertRuleStatus &each) { return !filter->matches(each); });
+        addTotalsOfRules(totals, statuses);
+        statuses.resize(std::min(statuses.size(), rulesLeft));
+        rulesLeft -= statuses.size();
+        for (auto first = statuses.cbegin(); first != statuses.cend(); ++groups) {
             const auto end = std::find_if(first, statuses.cend(), [&](const AlertRuleStatus &each) {
                 return each.rule.folderUid != first->rule.folderUid || each.rule.group != first->rule.group;
             });
-            if (number++ >= skipped) {
-                isCut = groupsLeft == 0;
-                if (isCut)
-                    break;
-                --groupsLeft;
+            if (groups >= skipped && groups - skipped < maxGroups)
                 writeStateGroup(json, first, end, format);
-            }
             first = end;
         }
-        json.endArray().key("totals");
-        writeTotals(json, totals);
-        if (isCut)
-            json.member("groupNextToken", std::to_string(number - 1));
-        json.endObject().endObject();
+        body.compact();
     }));
-    return watch.result().map([&] { return std::move(response); });
+    writeTotals(json.endArray().key("totals"), totals);
+    if (groups > skipped && groups - skipped > maxGroups)
+        json.member("groupNextToken", std::to_string(skipped + maxGroups));
+    json.endObject().endObject();
+    return watch.result().map([&] { return body.takeResponse(); });
 }
 
 Result<Response> RuleStatesRoutes::alerts(const Request &request, const Principal &caller)
 {
     const RuleStatesFormat format{request.queryBoolean("includeInternalLabels")};
-    return m_states.rules(caller, {}).map([&](const Statuses &statuses) {
-        return Response::json(jsonBody([&](JsonWriter &json) {
-            json.beginObject().member("status", "success").key("data").beginObject().key("alerts").beginArray();
-            for (const AlertRuleStatus &each : statuses)
-                writeAlertsOf(json, each, format);
-            json.endArray().endObject().endObject();
-        }));
-    });
+    LargeBody body;
+    JsonWriter json(body.text);
+    json.beginObject().member("status", "success").key("data").beginObject().key("alerts").beginArray();
+    TRY(m_states.forEachPage(caller, {}, [&](const Statuses &statuses) {
+        for (const AlertRuleStatus &each : statuses)
+            writeAlertsOf(json, each, format);
+        body.compact();
+    }));
+    json.endArray().endObject().endObject();
+    return body.takeResponse();
 }
 
 } // namespace mdash

@@ -29,9 +29,9 @@ Result<RulePreview> rulePreviewOf(const PreparedRule &rule, const AlertOutcome &
     using enum AlertOutcome::Condition;
     if (const auto &error = outcome.error) {
         const UserText text = withFailureReason(error->text, error->reason, isServerAdmin);
-        return RulePreview{error->isError ? "error" : "nodata", text, {}};
+        return RulePreview{error->isError ? "error" : "nodata", text, {}, outcome.notices};
     }
-    RulePreview preview{"ok", fromUtf8(rule.note), {}};
+    RulePreview preview{"ok", fromUtf8(rule.note), {}, outcome.notices};
     for (const AlertOutcome::Series &each : outcome.series) {
         preview.instances.push_back({each.labels, rule.annotationsFor(each.labels, each.values, each.replaced),
                                      each.condition == Alerting ? "Alerting"
@@ -43,6 +43,31 @@ Result<RulePreview> rulePreviewOf(const PreparedRule &rule, const AlertOutcome &
         TRY(memory.add(sizeOf(added.labels) + sizeOf(added.annotations) + 3 * text));
     }
     return preview;
+}
+
+PreviewedStep previewedStepOf(const std::string &refId, const Result<ValueSet> &result)
+{
+    constexpr qint64 maxValues = 100;
+    if (!result)
+        return {.refId = refId, .error = result.error().detail};
+    PreviewedStep step{refId};
+    for (const MathValue &each : result->values) {
+        if (!std::holds_alternative<NoData>(each) && step.total++ < maxValues)
+            step.values.push_back({storableLabels(labelsOf(each)), valueText(lastOf(each))});
+    }
+    return step;
+}
+
+/// Omits queries that no expression reads. A rule without expressions has only its instances to show.
+std::vector<PreviewedStep> previewedStepsOf(const PreparedRule &rule, TimePoint now, const QueryResults &results)
+{
+    const auto values = rule.expressions.evaluate(results, budgetAfter(results, rule.memoryOwner), now.time_since_epoch());
+    std::vector<PreviewedStep> steps;
+    for (const AlertQuery &step : rule.rule.data) {
+        if (const auto found = values.find(step.refId); found != values.end())
+            steps.push_back(previewedStepOf(step.refId, found->second));
+    }
+    return steps;
 }
 
 /// `{"instances":[frame]}` with a column for each label of the series, then State and Info.
@@ -186,6 +211,8 @@ Result<Response> PreviewRoutes::previewResponse(const AlertRule &rule, Form form
     const PreparedRule prepared(rule, PreparedRule::Purpose::Preview);
     const MemoryCharge memory(budgetAfter(results, MemoryBudget::Owner::Request));
     auto preview = TRY(rulePreviewOf(prepared, evaluateResults(prepared, now, results), memory, isServerAdmin));
+    if (form == Form::Preview)
+        preview.steps = previewedStepsOf(prepared, now, results);
     if (form == Form::Alerts && preview.health == "error")
         return fail(ErrorCode::InvalidInput, preview.error);
     auto body = TRY(form == Form::States    ? previewedStates(std::move(preview), memory)

@@ -90,9 +90,11 @@ Result<bool> AlertStateRepair::isEvaluated(const AlertInstance &journalled, cons
 Result<void> AlertStateRepair::watchSource(const AlertInstance &alert)
 {
     const auto source = alert.labels.find("datasource_uid");
-    if (source == alert.labels.end() || alert.ruleUid != sourceRuleUid(source->second))
+    if (source == alert.labels.end() || !alert.ruleUid.startsWith(u"(source"))
         return {};
     m_existingRules.insert(alert.ruleUid);
+    if (alert.ruleUid != sourceRuleUid(source->second))
+        return {}; // SourceAlerts finds the other kinds by itself
     const ColumnValues row{
         {"org_id", alert.orgId}, {"source_uid", SqlValue::text(source->second)}, {"owner", u"journal"_s}, {"failing_since", 0}};
     return writeRows(m_database, u"alert_source_reach"_s, {.keyColumns = 3}, {row});

@@ -21,23 +21,27 @@ bool isListedBefore(const std::shared_ptr<const CataloguedRule> &first, const st
 /// A concurrent write gets a number above @p change, so the next snapshot reads it again.
 Result<RuleCatalogue::Snapshot> snapshotAfter(const RuleCatalogue::Snapshot &known, AlertRulesStore &store, OrgId orgId, qint64 change)
 {
-    auto changed = TRY(store.list(orgId, {.changedAfter = known.change}));
+    RuleCatalogue::Snapshot next{change, {}};
+    TRY(store.forEachPage(orgId, {.changedAfter = known.change}, [&](std::vector<AlertRule> rules) {
+        for (AlertRule &rule : rules)
+            next.rules.push_back(
+                std::make_shared<const CataloguedRule>(std::move(rule), next.rules.empty() ? nullptr : next.rules.back().get()));
+        return Result<void>();
+    }));
+    const auto changed = std::ssize(next.rules);
     const auto ids = TRY(store.ids(orgId));
     std::unordered_set<qint64> unchanged(ids.begin(), ids.end());
-    RuleCatalogue::Snapshot next{change, {}};
-    for (AlertRule &rule : changed) {
-        unchanged.erase(rule.id);
-        next.rules.push_back(std::make_shared<const CataloguedRule>(std::move(rule)));
-    }
+    for (const auto &each : next.rules)
+        unchanged.erase(each->rule.id);
     std::ranges::sort(next.rules, isListedBefore);
     std::ranges::copy_if(known.rules, std::back_inserter(next.rules), [&](const auto &each) { return unchanged.contains(each->rule.id); });
-    std::inplace_merge(next.rules.begin(), next.rules.begin() + std::ssize(changed), next.rules.end(), isListedBefore);
+    std::inplace_merge(next.rules.begin(), next.rules.begin() + changed, next.rules.end(), isListedBefore);
     return next;
 }
 
 } // namespace
 
-CataloguedRule::CataloguedRule(AlertRule whole)
+CataloguedRule::CataloguedRule(AlertRule whole, const CataloguedRule *previous)
     : rule(std::move(whole)), receivers(ownReceiversOf(rule)), isRecording(isRecordingRule(rule)), problem(problemOfPanelAlert(rule))
 {
     for (const AlertQuery &query : std::exchange(rule.data, {})) {
@@ -46,7 +50,17 @@ CataloguedRule::CataloguedRule(AlertRule whole)
     }
     std::erase_if(rule.labels, [](const auto &label) { return label.first.starts_with("__"); });
     rule.annotations.clear();
-    rule.otherSettings = "{}";
+    std::string("{}").swap(rule.otherSettings);
+    if (!previous)
+        return;
+    const auto share = [](auto &own, const auto &other) {
+        if (own == other)
+            own = other;
+    };
+    for (const auto text : {&AlertRule::folderUid, &AlertRule::folderTitle, &AlertRule::group, &AlertRule::provenance})
+        share(rule.*text, previous->rule.*text);
+    share(rule.folderPath, previous->rule.folderPath);
+    share(sources, previous->sources);
 }
 
 Result<std::shared_ptr<const RuleCatalogue::Snapshot>> RuleCatalogue::read(AlertRulesStore &store, OrgId orgId)

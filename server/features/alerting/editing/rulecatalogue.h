@@ -1,6 +1,7 @@
 #pragma once
 
 #include "features/alerting/rules/alertrulesstore.h"
+#include "features/alerting/rules/evaluationschedule.h"
 
 #include <atomic>
 #include <map>
@@ -12,9 +13,11 @@ namespace mdash {
 /// The fields that rule lists show and search.
 struct CataloguedRule
 {
-    explicit CataloguedRule(AlertRule whole);
+    /// Shares the texts that it has in common with @p previous, which may be null.
+    CataloguedRule(AlertRule whole, const CataloguedRule *previous);
 
     AlertRule rule; // without queries, annotations and settings
+    EvaluationSchedule schedule = EvaluationSchedule::of(rule);
     QStringList sources, receivers;
     bool isRecording = false;
     QString problem; // for a legacy panel alert

@@ -17,17 +17,16 @@ Result<QHash<QString, RuleCounts>> RuleCountsStore::of(OrgId orgId)
     };
     const auto noteHealth = [&](const Row &row) {
         RuleCounts &ruleCounts = counts[row.text(0)];
-        ruleCounts.health = row.text(1);
+        ruleCounts.health = row.utf8(1) == "ok" ? QString() : row.text(1);
         ruleCounts.lastError = row.text(2);
         ruleCounts.errorReason = row.text(3);
     };
     TRY(m_database.forEach(u"SELECT rule_uid, state, COUNT(*) FROM alert_instance WHERE org_id = ?"
                            " AND state IN ('Pending', 'Alerting', 'Recovering') GROUP BY rule_uid, state"_s,
                            {orgId}, count));
-    TRY(m_database.forEach(
-        u"SELECT rule_uid, health, last_error, %1 FROM alert_rule_state WHERE org_id = ? AND health IN ('error', 'nodata')"_s.arg(
-            errorReasonColumn),
-        {orgId}, noteHealth));
+    TRY(m_database.forEach(u"SELECT rule_uid, health, last_error, %1 FROM alert_rule_state WHERE org_id = ?"
+                           " AND (health IN ('error', 'nodata') OR last_error <> '')"_s.arg(errorReasonColumn),
+                           {orgId}, noteHealth));
     return counts;
 }
 

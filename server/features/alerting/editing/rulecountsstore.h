@@ -1,5 +1,6 @@
 #pragma once
 
+#include "features/alerting/states/evaluationprogress.h"
 #include "platform/storage/database.h"
 
 #include <QHash>
@@ -13,6 +14,7 @@ struct RuleCounts
     qint64 firing = 0, pending = 0;
     QString health; // error or nodata; empty: healthy
     QString lastError, errorReason; // see AlertRuleState
+    bool isLate = false;
 };
 
 /// Counts the stored alert states without loading any instance.
@@ -24,6 +26,7 @@ public:
     [[nodiscard]] Result<QHash<QString, RuleCounts>> of(OrgId orgId);
     /// Those of @p ruleUids that have been evaluated at least once, and possibly other such rules.
     [[nodiscard]] Result<QSet<QString>> evaluated(OrgId orgId, const QStringList &ruleUids);
+    [[nodiscard]] Result<EvaluationProgress> progress() { return EvaluationProgress::read(m_database); }
 
 private:
     Database &m_database;

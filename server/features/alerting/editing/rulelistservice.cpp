@@ -30,6 +30,8 @@ QString listedStateOf(const CataloguedRule &listed, const RuleCounts &ruleCounts
 {
     if (listed.rule.isPaused)
         return u"paused"_s;
+    if (ruleCounts.isLate && ruleCounts.firing + ruleCounts.pending == 0 && ruleCounts.health.isEmpty())
+        return u"late"_s;
     if (listed.isRecording && ruleCounts.health != "error"_L1)
         return u"recording"_s;
     if (ruleCounts.firing > 0)
@@ -85,7 +87,8 @@ Result<void> RuleListService::markEvaluated(OrgId orgId, std::vector<const Catal
 
 Result<RuleListPage> RuleListService::page(const Principal &caller, const RuleSearch &search)
 {
-    const QStringList states{u"firing"_s, u"pending"_s, u"normal"_s, u"error"_s, u"nodata"_s, u"paused"_s, u"recording"_s, u"unknown"_s};
+    const QStringList states{u"firing"_s, u"pending"_s,   u"normal"_s,  u"error"_s, u"nodata"_s,
+                             u"paused"_s, u"recording"_s, u"unknown"_s, u"late"_s};
     for (const QString &state : search.states) {
         if (!states.contains(state))
             return fail(ErrorCode::InvalidInput, withLabel(u"state"_s, userText("validation.notOneOf", u"expected one of %1, got \"%2\""_s,
@@ -104,9 +107,14 @@ Result<RuleListPage> RuleListService::page(const Principal &caller, const RuleSe
         TRY(m_folders.allowed(caller, std::move(searched), Right::View, [](const CataloguedRule *each) { return &each->rule; }));
     TRY(markEvaluated(caller.orgId, seen));
     const auto counts = TRY(m_counts.of(caller.orgId));
+    const auto progress = TRY(m_counts.progress());
     RuleListPage found;
     for (const CataloguedRule *each : seen) {
         RuleCounts ruleCounts = counts.value(each->rule.uid);
+        const EvaluationSchedule &schedule = each->schedule;
+        const auto known = progress.of(caller.orgId, schedule.shard, each->sources);
+        ruleCounts.isLate =
+            each->isEvaluated && !each->rule.isPaused && known.isLate(schedule.after(known.evaluatedTo), schedule.interval, progress.now());
         const QString state = countedStateOf(*each, ruleCounts);
         ++found.totals[state];
         if (!search.states.isEmpty() && !search.states.contains(state))
@@ -114,6 +122,8 @@ Result<RuleListPage> RuleListService::page(const Principal &caller, const RuleSe
         if (found.total++ < search.offset || std::ssize(found.rules) >= search.limit)
             continue;
         ruleCounts.lastError = withFailureReason(ruleCounts.lastError, ruleCounts.errorReason, caller.isServerAdmin);
+        if (ruleCounts.isLate && ruleCounts.health != "error"_L1)
+            ruleCounts.lastError = known.explanation();
         found.rules.push_back(listEntryOf(*each, ruleCounts));
         found.rules.back().notEvaluated = !each->isEvaluated;
     }

@@ -11,17 +11,10 @@ constexpr std::size_t maxWaitingJobs = 100'000;
 } // namespace
 
 AlertEvaluation::AlertEvaluation(EvaluationOptions options, EvaluationEnvironment environment)
-    : m_options(options), m_environment(std::move(environment)), m_shared{m_environment.owner,
-                                                                          m_environment.keys,
-                                                                          m_environment.sourceSettings,
-                                                                          m_environment.backendsOn(m_idle.executor()),
-                                                                          m_idle.executor(),
-                                                                          &m_environment.egress,
-                                                                          options.recordingTarget,
-                                                                          m_environment.recorded,
-                                                                          m_environment.copy,
-                                                                          m_environment.peers,
-                                                                          m_environment.work},
+    : m_options(options), m_environment(std::move(environment)),
+      m_shared{m_environment.owner, m_environment.keys,    m_environment.sourceSettings, m_environment.backendsOn(m_idle.executor()),
+               m_idle.executor(),   &m_environment.egress, options.recordingTarget,      m_environment.recorded,
+               m_environment.copy,  m_environment.peers,   m_environment.work,           options.hasOverloadAlerts},
       m_shards(m_environment.owner, options.mode, m_environment.clock), m_time(m_environment.clock), m_metrics(m_environment.registry),
       m_scheduler({m_shared, m_ruleRegistry, m_shards, m_time, m_metrics}, options.mode, options.limits, m_environment.clock,
                   [this](std::function<void(EvaluationContext &)> job) { post(std::move(job)); }),
@@ -116,6 +109,12 @@ void AlertEvaluation::leave()
     if (m_coordinatorContext)
         static_cast<void>(m_shards.releaseAll(*m_coordinatorContext->database));
     m_coordinatorContext.reset();
+}
+
+std::string AlertEvaluation::nameOf(const SourceProgress &source) const
+{
+    const auto settings = m_shared.sources.find(OrgId{source.orgId}, source.uid);
+    return settings ? settings->name : source.uid;
 }
 
 void AlertEvaluation::reloadRules()

@@ -15,6 +15,7 @@ struct EvaluationOptions
     std::chrono::seconds minInterval{10};
     int threads = 2;
     std::string recordingTarget{};
+    bool hasOverloadAlerts = true;
 };
 
 /// What evaluation needs from its node. Must outlive the evaluation.
@@ -52,6 +53,9 @@ public:
 
     [[nodiscard]] int shardsHeld() const { return m_shards.heldCount(); }
     [[nodiscard]] const RuleRegistry &rules() const { return m_ruleRegistry; }
+    [[nodiscard]] EvaluationReport report() const { return m_coordinator.report(); }
+    /// The name of a data source that rules query, or else its UID.
+    [[nodiscard]] std::string nameOf(const SourceProgress &source) const;
 
 private:
     void post(std::function<void(EvaluationContext &)> job);

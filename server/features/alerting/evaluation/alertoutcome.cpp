@@ -4,8 +4,10 @@
 #include "base/try.h"
 #include "base/utf8.h"
 #include "features/alerting/evaluation/nativehistogram.h"
+#include "features/alerting/evaluation/rulenotices.h"
 #include "features/alerting/states/alertinstance.h"
 #include "features/alerting/states/storabletext.h"
+#include "features/datasources/queries/completeness.h"
 #include "features/datasources/queries/resultmemory.h"
 
 #include <deque>
@@ -40,7 +42,7 @@ EvaluationError evaluationErrorOf(const PreparedRule &rule, const std::string &r
     constexpr qsizetype maxLength = 4'000;
     const UserText text = withLabel(what, keepIdIfUnchanged(error.detail, error.detail.left(maxLength)));
     return {true,  refId,        sourceOf(rule, refId), keepIdIfUnchanged(text, fromUtf8(storableText(text.toStdString()))),
-            false, error.reason, limitOf(rule, error)};
+            false, error.reason, limitOf(rule, error),  isIncomplete(error)};
 }
 
 /// Finds a query whose result is too large to process.
@@ -87,18 +89,6 @@ EvaluationError withoutData(const PreparedRule &rule, const QueryResults &data)
             error.datasourceUid = one.query.datasourceUid;
     }
     return error;
-}
-
-/// The last value of a series, or the single value of any other type.
-std::optional<double> lastOf(const MathValue &value)
-{
-    if (const auto *series = std::get_if<Series>(&value))
-        return series->values.empty() ? std::nullopt : series->values.back();
-    if (const auto *number = std::get_if<Number>(&value))
-        return number->value;
-    if (const auto *scalar = std::get_if<Scalar>(&value))
-        return scalar->value;
-    return std::nullopt;
 }
 
 struct LabelsBefore
@@ -312,8 +302,8 @@ AlertOutcome evaluateQuery(const PreparedRule &rule, TimePoint tick, const Query
     // An empty result is healthy, unless a user has changed the settings with which the rule was imported.
     const bool mayBeEmpty = rule.settings.recording || (rule.rule.noDataState == NoDataState::Ok && rule.settings.missingEvaluations == 1);
     if (series->empty() && !mayBeEmpty)
-        return {tick, {}, withoutData(rule, data)};
-    return {tick, *std::move(series), {}};
+        return {tick, {}, withoutData(rule, data), {}, noticesOf(data, {})};
+    return {tick, *std::move(series), {}, {}, noticesOf(data, {})};
 }
 
 bool hasNativeHistogram(const QueryResults::value_type &result)
@@ -356,15 +346,28 @@ AlertOutcome evaluateCondition(const PreparedRule &rule, TimePoint tick, const Q
         return {tick, {}, evaluationErrorOf(rule, condition, u"unloadEvaluator"_s, recovered.mapped().error())};
     static const ValueSet none;
     auto series = evaluateSeries(rule, values, *evaluated->second, recovered ? *recovered.mapped() : none, budget);
+    if (!series && series.error().code == ErrorCode::Unprocessable && !explainEqualLabels(data).isEmpty())
+        series.error().detail = joinTexts({series.error().detail, explainEqualLabels(data)}, u"; "_s);
     if (!series)
         return {
             tick, {}, evaluationErrorOf(rule, condition, userText("evaluation.condition", u"condition %1"_s, condition), series.error())};
     if (series->empty())
-        return {tick, {}, withoutData(rule, data)};
-    return {tick, *std::move(series), {}};
+        return {tick, {}, withoutData(rule, data), {}, noticesOf(data, values)};
+    return {tick, *std::move(series), {}, {}, noticesOf(data, values)};
 }
 
 } // namespace
+
+std::optional<double> lastOf(const MathValue &value)
+{
+    if (const auto *series = std::get_if<Series>(&value))
+        return series->values.empty() ? std::nullopt : series->values.back();
+    if (const auto *number = std::get_if<Number>(&value))
+        return number->value;
+    if (const auto *scalar = std::get_if<Scalar>(&value))
+        return scalar->value;
+    return std::nullopt;
+}
 
 AlertOutcome::Limit limitOf(const PreparedRule &rule, const Error &error)
 {
@@ -379,6 +382,10 @@ AlertOutcome::Limit limitOf(const PreparedRule &rule, const Error &error)
 
 AlertOutcome evaluateResults(const PreparedRule &rule, TimePoint tick, const QueryResults &data)
 {
+    for (const auto &[refId, result] : data) {
+        if (result.error && isIncomplete(*result.error))
+            return {tick, {}, evaluationErrorOf(rule, refId, userText("evaluation.query", u"query %1"_s, refId), *result.error)};
+    }
     if (auto error = excess(rule, data))
         return {tick, {}, std::move(error)};
     if (rule.kind == RuleKind::Prometheus && data.contains(prometheusQueryRefId))

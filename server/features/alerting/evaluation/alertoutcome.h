@@ -37,14 +37,18 @@ struct AlertOutcome
         bool isUnreachable = false; // the data source is unreachable
         UserText reason{}; // Error::reason: for server administrators only
         Limit limit = Limit::None;
+        bool isIncomplete = false; // the data source lacks a part of its data, so no alert may change
     };
 
     TimePoint tick{}; // the evaluation time, by the database's clock
     std::vector<Series> series;
     std::optional<EvaluationError> error;
     std::string warning{}; // shown as the rule's error, without affecting its alerts
+    UserText notices{}; // see noticesOf(); they affect neither its alerts nor its health
 };
 
+/// The last value of a series, or the single value of any other type.
+[[nodiscard]] std::optional<double> lastOf(const MathValue &value);
 /// The limit of this server that @p error reports.
 [[nodiscard]] AlertOutcome::Limit limitOf(const PreparedRule &rule, const Error &error);
 

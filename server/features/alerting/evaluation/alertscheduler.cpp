@@ -12,7 +12,6 @@ namespace mdash {
 
 namespace {
 
-constexpr std::size_t maxRulesPerRun = 100; // so that several threads share the work of one evaluation time
 constexpr Millis maxSchedulerPause{10'000}; // what became due longer ago is caught up gradually
 
 bool isInSameGroup(const AlertRule &a, const AlertRule &b)
@@ -25,12 +24,6 @@ bool runsInOrder(const EvaluationRun::Rule &rule)
     return rule.rule->kind == RuleKind::Prometheus;
 }
 
-void dropEvaluation(const EvaluationRun::Rule &rule)
-{
-    rule.tracked->drop();
-    rule.onDone();
-}
-
 } // namespace
 
 AlertScheduler::AlertScheduler(ShardCoordinator::Caches caches, EvaluationMode mode, EvaluationRun::Limits limits, const BootClock &clock,
@@ -40,18 +33,21 @@ AlertScheduler::AlertScheduler(ShardCoordinator::Caches caches, EvaluationMode m
 
 void AlertScheduler::close()
 {
-    const std::lock_guard lock(m_mutex);
+    std::unique_lock lock(m_mutex);
     m_isClosed = true;
-    for (const auto &run : m_runs)
+    const auto runs = std::exchange(m_runs, {});
+    lock.unlock();
+    for (const auto &run : runs)
         run->close();
-    m_runs.clear();
 }
 
 void AlertScheduler::followRuns()
 {
-    const std::lock_guard lock(m_mutex);
+    std::unique_lock lock(m_mutex);
     std::erase_if(m_runs, [](const auto &run) { return run->isOver(); });
-    for (const auto &run : m_runs) {
+    const auto runs = m_runs;
+    lock.unlock(); // a result frees a place in the queue
+    for (const auto &run : runs) {
         if (run->follow())
             m_post([run](EvaluationContext &context) { run->runQueries(context.queries); });
     }
@@ -61,8 +57,12 @@ void AlertScheduler::adoptPeerResults()
 {
     for (PeerEvaluation::Evaluated &result : m_caches.shared.peers->takeReceived()) {
         auto rule = m_caches.ruleRegistry.find(result.orgId, result.ruleUid);
-        if (rule && rule->adopt(result.ruleVersion, std::move(result.outcome)))
-            schedulePersist(std::move(rule));
+        const TimePoint tick = result.outcome.tick;
+        if (!rule || !rule->adopt(result.ruleVersion, std::move(result.outcome)))
+            continue;
+        if (m_mode != EvaluationMode::All)
+            rule->skipTo(tick);
+        schedulePersist(std::move(rule));
     }
 }
 
@@ -90,7 +90,7 @@ void AlertScheduler::run()
             if (isCatchUp)
                 allowance -= std::min(allowance, claimed);
         }
-        begin(tick, std::move(ready));
+        enqueue(std::move(ready));
     }
 }
 
@@ -105,7 +105,7 @@ std::optional<TimePoint> AlertScheduler::dueTickOf(const TrackedRule &rule, Time
     constexpr Millis replayTime{12'000};
     if (m_caches.shared.copy && m_clock.now() < m_startedAt + replayTime && !rule.rule()->settings.recording)
         return rule.nextMissedTick(now);
-    return m_mode == EvaluationMode::All || owns(rule) ? rule.dueTick(now) : std::nullopt;
+    return m_mode == EvaluationMode::All || rule.isHeld() ? rule.dueTick(now) : std::nullopt;
 }
 
 AlertScheduler::DueRules AlertScheduler::dueRules(TimePoint now) const
@@ -125,10 +125,10 @@ AlertScheduler::DueRules AlertScheduler::dueRules(TimePoint now) const
     return due;
 }
 
-/// After a start or a takeover, all rules are due. Starting them together would delay the punctual ones and make queries time out.
+/// After a start or a takeover, all rules are due. Starting them together would delay the punctual ones.
 std::size_t AlertScheduler::catchUpAllowance() const
 {
-    constexpr std::size_t atLeast = 100, atMost = 500;
+    const std::size_t atLeast = 100, atMost = std::max<std::size_t>(500, m_caches.ruleRegistry.rules()->size() / 30);
     std::size_t running = 0;
     const std::lock_guard lock(m_mutex);
     for (const auto &run : m_runs)
@@ -136,32 +136,74 @@ std::size_t AlertScheduler::catchUpAllowance() const
     return atMost - std::min(running, atMost - atLeast);
 }
 
-bool AlertScheduler::claim(TrackedRule &rule, TimePoint tick)
+void AlertScheduler::countSkipped(Skip reason, qint64 count)
 {
-    const auto started = rule.begin(tick);
-    if (started == TrackedRule::Begin::Busy)
-        m_caches.metrics.countMissed();
-    return started == TrackedRule::Begin::Now;
+    m_caches.metrics.countSkipped(reason, count);
+    if (m_caches.shared.copy && m_caches.shared.peers)
+        m_caches.shared.peers->skippedOnCopy += count;
+}
+
+void AlertScheduler::skip(const EvaluationRun::Rule &rule, Skip reason)
+{
+    countSkipped(reason);
+    rule.tracked->drop();
+    rule.onDone();
+}
+
+bool AlertScheduler::claim(TrackedRule &rule, TimePoint tick, TimePoint dueAt, bool isBlocked)
+{
+    using enum TrackedRule::Begin;
+    const qint64 unnoticed = rule.ticksBefore(tick);
+    const auto started = isBlocked && !rule.activity().isRunning ? Busy : rule.begin(tick, dueAt);
+    if (started == Done)
+        return false;
+    rule.skipTo(tick);
+    m_caches.metrics.countDue(unnoticed + 1);
+    countSkipped(Skip::NodeLate, unnoticed);
+    if (started != Now)
+        countSkipped(started == Waiting ? Skip::Overload : Skip::StillRunning);
+    return started == Now;
 }
 
 /// Only the owner writes series, so only the owner can evaluate the rules that read them in the right order.
+bool AlertScheduler::isLeftToOthers(const EvaluationRun::Rule &rule, const GroupPosition &position, TimePoint tick) const
+{
+    constexpr Millis peerDelay{30'000};
+    const EvaluationSharedState &shared = m_caches.shared;
+    if (rule.rule->settings.recording || position.readsGroup)
+        return !owns(*rule.tracked) || (rule.rule->settings.recording && !shared.mayWriteSeries());
+    return shared.copy && shared.peers && !position.stage && shared.peers->isEvaluatedByPeer(*rule.rule) &&
+           !rule.tracked->activity().hasFailedAtPeer && tick - rule.tracked->newestResult() <= rule.rule->schedule.interval + peerDelay;
+}
+
+/// As in Prometheus, the ordered rules of a group start again only when all of them have finished.
 std::size_t AlertScheduler::claimGroup(const Rules &group, TimePoint tick, TimePoint dueAt, Rules &ready)
 {
     std::vector<PreparedRulePtr> prepared;
     std::ranges::transform(group, std::back_inserter(prepared), &EvaluationRun::Rule::rule);
     const std::vector<GroupPosition> positions = orderInGroup(prepared);
-    const bool isOwned = owns(*group.front().tracked);
+    bool isOrderBusy = false;
+    TimePoint groupTurn = TimePoint::max();
+    for (std::size_t i = 0; i < group.size(); ++i) {
+        if (!positions[i].stage)
+            continue;
+        isOrderBusy = isOrderBusy || group[i].tracked->activity().isRunning;
+        groupTurn = std::min(groupTurn, group[i].tracked->nextTurn(dueAt));
+    }
     const auto stages = std::make_shared<Stages>();
-    stages->tick = tick;
+    const auto groupTick = std::make_shared<std::optional<TimePoint>>();
     std::size_t claimed = 0;
     for (std::size_t i = 0; i < group.size(); ++i) {
-        const bool needsOwner = prepared[i]->settings.recording || positions[i].readsGroup;
-        const bool isLeftToPeer = prepared[i]->settings.recording && !m_caches.shared.mayWriteSeries();
-        if ((needsOwner && !isOwned) || isLeftToPeer || !claim(*group[i].tracked, tick))
+        const std::optional<std::size_t> stage = positions[i].stage;
+        if (isLeftToOthers(group[i], positions[i], tick) || !claim(*group[i].tracked, tick, dueAt, stage && isOrderBusy))
             continue;
         ++claimed;
-        const std::optional<std::size_t> stage = positions[i].stage;
-        (stage ? stages->waiting[*stage] : ready).push_back({group[i].tracked, group[i].tracked->rule(), dueAt});
+        (stage ? stages->waiting[*stage] : ready)
+            .push_back({.tracked = group[i].tracked,
+                        .rule = group[i].tracked->rule(),
+                        .dueAt = dueAt,
+                        .groupTick = stage ? groupTick : nullptr,
+                        .waitsSince = stage ? groupTurn : group[i].tracked->nextTurn(dueAt)});
     }
     std::ranges::move(takeStage(stages), std::back_inserter(ready));
     return claimed;
@@ -176,153 +218,124 @@ AlertScheduler::Rules AlertScheduler::takeStage(const std::shared_ptr<Stages> &s
     for (EvaluationRun::Rule &rule : rules) {
         rule.onDone = [this, stages] {
             if (--stages->running == 0)
-                begin(stages->tick, takeStage(stages));
+                enqueue(takeStage(stages));
         };
     }
     return rules;
 }
 
-void AlertScheduler::begin(TimePoint tick, Rules rules)
+void AlertScheduler::enqueue(Rules rules)
 {
+    if (rules.empty())
+        return;
+    std::unique_lock lock(m_mutex);
+    for (EvaluationRun::Rule &rule : rules)
+        m_queue.add(std::move(rule));
+    lock.unlock();
+    scheduleAdmission();
+}
+
+void AlertScheduler::noteDurations(const EvaluationRun::Rule &rule, Millis took, const EvaluationRun::Results &results)
+{
+    const auto durationOf = [&](const PreparedRule::Query &each) {
+        const QueryResult &result = *results.at(each.query.refId);
+        return result.error && result.error->code == ErrorCode::Timeout ? Millis::max() : result.took;
+    };
+    const auto &queries = rule.rule->queries;
+    const auto slowest = std::ranges::max_element(queries, {}, durationOf);
+    rule.tracked->setDuration(took, static_cast<std::size_t>(slowest - queries.begin()));
     const std::lock_guard lock(m_mutex);
-    for (std::size_t first = 0; first < rules.size() && !m_isClosed; first += maxRulesPerRun) {
-        const TimePoint dueAt = rules[first].dueAt;
-        const auto from = rules.begin() + static_cast<std::ptrdiff_t>(first);
-        const auto to = rules.begin() + static_cast<std::ptrdiff_t>(std::min(rules.size(), first + maxRulesPerRun));
-        const auto run = std::make_shared<EvaluationRun>(
-            tick, std::vector(std::make_move_iterator(from), std::make_move_iterator(to)), m_limits, m_clock,
-            [this, startedAt = m_clock.now()](const EvaluationRun::Rule &rule, TimePoint at, EvaluationRun::Results results) {
-                rule.tracked->setDuration(m_clock.now() - startedAt);
-                scheduleEvaluation(rule, at, std::move(results));
-            });
-        m_runs.push_back(run);
-        m_post([this, run, dueAt](EvaluationContext &context) {
-            m_caches.metrics.setBehind(std::chrono::duration<double>(m_caches.time.now().value_or(dueAt) - dueAt).count());
-            run->runQueries(context.queries);
+    m_queue.adapt(*rule.rule, took, slowest != queries.end() && durationOf(*slowest) == Millis::max());
+}
+
+void AlertScheduler::leaveQueue(const PreparedRule &rule)
+{
+    std::unique_lock lock(m_mutex);
+    const bool isAwaited = m_queue.leave(rule);
+    lock.unlock();
+    if (isAwaited)
+        scheduleAdmission();
+}
+
+void AlertScheduler::scheduleAdmission()
+{
+    if (const std::lock_guard lock(m_mutex); m_isClosed || std::exchange(m_isAdmissionScheduled, true))
+        return;
+    m_post(std::bind_front(&AlertScheduler::admit, this));
+}
+
+void AlertScheduler::admit(EvaluationContext &context)
+{
+    std::unique_lock lock(m_mutex);
+    m_isAdmissionScheduled = false;
+    Rules admitted = m_queue.admit();
+    lock.unlock();
+    std::map<TimePoint, Rules> byTick;
+    for (EvaluationRun::Rule &rule : admitted) {
+        if (divertIfOutdated(rule)) {
+            leaveQueue(*rule.rule);
+            continue;
+        }
+        Rules &ofTick = byTick[takeTurn(rule)];
+        ofTick.push_back(std::move(rule));
+    }
+    for (auto &[tick, rules] : byTick)
+        begin(tick, std::move(rules), context);
+}
+
+bool AlertScheduler::divertIfOutdated(const EvaluationRun::Rule &rule)
+{
+    const PreparedRulePtr current = rule.tracked->rule();
+    if (m_mode != EvaluationMode::All && !owns(*rule.tracked))
+        skip(rule, Skip::OtherNode);
+    else if (current->rule.isPaused || m_caches.ruleRegistry.find(current->rule.orgId, current->rule.uid) != rule.tracked)
+        skip(rule, Skip::Changed);
+    else if (current != rule.rule) // it keeps its turn, also for another data source
+        enqueue({{rule.tracked, current, rule.dueAt, rule.onDone, rule.groupTick, rule.waitsSince}});
+    else
+        return false;
+    return true;
+}
+
+TimePoint AlertScheduler::takeTurn(const EvaluationRun::Rule &rule)
+{
+    const TimePoint tick = rule.tracked->admit(m_caches.time.now().value_or(rule.dueAt));
+    const std::lock_guard lock(m_mutex);
+    return rule.groupTick ? rule.groupTick->emplace(rule.groupTick->value_or(tick)) : tick;
+}
+
+void AlertScheduler::begin(TimePoint tick, Rules rules, EvaluationContext &context)
+{
+    const TimePoint dueAt = rules.front().dueAt;
+    const auto run = std::make_shared<EvaluationRun>(
+        tick, std::move(rules), m_limits, m_clock,
+        [this, startedAt = m_clock.now()](const EvaluationRun::Rule &rule, TimePoint at, EvaluationRun::Results results) {
+            noteDurations(rule, m_clock.now() - startedAt, results);
+            scheduleEvaluation(rule, at, std::move(results));
+            leaveQueue(*rule.rule);
         });
-    }
+    std::unique_lock lock(m_mutex);
+    if (m_isClosed)
+        return;
+    m_runs.push_back(run);
+    lock.unlock();
+    m_caches.metrics.setBehind(std::chrono::duration<double>(m_caches.time.now().value_or(dueAt) - dueAt).count());
+    run->runQueries(context.queries);
 }
 
-void AlertScheduler::scheduleEvaluation(const EvaluationRun::Rule &rule, TimePoint tick, EvaluationRun::Results responses)
+void AlertScheduler::failWaiting(const AlertSource &source, const Error &error)
 {
-    m_post([this, rule, tick, responses = std::move(responses)](EvaluationContext &context) {
-        const QueryResults results = responses.copied();
-        AlertOutcome outcome = evaluateResults(*rule.rule, tick, results);
-        const auto cause = outcome.error ? results.find(outcome.error->refId) : results.end();
-        const std::optional<Error> error = cause == results.end() ? std::nullopt : cause->second.error;
-        // this server's own database, so not a failure of the rule
-        if (error && error->messageId == QLatin1StringView("database.unavailable"))
-            dropEvaluation(rule);
-        else if (error && isConnectivityError(*error))
-            diagnose(rule, std::move(outcome));
-        else if (rule.rule->settings.recording && !(outcome.error && outcome.error->isError))
-            writeSamples(rule, outcome, SeriesWriter(m_caches.shared, context, rule.tracked, rule.rule).ticksWrittenElsewhere(tick),
-                         context);
-        else
-            finish(rule, std::move(outcome), context);
-    });
-}
-
-void AlertScheduler::diagnose(const EvaluationRun::Rule &rule, AlertOutcome outcome)
-{
-    const AlertSource source{rule.rule->rule.orgId, outcome.error->datasourceUid};
-    if (m_caches.shared.peers && m_caches.shared.peers->isLeftToPeers(source))
-        return dropEvaluation(rule);
-    m_caches.shared.watch.reportFailure(source, outcome.tick, [this, rule, outcome](DataSourceMonitor::FailureCause cause) mutable {
-        outcome.error->isUnreachable = cause == DataSourceMonitor::FailureCause::Source;
-        if (cause == DataSourceMonitor::FailureCause::Node)
-            dropEvaluation(rule);
-        else
-            scheduleFinish(rule, std::move(outcome));
-    });
-}
-
-void AlertScheduler::writeSamples(const EvaluationRun::Rule &rule, const AlertOutcome &outcome, std::set<TimePoint> past,
-                                  EvaluationContext &context)
-{
-    SeriesWriter writer(m_caches.shared, context, rule.tracked, rule.rule);
-    if (!past.empty()) {
-        const TimePoint first = past.extract(past.begin()).value();
-        return writer.adoptRecorded(
-            first, std::bind_front(m_post, std::bind_front(&AlertScheduler::writeSamples, this, rule, outcome, std::move(past))));
-    }
-    const auto done = [this, rule, tick = outcome.tick, noData = outcome.error](const std::optional<AlertOutcome::EvaluationError> &error) {
-        scheduleFinish(rule, {tick, {}, error ? error : noData});
-    };
-    writer.write(outcome, done);
-}
-
-void AlertScheduler::scheduleFinish(const EvaluationRun::Rule &rule, AlertOutcome outcome)
-{
-    m_post([this, rule, outcome = std::move(outcome)](EvaluationContext &context) { finish(rule, outcome, context); });
-}
-
-void AlertScheduler::finish(const EvaluationRun::Rule &rule, AlertOutcome outcome, EvaluationContext &context)
-{
-    const bool hasFailed = outcome.error && outcome.error->isError;
-    const TimePoint tick = outcome.tick;
-    m_caches.metrics.countEvaluation(hasFailed);
-    SeriesWriter writer(m_caches.shared, context, rule.tracked, rule.rule);
-    const bool writesAlerts = !hasFailed && writer.writesAlerts();
-    if (writesAlerts) {
-        writer.adoptAlerts();
-        if (const UserText problem = rule.tracked->written()->problem; !problem.isEmpty())
-            outcome.warning = withLabel(alertsMetric, problem).toStdString();
-    } else {
-        rule.onDone();
-    }
-    if (m_caches.shared.peers)
-        m_caches.shared.peers->offer(*rule.rule, outcome);
-    rule.tracked->add(rule.rule, std::move(outcome));
-    persistResults(*rule.tracked, context);
-    if (writesAlerts)
-        writer.writeAlerts(tick, [onDone = rule.onDone](const auto &) { onDone(); });
-    m_caches.metrics.observeLateness(m_caches.time.now().value_or(rule.dueAt) - rule.dueAt);
-}
-
-void AlertScheduler::schedulePersist(std::shared_ptr<TrackedRule> rule)
-{
-    m_post([this, rule = std::move(rule)](EvaluationContext &context) {
-        SeriesWriter writer(m_caches.shared, context, rule, rule->rule());
-        const bool writesAlerts = writer.writesAlerts();
-        if (writesAlerts)
-            writer.adoptAlerts();
-        persistResults(*rule, context);
-        if (const auto now = m_caches.time.now(); now && writesAlerts && rule->rule()->rule.isPaused)
-            writer.writeAlerts(*now, [](const auto &) {});
-    });
-}
-
-void AlertScheduler::persistResults(TrackedRule &rule, EvaluationContext &context)
-{
-    EvaluationSharedState &shared = m_caches.shared;
-    const OrgId orgId = rule.rule()->rule.orgId;
-    const bool isAvoided = shared.isDatabaseAvoided;
-    const auto config = isAvoided ? shared.configs.lastKnown(orgId) : shared.configs.find(orgId, context.configs);
-    const bool isUnavailable = !config && config.error().code == ErrorCode::Unavailable;
-    const auto avoidDatabase = [&] {
-        shared.isDatabaseAvoided = true;
-        context.checkConnection();
-    };
-    if (isUnavailable)
-        avoidDatabase();
-    const auto now = m_caches.time.now();
-    const ShardLease lease{rule.shard(), m_caches.shards.epochOf(rule.shard())};
-    if (isAvoided || isUnavailable || !now || !rule.isHeld() || lease.epoch == 0) {
-        rule.applyResults(*shared.configs.lastKnown(orgId));
-        return rule.putOff();
-    }
-    const auto persistResult =
-        config ? rule.persistResults(lease, context.recorder, **config, *now) : rule.reject(lease, context.recorder, config.error());
-    if (persistResult == TrackedRule::PersistResult::RetryLater) {
-        rule.putOff();
-        avoidDatabase();
-    }
-    if (persistResult == TrackedRule::PersistResult::Failed)
-        m_caches.metrics.countRecordFailure();
-    if (persistResult == TrackedRule::PersistResult::Fenced) {
-        m_caches.metrics.countFenced();
-        m_caches.shared.configs.forget(); // the cached policies may be what is stale
+    std::unique_lock lock(m_mutex);
+    const Rules waiting = m_queue.takeWaitingFor(source);
+    lock.unlock();
+    const auto failure = std::make_shared<const QueryResult>(QueryResult{.error = error});
+    for (const EvaluationRun::Rule &rule : waiting) {
+        if (!divertIfOutdated(rule)) {
+            EvaluationRun::Results results;
+            for (const PreparedRule::Query &each : rule.rule->queries)
+                results.emplace(each.query.refId, failure);
+            scheduleEvaluation(rule, takeTurn(rule), std::move(results));
+        }
     }
 }
 

@@ -1,6 +1,8 @@
 #pragma once
 
+#include "features/alerting/evaluation/evaluationqueue.h"
 #include "features/alerting/evaluation/evaluationrun.h"
+#include "features/alerting/evaluation/grouporder.h"
 #include "features/alerting/evaluation/shardcoordinator.h"
 
 namespace mdash {
@@ -25,10 +27,10 @@ public:
 private:
     using Rules = std::vector<EvaluationRun::Rule>;
     using DueRules = std::map<TimePoint, std::vector<Rules>, std::greater<>>; // the groups by evaluation time, latest first
+    using Skip = EvaluationMetrics::Skip;
     /// The ordered rules of one evaluation of a group.
     struct Stages
     {
-        TimePoint tick;
         std::map<std::size_t, Rules> waiting{}; // used by the thread that ends a stage
         std::atomic<std::size_t> running{0};
     };
@@ -41,18 +43,33 @@ private:
     /// Retries and times out the queries of running evaluations.
     void followRuns();
     void adoptPeerResults();
-    /// Marks @p rule as running. Returns false if it was not idle.
-    [[nodiscard]] bool claim(TrackedRule &rule, TimePoint tick);
+    /// Marks @p rule as running. Returns false if it was not idle, or if @p isBlocked by its group.
+    [[nodiscard]] bool claim(TrackedRule &rule, TimePoint tick, TimePoint dueAt, bool isBlocked);
+    [[nodiscard]] bool isLeftToOthers(const EvaluationRun::Rule &rule, const GroupPosition &position, TimePoint tick) const;
+    void countSkipped(Skip reason, qint64 count = 1);
+    void skip(const EvaluationRun::Rule &rule, Skip reason);
     /// Claims the rules of @p group that this node evaluates, and appends those that can start now to @p ready. Returns how many it
     /// claimed.
     std::size_t claimGroup(const Rules &group, TimePoint tick, TimePoint dueAt, Rules &ready);
     /// The rules of the next stage. The last of them to finish begins the stage after it.
     [[nodiscard]] Rules takeStage(const std::shared_ptr<Stages> &stages);
-    /// Callable from any thread.
-    void begin(TimePoint tick, Rules rules);
+
+    // Callable from any thread:
+    void enqueue(Rules rules);
+    void noteDurations(const EvaluationRun::Rule &rule, Millis took, const EvaluationRun::Results &results);
+    void leaveQueue(const PreparedRule &rule);
+    void scheduleAdmission();
+    void admit(EvaluationContext &context);
+    /// Handles a rule that was changed, deleted or given up while it waited. Returns false for any other.
+    [[nodiscard]] bool divertIfOutdated(const EvaluationRun::Rule &rule);
+    /// Ends the rule's wait, and returns its evaluation time.
+    [[nodiscard]] TimePoint takeTurn(const EvaluationRun::Rule &rule);
+    void begin(TimePoint tick, Rules rules, EvaluationContext &context);
+    /// Gives @p error to the rules that wait for an unreachable data source, which would otherwise time out one after the other.
+    void failWaiting(const AlertSource &source, const Error &error);
     void scheduleEvaluation(const EvaluationRun::Rule &rule, TimePoint tick, EvaluationRun::Results results);
     /// Defers @p outcome, whose query got no response, until the cause of the failure is known.
-    void diagnose(const EvaluationRun::Rule &rule, AlertOutcome outcome);
+    void diagnose(const EvaluationRun::Rule &rule, AlertOutcome outcome, const Error &error);
     /// First finds out which series were written at the times @p past, so that those that have ended get a stale marker.
     void writeSamples(const EvaluationRun::Rule &rule, const AlertOutcome &outcome, std::set<TimePoint> past, EvaluationContext &context);
     void scheduleFinish(const EvaluationRun::Rule &rule, AlertOutcome outcome);
@@ -68,7 +85,8 @@ private:
     TimePoint m_polledAt{}; // by the database's clock
     mutable std::mutex m_mutex; // guards the members below
     std::vector<std::shared_ptr<EvaluationRun>> m_runs;
-    bool m_isClosed = false;
+    EvaluationQueue m_queue{m_limits};
+    bool m_isAdmissionScheduled = false, m_isClosed = false;
 };
 
 } // namespace mdash

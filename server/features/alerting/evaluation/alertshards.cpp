@@ -85,8 +85,8 @@ Millis reservationOf(const AlertClusterSnapshot::Shard &shard, const AlertCluste
     return reservation;
 }
 
-/// The table that a row of the cluster snapshot comes from. One UNION reads all four, which gives one round trip and a consistent view.
-enum class SnapshotTable { Shard, Node, ChangeCounter, SourceConnectivity };
+/// The table that a row of the cluster snapshot comes from. One UNION reads them all, which gives one round trip and a consistent view.
+enum class SnapshotTable { Shard, Node, ChangeCounter, SourceConnectivity, Report };
 
 /// The columns of that UNION, as alert_shard fills them. The other tables put their own values into the columns after "table".
 constexpr Columns snapshotRowColumns({{"table", "%1"},
@@ -107,9 +107,11 @@ QString clusterSnapshotSql()
                 " CASE WHEN state = 'ready' AND heartbeat_at >= SCANNOW - ? THEN 1 ELSE 0 END, 0, 0 FROM cluster_node"
                 " WHERE (state = 'ready' OR ended = 'lost') AND release_no >= ? AND detail NOT LIKE '%\"evaluates\":false%'"
                 " UNION ALL SELECT %3, last_no, kind, 0, 0, 0, 0, 0 FROM alert_change"
-                " UNION ALL SELECT %4, org_id, owner || ' ' || source_uid, failing_since, 0, 0, 0, 0 FROM alert_source_reach"_s)
-        .arg(tag(SnapshotTable::Shard), tag(SnapshotTable::Node), tag(SnapshotTable::ChangeCounter),
-             tag(SnapshotTable::SourceConnectivity));
+                " UNION ALL SELECT %4, org_id, owner || ' ' || source_uid, failing_since, 0, 0, 0, 0 FROM alert_source_reach"
+                " UNION ALL SELECT %5, 0, detail, 0, 0, 0, 0, 0 FROM cluster_node WHERE state = 'ready' AND heartbeat_at >= SCANNOW - ?"
+                " AND %6"_s)
+        .arg(tag(SnapshotTable::Shard), tag(SnapshotTable::Node), tag(SnapshotTable::ChangeCounter), tag(SnapshotTable::SourceConnectivity),
+             tag(SnapshotTable::Report), hasEvaluationReportSql);
 }
 
 /// @p ownerAndSource is "owner source". @p failingSince is TimePoint() if the node reaches the data source.
@@ -143,6 +145,9 @@ void readClusterSnapshotRow(AlertClusterSnapshot &snapshot, const Row &row)
         if (const bool isReady = row.integer(snapshotRowColumns["evaluated_to"]) > 0; isReady)
             snapshot.evaluators.push_back(snapshot.nodes.back().owner);
         break;
+    case SnapshotTable::Report:
+        std::ranges::move(EvaluationReport::read(text.toStdString()).sources, std::back_inserter(snapshot.troubledSources));
+        break;
     case SnapshotTable::ChangeCounter: (text == "rules"_L1 ? snapshot.rulesChange : snapshot.configChange) = number; break;
     case SnapshotTable::SourceConnectivity: readConnectivity(snapshot, OrgId{number}, text, fromEpochMillis(value)); break;
     }
@@ -165,8 +170,8 @@ Result<AlertClusterSnapshot> readAlertClusterSnapshot(Database &database)
 {
     static const QString sql = clusterSnapshotSql();
     AlertClusterSnapshot snapshot;
-    TRY(database.forEach(sql, {static_cast<qint64>(NodeMembership::goneAfter.count()), firstRelease},
-                         [&](const Row &row) { readClusterSnapshotRow(snapshot, row); }));
+    constexpr auto goneAfter = static_cast<qint64>(NodeMembership::goneAfter.count());
+    TRY(database.forEach(sql, {goneAfter, firstRelease, goneAfter}, [&](const Row &row) { readClusterSnapshotRow(snapshot, row); }));
     std::ranges::sort(snapshot.evaluators);
     const auto isGone = [&](const QString &node) { return !std::ranges::binary_search(snapshot.evaluators, node); };
     for (auto &[source, connectivity] : snapshot.sources) {
@@ -320,9 +325,12 @@ qint64 AlertShards::highestEpoch() const
     return std::ranges::max_element(m_epochs, {}, [](const auto &epoch) { return epoch.load(); })->load();
 }
 
-int AlertShards::heldCount() const
+ShardSet AlertShards::held() const
 {
-    return static_cast<int>(std::ranges::count_if(m_epochs, [](const auto &epoch) { return epoch > 0; }));
+    ShardSet shards;
+    for (std::size_t i = 0; i < m_epochs.size(); ++i)
+        shards[i] = m_epochs[i] > 0;
+    return shards;
 }
 
 } // namespace mdash

@@ -1,12 +1,14 @@
 #pragma once
 
 #include "features/alerting/rules/evaluationschedule.h"
+#include "features/alerting/states/evaluationreport.h"
 #include "platform/cluster/bootclock.h"
 #include "platform/cluster/clockjumpguard.h"
 #include "platform/cluster/outagetimers.h"
 #include "platform/storage/database.h"
 
 #include <array>
+#include <bitset>
 #include <map>
 #include <set>
 
@@ -19,6 +21,7 @@ enum class EvaluationMode {
     Single, // one node owns all shards
 };
 
+using ShardSet = std::bitset<EvaluationSchedule::shards>;
 using AlertSource = std::pair<OrgId, std::string>; // a data source by its uid
 
 /// The connectivity of the evaluating nodes to a data source. Nodes that have not probed it yet are in neither collection.
@@ -49,6 +52,7 @@ struct AlertClusterSnapshot
     std::vector<Node> nodes; // the evaluators, and those that have stopped responding without leaving
     qint64 rulesChange = 0, configChange = 0; // change counters
     std::map<AlertSource, SourceConnectivity> sources; // those that some node cannot reach, or recently could not
+    std::vector<SourceProgress> troubledSources{}; // from the heartbeats of all running nodes
 };
 [[nodiscard]] Result<AlertClusterSnapshot> readAlertClusterSnapshot(Database &database);
 
@@ -98,7 +102,8 @@ public:
 
     /// The epoch of a shard that this node owns, otherwise 0. Callable from any thread.
     [[nodiscard]] qint64 epochOf(int shard) const { return m_epochs.at(static_cast<std::size_t>(shard)); }
-    [[nodiscard]] int heldCount() const; // any thread
+    [[nodiscard]] ShardSet held() const; // any thread
+    [[nodiscard]] int heldCount() const { return static_cast<int>(held().count()); }
     [[nodiscard]] qint64 highestEpoch() const; // any thread
 
     [[nodiscard]] static ShardPlan plan(const AlertClusterSnapshot &snapshot, const QString &owner, EvaluationMode mode, bool isStable,

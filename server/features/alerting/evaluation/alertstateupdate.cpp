@@ -104,6 +104,8 @@ public:
             follow(*outcome.error);
         else if (m_update.error.empty())
             m_update.error = outcome.warning.empty() ? m_rule.note : outcome.warning;
+        if (!outcome.notices.isEmpty())
+            m_update.error += (m_update.error.empty() ? "" : "; ") + outcome.notices.toStdString();
         if (!outcome.error && !outcome.warning.empty())
             m_update.health = "error";
         // After an error, it is unknown which series still exist.
@@ -247,6 +249,11 @@ private:
         if (error.isUnreachable) { // a recovered data source gets the usual grace period to return each series again
             for (auto &[hash, one] : m_update.instances)
                 one.lastTick = m_tick;
+        }
+        if (error.isIncomplete) { // no series counts as missing from this evaluation
+            for (auto &[hash, one] : m_update.instances)
+                one.lastTick = std::min<TimePoint>(m_tick, one.lastTick + m_rule.schedule.interval);
+            return;
         }
         const FailurePolicy policy = failurePolicyOf(m_rule.rule, error.isError);
         std::optional<Millis> pendingFor; // of the separate alert

@@ -35,6 +35,20 @@ void DataSourceMonitor::reportFailure(const AlertSource &source, TimePoint tick,
     onCause(cause);
 }
 
+void DataSourceMonitor::reportResponse(const AlertSource &source)
+{
+    const std::lock_guard lock(m_mutex);
+    if (const auto watched = m_watched.find(source); watched != m_watched.end())
+        watched->second.hasResponded = true;
+}
+
+bool DataSourceMonitor::isUnreachable(const AlertSource &source)
+{
+    const std::lock_guard lock(m_mutex);
+    const auto watched = m_watched.find(source);
+    return !m_isIsolated && watched != m_watched.end() && watched->second.failingSince > TimePoint() && !watched->second.hasResponded;
+}
+
 void DataSourceMonitor::setIsolated(bool isIsolated)
 {
     std::unique_lock lock(m_mutex);
@@ -95,7 +109,8 @@ Result<void> DataSourceMonitor::run(Database &database, QueryService &queries, c
         const SourceConnectivity connectivity = isSuspect ? snapshot.sources.at(source) : SourceConnectivity();
         if (watched.probe && watched.probe->isFinished()) {
             const Result<UserText> health = watched.probe->resultCount() > 0 ? watched.probe->result() : UserText();
-            const bool isAvailable = health || !isConnectivityError(health.error()) || !isQueried(source);
+            const bool isSlow = !health && health.error().code == ErrorCode::Timeout && watched.hasResponded;
+            const bool isAvailable = health || isSlow || !isConnectivityError(health.error()) || !isQueried(source);
             watched.probe.reset();
             recordProbe(watched, isAvailable, snapshot.now, calls);
             if (isAvailable ? isSuspect && !connectivity.responded.contains(owner) : !connectivity.failing.contains(owner))
@@ -107,6 +122,7 @@ Result<void> DataSourceMonitor::run(Database &database, QueryService &queries, c
         const bool matters = isSuspect || watched.failingSince > TimePoint() || !watched.waiting.empty();
         if (matters && !watched.probe && std::chrono::abs(snapshot.now - watched.probedAt) >= sourceProbeInterval) {
             watched.probedAt = snapshot.now;
+            watched.hasResponded = false;
             // Only this thread erases entries and touches probes.
             calls.emplace_back([&queries, probe = &watched.probe, requested = source] {
                 *probe = queries.checkHealth(requested.first, {{}, requested.second}, withoutSession);

@@ -24,6 +24,10 @@ public:
 
     /// Reports that a query of @p tick got no response. @p onCause is called once, either immediately or from run().
     void reportFailure(const AlertSource &source, TimePoint tick, OnFailureCause onCause);
+    /// A data source that still responds to queries is slow, even if its health check times out.
+    void reportResponse(const AlertSource &source);
+    /// Whether this node's health checks show that now.
+    [[nodiscard]] bool isUnreachable(const AlertSource &source);
     /// Without the database no other node can be asked, so failures count as the data source's, and no evaluation waits for run().
     void setIsolated(bool isIsolated);
     /// Runs one round on the coordinator's thread. A data source for which @p isQueried is false is treated as healthy.
@@ -35,6 +39,7 @@ private:
     {
         std::optional<QFuture<Result<UserText>>> probe;
         TimePoint probedAt{};
+        bool hasResponded = false; // to a query, since then
         std::optional<TimePoint> failingSince; // TimePoint(): reachable; nullopt: not known yet
         TimePoint failedTo{};
         std::optional<FailureCause> cause; // of its current or last failure, once the other nodes have reported

@@ -52,6 +52,7 @@ struct EvaluationSharedState
     const OutageControl *copy = nullptr; // set on the local copy
     PeerEvaluation *peers = nullptr;
     std::shared_ptr<WorkMonitor> work = std::make_shared<WorkMonitor>();
+    bool hasOverloadAlerts = true;
     DataSourceMonitor watch{};
     SourceSettingsCache sources{};
     NotificationConfigCache configs{};

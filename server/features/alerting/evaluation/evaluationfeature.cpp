@@ -1,7 +1,10 @@
 #include "features/alerting/evaluation/evaluationfeature.h"
 
 #include "features/alerting/integrations/integrationsfeature.h"
+#include "features/alerting/states/evaluationprogress.h"
+#include "features/alerting/templates/templateprint.h"
 #include "platform/cluster/eventbus.h"
+#include "platform/feature/registeredmetrics.h"
 
 using namespace Qt::Literals::StringLiterals;
 using namespace std::chrono_literals;
@@ -20,7 +23,26 @@ EvaluationOptions evaluationOptions(const Settings &settings)
     options.minInterval = std::chrono::duration_cast<std::chrono::seconds>(settings.duration(alertingSection, u"min_interval"_s));
     options.limits.attempts = static_cast<int>(settings.integer(alertingSection, u"max_attempts"_s));
     options.recordingTarget = settings.text(u"recording_rules"_s, u"default_datasource_uid"_s).toStdString();
+    options.hasOverloadAlerts = settings.boolean(alertingSection, u"overload_alerts"_s);
+    constexpr int unlimitedPlaces = 1'024;
+    const auto connections = static_cast<int>(settings.integer(u"dataproxy"_s, u"max_conns_per_host"_s));
+    options.limits.places = connections > 0 ? connections : unlimitedPlaces;
     return options;
+}
+
+void warnOfOverload(const AlertEvaluation &evaluation, OwnFindings &warnings)
+{
+    QStringList names;
+    for (const SourceProgress &source : evaluation.report().sources) {
+        if (source.overloaded > 0)
+            names.append(QString::fromStdString(evaluation.nameOf(source)));
+    }
+    warnings.set({.kind = u"alert-source-overloaded"_s,
+                  .level = FindingLevel::Red,
+                  .text = userText("cluster.sourceOverloaded", u"Alert rules are late, because these data sources cannot keep up: %1."_s,
+                                   names.join(u", "_s)),
+                  .advice = overloadAdvice()},
+                 !names.isEmpty());
 }
 
 } // namespace
@@ -41,8 +63,10 @@ QString evaluationModeName(EvaluationMode mode)
 EvaluationNode::EvaluationNode(NodeBase &node, Dependencies deps)
     : m_node(node), m_keys(deps.get<SecretsNode>().keys), m_sourceSettings(deps.get<DataSourcesNode>().settings),
       m_queries(deps.get<QueriesNode>()), m_shards(deps.get<NodesNode>().shards),
-      m_isEnabled(node.settings->boolean(alertingSection, u"enabled"_s)), m_options(evaluationOptions(*node.settings))
+      m_isEnabled(node.settings->boolean(alertingSection, u"enabled"_s)), m_options(evaluationOptions(*node.settings)),
+      m_skippedOnCopy(registeredCounter(*node.registry, "md_outage_evaluations_skipped_total", "Evaluations that outage mode has skipped."))
 {
+    peers.sharesShards = m_options.mode != EvaluationMode::All;
     deps.get<IntegrationsNode>().setFiringCheck([this](const AlertInstance &alert) {
         std::shared_ptr<TrackedRule> rule;
         withEvaluation([&](AlertEvaluation &running) { rule = running.rules().find(alert.orgId, alert.ruleUid); });
@@ -85,6 +109,9 @@ void EvaluationNode::follow(EventBus &bus)
 void EvaluationNode::report(JsonWriter &heartbeat) const
 {
     heartbeat.member("evaluates", m_isEnabled && m_options.executes);
+    const std::lock_guard lock(m_mutex);
+    if (const auto report = m_evaluation ? m_evaluation->report() : EvaluationReport(); report.othersEvaluatedTo > 0)
+        heartbeat.rawMember("evaluation", jsonOf(report));
 }
 
 Result<void> EvaluationNode::start()
@@ -120,7 +147,12 @@ void EvaluationNode::forget()
 
 void EvaluationNode::tick()
 {
-    withEvaluation([this](AlertEvaluation &running) { m_shards = running.shardsHeld(); });
+    withEvaluation([this](AlertEvaluation &running) {
+        m_shards = running.shardsHeld();
+        warnOfOverload(running, m_node.warnings);
+    });
+    if (!m_node.outage.isOnCopy())
+        m_skippedOnCopy.Increment(static_cast<double>(peers.skippedOnCopy.exchange(0)));
 }
 
 EvaluationWorker::EvaluationWorker(WorkerBase &worker)

@@ -48,7 +48,8 @@ private:
     const bool m_isEnabled;
     const EvaluationOptions m_options;
     AlertRecorder::Listener m_recorded;
-    std::mutex m_mutex; // guards m_evaluation
+    prometheus::Counter &m_skippedOnCopy;
+    mutable std::mutex m_mutex; // guards m_evaluation
     std::unique_ptr<AlertEvaluation> m_evaluation;
 };
 

@@ -51,8 +51,16 @@ EvaluationMetrics::EvaluationMetrics(prometheus::Registry &registry)
       m_droppedTransitions(
           evaluationCounter(registry, "md_alert_dropped_transitions_total", "Alert state changes dropped before they could be stored.")),
       m_droppedAlerts(
-          evaluationCounter(registry, "md_alert_dropped_alerts_total", "Ended alerts dropped before they could be stored and notified."))
-{}
+          evaluationCounter(registry, "md_alert_dropped_alerts_total", "Ended alerts dropped before they could be stored and notified.")),
+      m_due(evaluationCounter(registry, "md_alert_evaluations_due_total", "Alert rule evaluations that became due on this node."))
+{
+    auto &skipped = prometheus::BuildCounter()
+                        .Name("md_alert_evaluations_skipped_total")
+                        .Help("Due evaluations that gave no result, by reason.")
+                        .Register(registry);
+    for (const char *reason : {"overload", "still_running", "node_late", "other_node", "changed", "database"})
+        m_skipped.push_back(&skipped.Add({{"reason", reason}}));
+}
 
 void EvaluationMetrics::updateBacklog(qint64 bytes, qint64 droppedTransitions, qint64 droppedAlerts)
 {
@@ -71,8 +79,11 @@ void EvaluationMetrics::countEvaluation(bool hasFailed)
     }
 }
 
-void EvaluationMetrics::countMissed()
+void EvaluationMetrics::countSkipped(Skip reason, qint64 count)
 {
+    m_skipped.at(static_cast<std::size_t>(reason))->Increment(static_cast<double>(count));
+    if (reason != Skip::Overload && reason != Skip::StillRunning)
+        return;
     m_missed.Increment();
     m_grafanaMissed.Increment();
 }

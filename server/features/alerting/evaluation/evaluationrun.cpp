@@ -2,6 +2,7 @@
 
 #include "base/utf8.h"
 #include "features/alerting/evaluation/datasourcemonitor.h"
+#include "features/datasources/queries/completeness.h"
 #include "platform/work/continuation.h"
 
 #include <unordered_map>
@@ -29,7 +30,8 @@ EvaluationRun::EvaluationRun(TimePoint tick, std::vector<Rule> rules, Limits lim
             if (isNew) {
                 PendingQuery &requested =
                     m_requested.emplace_back(PendingQuery{m_rules[number].rule->rule.orgId, queryAt(one.query, tick), {}});
-                requested.query.isUnwanted = m_isUnwanted;
+                requested.query.isUnwanted = requested.isUnwanted;
+                requested.query.waits = std::make_shared<std::atomic<int>>(0);
             }
             m_requested[it->second].rules.push_back(number);
             ++m_waiting[number].missing;
@@ -84,7 +86,8 @@ void EvaluationRun::runQueries(QueryService &queries)
 /// Errors caused by another server, the network or other load on this node may not recur on a retry.
 bool EvaluationRun::isRetryable(const PendingQuery &requested, const Error &error) const
 {
-    return (isConnectivityError(error) || error.messageId == MemoryCharge::nodeIsFull) && requested.attempts < m_limits.attempts;
+    return (isConnectivityError(error) || isIncomplete(error) || error.messageId == MemoryCharge::nodeIsFull) &&
+           requested.attempts < m_limits.attempts;
 }
 
 void EvaluationRun::onResult(std::size_t number, int attempt, QueryResult result)
@@ -97,7 +100,7 @@ void EvaluationRun::onResult(std::size_t number, int attempt, QueryResult result
         if (requested.isComplete || requested.attempts != attempt)
             return; // the response came too late
         const Millis again = m_clock.now() + std::min(maxPause, firstPause * (1 << (attempt - 1)));
-        if (result.error && isRetryable(requested, *result.error) && again < m_deadline) {
+        if (result.error && isRetryable(requested, *result.error) && again < m_deadline + requested.waited) {
             requested.fetchAt = again;
             return;
         }
@@ -131,14 +134,25 @@ void EvaluationRun::finish(std::vector<std::size_t> rules)
 
 void EvaluationRun::close()
 {
-    *m_isUnwanted = true;
+    for (const PendingQuery &requested : m_requested)
+        *requested.isUnwanted = true;
     const std::lock_guard lock(m_callbackMutex);
     m_isClosed = true;
 }
 
+void EvaluationRun::countWait(PendingQuery &requested, Millis time)
+{
+    constexpr Millis longWait{2'000};
+    requested.waited += time;
+    if (requested.waited < longWait)
+        return;
+    for (const std::size_t rule : requested.rules)
+        m_rules[rule].tracked->noteConnectionWait();
+}
+
 bool EvaluationRun::follow()
 {
-    const bool isLate = m_clock.now() >= m_deadline;
+    const Millis now = m_clock.now(), elapsed = now - std::exchange(m_followedAt, now);
     std::vector<std::pair<std::size_t, int>> late;
     bool retries = false;
     {
@@ -147,15 +161,16 @@ bool EvaluationRun::follow()
             PendingQuery &requested = m_requested[number];
             if (requested.isComplete)
                 continue;
-            if (isLate)
+            if (*requested.query.waits > 0)
+                countWait(requested, elapsed);
+            if (now >= m_deadline + requested.waited)
                 late.emplace_back(number, requested.attempts = m_limits.attempts + 1); // any later response is ignored
             else
                 retries = retries || (requested.fetchAt && requested.attempts > 0 && *requested.fetchAt <= m_clock.now());
         }
     }
-    if (isLate)
-        *m_isUnwanted = true;
     for (const auto &[number, attempt] : late) {
+        *m_requested[number].isUnwanted = true;
         QueryResult result;
         result.error =
             Error{ErrorCode::Timeout,

@@ -17,11 +17,15 @@ public:
         PreparedRulePtr rule; // as of the start of the evaluation
         TimePoint dueAt{}; // the evaluation time, or later if this node did not have the rule then
         std::function<void()> onDone = [] {}; // call once, when the rules that follow in its group may start
+        /// For rules that run in order: their common evaluation time, which the first one to get its turn sets.
+        std::shared_ptr<std::optional<TimePoint>> groupTick{};
+        TimePoint waitsSince{}; // one interval after its last turn, or that of its group; orders the queue
     };
     struct Limits
     {
-        Millis timeout{30'000}; // for all attempts
+        Millis timeout{30'000}; // for all attempts, without the waits for a connection
         int attempts = 3;
+        int places = 32; // see EvaluationQueue
     };
     /// By refId. Rules with identical queries share the result until each makes its working copy.
     struct Results : std::map<std::string, std::shared_ptr<const QueryResult>>
@@ -52,8 +56,11 @@ private:
         std::optional<Millis> fetchAt = Millis(0); // nullopt while in flight or complete
         bool isComplete = false;
         MemoryBudget budget{}; // held until the query completes
+        Millis waited{0}; // for a connection
+        std::shared_ptr<std::atomic<bool>> isUnwanted = std::make_shared<std::atomic<bool>>(false);
     };
     void onResult(std::size_t number, int attempt, QueryResult result);
+    void countWait(PendingQuery &requested, Millis time);
     void finish(std::vector<std::size_t> rules);
     [[nodiscard]] bool isRetryable(const PendingQuery &requested, const Error &error) const;
 
@@ -63,7 +70,6 @@ private:
     const BootClock &m_clock;
     const Millis m_deadline;
     const OnResults m_onResults;
-    const std::shared_ptr<std::atomic<bool>> m_isUnwanted = std::make_shared<std::atomic<bool>>(false);
     std::atomic<std::size_t> m_open{0}; // pending queries, plus one for the first runQueries()
     std::mutex m_callbackMutex; // held during a callback; guards m_isClosed
     bool m_isClosed = false;
@@ -76,6 +82,7 @@ private:
     };
     std::vector<Waiting> m_waiting; // by rule
     std::vector<std::size_t> m_withoutQueries; // rules that have no queries
+    Millis m_followedAt = m_clock.now();
     bool m_isStarted = false;
 };
 

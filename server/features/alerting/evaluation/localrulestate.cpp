@@ -131,7 +131,7 @@ void LocalRuleState::rebaseInstance(const AlertInstance &stored, TimePoint store
 bool LocalRuleState::needsWrite(const AlertRuleState &stored, qint64 configVersion) const
 {
     if (stored.version == 0 || !m_backlog.entries().empty() || m_hasMovedTimers || m_current.health != stored.health ||
-        m_ruleVersion != stored.ruleVersion)
+        m_ruleVersion != stored.ruleVersion || m_current.error.empty() != stored.lastError.empty())
         return true;
     if (configVersion > stored.configVersion && hasActiveInstances())
         return true;

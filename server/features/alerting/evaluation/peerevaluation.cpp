@@ -127,16 +127,41 @@ AlertClusterSnapshot PeerEvaluation::merge(AlertClusterSnapshot snapshot, const 
     return snapshot;
 }
 
-void PeerEvaluation::offer(const PreparedRule &rule, const AlertOutcome &outcome)
+ShardSet PeerEvaluation::shareShards(const QString &id, const std::map<QString, ShardSet> &peers)
 {
-    if (rule.settings.recording || (outcome.error && outcome.error->isError))
-        return;
+    ShardSet own, others;
+    for (auto shard = static_cast<std::size_t>(std::distance(peers.begin(), peers.lower_bound(id))); shard < own.size();
+         shard += peers.size() + 1)
+        own.set(shard);
+    for (const auto &[peer, shards] : peers)
+        others |= shards;
     const std::lock_guard lock(m_mutex);
-    const auto failsAtPeer = [&](const PreparedRule::Query &each) {
+    m_offeredShards = peers.empty() ? ShardSet() : own;
+    m_shardsOfPeers = others & ~own;
+    return m_offeredShards;
+}
+
+bool PeerEvaluation::failsAtPeer(const PreparedRule &rule) const
+{
+    return std::ranges::any_of(rule.queries, [&](const PreparedRule::Query &each) {
         return m_failingAtPeers.contains({rule.rule.orgId, each.query.datasourceUid});
-    };
-    if (std::ranges::any_of(rule.queries, failsAtPeer))
-        m_offered.push_back({rule.rule.orgId, rule.rule.uid, rule.rule.version, outcome});
+    });
+}
+
+bool PeerEvaluation::isEvaluatedByPeer(const PreparedRule &rule) const
+{
+    const std::lock_guard lock(m_mutex);
+    return m_shardsOfPeers[static_cast<std::size_t>(rule.schedule.shard)] && !failsAtPeer(rule);
+}
+
+void PeerEvaluation::offer(const PreparedRule &rule, const AlertOutcome &outcome, bool isOrdered)
+{
+    if (rule.settings.recording)
+        return;
+    const bool hasFailed = outcome.error && outcome.error->isError;
+    const std::lock_guard lock(m_mutex);
+    if ((m_offeredShards[static_cast<std::size_t>(rule.schedule.shard)] && !isOrdered) || (!hasFailed && failsAtPeer(rule)))
+        m_offered.push_back({rule.rule.orgId, rule.rule.uid, hasFailed ? 0 : rule.rule.version, outcome});
 }
 
 } // namespace mdash

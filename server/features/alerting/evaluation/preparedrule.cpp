@@ -109,6 +109,14 @@ std::vector<PreparedRule::Text> PreparedRule::read(const Labels &texts, std::str
     return all;
 }
 
+std::set<std::string> PreparedRule::sourceUids() const
+{
+    std::set<std::string> uids;
+    for (const Query &each : queries)
+        uids.insert(each.query.datasourceUid);
+    return uids;
+}
+
 Millis PreparedRule::queryOffset() const
 {
     return kind == RuleKind::Prometheus && !queries.empty() ? -queries.front().query.range.to.time_since_epoch() : Millis(0);

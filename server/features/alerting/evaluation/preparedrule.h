@@ -7,6 +7,8 @@
 #include "features/alerting/templates/alerttemplate.h"
 #include "features/datasources/queries/expressions/expressionengine.h"
 
+#include <set>
+
 namespace mdash {
 
 /// A rule parsed once for all its evaluations. Immutable and shared between threads.
@@ -41,6 +43,8 @@ public:
     const MemoryBudget::Owner memoryOwner;
     std::string note; // errors in its expressions, labels and annotations; otherwise empty
 
+    /// The data sources that it queries.
+    [[nodiscard]] std::set<std::string> sourceUids() const;
     /// The refId whose result counts.
     [[nodiscard]] const std::string &condition() const { return settings.recording ? settings.recording->from : rule.condition; }
     /// Whether the rule queries a data source without reading a series, as with `vector(1)`. Its alert shows that the data source is alive.

@@ -30,10 +30,13 @@ bool isShippedHeartbeat(const AlertRule &rule)
 
 Result<QHash<RuleRegistry::Key, PreparedRulePtr>> RuleRegistry::loadChanged(Database &database, const std::vector<RuleStamp> &stamps) const
 {
-    std::map<OrgId, QStringList> outdated;
+    std::vector<std::pair<OrgId, QStringList>> outdated; // in pages
     for (const RuleStamp &stamp : stamps) {
-        if (const auto known = m_byUid.constFind({stamp.orgId.value, stamp.uid}); known == m_byUid.cend() || known->stamp != stamp)
-            outdated[stamp.orgId].append(stamp.uid);
+        if (const auto known = m_byUid.constFind({stamp.orgId.value, stamp.uid}); known != m_byUid.cend() && known->stamp == stamp)
+            continue;
+        if (outdated.empty() || outdated.back().first != stamp.orgId || outdated.back().second.size() == pageSize)
+            outdated.push_back({stamp.orgId, {}});
+        outdated.back().second.append(stamp.uid);
     }
     QHash<Key, PreparedRulePtr> changed;
     for (const auto &[orgId, uids] : outdated) {
@@ -50,14 +53,17 @@ Result<QHash<RuleRegistry::Key, PreparedRulePtr>> RuleRegistry::loadChanged(Data
 }
 
 /// The stamps are read before the rules, so the next update loads a rule again if it changes in between.
-Result<void> RuleRegistry::update(Database &database)
+Result<bool> RuleRegistry::update(Database &database, ShardSet shards)
 {
-    auto stamps = TRY(readRuleStamps(database));
+    constexpr std::size_t maxNewRules = 25'000;
+    auto [stamps, hash] = TRY(readRuleStamps(database, shards));
+    std::size_t newRules = 0;
+    std::erase_if(stamps,
+                  [&](const RuleStamp &each) { return !m_byUid.contains({each.orgId.value, each.uid}) && ++newRules > maxNewRules; });
     const auto changed = TRY(loadChanged(database, stamps));
     QHash<Key, Entry> byUid;
     byUid.reserve(std::ssize(stamps));
     Rules all;
-    QByteArray versions;
     for (RuleStamp &stamp : stamps) {
         const Key key(stamp.orgId.value, stamp.uid);
         std::shared_ptr<TrackedRule> tracked = find(stamp.orgId, stamp.uid);
@@ -69,16 +75,14 @@ Result<void> RuleRegistry::update(Database &database)
         }
         if (!tracked)
             continue; // deleted in between
-        versions.append(QByteArray::number(stamp.orgId.value)).append(' ').append(stamp.uid.toUtf8()).append(' ');
-        versions.append(QByteArray::number(tracked->rule()->rule.version)).append('\n');
         all.push_back(tracked);
         byUid.emplace(key, Entry{std::move(stamp), std::move(tracked)});
     }
-    m_hash = crc32(versions);
+    m_hash = hash;
     const std::lock_guard lock(m_mutex);
     m_byUid.swap(byUid);
     m_rules = std::make_shared<const Rules>(std::move(all));
-    return {};
+    return newRules <= maxNewRules;
 }
 
 std::shared_ptr<TrackedRule> RuleRegistry::find(OrgId orgId, const QString &uid) const

@@ -18,8 +18,12 @@ public:
         : m_minimum(minimum), m_isOnCopy(isOnCopy), m_rules(std::make_shared<const Rules>())
     {}
 
-    /// Loads the rules that are new or changed, and drops the deleted ones. Changed rules keep their tracked state.
-    Result<void> update(Database &database);
+    /// Rules and their states are read this many at a time.
+    static constexpr qsizetype pageSize = 1'024;
+
+    /// Loads the new and changed rules of @p shards, and drops all others. Changed rules keep their tracked state. Returns false if more
+    /// are left, because loading them all at once could outlast a lease.
+    Result<bool> update(Database &database, ShardSet shards);
     [[nodiscard]] std::shared_ptr<const Rules> rules() const;
     /// Returns null if not found.
     [[nodiscard]] std::shared_ptr<TrackedRule> find(OrgId orgId, const QString &uid) const;

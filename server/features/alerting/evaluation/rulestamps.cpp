@@ -3,6 +3,7 @@
 #include "base/epochtime.h"
 #include "base/try.h"
 #include "features/operations/compatibility/compatibilitystore.h"
+#include "platform/crypto/digest.h"
 
 #include <map>
 
@@ -36,19 +37,32 @@ Result<std::map<StampedFolderKey, QStringList>> readFolderTitleChains(Database &
 
 } // namespace
 
-Result<std::vector<RuleStamp>> readRuleStamps(Database &database)
+Result<RuleStamps> readRuleStamps(Database &database, ShardSet shards)
 {
     const Behaviour behaviour = TRY(CompatibilityStore(database).behaviour());
     const bool ignoresPending = TRY(CompatibilityStore(database).ignoresPending());
     auto chains = TRY(readFolderTitleChains(database));
+    RuleStamps stamps;
+    AlertRule group; // of the previous row
+    bool isWanted = false;
+    QByteArray versions;
     const auto read = [&](const Row &row) {
         const OrgId orgId = row.id<OrgId>(0);
-        return RuleStamp{orgId,     row.text(1),   row.integer(2), fromEpochMillis(row.integer(3)), chains[{orgId, row.text(4)}],
-                         behaviour, ignoresPending};
+        if (const std::tuple key(orgId, row.text(4), row.text(5)); key != std::tie(group.orgId, group.folderUid, group.group)) {
+            std::tie(group.orgId, group.folderUid, group.group) = key;
+            isWanted = shards[static_cast<std::size_t>(EvaluationSchedule::of(group).shard)];
+        }
+        versions.append(QByteArray::number(orgId.value)).append(' ').append(QByteArrayView(row.utf8(1))).append(' ');
+        versions.append(QByteArray::number(row.integer(6))).append('\n');
+        if (isWanted)
+            stamps.ofShards.push_back({orgId, row.text(1), row.integer(2), fromEpochMillis(row.integer(3)),
+                                       chains[{orgId, group.folderUid}], behaviour, ignoresPending});
     };
-    return database.select(u"SELECT org_id, uid, change_no, updated_at, folder_uid FROM alert_rule"
-                           " ORDER BY org_id, folder_uid, rule_group, group_index, id"_s,
-                           {}, read);
+    TRY(database.forEach(u"SELECT org_id, uid, change_no, updated_at, folder_uid, rule_group, version FROM alert_rule"
+                         " ORDER BY org_id, folder_uid, rule_group, group_index, id"_s,
+                         {}, read));
+    stamps.hash = crc32(versions);
+    return stamps;
 }
 
 } // namespace mdash

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "base/clock.h"
+#include "features/alerting/evaluation/alertshards.h"
 #include "features/operations/compatibility/behaviour.h"
 #include "platform/storage/database.h"
 
@@ -20,7 +21,11 @@ struct RuleStamp
     friend bool operator==(const RuleStamp &, const RuleStamp &) = default;
 };
 
-/// Of all rules, ordered by organisation, folder, group and position.
-[[nodiscard]] Result<std::vector<RuleStamp>> readRuleStamps(Database &database);
+struct RuleStamps
+{
+    std::vector<RuleStamp> ofShards; // ordered by organisation, folder, group and position
+    quint32 hash = 0; // of the versions of all rules
+};
+[[nodiscard]] Result<RuleStamps> readRuleStamps(Database &database, ShardSet shards);
 
 } // namespace mdash

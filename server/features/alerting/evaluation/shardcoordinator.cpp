@@ -1,6 +1,7 @@
 #include "features/alerting/evaluation/shardcoordinator.h"
 
 #include "base/try.h"
+#include "features/alerting/evaluation/ownprogress.h"
 #include "features/alerting/evaluation/peerevaluation.h"
 #include "features/alerting/states/outagerecovery.h"
 #include "platform/cluster/lostcommits.h"
@@ -43,7 +44,16 @@ Result<AlertClusterSnapshot> ShardCoordinator::sync(EvaluationContext &context, 
     TRY(verifyStates(context, snapshot));
     TRY(m_caches.shards.renewDue(*context.database, recordedTo(snapshot)));
     TRY(syncShards(context, snapshot, mayHold));
+    EvaluationReport report = evaluationReportOf(*m_caches.ruleRegistry.rules(), snapshot.now);
+    const std::lock_guard lock(m_reportMutex);
+    m_report = std::move(report);
     return snapshot;
+}
+
+EvaluationReport ShardCoordinator::report() const
+{
+    const std::lock_guard lock(m_reportMutex);
+    return m_report;
 }
 
 Result<void> ShardCoordinator::readOnly(EvaluationContext &context)
@@ -77,7 +87,7 @@ Result<void> ShardCoordinator::run(EvaluationContext &context, bool mayHold)
     const AlertClusterSnapshot snapshot = TRY(std::move(synced));
     TRY(catchUp(context, snapshot));
     if (const EvaluationSharedState &shared = m_caches.shared; mayHold)
-        TRY(m_unreachable.run(context, shared.copy && shared.peers ? shared.peers->merge(snapshot, shared.owner) : snapshot));
+        TRY(m_sourceAlerts.run(context, shared.copy && shared.peers ? shared.peers->merge(snapshot, shared.owner) : snapshot));
     if (held < EvaluationSchedule::shards)
         TRY(compare(context, snapshot.now));
     if (held == 0 || m_clock.now() < m_deletedCheckedAt + deletedCheckInterval)
@@ -89,12 +99,12 @@ Result<void> ShardCoordinator::run(EvaluationContext &context, bool mayHold)
 Result<void> ShardCoordinator::syncRules(EvaluationContext &context, const AlertClusterSnapshot &snapshot)
 {
     const bool areOld = m_areRulesStale.exchange(false);
-    if (!areOld && snapshot.rulesChange == m_rulesChange)
+    const ShardSet shards = m_caches.shards.mode() == EvaluationMode::Shard ? m_caches.shards.held() : ShardSet().set();
+    if (!areOld && m_hasAllRules && snapshot.rulesChange == m_rulesChange && shards == m_loadedShards)
         return {};
-    if (const auto updated = m_caches.ruleRegistry.update(*context.database); !updated) {
-        m_areRulesStale = true;
-        return updated;
-    }
+    m_hasAllRules = false; // also if the update fails
+    m_hasAllRules = TRY(m_caches.ruleRegistry.update(*context.database, shards));
+    m_loadedShards = shards;
     m_rulesChange = snapshot.rulesChange;
     m_areStatesVerified = false; // a repair from the delivery journal announces itself as a change of the rules
     m_deletedCheckedAt = m_clock.now() - deletedCheckInterval;
@@ -154,8 +164,10 @@ Result<void> ShardCoordinator::syncShards(EvaluationContext &context, const Aler
         else if (!isMine && !evaluatesAll)
             rule->clear();
     }
-    for (const auto &[orgId, uids] : needed)
-        TRY(loadStates(context, snapshot, orgId, uids));
+    for (const auto &[orgId, uids] : needed) {
+        for (qsizetype first = 0; first < uids.size(); first += RuleRegistry::pageSize)
+            TRY(loadStates(context, snapshot, orgId, uids.mid(first, RuleRegistry::pageSize)));
+    }
     return {};
 }
 
@@ -227,6 +239,8 @@ Result<void> ShardCoordinator::acquire(EvaluationContext &context, const std::sh
         }
         state->ruleVersion = 0;
     }
+    if (m_caches.shards.mode() != EvaluationMode::All && state && state->ruleVersion == known->rule.version)
+        rule->skipTo(std::max(state->lastTick, evaluatedTo));
     rule->acquire(std::move(state), evaluatedTo);
     m_schedulePersist(rule);
     return {};
@@ -254,7 +268,7 @@ Result<void> ShardCoordinator::compare(EvaluationContext &context, TimePoint now
 /// A rule in this node's shards whose state is not loaded yet counts as recorded as far as its shard was.
 TimePoint ShardCoordinator::recordedTo(const AlertClusterSnapshot &snapshot) const
 {
-    TimePoint to = snapshot.now;
+    TimePoint to = m_hasAllRules ? snapshot.now : TimePoint();
     const auto rules = m_caches.ruleRegistry.rules();
     for (const auto &rule : *rules) {
         const int shard = rule->shard();

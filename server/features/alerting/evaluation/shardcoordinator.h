@@ -5,7 +5,7 @@
 #include "features/alerting/evaluation/evaluationcontext.h"
 #include "features/alerting/evaluation/evaluationmetrics.h"
 #include "features/alerting/evaluation/ruleregistry.h"
-#include "features/alerting/evaluation/unreachabledatasources.h"
+#include "features/alerting/evaluation/sourcealerts.h"
 
 namespace mdash {
 
@@ -32,6 +32,8 @@ public:
     Result<void> run(EvaluationContext &context, bool mayHold);
     /// Reloads the rules although none was changed, for example after a folder was renamed. Callable from any thread.
     void reloadRules() { m_areRulesStale = true; }
+    /// As of the last round. Callable from any thread.
+    [[nodiscard]] EvaluationReport report() const;
 
 private:
     /// Updates the leases, the rules and their states.
@@ -60,7 +62,7 @@ private:
     Caches m_caches;
     const BootClock &m_clock;
     const SchedulePersist m_schedulePersist;
-    UnreachableDataSources m_unreachable{m_caches.shared, m_caches.ruleRegistry, m_caches.shards};
+    SourceAlerts m_sourceAlerts{m_caches.shared, m_caches.shards};
     WorkMonitor::Reporter m_reporter{m_caches.shared.work, WorkMonitor::Work::Shards};
     std::atomic<bool> m_areRulesStale{true};
     qint64 m_rulesChange = 0, m_configChange = 0;
@@ -69,6 +71,10 @@ private:
     std::array<qint64, EvaluationSchedule::shards> m_epochs{};
     Millis m_deletedCheckedAt{0}, m_acquiredAt{0};
     TimePoint m_comparedTo{};
+    ShardSet m_loadedShards;
+    bool m_hasAllRules = false; // of those shards
+    mutable std::mutex m_reportMutex;
+    EvaluationReport m_report;
 };
 
 } // namespace mdash

@@ -3,6 +3,7 @@
 #include "features/alerting/evaluation/originchange.h"
 #include "features/alerting/routing/originbranches.h"
 #include "features/alerting/rules/alertruledefinition.h"
+#include "features/datasources/queries/completeness.h"
 
 #include <QLoggingCategory>
 
@@ -59,38 +60,101 @@ std::optional<TimePoint> TrackedRule::nextMissedTick(TimePoint now) const
     const EvaluationSchedule &schedule = m_rule->schedule;
     const TimePoint next = schedule.newest(std::max(m_startedTick, m_computedTo.load())) + schedule.interval;
     const TimePoint tick = std::max<TimePoint>(next, schedule.newest(now) - maxMissed * schedule.interval);
-    return tick > now || !m_isHeld || m_isRunning || m_rule->rule.isPaused ? std::nullopt : std::optional(tick);
+    return tick > now || !m_isHeld || m_activity.isRunning || m_rule->rule.isPaused ? std::nullopt : std::optional(tick);
 }
 
-TrackedRule::Begin TrackedRule::begin(TimePoint tick)
+TrackedRule::Begin TrackedRule::begin(TimePoint tick, TimePoint dueAt)
 {
     const std::lock_guard lock(m_mutex);
     if (tick <= m_startedTick || m_rule->rule.isPaused)
         return Begin::Done;
     m_startedTick = tick;
-    if (std::exchange(m_isRunning, true)) {
+    if (std::exchange(m_activity.isRunning, true)) {
         m_busyTo = tick;
-        return Begin::Busy;
+        m_activity.isOverloaded |= m_activity.isWaiting && tick - m_dueAt >= m_rule->schedule.interval;
+        return m_activity.isWaiting ? Begin::Waiting : Begin::Busy;
     }
     m_busyToAtStart = m_busyTo;
+    m_claimedTick = tick;
+    m_dueAt = std::max(tick, dueAt);
+    m_activity.isWaiting = true;
     return Begin::Now;
+}
+
+TimePoint TrackedRule::nextTurn(TimePoint dueAt) const
+{
+    const std::lock_guard lock(m_mutex);
+    return m_admittedAt == TimePoint() ? dueAt : std::min(m_admittedAt, dueAt) + m_rule->schedule.interval;
+}
+
+TimePoint TrackedRule::admit(TimePoint now)
+{
+    const std::lock_guard lock(m_mutex);
+    m_admittedAt = now;
+    m_activity.isWaiting = false;
+    return std::max(m_claimedTick, m_startedTick);
+}
+
+void TrackedRule::setDuration(Millis duration, std::size_t slowestQuery)
+{
+    m_durationMs = duration.count();
+    const std::lock_guard lock(m_mutex);
+    m_slowestQuery = slowestQuery;
+}
+
+std::string TrackedRule::slowestSource() const
+{
+    const std::lock_guard lock(m_mutex);
+    const std::size_t query = m_rule->sourceUids().size() == 1 ? 0 : m_slowestQuery;
+    return query < m_rule->queries.size() ? m_rule->queries[query].query.datasourceUid : std::string();
+}
+
+void TrackedRule::noteConnectionWait()
+{
+    const std::lock_guard lock(m_mutex);
+    m_activity.isWaiting = true;
+}
+
+qint64 TrackedRule::ticksBefore(TimePoint tick) const
+{
+    const std::lock_guard lock(m_mutex);
+    return m_startedTick == TimePoint() ? 0 : std::max<qint64>(0, (tick - m_startedTick) / m_rule->schedule.interval - 1);
+}
+
+void TrackedRule::skipTo(TimePoint time)
+{
+    const std::lock_guard lock(m_mutex);
+    m_startedTick = std::max(m_startedTick, m_rule->schedule.newest(time));
+}
+
+TrackedRule::Activity TrackedRule::activity() const
+{
+    const std::lock_guard lock(m_mutex);
+    return m_activity;
 }
 
 void TrackedRule::add(const PreparedRulePtr &rule, AlertOutcome outcome)
 {
     const std::lock_guard lock(m_mutex);
-    m_isRunning = false;
+    const Millis waited = m_activity.isRunning ? std::max<Millis>(outcome.tick - m_claimedTick, Millis(0)) : Millis(0);
+    m_activity = {.isOverloaded = m_activity.isOverloaded && m_busyTo > m_claimedTick && (m_activity.isWaiting || waited > Millis(0)),
+                  .hasFailedAtPeer = m_activity.hasFailedAtPeer,
+                  .incompleteSource = outcome.error && outcome.error->isIncomplete ? outcome.error->datasourceUid : std::string()};
     if (rule != m_rule)
         return;
     m_newestResult = outcome.tick;
-    m_results.push_back({std::move(outcome), m_busyToAtStart});
+    m_displacedTo = m_busyTo;
+    m_results.push_back({std::move(outcome), m_busyToAtStart, waited});
 }
 
 bool TrackedRule::adopt(int ruleVersion, AlertOutcome outcome)
 {
     const std::lock_guard lock(m_mutex);
-    if (ruleVersion != m_rule->rule.version || m_rule->rule.isPaused || outcome.tick <= m_newestResult.load())
+    m_activity.hasFailedAtPeer = ruleVersion != m_rule->rule.version;
+    if (m_activity.hasFailedAtPeer || m_rule->rule.isPaused || outcome.tick <= m_newestResult.load())
         return false;
+    m_activity.isOverloaded = false;
+    m_activity.incompleteSource.clear();
     m_newestResult = outcome.tick;
     m_results.push_back({std::move(outcome), m_busyTo});
     return true;
@@ -99,7 +163,7 @@ bool TrackedRule::adopt(int ruleVersion, AlertOutcome outcome)
 void TrackedRule::drop()
 {
     const std::lock_guard lock(m_mutex);
-    m_isRunning = false;
+    m_activity.isRunning = m_activity.isWaiting = m_activity.isOverloaded = false;
 }
 
 void TrackedRule::load(AlertRuleState stored, TimePoint evaluatedTo)
@@ -129,6 +193,13 @@ void TrackedRule::follow(std::optional<AlertRuleState> state, TimePoint evaluate
 
 void TrackedRule::acquire(std::optional<AlertRuleState> state, TimePoint evaluatedTo)
 {
+    if (state && state->health == "error" && mentionsMissingData(state->lastError) && m_newestResult.load() == TimePoint()) {
+        const std::lock_guard lock(m_mutex); // the data source's alert must not end because another node has taken over
+        for (const PreparedRule::Query &each : m_rule->queries) {
+            if (state->lastError.starts_with("query " + each.query.refId + ':'))
+                m_activity.incompleteSource = each.query.datasourceUid;
+        }
+    }
     follow(std::move(state), evaluatedTo);
     m_isHeld = true;
 }
@@ -171,7 +242,9 @@ TimePoint TrackedRule::recordedTo() const
     const PreparedRulePtr known = rule();
     if (known->rule.isPaused)
         return TimePoint::max();
-    return m_isHeld ? known->schedule.newest(m_appliedTo) + known->schedule.interval - Millis(1) : TimePoint();
+    const TimePoint displacedTo = m_displacedTo;
+    const TimePoint to = std::max(m_appliedTo.load(), hasUnrecordedResults() ? TimePoint() : displacedTo);
+    return m_isHeld ? known->schedule.after(to) - Millis(1) : TimePoint();
 }
 
 std::optional<bool> TrackedRule::isConsistent(TimePoint tick, const std::string &labelsHash, AlertState written) const
@@ -212,13 +285,13 @@ std::optional<TrackedRule::BufferedResult> TrackedRule::takeResult(const Prepare
     return first;
 }
 
-/// As in Prometheus, evaluations that a slow query displaced are not a gap.
+/// As in Prometheus, evaluations that a slow data source displaced are not a gap.
 Millis TrackedRule::gapBefore(const BufferedResult &result, const EvaluationSchedule &schedule) const
 {
     constexpr Millis slowestQuery = std::chrono::minutes(2);
     const TimePoint observedTo = std::max(
         {m_state->tick(), std::min(result.busyTo, m_state->tick() + slowestQuery), m_isHeld ? m_shardEvaluatedTo.load() : TimePoint()});
-    return schedule.newest(result.outcome.tick) - schedule.newest(observedTo) - schedule.interval;
+    return schedule.newest(result.outcome.tick) - schedule.after(observedTo) - result.waited;
 }
 
 std::optional<TrackedRule::BufferedResult> TrackedRule::advanceState(const PreparedRulePtr &rule, const NotificationConfig &config)
@@ -229,7 +302,10 @@ std::optional<TrackedRule::BufferedResult> TrackedRule::advanceState(const Prepa
             continue;
         const bool isChanged = (m_stored.version > 0 || m_state->hasAdvanced()) && m_state->ruleVersion() < m_sameSemanticsSince;
         m_state->skip(gapBefore(*result, rule->schedule));
+        const Millis unobserved = std::max<Millis>(result->outcome.tick - rule->schedule.after(m_state->tick()), Millis(0));
         m_state->advance(result->outcome.tick, rule->rule.version, [&](AlertInstances before) {
+            for (auto &[hash, one] : before) // a series cannot be missing from evaluations that were skipped
+                one.lastTick += unobserved;
             return advanceKeepingOrigin(*rule, std::move(before), result->outcome, config, isChanged);
         });
         m_computedTo = m_state->tick();

@@ -33,17 +33,38 @@ public:
     [[nodiscard]] std::optional<TimePoint> dueTick(TimePoint now) const;
     /// As dueTick(), but first the times that the stored state lacks, one after the other and at most six.
     [[nodiscard]] std::optional<TimePoint> nextMissedTick(TimePoint now) const;
-    /// Now means that the rule must be evaluated for the tick; then call add() or drop(). Done means that it already was. Busy means that
-    /// an evaluation is still running, and counts as a missed evaluation.
-    enum class Begin { Now, Done, Busy };
-    [[nodiscard]] Begin begin(TimePoint tick);
+    /// Now means that the rule must be evaluated; then call admit(), and add() or drop(). Done means that it already was. Otherwise the
+    /// evaluation is skipped, because the previous one is still running (Busy) or waiting for its turn (Waiting).
+    enum class Begin { Now, Done, Busy, Waiting };
+    /// @p dueAt is later than @p tick if the evaluation is caught up.
+    [[nodiscard]] Begin begin(TimePoint tick, TimePoint dueAt = {});
+    /// Call when it is the rule's turn. Returns the latest evaluation time, so that a rule that had to wait gets fresh data.
+    TimePoint admit(TimePoint now);
+    /// One interval after the last admit(), or @p dueAt if there was none.
+    [[nodiscard]] TimePoint nextTurn(TimePoint dueAt) const;
+    void noteConnectionWait();
+    /// How many evaluation times have passed unnoticed between the last begin() and @p tick.
+    [[nodiscard]] qint64 ticksBefore(TimePoint tick) const;
+    /// Another node has evaluated the rule up to @p time.
+    void skipTo(TimePoint time);
+    struct Activity
+    {
+        bool isRunning = false; // from begin() to add() or drop()
+        bool isWaiting = false; // for its turn or a connection
+        bool isOverloaded = false; // its current or last evaluation has waited for a whole interval
+        bool hasFailedAtPeer = false;
+        std::string incompleteSource{}; // the data source of its last result, if that was incomplete
+    };
+    [[nodiscard]] Activity activity() const;
     void add(const PreparedRulePtr &rule, AlertOutcome outcome);
     void drop();
-    /// Adds the result of a peer. Returns false if this node has one of that time or later.
+    /// Adds the result of a peer. Returns false if this node has one of that time or later, or if the peer has failed.
     [[nodiscard]] bool adopt(int ruleVersion, AlertOutcome outcome);
     /// How long the latest evaluation waited for its data, in ms. Negative before the first evaluation.
     [[nodiscard]] qint64 durationMs() const { return m_durationMs; }
-    void setDuration(Millis duration) { m_durationMs = duration.count(); }
+    void setDuration(Millis duration, std::size_t slowestQuery);
+    /// The data source for which it waited longest then. Empty if that is unknown.
+    [[nodiscard]] std::string slowestSource() const;
 
     /// The shard's owner has recorded up to @p evaluatedTo.
     void setShardEvaluatedTo(TimePoint evaluatedTo) { m_shardEvaluatedTo = evaluatedTo; }
@@ -83,6 +104,8 @@ public:
                                                TimePoint now);
     /// Call instead of persistResults() if its inputs cannot be read because of the permanent error @p error.
     [[nodiscard]] PersistResult reject(const ShardLease &lease, AlertRecorder &recorder, const Error &error);
+    /// The time of the newest result that this node has, its own or not.
+    [[nodiscard]] TimePoint newestResult() const { return std::max(m_newestResult.load(), m_computedTo.load()); }
     /// All results up to this time have been recorded.
     [[nodiscard]] TimePoint recordedTo() const;
     /// Whether the buffered result of @p tick matches the state that the owner wrote for an instance. Nullopt if this node cannot determine
@@ -98,6 +121,7 @@ private:
     {
         AlertOutcome outcome;
         TimePoint busyTo{}; // the latest earlier tick that was skipped because the rule's query was still running
+        Millis waited{0}; // for its turn
     };
     struct Retry
     {
@@ -127,7 +151,10 @@ private:
     PreparedRulePtr m_rule;
     TimePoint m_startedTick{};
     TimePoint m_busyTo{}, m_busyToAtStart{}; // see BufferedResult
-    bool m_isRunning = false;
+    TimePoint m_claimedTick{}, m_dueAt{}; // of the running evaluation
+    TimePoint m_admittedAt{};
+    std::size_t m_slowestQuery = SIZE_MAX;
+    Activity m_activity;
     std::list<BufferedResult> m_results; // not applied yet, oldest first
     std::shared_ptr<const WrittenSeries> m_written;
 
@@ -140,6 +167,7 @@ private:
     std::atomic<bool> m_mayDiffer{true}; // m_state is missing, or was computed from other results than the stored state
     std::atomic<TimePoint> m_newestResult{TimePoint()}, m_computedTo{TimePoint()}, m_appliedTo{TimePoint()};
     std::atomic<TimePoint> m_shardEvaluatedTo{TimePoint()};
+    std::atomic<TimePoint> m_displacedTo{TimePoint()}; // the ticks from the newest result up to this one will have none
     std::atomic<qint64> m_storedVersion{0};
     std::atomic<qint64> m_durationMs{-1};
     std::atomic<int> m_sameSemanticsSince; // since this version only texts and receivers were edited

@@ -14,12 +14,17 @@ namespace mdash {
 
 namespace {
 
+QString stateWithReason(const StateChange &change)
+{
+    return change.reason.empty() ? change.to : u"%1 (%2)"_s.arg(change.to, fromUtf8(change.reason));
+}
+
 /// Formats a change like the column `line` of Grafana's state history.
 std::string historyLine(const StateChange &change)
 {
     return jsonBody([&](JsonWriter &json) {
         json.beginObject().member("schemaVersion", 1).member("previous", change.from);
-        json.member("current", change.reason.empty() ? change.to : u"%1 (%2)"_s.arg(change.to, fromUtf8(change.reason)));
+        json.member("current", stateWithReason(change));
         json.member("ruleUID", change.ruleUid).member("ruleTitle", alertNameOf(change.labels)).member("fingerprint", change.fingerprint);
         json.member("panelID", change.panelId).rawMember("labels", writeLabels(change.labels));
         json.rawMember("values", jsonOf(readAlertValues(change.value))).endObject();
@@ -36,6 +41,35 @@ std::vector<LabelMatcher> requestedLabels(const Request &request)
                                 request.query(name.toStdString()).value_or(value).toStdString()});
     }
     return matchers;
+}
+
+/// Appends those of @p found that the caller may read and that match the filters of @p request. As in Grafana, a state is a prefix.
+Result<void> appendRequestedChanges(StateChangeList &list, const std::vector<PastInstance> &found, const Request &request,
+                                    const Principal &caller, AlertStatesService &states)
+{
+    const auto labels = requestedLabels(request);
+    const QString previous = request.query("previous").value_or(QString()), current = request.query("current").value_or(QString());
+    const qint64 panelId = request.queryInteger("panelID", 0);
+    QStringList uids;
+    for (const PastInstance &each : found)
+        uids.append(each.instance.ruleUid);
+    const auto readable = TRY(states.readableAmong(caller, uids));
+    for (const auto &[one, before, routes] : found) {
+        const auto rule = readable.rules.find(one.ruleUid);
+        StateChange change{one.ruleUid,
+                           one.labelsHash,
+                           withoutInternal(one.labels),
+                           epochMillisOf(one.since),
+                           nameOf(before),
+                           nameOf(one.state),
+                           one.reason,
+                           one.value,
+                           rule == readable.rules.end() ? 0 : rule->second.panelId};
+        if (readable.has(one) && matchesAll(labels, one.labels) && change.from.startsWith(previous) &&
+            stateWithReason(change).startsWith(current) && (panelId == 0 || panelId == change.panelId))
+            list.transitions.push_back(std::move(change));
+    }
+    return {};
 }
 
 } // namespace
@@ -73,10 +107,12 @@ void AlertHistoryWorker::declare(Router &router)
 /// In the Grafana-compatible variant, parameters have Grafana's names and times are in seconds.
 Result<StateChangeList> AlertHistoryWorker::changes(const Request &request, const Principal &caller, bool isOfField)
 {
-    constexpr qint64 defaultValue = 1'000, maximum = 10'000;
+    constexpr qint64 defaultValue = 1'000, maximum = 10'000, pageSize = 4'000, maxSearched = 200'000;
     const QString ruleUid = request.query(isOfField ? "ruleUID" : "rule").value_or(QString());
     const QString dashboardUid = request.query(isOfField ? "dashboardUID" : "dashboardUid").value_or(QString());
-    const auto readable = TRY(m_alerting.states.readable(caller, ruleUid, {.dashboardUid = dashboardUid}));
+    const auto readable =
+        TRY(ruleUid.isEmpty() && dashboardUid.isEmpty() ? ReadableAlerts()
+                                                        : m_alerting.states.readable(caller, ruleUid, {.dashboardUid = dashboardUid}));
     const auto now = TRY(m_alerting.silencesStore.now());
     const auto timeOf = [&](std::string_view name, TimePoint otherwise) {
         const QString text = request.query(name).value_or(QString());
@@ -91,22 +127,22 @@ Result<StateChangeList> AlertHistoryWorker::changes(const Request &request, cons
         if (uids.isEmpty())
             return StateChangeList();
     }
-    const auto labels = requestedLabels(request);
     const qint64 limit = std::clamp<qint64>(request.queryInteger("limit", defaultValue), 1, maximum);
-    const bool isFiltered = !labels.empty() || (uids.isEmpty() && readable.uids);
-    return m_store.transitions(caller.orgId, uids, from - Millis(1), to, isFiltered ? maximum : limit)
-        .map([&](const std::vector<PastInstance> &found) {
-            StateChangeList list;
-            for (const auto &[one, before, routes] : found) {
-                if (!readable.has(one) || !matchesAll(labels, one.labels) || std::ssize(list.transitions) == limit)
-                    continue;
-                const auto rule = readable.rules.find(one.ruleUid);
-                list.transitions.push_back({one.ruleUid, one.labelsHash, withoutInternal(one.labels), epochMillisOf(one.since),
-                                            nameOf(before), nameOf(one.state), one.reason, one.value,
-                                            rule == readable.rules.end() ? 0 : rule->second.panelId});
-            }
-            return list;
-        });
+    StateChangeList list;
+    for (qint64 offset = 0, size = std::min(limit, pageSize); std::ssize(list.transitions) < limit;
+         offset += std::exchange(size, pageSize)) {
+        if (offset >= maxSearched)
+            return fail(ErrorCode::TooLarge,
+                        userText("history.tooManyToSearch",
+                                 u"More than %1 state changes would have to be searched: choose a rule or a shorter time range"_s,
+                                 maxSearched));
+        const auto found = TRY(m_store.transitions(caller.orgId, uids, from - Millis(1), to, size, offset));
+        TRY(appendRequestedChanges(list, found, request, caller, m_alerting.states));
+        if (std::ssize(found) < size)
+            break;
+    }
+    list.transitions.resize(std::min(list.transitions.size(), static_cast<std::size_t>(limit)));
+    return list;
 }
 
 Result<Response> AlertHistoryWorker::history(const Request &request, const Principal &caller)

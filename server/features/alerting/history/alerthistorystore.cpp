@@ -49,15 +49,16 @@ PastInstance readPastInstance(const Row &row)
 } // namespace
 
 Result<std::vector<PastInstance>> AlertHistoryStore::transitions(OrgId orgId, const QStringList &ruleUids, TimePoint after, TimePoint to,
-                                                                 qint64 limit)
+                                                                 qint64 limit, qint64 offset)
 {
     SqlValues values{orgId, epochMillisOf(after), epochMillisOf(to)};
     values.insert(values.end(), ruleUids.begin(), ruleUids.end());
-    values.emplace_back(limit);
+    values.insert(values.end(), {limit, offset});
     const QString ofRules =
         ruleUids.isEmpty() ? QString() : u" AND t.rule_uid IN (%1)"_s.arg(QStringList(ruleUids.size(), u"?"_s).join(u','));
     return m_database.select(selectTransition +
-                                 u" WHERE t.org_id = ? AND t.tick > ? AND t.tick <= ?%1 ORDER BY t.tick DESC LIMIT ?"_s.arg(ofRules),
+                                 u" WHERE t.org_id = ? AND t.tick > ? AND t.tick <= ?%1"
+                                 " ORDER BY t.tick DESC, t.rule_uid DESC, t.labels_hash DESC LIMIT ? OFFSET ?"_s.arg(ofRules),
                              values, readPastInstance);
 }
 

@@ -56,7 +56,7 @@ public:
 
     /// Transitions after @p after up to @p to, newest first. An empty @p ruleUids means all rules.
     [[nodiscard]] Result<std::vector<PastInstance>> transitions(OrgId orgId, const QStringList &ruleUids, TimePoint after, TimePoint to,
-                                                                qint64 limit);
+                                                                qint64 limit, qint64 offset = 0);
     /// The last two transitions of one instance up to @p to, newest first.
     [[nodiscard]] Result<std::vector<PastInstance>> lastTransitions(OrgId orgId, const QString &ruleUid, const std::string &labelsHash,
                                                                     TimePoint to);

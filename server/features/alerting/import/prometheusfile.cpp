@@ -2,8 +2,10 @@
 
 #include "api/describedjson.h"
 #include "base/commontexts.h"
+#include "base/json.h"
 #include "base/utf8.h"
 #include "features/alerting/rules/prometheusrule.h"
+#include "features/datasources/queries/completeness.h"
 #include "features/operations/provisioning/yamlfields.h"
 
 #include <QRegularExpression>
@@ -18,6 +20,7 @@ struct PrometheusGroupDefaults
 {
     Labels labels;
     std::chrono::seconds offset;
+    bool allowsPartialResults = false;
 };
 
 Labels prometheusLabels(const ImportReader &reader, const YamlValue &yaml)
@@ -50,6 +53,8 @@ Result<AlertRule> readPrometheusRule(const ImportReader &reader, const YamlValue
     rule.otherSettings =
         records ? R"({"record":{"metric":)" + jsonOf(rule.title) + R"(,"from":"query"}})" : R"({"missing_series_evals_to_resolve":1})";
     setPrometheusQuery(rule, fields.required("expr").trimmed(), group.offset);
+    if (group.allowsPartialResults)
+        rule.data.front().model = withMembersOfObject(rule.data.front().model, {{allowPartialResultsFlag, "true"}});
     if (records)
         return fields.finish(std::move(rule));
     rule.annotations = prometheusLabels(reader, yaml["annotations"]);
@@ -62,9 +67,13 @@ void readPrometheusGroup(const ImportReader &reader, const YamlValue &yaml)
 {
     constexpr std::size_t maxGroupLabels = 16u << 10; // bytes; each rule gets a copy
     const bool isUnlimited = yaml["limit"].integer(0) == 0;
-    reader.skipOthers(yaml, u"name interval query_offset labels rules"_s + (isUnlimited ? " limit"_L1 : ""_L1));
+    const QString strategy = reader.text(yaml["partial_response_strategy"]).toLower(); // of Thanos
+    const bool isKnownStrategy = strategy == "warn"_L1 || strategy == "abort"_L1;
+    reader.skipOthers(yaml, u"name interval query_offset labels rules"_s + (isUnlimited ? " limit"_L1 : ""_L1) +
+                                (isKnownStrategy ? " partial_response_strategy"_L1 : ""_L1));
     const PrometheusGroupDefaults defaults{prometheusLabels(reader, yaml["labels"]),
-                                           std::chrono::duration_cast<std::chrono::seconds>(reader.duration(yaml["query_offset"]))};
+                                           std::chrono::duration_cast<std::chrono::seconds>(reader.duration(yaml["query_offset"])),
+                                           strategy == "warn"_L1};
     ImportedGroup group{{}, reader.text(yaml["name"]), reader.duration(yaml["interval"]), true};
     if (group.name.isEmpty())
         return reader.skip(yaml, withLabel(u"name"_s, userText("import.groupNameMissing", u"expected the name of the group, got none"_s)));

@@ -59,18 +59,21 @@ Result<void> ReceivedAlertsService::readRules(OrgId orgId)
     const auto change = TRY(m_rules.lastChange());
     if (change == known.rulesChange)
         return {};
-    return m_rules.list(orgId, {}).map([&](const std::vector<AlertRule> &rules) {
+    decltype(known.rules) byName;
+    TRY(m_rules.forEachPage(orgId, {}, [&](const std::vector<AlertRule> &rules) {
         constexpr std::chrono::seconds failoverTime{20}; // for another node to take over a node's rules
-        known.rulesChange = change;
-        known.rules.clear();
         for (const AlertRule &rule : rules) {
             if (rule.isPaused)
                 continue;
-            SameNameRules &sameNameRules = known.rules[{receivedLabel(rule.labels, originLabel), importedAlertName(rule)}];
+            SameNameRules &sameNameRules = byName[{receivedLabel(rule.labels, originLabel), importedAlertName(rule)}];
             sameNameRules.uids.append(rule.uid);
             sameNameRules.timeout = std::max<Millis>(sameNameRules.timeout, 2 * rule.interval + failoverTime);
         }
-    });
+        return Result<void>();
+    }));
+    known.rules = std::move(byName);
+    known.rulesChange = change;
+    return {};
 }
 
 /// An alert with the name of an imported rule is held back to see whether that rule produces it too. It gets no instance as long as the

@@ -21,14 +21,24 @@ struct AlertGroupsService::Plan
 
 Result<std::vector<AlertRuleGroup>> AlertGroupsService::list(const Principal &caller, const AlertRulesStore::Filter &filter)
 {
-    return m_rules.list(caller, filter).map([](std::vector<AlertRule> rules) {
+    std::vector<AlertRuleGroup> groups;
+    TRY(forEach(caller, filter, [&](AlertRuleGroup group) { groups.push_back(std::move(group)); }));
+    return groups;
+}
+
+Result<void> AlertGroupsService::forEach(const Principal &caller, const AlertRulesStore::Filter &filter,
+                                         const std::function<void(AlertRuleGroup)> &read)
+{
+    return m_rules.forEachPage(caller, filter, [&](std::vector<AlertRule> rules) {
         std::vector<AlertRuleGroup> groups;
         for (AlertRule &rule : rules) {
             if (groups.empty() || groups.back().folderUid != rule.folderUid || groups.back().name != rule.group)
                 groups.push_back({rule.folderUid, rule.folderName(), rule.group, rule.interval, {}});
             groups.back().rules.push_back(std::move(rule));
         }
-        return groups;
+        for (AlertRuleGroup &group : groups)
+            read(std::move(group));
+        return Result<void>();
     });
 }
 

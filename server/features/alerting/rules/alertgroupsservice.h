@@ -28,6 +28,8 @@ public:
     }
     [[nodiscard]] Result<FolderPlace> placeOf(OrgId orgId, const QString &name) { return m_folders.placeOf(orgId, name); }
     [[nodiscard]] Result<std::vector<AlertRuleGroup>> list(const Principal &caller, const AlertRulesStore::Filter &filter);
+    /// As list(), without holding all groups in memory.
+    Result<void> forEach(const Principal &caller, const AlertRulesStore::Filter &filter, const std::function<void(AlertRuleGroup)> &read);
     /// Fails with NotFound "rulegroup not found".
     [[nodiscard]] Result<AlertRuleGroup> find(const Principal &caller, const QString &folderUid, const QString &name);
 

@@ -39,6 +39,13 @@ Result<std::vector<AlertRule>> AlertRulesService::list(const Principal &caller, 
     return m_folders.visible(caller, std::move(rules));
 }
 
+Result<void> AlertRulesService::forEachPage(const Principal &caller, const AlertRulesStore::Filter &filter,
+                                            const AlertRulesStore::PageReader &read)
+{
+    return m_store.forEachPage(caller.orgId, filter,
+                               [&](std::vector<AlertRule> rules) { return m_folders.visible(caller, std::move(rules)).and_then(read); });
+}
+
 Result<AlertRule> AlertRulesService::find(const Principal &caller, const QString &uid)
 {
     auto rule = TRY(m_store.find(caller.orgId, uid));

@@ -27,6 +27,8 @@ public:
 
     /// The rules in folders that the caller may see, ordered by folder, group and position.
     [[nodiscard]] Result<std::vector<AlertRule>> list(const Principal &caller, const AlertRulesStore::Filter &filter);
+    /// As list(), in pages of whole groups.
+    Result<void> forEachPage(const Principal &caller, const AlertRulesStore::Filter &filter, const AlertRulesStore::PageReader &read);
     [[nodiscard]] Result<AlertRule> find(const Principal &caller, const QString &uid);
 
     /// Appends a new rule to its group, and gives it the group's interval.

@@ -9,6 +9,7 @@
 #include "features/dashboards/content/foldersstore.h"
 #include "features/operations/compatibility/compatibilitystore.h"
 #include "platform/storage/affectedobjects.h"
+#include "platform/storage/batchwrite.h"
 #include "platform/storage/tabledeclaration.h"
 
 #include <map>
@@ -44,6 +45,42 @@ ColumnValues valuesOf(const AlertRule &rule, qint64 change, const QString &by)
         {"definition", SqlValue::text(definitionOf(rule))},
         {"updated_by", by},
     };
+}
+
+std::pair<QString, SqlValues> conditionsOfRules(OrgId orgId, const AlertRulesStore::Filter &filter)
+{
+    QString conditions = u" WHERE r.org_id = ?"_s;
+    SqlValues values{orgId};
+    const std::pair<QString, QString> wanted[] = {{u"r.folder_uid"_s, filter.folderUid},
+                                                  {u"r.rule_group"_s, filter.group},
+                                                  {u"r.dashboard_uid"_s, filter.dashboardUid},
+                                                  {u"r.uid"_s, filter.uid}};
+    for (const auto &[column, value] : wanted) {
+        if (value.isEmpty())
+            continue;
+        conditions += u" AND %1 = ?"_s.arg(column);
+        values.emplace_back(value);
+    }
+    const std::pair<QString, qint64> numbers[] = {
+        {u" AND r.panel_id = ?"_s, filter.panelId}, {u" AND r.id = ?"_s, filter.id}, {u" AND r.change_no > ?"_s, filter.changedAfter}};
+    for (const auto &[condition, value] : numbers) {
+        if (value == 0)
+            continue;
+        conditions += condition;
+        values.emplace_back(value);
+    }
+    if (!filter.amongUids.isEmpty())
+        conditions += narrowToUids(u"r.uid"_s, filter.amongUids, values);
+    if (filter.isOfPanel)
+        conditions += u" AND r.dashboard_uid <> '' AND r.panel_id > 0"_s;
+    if (filter.mayHaveOwnRoutes)
+        conditions += u" AND r.definition LIKE '%notification%'"_s;
+    const auto isNeverEscaped = [](unsigned char c) { return std::isalnum(c) || c == '-' || c == '_'; };
+    if (!filter.mayQuery.empty() && std::ranges::all_of(filter.mayQuery, isNeverEscaped)) {
+        conditions += u" AND r.definition LIKE ?"_s;
+        values.push_back(SqlValue::text("%\"" + filter.mayQuery + "\"%"));
+    }
+    return {conditions, values};
 }
 
 } // namespace
@@ -87,33 +124,46 @@ Result<std::vector<AlertRule>> AlertRulesStore::all()
 
 Result<std::vector<AlertRule>> AlertRulesStore::list(OrgId orgId, const Filter &filter)
 {
-    QString conditions = u" WHERE r.org_id = ?"_s;
-    SqlValues values{orgId};
-    const std::pair<QString, QString> wanted[] = {{u"r.folder_uid"_s, filter.folderUid},
-                                                  {u"r.rule_group"_s, filter.group},
-                                                  {u"r.dashboard_uid"_s, filter.dashboardUid},
-                                                  {u"r.uid"_s, filter.uid}};
-    for (const auto &[column, value] : wanted) {
-        if (value.isEmpty())
-            continue;
-        conditions += u" AND %1 = ?"_s.arg(column);
-        values.emplace_back(value);
-    }
-    const std::pair<QString, qint64> numbers[] = {
-        {u" AND r.panel_id = ?"_s, filter.panelId}, {u" AND r.id = ?"_s, filter.id}, {u" AND r.change_no > ?"_s, filter.changedAfter}};
-    for (const auto &[condition, value] : numbers) {
-        if (value == 0)
-            continue;
-        conditions += condition;
-        values.emplace_back(value);
-    }
-    if (!filter.amongUids.isEmpty())
-        conditions += narrowToUids(u"r.uid"_s, filter.amongUids, values);
-    if (filter.isOfPanel)
-        conditions += u" AND r.dashboard_uid <> '' AND r.panel_id > 0"_s;
-    if (filter.mayHaveOwnRoutes)
-        conditions += u" AND r.definition LIKE '%notification%'"_s;
+    const auto [conditions, values] = conditionsOfRules(orgId, filter);
     return select(conditions, values);
+}
+
+Result<std::vector<SqlValues>> AlertRulesStore::pagesOf(OrgId orgId, const Filter &filter)
+{
+    constexpr std::size_t pageSize = 1'000;
+    const auto [conditions, values] = conditionsOfRules(orgId, filter);
+    std::vector<SqlValues> pages;
+    std::pair<std::string, std::string> previous;
+    TRY(m_database.forEach(u"SELECT r.id, r.folder_uid, r.rule_group FROM alert_rule r"_s + conditions + inOrder, values,
+                           [&](const Row &row) {
+                               std::pair group(row.utf8(1), row.utf8(2));
+                               if (pages.empty() || (pages.back().size() >= pageSize && group != previous))
+                                   pages.emplace_back();
+                               pages.back().emplace_back(row.integer(0));
+                               previous = std::move(group);
+                           }));
+    return pages;
+}
+
+Result<std::vector<AlertRule>> AlertRulesStore::readPage(const SqlValues &ids)
+{
+    std::vector<AlertRule> rules;
+    TRY(forKeyBatches({}, ids, [&](const QString &list, const SqlValues &values) {
+        return select(u" WHERE r.id IN "_s + list, values).map([&](std::vector<AlertRule> found) {
+            std::ranges::move(found, std::back_inserter(rules));
+        });
+    }));
+    return rules;
+}
+
+Result<void> AlertRulesStore::forEachPage(OrgId orgId, const Filter &filter, const PageReader &read)
+{
+    if (!filter.uid.isEmpty() || !filter.dashboardUid.isEmpty())
+        return list(orgId, filter).and_then(read);
+    const auto pages = TRY(pagesOf(orgId, filter));
+    for (const SqlValues &ids : pages)
+        TRY(readPage(ids).and_then(read));
+    return {};
 }
 
 Result<std::vector<qint64>> AlertRulesStore::ids(OrgId orgId)

@@ -27,9 +27,17 @@ public:
         bool isOfPanel = false;
         bool mayHaveOwnRoutes = false; // selects a superset of the rules that name contact points
         QStringList amongUids{}; // selects a superset of these rules
+        std::string mayQuery{}; // selects a superset of the rules that query this data source
     };
     /// Ordered by folder, group and position.
     [[nodiscard]] Result<std::vector<AlertRule>> list(OrgId orgId, const Filter &filter);
+    /// The rules of list(), as ids in pages of whole groups.
+    [[nodiscard]] Result<std::vector<SqlValues>> pagesOf(OrgId orgId, const Filter &filter);
+    /// The rules of such a page that still exist.
+    [[nodiscard]] Result<std::vector<AlertRule>> readPage(const SqlValues &ids);
+    using PageReader = std::function<Result<void>(std::vector<AlertRule>)>;
+    /// As list(), with one page in memory at a time.
+    Result<void> forEachPage(OrgId orgId, const Filter &filter, const PageReader &read);
     [[nodiscard]] Result<std::vector<qint64>> ids(OrgId orgId);
     [[nodiscard]] Result<std::optional<AlertRule>> find(OrgId orgId, const QString &uid);
     /// The rules of @p uids that exist.

@@ -20,6 +20,8 @@ struct EvaluationSchedule
     {
         return TimePoint((time.time_since_epoch() - offset) / interval * interval + offset);
     }
+    /// The first evaluation time after @p time.
+    [[nodiscard]] TimePoint after(TimePoint time) const { return newest(time) + interval; }
 };
 
 } // namespace mdash

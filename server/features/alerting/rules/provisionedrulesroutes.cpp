@@ -1,6 +1,7 @@
 #include "features/alerting/rules/provisionedrulesroutes.h"
 
 #include "base/try.h"
+#include "platform/http/largebody.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -67,14 +68,17 @@ void ProvisionedRulesRoutes::declare(Router &router)
 
 Result<Response> ProvisionedRulesRoutes::list(const Request &, const Principal &caller)
 {
-    return m_rules.list(caller, {}).map([](const std::vector<AlertRule> &rules) {
-        return Response::json(jsonBody([&](JsonWriter &json) {
-            json.beginArray();
-            for (const AlertRule &rule : rules)
-                writeProvisionedRule(json, rule);
-            json.endArray();
-        }));
-    });
+    LargeBody body;
+    JsonWriter json(body.text);
+    json.beginArray();
+    TRY(m_rules.forEachPage(caller, {}, [&](const std::vector<AlertRule> &rules) {
+        for (const AlertRule &rule : rules)
+            writeProvisionedRule(json, rule);
+        body.compact();
+        return Result<void>();
+    }));
+    json.endArray();
+    return body.takeResponse();
 }
 
 Result<Response> ProvisionedRulesRoutes::get(const Request &request, const Principal &caller)

@@ -2,6 +2,8 @@
 
 #include "base/commontexts.h"
 #include "base/try.h"
+#include "features/alerting/templates/templateprint.h"
+#include "platform/http/largebody.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -11,21 +13,28 @@ namespace {
 constexpr int acceptedStatus = 202; // clients of this API expect it for reads too
 
 /// `{folder name: [group]}`. Folders with the same name share an entry.
-std::string groupsByFolder(const std::vector<AlertRuleGroup> &groups)
+Result<Response> groupsByFolder(AlertGroupsService &groups, const Principal &caller, const AlertRulesStore::Filter &filter,
+                                int status = 200)
 {
-    std::map<QString, std::vector<const AlertRuleGroup *>> folders;
-    for (const AlertRuleGroup &group : groups)
-        folders[group.folderTitle].push_back(&group);
-    return jsonBody([&](JsonWriter &json) {
-        json.beginObject();
-        for (const auto &[title, inFolder] : folders) {
-            json.key(title.toStdString()).beginArray();
-            for (const AlertRuleGroup *group : inFolder)
-                writeRulerGroup(json, *group);
-            json.endArray();
-        }
-        json.endObject();
-    });
+    constexpr std::size_t manyRules = 5'000;
+    std::map<QString, LargeBody> folders; // by title
+    std::size_t rules = 0;
+    TRY(groups.forEach(caller, filter, [&](const AlertRuleGroup &group) {
+        const auto [folder, isNew] = folders.try_emplace(group.folderTitle);
+        JsonWriter json(folder->second.text += isNew ? "" : ",");
+        writeRulerGroup(json, group);
+        rules += group.rules.size();
+        if (rules > manyRules)
+            folder->second.compact(0);
+    }));
+    LargeBody body;
+    const char *separator = "{";
+    for (auto &[title, folder] : folders) {
+        body.text += std::exchange(separator, "],") + jsonOf(title) + ":[";
+        body.append(std::move(folder));
+    }
+    body.text += folders.empty() ? "{}" : "]}";
+    return body.takeResponse(status);
 }
 
 void writeUids(JsonWriter &json, std::string_view name, const QStringList &uids)
@@ -77,17 +86,13 @@ Result<Response> RulerRoutes::list(const Request &request, const Principal &call
     if (filter.panelId != 0 && filter.dashboardUid.isEmpty())
         return fail(ErrorCode::InvalidInput,
                     withLabel(u"panel_id"_s, userText("alerts.dashboardUidRequired", u"requires dashboard_uid"_s)));
-    return m_groups.list(caller, filter).map([](const std::vector<AlertRuleGroup> &groups) {
-        return Response::json(groupsByFolder(groups));
-    });
+    return groupsByFolder(m_groups, caller, filter);
 }
 
 Result<Response> RulerRoutes::listFolder(const Request &request, const Principal &caller)
 {
     const RuleFolders::Folder folder = TRY(m_groups.folder(caller, request.param("folder"), Right::View));
-    return m_groups.list(caller, {.folderUid = folder.uid}).map([](const std::vector<AlertRuleGroup> &groups) {
-        return Response::json(groupsByFolder(groups), acceptedStatus);
-    });
+    return groupsByFolder(m_groups, caller, {.folderUid = folder.uid}, acceptedStatus);
 }
 
 Result<Response> RulerRoutes::getGroup(const Request &request, const Principal &caller)

@@ -49,9 +49,9 @@ Labels withoutInternal(Labels labels)
     return labels;
 }
 
-QString sourceRuleUid(const std::string &sourceUid)
+QString sourceRuleUid(const std::string &sourceUid, std::string_view alertName)
 {
-    return QString::fromStdString("(source:" + labelsHashOf({{"datasource_uid", sourceUid}}) + ')');
+    return QString::fromStdString("(source:" + labelsHashOf({{"datasource_uid" + std::string(alertName), sourceUid}}) + ')');
 }
 
 std::string labelsHashOf(const Labels &labels)

@@ -50,8 +50,10 @@ struct AlertInstance
 [[nodiscard]] QString alertNameOf(const Labels &labels);
 /// Removes the internal labels, which start with `__`.
 [[nodiscard]] Labels withoutInternal(Labels labels);
-/// AlertInstance::ruleUid of the alert that reports an unreachable data source.
-[[nodiscard]] QString sourceRuleUid(const std::string &sourceUid);
+/// The names of the built-in alerts about a data source that responds.
+inline constexpr std::string_view overloadAlertName = "DatasourceOverloaded", incompleteAlertName = "DatasourceIncomplete";
+/// AlertInstance::ruleUid of such an alert or, without @p alertName, of the one that reports an unreachable data source.
+[[nodiscard]] QString sourceRuleUid(const std::string &sourceUid, std::string_view alertName = {});
 
 /// 16 hex digits over all @p labels, the same on every node.
 [[nodiscard]] std::string labelsHashOf(const Labels &labels);

@@ -2,6 +2,7 @@
 
 #include "base/json.h"
 #include "base/try.h"
+#include "features/alerting/states/evaluationprogress.h"
 #include "features/alerting/states/uidcondition.h"
 #include "platform/storage/columns.h"
 #include "platform/storage/tabledeclaration.h"
@@ -238,13 +239,9 @@ Result<qint64> AlertStatesStore::removeOld(qint64 limit)
         .map([&](qint64 instances) { return std::max(instances, history); });
 }
 
-Result<std::array<TimePoint, 64>> AlertStatesStore::evaluatedTo()
+Result<EvaluationProgress> AlertStatesStore::progress()
 {
-    std::array<TimePoint, 64> instants{};
-    TRY(m_database.forEach(u"SELECT shard, evaluated_to FROM alert_shard"_s, {}, [&](const Row &row) {
-        instants.at(static_cast<std::size_t>(row.integer(0)) % instants.size()) = fromEpochMillis(row.integer(1));
-    }));
-    return instants;
+    return EvaluationProgress::read(m_database);
 }
 
 } // namespace mdash

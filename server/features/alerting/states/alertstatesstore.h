@@ -9,6 +9,8 @@
 
 namespace mdash {
 
+class EvaluationProgress;
+
 /// The label sets of a rule that are Normal. If there are too many to store, only their number is kept.
 struct NormalInstances
 {
@@ -72,9 +74,7 @@ public:
     /// Deletes up to the given number of rows of each kind: history that is irrelevant to the last 30 days, and instances that ended over
     /// 15 minutes ago and are in no group. Returns the larger count.
     Result<qint64> removeOld(qint64 limit);
-    /// By shard, the time up to which its rules have been evaluated. A rule without changes was last evaluated at
-    /// EvaluationSchedule::newest() of that time.
-    [[nodiscard]] Result<std::array<TimePoint, 64>> evaluatedTo();
+    [[nodiscard]] Result<EvaluationProgress> progress();
 
 private:
     [[nodiscard]] Result<std::vector<AlertRuleState>> read(const QString &where, const SqlValues &values, const QStringList &onlyUids = {});

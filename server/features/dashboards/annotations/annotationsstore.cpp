@@ -1,8 +1,10 @@
 #include "features/dashboards/annotations/annotationsstore.h"
 
+#include "api/describedjson.h"
 #include "base/json.h"
 #include "base/try.h"
 #include "base/utf8.h"
+#include "features/alerting/states/alertvalues.h"
 #include "platform/crypto/digest.h"
 #include "platform/storage/columns.h"
 #include "platform/storage/dialect.h"
@@ -49,6 +51,7 @@ constexpr Columns stateChangeColumns({{"rule_id", "r.id"},
                                       {"dashboard_id", "d.id"},
                                       "r.panel_id",
                                       "t.labels_hash",
+                                      "t.value",
                                       "t.labels"});
 const QString selectStateChange =
     stateChangeColumns.select(u"FROM alert_transition t JOIN alert_rule r ON r.org_id = t.org_id AND r.uid = t.rule_uid"
@@ -63,6 +66,17 @@ const QString isChangeOfDeletedRule =
     " OR d.created_at > ABS(v.deleted_at))"
     " AND NOT EXISTS (SELECT 1 FROM alert_transition n WHERE n.org_id = t.org_id AND n.rule_uid = t.rule_uid"
     " AND n.labels_hash = t.labels_hash AND n.tick > ABS(v.deleted_at) AND n.tick <= t.tick AND n.from_state = 'Normal'))"_s;
+
+/// Completes the text and the data as Grafana does. The history does not keep the text of an error.
+void addStateValues(StoredAnnotation &change, const std::map<std::string, double> &values)
+{
+    QStringList texts;
+    for (const auto &[refId, value] : values)
+        texts.append(fromUtf8(refId) + u'=' + (std::isfinite(value) ? QString::number(value, 'f', 6) : fromUtf8(valueText(value))));
+    const bool isError = change.newState.startsWith(u"Error"), isNoData = change.newState.startsWith(u"NoData");
+    change.text += u" - "_s + (isError ? u"Error"_s : isNoData ? u"No data"_s : texts.join(u", "));
+    change.data = isError ? R"({"error":null})" : isNoData ? R"({"noData":true})" : R"({"values":)" + jsonOf(values) + '}';
+}
 
 StoredAnnotation readStateChangeRow(const Row &row)
 {
@@ -87,6 +101,7 @@ StoredAnnotation readStateChangeRow(const Row &row)
         }
     }
     change.text = u"%1 {%2}"_s.arg(change.ruleTitle, pairs.join(u", "));
+    addStateValues(change, readAlertValues(row.utf8(stateChangeColumns["value"])));
     return change;
 }
 

@@ -14,7 +14,7 @@ mdash_add_library(mdash_queries HOT
         prometheus/prometheusbackend.cpp
         testdata/csvframe.cpp testdata/csvtable.cpp testdata/series.cpp testdata/tables.cpp testdata/testdatabackend.cpp
         testdata/csvnumbers.cpp
-        responselimits.cpp framevalues.cpp modelreader.cpp querymodel.cpp resultmemory.cpp sparsetable.cpp
+        completeness.cpp responselimits.cpp framevalues.cpp modelreader.cpp querymodel.cpp resultmemory.cpp sparsetable.cpp
         elastic/elasticbackend.cpp elastic/elasticbuckets.cpp elastic/elasticdocuments.cpp elastic/elasticoptions.cpp
         elastic/elasticsearchbody.cpp elastic/elastictarget.cpp
         alertmanager/alertmanagerapi.cpp alertmanager/alertmanagerbackend.cpp

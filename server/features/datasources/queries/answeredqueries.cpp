@@ -62,6 +62,7 @@ QFuture<QueryResults> sendAll(Egress &egress, const Executor &executor, const st
             continue;
         }
         ready->request.isUnwanted = asked.isUnwanted;
+        ready->request.waits = asked.waits;
         ready->request.memory = asked.memory;
         ready->request.keepsBeginning = asked.appliesFormat;
         auto sent = egress.send(std::move(ready->request));

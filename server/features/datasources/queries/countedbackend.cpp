@@ -1,5 +1,6 @@
 #include "features/datasources/queries/countedbackend.h"
 
+#include "features/datasources/queries/completeness.h"
 #include "features/datasources/queries/resultmemory.h"
 #include "features/datasources/queries/runningqueries.h"
 #include "platform/work/executor.h"
@@ -49,8 +50,14 @@ CountedBackend::CountedBackend(std::shared_ptr<DataSourceBackend> inner, QueryCo
 
 QFuture<QueryResults> CountedBackend::query(const DataSourceSettings &source, std::vector<DataQuery> queries)
 {
-    auto finish = [this, orgId = source.orgId, uid = source.uid, charges = chargesOf(queries)](const QFuture<QueryResults> &done) mutable {
+    const bool refusesPartial = std::ranges::any_of(queries, [&](const DataQuery &each) { return refusesPartialResult(source, each); });
+    auto finish = [this, refusesPartial, orgId = source.orgId, uid = source.uid,
+                   charges = chargesOf(queries)](const QFuture<QueryResults> &done) mutable {
         QueryResults results = chargedResults(takeResultOf(done), std::exchange(charges, {}));
+        for (auto &[refId, result] : results) {
+            if (refusesPartial)
+                requireComplete(result);
+        }
         count(m_counters, orgId, uid, results);
         return results;
     };

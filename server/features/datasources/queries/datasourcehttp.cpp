@@ -157,6 +157,7 @@ Result<EgressRequest> requestTo(const DataSourceSettings &source, std::string_vi
     const JsonValue json = document ? document->root() : JsonValue();
     EgressRequest request;
     request.server = userText("queries.namedDataSource", u"Data source \"%1\""_s, source.name);
+    request.pool = std::to_string(source.id.value); // so that a slow tenant does not delay the others of its host
     const bool hasScheme = source.url.find("://") != std::string::npos;
     request.url = joined(hasScheme ? source.url : "http://" + source.url, path, query);
     if (source.basicAuth) {

@@ -7,6 +7,7 @@
 #include "base/timerange.h"
 #include "features/datasources/datasources/datasourceregistry.h"
 #include "frames/frame.h"
+#include "platform/net/connectionwait.h"
 
 #include <QFuture>
 
@@ -45,6 +46,7 @@ struct DataQuery
     bool feedsExpression = false; // which tells series apart by their labels only
     /// Of this query alone, in the budget of its request or rule. Backends charge responses and frames to it.
     MemoryCharge memory{};
+    ConnectionWaits waits{}; // set for rules; backends pass it on to what they send
 };
 
 /// What one refId gave. `frames` may be set beside `error`.

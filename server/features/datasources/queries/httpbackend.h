@@ -31,12 +31,14 @@ protected:
         });
     }
 
-    /// For health, which somebody waits for: at most 10 s.
+    /// For health, which somebody waits for: at most 10 s, and not behind slow queries.
     [[nodiscard]] static Result<EgressRequest> hurried(Result<EgressRequest> request)
     {
         constexpr std::chrono::milliseconds Patience{10'000};
-        if (request)
+        if (request) {
             request->timeout = std::min(request->timeout.value_or(Patience), Patience);
+            request->pool += " health";
+        }
         return request;
     }
 

@@ -107,14 +107,21 @@ void OutageMode::shareEvaluation(const Round &round, PeerStatus &self)
         return;
     PeerEvaluation &evaluation = m_server->evaluation();
     std::map<QString, PeerEvaluation::Reach> reaches;
+    std::map<QString, ShardSet> shards;
     for (const PeerStatus &peer : round.peers.statuses()) {
         if (!peer.sources)
             continue;
+        if (!peer.shards.isEmpty() && !peer.isOverdue)
+            shards[peer.id] = peer.shards.toULongLong(nullptr, 16);
         PeerEvaluation::Reach &reach = reaches[peer.id];
         for (const SourceReach &each : *peer.sources)
             reach[{OrgId{each.orgId}, each.uid}] = fromEpochMillis(each.failingSince);
     }
     evaluation.setPeers(std::move(reaches));
+    const bool shares = evaluation.sharesShards && m_canStore;
+    const ShardSet own = evaluation.shareShards(self.id, shares ? shards : decltype(shards)());
+    self.shards = shares ? QString::number(own.to_ullong(), 16) : QString();
+    m_context.evaluation.skippedOnCopy += evaluation.skippedOnCopy.exchange(0);
     auto leftToPeers = evaluation.reachedOnlyByPeers();
     m_ownFeaturesNeedResults = round.hasOwnFeatures && !leftToPeers.empty();
     m_context.evaluation.leaveToPeers(std::move(leftToPeers));

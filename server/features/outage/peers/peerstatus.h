@@ -36,6 +36,7 @@ struct PeerStatus
     qint64 alertedAt = 0; // when a node last could use the database for alerting
     std::optional<std::vector<SourceReach>> sources{}; // while it evaluates on its copy; those that some node has failed to reach
     qint64 databaseTime = 0; // 0 unless it has the database, and has measured that clock
+    QString shards{}; // those whose results it passes on, as a hexadecimal bit mask; empty if it does not share the evaluation
     bool isOverdue = false; // not sent: it did not respond to the last poll, so this is an earlier response
 };
 template<>
@@ -59,6 +60,7 @@ inline constexpr auto members<PeerStatus> = MemberList{sparse("clusterId", &Peer
                                                        sparse("lacksEvaluation", &PeerStatus::lacksEvaluation),
                                                        sparse("alertedAt", &PeerStatus::alertedAt),
                                                        sparse("sources", &PeerStatus::sources),
-                                                       sparse("databaseTime", &PeerStatus::databaseTime)};
+                                                       sparse("databaseTime", &PeerStatus::databaseTime),
+                                                       sparse("shards", &PeerStatus::shards)};
 
 } // namespace mdash

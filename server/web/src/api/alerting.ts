@@ -40,6 +40,7 @@ const ruleDecoder = object({
   name: string,
   state: oneOf('firing', 'pending', 'inactive'),
   health: withDefault(string, 'unknown'),
+  late: withDefault(boolean, false),
   lastError: withDefault(string, ''),
   lastEvaluation: withDefault(string, ''),
   isPaused: withDefault(boolean, false),

@@ -117,6 +117,10 @@ const deletedRuleDecoder = object({
 const previewDecoder = object({
   error: textOrEmpty,
   instances: listOf(object({ labels: labelsDecoder, annotations: labelsDecoder, state: string, value: textOrEmpty })),
+  warning: textOrEmpty,
+  steps: listOf(
+    object({ refId: string, total: number, error: textOrEmpty, values: listOf(object({ labels: labelsDecoder, value: string })) }),
+  ),
 } satisfies Reads<RulePreview>)
 
 export type Evaluator = Decoded<typeof evaluatorDecoder>

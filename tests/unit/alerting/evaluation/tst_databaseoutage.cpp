@@ -358,7 +358,7 @@ private Q_SLOTS:
         const auto node = scenario.start(0);
         for (const int first : {1, 7}) {
             for (int step = first; step < first + 6; ++step)
-                QCOMPARE(node->begin(scenario.at(step)), step == first ? TrackedRule::Begin::Now : TrackedRule::Begin::Busy);
+                QCOMPARE(node->begin(scenario.at(step)), step == first ? TrackedRule::Begin::Now : TrackedRule::Begin::Waiting);
             scenario.evaluate(*node, first, {"a"});
         }
         scenario.store(*node);

@@ -149,6 +149,21 @@ private Q_SLOTS:
         m_backend->onResult(0); // too late, so it is not reported again
     }
 
+    void waitForAConnection_doesNotCountTowardsTheTimeout()
+    {
+        QueryService service(m_registry, m_backends, runAtOnce);
+        const auto run = runOf({{u"a"_s, "up"}});
+        run->runQueries(service);
+        auto wait = beginConnectionWait(m_backend->requested[0]->query.waits);
+        for (const Millis time : {100s, 29s, 1s}) {
+            QVERIFY(m_responded.empty());
+            m_clock.advance(time);
+            QVERIFY(!run->follow());
+            wait.reset();
+        }
+        QCOMPARE(m_responded.size(), 1u);
+    }
+
     void closedRun_reportsNothing()
     {
         QueryService service(m_registry, m_backends, runAtOnce);

@@ -1,66 +1,14 @@
 #include "alertrules.h"
 #include "base/try.h"
-#include "features/alerting/evaluation/alertscheduler.h"
+#include "evaluatingnode.h"
 #include "features/alerting/rules/alertrulesstore.h"
 #include "features/alerting/states/outagerecovery.h"
-#include "features/datasources/queries/testdata/testdatabackend.h"
-#include "support/testclock.h"
-#include "support/testdatabase.h"
+
+#include <QRandomGenerator>
 
 using namespace mdash;
 using namespace Qt::Literals::StringLiterals;
 using namespace std::chrono_literals;
-
-namespace {
-
-/// One node's evaluation without its threads.
-struct EvaluatingNode
-{
-    EvaluatingNode(const TestDatabase &database, const QString &id)
-        : shared{id + u"/1"_s, keys, sourceSettings, {}, [](const std::function<void()> &job) { job(); }},
-          context(shared, database.connect()), shards(shared.owner, EvaluationMode::All, clock)
-    {
-        shared.backends.add({"testdata"}, std::make_shared<TestDataBackend>(Delay(), shared.executor, 1));
-        QVERIFY(context.database->execute(
-            u"INSERT INTO cluster_node (node_id, incarnation, host_id, name, address, release_no, version, state, started_at, heartbeat_at,"
-            " clock_offset, last_event, fingerprints, detail) VALUES (?, 1, '', ?, '', 2, '', 'ready', 0, DBNOW, 0, 0, '{}', '{}')"_s,
-            {id, id}));
-    }
-
-    void addSource()
-    {
-        DataSourceDraft draft;
-        draft.source.uid = draft.source.name = u"numbers"_s;
-        draft.source.type = u"testdata"_s;
-        QVERIFY(context.sources.create(OrgId{1}, draft));
-    }
-    /// Advances the clock and runs the work that is then due.
-    void pass(Millis duration)
-    {
-        clock.advance(duration);
-        scheduler.run();
-    }
-    void keep() { QVERIFY(coordinator.run(context, true)); }
-
-    TestBootClock clock;
-    SystemClock dates;
-    KeyRing keys{Secret(QByteArray("a key of the tests that is long")), dates};
-    DataSourceSettingsCache sourceSettings;
-    EvaluationSharedState shared;
-    EvaluationContext context;
-    RuleRegistry ruleRegistry;
-    AlertShards shards;
-    DatabaseTime time{clock};
-    prometheus::Registry registry;
-    EvaluationMetrics metrics{registry};
-    AlertScheduler scheduler{
-        {shared, ruleRegistry, shards, time, metrics}, EvaluationMode::All, {}, clock, [this](const auto &job) { job(context); }};
-    ShardCoordinator coordinator{{shared, ruleRegistry, shards, time, metrics}, clock, [this](std::shared_ptr<TrackedRule> rule) {
-                                     scheduler.schedulePersist(std::move(rule));
-                                 }};
-};
-
-} // namespace
 
 /// Stored rules from their first evaluation to their deletion, on one node and on two.
 class tst_ShardCoordinator : public QObject
@@ -219,6 +167,59 @@ private Q_SLOTS:
         QCOMPARE(history(database), std::vector{u"Alerting"_s});
         QCOMPARE(database->selectOne(u"SELECT epoch FROM alert_rule_state"_s, {}, [](const Row &row) { return row.integer(0); })->value(),
                  2);
+    }
+
+    void inShardMode_aNodeHoldsOnlyItsOwnRules()
+    {
+        TEST_DATABASE(database);
+        EvaluatingNode a(database, u"a"_s, EvaluationMode::Shard), b(database, u"b"_s, EvaluationMode::Shard);
+        a.addSource();
+        insert(database);
+        const auto loaded = [&] {
+            a.keep();
+            b.keep();
+            return QList{a.ruleRegistry.rules()->size(), b.ruleRegistry.rules()->size()};
+        };
+        QCOMPARE(loaded(), (QList<std::size_t>{1, 0}));
+        QCOMPARE(a.ruleRegistry.hash(), b.ruleRegistry.hash());
+        QVERIFY(database->execute(u"DELETE FROM cluster_node WHERE node_id = 'a'"_s));
+        QVERIFY(database->execute(u"UPDATE alert_shard SET lease_until = DBNOW - 3000"_s));
+        b.keep();
+        QCOMPARE(loaded(), (QList<std::size_t>{0, 1}));
+    }
+
+    void editsDuringFailovers_keepTheAlertAndItsStart()
+    {
+        for (quint32 seed = 1; seed <= 4; ++seed) {
+            TEST_DATABASE(database);
+            QRandomGenerator random(seed);
+            const EvaluationMode mode = seed % 2 ? EvaluationMode::Shard : EvaluationMode::All;
+            m_rule.pendingFor = seed > 2 ? 1h : 0h;
+            insert(database);
+            std::unique_ptr<EvaluatingNode> node;
+            std::set<TimePoint> starts;
+            for (int step = 0; step < 8; ++step) {
+                m_rule.group = QString::number(random.bounded(2));
+                m_rule.keepFiringFor = random.bounded(3) * 1min;
+                m_rule.data[0].model =
+                    uR"({"scenarioId":"csv_metric_values","stringInput":"%1"})"_s.arg(random.bounded(3, 9)).toStdString();
+                update(database);
+                if (!node || random.bounded(2) == 0) { // the owner dies before it has seen the edit
+                    QVERIFY(database->execute(u"DELETE FROM cluster_node"_s));
+                    QVERIFY(database->execute(u"UPDATE alert_shard SET lease_until = DBNOW - 3000"_s));
+                    node = std::make_unique<EvaluatingNode>(database, u"n%1"_s.arg(step), mode);
+                }
+                if (step == 0)
+                    node->addSource();
+                node->keep();
+                node->pass(step * 20s);
+                const auto state = AlertStatesStore(database).find(m_rule.orgId, m_rule.uid)->value();
+                QCOMPARE(state.ruleVersion, step + 2);
+                starts.insert(state.instances.at(0).since);
+            }
+            QCOMPARE(history(database), std::vector{seed > 2 ? u"Pending"_s : u"Alerting"_s});
+            QCOMPARE(starts.size(), 1u);
+        }
     }
 
     void afterAnOutage_theOwnerStoresItsResultsAndEndsTheRecovery()

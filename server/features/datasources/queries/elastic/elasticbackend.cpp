@@ -3,6 +3,7 @@
 #include "base/try.h"
 #include "base/utf8.h"
 #include "features/datasources/queries/answeredqueries.h"
+#include "features/datasources/queries/completeness.h"
 #include "features/datasources/queries/datasourcehttp.h"
 #include "features/datasources/queries/elastic/elasticbuckets.h"
 #include "features/datasources/queries/elastic/elasticdocuments.h"
@@ -59,9 +60,10 @@ Result<Out> readElastic(const EgressResponse &response, const QString &product, 
 /// OpenSearch, and Elasticsearch up to 7.10, do not count an unavailable shard as failed. Skipped shards count as successful.
 bool lacksShards(const JsonValue &result)
 {
-    const JsonValue shards = result["_shards"];
+    const JsonValue shards = result["_shards"], clusters = result["_clusters"];
     const auto total = shards["total"].integer();
-    return shards["failed"].integer() > 0 || shards["successful"].integer(total) < total || result["timed_out"].boolean();
+    return shards["failed"].integer() > 0 || shards["successful"].integer(total) < total || result["timed_out"].boolean() ||
+           clusters["skipped"].integer() + clusters["partial"].integer() + clusters["failed"].integer() > 0;
 }
 
 Result<Frames> elasticFrames(const JsonValue &result, const ElasticTarget &target, const std::string &search)
@@ -70,13 +72,8 @@ Result<Frames> elasticFrames(const JsonValue &result, const ElasticTarget &targe
                                               : elasticBucketFrames(result["aggregations"], target));
     if (lacksShards(result)) {
         const std::vector<JsonValue> failures = result["_shards"]["failures"].elements();
-        const UserText words =
-            failures.empty()
-                ? userText("elasticsearch.shardsFailed", u"Partial response: some shards did not respond."_s)
-                : userText("elasticsearch.partialResponse", u"Partial response: %1"_s, elasticReason(failures.front()["reason"]));
-        if (needsCompleteResponse(target.query))
-            return upstreamFailure(target.options.product, 502, words.toStdString());
-        addWarning(frames, words);
+        addWarning(frames, missingDataNotice(failures.empty() ? userText("elasticsearch.shardsMissing", u"some shards did not respond."_s)
+                                                              : UserText::from(elasticReason(failures.front()["reason"]))));
     }
     signFrames(frames, target.query.refId, search);
     return frames;

@@ -1,6 +1,7 @@
 #include "features/datasources/queries/elastic/elasticbuckets.h"
 
 #include "base/utf8.h"
+#include "features/datasources/queries/completeness.h"
 #include "features/datasources/queries/querymodel.h"
 #include "features/datasources/queries/responselimits.h"
 #include "features/datasources/queries/sparsetable.h"
@@ -90,8 +91,8 @@ public:
         if (m_table.rows() > 0)
             m_frames.push_back(m_table.take());
         if (m_isCut)
-            addWarning(m_frames,
-                       userText("elasticsearch.resultTruncated", u"Only the first 2,000,000 points or 100,000 series are shown."_s));
+            addWarning(m_frames, missingDataNotice(userText("elasticsearch.resultTruncated",
+                                                            u"Only the first 2,000,000 points or 100,000 series are shown."_s)));
         return std::move(m_frames);
     }
 

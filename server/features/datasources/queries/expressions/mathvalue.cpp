@@ -215,7 +215,9 @@ Frames framesOf(const ValueSet &set, const std::string &refId)
             frames.back().fields[0].labels.reset();
         }
     }
-    if (!set.notices.empty() && !frames.empty())
+    if (!set.notices.empty() && frames.empty())
+        frames.push_back({.name = {}, .refId = refId, .meta = {}, .fields = {}});
+    if (!set.notices.empty())
         frames.front().meta.notices = set.notices;
     if (!set.customJson.empty() && !frames.empty())
         frames.front().meta.customJson = set.customJson;

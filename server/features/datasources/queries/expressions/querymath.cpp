@@ -1,6 +1,8 @@
 #include "features/datasources/queries/expressions/querymath.h"
 
+#include "base/commontexts.h"
 #include "features/datasources/queries/expressions/labeljoin.h"
+#include "frames/fieldnames.h"
 
 #include <cmath>
 #include <limits>
@@ -146,14 +148,27 @@ bool isOnlyNoData(const ValueSet &set)
     return set.values.size() == 1 && std::holds_alternative<NoData>(set.values.front());
 }
 
-/// How many values of both operands are in no pair.
-std::size_t droppedBy(const JoinedPairs &pairs, std::size_t left, std::size_t right)
+/// The values for which the other operand had no partner.
+struct DroppedSeries
 {
-    std::vector<bool> isPaired(left + right);
-    for (const auto &[a, b] : pairs)
-        isPaired[a] = isPaired[left + b] = true;
-    return static_cast<std::size_t>(std::count(isPaired.begin(), isPaired.end(), false));
-}
+    void add(const JoinedPairs &pairs, const std::vector<MathValue> &left, const std::vector<MathValue> &right)
+    {
+        constexpr std::size_t maxExamples = 5;
+        constexpr qsizetype maxLength = 200;
+        std::vector<bool> isPaired(left.size() + right.size());
+        for (const auto &[a, b] : pairs)
+            isPaired[a] = isPaired[left.size() + b] = true;
+        for (std::size_t i = 0; i < isPaired.size(); ++i) {
+            if (isPaired[i] || count++ > maxExamples)
+                continue;
+            const Labels &labels = labelsOf(i < left.size() ? left[i] : right[i - left.size()]);
+            examples.append(count > maxExamples ? u"…"_s : QString::fromStdString(labelsText(labels)).left(maxLength));
+        }
+    }
+
+    std::size_t count = 0;
+    QStringList examples;
+};
 
 class Evaluator
 {
@@ -182,7 +197,7 @@ public:
         return set;
     }
 
-    [[nodiscard]] std::size_t dropped() const { return m_dropped; }
+    [[nodiscard]] const DroppedSeries &dropped() const { return m_dropped; }
 
 private:
     static Maybe constantOf(std::string_view name)
@@ -229,7 +244,7 @@ private:
         const bool areSingles = pairs->empty() && left.size() == 1 && right.size() == 1; // combined without their labels
         if (areSingles)
             pairs->emplace_back(0, 0);
-        m_dropped += droppedBy(*pairs, left.size(), right.size());
+        m_dropped.add(*pairs, left, right);
         ValueSet result{.memory = MemoryCharge(m_budget)};
         for (const auto &[a, b] : *pairs) {
             const Labels &ofLeft = labelsOf(left[a]), &ofRight = labelsOf(right[b]);
@@ -244,7 +259,7 @@ private:
     const std::map<std::string, ValueSet> &m_variables;
     const MemoryBudget &m_budget;
     const FunctionsOfNull m_nulls;
-    std::size_t m_dropped = 0; // values for which the other operand had no partner
+    DroppedSeries m_dropped;
 };
 
 } // namespace
@@ -254,10 +269,12 @@ Result<ValueSet> evaluateMath(const MathExpression &expression, const std::map<s
 {
     Evaluator evaluator(variables, budget, nulls);
     auto set = evaluator.run(*expression.root);
-    if (set && evaluator.dropped() > 0)
-        set->notices.push_back({"warning", userText("expressions.seriesDropped",
-                                                    u"%1 series were dropped, because their labels match no series of the other operand"_s,
-                                                    evaluator.dropped())});
+    if (const DroppedSeries &dropped = evaluator.dropped(); set && dropped.count > 0) {
+        const UserText text =
+            userText("expressions.seriesDropped", u"%1 series were dropped, because their labels match no series of the other operand"_s,
+                     dropped.count);
+        set->notices.push_back({"warning", withLabel(text, dropped.examples.join(u", "_s))});
+    }
     return set;
 }
 

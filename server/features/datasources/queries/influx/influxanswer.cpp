@@ -2,6 +2,7 @@
 
 #include "base/asciitext.h"
 #include "base/utf8.h"
+#include "features/datasources/queries/completeness.h"
 #include "features/datasources/queries/framevalues.h"
 #include "features/datasources/queries/responselimits.h"
 
@@ -317,11 +318,9 @@ Result<Frames> parseInfluxAnswer(const std::string &body, int status, const Infl
         }
     }
     const UserText cut = userText("influxdb.partialResult", u"InfluxDB returned a partial result because of its max-row-limit."_s);
-    if (isPartial && target.mostSeries != SIZE_MAX && !target.isOfLegacyRule)
-        return fail(ErrorCode::TooLarge, cut);
     auto frames = influxSeriesFrames(all, target);
     if (frames && isPartial)
-        addWarning(*frames, cut);
+        addWarning(*frames, target.isOfLegacyRule ? cut : missingDataNotice(cut));
     return frames;
 }
 

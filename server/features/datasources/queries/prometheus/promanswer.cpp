@@ -1,6 +1,7 @@
 #include "features/datasources/queries/prometheus/promanswer.h"
 
 #include "base/utf8.h"
+#include "features/datasources/queries/completeness.h"
 #include "features/datasources/queries/responselimits.h"
 
 #include <simdjson.h>
@@ -232,10 +233,11 @@ void readEnvelope(ondemand::document &document, Envelope &envelope, PromAnswer &
         else if (key == "isPartial" && member.value().raw_json_token().value().starts_with("true")) // of VictoriaMetrics
             answer.notices.push_back(
                 {"warning",
-                 userText("prometheus.partialResponse", u"Partial response: some of the data source's storage nodes did not respond."_s)});
+                 missingDataNotice(userText("prometheus.storageMissing", u"some of the data source's storage nodes did not respond."_s))});
         else if ((key == "warnings" || key == "infos") && !member.value().is_null())
             for (auto text : member.value().get_array())
-                answer.notices.push_back({key == "warnings" ? "warning" : "info", fromUtf8(std::string_view(text))});
+                answer.notices.push_back(key == "infos" ? Notice{"info", fromUtf8(std::string_view(text))}
+                                                        : Notice{"warning", noticeOfWarning(fromUtf8(std::string_view(text)))});
     }
 }
 
@@ -259,6 +261,10 @@ QString wordsOf(std::string_view body)
 
 tl::unexpected<Error> notPrometheus(int status, std::string_view body)
 {
+    if (status == 401 && trimmed(body) == "no org id")
+        return fail(ErrorCode::BadGateway,
+                    userText("prometheus.tenantMissing", u"The data source needs a tenant (no org id): add the header X-Scope-OrgID"_s),
+                    u"query.upstream"_s);
     if (status == 401 || status == 403)
         return fail(ErrorCode::BadGateway,
                     userText("prometheus.credentialsRejected", u"The data source rejected the credentials (HTTP status %1)"_s, status),

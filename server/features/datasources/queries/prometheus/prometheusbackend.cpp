@@ -4,6 +4,7 @@
 #include "base/queryinterval.h"
 #include "base/utf8.h"
 #include "features/datasources/queries/answeredqueries.h"
+#include "features/datasources/queries/completeness.h"
 #include "features/datasources/queries/datasourcehttp.h"
 #include "features/datasources/queries/prometheus/promframes.h"
 #include "features/datasources/queries/prometheus/promvariable.h"
@@ -80,6 +81,10 @@ Part readPart(const PromTarget &target, Result<EgressResponse> response, Clockwo
     Part part{.refId = target.refId, .frames = Frames{}, .took = {}, .isOptional = isOptional};
     part.frames = framesOfResponse(std::move(response), [&target](EgressResponse whole) {
         return parsePromAnswer(std::move(whole.body), whole.status, target.mostSeries).map([&](PromAnswer answer) {
+            for (const auto &[name, value] : whole.headers) {
+                if (name == "m3-results-limited")
+                    answer.notices.push_back({"warning", missingDataNotice(UserText::from(value))});
+            }
             return promFrames(std::move(answer), target);
         });
     });
@@ -132,12 +137,16 @@ QFuture<QueryResults> PrometheusBackend::query(const DataSourceSettings &source,
         }
         batch->targets[query.refId] = *target;
         batch->appliesFormat[query.refId] = query.appliesFormat;
-        for (auto &request : requestsOf(source, options, *target)) {
+        PromOptions ofQuery = options;
+        ofQuery.customParameters =
+            FormText().addEncoded(options.customParameters).addEncoded(completeResultParameter(source, query)).text();
+        for (auto &request : requestsOf(source, ofQuery, *target)) {
             if (!request) {
                 batch->results[query.refId].error = request.error();
                 break;
             }
             request->isUnwanted = query.isUnwanted;
+            request->waits = query.waits;
             request->memory = query.memory;
             request->keepsBeginning = query.appliesFormat;
             const bool isOptional = request->url.find("query_exemplars") != std::string::npos;

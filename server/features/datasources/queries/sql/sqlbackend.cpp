@@ -41,7 +41,7 @@ SqlRequest querySql(SqlPool &pool, const Result<SqlSource> &source, std::string_
     auto statements = sqlStatementsOf(sql->text, source->dialect, source->allowsWrites);
     if (!statements)
         return failed(statements.error());
-    return {std::move(*sql), pool.submit({*source, std::move(*statements), keepsText, query.isUnwanted, query.memory})};
+    return {std::move(*sql), pool.submit({*source, std::move(*statements), keepsText, query.isUnwanted, query.memory, query.waits})};
 }
 
 QueryResult resultOfSql(Result<Frame> response, const ExpandedSql &sql, const DataQuery &query, bool isTable)

@@ -69,6 +69,7 @@ QFuture<Result<Frame>> SqlPool::submit(SqlJob job)
     }
     const Instant deadline = Instant::clock::now() + job.source.limits.timeout;
     lane.waiting.push_back({std::move(job), deadline});
+    lane.waiting.back().wait = beginConnectionWait(lane.waiting.back().job.waits);
     lane.waiting.back().promise.start();
     return lane.waiting.back().promise.future();
 }
@@ -83,6 +84,8 @@ void SqlPool::serveNext(Lane &lane)
     }
     Waiting waiting = std::move(lane.waiting.front());
     lane.waiting.pop_front();
+    if (std::exchange(waiting.wait, nullptr))
+        waiting.deadline = Instant::clock::now() + waiting.job.source.limits.timeout;
     std::erase_if(lane.idle, [&](const PooledConnection &each) { return each.fingerprint != waiting.job.source.fingerprint; });
     PooledConnection pooled;
     if (!lane.idle.empty()) {

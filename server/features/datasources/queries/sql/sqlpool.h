@@ -3,6 +3,7 @@
 #include "features/datasources/queries/sql/socketwatchdog.h"
 #include "features/datasources/queries/sql/sqlconnection.h"
 #include "platform/net/addresspolicy.h"
+#include "platform/net/connectionwait.h"
 
 #include <QThreadPool>
 
@@ -18,6 +19,7 @@ struct SqlJob
     bool keepsText = false; // see SqlRows
     std::shared_ptr<const std::atomic<bool>> isUnwanted{};
     MemoryCharge memory{}; // for the rows
+    ConnectionWaits waits{};
 };
 
 /// A node's connections to SQL data sources, and the threads that block on them. Each data source has its own queue, so a slow one does not
@@ -43,6 +45,7 @@ private:
         SqlJob job;
         Instant deadline;
         QPromise<Result<Frame>> promise{};
+        std::shared_ptr<void> wait{};
     };
     struct PooledConnection
     {

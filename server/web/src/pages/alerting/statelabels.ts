@@ -18,6 +18,7 @@ const RULES: StateLabels = {
   pending: { state: 'degraded', word: msg('alerting.pending') },
   error: { state: 'warning', word: msg('alerting.error') },
   nodata: { state: 'unknown', word: msg('alerting.noData') },
+  late: { state: 'warning', word: msg('alerting.lateRule') },
   normal: { state: 'ok', word: msg('alerting.normal') },
   paused: { state: 'unknown', shape: 'paused', word: msg('alerting.paused') },
   unknown: { state: 'unknown', word: msg('alerting.notYet') },
@@ -75,7 +76,8 @@ export const ruleState = (state: string): StateLabel => stateLabel(RULES, state)
 /** The rule list reports a rule as normal or recording before its first evaluation, and flags it. */
 export const listedRuleState = ({ state, notEvaluated }: Pick<RuleRow, 'state' | 'notEvaluated'>): string =>
   notEvaluated && (state === 'normal' || state === 'recording') ? 'unknown' : state
-export const ruleHealth = (rule: Pick<AlertRule, 'health'>): StateLabel => stateLabel(HEALTH, rule.health)
+export const ruleHealth = (rule: Pick<AlertRule, 'health' | 'late'>): StateLabel =>
+  rule.late ? ruleState('late') : stateLabel(HEALTH, rule.health)
 /** Splits a value such as `Normal (MissingSeries)` into the state and its reason. */
 export function instanceState(state: string): StateLabel & { reason: string } {
   const [, name = state, reason = ''] = /^(\w+)(?: \((.*)\))?$/.exec(state) ?? []

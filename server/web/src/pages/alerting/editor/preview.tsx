@@ -13,6 +13,7 @@ import { RequestState, Rows } from '../parts'
 import { RouteMatches } from '../routing/grouping'
 import { instanceColumns } from '../rules/instancecolumns'
 import { QueryChart } from './querychart'
+import { StepResults } from './stepresults'
 import { isExpression, isQueryEmpty, ownRoutes } from './steps'
 
 /** The maximum number of alerts whose routing is previewed. Each needs one request. */
@@ -65,6 +66,7 @@ export function RulePreview({ rule }: { rule: Rule }): JSX.Element {
             <QueryChart rule={rule} step={step} />
           </div>
         ))}
+        {preview.value && !preview.error && <StepResults of={preview.value} />}
         <RequestState to={preview}>
           {(found) =>
             found &&

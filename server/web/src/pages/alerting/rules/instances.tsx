@@ -45,7 +45,13 @@ export function Instances({ uid, status, common, canSilence }: Props): JSX.Eleme
       <Rows
         label={t('alerting.instances')}
         rows={alerts}
-        none={status?.health === 'unknown' ? t('alerting.notYet') : t('alerting.noInstances')}
+        none={
+          status?.health === 'unknown'
+            ? t('alerting.notYet')
+            : status?.health === 'error'
+              ? t('alerting.failsWord')
+              : t('alerting.noInstances')
+        }
         columns={[
           ...instanceColumns(common, marks),
           { id: 'since', title: t('alerting.since'), number: true, hide: 'phone', cell: (alert) => <Timestamp at={stateSince(alert)} /> },

@@ -43,6 +43,7 @@ export function RuleMissing({ list }: { list: Live<unknown> }): JSX.Element {
 function stateOf(rule: Rule, status: AlertRule): string {
   if (rule.isPaused) return 'paused'
   if (status.state !== 'inactive') return status.state
+  if (status.late && status.health === 'unknown') return 'late'
   if (['error', 'nodata', 'unknown'].includes(status.health)) return status.health
   return rule.record ? 'recording' : 'normal'
 }
@@ -80,7 +81,7 @@ export function RulePage({ uid, onReady }: SubpageProps & { uid: string }): JSX.
         {canEdit && <Actions uid={uid} rule={rule} onChanged={stored.again} />}
       </div>
       {status?.lastError && (
-        <Banner state="warning" word={t('alerting.failsWord')}>
+        <Banner state="warning" word={status.health === 'error' ? t('alerting.failsWord') : t('notice.warning')}>
           {status.lastError}
         </Banner>
       )}

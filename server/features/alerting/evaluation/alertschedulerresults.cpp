@@ -1,0 +1,146 @@
+// What AlertScheduler does once the queries of a rule have ended.
+
+#include "features/alerting/evaluation/alertscheduler.h"
+
+#include "base/commontexts.h"
+#include "features/alerting/evaluation/grouporder.h"
+#include "features/alerting/evaluation/peerevaluation.h"
+#include "features/alerting/evaluation/remotewrite.h"
+#include "features/alerting/evaluation/serieswriter.h"
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+
+void AlertScheduler::scheduleEvaluation(const EvaluationRun::Rule &rule, TimePoint tick, EvaluationRun::Results responses)
+{
+    m_post([this, rule, tick, responses = std::move(responses)](EvaluationContext &context) {
+        const QueryResults results = responses.copied();
+        for (const PreparedRule::Query &each : rule.rule->queries) {
+            if (!results.at(each.query.refId).error)
+                m_caches.shared.watch.reportResponse({rule.rule->rule.orgId, each.query.datasourceUid});
+        }
+        AlertOutcome outcome = evaluateResults(*rule.rule, tick, results);
+        const auto cause = outcome.error ? results.find(outcome.error->refId) : results.end();
+        const std::optional<Error> error = cause == results.end() ? std::nullopt : cause->second.error;
+        // this server's own database, so not a failure of the rule
+        if (error && error->messageId == QLatin1StringView("database.unavailable"))
+            skip(rule, Skip::Database);
+        else if (error && isConnectivityError(*error))
+            diagnose(rule, std::move(outcome), *error);
+        else if (rule.rule->settings.recording && !(outcome.error && outcome.error->isError))
+            writeSamples(rule, outcome, SeriesWriter(m_caches.shared, context, rule.tracked, rule.rule).ticksWrittenElsewhere(tick),
+                         context);
+        else
+            finish(rule, std::move(outcome), context);
+    });
+}
+
+void AlertScheduler::diagnose(const EvaluationRun::Rule &rule, AlertOutcome outcome, const Error &error)
+{
+    const AlertSource source{rule.rule->rule.orgId, outcome.error->datasourceUid};
+    if (m_caches.shared.peers && m_caches.shared.peers->isLeftToPeers(source))
+        return skip(rule, Skip::OtherNode);
+    m_caches.shared.watch.reportFailure(source, outcome.tick,
+                                        [this, rule, outcome, source, error](DataSourceMonitor::FailureCause cause) mutable {
+                                            if (m_caches.shared.watch.isUnreachable(source))
+                                                failWaiting(source, error);
+                                            outcome.error->isUnreachable = cause == DataSourceMonitor::FailureCause::Source;
+                                            if (cause == DataSourceMonitor::FailureCause::Node)
+                                                skip(rule, Skip::OtherNode);
+                                            else
+                                                scheduleFinish(rule, std::move(outcome));
+                                        });
+}
+
+void AlertScheduler::writeSamples(const EvaluationRun::Rule &rule, const AlertOutcome &outcome, std::set<TimePoint> past,
+                                  EvaluationContext &context)
+{
+    SeriesWriter writer(m_caches.shared, context, rule.tracked, rule.rule);
+    if (!past.empty()) {
+        const TimePoint first = past.extract(past.begin()).value();
+        return writer.adoptRecorded(
+            first, std::bind_front(m_post, std::bind_front(&AlertScheduler::writeSamples, this, rule, outcome, std::move(past))));
+    }
+    const auto done = [this, rule, tick = outcome.tick, noData = outcome.error,
+                       notices = outcome.notices](const std::optional<AlertOutcome::EvaluationError> &error) {
+        scheduleFinish(rule, {tick, {}, error ? error : noData, {}, notices});
+    };
+    writer.write(outcome, done);
+}
+
+void AlertScheduler::scheduleFinish(const EvaluationRun::Rule &rule, AlertOutcome outcome)
+{
+    m_post([this, rule, outcome = std::move(outcome)](EvaluationContext &context) { finish(rule, outcome, context); });
+}
+
+void AlertScheduler::finish(const EvaluationRun::Rule &rule, AlertOutcome outcome, EvaluationContext &context)
+{
+    const bool hasFailed = outcome.error && outcome.error->isError;
+    const TimePoint tick = outcome.tick;
+    m_caches.metrics.countEvaluation(hasFailed);
+    SeriesWriter writer(m_caches.shared, context, rule.tracked, rule.rule);
+    const bool writesAlerts = !hasFailed && writer.writesAlerts();
+    if (writesAlerts) {
+        writer.adoptAlerts();
+        if (const UserText problem = rule.tracked->written()->problem; !problem.isEmpty())
+            outcome.warning = withLabel(alertsMetric, problem).toStdString();
+    } else {
+        rule.onDone();
+    }
+    if (m_caches.shared.peers)
+        m_caches.shared.peers->offer(*rule.rule, outcome, rule.groupTick != nullptr);
+    rule.tracked->add(rule.rule, std::move(outcome));
+    persistResults(*rule.tracked, context);
+    if (writesAlerts)
+        writer.writeAlerts(tick, [onDone = rule.onDone](const auto &) { onDone(); });
+    m_caches.metrics.observeLateness(m_caches.time.now().value_or(rule.dueAt) - rule.dueAt);
+}
+
+void AlertScheduler::schedulePersist(std::shared_ptr<TrackedRule> rule)
+{
+    m_post([this, rule = std::move(rule)](EvaluationContext &context) {
+        SeriesWriter writer(m_caches.shared, context, rule, rule->rule());
+        const bool writesAlerts = writer.writesAlerts();
+        if (writesAlerts)
+            writer.adoptAlerts();
+        persistResults(*rule, context);
+        if (const auto now = m_caches.time.now(); now && writesAlerts && rule->rule()->rule.isPaused)
+            writer.writeAlerts(*now, [](const auto &) {});
+    });
+}
+
+void AlertScheduler::persistResults(TrackedRule &rule, EvaluationContext &context)
+{
+    EvaluationSharedState &shared = m_caches.shared;
+    const OrgId orgId = rule.rule()->rule.orgId;
+    const bool isAvoided = shared.isDatabaseAvoided;
+    const auto config = isAvoided ? shared.configs.lastKnown(orgId) : shared.configs.find(orgId, context.configs);
+    const bool isUnavailable = !config && config.error().code == ErrorCode::Unavailable;
+    const auto avoidDatabase = [&] {
+        shared.isDatabaseAvoided = true;
+        context.checkConnection();
+    };
+    if (isUnavailable)
+        avoidDatabase();
+    const auto now = m_caches.time.now();
+    const ShardLease lease{rule.shard(), m_caches.shards.epochOf(rule.shard())};
+    if (isAvoided || isUnavailable || !now || !rule.isHeld() || lease.epoch == 0) {
+        rule.applyResults(*shared.configs.lastKnown(orgId));
+        return rule.putOff();
+    }
+    const auto persistResult =
+        config ? rule.persistResults(lease, context.recorder, **config, *now) : rule.reject(lease, context.recorder, config.error());
+    if (persistResult == TrackedRule::PersistResult::RetryLater) {
+        rule.putOff();
+        avoidDatabase();
+    }
+    if (persistResult == TrackedRule::PersistResult::Failed)
+        m_caches.metrics.countRecordFailure();
+    if (persistResult == TrackedRule::PersistResult::Fenced) {
+        m_caches.metrics.countFenced();
+        m_caches.shared.configs.forget(); // the cached policies may be what is stale
+    }
+}
+
+} // namespace mdash

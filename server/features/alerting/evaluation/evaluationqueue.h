@@ -1,0 +1,41 @@
+#pragma once
+
+#include "features/alerting/evaluation/alertshards.h"
+#include "features/alerting/evaluation/evaluationrun.h"
+
+namespace mdash {
+
+/// Decides which due rules may send their queries. Rules with the same data sources share a number of places, which go to those that have
+/// waited longest. Not thread-safe.
+class EvaluationQueue
+{
+public:
+    using Rules = std::vector<EvaluationRun::Rule>;
+
+    explicit EvaluationQueue(EvaluationRun::Limits limits) : m_limits(limits) {}
+
+    void add(EvaluationRun::Rule rule);
+    /// Each of the returned rules keeps a place until leave(). One that only repeats the queries of those before it needs no free place.
+    [[nodiscard]] Rules admit();
+    /// Call before leave() if the rule has sent its queries. A data source that shares its time among too many queries finishes none of
+    /// them. So each round of timeouts halves the places, down to an eighth, and responses bring them back.
+    void adapt(const PreparedRule &rule, Millis took, bool hasTimedOut);
+    /// Returns true if a rule waits for the place.
+    bool leave(const PreparedRule &rule);
+    /// Removes the waiting rules that query only @p source. They get no place.
+    [[nodiscard]] Rules takeWaitingFor(const AlertSource &source);
+
+private:
+    using Sources = std::pair<OrgId, std::set<std::string>>;
+    struct Line
+    {
+        std::multimap<TimePoint, EvaluationRun::Rule> waiting; // by Rule::waitsSince
+        int running = 0;
+        double closed = 0; // places
+    };
+
+    const EvaluationRun::Limits m_limits;
+    std::map<Sources, Line> m_lines;
+};
+
+} // namespace mdash

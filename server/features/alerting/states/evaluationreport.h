@@ -1,0 +1,39 @@
+#pragma once
+
+#include "api/described.h"
+#include "base/clock.h"
+
+namespace mdash {
+
+/// A data source whose rules are in trouble on one node. Times are epoch ms by the database's clock.
+struct SourceProgress
+{
+    qint64 orgId = 0;
+    std::string uid;
+    qint64 evaluatedTo = 0;
+    qint64 overloaded = 0; // rules that have lately skipped an evaluation while they waited for their turn
+    qint64 incomplete = 0; // rules whose last result was incomplete
+};
+template<>
+inline constexpr auto members<SourceProgress> =
+    MemberList{member("orgId", &SourceProgress::orgId), member("uid", &SourceProgress::uid),
+               member("evaluatedTo", &SourceProgress::evaluatedTo), sparse("overloaded", &SourceProgress::overloaded),
+               sparse("incomplete", &SourceProgress::incomplete)};
+
+/// A shard's `evaluated_to` is that of the node's slowest rule. While a rule is in trouble, the heartbeat tells the data sources apart.
+struct EvaluationReport
+{
+    qint64 othersEvaluatedTo = 0; // the rules of data sources that are not listed; 0: there is nothing to report
+    std::vector<SourceProgress> sources{};
+
+    /// From cluster_node.detail.
+    [[nodiscard]] static EvaluationReport read(std::string_view detail);
+};
+template<>
+inline constexpr auto members<EvaluationReport> =
+    MemberList{member("othersEvaluatedTo", &EvaluationReport::othersEvaluatedTo), member("sources", &EvaluationReport::sources)};
+
+/// SQL condition on cluster_node: its heartbeat has a report.
+inline constexpr QLatin1StringView hasEvaluationReportSql{R"(detail LIKE '%"othersEvaluatedTo":%')"};
+
+} // namespace mdash

@@ -1,0 +1,216 @@
+#include "alertrules.h"
+#include "evaluatingnode.h"
+#include "features/alerting/evaluation/ownprogress.h"
+#include "features/alerting/rules/alertrulesstore.h"
+#include "features/alerting/rules/prometheusrule.h"
+
+#include <QRandomGenerator>
+
+using namespace mdash;
+using namespace std::chrono_literals;
+
+namespace {
+
+/// The data source "slow" responds after `delay`, and any other in the next step. Every seventh query fails.
+class TimedBackend final : public DataSourceBackend
+{
+public:
+    explicit TimedBackend(const BootClock &clock) : m_clock(clock) {}
+
+    QFuture<QueryResults> query(const DataSourceSettings &source, std::vector<DataQuery> queries) override
+    {
+        const DataQuery &query = queries.front();
+        asked[std::string(JsonDocument::parse(query.model)->root()["expr"].string())].push_back({m_clock.now(), query.range.to});
+        auto &[refId, promise] = m_pending.emplace(m_clock.now() + (source.uid == "slow" ? delay : 0ms), Pending{query.refId})->second;
+        promise.start();
+        return promise.future();
+    }
+    QFuture<Result<UserText>> checkHealth(const DataSourceSettings &) override { return {}; }
+    QFuture<Result<std::vector<std::string>>> variableValues(const DataSourceSettings &, std::string, TimeRange) override { return {}; }
+
+    void respondUntil(Millis time)
+    {
+        while (!m_pending.empty() && m_pending.begin()->first <= time) {
+            auto [refId, promise] = std::move(m_pending.extract(m_pending.begin()).mapped());
+            QueryResults results{{refId, {}}};
+            if (++m_responses % 7 == 0)
+                results[refId].error = Error{ErrorCode::InvalidInput, u"bad query"_s, {}, {}};
+            promise.addResult(std::move(results));
+            promise.finish();
+        }
+    }
+
+    struct Asked
+    {
+        Millis at;
+        TimePoint tick;
+    };
+    Millis delay{0};
+    std::map<std::string, std::vector<Asked>> asked; // by expression
+
+private:
+    struct Pending
+    {
+        std::string refId;
+        QPromise<QueryResults> promise{};
+    };
+    const BootClock &m_clock;
+    std::multimap<Millis, Pending> m_pending;
+    int m_responses = 0;
+};
+
+/// A node whose slow data source needs three to five intervals for all of its rules. The rule "ALERTS" must follow "first".
+struct OverloadedNode : EvaluatingNode
+{
+    OverloadedNode(TestDatabase &database, int places, QRandomGenerator &random)
+        : EvaluatingNode(database, u"a"_s, EvaluationMode::All, {.places = places})
+    {
+        shared.backends.add({"grafana-testdata-datasource"}, backend);
+        addSource(u"slow"_s, u"grafana-testdata-datasource"_s);
+        addSource(u"fast"_s, u"grafana-testdata-datasource"_s);
+        backend->delay = random.bounded(1, 3) * 2'500ms;
+        onePass = random.bounded(3, 6) * 10s;
+        for (qint64 number = 2; number < onePass / backend->delay * places; ++number)
+            addRule(database, u"r%1"_s.arg(number), QString::number(random.bounded(4)), "slow");
+        addRule(database, u"first"_s, u"ordered"_s, "slow");
+        addRule(database, u"ALERTS"_s, u"ordered"_s, "slow");
+        addRule(database, u"other"_s, u"0"_s, "fast");
+        keep();
+    }
+
+    static void addRule(Database &database, const QString &expression, const QString &group, const std::string &source)
+    {
+        AlertRule rule = loadRule();
+        rule.uid = rule.title = expression;
+        rule.group = group;
+        setPrometheusQuery(rule, expression, 0s);
+        rule.data[0].datasourceUid = source;
+        QVERIFY(AlertRulesStore(database).insert(rule, 1, u"me"_s));
+    }
+
+    void runFor(Millis duration)
+    {
+        for (; duration > 0ms; duration -= 500ms) {
+            pass(500ms);
+            backend->respondUntil(clock.now());
+        }
+    }
+
+    [[nodiscard]] double counted(const std::string &name) const
+    {
+        double sum = 0;
+        for (const auto &family : registry.Collect()) {
+            for (const auto &each : family.metric)
+                sum += family.name == name ? each.counter.value : 0;
+        }
+        return sum;
+    }
+
+    [[nodiscard]] EvaluationReport report() const { return evaluationReportOf(*ruleRegistry.rules(), *time.now()); }
+
+    const std::shared_ptr<TimedBackend> backend = std::make_shared<TimedBackend>(clock);
+    Millis onePass{0};
+};
+
+} // namespace
+
+class tst_Overload : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase_data() { TestDatabase::addRows(); }
+
+    void timeoutsHalveThePlaces_andQuickResponsesBringThemBack()
+    {
+        EvaluationQueue queue({});
+        AlertRule rule = loadRule();
+        for (int number = 0; number < 200; ++number) {
+            rule.data[0].from += 1s;
+            queue.add({nullptr, std::make_shared<const PreparedRule>(rule)});
+        }
+        QList<std::size_t> rounds;
+        for (const Millis took : {30s, 30s, 30s, 30s, 1s, 1s, 1s, 1s, 1s}) {
+            const auto admitted = queue.admit();
+            rounds.append(admitted.size());
+            for (const EvaluationRun::Rule &each : admitted) {
+                queue.adapt(*each.rule, took, took == 30s);
+                queue.leave(*each.rule);
+            }
+        }
+        QCOMPARE(rounds, (QList<std::size_t>{32, 16, 8, 4, 4, 8, 16, 32, 32}));
+    }
+
+    void skippedEvaluations_doNotCountASeriesAsMissing()
+    {
+        const auto rule = std::make_shared<const PreparedRule>(loadRule());
+        const TimePoint start = rule->schedule.newest(fromEpochMillis(1'700'000'000'000));
+        TrackedRule tracked(rule);
+        tracked.acquire(std::nullopt, start);
+        const auto firesAfter = [&](Millis time, const std::vector<std::string> &hosts) {
+            tracked.add(rule, found(*rule, start + time, hosts, {"other"}));
+            tracked.applyResults({});
+            return std::ranges::any_of(tracked.instances(), [](const auto &each) { return each.second.isFiring(); });
+        };
+        QVERIFY(firesAfter(10s, {"a"}));
+        QVERIFY(firesAfter(60s, {}));
+        QVERIFY(!firesAfter(110s, {}));
+    }
+
+    void shortWaitAfterAStart_isNoOverload()
+    {
+        TrackedRule tracked(std::make_shared<const PreparedRule>(loadRule()));
+        QCOMPARE(tracked.begin(TimePoint(10s), TimePoint(19s)), TrackedRule::Begin::Now);
+        for (const Millis tick : {20s, 30s}) {
+            QCOMPARE(tracked.begin(TimePoint(tick)), TrackedRule::Begin::Waiting);
+            QCOMPARE(tracked.activity().isOverloaded, tick == 30s);
+        }
+    }
+
+    void everyRuleGetsItsTurn_andEveryDueEvaluationIsCounted_data()
+    {
+        QTest::addColumn<int>("seed");
+        for (int seed = 1; seed <= 4; ++seed)
+            QTest::addRow("seed %d", seed) << seed;
+    }
+
+    void everyRuleGetsItsTurn_andEveryDueEvaluationIsCounted()
+    {
+        QFETCH(int, seed);
+        TEST_DATABASE(database);
+        QRandomGenerator random(static_cast<quint32>(seed));
+        OverloadedNode node(database, random.bounded(1, 5), random);
+        node.runFor(500ms);
+        const Millis start = node.clock.now();
+        node.runFor(300s);
+
+        auto &asked = node.backend->asked;
+        QCOMPARE(asked.size(), node.ruleRegistry.rules()->size());
+        for (const auto &[name, queries] : asked) {
+            const Millis longest = name == "other" ? 10'500ms : node.onePass * 3 / 2;
+            Millis last = start;
+            for (const auto &each : queries)
+                QVERIFY2(each.at - std::exchange(last, each.at) <= longest, name.c_str());
+            QVERIFY2(node.clock.now() - last <= longest, name.c_str());
+        }
+        for (std::size_t i = 0; i < asked["ALERTS"].size(); ++i) {
+            QCOMPARE(asked["ALERTS"][i].tick, asked["first"].at(i).tick);
+            QVERIFY(asked["ALERTS"][i].at >= asked["first"][i].at + node.backend->delay);
+        }
+        QCOMPARE(node.report().sources.size(), 1u);
+        QVERIFY(node.report().sources[0].uid == "slow" && node.report().sources[0].overloaded > 0);
+
+        node.pass(40s); // the node was frozen
+        node.backend->delay = 0ms;
+        node.shared.watch.setIsolated(true); // nobody diagnoses its timeouts
+        node.runFor(60s);
+        QVERIFY(node.report().sources.empty());
+        const double due = 41.0 * static_cast<double>(asked.size()); // 400 s, and the start
+        QCOMPARE(node.counted("md_alert_evaluations_due_total"), due);
+        QCOMPARE(node.counted("md_alert_evaluations_total") + node.counted("md_alert_evaluations_skipped_total"), due);
+        QVERIFY(node.counted("md_alert_evaluation_failures_total") > 0);
+    }
+};
+
+QTEST_GUILESS_MAIN(tst_Overload)
+#include "tst_overload.moc"
