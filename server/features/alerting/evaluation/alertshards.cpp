@@ -286,6 +286,11 @@ Result<void> AlertShards::renewDue(Database &database, TimePoint recordedTo)
     return {};
 }
 
+Result<void> AlertShards::keepLeases(Database &database)
+{
+    return m_clock.now() - m_renewedAt > timers::latestShardRenewal ? renewDue(database, TimePoint()) : Result<void>();
+}
+
 Result<void> AlertShards::release(Database &database, const std::vector<int> &shards)
 {
     for (const int shard : shards)

@@ -90,6 +90,8 @@ public:
     [[nodiscard]] EvaluationMode mode() const { return m_mode; }
     /// Renews the leases. All rules of the node's shards are recorded up to @p recordedTo.
     Result<void> renewDue(Database &database, TimePoint recordedTo);
+    /// Call between the steps of long work. A lost lease would give the same work to the next node.
+    Result<void> keepLeases(Database &database);
     /// Releases all shards for immediate takeover and notifies the other nodes.
     Result<void> releaseAll(Database &database);
     /// Call when a rule came from a shard with a higher epoch. The epoch of a rule's state must never decrease.

@@ -28,7 +28,8 @@ bool isShippedHeartbeat(const AlertRule &rule)
 
 } // namespace
 
-Result<QHash<RuleRegistry::Key, PreparedRulePtr>> RuleRegistry::loadChanged(Database &database, const std::vector<RuleStamp> &stamps) const
+Result<QHash<RuleRegistry::Key, PreparedRulePtr>> RuleRegistry::loadChanged(Database &database, const std::vector<RuleStamp> &stamps,
+                                                                            const BeforePage &beforePage) const
 {
     std::vector<std::pair<OrgId, QStringList>> outdated; // in pages
     for (const RuleStamp &stamp : stamps) {
@@ -40,6 +41,7 @@ Result<QHash<RuleRegistry::Key, PreparedRulePtr>> RuleRegistry::loadChanged(Data
     }
     QHash<Key, PreparedRulePtr> changed;
     for (const auto &[orgId, uids] : outdated) {
+        TRY(beforePage());
         auto rules = TRY(AlertRulesStore(database).list(orgId, {.amongUids = uids}));
         for (AlertRule &rule : rules) {
             rule.interval = std::max(rule.interval, m_minimum);
@@ -53,14 +55,14 @@ Result<QHash<RuleRegistry::Key, PreparedRulePtr>> RuleRegistry::loadChanged(Data
 }
 
 /// The stamps are read before the rules, so the next update loads a rule again if it changes in between.
-Result<bool> RuleRegistry::update(Database &database, ShardSet shards)
+Result<bool> RuleRegistry::update(Database &database, ShardSet shards, const BeforePage &beforePage)
 {
     constexpr std::size_t maxNewRules = 25'000;
     auto [stamps, hash] = TRY(readRuleStamps(database, shards));
     std::size_t newRules = 0;
     std::erase_if(stamps,
                   [&](const RuleStamp &each) { return !m_byUid.contains({each.orgId.value, each.uid}) && ++newRules > maxNewRules; });
-    const auto changed = TRY(loadChanged(database, stamps));
+    const auto changed = TRY(loadChanged(database, stamps, beforePage));
     QHash<Key, Entry> byUid;
     byUid.reserve(std::ssize(stamps));
     Rules all;

@@ -21,9 +21,10 @@ public:
     /// Rules and their states are read this many at a time.
     static constexpr qsizetype pageSize = 1'024;
 
+    using BeforePage = std::function<Result<void>()>;
     /// Loads the new and changed rules of @p shards, and drops all others. Changed rules keep their tracked state. Returns false if more
-    /// are left, because loading them all at once could outlast a lease.
-    Result<bool> update(Database &database, ShardSet shards);
+    /// are left, so that the first ones need not wait for them.
+    Result<bool> update(Database &database, ShardSet shards, const BeforePage &beforePage);
     [[nodiscard]] std::shared_ptr<const Rules> rules() const;
     /// Returns null if not found.
     [[nodiscard]] std::shared_ptr<TrackedRule> find(OrgId orgId, const QString &uid) const;
@@ -37,7 +38,8 @@ private:
         RuleStamp stamp;
         std::shared_ptr<TrackedRule> tracked;
     };
-    [[nodiscard]] Result<QHash<Key, PreparedRulePtr>> loadChanged(Database &database, const std::vector<RuleStamp> &stamps) const;
+    [[nodiscard]] Result<QHash<Key, PreparedRulePtr>> loadChanged(Database &database, const std::vector<RuleStamp> &stamps,
+                                                                  const BeforePage &beforePage) const;
 
     const std::chrono::seconds m_minimum;
     const bool m_isOnCopy;

@@ -62,6 +62,17 @@ Result<void> ShardCoordinator::readOnly(EvaluationContext &context)
     return syncRules(context, snapshot);
 }
 
+bool ShardCoordinator::mayOnlyRead() const
+{
+    const WorkMonitor &work = *m_caches.shared.work;
+    return work.isSuspended || work.isFailing(WorkMonitor::Work::States);
+}
+
+Result<void> ShardCoordinator::keepLeases(EvaluationContext &context)
+{
+    return mayOnlyRead() ? Result<void>() : m_caches.shards.keepLeases(*context.database);
+}
+
 void ShardCoordinator::setDisconnected(bool isDisconnected)
 {
     m_caches.shared.isDatabaseAvoided = isDisconnected;
@@ -73,7 +84,7 @@ void ShardCoordinator::setDisconnected(bool isDisconnected)
 Result<void> ShardCoordinator::run(EvaluationContext &context, bool mayHold)
 {
     reportBacklog();
-    if (const WorkMonitor &work = *m_caches.shared.work; work.isSuspended || work.isFailing(WorkMonitor::Work::States)) {
+    if (mayOnlyRead()) {
         setDisconnected(true);
         auto read = readOnly(context);
         m_reporter.report(read.has_value());
@@ -99,15 +110,20 @@ Result<void> ShardCoordinator::run(EvaluationContext &context, bool mayHold)
 Result<void> ShardCoordinator::syncRules(EvaluationContext &context, const AlertClusterSnapshot &snapshot)
 {
     const bool areOld = m_areRulesStale.exchange(false);
-    const ShardSet shards = m_caches.shards.mode() == EvaluationMode::Shard ? m_caches.shards.held() : ShardSet().set();
+    ShardSet shards = m_caches.shards.mode() == EvaluationMode::Shard ? m_caches.shards.held() : ShardSet().set();
+    if (mayOnlyRead()) // their leases may have expired, but their results are still to be stored
+        shards |= m_loadedShards;
     if (!areOld && m_hasAllRules && snapshot.rulesChange == m_rulesChange && shards == m_loadedShards)
         return {};
     m_hasAllRules = false; // also if the update fails
-    m_hasAllRules = TRY(m_caches.ruleRegistry.update(*context.database, shards));
+    if (areOld)
+        m_rulesChange = -1;
+    m_hasAllRules = TRY(m_caches.ruleRegistry.update(*context.database, shards, [&] { return keepLeases(context); }));
     m_loadedShards = shards;
-    m_rulesChange = snapshot.rulesChange;
-    m_areStatesVerified = false; // a repair from the delivery journal announces itself as a change of the rules
-    m_deletedCheckedAt = m_clock.now() - deletedCheckInterval;
+    if (std::exchange(m_rulesChange, snapshot.rulesChange) != snapshot.rulesChange) {
+        m_areStatesVerified = false; // a repair from the delivery journal announces itself as a change of the rules
+        m_deletedCheckedAt = m_clock.now() - deletedCheckInterval;
+    }
     const auto known = m_caches.ruleRegistry.rules();
     m_caches.metrics.setRules(known->size(), m_caches.ruleRegistry.hash());
     for (const auto &rule : *known) {
@@ -136,6 +152,7 @@ Result<void> ShardCoordinator::verifyStates(EvaluationContext &context, const Al
         if (rule->isHeld())
             held.emplace_back(rule.get(), rule->storedVersion());
     }
+    TRY(keepLeases(context));
     auto versions = TRY(AlertStatesStore(*context.database).versions());
     bool hasLostCommits = false;
     for (const auto &[rule, before] : held) {
@@ -174,6 +191,7 @@ Result<void> ShardCoordinator::syncShards(EvaluationContext &context, const Aler
 Result<void> ShardCoordinator::loadStates(EvaluationContext &context, const AlertClusterSnapshot &snapshot, OrgId orgId,
                                           const QStringList &uids)
 {
+    TRY(keepLeases(context));
     auto stored = TRY(AlertStatesStore(*context.database).of(orgId, uids));
     QHash<QString, AlertRuleState *> states;
     for (AlertRuleState &state : stored)
@@ -280,6 +298,7 @@ TimePoint ShardCoordinator::recordedTo(const AlertClusterSnapshot &snapshot) con
 
 Result<void> ShardCoordinator::resolveDeleted(EvaluationContext &context, TimePoint now)
 {
+    TRY(keepLeases(context));
     auto deleted = TRY(AlertStatesStore(*context.database).withoutRule());
     for (AlertRuleState &state : deleted) {
         if (m_caches.shards.epochOf(shardOfDeleted(state)) == 0)

@@ -40,6 +40,9 @@ private:
     Result<AlertClusterSnapshot> sync(EvaluationContext &context, bool mayHold);
     /// What is left of a round while this node cannot or must not store states.
     Result<void> readOnly(EvaluationContext &context);
+    /// Does nothing in a round that only reads.
+    Result<void> keepLeases(EvaluationContext &context);
+    [[nodiscard]] bool mayOnlyRead() const;
     void setDisconnected(bool isDisconnected);
     Result<void> syncRules(EvaluationContext &context, const AlertClusterSnapshot &snapshot);
     /// Releases the rules whose stored state is not the one that this node wrote, so that they are loaded again.
