@@ -8,7 +8,7 @@ configure_file(placesjson.h.in ${CMAKE_CURRENT_BINARY_DIR}/generated/frames/plac
 
 mdash_add_library(mdash_frames HOT
     SOURCES
-        choices.cpp durationtext.cpp fieldmatcher.cpp fieldnames.cpp frame.cpp numbertext.cpp reducers.cpp textorder.cpp unittable.cpp valueformat.cpp
+        choices.cpp durationtext.cpp fieldmatcher.cpp alertvalues.cpp fieldnames.cpp frame.cpp numbertext.cpp reducers.cpp textorder.cpp unittable.cpp valueformat.cpp
         transformations.cpp transformcalculate.cpp transformconfig.cpp transformcontext.cpp transformconvert.cpp transformextract.cpp transformfields.cpp transformjoin.cpp transformmerge.cpp
         transformchoices.cpp transformgroup.cpp transformhistogram.cpp transformlabels.cpp transformreduce.cpp transformreshape.cpp
         transformrows.cpp transformseries.cpp

@@ -36,7 +36,7 @@ void addProgress(AlertRuleStatus &status, const EvaluationProgress &progress)
     const EvaluationSchedule schedule = EvaluationSchedule::of(rule);
     const auto known = progress.of(rule.orgId, schedule.shard, sources);
     status.lastEvaluation = std::max(status.lastEvaluation, schedule.newest(known.evaluatedTo));
-    status.isLate = known.isLate(schedule.after(known.evaluatedTo), schedule.interval, progress.now());
+    status.isLate = known.isLate(schedule.after(std::max(known.evaluatedTo, rule.updatedAt)), schedule.interval, progress.now());
     if (status.isLate && status.state.health != "error")
         status.state.lastError = known.explanation().toStdString();
 }

@@ -8,7 +8,7 @@
 #include "features/alerting/rules/alertrulejson.h"
 #include "features/alerting/rules/rulereceivers.h"
 #include "features/alerting/rules/rulerows.h"
-#include "features/alerting/states/alertvalues.h"
+#include "frames/alertvalues.h"
 
 #include <algorithm>
 #include <cstdio>

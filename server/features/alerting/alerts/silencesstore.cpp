@@ -2,7 +2,7 @@
 
 #include "api/describedjson.h"
 #include "base/try.h"
-#include "features/alerting/states/alertvalues.h"
+#include "frames/alertvalues.h"
 #include "platform/storage/affectedobjects.h"
 #include "platform/storage/columns.h"
 #include "platform/storage/dialect.h"

@@ -328,14 +328,19 @@ void AlertScheduler::failWaiting(const AlertSource &source, const Error &error)
     std::unique_lock lock(m_mutex);
     const Rules waiting = m_queue.takeWaitingFor(source);
     lock.unlock();
-    const auto failure = std::make_shared<const QueryResult>(QueryResult{.error = error});
     for (const EvaluationRun::Rule &rule : waiting) {
-        if (!divertIfOutdated(rule)) {
-            EvaluationRun::Results results;
+        m_post([this, rule, source, error](EvaluationContext &) {
+            if (divertIfOutdated(rule))
+                return;
+            QueryResults results;
             for (const PreparedRule::Query &each : rule.rule->queries)
-                results.emplace(each.query.refId, failure);
-            scheduleEvaluation(rule, takeTurn(rule), std::move(results));
-        }
+                results[each.query.refId].error = each.query.datasourceUid == source.second ? std::optional(error) : std::nullopt;
+            AlertOutcome outcome = evaluateResults(*rule.rule, rule.dueAt, results);
+            if (!outcome.error || !outcome.error->isError || outcome.error->datasourceUid != source.second)
+                return enqueue({rule}); // its condition does not need that data source
+            outcome.tick = takeTurn(rule);
+            diagnose(rule, std::move(outcome), std::nullopt);
+        });
     }
 }
 

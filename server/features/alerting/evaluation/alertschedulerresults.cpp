@@ -27,7 +27,7 @@ void AlertScheduler::scheduleEvaluation(const EvaluationRun::Rule &rule, TimePoi
         if (error && error->messageId == QLatin1StringView("database.unavailable"))
             skip(rule, Skip::Database);
         else if (error && isConnectivityError(*error))
-            diagnose(rule, std::move(outcome), *error);
+            diagnose(rule, std::move(outcome), error);
         else if (rule.rule->settings.recording && !(outcome.error && outcome.error->isError))
             writeSamples(rule, outcome, SeriesWriter(m_caches.shared, context, rule.tracked, rule.rule).ticksWrittenElsewhere(tick),
                          context);
@@ -36,15 +36,15 @@ void AlertScheduler::scheduleEvaluation(const EvaluationRun::Rule &rule, TimePoi
     });
 }
 
-void AlertScheduler::diagnose(const EvaluationRun::Rule &rule, AlertOutcome outcome, const Error &error)
+void AlertScheduler::diagnose(const EvaluationRun::Rule &rule, AlertOutcome outcome, const std::optional<Error> &error)
 {
     const AlertSource source{rule.rule->rule.orgId, outcome.error->datasourceUid};
     if (m_caches.shared.peers && m_caches.shared.peers->isLeftToPeers(source))
         return skip(rule, Skip::OtherNode);
     m_caches.shared.watch.reportFailure(source, outcome.tick,
                                         [this, rule, outcome, source, error](DataSourceMonitor::FailureCause cause) mutable {
-                                            if (m_caches.shared.watch.isUnreachable(source))
-                                                failWaiting(source, error);
+                                            if (error && m_caches.shared.watch.isUnreachable(source))
+                                                failWaiting(source, *error);
                                             outcome.error->isUnreachable = cause == DataSourceMonitor::FailureCause::Source;
                                             if (cause == DataSourceMonitor::FailureCause::Node)
                                                 skip(rule, Skip::OtherNode);

@@ -39,17 +39,24 @@ QString preferredOwner(int shard, const std::vector<QString> &evaluators, Evalua
     return best;
 }
 
-/// The evaluators, except those that cannot reach a data source of @p shard that another evaluator can reach.
+/// The evaluators, except those that cannot reach a data source of @p shard that another evaluator can reach. If none reaches all
+/// of them, the data sources take turns to decide, so that every rule is evaluated.
 std::vector<QString> eligibleOwners(int shard, const AlertClusterSnapshot &snapshot, EvaluationMode mode,
                                     const AlertShards::ShardsOfSources &shardsOfSources)
 {
-    std::vector<QString> fit = snapshot.evaluators;
+    constexpr Millis turn = 2 * timers::shardLease;
+    std::vector<const SourceConnectivity *> deciding;
     for (const auto &[source, shards] : shardsOfSources) {
-        const auto connectivity = snapshot.sources.find(source);
-        if (connectivity == snapshot.sources.end() || (mode != EvaluationMode::Single && !shards.contains(shard)))
-            continue;
-        if (std::ranges::any_of(fit, [&](const QString &node) { return connectivity->second.responded.contains(node); }))
-            std::erase_if(fit, [&](const QString &node) { return connectivity->second.failing.contains(node); });
+        const auto found = snapshot.sources.find(source);
+        if (found != snapshot.sources.end() && (mode == EvaluationMode::Single || shards.contains(shard)))
+            deciding.push_back(&found->second);
+    }
+    if (!deciding.empty())
+        std::ranges::rotate(deciding, deciding.begin() + snapshot.now.time_since_epoch() / turn % std::ssize(deciding));
+    std::vector<QString> fit = snapshot.evaluators;
+    for (const SourceConnectivity *connectivity : deciding) {
+        if (std::ranges::any_of(fit, [&](const QString &node) { return connectivity->responded.contains(node); }))
+            std::erase_if(fit, [&](const QString &node) { return connectivity->failing.contains(node); });
     }
     return fit;
 }

@@ -51,8 +51,10 @@ bool EvaluationQueue::leave(const PreparedRule &rule)
 EvaluationQueue::Rules EvaluationQueue::takeWaitingFor(const AlertSource &source)
 {
     Rules taken;
-    if (const auto line = m_lines.find({source.first, {source.second}}); line != m_lines.end()) {
-        for (auto &[since, rule] : std::exchange(line->second.waiting, {}))
+    for (auto &[sources, line] : m_lines) {
+        if (sources.first != source.first || !sources.second.contains(source.second))
+            continue;
+        for (auto &[since, rule] : std::exchange(line.waiting, {}))
             taken.push_back(std::move(rule));
     }
     return taken;

@@ -22,7 +22,7 @@ public:
     void adapt(const PreparedRule &rule, Millis took, bool hasTimedOut);
     /// Returns true if a rule waits for the place.
     bool leave(const PreparedRule &rule);
-    /// Removes the waiting rules that query only @p source. They get no place.
+    /// Removes the waiting rules that query @p source. They get no place.
     [[nodiscard]] Rules takeWaitingFor(const AlertSource &source);
 
 private:

@@ -53,11 +53,13 @@ private:
     {
         const PreparedRulePtr rule = tracked.rule();
         const std::string slowest = tracked.slowestSource();
-        for (const std::string &uid : slowest.empty() ? rule->sourceUids() : std::set{slowest}) {
-            SourceProgress &source = entryOf({rule->rule.orgId, uid});
-            source.evaluatedTo = std::min(source.evaluatedTo, epochMillisOf(recordedTo));
-            source.overloaded += isOverloaded && !slowest.empty() ? 1 : 0;
-        }
+        std::string all;
+        for (const std::string &uid : rule->sourceUids())
+            all += (all.empty() ? "" : "\n") + uid;
+        SourceProgress &sources = entryOf({rule->rule.orgId, all});
+        sources.evaluatedTo = std::min(sources.evaluatedTo, epochMillisOf(recordedTo));
+        if (isOverloaded && !slowest.empty())
+            ++entryOf({rule->rule.orgId, slowest}).overloaded;
     }
 
     const TimePoint m_now;

@@ -99,7 +99,7 @@ void TrackedRule::setDuration(Millis duration, std::size_t slowestQuery)
 {
     m_durationMs = duration.count();
     const std::lock_guard lock(m_mutex);
-    m_slowestQuery = slowestQuery;
+    m_slowestQuery = m_activity.isOverloaded ? slowestQuery : SIZE_MAX;
 }
 
 std::string TrackedRule::slowestSource() const
@@ -137,7 +137,10 @@ void TrackedRule::add(const PreparedRulePtr &rule, AlertOutcome outcome)
 {
     const std::lock_guard lock(m_mutex);
     const Millis waited = m_activity.isRunning ? std::max<Millis>(outcome.tick - m_claimedTick, Millis(0)) : Millis(0);
-    m_activity = {.isOverloaded = m_activity.isOverloaded && m_busyTo > m_claimedTick && (m_activity.isWaiting || waited > Millis(0)),
+    const bool isUnreachable = outcome.error && outcome.error->isUnreachable;
+    if (isUnreachable)
+        m_slowestQuery = SIZE_MAX;
+    m_activity = {.isOverloaded = !isUnreachable && m_activity.isOverloaded && m_busyTo > m_claimedTick && (m_activity.isWaiting || waited > Millis(0)),
                   .hasFailedAtPeer = m_activity.hasFailedAtPeer,
                   .incompleteSource = outcome.error && outcome.error->isIncomplete ? outcome.error->datasourceUid : std::string()};
     if (rule != m_rule)

@@ -63,7 +63,7 @@ public:
     /// How long the latest evaluation waited for its data, in ms. Negative before the first evaluation.
     [[nodiscard]] qint64 durationMs() const { return m_durationMs; }
     void setDuration(Millis duration, std::size_t slowestQuery);
-    /// The data source for which it waited longest then. Empty if that is unknown.
+    /// Its only data source, or the slowest one if that evaluation was overloaded. Otherwise empty.
     [[nodiscard]] std::string slowestSource() const;
 
     /// The shard's owner has recorded up to @p evaluatedTo.

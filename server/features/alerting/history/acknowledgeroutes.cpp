@@ -3,7 +3,7 @@
 #include "base/try.h"
 #include "base/utf8.h"
 #include "features/alerting/history/alerthistoryfeature.h"
-#include "features/alerting/states/alertvalues.h"
+#include "frames/alertvalues.h"
 #include "features/alerting/states/fingerprint.h"
 
 #include <QRegularExpression>

@@ -2,7 +2,7 @@
 
 #include "base/percentencoding.h"
 #include "base/utf8.h"
-#include "features/alerting/states/alertvalues.h"
+#include "frames/alertvalues.h"
 
 #include <QDateTime>
 #include <QLocale>

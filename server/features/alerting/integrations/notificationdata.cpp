@@ -2,7 +2,7 @@
 
 #include "base/percentencoding.h"
 #include "features/alerting/integrations/alertmanagerformat.h"
-#include "features/alerting/states/alertvalues.h"
+#include "frames/alertvalues.h"
 #include "features/alerting/states/fingerprint.h"
 #include "platform/feature/buildinfo.h"
 

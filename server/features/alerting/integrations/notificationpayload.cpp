@@ -4,7 +4,7 @@
 #include "base/utf8.h"
 #include "features/alerting/integrations/notificationtexts.h"
 #include "features/alerting/integrations/servicetext.h"
-#include "features/alerting/states/alertvalues.h"
+#include "frames/alertvalues.h"
 #include "features/alerting/states/fingerprint.h"
 #include "platform/feature/buildinfo.h"
 

@@ -1,6 +1,6 @@
 #include "features/alerting/integrations/samplealert.h"
 
-#include "features/alerting/states/alertvalues.h"
+#include "frames/alertvalues.h"
 
 #include <QDateTime>
 

@@ -5,7 +5,7 @@
 #include "base/timestamp.h"
 #include "base/try.h"
 #include "features/alerting/rules/rulerows.h"
-#include "features/alerting/states/alertvalues.h"
+#include "frames/alertvalues.h"
 #include "features/dashboards/content/slug.h"
 
 #include <algorithm>

@@ -2,7 +2,7 @@
 
 #include "api/bodyreader.h"
 #include "api/describedjson.h"
-#include "features/alerting/states/alertvalues.h"
+#include "frames/alertvalues.h"
 
 #include <algorithm>
 

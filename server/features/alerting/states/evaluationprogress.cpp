@@ -26,8 +26,9 @@ EvaluationProgress::OfRule EvaluationProgress::of(OrgId orgId, int shard, const 
     const auto &[evaluatedTo, report] = m_shards.at(static_cast<std::size_t>(shard));
     qint64 reported = report.othersEvaluatedTo;
     bool isOverloaded = false;
+    const auto isQueried = [&](const QString &uid) { return sourceUids.contains(uid); };
     for (const SourceProgress &source : report.sources) {
-        if (source.orgId == orgId.value && sourceUids.contains(fromUtf8(source.uid))) {
+        if (source.orgId == orgId.value && std::ranges::all_of(fromUtf8(source.uid).split(u'\n'), isQueried)) {
             reported = std::min(reported, source.evaluatedTo);
             isOverloaded = isOverloaded || source.overloaded > 0;
         }

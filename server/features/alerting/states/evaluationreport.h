@@ -9,7 +9,7 @@ namespace mdash {
 struct SourceProgress
 {
     qint64 orgId = 0;
-    std::string uid;
+    std::string uid; // several, one on each line, for the rules that query all of them
     qint64 evaluatedTo = 0;
     qint64 overloaded = 0; // rules that have lately skipped an evaluation while they waited for their turn
     qint64 incomplete = 0; // rules whose last result was incomplete

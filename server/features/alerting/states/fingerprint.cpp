@@ -1,6 +1,6 @@
 #include "features/alerting/states/fingerprint.h"
 
-#include "features/alerting/states/alertvalues.h"
+#include "frames/alertvalues.h"
 
 namespace mdash {
 

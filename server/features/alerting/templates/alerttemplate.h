@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/alerting/states/alertvalues.h"
+#include "frames/alertvalues.h"
 
 #include <memory>
 

@@ -4,7 +4,7 @@
 #include "base/json.h"
 #include "base/try.h"
 #include "base/utf8.h"
-#include "features/alerting/states/alertvalues.h"
+#include "frames/alertvalues.h"
 #include "platform/crypto/digest.h"
 #include "platform/storage/columns.h"
 #include "platform/storage/dialect.h"

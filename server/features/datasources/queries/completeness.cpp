@@ -19,8 +19,8 @@ bool namesLostStorage(const QString &text)
 {
     static const QRegularExpression phrases(u"receive series from|fetch series for|failed to receive any data|No StoreAPIs" // Thanos
                                             "|on vmstorage .*(dial|connection |i/o timeout|EOF)|vmstorage nodes" // VictoriaMetrics
-                                            "|consistency.check|too many unhealthy (instances|ingesters)" // Mimir, Cortex and Loki
-                                            "|no_?shard_?available|missing shards" // Elasticsearch and OpenSearch
+                                            "|consistency.check|too many unhealthy (instances|ingesters)|live replicas required" // Mimir, Cortex and Loki
+                                            "|missing shards" // Elasticsearch and OpenSearch
                                             "|remote_read: " // Prometheus
                                             "|from downstream servers" // Promxy
                                             "|partial (data|result|response)"_s,

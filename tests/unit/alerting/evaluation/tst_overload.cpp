@@ -157,6 +157,22 @@ private Q_SLOTS:
         QVERIFY(!firesAfter(110s, {}));
     }
 
+    void nodesThatEachReachOneDataSourceOfAShard_takeTurns()
+    {
+        const QString a = u"a/1"_s, b = u"b/1"_s;
+        const AlertSource east{OrgId{1}, "east"}, west{OrgId{1}, "west"};
+        AlertClusterSnapshot snapshot{.evaluators = {a, b}, .sources = {{east, {{{b, {}}}, {a}}}, {west, {{{a, {}}}, {b}}}}};
+        QStringList owners;
+        for (const Millis now : {600s, 629s, 630s, 660s}) {
+            snapshot.now = TimePoint(now);
+            for (const QString &node : {a, b}) {
+                if (AlertShards::plan(snapshot, node, EvaluationMode::Shard, true, true, {{east, {0}}, {west, {0}}}).acquire.at(0) == 0)
+                    owners.append(node);
+            }
+        }
+        QCOMPARE(owners, (QStringList{a, a, b, a}));
+    }
+
     void shortWaitAfterAStart_isNoOverload()
     {
         TrackedRule tracked(std::make_shared<const PreparedRule>(loadRule()));

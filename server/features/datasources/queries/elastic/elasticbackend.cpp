@@ -52,6 +52,8 @@ Result<Out> readElastic(const EgressResponse &response, const QString &product, 
         return fail(ErrorCode::TooLarge,
                     userText("elasticsearch.tooManyBuckets",
                              u"%1 would exceed its search.max_buckets limit: choose a longer interval or fewer terms"_s, product));
+    if (result["status"].integer(response.status) == 503 && result["error"].json().find("shard") != std::string::npos)
+        return upstreamFailure(product, 503, "missing shards: " + std::string(elasticReason(result["error"])));
     if (response.status >= 300 || !result["error"].isNull() || (all.empty() && !root["fields"].isObject()))
         return upstreamFailure(product, static_cast<int>(result["status"].integer(response.status)), elasticReason(result["error"]));
     return read(result);
@@ -62,7 +64,7 @@ bool lacksShards(const JsonValue &result)
 {
     const JsonValue shards = result["_shards"], clusters = result["_clusters"];
     const auto total = shards["total"].integer();
-    return shards["failed"].integer() > 0 || shards["successful"].integer(total) < total || result["timed_out"].boolean() ||
+    return shards["failed"].integer() > 0 || shards["successful"].integer(total) < total || result["timed_out"].boolean() || result["terminated_early"].boolean() ||
            clusters["skipped"].integer() + clusters["partial"].integer() + clusters["failed"].integer() > 0;
 }
 

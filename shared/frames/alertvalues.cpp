@@ -1,4 +1,4 @@
-#include "features/alerting/states/alertvalues.h"
+#include "frames/alertvalues.h"
 
 #include <array>
 #include <charconv>
