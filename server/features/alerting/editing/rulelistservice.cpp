@@ -114,7 +114,8 @@ Result<RuleListPage> RuleListService::page(const Principal &caller, const RuleSe
         const EvaluationSchedule &schedule = each->schedule;
         const auto known = progress.of(caller.orgId, schedule.shard, each->sources);
         ruleCounts.isLate =
-            each->isEvaluated && !each->rule.isPaused && known.isLate(schedule.after(std::max(known.evaluatedTo, each->rule.updatedAt)), schedule.interval, progress.now());
+            each->isEvaluated && !each->rule.isPaused &&
+            known.isLate(schedule.after(std::max(known.evaluatedTo, each->rule.updatedAt)), schedule.interval, progress.now());
         const QString state = countedStateOf(*each, ruleCounts);
         ++found.totals[state];
         if (!search.states.isEmpty() && !search.states.contains(state))

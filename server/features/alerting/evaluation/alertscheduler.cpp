@@ -191,18 +191,19 @@ std::size_t AlertScheduler::claimGroup(const Rules &group, TimePoint tick, TimeP
         groupTurn = std::min(groupTurn, group[i].tracked->nextTurn(dueAt));
     }
     const auto stages = std::make_shared<Stages>();
-    const auto groupTick = std::make_shared<std::optional<TimePoint>>();
+    const auto ordered = std::make_shared<EvaluationRun::Ordered>();
     std::size_t claimed = 0;
     for (std::size_t i = 0; i < group.size(); ++i) {
         const std::optional<std::size_t> stage = positions[i].stage;
         if (isLeftToOthers(group[i], positions[i], tick) || !claim(*group[i].tracked, tick, dueAt, stage && isOrderBusy))
             continue;
         ++claimed;
+        group[i].tracked->setWaiting(!stage);
         (stage ? stages->waiting[*stage] : ready)
             .push_back({.tracked = group[i].tracked,
                         .rule = group[i].tracked->rule(),
                         .dueAt = dueAt,
-                        .groupTick = stage ? groupTick : nullptr,
+                        .ordered = stage ? ordered : nullptr,
                         .waitsSince = stage ? groupTurn : group[i].tracked->nextTurn(dueAt)});
     }
     std::ranges::move(takeStage(stages), std::back_inserter(ready));
@@ -216,6 +217,7 @@ AlertScheduler::Rules AlertScheduler::takeStage(const std::shared_ptr<Stages> &s
     Rules rules = std::move(stages->waiting.extract(stages->waiting.begin()).mapped());
     stages->running = rules.size();
     for (EvaluationRun::Rule &rule : rules) {
+        rule.tracked->setWaiting(true);
         rule.onDone = [this, stages] {
             if (--stages->running == 0)
                 enqueue(takeStage(stages));
@@ -291,7 +293,7 @@ bool AlertScheduler::divertIfOutdated(const EvaluationRun::Rule &rule)
     else if (current->rule.isPaused || m_caches.ruleRegistry.find(current->rule.orgId, current->rule.uid) != rule.tracked)
         skip(rule, Skip::Changed);
     else if (current != rule.rule) // it keeps its turn, also for another data source
-        enqueue({{rule.tracked, current, rule.dueAt, rule.onDone, rule.groupTick, rule.waitsSince}});
+        enqueue({{rule.tracked, current, rule.dueAt, rule.onDone, rule.ordered, rule.waitsSince}});
     else
         return false;
     return true;
@@ -301,7 +303,7 @@ TimePoint AlertScheduler::takeTurn(const EvaluationRun::Rule &rule)
 {
     const TimePoint tick = rule.tracked->admit(m_caches.time.now().value_or(rule.dueAt));
     const std::lock_guard lock(m_mutex);
-    return rule.groupTick ? rule.groupTick->emplace(rule.groupTick->value_or(tick)) : tick;
+    return rule.ordered ? rule.ordered->tick.emplace(rule.ordered->tick.value_or(tick)) : tick;
 }
 
 void AlertScheduler::begin(TimePoint tick, Rules rules, EvaluationContext &context)

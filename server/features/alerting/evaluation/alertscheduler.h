@@ -68,6 +68,8 @@ private:
     /// Gives @p error to the rules that wait for an unreachable data source, which would otherwise time out one after the other.
     void failWaiting(const AlertSource &source, const Error &error);
     void scheduleEvaluation(const EvaluationRun::Rule &rule, TimePoint tick, EvaluationRun::Results results);
+    /// A metric that an earlier rule of the group could not record makes @p result incomplete too.
+    void passOnIncompleteness(const EvaluationRun::Rule &rule, QueryResult &result);
     /// Defers @p outcome, whose query got no response, until the cause of the failure is known. @p error is set if it was sent.
     void diagnose(const EvaluationRun::Rule &rule, AlertOutcome outcome, const std::optional<Error> &error);
     /// First finds out which series were written at the times @p past, so that those that have ended get a stale marker.

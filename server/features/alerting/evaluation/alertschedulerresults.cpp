@@ -7,19 +7,34 @@
 #include "features/alerting/evaluation/peerevaluation.h"
 #include "features/alerting/evaluation/remotewrite.h"
 #include "features/alerting/evaluation/serieswriter.h"
+#include "features/datasources/queries/completeness.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
+void AlertScheduler::passOnIncompleteness(const EvaluationRun::Rule &rule, QueryResult &result)
+{
+    const std::lock_guard lock(m_mutex);
+    auto &incomplete = rule.ordered->incomplete;
+    for (const std::string &metric : rule.rule->selected.names) {
+        if (incomplete.contains(metric))
+            result.error = incomplete.at(metric);
+    }
+    if (rule.rule->settings.recording && result.error && isIncomplete(*result.error))
+        incomplete.emplace(rule.rule->settings.recording->metric, *result.error);
+}
+
 void AlertScheduler::scheduleEvaluation(const EvaluationRun::Rule &rule, TimePoint tick, EvaluationRun::Results responses)
 {
     m_post([this, rule, tick, responses = std::move(responses)](EvaluationContext &context) {
-        const QueryResults results = responses.copied();
+        QueryResults results = responses.copied();
         for (const PreparedRule::Query &each : rule.rule->queries) {
             if (!results.at(each.query.refId).error)
                 m_caches.shared.watch.reportResponse({rule.rule->rule.orgId, each.query.datasourceUid});
         }
+        if (rule.ordered && !results.empty())
+            passOnIncompleteness(rule, results.begin()->second);
         AlertOutcome outcome = evaluateResults(*rule.rule, tick, results);
         const auto cause = outcome.error ? results.find(outcome.error->refId) : results.end();
         const std::optional<Error> error = cause == results.end() ? std::nullopt : cause->second.error;
@@ -89,7 +104,7 @@ void AlertScheduler::finish(const EvaluationRun::Rule &rule, AlertOutcome outcom
         rule.onDone();
     }
     if (m_caches.shared.peers)
-        m_caches.shared.peers->offer(*rule.rule, outcome, rule.groupTick != nullptr);
+        m_caches.shared.peers->offer(*rule.rule, outcome, rule.ordered != nullptr);
     rule.tracked->add(rule.rule, std::move(outcome));
     persistResults(*rule.tracked, context);
     if (writesAlerts)

@@ -147,7 +147,7 @@ void EvaluationRun::countWait(PendingQuery &requested, Millis time)
     if (requested.waited < longWait)
         return;
     for (const std::size_t rule : requested.rules)
-        m_rules[rule].tracked->noteConnectionWait();
+        m_rules[rule].tracked->setWaiting(true);
 }
 
 bool EvaluationRun::follow()

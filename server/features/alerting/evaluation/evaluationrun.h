@@ -11,14 +11,19 @@ namespace mdash {
 class EvaluationRun : public std::enable_shared_from_this<EvaluationRun>
 {
 public:
+    /// What the ordered rules of one evaluation of a group share. Guarded by the scheduler's mutex.
+    struct Ordered
+    {
+        std::optional<TimePoint> tick; // set by the first one to get its turn
+        std::map<std::string, Error> incomplete; // by the metric that was therefore not recorded
+    };
     struct Rule
     {
         std::shared_ptr<TrackedRule> tracked;
         PreparedRulePtr rule; // as of the start of the evaluation
         TimePoint dueAt{}; // the evaluation time, or later if this node did not have the rule then
         std::function<void()> onDone = [] {}; // call once, when the rules that follow in its group may start
-        /// For rules that run in order: their common evaluation time, which the first one to get its turn sets.
-        std::shared_ptr<std::optional<TimePoint>> groupTick{};
+        std::shared_ptr<Ordered> ordered{}; // null if it neither waits for another rule nor is waited for
         TimePoint waitsSince{}; // one interval after its last turn, or that of its group; orders the queue
     };
     struct Limits

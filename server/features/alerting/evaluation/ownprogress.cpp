@@ -12,7 +12,7 @@ public:
     void add(const TrackedRule &tracked)
     {
         constexpr Millis noticeable{15'000};
-        const TimePoint recordedTo = tracked.recordedTo();
+        const TimePoint recordedTo = tracked.settledTo();
         if (!tracked.isHeld() || recordedTo == TimePoint::max())
             return;
         const TrackedRule::Activity activity = tracked.activity();

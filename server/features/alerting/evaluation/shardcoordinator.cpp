@@ -291,7 +291,7 @@ TimePoint ShardCoordinator::recordedTo(const AlertClusterSnapshot &snapshot) con
     for (const auto &rule : *rules) {
         const int shard = rule->shard();
         if (m_caches.shards.epochOf(shard) > 0)
-            to = std::min(to, rule->isHeld() ? rule->recordedTo() : snapshot.shards[static_cast<std::size_t>(shard)].evaluatedTo);
+            to = std::min(to, rule->isHeld() ? rule->settledTo() : snapshot.shards[static_cast<std::size_t>(shard)].evaluatedTo);
     }
     return to;
 }

@@ -84,7 +84,10 @@ void SourceAlerts::noteReported(const AlertClusterSnapshot &snapshot)
         if (each.incomplete > 0)
             problemOf({source, incompleteAlertName}, snapshot.now).seenAt = snapshot.now;
     }
+    const bool wasAway = std::chrono::abs(snapshot.now - std::exchange(m_reportsReadAt, snapshot.now)) > timers::shardLease;
     for (auto &[key, problem] : m_problems) {
+        if (wasAway && problem.isFiring) // the other nodes have not reported again yet
+            problem.seenAt = snapshot.now;
         const auto &rules = problem.rules.result();
         if (key.second == errorAlertName || !rules)
             continue;
@@ -115,7 +118,7 @@ Result<void> SourceAlerts::run(EvaluationContext &context, const AlertClusterSna
     for (auto &[key, problem] : m_problems) {
         const auto found = m_shared.configs.find(key.first.first, context.configs);
         const NotificationConfigPtr config = found.value_or(m_shared.configs.lastKnown(key.first.first));
-        const bool hasNewRules = TRY(problem.rules.update(*context.database, snapshot, *config));
+        const bool hasNewRules = TRY(problem.rules.update(context, snapshot, *config));
         if (hasNewRules)
             problem.writtenFrom = {};
         if (!problem.rules.result())
@@ -142,8 +145,7 @@ Result<void> SourceAlerts::report(EvaluationContext &context, const AlertCluster
                                        std::ssize(routes)};
     if (!isOver && (lasted < std::max(notifyAfter, rules.shortestPending) || problem.writtenFrom == inputs))
         return {};
-    const auto settings = context.queries.source(source.first, {{}, source.second}, withoutSession);
-    const std::string name = settings ? (*settings)->name : source.second;
+    const std::string &name = rules.sourceName;
     const QString summary = isOver
                                 ? u"Data source %1 is reachable again"_s.arg(fromUtf8(name))
                                 : unreachableMessage(fromUtf8(name), connectivity, problem.since, snapshot.evaluators.size(), rules.count);

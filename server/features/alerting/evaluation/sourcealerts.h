@@ -40,6 +40,7 @@ private:
     AlertShards &m_shards;
     std::map<Key, Problem> m_problems;
     std::pair<qint64, qint64> m_adoptedAt; // the epoch and the change of the rules
+    TimePoint m_reportsReadAt{};
     std::optional<TimePoint> m_startedAt;
 };
 

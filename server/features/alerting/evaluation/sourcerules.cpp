@@ -52,7 +52,9 @@ void SourceRulesReader::add(const PreparedRule &rule, const NotificationConfig &
         std::ranges::find(rule.queries, m_source.second, [](const PreparedRule::Query &each) { return each.query.datasourceUid; });
     if (rule.rule.isPaused || query == rule.queries.end())
         return;
-    const Labels labels = rule.errorLabels(m_source.second, query->query.refId, m_alertName);
+    Labels labels = rule.errorLabels(m_source.second, query->query.refId, m_alertName);
+    if (m_alertName != errorAlertName) // which goes where the error alerts of the rules would have gone
+        labels["datasource"] = m_next.sourceName;
     if (m_next.count++ == 0)
         m_next.labels = labels;
     std::erase_if(m_next.labels,
@@ -68,16 +70,18 @@ void SourceRulesReader::add(const PreparedRule &rule, const NotificationConfig &
     }
 }
 
-Result<bool> SourceRulesReader::update(Database &database, const AlertClusterSnapshot &snapshot, const NotificationConfig &config)
+Result<bool> SourceRulesReader::update(EvaluationContext &context, const AlertClusterSnapshot &snapshot, const NotificationConfig &config)
 {
     constexpr int pagesPerRound = 10;
-    AlertRulesStore store(database);
+    AlertRulesStore store(*context.database);
     if (const std::pair changes(snapshot.rulesChange, snapshot.configChange); m_pages.empty()) {
         if (m_changes == changes)
             return false;
         m_pages = TRY(store.pagesOf(m_source.first, {.mayQuery = m_source.second}));
         std::ranges::reverse(m_pages);
         m_changes = changes;
+        const auto settings = context.queries.source(m_source.first, {{}, m_source.second}, withoutSession);
+        m_next.sourceName = settings ? (*settings)->name : m_source.second;
     }
     for (int page = 0; page < pagesPerRound && !m_pages.empty(); ++page, m_pages.pop_back()) {
         auto rules = TRY(store.readPage(m_pages.back()));

@@ -8,6 +8,7 @@ namespace mdash {
 /// What the rules of a data source mean for one of its built-in alerts.
 struct SourceRules
 {
+    std::string sourceName{};
     std::size_t count = 0;
     std::set<int> shards{};
     Millis shortestInterval = Millis::max(), shortestPending = Millis::max();
@@ -26,7 +27,7 @@ public:
     SourceRulesReader(AlertSource source, std::string_view alertName) : m_source(std::move(source)), m_alertName(alertName) {}
 
     /// Continues, or starts again if the rules or policies have changed. Returns true if result() is new.
-    Result<bool> update(Database &database, const AlertClusterSnapshot &snapshot, const NotificationConfig &config);
+    Result<bool> update(EvaluationContext &context, const AlertClusterSnapshot &snapshot, const NotificationConfig &config);
     /// Of the last complete reading.
     [[nodiscard]] const std::optional<SourceRules> &result() const { return m_result; }
 

@@ -109,10 +109,10 @@ std::string TrackedRule::slowestSource() const
     return query < m_rule->queries.size() ? m_rule->queries[query].query.datasourceUid : std::string();
 }
 
-void TrackedRule::noteConnectionWait()
+void TrackedRule::setWaiting(bool isWaiting)
 {
     const std::lock_guard lock(m_mutex);
-    m_activity.isWaiting = true;
+    m_activity.isWaiting = isWaiting;
 }
 
 qint64 TrackedRule::ticksBefore(TimePoint tick) const
@@ -140,7 +140,8 @@ void TrackedRule::add(const PreparedRulePtr &rule, AlertOutcome outcome)
     const bool isUnreachable = outcome.error && outcome.error->isUnreachable;
     if (isUnreachable)
         m_slowestQuery = SIZE_MAX;
-    m_activity = {.isOverloaded = !isUnreachable && m_activity.isOverloaded && m_busyTo > m_claimedTick && (m_activity.isWaiting || waited > Millis(0)),
+    m_activity = {.isOverloaded =
+                      !isUnreachable && m_activity.isOverloaded && m_busyTo > m_claimedTick && (m_activity.isWaiting || waited > Millis(0)),
                   .hasFailedAtPeer = m_activity.hasFailedAtPeer,
                   .incompleteSource = outcome.error && outcome.error->isIncomplete ? outcome.error->datasourceUid : std::string()};
     if (rule != m_rule)
@@ -245,9 +246,21 @@ TimePoint TrackedRule::recordedTo() const
     const PreparedRulePtr known = rule();
     if (known->rule.isPaused)
         return TimePoint::max();
-    const TimePoint displacedTo = m_displacedTo;
-    const TimePoint to = std::max(m_appliedTo.load(), hasUnrecordedResults() ? TimePoint() : displacedTo);
-    return m_isHeld ? known->schedule.after(to) - Millis(1) : TimePoint();
+    return m_isHeld ? known->schedule.after(m_appliedTo) - Millis(1) : TimePoint();
+}
+
+TimePoint TrackedRule::settledTo() const
+{
+    const TimePoint displacedTo = m_displacedTo, recorded = recordedTo();
+    return displacedTo > recorded && m_isHeld && !hasUnrecordedResults() ? rule()->schedule.after(displacedTo) - Millis(1) : recorded;
+}
+
+/// While a slow rule holds back the progress of the shard, only the rule's own row can tell the next owner that its timers have run.
+bool TrackedRule::hasUnrecordedPendingTime() const
+{
+    const TimePoint shardTo = m_shardEvaluatedTo;
+    return shardTo > TimePoint() && m_state->tick() - shardTo > LocalRuleState::toleratedGap &&
+           std::ranges::any_of(m_state->instances(), [](const auto &each) { return each.second.state == AlertState::Pending; });
 }
 
 std::optional<bool> TrackedRule::isConsistent(TimePoint tick, const std::string &labelsHash, AlertState written) const
@@ -442,7 +455,7 @@ TrackedRule::PersistResult TrackedRule::persistResults(const ShardLease &lease, 
     }
     if (!startAttempt(known->rule, lease))
         return PersistResult::Done;
-    const bool needsWrite = m_retry.failures > 0 || m_state->needsWrite(m_stored, config.version);
+    const bool needsWrite = m_retry.failures > 0 || m_state->needsWrite(m_stored, config.version) || hasUnrecordedPendingTime();
     const Result<bool> written = needsWrite ? write(*known, lease, recorder, config) : true;
     if (!written && isOwnFailure(known->rule, recorder, written.error()))
         return backOff(*known, lease, recorder, written.error());

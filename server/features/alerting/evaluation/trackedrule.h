@@ -42,7 +42,8 @@ public:
     TimePoint admit(TimePoint now);
     /// One interval after the last admit(), or @p dueAt if there was none.
     [[nodiscard]] TimePoint nextTurn(TimePoint dueAt) const;
-    void noteConnectionWait();
+    /// It also waits while it has no connection, but not while earlier rules of its group run.
+    void setWaiting(bool isWaiting);
     /// How many evaluation times have passed unnoticed between the last begin() and @p tick.
     [[nodiscard]] qint64 ticksBefore(TimePoint tick) const;
     /// Another node has evaluated the rule up to @p time.
@@ -108,6 +109,8 @@ public:
     [[nodiscard]] TimePoint newestResult() const { return std::max(m_newestResult.load(), m_computedTo.load()); }
     /// All results up to this time have been recorded.
     [[nodiscard]] TimePoint recordedTo() const;
+    /// As recordedTo(), but includes the evaluations that its last one has displaced.
+    [[nodiscard]] TimePoint settledTo() const;
     /// Whether the buffered result of @p tick matches the state that the owner wrote for an instance. Nullopt if this node cannot determine
     /// that.
     [[nodiscard]] std::optional<bool> isConsistent(TimePoint tick, const std::string &labelsHash, AlertState written) const;
@@ -141,6 +144,7 @@ private:
     /// Whether the state has advanced since the last attempt to record it, and no backoff applies.
     [[nodiscard]] bool startAttempt(const AlertRule &rule, const ShardLease &lease);
     Result<bool> write(const PreparedRule &prepared, const ShardLease &lease, AlertRecorder &recorder, const NotificationConfig &config);
+    [[nodiscard]] bool hasUnrecordedPendingTime() const;
     PersistResult ended(const Result<bool> &written);
     [[nodiscard]] bool isOwnFailure(const AlertRule &rule, AlertRecorder &recorder, const Error &error);
     PersistResult backOff(const PreparedRule &prepared, const ShardLease &lease, AlertRecorder &recorder, const Error &error);

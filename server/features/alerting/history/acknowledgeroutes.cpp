@@ -3,8 +3,8 @@
 #include "base/try.h"
 #include "base/utf8.h"
 #include "features/alerting/history/alerthistoryfeature.h"
-#include "frames/alertvalues.h"
 #include "features/alerting/states/fingerprint.h"
+#include "frames/alertvalues.h"
 
 #include <QRegularExpression>
 

@@ -2,8 +2,8 @@
 
 #include "base/percentencoding.h"
 #include "features/alerting/integrations/alertmanagerformat.h"
-#include "frames/alertvalues.h"
 #include "features/alerting/states/fingerprint.h"
+#include "frames/alertvalues.h"
 #include "platform/feature/buildinfo.h"
 
 #include <numeric>

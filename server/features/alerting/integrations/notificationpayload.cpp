@@ -4,8 +4,8 @@
 #include "base/utf8.h"
 #include "features/alerting/integrations/notificationtexts.h"
 #include "features/alerting/integrations/servicetext.h"
-#include "frames/alertvalues.h"
 #include "features/alerting/states/fingerprint.h"
+#include "frames/alertvalues.h"
 #include "platform/feature/buildinfo.h"
 
 namespace mdash {

@@ -5,8 +5,8 @@
 #include "base/timestamp.h"
 #include "base/try.h"
 #include "features/alerting/rules/rulerows.h"
-#include "frames/alertvalues.h"
 #include "features/dashboards/content/slug.h"
+#include "frames/alertvalues.h"
 
 #include <algorithm>
 

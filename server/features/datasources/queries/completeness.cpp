@@ -17,14 +17,15 @@ constexpr auto incompleteResultId = "query.incomplete"_L1;
 /// How servers name a part of their storage that did not respond, in warnings and in errors.
 bool namesLostStorage(const QString &text)
 {
-    static const QRegularExpression phrases(u"receive series from|fetch series for|failed to receive any data|No StoreAPIs" // Thanos
-                                            "|on vmstorage .*(dial|connection |i/o timeout|EOF)|vmstorage nodes" // VictoriaMetrics
-                                            "|consistency.check|too many unhealthy (instances|ingesters)|live replicas required" // Mimir, Cortex and Loki
-                                            "|missing shards" // Elasticsearch and OpenSearch
-                                            "|remote_read: " // Prometheus
-                                            "|from downstream servers" // Promxy
-                                            "|partial (data|result|response)"_s,
-                                            QRegularExpression::CaseInsensitiveOption);
+    static const QRegularExpression phrases(
+        u"receive series from|fetch series for|failed to receive any data|No StoreAPIs" // Thanos
+        "|on vmstorage .*(dial|connection |i/o timeout|EOF)|vmstorage nodes" // VictoriaMetrics
+        "|consistency.check|too many unhealthy (instances|ingesters)|live replicas required" // Mimir, Cortex and Loki
+        "|missing shards" // Elasticsearch and OpenSearch
+        "|remote_read: " // Prometheus
+        "|from downstream servers" // Promxy
+        "|partial (data|result|response)"_s,
+        QRegularExpression::CaseInsensitiveOption);
     return text.contains(phrases);
 }
 

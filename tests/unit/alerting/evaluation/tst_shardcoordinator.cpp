@@ -169,6 +169,23 @@ private Q_SLOTS:
                  2);
     }
 
+    void pendingTime_isStoredWhileTheShardIsBehind()
+    {
+        TEST_DATABASE(database);
+        EvaluatingNode node(database, u"a"_s);
+        node.addSource();
+        m_rule.pendingFor = 1h;
+        insert(database);
+        QVERIFY(database->execute(u"UPDATE alert_shard SET evaluated_to = DBNOW - 60000"_s));
+        node.keep();
+        const auto storedAfter = [&](Millis time) {
+            node.pass(time);
+            return AlertStatesStore(database).find(m_rule.orgId, m_rule.uid)->value().lastTick;
+        };
+        const TimePoint first = storedAfter(0s);
+        QCOMPARE(storedAfter(10s), first + 10s);
+    }
+
     void inShardMode_aNodeHoldsOnlyItsOwnRules()
     {
         TEST_DATABASE(database);

@@ -64,7 +64,8 @@ bool lacksShards(const JsonValue &result)
 {
     const JsonValue shards = result["_shards"], clusters = result["_clusters"];
     const auto total = shards["total"].integer();
-    return shards["failed"].integer() > 0 || shards["successful"].integer(total) < total || result["timed_out"].boolean() || result["terminated_early"].boolean() ||
+    return shards["failed"].integer() > 0 || shards["successful"].integer(total) < total || result["timed_out"].boolean() ||
+           result["terminated_early"].boolean() ||
            clusters["skipped"].integer() + clusters["partial"].integer() + clusters["failed"].integer() > 0;
 }
 
