@@ -218,9 +218,9 @@ def test_a_restore_sets_the_newer_copy_aside_and_a_new_node_waits_for_it(make_ou
     replaced.kill()
     shutil.rmtree(replaced.folder / "data")
     outage.empty_database()
-    wait_until(lambda: survivor.status_of("/readyz") == 503, 30, "the survivor notices", 0.3)
-    replaced.launch()
+    replaced.launch()  # before the survivor has noticed
     wait_until(lambda: "restore FILE" in replaced.text(), 30, "the new node waits", 0.3)
+    wait_until(lambda: survivor.status_of("/readyz") == 503, 30, "the survivor notices", 0.3)
     assert not outage_of(survivor)
 
     assert survivor.run("restore", str(tmp_path / "backup")).returncode == 0

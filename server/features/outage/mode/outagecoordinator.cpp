@@ -62,7 +62,11 @@ Result<void> OutageCoordinator::requireJoinable(Database &database)
         return node && (node->isInOutageMode || node->copiedAt > 0 || (node->hasLostDatabase && !node->clusterId.isEmpty()));
     };
     const std::vector<ListedNode> targets(requests, PeerNetwork::loadBalancerAt(m_context.host.loadBalancerUrl));
-    if (std::ranges::any_of(m_context.openNetwork()->statusOf(targets, {}), isInOutage))
+    const auto nodes = m_context.openNetwork()->statusOf(targets, {});
+    const auto hasCluster = [](const Result<PeerStatus> &node) { return node && !node->clusterId.isEmpty(); };
+    if (m_mayInitialiseAt.load() == Millis(0) && std::ranges::any_of(nodes, hasCluster))
+        m_mayInitialiseAt = m_context.boot.now() + timers::stableDatabase; // it may not have noticed the loss yet
+    if (std::ranges::any_of(nodes, isInOutage))
         m_mayInitialiseAt = m_context.boot.now() + timers::maxPeerWait; // outlasts a restart of that node
     return m_context.boot.now() >= m_mayInitialiseAt.load() ? Result<void>() : tl::unexpected(toError(SqlFailure::Emptied));
 }
