@@ -86,6 +86,10 @@ Result<Millis> AlertForwarder::round(const ForwardingDependencies &deps)
     }
     m_hasSeenCurrentStates = true;
     m_memory.markCurrent(databaseTime(), forwardRetryDelay);
+    if (m_node.outage.notifyMode() == NotifyMode::Standby) { // its copy may contradict the sender's
+        m_feeds.clear();
+        return forwardInterval;
+    }
     if ((!m_lease || !m_node.leases->isHeld(*m_lease)) && m_node.boot.now() >= m_mayLeadAt) {
         m_feeds.clear();
         m_lease = m_node.leases->take(deps.database, u"alert-forwarding"_s, forwardingLease).value_or(std::nullopt);

@@ -1,6 +1,7 @@
 #include "features/alerting/integrations/forwardingmemory.h"
 
 #include "features/alerting/outbox/notifiedset.h"
+#include "platform/cluster/outagetimers.h"
 
 namespace mdash {
 
@@ -67,9 +68,17 @@ void ForwardingMemory::replayMissed(std::vector<AlertInstance> &alerts, TimePoin
     if (now >= m_outageTo + replayTime)
         return;
     const TimePoint earliestStart = std::max(m_outageFrom - detectionTime, m_takenOverAt - storingTime);
+    const auto isMissedSince = [this](TimePoint start, const AlertInstance &alert) {
+        return !alert.isFiring() && alert.resolvedAt >= m_outageFrom && alert.startsAt >= start && alert.startsAt <= m_outageTo &&
+               !m_firingBeforeOutage.contains(instanceHashOf(alert));
+    };
+    if (m_takenOverAt >= m_outageFrom) { // the next sender may have an older copy, and would fire these again after their resolution
+        std::erase_if(alerts, [&](const AlertInstance &alert) {
+            return alert.startsAt < earliestStart && isMissedSince(earliestStart - timers::maxCopyLag, alert);
+        });
+    }
     for (AlertInstance &alert : alerts) {
-        if (alert.isFiring() || alert.resolvedAt < m_outageFrom || alert.startsAt < earliestStart || alert.startsAt > m_outageTo ||
-            m_firingBeforeOutage.contains(instanceHashOf(alert)))
+        if (!isMissedSince(earliestStart, alert))
             continue;
         alert.state = AlertState::Alerting;
         alert.since = alert.startsAt;

@@ -38,7 +38,7 @@ public:
     /// While rounds fail, returns the kept alerts that @p isFiring confirms, once per resendInterval. They would otherwise expire.
     [[nodiscard]] std::vector<ForwardedAlerts> takeDue(TimePoint now, const IsFiring &isFiring);
     /// Turns those of @p alerts that fired and ended in a recent outage into firing ones, because an Alertmanager ignores an alert that it
-    /// first receives as resolved.
+    /// first receives as resolved. For the same time, it removes those that another node may replay.
     void replayMissed(std::vector<AlertInstance> &alerts, TimePoint now) const;
 
 private:

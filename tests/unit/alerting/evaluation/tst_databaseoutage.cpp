@@ -442,6 +442,27 @@ private Q_SLOTS:
         QVERIFY(!isReplayed("c", -1min, 5min));
         QVERIFY(!isReplayed("b", 1min, 5min));
     }
+
+    void externalAlertmanager_getsNoResolutionOfAnAlertThatAnotherSenderReplays()
+    {
+        const TimePoint lost = fromEpochMillis(1'000'000);
+        const auto forwarded = [&](Millis copyAge, Millis alertAge, Millis now) {
+            ForwardingMemory memory;
+            memory.takeOverAt(lost - copyAge);
+            memory.markCurrent(lost + 30s, 5s);
+            std::vector<AlertInstance> alerts{{.labelsHash = "a", .startsAt = lost - alertAge, .resolvedAt = lost + 20s}};
+            memory.replayMissed(alerts, lost + now);
+            return alerts.empty() ? u"nothing"_s : alerts[0].isFiring() ? u"firing"_s : u"resolved"_s;
+        };
+        for (Millis copyAge = 0s; copyAge <= 30s; copyAge += 1s) {
+            for (Millis alertAge = -10s; alertAge <= copyAge; alertAge += 1s) {
+                QCOMPARE(forwarded(copyAge, alertAge, 35s), u"firing"_s);
+                QVERIFY(forwarded(0s, alertAge, 35s) != u"resolved"_s);
+                QCOMPARE(forwarded(0s, alertAge, 90s), u"resolved"_s);
+            }
+        }
+        QCOMPARE(forwarded(0s, 1min, 35s), u"resolved"_s);
+    }
 };
 
 QTEST_GUILESS_MAIN(tst_DatabaseOutage)
