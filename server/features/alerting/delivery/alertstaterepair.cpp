@@ -90,7 +90,7 @@ Result<bool> AlertStateRepair::isEvaluated(const AlertInstance &journalled, cons
 Result<void> AlertStateRepair::watchSource(const AlertInstance &alert)
 {
     const auto source = alert.labels.find("datasource_uid");
-    if (source == alert.labels.end() || !alert.ruleUid.startsWith(u"(source"))
+    if (source == alert.labels.end() || !isSourceRuleUid(alert.ruleUid))
         return {};
     m_existingRules.insert(alert.ruleUid);
     if (alert.ruleUid != sourceRuleUid(source->second))

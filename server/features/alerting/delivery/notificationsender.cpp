@@ -154,7 +154,6 @@ bool NotificationSender::dispatch(const DeliveryAttemptPtr &attempt)
     if (!m_slots.start(key))
         return false;
     attempt->isDispatched = true;
-    ++m_dispatched;
     lock.unlock();
     if (attempt->image.resultCount() > 0)
         attempt->outgoing.image = attempt->image.result().value_or(std::string());
@@ -276,10 +275,8 @@ void NotificationSender::end(const DeliveryAttemptPtr &attempt, SendOutcome outc
     explainAbort(*attempt);
     const SendSlots::Key key{attempt->message.orgId, attempt->message.integrationUid};
     const std::lock_guard lock(m_mutex);
-    if (attempt->isDispatched) {
+    if (attempt->isDispatched)
         m_slots.stop(key);
-        --m_dispatched;
-    }
     m_slots.release(key, attempt->isMail(), slotOutcomeOf(*attempt), now);
     if (attempt->hasFixedTarget && attempt->outcome.pause > 0ms)
         m_slots.pause(key, now + std::min(attempt->outcome.pause, AttemptRecorder::pauseCheckInterval));
@@ -310,7 +307,7 @@ NotificationSender::Work NotificationSender::waitForWork(bool isIdle)
     else
         m_changed.wait_for(lock, m_started.empty() ? recorderPollInterval : imagePollInterval, hasWork);
     if (!m_started.empty()) // in a storm, a short wait for the rest of a batch saves its commit
-        m_changed.wait_for(lock, batchingTime, [this] { return m_work.connected.size() >= m_dispatched; });
+        m_changed.wait_for(lock, batchingTime, [this] { return std::ssize(m_work.connected) >= m_slots.started(); });
     return std::exchange(m_work, {});
 }
 

@@ -115,7 +115,6 @@ private:
     std::condition_variable m_changed;
     Work m_work;
     SendSlots m_slots;
-    std::size_t m_dispatched = 0; // and not ended
     std::multiset<std::string> m_sending; // idempotency keys
     const std::shared_ptr<std::atomic<bool>> m_isStopping = std::make_shared<std::atomic<bool>>(false); // no more bodies are released
     Egress m_egress;

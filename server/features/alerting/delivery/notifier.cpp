@@ -170,7 +170,7 @@ Result<void> Notifier::findNotifications()
         m_pollBy = std::min(m_pollBy, m_notificationsStaleAt);
         return {};
     }
-    // Nobody renews a claim on a copy, so one whose body has not left is as good as queued.
+    // A claim on a copy is never renewed, so one whose body has not left is as good as queued.
     const bool isSettled = m_isClockSteady && before - *m_healthySince >= minHealthyTime;
     m_notifications = TRY(m_outbox.findDue(isSettled || m_mode != NotifyMode::Normal, sendableIn(m_mode)));
     if (!isSettled)

@@ -2,14 +2,19 @@
 
 namespace mdash {
 
+SendSlots::Usage SendSlots::usageOf(const Key &key) const
+{
+    const auto found = m_integrations.find(key);
+    return found == m_integrations.end() ? Usage() : found->second;
+}
+
 bool SendSlots::isFree(const Key &key, bool isMail, Millis now) const
 {
     const auto organisation = m_organisations.find(key.first);
     if (m_open >= maxOpen || (isMail && m_openMails >= maxMails) ||
         (organisation != m_organisations.end() && organisation->second >= maxPerOrganisation))
         return false;
-    const auto found = m_integrations.find(key);
-    const Usage usage = found == m_integrations.end() ? Usage() : found->second;
+    const Usage usage = usageOf(key);
     const int limit = m_open >= shared ? 1 : std::min(usage.limit, isMail ? maxPerMailIntegration : maxClaimedPerIntegration);
     return usage.open < limit && now >= usage.pausedUntil;
 }
@@ -35,7 +40,14 @@ bool SendSlots::start(const Key &key)
     if (started >= maxPerIntegration)
         return false;
     ++started;
+    ++m_started;
     return true;
+}
+
+void SendSlots::stop(const Key &key)
+{
+    --m_integrations[key].started;
+    --m_started;
 }
 
 void SendSlots::release(const Key &key, bool isMail, Outcome outcome, Millis now)

@@ -30,18 +30,19 @@ public:
     void take(const Key &key, bool isMail);
     void release(const Key &key, bool isMail, Outcome outcome, Millis now);
     /// Whether a notification that takes a slot now will have to wait.
-    [[nodiscard]] bool isBusy(const Key &key) { return m_integrations[key].open >= maxPerIntegration; }
+    [[nodiscard]] bool isBusy(const Key &key) const { return usageOf(key).open >= maxPerIntegration; }
     /// False after a failure, a pause or a slow delivery. Waiting notifications should then return to the queue.
-    [[nodiscard]] bool isQuick(const Key &key) { return m_integrations[key].limit > maxPerIntegration; }
+    [[nodiscard]] bool isQuick(const Key &key) const { return usageOf(key).limit > maxPerIntegration; }
     /// Returns true if a notification that has a slot may connect now. Then call stop() before release().
     [[nodiscard]] bool start(const Key &key);
-    void stop(const Key &key) { --m_integrations[key].started; }
+    void stop(const Key &key);
     /// The integration has no slot before @p until.
     void pause(const Key &key, Millis until);
     /// Forgets integrations that have not been used for some minutes.
     void removeIdle(Millis now);
 
     [[nodiscard]] int open() const { return m_open; }
+    [[nodiscard]] int started() const { return m_started; }
     [[nodiscard]] int openMails() const { return m_openMails; }
 
 private:
@@ -50,11 +51,12 @@ private:
         int open = 0, started = 0, limit = initialPerIntegration;
         Millis pausedUntil{0}, releasedAt{0};
     };
+    [[nodiscard]] Usage usageOf(const Key &key) const;
     void count(const Key &key, bool isMail, int change);
 
     std::map<Key, Usage> m_integrations;
     std::map<OrgId, int> m_organisations;
-    int m_open = 0, m_openMails = 0;
+    int m_open = 0, m_openMails = 0, m_started = 0;
 };
 
 } // namespace mdash

@@ -8,7 +8,7 @@ namespace mdash {
 /// has left a classic condition without data. Empty if there is nothing.
 [[nodiscard]] UserText noticesOf(const QueryResults &data, const PreparedExpressions::Values &values);
 
-/// Why the series of a table cannot be told apart, or an empty text.
+/// Why the series of a table cannot be distinguished, or an empty text.
 [[nodiscard]] UserText explainEqualLabels(const QueryResults &data);
 
 } // namespace mdash

@@ -49,6 +49,11 @@ Labels withoutInternal(Labels labels)
     return labels;
 }
 
+bool isSourceRuleUid(const QString &uid)
+{
+    return uid.startsWith(u"(source");
+}
+
 QString sourceRuleUid(const std::string &sourceUid, std::string_view alertName)
 {
     return QString::fromStdString("(source:" + labelsHashOf({{"datasource_uid" + std::string(alertName), sourceUid}}) + ')');

@@ -54,6 +54,7 @@ struct AlertInstance
 inline constexpr std::string_view overloadAlertName = "DatasourceOverloaded", incompleteAlertName = "DatasourceIncomplete";
 /// AlertInstance::ruleUid of such an alert or, without @p alertName, of the one that reports an unreachable data source.
 [[nodiscard]] QString sourceRuleUid(const std::string &sourceUid, std::string_view alertName = {});
+[[nodiscard]] bool isSourceRuleUid(const QString &uid);
 
 /// 16 hex digits over all @p labels, the same on every node.
 [[nodiscard]] std::string labelsHashOf(const Labels &labels);

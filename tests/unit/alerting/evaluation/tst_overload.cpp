@@ -218,7 +218,7 @@ private Q_SLOTS:
 
         node.pass(40s); // the node was frozen
         node.backend->delay = 0ms;
-        node.shared.watch.setIsolated(true); // nobody diagnoses its timeouts
+        node.shared.watch.setIsolated(true); // its timeouts are not diagnosed
         node.runFor(60s);
         QVERIFY(node.report().sources.empty());
         const double due = 41.0 * static_cast<double>(asked.size()); // 400 s, and the start
