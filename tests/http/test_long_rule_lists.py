@@ -15,5 +15,7 @@ def test_each_list_has_every_rule_once_and_every_group_in_one_piece(node):
     ruler = scenario.call("GET", "/api/ruler/grafana/api/v1/rules")["Ops"]
     assert [[rule["grafana_alert"]["uid"] for rule in group["rules"]] for group in ruler] == expected
     assert [[rule["uid"] for rule in group["rules"]] for group in scenario.call("GET", STATES)["data"]["groups"]] == expected
+    exported = scenario.call("GET", f"{PROVISIONING}/alert-rules/export", format="json")["groups"]
+    assert [[rule["uid"] for rule in group["rules"]] for group in exported] == expected
     page = scenario.call("GET", STATES, group_limit=1, group_next_token=1)["data"]
     assert ([group["name"] for group in page["groups"]], page["groupNextToken"], page["totals"]["inactive"]) == (["b"], "2", 1100)

@@ -36,6 +36,12 @@ def preview(scenario, request):
     return run
 
 
+def import_group(scenario, name, rules, **members):
+    group = {"name": name, "interval": "10s", "rules": rules, **members}
+    scenario.api("POST", "/api/convert/prometheus/config/v1/rules/imported", data=json.dumps(group),
+                 headers={"X-Grafana-Alerting-Datasource-UID": "prom", "Content-Type": "application/yaml"}).raise_for_status()
+
+
 def listed(scenario):
     return {rule["title"]: rule for rule in scenario.call("GET", "/api/alerting/rules")["rules"]}
 
@@ -92,9 +98,7 @@ def test_one_alert_reports_each_troubled_source_and_no_rule_is_left_out_or_resol
     slow.delay = 1.5
     scenario.put_rules([threshold_rule("kept", execErrState="OK", noDataState="OK"), threshold_rule("calm", execErrState="Alerting"),
                         *(threshold_rule(name, "slow") for name in ("waits", *SLOW))])
-    group = {"name": "g", "interval": "10s", "partial_response_strategy": "warn", "rules": [{"alert": "lenient", "expr": "lenient"}]}
-    scenario.api("POST", "/api/convert/prometheus/config/v1/rules/imported", data=json.dumps(group),
-                 headers={"X-Grafana-Alerting-Datasource-UID": "prom", "Content-Type": "application/yaml"}).raise_for_status()
+    import_group(scenario, "g", [{"alert": "lenient", "expr": "lenient"}], partial_response_strategy="warn")
     scenario.notified("kept", 1)
     source.envelope = {"warnings": [LOST_STORE]}
     source.set(kept=None)
@@ -114,5 +118,13 @@ def test_one_alert_reports_each_troubled_source_and_no_rule_is_left_out_or_resol
         return len(scenario.call("GET", "/api/v1/rules/history", ruleUID="kept", **filters)["data"]["values"][0])
     assert [changes(previous="Normal", current="Alert"), changes(current="Normal"), changes(previous="Pending"), changes(panelID=7)] == [
         1, 0, 0, 0]
+    assert len(scenario.call("GET", "/api/alerting/history", limit=0)["transitions"]) > len(SLOW)
     [annotation] = scenario.call("GET", "/api/annotations", type="alert", alertUID="kept")
     assert annotation["text"].endswith("} - A=9.000000, B=9.000000, C=1.000000") and annotation["data"]["values"]["B"] == 9
+
+
+def test_an_alert_is_incomplete_if_its_group_could_not_record_its_metric(scenario):
+    scenario.source.envelope, scenario.source.warnings = {}, {"raw": [LOST_STORE]}
+    import_group(scenario, "recorded", [{"record": "site:load", "expr": "raw"}, {"alert": "follows", "expr": "site:load"}])
+    wait_until(lambda: listed(scenario)["follows"]["state"] == "error", 60, "the alert rule fails", 0.5)
+    assert "Partial response" in listed(scenario)["follows"]["lastError"]

@@ -21,7 +21,7 @@ MODELS = {"testdata": {"scenarioId": "csv_metric_values", "stringInput": "0,4242
           "costly": {"expr": "max_over_time(vector(424242)[6h:1s])", "instant": True},  # more than Prometheus can keep up with
           "prometheus": {"expr": "vector(424242)", "instant": True}}
 LISTS = ["/api/alerting/rules?offset=5000", "/api/alerting/rules?state=firing", "/api/alertmanager/grafana/api/v2/alerts",
-         "/api/alerting/history"]
+         "/api/alerting/history", "/api/v1/provisioning/alert-rules/r1/export"]
 WHOLE_LISTS = ["/api/prometheus/grafana/api/v1/rules", "/api/ruler/grafana/api/v1/rules", "/api/v1/provisioning/alert-rules"]
 
 

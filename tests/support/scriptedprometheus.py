@@ -35,6 +35,7 @@ class ScriptedPrometheus:
         self.delay = 0  # seconds per query
         self.asked = []  # the parameters of each query
         self.envelope = {}  # more members of each response
+        self.warnings = {}  # by expression
         source = self
 
         class Handler(http.server.BaseHTTPRequestHandler):
@@ -43,7 +44,8 @@ class ScriptedPrometheus:
                 source.asked.append(form)
                 time.sleep(source.delay)
                 is_broken = form["query"].startswith("broken") or form["query"] in source.failing
-                body = b"" if is_broken else json.dumps({"status": "success", "data": source.respond(form), **source.envelope}).encode()
+                envelope = {"warnings": source.warnings[form["query"]]} if form["query"] in source.warnings else source.envelope
+                body = b"" if is_broken else json.dumps({"status": "success", "data": source.respond(form), **envelope}).encode()
                 self.send_response(500 if is_broken else 200)
                 self.send_header("Content-Length", str(len(body)))
                 self.end_headers()

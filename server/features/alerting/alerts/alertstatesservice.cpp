@@ -80,31 +80,42 @@ OwnRoutes ReadableAlerts::routesOf(const QString &ruleUid, std::string_view othe
                                                               : settingsOf(rule->second).value_or(RuleSettings()).routes;
 }
 
-Result<ReadableAlerts> AlertStatesService::readable(const Principal &caller, const QString &ruleUid, const AlertRulesStore::Filter &filter)
+Result<ReadableAlerts> AlertStatesService::readableOf(const Principal &caller, const AlertRulesStore::Filter &filter,
+                                                      const std::function<bool(const QString &uid)> &isWanted)
 {
-    const bool isOne = !ruleUid.isEmpty() && !ruleUid.startsWith(u'(');
-    auto found =
-        isOne ? m_rules.find(caller, ruleUid).map([](const AlertRule &rule) { return std::vector{rule}; }) : m_rules.list(caller, filter);
-    if (!found && (found.error().code != ErrorCode::NotFound || caller.role != OrgRole::Admin))
-        return tl::unexpected(found.error());
     ReadableAlerts readable;
     std::set<QString> uids{receivedRuleUid, databaseRuleUid};
     std::set<std::string> sources;
-    for (AlertRule &rule : std::move(found).value_or(std::vector<AlertRule>())) {
-        for (const AlertQuery &query : rule.data) {
-            if (sources.insert(query.datasourceUid).second)
-                uids.insert({sourceRuleUid(query.datasourceUid), sourceRuleUid(query.datasourceUid, overloadAlertName),
-                             sourceRuleUid(query.datasourceUid, incompleteAlertName)});
+    TRY(m_rules.forEachPage(caller, filter, [&](std::vector<AlertRule> rules) {
+        for (AlertRule &rule : rules) {
+            for (const AlertQuery &query : rule.data) {
+                if (sources.insert(query.datasourceUid).second)
+                    uids.insert({sourceRuleUid(query.datasourceUid), sourceRuleUid(query.datasourceUid, overloadAlertName),
+                                 sourceRuleUid(query.datasourceUid, incompleteAlertName)});
+            }
+            if (!isWanted(rule.uid))
+                continue;
+            const QString &uid = *uids.insert(rule.uid).first;
+            readable.rules.emplace(uid, std::move(rule));
         }
-        const QString &uid = *uids.insert(rule.uid).first;
-        readable.rules.emplace(uid, std::move(rule));
-    }
+        return Result<void>();
+    }));
     if (caller.role != OrgRole::Admin)
         readable.uids = std::move(uids);
-    return m_access.hiddenPredecessors(caller).map([&](HiddenPredecessors hidden) {
-        readable.predecessors = std::move(hidden);
-        return std::move(readable);
-    });
+    readable.predecessors = TRY(m_access.hiddenPredecessors(caller));
+    return readable;
+}
+
+Result<ReadableAlerts> AlertStatesService::readable(const Principal &caller, const QString &ruleUid)
+{
+    if (!ruleUid.startsWith(u'(') && caller.role != OrgRole::Admin)
+        TRY(m_rules.find(caller, ruleUid));
+    return readableAmong(caller, {ruleUid});
+}
+
+Result<ReadableAlerts> AlertStatesService::readableOnDashboard(const Principal &caller, const QString &dashboardUid)
+{
+    return readableOf(caller, {.dashboardUid = dashboardUid}, [](const QString &) { return true; });
 }
 
 Result<ReadableAlerts> AlertStatesService::readableAmong(const Principal &caller, QStringList ruleUids)
@@ -112,9 +123,10 @@ Result<ReadableAlerts> AlertStatesService::readableAmong(const Principal &caller
     if (ruleUids.isEmpty())
         return ReadableAlerts{{}, std::set<QString>()};
     ruleUids.removeDuplicates();
-    if (caller.role != OrgRole::Admin && std::ranges::any_of(ruleUids, [](const QString &uid) { return uid.startsWith(u"(source"); }))
-        return readable(caller); // any rule may be the one that queries the data source
-    return readable(caller, {}, {.amongUids = std::move(ruleUids)});
+    const std::set<QString> wanted(ruleUids.cbegin(), ruleUids.cend());
+    if (caller.role != OrgRole::Admin && std::ranges::any_of(wanted, isSourceRuleUid))
+        ruleUids.clear(); // any rule may be the one that queries the data source
+    return readableOf(caller, {.amongUids = std::move(ruleUids)}, [&](const QString &uid) { return wanted.contains(uid); });
 }
 
 Result<std::vector<AlertRuleStatus>> AlertStatesService::rules(const Principal &caller, const AlertRulesStore::Filter &filter)
@@ -163,7 +175,7 @@ Result<FiringAlerts> AlertStatesService::firing(const Principal &caller)
         labels.push_back(withRuleUid(instance.labels, instance.ruleUid));
     const Inhibitors inhibitors(firing.config->inhibitRules, labels);
     for (const AlertInstance &instance : instances) {
-        const bool isOfSource = instance.ruleUid.startsWith(u"(source");
+        const bool isOfSource = isSourceRuleUid(instance.ruleUid);
         const bool isDeleted = !instance.ruleUid.startsWith(u'(') && !shown.rules.contains(instance.ruleUid);
         if (!shown.hasFiring(instance) || isDeleted)
             continue;

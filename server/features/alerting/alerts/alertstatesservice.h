@@ -71,9 +71,9 @@ public:
     /// As rules(), in pages of whole groups.
     Result<void> forEachPage(const Principal &caller, const AlertRulesStore::Filter &filter,
                              const std::function<void(std::vector<AlertRuleStatus>)> &read);
-    /// If @p ruleUid is given, the result may omit all other rules.
-    [[nodiscard]] Result<ReadableAlerts> readable(const Principal &caller, const QString &ruleUid = {},
-                                                  const AlertRulesStore::Filter &filter = {});
+    /// As readableAmong() for one rule. Fails if the caller may not read it.
+    [[nodiscard]] Result<ReadableAlerts> readable(const Principal &caller, const QString &ruleUid);
+    [[nodiscard]] Result<ReadableAlerts> readableOnDashboard(const Principal &caller, const QString &dashboardUid);
     /// The result is valid only for @p ruleUids, which are values of AlertInstance::ruleUid.
     [[nodiscard]] Result<ReadableAlerts> readableAmong(const Principal &caller, QStringList ruleUids);
     [[nodiscard]] Result<FiringAlerts> firing(const Principal &caller);
@@ -81,6 +81,9 @@ public:
     [[nodiscard]] Result<std::set<QString>> silenceable(const Principal &caller, const FiringAlerts &firing);
 
 private:
+    Result<ReadableAlerts> readableOf(const Principal &caller, const AlertRulesStore::Filter &filter,
+                                      const std::function<bool(const QString &uid)> &isWanted);
+
     AlertRulesService &m_rules;
     RuleAccess &m_access;
     AlertStatesStore &m_states;

@@ -105,18 +105,23 @@ Result<RuleAccess::PermissionScopes> RuleAccess::scopes(const Principal &caller,
     if (uids.isEmpty() && !hasPattern)
         return PermissionScopes();
     uids.removeDuplicates();
-    const auto live = TRY(hasPattern ? m_rules.list(caller.orgId, {}) : m_rules.findEach(caller.orgId, uids));
-    const auto allowedLive = TRY(m_folders.allowed(caller, live, minPermission, [](const AlertRule &rule) { return &rule; }));
+    PermissionScopes found;
+    const auto addLive = [&](const std::vector<AlertRule> &live) -> Result<void> {
+        const auto allowedLive = TRY(m_folders.allowed(caller, live, minPermission, [](const AlertRule &rule) { return &rule; }));
+        for (const AlertRule &rule : allowedLive)
+            found.emplace(rule.uid, PermissionScope{TimePoint(), true});
+        for (const AlertRule &rule : live) {
+            if (!found.contains(rule.uid))
+                found.emplace(rule.uid, PermissionScope{TimePoint(), false});
+        }
+        return {};
+    };
+    TRY(hasPattern ? m_rules.forEachPage(caller.orgId, {}, addLive) : m_rules.findEach(caller.orgId, uids).and_then(addLive));
     const auto deleted = TRY(m_versions.deleted(caller.orgId, RuleVersionsStore::Deleted::All));
     const auto allowedDeleted = TRY(m_folders.allowedDeleted(caller, deleted, minPermission));
     std::set<qint64> allowedIds;
-    for (const AlertRule &rule : allowedLive)
-        allowedIds.insert(rule.id);
     for (const PastRule &each : allowedDeleted)
         allowedIds.insert(each.rule.id);
-    PermissionScopes found;
-    for (const AlertRule &rule : live)
-        found.emplace(rule.uid, PermissionScope{TimePoint(), allowedIds.contains(rule.id)});
     for (const PastRule &each : deleted)
         found.emplace(each.rule.uid, PermissionScope{each.deletedAt, allowedIds.contains(each.rule.id)});
     return found;

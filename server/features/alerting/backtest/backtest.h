@@ -26,7 +26,7 @@ struct BacktestPlan
     NotificationConfig before, after;
     std::vector<EditedRule> rules; // empty: all rules are affected
     std::map<std::string, DataSourceRegistry::Settings> sources; // queried by the evaluated rules, by UID
-    ReadableAlerts readable;
+    ReadableAlerts readable; // among the rules of past and history
     std::string rootUrl;
 };
 

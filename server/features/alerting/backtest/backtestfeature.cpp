@@ -17,14 +17,15 @@ namespace {
 constexpr std::size_t maxBacktests = 2;
 constexpr std::chrono::seconds maxBacktestDuration{60};
 
-Result<void> readBacktestBulk(BacktestPlan &plan, const JsonValue &json)
+Result<void> readBacktestBulk(BacktestPlan &plan, const JsonValue &json, const Principal &caller, AlertStatesService &states)
 {
     if (json.isNull())
         return {};
     const auto bulk = TRY(readBulkEdit(json));
+    const auto readable = TRY(states.readableAmong(caller, bulk.uids));
     for (const QString &uid : bulk.uids) {
-        const auto found = plan.readable.rules.find(uid);
-        if (found == plan.readable.rules.end())
+        const auto found = readable.rules.find(uid);
+        if (found == readable.rules.end())
             return alertRuleNotFound(uid);
         const AlertRule &stored = found->second;
         AlertRule rule = edited(stored, bulk);
@@ -32,6 +33,16 @@ Result<void> readBacktestBulk(BacktestPlan &plan, const JsonValue &json)
         plan.rules.push_back({stored, std::move(rule), !hasSameQuery || stored.isPaused});
     }
     return {};
+}
+
+QStringList rulesInWindow(const BacktestPlan &plan)
+{
+    QStringList uids;
+    for (const auto *instances : {&plan.past.instances, &plan.history}) {
+        for (const PastInstance &each : *instances)
+            uids.append(each.instance.ruleUid);
+    }
+    return uids;
 }
 
 } // namespace
@@ -120,9 +131,9 @@ Result<void> BacktestWorker::readRule(BacktestPlan &plan, const JsonValue &body,
         return {};
     auto rule = TRY(m_previews.draft(body["rule"], caller));
     rule.ignoresPending = TRY(CompatibilityStore(m_database).ignoresPending());
-    for (const auto &[uid, other] : plan.readable.rules) {
-        if (other.folderUid == rule.folderUid && other.group == rule.group)
-            rule.interval = other.interval;
+    if (!rule.folderUid.isEmpty() && !rule.group.isEmpty()) {
+        const auto group = TRY(m_alerting.rules.list(caller, {.folderUid = rule.folderUid, .group = rule.group}));
+        rule.interval = group.empty() ? rule.interval : group.front().interval;
     }
     const qint64 seconds = body["intervalSeconds"].isNull() ? rule.interval.count() : body["intervalSeconds"].integer();
     if (seconds <= 0 || seconds % step != 0 || seconds > BacktestPlan::maxWindow.count())
@@ -130,10 +141,11 @@ Result<void> BacktestWorker::readRule(BacktestPlan &plan, const JsonValue &body,
                     userText("backtest.invalidInterval", u"intervalSeconds is %1, expected a multiple of 10, up to one week"_s,
                              body["intervalSeconds"].json()));
     rule.interval = std::chrono::seconds(seconds);
-    const auto stored = plan.readable.rules.find(rule.uid);
-    if (stored == plan.readable.rules.end())
+    const auto readable = TRY(m_alerting.states.readableAmong(caller, {rule.uid}));
+    const auto stored = readable.rules.find(rule.uid);
+    if (stored == readable.rules.end())
         rule.uid = u"(new)"_s; // the given UID may belong to a rule that the caller must not see
-    plan.rules.push_back({stored == plan.readable.rules.end() ? std::nullopt : std::optional(stored->second), std::move(rule)});
+    plan.rules.push_back({stored == readable.rules.end() ? std::nullopt : std::optional(stored->second), std::move(rule)});
     return {};
 }
 
@@ -171,13 +183,13 @@ Reply BacktestWorker::runBacktest(const Request &request, const Principal &calle
                  userText("backtest.changeMissing", u"expected the change to test in rule, policies or bulk, got none of them"_s)));
     const auto plan = std::make_shared<BacktestPlan>();
     plan->rootUrl = m_rootUrl;
-    plan->readable = TRY(m_alerting.states.readable(caller));
     plan->before = TRY(m_previews.configWith({}, caller));
     plan->after = TRY(m_previews.configWith(body["policies"], caller));
     TRY(readRule(*plan, body, caller));
-    TRY(readBacktestBulk(*plan, body["bulk"]));
+    TRY(readBacktestBulk(*plan, body["bulk"], caller, m_alerting.states));
     TRY(findSources(*plan, caller));
     TRY(readWindow(*plan, body, caller.orgId));
+    plan->readable = TRY(m_alerting.states.readableAmong(caller, rulesInWindow(*plan)));
     return m_node.run(plan, request.isUnwanted);
 }
 

@@ -74,13 +74,12 @@ Result<ConvertService::ByNamespace<AlertRuleGroup>> ConvertService::list(const P
     QHash<QString, QString> titles;
     for (const FolderEntry &folder : folders)
         titles.insert(folder.uid, folder.title);
-    auto groups = TRY(m_deps.groups.list(caller, filter));
     ByNamespace<AlertRuleGroup> found;
-    for (AlertRuleGroup &group : groups) {
+    TRY(m_deps.groups.forEach(caller, filter, [&](AlertRuleGroup group) {
         std::erase_if(group.rules, [](const AlertRule &rule) { return rule.provenance != convertedProvenance; });
         if (const QString title = titles.value(group.folderUid); !title.isEmpty() && !group.rules.empty())
             found[title].push_back(std::move(group));
-    }
+    }));
     if (found.empty() && !selection.group.isEmpty())
         return fail(ErrorCode::NotFound, userText("rules.groupNotFound", u"rulegroup not found"_s));
     return found;

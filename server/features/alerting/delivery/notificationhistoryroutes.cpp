@@ -24,6 +24,14 @@ bool isReadableNotification(const NotificationHistory::Rules &rules, const Reada
                                [&](const QString &uid) { return readable.hasNotification(uid, rules.groupStartedAt, rules.decidedAt); });
 }
 
+QStringList ruleUidsOf(const std::map<QString, NotificationHistory::Rules> &byNotification)
+{
+    QStringList uids;
+    for (const auto &[key, rules] : byNotification)
+        uids += rules.uids;
+    return uids;
+}
+
 void NotificationHistoryRoutes::declare(Router &router)
 {
     const Access reads = Access::to("alert.rules:read"), writes = Access::to("alert.notifications:write");
@@ -81,7 +89,7 @@ Result<NotificationHistory::Filter> NotificationHistoryRoutes::filterOf(const Re
 Result<Response> NotificationHistoryRoutes::list(const Request &request, const Principal &caller)
 {
     auto filter = TRY(filterOf(request));
-    const auto visible = TRY(m_visibleRules(caller));
+    auto visible = TRY(m_visibleRules(caller, {}));
     const auto limit = static_cast<std::size_t>(std::clamp<qint64>(request.queryInteger("limit", defaultPage), 1, maxPageSize));
     filter.showsReasons = caller.isServerAdmin;
     NotificationList page;
@@ -92,8 +100,10 @@ Result<Response> NotificationHistoryRoutes::list(const Request &request, const P
     for (int i = 0; mustFillPage || i < maxPages; ++i) {
         const auto found = TRY(m_history.list(caller.orgId, filter, batch));
         std::map<QString, NotificationHistory::Rules> rules;
-        if (visible.uids)
+        if (visible.uids) {
             rules = TRY(m_history.rulesOf(found));
+            visible = TRY(m_visibleRules(caller, ruleUidsOf(rules)));
+        }
         page.next.reset();
         for (const NotificationEntry &entry : found) {
             if (isReadableNotification(rules[entry.idempotencyKey], visible))
@@ -118,7 +128,7 @@ Result<NotificationHistory::Found> NotificationHistoryRoutes::found(const Reques
     if (!message)
         return missing;
     const auto named = TRY(m_history.rulesOf({message->entry}));
-    const auto visible = TRY(m_visibleRules(caller));
+    const auto visible = TRY(m_visibleRules(caller, ruleUidsOf(named)));
     const NotificationHistory::Rules listed = named.empty() ? NotificationHistory::Rules() : named.begin()->second;
     if (!isReadableNotification(listed, visible))
         return missing;
@@ -181,12 +191,12 @@ Result<Response> NotificationHistoryRoutes::dismissAll(const Request &request, c
 {
     const JsonDocument body = TRY(request.json());
     const auto dismissal = TRY(readBody<NotificationDismissal>(body.root()));
-    const auto visible = TRY(m_visibleRules(caller));
     NotificationHistory::Filter filter{.state = u"failed"_s, .receiver = dismissal.receiver};
     qint64 count = 0;
     for (bool hasMore = true; hasMore;) {
         const auto page = TRY(m_history.list(caller.orgId, filter, maxPageSize));
         auto rules = TRY(m_history.rulesOf(page));
+        const auto visible = TRY(m_visibleRules(caller, ruleUidsOf(rules)));
         QStringList idempotencyKeys;
         for (const NotificationEntry &entry : page) {
             if (entry.finishedAt <= dismissal.until && isReadableNotification(rules[entry.idempotencyKey], visible))
@@ -205,7 +215,10 @@ Result<Response> NotificationHistoryRoutes::dismissAll(const Request &request, c
 Result<Response> NotificationHistoryRoutes::groups(const Request &, const Principal &caller)
 {
     auto groups = TRY(m_history.groups(caller.orgId));
-    const auto visible = TRY(m_visibleRules(caller));
+    QStringList ruleUids;
+    for (const NotificationHistory::Group &group : groups)
+        ruleUids += group.rules.uids;
+    const auto visible = TRY(m_visibleRules(caller, ruleUids));
     NotificationGroupList list;
     for (NotificationHistory::Group &group : groups) {
         // A group without alerts is still hidden from restricted callers, because its labels come from rules.

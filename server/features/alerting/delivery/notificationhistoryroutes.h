@@ -13,12 +13,14 @@ struct ReadableAlerts;
 
 /// Whether all alerts of @p rules are among the @p readable ones.
 [[nodiscard]] bool isReadableNotification(const NotificationHistory::Rules &rules, const ReadableAlerts &readable);
+[[nodiscard]] QStringList ruleUidsOf(const std::map<QString, NotificationHistory::Rules> &byNotification);
 
 /// /api/alerting/notifications and /api/alerting/groups: which notifications were sent to whom, and why others were not. One per worker.
 class NotificationHistoryRoutes
 {
 public:
-    using VisibleRules = std::function<Result<ReadableAlerts>(const Principal &)>;
+    /// The result is valid only for the given rules, and has no `uids` if the caller sees everything.
+    using VisibleRules = std::function<Result<ReadableAlerts>(const Principal &, const QStringList &ruleUids)>;
     using AddWaits = std::function<Result<void>(const Principal &, NotificationDetails &)>;
 
     NotificationHistoryRoutes(Database &database, const Clock &clock, VisibleRules visibleRules, AddWaits addWaits)

@@ -138,17 +138,18 @@ Result<Response> ExportRoutes::rules(const Request &request, const Principal &ca
     QStringList folders;
     for (const QString &each : request.queryAll("folderUid"))
         folders += each.split(u',', Qt::SkipEmptyParts);
-    auto groups = TRY(m_groups.list(caller, {.folderUid = request.param("folderUid"), .group = name}));
-    for (AlertRuleGroup &group : groups)
-        std::erase_if(group.rules, [&](const AlertRule &rule) { return !uid.isEmpty() && rule.uid != uid; });
-    std::erase_if(groups, [&](const AlertRuleGroup &each) {
-        return each.rules.empty() || (!folders.isEmpty() && !folders.contains(each.folderUid));
-    });
-    if (groups.empty() && (!uid.isEmpty() || !name.isEmpty()))
-        return fail(ErrorCode::NotFound, userText("provisioning.ruleNotFound", u"alert rule not found"_s));
     ExportedFile file(request, "groups");
-    for (const AlertRuleGroup &group : groups)
-        TRY(writeFileGroup(file, caller.orgId, group, m_groups));
+    Result<void> written;
+    bool isEmpty = true;
+    TRY(m_groups.forEach(caller, {.folderUid = request.param("folderUid"), .group = name, .uid = uid}, [&](const AlertRuleGroup &group) {
+        if (!written || (!folders.isEmpty() && !folders.contains(group.folderUid)))
+            return;
+        written = writeFileGroup(file, caller.orgId, group, m_groups);
+        isEmpty = false;
+    }));
+    TRY(std::move(written));
+    if (isEmpty && (!uid.isEmpty() || !name.isEmpty()))
+        return fail(ErrorCode::NotFound, userText("provisioning.ruleNotFound", u"alert rule not found"_s));
     return file.finish();
 }
 

@@ -28,7 +28,7 @@ private:
     Result<PastAlerting> pastOf(const Request &request, const Principal &caller, const QString &ruleUid);
     Result<Response> explain(const Request &request, const Principal &caller);
     Result<Response> asOf(const Request &request, const Principal &caller);
-    Result<ReadableAlerts> visibleAlerts(const Principal &caller);
+    Result<ReadableAlerts> visibleAlerts(const Principal &caller, const QStringList &ruleUids);
     Result<void> addWaits(const Principal &caller, NotificationDetails &details);
     // acknowledgeroutes.cpp
     Result<Response> acknowledge(const Request &request, const Principal &caller);

@@ -110,9 +110,11 @@ Result<StateChangeList> AlertHistoryWorker::changes(const Request &request, cons
     constexpr qint64 defaultValue = 1'000, maximum = 10'000, pageSize = 4'000, maxSearched = 200'000;
     const QString ruleUid = request.query(isOfField ? "ruleUID" : "rule").value_or(QString());
     const QString dashboardUid = request.query(isOfField ? "dashboardUID" : "dashboardUid").value_or(QString());
-    const auto readable =
-        TRY(ruleUid.isEmpty() && dashboardUid.isEmpty() ? ReadableAlerts()
-                                                        : m_alerting.states.readable(caller, ruleUid, {.dashboardUid = dashboardUid}));
+    ReadableAlerts readable;
+    if (!ruleUid.isEmpty())
+        readable = TRY(m_alerting.states.readable(caller, ruleUid));
+    else if (!dashboardUid.isEmpty())
+        readable = TRY(m_alerting.states.readableOnDashboard(caller, dashboardUid));
     const auto now = TRY(m_alerting.silencesStore.now());
     const auto timeOf = [&](std::string_view name, TimePoint otherwise) {
         const QString text = request.query(name).value_or(QString());
@@ -127,7 +129,7 @@ Result<StateChangeList> AlertHistoryWorker::changes(const Request &request, cons
         if (uids.isEmpty())
             return StateChangeList();
     }
-    const qint64 limit = std::clamp<qint64>(request.queryInteger("limit", defaultValue), 1, maximum);
+    const qint64 requested = request.queryInteger("limit", 0), limit = requested > 0 ? std::min(requested, maximum) : defaultValue;
     StateChangeList list;
     for (qint64 offset = 0, size = std::min(limit, pageSize); std::ssize(list.transitions) < limit;
          offset += std::exchange(size, pageSize)) {

@@ -39,14 +39,15 @@ void anonymiseOtherSilences(std::vector<Silence> &silences, const std::vector<Si
     }
 }
 
-Result<void> addMessagesOfTheDay(AlertingAsOf &result, NotificationHistory history, OrgId orgId, const ReadableAlerts &readable,
+Result<void> addMessagesOfTheDay(AlertingAsOf &result, NotificationHistory history, const Principal &caller, AlertStatesService &states,
                                  std::size_t limit)
 {
     constexpr qint64 page = 500;
     NotificationHistory::Filter filter{.from = fromEpochMillis(result.at) - std::chrono::days(1), .to = fromEpochMillis(result.at)};
     for (std::size_t read = 0; read < limit; read += page) {
-        auto found = TRY(history.list(orgId, filter, page));
+        auto found = TRY(history.list(caller.orgId, filter, page));
         auto rules = TRY(history.rulesOf(found));
+        const auto readable = TRY(states.readableAmong(caller, ruleUidsOf(rules)));
         for (NotificationEntry &entry : found) {
             filter.beforeTime = fromEpochMillis(entry.decidedAt);
             filter.beforeKey = entry.idempotencyKey;
@@ -81,10 +82,10 @@ Result<PastAlerting> AlertHistoryWorker::pastOf(const Request &request, const Pr
     });
 }
 
-Result<ReadableAlerts> AlertHistoryWorker::visibleAlerts(const Principal &caller)
+Result<ReadableAlerts> AlertHistoryWorker::visibleAlerts(const Principal &caller, const QStringList &ruleUids)
 {
     const auto rights = TRY(m_permissions.service.rightsOf(caller));
-    return rights.uniform().value_or(Right::None) >= Right::View ? ReadableAlerts() : m_alerting.states.readable(caller);
+    return rights.uniform().value_or(Right::None) >= Right::View ? ReadableAlerts() : m_alerting.states.readableAmong(caller, ruleUids);
 }
 
 Result<void> AlertHistoryWorker::addWaits(const Principal &caller, NotificationDetails &details)
@@ -92,7 +93,10 @@ Result<void> AlertHistoryWorker::addWaits(const Principal &caller, NotificationD
     NotificationPast past = TRY(NotificationPastStore(m_database, caller.orgId).read(details));
     const auto allowed = TRY(m_alerting.access.allowed(caller, past.silences, Right::View));
     anonymiseOtherSilences(past.silences, allowed);
-    const auto visible = TRY(past.sources.empty() ? Result<ReadableAlerts>(ReadableAlerts()) : visibleAlerts(caller));
+    QStringList sourceUids;
+    for (const NotificationPast::Source &source : past.sources)
+        sourceUids.append(source.instance.ruleUid);
+    const auto visible = TRY(visibleAlerts(caller, sourceUids));
     for (NotificationPast::Source &source : past.sources)
         source.isReadable = visible.has(source.instance);
     details.waits = waitsOf(details, past);
@@ -134,8 +138,13 @@ Result<Response> AlertHistoryWorker::explain(const Request &request, const Princ
 
 Result<Response> AlertHistoryWorker::asOf(const Request &request, const Principal &caller)
 {
-    const auto readable = TRY(m_alerting.states.readable(caller));
     const auto past = TRY(pastOf(request, caller, {}));
+    QStringList ruleUids;
+    for (const PastInstance &each : past.instances) {
+        if (each.instance.state != AlertState::Normal)
+            ruleUids.append(each.instance.ruleUid);
+    }
+    const auto readable = TRY(m_alerting.states.readableAmong(caller, std::move(ruleUids)));
     const bool isFile = request.queryBoolean("download");
     const std::size_t limit = isFile ? maxExported : maxExplained;
     const AlertExplainer explainer(caller.orgId, past, [&](const QString &uid) { return readable.has(uid); });
@@ -154,7 +163,7 @@ Result<Response> AlertHistoryWorker::asOf(const Request &request, const Principa
         if (silence.isActiveAt(past.at) && !silence.id.isEmpty())
             result.silences.push_back(silenceAsOf(silence));
     }
-    return addMessagesOfTheDay(result, NotificationHistory(m_database), caller.orgId, readable, limit).map([&] {
+    return addMessagesOfTheDay(result, NotificationHistory(m_database), caller, m_alerting.states, limit).map([&] {
         Response response = Response::json(jsonOf(result));
         std::string stamp = formatTimestamp(result.at);
         std::erase(stamp, ':');

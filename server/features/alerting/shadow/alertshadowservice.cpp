@@ -121,13 +121,13 @@ Result<void> AlertShadowService::setPromoted(const Principal &caller, bool isPro
 
 Result<void> AlertShadowService::removeRules(const Principal &caller, const ImportOrigin &origin)
 {
-    const std::vector<AlertRule> rules = TRY(m_deps.rules.list(caller, {}));
-    Result<void> done;
-    for (const AlertRule &rule : rules) {
-        if (done && rule.provenance != "file"_L1 && origin.owns(ImportOrigin::Kind::Rule, rule.uid))
-            done = m_deps.rules.remove(caller, rule.uid, ChangedBy::ApiUnmarked);
-    }
-    return done;
+    return m_deps.rules.forEachPage(caller, {}, [&](const std::vector<AlertRule> &rules) -> Result<void> {
+        for (const AlertRule &rule : rules) {
+            if (rule.provenance != "file"_L1 && origin.owns(ImportOrigin::Kind::Rule, rule.uid))
+                TRY(m_deps.rules.remove(caller, rule.uid, ChangedBy::ApiUnmarked));
+        }
+        return {};
+    });
 }
 
 Result<void> AlertShadowService::end(const Principal &caller)
