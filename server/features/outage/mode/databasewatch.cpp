@@ -97,7 +97,8 @@ void DatabaseWatch::update(const DatabaseStatus &status, const Hints &hints)
         probeTables(hints);
     else if (m_access == DatabaseAccess::Unreadable && !m_lacksWorkers)
         m_workerFailures = 0;
-    if (isServing() && m_lacksWorkers)
+    // A heartbeat that is overdue for lack of a connection does not mean that requests can still read.
+    if (isServing() ? m_lacksWorkers : m_access == DatabaseAccess::Unwritable && now() < m_refusesUntil)
         m_access = DatabaseAccess::Unreadable;
     if (isServing() && m_tables.isDiskFull)
         m_access = DatabaseAccess::Unwritable;
