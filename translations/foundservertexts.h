@@ -1398,6 +1398,7 @@ QT_TRANSLATE_NOOP3("Server", "Cannot change role so that there is no organizatio
 QT_TRANSLATE_NOOP3("Server", "Organization name taken", "orgs.nameTaken"),
 QT_TRANSLATE_NOOP3("Server", "Organization not found", "orgs.notFound"),
 QT_TRANSLATE_NOOP3("Server", "Cannot assign a role higher than user's role", "orgs.roleTooHigh"),
+QT_TRANSLATE_NOOP3("Server", "The database is empty. Asking root_url whether a cluster has lost it", "outage.askingForSurvivors"),
 QT_TRANSLATE_NOOP3("Server", "Alerting cannot use the database: %1.", "outage.blocked"),
 QT_TRANSLATE_NOOP3("Server", "Check the database's locks, connection limit and latency. If no node can use it, notifications continue in outage mode.", "outage.blockedAdvice"),
 QT_TRANSLATE_NOOP3("Server", "%1 cannot be created", "outage.cannotCreate"),

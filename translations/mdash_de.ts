@@ -28284,6 +28284,11 @@ Browser: %3</translation>
         <comment>sourceTypes.allowPartial</comment>
         <translation>Unvollständige Ergebnisse in Regeln zulassen</translation>
     </message>
+    <message>
+        <source>The database is empty. Asking root_url whether a cluster has lost it</source>
+        <comment>outage.askingForSurvivors</comment>
+        <translation>Die Datenbank ist leer. Über root_url wird gefragt, ob ein Cluster sie verloren hat</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>

@@ -28223,6 +28223,11 @@ IP 地址：%2
         <comment>sourceTypes.allowPartial</comment>
         <translation>允许规则使用不完整的结果</translation>
     </message>
+    <message>
+        <source>The database is empty. Asking root_url whether a cluster has lost it</source>
+        <comment>outage.askingForSurvivors</comment>
+        <translation>数据库为空。正在通过 root_url 询问是否有集群丢失了该数据库</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>

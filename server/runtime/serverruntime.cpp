@@ -216,7 +216,8 @@ auto ServerRuntime::Private::patiently(Step step) -> decltype(step())
         if (done || !isWorthWaitingFor(done.error(), std::chrono::steady_clock::now() >= givesUpAt))
             return done;
         const Error &error = done.error();
-        if (std::exchange(told, error.messageId) != error.messageId)
+        const QString reason = error.messageId == databaseEmptied ? QString(error.detail) : QString(error.messageId);
+        if (std::exchange(told, reason) != reason)
             qWarning().noquote() << "waiting for the database:" << error.detail;
         node.health.setProgress(error.messageId == databaseEmptied ? error.detail
                                 : error.messageId == databaseRefused

@@ -242,3 +242,34 @@ def test_refused_connections_are_a_warning_while_the_heartbeat_keeps_its_own(mak
     wait_until(lambda: "database-refuses-connections" in outage.warnings(), 25, "the warning", 0.5)
     server.sql(f"ALTER ROLE {user} CONNECTION LIMIT -1")
     wait_until(lambda: "database-refuses-connections" not in outage.warnings(), 60, "its end", 0.5)
+
+
+@pytest.mark.parametrize("database_server", ["postgres"], indirect=True)
+def test_a_new_node_asks_again_if_the_load_balancer_sends_it_to_itself(make_outage):
+    outage = make_outage(count=2, balancer="haproxy")
+    replaced, balancer = outage.nodes[1], outage.cluster.balancer
+    outage.wait_for_copies()
+    balancer.command("disable health ready/node-2")
+    replaced.kill()
+    shutil.rmtree(replaced.folder / "data")
+    outage.empty_database()
+    outage.wait_for(outage.nodes[:1], sends=True)
+    replaced.launch()
+    wait_until(lambda: "Asking root_url" in replaced.text(), 30, "the new node asks", 0.1)
+    balancer.command("enable health ready/node-2")
+    wait_until(lambda: "restore FILE" in replaced.text(), 30, "the new node waits", 0.3)
+    assert replaced.status_of("/readyz") == 503
+
+
+@pytest.mark.parametrize("database_server", ["postgres"], indirect=True)
+def test_reads_use_the_copy_if_only_the_probe_has_a_connection(make_outage):
+    outage = make_outage(count=1)
+    server, user = outage.cluster.server, outage.cluster.database
+    outage.wait_for_copies()
+    server.sql(f"ALTER ROLE {user} CONNECTION LIMIT 1")
+    connections, is_probe = f"FROM pg_stat_activity WHERE usename = '{user}'", "query ~ '^SELECT (CASE current_setting|cluster_id, exp)'"
+    server.sql(f"SELECT pg_terminate_backend(pid) {connections} AND NOT {is_probe}")
+    outage.wait_for(sends=True)
+    time.sleep(10)  # after which a database that responds counts as readable
+    assert [view(outage.nodes[0], outage.token) for _ in range(10)] == [200] * 10
+    assert "mdash.database the database is not responding" not in outage.nodes[0].text()

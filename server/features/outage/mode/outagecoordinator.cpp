@@ -63,12 +63,16 @@ Result<void> OutageCoordinator::requireJoinable(Database &database)
     };
     const std::vector<ListedNode> targets(requests, PeerNetwork::loadBalancerAt(m_context.host.loadBalancerUrl));
     const auto nodes = m_context.openNetwork()->statusOf(targets, {});
-    const auto hasCluster = [](const Result<PeerStatus> &node) { return node && !node->clusterId.isEmpty(); };
-    if (m_mayInitialiseAt.load() == Millis(0) && std::ranges::any_of(nodes, hasCluster))
-        m_mayInitialiseAt = m_context.boot.now() + timers::stableDatabase; // it may not have noticed the loss yet
+    // A survivor may not have noticed the loss yet. And until its next check, the load balancer may send all to the new node itself.
+    if (m_mayInitialiseAt.load() == Millis(0) && std::ranges::any_of(nodes, [](const auto &node) { return node.has_value(); }))
+        m_mayInitialiseAt = m_context.boot.now() + timers::stableDatabase;
     if (std::ranges::any_of(nodes, isInOutage))
         m_mayInitialiseAt = m_context.boot.now() + timers::maxPeerWait; // outlasts a restart of that node
-    return m_context.boot.now() >= m_mayInitialiseAt.load() ? Result<void>() : tl::unexpected(toError(SqlFailure::Emptied));
+    const Millis remaining = m_mayInitialiseAt.load() - m_context.boot.now();
+    Error waiting = toError(SqlFailure::Emptied);
+    if (remaining <= timers::stableDatabase) // as on a first start, which needs no command
+        waiting.detail = userText("outage.askingForSurvivors", u"The database is empty. Asking root_url whether a cluster has lost it"_s);
+    return remaining > Millis(0) ? Result<void>(tl::unexpected(std::move(waiting))) : Result<void>();
 }
 
 void OutageCoordinator::observe(const StatusBoard::Callers &callers)
