@@ -12764,6 +12764,454 @@
         <source>The first %1 series are shown.</source>
         <translation>Die ersten %1 Reihen werden angezeigt.</translation>
     </message>
+    <message id="alerting.noRedStep">
+        <source>The panel has no red threshold, so enter the value at which the rule fires.</source>
+        <translation>Das Panel hat keinen roten Schwellenwert. Geben Sie den Wert ein, bei dem die Regel auslöst.</translation>
+    </message>
+    <message id="menu.queriesWithheld">
+        <source>The server did not send the queries. You may lack the permission, or the node runs an older release.</source>
+        <translation>Der Server hat die Abfragen nicht gesendet. Vielleicht fehlt Ihnen die Berechtigung, oder der Knoten hat eine ältere Version.</translation>
+    </message>
+    <message id="legend.colour">
+        <source>Change colour (c)</source>
+        <translation>Farbe ändern (c)</translation>
+    </message>
+    <message id="legend.colourOf">
+        <source>Colour of %1</source>
+        <translation>Farbe von %1</translation>
+    </message>
+    <message id="table.inspect">
+        <source>Inspect value</source>
+        <translation>Wert ansehen</translation>
+    </message>
+    <message id="table.copyValue">
+        <source>Copy value</source>
+        <translation>Wert kopieren</translation>
+    </message>
+    <message id="table.valueCopied">
+        <source>Value copied</source>
+        <translation>Wert kopiert</translation>
+    </message>
+    <message id="table.onlyValue">
+        <source>Show only this value</source>
+        <translation>Nur diesen Wert zeigen</translation>
+    </message>
+    <message id="table.showAll">
+        <source>Show all values</source>
+        <translation>Alle Werte zeigen</translation>
+    </message>
+    <message id="edit.metricOrSelector">
+        <source>Metric or selector</source>
+        <translation>Metrik oder Selektor</translation>
+    </message>
+    <message id="edit.valuesOfLabel">
+        <source>Values of label</source>
+        <translation>Werte des Labels</translation>
+    </message>
+    <message id="edit.testQuery">
+        <source>Test query</source>
+        <translation>Abfrage testen</translation>
+    </message>
+    <message id="edit.eventsFound">
+        <source>Events in the time range: %1</source>
+        <translation>Ereignisse im Zeitraum: %1</translation>
+    </message>
+    <message id="import.sourceLater">
+        <source>You can import without it, and choose a data source on the dashboard later.</source>
+        <translation>Sie können ohne sie importieren und später im Dashboard eine Datenquelle wählen.</translation>
+    </message>
+    <message id="query.differsFromPanel">
+        <source>Differences from the panel.</source>
+        <translation>Unterschiede zum Panel.</translation>
+    </message>
+    <message id="query.commonSource">
+        <source>Source of all queries</source>
+        <translation>Quelle aller Abfragen</translation>
+    </message>
+    <message id="option.panelJson">
+        <source>Panel JSON</source>
+        <translation>Panel-JSON</translation>
+    </message>
+    <message id="option.applyJson">
+        <source>Apply</source>
+        <translation>Übernehmen</translation>
+    </message>
+    <message id="option.panelExpected">
+        <source>Expected an object whose type is a visualization, such as timeseries.</source>
+        <translation>Erwartet wird ein Objekt, dessen type eine Visualisierung wie timeseries ist.</translation>
+    </message>
+    <message id="transformation.organize">
+        <source>Renames, reorders and hides fields.</source>
+        <translation>Benennt Felder um, ordnet sie und blendet sie aus.</translation>
+    </message>
+    <message id="transformation.calculateField">
+        <source>Calculates a new field from others.</source>
+        <translation>Berechnet ein neues Feld aus anderen.</translation>
+    </message>
+    <message id="transformation.filterFieldsByName">
+        <source>Keeps or removes fields by their names.</source>
+        <translation>Behält oder entfernt Felder nach Namen.</translation>
+    </message>
+    <message id="transformation.filterByValue">
+        <source>Keeps or removes the rows that meet conditions.</source>
+        <translation>Behält oder entfernt Zeilen, die Bedingungen erfüllen.</translation>
+    </message>
+    <message id="transformation.filterByRefId">
+        <source>Keeps the results of some queries.</source>
+        <translation>Behält die Ergebnisse einiger Abfragen.</translation>
+    </message>
+    <message id="transformation.reduce">
+        <source>Turns each series into values such as its maximum.</source>
+        <translation>Macht aus jeder Reihe Werte wie ihr Maximum.</translation>
+    </message>
+    <message id="transformation.merge">
+        <source>Combines results into one table by their common fields.</source>
+        <translation>Vereint Ergebnisse über gemeinsame Felder zu einer Tabelle.</translation>
+    </message>
+    <message id="transformation.joinByField">
+        <source>Joins results on one field, such as the time.</source>
+        <translation>Verbindet Ergebnisse über ein Feld, etwa die Zeit.</translation>
+    </message>
+    <message id="transformation.joinByLabels">
+        <source>Puts series with equal labels into one row.</source>
+        <translation>Setzt Reihen mit gleichen Labels in eine Zeile.</translation>
+    </message>
+    <message id="transformation.groupBy">
+        <source>Calculates one row for each group of rows.</source>
+        <translation>Berechnet eine Zeile je Gruppe von Zeilen.</translation>
+    </message>
+    <message id="transformation.groupToNestedTable">
+        <source>Groups rows into tables that can be opened.</source>
+        <translation>Gruppiert Zeilen zu Tabellen, die sich öffnen lassen.</translation>
+    </message>
+    <message id="transformation.sortBy">
+        <source>Sorts the rows by a field.</source>
+        <translation>Sortiert die Zeilen nach einem Feld.</translation>
+    </message>
+    <message id="transformation.limit">
+        <source>Keeps the first rows.</source>
+        <translation>Behält die ersten Zeilen.</translation>
+    </message>
+    <message id="transformation.renameByRegex">
+        <source>Replaces a pattern in the names of fields.</source>
+        <translation>Ersetzt ein Muster in Feldnamen.</translation>
+    </message>
+    <message id="transformation.labelsToFields">
+        <source>Turns labels into columns or rows.</source>
+        <translation>Macht aus Labels Spalten oder Zeilen.</translation>
+    </message>
+    <message id="transformation.seriesToRows">
+        <source>Lists all points with their time, series and value.</source>
+        <translation>Listet alle Punkte mit Zeit, Reihe und Wert auf.</translation>
+    </message>
+    <message id="transformation.convertFieldType">
+        <source>Reads a field as a number, time, text or boolean.</source>
+        <translation>Liest ein Feld als Zahl, Zeit, Text oder Wahrheitswert.</translation>
+    </message>
+    <message id="transformation.extractFields">
+        <source>Splits JSON or other structured text into fields.</source>
+        <translation>Zerlegt JSON oder anderen strukturierten Text in Felder.</translation>
+    </message>
+    <message id="transformation.formatTime">
+        <source>Writes times as text in a format.</source>
+        <translation>Schreibt Zeiten als Text in einem Format.</translation>
+    </message>
+    <message id="transformation.formatString">
+        <source>Changes the case of text, or takes a part of it.</source>
+        <translation>Ändert die Schreibweise von Text oder nimmt einen Teil.</translation>
+    </message>
+    <message id="transformation.concatenate">
+        <source>Puts the fields of all results side by side.</source>
+        <translation>Stellt die Felder aller Ergebnisse nebeneinander.</translation>
+    </message>
+    <message id="transformation.groupingToMatrix">
+        <source>Builds a pivot table from three fields.</source>
+        <translation>Bildet eine Pivot-Tabelle aus drei Feldern.</translation>
+    </message>
+    <message id="transformation.rowsToFields">
+        <source>Turns each row into a field with its own options.</source>
+        <translation>Macht aus jeder Zeile ein Feld mit eigenen Optionen.</translation>
+    </message>
+    <message id="transformation.transpose">
+        <source>Swaps rows and columns.</source>
+        <translation>Vertauscht Zeilen und Spalten.</translation>
+    </message>
+    <message id="transformation.partitionByValues">
+        <source>Splits a table into a series for each value.</source>
+        <translation>Teilt eine Tabelle in eine Reihe je Wert.</translation>
+    </message>
+    <message id="transformation.prepareTimeSeries">
+        <source>Converts between the wide and long forms of series.</source>
+        <translation>Wandelt zwischen breiter und langer Form von Reihen um.</translation>
+    </message>
+    <message id="transformation.configFromData">
+        <source>Takes limits, units or thresholds from a query.</source>
+        <translation>Nimmt Grenzen, Einheiten oder Schwellenwerte aus einer Abfrage.</translation>
+    </message>
+    <message id="transformation.timeSeriesTable">
+        <source>Gives each series a row with a sparkline.</source>
+        <translation>Gibt jeder Reihe eine Zeile mit einer Sparkline.</translation>
+    </message>
+    <message id="transformation.histogram">
+        <source>Counts the values in buckets.</source>
+        <translation>Zählt die Werte in Klassen.</translation>
+    </message>
+    <message id="transformation.heatmap">
+        <source>Counts the values in buckets over time.</source>
+        <translation>Zählt die Werte in Klassen über die Zeit.</translation>
+    </message>
+    <message id="transformation.regression">
+        <source>Adds a trend line.</source>
+        <translation>Fügt eine Trendlinie hinzu.</translation>
+    </message>
+    <message id="transformation.smoothing">
+        <source>Reduces the noise in series.</source>
+        <translation>Verringert das Rauschen in Reihen.</translation>
+    </message>
+    <message id="transformation.fieldLookup">
+        <source>Adds the coordinates of countries or states.</source>
+        <translation>Fügt die Koordinaten von Ländern oder Staaten hinzu.</translation>
+    </message>
+    <message id="transformation.spatial">
+        <source>Prepares locations for a map.</source>
+        <translation>Bereitet Orte für eine Karte vor.</translation>
+    </message>
+    <message id="option.adjust">
+        <source>Adjust %1</source>
+        <translation>%1 einstellen</translation>
+    </message>
+    <message id="option.gapLength">
+        <source>Length of the gap</source>
+        <translation>Länge der Lücke</translation>
+    </message>
+    <message id="option.allValues">
+        <source>All values</source>
+        <translation>Alle Werte</translation>
+    </message>
+    <message id="option.uniqueValues">
+        <source>All unique values</source>
+        <translation>Alle verschiedenen Werte</translation>
+    </message>
+    <message id="option.hideZeros">
+        <source>Hide zeros</source>
+        <translation>Nullen ausblenden</translation>
+    </message>
+    <message id="option.maxHeight">
+        <source>Max height</source>
+        <translation>Max. Höhe</translation>
+    </message>
+    <message id="option.minHeight">
+        <source>Min height</source>
+        <translation>Min. Höhe</translation>
+    </message>
+    <message id="option.minWidth">
+        <source>Min width</source>
+        <translation>Min. Breite</translation>
+    </message>
+    <message id="option.dashPattern">
+        <source>Dash pattern</source>
+        <translation>Strichmuster</translation>
+    </message>
+    <message id="option.disconnect">
+        <source>Disconnect values</source>
+        <translation>Werte trennen</translation>
+    </message>
+    <message id="option.linearThreshold">
+        <source>Linear up to</source>
+        <translation>Linear bis</translation>
+    </message>
+    <message id="option.axisBorder">
+        <source>Show border</source>
+        <translation>Rand zeigen</translation>
+    </message>
+    <message id="option.axisColour">
+        <source>Axis colour</source>
+        <translation>Achsenfarbe</translation>
+    </message>
+    <message id="option.barAlignment">
+        <source>Bar alignment</source>
+        <translation>Balkenausrichtung</translation>
+    </message>
+    <message id="option.bucketScale">
+        <source>Bucket scale</source>
+        <translation>Skala der Klassen</translation>
+    </message>
+    <message id="option.axisMin">
+        <source>Axis min</source>
+        <translation>Achsenminimum</translation>
+    </message>
+    <message id="option.axisMax">
+        <source>Axis max</source>
+        <translation>Achsenmaximum</translation>
+    </message>
+    <message id="option.colourSteps">
+        <source>Colour steps</source>
+        <translation>Farbstufen</translation>
+    </message>
+    <message id="option.cellGap">
+        <source>Cell gap</source>
+        <translation>Zellenabstand</translation>
+    </message>
+    <message id="option.exemplarColour">
+        <source>Exemplar colour</source>
+        <translation>Farbe der Exemplare</translation>
+    </message>
+    <message id="option.labelRotation">
+        <source>Rotate labels</source>
+        <translation>Beschriftung drehen</translation>
+    </message>
+    <message id="option.labelLength">
+        <source>Max label length</source>
+        <translation>Max. Textlänge</translation>
+    </message>
+    <message id="option.labelSpacing">
+        <source>Label spacing</source>
+        <translation>Abstand der Beschriftung</translation>
+    </message>
+    <message id="option.fullHighlight">
+        <source>Highlight the full area on hover</source>
+        <translation>Beim Zeigen die ganze Fläche hervorheben</translation>
+    </message>
+    <message id="option.footerCalculations">
+        <source>Footer calculations</source>
+        <translation>Berechnungen der Fußzeile</translation>
+    </message>
+    <message id="option.pills">
+        <source>Pills</source>
+        <translation>Etiketten</translation>
+    </message>
+    <message id="option.hideValue">
+        <source>Hide value</source>
+        <translation>Wert ausblenden</translation>
+    </message>
+    <message id="option.wrapHeader">
+        <source>Wrap header text</source>
+        <translation>Kopfzeile umbrechen</translation>
+    </message>
+    <message id="option.barSize">
+        <source>Bar size</source>
+        <translation>Balkengröße</translation>
+    </message>
+    <message id="option.commonLabels">
+        <source>Common labels</source>
+        <translation>Gemeinsame Labels</translation>
+    </message>
+    <message id="option.deduplication">
+        <source>Deduplication</source>
+        <translation>Duplikate entfernen</translation>
+    </message>
+    <message id="option.exact">
+        <source>Exact</source>
+        <translation>Genau</translation>
+    </message>
+    <message id="option.numbers">
+        <source>Numbers</source>
+        <translation>Zahlen</translation>
+    </message>
+    <message id="option.signature">
+        <source>Signature</source>
+        <translation>Signatur</translation>
+    </message>
+    <message id="help.fieldMinMax">
+        <source>Without Min and Max, each field uses its own values.</source>
+        <translation>Ohne Min und Max verwendet jedes Feld seine eigenen Werte.</translation>
+    </message>
+    <message id="help.spanNulls">
+        <source>Draws over missing values, or only over short gaps.</source>
+        <translation>Zeichnet über fehlende Werte oder nur über kurze Lücken.</translation>
+    </message>
+    <message id="help.insertNulls">
+        <source>Leaves a gap where two points are too far apart.</source>
+        <translation>Lässt eine Lücke, wo zwei Punkte zu weit auseinanderliegen.</translation>
+    </message>
+    <message id="help.softLimit">
+        <source>The axis reaches this far, or further if the data does.</source>
+        <translation>Die Achse reicht so weit, mit den Daten auch weiter.</translation>
+    </message>
+    <message id="help.barAlignment">
+        <source>Where a bar stands relative to its time.</source>
+        <translation>Wo ein Balken relativ zu seiner Zeit steht.</translation>
+    </message>
+    <message id="help.labelRotation">
+        <source>In degrees. At 0, labels turn only if they do not fit.</source>
+        <translation>In Grad. Bei 0 wird nur gedreht, was nicht passt.</translation>
+    </message>
+    <message id="help.labelSpacing">
+        <source>In pixels. A negative value counts from the last bar.</source>
+        <translation>In Pixeln. Ein negativer Wert zählt ab dem letzten Balken.</translation>
+    </message>
+    <message id="help.colorByField">
+        <source>Each bar takes the colour of this field in its row.</source>
+        <translation>Jeder Balken erhält die Farbe dieses Feldes in seiner Zeile.</translation>
+    </message>
+    <message id="help.footer">
+        <source>For one column, set this in an override.</source>
+        <translation>Für eine Spalte setzen Sie dies in einer Überschreibung.</translation>
+    </message>
+    <message id="help.inspect">
+        <source>A button in each cell shows its whole text.</source>
+        <translation>Eine Schaltfläche in jeder Zelle zeigt ihren ganzen Text.</translation>
+    </message>
+    <message id="help.dedup">
+        <source>Joins adjacent lines that differ only in times, numbers or words.</source>
+        <translation>Fasst benachbarte Zeilen zusammen, die sich nur in Zeiten, Zahlen oder Wörtern unterscheiden.</translation>
+    </message>
+    <message id="exportAs.external">
+        <source>Classic, for another installation</source>
+        <translation>Klassisch, für eine andere Installation</translation>
+    </message>
+    <message id="exportAs.externalHelp">
+        <source>The import asks for the data sources and constants. The values of query variables are left out.</source>
+        <translation>Der Import fragt nach den Datenquellen und Konstanten. Die Werte von Abfragevariablen entfallen.</translation>
+    </message>
+    <message id="option.startX">
+        <source>Start X</source>
+        <translation>Anfang X</translation>
+    </message>
+    <message id="option.startY">
+        <source>Start Y</source>
+        <translation>Anfang Y</translation>
+    </message>
+    <message id="option.endX">
+        <source>End X</source>
+        <translation>Ende X</translation>
+    </message>
+    <message id="option.endY">
+        <source>End Y</source>
+        <translation>Ende Y</translation>
+    </message>
+    <message id="option.bends">
+        <source>Bends</source>
+        <translation>Knickpunkte</translation>
+    </message>
+    <message id="option.addBend">
+        <source>Add bend</source>
+        <translation>Knickpunkt hinzufügen</translation>
+    </message>
+    <message id="help.bend">
+        <source>From 0 at the start of the connection to 1 at its end.</source>
+        <translation>Von 0 am Anfang der Verbindung bis 1 an ihrem Ende.</translation>
+    </message>
+    <message id="option.verticalAlignment">
+        <source>Vertical alignment</source>
+        <translation>Vertikale Ausrichtung</translation>
+    </message>
+    <message id="option.borderColourField">
+        <source>Border colour field</source>
+        <translation>Feld für die Rahmenfarbe</translation>
+    </message>
+    <message id="option.horizontalConstraint">
+        <source>Horizontal constraint</source>
+        <translation>Horizontale Verankerung</translation>
+    </message>
+    <message id="option.verticalConstraint">
+        <source>Vertical constraint</source>
+        <translation>Vertikale Verankerung</translation>
+    </message>
+    <message id="option.frameIndex">
+        <source>Frame index</source>
+        <translation>Frame-Index</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -28288,6 +28736,81 @@ Browser: %3</translation>
         <source>The database is empty. Asking root_url whether a cluster has lost it</source>
         <comment>outage.askingForSurvivors</comment>
         <translation>Die Datenbank ist leer. Über root_url wird gefragt, ob ein Cluster sie verloren hat</translation>
+    </message>
+    <message>
+        <source>the index of a column, starting at 0 and in ascending order</source>
+        <comment>expected.columnIndex</comment>
+        <translation>der Index einer Spalte, ab 0 und in aufsteigender Reihenfolge</translation>
+    </message>
+    <message>
+        <source>explore or rule</source>
+        <comment>expected.queryDestination</comment>
+        <translation>explore oder rule</translation>
+    </message>
+    <message>
+        <source>The time comparison is left out.</source>
+        <comment>queryExport.comparison</comment>
+        <translation>Der Zeitvergleich entfällt.</translation>
+    </message>
+    <message>
+        <source>Query %1 is left out, because it uses the results of another panel.</source>
+        <comment>queryExport.otherPanel</comment>
+        <translation>Abfrage %1 entfällt, weil sie die Ergebnisse eines anderen Panels verwendet.</translation>
+    </message>
+    <message>
+        <source>These transformations are left out, so the values can differ from the panel&apos;s: %1.</source>
+        <comment>queryExport.transformations</comment>
+        <translation>Diese Transformationen entfallen, daher können die Werte von denen des Panels abweichen: %1.</translation>
+    </message>
+    <message>
+        <source>The thresholds are part of the query, which returns only the red series. No data therefore counts as Normal.</source>
+        <comment>ruleProposal.combined</comment>
+        <translation>Die Schwellenwerte sind Teil der Abfrage, die nur die roten Reihen liefert. Keine Daten gelten daher als Normal.</translation>
+    </message>
+    <message>
+        <source>Only query %1 is checked.</source>
+        <comment>ruleProposal.firstQueryOnly</comment>
+        <translation>Nur Abfrage %1 wird geprüft.</translation>
+    </message>
+    <message>
+        <source>All in the variable %1 is now a fixed list. Values that appear later will not alert.</source>
+        <comment>ruleProposal.fixedList</comment>
+        <translation>„Alle“ in der Variablen %1 ist jetzt eine feste Liste. Später hinzukommende Werte lösen keinen Alarm aus.</translation>
+    </message>
+    <message>
+        <source>$__from and $__to are now fixed times. Replace them with a time macro of the data source.</source>
+        <comment>ruleProposal.fixedTimes</comment>
+        <translation>$__from und $__to sind jetzt feste Zeiten. Ersetzen Sie sie durch ein Zeitmakro der Datenquelle.</translation>
+    </message>
+    <message>
+        <source>The rule has one threshold for all series of query %1. In the panel, these have another or are hidden: %2.</source>
+        <comment>ruleProposal.overrides</comment>
+        <translation>Die Regel hat einen Schwellenwert für alle Reihen der Abfrage %1. Im Panel haben diese einen anderen oder sind ausgeblendet: %2.</translation>
+    </message>
+    <message>
+        <source>The thresholds are percentages, but Min or Max is not set. The rule uses the values that they have now.</source>
+        <comment>ruleProposal.percentage</comment>
+        <translation>Die Schwellenwerte sind Prozentwerte, aber Min oder Max ist nicht gesetzt. Die Regel verwendet ihre jetzigen Werte.</translation>
+    </message>
+    <message>
+        <source>A query of the panel failed, so the overrides of its series are left out.</source>
+        <comment>ruleProposal.queryFailed</comment>
+        <translation>Eine Abfrage des Panels ist fehlgeschlagen, daher entfallen die Überschreibungen ihrer Reihen.</translation>
+    </message>
+    <message>
+        <source>Query %1 is not checked, because its series can differ from those of query %2. Create another rule for it.</source>
+        <comment>ruleProposal.queryUnchecked</comment>
+        <translation>Abfrage %1 wird nicht geprüft, weil ihre Reihen von denen der Abfrage %2 abweichen können. Erstellen Sie dafür eine weitere Regel.</translation>
+    </message>
+    <message>
+        <source>A rule cannot have a calendar, absolute or future time range. It queries the last %1 instead.</source>
+        <comment>ruleProposal.range</comment>
+        <translation>Eine Regel kann keinen Kalenderzeitraum und keinen absoluten oder künftigen Zeitraum haben. Sie fragt stattdessen die letzten %1 ab.</translation>
+    </message>
+    <message>
+        <source>A rule does not have the calculation &quot;%1&quot;. It checks the last value instead.</source>
+        <comment>ruleProposal.reducer</comment>
+        <translation>Eine Regel hat die Berechnung „%1“ nicht. Sie prüft stattdessen den letzten Wert.</translation>
     </message>
 </context>
 <context>

@@ -12703,6 +12703,454 @@
         <source>The first %1 series are shown.</source>
         <translation>仅显示前 %1 个序列。</translation>
     </message>
+    <message id="alerting.noRedStep">
+        <source>The panel has no red threshold, so enter the value at which the rule fires.</source>
+        <translation>该面板没有红色阈值，请输入触发规则的值。</translation>
+    </message>
+    <message id="menu.queriesWithheld">
+        <source>The server did not send the queries. You may lack the permission, or the node runs an older release.</source>
+        <translation>服务器未发送查询。您可能没有权限，或该节点运行的是旧版本。</translation>
+    </message>
+    <message id="legend.colour">
+        <source>Change colour (c)</source>
+        <translation>更改颜色 (c)</translation>
+    </message>
+    <message id="legend.colourOf">
+        <source>Colour of %1</source>
+        <translation>%1 的颜色</translation>
+    </message>
+    <message id="table.inspect">
+        <source>Inspect value</source>
+        <translation>查看值</translation>
+    </message>
+    <message id="table.copyValue">
+        <source>Copy value</source>
+        <translation>复制值</translation>
+    </message>
+    <message id="table.valueCopied">
+        <source>Value copied</source>
+        <translation>已复制值</translation>
+    </message>
+    <message id="table.onlyValue">
+        <source>Show only this value</source>
+        <translation>仅显示此值</translation>
+    </message>
+    <message id="table.showAll">
+        <source>Show all values</source>
+        <translation>显示所有值</translation>
+    </message>
+    <message id="edit.metricOrSelector">
+        <source>Metric or selector</source>
+        <translation>指标或选择器</translation>
+    </message>
+    <message id="edit.valuesOfLabel">
+        <source>Values of label</source>
+        <translation>取值标签</translation>
+    </message>
+    <message id="edit.testQuery">
+        <source>Test query</source>
+        <translation>测试查询</translation>
+    </message>
+    <message id="edit.eventsFound">
+        <source>Events in the time range: %1</source>
+        <translation>时间范围内的事件数：%1</translation>
+    </message>
+    <message id="import.sourceLater">
+        <source>You can import without it, and choose a data source on the dashboard later.</source>
+        <translation>可以先导入，之后再在仪表板上选择数据源。</translation>
+    </message>
+    <message id="query.differsFromPanel">
+        <source>Differences from the panel.</source>
+        <translation>与面板的差异。</translation>
+    </message>
+    <message id="query.commonSource">
+        <source>Source of all queries</source>
+        <translation>所有查询的数据源</translation>
+    </message>
+    <message id="option.panelJson">
+        <source>Panel JSON</source>
+        <translation>面板 JSON</translation>
+    </message>
+    <message id="option.applyJson">
+        <source>Apply</source>
+        <translation>应用</translation>
+    </message>
+    <message id="option.panelExpected">
+        <source>Expected an object whose type is a visualization, such as timeseries.</source>
+        <translation>应为 type 是可视化类型（如 timeseries）的对象。</translation>
+    </message>
+    <message id="transformation.organize">
+        <source>Renames, reorders and hides fields.</source>
+        <translation>重命名、排序和隐藏字段。</translation>
+    </message>
+    <message id="transformation.calculateField">
+        <source>Calculates a new field from others.</source>
+        <translation>根据其他字段计算新字段。</translation>
+    </message>
+    <message id="transformation.filterFieldsByName">
+        <source>Keeps or removes fields by their names.</source>
+        <translation>按名称保留或移除字段。</translation>
+    </message>
+    <message id="transformation.filterByValue">
+        <source>Keeps or removes the rows that meet conditions.</source>
+        <translation>保留或移除满足条件的行。</translation>
+    </message>
+    <message id="transformation.filterByRefId">
+        <source>Keeps the results of some queries.</source>
+        <translation>保留部分查询的结果。</translation>
+    </message>
+    <message id="transformation.reduce">
+        <source>Turns each series into values such as its maximum.</source>
+        <translation>将每个序列归约为最大值等数值。</translation>
+    </message>
+    <message id="transformation.merge">
+        <source>Combines results into one table by their common fields.</source>
+        <translation>按共同字段将结果合并为一个表。</translation>
+    </message>
+    <message id="transformation.joinByField">
+        <source>Joins results on one field, such as the time.</source>
+        <translation>按时间等某个字段连接结果。</translation>
+    </message>
+    <message id="transformation.joinByLabels">
+        <source>Puts series with equal labels into one row.</source>
+        <translation>将标签相同的序列放入一行。</translation>
+    </message>
+    <message id="transformation.groupBy">
+        <source>Calculates one row for each group of rows.</source>
+        <translation>为每组行计算一行。</translation>
+    </message>
+    <message id="transformation.groupToNestedTable">
+        <source>Groups rows into tables that can be opened.</source>
+        <translation>将行分组为可展开的表。</translation>
+    </message>
+    <message id="transformation.sortBy">
+        <source>Sorts the rows by a field.</source>
+        <translation>按字段对行排序。</translation>
+    </message>
+    <message id="transformation.limit">
+        <source>Keeps the first rows.</source>
+        <translation>保留前几行。</translation>
+    </message>
+    <message id="transformation.renameByRegex">
+        <source>Replaces a pattern in the names of fields.</source>
+        <translation>替换字段名称中的模式。</translation>
+    </message>
+    <message id="transformation.labelsToFields">
+        <source>Turns labels into columns or rows.</source>
+        <translation>将标签转换为列或行。</translation>
+    </message>
+    <message id="transformation.seriesToRows">
+        <source>Lists all points with their time, series and value.</source>
+        <translation>列出所有点的时间、序列和值。</translation>
+    </message>
+    <message id="transformation.convertFieldType">
+        <source>Reads a field as a number, time, text or boolean.</source>
+        <translation>将字段读取为数字、时间、文本或布尔值。</translation>
+    </message>
+    <message id="transformation.extractFields">
+        <source>Splits JSON or other structured text into fields.</source>
+        <translation>将 JSON 或其他结构化文本拆分为字段。</translation>
+    </message>
+    <message id="transformation.formatTime">
+        <source>Writes times as text in a format.</source>
+        <translation>按格式将时间写为文本。</translation>
+    </message>
+    <message id="transformation.formatString">
+        <source>Changes the case of text, or takes a part of it.</source>
+        <translation>更改文本大小写或截取一部分。</translation>
+    </message>
+    <message id="transformation.concatenate">
+        <source>Puts the fields of all results side by side.</source>
+        <translation>将所有结果的字段并排放置。</translation>
+    </message>
+    <message id="transformation.groupingToMatrix">
+        <source>Builds a pivot table from three fields.</source>
+        <translation>用三个字段生成透视表。</translation>
+    </message>
+    <message id="transformation.rowsToFields">
+        <source>Turns each row into a field with its own options.</source>
+        <translation>将每行转换为带有各自选项的字段。</translation>
+    </message>
+    <message id="transformation.transpose">
+        <source>Swaps rows and columns.</source>
+        <translation>交换行和列。</translation>
+    </message>
+    <message id="transformation.partitionByValues">
+        <source>Splits a table into a series for each value.</source>
+        <translation>按每个值将表拆分为序列。</translation>
+    </message>
+    <message id="transformation.prepareTimeSeries">
+        <source>Converts between the wide and long forms of series.</source>
+        <translation>在序列的宽格式和长格式之间转换。</translation>
+    </message>
+    <message id="transformation.configFromData">
+        <source>Takes limits, units or thresholds from a query.</source>
+        <translation>从查询获取范围、单位或阈值。</translation>
+    </message>
+    <message id="transformation.timeSeriesTable">
+        <source>Gives each series a row with a sparkline.</source>
+        <translation>为每个序列生成带迷你图的一行。</translation>
+    </message>
+    <message id="transformation.histogram">
+        <source>Counts the values in buckets.</source>
+        <translation>按桶统计值的数量。</translation>
+    </message>
+    <message id="transformation.heatmap">
+        <source>Counts the values in buckets over time.</source>
+        <translation>随时间按桶统计值的数量。</translation>
+    </message>
+    <message id="transformation.regression">
+        <source>Adds a trend line.</source>
+        <translation>添加趋势线。</translation>
+    </message>
+    <message id="transformation.smoothing">
+        <source>Reduces the noise in series.</source>
+        <translation>减少序列中的噪声。</translation>
+    </message>
+    <message id="transformation.fieldLookup">
+        <source>Adds the coordinates of countries or states.</source>
+        <translation>添加国家或州的坐标。</translation>
+    </message>
+    <message id="transformation.spatial">
+        <source>Prepares locations for a map.</source>
+        <translation>为地图准备位置。</translation>
+    </message>
+    <message id="option.adjust">
+        <source>Adjust %1</source>
+        <translation>调整%1</translation>
+    </message>
+    <message id="option.gapLength">
+        <source>Length of the gap</source>
+        <translation>间隔长度</translation>
+    </message>
+    <message id="option.allValues">
+        <source>All values</source>
+        <translation>所有值</translation>
+    </message>
+    <message id="option.uniqueValues">
+        <source>All unique values</source>
+        <translation>所有唯一值</translation>
+    </message>
+    <message id="option.hideZeros">
+        <source>Hide zeros</source>
+        <translation>隐藏零值</translation>
+    </message>
+    <message id="option.maxHeight">
+        <source>Max height</source>
+        <translation>最大高度</translation>
+    </message>
+    <message id="option.minHeight">
+        <source>Min height</source>
+        <translation>最小高度</translation>
+    </message>
+    <message id="option.minWidth">
+        <source>Min width</source>
+        <translation>最小宽度</translation>
+    </message>
+    <message id="option.dashPattern">
+        <source>Dash pattern</source>
+        <translation>虚线样式</translation>
+    </message>
+    <message id="option.disconnect">
+        <source>Disconnect values</source>
+        <translation>断开值</translation>
+    </message>
+    <message id="option.linearThreshold">
+        <source>Linear up to</source>
+        <translation>线性范围上限</translation>
+    </message>
+    <message id="option.axisBorder">
+        <source>Show border</source>
+        <translation>显示边框</translation>
+    </message>
+    <message id="option.axisColour">
+        <source>Axis colour</source>
+        <translation>轴颜色</translation>
+    </message>
+    <message id="option.barAlignment">
+        <source>Bar alignment</source>
+        <translation>柱对齐方式</translation>
+    </message>
+    <message id="option.bucketScale">
+        <source>Bucket scale</source>
+        <translation>桶刻度</translation>
+    </message>
+    <message id="option.axisMin">
+        <source>Axis min</source>
+        <translation>轴最小值</translation>
+    </message>
+    <message id="option.axisMax">
+        <source>Axis max</source>
+        <translation>轴最大值</translation>
+    </message>
+    <message id="option.colourSteps">
+        <source>Colour steps</source>
+        <translation>颜色级数</translation>
+    </message>
+    <message id="option.cellGap">
+        <source>Cell gap</source>
+        <translation>单元格间距</translation>
+    </message>
+    <message id="option.exemplarColour">
+        <source>Exemplar colour</source>
+        <translation>样例颜色</translation>
+    </message>
+    <message id="option.labelRotation">
+        <source>Rotate labels</source>
+        <translation>旋转标签</translation>
+    </message>
+    <message id="option.labelLength">
+        <source>Max label length</source>
+        <translation>标签最大长度</translation>
+    </message>
+    <message id="option.labelSpacing">
+        <source>Label spacing</source>
+        <translation>标签间距</translation>
+    </message>
+    <message id="option.fullHighlight">
+        <source>Highlight the full area on hover</source>
+        <translation>悬停时高亮整个区域</translation>
+    </message>
+    <message id="option.footerCalculations">
+        <source>Footer calculations</source>
+        <translation>表尾计算</translation>
+    </message>
+    <message id="option.pills">
+        <source>Pills</source>
+        <translation>标签块</translation>
+    </message>
+    <message id="option.hideValue">
+        <source>Hide value</source>
+        <translation>隐藏值</translation>
+    </message>
+    <message id="option.wrapHeader">
+        <source>Wrap header text</source>
+        <translation>表头文本换行</translation>
+    </message>
+    <message id="option.barSize">
+        <source>Bar size</source>
+        <translation>条形大小</translation>
+    </message>
+    <message id="option.commonLabels">
+        <source>Common labels</source>
+        <translation>公共标签</translation>
+    </message>
+    <message id="option.deduplication">
+        <source>Deduplication</source>
+        <translation>去重</translation>
+    </message>
+    <message id="option.exact">
+        <source>Exact</source>
+        <translation>完全相同</translation>
+    </message>
+    <message id="option.numbers">
+        <source>Numbers</source>
+        <translation>数字</translation>
+    </message>
+    <message id="option.signature">
+        <source>Signature</source>
+        <translation>特征</translation>
+    </message>
+    <message id="help.fieldMinMax">
+        <source>Without Min and Max, each field uses its own values.</source>
+        <translation>未设置最小值和最大值时，每个字段使用自己的值。</translation>
+    </message>
+    <message id="help.spanNulls">
+        <source>Draws over missing values, or only over short gaps.</source>
+        <translation>跨过缺失值连线，或仅跨过较短的间隔。</translation>
+    </message>
+    <message id="help.insertNulls">
+        <source>Leaves a gap where two points are too far apart.</source>
+        <translation>两点相距过远时留出空隙。</translation>
+    </message>
+    <message id="help.softLimit">
+        <source>The axis reaches this far, or further if the data does.</source>
+        <translation>轴至少延伸至此，数据超出时继续延伸。</translation>
+    </message>
+    <message id="help.barAlignment">
+        <source>Where a bar stands relative to its time.</source>
+        <translation>柱相对于其时间点的位置。</translation>
+    </message>
+    <message id="help.labelRotation">
+        <source>In degrees. At 0, labels turn only if they do not fit.</source>
+        <translation>单位为度。为 0 时，仅在放不下时旋转。</translation>
+    </message>
+    <message id="help.labelSpacing">
+        <source>In pixels. A negative value counts from the last bar.</source>
+        <translation>单位为像素。负值表示从最后一根柱算起。</translation>
+    </message>
+    <message id="help.colorByField">
+        <source>Each bar takes the colour of this field in its row.</source>
+        <translation>每根柱使用所在行中此字段的颜色。</translation>
+    </message>
+    <message id="help.footer">
+        <source>For one column, set this in an override.</source>
+        <translation>如只用于一列，请在覆盖中设置。</translation>
+    </message>
+    <message id="help.inspect">
+        <source>A button in each cell shows its whole text.</source>
+        <translation>每个单元格中的按钮可显示完整文本。</translation>
+    </message>
+    <message id="help.dedup">
+        <source>Joins adjacent lines that differ only in times, numbers or words.</source>
+        <translation>合并仅时间、数字或单词不同的相邻行。</translation>
+    </message>
+    <message id="exportAs.external">
+        <source>Classic, for another installation</source>
+        <translation>经典格式，用于其他实例</translation>
+    </message>
+    <message id="exportAs.externalHelp">
+        <source>The import asks for the data sources and constants. The values of query variables are left out.</source>
+        <translation>导入时会询问数据源和常量。不包含查询变量的值。</translation>
+    </message>
+    <message id="option.startX">
+        <source>Start X</source>
+        <translation>起点 X</translation>
+    </message>
+    <message id="option.startY">
+        <source>Start Y</source>
+        <translation>起点 Y</translation>
+    </message>
+    <message id="option.endX">
+        <source>End X</source>
+        <translation>终点 X</translation>
+    </message>
+    <message id="option.endY">
+        <source>End Y</source>
+        <translation>终点 Y</translation>
+    </message>
+    <message id="option.bends">
+        <source>Bends</source>
+        <translation>拐点</translation>
+    </message>
+    <message id="option.addBend">
+        <source>Add bend</source>
+        <translation>添加拐点</translation>
+    </message>
+    <message id="help.bend">
+        <source>From 0 at the start of the connection to 1 at its end.</source>
+        <translation>连接的起点为 0，终点为 1。</translation>
+    </message>
+    <message id="option.verticalAlignment">
+        <source>Vertical alignment</source>
+        <translation>垂直对齐</translation>
+    </message>
+    <message id="option.borderColourField">
+        <source>Border colour field</source>
+        <translation>边框颜色字段</translation>
+    </message>
+    <message id="option.horizontalConstraint">
+        <source>Horizontal constraint</source>
+        <translation>水平约束</translation>
+    </message>
+    <message id="option.verticalConstraint">
+        <source>Vertical constraint</source>
+        <translation>垂直约束</translation>
+    </message>
+    <message id="option.frameIndex">
+        <source>Frame index</source>
+        <translation>数据帧索引</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -28227,6 +28675,81 @@ IP 地址：%2
         <source>The database is empty. Asking root_url whether a cluster has lost it</source>
         <comment>outage.askingForSurvivors</comment>
         <translation>数据库为空。正在通过 root_url 询问是否有集群丢失了该数据库</translation>
+    </message>
+    <message>
+        <source>the index of a column, starting at 0 and in ascending order</source>
+        <comment>expected.columnIndex</comment>
+        <translation>列的索引，从 0 开始且按升序排列</translation>
+    </message>
+    <message>
+        <source>explore or rule</source>
+        <comment>expected.queryDestination</comment>
+        <translation>explore 或 rule</translation>
+    </message>
+    <message>
+        <source>The time comparison is left out.</source>
+        <comment>queryExport.comparison</comment>
+        <translation>不包含时间对比。</translation>
+    </message>
+    <message>
+        <source>Query %1 is left out, because it uses the results of another panel.</source>
+        <comment>queryExport.otherPanel</comment>
+        <translation>不包含查询 %1，因为它使用另一个面板的结果。</translation>
+    </message>
+    <message>
+        <source>These transformations are left out, so the values can differ from the panel&apos;s: %1.</source>
+        <comment>queryExport.transformations</comment>
+        <translation>不包含以下转换，因此值可能与面板不同：%1。</translation>
+    </message>
+    <message>
+        <source>The thresholds are part of the query, which returns only the red series. No data therefore counts as Normal.</source>
+        <comment>ruleProposal.combined</comment>
+        <translation>阈值是查询的一部分，查询只返回红色序列，因此无数据视为正常。</translation>
+    </message>
+    <message>
+        <source>Only query %1 is checked.</source>
+        <comment>ruleProposal.firstQueryOnly</comment>
+        <translation>仅检查查询 %1。</translation>
+    </message>
+    <message>
+        <source>All in the variable %1 is now a fixed list. Values that appear later will not alert.</source>
+        <comment>ruleProposal.fixedList</comment>
+        <translation>变量 %1 的“全部”现在是固定列表。之后出现的值不会触发告警。</translation>
+    </message>
+    <message>
+        <source>$__from and $__to are now fixed times. Replace them with a time macro of the data source.</source>
+        <comment>ruleProposal.fixedTimes</comment>
+        <translation>$__from 和 $__to 现在是固定时间。请改用数据源的时间宏。</translation>
+    </message>
+    <message>
+        <source>The rule has one threshold for all series of query %1. In the panel, these have another or are hidden: %2.</source>
+        <comment>ruleProposal.overrides</comment>
+        <translation>规则对查询 %1 的所有序列使用同一阈值。在面板中，以下序列的阈值不同或已隐藏：%2。</translation>
+    </message>
+    <message>
+        <source>The thresholds are percentages, but Min or Max is not set. The rule uses the values that they have now.</source>
+        <comment>ruleProposal.percentage</comment>
+        <translation>阈值为百分比，但未设置最小值或最大值。规则使用它们当前对应的值。</translation>
+    </message>
+    <message>
+        <source>A query of the panel failed, so the overrides of its series are left out.</source>
+        <comment>ruleProposal.queryFailed</comment>
+        <translation>面板的一个查询失败，因此不包含其序列的覆盖设置。</translation>
+    </message>
+    <message>
+        <source>Query %1 is not checked, because its series can differ from those of query %2. Create another rule for it.</source>
+        <comment>ruleProposal.queryUnchecked</comment>
+        <translation>不检查查询 %1，因为其序列可能与查询 %2 不同。请为它另建规则。</translation>
+    </message>
+    <message>
+        <source>A rule cannot have a calendar, absolute or future time range. It queries the last %1 instead.</source>
+        <comment>ruleProposal.range</comment>
+        <translation>规则不能使用日历、绝对或未来的时间范围，改为查询最近 %1。</translation>
+    </message>
+    <message>
+        <source>A rule does not have the calculation &quot;%1&quot;. It checks the last value instead.</source>
+        <comment>ruleProposal.reducer</comment>
+        <translation>规则不支持计算“%1”，改为检查最后一个值。</translation>
     </message>
 </context>
 <context>

@@ -1349,3 +1349,5 @@ qtTrId("alerting.builtInAlertmanager");
 qtTrId("alerting.ungrouped");
 //% "There is no Alertmanager data source “%1”. Select another Alertmanager."
 qtTrId("alerting.unknownAlertmanager");
+//% "The panel has no red threshold, so enter the value at which the rule fires."
+qtTrId("alerting.noRedStep");

@@ -624,3 +624,19 @@ qtTrId("sources.insteadOf");
 qtTrId("sources.effect");
 //% "Use these data sources"
 qtTrId("sources.keep");
+//% "The server did not send the queries. You may lack the permission, or the node runs an older release."
+qtTrId("menu.queriesWithheld");
+//% "Change colour (c)"
+qtTrId("legend.colour");
+//% "Colour of %1"
+qtTrId("legend.colourOf");
+//% "Inspect value"
+qtTrId("table.inspect");
+//% "Copy value"
+qtTrId("table.copyValue");
+//% "Value copied"
+qtTrId("table.valueCopied");
+//% "Show only this value"
+qtTrId("table.onlyValue");
+//% "Show all values"
+qtTrId("table.showAll");

@@ -779,3 +779,11 @@ qtTrId("edit.writtenAs");
 qtTrId("edit.rangeChoices");
 //% "Add time range"
 qtTrId("edit.addRange");
+//% "Metric or selector"
+qtTrId("edit.metricOrSelector");
+//% "Values of label"
+qtTrId("edit.valuesOfLabel");
+//% "Test query"
+qtTrId("edit.testQuery");
+//% "Events in the time range: %1"
+qtTrId("edit.eventsFound");

@@ -468,3 +468,5 @@ qtTrId("explore.nothing");
 qtTrId("explore.nothingDo");
 
 // explore, refused
+//% "You can import without it, and choose a data source on the dashboard later."
+qtTrId("import.sourceLater");

@@ -1288,3 +1288,195 @@ qtTrId("query.variables");
 qtTrId("query.window");
 //% "Include its transformations"
 qtTrId("query.withItsTransformations");
+//% "Differences from the panel."
+qtTrId("query.differsFromPanel");
+//% "Source of all queries"
+qtTrId("query.commonSource");
+//% "Panel JSON"
+qtTrId("option.panelJson");
+//% "Apply"
+qtTrId("option.applyJson");
+//% "Expected an object whose type is a visualization, such as timeseries."
+qtTrId("option.panelExpected");
+//% "Renames, reorders and hides fields."
+qtTrId("transformation.organize");
+//% "Calculates a new field from others."
+qtTrId("transformation.calculateField");
+//% "Keeps or removes fields by their names."
+qtTrId("transformation.filterFieldsByName");
+//% "Keeps or removes the rows that meet conditions."
+qtTrId("transformation.filterByValue");
+//% "Keeps the results of some queries."
+qtTrId("transformation.filterByRefId");
+//% "Turns each series into values such as its maximum."
+qtTrId("transformation.reduce");
+//% "Combines results into one table by their common fields."
+qtTrId("transformation.merge");
+//% "Joins results on one field, such as the time."
+qtTrId("transformation.joinByField");
+//% "Puts series with equal labels into one row."
+qtTrId("transformation.joinByLabels");
+//% "Calculates one row for each group of rows."
+qtTrId("transformation.groupBy");
+//% "Groups rows into tables that can be opened."
+qtTrId("transformation.groupToNestedTable");
+//% "Sorts the rows by a field."
+qtTrId("transformation.sortBy");
+//% "Keeps the first rows."
+qtTrId("transformation.limit");
+//% "Replaces a pattern in the names of fields."
+qtTrId("transformation.renameByRegex");
+//% "Turns labels into columns or rows."
+qtTrId("transformation.labelsToFields");
+//% "Lists all points with their time, series and value."
+qtTrId("transformation.seriesToRows");
+//% "Reads a field as a number, time, text or boolean."
+qtTrId("transformation.convertFieldType");
+//% "Splits JSON or other structured text into fields."
+qtTrId("transformation.extractFields");
+//% "Writes times as text in a format."
+qtTrId("transformation.formatTime");
+//% "Changes the case of text, or takes a part of it."
+qtTrId("transformation.formatString");
+//% "Puts the fields of all results side by side."
+qtTrId("transformation.concatenate");
+//% "Builds a pivot table from three fields."
+qtTrId("transformation.groupingToMatrix");
+//% "Turns each row into a field with its own options."
+qtTrId("transformation.rowsToFields");
+//% "Swaps rows and columns."
+qtTrId("transformation.transpose");
+//% "Splits a table into a series for each value."
+qtTrId("transformation.partitionByValues");
+//% "Converts between the wide and long forms of series."
+qtTrId("transformation.prepareTimeSeries");
+//% "Takes limits, units or thresholds from a query."
+qtTrId("transformation.configFromData");
+//% "Gives each series a row with a sparkline."
+qtTrId("transformation.timeSeriesTable");
+//% "Counts the values in buckets."
+qtTrId("transformation.histogram");
+//% "Counts the values in buckets over time."
+qtTrId("transformation.heatmap");
+//% "Adds a trend line."
+qtTrId("transformation.regression");
+//% "Reduces the noise in series."
+qtTrId("transformation.smoothing");
+//% "Adds the coordinates of countries or states."
+qtTrId("transformation.fieldLookup");
+//% "Prepares locations for a map."
+qtTrId("transformation.spatial");
+//% "Adjust %1"
+qtTrId("option.adjust");
+//% "Length of the gap"
+qtTrId("option.gapLength");
+//% "All values"
+qtTrId("option.allValues");
+//% "All unique values"
+qtTrId("option.uniqueValues");
+//% "Hide zeros"
+qtTrId("option.hideZeros");
+//% "Max height"
+qtTrId("option.maxHeight");
+//% "Min height"
+qtTrId("option.minHeight");
+//% "Min width"
+qtTrId("option.minWidth");
+//% "Dash pattern"
+qtTrId("option.dashPattern");
+//% "Disconnect values"
+qtTrId("option.disconnect");
+//% "Linear up to"
+qtTrId("option.linearThreshold");
+//% "Show border"
+qtTrId("option.axisBorder");
+//% "Axis colour"
+qtTrId("option.axisColour");
+//% "Bar alignment"
+qtTrId("option.barAlignment");
+//% "Bucket scale"
+qtTrId("option.bucketScale");
+//% "Axis min"
+qtTrId("option.axisMin");
+//% "Axis max"
+qtTrId("option.axisMax");
+//% "Colour steps"
+qtTrId("option.colourSteps");
+//% "Cell gap"
+qtTrId("option.cellGap");
+//% "Exemplar colour"
+qtTrId("option.exemplarColour");
+//% "Rotate labels"
+qtTrId("option.labelRotation");
+//% "Max label length"
+qtTrId("option.labelLength");
+//% "Label spacing"
+qtTrId("option.labelSpacing");
+//% "Highlight the full area on hover"
+qtTrId("option.fullHighlight");
+//% "Footer calculations"
+qtTrId("option.footerCalculations");
+//% "Pills"
+qtTrId("option.pills");
+//% "Hide value"
+qtTrId("option.hideValue");
+//% "Wrap header text"
+qtTrId("option.wrapHeader");
+//% "Bar size"
+qtTrId("option.barSize");
+//% "Common labels"
+qtTrId("option.commonLabels");
+//% "Deduplication"
+qtTrId("option.deduplication");
+//% "Exact"
+qtTrId("option.exact");
+//% "Numbers"
+qtTrId("option.numbers");
+//% "Signature"
+qtTrId("option.signature");
+//% "Without Min and Max, each field uses its own values."
+qtTrId("help.fieldMinMax");
+//% "Draws over missing values, or only over short gaps."
+qtTrId("help.spanNulls");
+//% "Leaves a gap where two points are too far apart."
+qtTrId("help.insertNulls");
+//% "The axis reaches this far, or further if the data does."
+qtTrId("help.softLimit");
+//% "Where a bar stands relative to its time."
+qtTrId("help.barAlignment");
+//% "In degrees. At 0, labels turn only if they do not fit."
+qtTrId("help.labelRotation");
+//% "In pixels. A negative value counts from the last bar."
+qtTrId("help.labelSpacing");
+//% "Each bar takes the colour of this field in its row."
+qtTrId("help.colorByField");
+//% "For one column, set this in an override."
+qtTrId("help.footer");
+//% "A button in each cell shows its whole text."
+qtTrId("help.inspect");
+//% "Joins adjacent lines that differ only in times, numbers or words."
+qtTrId("help.dedup");
+//% "Start X"
+qtTrId("option.startX");
+//% "Start Y"
+qtTrId("option.startY");
+//% "End X"
+qtTrId("option.endX");
+//% "End Y"
+qtTrId("option.endY");
+//% "Bends"
+qtTrId("option.bends");
+//% "Add bend"
+qtTrId("option.addBend");
+//% "From 0 at the start of the connection to 1 at its end."
+qtTrId("help.bend");
+//% "Vertical alignment"
+qtTrId("option.verticalAlignment");
+//% "Border colour field"
+qtTrId("option.borderColourField");
+//% "Horizontal constraint"
+qtTrId("option.horizontalConstraint");
+//% "Vertical constraint"
+qtTrId("option.verticalConstraint");
+//% "Frame index"
+qtTrId("option.frameIndex");

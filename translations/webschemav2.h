@@ -20,3 +20,7 @@ qtTrId("exportAs.classic");
 qtTrId("exportAs.lost");
 //% "Download"
 qtTrId("exportAs.download");
+//% "Classic, for another installation"
+qtTrId("exportAs.external");
+//% "The import asks for the data sources and constants. The values of query variables are left out."
+qtTrId("exportAs.externalHelp");

@@ -134,7 +134,8 @@ inline constexpr auto members<view::Axis> =
                member("softMin", &view::Axis::softMin), member("softMax", &view::Axis::softMax),
                member("scale", &view::Axis::scale),     member("grid", &view::Axis::grid),
                member("width", &view::Axis::width),     sparse("centreZero", &view::Axis::centreZero),
-               sparse("words", &view::Axis::words)};
+               sparse("words", &view::Axis::words),     sparse("border", &view::Axis::border),
+               sparse("colour", &view::Axis::colour)};
 template<>
 inline constexpr auto members<view::EvenTimes> =
     MemberList{member("start", &view::EvenTimes::start), member("step", &view::EvenTimes::step), member("count", &view::EvenTimes::count)};
@@ -256,12 +257,18 @@ inline constexpr auto members<view::TableColumn> =
                member("sortable", &view::TableColumn::sortable),
                sparse("wrap", &view::TableColumn::wrap),
                sparse("wrapHeader", &view::TableColumn::wrapHeader),
+               sparse("inspect", &view::TableColumn::inspect),
                member("filterable", &view::TableColumn::filterable)};
 template<>
+inline constexpr auto members<view::Pill> = MemberList{member("text", &view::Pill::text), member("colour", &view::Pill::colour)};
+template<>
+inline constexpr auto members<view::TableFilter> = MemberList{
+    member("column", &view::TableFilter::column), member("text", &view::TableFilter::text), member("values", &view::TableFilter::values)};
+template<>
 inline constexpr auto members<view::Cell> =
-    MemberList{sparse("t", &view::Cell::text),       sparse("v", &view::Cell::value), sparse("c", &view::Cell::colour),
-               sparse("b", &view::Cell::background), member("g", &view::Cell::ratio), drawn(sparse("s", &view::Cell::spark)),
-               sparse("l", &view::Cell::links),      member("n", &view::Cell::nested)};
+    MemberList{sparse("t", &view::Cell::text),       sparse("v", &view::Cell::value),  sparse("c", &view::Cell::colour),
+               sparse("b", &view::Cell::background), member("g", &view::Cell::ratio),  drawn(sparse("s", &view::Cell::spark)),
+               sparse("l", &view::Cell::links),      member("n", &view::Cell::nested), sparse("p", &view::Cell::pills)};
 template<>
 inline constexpr auto members<view::TableSort> =
     MemberList{member("column", &view::TableSort::column), member("desc", &view::TableSort::desc)};
@@ -269,6 +276,7 @@ template<>
 inline constexpr auto members<view::TableBody> = MemberList{member("columns", &view::TableBody::columns),
                                                             member("rows", &view::TableBody::rows),
                                                             sparse("footer", &view::TableBody::footer),
+                                                            sparse("footerFilters", &view::TableBody::footerFilters),
                                                             member("sort", &view::TableBody::sort),
                                                             member("total", &view::TableBody::total),
                                                             member("showHeader", &view::TableBody::showHeader),
@@ -311,9 +319,25 @@ inline constexpr auto members<view::HeatmapBody> = MemberList{member("x", &view:
                                                               member("unit", &view::HeatmapBody::unit),
                                                               sparse("exemplars", &view::HeatmapBody::exemplars)};
 template<>
-inline constexpr auto members<view::BarSeries> = MemberList{
-    member("name", &view::BarSeries::name),   member("colour", &view::BarSeries::colour), drawn(member("values", &view::BarSeries::values)),
-    member("texts", &view::BarSeries::texts), sparse("legend", &view::BarSeries::legend), sparse("links", &view::BarSeries::links)};
+inline constexpr auto members<view::BarSeries> = MemberList{member("name", &view::BarSeries::name),
+                                                            member("colour", &view::BarSeries::colour),
+                                                            drawn(member("values", &view::BarSeries::values)),
+                                                            member("texts", &view::BarSeries::texts),
+                                                            sparse("legend", &view::BarSeries::legend),
+                                                            sparse("links", &view::BarSeries::links),
+                                                            sparse("axis", &view::BarSeries::axis),
+                                                            sparse("colours", &view::BarSeries::colours),
+                                                            member("fill", &view::BarSeries::fill),
+                                                            sparse("lineWidth", &view::BarSeries::lineWidth),
+                                                            sparse("negate", &view::BarSeries::negate),
+                                                            sparse("hidden", &view::BarSeries::hidden),
+                                                            sparse("gradient", &view::BarSeries::gradient, "opacity|hue"),
+                                                            drawn(sparse("legendNumbers", &view::BarSeries::legendNumbers))};
+template<>
+inline constexpr auto members<view::CategoryAxis> =
+    MemberList{sparse("names", &view::CategoryAxis::names),       sparse("label", &view::CategoryAxis::label),
+               sparse("rotation", &view::CategoryAxis::rotation), sparse("spacing", &view::CategoryAxis::spacing),
+               sparse("isTime", &view::CategoryAxis::isTime),     sparse("hidden", &view::CategoryAxis::hidden)};
 template<>
 inline constexpr auto members<view::BarsBody> = MemberList{member("categories", &view::BarsBody::categories),
                                                            member("series", &view::BarsBody::series),
@@ -327,7 +351,11 @@ inline constexpr auto members<view::BarsBody> = MemberList{member("categories", 
                                                            member("barRadius", &view::BarsBody::barRadius),
                                                            member("tooltip", &view::BarsBody::tooltip),
                                                            member("showValue", &view::BarsBody::showValue, "auto|always|never"),
-                                                           sparse("edges", &view::BarsBody::edges)};
+                                                           sparse("edges", &view::BarsBody::edges),
+                                                           sparse("categoryAxis", &view::BarsBody::categoryAxis),
+                                                           sparse("thresholds", &view::BarsBody::thresholds),
+                                                           member("valueSize", &view::BarsBody::valueSize),
+                                                           sparse("fullHighlight", &view::BarsBody::fullHighlight)};
 template<>
 inline constexpr auto members<view::Span> =
     MemberList{member("from", &view::Span::from), member("to", &view::Span::to), member("text", &view::Span::text),
@@ -483,6 +511,20 @@ inline constexpr auto members<view::QueryInfo> =
                member("points", &view::QueryInfo::points),        sparse("sourceUid", &view::QueryInfo::sourceUid),
                sparse("expression", &view::QueryInfo::expression)};
 template<>
+inline constexpr auto members<view::ExportedQuery> =
+    MemberList{member("refId", &view::ExportedQuery::refId), member("sourceUid", &view::ExportedQuery::sourceUid),
+               member("sourceType", &view::ExportedQuery::sourceType), member("model", &view::ExportedQuery::model),
+               sparse("hidden", &view::ExportedQuery::hidden)};
+template<>
+inline constexpr auto members<view::ExportedQueries> = MemberList{member("queries", &view::ExportedQueries::queries),
+                                                                  member("range", &view::ExportedQueries::range),
+                                                                  sparse("hasOwnRange", &view::ExportedQueries::hasOwnRange),
+                                                                  sparse("minInterval", &view::ExportedQueries::minInterval),
+                                                                  member("maxDataPoints", &view::ExportedQueries::maxDataPoints),
+                                                                  sparse("condition", &view::ExportedQueries::condition),
+                                                                  sparse("needsThreshold", &view::ExportedQueries::needsThreshold),
+                                                                  sparse("isNoDataNormal", &view::ExportedQueries::isNoDataNormal)};
+template<>
 inline constexpr auto members<PanelView> =
     MemberList{member("type", &PanelView::type),
                member("state", &PanelView::state),
@@ -493,6 +535,7 @@ inline constexpr auto members<PanelView> =
                sparse("notices", &PanelView::notices),
                member("error", &PanelView::error),
                sparse("queries", &PanelView::queries),
+               member("exported", &PanelView::exported),
                member("count", &PanelView::count),
                sparse("timeInfo", &PanelView::timeInfo),
                sparse("noValue", &PanelView::noValue),

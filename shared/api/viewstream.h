@@ -14,6 +14,7 @@ struct WantedPanel
     std::string etag; // etag of the view that the page already has
     std::optional<int> frame{}; // the frame that a table shows instead of the one in its options
     bool allRows = false; // a table sends all its rows, in RowsLines
+    std::vector<TableFilter> footerFilters{};
 };
 
 /// Asks for the data behind the panels, as tables with all rows. A caller who may not query gets only what each panel shows.
@@ -68,6 +69,7 @@ struct ViewRequest
     bool stages = false; // for previews: include the data before and after each transformation
     std::optional<ShownState> shown{};
     std::optional<DataRequest> data{};
+    std::string exportTo{}; // callers who may query get PanelView::exported
     std::vector<RowClone> rowClones{}; // override `rows`
     std::map<std::string, bool> annotations{}; // by AnnotationSwitch::key: queries that the viewer turned on or off
 };
@@ -256,10 +258,10 @@ namespace mdash {
 
 template<>
 inline constexpr auto members<view::WantedPanel> =
-    MemberList{member("id", &view::WantedPanel::id),          member("repeatIndex", &view::WantedPanel::repeatIndex),
-               member("width", &view::WantedPanel::width),    member("height", &view::WantedPanel::height),
-               sparse("etag", &view::WantedPanel::etag),      member("frame", &view::WantedPanel::frame),
-               sparse("allRows", &view::WantedPanel::allRows)};
+    MemberList{member("id", &view::WantedPanel::id),           member("repeatIndex", &view::WantedPanel::repeatIndex),
+               member("width", &view::WantedPanel::width),     member("height", &view::WantedPanel::height),
+               sparse("etag", &view::WantedPanel::etag),       member("frame", &view::WantedPanel::frame),
+               sparse("allRows", &view::WantedPanel::allRows), sparse("footerFilters", &view::WantedPanel::footerFilters)};
 template<>
 inline constexpr auto members<view::DataRequest> = MemberList{member("stage", &view::DataRequest::stage, "query|transformed|response"),
                                                               sparse("formatted", &view::DataRequest::formatted)};
@@ -299,6 +301,7 @@ inline constexpr auto members<view::ViewRequest> = MemberList{member("from", &vi
                                                               sparse("everyTab", &view::ViewRequest::everyTab),
                                                               sparse("inspect", &view::ViewRequest::inspect),
                                                               member("data", &view::ViewRequest::data),
+                                                              sparse("exportTo", &view::ViewRequest::exportTo, "explore|rule"),
                                                               sparse("reuse", &view::ViewRequest::reuse),
                                                               sparse("stages", &view::ViewRequest::stages),
                                                               sparse("panelsOnly", &view::ViewRequest::panelsOnly),

@@ -30,7 +30,7 @@ mdash_add_library(mdash_panels HOT
         views/viewstats.cpp views/viewdata.cpp views/combinedframe.cpp views/viewtable.cpp views/viewtext.cpp views/viewtimeseries.cpp
         views/datarows.cpp views/graphlayout.cpp views/markstyle.cpp views/panelchoices.cpp views/viewcandles.cpp views/viewcanvas.cpp views/viewgeomap.cpp
         views/unsupportedoptions.cpp views/viewnodegraph.cpp views/viewtrend.cpp views/viewxy.cpp upgrade/upgradeworldmap.cpp
-        sourcetypes/sourcetype.cpp sourcetypes/sourcetypereader.cpp
+        views/barstyle.cpp views/redranges.cpp views/tablefooter.cpp sourcetypes/sourcetype.cpp sourcetypes/sourcetypereader.cpp
     LINKS mdash_frames mdash_model
     PRIVATE_LINKS md4c-html)
 target_include_directories(mdash_panels PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/generated)

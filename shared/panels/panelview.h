@@ -2,6 +2,7 @@
 
 #include "frames/frame.h"
 #include "frames/unittable.h"
+#include "panels/views/tablefilter.h"
 
 #include <cstdint>
 #include <map>
@@ -88,6 +89,8 @@ struct Axis
     std::optional<double> width; // pixels
     bool centreZero = false;
     std::map<std::string, std::string> words; // that stand for single values
+    bool border = false;
+    Colour colour{}; // of its texts and border; empty: the theme's
     friend bool operator==(const Axis &, const Axis &) = default;
 };
 
@@ -278,7 +281,15 @@ struct TableColumn
     bool sortable = true;
     bool filterable = false;
     bool wrap = false, wrapHeader = false;
+    bool inspect = false; // a cell can be opened to read its whole value
     friend bool operator==(const TableColumn &, const TableColumn &) = default;
+};
+
+struct Pill
+{
+    std::string text;
+    Colour colour;
+    friend bool operator==(const Pill &, const Pill &) = default;
 };
 
 struct Cell
@@ -291,6 +302,7 @@ struct Cell
     Numbers spark;
     Links links;
     std::optional<std::size_t> nested{}; // place among the nested tables
+    std::vector<Pill> pills{}; // shown in place of the text and the background
     friend bool operator==(const Cell &, const Cell &) = default;
 };
 
@@ -316,6 +328,7 @@ struct TableBody
     std::size_t frame = 0; // which of `frames` is shown
     std::string data{}; // the stage of a DataRequest that this answers, or `visible` for only the columns that the panel shows
     bool combined = false; // the last of `frames` has the rows of all others
+    std::vector<TableFilter> footerFilters{}; // the footer covers the rows that pass these
     friend bool operator==(const TableBody &, const TableBody &) = default;
 };
 
@@ -382,7 +395,26 @@ struct BarSeries
     std::vector<std::string> texts;
     std::vector<std::string> legend;
     std::vector<Links> links{}; // by category; or empty
+    std::string axis{}; // empty: the first
+    std::vector<Colour> colours{}; // by category; or empty
+    std::optional<double> fill{}; // 0…1
+    double lineWidth = 0;
+    std::string gradient{}; // opacity, hue, or empty
+    bool negate = false;
+    Hidden hidden{};
+    Numbers legendNumbers{};
     friend bool operator==(const BarSeries &, const BarSeries &) = default;
+};
+
+struct CategoryAxis
+{
+    std::vector<std::string> names{}; // shorter than the categories; or empty
+    std::string label{};
+    double rotation = 0; // degrees clockwise; 0: as needed
+    double spacing = 0; // least distance of two names in pixels; if negative, the last category is named instead of the first
+    bool isTime = false; // names may be skipped, because their neighbours imply them
+    bool hidden = false;
+    friend bool operator==(const CategoryAxis &, const CategoryAxis &) = default;
 };
 
 struct BarsBody
@@ -399,6 +431,10 @@ struct BarsBody
     std::string showValue = "never";            // auto, always, never
     std::optional<double> barRadius{}; // 0…0.5 of the width of a bar
     std::optional<Tooltip> tooltip{};
+    CategoryAxis categoryAxis{};
+    std::vector<ThresholdBand> thresholds{};
+    std::optional<double> valueSize{}; // pixels
+    bool fullHighlight = false; // the whole height of a bar's lane responds to the pointer
     friend bool operator==(const BarsBody &, const BarsBody &) = default;
 };
 
@@ -668,6 +704,31 @@ struct QueryInfo
     friend bool operator==(const QueryInfo &, const QueryInfo &) = default;
 };
 
+/// A query or expression with its variables replaced and its macros kept.
+struct ExportedQuery
+{
+    std::string refId, sourceUid, sourceType;
+    std::string model; // JSON
+    bool hidden = false;
+    friend bool operator==(const ExportedQuery &, const ExportedQuery &) = default;
+};
+
+/// A panel's queries for Explore or for an alert rule.
+struct ExportedQueries
+{
+    std::vector<ExportedQuery> queries{};
+    Range range{}; // for a rule, relative to the evaluation time
+    // For Explore:
+    bool hasOwnRange = false; // not the dashboard's
+    std::string minInterval{};
+    std::optional<std::int64_t> maxDataPoints{};
+    // For a rule:
+    std::string condition{}; // a refId
+    bool needsThreshold = false; // the condition is a placeholder
+    bool isNoDataNormal = false; // the query returns only the series that fire
+    friend bool operator==(const ExportedQueries &, const ExportedQueries &) = default;
+};
+
 using Body = std::variant<std::monostate, TimeSeriesBody, StatsBody, TableBody, SlicesBody, HeatmapBody, BarsBody, SpansBody, LogsBody,
                           TextBody, ListBody, TrendBody, XyBody, MapBody, GraphBody, CanvasBody>;
 
@@ -691,6 +752,7 @@ struct PanelView
     UserText timeInfo;
     std::string noValue; // what the panel says in place of "no data", if it says so itself
     view::Body body;
+    std::optional<view::ExportedQueries> exported{}; // in place of a body; the notices then name what it lacks
 
     friend bool operator==(const PanelView &, const PanelView &) = default;
 };

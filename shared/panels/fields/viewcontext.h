@@ -5,6 +5,7 @@
 #include "frames/valueformat.h"
 #include "panels/links/exploretarget.h"
 #include "panels/variables/scope.h"
+#include "panels/views/tablefilter.h"
 
 #include <QTimeZone>
 
@@ -29,6 +30,7 @@ struct ViewContext
     std::optional<int> frame{}; // that the viewer chose in a table
     RowSink *allRows = nullptr; // takes the rows of a table in place of its body
     ExploreTargets exploreTargets{}; // empty: links to Explore are left out
+    std::vector<view::TableFilter> footerFilters{};
 
     [[nodiscard]] FormatContext format() const { return {zone, now}; }
     /// @p text with its variables replaced by their values as shown to people.

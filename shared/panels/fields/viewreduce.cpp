@@ -133,11 +133,16 @@ std::vector<std::string> calcsOf(const JsonValue &json)
 
 } // namespace
 
+std::function<bool(const PanelField &)> reducedFieldsOf(const ViewInput &input)
+{
+    return std::bind_front(&FieldChoice::matches, FieldChoice(input.context.replaced(input.options()["reduceOptions"]["fields"].string())));
+}
+
 std::vector<SingleValue> singleValues(const ViewInput &input, std::vector<Notice> &notices)
 {
     const JsonValue reduceOptions = input.options()["reduceOptions"];
     const bool rows = reduceOptions["values"].boolean();
-    const FieldChoice choice(input.context.replaced(reduceOptions["fields"].string()));
+    const auto isReduced = reducedFieldsOf(input);
     const std::vector<std::string> calcs = calcsOf(reduceOptions["calcs"]);
     const double asked = numberIn(reduceOptions["limit"]).value_or(0);
     const std::size_t limit = !rows ? mostValues : asked >= 1 ? static_cast<std::size_t>(std::min<double>(asked, mostValues)) : usualLimit;
@@ -145,7 +150,7 @@ std::vector<SingleValue> singleValues(const ViewInput &input, std::vector<Notice
     std::size_t total = 0;
     for (const PanelFrame &frame : input.frames) {
         for (const PanelField &field : frame.fields) {
-            if (!choice.matches(field))
+            if (!isReduced(field))
                 continue;
             total += rows ? field.field.values.size() : calcs.size();
             if (rows) {

@@ -85,6 +85,7 @@ constexpr auto fieldOptionChoices = std::to_array<OptionChoice>({
 
 /// Panel types, and the paths under `options` where they name an optional field.
 constexpr auto fieldNameOptions = std::to_array<std::pair<std::string_view, std::string_view>>({
+    {"barchart", "colorByField"},
     {"geomap", "layers.*.config.style.size.field"},
     {"geomap", "layers.*.config.style.color.field"},
     {"geomap", "layers.*.config.weight.field"},

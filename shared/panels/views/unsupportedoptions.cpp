@@ -38,21 +38,22 @@ constexpr auto unsupportedOptions = std::to_array<UnsupportedOptions>({
     {"state-timeline|status-history|bargauge|heatmap", "legend.", "placement=bottom width"},
     {"xychart|state-timeline|status-history|heatmap", "tooltip.", "hideZeros=false maxHeight sort=none"},
     {"state-timeline|status-history|heatmap|canvas", "tooltip.", "mode=single"},
-    {"barchart|histogram|piechart|state-timeline|status-history|heatmap|table", "custom.", hideFromOptions},
+    {"histogram|piechart|state-timeline|status-history|heatmap|table", "custom.", hideFromOptions},
     {"histogram|heatmap|geomap", "custom.", "hideFrom.viz=false"},
     {"timeseries|candlestick|heatmap|state-timeline|status-history", "annotations.",
      "clustering=-1 multiLane=false lines.width regions.opacity"},
 
     // Axes
-    {"timeseries|trend|candlestick|barchart|xychart|histogram|state-timeline|status-history", "custom.", axisStyleOptions},
-    {"timeseries|trend|candlestick|xychart", "custom.", "axisPlacement=auto|left|right|hidden scaleDistribution.type=linear|log|symlog"},
-    {"barchart|histogram|state-timeline|status-history", "custom.", axisLayoutOptions},
-    {"barchart|histogram|state-timeline|status-history|heatmap", "custom.", scaleOptions},
+    {"xychart|histogram|state-timeline|status-history", "custom.", axisStyleOptions},
+    {"timeseries|trend|candlestick|barchart|xychart", "custom.",
+     "axisPlacement=auto|left|right|hidden scaleDistribution.type=linear|log|symlog"},
+    {"histogram|state-timeline|status-history", "custom.", axisLayoutOptions},
+    {"histogram|state-timeline|status-history|heatmap", "custom.", scaleOptions},
     {"timeseries|state-timeline|status-history", "", "timezone.*"},
 
     // Lines and bars
     {"timeseries|trend|candlestick", "custom.", lineDetailOptions},
-    {"timeseries|trend|candlestick", "custom.", "thresholdsStyle.mode=off|line|dashed|area|line+area|dashed+area"},
+    {"timeseries|trend|candlestick|barchart", "custom.", "thresholdsStyle.mode=off|line|dashed|area|line+area|dashed+area"},
     {"timeseries|trend|candlestick|xychart", "custom.", "lineStyle.fill=solid|dash|dot"},
     {"timeseries", "",
      "disableKeyboardEvents=false legend.enableFacetedFilter=false legend.facetedFilterPinned=false orientation=auto|horizontal "
@@ -60,24 +61,22 @@ constexpr auto unsupportedOptions = std::to_array<UnsupportedOptions>({
     {"trend", "custom.", "insertNulls=false"},
     {"candlestick", "", "colors.flat=gray"},
     {"xychart", "", "tooltip.mode=single|none custom.pointStrokeWidth=1"},
-    {"barchart|histogram", "custom.", "fillOpacity=80|100 gradientMode=none lineWidth=0|1"},
-    {"barchart", "",
-     "colorByField fullHighlight=false xTickLabelMaxLength=0 xTickLabelRotation=0 xTickLabelSpacing=0 custom.thresholdsStyle.mode=off"},
+    {"histogram", "custom.", "fillOpacity=80|100 gradientMode=none lineWidth=0|1"},
     {"histogram", "custom.", "stacking.group=A"},
 
     // Single values
     {"stat|gauge|bargauge|piechart|barchart", "text.", "percentSize"},
-    {"piechart|barchart", "text.", "titleSize valueSize"},
+    {"piechart|barchart", "text.", "titleSize"},
     {"stat", "", "graphMode=area|none percentChangeColorMode=standard wideLayout=true"},
     {"gauge", "",
      "barShape=flat barWidthFactor=0.5 effects.barGlow=false effects.centerGlow=false effects.gradient=false endpointMarker=point "
      "minVizHeight=75 minVizWidth=75 neutral segmentCount=1 segmentSpacing=0.3 shape=gauge sizing=auto textMode=auto"},
     {"bargauge", "", "namePlacement=auto|left|hidden legend.showLegend=false legend.displayMode=list|hidden"},
-    {"piechart", "", "orientation=auto"},
+    {"piechart", "", "orientation=auto text.valueSize"},
 
     // Cells over time
     {"state-timeline|status-history", "", "perPage=20 custom.fillOpacity=70"},
-    {"state-timeline", "", "alignValue=left custom.lineWidth=0 custom.insertNulls=false"},
+    {"state-timeline", "", "alignValue=left custom.lineWidth=0"},
     {"status-history", "", "colWidth=0.9 custom.lineWidth=1"},
     {"heatmap", "",
      "cellRadius=0 color.scheme=Oranges|RdBu|RdYlGn|Spectral selectionMode=x showValue=auto|never tooltip.maxWidth "
@@ -91,7 +90,7 @@ constexpr auto unsupportedOptions = std::to_array<UnsupportedOptions>({
 
     // Tables
     {"table", "", "cellHeight=sm|md|lg disableKeyboardEvents=false frozenColumns.left=0 maxRowHeight pageSize showTypeIcons=false"},
-    {"table", "custom.", "hideHeader=false inspect=false sortable=true styleField tooltip.field tooltip.placement=auto"},
+    {"table", "custom.", "hideHeader=false sortable=true styleField tooltip.field tooltip.placement=auto"},
     {"table", "custom.cellOptions.",
      "type=auto|color-text|color-background|color-background-solid|gauge|gradient-gauge|lcd-gauge|basic|image|json-view|sparkline|pill "
      "valueDisplayMode=text alt title dynamicHeight=false drawStyle=line gradientMode insertNulls=false thresholdsStyle.mode=off "

@@ -36,6 +36,8 @@ view::Axis axisOf(const PanelField &field, const ValueDisplay &display)
     axis.grid = custom["axisGridShow"].boolean(true);
     axis.width = numberIn(custom["axisWidth"]);
     axis.centreZero = custom["axisCenteredZero"].boolean();
+    axis.border = custom["axisBorderShow"].boolean();
+    axis.colour = custom["axisColorMode"].string() == "series" ? display.seriesColour() : view::Colour();
     axis.words = field.options.mappings.textsByValue();
     return axis;
 }
@@ -77,6 +79,8 @@ std::string AxisSet::axisFor(const PanelField &field, const ValueDisplay &displa
         m_entries, [&](const Entry &one) { return one.placement == placement && agree(one.axis, axis); });
     if (entry == m_entries.end()) {
         axis.id = "y" + std::to_string(m_entries.size() + 1);
+        const auto drawsGrid = [](const Entry &one) { return one.axis.grid && one.placement != "hidden"; };
+        axis.grid = field.options.custom["axisGridShow"].boolean(std::ranges::none_of(m_entries, drawsGrid));
         m_entries.push_back({std::move(axis), placement, false});
         entry = m_entries.end() - 1;
     } else if (entry->axis.label.empty()) {

@@ -1,6 +1,7 @@
 #include "panels/fields/sourcehistograms.h"
 #include "panels/fields/viewmacros.h"
 #include "panels/fields/viewvalue.h"
+#include "panels/views/barstyle.h"
 #include "panels/views/viewaxes.h"
 #include "panels/views/viewbuilders.h"
 #include "panels/views/viewlegend.h"
@@ -31,8 +32,9 @@ const PanelField *categoryField(const PanelFrame &frame, std::string_view asked)
 }
 
 view::BarSeries barsOf(const PanelFrame &frame, const PanelField &field, std::size_t rows, const view::Legend &legend,
-                       const ValueDisplay &display, const ViewContext &context)
+                       const ValueDisplay &display, const ViewInput &input)
 {
+    const ViewContext &context = input.context;
     view::BarSeries series;
     series.name = field.name;
     series.colour = display.seriesColour();
@@ -43,7 +45,10 @@ view::BarSeries barsOf(const PanelFrame &frame, const PanelField &field, std::si
         if (!field.options.links.empty())
             series.links.push_back(linksFor({frame, field, row, std::nullopt}, context));
     }
-    series.legend = legendValues(legend, field, field.field.values, context).texts;
+    LegendValues calculated = legendValues(legend, field, field.field.values, context);
+    series.legend = std::move(calculated.texts);
+    series.legendNumbers = std::move(calculated.numbers);
+    styleBars(frame, field, input, series);
     return series;
 }
 
@@ -206,6 +211,8 @@ void buildBarChart(const ViewInput &input, PanelView &view)
     view::BarsBody body;
     readBarOptions(input, body);
     body.showValue = oneOf(input.options()["showValue"].string(), {"always", "never"}, "auto");
+    body.valueSize = numberWithin(input.options()["text"]["valueSize"], 1, 200);
+    body.fullHighlight = input.options()["fullHighlight"].boolean();
     const PanelFrame *frame = frameWithBars(input.frames);
     const auto joined = frame ? barsJoinedOnTime(input.frames, *frame) : std::optional<PanelFrame>();
     if (!joined)
@@ -224,13 +231,14 @@ void buildBarChart(const ViewInput &input, PanelView &view)
     const ValueDisplay names(*category, input.context);
     for (std::size_t row = 0; row < rows; ++row)
         body.categories.push_back(names.show(valueAt(category->field.values, row)).joined());
+    body.categoryAxis = categoryAxisOf(*category, body.categories, input);
     AxisSet axes;
     for (const PanelField &field : frame->fields) {
         if (&field == category || !field.isNumber())
             continue;
         if (field.options.custom["hideFrom.viz"].boolean()) {
             if (!field.options.custom["hideFrom.legend"].boolean() && body.hiddenSeries.size() < mostSeries)
-                body.hiddenSeries.push_back(barsOf(*frame, field, rows, body.legend, ValueDisplay(field, input.context), input.context));
+                body.hiddenSeries.push_back(barsOf(*frame, field, rows, body.legend, ValueDisplay(field, input.context), input));
             continue;
         }
         if (body.series.size() == mostSeries) {
@@ -238,10 +246,11 @@ void buildBarChart(const ViewInput &input, PanelView &view)
             break;
         }
         const ValueDisplay display(field, input.context);
-        axes.axisFor(field, display);
-        body.series.push_back(barsOf(*frame, field, rows, body.legend, display, input.context));
+        body.series.push_back(barsOf(*frame, field, rows, body.legend, display, input));
+        body.series.back().axis = axes.axisFor(field, display);
     }
     body.axes = axes.take();
+    body.thresholds = axes.takeThresholds();
     finish(std::move(body), view);
 }
 

@@ -44,6 +44,9 @@ void buildGeomap(const ViewInput &input, PanelView &view);
 void buildNodeGraph(const ViewInput &input, PanelView &view);
 void buildCanvas(const ViewInput &input, PanelView &view);
 
+/// The values at 0 % and 100 % of thresholds in per cent.
+[[nodiscard]] std::pair<double, double> thresholdBoundsOf(const PanelField &field, std::string_view panelType);
+
 /// For data that the panel's kind cannot draw: a table under @p reason, the start of a sentence. "No data" if there are no rows.
 void showUnfitAsTable(const ViewInput &input, const UserText &reason, PanelView &view);
 

@@ -38,6 +38,7 @@ struct RowRules
     bool bridges = false;  // a missing value changes nothing
     double intervalMs = 0; // distance of points; 0: not known
     std::int64_t end = 0;  // of the range
+    double longestMs = 0; // after which a value ends if no point follows; 0: never
 };
 
 constexpr std::int64_t never = std::numeric_limits<std::int64_t>::max();
@@ -47,6 +48,8 @@ constexpr std::int64_t never = std::numeric_limits<std::int64_t>::max();
 std::int64_t endOf(std::int64_t time, std::int64_t next, const RowRules &rules)
 {
     const auto interval = static_cast<std::int64_t>(rules.intervalMs);
+    if (rules.longestMs > 0 && static_cast<double>(std::min(next, rules.end) - time) > rules.longestMs)
+        return time + static_cast<std::int64_t>(rules.longestMs);
     if (next == never)
         return rules.merge ? std::max(rules.end, time)
                            : std::min(time + std::max<std::int64_t>(interval, 1), std::max(rules.end, time + 1));
@@ -164,9 +167,9 @@ void build(const ViewInput &input, bool merge, PanelView &view)
             first = first ? first : &field;
             const JsonValue bridges = field.options.custom["spanNulls"];
             const bool known = time->field.config.intervalMs.has_value();
-            const RowRules rules{merge && options["mergeValues"].boolean(true),
-                                 bridges.boolean() || bridges.number() > 0, known || !merge ? intervalOf(*time) : 0,
-                                 body.range.to};
+            const RowRules rules{merge && options["mergeValues"].boolean(true), bridges.boolean() || bridges.number() > 0,
+                                 known || !merge ? intervalOf(*time) : 0, body.range.to,
+                                 merge ? field.options.custom["insertNulls"].number() : 0};
             body.rows.push_back(rowOf(frame, *time, field, rules, input.context));
             spans += body.rows.back().spans.size();
         }

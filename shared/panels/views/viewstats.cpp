@@ -33,9 +33,8 @@ std::optional<Bounds> percentBounds(const FieldOptions &options)
 
 /// Where a gauge begins and ends: as set, else as its unit implies, else the least and greatest of all values; a single value gets
 /// 0 to 100, or what holds it.
-Bounds boundsOf(const SingleValue &single, bool followsUnit)
+Bounds boundsOf(const PanelField &field, bool followsUnit)
 {
-    const PanelField &field = *single.field;
     if (const auto implied = percentBounds(field.options); implied && followsUnit)
         return *implied;
     Bounds bounds{field.min, field.max};
@@ -169,7 +168,7 @@ void addGaugeItems(const ViewInput &input, view::StatsBody &body, std::vector<No
         body.textMode = singles.front().field->options.displayName.empty() ? "value" : "value_and_name";
     for (const SingleValue &single : singles) {
         const ValueDisplay display(*single.field, input.context);
-        const Bounds bounds = boundsOf(single, body.kind == "gauge");
+        const Bounds bounds = boundsOf(*single.field, body.kind == "gauge");
         const ShownValue shown = display.show(single.value, bounds.min, bounds.max);
         view::StatItem item = itemOf(single, input, shown);
         item.ratio = shown.ratio;
@@ -181,6 +180,12 @@ void addGaugeItems(const ViewInput &input, view::StatsBody &body, std::vector<No
 }
 
 } // namespace
+
+std::pair<double, double> thresholdBoundsOf(const PanelField &field, std::string_view panelType)
+{
+    const Bounds bounds = panelType.ends_with("gauge") ? boundsOf(field, panelType == "gauge") : Bounds{field.min, field.max};
+    return {bounds.min, bounds.max};
+}
 
 void buildStat(const ViewInput &input, PanelView &view)
 {

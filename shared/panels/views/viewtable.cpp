@@ -1,9 +1,12 @@
 #include "panels/views/viewtable.h"
 
+#include "base/utf8.h"
+#include "panels/fields/viewcolours.h"
 #include "panels/fields/viewjoin.h"
 #include "panels/fields/viewmacros.h"
 #include "panels/fields/viewvalue.h"
 #include "panels/views/datarows.h"
+#include "panels/views/tablefooter.h"
 
 #include "frames/fieldnames.h"
 #include "frames/reducers.h"
@@ -12,7 +15,6 @@
 #include <algorithm>
 #include <cmath>
 #include <numeric>
-#include <set>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -30,6 +32,7 @@ struct Shown
     ValueDisplay display;
     std::string cell;
     bool wholeRow; // its background is that of the row
+    bool hasPills;
 };
 
 std::string cellKind(const CustomOptions &custom)
@@ -67,6 +70,7 @@ view::TableColumn columnOf(const PanelField &field, const std::string &cell)
     column.cell = cell;
     column.filterable = custom["filterable"].boolean();
     column.wrap = custom["wrapText"].boolean() || custom["cellOptions.wrapText"].boolean();
+    column.inspect = custom["inspect"].boolean();
     column.wrapHeader = custom["wrapHeaderText"].boolean();
     return column;
 }
@@ -78,7 +82,8 @@ std::vector<Shown> columnsOf(const PanelFrame &frame, const ViewContext &context
         const CustomOptions &custom = field.options.custom;
         if (isHiddenInTable(field) || columns.size() == mostTableColumns)
             continue;
-        columns.push_back({&field, ValueDisplay(field, context), cellKind(custom), custom["cellOptions.applyToRow"].boolean()});
+        columns.push_back({&field, ValueDisplay(field, context), cellKind(custom), custom["cellOptions.applyToRow"].boolean(),
+                           custom["cellOptions.type"].string() == "pill"});
     }
     return columns;
 }
@@ -141,6 +146,28 @@ view::Numbers cellSparkline(const Frame &series)
     return std::move(line.values.at(0));
 }
 
+/// @p text is a JSON array, or is separated by commas.
+std::vector<view::Pill> pillsOf(const Shown &column, const std::string &text)
+{
+    const FieldOptions &options = column.field->options;
+    std::vector<view::Pill> pills;
+    const auto add = [&](const std::string &part) {
+        const ShownValue shown = column.display.show(part);
+        pills.push_back(
+            {shown.joined(), options.mappings.isEmpty() && options.colour.id != "fixed" ? seriesColourByName(part) : shown.colour});
+    };
+    if (const auto mapped = options.mappings.find(text); mapped && mapped->text) { // it may mask the parts
+        add(text);
+    } else if (const auto list = JsonDocument::parse(text); list && list->root().isArray()) {
+        for (const JsonValue &each : list->root().elements())
+            add(each.isString() ? std::string(each.string()) : each.json());
+    } else {
+        for (const QString &part : fromUtf8(text).split(u',', Qt::SkipEmptyParts))
+            add(part.trimmed().toStdString());
+    }
+    return pills;
+}
+
 view::Cell cellOf(const Shown &column, const PanelFrame &frame, std::size_t row, const ViewContext &context)
 {
     const Column &values = column.field->field.values;
@@ -163,6 +190,9 @@ view::Cell cellOf(const Shown &column, const PanelFrame &frame, std::size_t row,
         if (column.field->options.custom["cellOptions.hideValue"].boolean())
             cell.text.clear();
     }
+    if (column.hasPills && !values.isNull(row))
+        cell.pills =
+            values.type() == FieldType::String ? pillsOf(column, values.strings()[row]) : std::vector{view::Pill{cell.text, shown.colour}};
     cell.links = linksFor({frame, *column.field, row, std::nullopt}, context);
     return cell;
 }
@@ -215,64 +245,6 @@ void addNestedTables(const Frames &frames, const ViewInput &input, view::TableBo
         table.total = frame.rows();
         for (std::size_t row = 0; row < std::min({table.total, mostTableRows, mostTableCells / frames.size() / frame.fields.size()}); ++row)
             table.rows.push_back(tableRowOf(columns, frame, row, input.context));
-    }
-}
-
-bool isListed(const JsonValue &fields, const PanelField &field)
-{
-    const std::vector<JsonValue> names = fields.elements();
-    return names.empty() || std::ranges::any_of(names, [&](const JsonValue &name) {
-               return name.string() == field.name || name.string() == field.field.name;
-           });
-}
-
-void addFooter(const std::vector<Shown> &columns, const JsonValue &footer, view::TableBody &body)
-{
-    const JsonValue reducers = footer["reducer"];
-    const std::string_view reducer = reducers.isString()           ? reducers.string()
-                                     : reducers.elements().empty() ? "sum"
-                                                                   : reducers.elements().front().string("sum");
-    if (!footer["show"].boolean() || columns.empty())
-        return;
-    const bool countsRows = footer["countRows"].boolean() && reducer == "count";
-    for (const Shown &column : columns) {
-        view::Cell cell;
-        const Column &values = column.field->field.values;
-        if (countsRows) {
-            if (body.footer.empty())
-                cell.text = reducerTitle("count") + ": " + std::to_string(values.size());
-        } else if (column.field->isNumber() && isListed(footer["fields"], *column.field)) {
-            cell.text = column.display.show(reduce(values, reducer)).joined();
-        } else if (body.footer.empty()) {
-            cell.text = reducerTitle(reducer);
-        }
-        body.footer.push_back(std::move(cell));
-    }
-}
-
-/// Newer dashboards name the reducers by field.
-void addFieldFooters(const std::vector<Shown> &columns, view::TableBody &body)
-{
-    for (std::size_t i = 0; i < columns.size(); ++i) {
-        const PanelField &field = *columns[i].field;
-        std::set<std::string_view> done;
-        std::string text;
-        for (const JsonValue &json : field.options.custom["footer.reducers"].elements()) {
-            const std::string_view reducer = json.string();
-            const bool counts = reducer == "count" || reducer == "countAll";
-            const bool suitsAnyType = counts || reducer.starts_with("first") || reducer.starts_with("last") || reducer.ends_with("Count") ||
-                                      reducer.ends_with("Values");
-            if (!isReducer(reducer) || (!suitsAnyType && !field.isNumber()) || (reducer == "countAll" && i > 0) ||
-                !done.insert(reducer).second)
-                continue;
-            const Reduced value = reduce(field.field.values, reducer);
-            text += (text.empty() ? "" : ", ") + reducerTitle(counts ? "count" : reducer) + ": ";
-            text += counts ? textOfValue(value) : columns[i].display.show(value).joined();
-        }
-        if (text.empty())
-            continue;
-        body.footer.resize(columns.size());
-        body.footer[i].text = std::move(text);
     }
 }
 
@@ -378,8 +350,9 @@ void buildTable(const ViewInput &input, PanelView &view)
     if (columns.size() == mostTableColumns && frame.fields.size() > mostTableColumns)
         view.notices.push_back({"warning", userText("panels.columnsLimited", u"The first %1 of %2 columns are shown."_s, mostTableColumns,
                                                     frame.fields.size())});
-    addFooter(columns, input.options()["footer"], body);
-    addFieldFooters(columns, body);
+    std::vector<const PanelField *> fields;
+    std::ranges::transform(columns, std::back_inserter(fields), &Shown::field);
+    addTableFooter(fields, input, body);
     if (body.total == 0 && body.frames.empty()) // else another frame has rows
         view.state = view::PanelState::NoData;
     view.body = std::move(body);
