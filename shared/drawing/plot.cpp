@@ -10,7 +10,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::drawing {
 namespace {
 
-constexpr double axisLine = 16, axisTextSize = 11;
+constexpr double axisTextSize = 11;
 
 double warped(const view::Scale &scale, double value)
 {
@@ -78,7 +78,7 @@ std::vector<Tick> valueTicks(const QTimeZone &zone, const view::Axis &axis, cons
 void drawVerticalAxis(const Canvas &canvas, QRectF &area, const Scale &scale)
 {
     const Qt::Edge edge = scale.axis.side == "right" ? Qt::RightEdge : Qt::LeftEdge;
-    TextStyle style{axisTextSize, canvas.theme.token("axisText"), Qt::AlignCenter};
+    TextStyle style = axisStyleOf(canvas, scale.axis);
     if (!scale.axis.label.empty()) {
         const QRectF strip = cut(area, edge, axisLine);
         const Clip clip(canvas, strip);
@@ -90,7 +90,8 @@ void drawVerticalAxis(const Canvas &canvas, QRectF &area, const Scale &scale)
     for (const Tick &tick : scale.ticks)
         width = std::max(width, textWidth(tick.text.toStdString(), style));
     const QRectF strip = cut(area, edge, std::min(scale.axis.width.value_or(width), area.width() / 3));
-    cut(area, edge, 6);
+    cut(area, edge, 5);
+    canvas.painter.fillRect(cut(area, edge, 1), scale.axis.border ? style.colour : QColor(Qt::transparent));
     style.align = edge == Qt::LeftEdge ? alignedRight : TextStyle().align;
     for (const Tick &tick : scale.ticks) {
         const double y = area.bottom() - scale.share(tick.at) * area.height();
@@ -102,6 +103,11 @@ void drawVerticalAxis(const Canvas &canvas, QRectF &area, const Scale &scale)
 }
 
 } // namespace
+
+TextStyle axisStyleOf(const Canvas &canvas, const view::Axis &axis)
+{
+    return {axisTextSize, axis.colour.empty() ? canvas.theme.token("axisText") : canvas.theme.ink(axis.colour), Qt::AlignCenter};
+}
 
 Extent &Extent::add(const view::Numbers &numbers)
 {
@@ -170,7 +176,7 @@ QRectF Plot::between(double left, double low, double right, double high) const
 
 QRectF drawAxes(const Canvas &canvas, QRectF area, const Scale &x, const std::vector<Scale> &ys)
 {
-    const TextStyle style{axisTextSize, canvas.theme.token("axisText"), Qt::AlignCenter};
+    const TextStyle style = axisStyleOf(canvas, x.axis);
     const QColor grid = canvas.theme.token("gridLine");
     cut(area, Qt::TopEdge, 6);
     canvas.text(cut(area, Qt::BottomEdge, x.axis.label.empty() ? 0 : axisLine), x.axis.label, style);
@@ -184,6 +190,8 @@ QRectF drawAxes(const Canvas &canvas, QRectF area, const Scale &x, const std::ve
             canvas.painter.fillRect(
                 QRectF(area.left(), std::floor(area.bottom() - ys.front().share(tick.at) * area.height()), area.width(), 1), grid);
     }
+    if (x.axis.border)
+        canvas.painter.fillRect(QRectF(area.left(), area.bottom(), area.width(), 1), style.colour);
     for (const Tick &tick : x.ticks) {
         const double at = area.left() + x.share(tick.at) * area.width();
         const double width =

@@ -7,6 +7,9 @@
 
 namespace mdash::drawing {
 
+inline constexpr double axisLine = 16; // pixels for a line of text
+[[nodiscard]] TextStyle axisStyleOf(const Canvas &canvas, const view::Axis &axis);
+
 /// The range of the finite numbers.
 struct Extent
 {

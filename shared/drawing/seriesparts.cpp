@@ -40,13 +40,15 @@ QPolygonF pathOf(const Plot &plot, const view::Numbers &x, const view::Numbers &
     return path;
 }
 
-void drawThreshold(const Canvas &canvas, const Plot &plot, const view::ThresholdBand &band)
+void drawThreshold(const Canvas &canvas, const Plot &plot, const view::ThresholdBand &band, Qt::Orientation axis)
 {
-    const QRectF box = plot.between(plot.x.low, band.value.value_or(-HUGE_VAL), plot.x.high, band.to.value_or(HUGE_VAL));
+    const double from = band.value.value_or(-HUGE_VAL), to = band.to.value_or(HUGE_VAL);
+    const QRectF box =
+        axis == Qt::Vertical ? plot.between(plot.x.low, from, plot.x.high, to) : plot.between(from, plot.y.low, to, plot.y.high);
     if (band.mode != "line")
         canvas.painter.fillRect(box, faded(canvas.theme.fill(band.colour), 0.15));
     if (band.mode != "area" && band.value)
-        canvas.line({box.bottomLeft(), box.bottomRight()},
+        canvas.line({box.bottomLeft(), axis == Qt::Vertical ? box.bottomRight() : box.topLeft()},
                     QPen(canvas.theme.ink(band.colour), 1, band.dashed ? Qt::DashLine : Qt::SolidLine));
 }
 

@@ -14,7 +14,7 @@ using Run = std::vector<std::size_t>; // indexes of the points that one line con
 [[nodiscard]] QPolygonF pathOf(const Plot &plot, const view::Numbers &x, const view::Numbers &values, const Run &run,
                                std::string_view interpolation);
 
-void drawThreshold(const Canvas &canvas, const Plot &plot, const view::ThresholdBand &band);
+void drawThreshold(const Canvas &canvas, const Plot &plot, const view::ThresholdBand &band, Qt::Orientation axis = Qt::Vertical);
 /// Draws @p regions and the canvas's annotations. The plot's vertical scale must go from 0 to 1.
 void drawTimeMarks(const Canvas &canvas, const Plot &plot, const std::vector<view::TimeRegion> &regions);
 

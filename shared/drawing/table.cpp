@@ -42,8 +42,23 @@ std::vector<double> columnWidths(const view::TableBody &body, const std::vector<
     return widths;
 }
 
+void drawPills(const Canvas &canvas, QRectF box, const std::vector<view::Pill> &pills)
+{
+    for (const view::Pill &pill : pills) {
+        const TextStyle style{11, canvas.theme.on(pill.colour), Qt::AlignCenter};
+        const QRectF own = cut(box, Qt::LeftEdge, textWidth(pill.text, style) + 2 * cellPadding);
+        canvas.painter.setPen(Qt::NoPen);
+        canvas.painter.setBrush(canvas.theme.fill(pill.colour));
+        canvas.painter.drawRoundedRect(own, 4, 4);
+        canvas.text(own, pill.text, style);
+        cut(box, Qt::LeftEdge, 4);
+    }
+}
+
 void drawCell(const Canvas &canvas, QRectF box, const view::Cell &cell, const view::TableColumn &column)
 {
+    if (!cell.pills.empty())
+        return drawPills(canvas, box.adjusted(cellPadding, 3, -cellPadding, -3), cell.pills);
     const QColor ink = canvas.theme.ink(cell.colour == "transparent" ? "text" : cell.colour);
     if (!cell.background.empty())
         canvas.painter.fillRect(box, canvas.theme.fill(cell.background));
