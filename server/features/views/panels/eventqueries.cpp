@@ -138,9 +138,9 @@ void appendEvents(const Frame &frame, const JsonValue &annotation, const Annotat
         item.time = *begin;
         if (end.time(row) > begin)
             item.timeEnd = end.time(row);
-        if (std::string own = title.text(row); !own.empty())
-            item.title = std::move(own);
         item.text = isSeries ? frame.name : text.text(row);
+        if (std::string own = title.text(row); !own.empty() || (!isSeries && !item.text.empty())) // else the name of the query
+            item.title = std::move(own);
         std::string tagList = tagColumns.empty() ? tags.text(row) : std::string();
         for (const Column *column : tagColumns)
             tagList += column->isNull(row) ? std::string() : optionTextAt(*column, row) + ',';

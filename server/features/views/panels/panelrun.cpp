@@ -220,7 +220,7 @@ std::string failedSourceOf(const PanelPlan &plan, const Failure &failure)
 std::vector<view::QueryInfo> queryInfos(const PanelPlan &plan, const QueryResults &answers)
 {
     std::vector<view::QueryInfo> infos;
-    // Without the repeats of a time comparison, because Explore and new alert rules start from this list.
+    // Without the repeats of a time comparison.
     const bool compares = !plan.borrowed.empty() && plan.borrowed.back().earlierBy > Millis(0);
     for (const PlannedQuery &planned :
          std::span(plan.queries).first(plan.queries.size() - (compares ? plan.borrowed.back().askedAs.size() : 0))) {
@@ -252,6 +252,7 @@ ViewContext contextOf(const PanelRequest &request, const PanelPlan &plan, const 
     context.height = request.height;
     context.inspect = request.inspect;
     context.allRows = request.allRows;
+    context.footerFilters = request.footerFilters;
     context.frame = request.frame;
     context.scope = &scope;
     context.exploreTargets = request.exploreTargets;

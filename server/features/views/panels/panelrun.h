@@ -24,6 +24,7 @@ struct PanelRequest
     std::optional<DataChoice> data{};
     RowSink *allRows = nullptr;
     ExploreTargets exploreTargets{};
+    std::vector<view::TableFilter> footerFilters{};
 };
 
 /// Charges what viewOf() will need to @p memory. Over the budget, the panel loses its @p answers and @p plan gets that error.

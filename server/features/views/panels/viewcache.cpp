@@ -166,12 +166,12 @@ std::string ViewCacheAccess::keyOf(const WantedPanel &wanted) const
 
 std::shared_ptr<const EncodedPanel> ViewCacheAccess::findPanel(const WantedPanel &wanted) const
 {
-    return m_cache && !m_needsVariables && !wanted.allRows ? m_cache->panels.find(keyOf(wanted), m_now) : nullptr;
+    return m_cache && !m_needsVariables && wanted.isCacheable() ? m_cache->panels.find(keyOf(wanted), m_now) : nullptr;
 }
 
 void ViewCacheAccess::putPanel(const WantedPanel &wanted, const EncodedPanel &panel, const PanelPlan &plan, TimePoint inputsExpireAt) const
 {
-    if (!m_cache || m_needsVariables || wanted.allRows)
+    if (!m_cache || m_needsVariables || !wanted.isCacheable())
         return;
     TimePoint expiresAt = std::min(m_expiresAt, inputsExpireAt);
     if (m_isMoving) {

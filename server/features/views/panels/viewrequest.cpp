@@ -27,6 +27,32 @@ std::string textOf(const JsonValue &value)
     return value.isNumber() ? value.json() : std::string(value.string());
 }
 
+Result<std::vector<view::TableFilter>> readFooterFilters(const JsonValue &json)
+{
+    if (!json.isNull() && !json.isArray())
+        return wrong(u"panels[].footerFilters"_s, json, userText("expected.list", u"a list"_s));
+    std::vector<view::TableFilter> filters;
+    for (const JsonValue &each : json.elements()) {
+        const qint64 column = each["column"].integer(-1);
+        if (column < 0 || (!filters.empty() && std::cmp_less_equal(column, filters.back().column)))
+            return wrong(u"panels[].footerFilters[].column"_s, each["column"],
+                         userText("expected.columnIndex", u"the index of a column, starting at 0 and in ascending order"_s));
+        filters.push_back({static_cast<std::size_t>(column), textOf(each["text"])});
+        for (const JsonValue &value : each["values"].elements())
+            filters.back().values.push_back(textOf(value));
+    }
+    return filters;
+}
+
+Result<std::optional<QueryDestination>> readQueryDestination(const JsonValue &json)
+{
+    if (json.isNull())
+        return std::nullopt;
+    if (json.string() != "explore" && json.string() != "rule")
+        return wrong(u"exportTo"_s, json, userText("expected.queryDestination", u"explore or rule"_s));
+    return json.string() == "rule" ? QueryDestination::Rule : QueryDestination::Explore;
+}
+
 Result<WantedPanel> readPanel(const JsonValue &json)
 {
     WantedPanel panel;
@@ -38,6 +64,7 @@ Result<WantedPanel> readPanel(const JsonValue &json)
     panel.width = static_cast<int>(std::clamp(json["width"].number(panel.width), 20.0, 8'000.0));
     panel.height = static_cast<int>(std::clamp(json["height"].number(panel.height), 20.0, 8'000.0));
     panel.allRows = json["allRows"].boolean();
+    panel.footerFilters = TRY(readFooterFilters(json["footerFilters"]));
     panel.etag = json["etag"].string();
     if (const JsonValue frame = json["frame"]; !frame.isNull()) {
         if (frame.integer(-1) < 0 || frame.integer() > std::numeric_limits<int>::max())
@@ -185,7 +212,8 @@ Result<ViewRequest> readViewRequest(const JsonValue &json)
     TRY(readOpenRows(json, request));
     TRY(readAnnotationSwitches(json["annotations"], request));
     TRY(readDataChoice(json["data"], request));
-    request.inspect = json["inspect"].boolean() || request.data;
+    request.exportTo = TRY(readQueryDestination(json["exportTo"]));
+    request.inspect = json["inspect"].boolean() || request.data || request.exportTo;
     request.panelsOnly = json["panelsOnly"].boolean();
     request.reuse = json["reuse"].boolean();
     if (const JsonValue now = json["now"]; request.reuse && now.exists()) {

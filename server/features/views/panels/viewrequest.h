@@ -4,6 +4,7 @@
 #include "base/json.h"
 #include "base/timerange.h"
 #include "panels/views/datachoice.h"
+#include "panels/views/tablefilter.h"
 
 #include <QTimeZone>
 
@@ -26,7 +27,12 @@ struct WantedPanel
     std::string etag; // of the view that the page has; or empty
     std::optional<int> frame{}; // that the viewer chose in a table
     bool allRows = false;
+    std::vector<view::TableFilter> footerFilters{};
+
+    [[nodiscard]] bool isCacheable() const { return !allRows && footerFilters.empty(); }
 };
+
+enum class QueryDestination { Explore, Rule };
 
 /// What a page asks for: view::ViewRequest of shared/api/viewstream.h. A member that affects the result must be part
 /// of a key in viewcache.cpp.
@@ -52,6 +58,7 @@ struct ViewRequest
     std::optional<std::string> cloneValues; // chooses the clone of `panels` by its values, each followed by "$"; not part of the HTTP API
     bool inspect = false;
     std::optional<DataChoice> data{}; // implies `inspect`
+    std::optional<QueryDestination> exportTo{}; // implies `inspect`
     bool panelsOnly = false;
     bool reuse = false;
     std::optional<TimePoint> now; // only with reuse

@@ -2,6 +2,7 @@
 
 #include "base/utf8.h"
 #include "features/views/panels/rowlines.h"
+#include "features/views/panels/ruleproposal.h"
 #include "model/failurereason.h"
 #include "panels/fields/viewmacros.h"
 #include "panels/sectionlayout.h"
@@ -241,11 +242,12 @@ void ViewRun::start(std::size_t index)
                   u"panels.tooManyPanels"_s,
                   {}});
     } else if (m_subject.terms.asksSources && !showsNoData(instance->panel->type) && !instance->panel->isRow()) {
-        plan(job);
+        job.plan = planOf(job, *job.scope);
     }
     if (!instance->notice.isEmpty())
         job.plan.notices.push_back(instance->notice);
-    findSources(job);
+    if (m_subject.request.exportTo != QueryDestination::Explore || !m_subject.mayQuery) // which needs no data
+        findSources(job);
     job.missing = job.questions.size();
     if (job.questions.empty())
         draw(index);
@@ -253,24 +255,37 @@ void ViewRun::start(std::size_t index)
         askMore(index);
 }
 
-void ViewRun::plan(Job &job)
+PanelPlan ViewRun::planOf(const Job &job, const Scope &scope)
 {
     const bool isRelative = m_subject.rawFrom.starts_with("now");
-    job.plan = planPanel({.dashboard = model(),
-                          .panel = *job.instance.panel,
-                          .scope = *job.scope,
-                          .sources = m_dataSources,
-                          .range = m_subject.range,
-                          .isRelative = isRelative,
-                          .isMoving = m_subject.isMoving(),
-                          .calendar = {m_subject.zone, weekStartOf(model(), m_subject.request), model().time.fiscalStart},
-                          .now = m_subject.request.now.value_or(m_begun),
-                          .width = job.wanted.width,
-                          .reuses = m_subject.request.reuse,
-                          .isBrowserZone = usesBrowserZone(model(), m_subject.request),
-                          .compareWith = m_subject.terms.isForVisitor ? std::string() : m_subject.request.compareWith,
-                          .showsExemplars = !m_subject.isPublished(),
-                          .moving = m_subject.movingEnds()});
+    return planPanel({.dashboard = model(),
+                      .panel = *job.instance.panel,
+                      .scope = scope,
+                      .sources = m_dataSources,
+                      .range = m_subject.range,
+                      .isRelative = isRelative,
+                      .isMoving = m_subject.isMoving(),
+                      .calendar = {m_subject.zone, weekStartOf(model(), m_subject.request), model().time.fiscalStart},
+                      .now = m_subject.request.now.value_or(m_begun),
+                      .width = job.wanted.width,
+                      .reuses = m_subject.request.reuse,
+                      .isBrowserZone = usesBrowserZone(model(), m_subject.request),
+                      .compareWith = m_subject.terms.isForVisitor ? std::string() : m_subject.request.compareWith,
+                      .showsExemplars = !m_subject.isPublished(),
+                      .moving = m_subject.movingEnds()});
+}
+
+PanelView ViewRun::exportQueriesOf(Job &job, QueryDestination destination)
+{
+    const ViewContext context{.range = job.plan.time.range,
+                              .zone = m_subject.zone,
+                              .now = m_subject.request.now.value_or(m_begun),
+                              .scope = job.scope.get(),
+                              .timeInfo = {}};
+    const QueryExport input{model(), *job.instance.panel, context, [&](const Scope &scope) { return planOf(job, scope); }};
+    if (destination == QueryDestination::Explore)
+        return exportForExplore(input);
+    return proposeRule(input, shownData(job.plan, std::move(job.answers), *job.scope, m_subject.zone));
 }
 
 void ViewRun::findSources(Job &job)
@@ -428,6 +443,7 @@ void ViewRun::draw(std::size_t index)
         job.wanted.frame};
     RowLines rows(drawing);
     request.data = m_subject.request.data;
+    request.footerFilters = job.wanted.footerFilters;
     request.exploreTargets = m_links.exploreTargets();
     const bool wantsResponse = request.data && request.data->stage == DataChoice::Stage::Response;
     if (job.wanted.allRows || (request.data && !wantsResponse))
@@ -436,8 +452,10 @@ void ViewRun::draw(std::size_t index)
         writeLarge(responseLineOf(job.answers, drawing), drawing);
     if (m_subject.request.stages && m_subject.mayQuery)
         m_stream->write(stagesLine(request, job.plan, job.answers, *job.scope, m_builtInValues, m_begun));
-    PanelView view = viewOf(request, job.plan, std::move(job.answers), *job.scope, m_builtInValues, m_begun);
-    if (m_subject.stored.canEdit && !m_subject.terms.isForVisitor && !request.data)
+    const auto destination = m_subject.mayQuery && m_subject.terms.asksSources ? m_subject.request.exportTo : std::nullopt;
+    PanelView view = destination ? exportQueriesOf(job, *destination)
+                                 : viewOf(request, job.plan, std::move(job.answers), *job.scope, m_builtInValues, m_begun);
+    if (m_subject.stored.canEdit && !m_subject.terms.isForVisitor && !request.data && !destination)
         noteUnsupportedOptions(*job.instance.panel, view.notices);
     const Millis pixel = std::min<Millis>(job.plan.time.range.length() / job.wanted.width, job.plan.interval);
     const Millis resolution = m_subject.isMoving() && pixel > Millis(0) ? pixel : Millis(1);

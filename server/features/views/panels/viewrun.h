@@ -55,7 +55,9 @@ private:
     void start(std::size_t index);
     [[nodiscard]] bool isReady(const PanelInstance &instance) const;
     [[nodiscard]] const PanelInstance *instanceOf(const WantedPanel &wanted) const;
-    void plan(Job &job);
+    PanelPlan planOf(const Job &job, const Scope &scope);
+    /// Takes the results of @p job.
+    PanelView exportQueriesOf(Job &job, QueryDestination destination);
     /// Finds the sources of the job's queries; one that cannot be asked becomes an error of the plan.
     void findSources(Job &job);
     /// Asks what the job has not asked yet, as far as queries may be under way.
