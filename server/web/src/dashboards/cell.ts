@@ -1,6 +1,6 @@
 // What the page knows about one placed panel.
 import { signal, type Signal } from '@preact/signals'
-import type { PanelLine, PanelView, Placed } from '../api/panelview'
+import type { PanelLine, PanelView, Placed, TableFilter, WantedPanel } from '../api/panelview'
 import type { SeriesSelection } from '../panels/seriesselection'
 
 /** `7`, or `7-2` for the third clone of a repeated panel */
@@ -38,6 +38,7 @@ export type PanelCell = {
   isLegendToggled: Signal<boolean>
   /** The viewer needs more than the first rows of its table */
   allRows?: true
+  footerFilters?: TableFilter[]
   /** In its last request, unless the server chose it */
   size?: { width: number; height: number }
   etag: string | undefined
@@ -100,4 +101,17 @@ export function receive(cell: PanelCell, view: PanelView, now: number, oldestRou
   if (before?.state === 'done') cell.kept.value = before
   if (cell.valuesRound < oldestRound) cell.kept.value = null
   if (!cell.kept.value) cell.at.value = 0
+}
+
+/** The panel's entry in a view request, without its size. */
+export function requestOf({ placed, allRows, footerFilters, etag, frame }: PanelCell): Omit<WantedPanel, 'width' | 'height'> {
+  const { id, repeatIndex } = placed.value
+  return {
+    id,
+    ...(repeatIndex !== undefined && { repeatIndex }),
+    ...(allRows && { allRows }),
+    ...(footerFilters && { footerFilters }),
+    ...(etag && { etag }),
+    ...(frame !== undefined && { frame }),
+  }
 }

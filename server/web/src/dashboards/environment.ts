@@ -16,7 +16,7 @@ export const pagePalette = computed(() => {
   return paletteFrom((property) => data[property.slice(2)] ?? fills[property.slice(2)] ?? style.getPropertyValue(property))
 })
 
-export type Acts = Pick<PanelEnvironment, 'select' | 'zoomOut' | 'zoomIn' | 'chooseFrame' | 'loadAllRows' | 'annotate'>
+export type Acts = Pick<PanelEnvironment, 'select' | 'zoomOut' | 'zoomIn' | 'chooseFrame' | 'loadAllRows' | 'filterFooter' | 'annotate'>
 
 export function createEnvironment(zone: ReadonlySignal<string>, annotations: ReadonlySignal<Annotation[]>, acts: Acts): PanelEnvironment {
   return {

@@ -92,6 +92,7 @@ export function openDashboard(uid: string, ask?: Ask): DashboardModel {
     zoomIn: (at) => { const { from, to } = instants.peek(); const quarter = (to - from) / 4; setInstants({ from: at - quarter, to: at + quarter }) },
     chooseFrame: (key, frame) => session.changeTable(key, { frame }),
     loadAllRows: (key) => session.changeTable(key, { allRows: true }),
+    filterFooter: (key, footerFilters) => session.changeTable(key, { footerFilters }),
     annotate: (key, from, to) => { if (isAnnotatable(model)) openDialog(model, 'annotate', key, { from, to }) },
   })
   const model: DashboardModel = {

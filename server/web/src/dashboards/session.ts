@@ -2,7 +2,7 @@
 import { batch, signal } from '@preact/signals'
 import type { DashboardLine, Line, PanelLine, PanelView, Placed, VariableLine, ViewRequest } from '../api/panelview'
 import type { StreamEnd } from '../live/viewstream'
-import { outdate, receive, release, statusOf, type PanelCell, type PanelKey } from './cell'
+import { outdate, receive, release, requestOf, statusOf, type PanelCell, type PanelKey } from './cell'
 import { withRow, type OpenRows } from './openrows'
 import { Question } from './question'
 import { losesRepeat, placeCells } from './repeats'
@@ -104,7 +104,7 @@ export class DashboardSession {
     else this.#askNear()
   }
 
-  changeTable(key: PanelKey, change: Pick<PanelCell, 'frame' | 'allRows'>) {
+  changeTable(key: PanelKey, change: Pick<PanelCell, 'frame' | 'allRows' | 'footerFilters'>) {
     const cell = this.cells.value.find((one) => one.key === key)
     if (!cell) return
     Object.assign(cell, change, { etag: undefined })
@@ -220,8 +220,7 @@ export class DashboardSession {
       cell.askedAt = this.#around.now()
       cell.size = this.#around.sizeOf(cell.placed.value)
       cell.asking.value = true
-      const { id, repeatIndex } = cell.placed.value
-      return { id, ...(repeatIndex === undefined ? {} : { repeatIndex }), ...cell.size, ...(cell.allRows && { allRows: true }), ...(cell.etag ? { etag: cell.etag } : {}), ...(cell.frame === undefined ? {} : { frame: cell.frame }) }
+      return { ...requestOf(cell), ...cell.size }
     })
   }
 

@@ -1,9 +1,9 @@
 // Where the bars of a bar chart or histogram stand. Shares are 0…1 of the plot, values grow from 0 to 1.
-import type { BarsBody } from '../api/panelview'
+import type { Axis, BarsBody } from '../api/panelview'
 import { absent } from './absent'
 
 export type BarBox = { series: number; category: number; /** Along the categories */ at: number; width: number; /** Along the values */ from: number; to: number }
-export type ValueScale = { min: number; max: number; ticks: number[] }
+export type ValueScale = { min: number; max: number; ticks: number[]; warp?: (value: number) => number }
 
 const shares = [1, 2, 2.5, 5, 10]
 
@@ -19,6 +19,45 @@ export function valueScale(least: number, greatest: number, most: number, fixed:
   const ticks: number[] = []
   for (let tick = Math.ceil(min / step - 1e-9) * step; tick <= max + step * 1e-9 && ticks.length < 50; tick += step) ticks.push(Number(tick.toPrecision(12)))
   return { min, max: max > min ? max : min + 1, ticks }
+}
+
+/** Place of a value, 0…1 within the scale. */
+export const shareOf = (value: number, { min, max, warp = Number }: ValueScale): number =>
+  (warp(Math.min(max, Math.max(min, value))) - warp(min)) / (warp(max) - warp(min))
+
+/** Ticks at powers of the base. A logarithmic axis begins below `smallest`, so that its bar has a height. */
+function powerScale({ scale, min: fixedMin, max: fixedMax }: Axis, [least, smallest, greatest]: number[], most: number): ValueScale {
+  const [isLog, linear] = [scale.kind === 'log', scale.linear || 1]
+  const exponent = (value = 1) => Math.ceil(Math.log(value) / Math.log(scale.base) - 1e-9)
+  const powers = (from: number, to: number) => {
+    const step = Math.max(1, Math.ceil((to - from) / most))
+    return Array.from({ length: Math.ceil((to - from) / step) + 1 }, (_, i) => scale.base ** (from + i * step))
+  }
+  const upTo = (end = 0) => (end > 0 ? powers(exponent(linear), exponent(Math.max(end, linear))) : [])
+  const lowest = fixedMin !== undefined && (!isLog || fixedMin > 0) ? fixedMin : undefined
+  const first = exponent(lowest ?? smallest) - 1
+  const ticks = isLog
+    ? powers(first, Math.max(first + 1, exponent(fixedMax ?? greatest) || 0))
+    : [...upTo(-(lowest ?? least ?? 0)).map((tick) => -tick).toReversed(), 0, ...upTo(fixedMax ?? greatest)]
+  const [min, max] = [lowest ?? ticks[0]!, fixedMax ?? ticks.at(-1)!]
+  const warp = isLog ? Math.log : (value: number) => Math.asinh(value / linear)
+  return { min, max: max > min ? max : min + 1, ticks: ticks.filter((tick) => tick >= min && tick <= max), warp }
+}
+
+/** The scale of an axis for the series that are `shown` on it. Bars begin at 0, unless the axis has a limit. */
+export function axisScale(body: BarsBody, axis: Axis, shown: (series: number) => boolean, most: number): ValueScale {
+  if (body.stacking === 'percent') return valueScale(0, 1, most, { min: 0, max: 1 })
+  const drawn = extremes(body, shown)
+  const [least, greatest] = [Math.min(drawn.least, axis.softMin ?? 0), Math.max(drawn.greatest, axis.softMax ?? 0)]
+  if (axis.scale.kind !== 'linear') {
+    const values = body.series.flatMap((series, i) => (shown(i) ? series.values : []))
+    const smallest = values.reduce((low: number, value) => (value && value > 0 ? Math.min(low, value) : low), Math.max(greatest, 1))
+    return powerScale(axis, [least, smallest, greatest], most)
+  }
+  const far = Math.max(-(axis.min ?? least), axis.max ?? greatest)
+  if (axis.centreZero) return valueScale(-far, far, most, {})
+  const fixed = { min: axis.min ?? (least > 0 ? least : undefined), max: axis.max ?? (greatest < 0 ? greatest : undefined) }
+  return valueScale(least, greatest, most, fixed)
 }
 
 /** Sums of one category: what a stack reaches upwards and downwards. */
@@ -42,8 +81,9 @@ export function extremes(body: BarsBody, shown: (series: number) => boolean): { 
   return Number.isFinite(least) ? { least, greatest } : { least: 0, greatest: 1 }
 }
 
-export function barBoxes(body: BarsBody, scale: ValueScale, shown: (series: number) => boolean): BarBox[] {
-  const place = (value: number) => (Math.min(scale.max, Math.max(scale.min, value)) - scale.min) / (scale.max - scale.min)
+/** The bars of the series `onAxis`, which leave room for the others that are `shown`. */
+export function barBoxes(body: BarsBody, scale: ValueScale, shown: (series: number) => boolean, onAxis = shown): BarBox[] {
+  const place = (value: number) => shareOf(value, scale)
   const band = 1 / Math.max(1, body.categories.length)
   const group = band * (body.edges ? 1 : body.groupWidth ?? 0.7)
   const members = body.series.map((_, i) => i).filter(shown)
@@ -51,12 +91,12 @@ export function barBoxes(body: BarsBody, scale: ValueScale, shown: (series: numb
   const width = lane * (body.edges ? 0.96 : body.barWidth ?? 0.97)
   const boxes: BarBox[] = []
   body.categories.forEach((_, category) => {
-    const { up, down } = sums(body, category, shown)
+    const { up, down } = sums(body, category, onAxis)
     const whole = body.stacking === 'percent' ? up - down || 1 : 1
     let [high, low] = [0, 0]
     members.forEach((series, order) => {
       const raw = body.series[series]!.values[category]
-      if (absent(raw)) return
+      if (absent(raw) || !onAxis(series)) return
       const value = raw / whole
       const base = body.stacking === 'none' ? 0 : value < 0 ? low : high
       if (value < 0) low += value

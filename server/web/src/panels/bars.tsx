@@ -1,9 +1,11 @@
 import type { JSX } from 'preact'
-import { useMemo, useRef } from 'preact/hooks'
-import type { BarsBody } from '../api/panelview'
+import { useId, useMemo, useRef } from 'preact/hooks'
+import type { BarsBody, BarSeries } from '../api/panelview'
 import { t } from '../ui/i18n'
 import { absent } from './absent'
-import { barBoxes, extremes, valueScale, type BarBox, type ValueScale } from './barlayout'
+import { AxisLabel, layOutFrame, pointAt, Thresholds, ValueAxis, type BarFrame } from './baraxes'
+import { barBoxes, type BarBox } from './barlayout'
+import { BarNames } from './barnames'
 import { setTip, usePanels } from './environment'
 import { axisFont, textWidth } from './font'
 import { Legend, useShownSeries } from './legend'
@@ -12,63 +14,67 @@ import { pinLinks } from './pinlinks'
 import { withHidden } from './seriesselection'
 import { shapeTip } from './shapetip'
 import { useSize, type Size } from './size'
-import { axisTexts } from './units'
-
-const letter = 6.2
-const line = 16
-const unitless = { id: 'none', kernel: 'fixed' }
 
 type PlotProps = { body: BarsBody; size: Size; off: ReadonlySet<string>; title: string; panelKey: string }
 
-const percentUnit = { id: 'percentunit', kernel: 'fixed', suffix: '%', scale: 100 }
-
-function textsOf(scale: ValueScale, body: BarsBody): string[] {
-  return axisTexts(scale.ticks, body.stacking === 'percent' ? percentUnit : body.axes[0]?.unit ?? unitless)
+function rectOf(frame: BarFrame, box: BarBox) {
+  const [[left, y1], [right, y2]] = [pointAt(frame, box.at, box.from), pointAt(frame, box.at + box.width, box.to)]
+  return { x: left, y: Math.min(y1, y2), width: Math.max(1, right - left), height: Math.max(1, Math.abs(y2 - y1)) }
 }
 
-/** Room for labels, px. Lying bars have their categories at the left. */
-function gutters(body: BarsBody, texts: string[], size: Size, font: string) {
-  const widest = (words: string[]) => words.reduce((most, word) => Math.max(most, textWidth(word, font)), 0) + 10
-  const names = Math.min(widest(body.categories), size.width * 0.35)
-  return body.orientation === 'horizontal' ? { left: names, bottom: line + 4 } : { left: Math.min(widest(texts), size.width * 0.3), bottom: line + 4 }
+const colourOf = (series: BarSeries, category: number) => series.colours?.[category] ?? series.colour
+
+type BarProps = {
+  body: BarsBody; frame: BarFrame; box: BarBox; palette: Palette; onPointerMove(event: PointerEvent): void; onClick(event: MouseEvent): void
+}
+
+function Bar({ body, frame, box, palette, ...events }: BarProps): JSX.Element {
+  const [id, series, rect] = [useId(), body.series[box.series]!, rectOf(frame, box)]
+  const colour = palette.fill(colourOf(series, box.category))
+  const isAlone = body.stacking === 'none'
+  const radius = isAlone ? (body.barRadius ?? 0) * (frame.across ? rect.height : rect.width) : 0
+  return (
+    <g {...events}>
+      {series.gradient && (
+        <linearGradient id={id} x1={Number(frame.across)} x2={0} y2={Number(!frame.across)}>
+          <stop stop-color={colour} /><stop offset={1} stop-color={colour} stop-opacity={series.gradient === 'hue' ? 0.35 : 0} />
+        </linearGradient>
+      )}
+      {body.fullHighlight && isAlone && <rect class="lane" {...rectOf(frame, { ...box, from: 0, to: 1 })} />}
+      <rect {...rect} rx={radius} fill={series.gradient ? `url(#${id})` : colour} fill-opacity={series.fill} stroke={colour}
+        stroke-width={series.lineWidth ?? 0} cursor={series.links && 'pointer'} />
+    </g>
+  )
 }
 
 function Plot({ body, size, off, title, panelKey }: PlotProps): JSX.Element {
   const environment = usePanels()
   const palette = environment.palette.value
-  const across = body.orientation === 'horizontal'
+  const font = axisFont(palette)
   const shown = (series: number) => !off.has(body.series[series]?.name ?? '')
-  const { scale, boxes } = useMemo(() => {
-    const { least, greatest } = extremes(body, shown)
-    const made = valueScale(least, greatest, Math.max(2, Math.floor((across ? size.width / 80 : size.height / 40))), body.stacking === 'percent' ? { min: 0, max: 1 } : { min: body.axes[0]?.min, max: body.axes[0]?.max })
-    return { scale: made, boxes: barBoxes(body, made, shown) }
-  }, [body, off, size.width, size.height])
-  const texts = textsOf(scale, body)
-  const { left, bottom } = gutters(body, texts, size, axisFont(palette))
-  const right = across ? Math.max(8, textWidth(texts.at(-1) ?? '', axisFont(palette)) / 2 + 2) : 8
-  const [width, height] = [Math.max(1, size.width - left - right), Math.max(1, size.height - bottom - 8)]
-  const rect = (box: BarBox) => (across
-    ? { x: left + box.from * width, y: 8 + box.at * height, width: Math.max(1, (box.to - box.from) * width), height: Math.max(1, box.width * height) }
-    : { x: left + box.at * width, y: 8 + (1 - box.to) * height, width: Math.max(1, box.width * width), height: Math.max(1, (box.to - box.from) * height) })
-  const place = (value: number) => (value - scale.min) / (scale.max - scale.min)
+  const frame = useMemo(() => layOutFrame(body, shown, size, font), [body, off, size.width, size.height])
+  const boxes = useMemo(() => frame.axes.flatMap(({ scale, has }) => barBoxes(body, scale, shown, has)), [frame])
   const point = (event: PointerEvent, { category, series: nearest }: BarBox) => {
-    const bars = body.series.flatMap(({ name, values, texts: valueTexts, colour }, i) => (shown(i) && !absent(values[category])
-      ? [{ name, text: valueTexts[category] ?? '', colour: palette.fill(colour), value: values[category], nearest: i === nearest }]
-      : []))
+    const bars = body.series.flatMap((series, i) => {
+      const [value, colour] = [series.values[category], palette.fill(colourOf(series, category))]
+      const isListed = shown(i) && !absent(value) && !series.hidden?.tooltip
+      return isListed ? [{ name: series.name, text: series.texts[category] ?? '', colour, value, nearest: i === nearest }] : []
+    })
     setTip(environment, panelKey, shapeTip(event, { key: panelKey, title: body.categories[category] ?? '' }, bars, body.tooltip))
   }
   const offerLinks = (event: MouseEvent, { series, category }: BarBox) =>
     pinLinks(environment, `${body.series[series]!.name}: ${body.categories[category]}`, body.series[series]!.links?.[category], event)
-  const radius = (box: BarBox) => (body.stacking === 'none' ? (body.barRadius ?? 0) * box.width * (across ? height : width) : 0)
+  const [middle, centre] = pointAt(frame, 0.5, 0.5)
   return (
     <svg class="bars-plot" width={size.width} height={size.height} role="img" aria-label={title} onPointerLeave={() => setTip(environment, panelKey, null)}>
-      {scale.ticks.map((tick, i) => (across
-        ? <g key={tick}><line class="gl" x1={left + place(tick) * width} x2={left + place(tick) * width} y1={8} y2={8 + height} /><text class="axis" x={left + place(tick) * width} y={height + 8 + line} text-anchor="middle">{texts[i]}</text></g>
-        : <g key={tick}><line class="gl" x1={left} x2={left + width} y1={8 + (1 - place(tick)) * height} y2={8 + (1 - place(tick)) * height} /><text class="axis" x={left - 6} y={8 + (1 - place(tick)) * height} text-anchor="end" dominant-baseline="middle">{texts[i]}</text></g>))}
-      {boxes.map((box) => <rect key={`${box.series} ${box.category}`} {...rect(box)} rx={radius(box)} fill={palette.fill(body.series[box.series]!.colour)} onPointerMove={(event) => point(event, box)}
-        cursor={body.series[box.series]!.links && 'pointer'} onClick={(event) => offerLinks(event, box)} />)}
-      {body.showValue !== 'never' && boxes.map((box) => <BarValue key={`${box.series} ${box.category}`} body={body} box={box} place={rect(box)} right={size.width} palette={palette} />)}
-      <Categories body={body} left={left} width={width} height={height} />
+      {frame.axes.map((placed) => <ValueAxis key={placed.axis.id} frame={frame} placed={placed} palette={palette} />)}
+      {boxes.map((box) => <Bar key={`${box.series} ${box.category}`} body={body} frame={frame} box={box} palette={palette}
+        onPointerMove={(event) => point(event, box)} onClick={(event) => offerLinks(event, box)} />)}
+      {frame.axes.map((placed) => <Thresholds key={placed.axis.id} body={body} frame={frame} placed={placed} palette={palette} />)}
+      {body.showValue !== 'never' && boxes.map((box) => <BarValue key={`${box.series} ${box.category}`} body={body} box={box}
+        place={rectOf(frame, box)} right={size.width} palette={palette} />)}
+      <BarNames body={body} layout={frame.names} area={frame.area} size={size} font={font} />
+      <AxisLabel at={frame.across ? [8, centre] : [middle, size.height - 8]} isUpright={frame.across} text={body.categoryAxis?.label} />
     </svg>
   )
 }
@@ -79,7 +85,7 @@ type BarValueProps = { body: BarsBody; box: BarBox; place: { x: number; y: numbe
 function BarValue({ body, box, place, right, palette }: BarValueProps): JSX.Element | null {
   const series = body.series[box.series]!
   const text = series.texts[box.category] ?? ''
-  const wide = textWidth(text, axisFont(palette))
+  const wide = textWidth(text, axisFont(palette, body.valueSize))
   const across = body.orientation === 'horizontal'
   const inside = body.stacking !== 'none' || (across && place.x + place.width + 4 + wide > right)
   const fits = (across && !inside ? place.height >= 10 : place.width >= wide) && (!inside || place.height >= 12)
@@ -87,25 +93,12 @@ function BarValue({ body, box, place, right, palette }: BarValueProps): JSX.Elem
   const [middle, centre] = [place.x + place.width / 2, place.y + place.height / 2]
   const below = (series.values[box.category] ?? 0) < 0
   const at = inside ? { x: middle, y: centre } : across ? { x: place.x + place.width + 4 + wide / 2, y: centre } : { x: middle, y: below ? place.y + place.height + 8 : Math.max(6, place.y - 7) }
-  return <text class="axis" pointer-events="none" {...at} style={inside ? { fill: palette.on(series.colour) } : {}} text-anchor="middle" dominant-baseline="middle">{text}</text>
+  const isSolid = inside && (series.fill ?? 1) >= 0.7 && !series.gradient
+  const style = { fill: isSolid ? palette.on(colourOf(series, box.category)) : '', fontSize: body.valueSize ? `${body.valueSize}px` : '' }
+  return <text class="axis" pointer-events="none" {...at} style={style} text-anchor="middle" dominant-baseline="middle">{text}</text>
 }
 
-function Categories({ body, left, width, height }: { body: BarsBody; left: number; width: number; height: number }): JSX.Element {
-  const across = body.orientation === 'horizontal'
-  const names = body.edges ? body.edges.map(String) : body.categories
-  const labels = body.edges && body.categories.length === names.length - 1 ? body.categories : names
-  const room = (across ? height : width) / Math.max(1, labels.length)
-  const stride = Math.max(1, Math.ceil((across ? line : Math.max(24, Math.min(120, Math.max(...labels.map((name) => name.length)) * letter + 8))) / room))
-  const most = Math.floor(across ? left / letter - 1 : room * stride / letter)
-  const cut = (name: string) => (name.length > most ? `${name.slice(0, Math.max(1, most - 1))}…` : name)
-  return (
-    <>
-      {labels.map((name, i) => i % stride === 0 && (across
-        ? <text key={i} class="axis" x={left - 6} y={8 + (i + 0.5) * room} text-anchor="end" dominant-baseline="middle"><title>{name}</title>{cut(name)}</text>
-        : <text key={i} class="axis" x={left + (i + 0.5) * room} y={height + 8 + line} text-anchor="middle"><title>{name}</title>{cut(name)}</text>))}
-    </>
-  )
-}
+const asDrawn = (series: BarSeries) => (series.negate ? { ...series, values: series.values.map((value) => value && -value) } : series)
 
 /** Bars by category, also the buckets of a histogram. */
 export function BarsPanel({ body: saved, title, panelKey }: { body: BarsBody; title: string; panelKey: string }): JSX.Element {
@@ -113,7 +106,7 @@ export function BarsPanel({ body: saved, title, panelKey }: { body: BarsBody; ti
   const outer = useRef<HTMLDivElement>(null)
   const inner = useRef<HTMLDivElement>(null)
   const [space, size] = [useSize(outer), useSize(inner)]
-  const body = useMemo(() => ({ ...saved, series: withHidden(saved.series, saved.hiddenSeries) }), [saved])
+  const body = useMemo(() => ({ ...saved, series: withHidden(saved.series, saved.hiddenSeries).map(asDrawn) }), [saved])
   const { off, ...choice } = useShownSeries(body.series)
   const beside = body.legend.placement === 'right' && (space?.width ?? 0) >= 560
   return (
@@ -121,7 +114,9 @@ export function BarsPanel({ body: saved, title, panelKey }: { body: BarsBody; ti
       <div class="ts-plot" ref={inner}>{size && size.width > 40 && size.height > 30 && <Plot body={body} size={size} off={off} title={t('bars.of', title, body.categories.length, body.series.length)} panelKey={panelKey} />}</div>
       {body.legend.shown && (space?.height ?? 100) >= 100 && (
         <Legend legend={body.legend} title={title} beside={beside} {...choice}
-          items={body.series.map((series) => ({ name: series.name, colour: palette.fill(series.colour), dash: null, texts: series.legend ?? [], numbers: [], off: off.has(series.name), axisRight: false }))} />
+          items={body.series.filter((series) => !series.hidden?.legend).map(({ name, colour, legend = [], legendNumbers = [] }) => (
+            { name, colour: palette.fill(colour), dash: null, texts: legend, numbers: legendNumbers, off: off.has(name), axisRight: false }
+          ))} />
       )}
     </div>
   )

@@ -1,6 +1,8 @@
+import { useSignal } from '@preact/signals'
 import type { ComponentType, JSX } from 'preact'
-import { useEffect, useState } from 'preact/hooks'
+import { useEffect, useMemo, useState } from 'preact/hooks'
 import type { PanelView } from '../api/panelview'
+import { ColoursContext, type OwnColours } from './environment'
 import { StatPanel } from './stat'
 import { TimeSeriesPanel } from './timeseries/panel'
 
@@ -73,8 +75,16 @@ function Later({ kind, body, title, panelKey }: { kind: LaterKind; body: unknown
 /** Whether a view has anything to tabulate. */
 export const hasTable = (view: PanelView): boolean => view.state !== 'nodata' && !view.text && !view.list && Boolean(view.timeseries ?? view.stats ?? laterPart(view))
 
+type BodyProps = { view: PanelView; title: string; panelKey: string; tabular: boolean }
+
 /** What a view has to draw; `tabular` shows its data as a table instead. */
-export function PanelBody({ view, title, panelKey, tabular }: { view: PanelView; title: string; panelKey: string; tabular: boolean }): JSX.Element | null {
+export function PanelBody(props: BodyProps): JSX.Element {
+  const colours = useSignal<OwnColours>()
+  const view = useMemo(() => colours.value?.apply(props.view) ?? props.view, [props.view, colours.value])
+  return <ColoursContext.Provider value={colours}>{bodyOf({ ...props, view })}</ColoursContext.Provider>
+}
+
+function bodyOf({ view, title, panelKey, tabular }: BodyProps): JSX.Element | null {
   if (tabular && !view.table) return <Later kind="tabular" body={view} title={title} panelKey={panelKey} />
   if (view.timeseries && !view.timeseries.candles) return <TimeSeriesPanel body={view.timeseries} title={title} panelKey={panelKey} />
   if (view.stats?.kind === 'stat') return <StatPanel body={view.stats} />

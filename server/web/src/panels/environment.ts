@@ -2,7 +2,7 @@
 import { createContext } from 'preact'
 import { useContext } from 'preact/hooks'
 import type { ReadonlySignal, Signal } from '@preact/signals'
-import type { Annotation, Link } from '../api/panelview'
+import type { Annotation, Link, PanelView, TableFilter } from '../api/panelview'
 import type { Palette } from './palette'
 
 /** `fitsPanel` limits it to some clones of its `panels`. */
@@ -46,9 +46,25 @@ export type PanelEnvironment = {
   chooseFrame?(key: string, frame: number): void
   /** Replaces the first rows of a table with all of them */
   loadAllRows?(key: string): void
+  /** Recalculates the footer of a table */
+  filterFooter?(key: string, filters: TableFilter[]): void
   /** Starts an annotation at a moment or over a region */
   annotate?(key: string, from: number, to: number): void
 }
+
+export type TableEdits = { sortBy(by?: { displayName: string; desc: boolean }): void; resize(column: string, width?: number): void }
+export type PanelEdits = {
+  colourSeries(name: string, colour: string | undefined, isDragged: boolean): void
+  sortLegend(title: string, desc: boolean): void
+  table?: TableEdits
+}
+
+/** Set in the editor's preview. Elsewhere, the same actions change only the page. */
+export const EditsContext = createContext<PanelEdits | undefined>(undefined)
+
+/** The series colours that a viewer chose. `apply` comes with the colour picker, to keep it out of the page's first script. */
+export type OwnColours = { byName: Map<string, string | undefined>; apply(view: PanelView): PanelView }
+export const ColoursContext = createContext<Signal<OwnColours | undefined> | undefined>(undefined)
 
 export const PanelContext = createContext<PanelEnvironment | null>(null)
 

@@ -1,8 +1,10 @@
 import { useSignal, type Signal } from '@preact/signals'
 import { createContext, type JSX } from 'preact'
-import { useContext, useMemo, useState } from 'preact/hooks'
+import { useContext, useMemo, useRef, useState } from 'preact/hooks'
 import type { TimeSeriesBody } from '../api/panelview'
 import { t } from '../ui/i18n'
+import { later } from '../ui/later'
+import { EditsContext } from './environment'
 import { namesOff, selectionFor, toggled, type NamedSeries, type SeriesSelection } from './seriesselection'
 
 export type LegendItem = { name: string; colour: string; /** Of the right half of the swatch */ second?: string; dash: number[] | null; texts: string[]; numbers: (number | null)[]; off: boolean; axisRight: boolean }
@@ -13,6 +15,8 @@ type LegendProps = {
   onSolo: (name: string | null) => void
   onToggle: (name: string) => void
   beside: boolean
+  /** The items are not fields, so their colours cannot be changed */
+  isKey?: boolean
   title: string
 }
 
@@ -56,26 +60,49 @@ function compare(a: LegendItem, b: LegendItem, column: number): number {
 
 type Sort = { column: number; desc: boolean } | null
 
-function Name({ item, solo, onSolo, onToggle }: { item: LegendItem } & Pick<LegendProps, 'solo' | 'onSolo' | 'onToggle'>): JSX.Element {
+const useSeriesColour = later(() => import('./seriescolour'))
+
+type NameProps = { item: LegendItem } & Pick<LegendProps, 'solo' | 'onSolo' | 'onToggle' | 'isKey'>
+
+function Name({ item, solo, onSolo, onToggle, isKey }: NameProps): JSX.Element {
+  const button = useRef<HTMLButtonElement>(null)
+  const [isColouring, setColouring] = useState(false)
+  const SeriesColour = useSeriesColour(isColouring)
   const choose = (event: { ctrlKey: boolean; metaKey: boolean; shiftKey: boolean }) => {
     if (event.ctrlKey || event.metaKey || event.shiftKey) onToggle(item.name)
     else onSolo(solo === item.name ? null : item.name)
   }
+  const onKeyDown = (event: KeyboardEvent) => {
+    const isModified = event.ctrlKey || event.metaKey || event.shiftKey
+    if (event.key !== (isModified ? 'Enter' : 'c')) return
+    event.preventDefault()
+    if (isModified) choose(event)
+    else setColouring(!isKey)
+  }
   return (
-    <button
-      type="button" class={`legend-name${item.off ? ' off' : ''}`} aria-pressed={solo === item.name} title={item.name} onClick={choose}
-      onKeyDown={(event) => { if (event.key === 'Enter' && (event.ctrlKey || event.metaKey || event.shiftKey)) { event.preventDefault(); choose(event) } }}
-    >
-      <Swatch colour={item.colour} second={item.second} dash={item.dash} />
-      <span class="clip">{item.name}</span>
-      {item.off && <span class="visually-hidden">{t('legend.off')}</span>}
-    </button>
+    <span class="legend-item">
+      <span class="legend-colour" title={isKey ? undefined : t('legend.colour')} role="presentation" onClick={() => setColouring(!isKey)}>
+        <Swatch colour={item.colour} second={item.second} dash={item.dash} />
+      </span>
+      <button
+        ref={button} type="button" class={`legend-name${item.off ? ' off' : ''}`} aria-pressed={solo === item.name} title={item.name}
+        onClick={choose} onKeyDown={onKeyDown}
+      >
+        <span class="clip">{item.name}</span>
+        {item.off && <span class="visually-hidden">{t('legend.off')}</span>}
+      </button>
+      {isColouring && SeriesColour && <SeriesColour name={item.name} anchor={button.current} onClose={() => setColouring(false)} />}
+    </span>
   )
 }
 
 function Table({ legend, items, title, ...rest }: LegendProps): JSX.Element {
   const named = legend.columns.findIndex((column) => column.id === legend.sortBy || column.title === legend.sortBy)
-  const [sort, setSort] = useState<Sort>(named >= 0 || legend.sortBy === 'name' ? { column: named, desc: legend.sortDesc ?? false } : null)
+  const [ownSort, setOwnSort] = useState<Sort>(null)
+  const edits = useContext(EditsContext)
+  const sort = ownSort ?? (named >= 0 || legend.sortBy === 'name' ? { column: named, desc: legend.sortDesc ?? false } : null)
+  const setSort = (next: NonNullable<Sort>) =>
+    edits ? edits.sortLegend(legend.columns[next.column]?.title ?? 'Name', next.desc) : setOwnSort(next)
   const sorted = useMemo(() => (sort ? items.toSorted((a, b) => compare(a, b, sort.column) * (sort.desc ? -1 : 1)) : items), [items, sort])
   const head = (column: number, word: string) => (
     <th scope="col" aria-sort={sort?.column === column ? (sort.desc ? 'descending' : 'ascending') : undefined}>

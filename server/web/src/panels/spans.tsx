@@ -2,6 +2,7 @@ import type { JSX } from 'preact'
 import { useCallback } from 'preact/hooks'
 import type { SpansBody } from '../api/panelview'
 import { dateTimeText } from '../dashboards/time/zone'
+import { lengthText } from '../ui/format'
 import { t } from '../ui/i18n'
 import { cutText, drawTimeAxis, timeToX, type Area } from './canvas'
 import { usePanels } from './environment'
@@ -64,14 +65,17 @@ export function SpansPanel({ body, title, panelKey }: { body: SpansBody; title: 
     const row = body.rows[Math.min(body.rows.length - 1, Math.floor(height * body.rows.length))]
     const span = row?.spans.find((one) => at >= one.from && at < one.to)
     if (!row || !span) return null
-    return { title: `${dateTimeText(span.from, zone)} – ${dateTimeText(span.to, zone)}`, rows: [{ name: row.name, text: span.text, colour: palette.fill(span.colour), dash: null, strong: false }], links: span.links }
+    const period = `${dateTimeText(span.from, zone)} – ${dateTimeText(span.to, zone)} (${lengthText(span.to - span.from)})`
+    return { title: period, rows: [{ name: row.name, text: span.text, colour: palette.fill(span.colour), dash: null, strong: false }],
+      links: span.links }
   }
   return (
     <div class="ts">
       <TimeCanvas panelKey={panelKey} title={title} range={body.range} draw={draw} pointed={pointed} lanes={body.rows.length} step={(body.range.to - body.range.from) / 100}
         summary={t('spans.summary', body.rows.length, body.rows.slice(0, 5).map((row) => `${row.name}: ${row.spans[row.spans.length - 1]?.text ?? '–'}`).join(', '))} />
       {body.legend.shown && body.legend.items.length > 0 && (
-        <Legend legend={{ ...body.legend, columns: [] }} title={title} beside={false} solo={null} onSolo={() => {}} onToggle={() => {}}
+        <Legend isKey legend={{ ...body.legend, columns: [] }} title={title} beside={false} solo={null}
+          onSolo={() => {}} onToggle={() => {}}
           items={body.legend.items.map((item) => ({ name: item.name, colour: palette.fill(item.colour), dash: null, texts: [], numbers: [], off: false, axisRight: false }))} />
       )}
     </div>

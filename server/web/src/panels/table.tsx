@@ -1,9 +1,11 @@
-import type { JSX } from 'preact'
-import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
-import type { Cell, TableBody, TableColumn as Column } from '../api/panelview'
+import type { ComponentChildren, JSX } from 'preact'
+import { useContext, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
+import type { Cell, TableBody, TableColumn as Column, TableFilter } from '../api/panelview'
 import { dateTimeText } from '../dashboards/time/zone'
 import { t } from '../ui/i18n'
-import { usePanels } from './environment'
+import { later } from '../ui/later'
+import { EditsContext, usePanels, type TableEdits } from './environment'
+import { useFooterFilters } from './footerfilters'
 import { isSafe, Linked } from './linked'
 import { withAlpha, type Palette } from './palette'
 import { useSize } from './size'
@@ -11,6 +13,8 @@ import { Spark } from './spark'
 import { columnClass, TableHead } from './tablehead'
 import { cellText, isFiltering, visibleSlice, type Slice } from './tablerows'
 import { useTableState, type TableState } from './tablestate'
+
+const useCellActions = later(() => import('./cellactions'))
 
 const heights = { sm: 26, md: 34, lg: 44 }
 const shortPage = 100
@@ -31,6 +35,9 @@ function Gauge({ cell, column, palette }: { cell: Cell; column: Column; palette:
 function content(cell: Cell, column: Column, palette: Palette, zone: string): JSX.Element | string {
   const text = cellText(cell)
   if (column.type === 'time' && !cell.t && typeof cell.v === 'number' && new Date(cell.v).toJSON()) return dateTimeText(cell.v, zone, cell.v % 1000 ? 'ms' : 'second')
+  const pill = ({ text: word, colour }: { text: string; colour: string }) =>
+    <span class="cell-pill" style={{ background: palette.fill(colour), color: palette.on(colour) }}>{word}</span>
+  if (cell.p) return <>{cell.p.map(pill)}</>
   if (cell.s) return <span class="cell-spark"><Spark x={cell.s.map((_, i) => i)} values={cell.s} colour={palette.line(cell.c ?? 'series-1')} />{cell.t}</span>
   if (cell.g !== undefined) return <Gauge cell={cell} column={column} palette={palette} />
   if (column.cell === 'image' && isSafe(text) && text) return <img class="cell-image" src={text} alt={column.name} loading="lazy" />
@@ -38,17 +45,21 @@ function content(cell: Cell, column: Column, palette: Palette, zone: string): JS
   return text
 }
 
-function TableCell({ cell, column, onOpen }: { cell: Cell | undefined; column: Column; onOpen?: () => void }): JSX.Element {
+type CellProps = { cell: Cell | undefined; column: Column; onOpen?: () => void; children?: ComponentChildren }
+
+function TableCell({ cell, column, onOpen, children }: CellProps): JSX.Element {
   const panels = usePanels()
   const palette = panels.palette.value
   const align = columnClass(column, column.wrap)
   if (!cell) return <td class={align} />
   if (cell.n !== undefined) return <td class={align}><button type="button" class="th-sort" onClick={onOpen}>{t('table.nested', Number(cell.v))} <span aria-hidden="true">▸</span></button></td>
-  const style = cell.b ? { background: palette.fill(cell.b), color: palette.on(cell.b) } : cell.c && cell.g === undefined ? { color: palette.text(cell.c) } : {}
+  const style = cell.b && !cell.p ? { background: palette.fill(cell.b), color: palette.on(cell.b) }
+    : cell.c && cell.g === undefined ? { color: palette.text(cell.c) } : {}
   const shown = content(cell, column, palette, panels.zone.peek())
   return (
-    <td class={`${align}${cell.b ? ' filled' : ''}`} style={style} title={(cell.t?.length ?? 0) > 40 ? cell.t : undefined}>
+    <td class={`${align}${cell.b && !cell.p ? ' filled' : ''}`} style={style} title={(cell.t?.length ?? 0) > 40 ? cell.t : undefined}>
       <Linked links={cell.l}>{shown}</Linked>
+      {children}
     </td>
   )
 }
@@ -83,19 +94,34 @@ function useSlice(scroller: { current: HTMLElement | null }, count: number, rowH
 }
 
 /** Says which rows the table has, unless it has all. */
-function statusOf(body: TableBody, { rows, hasMore, filters }: TableState, isBusy: boolean): string {
+function statusOf(body: TableBody, { rows, hasMore, filters }: TableState, isBusy: boolean, isFooterCurrent: boolean): string {
   if (isBusy || !rows) return t('table.preparing', body.total)
   if (body.total > body.rows.length) return hasMore ? t('table.loadsMore', body.total) : t('table.partial', body.rows.length, body.total)
   if (!filters.some(isFiltering)) return ''
-  return body.footer ? t('table.filteredTotals', rows.length, body.total) : t('table.cut', rows.length, body.total)
+  const coversAll = !isFooterCurrent && !body.footerFilters
+  return coversAll ? t('table.filteredTotals', rows.length, body.total) : t('table.cut', rows.length, body.total)
 }
 
-type RowsProps = { body: TableBody; title: string; onLoadAll?: (() => void) | undefined; onOpen?: (row: Cell[], column: number) => void }
+type RowsProps = {
+  body: TableBody
+  title: string
+  edits?: TableEdits | undefined
+  onLoadAll?: (() => void) | undefined
+  onFilters?: (filters: TableFilter[]) => void
+  onOpen?: (row: Cell[], column: number) => void
+}
 
 /** Rows and columns; from 200 rows on only those in sight are in the document. */
-function Rows({ body, title, onLoadAll, onOpen }: RowsProps): JSX.Element {
+function Rows({ body, title, edits, onLoadAll, onFilters, onOpen }: RowsProps): JSX.Element {
   const scroller = useRef<HTMLDivElement>(null)
-  const state = useTableState(body, onLoadAll)
+  const state = useTableState(body, onLoadAll, edits)
+  const isFooterCurrent = useFooterFilters(body, state.filters, onFilters)
+  const CellActions = useCellActions(body.columns.some((column) => column.inspect || column.filterable))
+  const cellsOf = (row: Cell[]) => body.columns.map((column, place) => (
+    <TableCell key={place} cell={row[place]} column={column} onOpen={() => onOpen?.(row, place)}>
+      {CellActions && <CellActions body={body} state={state} index={place} text={cellText(row[place])} />}
+    </TableCell>
+  ))
   const [wantedPage, setPage] = useState(0)
   const count = state.hasMore ? body.total : (state.rows ?? body.rows).length
   const pageSize = body.pagination ? shortPage : longPage
@@ -107,7 +133,7 @@ function Rows({ body, title, onLoadAll, onOpen }: RowsProps): JSX.Element {
   const shown = state.rows?.slice(first, page * pageSize + slice.end) ?? []
   const missing = slice.end - slice.first - shown.length
   useEffect(() => { if (missing) state.loadAll() }, [missing])
-  const status = statusOf(body, state, missing > 0)
+  const status = statusOf(body, state, missing > 0, isFooterCurrent)
   const layout = state.widths ? ' resized' : body.columns.length > 0 && body.columns.every((column) => column.width) ? ' fixed' : ''
   const gap = (px: number) => px > 0 && <tr class="gap" aria-hidden="true"><td colSpan={body.columns.length} style={{ height: `${px}px` }} /></tr>
   return (
@@ -119,11 +145,11 @@ function Rows({ body, title, onLoadAll, onOpen }: RowsProps): JSX.Element {
           <tbody>
             {gap(slice.before)}
             {shown.map((row, i) => (
-              <tr key={first + i} aria-rowindex={shown.length < count ? first + i + 2 : undefined}>{body.columns.map((column, place) => <TableCell key={place} cell={row[place]} column={column} onOpen={() => onOpen?.(row, place)} />)}</tr>
+              <tr key={first + i} aria-rowindex={shown.length < count ? first + i + 2 : undefined}>{cellsOf(row)}</tr>
             ))}
             {gap(slice.after + missing * height)}
           </tbody>
-          <Footer body={body} />
+          {(isFooterCurrent || !body.footerFilters) && <Footer body={body} />}
         </table>
       </div>
       {(pages > 1 || status) && (
@@ -137,19 +163,20 @@ function Rows({ body, title, onLoadAll, onOpen }: RowsProps): JSX.Element {
 }
 
 /** A table, or over it the nested table that one of its cells opened. */
-function Nested({ body, title, onLoadAll }: RowsProps): JSX.Element {
+function Nested(props: RowsProps): JSX.Element {
+  const { body } = props
   const [opened, setOpened] = useState<{ name: string; column: number } | null>(null)
   const back = useRef<HTMLButtonElement>(null)
   const opener = useRef<HTMLElement | null>(null)
   useLayoutEffect(() => { (back.current ?? opener.current)?.focus() }, [opened])
-  if (!body.nested) return <Rows body={body} title={title} onLoadAll={onLoadAll} />
+  if (!body.nested) return <Rows {...props} />
   // A refresh may move a group and change its figures; what it is grouped by stays.
   const nameOf = (row: Cell[]) => row.filter((_, i) => i === 0 || !(row[i]!.n !== undefined || body.columns[i]!.name.endsWith(')'))).map((cell) => cell.t).join(' · ')
   const nested = opened && body.nested[body.rows.find((row) => nameOf(row) === opened.name)?.[opened.column]?.n ?? -1]
   const open = (row: Cell[], column: number) => { opener.current = document.activeElement as HTMLElement; setOpened({ name: nameOf(row), column }) }
   return (
     <>
-      <div class="table-panel" style={nested ? { display: 'none' } : {}}><Rows body={body} title={title} onLoadAll={onLoadAll} onOpen={open} /></div>
+      <div class="table-panel" style={nested ? { display: 'none' } : {}}><Rows {...props} onOpen={open} /></div>
       {nested && <p class="row"><button type="button" class="btn ghost small" ref={back} onClick={() => setOpened(null)}>{t('table.allGroups')}</button><span class="clip">{opened.name}</span></p>}
       {nested && <Rows body={nested} title={opened.name} />}
     </>
@@ -160,13 +187,15 @@ type TableProps = { body: TableBody; title: string; panelKey?: string; onFrame?:
 
 /** The table of one frame. Where the data has several, a selector under it names them all. */
 export function TablePanel({ body, title, panelKey = '', onFrame }: TableProps): JSX.Element {
-  const { chooseFrame, loadAllRows } = usePanels()
+  const { chooseFrame, loadAllRows, filterFooter } = usePanels()
+  const edits = useContext(EditsContext)?.table
   const { frames = [], frame = 0 } = body
   const count = frames.length - Number(body.combined ?? false)
   const choose = onFrame ?? ((index: number) => chooseFrame?.(panelKey, index))
   return (
     <div class="table-panel">
-      <Nested key={frame} body={body} title={title} onLoadAll={loadAllRows && panelKey ? () => loadAllRows(panelKey) : undefined} />
+      <Nested key={frame} body={body} title={title} onLoadAll={loadAllRows && panelKey ? () => loadAllRows(panelKey) : undefined}
+        edits={edits} onFilters={(filters) => filterFooter?.(panelKey, filters)} />
       {frames.length > 1 && (
         <label class="table-foot table-frames row caption">
           <span class="soft nowrap">{frame < count ? t('table.frame', frame + 1, count) : t('table.frames')}</span>

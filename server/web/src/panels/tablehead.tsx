@@ -9,7 +9,7 @@ const KEY_STEPS_PX: Record<string, number> = { ArrowLeft: -20, ArrowRight: 20 }
 
 const useColumnFilter = later(() => import('./tablefilter'))
 
-type Resize = (x: number) => void
+type Resize = (x: number, isFinal?: boolean) => void
 type HeadProps = { body: TableBody; state: TableState }
 
 export const columnClass = (column: TableColumn, wraps: boolean | undefined): string =>
@@ -29,6 +29,7 @@ function ResizeHandle({ startResize, onReset }: { startResize: (origin: number) 
       aria-orientation="vertical"
       onPointerDown={onPointerDown}
       onPointerMove={(event) => drag.current?.(event.clientX)}
+      onPointerUp={(event) => drag.current?.(event.clientX, true)}
       onLostPointerCapture={() => (drag.current = undefined)}
       onDblClick={onReset}
     />
@@ -43,14 +44,23 @@ function HeadCell({ body, state, index }: HeadProps & { index: number }): JSX.El
   /** The other columns keep their present widths. */
   const startResize = (origin: number): Resize => {
     const widths = [...cell.current!.parentElement!.children].map((one) => one.getBoundingClientRect().width)
-    return (x) => state.setWidths(widths.with(index, Math.max(MIN_WIDTH_PX, widths[index]! + x - origin)))
+    return (x, isFinal) => {
+      if (x === origin) return
+      const width = Math.max(MIN_WIDTH_PX, widths[index]! + x - origin)
+      state.setWidths(widths.with(index, width))
+      if (isFinal) state.storeWidth(index, width)
+    }
   }
   const onKeyDown = (event: KeyboardEvent): void => {
     const step = event.shiftKey && KEY_STEPS_PX[event.key]
     if (!step) return
     event.preventDefault()
     event.stopPropagation()
-    startResize(0)(step)
+    startResize(0)(step, true)
+  }
+  const reset = (): void => {
+    state.setWidths([])
+    state.storeWidth(index)
   }
   const name = (
     <span class="th-name clip" title={column.name}>
@@ -79,7 +89,7 @@ function HeadCell({ body, state, index }: HeadProps & { index: number }): JSX.El
         name
       )}
       {column.filterable && body.showHeader && ColumnFilter && <ColumnFilter body={body} state={state} index={index} />}
-      <ResizeHandle startResize={startResize} onReset={() => state.setWidths([])} />
+      <ResizeHandle startResize={startResize} onReset={reset} />
     </th>
   )
 }

@@ -1,5 +1,6 @@
 import { useEffect, useMemo, useState } from 'preact/hooks'
 import type { Cell, TableBody } from '../api/panelview'
+import type { TableEdits } from './environment'
 import { useSteps } from './steps'
 import { arrangeRows, isFiltering, nextSort, type ColumnFilter, type TableSort } from './tablerows'
 
@@ -19,6 +20,8 @@ export type TableState = {
   toggleSort(column: number): void
   setFilter(column: number, filter: ColumnFilter): void
   setWidths(widths: number[]): void
+  /** Ends a resize. Without a width, the column has its automatic one again. */
+  storeWidth(column: number, width?: number): void
 }
 
 /** Choices are kept by name, because a refresh may add or remove columns. */
@@ -31,7 +34,7 @@ function columnKeys({ columns }: TableBody): string[] {
 }
 
 /** `onLoadAll` leads to another `body`. If that still lacks rows, the server cannot send them. */
-export function useTableState(body: TableBody, onLoadAll: (() => void) | undefined): TableState {
+export function useTableState(body: TableBody, onLoadAll: (() => void) | undefined, edits?: TableEdits): TableState {
   const [sortedBy, setSortedBy] = useState<{ key: string; desc: boolean }>()
   const [filtersByKey, setFilters] = useState<Record<string, ColumnFilter>>({})
   const [widthsByKey, setWidths] = useState<Record<string, number>>({})
@@ -50,6 +53,7 @@ export function useTableState(body: TableBody, onLoadAll: (() => void) | undefin
   useEffect(() => {
     if (askedWith) onLoadAll?.()
   }, [askedWith])
+  useEffect(() => edits && setWidths({}), [body.columns.map((column) => column.width).join()])
   const rows = useSteps(() => arrangeRows(waits ? [] : body.rows, ownSort, filters), [body, sortedBy, filtersByKey])
   return {
     rows: waits ? undefined : rows,
@@ -58,7 +62,10 @@ export function useTableState(body: TableBody, onLoadAll: (() => void) | undefin
     widths: keys.some((key) => widthsByKey[key]) ? keys.map((key) => widthsByKey[key] ?? NEW_COLUMN_PX) : undefined,
     hasMore,
     loadAll,
+    storeWidth: (column, width) => edits?.resize(body.columns[column]!.name, width),
     toggleSort: (column) => {
+      const stored = nextSort(body.sort ?? null, column)
+      if (edits) return edits.sortBy(stored ? { displayName: body.columns[column]!.name, desc: stored.desc } : undefined)
       const next = !ownSort && body.sort?.column === column ? { desc: !body.sort.desc } : nextSort(ownSort, column)
       setSortedBy(next ? { key: keys[column]!, desc: next.desc } : undefined)
     },

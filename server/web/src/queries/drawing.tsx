@@ -1,8 +1,8 @@
 // Renders a panel preview outside a dashboard.
-import { useSignal } from '@preact/signals'
+import { signal, useSignal, type ReadonlySignal } from '@preact/signals'
 import type { ComponentChildren, JSX } from 'preact'
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks'
-import type { PanelView } from '../api/panelview'
+import type { Annotation, PanelView } from '../api/panelview'
 import { timeZone } from '../app/session'
 import { createEnvironment } from '../dashboards/environment'
 import { PanelError } from '../dashboards/panelerror'
@@ -20,17 +20,19 @@ import '../panels/panels.css'
 /** Provides the time zone, tooltips and drag-to-zoom for the panels inside it. */
 export function DrawingArea({
   preview,
+  annotations = signal([]),
   onRange,
   children,
 }: {
   preview: Preview
+  annotations?: ReadonlySignal<Annotation[]> | undefined
   onRange: (range: RangeText) => void
   children: ComponentChildren
 }): JSX.Element {
   const newest = useRef({ preview, onRange })
   newest.current = { preview, onRange }
   const named = preview.zone && preview.zone !== 'browser' ? zoneName(preview.zone) : timeZone.value
-  const [zone, annotations] = [useSignal(named), useSignal([])]
+  const zone = useSignal(named)
   useLayoutEffect(() => {
     zone.value = named
   }, [named])
@@ -45,6 +47,7 @@ export function DrawingArea({
       zoomOut: () => zoom(2),
       chooseFrame: (_, frame) => newest.current.preview.chooseFrame?.(frame),
       loadAllRows: () => newest.current.preview.loadAllRows?.(),
+      filterFooter: (_, filters) => newest.current.preview.filterFooter?.(filters),
     })
   }, [])
   return (
@@ -68,9 +71,6 @@ export function Drawing({
 }): JSX.Element {
   if (view.state === 'error') return <PanelError view={view} onRetry={onRetry} />
   const notices = [...(view.notices ?? []), ...(view.error ? [{ severity: 'warning', text: view.error.message }] : [])]
-  // Tables and legends use the configured sort order on first render. After that, the user controls it.
-  const legend = (view.timeseries ?? view.trend?.chart)?.legend
-  const order = JSON.stringify([view.table?.sort, legend?.sortBy, legend?.sortDesc])
   return (
     <>
       {notices.map((notice) => (
@@ -81,7 +81,7 @@ export function Drawing({
       {view.state === 'nodata' && !view.stats ? (
         <Blank state="unknown" icon={chartIcon} title={view.noValue || t('explore.nothing')} />
       ) : (
-        <PanelBody key={order} view={view} title={title} panelKey="preview" tabular={tabular} />
+        <PanelBody view={view} title={title} panelKey="preview" tabular={tabular} />
       )}
     </>
   )

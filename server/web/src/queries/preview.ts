@@ -3,7 +3,7 @@
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { send } from '../api/client'
 import { array } from '../api/decode'
-import type { Line, MissingSource, PanelView, QueryInfo } from '../api/panelview'
+import type { Line, MissingSource, PanelView, QueryInfo, TableFilter } from '../api/panelview'
 import { frameDecoder, type Frame } from '../api/queries'
 import { reader, timeZone } from '../app/session'
 import type { Instants, RangeText } from '../dashboards/time/range'
@@ -24,6 +24,9 @@ export type PreviewRequest = {
   /** The frame that the user selected below a table. */
   frame?: number | undefined
   allRows?: boolean
+  footerFilters?: TableFilter[]
+  /** The variable by which the panel's row or tab repeats. The preview shows the first copy. */
+  rowRepeat?: string | undefined
 }
 
 export type Preview = {
@@ -38,9 +41,12 @@ export type Preview = {
   busy: boolean
   chooseFrame?: (frame: number) => void
   loadAllRows?: () => void
+  filterFooter?: (filters: TableFilter[]) => void
   /** Saves the rows behind `view` as CSV. */
   download?: (title: string) => Promise<void>
 }
+
+const PREVIEW_ROW_ID = 2 ** 30
 
 type Run = { id: string; width: number; height: number; now?: number | undefined; staged?: string }
 
@@ -55,27 +61,43 @@ export const queryFieldsOf = ({
   timeCompare,
 }: JsonObject): JsonObject => ({ datasource, targets, interval, maxDataPoints, timeFrom, timeShift, timeCompare })
 
-function requestOf({ panel, dashboard, range, variables, frame, allRows }: PreviewRequest, run: Run, stages: boolean): object {
+function requestOf(
+  { panel, dashboard, range, variables, frame, allRows, footerFilters, rowRepeat }: PreviewRequest,
+  run: Run,
+  stages: boolean,
+): object {
   const id = Number(panel['id']) || 1
   const marked = (one: JsonObject): JsonObject => ({
     ...one,
     libraryPanel: undefined,
+    gridPos: { x: 0, y: 1, w: 24, h: 8 },
     targets: objectsAt(one, 'targets')
       .filter((target) => !isBlank({ ...target, datasource: sourceOfTarget(one, target) }))
       .map((target) => ({ ...target, requestId: run.id })),
   })
+  const row = rowRepeat ? [{ id: PREVIEW_ROW_ID, type: 'row', repeat: rowRepeat, gridPos: { x: 0, y: 0, w: 24, h: 1 } }] : []
   return {
     dashboard: {
       schemaVersion: 41,
       ...dashboard,
       annotations: undefined,
-      panels: [{ ...panel, id }, ...objectsAt(dashboard, 'panels')].map(marked),
+      panels: [...row, ...[{ ...panel, id }, ...objectsAt(dashboard, 'panels')].map(marked)],
     },
     ...range,
     now: run.now,
     ...reader.peek(),
     variables,
-    panels: [{ id, width: run.width, height: run.height, frame, allRows, ...(textAt(panel, 'repeat') && { repeatIndex: 0 }) }],
+    panels: [
+      {
+        id,
+        width: run.width,
+        height: run.height,
+        frame,
+        allRows,
+        footerFilters,
+        ...((rowRepeat || textAt(panel, 'repeat')) && { repeatIndex: 0 }),
+      },
+    ],
     reuse: true,
     stages,
   }
@@ -139,8 +161,9 @@ export function usePreview(input: PreviewRequest | undefined, box: { current: HT
   const [frame, chooseFrame] = useState<number>()
   useLayoutEffect(() => chooseFrame(undefined), [input && JSON.stringify(valueAt(input.panel, 'options.frameIndex'))])
   const [allRowsRequests, requestAllRows] = useState(0)
+  const [footerFilters, filterFooter] = useState<TableFilter[]>([])
   const newest = useRef(input)
-  newest.current = input && { ...input, frame, allRows: allRowsRequests > 0 }
+  newest.current = input && { ...input, frame, footerFilters, allRows: allRowsRequests > 0 }
   const follow = useRef(() => {})
   const key = input && JSON.stringify([queryFieldsOf(input.panel), input.range, input.variables, input.reloadKey])
   useLayoutEffect(() => {
@@ -168,6 +191,6 @@ export function usePreview(input: PreviewRequest | undefined, box: { current: HT
     }
     return () => control.abort()
   }, [key])
-  useLayoutEffect(() => follow.current(), [JSON.stringify(input), frame, allRowsRequests])
-  return useMemo(() => ({ ...preview, chooseFrame, loadAllRows: () => requestAllRows((count) => count + 1) }), [preview])
+  useLayoutEffect(() => follow.current(), [JSON.stringify(input), frame, footerFilters, allRowsRequests])
+  return useMemo(() => ({ ...preview, chooseFrame, filterFooter, loadAllRows: () => requestAllRows((count) => count + 1) }), [preview])
 }

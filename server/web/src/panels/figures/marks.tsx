@@ -162,6 +162,7 @@ export function Marks<Body extends LayeredBody>({
         showZoom={body.showZoom ?? true}
       />
       <Legend
+        isKey
         legend={legend}
         title={named.title}
         beside={beside}

@@ -112,10 +112,11 @@ function isPower(value: number, axis: Axis): boolean {
 
 export function valueAxis(axis: Axis, state: ChartState): uPlot.Axis {
   const font = `${state.fontSize}px ${state.palette.token('font-ui')}`
-  const stroke = () => state.palette.token('axis-text')
+  const stroke = () => (axis.colour ? state.palette.text(axis.colour) : state.palette.token('axis-text'))
   const linear = axis.scale.kind === 'linear'
   return {
     scale: axis.id, side: axis.side === 'right' ? 1 : 3, show: axis.side !== 'hidden', gap: 4, stroke, font,
+    border: { show: axis.border ?? false, stroke, width: 1 },
     size: (_u, texts) => axis.width ?? (texts ? Math.ceil(Math.max(0, ...texts.map((text) => textWidth(String(text), canvasFont(state, 1))))) + 12 : 40),
     ...(axis.label ? { label: axis.label, labelFont: font, labelSize: state.fontSize + 8, labelGap: 2 } : {}),
     grid: { show: axis.grid, stroke: () => state.palette.token('grid-line'), width: 1, ...(linear ? {} : { filter: (_u: uPlot, splits: number[]) => splits.map((value) => (isPower(value, axis) ? value : null)) }) }, ticks: { show: false },

@@ -55,7 +55,8 @@ function thresholdLine(u: uPlot, context: CanvasRenderingContext2D, threshold: N
   context.stroke()
   context.fillStyle = colour
   context.textBaseline = y - u.bbox.top < 16 * ratio ? 'top' : 'bottom'
-  context.fillText(text, u.bbox.left + 6 * ratio, y + (context.textBaseline === 'top' ? 2 : -2) * ratio)
+  const inset = context.textAlign === 'right' ? u.bbox.width - 6 * ratio : 6 * ratio
+  context.fillText(text, u.bbox.left + inset, y + (context.textBaseline === 'top' ? 2 : -2) * ratio)
 }
 
 /** Arrows along the edge beyond which all of a series lies: a chart whose axis has fixed limits would else look as if it had no data. */
@@ -83,9 +84,9 @@ export function drawOver(u: uPlot, overlay: OverlayContext) {
   clipped(u, (context) => {
     pointBeyond(u, context, overlay, ratio)
     context.font = font
-    context.textAlign = 'left'
     for (const threshold of body.thresholds ?? []) {
       const axis = body.axes.find((one) => one.id === threshold.axis)
+      context.textAlign = axis?.side === 'right' ? 'right' : 'left'
       if (threshold.mode !== 'area' && axis && u.scales[threshold.axis]) thresholdLine(u, context, threshold, threshold.value === null ? '' : formatValue(threshold.value, axis.unit), ratio, palette.line(threshold.colour))
     }
     context.setLineDash([4 * ratio, 3 * ratio])

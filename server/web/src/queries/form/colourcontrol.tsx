@@ -14,7 +14,7 @@ const NAMES = ['super-light-', 'light-', '', 'semi-dark-', 'dark-'].flatMap((sha
 
 type SwatchesProps = { chosen: string; onPick: (name: string | undefined) => void; onCustom: (hex: string) => void }
 
-function Swatches({ chosen, onPick, onCustom }: SwatchesProps): JSX.Element {
+export function Swatches({ chosen, onPick, onCustom }: SwatchesProps): JSX.Element {
   const palette = pagePalette.value
   const stop = NAMES.includes(chosen) ? chosen : NAMES[0]
   const grid = useRef<HTMLDivElement>(null)

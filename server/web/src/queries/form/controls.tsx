@@ -96,7 +96,7 @@ export const FlagControl = ({ setting, label, value, onValue }: ControlProps): J
   <Check label={label} checked={Boolean(value ?? setting.defaultValue)} onChecked={onValue} />
 )
 
-const optionsOf = ({ options = [] }: Setting): ChoiceProps['options'] =>
+export const optionsOf = ({ options = [] }: Setting): ChoiceProps['options'] =>
   options.map(([value, word]) => ({ value: String(value), text: word ? t(word) : String(value) }))
 
 export function ChoiceControl({ setting, label, owner, value, onValue }: ControlProps): JSX.Element {

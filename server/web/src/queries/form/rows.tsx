@@ -43,8 +43,11 @@ export function useRows<Item>(items: Item[], onItems: (items: Item[]) => void): 
 
 type ActionProps<Item> = { rows: Rows<Item>; at: number; name: string }
 
-function dragRow<Item>(rows: Rows<Item>, from: number, down: PointerEvent): void {
-  const all = [...(rows.box.current?.querySelectorAll<HTMLElement>(':scope > .listed') ?? [])]
+type Movable = Pick<Rows<never>, 'move' | 'count'>
+
+function dragRow(rows: Movable, from: number, down: PointerEvent): void {
+  const box = (down.target as Element).closest('.listed')?.parentElement
+  const all = [...(box?.querySelectorAll<HTMLElement>(':scope > .listed') ?? [])]
   let to = from
   const follow = ({ clientY }: PointerEvent): void => {
     delete all[to]?.dataset['drag']
@@ -63,7 +66,7 @@ function dragRow<Item>(rows: Rows<Item>, from: number, down: PointerEvent): void
 }
 
 /** For the pointer only. Keyboard users have `MoveButtons`. */
-export function DragHandle<Item>({ rows, at }: Omit<ActionProps<Item>, 'name'>): JSX.Element | null {
+export function DragHandle({ rows, at }: { rows: Movable; at: number }): JSX.Element | null {
   if (rows.count < 2) return null
   return (
     <span class="drag-handle" title={t('option.dragToReorder')} onPointerDown={(event) => event.button === 0 && dragRow(rows, at, event)}>

@@ -8,9 +8,14 @@ import type { CodeLanguage } from '../code/codeprops'
 export type SettingOption = [value: string | number | boolean, word?: PlainId]
 
 export type Setting = {
-  kind: 'text' | 'template' | 'code' | 'numeric' | 'flag' | 'choice' | 'several' | 'colour' | 'unit' | 'file' | 'list'
+  kind: 'text' | 'template' | 'code' | 'numeric' | 'flag' | 'choice' | 'gap' | 'several' | 'colour' | 'unit' | 'file' | 'list'
   path: string
+  /** Where earlier versions of Grafana stored it. The form reads that too, and removes it on a change. */
+  older?: string
+  /** An override sets this field alone, not the object around it. */
+  isProperty?: boolean
   label: PlainId
+  help?: PlainId
   /** The value that applies while the field is absent. */
   defaultValue?: Json
   /** The setting is shown only while the field at this path has one of these values. */
@@ -24,6 +29,8 @@ export type Setting = {
   /** Shown in the empty field instead of an example. */
   hint?: PlainId
   bounds?: [least: number, most: number]
+  /** For a number with bounds: adds a slider with this step. */
+  step?: number
   language?: CodeLanguage
   /** Takes a full row of the form. */
   wide?: boolean
@@ -55,6 +62,8 @@ export const code = ofKind('code', { wide: true })
 export const file = ofKind('file', { wide: true })
 export const numeric = ofKind('numeric')
 export const flag = ofKind('flag', { defaultValue: false })
+/** One of its options, where a number stands for any duration in milliseconds. */
+export const gap = ofKind('gap', { defaultValue: false, wide: true })
 export const multiSelect = ofKind('several')
 export const colour = ofKind('colour')
 export const unit = ofKind('unit', { wide: true })
@@ -94,6 +103,7 @@ export const under = (path: string, settings: Setting[]): Setting[] =>
   settings.map(({ when, ...setting }) => ({
     ...setting,
     path: `${path}.${setting.path}`,
+    ...(setting.older && { older: `${path}.${setting.older}` }),
     ...(when && { when: [`${path}.${when[0]}`, ...when.slice(1)] }),
   }))
 
@@ -102,13 +112,14 @@ export const onlyWhen = (when: NonNullable<Setting['when']>, settings: Setting[]
 
 export const isVisible = ({ when }: Setting, owner: Json): boolean => !when || when.includes(valueAt(owner, when[0]) ?? undefined, 1)
 
-export function shownValue({ path, shape }: Setting, owner: Json): Json | undefined {
-  const stored = valueAt(owner, path) ?? undefined
+export function shownValue({ path, older, shape }: Setting, owner: Json): Json | undefined {
+  const current = valueAt(owner, path)
+  const stored = (current || (older && valueAt(owner, older)) || current) ?? undefined
   return shape ? shape.read(stored) : stored
 }
 
-export const withShown = <Owner extends Json>({ path, shape }: Setting, owner: Owner, shown: Json | undefined): Owner =>
-  withValue(owner, path, shape ? shape.write(shown, valueAt(owner, path)) : shown)
+export const withShown = <Owner extends Json>({ path, older, shape }: Setting, owner: Owner, shown: Json | undefined): Owner =>
+  withValue(older ? withValue(owner, older, undefined) : owner, path, shape ? shape.write(shown, valueAt(owner, path)) : shown)
 
 export function isChanged(setting: Setting, owner: Json): boolean {
   const value = shownValue(setting, owner)

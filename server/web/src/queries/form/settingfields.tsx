@@ -9,6 +9,7 @@ import { later } from '../../ui/later'
 import { ColourControl } from './colourcontrol'
 import { ChoiceControl, CodeControl, FlagControl, NumberControl, MultiSelectControl, TextControl, type ControlProps } from './controls'
 import { FileControl } from './filecontrol'
+import { ButtonsControl, fitsButtons, GapControl, SliderControl } from './quickcontrols'
 import { DragHandle, MoveButtons, RemoveButton, useRows } from './rows'
 import { isChanged, isVisible, shownValue, withShown, type Setting } from './setting'
 import { TemplateControl } from './templatecontrol'
@@ -78,6 +79,7 @@ const CONTROLS: Record<Setting['kind'], ComponentType<ControlProps>> = {
   numeric: NumberControl,
   flag: FlagControl,
   choice: ChoiceControl,
+  gap: GapControl,
   several: MultiSelectControl,
   colour: ColourControl,
   unit: LazyUnitControl,
@@ -88,7 +90,7 @@ const CONTROLS: Record<Setting['kind'], ComponentType<ControlProps>> = {
 /** A JSON value being edited. `typedAt` is the path of the field while it is being typed. */
 export type Editing<Value = JsonObject> = { value: Value; onValue: (value: Value, typedAt?: string) => void }
 
-/** Renders a form for the settings. With `resets`, values that differ from the default get a marker that resets them. */
+/** Renders a form for the settings. With `resets`, changed values get a marker that resets them, and short choices are buttons. */
 export function SettingFields<Owner extends Json>({
   settings,
   value: owner,
@@ -100,12 +102,18 @@ export function SettingFields<Owner extends Json>({
       {settings
         .filter((setting) => isVisible(setting, owner))
         .map((setting) => {
-          const [Control, label] = [CONTROLS[setting.kind], t(setting.label)]
+          const [value, label] = [shownValue(setting, owner), t(setting.label)]
+          const quick = setting.step ? SliderControl : resets && fitsButtons(setting, value) ? ButtonsControl : undefined
+          const Control = quick ?? CONTROLS[setting.kind]
           const change: ControlProps['onValue'] = (next, typedAt) =>
             onValue(withShown(setting, owner, next), typedAt === undefined ? undefined : `${setting.path}.${typedAt}`)
           return (
-            <div key={setting.path + setting.label} class={`setting is-${setting.kind}${setting.wide ? ' is-wide' : ''}`}>
-              <Control setting={setting} label={label} owner={owner} value={shownValue(setting, owner)} onValue={change} />
+            <div
+              key={setting.path + setting.label}
+              class={`setting is-${setting.kind}${setting.wide || setting.help || quick ? ' is-wide' : ''}`}
+            >
+              <Control setting={setting} label={label} owner={owner} value={value} onValue={change} />
+              {setting.help && <p class="help">{t(setting.help)}</p>}
               {resets && isChanged(setting, owner) && (
                 <Button
                   kind="ghost"
