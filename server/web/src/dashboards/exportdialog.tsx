@@ -2,6 +2,8 @@ import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { convertDashboard, getDashboardAs } from '../api/dashboards'
 import type { Result } from '../api/result'
+import type { JsonObject } from '../editor/json'
+import { withInputs } from '../sharing/inputsexport'
 import { withLibraryPanels } from '../sharing/libraryexport'
 import { Banner } from '../ui/banner'
 import { Button } from '../ui/button'
@@ -22,7 +24,8 @@ async function prepareExport(uid: string, form: string): Promise<Result<ExportRe
   const { dashboard, lost } = converted.value
   if (form === 'v2') return { ok: true, value: { form, lost, dashboard: { ...dashboard, apiVersion: 'dashboard.grafana.app/v2' } } }
   const whole = await withLibraryPanels(dashboard)
-  return whole.ok ? { ok: true, value: { form, lost, dashboard: whole.value } } : whole
+  if (!whole.ok) return whole
+  return { ok: true, value: { form, lost, dashboard: form === 'external' ? withInputs(whole.value as JsonObject) : whole.value } }
 }
 
 /** Exports the dashboard in either schema, and first lists what that schema cannot represent. */
@@ -51,10 +54,12 @@ export default function ExportDialog({ model, onClose }: { model: DashboardModel
         <SelectField
           label={t('exportAs.form')}
           value={form}
+          help={form === 'external' && t('exportAs.externalHelp')}
           onValue={setForm}
           options={[
             { value: 'v2', text: t('exportAs.v2') },
             { value: 'classic', text: t('exportAs.classic') },
+            { value: 'external', text: t('exportAs.external') },
           ]}
         />
         {error && <Failed error={error} />}

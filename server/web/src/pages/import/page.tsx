@@ -70,6 +70,7 @@ export default function ImportPage(): JSX.Element {
 
 /** Names of data sources that fit an input of a type. */
 const fitting = (input: Input): { value: string; text: string }[] =>
+  input.pluginId === '__expr__' ? [{ value: input.pluginId, text: input.label }] :
   Object.values(settings.value?.datasources ?? {}).filter((source) => source.type === input.pluginId && source.uid).toSorted((a, b) => Number(b.isDefault) - Number(a.isDefault)).map((source) => ({ value: source.uid ?? '', text: source.name }))
 
 function Target({ report }: { report: Report }): JSX.Element {
@@ -81,16 +82,19 @@ function Target({ report }: { report: Report }): JSX.Element {
   const [busy, setBusy] = useState(false)
   const folders = useData('folders', (signal) => search({ type: 'dash-folder', limit: 1000 }, signal))
   const places = [{ value: '', text: t('browse.root') }, ...folderOptions(folderTree(folders.value ?? []))]
-  const missing = report.inputs.find((input) => !values[input.name] && !input.isOptional)
+  const missing = report.inputs.find((input) => !values[input.name] && !input.isOptional && input.type !== 'datasource')
   const found = useData('missing-sources', (signal) => findMissingSources(report.dashboard, signal))
   const [chosen, setChosen] = useState<MissingSource[] | undefined>(undefined)
   const lacking = chosen ?? found.value?.missing ?? []
+  // An empty UID would mean the default data source. The input's name makes it a missing one, which can be replaced later.
+  const valueOf = (input: Input): string => values[input.name] || (input.isOptional ? '' : input.name)
   const run = async (event: Event): Promise<void> => {
     event.preventDefault()
     if (!title.trim() || missing) return
     setBusy(true)
     setError(undefined)
-    const inputs = report.inputs.map((input): ImportInput => ({ name: input.name, type: input.type, pluginId: input.pluginId, value: values[input.name] ?? '' }))
+    const inputs = report.inputs.map((input): ImportInput =>
+      ({ name: input.name, type: input.type, pluginId: input.pluginId, value: valueOf(input) }))
     const answer = await importDashboard({ ...report.dashboard, id: null, title: title.trim() }, inputs, folder, overwrite)
     setBusy(false)
     if (!answer.ok) {
@@ -123,5 +127,7 @@ function Target({ report }: { report: Report }): JSX.Element {
 function InputField({ input, value, onValue }: { input: Input; value: string; onValue: (value: string) => void }): JSX.Element {
   if (input.type !== 'datasource') return <TextField label={input.label} value={value} onValue={onValue} help={input.description || undefined} />
   const options = fitting(input)
-  return <SelectField label={input.label} value={value} onValue={onValue} options={[{ value: '', text: options.length > 0 ? t('import.choose') : t('import.noSource', input.pluginId) }, ...options]} help={input.description || undefined} />
+  return <SelectField label={input.label} value={value} onValue={onValue}
+    options={[{ value: '', text: options.length > 0 ? t('import.choose') : t('import.noSource', input.pluginId) }, ...options]}
+    help={value ? input.description || undefined : t('import.sourceLater')} />
 }
