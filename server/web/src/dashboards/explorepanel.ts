@@ -1,28 +1,33 @@
-import { getDashboard } from '../api/dashboards'
-import { navigate } from '../app/router'
-import { objectsAt, type JsonObject } from '../editor/json'
+import { objectAt, parseJson } from '../editor/json'
 import { addressOf } from '../pages/explore/place'
-import { t } from '../ui/i18n'
-import { toast } from '../ui/toast'
-import { interpolateVariables } from './alertfrompanel'
+import { presentTime } from '../pages/explore/rangefields'
+import { navigateWithNotes } from '../queries/panelnotes'
 import type { PanelCell } from './cell'
-import { executedQuery, fetchFullView } from './fullview'
 import type { DashboardModel } from './dashboardmodel'
-import { loadPanelModel } from './panelmodel'
+import { fetchExportedQueries } from './exportedqueries'
+import { absoluteText, resolveRange, type Instants, type RangeText } from './time/range'
 
-/** Opens the panel's queries in Explore, with variables replaced and the legend format kept. */
+const CLOCK_TOLERANCE_MS = 600_000
+
+/** False for a calendar range of a dashboard that has its own time zone, week start or fiscal year. */
+function meansTheSameInExplore(range: RangeText, shown: Instants): boolean {
+  const from = resolveRange(range, presentTime())?.from ?? Infinity
+  return /^now[^/]*$/.test(range.from + range.to) || Math.abs(from - shown.from) < CLOCK_TOLERANCE_MS
+}
+
 export async function explorePanel(model: DashboardModel, cell: PanelCell): Promise<void> {
-  const { href } = location
-  const { signal } = new AbortController()
-  const [view, stored] = await Promise.all([fetchFullView(model, cell, signal), getDashboard(model.uid)])
-  const panel = stored.ok ? await loadPanelModel(stored.value.dashboard, cell.placed.peek().id, signal) : undefined
-  if (location.href !== href) return
-  const targets = objectsAt(panel as JsonObject | undefined, 'targets')
-  const queries = (view?.queries ?? []).flatMap((query, index) => {
-    const { legendFormat, alias, editorMode, exemplar } = targets.find((one) => one['refId'] === query.refId) ?? targets[index] ?? {}
-    const kept = interpolateVariables({ legendFormat, alias, editorMode, exemplar }, model.session.variables.peek()) as JsonObject
-    return query.expression ? { ...kept, refId: query.refId, datasource: query.sourceUid, ...executedQuery(query) } : []
-  })
-  if (queries.length > 0) navigate(addressOf([{ queries, range: model.range.peek() }]))
-  else toast(t('menu.nothingToExplore'), { state: 'info' })
+  const exported = await fetchExportedQueries(model, cell, 'explore')
+  if (!exported) return
+  const queries = exported.queries.map((query) => ({
+    ...objectAt(parseJson(query.model)),
+    utcOffsetSec: undefined,
+    refId: query.refId,
+    hide: query.hidden,
+    datasource: { type: query.sourceType, uid: query.sourceUid },
+  }))
+  const keepsRange = !exported.hasOwnRange && meansTheSameInExplore(model.range.peek(), exported.range)
+  const range = keepsRange ? model.range.peek() : absoluteText(exported.range)
+  const { minInterval: interval, maxDataPoints } = exported
+  const options = interval || maxDataPoints ? { interval, maxDataPoints } : undefined
+  navigateWithNotes(addressOf([{ queries, range, options }]), exported.notes)
 }

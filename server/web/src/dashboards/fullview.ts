@@ -1,13 +1,12 @@
 import { send } from '../api/client'
-import { isRecord } from '../api/decode'
-import type { DataRequest, Line, PanelView, Placed, QueryInfo } from '../api/panelview'
+import type { Line, PanelView, Placed, ViewRequest } from '../api/panelview'
 import { readView, viewPath } from '../live/viewstream'
 import type { PanelCell } from './cell'
 import type { DashboardModel } from './dashboardmodel'
 import { panelSize } from './model'
 import { matchCells } from './repeats'
 
-type Wanted = { data?: DataRequest; frame?: number | undefined }
+type Wanted = Pick<ViewRequest, 'data' | 'exportTo'> & { frame?: number | undefined }
 type FetchedPanel = { view?: PanelView; response?: string; error?: string }
 
 /** Fetches all data points of one panel, or its `data`, and the queries sent to its data sources. */
@@ -15,11 +14,11 @@ export async function fetchPanel(
   model: DashboardModel,
   cell: PanelCell,
   signal: AbortSignal,
-  { data, frame }: Wanted,
+  { frame, ...wanted }: Wanted,
 ): Promise<FetchedPanel> {
   const size = cell.size ?? panelSize(cell.placed.peek())
   const fetchAt = async ({ id, repeatIndex }: Placed) => {
-    const body = { ...model.session.baseRequest(), inspect: true, data, panels: [{ id, repeatIndex, ...size, frame }] }
+    const body = { ...model.session.baseRequest(), inspect: true, ...wanted, panels: [{ id, repeatIndex, ...size, frame }] }
     const found: FetchedPanel & { placed?: Placed | undefined } = {}
     const onLine = (line: Line): void => {
       if (line.kind === 'panel' && line.view) found.view = line.view
@@ -43,14 +42,4 @@ export async function fetchFullView(
   wanted: Wanted = {},
 ): Promise<PanelView | null> {
   return (await fetchPanel(model, cell, signal, wanted)).view ?? null
-}
-
-/** The server reports SQL, Graphite and Elasticsearch queries as JSON, and other queries as text. */
-export function executedQuery({ expression: expr = '' }: QueryInfo): Record<string, unknown> {
-  try {
-    const whole: unknown = JSON.parse(expr)
-    return isRecord(whole) ? whole : { expr }
-  } catch {
-    return { expr }
-  }
 }

@@ -5,6 +5,7 @@ import { navigate, place, url } from '../../app/router'
 import { mayOpen, sessionKnown, settings } from '../../app/session'
 import type { RangeText } from '../../dashboards/time/range'
 import { isDeepEqual } from '../../editor/json'
+import { PanelNotes } from '../../queries/panelnotes'
 import { Banner } from '../../ui/banner'
 import { Button } from '../../ui/button'
 import { Check } from '../../ui/field'
@@ -85,6 +86,7 @@ function Explorer(): JSX.Element {
           {t('explore.linkExpected', broken)}
         </Banner>
       )}
+      <PanelNotes />
       <div class="explore-panes">
         {panes.map((pane, at) => (
           <ExplorePane

@@ -7,9 +7,11 @@ import { rangeProblem, resolveRange } from '../../dashboards/time/range'
 import { refreshMs } from '../../dashboards/urlstate'
 import { isDeepEqual, objectsAt, textAt, type JsonObject } from '../../editor/json'
 import { reportInvalidField } from '../../queries/form/invalid'
+import { SettingFields } from '../../queries/form/settingfields'
 import { isBlank, newQuery, queryTextOf } from '../../queries/languages'
 import { usePreview, type Preview, type PreviewRequest } from '../../queries/preview'
 import { QueryList } from '../../queries/querylist'
+import { RESOLUTION } from '../../queries/resolution'
 import { NO_SCOPE, QueryScope } from '../../queries/scope'
 import { sourceOfTarget, withTargets } from '../../queries/targets'
 import { Button } from '../../ui/button'
@@ -48,7 +50,7 @@ function useExploreResult(
   const canRun = !queries.every(isBlank) && !rangeProblem(pane.range, presentTime())
   const panels = panelsOf(queries, kind, style)
   const requestFor = (panel: JsonObject | undefined): PreviewRequest | undefined =>
-    canRun && panel ? { panel, dashboard: {}, range: pane.range, variables: {}, reloadKey } : undefined
+    canRun && panel ? { panel: { ...panel, ...pane.options }, dashboard: {}, range: pane.range, variables: {}, reloadKey } : undefined
   const preview = usePreview(requestFor(panels.main), box)
   const table = usePreview(requestFor(panels.table), box)
   useLayoutEffect(() => {
@@ -74,6 +76,20 @@ function RefreshField({ isBusy, onRefresh }: { isBusy: boolean; onRefresh: () =>
   )
 }
 
+/** An editable value that starts again when `source` changes. */
+function useDraft<Value>(initial: () => Value, source: unknown): [Value, (value: Value) => void] {
+  const [draft, setDraft] = useState(initial)
+  useLayoutEffect(() => setDraft(initial), [source])
+  return [draft, setDraft]
+}
+
+/** In split view, only the focused pane handles the key. */
+function runOnKey(event: KeyboardEvent, run: () => void): void {
+  if (event.defaultPrevented || keyName(event) !== 'Ctrl+enter') return
+  event.preventDefault()
+  run()
+}
+
 type PaneProps = {
   pane: Pane
   name: string
@@ -85,32 +101,26 @@ type PaneProps = {
 /** Queries and their results. Edits reach the URL, the query history and the data sources only when the queries are run. */
 export function ExplorePane({ pane, name, onPane, onClick, children }: PaneProps): JSX.Element {
   const queries = useMemo(() => queriesOf(pane), [JSON.stringify([pane.datasource, pane.queries])])
-  const [draft, setDraft] = useState(() => draftOf(pane))
-  useLayoutEffect(() => setDraft(draftOf(pane)), [queries])
+  const [draft, setDraft] = useDraft(() => draftOf(pane), queries)
+  const [options, setOptions] = useDraft(() => pane.options, JSON.stringify(pane.options))
   const [style, setStyle] = useState<JsonObject>({})
   const [dialog, setDialog] = useState<'history' | 'dashboard'>()
   const box = useRef<HTMLDivElement | null>(null)
   const { preview, table, kind, again } = useExploreResult(pane, queries, style, box)
   const written = objectsAt(draft, 'targets')
-  const added = (): JsonObject => ({ ...panelsOf(written, kind, style).main, title: titleOf(written) })
+  const added = (): JsonObject => ({ ...panelsOf(written, kind, style).main, ...options, title: titleOf(written) })
   const run = (change: Partial<Pane> = {}): void => {
     if (!change.queries && reportInvalidField(box.current?.closest('section')?.querySelector('.step-list'))) return
     const [next, datasource] = [change.queries ?? written, sourceOfAll(change.queries ?? written)]
     if (!isDeepEqual(next, queries) && !next.every(isBlank) && user.value) void addToHistory(datasource, next)
     setDraft({ targets: next })
     setDialog(undefined)
-    onPane({ ...pane, datasource, queries: next, ...(datasource !== sourceOfAll(queries) && { view: undefined }), ...change })
+    onPane({ ...pane, datasource, options, queries: next, ...(datasource !== sourceOfAll(queries) && { view: undefined }), ...change })
     if (!change.view) again()
   }
   useShortcuts(t('nav.explore'), [{ keys: 'Ctrl+enter', label: t('explore.run'), run }])
-  // In split view, only the focused pane handles the key.
-  const onKeyDown = (event: KeyboardEvent): void => {
-    if (event.defaultPrevented || keyName(event) !== 'Ctrl+enter') return
-    event.preventDefault()
-    run()
-  }
   return (
-    <section class="step-list" aria-label={name} onKeyDown={onKeyDown} onClick={onClick}>
+    <section class="step-list" aria-label={name} onKeyDown={(event) => runOnKey(event, run)} onClick={onClick}>
       <div class="explore-row">
         <RangeFields range={pane.range} onRange={(range) => run({ range })} />
         <RefreshField isBusy={preview.busy || table.busy} onRefresh={again} />
@@ -128,6 +138,7 @@ export function ExplorePane({ pane, name, onPane, onClick, children }: PaneProps
           )}
         </QueryList>
       </QueryScope.Provider>
+      {options && <SettingFields settings={RESOLUTION} value={options} onValue={(next) => setOptions(next)} />}
       <Answer
         box={box}
         preview={preview}

@@ -7,8 +7,14 @@ export type ViewKind = (typeof VIEWS)[number]
 /** The view `both` consists of two of these. */
 export type PanelKind = Exclude<ViewKind, 'both'>
 
-/** Without a view, the data decides. */
-export type Pane = { datasource?: Json | undefined; queries: JsonObject[]; range: RangeText; view?: ViewKind | undefined }
+/** Without a view, the data decides. `options` are the query options of the panel that it came from. */
+export type Pane = {
+  datasource?: Json | undefined
+  queries: JsonObject[]
+  range: RangeText
+  view?: ViewKind | undefined
+  options?: JsonObject | undefined
+}
 
 function paneOf(written: Json | undefined): Pane {
   if (Array.isArray(written)) {
@@ -20,6 +26,9 @@ function paneOf(written: Json | undefined): Pane {
     queries: objectsAt(written, 'queries'),
     range: { from: textAt(written, 'range.from') || 'now-1h', to: textAt(written, 'range.to') || 'now' },
     view: VIEWS.find((view) => view === valueAt(written, 'view')),
+    ...(valueAt(written, 'options')
+      ? { options: { interval: valueAt(written, 'options.interval'), maxDataPoints: valueAt(written, 'options.maxDataPoints') } }
+      : {}),
   }
 }
 

@@ -3,6 +3,7 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { createRule, listVersions, saveRule, type Rule, type RuleDraft } from '../../../api/alertrules'
 import type { ApiError } from '../../../api/result'
 import { navigate } from '../../../app/router'
+import { PanelNotes } from '../../../queries/panelnotes'
 import { Banner } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
 import { t } from '../../../ui/i18n'
@@ -58,6 +59,7 @@ export function RuleEditor({ uid, draftKey, first }: { uid: string | undefined; 
         <h2 class="alert-title grow">{uid ? t('alerting.editNamed', first.rule.title) : t('alerting.newRule')}</h2>
         <Views rule={rule} value={view} onValue={(next) => (view === 'yaml' && focusInvalidField(form.current)) || setView(next)} />
       </div>
+      <PanelNotes />
       <div class="alert-columns">
         <div class="stack alert-sections" ref={form}>
           {view !== 'yaml' && (

@@ -41,19 +41,20 @@ function EvaluatorFields({
   kinds = COMPARISONS,
 }: ValueProps<Evaluator> & { label: string; limit: string; kinds?: Record<string, PlainId> }): JSX.Element {
   const limits = thresholdsOf(value)
+  const isUnset = limits.length > 0 && value.params.length === 0
   return (
     <>
       <PickField
         label={label}
         value={value.type}
-        onValue={(type) => onValue({ type, params: thresholdsOf({ ...value, type }) })}
+        onValue={(type) => onValue({ type, params: isUnset ? [] : thresholdsOf({ ...value, type }) })}
         options={labelledChoices(kinds)}
       />
       {limits.map((one, index) => (
         <NumberField
           key={index}
           label={index === 0 ? limit : t('alerting.upperEnd')}
-          value={one}
+          value={isUnset ? undefined : one}
           onValue={(next) => onValue({ ...value, params: limits.with(index, next) })}
         />
       ))}

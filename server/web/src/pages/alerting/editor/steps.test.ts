@@ -8,7 +8,7 @@ import { draftOfYaml, yamlOf } from './yamlview'
 
 sourceTypes.value = bundledTypes()
 
-const rule = newThresholdRule([newQuery('A', 'prom', 'prometheus')], 5)
+const rule = newThresholdRule([newQuery('A', 'prom', 'prometheus')])
 const draft = { rule: { ...rule, uid: 'u', title: 'no', labels: { port: '80' }, metadata: 'kept' }, intervalSeconds: 90, version: 3 }
 
 type Kind = { name: string; edits: Record<string, object>; isPrometheus: boolean }

@@ -64,21 +64,21 @@ export const classicCondition = (input: string): Condition => ({
   evaluator: { type: 'gt', params: [0] },
 })
 
-export function newExpression(refId: string, type: string, expression: string, limit = 0): Step {
+export function newExpression(refId: string, type: string, expression: string): Step {
   const models: Record<string, object> = {
     reduce: { expression, reducer: 'last', settings: { mode: 'dropNN' } },
     math: { expression: `$${expression}` },
-    threshold: { expression, conditions: [{ evaluator: { type: 'gt', params: [limit] } }] },
+    threshold: { expression, conditions: [{ evaluator: { type: 'gt', params: [0] } }] },
     resample: { expression, window: '1m', downsampler: 'mean', upsampler: 'fillna' },
     classic_conditions: { conditions: [classicCondition(expression)] },
   }
   return { refId, datasourceUid: EXPRESSIONS, model: { type, ...models[type] } }
 }
 
-/** Creates a rule that fires when the last value of the first step is above `limit`. */
-export function newThresholdRule(steps: Step[], limit = 0): Rule {
+/** Creates a rule that fires when the last value of the first step is above 0. */
+export function newThresholdRule(steps: Step[]): Rule {
   const reduce = newExpression(nextRefId(steps), 'reduce', steps[0]?.refId ?? '')
-  const threshold = newExpression(nextRefId([...steps, reduce]), 'threshold', reduce.refId, limit)
+  const threshold = newExpression(nextRefId([...steps, reduce]), 'threshold', reduce.refId)
   return {
     title: '',
     folderUID: '',

@@ -1,6 +1,6 @@
 import { isRecord } from '../../../api/decode'
 
-export const recordsIn = (list: unknown): Record<string, unknown>[] => (Array.isArray(list) ? list.filter(isRecord) : [])
+const recordsIn = (list: unknown): Record<string, unknown>[] => (Array.isArray(list) ? list.filter(isRecord) : [])
 
 /** All panels in a dashboard's JSON, including those inside rows. */
 export const storedPanels = (parent: Record<string, unknown>): Record<string, unknown>[] =>

@@ -81,13 +81,23 @@ export function ParsedField<T>({ value, onValue, show, parse, expected, rows, ..
     onBlur: () => {
       beforeTyping.current = null
     },
-    error: isCurrent && !typed.isRead ? expected : undefined,
+    error: value === undefined || (isCurrent && !typed.isRead) ? expected : undefined,
   }
   return rows ? <TextAreaField {...field} rows={rows} /> : <TextField {...field} autocomplete="off" spellcheck={false} />
 }
 
-export const NumberField = (props: FieldLabels & ValueProps<number>): JSX.Element => (
-  <ParsedField {...props} show={String} parse={parseNumber} expected={t('alerting.numberExpected')} />
+/** Without a value, the field is empty and asks for one. */
+export const NumberField = ({
+  onValue,
+  ...props
+}: FieldLabels & { value: number | undefined; onValue: (value: number) => void }): JSX.Element => (
+  <ParsedField<number | undefined>
+    {...props}
+    onValue={(next) => next !== undefined && onValue(next)}
+    show={(value) => String(value ?? '')}
+    parse={parseNumber}
+    expected={t('alerting.numberExpected')}
+  />
 )
 
 export const SecondsField = (props: FieldLabels & ValueProps<number>): JSX.Element => (
