@@ -44,7 +44,7 @@ const CONTEXTS = {
   timeseries: [CHART],
   trend: [CHART],
   candlestick: [{ ...CHART, includeAllFields: true }],
-  barchart: [{ 'legend.calcs': ['max'], orientation: 'horizontal' }],
+  barchart: [{ ...CHART, orientation: 'horizontal' }],
   xychart: [
     { ...CHART, 'custom.show': 'lines' },
     {
@@ -116,7 +116,7 @@ const EXAMPLES = [
   [/(color(\.fixed|\.fill)?|colors\.\w+)$/, 'purple'],
   [/xBuckets\.value$/, '10m'],
   [/yBuckets\.value$/, '3'],
-  [/^frameIndex$/, 1],
+  [/^(frameIndex|xTickLabelMaxLength)$/, 1],
   [/(frame\.matcher|filterData)\.id$/, 'byName'],
   [/matcher\.id$/, 'byType'],
   [/\.config$/, { showLegend: false, size: 30 }],

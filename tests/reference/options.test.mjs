@@ -1,7 +1,9 @@
-// Each panel option of `@grafana/schema` either changes what a node computes, or is named in a notice.
+// Each panel option of `@grafana/schema` either changes what a node computes, or is named in a notice. If it works, it has a form.
 import assert from 'node:assert/strict'
+import { join } from 'node:path'
 import { it } from 'node:test'
 import { isDeepStrictEqual } from 'node:util'
+import { runnerImport } from '../../server/web/node_modules/vite/dist/node/index.js'
 import { useNode } from './kit.mjs'
 import { examplesOf, hasNoEffect, panelsOf, withOption } from './optioncases.mjs'
 import { schemaOptions } from './schemaoptions.mjs'
@@ -53,4 +55,32 @@ it('names no option that has its default value', async () => {
       type,
     )
   }
+})
+
+/** The options with a value that changes the drawing without a notice. */
+async function workingOptions(type, options) {
+  const settings = options.flatMap((option) => examplesOf(option).map((value) => ({ path: option.path, value })))
+  const working = []
+  for (const panel of panelsOf(type)) {
+    const [plain, ...views] = await node.views([panel, ...settings.map(({ path, value }) => withOption(panel, path, value))])
+    working.push(...settings.filter((_, i) => isDeepStrictEqual(views[i].notices, plain.notices) && !isDeepStrictEqual(views[i], plain)))
+  }
+  return [...new Set(working.map(({ path }) => path))]
+}
+
+/** The paths that a control edits, as the schema writes them. */
+const editedPaths = ({ path, older, items }) =>
+  items?.flatMap((item) => editedPaths({ ...item, path: `${path}.*.${item.path || 'type'}` })) ??
+  [path, older ?? path].map((one) => one.replace(/^(options|fieldConfig\.defaults)\./, '').replace('.0', '.*'))
+
+it('has a form for each option that works', async () => {
+  const { settingsOf } = (await runnerImport(join(import.meta.dirname, '../web/panelforms.mjs'))).module
+  const lacking = []
+  for (const [type, options] of await optionsByType()) {
+    const edited = settingsOf(type).flatMap(editedPaths)
+    // A control may edit a whole object, and the schema leaves some objects open.
+    const others = options.filter(({ path }) => !edited.some((one) => `${path}.`.startsWith(`${one}.`) || one.startsWith(`${path}.`)))
+    lacking.push(...(await workingOptions(type, others)).map((path) => `${type} ${path}`))
+  }
+  assert.deepEqual(lacking, [])
 })

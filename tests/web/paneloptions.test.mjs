@@ -23,6 +23,17 @@ const DATA = {
   nodeGraph: ['id,mainstat,secondarystat,b\np,1,4,0.5\nq,2,5,1\nr,3,6,0', 'id,source,target,mainstat,secondarystat\ne,p,q,5,1\nf,p,r,6,2'],
   logs: [timed('message', 'one', 'two')],
 }
+const EXEMPLARS = {
+  schema: {
+    name: 'exemplar',
+    meta: { custom: { resultType: 'exemplar' } },
+    fields: [
+      { name: 'Time', type: 'time' },
+      { name: 'Value', type: 'number' },
+    ],
+  },
+  data: { values: [[Date.parse(minute(1))], [5]] },
+}
 const element = (field) => ({
   type: 'metric-value',
   name: field,
@@ -83,6 +94,9 @@ const CONTEXTS = [
   { 'targets.0.csvContent': timed('1', '5', '7'), 'options.groupBy': ['b'] },
   { targets: [{ refId: 'A', scenarioId: 'no_data_points' }], 'options.layers': undefined, 'options.root': undefined },
   { 'fieldConfig.overrides': [{ matcher: { id: 'byName', options: 'a' }, properties: [{ id: 'custom.cellOptions', value: {} }] }] },
+  { 'options.calculate': true, 'options.root.elements.0.connections': [{ size: { field: 'a' } }] },
+  { 'options.calculate': true, 'targets.1': { refId: 'B', scenarioId: 'raw_frame', rawFrameContent: JSON.stringify([EXEMPLARS]) } },
+  { 'targets.1.csvContent': SERIES, 'transformations.0.id': 'timeSeriesTable' },
 ]
 
 const rows = (csvContent) => ({ targets: [{ refId: 'A', scenarioId: 'csv_content', csvContent }] })
@@ -163,6 +177,7 @@ async function shows(type, testCases, context) {
 
 function valuesOf({ kind, path, defaultValue, options }) {
   if (kind === 'flag') return [!defaultValue]
+  if (kind === 'gap') return [1000, 600_000]
   if (options?.length) return options.map(([value]) => (kind === 'several' ? [value] : value))
   return TEST_VALUES[path.split('.').at(-1)] ?? TEST_VALUES[kind]
 }

@@ -341,7 +341,7 @@ describe('the panel editor', () => {
 
   it('shows the data before and after a transformation', async () => {
     await role('tab', /Transformations/).click()
-    await pick('Add transformation', 'Organize fields')
+    await pick('Add transformation', /^Organize fields /)
     await field('Rename to', role('group', 'threads')).fill('workers')
     await press('Before and after')
     await role('columnheader', /threads/, role('group', 'Before')).waitFor()

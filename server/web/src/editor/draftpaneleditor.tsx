@@ -1,23 +1,35 @@
 // Opens the panel editor on a panel of the draft. It always receives the current classic format, regardless of the stored one.
+import { useComputed } from '@preact/signals'
 import type { JSX } from 'preact'
 import { useLayoutEffect, useMemo } from 'preact/hooks'
 import { ok, type Result } from '../api/result'
 import { shownValues } from '../dashboards/bar/optionspath'
 import { useDashboard } from '../dashboards/context'
+import type { DashboardModel } from '../dashboards/dashboardmodel'
 import { Banner } from '../ui/banner'
 import { Button } from '../ui/button'
 import { t } from '../ui/i18n'
 import { Failed, Loading } from '../ui/states'
 import { useData } from '../ui/usedata'
 import { showPanel } from './actions'
-import { contentOf, idOf, panelOf, positionOf, settingsOf, variablesAt, withPanel, type DashboardDraft } from './document/dashboarddraft'
+import {
+  contentOf,
+  enclosingSections,
+  idOf,
+  panelOf,
+  positionOf,
+  settingsOf,
+  variablesAt,
+  withPanel,
+  type DashboardDraft,
+} from './document/dashboarddraft'
 import { numberAt } from './document/layout'
 import { panelTitle } from './document/names'
 import { useEditing } from './editing'
 import { isDeepEqual, textAt, withValue, type JsonObject } from './json'
 import { unlink } from './library/dialogs'
 import { loadLibraryPanel, modelOf, type LibraryPanel } from './library/elements'
-import { PanelEditor } from './panel/paneleditor'
+import { PanelEditor, type PanelEditorProps } from './panel/paneleditor'
 import { upgradePanel } from './stored'
 
 /** A panel of a legacy type is not upgraded until it is edited. */
@@ -29,6 +41,20 @@ async function open(draft: DashboardDraft, name: string, libraryUid: string): Pr
   const asStored = shared.value ? modelOf(shared.value.model) : panelOf(draft, name)
   const upgraded = await upgradePanel(asStored, numberAt(draft.rest, 'schemaVersion', 0) || undefined)
   return upgraded.ok ? ok({ asStored, upgraded: upgraded.value, shared: shared.value }) : upgraded
+}
+
+/** The range and variables of the panel's first copy. A preview has one repeated row, so outer repeats get their first value. */
+function viewOf(model: DashboardModel, draft: DashboardDraft, name: string): PanelEditorProps['view'] {
+  const repeats = enclosingSections(positionOf(draft, name)?.gridSteps ?? [])
+    .map((section) => textAt(draft, [...section, 'repeat', 'value']))
+    .filter(Boolean)
+  const rowRepeat = repeats.pop()
+  const variables = shownValues(model)
+  for (const { name: variable, current, options } of model.session.variables.value) {
+    const first = [...current.value, ...options.map((option) => option.value)].find((value) => value !== '$__all')
+    if (repeats.includes(variable) && first !== undefined) variables[variable] = [first]
+  }
+  return { ...model.range.value, variables, rowRepeat }
 }
 
 function OpenPanel({ name, opened: { asStored, upgraded, shared } }: { name: string; opened: LoadedPanel }): JSX.Element {
@@ -46,6 +72,9 @@ function OpenPanel({ name, opened: { asStored, upgraded, shared } }: { name: str
   const others = Object.keys(draft.elements)
     .filter((other) => other !== name)
     .map((other) => contentOf(draft, other))
+  const annotations = useComputed(() =>
+    model.environment.annotations.value.flatMap(({ panels, ...one }) => (!panels || panels.includes(idOf(draft, name)) ? [one] : [])),
+  )
   const onChange = (next: JsonObject, mergeKey?: string): void => {
     const [label, how] = [t('edit.editNamed', panelTitle(draft, name)), { key: mergeKey && `${name} ${mergeKey}` }]
     if (!shared) return editing.change(label, (now) => withPanel(now, name, next), how)
@@ -75,7 +104,8 @@ function OpenPanel({ name, opened: { asStored, upgraded, shared } }: { name: str
           panel={panel}
           dashboard={dashboard}
           others={others}
-          view={{ ...model.range.value, variables: shownValues(model) }}
+          view={viewOf(model, draft, name)}
+          annotations={annotations}
           onRange={model.setRange}
           onChange={onChange}
         />

@@ -12,6 +12,7 @@ import { useEditing } from '../editing'
 import { objectAt, objectsAt, textAt, type JsonObject } from '../json'
 import { sectionItems } from './menus'
 import { rowCells, RowCopy } from './rowcopies'
+import { RowHandle, RowTitle } from './rowhead'
 import { notesOf, Tiles } from './tiles'
 import closedIcon from 'icon:chevron-right'
 import moreIcon from 'icon:ellipsis-vertical'
@@ -58,21 +59,24 @@ function Row({ steps, at }: { steps: Steps; at: number }): JSX.Element {
   const [original, ...copies] = textAt(spec, 'repeat.value') ? rowCells(draft.value, session.cells.value, own) : []
   return (
     <>
-      <div class="edit-section">
+      <div class="edit-section listed">
         <div class="row edit-section-head" data-drop={isOpen ? undefined : JSON.stringify(inner)}>
-          <h2>
-            <Button
-              kind="ghost"
-              small
-              icon={isOpen ? openIcon : closedIcon}
-              label={<span class="clip">{original?.placed.value.title || titleOf(spec)}</span>}
-              aria-expanded={isOpen}
-              data-focus={key}
-              onClick={() => {
-                openRows.value = { ...openRows.value, [key]: !isOpen }
-              }}
-            />
-          </h2>
+          <RowHandle steps={steps} at={at} />
+          <RowTitle own={own}>
+            <h2>
+              <Button
+                kind="ghost"
+                small
+                icon={isOpen ? openIcon : closedIcon}
+                label={<span class="clip">{original?.placed.value.title || titleOf(spec)}</span>}
+                aria-expanded={isOpen}
+                data-focus={key}
+                onClick={() => {
+                  openRows.value = { ...openRows.value, [key]: !isOpen }
+                }}
+              />
+            </h2>
+          </RowTitle>
           {!isOpen && <span class="caption muted nowrap">{t('row.panels', itemsIn(objectAt(spec, 'layout')).length)}</span>}
           <SectionActions steps={steps} at={at} spec={spec} />
         </div>

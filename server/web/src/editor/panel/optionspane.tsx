@@ -1,5 +1,5 @@
 import type { ComponentChildren, JSX } from 'preact'
-import { useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { useRef, useState } from 'preact/hooks'
 import { typeWords } from '../../dashboards/paneltype'
 import { reportInvalidField } from '../../queries/form/invalid'
 import { isChanged, isVisible, type Setting } from '../../queries/form/setting'
@@ -21,23 +21,23 @@ const INITIALLY_OPEN = 3
 function OptionSection({
   title,
   count,
-  opens,
+  isOpen,
+  onOpen,
   children,
 }: {
   title: string
   count: number
-  opens: boolean
+  isOpen: boolean
+  onOpen: (isOpen: boolean) => void
   children: ComponentChildren
 }): JSX.Element {
-  const [isOpen, setOpen] = useState(opens)
-  useLayoutEffect(() => setOpen(opens), [opens])
   return (
     <div class="option-section" role="group" aria-label={title}>
       <h2>
         <button
           type="button"
           aria-expanded={isOpen}
-          onClick={(event) => reportInvalidField(event.currentTarget.closest('.option-section')) || setOpen(!isOpen)}
+          onClick={(event) => reportInvalidField(event.currentTarget.closest('.option-section')) || onOpen(!isOpen)}
         >
           <Icon of={chevronDownIcon} class="i-s" />
           <span class="grow">{title}</span>
@@ -97,6 +97,12 @@ function Options({ value: panel, onValue }: Editing): JSX.Element {
   const [modifiedOnly, setModifiedOnly] = useState<Setting[]>()
   const isFiltered = search.trim() !== '' || modifiedOnly !== undefined
   const { listed, changed, overrides, hasOverrides, isShown } = listingOf(panel, search, modifiedOnly)
+  // Each search opens all of its sections, and clearing it restores those of the whole list.
+  const [opened, setOpened] = useState<Record<string, boolean>>({})
+  const folding = (title: string, isOpenAtFirst: boolean): { isOpen: boolean; onOpen: (isOpen: boolean) => void } => {
+    const key = isFiltered ? `${title} ${search}` : title
+    return { isOpen: opened[key] ?? (isFiltered || isOpenAtFirst), onOpen: (isOpen) => setOpened({ ...opened, [key]: isOpen }) }
+  }
   return (
     <>
       <div class="options-head step-list">
@@ -123,16 +129,16 @@ function Options({ value: panel, onValue }: Editing): JSX.Element {
       </div>
       {listed.map(({ title, settings }, at) => (
         <OptionSection
-          key={`${title} ${isFiltered}`}
+          key={title}
           title={t(title)}
-          opens={isFiltered || at < INITIALLY_OPEN}
+          {...folding(title, at < INITIALLY_OPEN)}
           count={settings.filter((setting) => changed.includes(setting)).length}
         >
           <SettingFields resets settings={settings} value={panel} onValue={onValue} />
         </OptionSection>
       ))}
       {hasOverrides && (
-        <OptionSection title={t('option.overrides')} opens={isFiltered} count={overrides.length}>
+        <OptionSection title={t('option.overrides')} {...folding(OVERRIDES, false)} count={overrides.length}>
           <Overrides value={panel} onValue={onValue} isShown={isShown} />
         </OptionSection>
       )}

@@ -15,18 +15,23 @@ import plusIcon from 'icon:plus'
 export const OVERRIDES = 'fieldConfig.overrides'
 
 /** An override property holds one whole field of `defaults` or `defaults.custom`. */
-const propertyOf = (path: string): string | undefined => /^fieldConfig\.defaults\.((?:custom\.)?\w+)/.exec(path)?.[1]
+const propertyOf = ({ path, isProperty }: Pick<Setting, 'path' | 'isProperty'>): string | undefined =>
+  isProperty ? path.slice(DEFAULTS.length + 1) : /^fieldConfig\.defaults\.((?:custom\.)?\w+)/.exec(path)?.[1]
 
-export const overridable = (kind: string): Setting[] => settingsOf(kind).filter(({ path }) => propertyOf(path))
+export const overridable = (kind: string): Setting[] => settingsOf(kind).filter(propertyOf)
 
-export const formOf = (id: string, settings: Setting[]): Setting[] =>
-  settings
-    .filter(({ path }) => propertyOf(path) === id || path === `${DEFAULTS}.${id}`)
-    .map(({ when, ...setting }) => (when && propertyOf(when[0]) === id ? { ...setting, when } : setting))
+/** A property keeps its id, also if that is an older name. */
+export function formOf(id: string, settings: Setting[]): Setting[] {
+  const isWithin = (path = ''): boolean => `${path}.`.startsWith(`${DEFAULTS}.${id}.`)
+  return settings.flatMap(({ when, older, ...setting }) => {
+    const path = [setting.path, older].find(isWithin)
+    return path ? [{ ...setting, path, ...(when && isWithin(when[0]) && { when }) }] : []
+  })
+}
 
 /** Starts with the value that the form shows, because an absent value would not override the panel's option. */
 function newProperty(chosen: Setting, settings: Setting[]): JsonObject {
-  const id = propertyOf(chosen.path) ?? ''
+  const id = propertyOf(chosen) ?? ''
   let scratchPanel = formOf(id, settings)
     .filter(({ when }) => !when)
     .reduce<JsonObject>((next, setting) => withShown(setting, next, setting.defaultValue), {})
@@ -50,7 +55,7 @@ function PropertyFields({ value: property, onValue, form }: Editing & { form: Se
 function Properties({ value: override, onValue, settings }: Editing & { settings: Setting[] }): JSX.Element {
   const properties = objectsAt(override, 'properties')
   const rows = useRows(properties, (next) => onValue({ ...override, properties: next }))
-  const unused = settings.filter(({ path }) => !properties.some((property) => property['id'] === propertyOf(path)))
+  const unused = settings.filter((setting) => !properties.some((property) => property['id'] === propertyOf(setting)))
   const label = t('option.addProperty')
   const add = (chosen: Setting | undefined): void => chosen && rows.add(newProperty(chosen, settings))
   return (

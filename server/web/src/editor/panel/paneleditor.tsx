@@ -1,9 +1,13 @@
+import type { ReadonlySignal } from '@preact/signals'
 import type { JSX } from 'preact'
 import { useEffect, useId, useMemo, useRef, useState } from 'preact/hooks'
+import type { Annotation } from '../../api/panelview'
 import { useShortcuts } from '../../app/shortcuts'
 import { typeWords } from '../../dashboards/paneltype'
 import type { RangeText } from '../../dashboards/time/range'
 import { hasTable } from '../../panels/body'
+import { EditsContext } from '../../panels/environment'
+import { CommonSourcePicker } from '../../queries/commonsource'
 import { Drawing, DrawingArea } from '../../queries/drawing'
 import { reportInvalidField } from '../../queries/form/invalid'
 import { isChanged } from '../../queries/form/setting'
@@ -25,6 +29,8 @@ import { suggestedTypes } from './gallery/suggest'
 import { hasQueries } from './options/kinds'
 import { QUERY_OPTIONS } from './options/standard'
 import { OptionsPane } from './optionspane'
+import { PanelJson } from './paneljson'
+import { previewEdits } from './previewedits'
 import { TransformationList } from './transformationlist'
 import refreshIcon from 'icon:refresh-cw'
 import '../../ui/tabs.css'
@@ -37,7 +43,8 @@ export type PanelEditorProps = {
   dashboard: JsonObject
   /** The other panels, whose query results this panel may use. */
   others?: JsonObject[]
-  view: RangeText & { variables: Record<string, string[]> }
+  view: RangeText & { variables: Record<string, string[]>; rowRepeat?: string | undefined }
+  annotations?: ReadonlySignal<Annotation[]>
   /** Consecutive changes with the same `mergeKey` form one undo step. */
   onChange: (panel: JsonObject, mergeKey?: string) => void
   onRange?: (range: RangeText) => void
@@ -91,6 +98,7 @@ function PreviewCard({ preview: { view, busy }, value: panel, onValue, executed,
         <b class="clip">{view?.title}</b>
         <span class="grow muted caption">{view?.timeInfo}</span>
         <Check label={t('option.asTable')} checked={tabular} onChecked={setTabular} />
+        <PanelJson value={panel} onValue={onValue} />
         <Button small icon={refreshIcon} label={t('option.runQueries')} keys="Ctrl Enter" onClick={onRun} />
       </div>
       <div ref={box} class="preview-body" onPointerDownCapture={(event) => dragCanvasElement(event, panel, onValue)}>
@@ -99,7 +107,9 @@ function PreviewCard({ preview: { view, busy }, value: panel, onValue, executed,
             {idle}
           </Blank>
         )}
-        {view ? !idle && <Drawing view={view} title={title} tabular={tabular && hasTable(view)} onRetry={onRun} /> : <Loading />}
+        <EditsContext.Provider value={previewEdits({ value: panel, onValue })}>
+          {view ? !idle && <Drawing view={view} title={title} tabular={tabular && hasTable(view)} onRetry={onRun} /> : <Loading />}
+        </EditsContext.Provider>
       </div>
     </section>
   )
@@ -152,6 +162,7 @@ function DataPane({
         onFocusIn={(event) => onWriting((event.target as Element).closest('.code-field') !== null)}
         onFocusOut={() => onWriting(!document.hasFocus())}
       >
+        {open === 0 && <CommonSourcePicker {...editing} />}
         {open === 0 ? (
           <QueryList {...editing} facts={preview.facts} onRun={onRun} />
         ) : (
@@ -175,7 +186,8 @@ export function PanelEditor({
   panel,
   dashboard,
   others = [],
-  view: { from, to, variables },
+  view: { from, to, variables, rowRepeat },
+  annotations,
   onChange,
   onRange = () => {},
 }: PanelEditorProps): JSX.Element {
@@ -188,6 +200,7 @@ export function PanelEditor({
       dashboard: { ...dashboard, panels: usedPanels(executed, others) },
       range: { from, to },
       variables,
+      rowRepeat,
       reloadKey,
     },
     box,
@@ -209,7 +222,7 @@ export function PanelEditor({
   const optionsPane = useMemo(() => <OptionsPane value={panel} onValue={onChange} suggested={suggested} />, [panel, onChange, suggested])
   return (
     <div class="panel-editor">
-      <DrawingArea preview={preview} onRange={onRange}>
+      <DrawingArea preview={preview} annotations={annotations} onRange={onRange}>
         <div class="panel-work">
           <PreviewCard value={panel} onValue={onChange} executed={executed} preview={preview} onRun={run} box={box} />
           <QueryScope.Provider value={scope}>

@@ -110,6 +110,7 @@ function TransformationCard({ value: step, onValue, before, after, rows, at }: C
         <RemoveButton rows={rows} at={at} name={name} />
       </div>
       <div class="step-body">
+        {known && <p class="help">{t(known.help)}</p>}
         <Suggestions.Provider value={suggest}>
           <SettingFields
             settings={[...under('options', form), ...(names.queries.length > 1 || step['filter'] ? [INPUT] : [])]}
@@ -146,7 +147,7 @@ export function TransformationList({ value: panel, onValue, stages }: Editing & 
       <Choice
         label={label}
         selected={[]}
-        options={[...TRANSFORMATIONS].map(([value, { title }]) => ({ value, text: t(title) }))}
+        options={[...TRANSFORMATIONS].map(([value, { title, help }]) => ({ value, text: t(title), hint: t(help) }))}
         onSelect={([id = '']) => rows.add({ id, options: TRANSFORMATIONS.get(id)?.initial })}
         trigger={(button) => <Button {...button} class="adds" icon={plusIcon} label={label} />}
       />

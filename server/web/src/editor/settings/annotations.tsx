@@ -10,6 +10,7 @@ import { annotationListing, idOf, variablesAt } from '../document/dashboarddraft
 import { panelTitle } from '../document/names'
 import { useEditing } from '../editing'
 import { listAt, objectAt, textAt, valueAt, withValue, type JsonObject } from '../json'
+import { AnnotationTest } from './annotationtest'
 import { Entries } from './entries'
 
 /** The data source that dashboards use to query the annotations stored on the server. */
@@ -86,6 +87,7 @@ function AnnotationForm(edited: Edited): JSX.Element {
       ) : (
         <ObjectField value={objectAt(value, 'target')} onValue={(target, typedAt) => onValue({ ...value, target }, typedAt)} />
       )}
+      {!isStored(value) && <AnnotationTest key={JSON.stringify(value)} annotation={value} />}
       <SearchableSelect
         multi
         label={t('edit.onPanels')}

@@ -67,7 +67,7 @@ export function queryText(query: JsonObject['query']): string {
   if (field || !label) return textAt(query, field)
   return `label_values(${[textAt(query, 'stream'), label].filter(Boolean).join(', ')})`
 }
-const QUERY = code('query', msg('edit.query'), {
+export const QUERY = code('query', msg('edit.query'), {
   example: 'label_values(up, instance)',
   shape: {
     read: queryText,

@@ -21,6 +21,7 @@ import { useEditing } from '../editing'
 import { objectAt, textAt, withValue, type JsonObject } from '../json'
 import { createPreviewRequest } from '../livepanels'
 import { Entries } from './entries'
+import { VariableBuilder } from './variablebuilder'
 import { COMMON, queryText, variableKinds, syncQueryFields } from './variablekinds'
 
 const MAX_SHOWN = 30
@@ -116,6 +117,7 @@ function VariableForm({ value, onValue, at, section }: Edited & { at: number; se
       {kinds[type]?.initial['datasource'] && (
         <SourcePicker value={value['datasource']} variables={list} onChange={(datasource) => onValue({ ...value, datasource })} />
       )}
+      {type === 'query' && <VariableBuilder value={value} onValue={onValue} variables={list} />}
       <SettingFields
         settings={kinds[type]?.settings ?? []}
         value={value}

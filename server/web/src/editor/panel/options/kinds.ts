@@ -81,6 +81,13 @@ const WITHOUT_QUERIES: Record<string, Section[]> = {
 const LOGS = display(
   flag('showTime', msg('option.time')),
   flag('showLabels', msg('query.labels')),
+  flag('showCommonLabels', msg('option.commonLabels')),
+  choice(
+    'dedupStrategy',
+    msg('option.deduplication'),
+    { none: msg('query.none'), exact: msg('option.exact'), numbers: msg('option.numbers'), signature: msg('option.signature') },
+    { help: msg('help.dedup') },
+  ),
   flag('wrapLogMessage', msg('explore.wrapLines')),
   choice('sortOrder', msg('query.order'), { Descending: msg('query.newestFirst'), Ascending: msg('query.oldestFirst') }),
 )

@@ -1,8 +1,8 @@
 // Options of the geomap, node graph and canvas panels.
 import { choice, colour, flag, list, numeric, onlyWhen, text, under, unit, type Setting } from '../../../queries/form/setting'
-import { msg } from '../../../ui/i18n'
+import { msg, type PlainId } from '../../../ui/i18n'
 import { objectAt, valueAt, type Json } from '../../json'
-import { SUGGEST_FIELDS, ON, options, queryFilter, section, standard, type Section } from './standard'
+import { custom, SUGGEST_FIELDS, ON, options, queryFilter, section, standard, type Section } from './standard'
 
 export const GAZETTEER = choice('gazetteer', msg('option.places'), {
   'public/gazetteer/countries.json': msg('option.countries'),
@@ -75,7 +75,12 @@ const LAYER = [
   ),
   numeric('config.style.lineWidth', msg('option.lineWidth'), { defaultValue: 2, bounds: [1, 20], when: ['type', 'route'] }),
   flag('config.showLegend', msg('option.showLegend'), ON),
+  flag('tooltip', msg('option.tooltip'), ON),
 ]
+
+/** From -1 at the left or bottom edge of an element to 1 at the opposite one. */
+const anchor = (path: string, label: PlainId): Setting => numeric(path, label, { defaultValue: 0, bounds: [-1, 1], step: 0.25 })
+const CONSTRAINTS = { center: msg('option.centre'), scale: msg('option.scale') }
 
 const CONNECTION = [
   choice('targetName', msg('option.to'), [], { topic: 'elements' }),
@@ -86,6 +91,21 @@ const CONNECTION = [
     none: msg('query.none'),
   }),
   colour('color.fixed', msg('option.colour')),
+  text('color.field', msg('option.colourField'), SUGGEST_FIELDS),
+  numeric('size.fixed', msg('option.lineWidth'), { defaultValue: 2, bounds: [1, 50] }),
+  text('size.field', msg('option.sizeField'), SUGGEST_FIELDS),
+  numeric('size.min', msg('option.leastSize'), { defaultValue: 1 }),
+  numeric('size.max', msg('option.greatestSize'), { defaultValue: 10 }),
+  anchor('source.x', msg('option.startX')),
+  anchor('source.y', msg('option.startY')),
+  anchor('target.x', msg('option.endX')),
+  anchor('target.y', msg('option.endY')),
+  list(
+    'vertices',
+    msg('option.bends'),
+    [numeric('x', msg('option.horizontal'), { help: msg('help.bend') }), numeric('y', msg('option.vertical'))],
+    { add: [msg('option.addBend'), () => ({ x: 0, y: 1 })] },
+  ),
 ]
 
 const ELEMENT = [
@@ -104,10 +124,32 @@ const ELEMENT = [
   textField('config.text'),
   colour('config.color.fixed', msg('option.textColour')),
   numeric('config.size', msg('option.textSize'), { bounds: [1, 500] }),
+  choice('config.align', msg('option.alignment'), { center: msg('option.centre'), left: msg('option.left'), right: msg('option.right') }),
+  choice('config.valign', msg('option.verticalAlignment'), {
+    middle: msg('option.centre'),
+    top: msg('option.top'),
+    bottom: msg('option.bottom'),
+  }),
   colour('border.color.fixed', msg('option.borderColour')),
+  text('border.color.field', msg('option.borderColourField'), SUGGEST_FIELDS),
+  numeric('border.radius', msg('option.radius'), { defaultValue: 0, bounds: [0, 500] }),
   numeric('border.width', msg('option.borderWidth'), { defaultValue: 0, bounds: [0, 100] }),
   colour('background.color.fixed', msg('option.background')),
   text('background.color.field', msg('option.colourField'), SUGGEST_FIELDS),
+  choice('constraint.horizontal', msg('option.horizontalConstraint'), {
+    left: msg('option.left'),
+    right: msg('option.right'),
+    leftright: msg('query.both'),
+    ...CONSTRAINTS,
+  }),
+  choice('constraint.vertical', msg('option.verticalConstraint'), {
+    top: msg('option.top'),
+    bottom: msg('option.bottom'),
+    topbottom: msg('query.both'),
+    ...CONSTRAINTS,
+  }),
+  numeric('placement.right', msg('option.right'), { when: ['constraint.horizontal', 'right', 'leftright', 'scale'] }),
+  numeric('placement.bottom', msg('option.bottom'), { when: ['constraint.vertical', 'bottom', 'topbottom', 'scale'] }),
   ...under('placement', [
     numeric('left', msg('option.left')),
     numeric('top', msg('option.top')),
@@ -157,6 +199,11 @@ export const SCENES: Record<string, Section[]> = {
         flag('controls.showZoom', msg('option.zoomButtons'), ON),
         list('layers', msg('option.layers'), LAYER, { add: [msg('option.addLayer'), () => ({ type: 'markers' })], order: 'manual' }),
       ),
+    ),
+    section(
+      msg('option.tooltip'),
+      options(choice('tooltip.mode', msg('option.tooltipMode'), { details: msg('option.always'), none: msg('option.never') })),
+      custom(flag('hideFrom.tooltip', msg('option.hideInTooltip'))),
     ),
     ...standard('thresholds', 'fieldMinMax'),
   ],

@@ -15,7 +15,9 @@ import {
   verbatim,
   labelledOptions,
   type Setting,
+  type SettingOption,
 } from '../../../queries/form/setting'
+import { RESOLUTION } from '../../../queries/resolution'
 import { msg, type PlainId } from '../../../ui/i18n'
 import { objectAt, valueAt } from '../../json'
 import { MAPPINGS } from './mappings'
@@ -59,6 +61,8 @@ export const CALCULATIONS = [
     distinctCount: msg('option.distinctValues'),
     allIsZero: msg('option.allZero'),
     allIsNull: msg('option.allNull'),
+    allValues: msg('option.allValues'),
+    uniqueValues: msg('option.uniqueValues'),
   }),
   ...verbatim('p50 p90 p95 p99'),
 ]
@@ -88,8 +92,7 @@ export const REPEAT = section(msg('option.repeat'), [
 ])
 
 export const QUERY_OPTIONS = [
-  numeric('maxDataPoints', msg('option.maxDataPoints'), { bounds: [1, 1_000_000] }),
-  text('interval', msg('option.minInterval'), { example: '1m' }),
+  ...RESOLUTION,
   text('timeFrom', msg('option.relativeTime'), { example: '24h' }),
   text('timeShift', msg('option.timeShift'), { example: '1w' }),
   choice('timeCompare', msg('time.compare'), { '': msg('time.compareNone'), ...COMPARISON_PERIODS }),
@@ -163,7 +166,7 @@ export function standard(colourMode: 'palette-classic' | 'thresholds', without =
       numeric('decimals', msg('option.decimals'), { bounds: [0, 15] }),
       text('noValue', msg('option.noValue')),
       text('displayName', msg('option.displayName'), { example: '${__field.labels.host}', wide: true }),
-      flag('fieldMinMax', msg('option.minAndMax')),
+      flag('fieldMinMax', msg('option.minAndMax'), { help: msg('help.fieldMinMax') }),
       choice('color.mode', msg('option.colourScheme'), COLOUR_MODES, { defaultValue: colourMode, wide: true }),
       colour('color.fixedColor', msg('option.colour'), { when: ['color.mode', 'fixed', 'shades', 'gradient'] }),
       colour('color.gradientColorTo', msg('option.colourOfLeast'), { defaultValue: 'super-light-blue', when: ['color.mode', 'gradient'] }),
@@ -191,13 +194,30 @@ const LEGEND_PLACEMENT = [
 ]
 export const legendOf = (...more: Setting[]): Section =>
   section(msg('query.legend'), under('options.legend', [...LEGEND_PLACEMENT, ...more]))
-const LEGEND_VALUES = multiSelect('calcs', msg('option.legendValues'), { options: CALCULATIONS, wide: true })
-export const LEGEND = legendOf(LEGEND_VALUES)
-export const SORTED_LEGEND = legendOf(
-  LEGEND_VALUES,
-  choice('sortBy', msg('option.legendOrder'), [['', msg('query.none')], ...CALCULATIONS], { when: ['displayMode', 'table'] }),
+export const legendOrder = (columns: SettingOption[]): Setting[] => [
+  choice('sortBy', msg('option.legendOrder'), [['', msg('query.none')], ['Name', msg('query.name')], ...columns], {
+    when: ['displayMode', 'table'],
+  }),
   flag('sortDesc', msg('query.descending'), { when: ['displayMode', 'table'] }),
+]
+export const LEGEND = legendOf(
+  multiSelect('calcs', msg('option.legendValues'), { options: CALCULATIONS, wide: true }),
+  ...legendOrder(CALCULATIONS),
 )
+export const TOOLTIP = section(
+  msg('option.tooltip'),
+  under('options.tooltip', [
+    choice('mode', msg('option.tooltipMode'), {
+      single: msg('option.oneSeries'),
+      multi: msg('option.allSeries'),
+      none: msg('query.hidden'),
+    }),
+    choice('sort', msg('option.tooltipOrder'), SORT_ORDERS),
+    flag('hideZeros', msg('option.hideZeros')),
+    numeric('maxHeight', msg('option.maxHeight'), { bounds: [1, 5000] }),
+  ]),
+)
+export const VALUE_SIZE = numeric('text.valueSize', msg('option.sizeOfValues'), { bounds: [1, 200] })
 export const HIDDEN = flag('hideFrom.viz', msg('option.hideInDrawing'))
 export const ORIENTATION = choice('orientation', msg('option.orientation'), {
   auto: msg('option.auto'),

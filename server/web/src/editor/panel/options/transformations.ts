@@ -21,9 +21,14 @@ import { CALCULATIONS, SUGGEST_FIELDS, ON } from './standard'
 
 /** The names that occur in a transformation's input. */
 export type DataNames = { fields: string[]; labels: string[]; queries: string[] }
-export type Transformation = { title: PlainId; form: Setting[] | ((names: DataNames) => Setting[]); initial: JsonObject }
+export type Transformation = { title: PlainId; help: PlainId; form: Setting[] | ((names: DataNames) => Setting[]); initial: JsonObject }
 
-const step = (title: PlainId, form: Transformation['form'] = [], initial: JsonObject = {}): Transformation => ({ title, form, initial })
+const step = (title: PlainId, help: PlainId, form: Transformation['form'] = [], initial: JsonObject = {}): Transformation => ({
+  title,
+  help,
+  form,
+  initial,
+})
 const field = (path: string, label: PlainId = msg('query.field')): Setting => text(path, label, SUGGEST_FIELDS)
 const calculations = (path: string): Setting => multiSelect(path, msg('option.calculations'), { options: CALCULATIONS })
 const SUGGEST_LABELS = { topic: 'labels' }
@@ -198,17 +203,24 @@ const roles = (own: Record<string, PlainId>): Setting =>
 
 export const TRANSFORMATIONS = new Map(
   Object.entries({
-    organize: step(msg('option.organizeFields'), organize),
-    calculateField: step(msg('option.addFieldFrom'), CALCULATE),
-    filterFieldsByName: step(msg('option.filterFieldsBy'), [
+    organize: step(msg('option.organizeFields'), msg('transformation.organize'), organize),
+    calculateField: step(msg('option.addFieldFrom'), msg('transformation.calculateField'), CALCULATE),
+    filterFieldsByName: step(msg('option.filterFieldsBy'), msg('transformation.filterFieldsByName'), [
       multiSelect('include.names', msg('option.include'), SUGGEST_FIELDS),
       text('include.pattern', msg('option.pattern')),
       multiSelect('exclude.names', msg('option.exclude'), SUGGEST_FIELDS),
     ]),
-    filterByValue: step(msg('option.filterRowsBy'), BY_VALUE, { type: 'include', match: 'any', filters: [newCondition()] }),
-    filterByRefId: step(msg('option.filterByQuery'), [text('include', msg('option.include'), { topic: 'queries', example: 'A|B' })]),
+    filterByValue: step(msg('option.filterRowsBy'), msg('transformation.filterByValue'), BY_VALUE, {
+      type: 'include',
+      match: 'any',
+      filters: [newCondition()],
+    }),
+    filterByRefId: step(msg('option.filterByQuery'), msg('transformation.filterByRefId'), [
+      text('include', msg('option.include'), { topic: 'queries', example: 'A|B' }),
+    ]),
     reduce: step(
       msg('option.reduce'),
+      msg('transformation.reduce'),
       [
         choice('mode', msg('option.mode'), { seriesToRows: msg('option.seriesToRows'), reduceFields: msg('option.reduceFields') }),
         calculations('reducers'),
@@ -217,8 +229,8 @@ export const TRANSFORMATIONS = new Map(
       ],
       { reducers: ['max'] },
     ),
-    merge: step(msg('option.mergeSeriesAnd')),
-    joinByField: step(msg('option.joinByField'), [
+    merge: step(msg('option.mergeSeriesAnd'), msg('transformation.merge')),
+    joinByField: step(msg('option.joinByField'), msg('transformation.joinByField'), [
       field('byField'),
       choice('mode', msg('option.mode'), {
         outer: msg('option.outerOfTime'),
@@ -226,14 +238,15 @@ export const TRANSFORMATIONS = new Map(
         inner: msg('option.inner'),
       }),
     ]),
-    joinByLabels: step(msg('option.joinByLabels'), [
+    joinByLabels: step(msg('option.joinByLabels'), msg('transformation.joinByLabels'), [
       text('value', msg('option.labelThatNames'), SUGGEST_LABELS),
       multiSelect('join', msg('query.labels'), SUGGEST_LABELS),
     ]),
-    groupBy: step(msg('query.groupBy'), grouping),
-    groupToNestedTable: step(msg('option.groupToNested'), grouping),
+    groupBy: step(msg('query.groupBy'), msg('transformation.groupBy'), grouping),
+    groupToNestedTable: step(msg('option.groupToNested'), msg('transformation.groupToNestedTable'), grouping),
     sortBy: step(
       msg('option.sortBy'),
+      msg('transformation.sortBy'),
       [
         list('sort', msg('query.fields'), [field('field'), flag('desc', msg('query.descending'))], {
           add: [msg('query.addField'), () => ({})],
@@ -241,20 +254,22 @@ export const TRANSFORMATIONS = new Map(
       ],
       { sort: [{}] },
     ),
-    limit: step(msg('query.limit'), [text('limitField', msg('option.rows'), { defaultValue: '10' })]),
+    limit: step(msg('query.limit'), msg('transformation.limit'), [text('limitField', msg('option.rows'), { defaultValue: '10' })]),
     renameByRegex: step(
       msg('option.renameByPattern'),
+      msg('transformation.renameByRegex'),
       [text('regex', msg('option.pattern')), text('renamePattern', msg('option.renameTo'))],
       { regex: '(.*)', renamePattern: '$1' },
     ),
-    labelsToFields: step(msg('option.labelsToFields'), [
+    labelsToFields: step(msg('option.labelsToFields'), msg('transformation.labelsToFields'), [
       choice('mode', msg('option.mode'), { columns: msg('query.columns'), rows: msg('option.rows') }),
       multiSelect('keepLabels', msg('query.labels'), SUGGEST_LABELS),
       text('valueLabel', msg('option.labelThatNames'), SUGGEST_LABELS),
     ]),
-    seriesToRows: step(msg('option.seriesToRows')),
+    seriesToRows: step(msg('option.seriesToRows'), msg('transformation.seriesToRows')),
     convertFieldType: step(
       msg('option.convertFieldType'),
+      msg('transformation.convertFieldType'),
       [
         list(
           'conversions',
@@ -269,7 +284,7 @@ export const TRANSFORMATIONS = new Map(
       ],
       { conversions: [{ destinationType: 'number' }] },
     ),
-    extractFields: step(msg('option.extractFields'), [
+    extractFields: step(msg('option.extractFields'), msg('transformation.extractFields'), [
       field('source'),
       choice('format', msg('query.format'), {
         auto: msg('option.auto'),
@@ -287,10 +302,11 @@ export const TRANSFORMATIONS = new Map(
     ]),
     formatTime: step(
       msg('option.formatTime'),
+      msg('transformation.formatTime'),
       [field('timeField'), text('outputFormat', msg('query.format')), text('timezone', msg('time.zone'))],
       { outputFormat: 'YYYY-MM-DD HH:mm' },
     ),
-    formatString: step(msg('option.formatText'), [
+    formatString: step(msg('option.formatText'), msg('transformation.formatString'), [
       field('stringField'),
       choice('outputFormat', msg('query.format'), [
         ...'Upper Lower Sentence Title Pascal Camel Snake Kebab'.split(' ').map((name): SettingOption => [`${name} Case`]),
@@ -301,7 +317,7 @@ export const TRANSFORMATIONS = new Map(
         [numeric('substringStart', msg('option.from')), numeric('substringEnd', msg('option.to'))],
       ),
     ]),
-    concatenate: step(msg('option.concatenateFields'), [
+    concatenate: step(msg('option.concatenateFields'), msg('transformation.concatenate'), [
       choice('frameNameMode', msg('option.nameOfFrame'), {
         field: msg('query.name'),
         label: msg('option.label'),
@@ -309,29 +325,30 @@ export const TRANSFORMATIONS = new Map(
       }),
       text('frameNameLabel', msg('option.label'), { defaultValue: 'frame', when: ['frameNameMode', 'label'] }),
     ]),
-    groupingToMatrix: step(msg('option.groupingToMatrix'), [
+    groupingToMatrix: step(msg('option.groupingToMatrix'), msg('transformation.groupingToMatrix'), [
       field('columnField', msg('query.columns')),
       field('rowField', msg('option.rows')),
       field('valueField', msg('option.cells')),
       choice('emptyValue', msg('option.noValue'), verbatim('empty null zero true false')),
     ]),
-    rowsToFields: step(msg('option.rowsToFields'), [
+    rowsToFields: step(msg('option.rowsToFields'), msg('transformation.rowsToFields'), [
       roles({ 'field.name': msg('query.name'), 'field.value': msg('query.value'), 'field.label': msg('option.label') }),
     ]),
-    transpose: step(msg('option.transpose'), [
+    transpose: step(msg('option.transpose'), msg('transformation.transpose'), [
       text('firstFieldName', msg('option.nameOfFirst')),
       text('restFieldsName', msg('option.nameOfOthers')),
     ]),
-    partitionByValues: step(msg('option.partitionByValues'), [
+    partitionByValues: step(msg('option.partitionByValues'), msg('transformation.partitionByValues'), [
       multiSelect('fields', msg('query.fields'), SUGGEST_FIELDS),
       flag('naming.asLabels', msg('option.asLabels'), ON),
       flag('keepFields', msg('option.keepFields')),
     ]),
-    prepareTimeSeries: step(msg('option.prepareTimeSeries'), [
+    prepareTimeSeries: step(msg('option.prepareTimeSeries'), msg('transformation.prepareTimeSeries'), [
       choice('format', msg('query.format'), { wide: msg('option.wide'), multi: msg('option.framePerSeries'), long: msg('option.long') }),
     ]),
     configFromData: step(
       msg('option.optionsFromQuery'),
+      msg('transformation.configFromData'),
       [
         choice('configRefId', msg('explore.query'), [], { topic: 'queries' }),
         ...under('applyTo', MATCHER),
@@ -339,22 +356,23 @@ export const TRANSFORMATIONS = new Map(
       ],
       { applyTo: { id: 'byType', options: 'number' } },
     ),
-    timeSeriesTable: step(msg('option.timeSeriesTo'), ({ queries }) => [
+    timeSeriesTable: step(msg('option.timeSeriesTo'), msg('transformation.timeSeriesTable'), ({ queries }) => [
       byName('', msg('explore.queries'), queries, [choice('stat', msg('option.calculation'), CALCULATIONS)]),
     ]),
-    histogram: step(msg('panelType.histogram'), HISTOGRAM),
-    heatmap: step(msg('panelType.heatmap'), BUCKETS),
-    regression: step(msg('option.regression'), [
+    histogram: step(msg('panelType.histogram'), msg('transformation.histogram'), HISTOGRAM),
+    heatmap: step(msg('panelType.heatmap'), msg('transformation.heatmap'), BUCKETS),
+    regression: step(msg('option.regression'), msg('transformation.regression'), [
       field('xFieldName', msg('option.xField')),
       field('yFieldName', msg('option.yField')),
       choice('modelType', msg('query.type'), { linear: msg('option.linear'), polynomial: msg('option.polynomial') }),
       numeric('degree', msg('option.degree'), { when: ['modelType', 'polynomial'] }),
       numeric('predictionCount', msg('explore.points')),
     ]),
-    smoothing: step(msg('option.smoothing'), [numeric('resolution', msg('explore.points'))]),
-    fieldLookup: step(msg('option.lookUpPlaces'), [field('lookupField'), GAZETTEER]),
+    smoothing: step(msg('option.smoothing'), msg('transformation.smoothing'), [numeric('resolution', msg('explore.points'))]),
+    fieldLookup: step(msg('option.lookUpPlaces'), msg('transformation.fieldLookup'), [field('lookupField'), GAZETTEER]),
     spatial: step(
       msg('option.spatialOperations'),
+      msg('transformation.spatial'),
       [
         choice('action', msg('query.operation'), { prepare: msg('option.location'), calculate: msg('option.calculation') }),
         ...under('source', LOCATION),

@@ -6,6 +6,7 @@ import {
   custom,
   HIDDEN,
   legendOf,
+  legendOrder,
   SUGGEST_FIELDS,
   ON,
   options,
@@ -13,6 +14,8 @@ import {
   section,
   SORT_ORDERS,
   standard,
+  TOOLTIP,
+  VALUE_SIZE,
   type Section,
 } from './standard'
 
@@ -28,11 +31,13 @@ const VALUES = section(
 
 const valuePanel = (...own: Setting[]): Section[] => [
   VALUES,
-  section(msg('option.display'), options(ORIENTATION, ...own)),
+  section(
+    msg('option.display'),
+    options(ORIENTATION, ...own, numeric('text.titleSize', msg('option.sizeOfNames'), { bounds: [1, 200] }), VALUE_SIZE),
+  ),
   ...standard('thresholds'),
 ]
 
-const VALUE_SIZE = numeric('text.valueSize', msg('option.sizeOfValues'), { bounds: [1, 200] })
 const BAR_MODES = { gradient: msg('option.gradient'), basic: msg('option.solid'), lcd: msg('option.segments') }
 
 const TABLE = [
@@ -40,7 +45,7 @@ const TABLE = [
     msg('query.table'),
     options(
       flag('showHeader', msg('option.showHeader'), ON),
-      flag('footer.enablePagination', msg('option.pages')),
+      flag('enablePagination', msg('option.pages'), { older: 'footer.enablePagination' }),
       choice('cellHeight', msg('option.rowHeight'), {
         '': msg('option.auto'),
         sm: msg('option.small'),
@@ -50,7 +55,8 @@ const TABLE = [
       numeric('frameIndex', msg('option.frame'), { defaultValue: 0, bounds: [0, 10_000] }),
       text('sortBy.0.displayName', msg('query.orderBy'), SUGGEST_FIELDS),
       flag('sortBy.0.desc', msg('query.descending')),
-      flag('footer.show', msg('option.showFooter')),
+      // Only for tables that have Grafana 11's footer.
+      flag('footer.show', msg('option.showFooter'), { when: ['footer.show', false, true] }),
       ...onlyWhen(
         ['footer.show', true],
         [
@@ -59,21 +65,35 @@ const TABLE = [
         ],
       ),
     ),
+    custom(
+      multiSelect('footer.reducers', msg('option.footerCalculations'), {
+        options: CALCULATIONS,
+        isProperty: true,
+        help: msg('help.footer'),
+      }),
+    ),
   ),
   section(
     msg('option.cells'),
     custom(
-      choice('cellOptions.type', msg('option.cellType'), {
-        auto: msg('option.auto'),
-        'color-text': msg('option.colouredText'),
-        'color-background': msg('option.colouredBackground'),
-        gauge: msg('panelType.gauge'),
-        sparkline: msg('option.sparkline'),
-        'json-view': msg('option.asJson'),
-        image: msg('option.image'),
-      }),
+      choice(
+        'cellOptions.type',
+        msg('option.cellType'),
+        {
+          auto: msg('option.auto'),
+          'color-text': msg('option.colouredText'),
+          'color-background': msg('option.colouredBackground'),
+          gauge: msg('panelType.gauge'),
+          sparkline: msg('option.sparkline'),
+          pill: msg('option.pills'),
+          'json-view': msg('option.asJson'),
+          image: msg('option.image'),
+        },
+        { older: 'displayMode' },
+      ),
       choice('cellOptions.mode', msg('option.gaugeStyle'), BAR_MODES, { when: ['cellOptions.type', 'gauge'] }),
       flag('cellOptions.applyToRow', msg('option.colourWholeRow'), { when: ['cellOptions.type', 'color-background'] }),
+      flag('cellOptions.hideValue', msg('option.hideValue'), { when: ['cellOptions.type', 'sparkline'] }),
       choice('align', msg('option.alignment'), {
         auto: msg('option.auto'),
         left: msg('option.left'),
@@ -83,8 +103,10 @@ const TABLE = [
       numeric('width', msg('option.columnWidth'), { bounds: [0, 5000] }),
       numeric('minWidth', msg('option.leastColumnWidth'), { bounds: [0, 5000] }),
       flag('filterable', msg('option.columnFilter')),
-      flag('wrapText', msg('table.wrapText')),
-      flag('hidden', msg('option.hideInTable')),
+      flag('wrapText', msg('table.wrapText'), { older: 'cellOptions.wrapText' }),
+      flag('wrapHeaderText', msg('option.wrapHeader')),
+      flag('inspect', msg('table.inspect'), { help: msg('help.inspect') }),
+      flag('hideFrom.viz', msg('option.hideInTable'), { older: 'hidden', isProperty: true }),
     ),
   ),
   ...standard('thresholds'),
@@ -108,19 +130,25 @@ export const VALUE_PANELS: Record<string, Section[]> = {
     choice('graphMode', msg('option.graph'), { area: msg('option.sparkline'), none: msg('query.none') }),
     choice('justifyMode', msg('option.alignment'), { auto: msg('option.auto'), center: msg('option.centre') }),
     flag('showPercentChange', msg('option.showChangeIn')),
-    numeric('text.titleSize', msg('option.sizeOfNames'), { bounds: [1, 200] }),
-    VALUE_SIZE,
   ),
   gauge: valuePanel(
     flag('showThresholdLabels', msg('option.thresholdLabels')),
     flag('showThresholdMarkers', msg('option.thresholdMarkers'), ON),
-    VALUE_SIZE,
   ),
   bargauge: valuePanel(
     choice('displayMode', msg('explore.style'), BAR_MODES),
     choice('valueMode', msg('query.value'), { color: msg('option.colouredText'), text: msg('query.text'), hidden: msg('query.hidden') }),
     choice('namePlacement', msg('query.name'), { auto: msg('option.auto'), hidden: msg('query.hidden') }),
     flag('showUnfilled', msg('option.showUnfilledArea'), ON),
+    choice('sizing', msg('option.barSize'), { auto: msg('option.auto'), manual: msg('option.manual') }),
+    ...onlyWhen(
+      ['sizing', 'manual'],
+      [
+        numeric('minVizWidth', msg('option.minWidth'), { defaultValue: 8, bounds: [0, 2000] }),
+        numeric('minVizHeight', msg('option.minHeight'), { defaultValue: 16, bounds: [0, 2000] }),
+        numeric('maxVizHeight', msg('option.maxHeight'), { defaultValue: 300, bounds: [1, 2000] }),
+      ],
+    ),
   ),
   table: TABLE,
   piechart: [
@@ -140,7 +168,9 @@ export const VALUE_PANELS: Record<string, Section[]> = {
       multiSelect('values', msg('option.legendValues'), {
         options: labelledOptions({ value: msg('query.value'), percent: msg('option.percentage') }),
       }),
+      ...legendOrder([]),
     ),
     ...standard('palette-classic'),
+    TOOLTIP,
   ],
 }

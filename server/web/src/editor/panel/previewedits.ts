@@ -1,0 +1,30 @@
+// Stores what the author does in the preview, in the form that Grafana uses.
+import type { PanelEdits } from '../../panels/environment'
+import type { Editing } from '../../queries/form/settingfields'
+import { objectAt, objectsAt, valueAt, withValue, type Json, type JsonObject } from '../json'
+import { OVERRIDES } from './overrides'
+
+/** Sets or removes a property in the field's own override. That moves to the end if a later override could undo it. */
+function withOverride(panel: JsonObject, name: string, id: string, value: Json | undefined): JsonObject {
+  const isOwn = (one: JsonObject): boolean => valueAt(one, 'matcher.id') === 'byName' && valueAt(one, 'matcher.options') === name
+  const overrides = objectsAt(panel, OVERRIDES)
+  const at = overrides.findLastIndex(isOwn)
+  const own = overrides[at] ?? { matcher: { id: 'byName', options: name } }
+  const properties = [...objectsAt(own, 'properties').filter((one) => one['id'] !== id), ...(value === undefined ? [] : [{ id, value }])]
+  const isUndone = overrides.slice(at + 1).some((one) => objectsAt(one, 'properties').some((property) => property['id'] === id))
+  const others = overrides.filter((one) => one !== own)
+  const place = at < 0 || isUndone ? others.length : at
+  return withValue(panel, OVERRIDES, properties.length > 0 ? others.toSpliced(place, 0, { ...own, properties }) : others)
+}
+
+export const previewEdits = ({ value: panel, onValue }: Editing): PanelEdits => ({
+  colourSeries: (name, fixedColor, isDragged) =>
+    onValue(withOverride(panel, name, 'color', fixedColor && { mode: 'fixed', fixedColor }), isDragged ? `colour ${name}` : undefined),
+  sortLegend: (sortBy, sortDesc) => onValue(withValue(panel, 'options.legend', { ...objectAt(panel, 'options.legend'), sortBy, sortDesc })),
+  ...(panel['type'] === 'table' && {
+    table: {
+      sortBy: (by) => onValue(withValue(panel, 'options.sortBy', by ? [by] : [])),
+      resize: (name, width) => onValue(withOverride(panel, name, 'custom.width', width && Math.round(width)), `width ${name}`),
+    },
+  }),
+})
