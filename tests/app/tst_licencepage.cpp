@@ -107,8 +107,8 @@ private Q_SLOTS:
         WAIT_TO_SEE(open.page, u"|Installed|<b>Büro</b>|"_s);
         WAIT_TO_SEE(open.page, u"node-a|Valid|"_s);
         WAIT_TO_SEE(open.page, u"in the last 30 days: 1."_s);
-        QVERIFY(visibleText(open.page).contains("Expires soon."_L1));
-        QCOMPARE(badge.text, u"12 d"_s);
+        WAIT_TO_SEE(open.page, u"Expires soon."_s);
+        QTRY_COMPARE(badge.text, u"12 d"_s);
         QCOMPARE(badge.state, State::Warning);
 
         press(open.page, u"Remove licence…"_s);
