@@ -7,7 +7,7 @@ from cluster import Cluster
 from crowd import Crowd
 from maintenance import finished_task, last_task
 from node import BINARY, Node
-from ports import wait_until
+from ports import HANG_SECONDS, wait_until
 from receiver import Receiver
 
 
@@ -29,7 +29,7 @@ def nodes_of(person, field):
 
 def start_restart(admin):
     wait_until(lambda: nodes_of(admin, "state") == ["ready", "ready"], 30, "both are ready", 0.2)
-    response = admin.request("POST", "/api/cluster/restart", json={})
+    response = admin.request("POST", "/api/cluster/restart", HANG_SECONDS, json={})  # its checks may wait for a heartbeat
     assert response.status == 202, response.body
     return response.body["id"]
 

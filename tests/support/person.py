@@ -51,14 +51,14 @@ class Person:
     def token(self):
         return self.cookies.get(COOKIE, "")
 
-    def request(self, method, path, **options):
+    def request(self, method, path, timeout=TIMEOUT, **options):
         with self._lock:
             cookies = dict(self.cookies)
         answer = Answer(method, path, time.monotonic(), 0, presented=cookies.get(COOKIE, ""))
         headers = {"Cookie": "; ".join(f"{name}={value}" for name, value in cookies.items())} if cookies else {}
         try:
             response = self._tab().request(method, self.url + path, headers={**headers, **options.pop("headers", {})},
-                                           timeout=TIMEOUT, allow_redirects=False, **options)
+                                           timeout=timeout, allow_redirects=False, **options)
             answer.status, answer.node = response.status_code, response.headers.get("X-Mdash-Node", "")
             answer.headers = response.headers
             answer.body = self._body(response)

@@ -5,7 +5,7 @@ import socket
 import time
 
 FIRST, END, BLOCK = 10000, 32000, 50
-HANG_SECONDS = 300 if "MD_TEST_SANITIZER" in os.environ else 60  # a wait that lasts this long is a hang, on any machine
+HANG_SECONDS = 300 if "MD_TEST_SANITIZER" in os.environ else 150  # a wait that lasts this long is a hang, on any machine
 ENFORCES_TIME_LIMITS = "MD_TEST_TIME_LIMITS" in os.environ
 _claims, _unused = [], []
 

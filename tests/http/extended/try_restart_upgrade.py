@@ -6,7 +6,7 @@ from cluster import Cluster, own_database_server
 from crowd import Crowd
 from maintenance import finished_task, wait_for_check
 from node import BINARY
-from ports import free_port, wait_until
+from ports import HANG_SECONDS, free_port, wait_until
 
 OLD = os.environ["MDASH_OLD_SERVER"]
 
@@ -53,5 +53,5 @@ def test_an_upgrade_with_a_wrong_port_stops_at_the_first_node():
         for node in cluster.nodes:
             install(node, BINARY)
             (node.folder / "metrics-dashboard.ini").write_text(f"[server]\nhttp_port = {free_port()}\n")
-        assert admin.request("POST", "/api/cluster/restart", json={}).status == 202
+        assert admin.request("POST", "/api/cluster/restart", HANG_SECONDS, json={}).status == 202
         assert "node-1 has restarted, but no longer responds" in finished_task(admin, 240)["detail"]["message"]
