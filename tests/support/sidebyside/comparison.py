@@ -146,7 +146,8 @@ class Comparison:
             expected = self.fields_of(theirs[group][0][1], their_events[incident][0][1])
             if sorted(mine["alerts"]) == sorted(expected["alerts"]):
                 for field in [each for each in mine if mine[each] != expected[each]]:
-                    self.differences[f"field {field}"].append(f"{group}: {mine[field]!r}, expected {expected[field]!r}")
+                    kind = "late, with a note" if field == "summary" and "fired and ended" in " ".join(mine[field]) else f"field {field}"
+                    self.differences[kind].append(f"{group}: {mine[field]!r}, expected {expected[field]!r}")
 
     @staticmethod
     def fields_of(webhook: dict, event: dict) -> dict:
