@@ -55,11 +55,12 @@ namespace mdash {
 /// The node parts of all features. They are thread-safe and outlive the workers. Each is listed after its dependencies.
 struct NodeFeatureParts final
     : PartList<NodeBase, const NoParts, SecretsNode, QuotasNode, PeopleNode, UsersNode, AccountsNode, SessionsNode, SignInSettingsNode,
-               ContentNode, DashboardsNode, DataSourcesNode, QueriesNode, SelfMetricsNode, NodesNode, IntegrationsNode, EvaluationNode,
-               RenderingNode, AlertImagesNode, AlertRoutingNode, AlertDeliveryNode, AlertingMonitorNode, BacktestNode, AdministrationNode,
-               HealthNode, ProvisioningNode, PanelsNode, LiveNode, ReceivedAlertsNode, RuleEditorNode, LicenceNode, ReportsNode,
-               FrontendNode, ClusterRpc, SourceReportsNode, ResourcesNode, NodeReportsNode, AlertEventsNode, ClusterReceiverTestsNode,
-               DbMigrationNode, OAuthNode, LdapNode, HeaderSignInNode, SignInAdminNode, GrafanaImportNode, OutageNode, MaintenanceNode>
+               ContentNode, SearchNode, DashboardsNode, DataSourcesNode, QueriesNode, SelfMetricsNode, NodesNode, IntegrationsNode,
+               EvaluationNode, RenderingNode, AlertImagesNode, AlertRoutingNode, AlertDeliveryNode, AlertingMonitorNode, BacktestNode,
+               AdministrationNode, HealthNode, ProvisioningNode, PanelsNode, LiveNode, ReceivedAlertsNode, RuleEditorNode, LicenceNode,
+               ReportsNode, FrontendNode, ClusterRpc, SourceReportsNode, ResourcesNode, NodeReportsNode, AlertEventsNode,
+               ClusterReceiverTestsNode, DbMigrationNode, OAuthNode, LdapNode, HeaderSignInNode, SignInAdminNode, GrafanaImportNode,
+               OutageNode, MaintenanceNode>
 {
     using PartList::PartList;
 };

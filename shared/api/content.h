@@ -10,6 +10,15 @@
 
 namespace mdash {
 
+struct PanelHit
+{
+    qint64 id = 0; // 0 if the stored panel has none
+    QString title;
+    friend bool operator==(const PanelHit &, const PanelHit &) = default;
+};
+template<>
+inline constexpr auto members<PanelHit> = MemberList{member("id", &PanelHit::id), member("title", &PanelHit::title)};
+
 /// An element of GET /api/search.
 struct ContentHit
 {
@@ -25,6 +34,7 @@ struct ContentHit
     std::optional<QString> folderUid, folderTitle, folderUrl;
     qint64 sortMeta = 0;
     bool isDeleted = false;
+    std::vector<PanelHit> panels{}; // only with panelTitleSearch
     friend bool operator==(const ContentHit &, const ContentHit &) = default;
 };
 template<>
@@ -42,7 +52,8 @@ inline constexpr auto members<ContentHit> = MemberList{member("id", &ContentHit:
                                                        member("folderTitle", &ContentHit::folderTitle),
                                                        member("folderUrl", &ContentHit::folderUrl),
                                                        member("sortMeta", &ContentHit::sortMeta),
-                                                       member("isDeleted", &ContentHit::isDeleted)};
+                                                       member("isDeleted", &ContentHit::isDeleted),
+                                                       sparse("panels", &ContentHit::panels)};
 
 struct AnnotationPermissions
 {

@@ -1,1 +1,1 @@
-mdash_add_feature(SERVICE searchservice.cpp ROUTES searchroutes.cpp)
+mdash_add_feature(SERVICE panelsearch.cpp paneltitles.cpp searchservice.cpp ROUTES searchroutes.cpp)

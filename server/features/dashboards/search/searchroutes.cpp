@@ -4,6 +4,7 @@
 #include "api/describedjson.h"
 #include "features/dashboards/content/slug.h"
 #include "platform/http/paging.h"
+#include "platform/work/workers.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -63,6 +64,7 @@ ContentHit reportOf(const SearchHit &hit, const QString &subUrl, bool isDeleted)
     report.tags = hit.tags;
     report.isStarred = hit.isStarred;
     report.isDeleted = isDeleted;
+    report.panels = hit.panels;
     if (hit.folderId.isSet()) {
         report.folderId = hit.folderId.value;
         report.folderUid = hit.folderUid;
@@ -82,7 +84,7 @@ void SearchRoutes::declare(Router &router)
     router.add({Method::Get, "/api/dashboards/ids/:ids", Access::signedIn(), 0, handler(this, &SearchRoutes::uids)});
 }
 
-Result<Response> SearchRoutes::search(const Request &request, const Principal &caller)
+Reply SearchRoutes::search(const Request &request, const Principal &caller)
 {
     const bool isOfTrash = request.queryBoolean("deleted");
     const SearchQuery query = queryOf(request);
@@ -92,14 +94,18 @@ Result<Response> SearchRoutes::search(const Request &request, const Principal &c
             userText("search.limitTooHigh", u"Limit is above maximum allowed (5000), use page parameter to access hits beyond limit"_s));
     if (!query.dashboardIds.empty() && !query.dashboardUids.isEmpty())
         return fail(ErrorCode::InvalidInput, userText("search.uidsAndIds", u"search supports UIDs or IDs, not both"_s));
-    return (isOfTrash ? searchTrash(caller, query) : m_search.search(caller, query)).map([&](const std::vector<SearchHit> &hits) {
+    const auto respond = [this, isOfTrash](const std::vector<SearchHit> &hits) {
         return Response::json(jsonBody([&](JsonWriter &json) {
             json.beginArray();
             for (const SearchHit &hit : hits)
                 writeJson(json, reportOf(hit, m_subUrl, isOfTrash));
             json.endArray();
         }));
-    });
+    };
+    if (request.queryBoolean("panelTitleSearch") && !query.text.isEmpty() && !isOfTrash)
+        return continueOn(m_panels.worker, m_panels.search(caller, query, request.isUnwanted),
+                          [respond](const Result<std::vector<SearchHit>> &hits) { return hits.map(respond); });
+    return (isOfTrash ? searchTrash(caller, query) : m_search.search(caller, query)).map(respond);
 }
 
 Result<Response> SearchRoutes::sorting(const Request &, const Principal &)

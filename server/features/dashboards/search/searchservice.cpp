@@ -331,7 +331,8 @@ private:
                       .title = dashboard.title,
                       .slug = dashboard.slug,
                       .tags = dashboard.tags,
-                      .isStarred = m_stars.contains(dashboard.id)};
+                      .isStarred = m_stars.contains(dashboard.id),
+                      .version = dashboard.version};
         place(hit, dashboard.folderUid);
         return hit;
     }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "api/content.h"
 #include "features/dashboards/content/contentcatalogue.h"
 #include "features/dashboards/content/dashboardsstore.h"
 #include "features/identity/permissions/permissionsservice.h"
@@ -31,6 +32,8 @@ struct SearchHit
     bool isStarred = false;
     FolderId folderId; // that holds it; 0 at the root
     QString folderUid, folderTitle, folderSlug;
+    int version = 0;
+    std::vector<PanelHit> panels{};
 };
 
 /// Finds folders and dashboards that the caller may see. One per worker.
