@@ -1,5 +1,6 @@
 #include "renderer/sheet.h"
 
+#include "base/timeformat.h"
 #include "base/timezone.h"
 #include "drawing/panel.h"
 
@@ -46,13 +47,17 @@ Canvas Sheet::canvasOn(QPainter &painter) const
     const std::string &own = m_content.dashboard.timezone;
     const auto zone = parseDashboardZone(own.empty() || own == "browser" ? m_request.zone : own);
     painter.setRenderHint(QPainter::Antialiasing);
-    return {painter, Theme(m_request.theme), zone.value_or(QTimeZone::utc())};
+    return {.painter = painter,
+            .theme = Theme(m_request.theme),
+            .zone = zone.value_or(QTimeZone::utc()),
+            .dateFormats = m_content.dashboard.dateFormats};
 }
 
 void Sheet::drawHeader(const Canvas &canvas) const
 {
     const view::DashboardLine &dashboard = m_content.dashboard;
-    const auto time = [&](qint64 at) { return QDateTime::fromMSecsSinceEpoch(at, canvas.zone).toString(u"yyyy-MM-dd HH:mm"); };
+    const std::string pattern = canvas.dateFormats.fullDate.empty() ? "YYYY-MM-DD HH:mm" : canvas.dateFormats.fullDate;
+    const auto time = [&](qint64 at) { return QString::fromStdString(formatTimePattern(TimePoint(Millis(at)), canvas.zone, pattern)); };
     std::string facts = Canvas::tr("%1 to %2 (%3)")
                             .arg(time(dashboard.range.from), time(dashboard.range.to), QString::fromUtf8(canvas.zone.id()))
                             .toStdString();

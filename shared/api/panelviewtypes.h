@@ -23,6 +23,7 @@ struct SpansForm
     SpansLegend legend;
     std::string showValue;
     std::optional<double> rowHeight;
+    SpansStyle style;
 };
 
 struct TextElement
@@ -61,12 +62,12 @@ struct OtherForm<view::SpansBody>
     using Form = view::SpansForm;
     static Form of(const view::SpansBody &body)
     {
-        return {body.range, body.rows, {body.legend, body.legendItems}, body.showValue, body.rowHeight};
+        return {body.range, body.rows, {body.legend, body.legendItems}, body.showValue, body.rowHeight, body.style};
     }
     static view::SpansBody from(Form form)
     {
-        return {form.range,    std::move(form.rows), std::move(form.legend), std::move(form.legend.items), std::move(form.showValue),
-                form.rowHeight};
+        return {form.range,     std::move(form.rows), std::move(form.legend), std::move(form.legend.items), std::move(form.showValue),
+                form.rowHeight, std::move(form.style)};
     }
 };
 
@@ -122,7 +123,14 @@ inline constexpr auto members<view::Legend> = MemberList{member("shown", &view::
                                                          member("columns", &view::Legend::columns),
                                                          sparse("sortBy", &view::Legend::sortBy),
                                                          sparse("sortDesc", &view::Legend::sortDesc),
-                                                         member("width", &view::Legend::width)};
+                                                         member("width", &view::Legend::width),
+                                                         member("widthShare", &view::Legend::widthShare),
+                                                         sparse("limit", &view::Legend::limit),
+                                                         sparse("wrap", &view::Legend::wrap)};
+template<>
+inline constexpr auto members<view::LegendItem> =
+    MemberList{member("name", &view::LegendItem::name), member("colour", &view::LegendItem::colour),
+               sparse("texts", &view::LegendItem::texts), drawn(sparse("numbers", &view::LegendItem::numbers))};
 template<>
 inline constexpr auto members<view::Scale> = MemberList{member("kind", &view::Scale::kind, "linear|log|symlog"),
                                                         member("base", &view::Scale::base), member("linear", &view::Scale::linear)};
@@ -177,7 +185,8 @@ inline constexpr auto members<view::Series> =
                sparse("hidden", &view::Series::hidden),
                member("legend", &view::Series::legend),
                drawn(sparse("legendNumbers", &view::Series::legendNumbers)),
-               sparse("links", &view::Series::links)};
+               sparse("links", &view::Series::links),
+               sparse("showValues", &view::Series::showValues)};
 template<>
 inline constexpr auto members<view::ThresholdBand> = MemberList{nullable("value", &view::ThresholdBand::value),
                                                                 member("to", &view::ThresholdBand::to),
@@ -189,9 +198,15 @@ template<>
 inline constexpr auto members<view::TimeRegion> =
     MemberList{member("from", &view::TimeRegion::from), member("to", &view::TimeRegion::to), member("colour", &view::TimeRegion::colour)};
 template<>
-inline constexpr auto members<view::Tooltip> =
-    MemberList{member("mode", &view::Tooltip::mode, "single|multi|none"), member("sort", &view::Tooltip::sort, "none|asc|desc"),
-               sparse("hideZeros", &view::Tooltip::hideZeros), member("maxHeight", &view::Tooltip::maxHeight)};
+inline constexpr auto members<view::AnnotationStyle> =
+    MemberList{member("lineWidth", &view::AnnotationStyle::lineWidth), member("opacity", &view::AnnotationStyle::opacity)};
+template<>
+inline constexpr auto members<view::Tooltip> = MemberList{member("mode", &view::Tooltip::mode, "single|multi|none"),
+                                                          member("sort", &view::Tooltip::sort, "none|asc|desc"),
+                                                          sparse("hideZeros", &view::Tooltip::hideZeros),
+                                                          member("maxHeight", &view::Tooltip::maxHeight),
+                                                          member("maxWidth", &view::Tooltip::maxWidth),
+                                                          member("proximity", &view::Tooltip::proximity)};
 template<>
 inline constexpr auto members<view::Candles> = MemberList{member("open", &view::Candles::open),
                                                           member("high", &view::Candles::high),
@@ -214,19 +229,31 @@ inline constexpr auto members<view::TimeSeriesBody> = MemberList{member("x", &vi
                                                                  member("tooltip", &view::TimeSeriesBody::tooltip),
                                                                  sparse("timeRegions", &view::TimeSeriesBody::timeRegions),
                                                                  member("candles", &view::TimeSeriesBody::candles),
-                                                                 sparse("exemplars", &view::TimeSeriesBody::exemplars)};
+                                                                 sparse("exemplars", &view::TimeSeriesBody::exemplars),
+                                                                 sparse("annotationStyle", &view::TimeSeriesBody::annotationStyle)};
 template<>
 inline constexpr auto members<view::Spark> = MemberList{member("x", &view::Spark::x), drawn(member("values", &view::Spark::values))};
 template<>
 inline constexpr auto members<view::GaugeStep> =
     MemberList{member("at", &view::GaugeStep::at), member("colour", &view::GaugeStep::colour), sparse("text", &view::GaugeStep::text)};
 template<>
-inline constexpr auto members<view::StatItem> = MemberList{
-    member("name", &view::StatItem::name),     member("text", &view::StatItem::text),       sparse("prefix", &view::StatItem::prefix),
-    sparse("suffix", &view::StatItem::suffix), nullable("number", &view::StatItem::number), member("ratio", &view::StatItem::ratio),
-    member("min", &view::StatItem::min),       member("max", &view::StatItem::max),         member("colour", &view::StatItem::colour),
-    member("spark", &view::StatItem::spark),   sparse("steps", &view::StatItem::steps),     sparse("change", &view::StatItem::change),
-    sparse("links", &view::StatItem::links)};
+inline constexpr auto members<view::GaugeArc> =
+    MemberList{member("from", &view::GaugeArc::from), member("to", &view::GaugeArc::to), sparse("colour", &view::GaugeArc::colour)};
+template<>
+inline constexpr auto members<view::StatItem> =
+    MemberList{member("name", &view::StatItem::name),       member("text", &view::StatItem::text),
+               sparse("prefix", &view::StatItem::prefix),   sparse("suffix", &view::StatItem::suffix),
+               nullable("number", &view::StatItem::number), member("ratio", &view::StatItem::ratio),
+               member("min", &view::StatItem::min),         member("max", &view::StatItem::max),
+               member("colour", &view::StatItem::colour),   member("spark", &view::StatItem::spark),
+               sparse("steps", &view::StatItem::steps),     sparse("change", &view::StatItem::change),
+               sparse("links", &view::StatItem::links),     sparse("changeColour", &view::StatItem::changeColour),
+               sparse("arcs", &view::StatItem::arcs)};
+template<>
+inline constexpr auto members<view::GaugeStyle> =
+    MemberList{sparse("circle", &view::GaugeStyle::circle),   member("barWidth", &view::GaugeStyle::barWidth),
+               sparse("rounded", &view::GaugeStyle::rounded), sparse("marker", &view::GaugeStyle::marker, "point|glow"),
+               sparse("barGlow", &view::GaugeStyle::barGlow), sparse("centreGlow", &view::GaugeStyle::centreGlow)};
 template<>
 inline constexpr auto members<view::StatsBody> =
     MemberList{member("kind", &view::StatsBody::kind, "stat|gauge|bargauge"),
@@ -244,7 +271,12 @@ inline constexpr auto members<view::StatsBody> =
                member("minBarWidth", &view::StatsBody::minBarWidth),
                member("minBarHeight", &view::StatsBody::minBarHeight),
                member("maxBarHeight", &view::StatsBody::maxBarHeight),
-               member("valueSize", &view::StatsBody::valueSize)};
+               member("valueSize", &view::StatsBody::valueSize),
+               member("changeSize", &view::StatsBody::changeSize),
+               sparse("nameOnTop", &view::StatsBody::nameOnTop),
+               member("gauge", &view::StatsBody::gauge),
+               member("legend", &view::StatsBody::legend),
+               sparse("legendItems", &view::StatsBody::legendItems)};
 template<>
 inline constexpr auto members<view::TableColumn> =
     MemberList{member("name", &view::TableColumn::name),
@@ -258,7 +290,12 @@ inline constexpr auto members<view::TableColumn> =
                sparse("wrap", &view::TableColumn::wrap),
                sparse("wrapHeader", &view::TableColumn::wrapHeader),
                sparse("inspect", &view::TableColumn::inspect),
-               member("filterable", &view::TableColumn::filterable)};
+               member("filterable", &view::TableColumn::filterable),
+               sparse("gaugeValue", &view::TableColumn::gaugeValue, "text|hidden"),
+               sparse("imageAlt", &view::TableColumn::imageAlt),
+               sparse("imageTitle", &view::TableColumn::imageTitle),
+               sparse("showsLinks", &view::TableColumn::showsLinks),
+               member("sparkStyle", &view::TableColumn::sparkStyle)};
 template<>
 inline constexpr auto members<view::Pill> = MemberList{member("text", &view::Pill::text), member("colour", &view::Pill::colour)};
 template<>
@@ -268,7 +305,8 @@ template<>
 inline constexpr auto members<view::Cell> =
     MemberList{sparse("t", &view::Cell::text),       sparse("v", &view::Cell::value),  sparse("c", &view::Cell::colour),
                sparse("b", &view::Cell::background), member("g", &view::Cell::ratio),  drawn(sparse("s", &view::Cell::spark)),
-               sparse("l", &view::Cell::links),      member("n", &view::Cell::nested), sparse("p", &view::Cell::pills)};
+               sparse("l", &view::Cell::links),      member("n", &view::Cell::nested), sparse("p", &view::Cell::pills),
+               sparse("m", &view::Cell::markup),     sparse("tip", &view::Cell::tip)};
 template<>
 inline constexpr auto members<view::TableSort> =
     MemberList{member("column", &view::TableSort::column), member("desc", &view::TableSort::desc)};
@@ -286,12 +324,14 @@ inline constexpr auto members<view::TableBody> = MemberList{member("columns", &v
                                                             sparse("frame", &view::TableBody::frame),
                                                             sparse("data", &view::TableBody::data, "query|transformed|visible"),
                                                             sparse("combined", &view::TableBody::combined),
-                                                            sparse("nested", &view::TableBody::nested)};
+                                                            sparse("nested", &view::TableBody::nested),
+                                                            sparse("frozenColumns", &view::TableBody::frozenColumns),
+                                                            member("maxRowHeight", &view::TableBody::maxRowHeight)};
 template<>
 inline constexpr auto members<view::Slice> =
     MemberList{member("name", &view::Slice::name),   member("number", &view::Slice::number), member("text", &view::Slice::text),
                member("ratio", &view::Slice::ratio), member("colour", &view::Slice::colour), sparse("legend", &view::Slice::legend),
-               sparse("links", &view::Slice::links)};
+               sparse("links", &view::Slice::links), sparse("hidden", &view::Slice::hidden)};
 template<>
 inline constexpr auto members<view::SlicesBody> = MemberList{member("items", &view::SlicesBody::items),
                                                              sparse("hiddenItems", &view::SlicesBody::hiddenItems),
@@ -299,6 +339,11 @@ inline constexpr auto members<view::SlicesBody> = MemberList{member("items", &vi
                                                              member("labels", &view::SlicesBody::labels, "name|value|percent"),
                                                              member("legend", &view::SlicesBody::legend),
                                                              member("tooltip", &view::SlicesBody::tooltip)};
+template<>
+inline constexpr auto members<view::RowAxis> =
+    MemberList{sparse("side", &view::RowAxis::side, "right|hidden"), sparse("label", &view::RowAxis::label),
+               member("width", &view::RowAxis::width), sparse("reversed", &view::RowAxis::reversed),
+               sparse("bound", &view::RowAxis::bound, "upper|lower")};
 template<>
 inline constexpr auto members<view::Bucket> =
     MemberList{member("text", &view::Bucket::text), member("from", &view::Bucket::from), member("to", &view::Bucket::to)};
@@ -317,7 +362,15 @@ inline constexpr auto members<view::HeatmapBody> = MemberList{member("x", &view:
                                                               sparse("hideLegend", &view::HeatmapBody::hideLegend),
                                                               member("scale", &view::HeatmapBody::scale),
                                                               member("unit", &view::HeatmapBody::unit),
-                                                              sparse("exemplars", &view::HeatmapBody::exemplars)};
+                                                              sparse("exemplars", &view::HeatmapBody::exemplars),
+                                                              sparse("reversedIn", &view::HeatmapBody::reversedIn, "light|dark"),
+                                                              sparse("axis", &view::HeatmapBody::axis),
+                                                              member("legend", &view::HeatmapBody::legend),
+                                                              member("tooltip", &view::HeatmapBody::tooltip),
+                                                              sparse("valueName", &view::HeatmapBody::valueName),
+                                                              sparse("tipHistogram", &view::HeatmapBody::tipHistogram),
+                                                              sparse("tipScale", &view::HeatmapBody::tipScale),
+                                                              sparse("annotationStyle", &view::HeatmapBody::annotationStyle)};
 template<>
 inline constexpr auto members<view::BarSeries> = MemberList{member("name", &view::BarSeries::name),
                                                             member("colour", &view::BarSeries::colour),
@@ -358,28 +411,41 @@ inline constexpr auto members<view::BarsBody> = MemberList{member("categories", 
                                                            sparse("fullHighlight", &view::BarsBody::fullHighlight)};
 template<>
 inline constexpr auto members<view::Span> =
-    MemberList{member("from", &view::Span::from), member("to", &view::Span::to), member("text", &view::Span::text),
-               member("colour", &view::Span::colour), sparse("links", &view::Span::links)};
+    MemberList{member("from", &view::Span::from),     member("to", &view::Span::to),       member("text", &view::Span::text),
+               member("colour", &view::Span::colour), sparse("links", &view::Span::links), member("value", &view::Span::value)};
 template<>
-inline constexpr auto members<view::SpanRow> = MemberList{member("name", &view::SpanRow::name), member("spans", &view::SpanRow::spans)};
-template<>
-inline constexpr auto members<view::LegendItem> =
-    MemberList{member("name", &view::LegendItem::name), member("colour", &view::LegendItem::colour)};
+inline constexpr auto members<view::SpanRow> =
+    MemberList{member("name", &view::SpanRow::name), member("spans", &view::SpanRow::spans), member("fill", &view::SpanRow::fill),
+               sparse("lineWidth", &view::SpanRow::lineWidth), sparse("hidden", &view::SpanRow::hidden)};
 template<>
 inline constexpr auto members<view::SpansLegend> = MemberList{members<view::Legend>, member("items", &view::SpansLegend::items)};
 template<>
+inline constexpr auto members<view::SpansStyle> =
+    MemberList{sparse("align", &view::SpansStyle::align, "center|right"), sparse("perPage", &view::SpansStyle::perPage),
+               sparse("axis", &view::SpansStyle::axis), member("tooltip", &view::SpansStyle::tooltip),
+               sparse("annotationStyle", &view::SpansStyle::annotationStyle)};
+template<>
 inline constexpr auto members<view::SpansForm> =
-    MemberList{member("range", &view::SpansForm::range), member("rows", &view::SpansForm::rows), member("legend", &view::SpansForm::legend),
-               member("showValue", &view::SpansForm::showValue, "auto|always|never"), member("rowHeight", &view::SpansForm::rowHeight)};
+    MemberList{member("range", &view::SpansForm::range),         member("rows", &view::SpansForm::rows),
+               member("legend", &view::SpansForm::legend),       member("showValue", &view::SpansForm::showValue, "auto|always|never"),
+               member("rowHeight", &view::SpansForm::rowHeight), sparse("style", &view::SpansForm::style)};
 template<>
 inline constexpr auto members<view::LogLine> =
     MemberList{member("time", &view::LogLine::time),     member("level", &view::LogLine::level),   member("text", &view::LogLine::text),
                member("labels", &view::LogLine::labels), sparse("detail", &view::LogLine::detail), sparse("links", &view::LogLine::links)};
 template<>
-inline constexpr auto members<view::LogsBody> =
-    MemberList{member("lines", &view::LogsBody::lines), member("showTime", &view::LogsBody::showTime),
-               member("showLabels", &view::LogsBody::showLabels), member("wrap", &view::LogsBody::wrap),
-               member("order", &view::LogsBody::order, "newest|oldest")};
+inline constexpr auto members<view::LogsBody> = MemberList{member("lines", &view::LogsBody::lines),
+                                                           member("showTime", &view::LogsBody::showTime),
+                                                           member("showLabels", &view::LogsBody::showLabels),
+                                                           member("wrap", &view::LogsBody::wrap),
+                                                           member("order", &view::LogsBody::order, "newest|oldest"),
+                                                           sparse("hideLevel", &view::LogsBody::hideLevel),
+                                                           sparse("largeFont", &view::LogsBody::largeFont),
+                                                           sparse("indentJson", &view::LogsBody::indentJson),
+                                                           sparse("highlight", &view::LogsBody::highlight),
+                                                           sparse("details", &view::LogsBody::details, "sidebar|none"),
+                                                           sparse("controls", &view::LogsBody::controls),
+                                                           sparse("download", &view::LogsBody::download)};
 template<>
 inline constexpr auto members<view::TextElement> =
     MemberList{member("tag", &view::TextElement::tag), sparse("attrs", &view::TextElement::attributes),

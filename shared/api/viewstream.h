@@ -2,6 +2,7 @@
 
 #include "api/missingsourcetypes.h"
 #include "api/panelviewtypes.h"
+#include "base/dateformats.h"
 
 /// POST /api/dashboards/uid/:uid/view: the request, and the lines of the response. Times are epoch ms.
 namespace mdash::view {
@@ -168,6 +169,7 @@ struct DashboardLine
     std::optional<SnapshotFacts> snapshot;
     std::optional<std::int64_t> orgId{}; // 0 for visitors; absent from nodes that ignore ViewRequest::shown
     std::vector<AnnotationSwitch> annotationSwitches{}; // not sent to visitors
+    DateFormats dateFormats{};
 };
 
 struct VariableChoice
@@ -357,6 +359,11 @@ inline constexpr auto members<view::AnnotationSwitch> =
     MemberList{member("key", &view::AnnotationSwitch::key), member("name", &view::AnnotationSwitch::name),
                member("enabled", &view::AnnotationSwitch::enabled)};
 template<>
+inline constexpr auto members<DateFormats> =
+    MemberList{sparse("fullDate", &DateFormats::fullDate), sparse("second", &DateFormats::second), sparse("minute", &DateFormats::minute),
+               sparse("hour", &DateFormats::hour),         sparse("day", &DateFormats::day),       sparse("month", &DateFormats::month),
+               sparse("year", &DateFormats::year)};
+template<>
 inline constexpr auto members<view::DashboardLine> = MemberList{member("kind", &view::DashboardLine::kind, "dashboard"),
                                                                 member("uid", &view::DashboardLine::uid),
                                                                 member("version", &view::DashboardLine::version),
@@ -370,6 +377,7 @@ inline constexpr auto members<view::DashboardLine> = MemberList{member("kind", &
                                                                 member("refreshChoices", &view::DashboardLine::refreshChoices),
                                                                 sparse("quickRanges", &view::DashboardLine::quickRanges),
                                                                 member("weekStart", &view::DashboardLine::weekStart),
+                                                                sparse("dateFormats", &view::DashboardLine::dateFormats),
                                                                 member("graphTooltip", &view::DashboardLine::graphTooltip),
                                                                 sparse("fiscalStart", &view::DashboardLine::fiscalStart),
                                                                 sparse("missingSources", &view::DashboardLine::missingSources),

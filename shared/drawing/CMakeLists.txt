@@ -3,7 +3,7 @@ find_package(Qt6 6.4 REQUIRED COMPONENTS Gui)
 mdash_add_library(mdash_viewreader SOURCES ../api/dashboardcontent.cpp LINKS mdash_api)
 mdash_add_library(mdash_drawing
     SOURCES baraxes.cpp bars.cpp canvas.cpp diagrams.cpp legend.cpp marks.cpp panel.cpp pie.cpp plot.cpp seriesparts.cpp stacking.cpp
-            stats.cpp
+            dial.cpp stats.cpp
             table.cpp text.cpp theme.cpp ticks.cpp timegrids.cpp timeseries.cpp
     LINKS mdash_viewreader Qt6::Gui)
 set(resources ${PROJECT_SOURCE_DIR}/resources)

@@ -46,6 +46,10 @@ void drawBar(const Canvas &canvas, const QRectF &bar, const view::BarsBody &body
     if (body.showValue != "never" && category < series.texts.size() && bar.height() > style.size &&
         bar.width() > textWidth(series.texts[category], style))
         canvas.text(bar, series.texts[category], style);
+    else if (body.showValue == "always" && category < series.texts.size())
+        canvas.text(isHorizontal ? QRectF(bar.right() + 3, bar.center().y() - 10, textWidth(series.texts[category], style), 20)
+                                 : QRectF(bar.center().x() - 100, bar.top() - style.size - 3, 200, style.size),
+                    series.texts[category], {style.size, {}, Qt::AlignCenter});
 }
 
 void drawBarSeries(const Canvas &canvas, const Plot &plot, const view::BarsBody &body, const Layer &layer, std::size_t index)
@@ -73,7 +77,7 @@ void drawBody(const Canvas &canvas, QRectF area, const view::BarsBody &body)
     std::vector<view::Series> series;
     for (const view::BarSeries &each : body.series) {
         if (!each.hidden.legend)
-            entries.push_back({each.name, canvas.theme.fill(each.colour), each.legend, magnitudeOf(each.values)});
+            entries.push_back({each.name, canvas.theme.fill(each.colour), each.legend, magnitudeOf(each.values), each.legendNumbers});
         series.push_back({.axis = each.axis, .values = each.values, .stack = stack, .negate = each.negate});
     }
     drawLegend(canvas, area, body.legend, entries);

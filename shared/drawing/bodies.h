@@ -24,5 +24,8 @@ void drawBody(const Canvas &canvas, QRectF area, const view::CanvasBody &body);
 
 /// Draws @p values across the whole of @p area, without axes.
 void drawSparkline(const Canvas &canvas, const QRectF &area, const view::Numbers &values, const QColor &colour);
+void drawSparkline(const Canvas &canvas, const QRectF &area, const view::Series &series);
+/// Draws a gauge without its name and value, and returns the box for the value.
+QRectF drawDial(const Canvas &canvas, QRectF box, const view::StatsBody &body, const view::StatItem &item);
 
 } // namespace mdash::drawing

@@ -43,6 +43,7 @@ struct Canvas
     QTimeZone zone;
     std::vector<view::Annotation> annotations{}; // of the panel being drawn
     std::size_t firstRow = 0; // scroll position of a table or log
+    DateFormats dateFormats{};
 
     Q_DECLARE_TR_FUNCTIONS(Canvas)
 };

@@ -19,9 +19,25 @@ void drawSkipped(const Canvas &canvas, const QRectF &box, std::size_t count)
         canvas.text(box, Canvas::tr("%1 more").arg(count).toStdString(), {12, canvas.theme.token("text3"), alignedRight});
 }
 
+void sortEntries(const view::Legend &legend, std::vector<LegendEntry> &entries)
+{
+    if (legend.sortBy == "name") {
+        std::ranges::stable_sort(
+            entries, [&](const auto &a, const auto &b) { return legend.sortDesc ? b < a : a < b; }, &LegendEntry::name);
+        return;
+    }
+    const auto &columns = legend.columns;
+    const auto column =
+        static_cast<std::size_t>(std::ranges::find(columns, legend.sortBy, &view::Legend::LegendColumn::id) - columns.begin());
+    std::ranges::stable_sort(entries, {}, [&](const LegendEntry &entry) {
+        const double number = column < entry.numbers.size() ? entry.numbers[column] : NAN;
+        return std::isnan(number) ? HUGE_VAL : legend.sortDesc ? -number : number;
+    });
+}
+
 void putLargestFirst(const view::Legend &legend, std::vector<LegendEntry> &entries)
 {
-    if (std::ranges::count(legend.columns, legend.sortBy, &view::Legend::LegendColumn::id) == 0)
+    if (legend.sortBy.empty() && legend.limit == 0)
         std::ranges::stable_sort(entries, std::greater(), &LegendEntry::magnitude);
 }
 
@@ -35,7 +51,7 @@ void drawLegendTable(const Canvas &canvas, QRectF box, const view::Legend &legen
         putLargestFirst(legend, entries);
     for (std::size_t left = entries.size(); const LegendEntry &entry : entries) {
         QRectF row = cut(box, Qt::TopEdge, legendLine);
-        if (left > 1 && box.height() < legendLine - 1)
+        if ((left > 1 && box.height() < legendLine - 1) || (legend.limit > 0 && entries.size() - left == legend.limit))
             return drawSkipped(canvas, row, left);
         --left;
         for (std::size_t i = entry.values.size(); i-- > 0;)
@@ -51,11 +67,13 @@ std::vector<std::pair<QRectF, std::string>> layOutLegendList(const QRectF &area,
     std::vector<std::pair<QRectF, std::string>> placed;
     QPointF at;
     for (const LegendEntry &entry : entries) {
+        if (legend.limit > 0 && placed.size() == legend.limit)
+            break;
         std::string text = entry.name;
         for (std::size_t i = 0; i < std::min(entry.values.size(), legend.columns.size()); ++i)
             text += "  " + legend.columns[i].title + ": " + entry.values[i];
         const bool isLastLine = at.y() + 2 * legendLine > area.height() * legendShare;
-        const double remaining = area.width() - (isLastLine && &entry != &entries.back() ? legendColumn : 0);
+        const double remaining = area.width() - ((isLastLine || legend.limit > 0) && &entry != &entries.back() ? legendColumn : 0);
         const double width = std::min(swatchRoom + textWidth(text), remaining);
         if (at.x() + width > remaining) {
             if (isLastLine)
@@ -93,15 +111,21 @@ double magnitudeOf(const view::Numbers &values)
     return largest;
 }
 
-void drawLegend(const Canvas &canvas, QRectF &area, const view::Legend &legend, const std::vector<LegendEntry> &entries)
+QRectF cutSideLegend(QRectF &area, const view::Legend &legend, double wanted)
+{
+    const double width = legend.widthShare ? *legend.widthShare * area.width() : legend.width > 0 ? *legend.width : wanted;
+    return cut(area, Qt::RightEdge, std::min(width, area.width() * 0.55)).adjusted(10, 0, 0, 0);
+}
+
+void drawLegend(const Canvas &canvas, QRectF &area, const view::Legend &legend, std::vector<LegendEntry> entries)
 {
     if (!legend.shown || entries.empty())
         return;
+    sortEntries(legend, entries);
     if (legend.placement == "right") {
         const auto longest = std::ranges::max_element(entries, {}, [](const LegendEntry &each) { return each.name.size(); });
         const double wanted = 2 * swatchRoom + textWidth(longest->name) + legendColumn * static_cast<double>(legend.columns.size());
-        const QRectF box = cut(area, Qt::RightEdge, std::min(legend.width.value_or(wanted), area.width() * 0.55));
-        drawLegendTable(canvas, box.adjusted(10, 0, 0, 0), legend, entries);
+        drawLegendTable(canvas, cutSideLegend(area, legend, wanted), legend, entries);
     } else if (legend.mode == "table") {
         const double wanted = legendLine * static_cast<double>(entries.size() + (legend.columns.empty() ? 0 : 1));
         drawLegendTable(canvas, cut(area, Qt::BottomEdge, std::min(wanted, area.height() * legendShare)), legend, entries);
@@ -114,7 +138,7 @@ void drawKey(const Canvas &canvas, QRectF &area, const view::Legend &legend, con
 {
     std::vector<LegendEntry> entries;
     for (const view::LegendItem &item : items)
-        entries.push_back({item.name, canvas.theme.fill(item.colour)});
+        entries.push_back({item.name, canvas.theme.fill(item.colour), item.texts, 0, item.numbers});
     drawLegend(canvas, area, legend, entries);
 }
 

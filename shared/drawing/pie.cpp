@@ -9,8 +9,11 @@ void drawBody(const Canvas &canvas, QRectF area, const view::SlicesBody &body)
 {
     constexpr double minLabelled = 0.05, labelLine = 14;
     std::vector<LegendEntry> entries;
-    for (const view::Slice &slice : body.items)
-        entries.push_back({slice.name, canvas.theme.fill(slice.colour), slice.legend, slice.ratio});
+    for (const view::Slice &slice : body.items) {
+        if (!slice.hidden.legend)
+            entries.push_back(
+                {slice.name, canvas.theme.fill(slice.colour), slice.legend, slice.ratio, view::Numbers(slice.legend.size(), slice.number)});
+    }
     drawLegend(canvas, area, body.legend, entries);
     const double radius = std::min(area.width(), area.height()) * 0.48, hole = body.kind == "donut" ? radius * 0.55 : 0;
     const auto circle = [&](double size) { return QRectF(area.center() - QPointF(size, size), QSizeF(2 * size, 2 * size)); };

@@ -3,6 +3,7 @@
 #include "base/utf8.h"
 #include "frames/valueformat.h"
 
+#include <QFontMetricsF>
 #include <QRegularExpression>
 
 using namespace Qt::Literals::StringLiterals;
@@ -97,7 +98,8 @@ void drawVerticalAxis(const Canvas &canvas, QRectF &area, const Scale &scale)
         const double y = area.bottom() - scale.share(tick.at) * area.height();
         if (std::abs(y - last) < axisTextSize + 2)
             continue;
-        canvas.text({strip.left(), y - axisLine / 2, strip.width(), axisLine}, tick.text.toStdString(), style);
+        const QString fitting = QFontMetricsF(fontOf(style)).elidedText(tick.text, Qt::ElideMiddle, strip.width());
+        canvas.text({strip.left(), y - axisLine / 2, strip.width(), axisLine}, fitting.toStdString(), style);
         last = y;
     }
 }
@@ -150,8 +152,15 @@ Scale valueScale(const QTimeZone &zone, const view::Axis &axis, const Extent &ex
 
 Scale timeScale(const Canvas &canvas, const view::Range &range, double width)
 {
+    const auto ticksAtLeast = [&](double apart) {
+        return timeTicks(range.from, range.to, std::max(2, static_cast<int>(width / apart)), canvas.zone, canvas.dateFormats);
+    };
+    constexpr double usualDistance = 75;
+    double widest = 0;
+    for (const Tick &tick : ticksAtLeast(usualDistance))
+        widest = std::max(widest, textWidth(tick.text.toStdString(), {axisTextSize}));
     return {static_cast<double>(range.from), static_cast<double>(range.to),
-            timeTicks(range.from, range.to, std::max(2, static_cast<int>(width / 75)), canvas.zone)};
+            ticksAtLeast(widest < usualDistance ? usualDistance : 1.5 * widest)};
 }
 
 Scale bandScale(const std::vector<std::string> &names, bool isReversed)
@@ -194,8 +203,8 @@ QRectF drawAxes(const Canvas &canvas, QRectF area, const Scale &x, const std::ve
         canvas.painter.fillRect(QRectF(area.left(), area.bottom(), area.width(), 1), style.colour);
     for (const Tick &tick : x.ticks) {
         const double at = area.left() + x.share(tick.at) * area.width();
-        const double width =
-            std::min(textWidth(tick.text.toStdString(), style), std::max(70.0, area.width() / static_cast<double>(x.ticks.size()) - 8));
+        const double width = std::min(textWidth(tick.text.toStdString(), style),
+                                      x.axis.grid ? area.width() : std::max(70.0, area.width() / static_cast<double>(x.ticks.size()) - 8));
         if (x.axis.grid)
             canvas.painter.fillRect(QRectF(std::floor(at), area.top(), 1, area.height()), grid);
         if (const double left = std::min(at - width / 2, free.right() + 8 - width); left >= free.left()) {

@@ -52,19 +52,21 @@ void drawThreshold(const Canvas &canvas, const Plot &plot, const view::Threshold
                     QPen(canvas.theme.ink(band.colour), 1, band.dashed ? Qt::DashLine : Qt::SolidLine));
 }
 
-void drawTimeMarks(const Canvas &canvas, const Plot &plot, const std::vector<view::TimeRegion> &regions)
+void drawTimeMarks(const Canvas &canvas, const Plot &plot, const std::vector<view::TimeRegion> &regions, const view::AnnotationStyle &style)
 {
     const Clip clip(canvas, plot.box);
-    const auto shade = [&](std::int64_t from, std::int64_t to, const view::Colour &colour) {
+    const auto shade = [&](std::int64_t from, std::int64_t to, const view::Colour &colour, double opacity) {
         const QRectF box = plot.between(static_cast<double>(from), 0, static_cast<double>(to), 1);
-        canvas.painter.fillRect(box, faded(canvas.theme.fill(colour), 0.15));
+        canvas.painter.fillRect(box, faded(canvas.theme.fill(colour), opacity));
         return box;
     };
     for (const view::TimeRegion &region : regions)
-        shade(region.from, region.to, region.colour);
+        shade(region.from, region.to, region.colour, 0.15);
+    if (style.lineWidth == 0)
+        return;
     for (const view::Annotation &mark : canvas.annotations) {
-        const QRectF box = shade(mark.time, mark.timeEnd.value_or(mark.time), mark.colour);
-        canvas.line({box.topLeft(), box.bottomLeft()}, QPen(canvas.theme.ink(mark.colour), 1, Qt::DashLine));
+        const QRectF box = shade(mark.time, mark.timeEnd.value_or(mark.time), mark.colour, style.opacity.value_or(0.15));
+        canvas.line({box.topLeft(), box.bottomLeft()}, QPen(canvas.theme.ink(mark.colour), style.lineWidth.value_or(1), Qt::DashLine));
     }
 }
 

@@ -16,6 +16,7 @@ using Run = std::vector<std::size_t>; // indexes of the points that one line con
 
 void drawThreshold(const Canvas &canvas, const Plot &plot, const view::ThresholdBand &band, Qt::Orientation axis = Qt::Vertical);
 /// Draws @p regions and the canvas's annotations. The plot's vertical scale must go from 0 to 1.
-void drawTimeMarks(const Canvas &canvas, const Plot &plot, const std::vector<view::TimeRegion> &regions);
+void drawTimeMarks(const Canvas &canvas, const Plot &plot, const std::vector<view::TimeRegion> &regions,
+                   const view::AnnotationStyle &style = {});
 
 } // namespace mdash::drawing

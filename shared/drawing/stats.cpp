@@ -1,4 +1,5 @@
 #include "drawing/bodies.h"
+#include "drawing/legend.h"
 
 #include <cmath>
 
@@ -28,6 +29,11 @@ bool showsNames(const view::StatsBody &body)
     return body.textMode == "value_and_name" || (body.textMode == "auto" && body.items.size() > 1);
 }
 
+bool showsValues(const view::StatsBody &body)
+{
+    return body.textMode != "name" && body.textMode != "none";
+}
+
 void drawStat(const Canvas &canvas, QRectF box, const view::StatsBody &body, const view::StatItem &item)
 {
     const bool hasGround = body.colourMode.starts_with("background");
@@ -39,10 +45,12 @@ void drawStat(const Canvas &canvas, QRectF box, const view::StatsBody &body, con
                       hasGround ? plain : canvas.theme.ink(item.colour));
     if (showsNames(body)) {
         const double size = body.titleSize.value_or(12);
-        canvas.text(box.height() < 40 ? cut(box, Qt::LeftEdge, box.width() * 0.6) : cut(box, Qt::TopEdge, size * 1.5), item.name,
-                    {size, plain, Qt::AlignCenter});
+        canvas.text(box.height() < 40 && !body.nameOnTop ? cut(box, Qt::LeftEdge, box.width() * 0.6) : cut(box, Qt::TopEdge, size * 1.5),
+                    item.name, {size, plain, Qt::AlignCenter});
     }
-    canvas.text(cut(box, Qt::BottomEdge, item.change.empty() ? 0 : 16), item.change, {12, plain, Qt::AlignCenter});
+    const double changeSize = body.changeSize.value_or(12);
+    canvas.text(cut(box, Qt::BottomEdge, item.change.empty() ? 0 : changeSize * 1.35), item.change,
+                {changeSize, hasGround ? plain : canvas.theme.ink(item.changeColour), Qt::AlignCenter});
     const bool isColoured = body.colourMode == "value" && item.colour != "transparent";
     if (body.textMode != "none")
         drawFigure(canvas, box, body.textMode == "name" ? item.name : figureOf(item), isColoured ? canvas.theme.ink(item.colour) : plain,
@@ -51,35 +59,52 @@ void drawStat(const Canvas &canvas, QRectF box, const view::StatsBody &body, con
 
 void drawGauge(const Canvas &canvas, QRectF box, const view::StatsBody &body, const view::StatItem &item)
 {
-    constexpr double start = 210 * 16, sweep = -240 * 16; // sixteenths of a degree
-    canvas.text(cut(box, Qt::BottomEdge, showsNames(body) ? 18 : 0), item.name, {.align = Qt::AlignCenter});
-    const double radius = std::min(box.width() / 2, box.height() / 1.55);
-    const QPointF centre = box.center() + QPointF(0, radius / 4);
-    const auto around = [&](double x, double y) { return QRectF(centre - QPointF(x, y) * radius, QSizeF(x, y) * 2 * radius); };
-    const auto arc = [&](double size, double width, double from, double to, const QColor &colour) {
-        canvas.painter.setPen(strokeOf(colour, width * radius));
-        canvas.painter.drawArc(around(size, size), qRound(start + sweep * from), qRound(sweep * (to - from)));
-    };
-    arc(0.82, 0.2, 0, 1, canvas.theme.token("hover"));
-    arc(0.82, 0.2, 0, item.ratio.value_or(0), canvas.theme.fill(item.colour));
-    for (std::size_t i = 0; body.showThresholdMarkers && i < item.steps.size(); ++i)
-        arc(0.97, 0.05, item.steps[i].at, i + 1 < item.steps.size() ? item.steps[i + 1].at : 1, canvas.theme.fill(item.steps[i].colour));
-    drawFigure(canvas, around(0.65, 0.25), figureOf(item), canvas.theme.ink(item.colour), body.valueSize);
+    const double nameSize = body.titleSize.value_or(12);
+    const bool isNamed = showsNames(body) || body.textMode == "name";
+    canvas.text(cut(box, Qt::BottomEdge, isNamed ? nameSize * 1.5 : 0), item.name, {.size = nameSize, .align = Qt::AlignCenter});
+    const QRectF inside = drawDial(canvas, box, body, item);
+    if (showsValues(body))
+        drawFigure(canvas, inside, figureOf(item), canvas.theme.ink(item.colour), body.valueSize);
+}
+
+/// @p start is the edge at which the bar begins.
+void drawFilledBar(const Canvas &canvas, QRectF box, Qt::Edge start, const view::StatsBody &body, const view::StatItem &item)
+{
+    const double length = start == Qt::BottomEdge ? box.height() : box.width(), value = item.ratio.value_or(0);
+    if (body.displayMode == "lcd") {
+        const int cells = std::clamp(static_cast<int>(length / 7), 4, 30);
+        for (int i = 0; i < cells; ++i) {
+            const double at = static_cast<double>(i) / cells;
+            const auto step = std::find_if(item.steps.rbegin(), item.steps.rend(), [&](const auto &each) { return each.at <= at; });
+            const QColor colour = canvas.theme.fill(step == item.steps.rend() ? item.colour : step->colour);
+            canvas.painter.fillRect(cut(box, start, length / cells).adjusted(1, 1, -1, -1), faded(colour, at < value ? 1 : 0.18));
+        }
+        return;
+    }
+    QLinearGradient gradient(box.bottomLeft(), start == Qt::BottomEdge ? box.topLeft() : box.bottomRight());
+    for (const view::GaugeStep &step : item.steps) {
+        if (body.displayMode == "gradient" && step.at < value)
+            gradient.setColorAt(step.at, canvas.theme.fill(step.colour));
+    }
+    gradient.setColorAt(value, canvas.theme.fill(item.colour));
+    canvas.painter.fillRect(cut(box, start, value * length),
+                            gradient.stops().size() > 1 ? QBrush(gradient) : QBrush(canvas.theme.fill(item.colour)));
+    if (body.showUnfilled)
+        canvas.painter.fillRect(box, canvas.theme.token("hover"));
 }
 
 void drawBarGauge(const Canvas &canvas, QRectF box, const view::StatsBody &body, const view::StatItem &item)
 {
     const bool isVertical = body.orientation == "vertical";
-    const double third = box.width() / 3;
-    if (showsNames(body))
-        canvas.text(isVertical ? cut(box, Qt::BottomEdge, 18) : cut(box, Qt::LeftEdge, third), item.name,
-                    {.align = isVertical ? Qt::AlignCenter : TextStyle().align});
-    drawFigure(canvas, isVertical ? cut(box, Qt::TopEdge, 20) : cut(box, Qt::RightEdge, std::min(80.0, third)), figureOf(item),
-               canvas.theme.ink(item.colour), 14);
-    const double length = item.ratio.value_or(0) * (isVertical ? box.height() : box.width());
-    canvas.painter.fillRect(cut(box, isVertical ? Qt::BottomEdge : Qt::LeftEdge, length), canvas.theme.fill(item.colour));
-    if (body.showUnfilled)
-        canvas.painter.fillRect(box, canvas.theme.token("hover"));
+    const double third = box.width() / 3, nameSize = body.titleSize.value_or(12), valueSize = body.valueSize.value_or(14);
+    const Qt::Edge nameEdge = isVertical ? Qt::BottomEdge : body.nameOnTop && box.height() > 2.5 * nameSize ? Qt::TopEdge : Qt::LeftEdge;
+    if (showsNames(body) || body.textMode == "name")
+        canvas.text(cut(box, nameEdge, nameEdge == Qt::LeftEdge ? third : nameSize * 1.5), item.name,
+                    {.size = nameSize, .align = isVertical ? Qt::AlignCenter : TextStyle().align});
+    if (showsValues(body))
+        drawFigure(canvas, isVertical ? cut(box, Qt::TopEdge, valueSize * 1.4) : cut(box, Qt::RightEdge, std::min(valueSize * 5.7, third)),
+                   figureOf(item), canvas.theme.ink(body.colourMode == "none" ? "text" : item.colour), valueSize);
+    drawFilledBar(canvas, box, isVertical ? Qt::BottomEdge : Qt::LeftEdge, body, item);
 }
 
 } // namespace
@@ -87,9 +112,16 @@ void drawBarGauge(const Canvas &canvas, QRectF box, const view::StatsBody &body,
 void drawBody(const Canvas &canvas, QRectF area, const view::StatsBody &body)
 {
     constexpr double minRow = 14;
+    if (body.kind == "bargauge" && body.orientation == "auto") {
+        view::StatsBody turned = body;
+        turned.orientation = area.width() > area.height() ? "vertical" : "horizontal";
+        return drawBody(canvas, area, turned);
+    }
+    if (body.legend)
+        drawKey(canvas, area, *body.legend, body.legendItems);
     const auto count = static_cast<double>(body.items.size());
     double rows = std::max(1.0, std::min(count, std::round(std::sqrt(count * 1.5 * area.height() / area.width()))));
-    if (body.orientation != "auto" || body.kind == "bargauge")
+    if (body.orientation != "auto")
         rows = body.orientation == "vertical" ? 1 : count;
     const QSizeF cell(area.width() / std::ceil(count / rows), std::max(minRow, area.height() / rows));
     const auto draw = body.kind == "gauge" ? drawGauge : body.kind == "bargauge" ? drawBarGauge : drawStat;

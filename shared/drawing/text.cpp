@@ -56,7 +56,14 @@ void drawBody(const Canvas &canvas, QRectF area, const view::LogsBody &body)
                                 canvas.theme.fill(colours.value(line.level, "transparent")));
         const std::string time = QDateTime::fromMSecsSinceEpoch(line.time, canvas.zone).toString(u"yyyy-MM-dd HH:mm:ss").toStdString();
         canvas.text(cut(row, Qt::LeftEdge, body.showTime ? textWidth(time) + 8 : 0), time, {12, canvas.theme.token("text3")});
-        canvas.text(row, line.text);
+        canvas.text(cut(row, Qt::LeftEdge, line.detail.empty() ? 0 : textWidth(line.detail) + 8), line.detail);
+        if (body.showLabels) {
+            std::string labels;
+            for (const auto &[name, value] : line.labels)
+                labels.append(name).append("=").append(value).append("  ");
+            canvas.text(cut(row, Qt::LeftEdge, std::min(textWidth(labels), row.width() / 2)), labels, {12, canvas.theme.token("text2")});
+        }
+        canvas.text(row, line.text, {body.largeFont ? 14.0 : 12.0});
     }
 }
 

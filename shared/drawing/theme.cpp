@@ -56,7 +56,10 @@ QColor Theme::ink(std::string_view colour) const
 QColor Theme::on(std::string_view colour) const
 {
     const QColor ground = fill(colour);
-    return ground.alpha() < 128 ? token("text") : QColor(qGray(ground.rgb()) > 105 ? Qt::black : Qt::white);
+    const double luminance =
+        0.2126 * std::pow(ground.redF(), 2.2) + 0.7152 * std::pow(ground.greenF(), 2.2) + 0.0722 * std::pow(ground.blueF(), 2.2);
+    constexpr double equalContrast = 0.179; // with black and with white
+    return ground.alpha() < 128 ? token("text") : QColor(luminance > equalContrast ? Qt::black : Qt::white);
 }
 
 QColor faded(QColor colour, double opacity)

@@ -1,5 +1,7 @@
 #include "drawing/ticks.h"
 
+#include "base/timeformat.h"
+
 #include <QDateTime>
 #include <QLocale>
 
@@ -16,6 +18,18 @@ constexpr qint64 second = 1'000, minute = 60 * second, hour = 60 * minute, day =
 constexpr std::array steps{second,      5 * second,  15 * second, 30 * second, minute,   2 * minute, 5 * minute, 10 * minute,
                            15 * minute, 20 * minute, 30 * minute, hour,        2 * hour, 3 * hour,   6 * hour,   12 * hour,
                            day,         2 * day,     7 * day,     14 * day,    30 * day, 91 * day,   365 * day};
+
+/// Grafana's choice among the formats.
+const std::string &configuredTickPattern(const DateFormats &formats, qint64 step, qint64 length)
+{
+    if (step <= minute)
+        return formats.second;
+    if (length <= day)
+        return formats.minute;
+    if (step <= day)
+        return formats.hour;
+    return length < 365 * day ? formats.day : step < 365 * day ? formats.month : formats.year;
+}
 
 } // namespace
 
@@ -35,7 +49,7 @@ std::vector<double> roundNumbers(double low, double high, int count)
     return numbers;
 }
 
-std::vector<Tick> timeTicks(qint64 from, qint64 to, int count, const QTimeZone &zone)
+std::vector<Tick> timeTicks(qint64 from, qint64 to, int count, const QTimeZone &zone, const DateFormats &formats)
 {
     const auto fitting = std::find_if(steps.begin(), steps.end(), [&](qint64 step) { return (to - from) / step <= count; });
     const qint64 step = fitting == steps.end() ? steps.back() * ((to - from) / steps.back() / count + 1) : *fitting;
@@ -49,6 +63,13 @@ std::vector<Tick> timeTicks(qint64 from, qint64 to, int count, const QTimeZone &
     std::vector<Tick> ticks;
     for (qint64 at = ((from + offset + step - 1) / step) * step - offset; at <= to; at += step)
         ticks.push_back({static_cast<double>(at), QLocale().toString(QDateTime::fromMSecsSinceEpoch(at + intoDay, zone), pattern)});
+    if (const std::string &configured = configuredTickPattern(formats, step, to - from); !configured.empty()) {
+        for (Tick &tick : ticks) {
+            const QDateTime local = QDateTime::fromMSecsSinceEpoch(static_cast<qint64>(tick.at) + intoDay, zone);
+            const Millis time((step >= day ? local.date().startOfDay(zone) : local).toMSecsSinceEpoch());
+            tick.text = QString::fromStdString(formatTimePattern(TimePoint(time), zone, configured));
+        }
+    }
     return ticks;
 }
 

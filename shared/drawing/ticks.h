@@ -1,5 +1,7 @@
 #pragma once
 
+#include "base/dateformats.h"
+
 #include <QString>
 #include <QTimeZone>
 
@@ -19,6 +21,7 @@ struct Tick
 [[nodiscard]] std::vector<double> roundNumbers(double low, double high, int count);
 
 /// Returns at most @p count round local times within [@p from, @p to] (epoch ms). Labels are times such as 11:45, or dates for long ranges.
-[[nodiscard]] std::vector<Tick> timeTicks(qint64 from, qint64 to, int count, const QTimeZone &zone = QTimeZone::systemTimeZone());
+[[nodiscard]] std::vector<Tick> timeTicks(qint64 from, qint64 to, int count, const QTimeZone &zone = QTimeZone::systemTimeZone(),
+                                          const DateFormats &formats = {});
 
 } // namespace mdash::drawing

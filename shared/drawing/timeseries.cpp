@@ -3,6 +3,9 @@
 #include "drawing/plot.h"
 #include "drawing/seriesparts.h"
 #include "drawing/stacking.h"
+#include "frames/valueformat.h"
+
+#include <numeric>
 
 namespace mdash::drawing {
 namespace {
@@ -32,11 +35,28 @@ double halfBarOf(const Plot &plot, const view::Numbers &x, std::optional<double>
            (x.size() > 1 ? (x.back() - x.front()) / static_cast<double>(x.size() - 1) : (plot.x.high - plot.x.low) / 20);
 }
 
+void drawValueTexts(const Canvas &canvas, const Plot &plot, const view::Numbers &x, const view::Series &series, const Layer &layer)
+{
+    const ValueFormat format(series.unit.id, series.unit.decimals, {canvas.zone, {}});
+    for (std::size_t i = 0; i < std::min(x.size(), series.values.size()); ++i) {
+        if (!std::isfinite(layer.top[i] + series.values[i]))
+            continue;
+        const QPointF at = plot.at(x[i], layer.top[i]);
+        const double top = std::max(plot.box.top(), at.y() + (layer.top[i] < 0 ? 4 : -4 - axisLine));
+        const std::string text = format.format(series.values[i]).joined();
+        const double width = textWidth(text, {11});
+        if (x[i] >= plot.x.low && x[i] <= plot.x.high) // a text that the edge cuts would read as another number
+            canvas.text({std::max(plot.box.left(), std::min(at.x() - width / 2, plot.box.right() - width)), top, width, axisLine}, text,
+                        {11});
+    }
+}
+
 void drawSeries(const Canvas &canvas, const Plot &plot, const view::Numbers &x, const view::Series &series, const Layer &layer)
 {
     const QBrush ink = seriesBrush(canvas, plot, series, 1, false), ground = seriesBrush(canvas, plot, series, series.fill, true);
     const double half = halfBarOf(plot, x, series.barWidth), radius = series.pointSize.value_or(5) / 2;
     const bool isSparse = plot.box.width() > 16 * static_cast<double>(x.size());
+    const bool hasPoints = series.draw == "points" || series.points == "always" || (series.points == "auto" && isSparse);
     for (const Run &run : runsOf(series, x, layer.top)) {
         if (series.draw == "bars") {
             canvas.painter.setPen(strokeOf(ink, series.width));
@@ -56,13 +76,15 @@ void drawSeries(const Canvas &canvas, const Plot &plot, const view::Numbers &x, 
             }
             canvas.line(top, strokeOf(ink, series.width, series.dash));
         }
-        if (series.draw == "points" || series.points == "always" || (series.points == "auto" && (isSparse || run.size() == 1))) {
+        if (hasPoints || (series.points == "auto" && run.size() == 1)) {
             canvas.painter.setPen(Qt::NoPen);
             canvas.painter.setBrush(ink);
             for (const std::size_t i : run)
                 canvas.painter.drawEllipse(plot.at(x[i], layer.top[i]), radius, radius);
         }
     }
+    if (series.showValues && (series.draw == "bars" ? plot.box.width() >= 30 * static_cast<double>(x.size()) : hasPoints))
+        drawValueTexts(canvas, plot, x, series, layer);
 }
 
 void drawCandles(const Canvas &canvas, const Plot &plot, const view::Numbers &x, const view::Candles &candles,
@@ -88,23 +110,16 @@ void drawCandles(const Canvas &canvas, const Plot &plot, const view::Numbers &x,
 
 std::vector<LegendEntry> seriesLegend(const Canvas &canvas, const view::TimeSeriesBody &body)
 {
-    const auto &columns = body.legend.columns;
-    const auto column =
-        static_cast<std::size_t>(std::ranges::find(columns, body.legend.sortBy, &view::Legend::LegendColumn::id) - columns.begin());
-    std::multimap<double, const view::Series *> sorted;
-    for (const view::Series &series : body.series) {
-        const double number = column < series.legendNumbers.size() ? series.legendNumbers[column] : NAN;
-        if (!series.hidden.legend)
-            sorted.emplace(std::isnan(number) ? HUGE_VAL : body.legend.sortDesc ? -number : number, &series);
-    }
     std::vector<LegendEntry> entries;
-    for (const auto &[rank, series] : sorted) {
-        const auto position = static_cast<std::size_t>(series - body.series.data());
+    for (std::size_t position = 0; position < body.series.size(); ++position) {
+        const view::Series &series = body.series[position];
+        if (series.hidden.legend)
+            continue;
         const auto &candles = body.candles;
         const bool isOfCandles = candles && (position == candles->open || position == candles->high || position == candles->low ||
                                              position == candles->close || position == candles->volume);
-        entries.push_back(
-            {series->name, canvas.theme.ink(isOfCandles ? candles->up : series->colour), series->legend, magnitudeOf(series->values)});
+        entries.push_back({series.name, canvas.theme.ink(isOfCandles ? candles->up : series.colour), series.legend,
+                           magnitudeOf(series.values), series.legendNumbers});
     }
     return entries;
 }
@@ -157,7 +172,7 @@ void drawBody(const Canvas &canvas, QRectF area, const view::TimeSeriesBody &bod
         time.ticks.clear();
     const Scale height;
     const Plot plot{drawChart(canvas, area, body, x, time), time, height};
-    drawTimeMarks(canvas, plot, body.timeRegions);
+    drawTimeMarks(canvas, plot, body.timeRegions, body.annotationStyle);
 }
 
 void drawBody(const Canvas &canvas, QRectF area, const view::TrendBody &body)
@@ -178,6 +193,16 @@ void drawSparkline(const Canvas &canvas, const QRectF &area, const view::Numbers
         return;
     canvas.area(path + QPolygonF{{path.last().x(), area.bottom()}, {path.first().x(), area.bottom()}}, faded(colour, 0.15));
     canvas.line(path, colour);
+}
+
+void drawSparkline(const Canvas &canvas, const QRectF &area, const view::Series &series)
+{
+    view::Numbers x(series.values.size());
+    std::iota(x.begin(), x.end(), 0);
+    const Extent extent = Extent().add(series.values).add(series.draw == "bars" ? view::Numbers{0} : view::Numbers());
+    const Scale across{-0.5, static_cast<double>(x.size()) - 0.5}, up{extent.low, extent.high};
+    const Clip clip(canvas, area.adjusted(0, -1, 0, 1));
+    drawSeries(canvas, {area, across, up}, x, series, stacked({series}, x.size()).front());
 }
 
 } // namespace mdash::drawing

@@ -8,6 +8,12 @@ foreach(descriptor IN LISTS descriptors)
 endforeach()
 configure_file(sourcetypes/sourcetypesjson.h.in generated/sourcetypesjson.h @ONLY)
 
+foreach(name colourschemes paneloptions)
+    set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/${name}.json)
+    file(READ ${PROJECT_SOURCE_DIR}/resources/${name}.json MDASH_JSON_${name})
+endforeach()
+configure_file(views/viewjson.h.in generated/viewjson.h @ONLY)
+
 mdash_add_library(mdash_panels HOT
     SOURCES
         capabilities.cpp layout.cpp placedpanels.cpp sectionlayout.cpp showrule.cpp
@@ -31,6 +37,9 @@ mdash_add_library(mdash_panels HOT
         views/datarows.cpp views/graphlayout.cpp views/markstyle.cpp views/panelchoices.cpp views/viewcandles.cpp views/viewcanvas.cpp views/viewgeomap.cpp
         views/unsupportedoptions.cpp views/viewnodegraph.cpp views/viewtrend.cpp views/viewxy.cpp upgrade/upgradeworldmap.cpp
         views/barstyle.cpp views/redranges.cpp views/tablefooter.cpp sourcetypes/sourcetype.cpp sourcetypes/sourcetypereader.cpp
+        views/gaugearcs.cpp views/tablecolumn.cpp views/builtinoptions.cpp
     LINKS mdash_frames mdash_model
     PRIVATE_LINKS md4c-html)
+# A changed option then recompiles one small file.
+set_source_files_properties(views/builtinoptions.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 target_include_directories(mdash_panels PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/generated)

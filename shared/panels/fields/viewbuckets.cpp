@@ -104,6 +104,19 @@ std::vector<view::Bucket> rowBuckets(const std::vector<Row> &rows, const ViewInp
     return buckets;
 }
 
+/// @p layout says which bound of its bucket a series is named after.
+void applyRowLayout(BucketGrid &grid, const Row &first, std::string_view layout)
+{
+    const auto &labels = first.field->field.labels;
+    const bool isUpper = layout == "le" || (layout == "auto" && labels && labels->contains("le"));
+    grid.namedBound = isUpper ? "upper" : layout == "ge" ? "lower" : "";
+    for (std::size_t i = 0; layout == "ge" && i < grid.y.size(); ++i) {
+        view::Bucket &row = grid.y[i];
+        row.from = row.to;
+        row.to = i + 1 < grid.y.size() ? grid.y[i + 1].to : std::max(row.from * 2, row.from + 1);
+    }
+}
+
 /// Adds empty rows that reach to `min` and `max` of @p axis, as far as the row limit allows.
 void extendToAxis(CellCounts &cells, const JsonValue &axis)
 {
@@ -239,6 +252,8 @@ std::optional<BucketGrid> givenBuckets(const ViewInput &input, std::vector<Notic
     grid.y = rowBuckets(rows, input);
     if (isNative)
         setNativeBounds(grid, native, joined.times, group);
+    else
+        applyRowLayout(grid, rows.front(), input.options()["rowsFrame"]["layout"].string("auto"));
     grid.cells.reserve(grid.x.size() * grid.y.size());
     for (std::size_t column = 0; column < grid.x.size(); ++column) {
         for (const view::Numbers &values : joined.values) {

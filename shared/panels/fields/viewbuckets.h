@@ -13,6 +13,7 @@ struct BucketGrid
     std::vector<view::Bucket> x;
     std::vector<view::Bucket> y;
     view::Numbers cells;
+    std::string namedBound = "upper"; // as in view::RowAxis
 };
 
 /// Buckets that the data source has counted: one series or field a bucket, named by its limit. Nothing if there are no

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "base/clock.h"
+#include "base/dateformats.h"
 #include "base/timerange.h"
 #include "frames/valueformat.h"
 #include "panels/links/exploretarget.h"
@@ -31,6 +32,7 @@ struct ViewContext
     RowSink *allRows = nullptr; // takes the rows of a table in place of its body
     ExploreTargets exploreTargets{}; // empty: links to Explore are left out
     std::vector<view::TableFilter> footerFilters{};
+    const DateFormats *dateFormats = nullptr; // null: the built-in ones
 
     [[nodiscard]] FormatContext format() const { return {zone, now}; }
     /// @p text with its variables replaced by their values as shown to people.

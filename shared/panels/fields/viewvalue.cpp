@@ -41,6 +41,14 @@ std::string unitFor(const PanelField &field)
     return unit;
 }
 
+std::string unitFor(const PanelField &field, const DateFormats *formats)
+{
+    const std::string unit = unitFor(field);
+    const bool isOneMoment =
+        unit == dateWithMillis && unit != field.options.unit && field.field.values.times().front() == field.field.values.times().back();
+    return (unit == defaultDate || isOneMoment) && formats && !formats->fullDate.empty() ? "time:" + formats->fullDate : unit;
+}
+
 } // namespace
 
 double ratioOf(double value, double min, double max)
@@ -53,7 +61,7 @@ double ratioOf(double value, double min, double max)
 }
 
 ValueDisplay::ValueDisplay(const PanelField &field, const ViewContext &context)
-    : m_field(field), m_format(unitFor(field), field.options.decimals, context.format()),
+    : m_field(field), m_format(unitFor(field, context.dateFormats), field.options.decimals, context.format()),
       m_asText(m_format.unit().kernel == "text")
 {}
 

@@ -72,7 +72,7 @@ void upgradeLegend(JsonTree &panel)
     if (!legend || !legend->isObject() || panel["type"].text() == "heatmap")
         return;
     const bool hidden = (*legend)["displayMode"].text() == "hidden";
-    legend->setDefault("showLegend", !hidden);
+    legend->setDefault("showLegend", !hidden && panel["type"].text() != "bargauge");
     if (hidden)
         legend->set("showLegend", false).set("displayMode", "list");
 }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "base/dateformats.h"
 #include "base/timerange.h"
 #include "panels/dashboardmodel.h"
 #include "panels/variables/scope.h"
@@ -20,6 +21,7 @@ struct BuiltInValues
     qint64 userId = 0;
     std::string userLogin, userEmail;
     bool mayQuery = false; // the user may send query text, so his own name may stand in one as it is
+    const DateFormats *dateFormats = nullptr; // null: the built-in ones
 };
 
 /// Names that may stand in a query: `__from __to __timezone __dashboard __org __user` with their paths. Macros of the data sources,

@@ -24,9 +24,14 @@ std::vector<std::string> shortTimeNames(const Column &times, std::size_t count, 
     };
     if (count < 2 || sorted.size() < count || !areApart(1s))
         return {};
-    const std::string day = *sorted.rbegin() - *sorted.begin() >= 24h ? "MM-DD " : "";
-    const ValueFormat format("time:" + (areApart(23h) ? "YYYY-MM-DD" : day + (areApart(1min) ? "HH:mm" : "HH:mm:ss")), {},
-                             context.format());
+    const DateFormats formats = context.dateFormats ? *context.dateFormats : DateFormats();
+    const bool isLong = *sorted.rbegin() - *sorted.begin() >= 24h;
+    const auto [configured, builtIn] = areApart(23h) ? std::pair(formats.day, "YYYY-MM-DD")
+                                       : !areApart(1min)
+                                           ? std::pair(isLong ? formats.fullDate : formats.second, isLong ? "MM-DD HH:mm:ss" : "HH:mm:ss")
+                                       : isLong ? std::pair(formats.hour, "MM-DD HH:mm")
+                                                : std::pair(formats.minute, "HH:mm");
+    const ValueFormat format("time:" + (configured.empty() ? builtIn : configured), {}, context.format());
     std::vector<std::string> names(count);
     for (std::size_t row = 0; row < count; ++row)
         names[row] = format.format(static_cast<double>(times.times()[row])).joined();

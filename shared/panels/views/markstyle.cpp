@@ -18,6 +18,25 @@ std::vector<double> dashOf(const JsonValue &style)
     return dash;
 }
 
+void readLineStyle(const CustomOptions &custom, view::Series &series)
+{
+    series.draw = oneOf(custom["drawStyle"].string(), {"line", "bars", "points"}, series.draw);
+    series.width = numberWithin(custom["lineWidth"], 0, 20).value_or(series.width);
+    series.dash = dashOf(custom["lineStyle"]);
+    if (const auto percent = numberWithin(custom["fillOpacity"], 0, 100))
+        series.fill = *percent / 100;
+    series.gradient = oneOf(custom["gradientMode"].string(series.gradient), {"opacity", "hue", "scheme"}, "");
+    series.interpolation =
+        oneOf(custom["lineInterpolation"].string(), {"linear", "smooth", "stepBefore", "stepAfter"}, series.interpolation);
+    series.points = oneOf(custom["showPoints"].string(), {"auto", "always", "never"}, series.points);
+    if (const auto size = numberIn(custom["pointSize"]))
+        series.pointSize = size;
+    if (series.draw == "bars") {
+        series.barAlignment = static_cast<int>(numberWithin(custom["barAlignment"], -1, 1).value_or(0));
+        series.barWidth = numberWithin(custom["barWidthFactor"], 0.1, 1);
+    }
+}
+
 PanelField withOwnRange(PanelField field)
 {
     Reduction reduction(field.field.values);

@@ -9,6 +9,8 @@ inline constexpr std::size_t maxMarks = 20'000;
 
 /// Returns the dash pattern of a `lineStyle`, which is empty for a solid line.
 [[nodiscard]] std::vector<double> dashOf(const JsonValue &style);
+/// Changes the lines, bars and points of @p series where @p custom has an option for them.
+void readLineStyle(const CustomOptions &custom, view::Series &series);
 
 /// Diameters in pixels.
 struct MarkSizes

@@ -9,6 +9,8 @@ namespace mdash {
 
 /// The values that the defaults and overrides of @p fieldConfig give to the option at @p path, such as `custom.stacking.mode`.
 [[nodiscard]] std::vector<JsonValue> fieldOptionValues(const JsonValue &fieldConfig, std::string_view path);
+/// Of a field option if @p path starts with `custom.`, else under `options`.
+[[nodiscard]] std::vector<JsonValue> optionValues(const PanelModel &panel, std::string_view path);
 
 /// Adds a warning for each option of @p panel with an unknown value, because the panel is drawn as if the option were not set.
 void warnUnknownChoices(const PanelModel &panel, std::vector<Notice> &notices);

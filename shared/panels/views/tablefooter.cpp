@@ -33,6 +33,11 @@ void keepFilteredRows(std::vector<FooterColumn> &columns, const std::vector<view
         column.values = column.values.selected(rows);
 }
 
+bool countsValues(std::string_view reducer)
+{
+    return reducer.starts_with("count") || reducer.ends_with("Count");
+}
+
 bool isListed(const JsonValue &fields, const PanelField &field)
 {
     const std::vector<JsonValue> names = fields.elements();
@@ -57,7 +62,8 @@ void addFooter(const std::vector<FooterColumn> &columns, const JsonValue &footer
             if (body.footer.empty())
                 cell.text = reducerTitle("count") + ": " + std::to_string(values.size());
         } else if (column.field->isNumber() && isListed(footer["fields"], *column.field)) {
-            cell.text = column.display.show(reduce(values, reducer)).joined();
+            const Reduced value = reduce(values, reducer);
+            cell.text = countsValues(reducer) ? textOfValue(value) : column.display.show(value).joined();
         } else if (body.footer.empty()) {
             cell.text = reducerTitle(reducer);
         }
@@ -82,7 +88,7 @@ void addFieldFooters(const std::vector<FooterColumn> &columns, view::TableBody &
                 continue;
             const Reduced value = reduce(columns[i].values, reducer);
             text += (text.empty() ? "" : ", ") + reducerTitle(counts ? "count" : reducer) + ": ";
-            text += counts ? textOfValue(value) : columns[i].display.show(value).joined();
+            text += countsValues(reducer) ? textOfValue(value) : columns[i].display.show(value).joined();
         }
         if (text.empty())
             continue;

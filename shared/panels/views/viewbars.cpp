@@ -157,6 +157,11 @@ void addBuckets(const Frame &buckets, const PanelField &field, const ViewInput &
         view::BarSeries series;
         series.name = names[i];
         series.colour = buckets.fields.size() == 3 ? display.seriesColour() : "series-" + std::to_string(i - 1);
+        for (const PanelFrame &frame : input.frames) {
+            if (const auto own = std::ranges::find(frame.fields, series.name, &PanelField::name);
+                own != frame.fields.end() && own->options.colour.id == "fixed")
+                series.colour = ValueDisplay(*own, input.context).seriesColour();
+        }
         for (const std::optional<std::size_t> &row : rows) {
             series.values.push_back(row ? buckets.fields[i].values.asNumber(*row).value_or(0) : 0);
             series.texts.push_back(plainText(series.values.back()));

@@ -2,7 +2,9 @@
 #include "panels/fields/viewbuckets.h"
 #include "panels/fields/viewcolours.h"
 #include "panels/fields/viewvalue.h"
+#include "panels/views/builtinoptions.h"
 #include "panels/views/viewbuilders.h"
+#include "panels/views/viewlegend.h"
 
 #include <algorithm>
 #include <array>
@@ -10,26 +12,6 @@
 
 namespace mdash {
 namespace {
-
-constexpr std::array<std::string_view, 5> divergingSchemes{"PiYG", "PRGn", "PuOr", "RdBu", "RdYlBu"};
-
-/// Schemes of ColorBrewer that suit both themes, from the lowest value to the highest. Empty for any other name.
-std::vector<view::Colour> fixedScheme(std::string_view name)
-{
-    if (name == "Spectral")
-        return {"#5e4fa2", "#3288bd", "#66c2a5", "#abdda4", "#e6f598", "#ffffbf", "#fee08b", "#fdae61", "#f46d43", "#d53e4f", "#9e0142"};
-    if (name == "RdYlGn")
-        return {"#006837", "#1a9850", "#66bd63", "#a6d96a", "#d9ef8b", "#ffffbf", "#fee08b", "#fdae61", "#f46d43", "#d73027", "#a50026"};
-    return {};
-}
-
-std::vector<view::Colour> named(std::string_view name, int count, bool reverse)
-{
-    std::vector<view::Colour> colours;
-    for (int i = 1; i <= count; ++i)
-        colours.push_back(std::string(name) + std::to_string(reverse ? count + 1 - i : i));
-    return colours;
-}
 
 /// One colour from nearly transparent to full.
 std::vector<view::Colour> fading(const std::string &hex)
@@ -41,21 +23,41 @@ std::vector<view::Colour> fading(const std::string &hex)
     return colours;
 }
 
-/// The steps of the ramp that `options.color` asks for; most schemes go to the nearer of the theme's two ramps.
-std::vector<view::Colour> ramp(const JsonValue &colour)
+/// As in Grafana, an unknown scheme is Spectral, and only opacity can be exponential.
+void setRamp(const JsonValue &colour, view::HeatmapBody &body)
 {
-    const bool reverse = colour["reverse"].boolean();
     if (colour["mode"].string() == "opacity") {
         const std::string hex = hexOf(colourNamed(colour["fill"].string("dark-orange")));
-        return fading(hex.empty() ? hexOf("orange") : hex);
+        body.colours = fading(hex.empty() ? hexOf("orange") : hex);
+        if (const double exponent = colour["exponent"].number(0.5); colour["scale"].string("exponential") == "exponential" && exponent > 0)
+            body.scale.exponent = exponent;
+        return;
     }
-    if (std::vector<view::Colour> colours = fixedScheme(colour["scheme"].string()); !colours.empty()) {
-        if (reverse)
-            std::ranges::reverse(colours);
-        return colours;
-    }
-    const bool diverges = std::ranges::find(divergingSchemes, colour["scheme"].string()) != divergingSchemes.end();
-    return diverges ? named("diverge-", 7, !reverse) : named("heat-", 8, reverse);
+    const JsonValue named = heatmapSchemes()[colour["scheme"].string("Oranges")];
+    const JsonValue scheme = named.exists() ? named : heatmapSchemes()["Spectral"];
+    constexpr std::size_t digits = 6;
+    for (std::string_view rest = scheme["stops"].string(); !rest.empty(); rest.remove_prefix(digits))
+        body.colours.push_back('#' + std::string(rest.substr(0, digits)));
+    body.reversedIn = oneOf(scheme["reversed"].string(), {"light", "dark"}, "");
+    if (colour["reverse"].boolean() != (scheme["reversed"].string() == "always"))
+        std::ranges::reverse(body.colours);
+}
+
+void readAxisAndTips(const JsonValue &options, view::HeatmapBody &body)
+{
+    const JsonValue axis = options["yAxis"], tooltip = options["tooltip"];
+    body.axis.side = oneOf(axis["axisPlacement"].string(), {"right", "hidden"}, "");
+    body.axis.label = axis["axisLabel"].string();
+    body.axis.width = numberWithin(axis["axisWidth"], 5, 1'000);
+    body.axis.reversed = axis["reverse"].boolean();
+    body.legend = readLegend(options["legend"]);
+    body.tooltip = readTooltip(tooltip);
+    if (!tooltip["mode"].exists() && !tooltip["show"].boolean(true)) // before Grafana 10.3
+        body.tooltip->mode = "none";
+    body.tipHistogram = tooltip["yHistogram"].boolean();
+    body.tipScale = tooltip["showColorScale"].boolean();
+    body.valueName = options["rowsFrame"]["value"].string();
+    body.annotationStyle = readAnnotationStyle(options["annotations"]);
 }
 
 /// Least and greatest value of all cells; as set in the options where they say so.
@@ -75,9 +77,6 @@ void setScale(const JsonValue &colour, const ValueFormat &format, view::HeatmapB
     body.scale.max = numberIn(colour["max"]).value_or(greatest);
     body.scale.minText = format.format(body.scale.min).joined();
     body.scale.maxText = format.format(body.scale.max).joined();
-    const double exponent = colour["exponent"].number(0.5);
-    if (colour["scale"].string() == "exponential" && exponent > 0)
-        body.scale.exponent = exponent;
 }
 
 /// Cells of no consequence are left out: `filterValues` says up to which value, usually nothing but zero.
@@ -114,7 +113,9 @@ void buildHeatmap(const ViewInput &input, PanelView &view)
         unit, decimals ? std::optional(static_cast<int>(std::clamp(*decimals, 0.0, 20.0))) : std::nullopt,
         input.context.format());
     setScale(options["color"], format, body);
-    body.colours = ramp(options["color"]);
+    setRamp(options["color"], body);
+    body.axis.bound = buckets->namedBound;
+    readAxisAndTips(options, body);
     body.steps = static_cast<int>(numberWithin(options["color"]["steps"], 2, 256).value_or(64));
     body.cellGap = numberWithin(options["cellGap"], 0, 25);
     body.hideLegend = !options["legend"]["show"].boolean(true);

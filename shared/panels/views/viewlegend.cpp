@@ -1,7 +1,9 @@
 #include "panels/views/viewlegend.h"
 
+#include "frames/numbertext.h"
 #include "frames/reducers.h"
 #include "panels/fields/fieldoptions.h"
+#include "panels/views/viewbuilders.h"
 
 #include <cmath>
 
@@ -20,6 +22,17 @@ std::string sortColumn(const view::Legend &legend, std::string_view sortBy)
 
 } // namespace
 
+std::optional<OptionLength> lengthIn(const JsonValue &value)
+{
+    const std::string_view text = value.string();
+    const bool isShare = text.ends_with('%');
+    const std::size_t unit = isShare ? 1 : text.ends_with("px") ? 2 : 0;
+    const double number = unit > 0 ? numberOfText(text.substr(0, text.size() - unit)) : numberIn(value).value_or(NAN);
+    if (!std::isfinite(number) || number < 0)
+        return std::nullopt;
+    return OptionLength{isShare ? std::min(number / 100, 1.0) : number, isShare};
+}
+
 view::Legend readLegend(const JsonValue &json)
 {
     view::Legend legend;
@@ -33,7 +46,10 @@ view::Legend readLegend(const JsonValue &json)
     }
     legend.sortBy = sortColumn(legend, json["sortBy"].string());
     legend.sortDesc = json["sortDesc"].boolean();
-    legend.width = numberIn(json["width"]);
+    if (const auto width = lengthIn(json["width"]))
+        (width->isShare ? legend.widthShare : legend.width) = width->amount;
+    legend.limit = static_cast<std::size_t>(numberWithin(json["limit"], 0, 1e6).value_or(0));
+    legend.wrap = json["overflow"].string() == "wrap";
     return legend;
 }
 
@@ -68,7 +84,21 @@ view::Tooltip readTooltip(const JsonValue &json)
     tooltip.sort = sort == "asc" || sort == "desc" ? sort : "none";
     tooltip.hideZeros = json["hideZeros"].boolean();
     tooltip.maxHeight = numberIn(json["maxHeight"]);
+    tooltip.maxWidth = numberWithin(json["maxWidth"], 0, 10'000);
+    tooltip.proximity = numberWithin(json["hoverProximity"], 0, 10'000);
     return tooltip;
+}
+
+view::Hidden readHidden(const CustomOptions &custom)
+{
+    return {custom["hideFrom.legend"].boolean(), custom["hideFrom.tooltip"].boolean(),
+            custom["hideFrom.viz"].boolean() || custom["hideFrom.graph"].boolean()}; // its name in version 7
+}
+
+view::AnnotationStyle readAnnotationStyle(const JsonValue &json)
+{
+    const view::AnnotationStyle style{numberWithin(json["lines"]["width"], 0, 20), numberWithin(json["regions"]["opacity"], 0, 1)};
+    return style.lineWidth == 0 || style.opacity == 0 ? view::AnnotationStyle{0, 0} : style; // Grafana hides both together
 }
 
 } // namespace mdash

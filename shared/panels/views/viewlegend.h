@@ -9,6 +9,14 @@
 
 namespace mdash {
 
+struct OptionLength
+{
+    double amount; // pixels, or 0…1
+    bool isShare;
+};
+/// Reads `300`, `"300px"` or `"30%"`.
+[[nodiscard]] std::optional<OptionLength> lengthIn(const JsonValue &value);
+
 /// Reads `options.legend`. Its columns are the reducers of `calcs`.
 [[nodiscard]] view::Legend readLegend(const JsonValue &legend);
 
@@ -22,5 +30,7 @@ struct LegendValues
                                         const ViewContext &context);
 
 [[nodiscard]] view::Tooltip readTooltip(const JsonValue &tooltip);
+[[nodiscard]] view::Hidden readHidden(const CustomOptions &custom);
+[[nodiscard]] view::AnnotationStyle readAnnotationStyle(const JsonValue &json);
 
 } // namespace mdash

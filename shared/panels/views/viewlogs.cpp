@@ -180,16 +180,29 @@ void removeRepeatedLines(std::vector<view::LogLine> &lines, std::string_view str
     lines = std::move(kept);
 }
 
-} // namespace
-
-void buildLogs(const ViewInput &input, PanelView &view)
+view::LogsBody logsBodyOf(const JsonValue &options)
 {
-    const JsonValue options = input.options();
     view::LogsBody body;
     body.showTime = options["showTime"].boolean();
     body.showLabels = options["showLabels"].boolean() || options["showCommonLabels"].boolean();
     body.wrap = options["wrapLogMessage"].boolean();
     body.order = options["sortOrder"].string() == "Ascending" ? "oldest" : "newest";
+    body.hideLevel = !options["showLevel"].boolean(true);
+    body.largeFont = options["fontSize"].string() == "default";
+    body.indentJson = body.wrap && options["prettifyLogMessage"].boolean(true);
+    body.highlight = options["syntaxHighlighting"].boolean(true);
+    body.details = options["enableLogDetails"].boolean(true) ? oneOf(options["detailsMode"].string(), {"sidebar"}, "") : "none";
+    body.controls = options["showControls"].boolean();
+    body.download = body.controls && options["allowDownload"].boolean();
+    return body;
+}
+
+} // namespace
+
+void buildLogs(const ViewInput &input, PanelView &view)
+{
+    const JsonValue options = input.options();
+    view::LogsBody body = logsBodyOf(options);
     std::size_t rows = 0, drawn = 0;
     for (const PanelFrame &frame : input.frames) {
         const LogFields fields = fieldsOf(frame);

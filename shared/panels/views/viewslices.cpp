@@ -40,14 +40,16 @@ std::vector<view::Slice> slicesOf(const ViewInput &input, std::vector<view::Slic
 {
     std::vector<view::Slice> slices;
     for (const SingleValue &single : singleValues(input, notices)) {
-        const bool isHidden = single.field->options.custom["hideFrom.viz"].boolean();
-        if (isHidden && (single.field->options.custom["hideFrom.legend"].boolean() || hidden.size() == mostSlices))
+        const view::Hidden hiddenFrom = readHidden(single.field->options.custom);
+        const bool isHidden = hiddenFrom.viz;
+        if (isHidden && (hiddenFrom.legend || hidden.size() == mostSlices))
             continue;
         const ShownValue shown = ValueDisplay(*single.field, input.context).show(single.value);
         if (!shown.number || !std::isfinite(*shown.number))
             continue;
         view::Slice slice;
         slice.name = single.name;
+        slice.hidden = hiddenFrom;
         slice.links = linksFor({*single.frame, *single.field, single.row, shown.number}, input.context);
         slice.number = *shown.number;
         slice.text = shown.joined();
@@ -103,6 +105,12 @@ void buildPie(const ViewInput &input, PanelView &view)
         view.state = view::PanelState::NoData;
         return;
     }
+    const auto hasNamedRows = [](const PanelFrame &frame) { return frame.rows() > 1 && frame.first(FieldType::String); };
+    if (body.items.size() == 1 && !options["reduceOptions"]["values"].boolean() && std::ranges::any_of(input.frames, hasNamedRows))
+        view.notices.push_back(
+            {"info",
+             userText("panels.oneSlice",
+                      u"The rows are reduced to one slice. For a slice per row, switch on the value option that shows all rows."_s)});
     view.count = body.items.size();
     view.body = std::move(body);
 }

@@ -35,7 +35,7 @@ std::vector<std::size_t> timeOrder(const Column &times)
 struct RowRules
 {
     bool merge = true;     // equal neighbours become one span
-    bool bridges = false;  // a missing value changes nothing
+    double bridgedMs = 0; // values that are closer than this are connected over missing ones
     double intervalMs = 0; // distance of points; 0: not known
     std::int64_t end = 0;  // of the range
     double longestMs = 0; // after which a value ends if no point follows; 0: never
@@ -53,7 +53,7 @@ std::int64_t endOf(std::int64_t time, std::int64_t next, const RowRules &rules)
     if (next == never)
         return rules.merge ? std::max(rules.end, time)
                            : std::min(time + std::max<std::int64_t>(interval, 1), std::max(rules.end, time + 1));
-    if (interval > 0 && !rules.bridges && next - time > interval + interval / 2)
+    if (interval > 0 && static_cast<double>(next - time) >= rules.bridgedMs && next - time > interval + interval / 2)
         return time + interval;
     return next;
 }
@@ -83,25 +83,45 @@ const view::LegendItem &rangeOfValue(const PanelField &field, double number, con
     return ranges[step];
 }
 
+std::vector<std::size_t> withoutBridgedRows(const std::vector<std::size_t> &order, const std::vector<std::int64_t> &times,
+                                            const std::function<bool(std::size_t)> &isMissing, const RowRules &rules)
+{
+    std::vector<std::size_t> kept;
+    std::size_t afterValue = 0; // the length of `kept` up to its last value
+    const auto bridgeTo = [&](std::int64_t time) {
+        if (afterValue > 0 && rules.bridgedMs > 0 && static_cast<double>(time - times[kept[afterValue - 1]]) < rules.bridgedMs)
+            kept.resize(afterValue);
+    };
+    for (const std::size_t row : order) {
+        if (!isMissing(row)) {
+            bridgeTo(times[row]);
+            afterValue = kept.size() + 1;
+        }
+        kept.push_back(row);
+    }
+    bridgeTo(rules.end);
+    return kept;
+}
+
 view::SpanRow rowOf(const PanelFrame &frame, const PanelField &time, const PanelField &field, const RowRules &rules,
                     const ViewContext &context)
 {
     const ValueDisplay display(field, context);
     const std::vector<std::int64_t> &times = time.field.values.times();
-    const std::vector<std::size_t> order = timeOrder(time.field.values);
+    const auto isMissing = [&](std::size_t at) { return field.field.values.isNull(at) && !field.options.mappings.find(Reduced()); };
+    const std::vector<std::size_t> order = withoutBridgedRows(timeOrder(time.field.values), times, isMissing, rules);
     view::SpanRow row;
     row.name = field.name;
+    row.hidden = readHidden(field.options.custom);
+    row.fill = numberWithin(field.options.custom["fillOpacity"], 0, 100).value_or(70) / 100;
     const bool mergesRanges = rules.merge && field.isNumber() && field.options.mappings.isEmpty();
     const std::vector<view::LegendItem> ranges = mergesRanges ? rangeItems(field, context) : std::vector<view::LegendItem>();
     for (std::size_t i = 0; i < order.size(); ++i) {
         const Reduced value = valueAt(field.field.values, order[i]);
         const std::int64_t at = times[order[i]];
         const std::int64_t next = i + 1 < order.size() ? times[order[i + 1]] : never;
-        if (std::holds_alternative<std::monostate>(value) && !field.options.mappings.find(value)) {
-            if (rules.bridges && !row.spans.empty())
-                row.spans.back().to = endOf(at, next, rules);
+        if (isMissing(order[i]))
             continue;
-        }
         const ShownValue shown = display.show(value);
         const bool isInRange = !ranges.empty() && shown.number && !std::isnan(*shown.number);
         const std::string text = isInRange ? rangeOfValue(field, *shown.number, ranges).name : shown.joined();
@@ -110,8 +130,8 @@ view::SpanRow rowOf(const PanelFrame &frame, const PanelField &time, const Panel
         if (goesOn)
             row.spans.back().to = endOf(at, next, rules);
         else
-            row.spans.push_back(
-                {at, endOf(at, next, rules), text, shown.colour, linksFor({frame, field, order[i], std::nullopt}, context)});
+            row.spans.push_back({at, endOf(at, next, rules), text, shown.colour, linksFor({frame, field, order[i], std::nullopt}, context),
+                                 std::isfinite(shown.number.value_or(NAN)) ? shown.number : std::nullopt});
     }
     return row;
 }
@@ -123,7 +143,7 @@ std::vector<view::LegendItem> legendItems(const std::vector<view::SpanRow> &rows
     for (const view::SpanRow &row : rows) {
         for (const view::Span &span : row.spans) {
             const view::LegendItem item{span.text, span.colour};
-            if (items.size() < mostLegendItems && std::ranges::find(items, item) == items.end())
+            if (!row.hidden.legend && items.size() < mostLegendItems && std::ranges::find(items, item) == items.end())
                 items.push_back(item);
         }
     }
@@ -142,6 +162,17 @@ double intervalOf(const PanelField &time)
             least = step;
     }
     return static_cast<double>(least);
+}
+
+view::SpansStyle spansStyleOf(const JsonValue &options, const CustomOptions &custom)
+{
+    return {.align = oneOf(options["alignValue"].string(), {"center", "right"}, ""),
+            .perPage = static_cast<std::size_t>(numberWithin(options["perPage"], 0, mostSpanRows).value_or(0)),
+            .axis = {.side = oneOf(custom["axisPlacement"].string(), {"right", "hidden"}, ""),
+                     .label = std::string(custom["axisLabel"].string()),
+                     .width = numberWithin(custom["axisWidth"], 5, 1'000)},
+            .tooltip = readTooltip(options["tooltip"]),
+            .annotationStyle = readAnnotationStyle(options["annotations"])};
 }
 
 void build(const ViewInput &input, bool merge, PanelView &view)
@@ -167,10 +198,11 @@ void build(const ViewInput &input, bool merge, PanelView &view)
             first = first ? first : &field;
             const JsonValue bridges = field.options.custom["spanNulls"];
             const bool known = time->field.config.intervalMs.has_value();
-            const RowRules rules{merge && options["mergeValues"].boolean(true), bridges.boolean() || bridges.number() > 0,
+            const RowRules rules{merge && options["mergeValues"].boolean(true), bridges.boolean() ? INFINITY : bridges.number(),
                                  known || !merge ? intervalOf(*time) : 0, body.range.to,
                                  merge ? field.options.custom["insertNulls"].number() : 0};
             body.rows.push_back(rowOf(frame, *time, field, rules, input.context));
+            body.rows.back().lineWidth = numberWithin(field.options.custom["lineWidth"], 0, 10).value_or(merge ? 0 : 1);
             spans += body.rows.back().spans.size();
         }
     }
@@ -182,6 +214,9 @@ void build(const ViewInput &input, bool merge, PanelView &view)
     }
     const bool isPlain = first->isNumber() && first->options.mappings.isEmpty() && first->options.colour.byValue();
     body.legendItems = isPlain ? rangeItems(*first, input.context) : legendItems(body.rows);
+    if (std::ranges::all_of(body.rows, [](const view::SpanRow &row) { return row.hidden.legend; }))
+        body.legendItems.clear();
+    body.style = spansStyleOf(options, first->options.custom);
     view.count = body.rows.size();
     view.body = std::move(body);
 }

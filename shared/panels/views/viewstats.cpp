@@ -4,7 +4,9 @@
 #include "panels/fields/viewmacros.h"
 #include "panels/fields/viewreduce.h"
 #include "panels/fields/viewvalue.h"
+#include "panels/views/gaugearcs.h"
 #include "panels/views/viewbuilders.h"
+#include "panels/views/viewlegend.h"
 
 #include "frames/numbertext.h"
 
@@ -63,12 +65,16 @@ std::optional<view::Spark> sparkOf(const SingleValue &single, int width)
     return spark;
 }
 
-std::string changeOf(const PanelField &field)
+void addChange(view::StatItem &item, const PanelField &field, std::string_view colourMode)
 {
     const auto percent = Reduction(field.field.values).number("diffperc");
     if (!percent)
-        return {};
-    return (*percent > 0 ? "+" : "") + fixedText(*percent, std::abs(*percent) < 10 ? 1 : 0) + "%";
+        return;
+    item.change = (*percent > 0 ? "+" : "") + fixedText(*percent, std::abs(*percent) < 10 ? 1 : 0) + "%";
+    if (colourMode == "same_as_value")
+        item.changeColour = item.colour;
+    else if (*percent != 0)
+        item.changeColour = (*percent > 0) == (colourMode == "inverted") ? "red" : "green";
 }
 
 /// Old single stats have words before and behind their value. Some complete a unit that is complete today: "day" + "s".
@@ -175,7 +181,27 @@ void addGaugeItems(const ViewInput &input, view::StatsBody &body, std::vector<No
         item.min = bounds.min;
         item.max = bounds.max;
         item.steps = body.kind == "gauge" ? stepsOf(single, display, bounds, body.showThresholdLabels) : barSteps(single, display, bounds);
+        if (body.gauge)
+            item.arcs = gaugeArcsOf(item, display, input.options());
+        if (body.graphMode == "area")
+            item.spark = sparkOf(single, input.context.width / 4);
         body.items.push_back(std::move(item));
+    }
+}
+
+/// As in Grafana, it lists the fields, not the bars.
+void addFieldLegend(const ViewInput &input, view::StatsBody &body)
+{
+    body.legend = readLegend(input.options()["legend"]);
+    const auto isShown = reducedFieldsOf(input);
+    for (const PanelFrame &frame : input.frames) {
+        for (const PanelField &field : frame.fields) {
+            if (!isShown(field))
+                continue;
+            auto [texts, numbers] = legendValues(*body.legend, field, field.field.values, input.context);
+            body.legendItems.push_back(
+                {field.name, ValueDisplay(field, input.context).seriesColour(), std::move(texts), std::move(numbers)});
+        }
     }
 }
 
@@ -197,6 +223,8 @@ void buildStat(const ViewInput &input, PanelView &view)
         oneOf(options["colorMode"].string(), {"none", "value", "background", "background_solid"}, "value");
     body.graphMode = oneOf(options["graphMode"].string(), {"none", "area"}, "area");
     body.justify = oneOf(options["justifyMode"].string(), {"auto", "center"}, "auto");
+    body.nameOnTop = !options["wideLayout"].boolean(true);
+    body.changeSize = numberWithin(options["text"]["percentSize"], 1, 200);
     const bool change = options["showPercentChange"].boolean();
     for (const SingleValue &single : singleValues(input, view.notices)) {
         const ValueDisplay display(*single.field, input.context);
@@ -204,7 +232,7 @@ void buildStat(const ViewInput &input, PanelView &view)
         if (body.graphMode == "area")
             item.spark = sparkOf(single, input.context.width);
         if (change && !single.row)
-            item.change = changeOf(*single.field);
+            addChange(item, *single.field, options["percentChangeColorMode"].string());
         body.items.push_back(std::move(item));
     }
     const auto isNameless = [](const view::StatItem &item) { return item.name.empty(); };
@@ -222,6 +250,14 @@ void buildGauge(const ViewInput &input, PanelView &view)
     readCommon(input, body);
     body.showThresholdLabels = input.options()["showThresholdLabels"].boolean();
     body.showThresholdMarkers = input.options()["showThresholdMarkers"].boolean(true);
+    const JsonValue options = input.options();
+    body.gauge = readGaugeStyle(options);
+    body.textMode = oneOf(options["textMode"].string(), {"auto", "value", "value_and_name", "name", "none"}, "auto");
+    body.graphMode = isGaugeEffectOn(options["sparkline"], options) ? "area" : "none";
+    if (options["sizing"].string() == "manual") {
+        body.minBarWidth = numberWithin(options["minVizWidth"], 0, 600).value_or(75);
+        body.minBarHeight = numberWithin(options["minVizHeight"], 0, 600).value_or(75);
+    }
     addGaugeItems(input, body, view.notices);
     finish(std::move(body), input, view);
 }
@@ -240,9 +276,11 @@ void buildBarGauge(const ViewInput &input, PanelView &view)
         body.maxBarHeight = numberWithin(options["maxVizHeight"], 1, largest).value_or(300);
     }
     body.showUnfilled = options["showUnfilled"].boolean(true);
-    body.textMode = options["valueMode"].string() == "hidden"       ? "name"
-                    : options["namePlacement"].string() == "hidden" ? "value"
-                                                                    : "auto";
+    const bool hidesName = options["namePlacement"].string() == "hidden";
+    body.textMode = options["valueMode"].string() == "hidden" ? (hidesName ? "none" : "name") : hidesName ? "value" : "auto";
+    body.nameOnTop = options["namePlacement"].string() == "top";
+    if (options["legend"]["showLegend"].boolean())
+        addFieldLegend(input, body);
     body.colourMode = options["valueMode"].string() == "text" ? "none" : "value";
     addGaugeItems(input, body, view.notices);
     finish(std::move(body), input, view);

@@ -6,7 +6,9 @@
 #include "panels/fields/viewmacros.h"
 #include "panels/fields/viewvalue.h"
 #include "panels/views/datarows.h"
+#include "panels/views/tablecolumn.h"
 #include "panels/views/tablefooter.h"
+#include "panels/views/viewhtml.h"
 
 #include "frames/fieldnames.h"
 #include "frames/reducers.h"
@@ -32,47 +34,14 @@ struct Shown
     ValueDisplay display;
     std::string cell;
     bool wholeRow; // its background is that of the row
-    bool hasPills;
+    bool hasPills, isMarkdown;
+    const PanelField *tipField = nullptr;
+    std::optional<ValueDisplay> tipDisplay{};
 };
-
-std::string cellKind(const CustomOptions &custom)
-{
-    const JsonValue options = custom["cellOptions"];
-    const std::string_view type = options["type"].string(custom["displayMode"].string("auto"));
-    const std::string_view mode = options["mode"].string();
-    if (type == "color-background")
-        return mode == "basic" ? "color-background-solid" : "color-background";
-    if (type == "gauge" || type == "gradient-gauge")
-        return mode == "basic" ? "gauge-basic" : mode == "lcd" ? "gauge-lcd" : "gauge-gradient";
-    if (type == "basic")
-        return "gauge-basic";
-    if (type == "lcd-gauge")
-        return "gauge-lcd";
-    if (type == "pill")
-        return "color-background-solid";
-    if (type == "json-view")
-        return "json";
-    return oneOf(type, {"color-text", "color-background-solid", "image", "sparkline"}, "auto");
-}
 
 std::string typeName(FieldType type)
 {
     return type == FieldType::Time ? "time" : type == FieldType::Number ? "number" : type == FieldType::Boolean ? "boolean" : "string";
-}
-
-view::TableColumn columnOf(const PanelField &field, const std::string &cell)
-{
-    const CustomOptions &custom = field.options.custom;
-    view::TableColumn column = plainTableColumn(field);
-    column.width = numberIn(custom["width"]);
-    column.minWidth = numberIn(custom["minWidth"]);
-    column.align = oneOf(custom["align"].string(), {"left", "center", "right"}, column.align);
-    column.cell = cell;
-    column.filterable = custom["filterable"].boolean();
-    column.wrap = custom["wrapText"].boolean() || custom["cellOptions.wrapText"].boolean();
-    column.inspect = custom["inspect"].boolean();
-    column.wrapHeader = custom["wrapHeaderText"].boolean();
-    return column;
 }
 
 std::vector<Shown> columnsOf(const PanelFrame &frame, const ViewContext &context)
@@ -83,7 +52,12 @@ std::vector<Shown> columnsOf(const PanelFrame &frame, const ViewContext &context
         if (isHiddenInTable(field) || columns.size() == mostTableColumns)
             continue;
         columns.push_back({&field, ValueDisplay(field, context), cellKind(custom), custom["cellOptions.applyToRow"].boolean(),
-                           custom["cellOptions.type"].string() == "pill"});
+                           custom["cellOptions.type"].string() == "pill", custom["cellOptions.type"].string() == "markdown"});
+        const std::string_view tipName = custom["tooltip.field"].string();
+        if (const PanelField *tip = tipName.empty() ? nullptr : frame.named(tipName)) {
+            columns.back().tipField = tip;
+            columns.back().tipDisplay.emplace(*tip, context);
+        }
     }
     return columns;
 }
@@ -193,6 +167,10 @@ view::Cell cellOf(const Shown &column, const PanelFrame &frame, std::size_t row,
     if (column.hasPills && !values.isNull(row))
         cell.pills =
             values.type() == FieldType::String ? pillsOf(column, values.strings()[row]) : std::vector{view::Pill{cell.text, shown.colour}};
+    if (column.isMarkdown)
+        cell.markup = formattedMarkdown(cell.text);
+    if (column.tipDisplay)
+        cell.tip = column.tipDisplay->show(valueAt(column.tipField->field.values, row)).joined();
     cell.links = linksFor({frame, *column.field, row, std::nullopt}, context);
     return cell;
 }
@@ -241,7 +219,7 @@ void addNestedTables(const Frames &frames, const ViewInput &input, view::TableBo
         view::TableBody &table = body.nested.emplace_back();
         const std::vector<Shown> columns = columnsOf(frame, input.context);
         for (const Shown &column : columns)
-            table.columns.push_back(columnOf(*column.field, column.cell));
+            table.columns.push_back(styledTableColumn(*column.field));
         table.total = frame.rows();
         for (std::size_t row = 0; row < std::min({table.total, mostTableRows, mostTableCells / frames.size() / frame.fields.size()}); ++row)
             table.rows.push_back(tableRowOf(columns, frame, row, input.context));
@@ -254,6 +232,8 @@ void readOptions(const ViewInput &input, view::TableBody &body)
     body.showHeader = options["showHeader"].boolean(true);
     body.cellHeight = oneOf(options["cellHeight"].string(), {"sm", "md", "lg"}, "");
     body.pagination = options["footer"]["enablePagination"].boolean() || options["enablePagination"].boolean();
+    body.frozenColumns = static_cast<std::size_t>(numberWithin(options["frozenColumns"]["left"], 0, mostTableColumns).value_or(0));
+    body.maxRowHeight = numberWithin(options["maxRowHeight"], 22, 10'000);
     if (input.frames.size() > 1) {
         for (const PanelFrame &frame : input.frames)
             body.frames.push_back(tableFrameName(frame));
@@ -336,7 +316,7 @@ void buildTable(const ViewInput &input, PanelView &view)
     readOptions(input, body);
     const std::vector<Shown> columns = columnsOf(frame, input.context);
     for (const Shown &column : columns)
-        body.columns.push_back(columnOf(*column.field, column.cell));
+        body.columns.push_back(styledTableColumn(*column.field));
     const std::vector<std::size_t> order = sortedRows(columns, frame.rows(), input, body);
     body.total = order.size();
     Frames nested;

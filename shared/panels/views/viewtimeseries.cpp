@@ -65,27 +65,15 @@ std::string stackGroupOf(const JsonValue &group)
 
 void setStyle(view::Series &series, const CustomOptions &custom, std::optional<double> bridge)
 {
-    series.draw = oneOf(custom["drawStyle"].string(), {"line", "bars", "points"}, "line");
-    series.width = std::clamp(numberIn(custom["lineWidth"]).value_or(1), 0.0, 20.0);
-    series.dash = dashOf(custom["lineStyle"]);
-    series.fill = std::clamp(numberIn(custom["fillOpacity"]).value_or(0), 0.0, 100.0) / 100;
-    series.gradient = oneOf(custom["gradientMode"].string(), {"opacity", "hue", "scheme"}, "");
-    series.interpolation =
-        oneOf(custom["lineInterpolation"].string(), {"linear", "smooth", "stepBefore", "stepAfter"}, "linear");
-    series.points = oneOf(custom["showPoints"].string(), {"auto", "always", "never"}, "auto");
-    series.pointSize = numberIn(custom["pointSize"]);
-    if (series.draw == "bars") {
-        series.barAlignment = static_cast<int>(numberWithin(custom["barAlignment"], -1, 1).value_or(0));
-        series.barWidth = numberWithin(custom["barWidthFactor"], 0.1, 1);
-    }
+    readLineStyle(custom, series);
+    series.showValues = custom["showValues"].boolean();
     series.spanNulls = spanNullsOf(custom, bridge);
     const std::string mode = oneOf(custom["stacking.mode"].string(), {"normal", "percent"}, "");
     if (!mode.empty())
         series.stack = view::Stack{stackGroupOf(custom["stacking.group"]), mode};
     series.negate = custom["transform"].string() == "negative-Y";
     series.fillBelowTo = custom["fillBelowTo"].string();
-    series.hidden = {custom["hideFrom.legend"].boolean(), custom["hideFrom.tooltip"].boolean(),
-                     custom["hideFrom.viz"].boolean() || custom["hideFrom.graph"].boolean()}; // its name in version 7
+    series.hidden = readHidden(custom);
 }
 
 /// The colours that a series runs through from the foot of its axis upwards.
@@ -234,6 +222,7 @@ void buildFrom(const std::vector<Candidate> &candidates, const ViewInput &input,
                   input.context.range.to.time_since_epoch().count()};
     body.legend = readLegend(input.options()["legend"]);
     body.tooltip = readTooltip(input.options()["tooltip"]);
+    body.annotationStyle = readAnnotationStyle(input.options()["annotations"]);
     body.hideTimeAxis = hidesTimeAxis(*candidates.front().time, input.panel);
     body.timeRegions = timeRegions(input.options()["timeRegions"], input.context);
 

@@ -271,7 +271,7 @@ private Q_SLOTS:
         QTest::newRow("turned on") << "[auth.saml]\nenabled = true\nname = x"_ba << u"E"_s;
         QTest::newRow("left on") << "[explore]\nenabled = 1"_ba << u""_s;
         QTest::newRow("cannot be turned off") << "[explore]\nenabled = false"_ba << u"E"_s;
-        QTest::newRow("one function") << "[date_formats]\nfull_date = YYYY\ninterval_day = DD"_ba << u"F"_s;
+        QTest::newRow("one function") << "[dataproxy]\nuser_agent = a\nforward_user_agent = true"_ba << u"F"_s;
         QTest::newRow("the last value counts") << "[users]\nallow_sign_up = true\nallow_sign_up = false"_ba << u""_s;
         QTest::newRow("built-in toggle") << "[feature_toggles]\nenable = ngalert\nother = false"_ba << u""_s;
         QTest::newRow("other toggles") << "[feature_toggles]\nenable = one\ntwo = true"_ba << u"F"_s;

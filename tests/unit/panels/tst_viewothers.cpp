@@ -188,8 +188,8 @@ private Q_SLOTS:
         QVERIFY(std::isnan(body.cells[2])); // zero is nothing
         QCOMPARE(body.cells[5], 9.0);
         QCOMPARE(body.scale.max, 9.0);
-        QCOMPARE(*body.scale.exponent, 0.5);
-        QCOMPARE(body.colours.size(), std::size_t(8));
+        QVERIFY(!body.scale.exponent); // as in Grafana, it applies only to opacity
+        QCOMPARE(body.colours.back(), std::string("#7f2704"));
     }
 
     void heatmap_countsByItself()
@@ -202,6 +202,7 @@ private Q_SLOTS:
             total += std::isnan(cell) ? 0 : cell;
         QCOMPARE(total, 5.0);
         QCOMPARE(body.colours.front(), std::string("#79380026"));
+        QCOMPARE(*body.scale.exponent, 0.5);
     }
 
     void heatmap_choosesRoundBuckets()

@@ -2,6 +2,7 @@
 
 #include "api/describedjson.h"
 #include "base/try.h"
+#include "features/identity/preferences/datesettings.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -11,8 +12,11 @@ namespace {
 SessionPreferences configuredPreferences(const Settings &settings)
 {
     const bool hasHome = !settings.text(u"dashboards"_s, u"default_home_dashboard_path"_s).isEmpty();
+    const DateSettings dates = readDateSettings(settings);
     return {.theme = settings.text(u"users"_s, u"default_theme"_s),
             .language = settings.text(u"users"_s, u"default_language"_s),
+            .timezone = QString::fromStdString(dates.zone),
+            .weekStart = QString::fromStdString(dates.weekStart),
             .homeDashboardUid = hasHome ? QString(configuredHomeUid) : QString()};
 }
 
@@ -34,7 +38,9 @@ Result<SessionPreferences> FrontendSessionRoutes::preferencesOf(const Principal 
     return m_preferences.effectiveFor(caller).map([&](const Preferences &chosen) {
         const bool hasHome = !chosen.homeDashboardUid.isEmpty() && m_dashboards.get(caller, chosen.homeDashboardUid);
         return SessionPreferences{chosen.theme.isEmpty() ? m_defaults.theme : chosen.theme,
-                                  chosen.language.isEmpty() ? m_defaults.language : chosen.language, chosen.timezone, chosen.weekStart,
+                                  chosen.language.isEmpty() ? m_defaults.language : chosen.language,
+                                  chosen.timezone.isEmpty() ? m_defaults.timezone : chosen.timezone,
+                                  chosen.weekStart.isEmpty() ? m_defaults.weekStart : chosen.weekStart,
                                   hasHome ? chosen.homeDashboardUid : m_defaults.homeDashboardUid};
     });
 }

@@ -1,2 +1,2 @@
-mdash_add_feature(STORE preferencesstore.cpp SERVICE preferencesservice.cpp preferredlanguages.cpp ROUTES preferencesroutes.cpp
-        preferencereferences.cpp)
+mdash_add_feature(STORE preferencesstore.cpp SERVICE datesettings.cpp preferencesservice.cpp preferredlanguages.cpp
+    ROUTES preferencesroutes.cpp preferencereferences.cpp)

@@ -247,6 +247,7 @@ ViewContext contextOf(const PanelRequest &request, const PanelPlan &plan, const 
     ViewContext context;
     context.range = plan.time.range;
     context.zone = values.zone;
+    context.dateFormats = values.dateFormats;
     context.now = now;
     context.width = request.width;
     context.height = request.height;

@@ -14,10 +14,19 @@ ViewParts viewParts(WorkerBase &worker, PanelsNode &node, PanelSources &sources)
             node.variables,
             worker.node.clock,
             [&worker = worker.worker](std::function<void()> job) { worker.post(std::move(job)); },
-            [&health = worker.node.health] { return health.state() == NodeState::Draining; }};
+            [&health = worker.node.health] { return health.state() == NodeState::Draining; },
+            node.dates};
 }
 
 } // namespace
+
+PanelsNode::PanelsNode(NodeBase &node)
+    : clock(node.clock), dates(readDateSettings(*node.settings)), queries(node.clock), variables(node.clock)
+{
+    if (!dates.unknownZone.empty())
+        qWarning("[date_formats] default_timezone = %s is ignored: expected browser, UTC or a name such as Europe/Berlin",
+                 dates.unknownZone.c_str());
+}
 
 void PanelsNode::follow(EventBus &bus)
 {

@@ -15,7 +15,7 @@ namespace mdash {
 
 struct PanelsNode final : NodePart
 {
-    explicit PanelsNode(NodeBase &node) : clock(node.clock), queries(node.clock), variables(node.clock) {}
+    explicit PanelsNode(NodeBase &node);
     void follow(EventBus &bus) override;
     void forget() override { models.clear(); }
     void tick() override
@@ -26,6 +26,7 @@ struct PanelsNode final : NodePart
     }
 
     const Clock &clock;
+    const DateSettings dates;
     ModelCache models;
     ViewCache views;
     SeenSources seenSources;

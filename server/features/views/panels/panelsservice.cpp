@@ -48,6 +48,16 @@ Result<ViewTime> timeOf(const DashboardModel &model, const ViewRequest &request,
     return time;
 }
 
+/// A member's browser sends the zone of their preferences, which already fall back on the default. A visitor has no preferences.
+void applyDateDefaults(const DateSettings &dates, const DashboardModel &model, const ViewTerms &terms, ViewRequest &request)
+{
+    const bool lacksZone = request.browserZone.empty() || (terms.isForVisitor && model.time.timezone.empty());
+    if (request.timezone.empty() && usesBrowserZone(model, request) && lacksZone)
+        request.timezone = dates.zone;
+    if (request.weekStart.empty())
+        request.weekStart = dates.weekStart;
+}
+
 bool fits(const VariableOption &option, const QString &search)
 {
     return search.isEmpty() || QString::fromStdString(option.text).contains(search, Qt::CaseInsensitive);
@@ -207,6 +217,7 @@ Result<std::shared_ptr<BodyStream>> PanelsService::preview(const Principal &call
 Result<PanelsService::Prepared> PanelsService::prepare(const Principal &caller, Loaded loaded, ViewRequest request, bool trusted,
                                                        ViewTerms terms)
 {
+    applyDateDefaults(m_parts.dates, *loaded.dashboard->model, terms, request);
     auto time = timeOf(*loaded.dashboard->model, request, request.now.value_or(m_parts.clock.now()));
     if (!time)
         return tl::unexpected(time.error());
@@ -230,7 +241,8 @@ Result<PanelsService::Prepared> PanelsService::prepare(const Principal &caller, 
                         trusted,
                         orgName,
                         std::move(missing),
-                        std::move(terms)};
+                        std::move(terms),
+                        &m_parts.dates.formats};
     return Prepared{std::move(subject), std::move(*sources)};
 }
 

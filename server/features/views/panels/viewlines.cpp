@@ -127,6 +127,7 @@ std::string dashboardLine(const DashboardModel &model, const DashboardHead &head
     line.description = model.description;
     line.range = {millisOf(head.range.from), millisOf(head.range.to), {head.rawFrom, head.rawTo}};
     line.timezone = head.timezone;
+    line.dateFormats = head.dateFormats;
     line.refresh = model.time.refresh;
     line.refreshChoices = model.time.refreshChoices.empty() ? refreshChoices : model.time.refreshChoices;
     for (const JsonValue &range : model.time.quickRanges)

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "base/dateformats.h"
 #include "features/views/panels/annotations.h"
 #include "features/views/panels/viewrequest.h"
 #include "panels/dashboardmodel.h"
@@ -36,6 +37,7 @@ struct DashboardHead
     qint64 orgId = 0;
     std::optional<std::vector<const AnnotationModel *>> enabledAnnotations{}; // absent if the viewer gets no switches
     std::string unknownZone{}; // for which UTC is used
+    DateFormats dateFormats{};
 };
 
 struct EncodedPanel

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "features/identity/preferences/datesettings.h"
 #include "features/views/panels/answers.h"
 #include "features/views/panels/panelsources.h"
 
@@ -16,6 +17,7 @@ struct ViewParts
     const Clock &clock;
     std::function<void(std::function<void()>)> post; // runs a function on the worker's thread later; from any thread
     std::function<bool()> isDraining;                // the node goes down: clients ask another one for the rest
+    DateSettings dates{};
 };
 
 } // namespace mdash

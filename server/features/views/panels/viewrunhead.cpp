@@ -62,6 +62,7 @@ DashboardHead ViewRun::head()
         !zoneNamed(zone))
         head.unknownZone = zone;
     head.weekStart = weekStartOf(model(), m_subject.request);
+    head.dateFormats = m_parts.dates.formats;
     head.range = m_subject.range;
     head.namesVariables = !m_subject.terms.isForVisitor;
     head.snapshotTakenAt = m_subject.terms.snapshotTakenAt;

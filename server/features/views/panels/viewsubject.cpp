@@ -30,6 +30,7 @@ BuiltInValues builtInsOf(const ViewSubject &subject)
     values.userLogin = subject.caller.login.toStdString();
     values.userEmail = subject.caller.email.toStdString();
     values.mayQuery = subject.mayQuery;
+    values.dateFormats = subject.dateFormats;
     return values;
 }
 

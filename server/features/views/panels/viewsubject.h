@@ -36,6 +36,7 @@ struct ViewSubject
     QString orgName;       // if the dashboard names it
     std::vector<MissingSource> missingSources{};
     ViewTerms terms{};
+    const DateFormats *dateFormats = nullptr; // null: the built-in ones
 
     /// Whether the range depends on the present time.
     [[nodiscard]] bool isMoving() const { return !request.now && (rawFrom.starts_with("now") || rawTo.starts_with("now")); }
