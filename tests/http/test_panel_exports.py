@@ -55,7 +55,7 @@ def sources(node, database_server, tmp_path_factory):
 def board(source, *targets, variable=None, **panel):
     dashboard = source.dashboard([{"refId": ref, **target} for ref, target in zip("ABC", targets)],
                                  [variable or custom_variable("host", *LOADS)], kind="timeseries")
-    dashboard["panels"][0] |= panel
+    dashboard["panels"][0] |= panel | {"fieldConfig": {"defaults": {"color": {"mode": "thresholds"}}} | panel.get("fieldConfig", {})}
     return dashboard
 
 
@@ -155,11 +155,50 @@ def test_all_becomes_open_ended_only_where_that_selects_the_same_series(sources,
 @pytest.mark.parametrize(("panel", "note"), [
     ({"transformations": [{"id": "merge"}]}, "merge"), ({"timeFrom": "now/y"}, "calendar"), ({"timeCompare": "1d"}, "comparison"),
     ({"type": "stat", "options": {"reduceOptions": {"calcs": ["delta"]}}}, "calculation"),
-    ({"targets": [TARGETS["postgres"][1]]}, "$__from"),
+    ({"targets": [TARGETS["postgres"][1]]}, "$__from"), ({"type": "stat", "targets": [TARGETS["postgres"][1]]}, "each row"),
+    ({"targets": [TARGETS["postgres"][0] | {"refId": ref} for ref in "AB"]}, "every query has a value"),
+    ({"fieldConfig": {"defaults": {"custom": {"stacking": {"mode": "normal"}}}}}, "stacks"),
+    ({"targets": [{"rawSql": "SELECT 1 a, 2 b", "format": "table"}]}, "same labels"), ({"targets": [{"rawSql": "SELECT x"}]}, "failed"),
+    ({"fieldConfig": {"overrides": [override("byName", "c", thresholds(("red", None)))]}}, "any value, such as c"),
+    ({"fieldConfig": {"defaults": {"mappings": [{"type": "value", "options": {"0": {"color": "red"}}}]}}}, "Value mappings"),
+    ({"fieldConfig": {"overrides": [override("byRegexp", "c|d", thresholds(("red", None), ("green", 5)))]}}, "matches now: 2"),
+    ({"fieldConfig": {"overrides": [override("byName", "Free", thresholds(("red", None), ("green", 5)))]},
+      "transformations": [{"id": "organize"}]}, "has none of them"),
     ({"fieldConfig": {"overrides": [override("byName", "c", thresholds(("green", None), ("red", 5)))]}}, "hidden: c.")])
 def test_what_a_rule_cannot_take_over_is_named(sources, panel, note):
     source = sources["postgres"]
     assert note in proposal(source, board(source, TARGETS["postgres"][0], **panel))[1]
+
+
+@pytest.mark.parametrize("second", [f"max({LOAD['expr']})", "100", "vector(100)", LOAD["expr"]])
+def test_a_rule_runs_when_a_second_query_is_red_too(sources, second):
+    source = sources["prometheus"]
+    assert firing_hosts(source, proposal(source, board(source, LOAD, {"expr": second}))[0]) == {"d"}
+
+
+def test_a_chart_without_thresholds_does_not_get_the_built_in_ones(sources):
+    source = sources["prometheus"]
+    assert proposal(source, board(source, LOAD, fieldConfig={"defaults": {}}))[0]["needsThreshold"]
+
+
+def test_an_infinite_value_fires_and_nan_does_not(sources):
+    source = sources["prometheus"]
+    assert firing_hosts(source, proposal(source, board(source, {"expr": f"({LOAD['expr']} - 30) / 0"}))[0]) == {"c", "d"}
+
+
+@pytest.mark.parametrize("kind", TARGETS)
+@pytest.mark.parametrize("own", [{"timeShift": "1d"}, {"timeFrom": "5h"}])
+def test_explore_has_the_rows_of_a_panel_with_its_own_range(sources, kind, own):
+    source, fixed = sources[kind], {"reuse": True, "now": int(time.time()) * 1000}
+    dashboard = board(source, TARGETS[kind][-1], **own)
+    exported = source.preview(dashboard, exportTo="explore", **fixed, **LAST_HOUR)["panel"]["view"]["exported"]
+    assert rows_of(source, in_explore(source, exported), fixed | exported["range"]) == rows_of(source, dashboard, fixed | LAST_HOUR)
+
+
+def test_the_override_of_the_only_series_does_not_apply_to_later_ones(sources):
+    source, config = sources["prometheus"], {"overrides": [override("byName", "a", thresholds(("green", None), ("red", 95)))]}
+    exported = proposal(source, board(source, LOAD | {"expr": LOAD["expr"] + " < 11"}, fieldConfig=config))[0]
+    assert firing_hosts(source, json.loads(json.dumps(exported).replace("< 11", ""))) == {"d"}
 
 
 def test_a_rule_keeps_the_range_and_step_and_has_no_threshold_without_a_red_step(sources):

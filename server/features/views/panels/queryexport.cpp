@@ -65,14 +65,35 @@ PanelView exportQueries(const QueryExport &input, const PanelPlan &plan)
     return view;
 }
 
+bool dependsOnVariable(const QueryExport &input, const PanelPlan &plan, const std::string &name)
+{
+    Scope changed(input.context.scope);
+    changed.set(name, ScopeValue::single("-1"));
+    const auto modelOf = [](const PlannedQuery &each) { return each.query.model; };
+    return !std::ranges::equal(plan.queries, input.plan(changed).queries, {}, modelOf, modelOf);
+}
+
+void noteFixedTimes(const QueryExport &input, const PanelPlan &plan, std::vector<Notice> &notices)
+{
+    if (dependsOnVariable(input, plan, "__from") || dependsOnVariable(input, plan, "__to"))
+        notices.push_back(
+            {"warning", userText("ruleProposal.fixedTimes",
+                                 u"$__from and $__to are now fixed times. Replace them with a time macro of the data source."_s)});
+}
+
 PanelView exportForExplore(const QueryExport &input)
 {
     Scope scope(input.context.scope);
-    for (const char *name : {"__from", "__to"}) // Explore replaces them with its own range
-        scope.set(name, std::shared_ptr<const ScopeValue>());
+    const bool hasOwnRange = !input.panel.timeFrom.empty() || !input.panel.timeShift.empty() || !input.plan(scope).time.info.isEmpty();
+    if (!hasOwnRange) { // Explore replaces these with its range, but in a panel they are always the dashboard's
+        for (const char *name : {"__from", "__to"})
+            scope.set(name, std::shared_ptr<const ScopeValue>());
+    }
     const PanelPlan plan = input.plan(scope);
     PanelView view = exportQueries(input, plan);
-    view.exported->hasOwnRange = !input.panel.timeFrom.empty() || !input.panel.timeShift.empty() || !plan.time.info.isEmpty();
+    if (hasOwnRange)
+        noteFixedTimes(input, plan, view.notices);
+    view.exported->hasOwnRange = hasOwnRange;
     view.exported->minInterval = interpolate(input.panel.minInterval, scope);
     view.exported->maxDataPoints = input.panel.maxDataPoints;
     return view;

@@ -19,6 +19,10 @@ struct QueryExport
 [[nodiscard]] const PanelPlan &exportedPlanOf(const PanelPlan &plan);
 /// A view that has only `exported`, with notices about what no destination can take over.
 [[nodiscard]] PanelView exportQueries(const QueryExport &input, const PanelPlan &plan);
+/// Whether the queries of @p plan change with the value of @p name.
+[[nodiscard]] bool dependsOnVariable(const QueryExport &input, const PanelPlan &plan, const std::string &name);
+/// Warns if they contain the values of `$__from` or `$__to`.
+void noteFixedTimes(const QueryExport &input, const PanelPlan &plan, std::vector<Notice> &notices);
 [[nodiscard]] PanelView exportForExplore(const QueryExport &input);
 
 } // namespace mdash

@@ -5,6 +5,7 @@
 #include "base/utf8.h"
 #include "frames/numbertext.h"
 #include "panels/queries/datasourcelist.h"
+#include "panels/queries/promqltokens.h"
 
 #include <set>
 
@@ -32,9 +33,12 @@ std::string addRuleStep(view::ExportedQueries &rule, std::string_view type, cons
     return rule.condition = refId;
 }
 
-std::string addReduceStep(view::ExportedQueries &rule, const std::string &input, const std::string &reducer)
+/// Gaps must be dropped, and infinite values go with them. An instant query has no gaps, and a threshold, unlike math, takes NaN for false.
+std::string addReduceStep(view::ExportedQueries &rule, const std::string &input, const std::string &reducer, bool isForThreshold = true)
 {
-    return addRuleStep(rule, "reduce", input, R"(,"settings":{"mode":"dropNN"},"reducer":)" + jsonOf(reducer));
+    const auto model = JsonDocument::parse(std::ranges::find(rule.queries, input, &view::ExportedQuery::refId)->model);
+    const bool keepsAll = isForThreshold && reducer == "last" && model && model->root()["instant"].boolean();
+    return addRuleStep(rule, "reduce", input, R"(,"reducer":)" + jsonOf(reducer) + (keepsAll ? "" : R"(,"settings":{"mode":"dropNN"})"));
 }
 
 void addThresholdStep(view::ExportedQueries &rule, const std::string &input, const std::string &type, double limit)
@@ -54,9 +58,10 @@ void addComparisonSteps(const std::vector<QueryRedRanges> &queries, const std::s
 {
     std::string math;
     for (const QueryRedRanges &query : queries) {
-        const std::string value = addReduceStep(rule, query.refId, reducer);
+        const bool isOneBound = queries.size() == 1 && query.usual.size() == 1 && !(query.usual[0].from && query.usual[0].to);
+        const std::string value = addReduceStep(rule, query.refId, reducer, isOneBound);
         for (const RedRange &range : query.usual) {
-            if (queries.size() == 1 && query.usual.size() == 1 && !(range.from && range.to))
+            if (isOneBound)
                 return addThresholdStep(rule, value, range.from ? "gte" : "lt", range.from ? *range.from : *range.to);
             appendWith(" || ", "($" + value + comparisonsOf(range, " && $" + value) + ')', math);
         }
@@ -70,6 +75,8 @@ std::string promSelectionOf(const RedSeries &series, const QueryRedRanges &query
     Labels distinct;
     for (const RedSeries &other : query.series)
         std::ranges::set_symmetric_difference(series.labels, other.labels, std::inserter(distinct, distinct.end()));
+    if (distinct.empty()) // it is the only one for now
+        distinct = series.labels;
     std::string names, vector = "vector(1)";
     for (const auto &[name, ignored] : distinct) {
         QString value = series.labels.contains(name) ? fromUtf8(series.labels.at(name)) : QString();
@@ -79,9 +86,21 @@ std::string promSelectionOf(const RedSeries &series, const QueryRedRanges &query
     return "on (" + names + ") " + vector;
 }
 
-void appendPromFilters(const QueryRedRanges &query, std::string_view expression, std::string &text)
+/// A scalar becomes a vector. Among several queries each gets a label, because `or` drops a series whose labels an earlier one has.
+std::string promOperandOf(const QueryRedRanges &query, std::string_view expression, bool isOneOfSeveral)
 {
-    const std::string operand = '(' + std::string(expression) + (expression.find('#') == std::string_view::npos ? ")" : "\n)");
+    std::string operand = '(' + std::string(expression) + (expression.find('#') == std::string_view::npos ? ")" : "\n)");
+    const PromQlTokens tokens(expression);
+    bool hasNeverLabels = query.series.size() == 1 && query.series.front().labels.empty();
+    for (std::size_t i = 0; i < tokens.size(); ++i)
+        hasNeverLabels &= !QStringList{u"or"_s, u"by"_s, u"without"_s}.contains(fromUtf8(tokens[i]), Qt::CaseInsensitive);
+    if (hasNeverLabels)
+        operand = "(vector(0) + " + operand + ')';
+    return isOneOfSeveral ? "label_replace(" + operand + R"(, "panel_query", )" + jsonOf(query.refId) + R"(, "", ""))" : operand;
+}
+
+void appendPromFilters(const QueryRedRanges &query, const std::string &operand, std::string &text)
+{
     std::string others;
     for (const RedSeries &series : query.overridden()) {
         const std::string selection = promSelectionOf(series, query);
@@ -107,7 +126,7 @@ bool combineInPromQl(const std::vector<QueryRedRanges> &queries, view::ExportedQ
         if (!model || query.overridden().size() > maxOverriddenSeries)
             return false;
         minSteps.emplace(model->root()["interval"].string());
-        appendPromFilters(query, model->root()["expr"].string(), text);
+        appendPromFilters(query, promOperandOf(query, model->root()["expr"].string(), queries.size() > 1), text);
     }
     if (minSteps.size() > 1 && text.find("interval") != std::string::npos)
         return false;
@@ -115,7 +134,7 @@ bool combineInPromQl(const std::vector<QueryRedRanges> &queries, view::ExportedQ
     combined.model = withMembersOfObject(combined.model, {{"expr", jsonOf(text)}, {"editorMode", R"("code")"}});
     rule.queries = {std::move(combined)};
     rule.isNoDataNormal = true;
-    addRuleStep(rule, "math", "is_number($A) || is_inf($A)");
+    addRuleStep(rule, "math", "!is_nan($A)"); // a second $A would be joined with the first
     return true;
 }
 
@@ -140,8 +159,14 @@ void keepJoinableQueries(std::vector<QueryRedRanges> &queries, std::vector<Notic
                           query.refId, kept.front().refId)});
             continue;
         }
-        if (query.usual.empty())
-            query.usual = query.overridden().front().ranges;
+        const auto red = std::ranges::find_if(query.series, [](const RedSeries &each) { return !each.ranges.empty(); });
+        if (red != query.series.end() && (query.usual.empty() || query.overridden().size() == query.series.size())) {
+            query.usual = red->ranges;
+            notices.push_back(
+                {"warning", userText("ruleProposal.borrowedThreshold",
+                                     u"The threshold of %1 applies to every series of query %2, also to those that appear later."_s,
+                                     red->name, query.refId)});
+        }
         QStringList names;
         for (const RedSeries &series : query.overridden()) {
             if (std::cmp_less_equal(names.size(), maxOverriddenSeries))
@@ -163,6 +188,14 @@ void keepJoinableQueries(std::vector<QueryRedRanges> &queries, std::vector<Notic
 void addRuleCondition(std::vector<QueryRedRanges> queries, const std::string &reducer, view::ExportedQueries &rule,
                       std::vector<Notice> &notices)
 {
+    for (const QueryRedRanges &query : queries) {
+        if (labelSetsOf(query).size() < query.series.size())
+            notices.push_back(
+                {"warning",
+                 userText("ruleProposal.equalLabels",
+                          u"Query %1 has several numeric fields with the same labels. A rule needs a query with only one of them."_s,
+                          query.refId)});
+    }
     const auto isNeverRed = [](const QueryRedRanges &query) { return query.usual.empty() && query.overridden().empty(); };
     if (std::ranges::all_of(queries, isNeverRed)) {
         rule.needsThreshold = true;
@@ -180,6 +213,12 @@ void addRuleCondition(std::vector<QueryRedRanges> queries, const std::string &re
         return;
     }
     keepJoinableQueries(queries, notices);
+    if (queries.size() > 1)
+        notices.push_back(
+            {"warning",
+             userText(
+                 "ruleProposal.needsAllValues",
+                 u"A series is checked only while every query has a value for it. If one can be empty, create a rule for each query."_s)});
     addComparisonSteps(queries, reducer, rule);
 }
 

@@ -52,15 +52,6 @@ bool listsEveryValue(const QueryExport &input, const std::string &name)
     });
 }
 
-/// Whether the queries change with the value of @p name.
-bool dependsOnVariable(const QueryExport &input, const PanelPlan &plan, const std::string &name)
-{
-    Scope changed(input.context.scope);
-    changed.set(name, ScopeValue::single("-1"));
-    const auto modelOf = [](const PlannedQuery &each) { return each.query.model; };
-    return !std::ranges::equal(plan.queries, input.plan(changed).queries, {}, modelOf, modelOf);
-}
-
 /// Makes All open-ended in @p scope where that is safe, and names the values that stay as they are today.
 std::vector<Notice> settleRuleVariables(const QueryExport &input, Scope &scope)
 {
@@ -76,10 +67,7 @@ std::vector<Notice> settleRuleVariables(const QueryExport &input, Scope &scope)
                 {"warning", userText("ruleProposal.fixedList",
                                      u"All in the variable %1 is now a fixed list. Values that appear later will not alert."_s, name)});
     }
-    if (dependsOnVariable(input, plan, "__from") || dependsOnVariable(input, plan, "__to"))
-        notices.push_back(
-            {"warning", userText("ruleProposal.fixedTimes",
-                                 u"$__from and $__to are now fixed times. Replace them with a time macro of the data source."_s)});
+    noteFixedTimes(input, plan, notices);
     return notices;
 }
 
@@ -128,6 +116,8 @@ void adaptQueriesToRule(const PanelPlan &plan, bool needsLastValue, view::Export
         query.model = withMembersOfObject(query.model, {{"format", R"("time_series")"}, {"exemplar", "false"}});
         if (needsLastValue && plan.expressions.empty())
             query.model = withMembersOfObject(query.model, {{"instant", "true"}, {"range", "false"}, {"utcOffsetSec", "0"}});
+        else if (const auto model = JsonDocument::parse(query.model); model && model->root()["range"].boolean())
+            query.model = withMembersOfObject(query.model, {{"instant", "false"}}); // both would return each series twice
     }
 }
 
@@ -150,9 +140,11 @@ PanelView proposeRule(const QueryExport &input, const QueryResult &data)
         rule.queries.clear();
         return view;
     }
-    if (data.error && input.panel.fieldConfig["overrides"].size() > 0)
-        view.notices.push_back({"warning", userText("ruleProposal.queryFailed",
-                                                    u"A query of the panel failed, so the overrides of its series are left out."_s)});
+    if (data.error)
+        view.notices.push_back(
+            {"warning",
+             userText("ruleProposal.queryFailed",
+                      u"A query of the panel failed, so the rule can lack overrides, the choice of fields and the right percentages."_s)});
     setRuleRange(exportedPlanOf(plan).time, input.context.now, view);
     const std::string reducer = ruleReducerOf(input.panel, view.notices);
     adaptQueriesToRule(exportedPlanOf(plan), reducer == "last", rule);
